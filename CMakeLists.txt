@@ -188,7 +188,7 @@ endif()
 include(cmake/etcd.cmake)
 if(NOT ETCD_FOUND)
   list(FILTER analysis_sources EXCLUDE REGEX "/foreign/etcd_raft")
-  set_property(SOURCE analysis/foreign/register.c APPEND PROPERTY
+  set_property(SOURCE analysis/program/foreign/register.c APPEND PROPERTY
     COMPILE_DEFINITIONS CONCLAVE_ETCD_ABSENT="${etcd_absent}")
 endif()
 add_library(conclave_analysis STATIC ${analysis_sources})
@@ -197,7 +197,7 @@ set(CONCLAVE_ANALYSIS_FLAGS "" CACHE STRING "More flags for the sources in analy
 target_compile_options(conclave_analysis PRIVATE ${CONCLAVE_ANALYSIS_FLAGS})
 if(CONCLAVE_QUICK) # these folders decide and write sentences; the others work on every event, row or line of a log
   set(rarely_run ${analysis_sources})
-  list(FILTER rarely_run INCLUDE REGEX "/analysis/(advice|cli|explain|import|playground|reference|search)/")
+  list(FILTER rarely_run INCLUDE REGEX "/analysis/(cli|explain|playground|reference|search|operate/(advice|cli|import|review|survive|tune))/")
   list(FILTER rarely_run EXCLUDE REGEX "/explain/history\\.c$") # it sees every record
   set_property(SOURCE ${rarely_run} APPEND PROPERTY COMPILE_OPTIONS $<$<CONFIG:Release>:-O0>)
 endif()
@@ -205,7 +205,7 @@ target_compile_definitions(conclave_analysis PRIVATE CONCLAVE_VERSION="${PROJECT
 target_link_libraries(conclave_analysis PRIVATE conclave_options PkgConfig::SQLITE PkgConfig::FYAML
   PkgConfig::PCRE2 PkgConfig::ZLIB Threads::Threads m)
 if(LIBRAFT_FOUND)
-  set_property(SOURCE analysis/foreign/register.c APPEND PROPERTY
+  set_property(SOURCE analysis/program/foreign/register.c APPEND PROPERTY
     COMPILE_DEFINITIONS CONCLAVE_HAVE_LIBRAFT)
   target_link_libraries(conclave_analysis PRIVATE PkgConfig::LIBRAFT)
 endif()
@@ -214,9 +214,9 @@ if(ETCD_FOUND)
   # One folder deeper, cmake does not take it for a library that all programs share.
   set(etcd_dir ${CMAKE_INSTALL_LIBDIR}/conclave/foreign)
   file(RELATIVE_PATH etcd_from_bin /${CMAKE_INSTALL_BINDIR} /${etcd_dir})
-  set_property(SOURCE analysis/foreign/register.c APPEND PROPERTY
+  set_property(SOURCE analysis/program/foreign/register.c APPEND PROPERTY
     COMPILE_DEFINITIONS CONCLAVE_HAVE_ETCD)
-  set_property(SOURCE analysis/foreign/etcd_raft_load.c APPEND PROPERTY
+  set_property(SOURCE analysis/program/foreign/etcd_raft_load.c APPEND PROPERTY
     COMPILE_DEFINITIONS CONCLAVE_ETCD_FROM_BIN="${etcd_from_bin}")
   install(FILES ${etcd_library} DESTINATION ${etcd_dir})
 endif()
@@ -226,8 +226,8 @@ target_link_libraries(conclave_analysis PRIVATE ${CMAKE_DL_LIBS})
 
 # The program contains the gnuplot scripts, the report's style and the measured figures of algorithms, so
 # that it works in any folder.
-file(GLOB embedded CONFIGURE_DEPENDS analysis/plot/*.gp analysis/report/page.* analysis/advice/review/review.css
-  analysis/cli/complete.* results/algorithms.csv)
+file(GLOB embedded CONFIGURE_DEPENDS analysis/plot/*.gp analysis/report/page.* analysis/operate/review/review.css
+  analysis/operate/survive/survive.gp analysis/cli/complete.* results/algorithms.csv)
 set(embedded_source ${CMAKE_CURRENT_BINARY_DIR}/generated/embedded.c)
 add_custom_command(OUTPUT ${embedded_source} DEPENDS ${embedded} cmake/embed.cmake
   COMMAND ${CMAKE_COMMAND} "-DFILES=${embedded}" -DOUTPUT=${embedded_source}
@@ -244,8 +244,8 @@ target_sources(conclave_analysis PRIVATE ${patterns_source})
 # The same version number is not enough to know whether two runs are comparable. So the program also knows
 # a digest of all sources that can change a run.
 file(GLOB_RECURSE run_sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}
-  sim/*.[ch] algorithms/*.[ch] scenarios/language/*.[ch] scenarios/systems/* analysis/foreign/*.[ch]
-  analysis/foreign/*.go analysis/program/*.[ch])
+  sim/*.[ch] algorithms/*.[ch] scenarios/language/*.[ch] scenarios/systems/* analysis/plugin/*.[ch]
+  analysis/program/foreign/*.go analysis/program/*.[ch])
 list(FILTER run_sources EXCLUDE REGEX "^algorithms/textbook/|\\.logs\\.yaml$")
 list(SORT run_sources)
 set(digest_source ${CMAKE_CURRENT_BINARY_DIR}/generated/build_digest.c)

@@ -4,7 +4,7 @@
 set(CONCLAVE_GO "" CACHE STRING "The programs of Go to try in turn; by default Debian's, then the one on the PATH")
 set(CONCLAVE_GO_PATH /usr/share/gocode CACHE PATH "Where Debian's packages put Go sources")
 set(etcd_library ${CMAKE_CURRENT_BINARY_DIR}/libconclave_etcd.so)
-set(etcd_folder ${CMAKE_CURRENT_SOURCE_DIR}/analysis/foreign/etcd_raft)
+set(etcd_folder ${CMAKE_CURRENT_SOURCE_DIR}/analysis/program/foreign/etcd_raft)
 set(etcd_source ${CONCLAVE_GO_PATH}/src/go.etcd.io/etcd/raft/raft.go)
 
 # The user's settings are meant for other projects, and often for another version of Go.
@@ -61,6 +61,6 @@ endif()
 
 set(ETCD_FOUND ON)
 add_custom_command(OUTPUT ${etcd_library} COMMAND ${etcd_command} WORKING_DIRECTORY ${etcd_folder} VERBATIM
-  DEPENDS ${etcd_folder}/raft.go ${etcd_folder}/library.h analysis/foreign/disk_log.h ${etcd_source}
+  DEPENDS ${etcd_folder}/raft.go ${etcd_folder}/library.h analysis/program/foreign/disk_log.h ${etcd_source}
   COMMENT "Building etcd's raft as libconclave_etcd.so")
 add_custom_target(conclave_etcd ALL DEPENDS ${etcd_library})

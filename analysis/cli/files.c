@@ -8,7 +8,7 @@
 #include "analysis/base/claims.h"
 #include "analysis/base/output.h"
 #include "analysis/cli/command.h"
-#include "analysis/import/import.h"
+#include "analysis/operate/import/import.h"
 #include "analysis/runner/load.h"
 #include "analysis/store/path.h"
 #include "scenarios/language/read/inputs.h"

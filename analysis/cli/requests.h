@@ -4,7 +4,7 @@
 #define CONCLAVE_CLI_REQUESTS_H
 
 #include "analysis/cli/command.h"
-#include "analysis/import/import.h"
+#include "analysis/operate/import/import.h"
 #include "analysis/runner/pool.h"
 
 struct text_list cli_list(const struct cli *cli, const struct cli_option *option);

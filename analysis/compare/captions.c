@@ -4,7 +4,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/base/labels.h"
+#include "analysis/record/labels.h"
 
 /* "split_votes" becomes "split votes". */
 static void put_spaces(char *text)

@@ -3,8 +3,8 @@
 #ifndef CONCLAVE_COMPARE_EVIDENCE_H
 #define CONCLAVE_COMPARE_EVIDENCE_H
 
-#include "analysis/base/untested.h"
-#include "analysis/harm/problems.h"
+#include "analysis/problems/problems.h"
+#include "analysis/problems/untested.h"
 #include "analysis/runner/run_one.h"
 
 /* The figures of a run. Less is better. Times are in seconds. Those that harms.h defines come from

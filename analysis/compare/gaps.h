@@ -2,8 +2,8 @@
 #ifndef CONCLAVE_COMPARE_GAPS_H
 #define CONCLAVE_COMPARE_GAPS_H
 
-#include "analysis/base/untested.h"
 #include "analysis/compare/groups.h"
+#include "analysis/problems/untested.h"
 
 /* What an answer says first. It tells of open outages and of missing leaders in its own words. */
 #define GAPS_FIRST (UNTESTED_MISSES | UNTESTED_ENDED_EARLY)

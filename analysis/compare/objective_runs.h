@@ -9,8 +9,8 @@
 #ifndef CONCLAVE_COMPARE_OBJECTIVE_RUNS_H
 #define CONCLAVE_COMPARE_OBJECTIVE_RUNS_H
 
-#include "analysis/base/run_record.h"
 #include "analysis/compare/objectives.h"
+#include "analysis/record/run_record.h"
 #include "scenarios/language/read/objectives.h"
 
 struct objective_runs {

@@ -5,11 +5,11 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/labels.h"
 #include "analysis/compare/election_causes.h"
 #include "analysis/compare/flaws.h"
 #include "analysis/compare/short_names.h"
-#include "analysis/harm/problem_rows.h"
+#include "analysis/problems/problem_rows.h"
+#include "analysis/record/labels.h"
 
 #define P99_SAMPLES 100u /* the p99 of fewer values is their maximum */
 #define WRITES_GAP 1.0   /* s per run; a smaller excess of write outages gets no column */

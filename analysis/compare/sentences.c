@@ -6,7 +6,7 @@
 #include "analysis/compare/conditions.h"
 #include "analysis/compare/flaws.h"
 #include "analysis/compare/short_names.h"
-#include "analysis/harm/words.h"
+#include "analysis/problems/words.h"
 
 #define NAMES_MAX 3u  /* in one list */
 #define LIST_MAX 120u /* bytes of these names */

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/origins.h"
+#include "analysis/record/origins.h"
 #include "analysis/runner/summary/own_words.h"
 #include "sim/cluster/membership.h"
 #include "sim/cluster/needs.h"

@@ -5,10 +5,10 @@
 
 #include <inttypes.h>
 
-#include "analysis/base/observed.h"
 #include "analysis/base/phrase.h"
 #include "analysis/explain/chain.h"
-#include "analysis/harm/harms.h"
+#include "analysis/problems/harms.h"
+#include "analysis/record/observed.h"
 
 #define SUSPECTS_MAX 8u
 #define NEAR_TIMEOUTS 4

@@ -4,12 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/base/observed.h"
 #include "analysis/base/phrase.h"
-#include "analysis/base/phrase_node.h"
 #include "analysis/explain/chain.h"
 #include "analysis/explain/counterfactual.h"
 #include "analysis/explain/headline.h"
+#include "analysis/record/observed.h"
+#include "analysis/record/phrase_node.h"
 #include "scenarios/language/text/wording.h"
 #include "sim/cluster/needs.h"
 

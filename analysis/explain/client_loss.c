@@ -4,8 +4,8 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
-#include "analysis/base/phrase_node.h"
 #include "analysis/explain/replay.h"
+#include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/own_words.h"
 
 #define SHOWN_MAX 7u    /* steps of each kind: faults, elections, and files */

@@ -5,10 +5,10 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
-#include "analysis/base/member_words.h"
 #include "analysis/base/phrase.h"
-#include "analysis/base/phrase_node.h"
-#include "analysis/base/untested.h"
+#include "analysis/problems/untested.h"
+#include "analysis/record/member_words.h"
+#include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/own_words.h"
 #include "analysis/runner/summary/trace_text.h"
 #include "scenarios/language/text/wording.h"

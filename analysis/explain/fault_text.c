@@ -1,8 +1,8 @@
 /* The names and descriptions of faults in explanations. */
 #include <inttypes.h>
 
-#include "analysis/base/untested.h"
 #include "analysis/explain/chain.h"
+#include "analysis/problems/untested.h"
 #include "analysis/runner/summary/fault_words.h"
 
 /* As phrase_instant(), but without zeros at the end. */

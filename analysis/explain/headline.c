@@ -1,9 +1,9 @@
 #include "analysis/explain/headline.h"
 
 #include "analysis/base/phrase.h"
-#include "analysis/base/phrase_node.h"
 #include "analysis/explain/chain.h"
-#include "analysis/harm/harms.h"
+#include "analysis/problems/harms.h"
+#include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/fault_words.h"
 #include "analysis/runner/summary/own_words.h"
 #include "scenarios/language/text/wording.h"

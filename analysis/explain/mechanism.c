@@ -2,10 +2,10 @@
 
 #include <stdlib.h>
 
-#include "analysis/base/phrase_node.h"
 #include "analysis/explain/outage.h"
 #include "analysis/explain/replay.h"
-#include "analysis/harm/harms.h"
+#include "analysis/problems/harms.h"
+#include "analysis/record/phrase_node.h"
 #include "scenarios/language/text/wording.h"
 #include "sim/cluster/needs.h"
 

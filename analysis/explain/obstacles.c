@@ -1,8 +1,8 @@
 #include "analysis/explain/obstacles.h"
 
 #include "analysis/base/phrase.h"
-#include "analysis/base/phrase_node.h"
 #include "analysis/explain/replay.h"
+#include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/own_words.h"
 #include "scenarios/language/text/wording.h"
 #include "sim/cluster/needs.h"

@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "analysis/base/colour_code.h"
-#include "analysis/base/origins.h"
-#include "analysis/base/phrase_node.h"
 #include "analysis/explain/replay.h"
+#include "analysis/record/origins.h"
+#include "analysis/record/phrase_node.h"
 
 static void copy_plain(struct printed_line *line, struct json_span text)
 {

@@ -3,7 +3,7 @@
 #ifndef CONCLAVE_EXPLAIN_PROBLEM_TEXT_H
 #define CONCLAVE_EXPLAIN_PROBLEM_TEXT_H
 
-#include "analysis/harm/problem_table.h"
+#include "analysis/problems/problem_table.h"
 
 /* Writes a row of the run's table as one line, with its newline. */
 void problem_print(FILE *out, const struct problem_row *row, const struct run_result *result);

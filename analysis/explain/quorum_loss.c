@@ -2,9 +2,9 @@
 
 #include <inttypes.h>
 
-#include "analysis/base/member_words.h"
 #include "analysis/explain/cause.h"
 #include "analysis/explain/replay.h"
+#include "analysis/record/member_words.h"
 #include "analysis/runner/summary/own_words.h"
 #include "sim/cluster/membership.h"
 #include "sim/cluster/needs.h"

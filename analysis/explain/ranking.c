@@ -3,9 +3,9 @@
 #include <math.h>
 #include <stdlib.h>
 
-#include "analysis/base/origins.h"
 #include "analysis/explain/outage.h"
-#include "analysis/harm/problems.h"
+#include "analysis/problems/problems.h"
+#include "analysis/record/origins.h"
 
 #define RANKED_OF_PROGRAM_MAX 6u /* each costs a run of real processes */
 _Static_assert(RANKED_MAX <= 32, "an attribution has a bit for each entry");

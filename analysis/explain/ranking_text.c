@@ -2,11 +2,11 @@
 
 #include <inttypes.h>
 
-#include "analysis/base/labels.h"
 #include "analysis/base/phrase.h"
-#include "analysis/base/untested.h"
 #include "analysis/explain/blame.h"
 #include "analysis/explain/chain.h"
+#include "analysis/problems/untested.h"
+#include "analysis/record/labels.h"
 #include "analysis/runner/summary/fault_words.h"
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/text/wording.h"

@@ -1,7 +1,7 @@
 #include "analysis/explain/reasons.h"
 
-#include "analysis/base/fault_target.h"
 #include "analysis/explain/blame.h"
+#include "analysis/record/fault_target.h"
 
 /* So many records cover several minutes of a large cluster, and hours of a small one. Causes that
  * lie further back are rare. */

@@ -2,8 +2,8 @@
 #ifndef CONCLAVE_EXPLAIN_REPLAY_H
 #define CONCLAVE_EXPLAIN_REPLAY_H
 
-#include "analysis/base/program_notes.h"
 #include "analysis/explain/history.h"
+#include "analysis/record/program_notes.h"
 #include "analysis/runner/run_one.h"
 
 /* Replaces the contents of *h by the records of this window. */

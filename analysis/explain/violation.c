@@ -2,11 +2,11 @@
 
 #include <inttypes.h>
 
-#include "analysis/base/origins.h"
 #include "analysis/base/phrase.h"
 #include "analysis/explain/replay.h"
 #include "analysis/explain/violation_program.h"
 #include "analysis/explain/violation_voter.h"
+#include "analysis/record/origins.h"
 #include "analysis/runner/summary/trace_text.h"
 
 #define RECENT_MAX ((size_t) 1000000)

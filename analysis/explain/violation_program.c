@@ -3,8 +3,8 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "analysis/base/program_notes.h"
 #include "analysis/explain/chain.h"
+#include "analysis/record/program_notes.h"
 #include "analysis/runner/summary/trace_text.h"
 
 #define CHANGES_MAX 4u /* the last ones of the store */

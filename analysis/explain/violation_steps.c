@@ -4,8 +4,8 @@
 #include <stdarg.h>
 #include <string.h>
 
-#include "analysis/base/message_fields.h"
-#include "analysis/base/phrase_node.h"
+#include "analysis/record/message_fields.h"
+#include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/own_words.h"
 #include "analysis/runner/summary/trace_text.h"
 #include "scenarios/language/text/wording.h"

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "analysis/base/message_fields.h"
+#include "analysis/record/message_fields.h"
 #include "sim/cluster/needs.h"
 
 #define NAMED_MAX 6u

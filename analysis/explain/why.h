@@ -3,8 +3,8 @@
 #define CONCLAVE_EXPLAIN_WHY_H
 
 #include "analysis/base/json.h"
-#include "analysis/base/run_record.h"
 #include "analysis/explain/prevention.h"
+#include "analysis/record/run_record.h"
 #include "analysis/runner/load.h"
 
 struct why_request {

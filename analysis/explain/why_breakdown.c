@@ -3,9 +3,9 @@
 #include <inttypes.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/base/phrase_node.h"
 #include "analysis/base/text.h"
 #include "analysis/explain/blame.h"
+#include "analysis/record/phrase_node.h"
 
 #define GROUPS_SHOWN 6u
 

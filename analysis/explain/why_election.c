@@ -4,10 +4,10 @@
 #include <stdlib.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/base/origins.h"
 #include "analysis/base/phrase.h"
 #include "analysis/explain/obstacles.h"
 #include "analysis/explain/refusals.h"
+#include "analysis/record/origins.h"
 
 /* A preferred member may take over soon after the start. The faults matter more. */
 static bool is_early_takeover(const struct run_result *result, uint32_t index)

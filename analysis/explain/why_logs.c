@@ -1,7 +1,7 @@
 #include "analysis/explain/why_logs.h"
 
-#include "analysis/base/observed.h"
-#include "analysis/harm/harms.h"
+#include "analysis/problems/harms.h"
+#include "analysis/record/observed.h"
 #include "analysis/runner/assumptions.h"
 #include "scenarios/language/text/wording.h"
 

@@ -4,7 +4,7 @@
 #define CONCLAVE_EXPLAIN_WHY_LOGS_H
 
 #include "analysis/base/json.h"
-#include "analysis/base/run_record.h"
+#include "analysis/record/run_record.h"
 
 /* Writes a paragraph and an empty line; nothing for other scenarios. False: the run lacks the
  * incident and has only its start, which would explain nothing. */

@@ -2,10 +2,10 @@
 
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
-#include "analysis/base/untested.h"
 #include "analysis/explain/why_logs.h"
-#include "analysis/harm/problem_table.h"
-#include "analysis/harm/words.h"
+#include "analysis/problems/problem_table.h"
+#include "analysis/problems/untested.h"
+#include "analysis/problems/words.h"
 
 static void print_text(const struct run_record *record, const struct safety_explained *explained)
 {

@@ -4,12 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/base/phrase_node.h"
 #include "analysis/base/text.h"
 #include "analysis/explain/chain.h"
 #include "analysis/explain/counterfactual.h"
 #include "analysis/explain/printed.h"
 #include "analysis/explain/why_safety.h"
+#include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/remark.h"
 #include "analysis/runner/summary/steps.h"
 #include "analysis/runner/summary/trace_text.h"

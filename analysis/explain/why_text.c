@@ -2,12 +2,12 @@
 
 #include <inttypes.h>
 
-#include "analysis/base/client_words.h"
 #include "analysis/base/phrase.h"
-#include "analysis/base/phrase_node.h"
 #include "analysis/base/text.h"
-#include "analysis/base/untested.h"
 #include "analysis/explain/headline.h"
+#include "analysis/problems/client_words.h"
+#include "analysis/problems/untested.h"
+#include "analysis/record/phrase_node.h"
 
 static void print_heading(const struct run_record *record, const struct history *h,
                           const struct explanation *e, uint32_t known)

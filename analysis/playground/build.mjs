@@ -30,7 +30,7 @@ async function shipped() {
 
 // The colours that all plots and pages share.
 async function colours() {
-  const table = await readFile(join(here, "../base/colours.c"), "utf8");
+  const table = await readFile(join(here, "../plot/colours.c"), "utf8");
   const rows = [...table.matchAll(/\{"(\w+)", "(#\w+)", "(#\w+)", "(#\w+)", "(#\w+)"/g)];
   if (rows.length !== table.match(/^ +\[COLOUR_/gm)?.length) throw new Error("cannot read the table in colours.c");
   const rule = (column) => `:root { ${rows.map((row) => `--${row[1]}: ${row[column]}; --on-${row[1]}: ${row[column + 1]};`).join(" ")} }`;

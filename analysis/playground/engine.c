@@ -4,11 +4,11 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/json.h"
-#include "analysis/base/phrase_node.h"
 #include "analysis/explain/election_diff.h"
 #include "analysis/explain/explain.h"
 #include "analysis/explain/refusals.h"
 #include "analysis/plot/timeline.h"
+#include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/happenings.h"
 #include "analysis/runner/summary/own_words.h"
 #include "analysis/runner/summary/summary.h"

@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/labels.h"
 #include "analysis/plot/names.h"
+#include "analysis/record/labels.h"
 
 #define NAMED_MAX 3u /* series in the legend's entry of a sign */
 

@@ -4,11 +4,11 @@
 #include <string.h>
 
 #include "analysis/base/json.h"
-#include "analysis/base/nonvoters.h"
 #include "analysis/base/phrase.h"
 #include "analysis/plot/drawing.h"
 #include "analysis/plot/events.h"
 #include "analysis/plot/timeline.h"
+#include "analysis/record/nonvoters.h"
 #include "analysis/runner/summary/fault_words.h"
 #include "analysis/runner/summary/own_words.h"
 #include "scenarios/language/read/describe.h"

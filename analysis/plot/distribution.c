@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/labels.h"
 #include "analysis/base/phrase.h"
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/legend.h"
@@ -17,6 +16,7 @@
 #include "analysis/plot/spread.h"
 #include "analysis/plot/ticks.h"
 #include "analysis/plot/wishes.h"
+#include "analysis/record/labels.h"
 #include "analysis/store/read/events.h"
 #include "analysis/store/read/figures.h"
 

@@ -3,7 +3,7 @@
 #ifndef CONCLAVE_PLOT_DRAWING_H
 #define CONCLAVE_PLOT_DRAWING_H
 
-#include "analysis/base/colours.h"
+#include "analysis/plot/colours.h"
 #include "analysis/plot/name_lines.h"
 #include "analysis/plot/painter.h"
 #include "analysis/plot/timeline.h"

@@ -5,9 +5,9 @@
 #include <string.h>
 
 #include "analysis/base/json.h"
-#include "analysis/base/message_fields.h"
 #include "analysis/base/phrase.h"
 #include "analysis/plot/message_note.h"
+#include "analysis/record/message_fields.h"
 #include "analysis/runner/summary/remark.h"
 #include "analysis/runner/summary/trace_text.h"
 #include "scenarios/language/read/describe.h"

@@ -4,7 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "analysis/base/message_fields.h"
+#include "analysis/record/message_fields.h"
 
 static bool has_word(const char *name, const char *word)
 {

@@ -6,10 +6,10 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/base/failed_rounds.h"
 #include "analysis/base/json.h"
-#include "analysis/base/message_fields.h"
 #include "analysis/plot/timeline.h"
+#include "analysis/problems/failed_rounds.h"
+#include "analysis/record/message_fields.h"
 #include "analysis/runner/summary/fault_words.h"
 #include "analysis/runner/summary/remark.h"
 #include "analysis/runner/summary/steps.h"

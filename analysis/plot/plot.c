@@ -5,9 +5,9 @@
 #include <strings.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/colours.h"
 #include "analysis/compare/table.h"
 #include "analysis/plot/caveats.h"
+#include "analysis/plot/colours.h"
 #include "analysis/plot/gnuplot.h"
 #include "analysis/plot/names.h"
 #include "analysis/plot/panel.h"

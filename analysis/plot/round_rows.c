@@ -1,6 +1,6 @@
 /* The rows below the axis of a space-time diagram: split brain, failed rounds and storms. */
-#include "analysis/base/failed_rounds.h"
 #include "analysis/plot/drawing.h"
+#include "analysis/problems/failed_rounds.h"
 #include "sim/observe/split_brain.h"
 
 #define ROW 20

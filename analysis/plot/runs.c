@@ -6,8 +6,8 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
-#include "analysis/base/colours.h"
 #include "analysis/compare/contenders.h"
+#include "analysis/plot/colours.h"
 #include "analysis/store/read/figures.h"
 #include "analysis/store/read/runs.h"
 #include "analysis/store/stored_untested.h"

@@ -7,8 +7,8 @@
 #include <stdint.h>
 
 #include "analysis/base/phrase.h"
-#include "analysis/base/untested.h"
 #include "analysis/compare/groups.h"
+#include "analysis/problems/untested.h"
 #include "analysis/store/query.h"
 #include "scenarios/language/text/arena.h"
 

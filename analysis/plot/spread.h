@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_PLOT_SPREAD_H
 #define CONCLAVE_PLOT_SPREAD_H
 
-#include "analysis/base/colours.h"
+#include "analysis/plot/colours.h"
 #include "analysis/plot/plot.h"
 #include "analysis/plot/points.h"
 #include "analysis/plot/scale.h"

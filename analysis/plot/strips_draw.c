@@ -2,8 +2,8 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/base/colours.h"
 #include "analysis/base/text.h"
+#include "analysis/plot/colours.h"
 #include "analysis/plot/strips.h"
 #include "analysis/plot/ticks.h"
 

@@ -2,7 +2,7 @@
  * terms of candidates and leaders, so this plot repeats the run. */
 #include <math.h>
 
-#include "analysis/base/colours.h"
+#include "analysis/plot/colours.h"
 #include "analysis/plot/strips.h"
 
 struct node_terms {

@@ -5,10 +5,10 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/failed_rounds.h"
-#include "analysis/base/message_fields.h"
 #include "analysis/base/phrase.h"
 #include "analysis/explain/explain.h"
+#include "analysis/problems/failed_rounds.h"
+#include "analysis/record/message_fields.h"
 #include "analysis/runner/summary/steps.h"
 #include "analysis/runner/summary/trace_text.h"
 

@@ -11,7 +11,7 @@
 #include "analysis/base/phrase.h"
 #include "analysis/base/program_path.h"
 #include "analysis/base/status.h"
-#include "analysis/foreign/plugin/plugin.h"
+#include "analysis/plugin/plugin.h"
 #include "analysis/program/lab/build.h"
 #include "analysis/program/process/hosting.h"
 #include "analysis/program/process/quote.h"

@@ -5,11 +5,11 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/json.h"
-#include "analysis/base/labels.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
 #include "analysis/plot/plot.h"
 #include "analysis/program/server_file/shipped.h"
+#include "analysis/record/labels.h"
 #include "analysis/reference/measured.h"
 #include "analysis/reference/shipped_runs.h"
 #include "analysis/reference/systems.h"

@@ -4,9 +4,9 @@
 
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
-#include "analysis/logs/read/patterns.h"
-#include "analysis/logs/read/record.h"
-#include "analysis/logs/read/rules.h"
+#include "analysis/operate/logs/read/record.h"
+#include "analysis/operate/logs/read/rules.h"
+#include "analysis/patterns/patterns.h"
 #include "scenarios/language/systems/keys.h"
 
 /* ---- The lists ------------------------------------------------------------------------------- */

@@ -3,9 +3,9 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/base/labels.h"
 #include "analysis/compare/flaws.h"
 #include "analysis/compare/sample.h"
+#include "analysis/record/labels.h"
 #include "analysis/store/stored_untested.h"
 
 #define UNTESTED_SLACK 0.05 /* a variant with a few more untested runs is still comparable */

@@ -4,7 +4,7 @@
 
 #include "analysis/base/json.h"
 #include "analysis/compare/contenders.h"
-#include "analysis/harm/words.h"
+#include "analysis/problems/words.h"
 #include "analysis/report/report.h"
 
 static int by_seed(const void *seed, const void *run)

@@ -3,12 +3,12 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "analysis/base/colours.h"
 #include "analysis/base/json.h"
-#include "analysis/base/origins.h"
 #include "analysis/base/shell.h"
 #include "analysis/compare/contenders.h"
 #include "analysis/compare/verdict.h"
+#include "analysis/plot/colours.h"
+#include "analysis/record/origins.h"
 #include "analysis/store/read/events.h"
 #include "sim/assert.h"
 

@@ -11,7 +11,7 @@
 #include "analysis/base/grid.h"
 #include "analysis/compare/election_causes.h"
 #include "analysis/compare/overview.h"
-#include "analysis/harm/problem_table.h"
+#include "analysis/problems/problem_table.h"
 #include "analysis/store/read/runs.h"
 
 struct writer_time {

@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_RUN_RUN_H
 #define CONCLAVE_RUN_RUN_H
 
-#include "analysis/base/run_record.h"
+#include "analysis/record/run_record.h"
 #include "analysis/runner/load.h"
 #include "scenarios/language/text/arena.h"
 

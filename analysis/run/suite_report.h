@@ -7,7 +7,7 @@
 #include <stdio.h>
 
 #include "analysis/compare/objectives.h"
-#include "analysis/harm/problem_table.h"
+#include "analysis/problems/problem_table.h"
 #include "scenarios/language/text/arena.h"
 
 enum suite_outcome { SUITE_PASSED, SUITE_FAILED, SUITE_SKIPPED, SUITE_WRONG, SUITE_OUTCOME_COUNT };

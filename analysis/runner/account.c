@@ -8,8 +8,8 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
-#include "analysis/base/fault_target.h"
 #include "analysis/base/phrase.h"
+#include "analysis/record/fault_target.h"
 #include "analysis/store/read/events.h"
 #include "scenarios/language/read/describe.h"
 #include "sim/observe/properties.h"

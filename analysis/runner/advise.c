@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/base/mistake.h"
 #include "analysis/base/status.h"
 #include "analysis/base/text.h"
+#include "analysis/problems/mistake.h"
 #include "analysis/runner/trial.h"
 #include "scenarios/language/read/assumed.h"
 #include "scenarios/language/systems/translation.h"

@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "analysis/foreign/plugin/plugin.h"
+#include "analysis/plugin/plugin.h"
 #include "analysis/runner/repeat.h"
 #include "scenarios/language/read/describe.h"
 #include "sim/assert.h"

@@ -3,7 +3,7 @@
 #define CONCLAVE_RUNNER_FAULT_LOOP_H
 
 #include "analysis/base/failure.h"
-#include "analysis/base/run_record.h"
+#include "analysis/record/run_record.h"
 
 /* For worker_run(): remembers how this thread's run has ended. NULL is fine. */
 void fault_loop_note(const struct world *w);

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "analysis/base/origins.h"
+#include "analysis/record/origins.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/read/inherit.h"
 #include "scenarios/language/text/characters.h"

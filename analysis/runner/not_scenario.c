@@ -5,8 +5,8 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/shell.h"
-#include "analysis/import/import.h"
-#include "analysis/import/own_files.h"
+#include "analysis/operate/import/import.h"
+#include "analysis/runner/own_files.h"
 #include "scenarios/language/text/characters.h"
 
 /* Whether the text has this key, in block style or between braces. */

@@ -3,8 +3,8 @@
 #include <inttypes.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/base/origins.h"
 #include "analysis/base/shell.h"
+#include "analysis/record/origins.h"
 
 static void write_settings(FILE *out, const struct override *settings, unsigned count)
 {

@@ -7,10 +7,10 @@
 #endif
 
 #include "analysis/base/interrupt.h"
-#include "analysis/base/origins.h"
 #include "analysis/base/progress.h"
-#include "analysis/foreign/register.h"
-#include "analysis/harm/harms.h"
+#include "analysis/problems/harms.h"
+#include "analysis/program/foreign/register.h"
+#include "analysis/record/origins.h"
 #include "analysis/runner/assertion.h"
 #include "analysis/runner/fault_loop.h"
 #include "analysis/runner/summary/trace_text.h"

@@ -3,7 +3,7 @@
 #define CONCLAVE_RUNNER_RUN_ONE_H
 
 #include "analysis/base/failure.h"
-#include "analysis/base/run_record.h"
+#include "analysis/record/run_record.h"
 
 #define EVENTS_MAX_DEFAULT UINT64_C(1000000000)
 #define MEMORY_MAX_DEFAULT (UINT64_C(2) << 30)

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/base/origins.h"
+#include "analysis/record/origins.h"
 
 #define OUTAGES                                                                                    \
     "a leader now counts for as long as it reaches what its algorithm needs: a majority of the "   \

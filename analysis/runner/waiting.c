@@ -1,7 +1,7 @@
 #include "analysis/runner/waiting.h"
 
-#include "analysis/base/origins.h"
-#include "analysis/harm/harms.h"
+#include "analysis/problems/harms.h"
+#include "analysis/record/origins.h"
 #include "sim/cluster/times.h"
 #include "sim/observe/clients.h"
 

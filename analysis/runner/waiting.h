@@ -10,7 +10,7 @@
 #ifndef CONCLAVE_RUNNER_WAITING_H
 #define CONCLAVE_RUNNER_WAITING_H
 
-#include "analysis/base/run_record.h"
+#include "analysis/record/run_record.h"
 
 #define WAITING_EVENTS_MAX UINT64_C(5000000) /* after so many, the outlook stays unknown */
 

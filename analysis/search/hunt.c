@@ -11,7 +11,7 @@
 #include "analysis/base/phrase.h"
 #include "analysis/base/progress.h"
 #include "analysis/base/text.h"
-#include "analysis/base/untested.h"
+#include "analysis/problems/untested.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/repeat.h"
 

@@ -4,7 +4,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/json.h"
-#include "analysis/base/origins.h"
+#include "analysis/record/origins.h"
 #include "sim/guest.h"
 
 static void write_plugin(struct arena *arena, FILE *out, const struct algorithm *algorithm,

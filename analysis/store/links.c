@@ -1,6 +1,6 @@
 #include "analysis/store/links.h"
 
-#include "analysis/base/fault_target.h"
+#include "analysis/record/fault_target.h"
 
 #define CUTS (FAULT_CUTS | FAULT_HOLDS | FAULT_LOSES | FAULT_DELAYS)
 #define AT_ONCE (20 * MILLISECOND)

@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_STORE_LINKS_H
 #define CONCLAVE_STORE_LINKS_H
 
-#include "analysis/base/run_record.h"
+#include "analysis/record/run_record.h"
 
 /* These return the index of a fault's row plus 1, or 0. A record with causes knows the answer. For
  * other records, a fault must have the right effect, and must have come at the right time. What

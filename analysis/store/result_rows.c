@@ -2,9 +2,9 @@
 
 #include <stdlib.h>
 
-#include "analysis/base/fault_target.h"
-#include "analysis/base/nonvoters.h"
-#include "analysis/base/phrase_node.h"
+#include "analysis/record/fault_target.h"
+#include "analysis/record/nonvoters.h"
+#include "analysis/record/phrase_node.h"
 #include "analysis/store/links.h"
 #include "analysis/store/stored_harms.h"
 #include "analysis/store/stored_problems.h"

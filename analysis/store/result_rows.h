@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_STORE_RESULT_ROWS_H
 #define CONCLAVE_STORE_RESULT_ROWS_H
 
-#include "analysis/base/run_record.h"
+#include "analysis/record/run_record.h"
 #include "analysis/store/rows.h"
 
 /* Writes all tables except for `run` and `origin`. False: as in rows.h. */

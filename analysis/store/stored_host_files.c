@@ -4,7 +4,7 @@
 #include <sqlite3.h>
 #include <unistd.h>
 
-#include "analysis/base/host_files.h"
+#include "analysis/record/host_files.h"
 #include "analysis/store/rows.h"
 
 #define NAMED_MAX 10u

@@ -1,4 +1,4 @@
-/* Checksums of analysis/base/host_files.h, so that `replay` can name a file that has changed. The
+/* Checksums of analysis/record/host_files.h, so that `replay` can name a file that has changed. The
  * private table `conclave_host_file` exists only if a real server has run. It has each state of a
  * file that any run has seen. */
 #ifndef CONCLAVE_STORE_STORED_HOST_FILES_H

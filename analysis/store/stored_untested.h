@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_STORE_STORED_UNTESTED_H
 #define CONCLAVE_STORE_STORED_UNTESTED_H
 
-#include "analysis/base/untested.h"
+#include "analysis/problems/untested.h"
 #include "analysis/store/read/run_rows.h"
 #include "analysis/store/rows.h"
 

@@ -3,7 +3,7 @@
 #define CONCLAVE_STORE_WRITER_H
 
 #include "analysis/base/failure.h"
-#include "analysis/base/run_record.h"
+#include "analysis/record/run_record.h"
 #include "analysis/store/old_runs.h"
 #include "analysis/store/sweep_plan.h"
 

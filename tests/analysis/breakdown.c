@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "analysis/explain/prevention.h"
-#include "analysis/harm/harms.h"
+#include "analysis/problems/harms.h"
 #include "tests/analysis/finished.h"
 #include "tests/analysis/watched.h"
 

@@ -1,8 +1,8 @@
-#include "analysis/advice/testbed/budget.h"
+#include "analysis/operate/advice/testbed/budget.h"
 
 #include <criterion/criterion.h>
 
-#include "analysis/advice/testbed/testbed.h"
+#include "analysis/operate/advice/testbed/testbed.h"
 
 static bool spend_half(void *context, const struct testbed *testbed, size_t number,
                        struct failure *failure)

@@ -1,4 +1,4 @@
-#include "analysis/base/colours.h"
+#include "analysis/plot/colours.h"
 
 #include <criterion/criterion.h>
 #include <math.h>

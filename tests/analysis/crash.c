@@ -1,8 +1,8 @@
-#include "analysis/advice/testbed/crash.h"
+#include "analysis/operate/advice/testbed/crash.h"
 
 #include <criterion/criterion.h>
 
-#include "analysis/advice/testbed/tolerance.h"
+#include "analysis/operate/advice/testbed/tolerance.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/systems/system.h"
 #include "scenarios/language/text/units.h"

@@ -1,7 +1,7 @@
 #include <criterion/criterion.h>
 #include <math.h>
 
-#include "analysis/advice/fix/words.h"
+#include "analysis/operate/advice/fix/words.h"
 
 /* ---- The ruling alone ------------------------------------------------------------------------ */
 

@@ -1,10 +1,10 @@
-#include "analysis/harm/harms.h"
+#include "analysis/problems/harms.h"
 
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "analysis/base/origins.h"
-#include "analysis/harm/problems.h"
+#include "analysis/problems/problems.h"
+#include "analysis/record/origins.h"
 #include "sim/metrics.h"
 #include "tests/analysis/finished.h"
 

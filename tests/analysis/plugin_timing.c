@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/foreign/plugin/plugin.h"
+#include "analysis/plugin/plugin.h"
 #include "scenarios/language/read/catalog.h"
 
 /* `words` NULL: the rule is right. */

@@ -1,5 +1,5 @@
 /* The last runs of a cure decide whether the answer may print it. */
-#include "analysis/advice/fix/retest.h"
+#include "analysis/operate/advice/fix/retest.h"
 
 #include <criterion/criterion.h>
 

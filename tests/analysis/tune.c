@@ -1,7 +1,7 @@
 #include <criterion/criterion.h>
 #include <math.h>
 
-#include "analysis/advice/tune/search.h"
+#include "analysis/operate/tune/search.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/systems/translation.h"
 

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "analysis/import/import.h"
+#include "analysis/operate/import/import.h"
 #include "scenarios/language/samples/samples.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size);

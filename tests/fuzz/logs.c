@@ -2,7 +2,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "analysis/logs/output/output.h"
+#include "analysis/operate/logs/output/output.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size);
 

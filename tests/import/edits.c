@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "analysis/import/ways.h"
+#include "analysis/operate/import/ways.h"
 #include "tests/import/importing.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))

@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_TESTS_IMPORTING_H
 #define CONCLAVE_TESTS_IMPORTING_H
 
-#include "analysis/import/import.h"
+#include "analysis/operate/import/import.h"
 
 #define SAMPLE(name) "tests/import/samples/" name
 

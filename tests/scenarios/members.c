@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/base/member_words.h"
-#include "analysis/base/nonvoters.h"
+#include "analysis/record/member_words.h"
+#include "analysis/record/nonvoters.h"
 #include "tests/scenarios/running.h"
 
 static struct running r;

@@ -16,26 +16,24 @@ column_limit=100
 # How many statements may have four or more of `&&`, `||` and `?:`. These limits may only fall. Each
 # file counts for the first line whose path begins its own; an empty path takes all other files.
 chain_limits=(
-    'analysis/advice/:11'
-    'analysis/import/:11'
+    'analysis/operate/\(advice\|review\|survive\|tune\)/:11'
+    'analysis/operate/import/:11'
     'analysis/explain/:29'
     ':194'
 )
 # The folders of analysis/. Each includes only itself and the folders of the lines above it.
 layers=(
     'base'
-    'harm'
-    'store import foreign probe'
+    'record'
+    'problems'
+    'store plugin'
     'runner'
     'compare'
     'explain run'
-    'advice'
     'search'
     'plot'
     'playground'
     'report'
-    'logs'
-    'program'
     'reference'
     'cli'
 )
@@ -64,7 +62,7 @@ includes() {
 }
 
 mapfile -t pure < <(printf '%s\n' "${files[@]}" | grep -E '^(sim|algorithms)/')
-mapfile -t no_yaml < <(printf '%s\n' "${files[@]}" | grep -vE '^(scenarios/language/|analysis/import/yaml\.c)')
+mapfile -t no_yaml < <(printf '%s\n' "${files[@]}" | grep -vE '^(scenarios/language/|analysis/operate/import/yaml\.c)')
 mapfile -t no_sqlite < <(printf '%s\n' "${files[@]}" | grep -vE '^(analysis/store/|tests/analysis/store)')
 mapfile -t machines < <(printf '%s\n' "${pure[@]}" | grep -P '^algorithms/(?!textbook/)')
 
@@ -82,7 +80,7 @@ report "a textbook version shares no code with the models" < <(
     includes '[^>"]*' -r algorithms/textbook | grep -vE '"sim/(plugin|words)\.h"' || true)
 
 report "includes a folder that is not above its own in the layers of analysis" < <(
-    above=
+    above='patterns|operate|program|'
     for layer in "${layers[@]}"; do
         for folder in $layer; do
             includes 'analysis/[^>"]*' -r --include='*.[ch]' "analysis/$folder" \
@@ -93,11 +91,11 @@ report "includes a folder that is not above its own in the layers of analysis" <
 report "a step of logs includes a later step" < <(
     later='members|timeline|output'
     for step in read members timeline; do
-        includes "analysis/logs/($later)/[^>\"]*" -r --include='*.[ch]' "analysis/logs/$step"
+        includes "analysis/operate/logs/($later)/[^>\"]*" -r --include='*.[ch]' "analysis/operate/logs/$step"
         later=${later#*|}
     done)
 report "only the first step of logs knows observers" < <(
-    grep -rni observer analysis/logs/{members,timeline,output} || true)
+    grep -rni observer analysis/operate/logs/{members,timeline,output} || true)
 report "the libraries include nothing of analysis" < <(
     includes 'analysis/[^>"]*' -r --include='*.[ch]' sim algorithms scenarios)
 report "an include names its path from the top folder" < <(includes '[^>"]*\.\./[^>"]*' "${files[@]}")
@@ -174,7 +172,7 @@ registered() {
 }
 report "not in its registry" < <(
     registered sim/faults/registry.c fault sim/faults/*.c
-    registered analysis/cli/registry.c command analysis/cli/*.c
+    registered analysis/cli/registry.c command analysis/{,operate/}cli/*.c
     registered analysis/plot/plot.c plot analysis/plot/*.c
     registered algorithms/registry.c algorithm algorithms/*.c algorithms/*/*.c)
 
@@ -196,7 +194,7 @@ report "neither registered as an algorithm nor in algorithms/shared" < <(
         grep -qE "X\($name\)" algorithms/registry.c || printf '%s\n' "$path"
     done)
 report "no folder of the layout" < <(
-    find analysis -mindepth 1 -maxdepth 1 -type d -printf '%f\n' | grep -vxFf <(tr ' ' '\n' <<<"jobs manual ${layers[*]}") \
+    find analysis -mindepth 1 -maxdepth 1 -type d -printf '%f\n' | grep -vxFf <(tr ' ' '\n' <<<"jobs manual patterns operate program ${layers[*]}") \
         | sed 's|^|analysis/|' || true)
 
 bash tests/tidy/terms.sh . || failed=1

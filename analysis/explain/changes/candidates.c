@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/base/origins.h"
 #include "analysis/explain/changes/layouts.h"
 #include "analysis/explain/changes/suspects.h"
+#include "analysis/record/origins.h"
 #include "scenarios/language/systems/translation.h"
 #include "sim/cluster/times.h"
 

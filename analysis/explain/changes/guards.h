@@ -2,8 +2,8 @@
 #ifndef CONCLAVE_EXPLAIN_CHANGES_GUARDS_H
 #define CONCLAVE_EXPLAIN_CHANGES_GUARDS_H
 
-#include "analysis/base/observed.h"
 #include "analysis/explain/changes/remedies.h"
+#include "analysis/record/observed.h"
 
 enum fidelity {
     FIDELITY_FULL,

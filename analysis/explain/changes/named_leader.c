@@ -5,7 +5,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
-#include "analysis/base/untested.h"
+#include "analysis/problems/untested.h"
 #include "scenarios/language/systems/translation.h"
 
 #define SEPARATORS " ,:[]{}\"'"

@@ -3,7 +3,7 @@
 #ifndef CONCLAVE_EXPLAIN_CHANGES_NAMED_LEADER_H
 #define CONCLAVE_EXPLAIN_CHANGES_NAMED_LEADER_H
 
-#include "analysis/base/run_record.h"
+#include "analysis/record/run_record.h"
 #include "scenarios/language/text/arena.h"
 
 struct named_leader {

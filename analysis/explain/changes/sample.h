@@ -3,7 +3,7 @@
 #define CONCLAVE_EXPLAIN_CHANGES_SAMPLE_H
 
 #include "analysis/explain/changes/named_leader.h"
-#include "analysis/harm/problem_table.h"
+#include "analysis/problems/problem_table.h"
 #include "analysis/runner/batch.h"
 
 /* X(NAME, metric, unit, the two lines of its heading), in the order of the columns. */

@@ -1,10 +1,10 @@
 #include "analysis/explain/changes/table.h"
 
 #include "analysis/base/builder.h"
-#include "analysis/base/origins.h"
 #include "analysis/explain/changes/candidates.h"
 #include "analysis/explain/changes/guards.h"
 #include "analysis/explain/changes/judge.h"
+#include "analysis/record/origins.h"
 #include "sim/cluster/times.h"
 
 #define SEEDS_MAX 40u

@@ -6,7 +6,7 @@
 #include "analysis/base/build.h"
 #include "analysis/base/interrupt.h"
 #include "analysis/base/progress.h"
-#include "analysis/foreign/register.h"
+#include "analysis/program/foreign/register.h"
 #include "analysis/runner/assertion.h"
 #include "scenarios/language/read/catalog.h"
 

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/foreign/register.h"
 #include "analysis/playground/engine.h"
+#include "analysis/program/foreign/register.h"
 
 #define CALL(name) __attribute__((export_name(#name))) name
 

@@ -10,8 +10,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "analysis/base/host_files.h"
 #include "analysis/base/interrupt.h"
+#include "analysis/record/host_files.h"
 
 bool run_folder_make(struct bytes *path, struct failure *failure)
 {

@@ -16,7 +16,7 @@
 
 #include "analysis/base/interrupt.h"
 #include "analysis/base/progress.h"
-#include "analysis/logs/read/patterns.h"
+#include "analysis/patterns/patterns.h"
 #include "scenarios/language/text/limits.h"
 
 #define DESCRIPTORS 5 /* of a child: input, output, error, answers; of a launcher, the lifeline */

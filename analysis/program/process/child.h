@@ -8,7 +8,7 @@
 #include "analysis/base/failure.h"
 #include "analysis/program/protocol/bytes.h"
 
-struct span; /* of analysis/logs/read/patterns.h */
+struct span; /* of analysis/patterns/patterns.h */
 
 struct child {
     pid_t process, guard, group;                       /* 0: none */

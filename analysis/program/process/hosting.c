@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "analysis/base/interrupt.h"
-#include "analysis/base/phrase_node.h"
 #include "analysis/program/disk/folder.h"
 #include "analysis/program/disk/power.h"
 #include "analysis/program/process/core.h"
@@ -13,6 +12,7 @@
 #include "analysis/program/process/repetition.h"
 #include "analysis/program/protocol/reading.h"
 #include "analysis/program/server_file/server.h"
+#include "analysis/record/phrase_node.h"
 #include "sim/engine/node_rules.h"
 #include "sim/world.h"
 

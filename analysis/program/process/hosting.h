@@ -5,9 +5,6 @@
 #include <pthread.h>
 
 #include "analysis/base/json_span.h"
-#include "analysis/base/message_fields.h"
-#include "analysis/base/origins.h"
-#include "analysis/base/program_notes.h"
 #include "analysis/program/disk/unsynced.h"
 #include "analysis/program/process/child.h"
 #include "analysis/program/process/transcript.h"
@@ -15,6 +12,9 @@
 #include "analysis/program/server_file/addressing.h"
 #include "analysis/program/server_file/mishaps.h"
 #include "analysis/program/server_file/ports.h"
+#include "analysis/record/message_fields.h"
+#include "analysis/record/origins.h"
+#include "analysis/record/program_notes.h"
 #include "sim/engine/inspect.h"
 #include "sim/guest.h"
 

@@ -3,8 +3,8 @@
 #define CONCLAVE_PROGRAM_TRANSCRIPT_H
 
 #include "analysis/base/json_span.h"
-#include "analysis/base/program_notes.h"
 #include "analysis/program/protocol/bytes.h"
+#include "analysis/record/program_notes.h"
 #include "sim/engine/inspect.h"
 
 /* An event, without its text. */

@@ -5,9 +5,9 @@
 
 #include "algorithms/shared/guard.h"
 #include "algorithms/shared/needs.h"
-#include "analysis/base/message_fields.h"
 #include "analysis/program/protocol/reading.h"
 #include "analysis/program/store/store.h"
+#include "analysis/record/message_fields.h"
 #include "sim/observe/properties.h"
 #include "sim/scenario.h"
 

@@ -4,8 +4,8 @@
 
 #include "analysis/base/distinct.h"
 #include "analysis/base/failure.h"
-#include "analysis/base/message_fields.h"
 #include "analysis/program/protocol/bytes.h"
+#include "analysis/record/message_fields.h"
 #include "scenarios/language/text/limits.h"
 #include "sim/algorithm.h"
 #include "sim/words.h"

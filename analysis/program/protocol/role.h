@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_PROGRAM_ROLE_H
 #define CONCLAVE_PROGRAM_ROLE_H
 
-#include "analysis/foreign/announcer.h"
+#include "analysis/program/foreign/announcer.h"
 #include "analysis/program/process/hosting.h"
 
 /* What a member shows after an event. */

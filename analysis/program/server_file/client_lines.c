@@ -4,7 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "analysis/logs/read/patterns.h"
+#include "analysis/patterns/patterns.h"
 #include "analysis/program/server_file/mishaps.h"
 #include "analysis/program/server_file/output.h"
 #include "sim/observer.h"

@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_PROGRAM_LINES_H
 #define CONCLAVE_PROGRAM_LINES_H
 
-#include "analysis/logs/read/patterns.h"
+#include "analysis/patterns/patterns.h"
 
 struct line_patterns {
     struct line_pattern *list;

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "analysis/base/colour_code.h"
-#include "analysis/base/phrase_node.h"
 #include "analysis/base/status.h"
 #include "analysis/program/native/kernel_lines.h"
 #include "analysis/program/process/hosting.h"
@@ -14,6 +13,7 @@
 #include "analysis/program/server_file/causes.h"
 #include "analysis/program/server_file/resemblance.h"
 #include "analysis/program/server_file/server.h"
+#include "analysis/record/phrase_node.h"
 #include "sim/observer.h"
 #include "sim/workload/client.h"
 

@@ -1,10 +1,10 @@
 /* Watches the servers of one run for exits, gaps, busy loops, a `setup` that fails, and patterns
- * that match nothing. analysis/base/server_notes.h has the words. */
+ * that match nothing. analysis/problems/server_notes.h has the words. */
 #ifndef CONCLAVE_PROGRAM_MISHAPS_H
 #define CONCLAVE_PROGRAM_MISHAPS_H
 
 #include "analysis/base/json_span.h"
-#include "analysis/base/server_notes.h"
+#include "analysis/problems/server_notes.h"
 #include "analysis/program/protocol/bytes.h"
 #include "sim/time.h"
 

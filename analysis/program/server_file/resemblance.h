@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_PROGRAM_RESEMBLANCE_H
 #define CONCLAVE_PROGRAM_RESEMBLANCE_H
 
-#include "analysis/logs/read/patterns.h"
+#include "analysis/patterns/patterns.h"
 
 /* Whether the line has the literal words of the pattern in their order, and at least one of them in
  * another spelling or inflection: `stepped down` resembles "Stepping down". Case does not count.

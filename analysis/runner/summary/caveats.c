@@ -1,7 +1,7 @@
 #include "analysis/runner/summary/caveats.h"
 
 #include "analysis/base/phrase.h"
-#include "analysis/base/server_notes.h"
+#include "analysis/problems/server_notes.h"
 #include "sim/observe/properties.h"
 
 /* Writes the names of a set, as in "a, b and c". */

@@ -6,7 +6,7 @@
 #include <stdio.h>
 
 #include "analysis/base/json.h"
-#include "analysis/base/run_record.h"
+#include "analysis/record/run_record.h"
 
 /* Writes one paragraph for each caveat, each after an empty line; usually nothing. */
 void caveats_print(const struct run_record *record, FILE *out);

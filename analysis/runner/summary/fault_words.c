@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "analysis/base/fault_target.h"
+#include "analysis/record/fault_target.h"
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/text/wording.h"
 #include "sim/faults/schedule/chaos.h"

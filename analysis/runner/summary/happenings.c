@@ -4,10 +4,10 @@
 #include <stdlib.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/base/failed_rounds.h"
-#include "analysis/base/member_words.h"
 #include "analysis/base/phrase.h"
-#include "analysis/base/phrase_node.h"
+#include "analysis/problems/failed_rounds.h"
+#include "analysis/record/member_words.h"
+#include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/fault_words.h"
 #include "analysis/runner/summary/own_words.h"
 #include "analysis/runner/summary/steps.h"

@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include "analysis/base/run_record.h"
+#include "analysis/record/run_record.h"
 
 /* Prints the title in one line, and the cluster and the seeds in another one: "Raft, 5 nodes, 20
  * runs (seeds 1..20)". The second line gets no newline. */

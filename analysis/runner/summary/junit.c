@@ -2,7 +2,7 @@
 #include "analysis/base/junit.h"
 
 #include "analysis/base/builder.h"
-#include "analysis/base/untested.h"
+#include "analysis/problems/untested.h"
 #include "analysis/runner/summary/steps.h"
 #include "analysis/runner/summary/summary.h"
 

@@ -3,13 +3,13 @@
 #include <inttypes.h>
 
 #include "analysis/base/build.h"
-#include "analysis/base/fault_target.h"
 #include "analysis/base/json.h"
 #include "analysis/base/phrase.h"
-#include "analysis/base/phrase_node.h"
-#include "analysis/base/untested.h"
-#include "analysis/harm/problem_table.h"
-#include "analysis/harm/words.h"
+#include "analysis/problems/problem_table.h"
+#include "analysis/problems/untested.h"
+#include "analysis/problems/words.h"
+#include "analysis/record/fault_target.h"
+#include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/caveats.h"
 #include "analysis/runner/summary/steps.h"
 #include "analysis/runner/summary/summary.h"

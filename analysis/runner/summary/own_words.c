@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "analysis/base/origins.h"
+#include "analysis/record/origins.h"
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/systems/translation.h"
 #include "scenarios/language/text/wording.h"

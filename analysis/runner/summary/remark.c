@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/phrase.h"
-#include "analysis/base/phrase_node.h"
+#include "analysis/record/phrase_node.h"
 #include "scenarios/language/read/describe.h"
 
 struct sentence {

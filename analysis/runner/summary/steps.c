@@ -2,7 +2,7 @@
 
 #include <inttypes.h>
 
-#include "analysis/base/phrase_node.h"
+#include "analysis/record/phrase_node.h"
 #include "scenarios/language/read/condition.h"
 
 const char *steps_outcome_word(enum step_outcome outcome)

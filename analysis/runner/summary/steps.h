@@ -6,7 +6,7 @@
 
 #include "analysis/base/json.h"
 #include "analysis/base/palette.h"
-#include "analysis/base/run_record.h"
+#include "analysis/record/run_record.h"
 #include "sim/steps/step.h"
 
 /* "passed", "failed" or "not reached"; "unfinished" if a limit has ended the run. */

@@ -3,14 +3,14 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "analysis/base/client_words.h"
 #include "analysis/base/grid.h"
 #include "analysis/base/palette.h"
 #include "analysis/base/phrase.h"
-#include "analysis/base/phrase_node.h"
 #include "analysis/base/text.h"
-#include "analysis/base/untested.h"
-#include "analysis/harm/problem_table.h"
+#include "analysis/problems/client_words.h"
+#include "analysis/problems/problem_table.h"
+#include "analysis/problems/untested.h"
+#include "analysis/record/phrase_node.h"
 #include "analysis/runner/repeat.h"
 #include "analysis/runner/summary/caveats.h"
 #include "analysis/runner/summary/happenings.h"

@@ -5,7 +5,7 @@
 #include <stdio.h>
 
 #include "analysis/base/junit.h"
-#include "analysis/base/untested.h"
+#include "analysis/problems/untested.h"
 #include "analysis/runner/run_one.h"
 #include "analysis/runner/summary/endings.h"
 #include "scenarios/language/text/arena.h"

@@ -5,7 +5,7 @@
 #include <stdio.h>
 
 #include "analysis/base/palette.h"
-#include "analysis/base/run_record.h"
+#include "analysis/record/run_record.h"
 
 struct tally {
     uint64_t shown, failures; /* runs that passed, and runs that failed or are undecided */

@@ -2,9 +2,9 @@
 
 #include <inttypes.h>
 
-#include "analysis/base/member_words.h"
-#include "analysis/base/message_fields.h"
-#include "analysis/base/phrase_node.h"
+#include "analysis/record/member_words.h"
+#include "analysis/record/message_fields.h"
+#include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/remark.h"
 #include "scenarios/language/text/wording.h"
 #include "sim/observe/properties.h"

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/base/server_notes.h"
+#include "analysis/problems/server_notes.h"
 #include "analysis/runner/assertion.h"
 #include "analysis/runner/run_one.h"
 #include "analysis/search/fuzz/draft.h"

@@ -2,8 +2,8 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/interrupt.h"
-#include "analysis/base/origins.h"
-#include "analysis/base/server_notes.h"
+#include "analysis/problems/server_notes.h"
+#include "analysis/record/origins.h"
 #include "analysis/runner/assertion.h"
 #include "analysis/runner/batch.h"
 #include "analysis/search/fuzz/draft.h"

@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/base/phrase_node.h"
-#include "analysis/base/server_notes.h"
+#include "analysis/problems/server_notes.h"
+#include "analysis/record/phrase_node.h"
 #include "analysis/search/fuzz/draft.h"
 #include "analysis/search/shrink/sketch.h"
 

@@ -6,8 +6,8 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/json.h"
 #include "analysis/base/junit.h"
-#include "analysis/base/origins.h"
 #include "analysis/base/text.h"
+#include "analysis/record/origins.h"
 #include "sim/observe/properties.h"
 
 #define FAULTS_SHOWN 8u

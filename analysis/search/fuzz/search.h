@@ -3,7 +3,7 @@
 #ifndef CONCLAVE_SEARCH_FUZZ_SEARCH_H
 #define CONCLAVE_SEARCH_FUZZ_SEARCH_H
 
-#include "analysis/base/run_record.h"
+#include "analysis/record/run_record.h"
 #include "analysis/runner/assertion.h"
 #include "analysis/search/fuzz/strategy.h"
 

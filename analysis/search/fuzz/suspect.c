@@ -4,7 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "analysis/base/server_notes.h"
+#include "analysis/problems/server_notes.h"
 #include "sim/observe/properties.h"
 
 bool suspect_is(const struct suspect *s, const char *check)

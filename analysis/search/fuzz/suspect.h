@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_SEARCH_FUZZ_SUSPECT_H
 #define CONCLAVE_SEARCH_FUZZ_SUSPECT_H
 
-#include "analysis/base/run_record.h"
+#include "analysis/record/run_record.h"
 
 #define CHECK_ASSERTION "assertion"
 #define CHECK_EXIT "unexpected_exit"

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/base/origins.h"
+#include "analysis/record/origins.h"
 #include "analysis/search/shrink/sketch.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/read/reader.h"

@@ -4,11 +4,11 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/base/origins.h"
 #include "analysis/base/output.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
 #include "analysis/explain/problem_text.h"
+#include "analysis/record/origins.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/load.h"
 #include "analysis/runner/repeat.h"

@@ -3,7 +3,7 @@
 #ifndef CONCLAVE_SEARCH_SHRINK_FAILED_STEP_H
 #define CONCLAVE_SEARCH_SHRINK_FAILED_STEP_H
 
-#include "analysis/base/run_record.h"
+#include "analysis/record/run_record.h"
 #include "sim/steps/step.h"
 
 struct failed_step {

@@ -2,7 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/base/fault_target.h"
+#include "analysis/record/fault_target.h"
 #include "analysis/search/shrink/sketch.h"
 #include "sim/faults/schedule/chaos.h"
 

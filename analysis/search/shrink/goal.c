@@ -4,7 +4,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
-#include "analysis/base/phrase_node.h"
+#include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/steps.h"
 #include "sim/observe/properties.h"
 

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "analysis/harm/words.h"
+#include "analysis/problems/words.h"
 
 static const char *const metrics[FIGURE_TABLES]
     = {"downtime.mean",    "elections_per_hour", "availability", "effective_split_brain_time",

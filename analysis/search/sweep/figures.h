@@ -5,7 +5,7 @@
 
 #include "analysis/base/json.h"
 #include "analysis/compare/overview.h"
-#include "analysis/harm/problem_table.h"
+#include "analysis/problems/problem_table.h"
 #include "analysis/search/sweep/sweep.h"
 
 #define FIGURE_TABLES 6

@@ -1,5 +1,5 @@
 /* Runs the library of vote.h as an algorithm. This is the smallest complete adapter. */
-#include "analysis/foreign/announcer.h"
+#include "analysis/program/foreign/announcer.h"
 #include "sim/plugin.h"
 #include "vote.h"
 

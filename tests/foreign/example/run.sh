@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
-# run.sh BUILD: builds and runs the example library with the commands of analysis/foreign/README.md.
+# run.sh BUILD: builds and runs the example library with the commands of analysis/program/foreign/README.md.
 # Then it checks the example as any other algorithm.
 source "$(dirname "$0")/../../library"
 build=$(realpath "$1")
 cd "$root"
 
-awk '/^```bash$/ { inside = 1; next } /^```$/ { inside = 0 } inside' analysis/foreign/README.md |
+awk '/^```bash$/ { inside = 1; next } /^```$/ { inside = 0 } inside' analysis/program/foreign/README.md |
     sed "s|^cc |${CC:-cc} ${CONSUMER_FLAGS:-} -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Werror |
          s|-Ibuild/|-I$build/|; s|^build/|$build/|; s|vote\.so|$work/vote.so|; s|vote\.db|$work/vote.db|" >"$work/commands"
-grep -q 'conclave sweep swarm' "$work/commands" || fail "no commands in analysis/foreign/README.md"
-bash -euo pipefail "$work/commands" >"$work/said" 2>"$work/err" || fail "a command of analysis/foreign/README.md fails"
+grep -q 'conclave sweep swarm' "$work/commands" || fail "no commands in analysis/program/foreign/README.md"
+bash -euo pipefail "$work/commands" >"$work/said" 2>"$work/err" || fail "a command of analysis/program/foreign/README.md fails"
 grep -qF "Vote library (algorithm: vote)" "$work/said" || fail "it is not the example"
 [ "$(wc -l <tests/foreign/example/adapter.c)" -le 300 ] || fail "the page promises an adapter of at most 300 lines"
 
@@ -29,7 +29,7 @@ status=0
 sed '/node_persist(/d' tests/foreign/example/adapter.c >"$work/adapter.c"
 # shellcheck disable=SC2086
 ${CC:-cc} ${CONSUMER_FLAGS:-} -std=c17 -shared -fPIC -I. -I"$build/generated/headers" -Itests/foreign/example "$work/adapter.c" \
-    tests/foreign/example/vote.c analysis/foreign/announcer.c -o "$work/wrong.so"
+    tests/foreign/example/vote.c analysis/program/foreign/announcer.c -o "$work/wrong.so"
 "$conclave" sweep swarm --plugin "$work/wrong.so" --set algorithm=vote --seeds 1..100 --db "$work/wrong.db" --quiet \
     >"$work/said" 2>"$work/err" || status=$?
 [ $status = 1 ] || fail "status $status, not 1, without node_persist()"

@@ -1,4 +1,4 @@
-#include "analysis/foreign/disk_log.h"
+#include "analysis/program/foreign/disk_log.h"
 
 #include <criterion/criterion.h>
 

@@ -1,8 +1,8 @@
 /* Single servers of etcd's Raft library, without a network. */
 #include <criterion/criterion.h>
 
-#include "analysis/foreign/etcd_raft.h"
-#include "analysis/foreign/etcd_raft_server.h"
+#include "analysis/program/foreign/etcd_raft.h"
+#include "analysis/program/foreign/etcd_raft_server.h"
 #include "tests/algorithms/bench.h"
 
 #define TICK 0

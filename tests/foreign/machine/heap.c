@@ -1,4 +1,4 @@
-#include "analysis/foreign/heap.h"
+#include "analysis/program/foreign/heap.h"
 
 #include <criterion/criterion.h>
 #include <string.h>

@@ -1,8 +1,8 @@
 /* Single servers of the C Raft library, without a network. */
 #include <criterion/criterion.h>
 
-#include "analysis/foreign/libraft.h"
-#include "analysis/foreign/libraft_server.h"
+#include "analysis/program/foreign/libraft.h"
+#include "analysis/program/foreign/libraft_server.h"
 #include "tests/algorithms/bench.h"
 
 #define TICK 0

@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "analysis/foreign/etcd_raft.h"
+#include "analysis/program/foreign/etcd_raft.h"
 #include "scenarios/language/read/catalog.h"
 #include "sim/world.h"
 #include "tests/checks/thorough.h"

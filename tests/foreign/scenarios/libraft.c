@@ -1,7 +1,7 @@
 /* The C Raft library in whole scenarios. */
 #include <criterion/criterion.h>
 
-#include "analysis/foreign/libraft.h"
+#include "analysis/program/foreign/libraft.h"
 #include "scenarios/language/read/catalog.h"
 #include "tests/checks/thorough.h"
 #include "tests/foreign/scenarios/any_library.h"

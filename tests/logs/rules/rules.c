@@ -5,7 +5,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
-#include "analysis/logs/output/output.h"
+#include "analysis/operate/logs/output/output.h"
 
 #define FOLDER "tests/logs/rules/"
 

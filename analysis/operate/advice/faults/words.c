@@ -1,0 +1,257 @@
+#include "analysis/operate/advice/faults/words.h"
+
+#include <math.h>
+
+#include "analysis/record/phrase_node.h"
+#include "scenarios/language/text/wording.h"
+
+#define NAMED_MAX 4
+
+/* ---- Places ---------------------------------------------------------------------------------- */
+
+struct subject {
+    struct phrase name;
+    bool is_plural;
+};
+
+static struct subject subject_of_nodes(const struct scenario *s, uint64_t nodes)
+{
+    const uint32_t members = scenario_first_members(s);
+    const uint64_t all = members < 64 ? (UINT64_C(1) << members) - 1 : UINT64_MAX;
+    const int count = __builtin_popcountll(nodes);
+    struct phrase names = {""};
+    if (count > 1 && (nodes & all) == all)
+        return (struct subject){{"all members"}, true};
+    if (count == 0 || count > NAMED_MAX)
+        return (struct subject){{"some members"}, true};
+    for (; nodes != 0; nodes &= nodes - 1) {
+        const char *separator = (nodes & (nodes - 1)) == 0 ? " and " : ", ";
+        names = phrase_format("%s%s%s", names.text, *names.text == '\0' ? "" : separator,
+                              phrase_node(s, (node_id) __builtin_ctzll(nodes)).text);
+    }
+    return (struct subject){names, count > 1};
+}
+
+static struct subject subject_of(const struct scenario *s, const struct selector *selector)
+{
+    static const struct subject words[SELECTOR_ACTOR + 1]
+        = {[SELECTOR_LEADER] = {{"the leader"}, false},
+           [SELECTOR_FOLLOWER] = {{"a follower"}, false},
+           [SELECTOR_RANDOM] = {{"a member"}, false},
+           [SELECTOR_ACTOR] = {{"a member"}, false},
+           [SELECTOR_ALL] = {{"all members"}, true},
+           [SELECTOR_MAJORITY] = {{"a majority"}, false},
+           [SELECTOR_MINORITY] = {{"a minority"}, false},
+           [SELECTOR_STORE] = {{"the store"}, false},
+           [SELECTOR_STORE_LEADER] = {{"a node of the store"}, false}};
+    char worded[WORDING_TEXT_MAX];
+    uint64_t nodes = 0;
+    if (selector->count == 0)
+        return words[SELECTOR_ALL];
+    const struct selector_item *first = selector->items;
+    if (selector->count == 1 && first->kind == SELECTOR_REGION)
+        return (struct subject){phrase_format("region %s", s->regions[first->index].name), false};
+    if (selector->count == 1 && *words[first->kind].name.text != '\0')
+        return (struct subject){
+            phrase_format("%s", wording_text(worded, &s->wording, words[first->kind].name.text)),
+            words[first->kind].is_plural};
+    for (const struct selector_item *item = first; item < first + selector->count; item++) {
+        if (item->kind != SELECTOR_NODE || item->index >= 64)
+            return subject_of_nodes(s, 0);
+        nodes |= UINT64_C(1) << item->index;
+    }
+    return subject_of_nodes(s, nodes);
+}
+
+static struct subject victims_of(const struct scenario *s, const struct fault_group *h)
+{
+    if (h->is_spread || h->kind == GROUP_DISK)
+        return subject_of_nodes(s, h->named);
+    return subject_of(s, &h->from);
+}
+
+/* "the link of n1", "the link from n1 to n2", "the network" */
+static void write_links(FILE *out, const struct scenario *s, const struct fault_group *h)
+{
+    const bool is_of_one_node = __builtin_popcountll(h->common) == 1 && !h->is_one_way;
+    if (h->from.count == 0 || (h->is_spread && !is_of_one_node))
+        fputs("the network", out);
+    else if (is_of_one_node)
+        fprintf(out, "the link of %s", subject_of_nodes(s, h->common).name.text);
+    else if (!h->is_on_links)
+        fprintf(out, "the link of %s", victims_of(s, h).name.text);
+    else
+        fprintf(out, h->is_one_way ? "the link from %s to %s" : "the link between %s and %s",
+                subject_of(s, &h->from).name.text, subject_of(s, &h->to).name.text);
+}
+
+/* ---- What happens ---------------------------------------------------------------------------- */
+
+static uint32_t effects_of(const struct fault_group *h)
+{
+    return h->kind == GROUP_FAULT ? fault_kinds[h->fault->kind]->effects : 0;
+}
+
+static void write_loss(FILE *out, const struct scenario *s, const struct fault_group *h,
+                       double share)
+{
+    write_links(out, s, h);
+    fprintf(out, " loses %.*g %% of its packets", share < 0.995 ? 2 : 3, 100 * share);
+}
+
+static void write_delay(FILE *out, const struct scenario *s, const struct fault_group *h,
+                        double seconds)
+{
+    write_links(out, s, h);
+    fprintf(out, " delays messages by up to %s", ABOUT(seconds));
+}
+
+static void write_network_fault(FILE *out, const struct scenario *s, const struct fault_group *h)
+{
+    const struct fault_arguments *a = &h->fault->arguments;
+    if (effects_of(h) == FAULT_LOSES) {
+        write_loss(out, s, h, (double) a->rate / 4294967296.0);
+    } else if (effects_of(h) == FAULT_DELAYS) {
+        write_delay(out, s, h, (double) distribution_upper(&a->latency) / 1e9);
+    } else if (effects_of(h) == FAULT_HOLDS) {
+        write_links(out, s, h);
+        fputs(" holds messages back", out);
+    } else if (h->is_one_way) {
+        fprintf(out, "%smessages from %s do not reach %s", a->only.count > 0 ? "some " : "",
+                subject_of(s, &h->from).name.text, subject_of(s, &h->to).name.text);
+    } else if (h->is_on_links) {
+        write_links(out, s, h);
+        fputs(" is down", out);
+    } else if (h->from.count == 0) {
+        fputs("the network is partitioned", out);
+    } else {
+        const struct subject who = victims_of(s, h);
+        fprintf(out, "%s %s isolated%s", who.name.text, who.is_plural ? "are" : "is",
+                a->direction == DIRECTION_BOTH ? "" : " in one direction");
+    }
+}
+
+static void write_fault(FILE *out, const struct scenario *s, const struct fault_group *h)
+{
+    /* The first row that fits counts. */
+    static const struct {
+        uint32_t effects;
+        const char *before_one, *one, *before_many, *many;
+    } rows[] = {{FAULT_ERASES, "", "loses its data", "", "lose their data"},
+                {FAULT_CRASHES, "", "crashes", "", "crash"},
+                {FAULT_SHUTS_DOWN, "", "shuts down", "", "shut down"},
+                {FAULT_STALLS, "the disk of ", "stalls", "the disks of ", "stall"},
+                {FAULT_PAUSES, "", "pauses", "", "pause"},
+                {FAULT_SICKENS, "the health check of ", "fails", "the health checks of ", "fail"}};
+    const struct subject who = victims_of(s, h);
+    if (fault_group_is_death(h) && h->named != 0) {
+        fprintf(out, "%s %s down", who.name.text, who.is_plural ? "are" : "is");
+        return;
+    }
+    if ((effects_of(h) & (FAULT_CUTS | FAULT_HOLDS | FAULT_LOSES | FAULT_DELAYS)) != 0) {
+        write_network_fault(out, s, h);
+        return;
+    }
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
+        if ((effects_of(h) & rows[i].effects) != 0) {
+            fprintf(out, "%s%s %s", who.is_plural ? rows[i].before_many : rows[i].before_one,
+                    who.name.text, who.is_plural ? rows[i].many : rows[i].one);
+            return;
+        }
+    fprintf(out, "the fault `%s` hits %s", fault_kinds[h->fault->kind]->name, who.name.text);
+}
+
+static void write_times(FILE *out, const struct fault_group *h)
+{
+    const struct fault_spec *f = h->fault;
+    const bool has_one_length = h->entries == 1 && f->lasting.min == f->lasting.max;
+    const bool has_one_time = h->gap == 0 && h->entries == 1 && f->at.min == f->at.max;
+    /* The maximum of a distribution is not a typical length. */
+    const bool has_length = h->size > 0 && isfinite(h->size) && f->lengths == NULL;
+    if (has_length)
+        fprintf(out, " for %s%s", has_one_length ? "" : "up to ", phrase_seconds(h->size).text);
+    if (f->when != NULL)
+        fputs(" after the actions of its `when`", out);
+    else if (h->gap > 0)
+        fprintf(out, "%s about every %s", has_length ? "," : "", ABOUT(h->gap));
+    else if (has_one_time && isinf(h->size) && h->named != 0)
+        fprintf(out, " from %s on", phrase_time(f->at.min).text);
+    else if (has_one_time)
+        fprintf(out, has_length ? " (at %s)" : " at %s", phrase_time(f->at.min).text);
+    else if (h->entries > 1 && isfinite(h->size))
+        fprintf(out, " (%u times)", h->entries);
+}
+
+static void write_group(FILE *out, const struct scenario *s, const struct fault_group *h)
+{
+    const struct subject who = victims_of(s, h);
+    switch (h->kind) {
+    case GROUP_FAULT:
+        write_fault(out, s, h);
+        return;
+    case GROUP_CHAOS:
+        fputs("random faults hit the cluster", out);
+        return;
+    case GROUP_LOSS:
+        write_loss(out, s, h, h->size);
+        return;
+    case GROUP_LATENCY:
+        write_delay(out, s, h, h->size);
+        return;
+    case GROUP_DISK:
+        fprintf(out, who.is_plural ? "the disks of %s take" : "the disk of %s takes",
+                who.name.text);
+        fprintf(out, " up to %s for a sync", ABOUT(h->size));
+        return;
+    }
+    sim_unreachable();
+}
+
+static void write_repair(FILE *out, const struct scenario *s, const struct fault_group *h)
+{
+    const struct subject who = victims_of(s, h);
+    if (fault_group_is_death(h)) {
+        fprintf(out, "bring %s back", who.name.text);
+    } else if (h->kind == GROUP_DISK || effects_of(h) == FAULT_STALLS) {
+        fprintf(out, "repair the disk%s of %s", who.is_plural ? "s" : "", who.name.text);
+    } else if (effects_of(h) == FAULT_PAUSES) {
+        fprintf(out, "eliminate the pauses of %s", who.name.text);
+    } else {
+        fputs("repair ", out);
+        write_links(out, s, h);
+    }
+}
+
+/* ---- Lists ----------------------------------------------------------------------------------- */
+
+static void write_separator(FILE *out, unsigned bits, unsigned written)
+{
+    const unsigned rest = bits >> (written + 1);
+    if (rest != 0)
+        fputs((rest & (rest - 1)) == 0 ? ", and " : ", ", out);
+}
+
+void faults_write(FILE *out, const struct fault_groups *all, uint8_t bits, const struct scenario *s,
+                  bool with_times)
+{
+    for (unsigned i = 0; i < all->count; i++) {
+        if ((bits >> i & 1) == 0)
+            continue;
+        write_group(out, s, &all->list[i]);
+        if (with_times && all->list[i].kind == GROUP_FAULT)
+            write_times(out, &all->list[i]);
+        write_separator(out, bits, i);
+    }
+}
+
+void faults_write_repairs(FILE *out, const struct fault_groups *all, uint8_t bits,
+                          const struct scenario *s)
+{
+    for (unsigned i = 0; i < all->count; i++) {
+        if ((bits >> i & 1) == 0)
+            continue;
+        sim_assert(fault_group_is_defect(&all->list[i], s));
+        write_repair(out, s, &all->list[i]);
+        write_separator(out, bits, i);
+    }
+}

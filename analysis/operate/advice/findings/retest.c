@@ -1,0 +1,243 @@
+#include "analysis/operate/advice/findings/retest.h"
+
+#include "analysis/operate/advice/fix/measure.h"
+#include "analysis/operate/advice/fix/retest.h"
+
+#define SEARCHES_MAX 5u /* for one finding */
+#define USUAL_SIZE 5u   /* each further member mitigates some harm, so the advice needs a limit */
+
+/* ---- One fix --------------------------------------------------------------------------------- */
+
+static bool run_scenario(struct findings *f, const struct fix_changes *changes, struct retests *all,
+                         struct failure *failure)
+{
+    struct fix_search *search = &f->written;
+    struct fix *c;
+    if (!f->request.runs_scenario)
+        return true;
+    if (!search->is_measured) {
+        all->is_incomplete = true;
+        return true;
+    }
+    const enum retest_kind written = retest_kind_of(search, RETEST_WRITTEN);
+    if (!fix_with_changes(search, changes, &c, failure))
+        return false;
+    if (c == NULL) {
+        all->result = RETEST_ADDS_HARM;
+        return true;
+    }
+    all->planned = &c->retests[RETEST_PLANNED];
+    all->written = &c->retests[written];
+    return fix_retest(search, c, RETEST_PLANNED, failure)
+           && fix_retest(search, c, written, failure);
+}
+
+static bool run_cases(struct findings *f, const struct finding *one,
+                      const struct fix_changes *changes, struct retests *all,
+                      struct failure *failure)
+{
+    struct diagnostics wrong = {0};
+    struct scenario *s
+        = scenario_changed(f->request.scenario, changes->list, changes->count, &wrong);
+    const uint64_t kept = f->budget.kept;
+    diagnostics_clear(&wrong);
+    if (s == NULL)
+        return failure_set(failure, "out of memory");
+    f->budget.kept = 0;
+    const bool good = f->retry_cases(f->survey, one, s, &all->cases, failure);
+    f->budget.kept = kept;
+    scenario_free(s);
+    all->cases_before = &one->cases;
+    all->is_incomplete |= !good;
+    return budget_optional(&f->budget, PART_RETEST, good, failure);
+}
+
+/* Runs the failures of the finding. The cheap runs come first, because they can be decisive. */
+static bool run_own(struct findings *f, const struct finding *one, struct fix *c,
+                    struct retests *all, struct failure *failure)
+{
+    struct fix_search *search = one->search;
+    *all = (struct retests){.harm = search->problem,
+                            .is_normal = search->is_normal,
+                            .own = &c->retests[RETEST_PLANNED]};
+    all->must_remove = fix_grows(c) && scenario_first_members(f->request.scenario) >= USUAL_SIZE;
+    c->is_fix = true;
+    if (search->plan.as_year
+        && !budget_optional(&f->budget, PART_RETEST, fix_take_year(search, c, true, failure),
+                            failure))
+        return false;
+    if (!fix_retest(search, c, RETEST_PLANNED, failure))
+        return false;
+    all->result = retests_result(all);
+    if (one->cases.runs > 0 && all->harm == one->harm && !retests_refute(all)
+        && !run_cases(f, one, &c->changes, all, failure))
+        return false;
+    all->result = retests_result(all);
+    return true;
+}
+
+static bool add_scenario(struct findings *f, const struct fix_changes *changes, struct retests *all,
+                         struct failure *failure)
+{
+    if (retests_refute(all))
+        return true;
+    if (!run_scenario(f, changes, all, failure))
+        return false;
+    if (all->result != RETEST_ADDS_HARM)
+        all->result = retests_result(all);
+    return true;
+}
+
+bool findings_retest_fix(struct findings *f, const struct finding *one, struct fix *c,
+                         struct failure *failure)
+{
+    if (c->last.own != NULL)
+        return true;
+    progress_say(f->request.progress, "running the fix %.60s", c->changes.list[0].key);
+    return run_own(f, one, c, &c->last, failure) && add_scenario(f, &c->changes, &c->last, failure);
+}
+
+bool findings_retest_choice(struct findings *f, struct fix *c, enum harm_kind against,
+                            struct failure *failure)
+{
+    if (c->last.result != RETEST_NOT_ASKED)
+        return true;
+    c->last.harm = against;
+    return add_scenario(f, &c->changes, &c->last, failure);
+}
+
+/* ---- The fixes of a search ------------------------------------------------------------------- */
+
+static bool drop_failing(struct findings *f, const struct finding *one, struct failure *failure)
+{
+    struct fix_search *search = one->search;
+    unsigned kept = 0;
+    for (unsigned i = 0; i < search->count; i++) {
+        if (!findings_retest_fix(f, one, search->list[i], failure))
+            return false;
+        if (!retests_refute(&search->list[i]->last))
+            search->list[kept++] = search->list[i];
+    }
+    fix_search_truncate(search, kept);
+    /* `survive` does not print the note. */
+    if (search->note != NULL && f->request.runs_scenario
+        && !findings_retest_fix(f, one, search->note, failure))
+        return false;
+    if (search->note != NULL && retests_refute(&search->note->last))
+        search->note = NULL;
+    return true;
+}
+
+bool findings_retest_search(struct findings *f, const struct finding *one, struct failure *failure)
+{
+    struct fix_search *search = one->search;
+    for (unsigned round = 1; round < SEARCHES_MAX && search->count > 0; round++) {
+        if (!findings_retest_fix(f, one, search->list[0], failure))
+            return false;
+        if (!retests_refute(&search->list[0]->last))
+            break;
+        if (!fix_search_repeat(search, failure))
+            return false;
+    }
+    return drop_failing(f, one, failure);
+}
+
+/* ---- Together -------------------------------------------------------------------------------- */
+
+/* Whether runs have shown the finding's harm, and that its fix helps. */
+static bool is_fixed_in_runs(const struct finding *one)
+{
+    return one != NULL && one->goal.kind == GOAL_NONE && one->fix != NULL
+           && one->fix->last.own != NULL;
+}
+
+static bool run_finding(struct findings *f, const struct finding *one,
+                        const struct fix_changes *changes, struct retests *all,
+                        struct failure *failure)
+{
+    struct fix *c;
+    *all = (struct retests){.result = RETEST_HOLDS};
+    bool is_met = true;
+    if (one != NULL && one->goal.kind != GOAL_NONE
+        && !goal_is_met_by(one->search, &one->goal, changes, &is_met, failure))
+        return false;
+    if (!is_met)
+        all->result = RETEST_NO_HELP;
+    if (!is_fixed_in_runs(one))
+        return true;
+    if (!fix_with_changes(one->search, changes, &c, failure))
+        return false;
+    if (c == NULL)
+        all->result = RETEST_ADDS_HARM;
+    else if (c->last.own != NULL)
+        *all = c->last;
+    else
+        return run_own(f, one, c, all, failure);
+    return true;
+}
+
+bool advice_set_fixes(struct advice_set *set, struct findings *f, const struct finding *one,
+                      bool *helps, struct failure *failure)
+{
+    struct retests all;
+    /* The runs do not measure what the checklist asks for, such as --ride-out. */
+    const bool shows_in_runs = is_fixed_in_runs(one) && one->kind != FINDING_CHECKLIST;
+    *helps = false;
+    if (one->goal.kind == GOAL_NONE && !shows_in_runs)
+        return true;
+    if (!run_finding(f, one, &set->changes, &all, failure))
+        return false;
+    *helps = all.result == RETEST_HOLDS && (all.own == NULL || all.own->has_problem)
+             && set->count < ADVICE_FIXES_MAX;
+    if (*helps) {
+        set->fixed[set->count++] = one;
+        set->remains |= retests_remains(&all);
+    }
+    return true;
+}
+
+/* Adds what the failures of each finding show to *set. */
+static bool run_together(struct advice_set *set, struct findings *f, bool *fits,
+                         struct failure *failure)
+{
+    set->last = (struct retests){.harm = set->harm};
+    set->remains = 0;
+    for (unsigned i = 0; i < set->count && *fits; i++) {
+        const struct finding *one = set->fixed[i];
+        struct retests all;
+        if (!run_finding(f, one, &set->changes, &all, failure))
+            return false;
+        *fits = !retests_refute(&all);
+        set->last.is_incomplete |= all.result == RETEST_UNTRIED;
+        set->remains |= retests_remains(&all);
+    }
+    if (*fits && !add_scenario(f, &set->changes, &set->last, failure))
+        return false;
+    set->remains |= retests_remains(&set->last);
+    *fits = *fits && !retests_refute(&set->last);
+    return true;
+}
+
+bool advice_set_add(struct advice_set *set, struct findings *f, const struct finding *one,
+                    const struct fix *c, bool *fits, struct failure *failure)
+{
+    struct advice_set more = *set;
+    *fits = more.count < ADVICE_FIXES_MAX;
+    for (unsigned i = 0; i < c->changes.count; i++)
+        *fits = *fits && fix_changes_add(&more.changes, c->changes.list[i]);
+    if (!*fits)
+        return true;
+    more.fixed[more.count++] = one;
+    more.fix_count++;
+    if (set->count == 0 || c->last.harm < more.harm)
+        more.harm = c->last.harm;
+    if (set->count == 0) {
+        more.last = c->last;
+        more.remains = retests_remains(&c->last);
+    } else if (!run_together(&more, f, fits, failure)) {
+        return false;
+    }
+    if (*fits)
+        *set = more;
+    return true;
+}

@@ -1,0 +1,45 @@
+/* Finds settings for a finding that no run shows, such as a warning. They must meet a goal, and do
+ * the scenario no harm. */
+#ifndef CONCLAVE_ADVICE_FIX_GOAL_H
+#define CONCLAVE_ADVICE_FIX_GOAL_H
+
+#include "analysis/operate/advice/fix/search.h"
+#include "scenarios/language/advice/advice.h"
+
+struct fix_goal {
+    enum goal_kind {
+        GOAL_NONE,
+        GOAL_RANGE,   /* no timeout is above the sensible range */
+        GOAL_WARNING, /* `check` has no warning of this kind */
+        GOAL_RENEWAL  /* the leader survives one lost renewal */
+    } kind;
+    const struct advice_kind *warning;
+};
+
+/* The leader's heartbeat or lease renewal. */
+struct renewal {
+    double to_outlast;  /* the length of the hiccup that stands for one lost renewal */
+    double seconds;     /* between two; 0: not known */
+    bool is_lease;      /* else the leader sends heartbeats */
+    enum hiccup hiccup; /* the kind that drops renewals */
+};
+struct renewal renewal_of(const struct scenario *scenario);
+
+/* These functions return false if *failure says why. */
+
+/* Whether the defaults meet the goal. If the user has changed nothing, they do not. */
+bool goal_is_met_by_defaults(struct fix_search *search, const struct fix_goal *goal, bool *met,
+                             struct failure *failure);
+/* The same for any changes. If the budget ends, they count as meeting it. */
+bool goal_is_met_by(struct fix_search *search, const struct fix_goal *goal,
+                    const struct fix_changes *changes, bool *met, struct failure *failure);
+/* Tries the settings of a fix from any search of this cluster. If they meet the goal, *found
+ * becomes their candidate. Does nothing if *found is already set. */
+bool goal_try(struct fix_search *search, const struct fix_goal *goal, const struct fix *other,
+              struct fix **found, struct failure *failure);
+/* The same for the upper end of the range, the suspects, the remedies, longer timeouts, and other
+ * values of a setting that a warning names, in this order. */
+bool goal_search(struct fix_search *search, const struct fix_goal *goal, struct fix **found,
+                 struct failure *failure);
+
+#endif

@@ -1,0 +1,173 @@
+#include "analysis/operate/advice/fix/rollout.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "scenarios/language/systems/translation.h"
+#include "scenarios/language/text/units.h"
+
+struct writing {
+    const struct tune_space *space;
+    const struct fix *fix;
+    const struct yaml *change; /* of the system's file */
+};
+
+/* Puts the name and the value of a setting in the place of {name} and {value}. */
+static void write_each(const char *pattern, const char *name, const char *value, FILE *out)
+{
+    static const char name_word[] = "{name}", value_word[] = "{value}";
+    while (*pattern != '\0') {
+        if (strncmp(pattern, name_word, sizeof name_word - 1) == 0) {
+            fputs(name, out);
+            pattern += sizeof name_word - 1;
+        } else if (strncmp(pattern, value_word, sizeof value_word - 1) == 0) {
+            fputs(value, out);
+            pattern += sizeof value_word - 1;
+        } else {
+            fputc(*pattern++, out);
+        }
+    }
+}
+
+/* Limits whose default is a multiple of a setting that shrinks get their present values. */
+static void write_kept(const struct yaml *change, const struct tune_setting *s, const char *between,
+                       FILE *out)
+{
+    const struct yaml *kept = yaml_find(yaml_find(change, "keeps", NULL), s->name, NULL);
+    for (uint32_t i = 0; kept != NULL && kept->kind == YAML_MAP && i < kept->count; i++) {
+        const double factor = strtod(kept->entries[i].value->text, NULL);
+        char value[TUNE_VALUE_MAX];
+        (void) snprintf(value, sizeof value, "%.15g",
+                        factor * (double) s->present.min / (double) s->unit);
+        fputs(between, out);
+        write_each(yaml_text_or(change, "each", ""), kept->entries[i].key->text, value, out);
+    }
+}
+
+/* NULL if the setting stays, or if the step of a remedy changes it. */
+static const char *new_value(const struct writing *w, const struct tune_setting *s)
+{
+    const struct fix *c = w->fix;
+    const char *value = fix_changes_value(&c->changes, s->key);
+    for (unsigned i = 0; i < 2 && c->remedies[i] != NULL; i++)
+        if (c->remedies[i]->paste != NULL
+            && fix_changes_value(&c->remedies[i]->changes, s->key) != NULL)
+            return NULL;
+    return value != NULL && strcmp(value, s->written) != 0 ? value : NULL;
+}
+
+/* The system itself takes a size as a plain number of bytes. */
+static const char *for_system(const struct tune_setting *s, const char *value,
+                              char text[UNIT_TEXT_MAX])
+{
+    int64_t bytes;
+    const char *why;
+    if (!s->is_size || !read_size(value, strlen(value), &bytes, &why))
+        return value;
+    (void) snprintf(text, UNIT_TEXT_MAX, "%" PRId64, bytes);
+    return text;
+}
+
+static void write_lines(const struct writing *w, FILE *out)
+{
+    const char *begin = yaml_text_or(w->change, "begin", ""),
+               *end = yaml_text_or(w->change, "end", "");
+    const char *between = yaml_find(w->change, "one_line", NULL) != NULL ? " " : "\n";
+    bool first = *begin == '\0';
+    fputs(begin, out);
+    for (unsigned i = 0; i < w->space->setting_count; i++) {
+        const struct tune_setting *s = &w->space->settings[i];
+        if (new_value(w, s) == NULL)
+            continue;
+        fputs(first ? "" : between, out);
+        char bytes[UNIT_TEXT_MAX];
+        write_each(yaml_text_or(w->change, "each", ""), s->name,
+                   for_system(s, new_value(w, s), bytes), out);
+        if (s->kind == TUNE_UNITS && tune_steps(w->space, &w->fix->point, i) < 0)
+            write_kept(w->change, s, between, out);
+        first = false;
+    }
+    if (*end != '\0')
+        fprintf(out, "%s%s", between, end);
+}
+
+/* The text for all settings, or that of the first setting that changes; or NULL. */
+static const char *find_meanwhile(const struct writing *w)
+{
+    const struct yaml *texts = yaml_find(w->change, "meanwhile", NULL);
+    if (texts == NULL || texts->kind != YAML_MAP)
+        return texts != NULL ? texts->text : NULL;
+    for (unsigned i = 0; i < w->space->setting_count; i++) {
+        const struct yaml *own = yaml_find(texts, w->space->settings[i].name, NULL);
+        if (own != NULL && new_value(w, &w->space->settings[i]) != NULL)
+            return own->text;
+    }
+    return NULL;
+}
+
+static bool has_line(const struct writing *w, const char *key)
+{
+    for (unsigned i = 0; w->change != NULL && i < w->space->setting_count; i++)
+        if (strcmp(w->space->settings[i].key, key) == 0)
+            return true;
+    return false;
+}
+
+/* The file knows the syntax only for the settings that `tune` varies. Returns "" if that is all. */
+static const char *other_settings(const struct writing *w, const struct remedy *r,
+                                  struct arena *arena)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    for (unsigned i = 0, count = 0; r->how == NULL && i < r->changes.count; i++) {
+        const struct override *o = &r->changes.list[i];
+        if (fix_changes_value(&r->replaced, o->key) != NULL && !has_line(w, o->key))
+            fprintf(out, "%s `%s` to %s", count++ == 0 ? "set" : ", and", strchr(o->key, '.') + 1,
+                    o->value);
+    }
+    return builder_close(&b);
+}
+
+const char *rollout_restarts(const struct yaml *change, struct arena *arena)
+{
+    if (*yaml_text_or(change, "wait_for", "") == '\0')
+        return yaml_text_or(change, "then", "");
+    return builder_format(arena, "%s. Before the next one, wait until `%s` %s",
+                          yaml_text_or(change, "then", ""), yaml_text_or(change, "wait_for", ""),
+                          yaml_text_or(change, "until", ""));
+}
+
+struct rollout rollout_of(const struct fix_search *search, const struct fix *fix,
+                          struct arena *arena)
+{
+    const struct yaml *system = system_file_of(search->request.scenario);
+    const struct writing w = {&search->space, fix, yaml_find(system, "change", NULL)};
+    struct rollout rollout = {.count = 0};
+    bool any = false;
+    for (unsigned i = 0; i < 2 && fix->remedies[i] != NULL && system != NULL; i++) {
+        const struct remedy *r = fix->remedies[i];
+        const char *where = r->how != NULL ? r->how : other_settings(&w, r, arena);
+        if (*where != '\0')
+            rollout.steps[rollout.count++] = (struct rollout_step){where, .lines = r->paste};
+    }
+    for (unsigned i = 0; i < w.space->setting_count; i++)
+        any |= new_value(&w, &w.space->settings[i]) != NULL;
+    if (w.change == NULL || !any)
+        return rollout;
+    const char *then = rollout_restarts(w.change, arena);
+    const char *where = builder_format(arena, "%s%s%s", yaml_text_or(w.change, "where", ""),
+                                       *then != '\0' ? ", then " : "", then);
+    struct builder b;
+    write_lines(&w, builder_open(&b, arena));
+    rollout.steps[rollout.count++]
+        = (struct rollout_step){where, builder_close(&b), find_meanwhile(&w)};
+    return rollout;
+}
+
+void rollout_write_step(FILE *out, const struct rollout_step *step)
+{
+    fprintf(out, step->lines != NULL ? "Make the change %s:" : "To make the change, %s.",
+            step->where);
+}

@@ -1,0 +1,200 @@
+#include "analysis/operate/advice/fix/runs.h"
+
+#include <math.h>
+
+#include "analysis/operate/advice/fix/measure.h"
+
+#define PROBE_SHARES 2u /* of the limit of a run; the other settings may need more events */
+
+/* ---- Runs ------------------------------------------------------------------------------------ */
+
+/* Leader changes before the first fault are part of the start. */
+static struct harms harms_after_start(const struct run_record *record, sim_ns from)
+{
+    const struct harms all = harms_of(record, 0);
+    struct harms later = harms_of(record, from);
+    later.of[HARM_BROKEN_PROMISE] = all.of[HARM_BROKEN_PROMISE];
+    if (record->result.harmless.time > 0) /* such outages have no times */
+        later.of[HARM_OUTAGE] = all.of[HARM_OUTAGE];
+    return later;
+}
+
+static bool collect(void *context, const struct run_record *record)
+{
+    struct fix_runs *all = context;
+    const struct run_result *r = &record->result;
+    const struct scenario *s = record->scenario;
+    struct fix_run *run = &all->runs[all->count++];
+    sim_ns first = r->fault_count > 0 ? r->faults[0].begin : r->ended_at;
+    const sim_ns started = first < all->settled ? first : all->settled;
+    const sim_ns from = all->setup > started ? all->setup : started;
+    *run = (struct fix_run){harms_after_start(record, from), NODE_NONE,
+                            .faults = r->fault_count,        .harmless = r->harmless.count,
+                            .measured = r->ended_at - from,  .overlap = restart_overlap_of(record)};
+    const uint64_t changes = run->harms.of[HARM_LEADER_CHANGES].count;
+    const uint32_t expected = expected_leader_changes(record, all->longest_timeout);
+    run->spurious = changes > expected ? (uint32_t) (changes - expected) : 0;
+    for (uint32_t i = 0; i < r->leadership_count && r->leaderships[i].begin <= first; i++)
+        run->leader = r->leaderships[i].node;
+    first = r->ended_at;
+    for (uint32_t i = r->fault_count; i-- > 0;)
+        if (r->faults[i].spec < s->fault_count + s->chaos.faults)
+            first = r->faults[i].begin;
+    if (r->fault_count > 0 && r->faults[r->fault_count - 1].end >= r->ended_at)
+        run->open_for = r->ended_at - r->faults[r->fault_count - 1].begin;
+    run->late = r->outage_count > 0 && (r->outages[0].open || r->outages[0].end > first);
+    for (uint32_t i = 0; i < s->expectation_count && i < 64; i++)
+        if (!s->expectations[i].sometimes && record->expectations[i].truth == TRUTH_FALSE)
+            run->failed |= UINT64_C(1) << i;
+    if (!run_record_is_complete(record))
+        all->cut_at = r->ended_at;
+    return true;
+}
+
+bool fix_run_seeds(struct fix_search *search, const struct scenario *s, struct fix_runs *all,
+                   unsigned count, uint64_t budget, bool is_probe, struct failure *failure)
+{
+    const struct fix_request *r = &search->request;
+    const struct testbed *start = &search->present->testbed;
+    const double slower = (double) times_timeout(s) / (double) start->timeout;
+    const sim_ns calm = 0; /* selects the default */
+    if (count <= all->count)
+        return true;
+    struct batch batch
+        = {s,
+           {(r->seed != 0 ? r->seed : s->seed) + all->skipped + all->count, count - all->count},
+           .jobs = r->jobs,
+           .events_max = is_probe ? budget_events_max(search->budget) / PROBE_SHARES : 0,
+           .budget = budget,
+           .finds_outlooks = r->subject != SUBJECT_TRIAL,
+           .calm = r->subject == SUBJECT_TRIAL ? &calm : NULL};
+    all->settled = (sim_ns) fmin(2 * slower * (double) start->settled, (double) s->duration / 2);
+    /* In a short scenario, the start can take more than half of the run. */
+    if (slower == 1 && all->settled < start->settled)
+        all->settled = start->settled;
+    all->setup
+        = (sim_ns) ((double) r->setup * (double) s->duration / (double) r->scenario->duration);
+    all->longest_timeout = (sim_ns) (search->range.longest * search->range.standard);
+    const bool good = budget_run(search->budget, &batch, collect, all, failure);
+    search->events += batch.events;
+    search->runs += batch.runs;
+    return good;
+}
+
+/* ---- Impacts --------------------------------------------------------------------------------- */
+
+static bool led_before(const struct fix_search *search, node_id leader)
+{
+    const struct fix_sample *present = &search->present->samples[LOAD_WORSE];
+    for (unsigned i = 0; i < present->count; i++)
+        if (present->runs[i].leader == leader)
+            return true;
+    return false;
+}
+
+bool fix_moves_leader(const struct fix_search *search, const struct fix *c)
+{
+    for (node_id id = 0; id < search->present->scenario->nodes && id < c->scenario->nodes; id++)
+        if (c->scenario->priorities[id] != search->present->scenario->priorities[id])
+            return true;
+    return false;
+}
+
+/* A timeout that has not expired at the end of the run has only postponed the failover. With many
+ * faults, the last one does not matter. */
+static bool outlasts(const struct fix *c, const struct fix_run *run)
+{
+    return run->faults < FIX_EVIDENCE && run->open_for > 0
+           && run->open_for < 2 * times_timeout(c->scenario);
+}
+
+static void fill_impact(const struct fix_search *search, const struct harms *h,
+                        struct impact *impact)
+{
+    const double runs = (double) h->runs;
+    const struct harm *lost = &h->of[HARM_LOST_WRITES];
+    /* Without majority writes, any failover can lose the one write that is in flight. */
+    const bool in_flight = lost->by_design && 2 * lost->runs < h->runs
+                           && lost->longest < 1.5
+                                                  * (double) (search->plan.interval > 0
+                                                                  ? search->plan.interval
+                                                                  : search->other_plan.interval)
+                                                  / 1e9;
+    impact->of[HARM_BROKEN_PROMISE] = (double) h->of[HARM_BROKEN_PROMISE].runs / runs;
+    impact->of[HARM_STAYS_DOWN] = (double) h->of[HARM_STAYS_DOWN].runs / runs;
+    impact->of[HARM_TWO_WRITERS] = h->of[HARM_TWO_WRITERS].seconds / runs;
+    impact->of[HARM_LOST_WRITES] = in_flight ? 0 : lost->seconds / runs;
+    impact->of[HARM_OUTAGE] = harms_time_down(h) / runs;
+    impact->of[HARM_LEADER_CHANGES] = (double) h->of[HARM_LEADER_CHANGES].count / runs;
+    impact->reelects = h->of[HARM_LEADER_CHANGES].same_leader > 0;
+}
+
+static struct harms sum_up(const struct fix_search *search, const struct fix *c,
+                           const struct fix_run *runs, unsigned count, bool moves,
+                           struct impact *impact)
+{
+    struct harms sum = {0};
+    double late = 0, spurious = 0, longest = 0, overlaps = 0, measured = 0;
+    impact->failed = 0;
+    for (const struct fix_run *run = runs; run < runs + count; run++) {
+        if (moves && !led_before(search, run->leader))
+            continue;
+        harms_add(&sum, &run->harms);
+        late += run->late || (c->waits && outlasts(c, run));
+        spurious += run->spurious;
+        longest += fmax(run->harms.of[HARM_OUTAGE].longest, run->harms.of[HARM_OUTAGE].remaining);
+        overlaps += run->overlap.at > 0;
+        measured += (double) run->measured / 1e9;
+        impact->failed |= run->failed;
+    }
+    impact->late = sum.runs > 0 ? late / (double) sum.runs : INFINITY;
+    impact->timeout = (double) times_timeout(c->scenario) / 1e9;
+    if (sum.runs == 0)
+        return sum;
+    impact->spurious = spurious / (double) sum.runs;
+    impact->longest = longest / (double) sum.runs;
+    impact->overlaps = overlaps / (double) sum.runs;
+    fill_impact(search, &sum, impact);
+    impact->down = measured > 0 ? harms_time_down(&sum) / measured : 0;
+    impact->is_unstable = harms_are_restless(&sum);
+    return sum;
+}
+
+struct harms fix_sum_runs(const struct fix_search *search, const struct fix *c,
+                          const struct fix_run *runs, unsigned count, struct impact *impact)
+{
+    return sum_up(search, c, runs, count, fix_moves_leader(search, c), impact);
+}
+
+struct harms fix_sum_all_runs(const struct fix_search *search, const struct fix *c,
+                              const struct fix_runs *all, struct impact *impact)
+{
+    return sum_up(search, c, all->runs, all->count, false, impact);
+}
+
+/* Harms that the caller did not ask about count only if they get worse. A harm that the system
+ * accepts by design does not count against defaults that remove a worse one. */
+struct evaluation fix_evaluate_runs(const struct fix_search *search, const struct fix *c,
+                                    const struct harms *harms, struct impact before,
+                                    struct impact after, const struct weights *weights)
+{
+    const bool restores = fix_causes(c) != NULL;
+    for (unsigned kind = 0; kind < HARM_OUTAGE; kind++) {
+        if (restores && kind > search->problem && harms->of[kind].by_design)
+            before.of[kind] = after.of[kind] = 0;
+        if (weights->only != 0 && (weights->only & HARM_BIT(kind)) == 0
+            && after.of[kind] <= CLEARLY_WORSE * before.of[kind])
+            before.of[kind] = after.of[kind] = 0;
+    }
+    if (!fix_compares_failovers(search)) {
+        before.crash = after.crash;
+        before.stays_unhealthy = after.stays_unhealthy;
+    }
+    /* A value that removes a warning corrects a misconfiguration, even if it waits longer. */
+    const bool corrects = c->remedies[0] != NULL && c->remedies[0]->kind == REMEDY_WARNED;
+    struct evaluation v
+        = fix_evaluate(&before, &after, weights, c->waits && !weights->is_trial && !corrects);
+    if (v.rating == RATING_FIX && fix_allows_split_brain(search, c))
+        v.rating = RATING_TRADE_OFF;
+    return v;
+}

@@ -1,0 +1,53 @@
+/* Runs a scenario for a search, and sums the runs up. */
+#ifndef CONCLAVE_ADVICE_FIX_RUNS_H
+#define CONCLAVE_ADVICE_FIX_RUNS_H
+
+#include "analysis/operate/advice/fix/search.h"
+
+#define CLEARLY_WORSE 1.5
+
+struct fix_run {
+    struct harms harms;
+    node_id leader; /* when the first fault begins */
+    bool late;
+    uint64_t failed;
+    uint32_t faults;
+    uint32_t spurious; /* leader changes */
+    uint64_t harmless; /* hiccups that have no rows */
+    struct restart_overlap overlap;
+    sim_ns measured; /* the time after the start, which `harms` cover */
+    sim_ns open_for; /* the last fault still lasts at the end, and began so long before; or 0 */
+};
+
+/* The caller provides the room for the runs, and may skip seeds. The rest is zero at first. */
+struct fix_runs {
+    struct fix_run *runs;
+    unsigned count;
+    uint64_t skipped;       /* this many seeds after the search's first one */
+    sim_ns longest_timeout; /* of the sensible range */
+    sim_ns settled;         /* the start is over */
+    sim_ns setup;           /* of a trial */
+    sim_ns cut_at;          /* above 0: a run had too many events */
+};
+
+/* Adds runs until there are `count`, or until they have taken `budget` events. The first run of a
+ * plan is a probe: it may end early, and shows how long the others can be. False: *failure says
+ * why. */
+bool fix_run_seeds(struct fix_search *search, const struct scenario *s, struct fix_runs *all,
+                   unsigned count, uint64_t budget, bool is_probe, struct failure *failure);
+
+/* Whether the candidate has other priorities than the present settings. */
+bool fix_moves_leader(const struct fix_search *search, const struct fix *c);
+/* Leaves the failover values unchanged. A run does not count if other priorities gave it a leader
+ * that the present settings never had, because the faults may miss that one. */
+struct harms fix_sum_runs(const struct fix_search *search, const struct fix *c,
+                          const struct fix_run *runs, unsigned count, struct impact *impact);
+/* The same, but each run counts. */
+struct harms fix_sum_all_runs(const struct fix_search *search, const struct fix *c,
+                              const struct fix_runs *all, struct impact *impact);
+/* fix_evaluate() for a candidate whose runs had these harms. */
+struct evaluation fix_evaluate_runs(const struct fix_search *search, const struct fix *c,
+                                    const struct harms *harms, struct impact before,
+                                    struct impact after, const struct weights *weights);
+
+#endif

@@ -1,0 +1,41 @@
+/* Puts the result of fix_search_run() into sentences and JSON, in the system's own words. */
+#ifndef CONCLAVE_ADVICE_FIX_WORDS_H
+#define CONCLAVE_ADVICE_FIX_WORDS_H
+
+#include "analysis/base/json.h"
+#include "analysis/operate/advice/faults/words.h"
+#include "analysis/operate/advice/fix/search.h"
+
+/* Writes the list "cures", whose entries have "settings", "removes", "cost" and "source". A lack of
+ * memory shows in search->arena. */
+void fix_search_write_json(struct json *j, struct fix_search *search);
+
+/* ---- The parts, without a capital and a full stop */
+
+/* "nopreempt true", "equal priorities and ttl 60" */
+void fix_write_name(FILE *out, const struct fix *c);
+/* "1 master change instead of 8", "no lost writes" */
+void fix_write_effect(FILE *out, const struct fix_search *search, const struct fix *c);
+/* Whether the search's runs have clients, so that HARM_OUTAGE is the time without writes. */
+bool fix_counts_writes(const struct fix_search *search);
+/* "downtime grows from 9.9 s to 18 s"; or "" */
+struct phrase fix_longer_wait(const struct fix_search *search, const struct fix *c);
+/* `before` and its drawbacks, such as "it needs version 3.0 or later"; or nothing. */
+void fix_write_cost(FILE *out, const char *before, const struct fix_search *search,
+                    const struct fix *c);
+/* Adds an object to an open list. */
+void fix_write_json(struct json *j, struct fix_search *search, const struct fix *c);
+
+/* HARM_BIT() of each harm whose value the effect or the cost names. */
+uint32_t fix_harms_reported(const struct fix_search *search, const struct fix *c);
+/* The impact in its retest, or else in the search. */
+const struct impact *fix_impact(const struct fix_search *search, const struct fix *c);
+/* Writes the list "remains", and "tried". */
+void fix_write_json_remains(struct json *j, uint32_t remains, enum retest_result result);
+
+/* "8 min a day", or "20 min a year". */
+struct phrase fix_time_a_year(double seconds);
+/* A number with two digits. */
+struct phrase fix_number(double number);
+
+#endif

@@ -1,0 +1,59 @@
+/* Measures the outage after a crash of the leader's machine, for all commands. The machine's
+ * processes crash at a random phase of the timers, with each possible leader in turn. A light
+ * workload with the scenario's write concern runs, so an outage is a time without writes. */
+#ifndef CONCLAVE_ADVICE_TESTBED_CRASH_H
+#define CONCLAVE_ADVICE_TESTBED_CRASH_H
+
+#include "analysis/base/json.h"
+#include "analysis/base/phrase.h"
+#include "analysis/operate/advice/testbed/starts.h"
+
+/* Sample sizes after a plain start. Each member that rarely or never wins it adds a few trials. */
+#define CRASHES_FULL 300u /* for values that users see */
+#define CRASHES_QUICK 40u /* to compare candidates; a prefix of the full sample */
+
+/* All zero: not measured. */
+struct crash {
+    struct harms harms; /* of all crashes; `runs` is their number */
+    /* In seconds. Both are INFINITY if the cluster stays down after any of the crashes, or never
+     * has a leader to lose. */
+    double median; /* the median outage */
+    double bound; /* the longest outage plus one write interval; with CRASHES_FULL, it bounds p99 */
+    /* The first crash after which the cluster stayed down; see crash_fatal_trial(). */
+    struct trial_result fatal;
+    char fatal_setup[SETUP_TEXT_MAX];
+};
+
+/* These functions return false if *failure says why. */
+
+bool crash_measure(const struct testbed *testbed, unsigned crashes, struct crash *crash,
+                   struct failure *failure);
+
+/* The same for a caller that has the starts, and wants to see each crash. */
+struct crash_sample {
+    const struct starts *starts;
+    struct seeds seeds;                  /* of plain starts */
+    const struct requirements *required; /* or NULL */
+    struct arena *arena;
+    /* Results. The trials have no `failure`: it is the loss of the machine of their `leader`. */
+    struct trial_result *results;
+    size_t count;
+};
+bool crash_measure_sample(const struct testbed *testbed, struct crash_sample *sample,
+                          struct crash *crash, struct failure *failure);
+
+/* Whether the sample is large enough for `bound` to be an upper bound of p99. */
+bool crash_has_p99(const struct crash *crash);
+bool crash_is_known(const struct crash *crash);
+/* A trial that shows HARM_STAYS_DOWN, which the crashes must have. It borrows *crash and *loss. */
+struct trial crash_fatal_trial(const struct crash *crash, const struct scenario *scenario,
+                               struct failure_case *loss);
+bool crash_stays_down(const struct crash *crash);
+/* "p50 1.2 s, at most 3.3 s in 300 trials", or "the cluster stays down". */
+struct phrase crash_phrase(const struct crash *crash);
+/* Writes the key "crash": {"p50", "p99"}, or null if the cluster stays down. Both values are null
+ * if they are not known. */
+void crash_write_json(struct json *j, const struct crash *crash);
+int seconds_ascending(const void *a, const void *b); /* for qsort() of doubles */
+
+#endif

@@ -1,0 +1,207 @@
+#include "analysis/operate/advice/testbed/testbed.h"
+
+#include <stdlib.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/compare/evidence.h"
+#include "analysis/operate/advice/testbed/cases.h"
+#include "analysis/operate/advice/testbed/writes.h"
+#include "scenarios/language/language.h"
+
+#define FIRST_SEEDS 4u
+#define START_TIMEOUTS 8
+#define START_TIMEOUTS_MAX 512
+#define REACTION_TIMEOUTS 2
+#define WRITES_PER_TIMEOUT 32
+#define TASK_SHARES 4u  /* a task may use 1/4 of the remaining budget */
+#define THREADS_FROM 8u /* fewer runs do not justify starting threads */
+
+#define KEY(name, key, words) key,
+#define WORDS(name, key, words) words,
+const char *const hiccup_keys[] = {HICCUPS(KEY)}, *const hiccup_words[] = {HICCUPS(WORDS)};
+
+/* ---- Runs ------------------------------------------------------------------------------------ */
+
+bool testbed_run(struct testbed *testbed, const struct experiment *experiment, struct seeds seeds,
+                 run_visitor *visit, void *context, struct failure *failure)
+{
+    struct scenario *s = testbed->scenario;
+    s->faults = experiment->faults;
+    s->fault_count = experiment->fault_count;
+    s->hiccup_count = 0;
+    s->duration = experiment->duration;
+    s->settle = experiment->as_written ? testbed->source->settle : 0;
+    s->chaos = experiment->as_written ? testbed->source->chaos : (struct chaos){0};
+    const sim_ns own = testbed->source->workload.interval, light = testbed->interval;
+    const bool thins
+        = own < light && !experiment->full_load && s->workload.kind == WORKLOAD_OPERATIONS;
+    s->workload.interval = (own == 0 ? experiment->writes : thins) ? light : own;
+    struct batch batch = {s, seeds, .jobs = seeds.count >= THREADS_FROM ? testbed->jobs : 1};
+    const bool good = budget_run(testbed->budget, &batch, visit, context, failure);
+    testbed->runs += batch.runs;
+    return good;
+}
+
+/* ---- Tasks ----------------------------------------------------------------------------------- */
+
+/* Each task has its own budget. The shared one is charged in task order, so the point at which it
+ * runs out does not depend on the number of jobs. */
+struct tasks_work {
+    const struct testbed *testbed;
+    struct testbed_tasks *tasks;
+    struct budget allowance, *budgets;
+    struct failure *failure;
+};
+
+static bool run_task(void *context, size_t number, struct failure *failure)
+{
+    const struct tasks_work *w = context;
+    struct testbed own = *w->testbed;
+    own.budget = &w->budgets[number];
+    *own.budget = w->allowance;
+    const bool good = w->tasks->run(w->tasks->context, &own, number, failure);
+    return budget_optional(own.budget, PART_FAILURES, good, failure);
+}
+
+static bool finish_task(void *context, size_t number)
+{
+    const struct tasks_work *w = context;
+    struct budget *own = &w->budgets[number];
+    if (!budget_spend(w->testbed->budget, own->spent, w->failure))
+        return false;
+    if (own->untried != 0)
+        return budget_spend(own, own->left, w->failure);
+    w->tasks->done++;
+    return true;
+}
+
+bool testbed_run_tasks(const struct testbed *testbed, struct testbed_tasks *tasks,
+                       struct failure *failure)
+{
+    struct budget *all = testbed->budget;
+    tasks->done = 0;
+    if (!budget_spend(all, 0, failure))
+        return false;
+    struct tasks_work work = {testbed,
+                              tasks,
+                              {all->total, .left = (all->left - all->kept) / TASK_SHARES},
+                              calloc(tasks->count + 1, sizeof *work.budgets),
+                              failure};
+    const struct batch_tasks batch
+        = {run_task, &work, tasks->count, testbed->jobs, tasks->progress, tasks->noun, finish_task};
+    const bool good = work.budgets != NULL ? batch_run_tasks(&batch, failure)
+                                           : failure_set(failure, "out of memory");
+    free(work.budgets);
+    return good && !failure->set;
+}
+
+/* ---- Times ----------------------------------------------------------------------------------- */
+
+/* The time from the begin of an occurrence to its latest end; 0 if the fault has no `for`. */
+static sim_ns testbed_fault_length(const struct testbed *testbed, const struct fault_spec *fault)
+{
+    sim_ns length = fault->has_for ? fault->lasting.max : 0;
+    if (fault_kinds[fault->kind]->duration == FAULT_ONE_BY_ONE)
+        for (uint32_t i = 1; i < testbed->source->nodes + testbed->source->services; i++)
+            length = sim_add(length, sim_add(fault->lasting.max, fault->arguments.pause_between));
+    return length;
+}
+
+struct experiment testbed_single(const struct testbed *testbed, struct fault_spec *fault)
+{
+    fault->recurring = false;
+    fault->gaps = NULL;
+    fault->named_before = 0;
+    fault->at = (struct sim_range){testbed->settled, testbed->settled + testbed->timeout};
+    return (struct experiment){.faults = fault,
+                               .fault_count = 1,
+                               .duration
+                               = sim_add(fault->at.max + REACTION_TIMEOUTS * testbed->timeout,
+                                         testbed_fault_length(testbed, fault)),
+                               .writes = (fault_kinds[fault->kind]->effects & FAULT_STALLS) != 0};
+}
+
+/* ---- The testbed ----------------------------------------------------------------------------- */
+
+static bool watch_start(void *context, const struct run_record *record)
+{
+    struct testbed *testbed = context;
+    const struct run_result *r = &record->result;
+    testbed->events_per_timeout
+        = (double) r->events * (double) testbed->timeout / (double) (r->ended_at + 1);
+    if (r->leadership_count == 0)
+        return true;
+    /* The last leader, because a member with a higher priority may take over from the first. */
+    const sim_ns settled = r->leaderships[r->leadership_count - 1].begin + testbed->timeout;
+    if (settled > testbed->settled)
+        testbed->settled = settled;
+    testbed->elects = true;
+    return true;
+}
+
+static struct scenario *with_own_faults(const struct scenario *source, struct diagnostics *wrong)
+{
+    struct arena arena = {0};
+    struct builder b;
+    FILE *out = builder_open(&b, &arena);
+    fputs("[{at: 0s, kill: leader", out);
+    case_write_restart(out, source);
+    fputs("}, {at: 0s, crash: leader}, {at: 0s, pause: leader}, "
+          "{at: 0s, disk_stall: leader}, {at: 0s, isolate: leader}",
+          out);
+    for (uint32_t i = 0; i < source->services; i++)
+        fprintf(out, "%ss%u", i == 0 ? ", {at: 0s, pause: [" : ", ", i + 1);
+    fputs(source->services > 0 ? "]}]" : "]", out);
+    struct override changes[1 + WRITES_CHANGES_MAX] = {{"faults", builder_close(&b)}};
+    /* Each experiment sets the interval. */
+    const unsigned count = 1 + writes_changes(source, SECOND, &arena, changes + 1);
+    struct scenario *s = arena.failed ? NULL : scenario_changed(source, changes, count, wrong);
+    arena_free(&arena);
+    return s;
+}
+
+bool testbed_accepts(const struct scenario *scenario, struct failure *failure)
+{
+    if (scenario->step_count == 0 && scenario->campaigns == CAMPAIGNS_MANUAL)
+        return failure_set_user(failure, "this command makes its own experiments, in which nobody "
+                                         "would campaign; add --set campaigns=automatic");
+    return scenario->step_count == 0
+           || failure_set_user(failure,
+                               "this command makes its own experiments, and cannot follow `steps`; "
+                               "leave them out with --set 'steps=[]' --set duration=1m");
+}
+
+bool testbed_open(struct testbed *testbed, const struct scenario *source, unsigned jobs,
+                  struct budget *budget, struct failure *failure)
+{
+    struct diagnostics wrong = {0};
+    *testbed = (struct testbed){.source = source,
+                                .jobs = jobs,
+                                .budget = budget,
+                                .timeout = times_timeout(source),
+                                .interval = writes_interval(source, WRITES_PER_TIMEOUT)};
+    if (!testbed_accepts(source, failure))
+        return false;
+    testbed->scenario = with_own_faults(source, &wrong);
+    const bool refused = wrong.count > 0 && !wrong.out_of_memory;
+    diagnostics_clear(&wrong);
+    if (testbed->scenario == NULL)
+        return refused ? failure_set_user(failure, "the scenario cannot run with other faults")
+                       : failure_set(failure, "out of memory");
+    testbed->kill = &testbed->scenario->faults[0];
+    testbed->crash = &testbed->scenario->faults[1];
+    for (uint32_t i = 2; i < testbed->scenario->fault_count; i++)
+        testbed->hiccups[i - 2] = &testbed->scenario->faults[i];
+    for (sim_ns timeouts = START_TIMEOUTS; timeouts <= START_TIMEOUTS_MAX && !testbed->elects;
+         timeouts *= 8)
+        if (!testbed_run(testbed, &(struct experiment){.duration = timeouts * testbed->timeout},
+                         (struct seeds){1, FIRST_SEEDS}, watch_start, testbed, failure))
+            return false;
+    return true;
+}
+
+void testbed_close(struct testbed *testbed)
+{
+    scenario_free(testbed->scenario);
+    testbed->scenario = NULL;
+}

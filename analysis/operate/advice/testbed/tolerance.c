@@ -1,0 +1,255 @@
+#include "analysis/operate/advice/testbed/tolerance.h"
+
+#include <inttypes.h>
+#include <math.h>
+#include <stdio.h>
+
+#define ENDLESS_TIMEOUTS 10
+#define ENDLESS_PHASES 4u  /* the phase hardly matters for such a long hiccup */
+#define SHORTEST_SHARE 500 /* of a timeout; less counts as 0 */
+#define PHASE_EVENTS 60e3
+#define TCP_LATER_PERCENT 10
+#define CONDITIONS_MAX 4u
+
+/* A limit must hold under each combination. Writes shift the last contact with the leader, and with
+ * it TCP's retransmission times, which also vary between kernels. */
+struct condition {
+    bool is_busy, is_tcp_late;
+};
+
+/* The testbed under one condition. It points to itself, so it must not be copied. */
+struct trial_bed {
+    struct testbed *original;
+    struct testbed testbed;
+    struct scenario source; /* a shallow copy of the original one */
+    struct condition condition;
+};
+
+struct measurement {
+    struct tolerance tolerance;
+    bool is_done;
+};
+
+static unsigned list_conditions(const struct testbed *testbed, const struct fault_spec *fault,
+                                struct condition conditions[CONDITIONS_MAX])
+{
+    const uint32_t effects = fault_kinds[fault->kind]->effects;
+    const bool repeats = testbed->source->transport == TRANSPORT_TCP
+                         && (effects & (FAULT_CUTS | FAULT_LOSES)) != 0;
+    unsigned count = 0;
+    /* An idle cluster does not notice that a disk stalls. */
+    for (unsigned busy = (effects & FAULT_STALLS) != 0; busy <= 1; busy++)
+        for (unsigned late = 0; late <= repeats; late++)
+            conditions[count++] = (struct condition){busy, late};
+    return count;
+}
+
+/* Clears the scenario's write interval, so that the testbed chooses one. Lock clients stay. */
+static void bed_init(struct trial_bed *bed, struct testbed *testbed, struct condition condition)
+{
+    *bed = (struct trial_bed){testbed, *testbed, *testbed->source, condition};
+    bed->testbed.source = &bed->source;
+    if (bed->source.workload.kind == WORKLOAD_OPERATIONS)
+        bed->source.workload.interval = 0;
+}
+
+/* The lengths with two digits, in ascending order: 10 ns, 11 ns, … 99 ns, 100 ns, 110 ns, … */
+static sim_ns length_at(unsigned step)
+{
+    sim_ns length = 10 + step % 90;
+    for (unsigned i = 0; i < step / 90; i++)
+        length *= 10;
+    return length;
+}
+
+static unsigned step_from(sim_ns length)
+{
+    unsigned step = 0;
+    while (length_at(step) < length)
+        step++;
+    return step;
+}
+
+/* A run that has no leader yet when the fault begins is ignored. */
+static bool keeps_leader(const struct run_result *r)
+{
+    if (r->fault_count == 0 || r->outages[0].end > r->faults[0].begin)
+        return true;
+    for (uint32_t i = 0; i < r->leadership_count; i++) {
+        const struct leadership_row *l = &r->leaderships[i];
+        const sim_ns change = l->end_reason == LEADERSHIP_RUN_ENDED ? l->begin : l->end;
+        if (change >= r->faults[0].begin)
+            return false;
+    }
+    return true;
+}
+
+static bool note_loss(void *context, const struct run_record *record)
+{
+    uint64_t *lost = context;
+    if (!keeps_leader(&record->result))
+        *lost = record->result.seed;
+    return *lost == 0;
+}
+
+/* *lost becomes the first seed with which the leader changes, or 0. */
+static bool find_loss(struct trial_bed *bed, struct experiment experiment, struct seeds seeds,
+                      uint64_t *lost, struct failure *failure)
+{
+    struct scenario *running = bed->testbed.scenario;
+    experiment.writes = bed->condition.is_busy;
+    running->tcp_later_percent = bed->condition.is_tcp_late ? TCP_LATER_PERCENT : 0;
+    *lost = 0;
+    const bool good = testbed_run(&bed->testbed, &experiment, seeds, note_loss, lost, failure);
+    running->tcp_later_percent = 0;
+    bed->original->runs = bed->testbed.runs;
+    return good;
+}
+
+static struct fault_spec lasting(const struct fault_spec *fault, sim_ns length)
+{
+    struct fault_spec once = *fault;
+    once.has_for = true;
+    once.lengths = NULL;
+    once.lasting = (struct sim_range){length, length};
+    return once;
+}
+
+/* The same for a hiccup, but skips seeds whose leader also changes without it, as on a lossy
+ * network. If that is true of most seeds, the tolerance is 0. */
+static bool try_length(struct trial_bed *bed, const struct fault_spec *fault, sim_ns length,
+                       struct seeds seeds, uint64_t *lost, struct failure *failure)
+{
+    struct fault_spec once = lasting(fault, length), none = lasting(fault, 0);
+    const struct experiment hiccup = testbed_single(&bed->testbed, &once);
+    struct experiment control = testbed_single(&bed->testbed, &none);
+    control.duration += length;
+    sim_assert(seeds.count > 0);
+    const uint64_t end = seeds.first + seeds.count;
+    for (uint64_t retries = seeds.count * 3 / 4; seeds.count > 0; retries--) {
+        uint64_t anyway = 0;
+        if (!find_loss(bed, hiccup, seeds, lost, failure)
+            || (*lost != 0 && retries > 0
+                && !find_loss(bed, control, (struct seeds){*lost, 1}, &anyway, failure)))
+            return false;
+        if (anyway == 0)
+            return true;
+        seeds = (struct seeds){*lost + 1, end - *lost - 1};
+    }
+    *lost = 0;
+    return true;
+}
+
+bool tolerance_holds(struct testbed *testbed, const struct fault_spec *fault, double seconds,
+                     unsigned phases, bool *holds, struct failure *failure)
+{
+    const sim_ns endless = ENDLESS_TIMEOUTS * testbed->timeout;
+    const bool is_endless = seconds * 1e9 >= (double) endless;
+    const sim_ns length = is_endless ? endless : llround(seconds * 1e9);
+    const struct seeds seeds = {1, is_endless && phases > ENDLESS_PHASES ? ENDLESS_PHASES : phases};
+    struct condition conditions[CONDITIONS_MAX];
+    const unsigned count = seconds > 0 ? list_conditions(testbed, fault, conditions) : 0;
+    uint64_t lost = 0;
+    bool good = true;
+    for (unsigned i = 0; good && lost == 0 && i < count; i++) {
+        struct trial_bed bed;
+        bed_init(&bed, testbed, conditions[i]);
+        good = try_length(&bed, fault, length, seeds, &lost, failure);
+    }
+    *holds = lost == 0 && testbed->elects;
+    return good;
+}
+
+/* Lowers *step, at which this seed loses its leader, to one at which it does not, or to `low`. */
+static bool bisect(struct trial_bed *bed, const struct fault_spec *fault, uint64_t seed,
+                   unsigned low, unsigned *step, struct failure *failure)
+{
+    for (unsigned high = *step; high - low > 1;) {
+        const unsigned middle = (low + high) / 2;
+        uint64_t lost;
+        if (!try_length(bed, fault, length_at(middle), (struct seeds){seed, 1}, &lost, failure))
+            return false;
+        *(lost != 0 ? &high : &low) = middle;
+    }
+    *step = low;
+    return true;
+}
+
+/* Lowers *step until no phase loses its leader, or to `lowest`. Only a phase that is worse than all
+ * earlier ones needs a search. Most need a single run. */
+static bool lower(struct trial_bed *bed, const struct fault_spec *fault, unsigned phases,
+                  unsigned lowest, unsigned *step, struct failure *failure)
+{
+    for (uint64_t done = 0; done<phases && * step> lowest;) {
+        const struct seeds rest = {done + 1, phases - done};
+        uint64_t lost;
+        if (!try_length(bed, fault, length_at(*step), rest, &lost, failure)
+            || (lost != 0 && !bisect(bed, fault, lost, lowest, step, failure)))
+            return false;
+        done = lost != 0 ? lost : phases;
+    }
+    return true;
+}
+
+bool tolerance_longest(struct testbed *testbed, const struct fault_spec *fault, unsigned phases,
+                       double *seconds, struct failure *failure)
+{
+    const unsigned lowest = step_from(testbed->timeout / SHORTEST_SHARE);
+    unsigned step = testbed->elects ? step_from(ENDLESS_TIMEOUTS * testbed->timeout) : lowest;
+    struct condition conditions[CONDITIONS_MAX];
+    const unsigned count = list_conditions(testbed, fault, conditions);
+    bool endless;
+    if (!tolerance_holds(testbed, fault, INFINITY, phases, &endless, failure))
+        return false;
+    for (unsigned i = 0; !endless && i < count; i++) {
+        struct trial_bed bed;
+        bed_init(&bed, testbed, conditions[i]);
+        if (!lower(&bed, fault, phases, lowest, &step, failure))
+            return false;
+    }
+    *seconds = endless ? INFINITY : step > lowest ? (double) length_at(step) / 1e9 : 0;
+    return true;
+}
+
+bool tolerance_measure(struct testbed *testbed, unsigned phases, struct tolerance *tolerance,
+                       struct failure *failure)
+{
+    char question[96];
+    (void) snprintf(question, sizeof question, "ride_out: %u phases, %" PRId64 ", %" PRId64, phases,
+                    testbed->settled, testbed->interval);
+    struct measurement *kept
+        = cache_entry(testbed->budget->cache, testbed->scenario, question, sizeof *kept);
+    if (kept != NULL && kept->is_done) {
+        *tolerance = kept->tolerance;
+        return true;
+    }
+    for (unsigned i = 0; i < HICCUP_COUNT; i++) {
+        tolerance->seconds[i] = INFINITY;
+        if (testbed->hiccups[i] != NULL
+            && !tolerance_longest(testbed, testbed->hiccups[i], phases, &tolerance->seconds[i],
+                                  failure))
+            return false;
+    }
+    if (kept != NULL)
+        *kept = (struct measurement){*tolerance, true};
+    return true;
+}
+
+unsigned tolerance_phases(const struct testbed *testbed)
+{
+    return (unsigned) fmax(48, fmin(256, PHASE_EVENTS / (testbed->events_per_timeout + 1)));
+}
+
+enum hiccup tolerance_weakest(const struct tolerance *tolerance)
+{
+    unsigned weakest = 0;
+    for (unsigned i = 1; i < HICCUP_COUNT; i++)
+        if (tolerance->seconds[i] < tolerance->seconds[weakest])
+            weakest = i;
+    return (enum hiccup) weakest;
+}
+
+double tolerance_shortest(const struct tolerance *tolerance)
+{
+    return tolerance->seconds[tolerance_weakest(tolerance)];
+}

@@ -1,0 +1,276 @@
+#include "analysis/operate/advice/testbed/trial.h"
+
+#include <inttypes.h>
+#include <math.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/operate/advice/testbed/writes.h"
+#include "analysis/runner/repeat.h"
+#include "scenarios/language/language.h"
+#include "scenarios/language/text/units.h"
+#include "sim/members.h"
+
+#define WINDOW_TIMEOUTS 6
+#define CALM_TIMEOUTS 4
+#define PARSE_EVENTS 1500            /* the cost of parsing a scenario, in events */
+#define SERVICE_PERIOD (10 * SECOND) /* the timers of services do not shrink with the timeouts */
+
+sim_ns trial_round(const struct testbed *testbed, sim_ns time)
+{
+    sim_ns grain = 1;
+    while (grain * 1000 < testbed->timeout)
+        grain *= 10;
+    return (time + grain - 1) / grain * grain;
+}
+
+sim_ns trial_window(const struct testbed *testbed)
+{
+    /* A write that hangs counts as failed only after its timeout. */
+    return trial_round(
+        testbed, sim_add(WINDOW_TIMEOUTS * testbed->timeout, testbed->source->workload.timeout));
+}
+
+sim_ns trial_interval(const struct testbed *testbed)
+{
+    return trial_round(testbed, testbed->interval);
+}
+
+static sim_ns at_least_a_period(const struct testbed *testbed, sim_ns time)
+{
+    return testbed->source->services > 0 && time < SERVICE_PERIOD ? SERVICE_PERIOD : time;
+}
+
+sim_ns trial_calm(const struct testbed *testbed)
+{
+    return trial_round(testbed, at_least_a_period(testbed, CALM_TIMEOUTS * testbed->timeout));
+}
+
+struct trial trial_plan(const struct testbed *testbed, const char *setup, sim_ns ready,
+                        uint64_t seed, unsigned repeat)
+{
+    /* No stream of the run has this seed, so the phase is independent of the run. */
+    struct rng stream = rng_stream(~seed, RNG_LINK, repeat, 0);
+    const uint64_t phase
+        = rng_below(&stream, (uint64_t) at_least_a_period(testbed, testbed->timeout));
+    return (struct trial){.setup = setup,
+                          .seed = seed,
+                          .ready = ready,
+                          .at = trial_round(testbed, ready + (sim_ns) phase),
+                          .window = trial_round(testbed, 1)};
+}
+
+struct trial trial_of_leader(const struct testbed *testbed, sim_ns ready, const char *fault,
+                             sim_ns length, uint64_t seed, struct arena *arena)
+{
+    struct trial trial = trial_plan(testbed, "", ready, seed, 0);
+    /* The fault begins a little after the trial starts to measure, because it also fails the writes
+     * that are in flight. */
+    const sim_ns delay = trial_round(testbed, testbed->timeout / 2);
+    char at[UNIT_TEXT_MAX], lasting[UNIT_TEXT_MAX];
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    write_duration(at, trial.at + delay);
+    write_duration(lasting, length);
+    fprintf(out, "{at: %s, %s", at, fault);
+    if (length > 0)
+        fprintf(out, ", for: %s", lasting);
+    else
+        case_write_restart(out, testbed->source);
+    fputc('}', out);
+    trial.setup = builder_close(&b);
+    trial.window = trial_round(testbed, delay + length + testbed->timeout);
+    return trial;
+}
+
+/* ---- The scenario ---------------------------------------------------------------------------- */
+
+struct changes {
+    struct override list[9];
+    unsigned count;
+    char duration[UNIT_TEXT_MAX];
+};
+
+static void change_if(struct changes *c, bool needed, const char *key, const char *value)
+{
+    sim_assert(c->count < sizeof c->list / sizeof *c->list);
+    if (needed)
+        c->list[c->count++] = (struct override){key, value};
+}
+
+/* A window can end before the last fault: a replacement adds its new member later, and a cluster
+ * can stay down from the planned step on. */
+static sim_ns end_of(const struct testbed *testbed, const struct trial *t)
+{
+    const sim_ns end = sim_add(t->at, t->window);
+    const sim_ns last
+        = t->failure != NULL ? case_last_fault_at(t->failure, t->ready, t->at) : t->at;
+    return end >= last ? end : trial_round(testbed, sim_add(last, trial_window(testbed)));
+}
+
+/* The faults are the first change. */
+static void changes_make(struct changes *c, struct arena *arena, const struct testbed *testbed,
+                         const struct trial *t)
+{
+    const struct scenario *s = testbed->source;
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    *c = (struct changes){0};
+    fprintf(out, "[%s%s", t->setup, *t->setup != '\0' && t->failure != NULL ? ", " : "");
+    if (t->failure != NULL)
+        case_write_faults(out, s, t->failure, t->ready, t->at);
+    fputc(']', out);
+    write_duration(c->duration, end_of(testbed, t));
+
+    change_if(c, true, "faults", builder_close(&b));
+    change_if(c, true, "duration", c->duration);
+    if (!t->has_own_load)
+        c->count += writes_changes(s, trial_interval(testbed), arena, c->list + c->count);
+    change_if(c, t->failure != NULL && t->failure->kind == CASE_REPLACEMENT && s->spares == 0,
+              "cluster.spares", "1");
+    change_if(c, s->settle > 0, "settle", "0s");
+    change_if(c, s->chaos.faults > 0, "chaos.faults", "0");
+    change_if(c, s->hiccup_count > 0, "hiccups", "[]");
+}
+
+const char *trial_command(struct arena *arena, const struct testbed *testbed,
+                          const struct trial *trial, const char *path)
+{
+    struct changes c;
+    struct builder b;
+    changes_make(&c, arena, testbed, trial);
+    repeat_write(builder_open(&b, arena),
+                 &(struct repeat){testbed->source, path, .seed = &trial->seed, c.list, c.count});
+    return builder_close(&b);
+}
+
+struct scenario *trial_scenario(const struct testbed *testbed, const struct trial *trial,
+                                struct failure *failure)
+{
+    struct arena arena = {0};
+    struct changes c;
+    struct diagnostics wrong = {0};
+    changes_make(&c, &arena, testbed, trial);
+    struct scenario *s
+        = arena.failed ? NULL : scenario_changed(testbed->source, c.list, c.count, &wrong);
+    if (s == NULL && wrong.count > 0 && !wrong.out_of_memory)
+        failure_set_user(failure, "the scenario cannot run with the faults %s: %s", c.list[0].value,
+                         wrong.items[0].message);
+    else if (s == NULL)
+        failure_set(failure, "out of memory");
+    diagnostics_clear(&wrong);
+    arena_free(&arena);
+    return s;
+}
+
+/* ---- The run --------------------------------------------------------------------------------- */
+
+/* The newest one, as the selector `leader` has it. */
+static node_id leader_before(const struct run_result *r, sim_ns at)
+{
+    for (uint32_t i = r->leadership_count; i-- > 0;)
+        if (r->leaderships[i].begin < at && r->leaderships[i].end >= at)
+            return r->leaderships[i].node;
+    return NODE_NONE;
+}
+
+static bool check_end(const struct run_record *record, struct failure *failure)
+{
+    return record->result.status == WORLD_ENDED
+           || failure_set_user(failure,
+                               "a trial with seed %" PRIu64 " did not reach its end (%s); "
+                               "try the scenario with `conclave sweep` first",
+                               record->result.seed, world_status_names[record->result.status]);
+}
+
+/* A failure also fails the writes in flight, so their outage begins earlier. If it happens during
+ * the failover of a planned step, all of that outage counts, as in `run`. */
+static sim_ns harms_begin(const struct trial *trial, const struct run_record *record)
+{
+    const struct scenario *s = record->scenario;
+    const struct run_result *r = &record->result;
+    const sim_ns way = sim_add(times_handover(s), s->workload.interval),
+                 most = times_timeout(s) / 2;
+    if (trial->failure == NULL)
+        return trial->at;
+    sim_ns begin = trial->at;
+    for (uint32_t i = 1; i < r->outage_count; i++)
+        if (r->outages[i].begin < begin && r->outages[i].end > begin && !r->outages[i].open)
+            begin = r->outages[i].begin;
+    return begin - (way < most ? way : most);
+}
+
+bool trial_observe(const struct trial *trial, const struct run_record *record,
+                   const struct requirements *required, struct trial_result *result,
+                   struct failure *failure)
+{
+    const struct run_result *r = &record->result;
+    if (!check_end(record, failure))
+        return false;
+    *result = (struct trial_result){
+        .trial = *trial,
+        .harms = harms_of(record, harms_begin(trial, record)),
+        .leader = leader_before(r, trial->at),
+        .ends_with_leader = leader_before(r, r->ended_at) != NODE_NONE,
+        .spare_votes = r->member_event_count > 0
+                       && member_is_in(r->member_events[r->member_event_count - 1].set.voters,
+                                       scenario_first_members(record->scenario)),
+        .breaks_requirement = required != NULL && !requirements_are_met(required, record)};
+    return true;
+}
+
+/* `calm`: see trial_wait(); 0: the run ends with its window. */
+static bool run_trial(const struct testbed *testbed, const struct trial *trial, sim_ns calm,
+                      struct run_record *record, struct failure *failure)
+{
+    *record = (struct run_record){0};
+    if (!budget_spend(testbed->budget, PARSE_EVENTS, failure))
+        return false;
+    struct scenario *s = trial_scenario(testbed, trial, failure);
+    if (s == NULL)
+        return false;
+    const uint64_t memory = budget_memory_max(s);
+    const struct worker_options options
+        = {memory, .calm = calm > 0 ? &calm : NULL, .without_hash = true};
+    struct worker *worker = worker_create_with(s, &options);
+    const bool ran = worker != NULL
+                     && worker_run(worker, trial->seed, budget_events_max(testbed->budget), record);
+    worker_free(worker);
+    record->drawn = s;
+    return ran ? budget_charge(testbed->budget, record, failure) && check_end(record, failure)
+               : run_failed(failure);
+}
+
+bool trial_simulate(const struct testbed *testbed, const struct trial *trial,
+                    struct run_record *record, struct failure *failure)
+{
+    return run_trial(testbed, trial, 0, record, failure);
+}
+
+/* The printed command can have a shorter duration, because `conclave run` extends it by itself. */
+static sim_ns window_to_show(const struct testbed *testbed, const struct trial_result *result,
+                             sim_ns end)
+{
+    const sim_ns enough = result->harms.of[HARM_STAYS_DOWN].at + trial_window(testbed);
+    const bool shortens = harms_worst(&result->harms) == HARM_STAYS_DOWN && enough < end;
+    return trial_round(testbed, (shortens ? enough : end) - result->trial.at);
+}
+
+bool trial_wait(const struct testbed *testbed, const struct trial *trial, sim_ns calm,
+                const struct requirements *required, struct trial_result *result,
+                struct failure *failure)
+{
+    struct run_record record;
+    sim_assert(calm > 0);
+    const bool good = run_trial(testbed, trial, calm, &record, failure)
+                      && trial_observe(trial, &record, required, result, failure);
+    if (good)
+        result->trial.window = window_to_show(testbed, result, record.result.ended_at);
+    run_record_free(&record);
+    return good;
+}
+
+double trial_outage(const struct trial_result *result)
+{
+    const struct harm *h = &result->harms.of[HARM_OUTAGE];
+    return fmax(h->longest, h->remaining);
+}

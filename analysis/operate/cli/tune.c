@@ -1,0 +1,107 @@
+/* conclave tune: finds better settings for a scenario, and says what each choice costs. */
+#include <string.h>
+
+#include "analysis/cli/requests.h"
+#include "analysis/operate/tune/command.h"
+#include "analysis/operate/tune/plot.h"
+#include "analysis/plot/plot.h"
+#include "sim/metrics.h"
+
+static const struct cli_option option_failures
+    = {"--failures", VALUE_TEXT, FILE_NONE, "N/year",
+       "how often the leader is killed or its machine is lost; default 12/year"};
+
+/* "12/year" */
+static enum exit_status read_failures(const struct cli *cli, double *failures)
+{
+    const char *text = cli_text(cli, &option_failures), *why;
+    const char *slash = text == NULL ? NULL : strchr(text, '/');
+    int64_t value;
+    *failures = 0;
+    if (text == NULL)
+        return EXIT_WELL;
+    if (slash == NULL || strcmp(slash, "/year") != 0
+        || !read_fixed(text, (size_t) (slash - text), &value, &why) || value <= 0)
+        return cli_fail(EXIT_USAGE,
+                        "--failures needs a number a year, for example 12/year, not `%s`", text);
+    *failures = (double) value / 4294967296.0;
+    return EXIT_WELL;
+}
+
+static enum exit_status read_search(const struct cli *cli, struct tune_request *r)
+{
+    const char *prefer = cli_text(cli, &option_prefer);
+    const bool usual = prefer == NULL || strcmp(prefer, "lost_time") == 0;
+    *r = (struct tune_request){
+        .limits = cli_get(cli, &option_vary)->texts,
+        .limit_count = cli_get(cli, &option_vary)->count,
+        .preferred = usual ? UINT32_MAX : metric_find(prefer, strlen(prefer)),
+        .jobs = cli_pool_options(cli).jobs,
+    };
+    if (!usual && r->preferred == UINT32_MAX)
+        return cli_fail(EXIT_USAGE, "--prefer: unknown metric `%s`; see `conclave list metrics`",
+                        prefer);
+    if (!cli_check_jobs(cli))
+        return EXIT_USAGE;
+    enum exit_status status = read_failures(cli, &r->failures);
+    if (status != EXIT_WELL)
+        return status;
+    return cli_read_budget(cli, &r->budget) && cli_read_ride_out(cli, &r->ride_out) ? EXIT_WELL
+                                                                                    : EXIT_USAGE;
+}
+
+static enum exit_status run(struct cli *cli)
+{
+    struct tune_command_request request = {
+        .load = cli_load_request(cli),
+        .require = cli_list(cli, &option_require),
+        .db = cli_text(cli, &option_db),
+        .output = cli_text(cli, &option_output),
+        .json = cli_given(cli, &option_json),
+        .quiet = cli_given(cli, &option_quiet),
+    };
+    if (request.output != NULL && plot_format_find(request.output) != NULL)
+        request.draw = tune_draw;
+    const enum exit_status status = read_search(cli, &request.search);
+    return status == EXIT_WELL ? tune_scenario(&request) : status;
+}
+
+const struct command tune_command = {
+    .name = "tune",
+    .arguments = "SCENARIO",
+    .arguments_min = 1,
+    .arguments_max = 1,
+    .first_argument = FILE_SCENARIO,
+    .about = "recommend timeouts and settings, with their trade-offs",
+    .details
+    = "Runs the scenario, identifies its worst problem, and tries longer timeouts and the fixes in "
+      "the system's documentation. The result is one of: apply a fix, decide a trade-off, no fix "
+      "exists, keep your settings, or the scenario is inconclusive. --ride-out, --prefer and "
+      "--require decide a trade-off. Yearly estimates count --failures of the leader and the "
+      "scenario's `hiccups:`.\n"
+      "A simulation cannot show that your machines allow shorter timeouts. So `tune` recommends\n"
+      "them only if you state the longest stall (--ride-out), if you ask for speed (--prefer,\n"
+      "--require, --vary), or if the system's documentation recommends them instead of the "
+      "defaults.\n"
+      "It keeps the expectations that your settings pass, and never chooses timeouts that the\n"
+      "system refuses, that its documentation advises against, or that give a warning in `conclave "
+      "check`.\n"
+      "With --vary, a setting of a system needs no unit: etcd.election-timeout=500..2000. If the\n"
+      "setting is a range, FROM..TO sets its lower end, and the upper end keeps its ratio to it.",
+    .example = "conclave tune quickstart --ride-out 300ms -o tuned.yaml",
+    .options = OPTIONS(
+        TAKES(option_set),
+        TAKES_AS(
+            option_vary, "KEY=FROM..TO",
+            "vary only this setting, and those that change with it, from FROM to TO; repeatable"),
+        TAKES(option_variant), TAKES(option_db), TAKES(option_jobs), TAKES(option_json),
+        TAKES(option_quiet),
+        TAKES_AS(option_output, "FILE",
+                 "write the present and the recommended settings as variants (.yaml), or draw the "
+                 "trade-off (.svg, .png, .pdf)"),
+        TAKES_AS(option_prefer, "METRIC",
+                 "look for the best value of this metric; default: the lost time"),
+        TAKES(option_require), TAKES(option_ride_out), TAKES(option_budget), TAKES(option_failures),
+        TAKES_PLUGINS),
+    .run = run,
+};

@@ -1,0 +1,359 @@
+/* Loads the files of an import, and gives each process the files that it names. */
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "analysis/operate/import/bundle.h"
+#include "analysis/operate/import/pasted.h"
+#include "analysis/operate/import/tree.h"
+#include "analysis/runner/own_files.h"
+#include "scenarios/language/text/characters.h"
+
+#define BUNDLED_MAX 256u /* files in all bundles of an import */
+
+static bool complain_about(struct input *input, const char *file, const char *remedy,
+                           const char *message)
+{
+    diagnostics_add(input->wrong, file, 0, 0, NULL, 0, remedy, "%s", message);
+    return false;
+}
+
+/* ---- Files ----------------------------------------------------------------------------------- */
+
+/* A copy without letters that would end a comment. */
+static const char *shown_name(struct arena *arena, const char *name)
+{
+    char *copy = arena_text(arena, name, strlen(name));
+    for (char *c = copy; c != NULL && *c != '\0'; c++)
+        if ((unsigned char) *c < 0x20 || *c == 0x7F)
+            *c = '?';
+    return copy;
+}
+
+static const char *read_stream(struct input *input, FILE *stream, struct import_file *file,
+                               size_t bytes_max)
+{
+    char *text = NULL;
+    for (size_t room = 0; file->length == room && room <= bytes_max;) {
+        room = 4 * room + 65536 <= bytes_max ? 4 * room + 65536 : bytes_max + 1;
+        char *larger = arena_take(input->arena, room + 1);
+        if (larger == NULL)
+            return NULL;
+        if (text != NULL)
+            memcpy(larger, text, file->length);
+        text = larger;
+        file->length += fread(text + file->length, 1, room - file->length, stream);
+    }
+    if (ferror(stream) != 0)
+        return complain_about(input, file->name, NULL, strerror(errno)), NULL;
+    if (file->length <= bytes_max)
+        return text;
+    diagnostics_add(input->wrong, file->name, 0, 0, NULL, 0,
+                    "give only the part that is about the cluster",
+                    "the file has more than %zu MiB", bytes_max >> 20);
+    return NULL;
+}
+
+/* Replaces bytes that are no UTF-8, such as an accent in an old comment, and control characters.
+ * libfyaml can hang on them. */
+static void clean_bytes(char *text, size_t length)
+{
+    for (size_t i = 0; i < length;) {
+        const unsigned char *at = (const unsigned char *) text + i;
+        const size_t bytes = utf8_length(at, length - i);
+        const bool control = bytes > 0 && *at != '\r' && is_control_character(at, length - i);
+        for (size_t k = 0; bytes == 0 ? k < 1 : control && k < bytes; k++)
+            text[i + k] = '?';
+        i += bytes > 0 ? bytes : 1;
+    }
+}
+
+static const char *clean_text(struct arena *arena, const char *text, size_t *length)
+{
+    char *plain = text_as_utf8(arena, text, length);
+    if (plain != NULL && memchr(plain, '\0', *length) == NULL) {
+        clean_bytes(plain, *length);
+        *length = pasted_unwrap(plain);
+    }
+    return plain;
+}
+
+struct import_file *input_open(struct input *input, const char *path, size_t bytes_max)
+{
+    const bool standard = strcmp(path, "-") == 0;
+    struct import_file *file = arena_take(input->arena, sizeof *file);
+    if (file == NULL)
+        return NULL;
+    const struct source *known = input->known;
+    const bool is_in_memory = known != NULL && strcmp(known->name, path) == 0 && known->length > 0;
+    FILE *stream = is_in_memory ? fmemopen((char *) known->text, known->length, "rb")
+                   : standard   ? stdin
+                                : fopen(path, "rb");
+    if (stream == NULL && errno != ENOMEM)
+        complain_about(input, path, NULL, strerror(errno));
+    if (stream == NULL)
+        return NULL;
+    file->name = standard ? "standard input" : path;
+    file->shown = standard ? file->name : or_empty(shown_name(input->arena, base_name(path)));
+    const char *text = read_stream(input, stream, file, bytes_max);
+    if (stream != stdin)
+        (void) fclose(stream);
+    file->text = text != NULL ? clean_text(input->arena, text, &file->length) : NULL;
+    if (file->text == NULL)
+        return NULL;
+    if (memchr(file->text, '\0', file->length) != NULL)
+        return complain_about(input, file->name, NULL, "this is not a text file"), NULL;
+    if (file->text[strspn(file->text, " \t\r\n")] == '\0')
+        return complain_about(input, file->name, NULL, "the file is empty"), NULL;
+    return file;
+}
+
+/* ---- Bundles --------------------------------------------------------------------------------- */
+
+struct file_list {
+    struct import_file **files;
+    unsigned count, room;
+};
+
+/* Adds the text from `begin` to `end` as a file, unless it is empty. */
+static bool add_part(struct input *input, struct file_list *list, struct import_file part,
+                     const char *begin, const char *end)
+{
+    if (begin + strspn(begin, " \t\r\n") >= end)
+        return true;
+    if (list->count == list->room)
+        return complain_about(input, part.name, "give only the files that are about the cluster",
+                              "the input has too many files");
+    struct import_file *file = arena_take(input->arena, sizeof *file);
+    part.length = (size_t) (end - begin);
+    part.text = arena_text(input->arena, begin, part.length);
+    if (file == NULL || part.text == NULL)
+        return false;
+    *file = part;
+    list->files[list->count++] = file;
+    return true;
+}
+
+/* Each file of a bundle gets its own name and its own numbers of lines. As one file, the settings
+ * of the last member would hide those of the others. */
+static bool add_parts(struct input *input, struct file_list *list, const struct import_file *whole)
+{
+    static const char mark[] = "\xef\xbb\xbf";
+    struct import_file part = *whole;
+    const char *begin = whole->text;
+    for (const char *line = begin, *next; *line != '\0'; line = next) {
+        size_t length = strcspn(line, "\n");
+        next = line + length + (line[length] != '\0');
+        const char *path = bundle_heading(line, &length);
+        if (path == NULL)
+            continue;
+        if (!add_part(input, list, part, begin, line))
+            return false;
+        part.name = or_empty(shown_name(input->arena, text_copy(input->arena, path, length)));
+        part.shown = base_name(part.name);
+        begin = next + (strncmp(next, mark, strlen(mark)) == 0 ? strlen(mark) : 0);
+    }
+    return add_part(input, list, part, begin, whole->text + whole->length);
+}
+
+static bool open_all(struct input *input, const char *const *paths, unsigned count,
+                     struct file_list *list)
+{
+    list->room = count + BUNDLED_MAX;
+    list->files = arena_array(input->arena, list->room, sizeof(struct import_file *));
+    for (unsigned i = 0; i < count && list->files != NULL; i++) {
+        const struct import_file *file = input_open(input, paths[i], IMPORT_BYTES_MAX);
+        const unsigned before = list->count;
+        if (file == NULL || !add_parts(input, list, file))
+            return false;
+        if (list->count == before)
+            return complain_about(input, file->name, NULL, "the files in it are empty");
+    }
+    return list->files != NULL;
+}
+
+/* ---- Who reads which file -------------------------------------------------------------------- */
+
+/* The number of whole parts in which both paths end alike. */
+static unsigned common_end(const char *a, size_t i, const char *b, size_t k)
+{
+    unsigned parts = 0;
+    while (i > 0 && k > 0 && a[i - 1] == b[k - 1]) {
+        i--;
+        k--;
+        parts += (i == 0 || a[i - 1] == '/') && (k == 0 || b[k - 1] == '/');
+    }
+    return parts;
+}
+
+const char *path_tell_apart(const char *path, const char *end, const char *other)
+{
+    const char *begin = path + strlen(path);
+    unsigned common = common_end(path, strlen(path), other, strlen(other));
+    while (begin > path && (begin[-1] != '/' || common-- > 0))
+        begin--;
+    return begin < end && strcmp(path, other) != 0 ? begin : end;
+}
+
+const char *input_short_name(const struct input *input, const struct import_file *file)
+{
+    const char *end = base_name(file->name);
+    for (unsigned i = 0; i < input->file_count; i++)
+        end = path_tell_apart(file->name, end, input->files[i]->name);
+    return or_empty(shown_name(input->arena, end));
+}
+
+/* How well the item names the file or its folder; 0: not at all. */
+static unsigned naming(const struct item *item, const struct process *file)
+{
+    const size_t folder = (size_t) (base_name(file->name) - file->name);
+    size_t length = strcspn(item->value, ":");
+    if (file->kind != PROCESS_FILE)
+        return 0;
+    length -= length > 0 && item->value[length - 1] == '/';
+    const unsigned whole = common_end(item->value, length, file->name, strlen(file->name));
+    const bool may_be_folder
+        = folder > 0 && (strcmp(item->path, "@mount") == 0 || strstr(item->path, "config") != NULL);
+    return whole > 0 || !may_be_folder ? whole
+                                       : common_end(item->value, length, file->name, folder - 1);
+}
+
+/* A mount or a copy can rename folders, so `blue/a.yml` can mean the file red/a.yml. It does not if
+ * another line of the same kind says `red/a.yml`, unless that one file stands for all members. */
+static unsigned best_naming(const struct text *place, const struct item *item,
+                            const struct process *file)
+{
+    const unsigned fit = naming(item, file);
+    const bool may_lose = fit > 0 && place->input->file_count > 2;
+    for (const struct process *p = place->input->first; may_lose && p != NULL; p = p->next)
+        for (uint32_t i = 0; p->file == item->file && i < p->count && input_spend(place, 1); i++)
+            if (strcmp(p->items[i]->path, item->path) == 0 && naming(p->items[i], file) > fit)
+                return 0;
+    return fit;
+}
+
+static void join_named(struct input *input, struct process *p, struct item *item)
+{
+    const struct text place = {.input = input, .file = item->file, .line = item->line};
+    unsigned best = 0;
+    const char *name = NULL;
+    bool ambiguous = false;
+    for (const struct process *f = input->first; f != NULL && input_spend(&place, 1); f = f->next) {
+        const unsigned fit = f != p && *f->name != '\0' ? best_naming(&place, item, f) : 0;
+        if (fit > 0 && fit >= best) {
+            ambiguous = fit == best && strcmp(name, base_name(f->name)) == 0;
+            name = base_name(f->name);
+            best = fit;
+        }
+    }
+    item->joined |= best > 0;
+    for (struct process *f = input->first; best > 0 && !ambiguous && f != NULL; f = f->next)
+        if (f != p && best_naming(&place, item, f) == best) {
+            process_inherit(input, p, f);
+            f->absorbed = true;
+        }
+}
+
+/* A command of a script, such as `cp`, can name a file without being the server that reads it. */
+static void join_files(struct input *input)
+{
+    for (struct process *p = input->first; p != NULL; p = p->next) {
+        const struct process own = *p;
+        const bool scripted = p->kind == PROCESS_COMMAND && *p->name == '\0';
+        for (uint32_t i = 0; i < own.count && input_good(input); i++) {
+            struct item *item = own.items[i];
+            const bool may_name_file = p->kind != PROCESS_FILE || item->kind == ITEM_FACT
+                                       || path_matches("*File", item->path);
+            const bool is_script_argument = scripted && strcmp(item->path, "@argument") == 0;
+            if (!is_one_of(item->path, "@written @program @image @build @bridged @host @workload")
+                && may_name_file && !is_script_argument && strlen(item->value) < IMPORT_PATH_MAX)
+                join_named(input, p, item);
+        }
+    }
+}
+
+static bool is_override(const struct process *p)
+{
+    return strstr(p->file->shown, "override") != NULL
+           || (process_item(p, "@image") == NULL && process_item(p, "@build") == NULL);
+}
+
+/* A second file of Docker Compose changes the services of the same name. */
+static void join_overrides(struct input *input)
+{
+    for (struct process *p = input->first; p != NULL && input_good(input); p = p->next) {
+        if (p->kind != PROCESS_CONTAINER || !is_override(p))
+            continue;
+        for (struct process *base = input->first; base != NULL; base = base->next) {
+            if (base->kind != p->kind || base->file == p->file || strcmp(base->name, p->name) != 0
+                || is_override(base))
+                continue;
+            for (uint32_t i = 0; i < p->count; i++)
+                process_add(input, base, p->items[i]);
+            base->replicas = p->replicas_item != NULL ? p->replicas : base->replicas;
+            base->replicas_item = p->replicas_item != NULL ? p->replicas_item : base->replicas_item;
+            p->absorbed = true;
+        }
+    }
+}
+
+static void read_file(struct input *input, struct import_file *file)
+{
+    file->line_count = 1;
+    for (const char *at = file->text; *at != '\0'; at++)
+        file->line_count += *at == '\n';
+    file->used = arena_array(input->arena, file->line_count + 1, sizeof *file->used);
+    file->own_kind = own_file_kind(file->text);
+    if (file->own_kind != NULL)
+        return;
+    const struct text whole = {.input = input,
+                               .file = file,
+                               .text = without_tags(input, file),
+                               .length = file->length,
+                               .line = 1};
+    const struct text own = begin_process(&whole, PROCESS_FILE, file->name, 0);
+    read_any(&own);
+    if (strcmp(file->shown, ".env") == 0)
+        input->environment = own.process;
+}
+
+/* A file comes after those that can define its variables. */
+#define LAST_PASS 2u
+static unsigned pass_of(const struct import_file *file)
+{
+    if (strcmp(file->shown, ".env") == 0)
+        return 0;
+    return is_ansible_template(file) ? LAST_PASS : 1;
+}
+
+bool input_read(struct input *input, const char *const *paths, unsigned count)
+{
+    struct file_list list = {0};
+    if (!open_all(input, paths, count, &list))
+        return false;
+    input->files = arena_array(input->arena, list.count + 1, sizeof(struct import_file *));
+    for (unsigned pass = 0; pass <= LAST_PASS; pass++)
+        for (unsigned i = 0; i < list.count && input->files != NULL && input_good(input); i++) {
+            struct import_file *file = list.files[i];
+            if (pass_of(file) != pass)
+                continue;
+            input->files[input->file_count++] = file;
+            read_file(input, file);
+        }
+    read_manifests(input);
+    join_overrides(input);
+    join_files(input);
+    return input_good(input);
+}
+
+bool input_read_text(struct input *input, const char *text, size_t length)
+{
+    struct import_file *file = arena_take(input->arena, sizeof *file);
+    const char *plain = length <= IMPORT_BYTES_MAX ? clean_text(input->arena, text, &length) : NULL;
+    if (file == NULL || plain == NULL || memchr(plain, '\0', length) != NULL)
+        return false;
+    *file = (struct import_file){.name = "", .shown = "", .text = plain, .length = length};
+    read_file(input, file);
+    read_manifests(input);
+    return input_good(input);
+}

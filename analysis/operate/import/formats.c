@@ -1,0 +1,116 @@
+/* Finds the format of a text by parsing it, because names of files say little. The strict parsers
+ * come first. The formats that accept any words are known by the keywords that begin their lines.
+ */
+#include <ctype.h>
+#include <string.h>
+
+#include "analysis/operate/import/pasted.h"
+#include "analysis/operate/import/tree.h"
+
+/* How many lines begin like those of each format. */
+struct looks {
+    unsigned keys; /* key: value */
+    unsigned redis, routers, writes, others;
+    bool first_is_key;
+    char first; /* outside comments */
+};
+
+static void look_at(struct looks *looks, const char *line, size_t length)
+{
+    char word[40] = "";
+    const size_t size = strcspn(line, " \t\r\n{");
+    if (length == 0 || strchr("#!;", *line) != NULL || strncmp(line, "//", 2) == 0)
+        return;
+    if (looks->first == '\0')
+        looks->first = *line;
+    for (size_t i = 0; i < size && i + 1 < sizeof word; i++)
+        word[i] = (char) tolower((unsigned char) line[i]);
+    const bool key = size > 0 && (line[size - 1] == ':' || strcmp(word, "-") == 0);
+    const bool argument = strchr("={\r\n", line[size + strspn(line + size, " \t")]) == NULL;
+    looks->first_is_key |= key && looks->keys + looks->others == 0;
+    looks->keys += key;
+    looks->others += !key;
+    looks->redis
+        += argument
+           && is_one_of(
+               word,
+               "sentinel replicaof slaveof appendonly min-replicas-to-write min-slaves-to-write");
+    looks->routers += is_one_of(word, "vrrp_instance vrrp_script global_defs");
+    looks->writes += is_one_of(word, "cat tee echo printf sudo");
+}
+
+static struct looks looks_of(const char *at)
+{
+    struct looks looks = {0};
+    while (*at != '\0') {
+        at += strspn(at, " \t\r\n");
+        const size_t length = strcspn(at, "\n");
+        look_at(&looks, at, length);
+        at += length;
+    }
+    return looks;
+}
+
+/* YAML accepts many other texts, as one scalar or with half a script as a key. */
+static bool is_structured(const struct tree *documents)
+{
+    bool any = false;
+    for (const struct tree *d = tree_first(documents, ""); d != NULL; d = d->next)
+        for (const struct tree *e = d->first; e != NULL; e = e->next) {
+            if (strpbrk(e->key, "=({\"'") != NULL)
+                return false;
+            any |= strchr(e->key, ' ') == NULL;
+        }
+    return any;
+}
+
+/* People paste a file with the command that printed it. But a command can also start the server,
+ * and print its log. So the commands count unless the rest has the form of a configuration. */
+static struct text without_prompts(const struct text *text)
+{
+    struct session session;
+    struct text rest = *text;
+    if (text->depth > 0 || strncmp(text->text, "#!/", 3) == 0
+        || !pasted_session(text->input->arena, text->text, &session))
+        return rest;
+    rest.text = session.printed;
+    const struct looks looks = looks_of(rest.text);
+    const bool one_object = looks.first == '{' && strstr(strchr(rest.text, '{'), "\n{") == NULL;
+    const bool has_known_layout
+        = looks.first_is_key || one_object || looks.routers + looks.redis > 0;
+    if (session.has_here_document || !(has_known_layout || is_hcl(&rest)))
+        rest.text = session.typed;
+    return rest;
+}
+
+void read_any(const struct text *given)
+{
+    if (!input_good(given->input))
+        return;
+    const struct text pasted = without_prompts(given), *text = &pasted;
+    const struct looks looks = looks_of(text->text);
+    const bool object = looks.first == '{', script = strncmp(text->text, "#!/", 3) == 0;
+    const struct tree *documents
+        = object || looks.keys > 0 ? tree_parse(text, object, false) : NULL;
+    const bool words = !script && looks.writes == 0;
+    if (is_structured(documents)) {
+        read_documents(text, documents);
+    } else if (words && looks.routers > 0 && looks.keys < looks.others) {
+        read_keepalived(text);
+    } else if (words && looks.redis > 0 && looks.keys < looks.others) {
+        read_sentinel(text);
+    } else if (words && read_braces(text)) {
+        read_jobs(text);
+    } else {
+        const uint32_t before = text->input->process_count;
+        struct text rest = *text;
+        read_replica_sets(text);
+        rest.searched = true;
+        const bool is_mostly_keys
+            = looks.keys > looks.others || (looks.first_is_key && 4 * looks.keys > looks.others);
+        if (documents == NULL && !script && is_mostly_keys && before == text->input->process_count)
+            (void) tree_parse(text, false, true);
+        else
+            read_lines(&rest);
+    }
+}

@@ -1,0 +1,156 @@
+#include "analysis/operate/import/import.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "analysis/operate/import/election.h"
+#include "analysis/operate/import/mistakes.h"
+#include "analysis/operate/import/side_files.h"
+#include "analysis/operate/import/summary.h"
+#include "analysis/operate/import/write.h"
+
+#define MISTAKES_MAX 4u /* lines that import_recognise() skips */
+
+static bool make(struct cluster *c, const struct import_request *request,
+                 struct import_result *result)
+{
+    struct ping ping;
+    struct machines machines = {.recording_count = 0};
+    struct scenario_parts parts = {.machines = &machines};
+    if (request->ping != NULL) {
+        const struct import_file *file = input_open(&c->input, request->ping, IMPORT_BYTES_MAX);
+        if (file == NULL || !ping_read(c, file, &ping))
+            return false;
+        parts.ping = &ping;
+    }
+    if (!metrics_read(c, request->metrics, request->metrics_count, &machines))
+        return false;
+    if (!recordings_read(c, request->stalls, request->stalls_count, &machines))
+        return false;
+    if (!cluster_write(c, &parts))
+        return false;
+    result->text = c->text.text;
+    result->size = c->text.length;
+    result->summary = summarise(c);
+    result->mistakes = cluster_mistakes(c, PLACES_AS_GIVEN);
+    result->is_unrecognised
+        = c->input.file_count > 0 && c->election->participants == NULL && c->store == NULL;
+    /* The notes have the effects, at the lines of the configuration. */
+    result->warnings.skipped = ADVICE_ON_FILE | ADVICE_ON_EFFECTS;
+    advice_add(&result->warnings, c->scenario, true);
+    return !c->arena.failed;
+}
+
+bool import_make(const struct import_request *request, struct import_result *result)
+{
+    const struct cluster_request wanted = {
+        .files = request->files,
+        .file_count = request->file_count,
+        .first = request->first,
+        .system = request->system,
+        .name = request->name,
+        .nodes = request->nodes,
+        .set = request->set,
+        .set_count = request->set_count,
+        .output = request->output,
+    };
+    *result = (struct import_result){0};
+    struct cluster *c = result->cluster = cluster_read(&wanted, &result->wrong, &result->notes);
+    const bool good = c != NULL && make(c, request, result) && !diagnostics_any(&result->wrong)
+                      && !result->notes.out_of_memory;
+    if (!good && !diagnostics_any(&result->wrong))
+        result->wrong.out_of_memory = true;
+    return good;
+}
+
+bool import_save(const struct import_result *result, const char *path, struct failure *failure)
+{
+    struct output out = {0};
+    return output_open(&out, path, failure) && side_files_save(result->cluster, &out, failure);
+}
+
+void import_free(struct import_result *result)
+{
+    cluster_free(result->cluster);
+    diagnostics_clear(&result->wrong);
+    diagnostics_clear(&result->notes);
+    advice_clear(&result->warnings);
+    *result = (struct import_result){0};
+}
+
+/* Sets *mistake to the line that makes the text unreadable, or to 0. */
+static const char *recognise(const char *text, size_t length, unsigned *mistake,
+                             bool *out_of_memory)
+{
+    struct diagnostics wrong = {0}, notes = {0};
+    struct cluster c = {0};
+    c.input = (struct input){.arena = &c.arena, .wrong = &wrong, .notes = &notes};
+    c.reader = (struct reader){.arena = &c.arena, .diagnostics = &wrong};
+    const bool is_read = input_read_text(&c.input, text, length) && c.input.first != NULL;
+    const struct election *first = is_read ? elections_find(&c, NULL) : NULL;
+    const char *name = first != NULL ? first->profile->system.name : NULL;
+    if (is_read && first == NULL && elections_suspect(&c, &name) == NULL)
+        name = NULL;
+    *mistake = wrong.count > 0 ? wrong.items[0].line : 0;
+    *out_of_memory |= c.arena.failed || wrong.out_of_memory;
+    diagnostics_clear(&wrong);
+    diagnostics_clear(&notes);
+    arena_free(&c.arena);
+    return name;
+}
+
+/* The length of the text before a line, which counts from 1. */
+static size_t length_before(const char *text, size_t length, unsigned line)
+{
+    size_t at = 0;
+    for (; at < length && line > 1; at++)
+        line -= text[at] == '\n';
+    return at;
+}
+
+const char *import_recognise(const char *text, size_t length, bool *out_of_memory)
+{
+    const char *name = NULL;
+    /* A configuration with a mistake is still one. The parts before and after the line show it. */
+    for (unsigned tries = 0, line = 0; name == NULL && length > 0 && tries < MISTAKES_MAX;
+         tries++) {
+        name = recognise(text, length, &line, out_of_memory);
+        if (name != NULL || line == 0)
+            break;
+        const size_t after = length_before(text, length, line + 1);
+        name = recognise(text, length_before(text, length, line), &line, out_of_memory);
+        text += after;
+        length -= after;
+    }
+    return name;
+}
+
+const char *import_recognise_file(const char *path, struct failure *failure)
+{
+    struct stat status;
+    if (stat(path, &status) != 0 || !S_ISREG(status.st_mode) || status.st_size == 0
+        || (uintmax_t) status.st_size > IMPORT_BYTES_MAX)
+        return NULL;
+    FILE *file = fopen(path, "rb");
+    if (file == NULL && errno == ENOENT) /* such as the journal of another command's database */
+        return NULL;
+    char *text = file != NULL ? malloc((size_t) status.st_size) : NULL;
+    const size_t length = text != NULL ? fread(text, 1, (size_t) status.st_size, file) : 0;
+    const char *name = NULL;
+    bool out_of_memory = text == NULL && errno == ENOMEM;
+    if (text != NULL && ferror(file) == 0)
+        name = import_recognise(text, length, &out_of_memory);
+    else if (!out_of_memory)
+        (void) failure_set_user(failure,
+                                "%s: %s, so Conclave cannot tell whether this is a configuration; "
+                                "remove the file, or give the output another name",
+                                path, strerror(errno));
+    if (out_of_memory)
+        (void) failure_set(failure, "out of memory");
+    if (file != NULL)
+        (void) fclose(file);
+    free(text);
+    return name;
+}

@@ -1,0 +1,112 @@
+/* Makes one measurement for each host in a file of round trips. */
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/base/array.h"
+#include "analysis/operate/import/ping.h"
+#include "analysis/operate/import/tree.h"
+#include "scenarios/language/samples/samples.h"
+
+static const char *const doubts[] = {
+    [TRIPS_SINGLE] = NULL,
+    [TRIPS_COARSE] = "this ping shows no fractions of a millisecond; `<1ms` counts as 1 ms",
+    [TRIPS_SPREAD] = "this summary has no individual samples; the scenario has times with the same "
+                     "best, worst, average and deviation",
+    [TRIPS_AVERAGE] = "this summary has no individual samples, so the scenario has only their "
+                      "average, and no spikes; use plain `ping`, `fping -C` or `mtr --raw`",
+};
+
+static bool refuse_line(struct reader *reader, const struct import_file *file,
+                        const struct file_mistake *mistake)
+{
+    if (mistake->what != NULL)
+        diagnostics_add(reader->diagnostics, file->name, mistake->line, 0, NULL, 0, mistake->hint,
+                        "%s", mistake_sentence(reader->arena, mistake));
+    return false;
+}
+
+/* `mtr --json`; the last hop counts. */
+static bool read_json(struct reader *reader, struct measurements *into)
+{
+    struct input input = {.arena = reader->arena, .wrong = reader->diagnostics};
+    const struct text text = {.input = &input,
+                              .file = into->file,
+                              .text = into->file->text,
+                              .length = into->file->length,
+                              .line = 1};
+    const struct tree *report = tree_at(tree_first(tree_parse(&text, true, true), ""), "report");
+    const struct tree *hops = tree_at(report, "hubs");
+    if (hops == NULL || hops->last == NULL)
+        return input_good(&input);
+    const char *loss = tree_text(hops->last, "Loss%");
+    const double average = strtod(tree_text(hops->last, "Avg"), NULL);
+    struct measured m = {.from = "",
+                         .to = clean_name(tree_text(report, "mtr.dst")),
+                         .address = tree_text(hops->last, "host"),
+                         .line = hops->last->word.line,
+                         .lost = strtod(loss, NULL) / 100,
+                         .sent = (uint32_t) strtoul(tree_text(hops->last, "Snt"), NULL, 10),
+                         .doubt = doubts[TRIPS_AVERAGE]};
+    if (!(m.lost >= 0 && m.lost <= 1))
+        return refuse_line(
+            reader, into->file,
+            &(struct file_mistake){
+                m.line, {loss, strlen(loss)}, "is not a loss between 0% and 100%", NULL});
+    if (average > 0 && average < 1e9)
+        (void) ARRAY_APPEND(reader->arena, m.times, m.count, (int64_t) (average * 1e6 / 2));
+    return ARRAY_APPEND(reader->arena, into->list, into->count, m) && input_good(&input);
+}
+
+static bool has_same_host(const struct round_trips *a, const struct round_trips *b)
+{
+    return a == b || (*a->host != '\0' && strcmp(a->host, b->host) == 0);
+}
+
+/* Adds the sum of `first` and the later round trips to its host. */
+static bool add_host(struct arena *arena, const struct round_trips *first,
+                     const struct round_trips *end, struct measurements *into)
+{
+    struct measured sum
+        = {.from = "", .to = first->host, .address = first->address, .line = first->line};
+    double sent = 0, lost = 0;
+    for (const struct round_trips *t = first; t < end; t++) {
+        if (!has_same_host(first, t))
+            continue;
+        for (uint32_t i = 0; i < t->count; i++)
+            if (!ARRAY_APPEND(arena, sum.times, sum.count, t->halves[i]))
+                return false;
+        sent += t->sent;
+        lost += t->lost;
+        sum.doubt = sum.doubt != NULL ? sum.doubt : doubts[t->source];
+    }
+    sum.sent = (uint32_t) fmin(sent, UINT32_MAX);
+    sum.lost = sent > 0 ? lost / sent : NAN;
+    if (sum.count > 0)
+        times_sort(sum.times, sum.count);
+    return ARRAY_APPEND(arena, into->list, into->count, sum);
+}
+
+bool measurements_read(struct reader *reader, const struct import_file *file,
+                       struct measurements *into)
+{
+    struct file_mistake mistake;
+    uint32_t count;
+    bool good = true;
+    *into = (struct measurements){.file = file};
+    if (file->text[strspn(file->text, " \r\n")] == '{')
+        return read_json(reader, into);
+    if (read_site_table(reader, file, into, &good))
+        return good;
+    const struct round_trips *trips = read_measured_trips(
+        reader->arena, (struct slice){file->text, file->length}, &count, &mistake);
+    if (trips == NULL)
+        return refuse_line(reader, file, &mistake);
+    for (const struct round_trips *t = trips; good && t < trips + count; t++) {
+        const struct round_trips *first = trips;
+        while (!has_same_host(first, t))
+            first++;
+        good = first < t || add_host(reader->arena, t, trips + count, into);
+    }
+    return good;
+}

@@ -1,0 +1,138 @@
+#include "analysis/operate/import/pasted.h"
+
+#include <ctype.h>
+#include <string.h>
+
+#include "analysis/operate/import/items.h"
+
+#define QUOTES_MAX 8u /* answers to answers */
+#define PROMPT_MAX 200u
+
+static const char *next_line(const char *line)
+{
+    line += strcspn(line, "\n");
+    return line + (*line != '\0');
+}
+
+/* ---- Mails and chats ----------------------------------------------------------------------- */
+
+/* The length of `> ` at the start of the line; or 0. */
+static size_t mark_length(const char *line)
+{
+    const size_t indent = strspn(line, " ");
+    return indent < 4 && line[indent] == '>' ? indent + 1 + (line[indent + 1] == ' ') : 0;
+}
+
+/* A few lines of a script can begin with `>`, too. */
+static bool is_quoted(const char *text)
+{
+    size_t marked = 0, others = 0;
+    for (const char *line = text; *line != '\0'; line = next_line(line)) {
+        if (mark_length(line) > 0)
+            marked++;
+        else if (strchr("\n", line[strspn(line, " \t\r")]) == NULL)
+            others++;
+    }
+    return marked > others;
+}
+
+static void remove_marks(char *text)
+{
+    char *to = text;
+    for (const char *line = text; *line != '\0';) {
+        const char *rest = line + mark_length(line);
+        line = next_line(line);
+        memmove(to, rest, (size_t) (line - rest));
+        to += line - rest;
+    }
+    *to = '\0';
+}
+
+/* Python writes a warning and its line of source before the output of patronictl. The command can
+ * stand above them without a prompt. */
+static void remove_python_warning(char *text)
+{
+    char *warning = text;
+    if (strncmp(text, "patronictl ", 11) == 0)
+        warning += next_line(text) - text;
+    const char *source = next_line(warning), *file = strstr(warning, ".py:");
+    const char *kind = file != NULL ? strstr(file, "Warning: ") : NULL;
+    if (*warning != '/' || kind == NULL || kind >= source)
+        return;
+    for (const char *end = *source == ' ' ? next_line(source) : source; text < end; text++)
+        *text = *text == '\n' ? '\n' : ' ';
+}
+
+size_t pasted_unwrap(char *text)
+{
+    for (unsigned i = 0; i < QUOTES_MAX && is_quoted(text); i++)
+        remove_marks(text);
+    remove_python_warning(text);
+    for (const char *line = text; *line != '\0'; line = next_line(line))
+        if (strncmp(line, "```", 3) == 0)
+            memset(text + (line - text), ' ', strcspn(line, "\n"));
+    return strlen(text);
+}
+
+/* ---- Terminals ----------------------------------------------------------------------------- */
+
+/* A prompt is a text of this form with so many blanks, one of the signs, and a blank. */
+static const struct {
+    const char *form;
+    unsigned blanks;
+    const char *signs;
+} prompts[] = {
+    {"", 0, "$"},         /* $ */
+    {"*@*", 0, "$#"},     /* root@host:~# */
+    {"(*) *@*", 1, "$#"}, /* (venv) ann@host:~$ */
+    {"[*@*]", 1, "$#"},   /* [root@host ~]# */
+    {"*@* * ", 2, "%"},   /* ann@host ~ % */
+    {"*sh-#.#", 0, "$#"}, /* bash-5.1# */
+    {"/ ", 1, "$#"},      /* BusyBox */
+    {"~ ", 1, "$#"},
+};
+
+/* The length of the prompt that begins the line, with its sign; or 0. */
+static size_t prompt_length(const char *line)
+{
+    char before[PROMPT_MAX] = "";
+    unsigned blanks = 0;
+    /* If a file lacks its last line end, a prompt follows its last value or bracket. */
+    const size_t length = strcspn(line, "$#%=}\"\n");
+    if (length >= sizeof before || line[length] == '\0'
+        || strchr(" \r\n", line[length + 1]) == NULL)
+        return 0;
+    for (size_t i = 0; i < length; i++) {
+        before[i] = line[i];
+        blanks += isspace((unsigned char) line[i]) != 0;
+    }
+    for (size_t k = 0; k < sizeof prompts / sizeof *prompts; k++)
+        if (blanks == prompts[k].blanks && strchr(prompts[k].signs, line[length]) != NULL
+            && path_matches(prompts[k].form, before))
+            return length + 1;
+    return 0;
+}
+
+bool pasted_session(struct arena *arena, const char *text, struct session *session)
+{
+    const char *line = text;
+    while (*line != '\0' && prompt_length(line) == 0)
+        line = next_line(line);
+    if (*line == '\0')
+        return false;
+    char *printed = arena_text(arena, text, strlen(text));
+    char *typed = arena_text(arena, text, strlen(text));
+    if (printed == NULL || typed == NULL)
+        return false;
+    *session = (struct session){printed, typed, false};
+    for (; *line != '\0'; line = next_line(line)) {
+        const size_t prompt = prompt_length(line), length = strcspn(line, "\n");
+        if (prompt == 0)
+            continue;
+        memset(typed + (line - text), ' ', prompt);
+        memset(printed + (line - text), ' ', length);
+        for (size_t i = prompt; i < length; i++)
+            session->has_here_document |= strncmp(line + i, "<<", 2) == 0;
+    }
+    return true;
+}

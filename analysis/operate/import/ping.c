@@ -1,0 +1,399 @@
+#include "analysis/operate/import/ping.h"
+
+#include <ctype.h>
+#include <math.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "analysis/base/array.h"
+#include "analysis/base/builder.h"
+#include "analysis/base/distinct.h"
+#include "analysis/base/phrase.h"
+#include "scenarios/language/samples/samples.h"
+#include "scenarios/language/text/units.h"
+
+#define PINGS_ENOUGH 100u
+#define TIMES_SHORT 24u /* so many different times fit a few lines */
+#define GUESSED_NODES_MAX 32u
+
+/* ---- Values -------------------------------------------------------------------------------- */
+
+/* `limit` 1000 leaves three digits, which is more than a ping can tell. */
+static sim_ns rounded(sim_ns time, sim_ns limit)
+{
+    sim_ns unit = 1;
+    while (time / unit >= limit)
+        unit *= 10;
+    return (time + unit / 2) / unit * unit;
+}
+
+static int by_size(const void *a, const void *b)
+{
+    const int64_t left = *(const int64_t *) a, right = *(const int64_t *) b;
+    return (left > right) - (left < right);
+}
+
+void times_sort(int64_t *times, size_t count)
+{
+    qsort(times, count, sizeof *times, by_size);
+}
+
+const char *samples_text(struct arena *arena, const int64_t *times, uint32_t count)
+{
+    char time[UNIT_TEXT_MAX];
+    struct builder b;
+    uint32_t different = 1;
+    for (uint32_t i = 1; i < count; i++)
+        different += rounded(times[i], 1000) != rounded(times[i - 1], 1000);
+    write_duration(time, rounded(times[0], 1000));
+    if (different == 1)
+        return builder_format(arena, "%s", time);
+    const sim_ns limit = different > TIMES_SHORT ? 100 : 1000;
+    FILE *out = builder_open(&b, arena);
+    for (uint32_t i = 0, end = 0; i < count; i = end) {
+        while (end < count && rounded(times[end], limit) == rounded(times[i], limit))
+            end++;
+        write_duration(time, rounded(times[i], limit));
+        fprintf(out, "%s%s", i > 0 ? ", " : "", time);
+        if (end - i > 1)
+            fprintf(out, " x%u", end - i);
+    }
+    return builder_format(arena, "\"empirical(%s)\"", builder_close(&b));
+}
+
+/* A round trip succeeds only if both of its packets arrive. */
+static bool describe(struct arena *arena, const int64_t *times, uint32_t count, double lost,
+                     struct ping_values *into)
+{
+    into->latency = samples_text(arena, times, count);
+    into->loss
+        = lost > 1e-5 && lost < 1 ? arena_format(arena, "%.3g%%", (1 - sqrt(1 - lost)) * 100) : "";
+    return !arena->failed;
+}
+
+/* All measurements together. */
+static bool describe_all(struct arena *arena, const struct measurements *m,
+                         struct ping_values *into)
+{
+    size_t count = 0, at = 0, known = 0;
+    double lost = 0;
+    for (uint32_t i = 0; i < m->count; i++)
+        count += m->list[i].count;
+    int64_t *times = arena_array(arena, count, sizeof *times);
+    for (uint32_t i = 0; times != NULL && i < m->count; i++) {
+        if (m->list[i].count > 0)
+            memcpy(times + at, m->list[i].times, m->list[i].count * sizeof *times);
+        at += m->list[i].count;
+        if (m->list[i].count > 0 && !isnan(m->list[i].lost)) {
+            lost += m->list[i].lost;
+            known++;
+        }
+    }
+    if (times == NULL)
+        return false;
+    times_sort(times, count);
+    return describe(arena, times, (uint32_t) count, known > 0 ? lost / (double) known : 0, into);
+}
+
+/* ---- Members ------------------------------------------------------------------------------- */
+
+/* Whether `word` is one of the parts of a name such as etcd-1.eu.example.com. */
+static bool has_part(const char *name, const char *word)
+{
+    const size_t length = strlen(word);
+    for (const char *at = name; length > 0 && *at != '\0';) {
+        const size_t part = strcspn(at, ".-_");
+        if (part == length && strncasecmp(at, word, length) == 0)
+            return true;
+        at += part + (at[part] != '\0');
+    }
+    return false;
+}
+
+static bool is_member(const struct cluster *c, uint32_t i, const char *name)
+{
+    if (*name == '\0')
+        return false;
+    if (strcmp(phrase_format("n%u", i + 1).text, name) == 0)
+        return true;
+    const struct member *m = &c->members[i];
+    return strcasecmp(m->name, name) == 0 || strcasecmp(m->host, name) == 0
+           || has_part(m->name, name) || has_part(m->host, name);
+}
+
+static uint32_t find_member(const struct cluster *c, const struct measured *m)
+{
+    const uint32_t node = cluster_node(c, m->to);
+    return node < c->nodes.count ? node : cluster_node(c, m->address);
+}
+
+static struct ping_link *new_link(struct ping *p, const char *from, const char *to)
+{
+    if (from == NULL || to == NULL)
+        return NULL;
+    p->links[p->link_count] = (struct ping_link){.from = from, .to = to};
+    return &p->links[p->link_count++];
+}
+
+/* ---- From one machine ---------------------------------------------------------------------- */
+
+static void note_doubts(struct cluster *c, const struct item *place, const struct measured *one)
+{
+    const uint32_t sent = one->sent > one->count ? one->sent : one->count;
+    if (one->doubt != NULL)
+        cluster_note(c, place, "%s", one->doubt);
+    if (sent < PINGS_ENOUGH)
+        cluster_note(c, place,
+                     "%u %s little about loss and rare delays; measure at least %u, better 1000",
+                     sent, plural(sent, "ping says", "pings say"), PINGS_ENOUGH);
+}
+
+/* Leaves out hosts that did not answer, and strangers if there are members, too. */
+static void keep_members(struct cluster *c, struct measurements *m)
+{
+    bool known = true, matched = false;
+    uint32_t kept = 0;
+    for (uint32_t i = 1; i < c->nodes.count; i++)
+        known &= *member_label(&c->members[i]) != '\0';
+    for (uint32_t i = 0; i < m->count; i++)
+        matched |= m->list[i].count > 0 && find_member(c, &m->list[i]) < c->nodes.count;
+    for (uint32_t i = 0; i < m->count; i++) {
+        const struct measured *one = &m->list[i];
+        const struct item place = {.file = m->file, .line = one->line};
+        const bool stranger = known && *one->to != '\0' && find_member(c, one) == c->nodes.count;
+        if (one->count == 0 && *one->to != '\0')
+            cluster_note(c, &place, "`%.60s` did not answer", one->to);
+        else if (stranger)
+            cluster_note(c, &place, "`%.60s` is not a member of the cluster, %s", one->to,
+                         matched ? "so its times are left out"
+                                 : "but its times stand for all links");
+        if (one->count == 0 || (stranger && matched))
+            continue;
+        note_doubts(c, &place, one);
+        m->list[kept++] = *one;
+    }
+    m->count = kept;
+}
+
+static bool link_nodes(struct cluster *c, struct ping *p, uint32_t a, uint32_t b,
+                       const struct measured *one, const char *comment)
+{
+    struct ping_link *link
+        = new_link(p, arena_format(&c->arena, "n%u", a + 1), arena_format(&c->arena, "n%u", b + 1));
+    if (link == NULL || !describe(&c->arena, one->times, one->count, one->lost, &link->values))
+        return false;
+    link->comment = comment;
+    if (*link->values.loss == '\0' && *p->all.loss != '\0')
+        link->values.loss = "0%";
+    return true;
+}
+
+static int64_t median_of(const struct measured *one)
+{
+    return one->times[one->count / 2];
+}
+
+/* The member that asked is the only one that was not asked. Between two others, the latency lies
+ * between the difference and the sum of their own; the greater of the two is the middle. */
+static bool match_hosts(struct cluster *c, struct measurements *m, struct ping *into)
+{
+    const uint32_t nodes = c->nodes.count;
+    const struct measured **to = arena_array(&c->arena, nodes + 1, sizeof(struct measured *));
+    keep_members(c, m);
+    if (to == NULL || !describe_all(&c->arena, m, &into->all))
+        return false;
+    uint32_t own = 0, unasked = 0;
+    for (uint32_t i = 0; i < m->count; i++)
+        to[find_member(c, &m->list[i])] = &m->list[i];
+    for (uint32_t i = 0; i < nodes; i++) {
+        own = to[i] == NULL ? i : own;
+        unasked += to[i] == NULL;
+    }
+    into->comment = arena_format(&c->arena, "%s: half of a round trip%s", m->file->shown,
+                                 nodes > 2 ? "; also for links that were not measured" : "");
+    if (unasked != 1 && m->count > 1)
+        cluster_note(c, &(struct item){.file = m->file},
+                     "Conclave cannot tell which links these are, so each link gets all times; "
+                     "ping all other members from one member, by the names in the configuration");
+    if (unasked != 1 || nodes < 3)
+        return true;
+    const struct measured *nearest = &m->list[0];
+    for (uint32_t i = 0; i < m->count; i++)
+        nearest = median_of(&m->list[i]) < median_of(nearest) ? &m->list[i] : nearest;
+    bool good = nodes > GUESSED_NODES_MAX
+                || describe(&c->arena, nearest->times, nearest->count, nearest->lost, &into->all);
+    for (uint32_t i = 0; good && i < nodes; i++)
+        good = to[i] == NULL || link_nodes(c, into, own, i, to[i], NULL);
+    for (uint32_t a = 0; nodes <= GUESSED_NODES_MAX && a < nodes; a++)
+        for (uint32_t b = a + 1; good && to[a] != NULL && b < nodes; b++) {
+            const uint32_t far = to[b] != NULL && median_of(to[b]) > median_of(to[a]) ? b : a;
+            good = to[b] == NULL
+                   || link_nodes(
+                       c, into, a, b, to[far],
+                       arena_format(&c->arena, "not measured: like n%u to n%u", own + 1, far + 1));
+        }
+    return good;
+}
+
+/* ---- Between sites ------------------------------------------------------------------------- */
+
+/* The name of a site in the scenario: the member, or a region if several members are there. NULL:
+ * no member is there. */
+static const char *place_of(struct cluster *c, struct ping *p, const char *site)
+{
+    struct arena *arena = &c->arena;
+    const char *nodes = "", *name = NULL;
+    uint32_t count = 0;
+    for (uint32_t i = 0; nodes != NULL && i < c->nodes.count; i++) {
+        if (!is_member(c, i, site))
+            continue;
+        nodes = arena_format(arena, "%s%sn%u", nodes, count++ > 0 ? ", " : "", i + 1);
+        name = count == 1 ? nodes : name;
+    }
+    p->placed += count;
+    if (count < 2 || nodes == NULL)
+        return name;
+    for (uint32_t i = 0; i < p->region_count; i++)
+        if (strcmp(p->regions[i].name, site) == 0)
+            return site;
+    if (site[strspn(site, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_")]
+        != '\0')
+        return NULL;
+    p->regions[p->region_count++] = (struct ping_region){site, nodes};
+    return site;
+}
+
+/* What the table has named so far. A table of 200 sites has 40 000 cells, so nothing may be
+ * searched for each of them. */
+struct sites {
+    struct distinct names;  /* `value` is the number of the place */
+    struct distinct places; /* names in the scenario; the first one is "": no member */
+    struct distinct pairs;  /* two places, the lower number first */
+    struct item *strangers; /* the name and line of each site without a member */
+    uint32_t stranger_count;
+};
+
+/* The place of a site. NULL: memory is out. */
+static const struct distinct_text *find_place(struct cluster *c, struct ping *p, struct sites *s,
+                                              unsigned line, const char *site)
+{
+    const uint32_t known = s->names.count;
+    struct distinct_text *name = distinct_entry(&s->names, site, strlen(site));
+    if (name == NULL || distinct_entry(&s->places, "", 0) == NULL)
+        return NULL;
+    if (s->names.count == known)
+        return &s->places.texts[name->value];
+    const char *text = place_of(c, p, site);
+    if (text == NULL
+        && !ARRAY_APPEND(&c->arena, s->strangers, s->stranger_count,
+                         (struct item){.name = site, .line = line}))
+        return NULL;
+    const struct distinct_text *place
+        = distinct_entry(&s->places, text == NULL ? "" : text, text == NULL ? 0 : strlen(text));
+    if (place != NULL)
+        name->value = place->number;
+    return place;
+}
+
+/* Both directions of a pair share their round trip, so the first measurement counts. */
+static bool add_link(struct cluster *c, struct ping *p, struct sites *s, const struct measured *one,
+                     const struct distinct_text *from, const struct distinct_text *to)
+{
+    const uint32_t pair[] = {from->number < to->number ? from->number : to->number,
+                             from->number < to->number ? to->number : from->number};
+    const uint32_t known = s->pairs.count;
+    if (distinct_entry(&s->pairs, pair, sizeof pair) == NULL)
+        return false;
+    if (s->pairs.count == known)
+        return true;
+    struct arena *arena = &c->arena;
+    struct ping_link *link = new_link(p, arena_text(arena, from->text, from->length),
+                                      arena_text(arena, to->text, to->length));
+    return link != NULL && describe(arena, one->times, 1, 0, &link->values);
+}
+
+static bool match_cells(struct cluster *c, const struct measurements *m, struct ping *into,
+                        struct sites *s, struct measurements *inside)
+{
+    for (uint32_t i = 0; i < m->count; i++) {
+        const struct measured *one = &m->list[i];
+        const struct distinct_text *place = find_place(c, into, s, one->line, one->from);
+        if (place == NULL)
+            return false;
+        const uint32_t from = place->number;
+        const struct distinct_text *to = find_place(c, into, s, one->line, one->to);
+        if (to == NULL)
+            return false;
+        if (s->places.texts[from].length == 0 || to->length == 0)
+            continue;
+        if (from != to->number ? !add_link(c, into, s, one, &s->places.texts[from], to)
+                               : !ARRAY_APPEND(&c->arena, inside->list, inside->count, *one))
+            return false;
+    }
+    return true;
+}
+
+static bool match_sites(struct cluster *c, const struct measurements *m, struct ping *into)
+{
+    struct measurements inside = {.file = m->file};
+    struct sites sites = {0};
+    const bool matched = match_cells(c, m, into, &sites, &inside);
+    /* Without any link, the file can be of another kind, and its words can be secrets. */
+    for (uint32_t i = 0; into->link_count > 0 && i < sites.stranger_count; i++)
+        diagnostics_add(c->input.notes, m->file->name, sites.strangers[i].line, 0, NULL, 0, NULL,
+                        "note: `%.60s` is not a member of the cluster", sites.strangers[i].name);
+    const uint64_t places = sites.places.count > 0 ? sites.places.count - 1 : 0;
+    if (matched && into->link_count > 0
+        && (into->link_count < places * (places - 1) / 2 || into->placed < c->nodes.count))
+        cluster_note(c, &(struct item){.file = m->file},
+                     "some links were not measured; they get the latency inside a site");
+    distinct_free(&sites.names);
+    distinct_free(&sites.places);
+    distinct_free(&sites.pairs);
+    if (!matched)
+        return false;
+    if (into->link_count == 0) {
+        diagnostics_add(c->input.wrong, m->file->name, 0, 0, NULL, 0,
+                        "name the rows and columns like the members, or n1, n2, …",
+                        "no two of its sites are members of the cluster");
+        return false;
+    }
+    into->all = (struct ping_values){"200us..500us", ""};
+    into->comment = inside.count > 0 ? arena_format(&c->arena, "%s: inside a site", m->file->shown)
+                                     : "inside a site, a guess";
+    return inside.count == 0 || describe_all(&c->arena, &inside, &into->all);
+}
+
+bool ping_read(struct cluster *cluster, const struct import_file *file, struct ping *into)
+{
+    struct measurements m;
+    struct arena *arena = &cluster->arena;
+    *into = (struct ping){.link_count = 0};
+    if (has_buckets((struct slice){file->text, file->length}))
+        return cluster_refuse(cluster, &(struct item){.file = file}, "write `--metrics FILE`",
+                              "this has Prometheus histograms, not pings");
+    if (!measurements_read(&cluster->reader, file, &m))
+        return false;
+    size_t times = 0;
+    bool asked = false; /* some host, but without an answer */
+    for (uint32_t i = 0; i < m.count; i++) {
+        times += m.list[i].count;
+        asked |= !isnan(m.list[i].lost);
+    }
+    if (times == 0) {
+        diagnostics_add(cluster->input.wrong, file->name, 0, 0, NULL, 0,
+                        "save the output of a measurement, for example `ping -c 100 HOST >rtt.txt`",
+                        asked ? "no host answered" : "the file has no round trips");
+        return false;
+    }
+    into->links = arena_array(arena, m.count + GUESSED_NODES_MAX * GUESSED_NODES_MAX / 2,
+                              sizeof *into->links);
+    into->regions = arena_array(arena, 2 * (size_t) m.count, sizeof *into->regions);
+    if (into->links == NULL || into->regions == NULL)
+        return false;
+    if (m.table)
+        return match_sites(cluster, &m, into);
+    return match_hosts(cluster, &m, into);
+}

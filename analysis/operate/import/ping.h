@@ -1,0 +1,67 @@
+/* Turns measured round trips into latencies and losses for a scenario. */
+#ifndef CONCLAVE_IMPORT_PING_H
+#define CONCLAVE_IMPORT_PING_H
+
+#include "analysis/operate/import/cluster.h"
+
+/* The round trips to one host, or between two sites. */
+struct measured {
+    const char *from,
+        *to;             /* names as in the file; `from` is "" if this is the machine that asked */
+    const char *address; /* the address behind the name; or "" */
+    int64_t *times;      /* one-way latencies in ns, sorted */
+    uint32_t count;
+    double lost; /* share of the round trips; NAN: unknown */
+    unsigned line;
+    uint32_t sent;     /* 0: unknown */
+    const char *doubt; /* why the times are not the measured ones; or NULL */
+};
+
+struct measurements {
+    const struct import_file *file;
+    struct measured *list;
+    uint32_t count;
+    bool table; /* between sites, and not from one machine */
+};
+
+/* As the scenario writes them; `loss` is "" if nothing was lost. */
+struct ping_values {
+    const char *latency, *loss;
+};
+
+struct ping_link {
+    const char *from, *to; /* n1, or the name of a region */
+    struct ping_values values;
+    const char *comment; /* or NULL */
+};
+
+struct ping_region {
+    const char *name, *nodes; /* "[n1, n2]" */
+};
+
+struct ping {
+    struct ping_values all; /* of all links without an own entry */
+    const char *comment;
+    struct ping_link *links;
+    struct ping_region *regions;
+    uint32_t link_count, region_count;
+    uint32_t placed; /* members at the sites of a table */
+};
+
+/* Reads the output of ping, fping or mtr, or a table of round trips between sites, and matches its
+ * hosts with the members. Returns false after a diagnostic, or if there is no memory. */
+bool ping_read(struct cluster *cluster, const struct import_file *file, struct ping *into);
+
+void times_sort(int64_t *times, size_t count);
+/* Sorted times as a distribution. They stand in the scenario itself, so that it needs no other
+ * file. */
+const char *samples_text(struct arena *arena, const int64_t *times, uint32_t count);
+
+/* The parts of ping_read(). */
+bool measurements_read(struct reader *reader, const struct import_file *file,
+                       struct measurements *into);
+/* Whether the file is a table of sites; if so, reads it. *good is false after a diagnostic. */
+bool read_site_table(struct reader *reader, const struct import_file *file,
+                     struct measurements *into, bool *good);
+
+#endif

@@ -1,0 +1,233 @@
+/* Reads files in blocks, and splits them into lines. */
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+#include <zlib.h>
+
+#include "analysis/base/array.h"
+#include "analysis/base/progress.h"
+#include "analysis/operate/logs/read/folder.h"
+#include "analysis/operate/logs/read/forms.h"
+
+#define BUFFER_SIZE ((size_t) 4 * LOG_LINE_MAX)
+
+struct input {
+    struct log_events *events;
+    struct forms *forms;
+    char *buffer;
+    size_t filled;
+    bool in_line; /* the buffer begins with the rest of a long line */
+    char line_end;
+    struct progress progress;
+    double bytes_done, bytes; /* of the finished files, and of all */
+};
+
+static void show_progress(struct input *in, gzFile file)
+{
+    const double done = in->bytes_done + (double) gzoffset(file);
+    if (done > 0 && done <= in->bytes)
+        progress_say(&in->progress, "%.0f of %.0f MB read", done / 1e6, in->bytes / 1e6);
+    else
+        progress_say(&in->progress, "%.0f MB read", (double) gztell(file) / 1e6);
+}
+
+/* The length of the byte order mark at the start of the text; or 0. */
+static size_t mark_length(const char *text, size_t length)
+{
+    if (length >= 3 && memcmp(text, "\xef\xbb\xbf", 3) == 0)
+        return 3;
+    const bool is_utf16
+        = length >= 2 && (memcmp(text, "\xff\xfe", 2) == 0 || memcmp(text, "\xfe\xff", 2) == 0);
+    return is_utf16 ? 2 : 0;
+}
+
+/* Strips trailing blanks, and byte order marks, which `cat` and `tail` move into the middle of a
+ * file. Tabs stay, because they separate cells. */
+static void add_piece(struct input *in, char *text, size_t length, bool ends_line, bool may_be_last)
+{
+    const size_t mark = in->in_line ? 0 : mark_length(text, length);
+    text += mark;
+    length -= mark;
+    while (ends_line && length > 0 && (text[length - 1] == '\r' || text[length - 1] == ' '))
+        length--;
+    text[length] = '\0';
+    forms_add(in->forms, &(struct piece){text, length, !in->in_line, ends_line, may_be_last});
+    in->in_line = !ends_line;
+}
+
+/* NUL bytes come from machine crashes, from rotation by truncation, and from UTF-16. */
+static size_t remove_zeros(char *bytes, size_t count)
+{
+    if (memchr(bytes, '\0', count) == NULL)
+        return count;
+    size_t kept = 0;
+    for (size_t i = 0; i < count; i++)
+        if (bytes[i] != '\0')
+            bytes[kept++] = bytes[i];
+    return kept;
+}
+
+/* Detects the line ending and the year. */
+static void begin_text(struct input *in)
+{
+    const size_t mark = mark_length(in->buffer, in->filled);
+    const bool has_return = memchr(in->buffer, '\r', in->filled) != NULL;
+    in->line_end = has_return && memchr(in->buffer, '\n', in->filled - 1) == NULL ? '\r' : '\n';
+    events_find_year(in->events, in->buffer + mark, in->filled - mark, in->line_end);
+}
+
+static void take_lines(struct input *in)
+{
+    char *at = in->buffer, *end = at + in->filled, *newline;
+    while ((newline = memchr(at, in->line_end, (size_t) (end - at))) != NULL) {
+        add_piece(in, at, (size_t) (newline - at), true, end - newline < 1000);
+        at = newline + 1;
+    }
+    if ((size_t) (end - at) > LOG_LINE_MAX) {
+        add_piece(in, at, (size_t) (end - at), false, true);
+        at = end;
+    }
+    in->filled = (size_t) (end - at);
+    memmove(in->buffer, at, in->filled);
+}
+
+/* The command that turns such a file into text; or NULL. */
+static const char *unpacker(const char *bytes, size_t count)
+{
+    static const struct {
+        size_t offset, length;
+        const char *magic, *command;
+    } formats[] = {{0, 5, "\3757zXZ", "xzcat"},
+                   {0, 4, "\x28\xb5\x2f\xfd", "zstdcat"},
+                   {4, 6, "1AY&SY", "bzcat"},
+                   {0, 4, "PK\3\4", "unzip"},
+                   {257, 8, "ustar  \0", "tar -x -f"},
+                   {257, 6, "ustar\0", "tar -x -f"},
+                   {0, 8, "LPKSHHRH", "journalctl --file"}};
+    for (size_t i = 0; i < sizeof formats / sizeof *formats; i++)
+        if (count >= formats[i].offset + formats[i].length
+            && memcmp(bytes + formats[i].offset, formats[i].magic, formats[i].length) == 0)
+            return formats[i].command;
+    return NULL;
+}
+
+/* Such a file is refused, because sorting would reorder lines with equal timestamps, and separate
+ * exceptions from their messages. */
+static void check_order(const struct log_file *file, struct failure *failure)
+{
+    if (file->steps_back > 4 * (uint64_t) file->steps_forward + 2)
+        failure_set_user(failure,
+                         "%s: begins with its oldest line, but later goes back in time; give each "
+                         "part as a file",
+                         file->name);
+}
+
+static void read_stream(struct input *in, gzFile stream, struct log_file *file)
+{
+    struct failure *failure = in->events->failure;
+    in->filled = 0;
+    in->in_line = false;
+    for (bool first = true; !failure->set; first = false) {
+        char *room = in->buffer + in->filled;
+        const int count = gzread(stream, room, (unsigned) (BUFFER_SIZE - in->filled));
+        if (count <= 0)
+            break;
+        const char *command = first ? unpacker(room, (size_t) count) : NULL;
+        if (command != NULL)
+            failure_set_user(failure, "%s: not a text file; unpack it with `%s`", file->name,
+                             command);
+        in->filled += remove_zeros(room, (size_t) count);
+        if (first)
+            begin_text(in);
+        take_lines(in);
+        check_order(file, failure);
+        show_progress(in, stream);
+    }
+    int error;
+    (void) gzerror(stream, &error);
+    if (error == Z_ERRNO || error == Z_MEM_ERROR)
+        failure_set(failure, "%s: %s", file->name,
+                    error == Z_ERRNO ? strerror(errno) : "out of memory");
+    file->damaged = error != Z_OK;
+    if ((in->filled > 0 || in->in_line) && !file->damaged)
+        add_piece(in, in->buffer, in->filled, true, true);
+    forms_end_file(in->forms);
+    check_order(file, failure);
+}
+
+static bool read_file(struct input *in, const char *path)
+{
+    struct log_events *e = in->events;
+    const bool piped = strcmp(path, "-") == 0;
+    events_begin_file(e, piped ? "stdin" : path);
+    if (e->failure->set)
+        return false;
+    struct log_file *file = &e->files[e->file_count - 1];
+    const int descriptor = piped ? dup(STDIN_FILENO) : open(path, O_RDONLY | O_CLOEXEC);
+    if (descriptor < 0)
+        return failure_set_user(e->failure, "%s: %s", file->name, strerror(errno));
+    struct stat status = {0};
+    (void) fstat(descriptor, &status);
+    gzFile stream = gzdopen(descriptor, "rb");
+    if (stream == NULL) {
+        (void) close(descriptor);
+        return failure_set(e->failure, "out of memory");
+    }
+    (void) gzbuffer(stream, LOG_LINE_MAX);
+    const time_t now = time(NULL);
+    const bool dated = S_ISREG(status.st_mode) && status.st_mtime > 1 && status.st_mtime < now;
+    e->calendar.written = (dated ? status.st_mtime : now) * SECOND;
+    read_stream(in, stream, file);
+    in->bytes_done += (double) status.st_size;
+    (void) gzclose(stream);
+    return !e->failure->set;
+}
+
+static bool read_files(struct input *in, const char *const *paths, unsigned count)
+{
+    struct log_events *e = in->events;
+    const bool *is_copy = copies_find(paths, count, e->arena);
+    if (is_copy == NULL)
+        return failure_set(e->failure, "out of memory");
+    for (unsigned i = 0; i < count; i++) {
+        struct stat status;
+        if (!is_copy[i] && stat(paths[i], &status) == 0)
+            in->bytes += (double) status.st_size;
+    }
+    for (unsigned i = 0; i < count && !e->failure->set; i++) {
+        if (is_copy[i])
+            events_begin_file(e, paths[i]);
+        else
+            (void) read_file(in, paths[i]);
+        e->files[i].is_copy = is_copy[i];
+    }
+    return !e->failure->set;
+}
+
+bool events_read(struct log_events *e, const char *const *paths, unsigned count, bool quiet)
+{
+    struct input in = {.events = e,
+                       .buffer = arena_take(e->arena, BUFFER_SIZE + 1),
+                       .progress = progress_begin(quiet)};
+    e->files = arena_array(e->arena, count, sizeof *e->files);
+    /* Loops add the count to the list, which C forbids for NULL even with 0. */
+    if (in.buffer == NULL || e->files == NULL
+        || !array_make_room(NULL, &e->list, e->count, sizeof *e->list)
+        || !array_make_room(NULL, &e->remarks.list, e->remarks.count, sizeof *e->remarks.list)
+        || (in.forms = forms_create(e)) == NULL)
+        return failure_set(e->failure, "out of memory");
+    const bool good = read_files(&in, paths, count);
+    forms_destroy(in.forms);
+    progress_end(&in.progress);
+    return good && (!e->patterns->out_of_memory || failure_set(e->failure, "out of memory"));
+}
+
+void events_close(struct log_events *e)
+{
+    free(e->list);
+    free(e->remarks.list);
+}

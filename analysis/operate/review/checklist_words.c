@@ -1,0 +1,217 @@
+/* The evidence for each answer of the checklist. */
+#include <math.h>
+
+#include "analysis/operate/advice/testbed/nouns.h"
+#include "analysis/operate/review/review.h"
+#include "analysis/operate/survive/answer.h"
+#include "analysis/problems/words.h"
+
+#define SAY_OF(r, out, ...) wording_print(out, &(r)->scenario->wording, __VA_ARGS__)
+
+static void write_guard(FILE *out, const struct review *r)
+{
+    const enum operation_guard guard = r->checklist.guard;
+    if (guard == GUARD_QUORUM)
+        fputs(" A write commits only when a quorum has it.", out);
+    else if (guard == GUARD_FENCING)
+        SAY_OF(r, out, " Fencing rejects the writes of a stale leader.");
+    else
+        SAY_OF(r, out,
+               " But neither a quorum nor fencing guards the writes: a stale leader must stop by "
+               "itself.");
+}
+
+static void write_split_brain(FILE *out, const struct review *r)
+{
+    const struct survey *v = r->survey;
+    const struct checklist *c = &r->checklist;
+    const struct fix_search *written = &v->findings.written;
+    const struct phrase pause = phrase_time(trial_window(&v->testbed));
+    for (size_t i = 0; i < v->case_count; i++)
+        if (harms_have(&v->outcomes[i].harms, HARM_TWO_WRITERS)) {
+            fputs("After ", out);
+            case_write_line(out, v, i);
+            SAY_OF(r, out, ", there is split brain: two leaders accept writes.");
+            return;
+        }
+    if (written->is_measured && harms_have(&written->present->harms, HARM_TWO_WRITERS)) {
+        fputs("In the scenario as written: ", out);
+        harm_write(out, &r->scenario->wording, &written->present->harms, HARM_TWO_WRITERS);
+        fputc('.', out);
+        return;
+    }
+    if (harms_have(&c->pause.harms, HARM_TWO_WRITERS)) {
+        SAY_OF(r, out,
+               "A leader that was paused for %s keeps serving alongside the new one: ", pause.text);
+        harm_write(out, &r->scenario->wording, &c->pause.harms, HARM_TWO_WRITERS);
+        fputs(". Neither a quorum nor fencing stops it.", out);
+        return;
+    }
+    SAY_OF(r, out, "No split brain in %s with partitions, or in %s with a pause of %s.",
+           phrase_counted(c->partitions.harms.runs, "trial").text,
+           phrase_count(c->pause.harms.runs).text, pause.text);
+    write_guard(out, r);
+}
+
+static void write_round_trip(FILE *out, const struct review *r)
+{
+    const struct starts *starts = &r->survey->starts;
+    const struct tune_candidate *now = r->has_rows ? r->tune.now : NULL;
+    const struct fix_search *calm = &r->survey->findings.calm;
+    fprintf(out, "A slow round trip takes %s. ",
+            ABOUT((double) times_round_trip(r->scenario) / 1e9));
+    if (starts->unstable > 0)
+        fprintf(out, "Without any failure, %u of %u short runs had an outage.", starts->unstable,
+                starts->plain);
+    else if (calm->is_measured && !calm->is_normal)
+        fix_search_write_harms(out, calm);
+    else if (now == NULL)
+        fprintf(out, "None of %u short runs without a failure had an outage.", starts->plain);
+    else if (now->year.deposed > 0)
+        fprintf(out, "In %s without faults, the cluster had %s.", ABOUT(now->year.quiet_seconds),
+                phrase_counted(now->year.deposed, noun_of_promotions(r->scenario)).text);
+    else
+        SAY_OF(r, out, "In %s without faults, there was no leader change.",
+               ABOUT(now->year.quiet_seconds));
+    if (now != NULL && now->is_short)
+        fprintf(out, " The documentation advises: %s.", now->ignored);
+}
+
+static void write_stalls(FILE *out, const struct review *r)
+{
+    const struct tune *t = &r->tune;
+    const struct tolerance *tolerance = &r->survey->tolerance;
+    const enum check_answer answer = r->checklist.answers[CHECK_STALLS];
+    if (!isinf(tolerance_shortest(tolerance)))
+        SAY_OF(r, out, "The leader tolerates stalls of %s (%s). ",
+               tolerance_phrase(r->survey, tolerance_weakest(tolerance)).text,
+               hiccup_words[tolerance_weakest(tolerance)]);
+    if (!r->is_tuned)
+        fputs("The algorithm names no timeouts.", out);
+    else if (!r->has_rows)
+        fputs("The budget ran out before this check.", out);
+    else if (!r->checklist.knows_stalls)
+        fputs("The longest stall of your machines is unknown: measure it with `conclave probe`, or "
+              "state it with `--ride-out`.",
+              out);
+    else if (t->request.ride_out > 0 && (answer == ANSWER_YES || t->now->unmet != 0))
+        fprintf(out, "You have asked for %s.", ABOUT(t->request.ride_out));
+    else if (answer == ANSWER_NOT_CHECKED)
+        fputs("The runs do not show whether the stalls cause elections.", out);
+    else if (!t->now->tolerates_recording)
+        fputs("The recorded stalls are longer.", out);
+    else
+        fprintf(out, "The stalls of the scenario cause %s.",
+                answer == ANSWER_YES ? "no election" : "elections that longer timeouts avoid");
+}
+
+static void write_renewal(FILE *out, const struct review *r)
+{
+    const struct checklist *c = &r->checklist;
+    const double limit = r->survey->tolerance.seconds[c->renewal.hiccup];
+    if (c->renewal.seconds == 0) {
+        SAY_OF(r, out,
+               "Conclave knows no interval for this system's heartbeats or lease renewals.");
+        return;
+    }
+    SAY_OF(r, out,
+           c->renewal.is_lease ? "The leader renews its lease every %s. "
+                               : "The leader has a heartbeat interval of %s. ",
+           ABOUT(c->renewal.seconds));
+    const char *hiccup = hiccup_words[c->renewal.hiccup];
+    if (isinf(limit))
+        fprintf(out, "It tolerates a %s of any length.", hiccup);
+    else if (limit == 0)
+        fprintf(out, "At the worst moment, a %s of any length deposes it.", hiccup);
+    else
+        fprintf(out, "At the worst moment, it tolerates a %s of %s%s.", hiccup,
+                limit < c->renewal.to_outlast ? "only " : "",
+                phrase_estimate(limit, ROUND_DOWN).text);
+}
+
+static struct phrase cost_of(const struct review *r, double outage)
+{
+    const double interval = (double) trial_interval(&r->survey->testbed) / 1e9;
+    if (isinf(outage))
+        return phrase_format("leaves the cluster down");
+    const char *stopped = findings_outage_stops(r->scenario);
+    return outage <= interval ? phrase_format("stops %s for at most %s (p50)", stopped,
+                                              phrase_estimate(interval, ROUND_UP).text)
+                              : phrase_format("stops %s for %s (p50)", stopped, ABOUT(outage));
+}
+
+static void write_handover(FILE *out, const struct review *r)
+{
+    const struct checklist *c = &r->checklist;
+    const bool has_measure = !harms_have(&c->kill.harms, HARM_TWO_WRITERS);
+    fprintf(out, "A clean shutdown %s, and %s %s.", cost_of(r, c->stop.median).text,
+            has_measure ? "a killed process" : "the loss of the machine",
+            cost_of(r, has_measure ? c->kill.median : r->survey->crash.median).text);
+    if (c->findings[CHECK_HANDOVER] != NULL)
+        finding_write_fix(out, c->findings[CHECK_HANDOVER]);
+    if (c->answers[CHECK_HANDOVER] == ANSWER_NO_NEED)
+        fputs(" The other members detect the exit before their timeout.", out);
+}
+
+static void write_cases(FILE *out, const struct review *r, const struct outcome *all,
+                        const char *without)
+{
+    if (all->harms.runs == 0) {
+        fputs(without, out);
+        return;
+    }
+    if (outcome_is_fatal(all)) {
+        const struct failure_case *worst = all->worst.trial.failure;
+        fprintf(out, "After %s ", case_words[worst->kind].before);
+        case_write_targets(out, r->scenario, worst);
+        fputs(": ", out);
+        wording_put(out, &r->scenario->wording, outcome_reason(all).text);
+    } else if (outcome_kind(all) == OUTCOME_UNAFFECTED) {
+        fprintf(out, "None of %s had an outage", phrase_counted(all->harms.runs, "trial").text);
+    } else {
+        fprintf(out, "The longest %s in %s took %s", noun_of_trial_outage(r->scenario),
+                phrase_counted(all->harms.runs, "trial").text, outcome_phrase(all).text);
+    }
+    fputs(harms_worst(&all->harms) == HARM_LOST_WRITES
+              ? ". The cluster recovers, but loses writes; see the table of failures."
+              : ".",
+          out);
+}
+
+void check_write_evidence(FILE *out, const struct review *review, enum check check)
+{
+    static const char alone[] = "The cluster has only one machine.";
+    if (!review->checklist.is_tried) {
+        fputs(review->survey->is_unstable ? "The cluster does not work even without failures."
+                                          : "The budget ran out before this check.",
+              out);
+        return;
+    }
+    const struct outcome maintenance = survey_outcome(review->survey, CASE_MAINTENANCE);
+    switch (check) {
+    case CHECK_SPLIT_BRAIN:
+        write_split_brain(out, review);
+        return;
+    case CHECK_ROUND_TRIP:
+        write_round_trip(out, review);
+        return;
+    case CHECK_STALLS:
+        write_stalls(out, review);
+        return;
+    case CHECK_RENEWAL:
+        write_renewal(out, review);
+        return;
+    case CHECK_HANDOVER:
+        write_handover(out, review);
+        return;
+    case CHECK_PARTITIONS:
+        write_cases(out, review, &review->checklist.partitions, alone);
+        return;
+    case CHECK_MAINTENANCE:
+        write_cases(out, review, &maintenance, alone);
+        return;
+    case CHECK_COUNT:
+        break;
+    }
+    sim_unreachable();
+}

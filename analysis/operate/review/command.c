@@ -1,0 +1,148 @@
+#include "analysis/operate/review/command.h"
+
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/base/interrupt.h"
+#include "analysis/base/output.h"
+#include "analysis/base/text.h"
+#include "analysis/operate/review/misconfigured.h"
+#include "analysis/operate/review/page.h"
+#include "analysis/operate/survive/command.h"
+
+struct files {
+    struct output page, alerts;
+};
+
+static bool open_files(const struct review_request *request, struct files *files,
+                       struct failure *failure)
+{
+    return (request->page == NULL || output_open(&files->page, request->page, failure))
+           && (request->alerts == NULL || output_open(&files->alerts, request->alerts, failure));
+}
+
+static bool write_files(const struct review_request *request, const struct reviews *all,
+                        struct files *files, struct failure *failure)
+{
+    if (files->page.file != NULL)
+        review_write_page(
+            &(struct sheet){files->page.file, all->surveys.arena, .markdown = request->markdown},
+            all);
+    if (files->alerts.file != NULL)
+        alert_rules_write(files->alerts.file, &all->list[0].alerts);
+    return arena_check(all->surveys.arena, failure)
+           && (files->page.file == NULL || output_flush(&files->page, failure))
+           && (files->alerts.file == NULL || output_flush(&files->alerts, failure));
+}
+
+static bool close_files(struct files *files, bool keep, struct failure *failure)
+{
+    if (files->page.file != NULL)
+        keep = output_close(&files->page, keep, failure) && keep;
+    if (files->alerts.file != NULL)
+        keep = output_close(&files->alerts, keep, failure) && keep;
+    return keep;
+}
+
+static bool is_standard_output(const char *path)
+{
+    return path != NULL && strcmp(path, "-") == 0;
+}
+
+static enum exit_status conclude(const struct review_request *request, const struct reviews *all)
+{
+    const struct alert_rules *alerts = &all->list[0].alerts;
+    const bool is_misconfigured = all->input.mistakes.count > 0;
+    const bool prints = !request->quiet && !is_standard_output(request->page)
+                        && !is_standard_output(request->alerts);
+    if (request->json)
+        (is_misconfigured ? misconfigured_print_json : reviews_print_json)(all);
+    else if (prints && is_misconfigured)
+        misconfigured_print(all);
+    else if (prints)
+        reviews_print(all, request->page != NULL);
+    if (request->alerts != NULL && alerts->count == 0) {
+        alert_rule_write_words(text_err(), alerts, ALERT_NO_LEADER);
+        fputc('\n', text_err());
+    }
+    return surveys_status(&all->surveys);
+}
+
+/* The lines of an imported scenario are in no file that the user could open. */
+static void print_remarks(const struct review_input *input)
+{
+    const struct cluster *c = input->imported.cluster;
+    /* The answer quotes these files, and their escape codes would pass with the colours. */
+    for (unsigned i = 0; c != NULL && i < c->input.file_count; i++) {
+        text_distrust(c->input.files[i]->name);
+        text_distrust(or_empty(c->input.files[i]->text));
+    }
+    diagnostics_print(&input->imported.notes, text_err());
+    if (!input->is_imported)
+        diagnostics_print(&input->warnings, text_err());
+    for (unsigned i = 0; input->is_imported && i < input->warnings.count; i++)
+        fprintf(text_err(), "%s\n", input->warnings.items[i].message);
+}
+
+static enum exit_status review_all(const struct review_request *request, struct reviews *all,
+                                   const struct review_options *options)
+{
+    const struct plan *plan = &all->input.plan;
+    struct failure failure = {0};
+    struct files files = {0};
+    unsigned *count = &all->surveys.count;
+    all->surveys.path = all->input.path;
+    all->surveys.arena = options->findings.arena;
+    interrupt_catch();
+    bool good = surveys_fit(plan, "review", &failure);
+    if (request->alerts != NULL && plan->variant_count > 1)
+        good = failure_set_user(&failure, "--alerts needs one cluster; choose it with --variant");
+    if (good && !request->quiet)
+        print_remarks(&all->input);
+    for (; good && *count < plan->variant_count; ++*count) {
+        all->list[*count].survey = &all->surveys.list[*count];
+        good = review_make(&all->list[*count], plan->scenarios[*count], plan->names[*count],
+                           options, &failure);
+    }
+    progress_end(options->findings.progress);
+    const bool is_written = good && open_files(request, &files, &failure)
+                            && write_files(request, all, &files, &failure);
+    const bool is_kept = close_files(&files, is_written, &failure);
+    enum exit_status status
+        = good && !all->surveys.arena->failed ? conclude(request, all) : EXIT_MACHINE;
+    if (!is_kept)
+        status = cli_fail_with(&failure);
+    for (unsigned i = 0; i < *count; i++)
+        review_close(&all->list[i]);
+    return status;
+}
+
+enum exit_status review_cluster(const struct review_request *request)
+{
+    struct arena arena = {0};
+    struct progress progress = progress_begin(request->quiet);
+    struct review_options options
+        = {{.runs_scenario = true,
+            .has_survey = true,
+            .budget = request->budget,
+            .jobs = request->jobs,
+            .progress = &progress,
+            .arena = &arena,
+            .ride_out = request->ride_out},
+           .only_alerts = request->quiet && !request->json && request->page == NULL};
+    struct reviews *all = arena_take(&arena, sizeof *all);
+    if (all == NULL)
+        return cli_fail(EXIT_MACHINE, "out of memory");
+    enum exit_status status = requirements_read(&options.required, &request->require, &arena);
+    if (status == EXIT_WELL)
+        status = review_input_read(&all->input, &request->import, &request->plan, &arena);
+    options.only_alerts |= all->input.mistakes.count > 0;
+    options.cluster = all->input.imported.cluster;
+    options.is_unrecognised = all->input.imported.is_unrecognised;
+    if (status == EXIT_WELL)
+        status = review_all(request, all, &options);
+    review_input_close(&all->input);
+    requirements_close(&options.required);
+    arena_free(&arena);
+    return status;
+}

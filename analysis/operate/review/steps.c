@@ -1,0 +1,242 @@
+#include "analysis/operate/review/steps.h"
+
+#include <string.h>
+
+#include "analysis/base/array.h"
+#include "analysis/base/builder.h"
+#include "scenarios/language/systems/translation.h"
+
+#define SETTINGS_MAX (3 * FIX_CHANGES_MAX)
+
+struct planning {
+    struct change_steps *steps;
+    const struct fix_search *search;
+    const char *system;
+    const struct yaml *change; /* of the system's file; or NULL */
+    struct setting_change settings[SETTINGS_MAX];
+    const struct yaml *ways[SETTINGS_MAX]; /* of each setting; NULL: the rollout has it */
+    unsigned count;
+};
+
+static void add_step(struct planning *p, struct change_step step)
+{
+    const char *wait_for = yaml_text_of(p->change, "wait_for");
+    if (wait_for != NULL && strstr(step.words.where, wait_for) != NULL)
+        step.wait_for = wait_for;
+    (void) ARRAY_APPEND(p->steps->arena, p->steps->list, p->steps->count, step);
+}
+
+/* ---- The settings that change ---------------------------------------------------------------- */
+
+/* NULL if the key is none of the system's. */
+static const char *name_of(const struct planning *p, const char *key)
+{
+    const size_t length = strlen(p->system);
+    return strncmp(key, p->system, length) == 0 && key[length] == '.' ? key + length + 1 : NULL;
+}
+
+static unsigned index_of(const struct planning *p, const char *name)
+{
+    unsigned i = 0;
+    while (i < p->count && (name == NULL || strcmp(p->settings[i].name, name) != 0))
+        i++;
+    return i;
+}
+
+/* `value` NULL: members lose their own values, and get the one that the others have. */
+static void add_setting(struct planning *p, const char *key, const char *value)
+{
+    const char *name = name_of(p, key);
+    const unsigned i = index_of(p, name);
+    struct tune_setting now;
+    if (name == NULL)
+        return;
+    if (i < p->count) {
+        p->settings[i].is_for_all |= value == NULL;
+        return;
+    }
+    if (value == NULL && !tune_setting_read(&now, p->search->request.scenario, name, strlen(name)))
+        return;
+    p->settings[i] = (struct setting_change){
+        name, value != NULL ? value : builder_format(p->steps->arena, "%s", now.written),
+        .is_for_all = value == NULL};
+    p->ways[i] = p->steps->cluster != NULL ? way_for(p->steps->cluster, name) : NULL;
+    p->count++;
+}
+
+static void find_settings(struct planning *p, const struct fix *fix)
+{
+    for (unsigned i = 0; i < fix->changes.count; i++)
+        add_setting(p, fix->changes.list[i].key, fix->changes.list[i].value);
+    if (fix_changes_value(&fix->changes, "cluster.overrides") == NULL)
+        return;
+    for (unsigned k = 0; k < 2 && fix->remedies[k] != NULL; k++)
+        for (unsigned i = 0; i < fix->remedies[k]->replaced.count; i++)
+            add_setting(p, fix->remedies[k]->replaced.list[i].key, NULL);
+}
+
+/* ---- Ways ------------------------------------------------------------------------------------ */
+
+static const char *place_of(const struct planning *p, const struct yaml *way, const struct edits *e)
+{
+    const char *owner = yaml_text_of(way, "owner"), *where = yaml_text_of(way, "where");
+    const char *file = input_short_name(&p->steps->cluster->input, e->file);
+    struct arena *arena = p->steps->arena;
+    if (owner != NULL)
+        return builder_format(arena, "in %s, because the %s undoes other changes", file, owner);
+    if (e->is_rendered)
+        return builder_format(arena, "in the values of the chart that has written %s%s", file,
+                              e->count > 0 ? ", so that its lines change like this" : "");
+    const char *then = yaml_text_of(way, "then");
+    if (then == NULL)
+        then = rollout_restarts(p->change, arena);
+    if (e->count > 0)
+        where = e->lacks_members ? "in the lines below, and likewise for the other members"
+                                 : "in the lines below";
+    return builder_format(arena, "%s%s%s", where != NULL ? where : "for every member",
+                          *then != '\0' ? ", then " : "", then);
+}
+
+static const char *meanwhile_of(const struct planning *p, const struct setting_change *settings,
+                                unsigned count)
+{
+    const struct yaml *texts = yaml_find(p->change, "meanwhile", NULL);
+    if (texts == NULL || texts->kind != YAML_MAP)
+        return texts != NULL ? texts->text : NULL;
+    for (unsigned i = 0; i < count; i++)
+        if (yaml_text_of(texts, settings[i].name) != NULL)
+            return yaml_text_of(texts, settings[i].name);
+    return NULL;
+}
+
+static void add_way(struct planning *p, const struct yaml *way)
+{
+    struct cluster *c = p->steps->cluster;
+    struct setting_change own[SETTINGS_MAX];
+    unsigned count = 0;
+    for (unsigned i = 0; i < p->count; i++)
+        if (p->ways[i] == way)
+            own[count++] = p->settings[i];
+    const struct edits e = way_edits(c, way, own, count);
+    struct change_step step = {{.where = place_of(p, way, &e)}, e.list, .edit_count = e.count};
+    struct builder b;
+    FILE *out = builder_open(&b, p->steps->arena);
+    for (uint32_t i = 0; i < e.count; i++)
+        if (e.list[i].file == e.list[0].file)
+            fprintf(out, "%s%s", i > 0 ? "\n" : "", e.list[i].text);
+    for (unsigned i = 0; e.count == 0 && i < count; i++)
+        fprintf(out, "%s `%s` to %s", i == 0 ? "set" : ", and", way_path(c, way, own[i].name),
+                way_value(c, &own[i]));
+    const char *text = builder_close(&b);
+    if (e.count > 0)
+        step.words.lines = text;
+    else if (yaml_text_of(way, "say") != NULL)
+        step.words.where = yaml_text_of(way, "say");
+    else
+        step.words.where = builder_format(p->steps->arena, "%s %s", text, step.words.where);
+    if (yaml_find(way, "watched", NULL) == NULL && yaml_text_of(way, "say") == NULL)
+        step.words.meanwhile = meanwhile_of(p, own, count);
+    add_step(p, step);
+}
+
+/* ---- The rollout, for the rest --------------------------------------------------------------- */
+
+static void drop_those_with_ways(const struct planning *p, struct fix_changes *changes)
+{
+    unsigned kept = 0;
+    for (unsigned i = 0; i < changes->count; i++) {
+        const unsigned index = index_of(p, name_of(p, changes->list[i].key));
+        if (index == p->count || p->ways[index] == NULL)
+            changes->list[kept++] = changes->list[i];
+    }
+    changes->count = kept;
+}
+
+/* Puts the user's names in the place of those placeholders that the input answers. */
+static const char *filled(const struct planning *p, const char *lines)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, p->steps->arena);
+    while (*lines != '\0') {
+        const size_t length = *lines == '<' ? strcspn(lines + 1, ">") : 0;
+        const char *value
+            = length > 0 && lines[length + 1] == '>'
+                  ? way_fill(p->steps->cluster, text_copy(p->steps->arena, lines + 1, length))
+                  : NULL;
+        if (value != NULL)
+            fputs(value, out);
+        else
+            fputc(*lines, out);
+        lines += value != NULL ? length + 2 : 1;
+    }
+    return builder_close(&b);
+}
+
+static void add_rollout(struct planning *p, const struct fix *fix)
+{
+    struct fix rest = *fix;
+    struct remedy remedies[2];
+    unsigned count = 0;
+    drop_those_with_ways(p, &rest.changes);
+    rest.remedies[0] = rest.remedies[1] = NULL;
+    for (unsigned i = 0; i < 2 && fix->remedies[i] != NULL; i++) {
+        remedies[count] = *fix->remedies[i];
+        drop_those_with_ways(p, &remedies[count].changes);
+        if (remedies[count].changes.count > 0) {
+            rest.remedies[count] = &remedies[count];
+            count++;
+        }
+    }
+    const struct rollout rollout = rollout_of(p->search, &rest, p->steps->arena);
+    const char *begin = yaml_text_of(p->change, "begin");
+    for (unsigned i = 0; i < rollout.count; i++) {
+        struct change_step step = {.words = rollout.steps[i]};
+        const char *lines = step.words.lines;
+        if (lines != NULL && begin != NULL && strncmp(lines, begin, strlen(begin)) == 0)
+            step.run_in = yaml_text_of(p->change, "run_in");
+        if (step.run_in != NULL && p->steps->cluster != NULL)
+            step.words.lines = filled(p, lines);
+        add_step(p, step);
+    }
+}
+
+/* The rollout has no words for the values that single members lose. */
+static void add_equal_values(struct planning *p, const struct fix *fix)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, p->steps->arena);
+    for (unsigned i = 0, count = 0; i < p->count; i++) {
+        const struct setting_change *s = &p->settings[i];
+        const char *key = builder_format(p->steps->arena, "%s.%s", p->system, s->name);
+        if (p->ways[i] == NULL && fix_changes_value(&fix->changes, key) == NULL)
+            fprintf(out, "%s `%s` to %s", count++ == 0 ? "set" : ", and", s->name, s->value);
+    }
+    const char *text = builder_close(&b);
+    if (*text != '\0')
+        add_step(p, (struct change_step){.words.where = builder_format(
+                                             p->steps->arena, "%s for every member", text)});
+}
+
+struct change_steps change_steps_of(const struct fix_search *search, const struct fix *fix,
+                                    struct cluster *cluster, struct arena *arena)
+{
+    const struct translation *system = scenario_translation(search->request.scenario);
+    struct change_steps steps = {.cluster = cluster, .arena = arena};
+    if (system == NULL)
+        return steps;
+    steps.placeholders = yaml_find(system->system->file, "placeholders", NULL);
+    struct planning p = {&steps, search, system->system->name,
+                         .change = yaml_find(system->system->file, "change", NULL)};
+    find_settings(&p, fix);
+    add_rollout(&p, fix);
+    add_equal_values(&p, fix);
+    for (unsigned i = 0; i < p.count; i++) {
+        unsigned first = 0;
+        while (p.ways[first] != p.ways[i])
+            first++;
+        if (first == i && p.ways[i] != NULL)
+            add_way(&p, p.ways[i]);
+    }
+    arena->failed |= cluster != NULL && cluster->arena.failed;
+    return steps;
+}

@@ -1,0 +1,183 @@
+/* Hiccup tolerance against failover time, from the rows of `tune`. The plot is inline SVG, so that
+ * it needs no gnuplot, and its text keeps its size on a phone. */
+#include <math.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/operate/advice/testbed/nouns.h"
+#include "analysis/operate/review/page.h"
+
+enum { WIDTH = 370, HEIGHT = 250, LEFT = 44, RIGHT = 20, TOP = 30, BOTTOM = 42, RADIUS = 9 };
+enum { RING = RADIUS + 5 };
+
+struct axis {
+    double end, step; /* it begins at 0 */
+};
+
+static double hiccup_of(const struct tune_candidate *c)
+{
+    return tolerance_shortest(&c->tolerance);
+}
+
+static bool is_drawn(const struct tune_candidate *c)
+{
+    return isfinite(hiccup_of(c)) && isfinite(c->fix->crash.median);
+}
+
+/* At most five steps of 1, 2 or 5 times a power of ten. */
+static struct axis axis_up_to(double most)
+{
+    static const double factors[] = {2, 2.5, 2};
+    struct axis a = {.step = 1e-6};
+    for (unsigned i = 0; 5 * a.step < 1.1 * most; i++)
+        a.step *= factors[i % 3];
+    a.end = a.step * fmax(ceil(1.1 * most / a.step), 1);
+    return a;
+}
+
+static double x_of(const struct axis *a, double seconds)
+{
+    return LEFT + (WIDTH - LEFT - RIGHT) * seconds / a->end;
+}
+
+static double y_of(const struct axis *a, double seconds)
+{
+    return HEIGHT - BOTTOM - (HEIGHT - BOTTOM - TOP) * seconds / a->end;
+}
+
+static void draw_axes(FILE *out, const struct axis *x, const struct axis *y)
+{
+    for (unsigned i = 0; i * x->step < x->end + x->step / 2; i++)
+        fprintf(out,
+                "<path class=\"grid\" d=\"M%.1f %dV%d\"/><text x=\"%.1f\" y=\"%d\" "
+                "text-anchor=\"middle\" class=\"quiet\">%g</text>",
+                x_of(x, i * x->step), TOP, HEIGHT - BOTTOM, x_of(x, i * x->step),
+                HEIGHT - BOTTOM + 16, i * x->step);
+    for (unsigned i = 0; i * y->step < y->end + y->step / 2; i++)
+        fprintf(out,
+                "<path class=\"grid\" d=\"M%d %.1fH%d\"/><text x=\"%d\" y=\"%.1f\" "
+                "text-anchor=\"end\" class=\"quiet\">%g</text>",
+                LEFT, y_of(y, i * y->step), WIDTH - RIGHT, LEFT - 6, y_of(y, i * y->step) + 4,
+                i * y->step);
+    fprintf(out,
+            "<text x=\"2\" y=\"14\">cost of a crash (s); lower is better</text><text x=\"%d\" "
+            "y=\"%d\" text-anchor=\"end\">stall tolerance (s); higher is better</text>",
+            WIDTH - RIGHT, HEIGHT - 6);
+}
+
+/* A row that the point "now" would hide, such as a fix with the present timeouts, becomes a ring
+ * around that point. Its letter moves into its name. */
+static void draw_ring(FILE *out, const struct tune *t, unsigned row, double x, double y)
+{
+    const char *mark = tune_row_mark(t, t->rows[row]);
+    const bool left = x > WIDTH - 130;
+    fprintf(out,
+            "<circle cx=\"%.1f\" cy=\"%.1f\" r=\"%d\" class=\"point%s\"/><text x=\"%.1f\" "
+            "y=\"%.1f\" text-anchor=\"%s\" class=\"name halo\">%c%s%s</text>",
+            x, y, RING, *mark != '\0' ? " chosen" : "", x + (left ? -RING : RING),
+            y + RING + RADIUS, left ? "end" : "start", 'A' + row, *mark != '\0' ? ", " : "", mark);
+}
+
+static void draw_point(FILE *out, const struct tune *t, unsigned row, double x, double y)
+{
+    const struct tune_candidate *c = t->rows[row];
+    const char *mark = tune_row_mark(t, c);
+    /* The points rise to the right. So there is room above them on the left, and below them on the
+     * right. */
+    const bool left = c == t->now ? x > LEFT + 40 : x > WIDTH - 110;
+    fprintf(out,
+            "<circle cx=\"%.1f\" cy=\"%.1f\" r=\"%d\" class=\"point%s\"/><text x=\"%.1f\" "
+            "y=\"%.1f\" text-anchor=\"middle\"%s>%c</text>",
+            x, y, RADIUS,
+            c == t->now     ? " now"
+            : *mark != '\0' ? " chosen"
+                            : "",
+            x, y + 4, *mark != '\0' ? " class=\"on-point\"" : "", 'A' + row);
+    if (*mark != '\0')
+        fprintf(out, "<text x=\"%.1f\" y=\"%.1f\" text-anchor=\"%s\" class=\"name halo\">%s</text>",
+                x + (left ? -RADIUS : RADIUS + 4), y + (left ? -RADIUS : RADIUS),
+                left ? "end" : "start", mark);
+}
+
+static void draw_row(FILE *out, const struct tune *t, unsigned row, const struct axis *x,
+                     const struct axis *y)
+{
+    const struct tune_candidate *c = t->rows[row];
+    const double across = x_of(x, hiccup_of(c)), down = y_of(y, c->fix->crash.median);
+    const double from_now
+        = hypot(across - x_of(x, hiccup_of(t->now)), down - y_of(y, t->now->fix->crash.median));
+    if (c != t->now && from_now < RADIUS)
+        draw_ring(out, t, row, across, down);
+    else
+        draw_point(out, t, row, across, down);
+}
+
+static void draw(FILE *out, const struct tune *t)
+{
+    double hiccup = 0, crash = 0;
+    const char *step = "<path class=\"link\" d=\"M";
+    for (unsigned i = 0; i < t->row_count; i++)
+        if (is_drawn(t->rows[i])) {
+            hiccup = fmax(hiccup, hiccup_of(t->rows[i]));
+            crash = fmax(crash, t->rows[i]->fix->crash.median);
+        }
+    const struct axis x = axis_up_to(hiccup), y = axis_up_to(crash);
+    fprintf(out,
+            "<figure><svg role=\"img\" aria-label=\"The rows of the table as points\" "
+            "viewBox=\"0 0 %d %d\">",
+            WIDTH, HEIGHT);
+    draw_axes(out, &x, &y);
+    for (unsigned i = 0; i < t->row_count; i++)
+        if (is_drawn(t->rows[i])) {
+            fprintf(out, "%s%.1f %.1f", step, x_of(&x, hiccup_of(t->rows[i])),
+                    y_of(&y, t->rows[i]->fix->crash.median));
+            step = "L";
+        }
+    fputs("\"/>", out);
+    /* The present settings come last, so that no other point hides them. */
+    for (unsigned last = 0; last < 2; last++)
+        for (unsigned i = 0; i < t->row_count; i++)
+            if (is_drawn(t->rows[i]) && (t->rows[i] == t->now) == last)
+                draw_row(out, t, i, &x, &y);
+    fputs("</svg></figure>\n", out);
+}
+
+static const char *present_settings(const struct tune *t)
+{
+    const struct tune_space *space = &t->search->space;
+    struct builder b;
+    FILE *out = builder_open(&b, t->request.arena);
+    for (unsigned i = 0; i < space->setting_count; i++)
+        fprintf(out, "%s%s %s", i > 0 ? ", " : "", space->settings[i].name,
+                space->settings[i].written);
+    return builder_close(&b);
+}
+
+void review_put_trade_off(const struct sheet *sheet, const struct review *r)
+{
+    const struct tune *t = &r->tune;
+    struct grid g = {sheet->arena, "lll", .heading_count = 1, .labelled = true};
+    GRID_ROW(&g, "settings", "tolerates",
+             phrase_format("median %s after a crash", noun_of_trial_outage(r->scenario)).text);
+    for (unsigned i = 0; i < t->row_count; i++) {
+        const struct tune_candidate *c = t->rows[i];
+        const char *mark = tune_row_mark(t, c);
+        const bool is_endless = isinf(hiccup_of(c));
+        GRID_CELL(&g, .row_kind = c == t->now ? "now" : NULL,
+                  .text
+                  = builder_format(sheet->arena, "%c%s%s: %s", 'A' + i, *mark != '\0' ? ", " : "",
+                                   mark, c == t->now ? present_settings(t) : tune_name(t, c)));
+        grid_add(&g, "%s%s%s%s", TIME(hiccup_of(c)), is_endless ? "" : " (",
+                 is_endless ? "" : hiccup_words[tolerance_weakest(&c->tolerance)],
+                 is_endless ? "" : ")");
+        grid_add(&g, "%s", tune_time(c->fix->crash.median, "down").text);
+    }
+    sheet_put(sheet, SHEET_HEADING, "Stall tolerance and the cost of a crash");
+    sheet_put(sheet, SHEET_PARAGRAPH,
+              "Longer timeouts tolerate longer stalls, but detect a crash later. Each row names "
+              "its worst kind of stall.");
+    if (!sheet->markdown && is_drawn(t->now))
+        draw(sheet->out, t);
+    sheet_put_table(sheet, &g, "Stall tolerance and the cost of a crash");
+    if (t->verdict == FIX_KEEP && !tune_is_conditional(t))
+        sheet_put(sheet, SHEET_PARAGRAPH, "As for the timeouts: %s", r->tune_answer.sentences);
+}

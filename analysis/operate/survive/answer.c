@@ -1,0 +1,356 @@
+#include "analysis/operate/survive/answer.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "analysis/base/palette.h"
+#include "analysis/operate/advice/testbed/nouns.h"
+#include "scenarios/language/systems/translation.h"
+#include "scenarios/language/text/wording.h"
+
+#define NAMED_MAX 5u
+
+/* ---- Values ---------------------------------------------------------------------------------- */
+
+struct phrase outcome_phrase(const struct outcome *outcome)
+{
+    if (outcome->harms.runs == 0)
+        return phrase_format("-");
+    if (harms_have(&outcome->harms, HARM_BROKEN_PROMISE))
+        return phrase_format("unsafe");
+    if (outcome_kind(outcome) != OUTCOME_FAILS_OVER)
+        return phrase_format("%s", outcome_words[outcome_kind(outcome)]);
+    return phrase_estimate(trial_outage(&outcome->worst), ROUND_UP);
+}
+
+struct phrase lost_writes_phrase(const struct outcome *outcome)
+{
+    const double seconds = outcome_lost_writes(outcome);
+    if (!harms_have(&outcome->harms, HARM_LOST_WRITES))
+        return (struct phrase){""};
+    return isinf(seconds) ? phrase_format("no limit") : phrase_seconds(seconds);
+}
+
+struct phrase tolerance_phrase(const struct survey *survey, enum hiccup kind)
+{
+    const double seconds = survey->tolerance.seconds[kind];
+    if (survey->case_count == 0 || budget_left_out(&survey->findings.budget, PART_HICCUPS)
+        || (kind == HICCUP_STORE && survey_outcome(survey, CASE_STORE).harms.runs == 0))
+        return (struct phrase){""};
+    if (isinf(seconds))
+        return phrase_format("%s", survey->stops_writes[kind] ? "writes stop" : "any length");
+    return phrase_estimate(seconds, ROUND_DOWN);
+}
+
+/* ---- Equal cases ----------------------------------------------------------------------------- */
+
+/* A row shows one time, and losing a service takes a different time than losing a member. */
+static bool are_equal(const struct survey *v, size_t a, size_t b)
+{
+    const struct scenario *s = v->testbed.source;
+    if (outcome_kind(&v->outcomes[a]) == OUTCOME_FAILS_OVER
+        && target_is_service(s, v->cases[a].first) != target_is_service(s, v->cases[b].first))
+        return false;
+    return v->cases[a].kind == v->cases[b].kind && outcomes_agree(&v->outcomes[a], &v->outcomes[b]);
+}
+
+bool case_begins_line(const struct survey *survey, size_t index, struct outcome *line)
+{
+    *line = (struct outcome){0};
+    for (size_t i = 0; i < survey->case_count; i++)
+        if (are_equal(survey, i, index)) {
+            if (i < index)
+                return false;
+            outcome_add(line, &survey->outcomes[i]);
+        }
+    return true;
+}
+
+size_t case_line_of(const struct survey *survey, size_t index)
+{
+    size_t first = 0;
+    while (!are_equal(survey, first, index))
+        first++;
+    return first;
+}
+
+struct share {
+    size_t equal, of_kind;
+};
+
+static struct share share_of(const struct survey *v, size_t index)
+{
+    struct share share = {0, 0};
+    for (size_t i = 0; i < v->case_count; i++) {
+        share.equal += are_equal(v, i, index);
+        share.of_kind += v->cases[i].kind == v->cases[index].kind;
+    }
+    return share;
+}
+
+static bool are_few(const struct survey *v, size_t index)
+{
+    return share_of(v, index).equal <= (case_words[v->cases[index].kind].between ? 1 : NAMED_MAX);
+}
+
+static void write_names(FILE *out, const struct survey *v, size_t index)
+{
+    size_t left = share_of(v, index).equal;
+    if (!are_few(v, index)) {
+        case_write_targets(out, v->testbed.source, &v->cases[index]);
+        fprintf(out, " (and %zu more)", left - 1);
+        return;
+    }
+    for (size_t i = 0; i < v->case_count; i++)
+        if (are_equal(v, i, index)) {
+            case_write_targets(out, v->testbed.source, &v->cases[i]);
+            left--;
+            fputs(left > 1 ? ", " : left == 1 ? " or " : "", out);
+        }
+}
+
+void case_write_equals(FILE *out, const struct survey *survey, size_t index)
+{
+    const struct share share = share_of(survey, index);
+    if (share.equal == share.of_kind
+        && (share.equal > 1 || survey->cases[index].first.node != NODE_NONE))
+        fputs("any", out);
+    else if (are_few(survey, index) && survey->cases[index].kind != CASE_MAINTENANCE)
+        write_names(out, survey, index);
+    else
+        fprintf(out, "%zu of %zu cases", share.equal, share.of_kind);
+}
+
+/* ---- The answer ------------------------------------------------------------------------------ */
+
+void case_write_line(FILE *out, const struct survey *v, size_t index)
+{
+    const enum case_kind kind = v->cases[index].kind;
+    const struct share share = share_of(v, index);
+    if (kind == CASE_MAINTENANCE && share.equal == share.of_kind) {
+        fputs(case_words[kind].all, out);
+    } else {
+        fprintf(out, "%s ", case_words[kind].before);
+        write_names(out, v, index);
+    }
+}
+
+size_t case_repeated(const struct survey *survey, size_t index)
+{
+    const struct failure_case *c = &survey->cases[index];
+    for (size_t i = 0; i < index && outcome_is_fatal(&survey->outcomes[index]); i++) {
+        const struct failure_case *other = &survey->cases[i];
+        const bool is_of_one_machine = c->kind == CASE_PROCESS || c->kind == CASE_MACHINE_ISOLATED
+                                       || c->kind == CASE_REPLACEMENT;
+        const bool loses_that_machine
+            = other->kind == CASE_MACHINE && other->first.node == c->first.node;
+        const bool subsumes = c->kind == CASE_ONE_WAY ? other->kind == CASE_LINK
+                                                      : is_of_one_machine && loses_that_machine;
+        if (subsumes && outcomes_agree(&survey->outcomes[i], &survey->outcomes[index]))
+            return case_line_of(survey, i);
+    }
+    return index;
+}
+
+/* The failover percentiles come from many more trials, so a shorter time from a few would
+ * mislead. */
+static void write_survival(FILE *out, const struct survey *v, enum case_kind kind)
+{
+    const struct outcome all = survey_outcome(v, kind);
+    if (all.harms.runs == 0 || outcome_is_fatal(&all))
+        return;
+    const bool has_question = scenario_provenance(v->testbed.source)->observed.question != NULL;
+    fprintf(out, "%s %s", has_question ? "On that condition, it survives" : "Survives",
+            case_words[kind].all);
+    if (outcome_kind(&all) == OUTCOME_UNAFFECTED)
+        fputs(", without an outage", out);
+    else if (kind == CASE_STORE || crash_stays_down(&v->crash)
+             || trial_outage(&all.worst) > v->crash.bound)
+        fprintf(out, "; the longest %s in %s took %s", noun_of_trial_outage(v->testbed.source),
+                phrase_counted(all.harms.runs, "trial").text, outcome_phrase(&all).text);
+    else if (kind != CASE_MACHINE)
+        wording_print(out, &v->testbed.source->wording,
+                      "; in %s, no outage was longer than after the loss of the leader's machine",
+                      phrase_counted(all.harms.runs, "trial").text);
+    fputs(".\n", out);
+}
+
+const char *answer_crash_error(const struct survey *v)
+{
+    return yaml_text_of(system_file_of(v->testbed.source), "crash_error");
+}
+
+void answer_write_crash(FILE *out, const struct survey *v)
+{
+    const struct scenario *s = v->testbed.source;
+    if (!crash_is_known(&v->crash) || crash_stays_down(&v->crash))
+        return;
+    wording_put(out, &s->wording, "A crash of the leader's machine ");
+    if (s->workload.kind == WORKLOAD_OPERATIONS)
+        fprintf(out, "stops %s", findings_outage_stops(s));
+    else
+        fputs("causes an outage", out);
+    fprintf(out, ": %s.\n", crash_phrase(&v->crash).text);
+    if (answer_crash_error(v) != NULL)
+        fprintf(out, "%s\n", answer_crash_error(v));
+}
+
+void answer_write_gaps(FILE *out, const struct survey *survey)
+{
+    if (survey->is_unstable)
+        wording_print(out, &survey->testbed.source->wording,
+                      "Cannot tell which failures the cluster survives: even without any, %u of %u "
+                      "short runs had no stable leader that could write. That can mask other "
+                      "problems, so rerun this command after the fix.\n",
+                      survey->starts.unstable, survey->starts.plain);
+    findings_write_budget(out, &survey->findings);
+}
+
+void answer_write_question(FILE *out, const struct scenario *s)
+{
+    const char *question = scenario_provenance(s)->observed.question;
+    if (question != NULL)
+        fprintf(out,
+                "Question: %s What follows holds only if the cluster can form and fail over. If it "
+                "can, add `--set 'observed.question=\"\"'`.\n",
+                question);
+}
+
+void answer_write(FILE *out, const struct survey *survey)
+{
+    answer_write_question(out, survey->testbed.source);
+    for (const struct finding *one = findings_next_to_report(&survey->findings, NULL); one != NULL;
+         one = findings_next_to_report(&survey->findings, one)) {
+        if (!finding_is_reported(one))
+            continue;
+        finding_write(out, &survey->findings, one);
+        finding_write_fix(out, one);
+        fputc('\n', out);
+    }
+    answer_write_gaps(out, survey);
+    if (survey->case_count == 0)
+        return;
+    write_survival(out, survey, CASE_MACHINE);
+    answer_write_crash(out, survey);
+    write_survival(out, survey, CASE_REGION);
+    write_survival(out, survey, CASE_STORE);
+    write_survival(out, survey, CASE_MAINTENANCE);
+    answer_write_unmet(out, survey);
+}
+
+void answer_write_unmet(FILE *out, const struct survey *survey)
+{
+    if (survey_unmet(survey) > 0)
+        fprintf(out, "FAIL: %zu of %zu cases do not meet --require.\n", survey_unmet(survey),
+                survey->case_count);
+    if (survey->is_undecided)
+        fputs("FAIL: --require is undecided, because not all cases were tried.\n", out);
+}
+
+void answer_print(FILE *out, const char *indent, const char *text)
+{
+    for (; *text != '\0'; text += strspn(text, "\n")) {
+        fputs(indent, out);
+        if (strncmp(text, "FAIL: ", strlen("FAIL: ")) == 0) {
+            palette_put_verdict(out, palette_for(out), "FAIL", 0);
+            text += strlen("FAIL");
+        }
+        fprintf(out, "%.*s\n", (int) strcspn(text, "\n"), text);
+        text += strcspn(text, "\n");
+    }
+}
+
+/* ---- Notes ----------------------------------------------------------------------------------- */
+
+/* Where services choose the leader, as for Patroni, the model answers clients from memory. */
+static bool models_writes_to_disk(const struct scenario *s)
+{
+    return s->algorithm->on_operation != NULL && s->services == 0;
+}
+
+/* A leader that stays, but cannot write, needs a warning. */
+static const char *warning_of(const struct survey *v, enum hiccup kind)
+{
+    if (!isinf(v->tolerance.seconds[kind]))
+        return NULL;
+    if (v->stops_writes[kind])
+        return "writes stop until it ends";
+    if (kind == HICCUP_DISK_STALL && !models_writes_to_disk(v->testbed.source))
+        return "the model does not show whether writes wait for the disk";
+    return NULL;
+}
+
+void answer_write_tolerance(FILE *out, const struct survey *v)
+{
+    const struct wording *wording = &v->testbed.source->wording;
+    unsigned kinds[HICCUP_COUNT], count = 0;
+    for (unsigned kind = 0; kind < HICCUP_COUNT; kind++)
+        if (*tolerance_phrase(v, kind).text != '\0' && warning_of(v, kind) == NULL)
+            kinds[count++] = kind;
+    for (unsigned i = 0; i < count; i++) {
+        wording_put(out, wording, i == 0 ? "The leader survives" : i + 1 < count ? "," : " and");
+        if (v->tolerance.seconds[kinds[i]] == 0)
+            fprintf(out, " no %s", hiccup_words[kinds[i]]);
+        else
+            fprintf(out, " a %s of %s", hiccup_words[kinds[i]], tolerance_phrase(v, kinds[i]).text);
+    }
+    fputs(count > 0 ? ".\n" : "", out);
+}
+
+static void write_endless_hiccups(FILE *out, const struct survey *v)
+{
+    const struct wording *wording = &v->testbed.source->wording;
+    for (unsigned kind = 0; kind < HICCUP_COUNT; kind++)
+        if (*tolerance_phrase(v, kind).text != '\0' && warning_of(v, kind) != NULL)
+            wording_print(out, wording, "No %s causes a failover, however long it is; %s.\n",
+                          hiccup_words[kind], warning_of(v, kind));
+}
+
+static void write_members_that_never_led(FILE *out, const struct survey *v)
+{
+    const struct scenario *s = v->testbed.source;
+    unsigned count = 0;
+    for (node_id id = 0; id < s->nodes; id++)
+        if (node_is_arbiter(s, id))
+            wording_print(out, &s->wording, "n%u is an arbiter, and can never be leader.\n",
+                          id + 1);
+    for (node_id id = 0; id < s->nodes; id++)
+        if (!starts_cover(&v->starts, s, id))
+            fprintf(out, "%sn%u", count++ > 0 ? ", " : "No trial began with ", id + 1);
+    if (count > 0)
+        wording_put(out, &s->wording,
+                    " as leader: with all members running, another one always led.\n");
+}
+
+static void write_notes(FILE *out, const struct survey *survey, bool with_tolerance)
+{
+    const struct scenario *s = survey->testbed.source;
+    fputs("Each outage is the longest in the trials of its row. A row with few trials can miss a "
+          "rare, slow election.\n",
+          out);
+    if (harms_have(&survey->harms, HARM_LOST_WRITES))
+        fprintf(out, "The trials write every %s, so they can miss a shorter loss of writes.\n",
+                phrase_time(trial_interval(&survey->testbed)).text);
+    if (with_tolerance)
+        answer_write_tolerance(out, survey);
+    write_endless_hiccups(out, survey);
+    if (cluster_is_large(s))
+        fputs("Among nodes with the same settings and region, the table shows the worst one.\n",
+              out);
+    write_members_that_never_led(out, survey);
+    if (survey->starts.unstable > 0)
+        fprintf(out,
+                "Even without a failure, %u of %u short runs had an outage. So an outage above may "
+                "not be due to its failure.\n",
+                survey->starts.unstable, survey->starts.plain);
+}
+
+void answer_write_notes(FILE *out, const struct survey *survey)
+{
+    write_notes(out, survey, true);
+}
+
+void answer_write_limits(FILE *out, const struct survey *survey)
+{
+    write_notes(out, survey, false);
+}

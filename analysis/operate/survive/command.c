@@ -1,0 +1,123 @@
+#include "analysis/operate/survive/command.h"
+
+#include "analysis/base/interrupt.h"
+#include "analysis/base/output.h"
+#include "analysis/base/text.h"
+#include "analysis/runner/advise.h"
+
+/* Beyond these, the trials would take hours. */
+#define PROCESSES_MAX 200u
+#define REGIONS_MAX 12u
+
+bool surveys_fit(const struct plan *plan, const char *command, struct failure *failure)
+{
+    if (plan->variant_count > SURVEYS_MAX)
+        return failure_set_user(failure, "%s takes at most %u variants; choose with --variant",
+                                command, SURVEYS_MAX);
+    for (unsigned i = 0; i < plan->variant_count; i++) {
+        const struct scenario *s = plan->scenarios[i];
+        if (scenario_draws(s))
+            return failure_set_user(failure,
+                                    "%s has `draw:` or shuffled priorities, so each seed is "
+                                    "another cluster; %s needs one",
+                                    s->file, command);
+        if (s->nodes + s->services > PROCESSES_MAX || s->region_count > REGIONS_MAX)
+            return failure_set_user(failure, "%s: %s takes at most %u processes in %u regions",
+                                    s->file, command, PROCESSES_MAX, REGIONS_MAX);
+    }
+    return true;
+}
+
+enum exit_status surveys_status(const struct surveys *all)
+{
+    if (all->arena->failed)
+        return cli_fail(EXIT_MACHINE, "out of memory");
+    for (unsigned i = 0; i < all->count; i++)
+        if (all->list[i].is_unstable || all->list[i].is_undecided
+            || survey_unmet(&all->list[i]) > 0)
+            return EXIT_FAILED;
+    return EXIT_WELL;
+}
+
+static enum exit_status conclude(const struct survive_request *request, const struct surveys *all)
+{
+    if (!request->quiet)
+        advise_of_mistakes(request->json || request->markdown ? text_err() : text_out(),
+                           all->list->findings.request.scenario);
+    if (request->json)
+        surveys_print_json(all);
+    else if (!request->quiet)
+        surveys_print(all, request->markdown, request->details);
+    return surveys_status(all);
+}
+
+static bool survey_one(struct survey *survey, const struct findings_request *request,
+                       const char *name, const struct requirements *required,
+                       struct failure *failure)
+{
+    findings_open(&survey->findings, request);
+    if (!findings_find(&survey->findings, failure) || !survey_make(survey, name, required, failure))
+        return false;
+    survey_add_findings(survey);
+    return findings_fix(&survey->findings, failure);
+}
+
+static enum exit_status survey_all(const struct survive_request *request, const struct plan *plan,
+                                   struct findings_request each,
+                                   const struct requirements *required)
+{
+    struct surveys *all = arena_take(each.arena, sizeof *all);
+    if (all == NULL)
+        return cli_fail(EXIT_MACHINE, "out of memory");
+    all->path = request->plan.load.path;
+    all->arena = each.arena;
+    struct failure failure = {0};
+    struct output picture = {0};
+    interrupt_catch();
+    bool good = surveys_fit(plan, "survive", &failure);
+    for (; good && all->count < plan->variant_count; all->count++) {
+        each.scenario = plan->scenarios[all->count];
+        good = survey_one(&all->list[all->count], &each, plan->names[all->count], required,
+                          &failure);
+    }
+    progress_end(each.progress);
+    enum exit_status status = good ? conclude(request, all) : EXIT_MACHINE;
+    if (status != EXIT_MACHINE && request->picture != NULL
+        && output_open(&picture, request->picture, &failure)) {
+        const bool drawn = request->draw(all, request->picture, picture.file, &failure);
+        (void) output_close(&picture, drawn, &failure);
+    }
+    if (failure.set)
+        status = cli_fail_with(&failure);
+    for (unsigned i = 0; i < all->count; i++)
+        survey_close(&all->list[i]);
+    return status;
+}
+
+enum exit_status survive_scenario(const struct survive_request *request)
+{
+    struct arena arena = {0};
+    struct progress progress = progress_begin(request->quiet);
+    const struct findings_request each = {.has_survey = true,
+                                          .budget = request->budget,
+                                          .jobs = request->jobs,
+                                          .progress = &progress,
+                                          .arena = &arena};
+    struct requirements required = {0};
+    struct loaded loaded = {0};
+    struct plan plan = {0};
+    enum exit_status status = load_document(request->plan.load.path, &loaded);
+    if (status == EXIT_WELL)
+        status = requirements_read(&required, &request->require, &arena);
+    if (status == EXIT_WELL)
+        status = plan_make(&request->plan, &loaded, &plan);
+    if (status == EXIT_WELL && !request->quiet)
+        advise_on_answer(plan.scenarios, plan.variant_count, false);
+    if (status == EXIT_WELL)
+        status = survey_all(request, &plan, each, &required);
+    plan_free(&plan);
+    load_free(&loaded);
+    requirements_close(&required);
+    arena_free(&arena);
+    return status;
+}

@@ -1,0 +1,51 @@
+/* What the trials of one failure, or of several, have shown. */
+#ifndef CONCLAVE_SURVIVE_OUTCOME_H
+#define CONCLAVE_SURVIVE_OUTCOME_H
+
+#include "analysis/base/phrase.h"
+#include "analysis/operate/advice/testbed/trial.h"
+
+/* X(NAME, word in JSON, words): from the best to the worst, in the order of the harms. */
+#define OUTCOME_KINDS(X)                                                                           \
+    X(UNAFFECTED, "unaffected", "unaffected")                                                      \
+    X(FAILS_OVER, "fails_over", "recovers")                                                        \
+    X(SPLIT_BRAIN, "two_leaders", "split brain")                                                   \
+    X(DOWN, "down", "down")
+
+#define OUTCOME_ENUM(name, key, words) OUTCOME_##name,
+enum outcome_kind { OUTCOME_KINDS(OUTCOME_ENUM) OUTCOME_KIND_COUNT };
+#undef OUTCOME_ENUM
+extern const char *const outcome_keys[OUTCOME_KIND_COUNT], *const outcome_words[OUTCOME_KIND_COUNT];
+
+struct finding;
+
+/* All zero: no trials yet. */
+struct outcome {
+    struct harms harms;         /* of all trials; `runs` is their number */
+    struct trial_result worst;  /* by its harms other than lost writes, and then by its outage */
+    struct trial_result losing; /* the one that lost the most writes, if any did */
+    struct phrase quorum_loss;  /* why too few nodes are left after `worst`; or "" */
+    bool lacks_store, lacks_quorum; /* they are the store; some are left, but no quorum */
+    const struct finding *finding;  /* about the line that this case begins; or NULL */
+    bool breaks_requirement;        /* in any trial */
+};
+
+void outcome_add_trial(struct outcome *outcome, const struct trial_result *result);
+void outcome_add(struct outcome *outcome, const struct outcome *more);
+
+enum outcome_kind outcome_kind_of(const struct harms *harms);
+/* Of the worst trial. */
+enum outcome_kind outcome_kind(const struct outcome *outcome);
+/* Whether the cluster does not survive: a harm is worse than lost writes. */
+bool outcome_is_fatal(const struct outcome *outcome);
+/* Whether a replacement ended before the new member had a vote. */
+bool replacement_is_unfinished(const struct trial_result *result);
+/* In seconds; INFINITY if a split brain loses writes for as long as the failure lasts. */
+double outcome_lost_writes(const struct outcome *outcome);
+
+/* Why, in the usual words of wording.h. */
+struct phrase outcome_reason(const struct outcome *outcome);
+/* Whether two outcomes differ only in their values. */
+bool outcomes_agree(const struct outcome *a, const struct outcome *b);
+
+#endif

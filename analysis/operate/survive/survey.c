@@ -1,0 +1,457 @@
+#include "analysis/operate/survive/survey.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/explain/quorum_loss.h"
+#include "analysis/operate/advice/fix/retest.h"
+#include "analysis/operate/survive/answer.h"
+#include "scenarios/language/language.h"
+#include "scenarios/language/text/units.h"
+
+#define WINDOW_GROWTH 4
+#define REPLACEMENT_WINDOWS 64 /* the time that a new member may take to become a voter */
+#define RETRY_START_SEEDS 12u
+#define COSTLY_EVENTS 2000            /* in a timeout; such a cluster gets fewer trials */
+#define PREPARATION_MIN (10 * SECOND) /* etcd refuses changes soon after connections opened */
+
+struct work {
+    const struct survey *survey;
+    const struct testbed *testbed; /* of the present task */
+    const struct requirements *required;
+    const struct crash_sample *crashes;
+    struct failure *failure;
+};
+
+/* ---- One trial ------------------------------------------------------------------------------- */
+
+/* What a setup does must not count against the failure. */
+static void add_trial(const struct work *w, struct outcome *outcome, struct trial_result result)
+{
+    const struct start *start = &w->survey->starts.of[result.leader];
+    for (unsigned i = 0; i < start->count && *result.trial.setup != '\0'; i++)
+        if (start->seeds[i].seed == result.trial.seed && start->seeds[i].setup_breaks_requirement)
+            result.breaks_requirement = false;
+    outcome_add_trial(outcome, &result);
+}
+
+/* Once a case is known to stay down, waiting would tell nothing new. The trial only looks for the
+ * other harms, which appear early. */
+static bool try_briefly(const struct work *w, struct trial trial, struct trial_result *result)
+{
+    struct run_record record;
+    trial.window = trial_window(w->testbed);
+    const bool good = trial_simulate(w->testbed, &trial, &record, w->failure)
+                      && trial_observe(&trial, &record, w->required, result, w->failure);
+    run_record_free(&record);
+    if (good && result->harms.of[HARM_OUTAGE].unfinished > 0)
+        result->harms.of[HARM_OUTAGE] = (struct harm){0};
+    return good;
+}
+
+static bool try_patiently(const struct work *w, struct trial trial, struct trial_result *result)
+{
+    const struct testbed *testbed = w->testbed;
+    for (unsigned windows = 1;; windows *= WINDOW_GROWTH) {
+        if (!trial_wait(testbed, &trial, trial_calm(testbed), w->required, result, w->failure))
+            return false;
+        if (!replacement_is_unfinished(result) || outcome_kind_of(&result->harms) == OUTCOME_DOWN
+            || windows >= REPLACEMENT_WINDOWS)
+            return true;
+        trial.window = sim_times(trial.window, WINDOW_GROWTH);
+    }
+}
+
+/* A planned step, such as a stop for maintenance, gets time to take effect. */
+static struct trial plan_trial(const struct testbed *testbed, const struct failure_case *c,
+                               const struct start *start, unsigned number)
+{
+    struct trial trial = start_trial(testbed, start, number);
+    sim_ns preparation = case_has_preparation(c) ? trial_window(testbed) : 0;
+    if (c->kind == CASE_REPLACEMENT) {
+        if (preparation < PREPARATION_MIN)
+            preparation = PREPARATION_MIN;
+        trial.window = preparation;
+    }
+    trial.failure = c;
+    trial.at += preparation;
+    return trial;
+}
+
+/* ---- One case -------------------------------------------------------------------------------- */
+
+/* A failover varies with the phase of the timers, so it gets the most trials. */
+static unsigned trials_for(const struct testbed *testbed, const struct failure_case *c,
+                           enum outcome_kind kind)
+{
+    unsigned count = kind == OUTCOME_FAILS_OVER ? START_TRIALS : 2;
+    if (case_has_preparation(c))
+        count /= 2;
+    if (testbed->events_per_timeout > COSTLY_EVENTS)
+        count /= 2;
+    return count > 0 ? count : 1;
+}
+
+/* The trials begin with a seed in which the failure hits the leader of the store. */
+static unsigned first_seed(const struct scenario *s, const struct start *start, struct target lost)
+{
+    for (unsigned i = 0; i < start->count; i++)
+        if (target_has(s, lost, start->seeds[i].store_leader))
+            return i;
+    return 0;
+}
+
+static bool try_with_leader(const struct work *w, const struct failure_case *c,
+                            const struct start *start, struct outcome *outcome)
+{
+    const struct testbed *testbed = w->testbed;
+    const unsigned first = first_seed(testbed->source, start, c->first);
+    struct harms seen = {0};
+    for (unsigned i = 0; i < trials_for(testbed, c, outcome_kind_of(&seen)); i++) {
+        const struct trial trial = plan_trial(testbed, c, start, (first + i) % START_TRIALS);
+        const bool down = harms_have(&outcome->harms, HARM_STAYS_DOWN);
+        struct trial_result result;
+        if (down ? !try_briefly(w, trial, &result) : !try_patiently(w, trial, &result))
+            return false;
+        result.leader = (node_id) (start - w->survey->starts.of);
+        add_trial(w, outcome, result);
+        harms_add(&seen, &result.harms);
+        if (harms_have(&outcome->harms, HARM_STAYS_DOWN))
+            break;
+    }
+    return true;
+}
+
+/* Whether the case is the loss of this leader's machine, and of nothing else. */
+static bool is_crash_of(const struct survey *v, const struct failure_case *c, node_id leader)
+{
+    const struct scenario *s = v->testbed.source;
+    if (c->kind != CASE_MACHINE && c->kind != CASE_REGION)
+        return false;
+    for (node_id id = 0; id < s->nodes + s->services; id++)
+        if (target_has(s, c->first, id) != scenario_same_host(s, id, leader))
+            return false;
+    return true;
+}
+
+/* The loss of the leader's machine is measured only once. Returns whether this member led in it. */
+static bool add_crashes(const struct work *w, const struct failure_case *c, node_id leader,
+                        struct outcome *outcome)
+{
+    const size_t count = is_crash_of(w->survey, c, leader) ? w->crashes->count : 0;
+    bool found = false;
+    for (size_t i = 0; i < count; i++) {
+        struct trial_result result = w->crashes->results[i];
+        result.trial.failure = c;
+        if (result.leader == leader)
+            add_trial(w, outcome, result);
+        found |= result.leader == leader;
+    }
+    return found;
+}
+
+static bool find_quorum_loss(const struct work *w, struct outcome *outcome)
+{
+    struct run_record record;
+    struct quorum_loss s;
+    const bool good
+        = trial_simulate(w->testbed, &outcome->worst.trial, &record, w->failure)
+          && budget_charge(w->testbed->budget, &record, w->failure) /* the search repeats the run */
+          && quorum_loss_find(&record, EVENTS_MAX_DEFAULT, record.result.ended_at, &s, w->failure);
+    if (good && s.nodes != NULL) {
+        outcome->quorum_loss = quorum_loss_reason(&s);
+        outcome->lacks_store = s.is_store;
+        outcome->lacks_quorum = s.lack != LACK_OF_COUNT && s.together > 0;
+    }
+    run_record_free(&record);
+    return good;
+}
+
+static bool try_case(void *context, const struct testbed *testbed, size_t index,
+                     struct failure *failure)
+{
+    struct work w = *(const struct work *) context;
+    const struct survey *v = w.survey;
+    const struct failure_case *c = &v->cases[index];
+    struct outcome *outcome = &v->outcomes[index];
+    w.testbed = testbed;
+    w.failure = failure;
+    for (node_id id = 0; id < v->testbed.source->nodes; id++)
+        if (!add_crashes(&w, c, id, outcome) && v->starts.of[id].count > 0
+            && !try_with_leader(&w, c, &v->starts.of[id], outcome))
+            return false;
+    return outcome_kind(outcome) != OUTCOME_DOWN || outcome->worst.harms.down == DOWN_RESTLESS
+           || find_quorum_loss(&w, outcome);
+}
+
+/* ---- All cases ------------------------------------------------------------------------------- */
+
+/* Returns who can lead, by member; NULL: out of memory. A large cluster has cases for only a
+ * few members, and the leader of the worst crash must be among them. */
+static const bool *list_cases(struct survey *v, const struct crash_sample *crashes,
+                              struct arena *arena)
+{
+    const struct scenario *s = v->testbed.source;
+    bool *leaders = arena_array(arena, s->nodes, sizeof *leaders);
+    if (leaders == NULL)
+        return NULL;
+    for (node_id id = 0; id < s->nodes; id++)
+        leaders[id] = v->starts.of[id].count > 0;
+    const struct trial_result *worst = NULL;
+    for (size_t i = 0; i < crashes->count; i++) {
+        const struct trial_result *r = &crashes->results[i];
+        if (worst == NULL || harms_worst(&r->harms) < harms_worst(&worst->harms)
+            || (harms_worst(&r->harms) == harms_worst(&worst->harms)
+                && trial_outage(r) > trial_outage(worst)))
+            worst = r;
+    }
+    if (worst != NULL)
+        leaders[worst->leader] = true;
+    const size_t count = cases_list(s, leaders, NULL);
+    v->cases = arena_array(arena, count, sizeof *v->cases);
+    v->outcomes = arena_array(arena, count, sizeof *v->outcomes);
+    if (v->cases != NULL && v->outcomes != NULL)
+        v->case_count = cases_list(s, leaders, v->cases);
+    return v->case_count > 0 ? leaders : NULL;
+}
+
+/* Only one member of each class has led, so the loss of another one wrongly looks harmless. Trials
+ * point to their cases, so the remaining cases go into a new list. */
+static bool keep_worst_of_each_class(struct survey *v, struct arena *arena)
+{
+    struct failure_case *classes = arena_array(arena, v->case_count, sizeof *classes);
+    size_t kept = 0;
+    for (size_t i = 0; i < v->case_count && classes != NULL; i++) {
+        size_t to = 0;
+        while (to < kept && !cases_are_alike(v->testbed.source, &classes[to], &v->cases[i]))
+            to++;
+        if (to == kept)
+            v->outcomes[kept++] = v->outcomes[i];
+        else
+            outcome_add(&v->outcomes[to], &v->outcomes[i]);
+        classes[to] = *v->outcomes[to].worst.trial.failure;
+    }
+    v->cases = classes;
+    v->case_count = kept;
+    return classes != NULL;
+}
+
+/* If symmetric cases differ by chance, each gets the combined outcome of all their trials. */
+static void share_among_symmetric(struct survey *v, const bool *leaders)
+{
+    const struct scenario *s = v->testbed.source;
+    for (size_t i = 0; i < v->case_count; i++) {
+        struct outcome all = {0};
+        bool differ = false;
+        for (size_t k = 0; k < v->case_count; k++)
+            if (cases_are_symmetric(s, leaders, &v->cases[i], &v->cases[k])) {
+                outcome_add(&all, &v->outcomes[k]);
+                differ |= !outcomes_agree(&v->outcomes[i], &v->outcomes[k]);
+            }
+        for (size_t k = 0; k < v->case_count && differ; k++)
+            if (cases_are_symmetric(s, leaders, &v->cases[i], &v->cases[k])) {
+                all.harms.runs = v->outcomes[k].harms.runs;
+                v->outcomes[k] = all;
+            }
+    }
+}
+
+/* ---- Hiccups --------------------------------------------------------------------------------- */
+
+/* Writes count as stopped if they fail for most of one long hiccup. */
+static bool find_stopped_writes(struct survey *v, enum hiccup kind, struct failure *failure)
+{
+    const struct testbed *testbed = &v->testbed;
+    const sim_ns at = starts_settled(testbed), length = trial_window(testbed);
+    char fault[SETUP_TEXT_MAX], time[UNIT_TEXT_MAX], lasting[UNIT_TEXT_MAX];
+    struct run_record record;
+    write_duration(time, at);
+    write_duration(lasting, length);
+    (void) snprintf(fault, sizeof fault, "{at: %s, for: %s, %s: %s}", time, lasting,
+                    fault_kinds[testbed->hiccups[kind]->kind]->name,
+                    kind == HICCUP_STORE ? "store" : "leader");
+    const struct trial trial = {NULL, fault, 1, at, at, .window = length + trial_calm(testbed)};
+    const bool good = trial_simulate(testbed, &trial, &record, failure);
+    if (good) {
+        const struct harms harms = harms_of(&record, at);
+        v->stops_writes[kind] = harms_time_down(&harms) > (double) length / 2e9;
+    }
+    run_record_free(&record);
+    return good;
+}
+
+static bool try_hiccups(struct survey *v, struct failure *failure)
+{
+    if (!tolerance_measure(&v->testbed, tolerance_phases(&v->testbed), &v->tolerance, failure))
+        return false;
+    for (unsigned kind = 0; kind < HICCUP_COUNT; kind++)
+        if (v->testbed.hiccups[kind] != NULL && isinf(v->tolerance.seconds[kind])
+            && !find_stopped_writes(v, kind, failure))
+            return false;
+    return true;
+}
+
+/* ---- The survey ------------------------------------------------------------------------------ */
+
+static bool try_crashes(struct survey *v, struct crash_sample *crashes, struct failure *failure)
+{
+    struct findings *f = &v->findings;
+    return testbed_open(&v->testbed, f->request.scenario, f->request.jobs, &f->budget, failure)
+           && starts_find(&v->starts, &v->testbed, START_SEEDS, crashes->required, failure)
+           && crash_measure_sample(&v->testbed, crashes, &v->crash, failure);
+}
+
+static bool try_cases(struct survey *v, const struct crash_sample *crashes, struct failure *failure)
+{
+    struct findings *f = &v->findings;
+    const bool *leaders = list_cases(v, crashes, f->request.arena);
+    if (leaders == NULL)
+        return failure_set(failure, "out of memory");
+    struct work work = {v, .required = crashes->required, .crashes = crashes};
+    struct testbed_tasks tasks
+        = {try_case, &work, v->case_count, f->request.progress, .noun = "failure"};
+    if (!budget_optional(&f->budget, PART_FAILURES, testbed_run_tasks(&v->testbed, &tasks, failure),
+                         failure))
+        return false;
+    /* The output makes claims about all cases of a kind, so a partly tried kind is dropped. */
+    while (tasks.done < v->case_count && tasks.done > 0
+           && v->cases[tasks.done - 1].kind == v->cases[tasks.done].kind)
+        tasks.done--;
+    v->case_count = tasks.done;
+    for (size_t i = 0; i < v->case_count; i++)
+        harms_add(&v->harms, &v->outcomes[i].harms);
+    if (!cluster_is_large(f->request.scenario))
+        share_among_symmetric(v, leaders);
+    else if (!keep_worst_of_each_class(v, f->request.arena))
+        return failure_set(failure, "out of memory");
+    return true;
+}
+
+bool survey_make(struct survey *survey, const char *name, const struct requirements *required,
+                 struct failure *failure)
+{
+    struct budget *budget = &survey->findings.budget;
+    struct arena *arena = survey->findings.request.arena;
+    struct starts *starts = &survey->starts;
+    struct crash_sample crashes = {starts, {1, CRASHES_FULL}, required, .arena = arena};
+    survey->name = name;
+    crashes_add(&survey->findings.crashes, NULL, &survey->crash);
+    survey->testbed.source = survey->findings.request.scenario;
+    starts->of = arena_array(arena, survey->testbed.source->nodes, sizeof *starts->of);
+    if (starts->of == NULL)
+        return failure_set(failure, "out of memory");
+    if (!budget_optional(budget, PART_CRASH, try_crashes(survey, &crashes, failure), failure))
+        return false;
+    /* So many outages without a fault would mask the effect of a failure. */
+    survey->is_unstable = starts->unstable > starts->plain / 4;
+    if (survey->is_unstable)
+        return true;
+    if (budget_left_out(budget, PART_CRASH))
+        budget->untried |= 1u << PART_FAILURES | 1u << PART_HICCUPS;
+    else if (!try_cases(survey, &crashes, failure)
+             || !budget_optional(budget, PART_HICCUPS, try_hiccups(survey, failure), failure))
+        return false;
+    survey->is_undecided = required->count > 0 && budget_left_out(budget, PART_FAILURES);
+    return true;
+}
+
+/* ---- The same failures with a fix ------------------------------------------------------------ */
+
+static const char *name_of(const struct survey *v, size_t index, struct arena *arena)
+{
+    struct builder b;
+    case_write_targets(builder_open(&b, arena), v->testbed.source, &v->cases[index]);
+    return builder_close(&b);
+}
+
+/* A safety setting may reduce the tolerance for two failures at once. So of the maintenance cases,
+ * only the finding's own count, and those of new members. */
+static bool is_other_matter(const struct survey *v, const struct finding *one, const char *name,
+                            struct arena *arena)
+{
+    const enum case_kind kind = one->trial.failure->kind;
+    for (size_t i = 0; i < v->case_count; i++) {
+        const bool can_be_other
+            = kind == CASE_MAINTENANCE || harms_worst(&v->outcomes[i].harms) <= one->harm;
+        if (v->cases[i].kind == kind && can_be_other && strcmp(name_of(v, i, arena), name) == 0)
+            return v->outcomes[case_line_of(v, i)].finding != one;
+    }
+    return false;
+}
+
+static void keep_cases_of(struct survey *again, const struct survey *v, const struct finding *one,
+                          const bool *leaders, struct arena *arena)
+{
+    size_t kept = 0;
+    for (size_t i = 0; i < again->case_count; i++) {
+        bool is_wanted = again->cases[i].kind == one->trial.failure->kind
+                         && !is_other_matter(v, one, name_of(again, i, arena), arena);
+        for (size_t k = 0; k < kept && is_wanted; k++)
+            is_wanted = !cases_are_symmetric(again->testbed.source, leaders, &again->cases[k],
+                                             &again->cases[i]);
+        if (is_wanted)
+            again->cases[kept++] = again->cases[i];
+    }
+    again->case_count = kept;
+}
+
+static bool retry_cases(struct survey *again, const struct survey *v, const struct finding *one,
+                        struct arena *arena, struct failure *failure)
+{
+    const struct crash_sample no_crashes = {0};
+    again->testbed.skipped_seeds = RETEST_SKIPPED_SEEDS;
+    again->starts.of = arena_array(arena, again->testbed.source->nodes, sizeof *again->starts.of);
+    if (again->starts.of == NULL)
+        return failure_set(failure, "out of memory");
+    if (!starts_find(&again->starts, &again->testbed, RETRY_START_SEEDS, NULL, failure))
+        return false;
+    const bool *leaders = list_cases(again, &no_crashes, arena);
+    if (leaders == NULL)
+        return failure_set(failure, "out of memory");
+    keep_cases_of(again, v, one, leaders, arena);
+    struct work work = {again, .crashes = &no_crashes};
+    struct testbed_tasks tasks = {try_case, &work, .count = again->case_count};
+    return arena_check(arena, failure) && testbed_run_tasks(&again->testbed, &tasks, failure);
+}
+
+bool survey_retry_cases(const struct survey *survey, const struct finding *one,
+                        const struct scenario *changed, struct harms *harms,
+                        struct failure *failure)
+{
+    struct arena arena = {0};
+    struct survey *again = arena_take(&arena, sizeof *again);
+    if (again == NULL)
+        return failure_set(failure, "out of memory");
+    const bool good = testbed_open(&again->testbed, changed, survey->testbed.jobs,
+                                   survey->testbed.budget, failure)
+                      && retry_cases(again, survey, one, &arena, failure);
+    for (size_t i = 0; good && i < again->case_count; i++)
+        harms_add(harms, &again->outcomes[i].harms);
+    testbed_close(&again->testbed);
+    arena_free(&arena);
+    return good;
+}
+
+void survey_close(struct survey *survey)
+{
+    findings_close(&survey->findings);
+    testbed_close(&survey->testbed);
+}
+
+struct outcome survey_outcome(const struct survey *survey, enum case_kind kind)
+{
+    struct outcome all = {0};
+    for (size_t i = 0; i < survey->case_count; i++)
+        if (survey->cases[i].kind == kind)
+            outcome_add(&all, &survey->outcomes[i]);
+    return all;
+}
+
+size_t survey_unmet(const struct survey *survey)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < survey->case_count; i++)
+        count += survey->outcomes[i].breaks_requirement;
+    return count;
+}

@@ -1,0 +1,21 @@
+/* `conclave tune`: loads a scenario, searches better settings, and prints and stores the answer. */
+#ifndef CONCLAVE_TUNE_COMMAND_H
+#define CONCLAVE_TUNE_COMMAND_H
+
+#include "analysis/operate/tune/search.h"
+#include "analysis/runner/load.h"
+
+struct tune_command_request {
+    struct load_request load;
+    struct tune_request search; /* without `scenario`, `required`, `progress` and `arena` */
+    struct text_list require;   /* expressions */
+    const char *db, *output;    /* files to write, or NULL */
+    /* Draws the trade-off (plot/tune.h). NULL: `output` names no plot. */
+    bool (*draw)(const struct tune *t, const char *path, FILE *file, struct failure *failure);
+    bool json, quiet;
+};
+
+/* EXIT_FAILED: it can recommend no settings. */
+enum exit_status tune_scenario(const struct tune_command_request *request);
+
+#endif

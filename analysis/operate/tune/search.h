@@ -1,0 +1,138 @@
+/* The answer of `tune`: the fix for the first finding (findings/findings.h), under the user's
+ * conditions. A simulation can show that timeouts are too short, but not that real machines allow
+ * shorter ones. So shorter timeouts need a reason from the user or from the system's vendor. The
+ * result does not depend on the number of jobs. */
+#ifndef CONCLAVE_TUNE_SEARCH_H
+#define CONCLAVE_TUNE_SEARCH_H
+
+#include "analysis/compare/objective_runs.h"
+#include "analysis/explain/changes/table.h"
+#include "analysis/operate/advice/findings/retest.h"
+#include "analysis/operate/advice/fix/rollout.h"
+#include "analysis/operate/advice/testbed/requirements.h"
+#include "analysis/operate/advice/testbed/tolerance.h"
+#include "analysis/operate/tune/other_faults.h"
+#include "analysis/operate/tune/verdict.h"
+#include "analysis/operate/tune/year.h"
+#include "analysis/runner/assumptions.h"
+
+#define TUNE_ROWS_MAX 5u
+
+/* The conditions that a candidate does not meet. */
+enum unmet {
+    UNMET_RIDE_OUT = 1 << 0,
+    UNMET_REQUIRE = 1 << 1,     /* --require, or an objective */
+    UNMET_RANGE = 1 << 2,       /* --vary excludes it; only of the present settings */
+    UNMET_EXPECTATION = 1 << 3, /* it fails one that the present settings pass */
+    UNMET_SAFETY = 1 << 4,      /* it harms the scenario, or deposes healthy leaders */
+    UNMET_LEADER = 1 << 5,      /* nobody ever leads */
+    UNMET_OPTIONS = UNMET_RIDE_OUT | UNMET_REQUIRE | UNMET_RANGE
+};
+
+/* How many runs a candidate has had. */
+enum depth { DEPTH_NONE, DEPTH_GLANCE, DEPTH_ROW /* enough to show it */, DEPTH_FULL };
+
+/* What `tune` knows about settings, beyond their harms. */
+struct tune_candidate {
+    struct fix *fix;
+    sim_ns timeout;            /* see times_timeout() */
+    const char *ignored;       /* vendor's advice that it does not follow; or NULL */
+    bool is_short;             /* that advice is about the round trip */
+    const char *differs;       /* their advice for production, if it has another value; or NULL */
+    enum depth depth, checked; /* by tune_run(), and by tune_check() */
+    uint32_t unmet;
+    uint64_t failed[2]; /* expectations, in the whole scenario and around a failure */
+    struct requirement_tally *required;   /* by --require; NULL before the first run */
+    struct objective_verdicts objectives; /* empty until they are judged */
+    double preferred_sum;                 /* the metric of --prefer */
+    unsigned preferred_count;
+    struct year year;
+    struct tolerance tolerance; /* only of the rows */
+    bool tolerates_recording;
+    struct scenario *stored; /* of its runs in the database; owned; or NULL */
+    struct tune_candidate *next;
+};
+
+struct tune_request {
+    const struct scenario *scenario; /* with the present settings; must outlive the search */
+    struct findings *findings;       /* with their fixes; they must outlive the search, too */
+    const char *const *limits;       /* --vary */
+    unsigned limit_count;
+    struct requirements required;
+    uint32_t preferred;   /* metric of --prefer, or UINT32_MAX */
+    double failures;      /* a year; 0: FIX_FAILURES */
+    double ride_out;      /* in seconds; or 0 */
+    sim_ns budget;        /* calm simulated time for each finalist; 0: a cheap default */
+    bool shows_trade_off; /* the rows always have shorter and longer timeouts */
+    unsigned jobs;
+    struct progress *progress; /* or NULL */
+    struct arena *arena;       /* for the results; check it before they are used */
+};
+
+/* Why the search has chosen `best`. */
+enum tune_reason {
+    REASON_SCENARIO, /* its harms, or that it has none */
+    REASON_FINDING,  /* another finding, such as a warning */
+    REASON_OPTIONS,  /* --ride-out, --require, --vary or --prefer */
+    REASON_VENDOR    /* the user has the defaults, and the vendor advises others for production */
+};
+
+struct tune {
+    struct tune_request request;
+    struct fix_search *search;  /* of the scenario or of its calm cluster; it has all candidates */
+    struct finding *finding;    /* that the answer is about; NULL: there is no problem */
+    struct fix_search examples; /* what would help with the faults that `import` has invented */
+    bool is_over_budget;        /* the budget has ended, so there are no rows */
+    unsigned phases;            /* see tolerance.h; the same for all candidates */
+    bool is_fast;               /* the network is one for which advice for production is meant */
+
+    enum tune_rule rule; /* that has decided */
+    enum fix_verdict verdict;
+    enum tune_reason reason;
+    struct tune_candidate *now; /* the first of the list of all candidates */
+    /* Each can be NULL. */
+    struct tune_candidate *best;             /* the one to choose, perhaps `now` */
+    struct tune_candidate *other;            /* the other side of a trade-off */
+    struct tune_candidate *relaxed;          /* would be chosen but for an expectation */
+    struct tune_candidate *unchecked;        /* with `is_over_budget`: the fix of the finding */
+    struct tune_candidate *shorter, *longer; /* show the trade-off; without `best`, the extremes */
+    struct tune_candidate *rows[TUNE_ROWS_MAX]; /* the shortest timeouts first */
+    unsigned row_count;
+
+    struct objectives objectives;   /* of the scenario */
+    struct budget objective_budget; /* for their runs, besides that of the findings */
+    struct assumptions assumptions;
+    /* A scenario without faults gets a killed and a crashed leader wherever it runs as a whole. */
+    struct override kills[2];
+    unsigned kill_count; /* of these changes */
+    char kill_duration[UNIT_TEXT_MAX];
+    const char *limit; /* what is wrong with longer settings; or NULL */
+
+    struct advice_set advice; /* `best`, and the fixes of the other problems */
+    struct rollout rollout;   /* of `best` */
+    struct other_faults other_faults;
+
+    /* See marks.h. */
+    struct problem_table marks; /* of settings that the answer keeps */
+    struct problem_row storm;   /* that remains with `best`, beside another problem */
+    struct change_table table;  /* of the scenario with `best` */
+};
+
+/* Whether `tune` can answer for this scenario. False: *failure says why. */
+bool tune_fits(const struct tune_request *request, struct failure *failure);
+/* *t is zero except for its request. False: *failure says why. Call tune_close() in any case. */
+bool tune_search(struct tune *t, struct failure *failure);
+void tune_close(struct tune *t);
+
+/* Whether the answer begins with a problem that the scenario has. */
+bool tune_has_problem(const struct tune *t);
+/* Whether the runs lack the incident or the settings of the real cluster. Then the answer
+ * recommends no value. */
+bool tune_is_other_incident(const struct tune *t);
+/* Whether files and databases get `kills`, because the scenario alone would show nothing. */
+bool tune_adds_kills(const struct tune *t);
+/* Writes what files and databases change in the user's scenario so that their runs show something,
+ * and then the candidate's own changes. */
+struct fix_changes tune_changes_of(const struct tune *t, const struct tune_candidate *c);
+
+#endif

@@ -1,0 +1,57 @@
+/* The colour of each meaning and each algorithm, for gnuplot, web pages and space-time diagrams.
+ * Meanings that appear side by side differ in lightness, so that a picture can be read in grey. */
+#ifndef CONCLAVE_PLOT_COLOURS_H
+#define CONCLAVE_PLOT_COLOURS_H
+
+#include <stdio.h>
+
+enum colour_meaning {
+    /* the cluster */
+    COLOUR_AVAILABLE, /* it has one usable leader */
+    COLOUR_OUTAGE,
+    COLOUR_SPLIT_BRAIN,
+    COLOUR_STALE_LEADER,
+    COLOUR_STORM,
+    COLOUR_FAULT, /* a shade behind the data */
+    /* elections */
+    COLOUR_WON,
+    COLOUR_FAILED,
+    COLOUR_SPURIOUS,
+    /* a node */
+    COLOUR_LEADER,
+    COLOUR_CANDIDATE,
+    COLOUR_PRE_CANDIDATE,
+    COLOUR_FOLLOWER,
+    COLOUR_MANY_STATES, /* too short to draw each */
+    COLOUR_TARGET, /* a node with a fault */
+    COLOUR_EXPIRED, /* the lease in a store */
+    /* lines */
+    COLOUR_OBJECTIVE,
+    COLOUR_VIOLATION,
+    COLOUR_COUNT
+};
+
+struct colour {
+    const char *name;
+    const char *fill, *text;           /* "#RRGGBB" on white paper, and for a label on that fill */
+    const char *dark_fill, *dark_text; /* the same on a dark page */
+    char glyph;                        /* in a terminal */
+};
+extern const struct colour colours[COLOUR_COUNT];
+
+/* Series have looks, counted from 0. Look k is gnuplot's `linetype k + 1`: its colour repeats after
+ * COLOUR_SERIES looks, and its dashes and points tell it from the others in grey. */
+#define COLOUR_SERIES 8u
+const char *colour_of_look(unsigned look);
+/* Of a kind of message, in a timeline. */
+const char *colour_of_message(unsigned kind);
+/* The look that a built-in algorithm has in every plot. -1: it is not built in. */
+int colour_look_of_algorithm(const char *name);
+
+/* Defines NAME_colour and NAME_text as strings, NAME_rgb and NAME_text_rgb as numbers, and the
+ * array `colours` of the series. */
+void colours_write_gnuplot(FILE *out);
+/* Defines the properties --NAME and --on-NAME, for light and dark pages. */
+void colours_write_css(FILE *out);
+
+#endif

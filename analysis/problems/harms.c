@@ -1,0 +1,370 @@
+#include "analysis/problems/harms.h"
+
+#include <math.h>
+
+#include "analysis/record/origins.h"
+#include "scenarios/language/advice/intervals.h"
+#include "sim/cluster/needs.h"
+#include "sim/faults/fault.h"
+
+#define MANY_CHANGES 4u
+
+#define KEY(name, key, meaning) key,
+#define MEANING(name, key, meaning) meaning,
+const char *const harm_keys[] = {HARMS(KEY)}, *const harm_meanings[] = {HARMS(MEANING)};
+
+struct period {
+    sim_ns begin, end;
+    bool open; /* the run ended first */
+};
+
+static double seconds(sim_ns time)
+{
+    return (double) time / 1e9;
+}
+
+static sim_ns later(sim_ns a, sim_ns b)
+{
+    return a > b ? a : b;
+}
+
+static double worst_length(const struct harm *h)
+{
+    return fmax(h->longest, h->remaining);
+}
+
+static void add_incident(struct harm *h, sim_ns at, double length, bool open)
+{
+    if (h->count++ == 0 || length > worst_length(h))
+        h->at = at;
+    h->runs = 1;
+    h->seconds += length;
+    h->unfinished += open;
+    if (open)
+        h->remaining = length;
+    else
+        h->longest = fmax(h->longest, length);
+}
+
+/* Adds the part of a period from `from` on. */
+static void add_period(struct harm *h, struct period p, sim_ns from)
+{
+    const sim_ns begin = later(p.begin, from);
+    if (p.end > begin || p.open)
+        add_incident(h, begin, seconds(later(p.end - begin, 0)), p.open);
+}
+
+/* ---- Outages --------------------------------------------------------------------------------- */
+
+/* Write outages begin only after a first success, so such a run has none. */
+static bool never_wrote(const struct run_record *record)
+{
+    const struct run_result *r = &record->result;
+    const struct workload *load = &record->scenario->workload;
+    return r->clients->operations > 0 && r->clients->accepted == 0
+           && r->ended_at - r->outages[0].end > sim_add(load->interval, load->timeout);
+}
+
+bool harms_end_in_outage(const struct run_record *record)
+{
+    const struct run_result *r = &record->result;
+    return r->outages[r->outage_count - 1].open || r->clients->outage_is_open
+           || never_wrote(record);
+}
+
+/* Walks through the outages after the start and the write outages, in the order of their begins. */
+struct walk {
+    const struct run_result *result;
+    uint32_t outage, write_outage;
+};
+
+static bool next_period(struct walk *w, struct period *p)
+{
+    const struct run_result *r = w->result;
+    const bool has_outage = w->outage < r->outage_count;
+    const bool has_write_outage = w->write_outage < r->write_outage_count;
+    if (has_outage
+        && (!has_write_outage
+            || r->outages[w->outage].begin < r->write_outages[w->write_outage].begin)) {
+        const struct outage_row *row = &r->outages[w->outage++];
+        *p = (struct period){row->begin, row->end, row->open};
+    } else if (has_write_outage) {
+        const struct write_outage *row = &r->write_outages[w->write_outage++];
+        *p = (struct period){row->begin, row->end,
+                             r->clients->outage_is_open
+                                 && w->write_outage == r->write_outage_count};
+    }
+    return has_outage || has_write_outage;
+}
+
+typedef void period_taker(void *context, struct period period);
+
+/* Outages and write outages that overlap are one outage. Passes all but the last to `take`, and
+ * returns the last. A period can be empty. */
+static struct period merge_outages(const struct run_record *record, period_taker *take,
+                                   void *context)
+{
+    const struct run_result *r = &record->result;
+    if (r->outages[0].open)
+        return (struct period){0, r->ended_at, true};
+    if (never_wrote(record))
+        return (struct period){r->outages[0].end, r->ended_at, true};
+    struct walk walk = {r, .outage = 1};
+    struct period last = {0}, next;
+    while (next_period(&walk, &next)) {
+        next.begin = later(next.begin, r->outages[0].end);
+        if (next.begin > last.end) {
+            take(context, last);
+            last = next;
+        } else {
+            last.end = later(last.end, next.end);
+            last.open |= next.open;
+        }
+    }
+    return last;
+}
+
+struct adding {
+    struct harm *harm;
+    sim_ns from;
+};
+
+static void add_outage(void *context, struct period period)
+{
+    const struct adding *a = context;
+    add_period(a->harm, period, a->from);
+}
+
+/* Adds all but the last outage, and returns it. */
+static struct period add_outages(struct harm *h, const struct run_record *record, sim_ns from)
+{
+    return merge_outages(record, add_outage, &(struct adding){h, from});
+}
+
+static bool is_fault_of_leader(enum outage_cause cause)
+{
+    const unsigned faults = 1u << OUTAGE_CRASH | 1u << OUTAGE_STOP | 1u << OUTAGE_PAUSE
+                            | 1u << OUTAGE_PARTITION | 1u << OUTAGE_TRANSFER
+                            | 1u << OUTAGE_UNHEALTHY | 1u << OUTAGE_MEMBERS;
+    return (faults >> cause & 1) != 0;
+}
+
+struct failover_search {
+    const struct outage_row *next, *end;
+    sim_ns longest;
+};
+
+static void note_failover(void *context, struct period period)
+{
+    struct failover_search *s = context;
+    for (; s->next < s->end && s->next->begin <= period.end; s->next++)
+        if (is_fault_of_leader(s->next->cause))
+            s->longest = later(s->longest, period.end - period.begin);
+}
+
+double harms_longest_failover(const struct run_record *record)
+{
+    const struct run_result *r = &record->result;
+    struct failover_search s = {r->outages + 1, r->outages + r->outage_count, 0};
+    note_failover(&s, merge_outages(record, note_failover, &s));
+    return seconds(s.longest);
+}
+
+sim_ns harms_down_since(const struct run_record *record)
+{
+    const struct period last = add_outages(&(struct harm){0}, record, 0);
+    return last.open ? last.begin : SIM_FOREVER;
+}
+
+/* The short outages of hiccups that the cluster rode out have no rows, and no times. */
+static void add_hiccups(struct harm *h, const struct harmless_hiccups *hiccups)
+{
+    if (hiccups->time == 0)
+        return;
+    h->runs = 1;
+    h->seconds += seconds(hiccups->time);
+    h->longest = fmax(h->longest, seconds(later(hiccups->outage_max, hiccups->write_outage_max)));
+}
+
+/* A run that is too short to show the storm has only its outages. A run that has waited itself
+ * shows all that its outlook rests on. */
+static bool shows_restlessness(const struct harms *harms, const struct run_record *record)
+{
+    return record->outlook == OUTLOOK_RESTLESS
+           && (harms_have_many_changes(harms)
+               || record->result.ended_at > scenario_end(record->scenario));
+}
+
+/* Needs the leader changes. */
+static void find_outages(struct harms *harms, const struct run_record *record, sim_ns from)
+{
+    const struct run_result *r = &record->result;
+    const bool down = record->outlook == OUTLOOK_STAYS_DOWN;
+    const struct period last = add_outages(&harms->of[HARM_OUTAGE], record, from);
+    const bool start_takes_all = from >= r->ended_at;
+    if (down && last.open)
+        add_period(&harms->of[HARM_STAYS_DOWN], last, start_takes_all ? 0 : from);
+    else
+        add_period(&harms->of[HARM_OUTAGE], last, from);
+    harms->restless_runs = shows_restlessness(harms, record) || (down && !last.open);
+    if (harms->restless_runs > 0)
+        add_incident(&harms->of[HARM_STAYS_DOWN], r->ended_at, 0, true);
+    if (from == 0)
+        add_hiccups(&harms->of[HARM_OUTAGE], &r->harmless);
+    harms->down = harms->restless_runs > 0 || !last.open ? DOWN_RESTLESS
+                  : r->outages[0].open                   ? DOWN_NEVER_LED
+                  : r->outages[r->outage_count - 1].open ? DOWN_NO_LEADER
+                                                         : DOWN_NO_WRITES;
+}
+
+static void find_unreadable(struct harms *harms, const struct run_result *r)
+{
+    if (r->client.read_back != READ_BACK_UNREADABLE)
+        return;
+    if (!harms_have(harms, HARM_STAYS_DOWN) || harms->restless_runs > 0) {
+        harms->of[HARM_STAYS_DOWN] = (struct harm){0};
+        add_period(&harms->of[HARM_STAYS_DOWN],
+                   (struct period){r->client.asked_at, r->ended_at, true}, 0);
+    }
+    harms->restless_runs = 0;
+    harms->down = DOWN_UNREADABLE;
+}
+
+/* ---- The other harms ------------------------------------------------------------------------- */
+
+static void find_two_writers(struct harm *h, const struct run_record *record, sim_ns from)
+{
+    const struct run_result *r = &record->result;
+    for (uint32_t i = 0; i < r->overlap_count; i++) {
+        const struct overlap_row *row = &r->overlaps[i];
+        if (split_brain_is_overlap(record->scenario, row))
+            add_period(h, (struct period){row->begin, row->end, row->open}, from);
+    }
+    h->by_design = h->runs > 0 && needs_of(record->scenario).what == NEEDS_NOBODY
+                   && member_with_other_interval(record->scenario) == NODE_NONE;
+    for (uint32_t i = 0; i < r->stale_write_count; i++) {
+        const struct stale_write_row *row = &r->stale_writes[i];
+        if (row->end <= from || !split_brain_is_stale_write(record->scenario, r, row))
+            continue;
+        add_period(h, (struct period){row->begin, row->end, false}, from);
+        h->stale_writes += row->count;
+        h->stale_incidents++;
+    }
+}
+
+/* Then the writes can be lost however they were replicated. */
+static bool loses_writes_after_a_wipe(const struct run_result *r)
+{
+    for (uint32_t i = 0; i < r->fault_count && r->write_loss_count > 0; i++) {
+        const struct fault_row *f = &r->faults[i];
+        const bool wipes = f->miss == MISS_NONE && (fault_kinds[f->kind]->effects & FAULT_ERASES);
+        if (wipes && f->begin <= r->write_losses[r->write_loss_count - 1].at)
+            return true;
+    }
+    return false;
+}
+
+static void find_lost_writes(struct harm *h, const struct run_record *record, sim_ns from)
+{
+    const struct run_result *r = &record->result;
+    const struct workload *load = &record->scenario->workload;
+    const bool is_real = scenario_has_client(record->scenario);
+    for (uint32_t i = 0; i < r->write_loss_count; i++) {
+        const struct write_loss_row *row = &r->write_losses[i];
+        const double length
+            = is_real ? seconds(row->span) : (double) row->count * seconds(load->interval);
+        if (row->at >= from)
+            add_incident(h, row->at, length, false);
+    }
+    if (is_real || plugin_origin_of(record->scenario) != NULL)
+        return; /* we do not know how a real server, a program or a plug-in replicates */
+    const bool design_waits = scenario_leaves_guard_out(record->scenario)
+                              && scenario_natural_guard(record->scenario) == GUARD_QUORUM
+                              && load->acknowledged_by == ACKNOWLEDGED_BY_AUTO;
+    const bool is_asynchronous = !workload_asks_majority(load) && !design_waits;
+    h->by_design = h->runs > 0 && is_asynchronous && !loses_writes_after_a_wipe(r);
+}
+
+/* The elections of the metric `elections`, and the older leaders that came back without one. */
+static void find_changes(struct harm *h, const struct run_result *r, sim_ns from)
+{
+    for (uint32_t i = 0; i < r->election_count; i++) {
+        const struct election_row *e = &r->elections[i];
+        if (e->outcome != ELECTION_WON || e->trigger == TRIGGER_STARTUP || e->decided < from)
+            continue;
+        add_incident(h, e->decided, 0, false);
+        h->same_leader += e->winner == e->previous_leader;
+    }
+    for (uint32_t i = 0; i < r->comeback_count; i++)
+        if (r->comebacks[i] >= from)
+            add_incident(h, r->comebacks[i], 0, false);
+}
+
+struct harms harms_of(const struct run_record *record, sim_ns from)
+{
+    const struct run_result *r = &record->result;
+    struct harms harms = {.runs = 1, .of_writes = scenario_has_load(record->scenario)};
+    if (r->outage_count == 0)
+        return harms; /* the run had no memory to begin */
+    for (uint32_t i = 0; i < r->violation_count; i++)
+        if (r->violations[i].promised && r->violations[i].at >= from)
+            add_incident(&harms.of[HARM_BROKEN_PROMISE], r->violations[i].at, 0, false);
+    find_changes(&harms.of[HARM_LEADER_CHANGES], r, from);
+    find_outages(&harms, record, from);
+    find_unreadable(&harms, r);
+    find_two_writers(&harms.of[HARM_TWO_WRITERS], record, from);
+    find_lost_writes(&harms.of[HARM_LOST_WRITES], record, from);
+    for (unsigned kind = 0; kind < HARM_COUNT; kind++)
+        if (harms_have(&harms, kind))
+            harms.of[kind].seed = r->seed;
+    return harms;
+}
+
+/* ---- Many runs ------------------------------------------------------------------------------- */
+
+void harms_add(struct harms *all, const struct harms *more)
+{
+    all->runs += more->runs;
+    all->restless_runs += more->restless_runs;
+    all->of_writes |= more->of_writes;
+    for (unsigned kind = 0; kind < HARM_COUNT; kind++) {
+        struct harm *h = &all->of[kind];
+        const struct harm *m = &more->of[kind];
+        if (m->runs == 0)
+            continue;
+        if (h->runs == 0 || worst_length(m) > worst_length(h)) {
+            h->at = m->at;
+            h->seed = m->seed;
+            all->down = kind == HARM_STAYS_DOWN ? more->down : all->down;
+        }
+        h->by_design = m->by_design && (h->by_design || h->runs == 0);
+        h->runs += m->runs;
+        h->count += m->count;
+        h->stale_writes += m->stale_writes;
+        h->stale_incidents += m->stale_incidents;
+        h->same_leader += m->same_leader;
+        h->seconds += m->seconds;
+        h->longest = fmax(h->longest, m->longest);
+        h->unfinished += m->unfinished;
+        h->remaining = fmax(h->remaining, m->remaining);
+    }
+}
+
+enum harm_kind harms_worst(const struct harms *harms)
+{
+    unsigned kind = 0;
+    while (kind < HARM_COUNT && !harms_have(harms, kind))
+        kind++;
+    return kind;
+}
+
+bool harms_have_many_changes(const struct harms *harms)
+{
+    const struct harm *changes = &harms->of[HARM_LEADER_CHANGES];
+    return changes->runs > 0 && changes->count >= MANY_CHANGES * changes->runs;
+}
+
+double harms_time_down(const struct harms *harms)
+{
+    return harms->of[HARM_OUTAGE].seconds + harms->of[HARM_STAYS_DOWN].seconds;
+}

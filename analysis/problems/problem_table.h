@@ -1,0 +1,66 @@
+/* The summary of one run or many: a short table with the same rows every time. `run`, `sweep` and
+ * the report show it as text, JSON or HTML. */
+#ifndef CONCLAVE_PROBLEMS_PROBLEM_TABLE_H
+#define CONCLAVE_PROBLEMS_PROBLEM_TABLE_H
+
+#include <stdio.h>
+
+#include "analysis/base/json.h"
+#include "analysis/problems/problems.h"
+#include "analysis/record/labels.h"
+#include "scenarios/language/text/arena.h"
+
+/* X(NAME, key in JSON, label), the worst first. */
+#define PROBLEM_TOPICS(X)                                                                          \
+    X(INVARIANTS, "invariants", LABEL_INVARIANTS)                                                  \
+    X(SPLIT_BRAIN, "split_brain", LABEL_SPLIT_BRAIN)                                               \
+    X(LOST_WRITES, "lost_writes", LABEL_LOST_WRITES)                                               \
+    X(STORMS, "storms", "election storms")                                                         \
+    X(DOWNTIME, "downtime", LABEL_DOWNTIME)                                                        \
+    X(LEADER_CHANGES, "leader_changes", LABEL_LEADER_CHANGES)
+
+#define TOPIC_ENUM(name, key, label) TOPIC_##name,
+enum problem_topic { PROBLEM_TOPICS(TOPIC_ENUM) TOPIC_COUNT };
+#undef TOPIC_ENUM
+extern const char *const problem_keys[TOPIC_COUNT], *const problem_labels[TOPIC_COUNT];
+
+struct problem_row {
+    enum problem_topic topic;
+    uint64_t runs;     /* in which it is a problem; the row is marked if there are any */
+    uint64_t seed;     /* of the worst of these runs */
+    const char *label; /* in the system's own words */
+    const char *text;  /* one or more lines, without a final newline */
+    /* The expectation that would fail for this problem, if the scenario has none; or NULL. */
+    const char *missing_expectation;
+};
+
+struct problem_table {
+    uint64_t runs;
+    struct problem_row rows[TOPIC_COUNT]; /* the problems first */
+    unsigned count, problem_count;        /* lost writes have a row only if they were measured */
+};
+
+/* Both summaries are of the same runs; but `problems` lacks those that 0.6.0 or earlier stored. The
+ * texts live in the arena. */
+struct problem_table problem_table_of(struct arena *arena, const struct wording *wording,
+                                      const struct harms *harms,
+                                      const struct problem_sums *problems);
+struct problem_table problem_table_of_run(struct arena *arena, const struct run_record *record);
+
+#define PROBLEM_HINT_MAX 160
+
+struct problem_style {
+    int indent;
+    bool only_problems;
+};
+void problem_table_print(FILE *out, const struct problem_table *table, struct problem_style style);
+/* Prints a line for each missing expectation. */
+void problem_table_print_hints(FILE *out, const struct problem_table *table, int indent);
+/* That line, with backquotes around code. The row must lack an expectation. */
+const char *problem_hint(char text[PROBLEM_HINT_MAX], const struct problem_row *row);
+/* Writes the key "summary". */
+void problem_table_write_json(struct json *j, const struct problem_table *table);
+/* Writes the key "storms". */
+void problem_write_storms_json(struct json *j, const struct run_result *result);
+
+#endif

@@ -1,0 +1,245 @@
+#include "analysis/problems/problems.h"
+
+#include <math.h>
+
+#include "analysis/record/labels.h"
+#include "sim/cluster/times.h"
+#include "sim/faults/fault.h"
+#include "sim/metrics.h"
+#include "sim/observe/storms.h"
+
+/* `conclave describe summary` states these limits. */
+#define OUTAGE_TIMEOUTS_MAX 3
+#define OUTAGE_MARGIN SECOND
+#define OUTAGE_SHARE_MAX 0.05 /* of the run */
+#define FLAPPING_ELECTIONS 10 /* in the run, and in each of its hours on average */
+
+static double seconds(sim_ns time)
+{
+    return (double) time / 1e9;
+}
+
+struct incidence incidence_of(uint64_t count, double worst, uint64_t seed)
+{
+    if (count == 0)
+        return (struct incidence){0};
+    return (struct incidence){1, count, worst, seed};
+}
+
+static struct incidence counted(double count, uint64_t seed)
+{
+    return incidence_of((uint64_t) count, count, seed);
+}
+
+/* ---- One run --------------------------------------------------------------------------------- */
+
+static bool count_storm(void *context, const struct storm_row *storm)
+{
+    struct problem_sums *p = context;
+    p->storms.count++;
+    if (storm->rounds > p->largest_storm.rounds)
+        p->largest_storm = *storm;
+    return true;
+}
+
+static void find_storms(struct problem_sums *p, const struct run_record *record, sim_ns timeout)
+{
+    const struct run_result *r = &record->result;
+    if (r->status != WORLD_OUT_OF_MEMORY || r->storm_count > 0) /* else rounds may be missing */
+        (void) storms_each(record->scenario, r, timeout, count_storm, p);
+    p->storms = incidence_of(p->storms.count, p->largest_storm.rounds, r->seed);
+}
+
+bool problem_is_degradation(uint32_t fault_kind)
+{
+    return (fault_kinds[fault_kind]->effects & (FAULT_LOSES | FAULT_DELAYS | FAULT_STALLS)) != 0;
+}
+
+static void find_outages(struct problem_sums *p, const struct run_result *r)
+{
+    p->downtime = metric_of_run(r, "downtime.total")->lo;
+    if (r->outage_count > 1 || p->downtime > 0)
+        p->outages = (struct incidence){1, r->outage_count - 1,
+                                        metric_of_run(r, "downtime.max")->lo, r->seed};
+    p->availability = metric_of_run(r, "availability")->lo;
+    p->never_led = result_never_led(r);
+    p->startup_time = seconds(r->outages[0].end);
+    const struct metric_value *writes = metric_of_run(r, "write_outage.total");
+    if (writes->defined) {
+        p->runs_timing_writes = 1;
+        p->write_outage = writes->lo;
+        p->write_outage_is_open = metric_is_open(metric_of_run(r, "write_outage.max"));
+        p->longest_write_outage = metric_of_run(r, "write_outage.max")->lo;
+    }
+    for (uint32_t i = 0; i < r->fault_count; i++)
+        p->has_degradation
+            |= r->faults[i].miss == MISS_NONE && problem_is_degradation(r->faults[i].kind);
+}
+
+/* The rest of a run that ended early could have been calm. */
+static double full_length(const struct run_record *record)
+{
+    return fmax(seconds(record->result.ended_at), seconds(scenario_end(record->scenario)));
+}
+
+static double outage_limit(sim_ns timeout)
+{
+    return seconds(sim_add(sim_times(timeout, OUTAGE_TIMEOUTS_MAX), OUTAGE_MARGIN));
+}
+
+static void mark_downtime(struct problem_sums *p, const struct run_record *record,
+                          const struct harms *harms, sim_ns timeout)
+{
+    const struct run_result *r = &record->result;
+    const struct harm *all = &harms->of[HARM_OUTAGE], *down = &harms->of[HARM_STAYS_DOWN];
+    const double limit = outage_limit(timeout);
+    /* Every start takes one of the run's own timeouts. */
+    const bool starts_slowly = p->startup_time > outage_limit(times_timeout(record->scenario));
+    p->slow_starts = incidence_of(!result_never_led(r) && starts_slowly, p->startup_time, r->seed);
+    const double longest = fmax(fmax(all->longest, all->remaining), down->remaining);
+    /* A write outage ends only with the client's next write. */
+    const double interval = seconds(record->scenario->workload.interval);
+    const bool is_long = fmax(p->outages.worst, longest - interval) > limit;
+    const bool adds_up = harms_time_down(harms) - harms_longest_failover(record)
+                         > OUTAGE_SHARE_MAX * full_length(record);
+    const bool stays_down = down->runs > 0 || result_never_led(r);
+    const uint64_t count = all->count + down->count + p->slow_starts.count;
+    if (is_long || adds_up || stays_down
+        || p->slow_starts.runs > 0) /* hiccups may leave no count */
+        p->marked_outages
+            = incidence_of(count > 0 ? count : 1, fmax(longest, p->slow_starts.worst), r->seed);
+}
+
+static void mark_changes(struct problem_sums *p, const struct run_record *record)
+{
+    const double hours = full_length(record) / seconds(HOUR);
+    const bool flaps = p->without_crash.worst >= FLAPPING_ELECTIONS * fmax(hours, 1);
+    p->marked_changes
+        = flaps && p->without_crash.count > p->spurious.count ? p->without_crash : p->spurious;
+}
+
+/* Whether an expectation about one of these metrics has not passed. */
+static bool fails_for(const struct run_record *record, const char *const *metrics)
+{
+    for (uint32_t i = 0; i < record->scenario->expectation_count; i++) {
+        const struct expectation *e = &record->scenario->expectations[i];
+        if (e->sometimes || e->step != 0 || record->expectations[i].truth == TRUTH_TRUE)
+            continue;
+        for (const char *const *name = metrics; *name != NULL; name++)
+            if (expression_has_metric(e->expression, *name))
+                return true;
+    }
+    return false;
+}
+
+static void find_allowed(struct problem_sums *p, const struct run_record *record,
+                         const struct harms *harms)
+{
+    static const char *const of_split_brain[]
+        = {"split_brain",  "split_brain_events",         "split_brain_time",
+           "stale_writes", "effective_split_brain_time", NULL};
+    static const char *const of_lost_writes[] = {"lost_writes", NULL};
+    if (harms_have(harms, HARM_BROKEN_PROMISE))
+        return; /* the run fails anyway */
+    p->allows_split_brain
+        = harms_have(harms, HARM_TWO_WRITERS) && !fails_for(record, of_split_brain);
+    p->allows_lost_writes = p->lost_writes.runs > 0 && !fails_for(record, of_lost_writes);
+}
+
+void problem_sums_cover(struct problem_sums *p, struct invariant_coverage coverage)
+{
+    p->runs_with_safety = coverage.has_safety;
+    p->liveness[coverage.liveness] = 1;
+    p->liveness_time[coverage.liveness] = coverage.time;
+}
+
+struct invariant_coverage problem_sums_coverage(const struct problem_sums *p)
+{
+    enum liveness_state state = LIVENESS_STATE_COUNT - 1;
+    while (state > 0 && p->liveness[state] == 0)
+        state--;
+    return (struct invariant_coverage){p->runs_with_safety > 0, state, p->liveness_time[state]};
+}
+
+struct problem_sums problem_sums_of(const struct run_record *record, const struct harms *harms)
+{
+    return problem_sums_with_timeout(record, harms, times_timeout(record->scenario));
+}
+
+struct problem_sums problem_sums_with_timeout(const struct run_record *record,
+                                              const struct harms *harms, sim_ns timeout)
+{
+    const struct run_result *r = &record->result;
+    struct problem_sums p = {.runs = 1, .lacks_guard = scenario_leaves_guard_out(record->scenario)};
+    p.ended_early = incidence_of(r->status != WORLD_ENDED, seconds(r->ended_at), r->seed);
+    problem_sums_cover(&p, r->coverage);
+    if (r->outage_count == 0)
+        return p; /* the run had no memory to begin */
+    find_storms(&p, record, timeout);
+    find_outages(&p, r);
+    p.spurious = counted(metric_of_run(r, "needless_elections")->lo, r->seed);
+    p.without_crash = counted(metric_of_run(r, "elections_without_crash")->lo, r->seed);
+    /* A scripted test makes its outages and leader changes on purpose. */
+    if (record->scenario->step_count == 0) {
+        mark_downtime(&p, record, harms, timeout);
+        mark_changes(&p, record);
+    }
+    p.stale_leader_time = metric_of_run(r, "split_brain_time")->lo
+                          - metric_of_run(r, "effective_split_brain_time")->lo;
+    p.double_grants = counted(metric_of_run(r, "double_grants")->lo, r->seed);
+    p.runs_checking_writes = metric_of_run(r, "lost_writes")->defined;
+    p.lost_writes = counted(metric_of_run(r, "lost_writes")->lo, r->seed);
+    find_allowed(&p, record, harms);
+    return p;
+}
+
+/* ---- Many runs ------------------------------------------------------------------------------- */
+
+/* True: `more` has the new worst run. */
+static bool add(struct incidence *all, const struct incidence *more)
+{
+    const bool is_worst = more->runs > 0 && (all->runs == 0 || more->worst > all->worst);
+    if (is_worst) {
+        all->worst = more->worst;
+        all->seed = more->seed;
+    }
+    all->runs += more->runs;
+    all->count += more->count;
+    return is_worst;
+}
+
+void problem_sums_add(struct problem_sums *all, const struct problem_sums *more)
+{
+    all->runs += more->runs;
+    if (add(&all->storms, &more->storms))
+        all->largest_storm = more->largest_storm;
+    (void) add(&all->outages, &more->outages);
+    (void) add(&all->slow_starts, &more->slow_starts);
+    (void) add(&all->marked_outages, &more->marked_outages);
+    (void) add(&all->marked_changes, &more->marked_changes);
+    (void) add(&all->spurious, &more->spurious);
+    (void) add(&all->without_crash, &more->without_crash);
+    (void) add(&all->ended_early, &more->ended_early);
+    (void) add(&all->double_grants, &more->double_grants);
+    (void) add(&all->lost_writes, &more->lost_writes);
+    all->never_led += more->never_led;
+    all->downtime += more->downtime;
+    all->availability += more->availability;
+    all->startup_time += more->startup_time;
+    all->runs_timing_writes += more->runs_timing_writes;
+    all->write_outage += more->write_outage;
+    all->longest_write_outage = fmax(all->longest_write_outage, more->longest_write_outage);
+    all->write_outage_is_open |= more->write_outage_is_open;
+    all->has_degradation |= more->has_degradation;
+    all->lacks_guard |= more->lacks_guard;
+    all->stale_leader_time += more->stale_leader_time;
+    all->runs_checking_writes += more->runs_checking_writes;
+    all->runs_with_safety += more->runs_with_safety;
+    for (unsigned state = 0; state < LIVENESS_STATE_COUNT; state++) {
+        all->liveness[state] += more->liveness[state];
+        if (more->liveness_time[state] > all->liveness_time[state])
+            all->liveness_time[state] = more->liveness_time[state];
+    }
+    all->allows_split_brain |= more->allows_split_brain;
+    all->allows_lost_writes |= more->allows_lost_writes;
+}

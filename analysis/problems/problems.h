@@ -1,0 +1,62 @@
+/* What the summary of runs needs beyond their harms: its metrics, and whether their amounts get a
+ * mark. One ordinary failover gets none. problem_table.h puts all into rows. */
+#ifndef CONCLAVE_PROBLEMS_PROBLEMS_H
+#define CONCLAVE_PROBLEMS_PROBLEMS_H
+
+#include "analysis/problems/harms.h"
+
+/* Something that happened in some runs. */
+struct incidence {
+    uint64_t runs, count; /* count: in all runs together */
+    double worst;         /* the largest value of one run */
+    uint64_t seed;        /* of the first run with this value */
+};
+
+/* All zero: no runs. Times are in seconds, and are sums over the runs. */
+struct problem_sums {
+    uint64_t runs;
+    struct incidence storms; /* worst: the rounds of the largest storm */
+    struct storm_row largest_storm;
+    struct incidence outages; /* without a usable leader, after the start; worst: the longest */
+    double downtime, availability, startup_time;
+    uint64_t never_led;          /* these runs have no `downtime.total` */
+    uint64_t runs_timing_writes; /* in which `write_outage.total` has a value */
+    double write_outage, longest_write_outage;
+    bool write_outage_is_open;       /* one lasted to the end of its run */
+    bool has_degradation;            /* see problem_is_degradation() */
+    struct incidence slow_starts;    /* that are marked; worst: the longest */
+    struct incidence marked_outages; /* all of each run with that mark; worst: the longest */
+    struct incidence marked_changes; /* the elections behind that mark; worst: their number */
+    struct incidence spurious, without_crash;   /* elections; worst: their number */
+    struct incidence ended_early;               /* worst: the latest end */
+    double stale_leader_time;                   /* beside a newer leader, and unable to commit */
+    struct incidence double_grants;             /* worst: their number */
+    uint64_t runs_checking_writes;              /* in which `lost_writes` has a value */
+    struct incidence lost_writes;               /* worst: their number */
+    uint64_t runs_with_safety;                  /* whose algorithm declares a safety invariant */
+    uint64_t liveness[LIVENESS_STATE_COUNT];    /* the runs in each state */
+    sim_ns liveness_time[LIVENESS_STATE_COUNT]; /* their largest invariant_coverage.time */
+    /* A run had this problem, and nothing in the scenario made it fail for that. */
+    bool allows_split_brain, allows_lost_writes;
+    bool lacks_guard; /* see scenario_leaves_guard_out() */
+};
+
+/* Of one run, in which something happened `count` times. */
+struct incidence incidence_of(uint64_t count, double worst, uint64_t seed);
+
+/* Sets the coverage of sums that have one run, and returns it again. */
+void problem_sums_cover(struct problem_sums *p, struct invariant_coverage coverage);
+struct invariant_coverage problem_sums_coverage(const struct problem_sums *p);
+
+/* Whether a fault of this kind can make writes fail while the leader counts as usable. */
+bool problem_is_degradation(uint32_t fault_kind);
+
+/* `harms` are those of the whole run. */
+struct problem_sums problem_sums_of(const struct run_record *record, const struct harms *harms);
+/* The same, but storms and outages are judged by this election timeout, in place of the run's own
+ * times_timeout(). Then a longer timeout cannot remove a mark and leave the outage. */
+struct problem_sums problem_sums_with_timeout(const struct run_record *record,
+                                              const struct harms *harms, sim_ns timeout);
+void problem_sums_add(struct problem_sums *all, const struct problem_sums *more);
+
+#endif

@@ -1,0 +1,365 @@
+#include "analysis/problems/untested.h"
+
+#include <ctype.h>
+#include <inttypes.h>
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "scenarios/language/advice/unmeasured.h"
+
+#define SENTENCES_MAX 6u /* about misses */
+
+/* ---- The facts ------------------------------------------------------------------------------- */
+
+static bool is_background(struct fault_entry entry)
+{
+    return entry.list == ENTRY_CHAOS || entry.list == ENTRY_HICCUPS;
+}
+
+static bool is_of_chance(enum fault_miss reason)
+{
+    return reason == MISS_CHANCE_UNUSED || reason == MISS_CHANCE_MISSED;
+}
+
+static bool misses_by_nature(const struct missed_entry *e)
+{
+    return is_background(e->entry) || is_of_chance(e->reason);
+}
+
+static bool is_same(const struct missed_entry *a, const struct missed_entry *b)
+{
+    const bool same_entry = a->entry.list == b->entry.list && a->entry.index == b->entry.index;
+    return same_entry && a->kind == b->kind && a->timed == b->timed
+           && (a->reason == b->reason || (misses_by_nature(a) && misses_by_nature(b)));
+}
+
+static void add_entry(struct untested *u, const struct missed_entry *more)
+{
+    for (struct missed_entry *e = u->entries; e < u->entries + u->entry_count; e++) {
+        if (!is_same(e, more))
+            continue;
+        e->runs += more->runs;
+        if (more->reason == MISS_CHANCE_MISSED) /* so the action does happen */
+            e->reason = more->reason;
+        e->earliest = more->earliest < e->earliest ? more->earliest : e->earliest;
+        e->latest = more->latest > e->latest ? more->latest : e->latest;
+        return;
+    }
+    if (u->entry_count < UNTESTED_ENTRIES_MAX)
+        u->entries[u->entry_count++] = *more;
+    else if (!is_background(more->entry))
+        u->has_more_entries = true;
+}
+
+struct untested untested_begin(struct run_end end)
+{
+    if (end.has_steps) /* a story may end without a leader; its steps say what it has tested */
+        end.open = end.never_led = false;
+    const bool lacks_check = end.unwritten || end.unread;
+    return (struct untested){.runs = 1,
+                             .runs_told = end.told,
+                             .open = end.open,
+                             .ended_early = end.early,
+                             .never_led = end.never_led,
+                             .unwritten = end.unwritten,
+                             .unread = end.unread,
+                             .incomplete = end.open || end.early || end.never_led || lacks_check};
+}
+
+void untested_note(struct untested *one, const struct miss_row *row)
+{
+    sim_assert(one->runs == 1);
+    if (row->hit > 0)
+        return;
+    const struct missed_entry e
+        = {row->entry, row->kind, row->timed, row->reason, row->at, row->at, .runs = 1};
+    add_entry(one, &e);
+    if (!is_background(row->entry))
+        one->missed = 1;
+    /* Without room for an entry, other runs cannot show that it hit. */
+    if (!misses_by_nature(&e) || one->has_more_entries)
+        one->incomplete = 1;
+}
+
+void untested_note_server(struct untested *one, enum server_note_kind kind, uint64_t seed,
+                          const char *text, const char *lines)
+{
+    sim_assert(one->runs == 1);
+    one->incomplete = 1;
+    server_tally_note(&one->servers, kind, seed, text, lines);
+}
+
+struct untested untested_of(const struct run_record *record)
+{
+    const struct run_result *r = &record->result;
+    const bool is_down = r->outage_count > 1 && r->outages[r->outage_count - 1].open;
+    const bool takes_no_writes = r->clients != NULL && r->clients->outage_is_open;
+    const bool has_client = r->client.read_back != READ_BACK_NO_CLIENT;
+    struct untested one = untested_begin((struct run_end){
+        .told = true,
+        .open = is_down || takes_no_writes,
+        .early = r->status != WORLD_ENDED,
+        .never_led = result_never_led(r),
+        .has_steps = r->step_count > 0,
+        .unwritten = has_client && r->client.acknowledged == 0,
+        .unread = r->client.acknowledged > 0 && r->client.read_back != READ_BACK_COMPLETE});
+    for (uint32_t i = 0; i < r->miss_count; i++)
+        untested_note(&one, &r->misses[i]);
+    for (unsigned kind = 0; record->server_notes != NULL && kind < SERVER_NOTE_KINDS; kind++) {
+        const struct server_note *note = &record->server_notes->of[kind];
+        if (note->count > 0)
+            untested_note_server(&one, kind, r->seed, note->text, note->lines);
+    }
+    return one;
+}
+
+void untested_add(struct untested *sum, const struct untested *more)
+{
+    sum->runs += more->runs;
+    sum->runs_told += more->runs_told;
+    sum->missed += more->missed;
+    sum->open += more->open;
+    sum->ended_early += more->ended_early;
+    sum->never_led += more->never_led;
+    sum->unwritten += more->unwritten;
+    sum->unread += more->unread;
+    sum->incomplete += more->incomplete;
+    server_tally_add(&sum->servers, &more->servers);
+    sum->has_more_entries |= more->has_more_entries;
+    for (uint32_t i = 0; i < more->entry_count; i++)
+        add_entry(sum, &more->entries[i]);
+}
+
+static bool is_mentioned(const struct untested *u, const struct missed_entry *e)
+{
+    return !misses_by_nature(e) || e->runs == u->runs_told;
+}
+
+bool untested_never_hit(const struct untested *u)
+{
+    for (uint32_t i = 0; i < u->entry_count; i++)
+        if (misses_by_nature(&u->entries[i]) && is_mentioned(u, &u->entries[i]))
+            return true;
+    return false;
+}
+
+bool untested_any(const struct untested *u)
+{
+    return u->incomplete > 0 || untested_never_hit(u);
+}
+
+bool untested_skips(const struct untested *one)
+{
+    return one->missed + one->never_led + one->ended_early + one->unwritten + one->unread > 0;
+}
+
+/* ---- The words ------------------------------------------------------------------------------- */
+
+const char *untested_expectation(const struct run_record *record, uint32_t expectation)
+{
+    const struct expectation_outcome *o = &record->expectations[expectation];
+    if (o->truth != TRUTH_TRUE)
+        return record->scenario->expectations[expectation].sometimes ? "this run did not show it"
+                                                                     : NULL;
+    if (o->measured)
+        return NULL;
+    if (record->result.status == WORLD_BROKEN_RULE)
+        return "the run ended early";
+    const char *reason = expectation_cannot_fail(record->scenario, expectation);
+    return reason != NULL ? reason : "the run had nothing to measure";
+}
+
+#define NO_ACTION                                                                                  \
+    {                                                                                              \
+        "did not happen", "the action that its `when` names never occurred",                       \
+            "Name another action, or add a fault that causes this one."                            \
+    }
+
+static const struct {
+    const char *what, *because, *advice; /* without advice: the fault should come later */
+} reasons[] = {
+    [MISS_NO_LEADER_YET] = {"had no target", "no leader existed yet", NULL},
+    [MISS_NO_LEADER] = {"had no target", "no node was the leader at that time", NULL},
+    [MISS_NOBODY] = {"had no target", "no node matched its selector", "Select other nodes."},
+    [MISS_DOWN] = {"had no target", "its nodes were down already", "Select a node that runs."},
+    [MISS_NO_LINK] = {"had no target", "it selected no link between two nodes",
+                      "Put different nodes on its two sides."},
+    [MISS_LEADS] = {"did nothing", "it selected the leader itself", "Select a follower."},
+    [MISS_IGNORED] = {"did nothing", "the algorithm ignored it",
+                      "Remove it, or use an algorithm and settings that obey it."},
+    [MISS_STARTING] = {"tested no failover", "the cluster had not agreed on one leader yet", NULL},
+    [MISS_TOO_LATE]
+    = {"did not happen", "the run ended first", "Let it begin sooner, or make the run longer."},
+    [MISS_NO_TIME] = {"had no effect", "it ended in the instant in which it began",
+                      "Give it a longer `for`, or let it begin sooner."},
+    [MISS_UNSENT] = {"had no effect", "no node ever sent a message that its `only` names",
+                     "Name other messages, or turn on the option that sends these."},
+    [MISS_UNFINISHED] = {"did not reach all nodes", "the steps ended first",
+                         "Add a wait that is long enough for all nodes."},
+    [MISS_NO_WRITE] = {"tested no loss",
+                       "no write of the client was acknowledged during it, or in the timeout "
+                       "before it",
+                       "Let it begin while the client writes; `run --trace -` shows when that is."},
+    [MISS_NO_ACTION] = NO_ACTION,
+    [MISS_CHANCE_UNUSED] = NO_ACTION,
+    [MISS_CHANCE_MISSED] = {"did not happen", "its `chance` selected none of the actions",
+                            "Raise `chance`, or run more seeds."},
+};
+
+struct phrase untested_entry_name(struct fault_entry entry)
+{
+    if (entry.list == ENTRY_CHAOS)
+        return phrase_format("%s", entry_list_names[entry.list]);
+    return phrase_format("%s.%" PRIu32, entry_list_names[entry.list], entry.index);
+}
+
+static void write_subject(FILE *out, const struct missed_entry *e)
+{
+    if (e->kind == FAULT_KIND_ANY) {
+        fprintf(out, "The faults of `%s`", untested_entry_name(e->entry).text);
+        return;
+    }
+    const struct fault_kind *kind = fault_kinds[e->kind];
+    const bool recurs = !e->timed && e->entry.list != ENTRY_STEPS;
+    fprintf(out, "The %s%s ", recurs ? "recurring " : "",
+            kind->noun != NULL ? kind->noun : kind->name);
+    if (!e->timed || e->earliest == TIME_NONE)
+        fprintf(out, "of `%s`", untested_entry_name(e->entry).text);
+    else if (strcmp(phrase_time(e->earliest).text, phrase_time(e->latest).text) == 0)
+        fprintf(out, "at %s", phrase_time(e->earliest).text);
+    else
+        fprintf(out, "at %s to %s", phrase_time(e->earliest).text, phrase_time(e->latest).text);
+}
+
+static void write_share(FILE *out, uint64_t some, uint64_t all)
+{
+    if (all > 1)
+        fprintf(out, " in %s of %s runs", phrase_count(some).text, phrase_count(all).text);
+}
+
+/* The names of the kinds that end or freeze a process are verbs, and the leader is their object. */
+static void write_later(FILE *out, const struct missed_entry *e)
+{
+    if (!e->timed) {
+        fputs("Make the run longer, or select other nodes.", out);
+        return;
+    }
+    const struct fault_kind *kind = fault_kinds[e->kind];
+    const bool is_verb = (kind->effects & (FAULT_CRASHES | FAULT_SHUTS_DOWN | FAULT_PAUSES)) != 0
+                         && kind->noun == NULL;
+    const char *verb = is_verb ? kind->name : "begin";
+    fprintf(out, "%c%s it later, or wait for a leader.", toupper((unsigned char) *verb), verb + 1);
+}
+
+static void write_miss(FILE *out, const struct untested *u, const struct missed_entry *e)
+{
+    write_subject(out, e);
+    fprintf(out, " %s", reasons[e->reason].what);
+    write_share(out, e->runs, u->runs_told);
+    fprintf(out, ", because %s. ", reasons[e->reason].because);
+    if (e->reason == MISS_NO_TIME && e->entry.list == ENTRY_STEPS)
+        fputs("Add a wait after it, such as `wait: 2 timeouts`; a wait for a condition that is "
+              "true already takes no time.",
+              out);
+    else if (reasons[e->reason].advice != NULL)
+        fputs(reasons[e->reason].advice, out);
+    else
+        write_later(out, e);
+    fputc('\n', out);
+}
+
+/* A fault that an early end has prevented needs no sentence of its own. False: there was none. */
+static bool write_misses(FILE *out, const struct untested *u)
+{
+    unsigned count = 0;
+    for (const struct missed_entry *e = u->entries; e < u->entries + u->entry_count; e++) {
+        const bool never_began
+            = e->reason == MISS_TOO_LATE || e->reason == MISS_NO_ACTION || is_of_chance(e->reason);
+        const bool was_cut_off = never_began && e->runs <= u->ended_early;
+        if (!is_mentioned(u, e) || was_cut_off)
+            continue;
+        if (count++ < SENTENCES_MAX)
+            write_miss(out, u, e);
+    }
+    if (count > SENTENCES_MAX || (u->has_more_entries && u->incomplete > u->ended_early))
+        fputs("More faults had no target or no effect; the table `conclave_miss` of a database "
+              "lists them all.\n",
+              out);
+    return count > 0;
+}
+
+static void write_fact(FILE *out, const struct untested *u, uint64_t runs, const char *fact,
+                       const char *rest)
+{
+    if (runs == 0)
+        return;
+    fputs(fact, out);
+    write_share(out, runs, u->runs);
+    fprintf(out, "%s\n", rest);
+}
+
+const char *untested_words(struct arena *arena, const struct untested *u, unsigned topics)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    const struct server_example *notes = u->servers.of; /* they say it better */
+    if ((topics & UNTESTED_MISSES) != 0) {
+        server_tally_write(out, &u->servers, u->runs);
+        (void) write_misses(out, u);
+    }
+    const uint64_t leaderless = notes[SERVER_UNMATCHED].runs + notes[SERVER_NOT_STARTED].runs;
+    if ((topics & UNTESTED_NEVER_LED) != 0 && leaderless < u->runs)
+        write_fact(out, u, u->never_led, "The cluster never had a usable leader",
+                   ", so no failover was tested. Check the timeouts, or increase `duration`.");
+    if ((topics & UNTESTED_ENDED_EARLY) != 0
+        && server_tally_ended_early(&u->servers) < u->ended_early)
+        write_fact(out, u, u->ended_early, "The simulation ended early",
+                   ", so the rest of the scenario was not tested. If a limit ended it, raise "
+                   "--max-events or --max-memory.");
+    if ((topics & UNTESTED_CLIENT) != 0) {
+        write_fact(out, u, u->unwritten, "No write of the client was acknowledged",
+                   ", so no loss was tested. `run --trace -` shows what the client printed.");
+        const uint64_t garbled = notes[SERVER_GARBLED].runs;
+        write_fact(out, u, u->unread > garbled ? u->unread - garbled : 0,
+                   "The client did not read all of its writes back",
+                   ", so a loss could be hidden. `run` tells why.");
+    }
+    if ((topics & UNTESTED_OPEN) != 0)
+        write_fact(out, u, u->open, "An outage lasted to the end",
+                   ", so its length is only a lower bound. Increase `duration`, or set `settle`.");
+    const char *lines = builder_close(&b);
+    return *lines == '\0' ? lines : builder_format(arena, "%.*s", (int) strlen(lines) - 1, lines);
+}
+
+bool untested_print_misses(FILE *out, const struct run_record *record)
+{
+    const struct untested one = untested_of(record);
+    const bool has_notes = server_notes_write(out, record->server_notes);
+    return write_misses(out, &one) || has_notes;
+}
+
+void untested_put(struct json *j, const struct untested *u)
+{
+    json_begin(j, "untested", '{');
+    json_unsigned(j, "runs", u->incomplete);
+    json_unsigned(j, "missed", u->missed);
+    json_unsigned(j, "open", u->open);
+    json_unsigned(j, "ended_early", u->ended_early);
+    json_unsigned(j, "never_led", u->never_led);
+    json_unsigned(j, "unwritten", u->unwritten);
+    json_unsigned(j, "unread", u->unread);
+    json_begin(j, "faults", '[');
+    for (const struct missed_entry *e = u->entries; e < u->entries + u->entry_count; e++) {
+        if (!is_mentioned(u, e))
+            continue;
+        json_begin(j, NULL, '{');
+        json_text(j, "entry", untested_entry_name(e->entry).text);
+        json_text(j, "kind", e->kind == FAULT_KIND_ANY ? NULL : fault_kinds[e->kind]->name);
+        json_text(j, "reason", fault_miss_names[e->reason]);
+        json_unsigned(j, "runs", e->runs);
+        json_end(j, '}');
+    }
+    json_end(j, ']');
+    server_tally_put(j, &u->servers);
+    json_end(j, '}');
+}

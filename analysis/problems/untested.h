@@ -1,0 +1,95 @@
+/* The reasons why a run, or a group of runs, tested less than its scenario says, and the words for
+ * them. --strict and JUnit fail for exactly these: untested_any() and untested_expectation(). Every
+ * command that reports on runs asks this module; `check` warns of those that need no run.
+ * analysis/store/stored_untested.h reads the same from a database. */
+#ifndef CONCLAVE_PROBLEMS_UNTESTED_H
+#define CONCLAVE_PROBLEMS_UNTESTED_H
+
+#include "analysis/base/json.h"
+#include "analysis/base/phrase.h"
+#include "analysis/problems/server_notes.h"
+#include "analysis/record/run_record.h"
+#include "scenarios/language/text/arena.h"
+
+#define UNTESTED_ENTRIES_MAX 32u
+
+/* An entry of the scenario that never hit in some runs, for one reason. */
+struct missed_entry {
+    struct fault_entry entry;
+    uint32_t kind; /* index into fault_kinds[], or FAULT_KIND_ANY */
+    bool timed;    /* the fault has `at` */
+    enum fault_miss reason;
+    sim_ns earliest, latest; /* of the first miss in these runs; or TIME_NONE */
+    uint64_t runs;
+};
+
+/* All numbers count runs. All zero: no runs. */
+struct untested {
+    uint64_t runs;
+    uint64_t runs_told;   /* that know their misses; runs from before 0.6.0 do not */
+    uint64_t missed;      /* a whole entry of `faults` or `steps` had no target or no effect */
+    uint64_t open;        /* an outage or a write outage lasted to the end: a lower bound */
+    uint64_t ended_early; /* a limit or a broken rule stopped the run */
+    uint64_t never_led;   /* the cluster never had a usable leader */
+    uint64_t unwritten;   /* no write of a real client was acknowledged */
+    uint64_t unread;      /* a real client has not read all of its writes back */
+    uint64_t incomplete;  /* at least one of these six, other than a missed `chance` */
+    struct missed_entry entries[UNTESTED_ENTRIES_MAX];
+    uint32_t entry_count;
+    bool has_more_entries;       /* that found no room */
+    struct server_tally servers; /* a run with a note also counts as incomplete */
+};
+
+/* One run. */
+struct untested untested_of(const struct run_record *record);
+void untested_add(struct untested *sum, const struct untested *more);
+
+/* Hiccups, `chaos` and faults with `chance` miss by nature, so one run in which they hit has tested
+ * them. Returns whether one of them hit in none of the runs. */
+bool untested_never_hit(const struct untested *u);
+/* Whether anything was not tested. Then --strict gives the exit status 1. */
+bool untested_any(const struct untested *u);
+
+/* Whether one run has skipped a part of its scenario: a fault missed, there never was a leader,
+ * the run ended early, or a real client checked nothing. An open outage does not count, because it
+ * is a result. */
+bool untested_skips(const struct untested *one);
+
+/* Why this expectation of a run is skipped, as a clause; or NULL. */
+const char *untested_expectation(const struct run_record *record, uint32_t expectation);
+
+enum untested_topic {
+    UNTESTED_MISSES = 1, /* and the mishaps of real servers */
+    UNTESTED_NEVER_LED = 2,
+    UNTESTED_ENDED_EARLY = 4,
+    UNTESTED_OPEN = 8,
+    UNTESTED_CLIENT = 16,
+    UNTESTED_ALL = 31
+};
+/* A line for each fact of these topics, with its reason and what to do: "The crash at 5 s hit
+ * nobody in 50 of 50 runs, because no leader existed yet. Crash it later, or wait for a leader."
+ * The last line has no newline. "": there is nothing to say. */
+const char *untested_words(struct arena *arena, const struct untested *u, unsigned topics);
+/* Prints the lines about the misses of one run, each with its newline. False: there are none. */
+bool untested_print_misses(FILE *out, const struct run_record *record);
+/* Writes the key "untested". */
+void untested_put(struct json *j, const struct untested *u);
+
+/* The entry as --set names it: "faults.0", "chaos", "hiccups.1". */
+struct phrase untested_entry_name(struct fault_entry entry);
+
+/* ---- For readers of stored runs -------------------------------------------------------------- */
+
+struct run_end {
+    bool told, open, early, never_led;
+    bool has_steps;
+    bool unwritten, unread;
+};
+/* One run without misses. Add its rows with untested_note(). */
+struct untested untested_begin(struct run_end end);
+void untested_note(struct untested *one, const struct miss_row *row);
+/* The arguments are those of server_tally_note(). */
+void untested_note_server(struct untested *one, enum server_note_kind kind, uint64_t seed,
+                          const char *text, const char *lines);
+
+#endif

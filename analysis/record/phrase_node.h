@@ -1,0 +1,16 @@
+/* The name of a node, as users write it: "n3" for a member, "s1" for a service. */
+#ifndef CONCLAVE_RECORD_PHRASE_NODE_H
+#define CONCLAVE_RECORD_PHRASE_NODE_H
+
+#include "analysis/base/json.h"
+#include "analysis/base/phrase.h"
+#include "sim/scenario.h"
+
+/* "-" for NODE_NONE. */
+struct phrase phrase_node(const struct scenario *scenario, node_id id);
+/* null for NODE_NONE. */
+void json_node(struct json *j, const char *key, const struct scenario *scenario, node_id id);
+/* The name of a group_leader_row's group: "eu", or "region 2" if it has none. */
+struct phrase phrase_group(const struct scenario *s, uint32_t group);
+
+#endif

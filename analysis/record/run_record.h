@@ -1,0 +1,57 @@
+/* A finished run, as the runner makes it and the store writes it. */
+#ifndef CONCLAVE_RECORD_RUN_RECORD_H
+#define CONCLAVE_RECORD_RUN_RECORD_H
+
+#include "scenarios/language/expression/expression.h"
+#include "sim/world.h"
+
+struct expectation_outcome {
+    enum truth truth;
+    bool has_value;
+    double value;  /* of the left side of the comparison */
+    bool measured; /* see expression_is_measured() and expectation_cannot_fail() */
+};
+
+/* What becomes of the cluster if nobody helps it after the run; see runner/waiting.h. */
+enum outlook {
+    OUTLOOK_UNKNOWN, /* nobody has asked, or waiting would take too many events */
+    OUTLOOK_SERVES,  /* it serves at the end, or will do so again */
+    OUTLOOK_STAYS_DOWN,
+    OUTLOOK_RESTLESS, /* it serves again and again, but never for long */
+};
+
+/* A finished run. It owns its memory except for `scenario`, so it can outlive the world and move to
+ * another thread. Free it with run_record_free(). */
+struct run_record {
+    const struct scenario *scenario;
+    struct run_result result;
+    struct expectation_outcome *expectations; /* scenario->expectation_count of them */
+    const uint8_t *causes; /* enum root_cause of each election; NULL: not searched for */
+    /* With `causes`: the row of the fault behind each election, then each outage, then each write
+     * outage; UINT32_MAX: none. */
+    const uint32_t *cause_faults;
+    const char *const *cause_names; /* with `causes`: by enum root_cause */
+    enum outlook outlook;
+    uint64_t outlook_events;           /* that run_find_outlook() needed */
+    void *block;                       /* the memory of all arrays */
+    struct scenario *drawn;            /* the scenario, if the seed has drawn it; owned; or NULL */
+    double took;                       /* seconds of real time; only for JUnit files and progress */
+    struct server_notes *server_notes; /* owned; NULL: real servers left nothing to note */
+};
+
+void run_record_free(struct run_record *record);
+
+/* The trace hash. Whatever stores, prints or compares one must take it from here, because this
+ * asserts that the run has computed it. */
+uint64_t run_record_hash(const struct run_record *record);
+
+/* Whether the run reached its end, or its algorithm broke a rule of sim/engine/node_rules.h. Any
+ * other run was stopped by a limit, and could have shown more. */
+bool run_record_is_complete(const struct run_record *record);
+/* The number of broken promises of the algorithm. */
+uint32_t run_record_broken(const struct run_record *record);
+/* Whether an expectation failed or is undecided, or a promise was broken. Then the exit status
+ * is 1. Expectations marked `sometimes` count only in sweeps. */
+bool run_record_failed(const struct run_record *record);
+
+#endif
