@@ -3,7 +3,7 @@
 #ifndef CONCLAVE_COMPARE_EVIDENCE_H
 #define CONCLAVE_COMPARE_EVIDENCE_H
 
-#include "analysis/problems/problems.h"
+#include "analysis/problems/sums.h"
 #include "analysis/problems/untested.h"
 #include "analysis/runner/run_one.h"
 

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "analysis/explain/outage.h"
-#include "analysis/problems/problems.h"
+#include "analysis/problems/sums.h"
 #include "analysis/record/origins.h"
 
 #define RANKED_OF_PROGRAM_MAX 6u /* each costs a run of real processes */

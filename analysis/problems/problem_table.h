@@ -6,7 +6,7 @@
 #include <stdio.h>
 
 #include "analysis/base/json.h"
-#include "analysis/problems/problems.h"
+#include "analysis/problems/sums.h"
 #include "analysis/record/labels.h"
 #include "scenarios/language/text/arena.h"
 

@@ -3,7 +3,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "analysis/problems/problems.h"
+#include "analysis/problems/sums.h"
 #include "analysis/record/origins.h"
 #include "sim/metrics.h"
 #include "tests/analysis/finished.h"

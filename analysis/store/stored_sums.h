@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_STORE_STORED_PROBLEMS_H
 #define CONCLAVE_STORE_STORED_PROBLEMS_H
 
-#include "analysis/problems/problems.h"
+#include "analysis/problems/sums.h"
 #include "analysis/store/read/run_rows.h"
 #include "analysis/store/rows.h"
 

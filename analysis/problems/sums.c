@@ -1,4 +1,4 @@
-#include "analysis/problems/problems.h"
+#include "analysis/problems/sums.h"
 
 #include <math.h>
 

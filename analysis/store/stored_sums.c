@@ -1,4 +1,4 @@
-#include "analysis/store/stored_problems.h"
+#include "analysis/store/stored_sums.h"
 
 #include <math.h>
 #include <string.h>
