@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_ALGORITHMS_BULLY_BULLY_H
 #define CONCLAVE_ALGORITHMS_BULLY_BULLY_H
 
-#include "algorithms/shared/patience.h"
+#include "algorithms/shared/detector.h"
 #include "sim/algorithm.h"
 
 extern const struct algorithm bully_algorithm;

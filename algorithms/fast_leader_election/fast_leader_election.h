@@ -5,7 +5,7 @@
 #define CONCLAVE_ALGORITHMS_FAST_LEADER_ELECTION_FAST_LEADER_ELECTION_H
 
 #include "algorithms/raft/log.h"
-#include "algorithms/shared/patience.h"
+#include "algorithms/shared/detector.h"
 #include "sim/algorithm.h"
 
 extern const struct algorithm fast_leader_election_algorithm;

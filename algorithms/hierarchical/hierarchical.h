@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_ALGORITHMS_HIERARCHICAL_HIERARCHICAL_H
 #define CONCLAVE_ALGORITHMS_HIERARCHICAL_HIERARCHICAL_H
 
-#include "algorithms/shared/patience.h"
+#include "algorithms/shared/detector.h"
 #include "sim/guest.h"
 
 extern const struct algorithm hierarchical_algorithm;

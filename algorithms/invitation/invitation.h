@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_ALGORITHMS_INVITATION_INVITATION_H
 #define CONCLAVE_ALGORITHMS_INVITATION_INVITATION_H
 
-#include "algorithms/shared/patience.h"
+#include "algorithms/shared/detector.h"
 #include "sim/algorithm.h"
 
 extern const struct algorithm invitation_algorithm;

@@ -3,7 +3,7 @@
 #define CONCLAVE_ALGORITHMS_MONGODB_MONGODB_H
 
 #include "algorithms/raft/log.h"
-#include "algorithms/shared/patience.h"
+#include "algorithms/shared/detector.h"
 #include "sim/algorithm.h"
 #include "sim/words.h"
 

@@ -4,7 +4,7 @@
 #define CONCLAVE_ALGORITHMS_RAFT_RAFT_H
 
 #include "algorithms/raft/log.h"
-#include "algorithms/shared/patience.h"
+#include "algorithms/shared/detector.h"
 #include "algorithms/shared/quorum.h"
 #include "sim/algorithm.h"
 #include "sim/words.h"

@@ -1,4 +1,4 @@
-/* How Raft uses the techniques of shared/patience.h, which are not in the paper: other election
+/* How Raft uses the techniques of shared/detector.h, which are not in the paper: other election
  * timeouts, Dynatune's heartbeats, and busy leaders that hand over. */
 #include "algorithms/raft/timing.h"
 #include "algorithms/raft/members.h"

@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_ALGORITHMS_RING_TIMING_H
 #define CONCLAVE_ALGORITHMS_RING_TIMING_H
 
-#include "algorithms/shared/patience.h"
+#include "algorithms/shared/detector.h"
 
 enum ring_rank { RING_RANK_PRIORITY, RING_RANK_ID };
 

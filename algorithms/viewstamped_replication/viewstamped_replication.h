@@ -3,7 +3,7 @@
 #ifndef CONCLAVE_ALGORITHMS_VIEWSTAMPED_REPLICATION_VIEWSTAMPED_REPLICATION_H
 #define CONCLAVE_ALGORITHMS_VIEWSTAMPED_REPLICATION_VIEWSTAMPED_REPLICATION_H
 
-#include "algorithms/shared/patience.h"
+#include "algorithms/shared/detector.h"
 #include "algorithms/shared/quorum.h"
 
 extern const struct algorithm viewstamped_replication_algorithm;

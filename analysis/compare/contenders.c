@@ -6,8 +6,8 @@
 
 #include "analysis/base/array.h"
 #include "analysis/compare/conditions.h"
-#include "analysis/compare/earlier_harms.h"
-#include "analysis/store/stored_harms.h"
+#include "analysis/compare/earlier_problems.h"
+#include "analysis/store/stored_problems.h"
 #include "analysis/store/stored_sums.h"
 #include "analysis/store/stored_run.h"
 #include "analysis/store/stored_untested.h"

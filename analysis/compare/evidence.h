@@ -7,7 +7,7 @@
 #include "analysis/problems/untested.h"
 #include "analysis/runner/run_one.h"
 
-/* The figures of a run. Less is better. Times are in seconds. Those that harms.h defines come from
+/* The figures of a run. Less is better. Times are in seconds. Those that problems.h defines come from
  * there. */
 enum score {
     SCORE_NO_LEADER,     /* 1 if nobody ever led */

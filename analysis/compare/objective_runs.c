@@ -6,7 +6,7 @@
 #include "analysis/base/array.h"
 #include "analysis/store/read/figures.h"
 #include "analysis/store/read/runs.h"
-#include "analysis/store/stored_harms.h"
+#include "analysis/store/stored_problems.h"
 #include "analysis/store/stored_run.h"
 #include "analysis/store/stored_untested.h"
 #include "scenarios/language/advice/unmeasured.h"

@@ -7,7 +7,7 @@
 
 #include "analysis/base/phrase.h"
 #include "analysis/explain/chain.h"
-#include "analysis/problems/harms.h"
+#include "analysis/problems/problems.h"
 #include "analysis/record/observed.h"
 
 #define SUSPECTS_MAX 8u

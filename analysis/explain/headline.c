@@ -2,7 +2,7 @@
 
 #include "analysis/base/phrase.h"
 #include "analysis/explain/chain.h"
-#include "analysis/problems/harms.h"
+#include "analysis/problems/problems.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/fault_words.h"
 #include "analysis/runner/summary/own_words.h"

@@ -4,7 +4,7 @@
 
 #include "analysis/explain/outage.h"
 #include "analysis/explain/replay.h"
-#include "analysis/problems/harms.h"
+#include "analysis/problems/problems.h"
 #include "analysis/record/phrase_node.h"
 #include "scenarios/language/text/wording.h"
 #include "sim/cluster/needs.h"

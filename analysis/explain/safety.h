@@ -4,7 +4,7 @@
 
 #include "analysis/explain/blame.h"
 #include "analysis/explain/chain.h"
-#include "analysis/problems/harms.h"
+#include "analysis/problems/problems.h"
 
 struct safety_explained {
     enum harm_kind problem;

@@ -1,6 +1,6 @@
 #include "analysis/explain/why_logs.h"
 
-#include "analysis/problems/harms.h"
+#include "analysis/problems/problems.h"
 #include "analysis/record/observed.h"
 #include "analysis/runner/assumptions.h"
 #include "scenarios/language/text/wording.h"

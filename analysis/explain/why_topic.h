@@ -3,7 +3,7 @@
 #define CONCLAVE_EXPLAIN_WHY_TOPIC_H
 
 #include "analysis/explain/why.h"
-#include "analysis/problems/harms.h"
+#include "analysis/problems/problems.h"
 
 enum why_topic {
     WHY_ASKED_PART,  /* --election or --outage */

@@ -3,7 +3,7 @@
 #ifndef CONCLAVE_PROBLEMS_PROBLEMS_H
 #define CONCLAVE_PROBLEMS_PROBLEMS_H
 
-#include "analysis/problems/harms.h"
+#include "analysis/problems/problems.h"
 
 /* Something that happened in some runs. */
 struct incidence {

@@ -5,7 +5,7 @@
 #include <stdio.h>
 
 #include "analysis/base/json.h"
-#include "analysis/problems/harms.h"
+#include "analysis/problems/problems.h"
 
 /* Writes a harm that the runs have as a clause, without a capital and a full stop, in the system's
  * own words: "two masters could commit for 87 s (split brain)". For several runs, it begins with

@@ -5,7 +5,7 @@
 
 #include "analysis/base/text.h"
 #include "analysis/explain/cause.h"
-#include "analysis/problems/harms.h"
+#include "analysis/problems/problems.h"
 #include "analysis/reference/database_tables.h"
 #include "analysis/reference/json_keys.h"
 #include "analysis/reference/topics_files.h"

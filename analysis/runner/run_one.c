@@ -8,7 +8,7 @@
 
 #include "analysis/base/interrupt.h"
 #include "analysis/base/progress.h"
-#include "analysis/problems/harms.h"
+#include "analysis/problems/problems.h"
 #include "analysis/program/foreign/register.h"
 #include "analysis/record/origins.h"
 #include "analysis/runner/assertion.h"

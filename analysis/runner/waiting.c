@@ -1,6 +1,6 @@
 #include "analysis/runner/waiting.h"
 
-#include "analysis/problems/harms.h"
+#include "analysis/problems/problems.h"
 #include "analysis/record/origins.h"
 #include "sim/cluster/times.h"
 #include "sim/observe/clients.h"

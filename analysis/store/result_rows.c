@@ -6,7 +6,7 @@
 #include "analysis/record/nonvoters.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/store/links.h"
-#include "analysis/store/stored_harms.h"
+#include "analysis/store/stored_problems.h"
 #include "analysis/store/stored_sums.h"
 #include "analysis/store/stored_untested.h"
 #include "scenarios/language/read/describe.h"

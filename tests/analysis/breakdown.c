@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "analysis/explain/prevention.h"
-#include "analysis/problems/harms.h"
+#include "analysis/problems/problems.h"
 #include "tests/analysis/finished.h"
 #include "tests/analysis/watched.h"
 

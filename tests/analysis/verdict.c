@@ -2,7 +2,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "analysis/compare/earlier_harms.h"
+#include "analysis/compare/earlier_problems.h"
 #include "analysis/compare/sentences.h"
 
 #define VARIANTS_MAX 6

@@ -3,7 +3,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "tests/sim/promising.h"
+#include "tests/sim/declaring.h"
 
 #define VOTES_FOR_1                                                                                \
     {90 * MS, 0, TOY_VOTE, 1, 0},                                                                  \

@@ -2,7 +2,7 @@
  * conditions hold. */
 #include <criterion/criterion.h>
 
-#include "tests/sim/promising.h"
+#include "tests/sim/declaring.h"
 
 static sim_ns within_300_ms(const void *config, unsigned nodes)
 {

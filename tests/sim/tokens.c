@@ -2,7 +2,7 @@
 #include <criterion/criterion.h>
 
 #include "sim/observe/tokens.h"
-#include "tests/sim/promising.h"
+#include "tests/sim/declaring.h"
 
 #define GRANTED(client, term, number)                                                              \
     {                                                                                              \

@@ -6,7 +6,7 @@
 
 #include "analysis/base/json.h"
 #include "analysis/explain/changes/space.h"
-#include "analysis/problems/harms.h"
+#include "analysis/problems/problems.h"
 #include "scenarios/language/text/arena.h"
 
 #define HARM_BIT(kind) (1u << (kind))

@@ -4,7 +4,7 @@
 #define CONCLAVE_ADVICE_FIX_EVALUATION_H
 
 #include "analysis/explain/changes/remedies.h"
-#include "analysis/problems/harms.h"
+#include "analysis/problems/problems.h"
 
 /* X(NAME, key in JSON) */
 #define FIX_VERDICTS(X)                                                                            \

@@ -6,7 +6,7 @@
 #include "analysis/operate/advice/testbed/cases.h"
 #include "analysis/operate/advice/testbed/requirements.h"
 #include "analysis/operate/advice/testbed/testbed.h"
-#include "analysis/problems/harms.h"
+#include "analysis/problems/problems.h"
 #include "scenarios/language/text/arena.h"
 
 #define SETUP_TEXT_MAX 256

@@ -5,7 +5,7 @@
 
 #include "analysis/operate/logs/command.h"
 #include "analysis/operate/logs/members/history.h"
-#include "analysis/problems/harms.h"
+#include "analysis/problems/problems.h"
 #include "scenarios/language/read/assumed.h"
 
 /* X(IDENTIFIER, name in JSON). Simulated elections have those up to CRASH, too. */

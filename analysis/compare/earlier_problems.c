@@ -1,4 +1,4 @@
-#include "analysis/compare/earlier_harms.h"
+#include "analysis/compare/earlier_problems.h"
 
 #include <math.h>
 

@@ -2,7 +2,7 @@
  * Most tests use only this module, and the last ones compare the options of all algorithms. */
 #include <criterion/criterion.h>
 
-#include "algorithms/shared/patience.h"
+#include "algorithms/shared/detector.h"
 #include "tests/algorithms/bench_node.h"
 
 #define MS MILLISECOND

@@ -1,4 +1,4 @@
-#include "algorithms/shared/patience.h"
+#include "algorithms/shared/detector.h"
 
 const char *const patience_fixed_or_phi[] = {"fixed", "phi_accrual", NULL};
 const char *const patience_randomized_or_phi[] = {"randomized", "phi_accrual", NULL};

@@ -1,4 +1,4 @@
-#include "analysis/problems/harms.h"
+#include "analysis/problems/problems.h"
 
 #include <criterion/criterion.h>
 #include <string.h>

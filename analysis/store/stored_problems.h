@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_STORE_STORED_HARMS_H
 #define CONCLAVE_STORE_STORED_HARMS_H
 
-#include "analysis/problems/harms.h"
+#include "analysis/problems/problems.h"
 #include "analysis/store/read/run_rows.h"
 #include "analysis/store/rows.h"
 

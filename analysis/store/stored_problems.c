@@ -1,4 +1,4 @@
-#include "analysis/store/stored_harms.h"
+#include "analysis/store/stored_problems.h"
 
 #include <inttypes.h>
 #include <math.h>
