@@ -368,7 +368,7 @@ const struct algorithm kafka_controller_algorithm = {
     .services = zookeeper_services,
     .check = kafka_check,
     .drift_bound = zookeeper_drift_bound,
-    .patience = zookeeper_patience,
+    .patience = zookeeper_election_timeout,
     .liveness_bound = kafka_liveness_bound,
 
     .on_start = kafka_on_start,

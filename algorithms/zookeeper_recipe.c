@@ -285,7 +285,7 @@ const struct algorithm zookeeper_recipe_algorithm = {
     .services = zookeeper_services,
     .check = zookeeper_check,
     .drift_bound = zookeeper_drift_bound,
-    .patience = zookeeper_patience,
+    .patience = zookeeper_election_timeout,
     .liveness_bound = zookeeper_liveness_bound,
 
     .on_start = recipe_on_start,

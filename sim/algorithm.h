@@ -270,7 +270,7 @@ enum property {
     WRITES_SURVIVE = 1u << 16
 };
 
-/* What an algorithm needs to keep its promises. If a run breaks an assumption, Conclave still
+/* What an algorithm needs to keep its invariants. If a run breaks an assumption, Conclave still
  * measures what the algorithm promised under it, but reports no violation. Safety may depend only
  * on disks; a lease also depends on clocks and pauses. An algorithm that can have two leaders of
  * one term in a partition does not promise ELECTION_SAFETY. */
@@ -428,13 +428,13 @@ struct algorithm {
     /* Returns NULL, or what is wrong. *option is then the name of the wrong option, or stays
      * NULL. */
     const char *(*check)(const void *config, unsigned nodes, const char **option);
-    /* Promises that hold only with these options; NULL: `promises` holds with all options. */
+    /* Invariants that hold only with these options; NULL: `promises` holds with all options. */
     uint32_t (*promises_with)(const void *config, unsigned nodes);
     /* For ASSUMES_BOUNDED_DRIFT: how far the rate of a clock may be from the true rate, in parts of
-     * 10^9, so that the promises hold with these options; NULL: not at all. */
+     * 10^9, so that the invariants hold with these options; NULL: not at all. */
     int64_t (*drift_bound)(const void *config);
     /* For ASSUMES_SYNCHRONY: how long a message may take until its receiver has stored its
-     * contents, so that the promises hold with these options; NULL: not known. */
+     * contents, so that the invariants hold with these options; NULL: not known. */
     sim_ns (*delay_bound)(const void *config);
     /* How long a node waits without a message from its leader before it acts; of a random
      * timeout, the longest. A leader may give up sooner. With `chaos:`, random faults last about as

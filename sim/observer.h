@@ -114,7 +114,7 @@ struct record {
     uint32_t flags;  /* LOST, RETRANSMITTED, and HELD behind a message that is sent again: enum
                        loss_reason; SYNCED: 1 it lied; OPERATION: 1 stale;
                        LOCK: number of the grant in its term;
-                       FAULT_BEGAN, FAULT_ENDED: 1 a hiccup */
+                       FAULT_BEGAN, FAULT_ENDED: 1 a stall */
     uint32_t fault;  /* number of the fault that did this, from 1; 0: none. See below */
     uint64_t term;
     int64_t value;

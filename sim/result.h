@@ -193,10 +193,10 @@ struct fault_row {
     uint32_t spec;                       /* index into scenario faults; fault_count + i for chaos */
     sim_ns begin, end;                   /* end == begin for an instant */
     uint32_t target_begin, target_count; /* into run_result.fault_targets */
-    /* Counts all faults and hiccups of the run, from 0; records name it. Harmless hiccups lose
+    /* Counts all faults and stalls of the run, from 0; records name it. Harmless stalls lose
      * their rows, so it can exceed the row's index: see result_fault(). */
     uint32_t occurrence;
-    bool harmless; /* during the run: a hiccup that has caused nothing so far */
+    bool harmless; /* during the run: a stall that has caused nothing so far */
     enum fault_miss miss;
     bool lasts;         /* it is undone at `end`; else it has no end of its own */
     bool counts_as_hit; /* in the miss_row of its entry */
@@ -322,7 +322,7 @@ struct client_report {
     sim_ns ended_at;              /* its reading, or else its process; or TIME_NONE */
 };
 
-/* Hiccups that the cluster rode out. They and their short outages have no rows. */
+/* Stalls that the cluster tolerated. They and their short outages have no rows. */
 struct harmless_hiccups {
     uint64_t count;
     sim_ns time;        /* that their outages or write outages cover */
@@ -330,7 +330,8 @@ struct harmless_hiccups {
     sim_ns outage_max, write_outage_max;
 };
 
-/* Promises of the algorithm that do not hold in a run, because the run broke their assumptions. */
+/* Invariants of the algorithm that do not hold in a run, because the run broke their
+ * assumptions. */
 struct voided_promises {
     uint32_t promises;    /* set of enum property */
     uint32_t assumptions; /* set of enum assumption */
@@ -383,7 +384,7 @@ struct run_result {
     uint32_t traffic_count;
     const struct violation_row *violations; /* promised ones first come, first listed */
     uint32_t violation_count;
-    uint32_t liveness_checks; /* promises of liveness that were asked for at the end */
+    uint32_t liveness_checks; /* liveness properties that were asked for at the end */
     const struct client_view *clients;
     uint64_t lost_writes;               /* see sim/observe/writes.h */
     bool knows_the_log;                 /* the algorithm says which entries hold the operations */
@@ -428,7 +429,7 @@ struct run_result {
     uint32_t candidacy_count;
 };
 
-/* The row of the fault that record.fault names. NULL for 0, and for a hiccup without a row. */
+/* The row of the fault that record.fault names. NULL for 0, and for a stall without a row. */
 const struct fault_row *result_fault(const struct run_result *r, uint32_t fault);
 
 /* The value of the metric missed_faults. */

@@ -110,7 +110,7 @@ struct recording {
     bool lower_bounds; /* some stalls may have been longer than the recording says */
 };
 
-/* The hiccups of one kind that an entry of `hiccups:` gives to one machine, or to several machines
+/* The stalls of one kind that an entry of `hiccups:` gives to one machine, or to several machines
  * together. */
 struct hiccup_source {
     struct fault_spec fault;           /* recurring, and with `for` */
@@ -318,7 +318,7 @@ static inline bool scenario_same_host(const struct scenario *s, node_id a, node_
            || (s->host_of != NULL && s->host_of[a] != NODE_NONE && s->host_of[a] == s->host_of[b]);
 }
 
-/* The source of a fault_row with this `spec`; NULL if that fault is no hiccup. */
+/* The source of a fault_row with this `spec`; NULL if that fault is no stall. */
 static inline const struct hiccup_source *scenario_hiccup(const struct scenario *s, uint32_t spec)
 {
     uint32_t first = s->fault_count + s->chaos.faults;

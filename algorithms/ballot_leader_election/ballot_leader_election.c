@@ -163,13 +163,13 @@ static const char *check(const void *config, unsigned nodes, const char **option
 static uint32_t promises_with(const void *config, unsigned nodes)
 {
     const struct ble_config *c = config;
-    uint32_t promised = ELECTION_SAFETY | TERM_MONOTONIC;
-    sim_assert((promised & ~ballot_leader_election_algorithm.promises) == 0);
+    uint32_t invariants = ELECTION_SAFETY | TERM_MONOTONIC;
+    sim_assert((invariants & ~ballot_leader_election_algorithm.promises) == 0);
     if (!quorum_is_a_majority(&c->quorum, nodes))
-        return promised;
+        return invariants;
     /* A restarted server can have promised a higher ballot than the leader's. If it may take over
      * only when the others agree, it stays outside until the next election. */
-    return promised | EVENTUAL_LEADER | (c->takeover == TAKEOVER_ALONE ? EVENTUAL_AGREEMENT : 0);
+    return invariants | EVENTUAL_LEADER | (c->takeover == TAKEOVER_ALONE ? EVENTUAL_AGREEMENT : 0);
 }
 
 static sim_ns patience(const void *config, unsigned nodes)

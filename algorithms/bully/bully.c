@@ -41,7 +41,7 @@ static void start_election_without(struct bully *b, struct node *self, enum camp
     node_clear_timer(self, TIMER_HEARTBEAT);
     sim_assert(b->supporters == NULL); /* only a later phase gathers a majority */
     node_clear_timer(self, TIMER_DETECTION);
-    patience_election(&b->patience, self);
+    detector_election(&b->detector, self);
     b->phase = BULLY_ASKING;
     b->leader = NODE_NONE;
     node_campaign(self, b->durable.counter + 1, why);
@@ -147,7 +147,7 @@ static void on_resignation(struct bully *b, struct node *self, node_id from, uin
 {
     if (b->phase != BULLY_FOLLOWER || b->leader != from || b->term != counter)
         return;
-    sim_ns wait = bully_is_next_after(b, self, from) ? patience_held_back(&b->patience, self)
+    sim_ns wait = bully_is_next_after(b, self, from) ? detector_held_back(&b->detector, self)
                                                      : bully_coordinator_timeout(b->config);
     if (wait == 0) {
         start_election_without(b, self, CAMPAIGN_TRANSFER, from);
@@ -166,7 +166,7 @@ static void on_resignation(struct bully *b, struct node *self, node_id from, uin
 static void campaign_or_wait(struct bully *b, struct node *self)
 {
     sim_assert(b->phase != BULLY_COORDINATOR);
-    sim_ns wait = patience_held_back(&b->patience, self);
+    sim_ns wait = detector_held_back(&b->detector, self);
     if (wait == 0 && node_may_campaign(self)) {
         bully_start_election(b, self, b->fails_back ? CAMPAIGN_TAKEOVER : CAMPAIGN_TIMEOUT);
         return;
@@ -213,7 +213,7 @@ static size_t bully_state_size(const void *config, unsigned nodes)
 {
     (void) nodes;
     const struct bully_config *c = config;
-    return sizeof(struct bully) + patience_size(&c->patience);
+    return sizeof(struct bully) + detector_size(&c->detector);
 }
 
 static size_t bully_workspace_size(const void *config, unsigned nodes)
@@ -236,7 +236,7 @@ static void bully_on_start(void *state, struct node *self, const void *config, c
         node_persist(self, &b->durable); /* so that a restart is recognized as one */
     b->term = b->durable.counter;
     sim_assert(b->durable.supported == NODE_NONE || b->durable.supported < node_count(self));
-    patience_begin(&b->patience, &b->config->patience, b->config->heartbeat_interval, b->room);
+    detector_begin(&b->detector, &b->config->detector, b->config->heartbeat_interval, b->room);
 
     enum campaign_reason why = restarted ? CAMPAIGN_TAKEOVER : CAMPAIGN_TIMEOUT;
     if (b->config->rules == BULLY_RULES_PAPER)
@@ -486,7 +486,7 @@ const struct algorithm bully_algorithm = {
     .promises_with = bully_promises_with,
     .delay_bound = bully_delay_bound,
     .all_to_all = true,
-    .patience = bully_patience,
+    .patience = bully_election_timeout,
     .liveness_bound = bully_liveness_bound,
 
     .on_start = bully_on_start,

@@ -16,7 +16,7 @@ struct bully_config {
     sim_ns heartbeat_interval, detection_timeout;
     uint32_t rules, detection, rank;
     bool takeover, require_majority, handoff;
-    struct patience_options patience;
+    struct detector_options detector;
 };
 
 enum bully_kind {
@@ -109,8 +109,8 @@ struct bully {
     uint32_t supporter_count;
     uint64_t *supporters; /* bits by member, while gathering or coordinating */
     struct bully_paper paper;
-    struct patience patience;
-    sim_ns room[]; /* memory that `patience` uses */
+    struct detector detector;
+    sim_ns room[]; /* memory that `detector` uses */
 };
 
 /* bully.c: ranks and elections */
@@ -136,7 +136,7 @@ extern const struct field bully_options[BULLY_OPTIONS];
 const char *bully_check(const void *config, unsigned nodes, const char **option);
 uint32_t bully_promises_with(const void *config, unsigned nodes);
 sim_ns bully_delay_bound(const void *config);
-sim_ns bully_patience(const void *config, unsigned nodes);
+sim_ns bully_election_timeout(const void *config, unsigned nodes);
 sim_ns bully_liveness_bound(const void *config, unsigned nodes);
 /* Each live node answers within this time (Garcia-Molina 1982: T = 2 T_m + T_p). */
 sim_ns bully_answer_timeout(const struct bully_config *c);

@@ -124,7 +124,7 @@ static void coordinate(struct bully *b, struct node *self, uint64_t counter)
     b->leader = node_self(self);
     b->term = counter;
     b->fails_back = false;
-    patience_leader(&b->patience, self);
+    detector_leader(&b->detector, self);
     node_clear_timer(self, TIMER_ELECTION);
     sim_assert((b->supporters != NULL) == b->config->require_majority);
     node_lead(self, counter);

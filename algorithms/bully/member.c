@@ -8,7 +8,7 @@ static void watch_coordinator(struct bully *b, struct node *self)
 {
     sim_assert(b->phase == BULLY_FOLLOWER);
     sim_assert(b->leader != NODE_NONE);
-    patience_heard(&b->patience, self, b->leader, PATIENCE_HEARTBEAT);
+    detector_heard(&b->detector, self, b->leader, DETECTOR_HEARTBEAT);
     if (b->config->detection == BULLY_DETECTION_HEARTBEAT) {
         node_set_timer(self, TIMER_DETECTION, bully_detection_wait(b));
         return;

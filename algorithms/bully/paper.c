@@ -121,7 +121,7 @@ static void lead(struct bully *b, struct node *self)
     b->fails_back = false;
     b->phase = BULLY_COORDINATOR;
     b->leader = node_self(self);
-    patience_leader(&b->patience, self);
+    detector_leader(&b->detector, self);
     node_lead(self, b->term);
     b->paper.next_check = sim_add(node_monotonic(self), b->config->heartbeat_interval);
     rest(b, self);
@@ -222,7 +222,7 @@ static void elect(struct bully *b, struct node *self, enum campaign_reason why)
     node_clear_timer(self, TIMER_DETECTION);
     node_clear_timer(self, TIMER_HEARTBEAT);
     if (!leads(b)) {
-        patience_election(&b->patience, self);
+        detector_election(&b->detector, self);
         b->leader = NODE_NONE;
         node_campaign(self, b->durable.counter + 1, why);
     }
@@ -282,7 +282,7 @@ static void elect_or_wait(struct bully *b, struct node *self)
         rest(b, self);
         return;
     }
-    sim_ns wait = patience_held_back(&b->patience, self);
+    sim_ns wait = detector_held_back(&b->detector, self);
     if (wait == 0) {
         elect(b, self, b->fails_back ? CAMPAIGN_TAKEOVER : CAMPAIGN_TIMEOUT);
         return;
@@ -404,7 +404,7 @@ static void on_new_coordinator(struct bully *b, struct node *self, node_id from,
 static void hear_coordinator(struct bully *b, struct node *self)
 {
     sim_assert(!leads(b));
-    patience_heard(&b->patience, self, b->term, PATIENCE_HEARTBEAT);
+    detector_heard(&b->detector, self, b->term, DETECTOR_HEARTBEAT);
     if (b->paper.step == STEP_NONE)
         rest(b, self);
 }
@@ -438,7 +438,7 @@ static void on_resignation(struct bully *b, struct node *self, node_id from)
     if (b->leader != from || !bully_is_next_after(b, self, from))
         return;
     sim_assert(!leads(b));
-    patience_election(&b->patience, self);
+    detector_election(&b->detector, self);
     node_campaign(self, b->durable.counter + 1, CAMPAIGN_TRANSFER);
     halt_lower_nodes(b, self, CAMPAIGN_TRANSFER);
 }

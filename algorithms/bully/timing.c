@@ -1,4 +1,4 @@
-/* The options of `bully`, the timeouts that follow from the two assumed bounds, and the promises
+/* The options of `bully`, the timeouts that follow from the two assumed bounds, and the invariants
  * that hold with these options. */
 #include "algorithms/bully/bully.h"
 
@@ -46,10 +46,10 @@ const struct field bully_options[BULLY_OPTIONS] = {
           "once; not in the paper",
           NULL),
     FIXED_OR_PHI_OPTION(
-        struct bully_config, patience,
+        struct bully_config, detector,
         "how members choose the silence after which the coordinator counts as failed: fixed is "
         "detection_timeout; phi_accrual estimates it from heartbeats or answers"),
-    PATIENCE_OPTIONS(struct bully_config, patience),
+    DETECTOR_OPTIONS(struct bully_config, detector),
 };
 
 /* ---- Times ----------------------------------------------------------------------------------- */
@@ -96,10 +96,10 @@ sim_ns bully_detection_wait(const struct bully *b)
     sim_assert(b->phase == BULLY_FOLLOWER);
     const struct bully_config *c = b->config;
     sim_ns fixed = bully_detection_timeout(c);
-    if (!members_probe(c) || !patience_adapts(&c->patience))
-        return patience_silence(&b->patience, fixed);
+    if (!members_probe(c) || !detector_adapts(&c->detector))
+        return detector_silence(&b->detector, fixed);
     sim_ns longest = sim_times(fixed, ADAPTED_MAX);
-    sim_ns silence = patience_within(&b->patience, fixed, SIM_FOREVER);
+    sim_ns silence = detector_within(&b->detector, fixed, SIM_FOREVER);
     sim_assert(silence > 0);
     sim_ns rest = silence > c->heartbeat_interval ? silence - c->heartbeat_interval
                                                   : bully_answer_timeout(c);
@@ -125,25 +125,25 @@ const char *bully_check(const void *config, unsigned nodes, const char **option)
         *option = "detection_timeout";
         return "must be longer than heartbeat_interval, or every heartbeat comes too late";
     }
-    return patience_check(&c->patience, option);
+    return detector_check(&c->detector, option);
 }
 
 uint32_t bully_promises_with(const void *config, unsigned nodes)
 {
     const struct bully_config *c = config;
     (void) nodes;
-    uint32_t promises = 0;
+    uint32_t invariants = 0;
     /* Phi accrual may suspect a healthy coordinator again and again: heartbeats that were held up
      * by a pause arrive together and make the estimate shorter than an interval. From then on each
      * interval ends in a suspicion, and intervals after a suspicion are not recorded (akka's rule).
      *
      * With the paper's rules, two coordinators that a partition or a pause has led to both stay. */
-    if (!patience_adapts(&c->patience)
+    if (!detector_adapts(&c->detector)
         && (c->rules == BULLY_RULES_TEXTBOOKS || c->require_majority))
-        promises |= EVENTUAL_LEADER | EVENTUAL_AGREEMENT | (c->takeover ? HIGHEST_LEADS : 0);
+        invariants |= EVENTUAL_LEADER | EVENTUAL_AGREEMENT | (c->takeover ? HIGHEST_LEADS : 0);
     if (c->require_majority)
-        promises |= ELECTION_SAFETY | VOTE_ONCE;
-    return promises;
+        invariants |= ELECTION_SAFETY | VOTE_ONCE;
+    return invariants;
 }
 
 sim_ns bully_delay_bound(const void *config)
@@ -151,7 +151,7 @@ sim_ns bully_delay_bound(const void *config)
     return ((const struct bully_config *) config)->message_delay;
 }
 
-sim_ns bully_patience(const void *config, unsigned nodes)
+sim_ns bully_election_timeout(const void *config, unsigned nodes)
 {
     const struct bully_config *c = config;
     (void) nodes;
@@ -168,5 +168,5 @@ sim_ns bully_liveness_bound(const void *config, unsigned nodes)
     sim_ns silence = bully_detection_timeout(c);
     sim_ns notice = sim_add(c->heartbeat_interval, silence);
     sim_ns settle = sim_add(bully_quorum_timeout(c), sim_times(bully_coordinator_timeout(c), 2));
-    return sim_add(sim_times(sim_add(notice, settle), 3), patience_delay(&c->patience, silence, 0));
+    return sim_add(sim_times(sim_add(notice, settle), 3), detector_delay(&c->detector, silence, 0));
 }

@@ -63,11 +63,11 @@ static const struct field options[] = {
                 "transactions in each server's log at the start: none (equal); or n1 none, n2 one, "
                 "n3 two and so on (distinct); or a list; all of epoch 1",
                 "FastLeaderElection.totalOrderPredicate"),
-    TIMEOUTS_OPTION(struct fle_config, patience.estimated, patience_fixed_or_phi, "fixed",
+    TIMEOUTS_OPTION(struct fle_config, detector.estimated, detector_fixed_or_phi, "fixed",
                     "how a follower chooses the silence after which it leaves its leader: fixed is "
                     "sync_limit ticks; phi_accrual takes less if the pings are regular",
                     "Learner; Hayashibara 2004"),
-    PHI_OPTIONS(struct fle_config, patience.phi),
+    PHI_OPTIONS(struct fle_config, detector.phi),
     FIELD(struct fle_config, sync_time, FIELD_DURATION, "0s",
           "how long a follower needs to sync with the leader, each time it joins. If that exceeds "
           "init_limit ticks, it never joins",
@@ -144,7 +144,7 @@ static size_t state_size(const void *config, unsigned nodes)
 {
     const struct fle_config *c = config;
     (void) nodes;
-    return sizeof(struct fle) + patience_size(&c->patience);
+    return sizeof(struct fle) + detector_size(&c->detector);
 }
 
 static size_t workspace_size(const void *config, unsigned nodes)
@@ -177,7 +177,7 @@ static const char *check(const void *config, unsigned nodes, const char **option
     *option = "max_notification_interval";
     if (c->max_notification_interval < c->min_notification_interval)
         return "must not be shorter than min_notification_interval";
-    return patience_check(&c->patience, option);
+    return detector_check(&c->detector, option);
 }
 
 static sim_ns patience(const void *config, unsigned nodes)
@@ -205,7 +205,7 @@ static void on_start(void *state, struct node *self, const void *config, const v
     f->self = node_self(self);
     f->count = node_count(self);
     f->decision.leader = NODE_NONE;
-    patience_begin(&f->patience, &f->config->patience, f->config->tick_time / 2, f->room);
+    detector_begin(&f->detector, &f->config->detector, f->config->tick_time / 2, f->room);
     if (durable != NULL) {
         f->durable = *(const struct fle_durable *) durable;
     } else if (node_monotonic(self) == 0 /* a server whose disk was wiped later has no history */

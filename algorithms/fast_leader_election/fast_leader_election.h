@@ -16,7 +16,7 @@ struct fle_config {
     sim_ns finalize_wait, min_notification_interval, max_notification_interval;
     sim_ns leader_connect_delay, retransmission;
     struct counts_option initial_zxid;
-    struct patience_options patience; /* only phi accrual's options */
+    struct detector_options detector; /* only phi accrual's options */
     sim_ns sync_time, exit_delay;
 };
 
@@ -118,8 +118,8 @@ struct fle {
     bool flushing, unflushed; /* a write is under way; more must be written after it */
     bool ack_counts;          /* it had not accepted its leader's epoch before */
     uint8_t copy;             /* enum fle_copy */
-    struct patience patience;
-    sim_ns room[]; /* memory that `patience` uses */
+    struct detector detector;
+    sim_ns room[]; /* memory that `detector` uses */
 };
 
 /* State that only a server that looks for a leader, or leads, needs. */

@@ -19,8 +19,8 @@ static void expect_leaders_word(struct fle *f, struct node *self, bool ping)
 {
     sim_assert(f->phase == FLE_BROADCAST);
     sim_ns limit = fle_ticks(f, f->config->sync_limit);
-    patience_heard(&f->patience, self, f->connection, ping ? PATIENCE_HEARTBEAT : PATIENCE_WORD);
-    sim_ns silence = patience_silence(&f->patience, limit);
+    detector_heard(&f->detector, self, f->connection, ping ? DETECTOR_HEARTBEAT : DETECTOR_WORD);
+    sim_ns silence = detector_silence(&f->detector, limit);
     node_set_timer(self, FLE_TIMER_LIMIT, silence < limit ? silence : limit);
 }
 

@@ -39,7 +39,7 @@ void global_wait(struct hierarchical *h, struct node *self)
     sim_assert(h->role != ROLE_LEADER); /* a leader's timer sends heartbeats */
     struct sim_range range = h->config->global_election_timeout;
     node_set_timer(self, HIERARCHICAL_TIMER_GLOBAL,
-                   patience_draw(&h->patience, self, range, h->role, h->leader));
+                   detector_draw(&h->detector, self, range, h->role, h->leader));
 }
 
 static void become_follower(struct hierarchical *h, struct node *self, enum step_down_reason why)
@@ -58,7 +58,7 @@ void global_adopt(struct hierarchical *h, struct node *self, uint64_t term)
 {
     sim_assert(term > h->durable.term);
     become_follower(h, self, STEP_DOWN_HIGHER_TERM);
-    patience_election(&h->patience, self);
+    detector_election(&h->detector, self);
     h->durable.term = term;
     h->durable.voted_for = h->ballot = NODE_NONE;
     h->gathering = false;
@@ -75,7 +75,7 @@ static void follow(struct hierarchical *h, struct node *self, node_id leader)
     h->leader = leader;
     h->heard_at = node_monotonic(self);
     h->tries = 0;
-    patience_leader(&h->patience, self);
+    detector_leader(&h->detector, self);
     if (!news)
         return;
     node_follow(self, h->durable.term, leader);
@@ -126,7 +126,7 @@ static void ask_regions(struct hierarchical *h, struct node *self, unsigned kind
 static void campaign(struct hierarchical *h, struct node *self, enum campaign_reason why)
 {
     sim_assert(h->role != ROLE_LEADER);
-    patience_election(&h->patience, self);
+    detector_election(&h->detector, self);
     h->durable.term++;
     h->durable.voted_for = h->ballot = NODE_NONE;
     h->role = ROLE_CANDIDATE;
@@ -162,7 +162,7 @@ static void wait_longer(struct hierarchical *h, struct node *self, sim_ns wait)
     h->leader = NODE_NONE;
     node_follow(self, h->durable.term, NODE_NONE);
     struct sim_range range = h->config->global_election_timeout;
-    sim_ns drawn = patience_draw(&h->patience, self, range, h->role, h->leader);
+    sim_ns drawn = detector_draw(&h->detector, self, range, h->role, h->leader);
     node_set_timer(self, HIERARCHICAL_TIMER_GLOBAL, sim_add(wait, drawn));
 }
 
@@ -172,7 +172,7 @@ static void pre_campaign(struct hierarchical *h, struct node *self)
 {
     sim_assert(h->role != ROLE_LEADER);
     sim_assert(h->regional_role == ROLE_LEADER);
-    sim_ns wait = patience_held_back(&h->patience, self);
+    sim_ns wait = detector_held_back(&h->detector, self);
     if (wait > 0) {
         wait_longer(h, self, wait);
         return;
@@ -197,7 +197,7 @@ static bool hears_leader(const struct hierarchical *h, const struct node *self)
     struct sim_range range = h->config->global_election_timeout;
     /* Only the regions' leaders hear its heartbeats themselves. */
     bool itself = h->regional_role == ROLE_LEADER;
-    sim_ns least = itself ? patience_least(&h->patience, range) : range.min;
+    sim_ns least = itself ? detector_least(&h->detector, range) : range.min;
     return h->heard_at > sim_add(node_monotonic(self), -least);
 }
 
@@ -286,7 +286,7 @@ void global_lead(struct hierarchical *h, struct node *self)
     h->role = ROLE_LEADER;
     h->leader = h->self;
     h->tries = 0;
-    patience_leader(&h->patience, self);
+    detector_leader(&h->detector, self);
     node_lead(self, h->durable.term);
     node_set_timer(self, HIERARCHICAL_TIMER_QUORUM, h->config->global_election_timeout.min);
     beat(h, self);
@@ -321,7 +321,7 @@ static void on_heartbeat(struct hierarchical *h, struct node *self,
         global_adopt(h, self, m->term);
     if (m->term == h->durable.term && h->role != ROLE_LEADER) {
         follow(h, self, m->leader);
-        patience_heard(&h->patience, self, h->durable.term, PATIENCE_HEARTBEAT);
+        detector_heard(&h->detector, self, h->durable.term, DETECTOR_HEARTBEAT);
         global_wait(h, self);
     }
     /* tells a leader of an earlier term that its leadership is over */
@@ -376,7 +376,7 @@ static void yield_if_loaded(struct hierarchical *h, struct node *self)
 {
     sim_assert(h->role == ROLE_LEADER);
     sim_ns now = node_monotonic(self);
-    if (!load_is_high(&h->config->patience.load, self) || now < h->ask_at)
+    if (!load_is_high(&h->config->detector.load, self) || now < h->ask_at)
         return;
     for (uint32_t step = 1; step <= h->count; step++) {
         node_id id = (h->asked_last + step) % h->count;
@@ -450,7 +450,7 @@ void global_on_message(struct hierarchical *h, struct node *self, const struct m
         return;
     case GLOBAL_TIMEOUT_NOW:
         if (((const struct global_timeout_now *) m->body)->term == h->durable.term
-            && h->role != ROLE_LEADER && !load_is_high(&h->config->patience.load, self))
+            && h->role != ROLE_LEADER && !load_is_high(&h->config->detector.load, self))
             campaign(h, self, CAMPAIGN_TRANSFER);
         return;
     }

@@ -70,17 +70,17 @@ static const struct field options[] = {
           "number of nodes",
           NULL),
     RANDOMIZED_OR_PHI_OPTION(
-        struct hierarchical_config, patience,
+        struct hierarchical_config, detector,
         "how nodes choose the silence after which a leader counts as failed, at both levels: "
         "randomized draws it from the ranges; phi_accrual estimates it from heartbeats; another "
         "algorithm inside a region has its own"),
-    PATIENCE_OPTIONS(struct hierarchical_config, patience),
-    FIELD_NAMED("priority_timeouts", struct hierarchical_config, patience.priority_timeouts,
+    DETECTOR_OPTIONS(struct hierarchical_config, detector),
+    FIELD_NAMED("priority_timeouts", struct hierarchical_config, detector.priority_timeouts,
                 FIELD_BOOL, "false",
                 "nodes with a higher priority (cluster.priorities) have shorter timeouts, both in "
                 "their region and among the regional leaders",
                 "common practice: priority-based election"),
-    LOAD_OPTIONS(struct hierarchical_config, patience.load,
+    LOAD_OPTIONS(struct hierarchical_config, detector.load,
                  "a node with a load of at least load_threshold waits longer before a candidacy, "
                  "and refuses to take over; a global leader that reaches this load hands over to "
                  "another region's leader"),
@@ -254,7 +254,7 @@ static size_t own_workspace_size(unsigned nodes)
 
 static size_t own_state_size(const struct hierarchical_config *c)
 {
-    return rounded(sizeof(struct hierarchical)) + 2 * rounded(patience_size(&c->patience));
+    return rounded(sizeof(struct hierarchical)) + 2 * rounded(detector_size(&c->detector));
 }
 
 static struct guest_host host_of(unsigned nodes)
@@ -333,18 +333,18 @@ static void start_guest(struct hierarchical *h, struct node *self, const void *d
     after_guest(h, self);
 }
 
-static void begin_patience(struct hierarchical *h, struct node *self)
+static void begin_detector(struct hierarchical *h, struct node *self)
 {
     sim_assert(h->members > 0); /* priorities count among the members of a region */
-    const struct patience_options *o = &h->config->patience;
+    const struct detector_options *o = &h->config->detector;
     char *room = (char *) h + rounded(sizeof *h);
-    patience_begin(&h->patience, o, h->config->global_heartbeat_interval, room);
-    patience_begin(&h->regional_patience, o, h->config->regional_heartbeat_interval,
-                   room + rounded(patience_size(o)));
+    detector_begin(&h->detector, o, h->config->global_heartbeat_interval, room);
+    detector_begin(&h->regional_detector, o, h->config->regional_heartbeat_interval,
+                   room + rounded(detector_size(o)));
     for (node_id id = 0; o->priority_timeouts && id < h->count; id++) {
-        patience_compete(&h->patience, self, id);
+        detector_compete(&h->detector, self, id);
         if (id == h->self || hierarchical_is_mate(h, self, id))
-            patience_compete(&h->regional_patience, self, id);
+            detector_compete(&h->regional_detector, self, id);
     }
 }
 
@@ -362,7 +362,7 @@ static void on_start(void *state, struct node *self, const void *config, const v
     learn_regions(h, self);
     sim_assert(h->durable.voted_for == NODE_NONE || h->durable.voted_for < h->count);
     h->asked_last = h->self;
-    begin_patience(h, self);
+    begin_detector(h, self);
     node_follow(self, h->durable.term, NODE_NONE);
     if (h->config->regional_election.algorithm != NULL)
         start_guest(h, self, durable);
@@ -489,7 +489,7 @@ static const char *check(const void *config, unsigned nodes, const char **option
     *option = "global_election_timeout";
     if (c->global_election_timeout.min <= c->global_heartbeat_interval)
         return "must be longer than global_heartbeat_interval, or every heartbeat comes too late";
-    return patience_check(&c->patience, option);
+    return detector_check(&c->detector, option);
 }
 
 static bool is_spread(struct sim_range r)
@@ -502,16 +502,16 @@ static bool is_spread(struct sim_range r)
 static uint32_t promises_with(const void *config, unsigned nodes)
 {
     const struct hierarchical_config *c = config;
-    uint32_t promised = ELECTION_SAFETY | VOTE_ONCE | TERM_MONOTONIC | LEADER_OF_TERM;
+    uint32_t invariants = ELECTION_SAFETY | VOTE_ONCE | TERM_MONOTONIC | LEADER_OF_TERM;
     (void) nodes;
     if (c->quorum == HIERARCHICAL_QUORUM_REGIONS)
-        return promised;
-    promised |= LEADER_HAS_QUORUM;
+        return invariants;
+    invariants |= LEADER_HAS_QUORUM;
     const struct guest_option *regional = &c->regional_election;
     if (regional->algorithm == NULL && regional->choice == REGIONAL_FIRST
         && is_spread(c->regional_election_timeout) && is_spread(c->global_election_timeout))
-        promised |= EVENTUAL_LEADER | EVENTUAL_AGREEMENT;
-    return promised;
+        invariants |= EVENTUAL_LEADER | EVENTUAL_AGREEMENT;
+    return invariants;
 }
 
 static sim_ns patience(const void *config, unsigned nodes)
@@ -531,8 +531,8 @@ static sim_ns liveness_bound(const void *config, unsigned nodes)
     /* A candidacy that the circuit breaker allows may first have to find the other regions, so it
      * takes two attempts. Both levels may wait as long as their options allow. */
     sim_ns both = sim_add(c->regional_election_timeout.max, c->global_election_timeout.max);
-    sim_ns later = patience_delay(&c->patience, sim_times(both, 2), sim_times(both, 12));
-    return sim_add(plain, sim_add(later, breaker_delay(&c->patience.breaker)));
+    sim_ns later = detector_delay(&c->detector, sim_times(both, 2), sim_times(both, 12));
+    return sim_add(plain, sim_add(later, breaker_delay(&c->detector.breaker)));
 }
 
 static struct leader_needs needs(const void *config, unsigned nodes)

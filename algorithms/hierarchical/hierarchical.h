@@ -14,7 +14,7 @@ struct hierarchical_config {
     struct sim_range regional_election_timeout, global_election_timeout;
     sim_ns regional_heartbeat_interval, global_heartbeat_interval, gather_timeout;
     uint32_t quorum, region_size;
-    struct patience_options patience;
+    struct detector_options detector;
     struct guest_option regional_election;
 };
 
@@ -95,7 +95,7 @@ struct hierarchical_durable {
 struct hierarchical {
     const struct hierarchical_config *config;
     /* for the global leader, and for the regional leader */
-    struct patience patience, regional_patience;
+    struct detector detector, regional_detector;
     struct guest *guest; /* the algorithm that elects the regional leader; NULL: this one does */
     struct hierarchical_durable durable;
     sim_ns heard_at; /* last message of the global leader, on the own monotonic clock */

@@ -25,7 +25,7 @@ void regional_wait(struct hierarchical *h, struct node *self)
     struct sim_range range = h->config->regional_election_timeout;
     node_set_timer(
         self, HIERARCHICAL_TIMER_REGIONAL,
-        patience_draw(&h->regional_patience, self, range, h->regional_role, h->regional_leader));
+        detector_draw(&h->regional_detector, self, range, h->regional_role, h->regional_leader));
 }
 
 uint32_t regional_members(struct hierarchical *h, struct node *self)
@@ -211,7 +211,7 @@ static void on_heartbeat(struct hierarchical *h, struct node *self, node_id from
         = h->guest == NULL ? yields_to(h, from, m->regional_term) : from == h->regional_leader;
     if (heeds) {
         if (h->guest == NULL)
-            patience_heard(&h->regional_patience, self, from, PATIENCE_HEARTBEAT);
+            detector_heard(&h->regional_detector, self, from, DETECTOR_HEARTBEAT);
         if (h->guest == NULL)
             follow(h, self, m->regional_term, from);
         if (m->term > h->durable.term)

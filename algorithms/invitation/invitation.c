@@ -77,7 +77,7 @@ static void leave_group(struct invitation *v, struct node *self, enum step_down_
 static void found_group(struct invitation *v, struct node *self, enum campaign_reason why)
 {
     sim_assert(!v->leads);
-    patience_election(&v->patience, self);
+    detector_election(&v->detector, self);
     hear_counter(v, self, v->durable.counter + 1);
     sim_assert(v->group / v->count < v->durable.counter); /* group numbers only rise */
     v->group = group_number(v, v->durable.counter, v->self);
@@ -188,7 +188,7 @@ static void complete(struct invitation *v, struct node *self)
     node_clear_timer(self, INVITATION_TIMER_ANSWER);
     begin_group(v, self);
     if (v->leads && v->up_count > 0)
-        patience_leader(&v->patience, self);
+        detector_leader(&v->detector, self);
     for (node_id id = 0; id < v->count; id++)
         if (invitation_has(v, INVITATION_UP, id))
             send_ready(v, self, id);
@@ -200,7 +200,7 @@ static void complete(struct invitation *v, struct node *self)
 static bool may_invite(struct invitation *v, struct node *self)
 {
     sim_assert(is_coordinator(v));
-    sim_ns wait = patience_held_back(&v->patience, self);
+    sim_ns wait = detector_held_back(&v->detector, self);
     if (wait == 0)
         return true;
     invitation_clear(v, INVITATION_FOUND);
@@ -262,7 +262,7 @@ static void on_invite(struct invitation *v, struct node *self, const struct invi
         return;
     struct invitation_accept answer = {.group = m->group, .forwarded = forward(v, self, m)};
     leave_group(v, self, STEP_DOWN_HIGHER_TERM);
-    patience_election(&v->patience, self);
+    detector_election(&v->detector, self);
     v->phase = INVITATION_REORGANIZATION;
     v->coordinator = m->coordinator;
     v->group = m->group;
@@ -302,7 +302,7 @@ static void join(struct invitation *v, struct node *self, bool leads)
     v->leads = leads;
     node_clear_timer(self, INVITATION_TIMER_ANSWER);
     if (v->leads)
-        patience_leader(&v->patience, self);
+        detector_leader(&v->detector, self);
     node_follow(self, v->group, v->leads ? v->coordinator : NODE_NONE);
     node_set_timer(self, INVITATION_TIMER_WATCH, v->config->watch_interval);
 }
@@ -326,10 +326,10 @@ static void ask_coordinator(struct invitation *v, struct node *self)
     struct invitation_group m = {.group = v->group};
     v->unanswered++;
     node_send(self, v->coordinator, INVITATION_ARE_YOU_THERE, &m);
-    patience_measure(&v->patience, self, v->group,
-                     v->unanswered == 1 ? PATIENCE_RESTART : PATIENCE_WORD);
+    detector_measure(&v->detector, self, v->group,
+                     v->unanswered == 1 ? DETECTOR_RESTART : DETECTOR_WORD);
     node_set_timer(self, INVITATION_TIMER_WATCH,
-                   patience_silence(&v->patience, v->config->answer_timeout));
+                   detector_silence(&v->detector, v->config->answer_timeout));
 }
 
 static void on_watch_timer(struct invitation *v, struct node *self)
@@ -375,7 +375,7 @@ static void on_there_answer(struct invitation *v, struct node *self,
         join(v, self, true);
     v->unanswered = 0;
     if (v->leads)
-        patience_heard(&v->patience, self, v->group, PATIENCE_HEARTBEAT);
+        detector_heard(&v->detector, self, v->group, DETECTOR_HEARTBEAT);
     node_set_timer(self, INVITATION_TIMER_WATCH, v->config->watch_interval);
 }
 
@@ -500,7 +500,7 @@ static void on_start(void *state, struct node *self, const void *config, const v
     v->self = node_self(self);
     v->count = node_count(self);
     v->coordinator = NODE_NONE;
-    patience_begin(&v->patience, &v->config->patience, v->config->answer_timeout,
+    detector_begin(&v->detector, &v->config->detector, v->config->answer_timeout,
                    v->sets + (size_t) INVITATION_SETS * invitation_words(v->count));
     if (durable != NULL)
         v->durable = *(const struct invitation_durable *) durable;
@@ -545,7 +545,7 @@ static size_t state_size(const void *config, unsigned nodes)
     const struct invitation_config *c = config;
     return sizeof(struct invitation)
            + (size_t) INVITATION_SETS * invitation_words(nodes) * sizeof(uint64_t)
-           + patience_size(&c->patience);
+           + detector_size(&c->detector);
 }
 
 static struct leader_needs invitation_needs(const void *config, unsigned nodes)
@@ -587,7 +587,7 @@ const struct algorithm invitation_algorithm = {
     .state_size = state_size,
     .check = invitation_check,
     .promises_with = invitation_promises_with,
-    .patience = invitation_patience,
+    .patience = invitation_election_timeout,
     .liveness_bound = invitation_liveness_bound,
     .on_start = on_start,
     .on_message = on_message,

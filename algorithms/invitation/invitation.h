@@ -11,7 +11,7 @@ struct invitation_config {
     sim_ns check_interval, watch_interval, answer_timeout, merge_delay;
     uint32_t attempts;
     bool require_majority, handoff;
-    struct patience_options patience;
+    struct detector_options detector;
 };
 
 enum invitation_message {
@@ -87,8 +87,8 @@ struct invitation {
     uint32_t unanswered;         /* questions to the coordinator without an answer */
     uint8_t phase;
     bool leads; /* its group has a leader, which is the group's coordinator */
-    struct patience patience;
-    /* Three sets of nodes (see INVITATION_UP), then the memory that `patience` uses. */
+    struct detector detector;
+    /* Three sets of nodes (see INVITATION_UP), then the memory that `detector` uses. */
     uint64_t sets[];
 };
 
@@ -133,12 +133,12 @@ static inline void invitation_clear(struct invitation *v, uint32_t set)
         v->sets[set * invitation_words(v->count) + i] = 0;
 }
 
-/* timing.c: options, the promises that hold with them, and ranks */
+/* timing.c: options, the invariants that hold with them, and ranks */
 #define INVITATION_OPTIONS 15
 extern const struct field invitation_options[INVITATION_OPTIONS];
 const char *invitation_check(const void *config, unsigned nodes, const char **option);
 uint32_t invitation_promises_with(const void *config, unsigned nodes);
-sim_ns invitation_patience(const void *config, unsigned nodes);
+sim_ns invitation_election_timeout(const void *config, unsigned nodes);
 sim_ns invitation_liveness_bound(const void *config, unsigned nodes);
 /* By priority, then by number. */
 bool invitation_outranks(const struct node *self, node_id a, node_id b);

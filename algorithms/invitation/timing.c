@@ -1,4 +1,4 @@
-/* The options of `invitation`, the promises that hold with them, and ranks. */
+/* The options of `invitation`, the invariants that hold with them, and ranks. */
 #include "algorithms/invitation/invitation.h"
 
 static const char told[] = "Garcia-Molina 1982; IceStorm";
@@ -26,10 +26,10 @@ const struct field invitation_options[INVITATION_OPTIONS] = {
           "a coordinator that is stopped tells its members, and the member that ranks highest "
           "looks for the others at once; not in the paper",
           NULL),
-    FIXED_OR_PHI_OPTION(struct invitation_config, patience,
+    FIXED_OR_PHI_OPTION(struct invitation_config, detector,
                         "how a member chooses how long it waits for its coordinator's answer: "
                         "fixed is answer_timeout; phi_accrual estimates it from earlier answers"),
-    PATIENCE_OPTIONS(struct invitation_config, patience),
+    DETECTOR_OPTIONS(struct invitation_config, detector),
 };
 
 const char *invitation_check(const void *config, unsigned nodes, const char **option)
@@ -46,7 +46,7 @@ const char *invitation_check(const void *config, unsigned nodes, const char **op
     if (c->answer_timeout <= 0)
         return "must be longer than 0ms";
     *option = "attempts";
-    return c->attempts == 0 ? "must be at least 1" : patience_check(&c->patience, option);
+    return c->attempts == 0 ? "must be at least 1" : detector_check(&c->detector, option);
 }
 
 /* Without merge_delay, coordinators that look for each other at the same time also invite each
@@ -55,16 +55,16 @@ const char *invitation_check(const void *config, unsigned nodes, const char **op
 uint32_t invitation_promises_with(const void *config, unsigned nodes)
 {
     const struct invitation_config *c = config;
-    uint32_t promised = ELECTION_SAFETY | VOTE_ONCE | TERM_MONOTONIC | LEADER_OF_TERM;
+    uint32_t invariants = ELECTION_SAFETY | VOTE_ONCE | TERM_MONOTONIC | LEADER_OF_TERM;
     (void) nodes;
     if (c->require_majority)
-        promised |= LEADER_HAS_QUORUM;
+        invariants |= LEADER_HAS_QUORUM;
     if (c->merge_delay >= c->answer_timeout)
-        promised |= EVENTUAL_LEADER | EVENTUAL_AGREEMENT;
-    return promised;
+        invariants |= EVENTUAL_LEADER | EVENTUAL_AGREEMENT;
+    return invariants;
 }
 
-sim_ns invitation_patience(const void *config, unsigned nodes)
+sim_ns invitation_election_timeout(const void *config, unsigned nodes)
 {
     const struct invitation_config *c = config;
     (void) nodes;
@@ -78,9 +78,9 @@ sim_ns invitation_liveness_bound(const void *config, unsigned nodes)
     const struct invitation_config *c = config;
     sim_ns merging = sim_add(c->check_interval, sim_times(c->answer_timeout, 6));
     sim_ns waiting = sim_times(c->merge_delay, nodes);
-    sim_ns once = sim_add(invitation_patience(config, nodes), sim_add(merging, waiting));
+    sim_ns once = sim_add(invitation_election_timeout(config, nodes), sim_add(merging, waiting));
     sim_ns answers = sim_times(c->answer_timeout, c->attempts);
-    return sim_add(sim_times(once, 6), patience_delay(&c->patience, answers, 0));
+    return sim_add(sim_times(once, 6), detector_delay(&c->detector, answers, 0));
 }
 
 /* ---- Ranks ----------------------------------------------------------------------------------- */

@@ -47,8 +47,8 @@ static struct kraft_connection *connection_to(struct kraft *k, node_id peer)
 {
     sim_assert(k->config->connections);
     sim_assert(peer < k->count);
-    void *behind_patience = (char *) k->room + patience_size(&k->config->patience);
-    return (struct kraft_connection *) behind_patience + peer;
+    void *behind_detector = (char *) k->room + detector_size(&k->config->detector);
+    return (struct kraft_connection *) behind_detector + peer;
 }
 
 static void fail(struct kraft_connection *c, sim_ns at)

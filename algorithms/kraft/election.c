@@ -18,9 +18,9 @@ static sim_ns random_backoff(const struct kraft *k, struct node *self)
  * (QuorumState.randomElectionTimeoutMs). */
 sim_ns kraft_election_wait(const struct kraft *k, struct node *self)
 {
-    const struct patience_options *o = &k->config->patience;
+    const struct detector_options *o = &k->config->detector;
     sim_ns wait = k->config->election_timeout;
-    if (o->timeouts != PATIENCE_FIXED) {
+    if (o->timeouts != DETECTOR_FIXED) {
         uint64_t spread = node_random(self, (uint64_t) (wait / MILLISECOND));
         wait = sim_add(wait, sim_times(MILLISECOND, (int64_t) spread));
     }
@@ -96,7 +96,7 @@ static void become_candidate(struct kraft *k, struct node *self)
     kraft_stop_fetching(k, self);
     k->state = KRAFT_CANDIDATE;
     k->backing_off = false;
-    patience_election(&k->patience, self);
+    detector_election(&k->detector, self);
     k->durable.epoch++;
     k->durable.voted_for = k->self;
     k->durable.leader = NODE_NONE;
@@ -180,7 +180,7 @@ static void lose(struct kraft *k, struct node *self)
  * always open. */
 static bool breaker_allows(struct kraft *k, struct node *self)
 {
-    sim_ns wait = k->requested ? 0 : patience_held_back(&k->patience, self);
+    sim_ns wait = k->requested ? 0 : detector_held_back(&k->detector, self);
     if (wait == 0 && (k->requested || node_may_campaign(self)))
         return true;
     k->fetched = false;

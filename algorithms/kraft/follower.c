@@ -171,11 +171,11 @@ static void succeed(struct kraft *k, struct node *self, const struct kraft_fetch
     if (!follows_records)
         k->heard_no_op = m->no_op;
     k->fetched = true;
-    patience_heard(&k->patience, self, k->durable.epoch,
-                   follows_records ? PATIENCE_WORD
-                   : regular       ? PATIENCE_HEARTBEAT
-                                   : PATIENCE_RESTART);
-    kraft_set_fetch_timeout(k, self, patience_silence(&k->patience, k->config->fetch_timeout));
+    detector_heard(&k->detector, self, k->durable.epoch,
+                   follows_records ? DETECTOR_WORD
+                   : regular       ? DETECTOR_HEARTBEAT
+                                   : DETECTOR_RESTART);
+    kraft_set_fetch_timeout(k, self, detector_silence(&k->detector, k->config->fetch_timeout));
 }
 
 void kraft_on_fetch_response(struct kraft *k, struct node *self, node_id from,

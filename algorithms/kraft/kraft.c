@@ -22,7 +22,7 @@
 #include "algorithms/shared/guard.h"
 #include "sim/words.h"
 
-#define SHUTDOWN_PATIENCE (5 * SECOND) /* the limit in KafkaRaftManager */
+#define SHUTDOWN_TIMEOUT (5 * SECOND) /* the limit in KafkaRaftManager */
 
 static const char *const lost_election_words[] = {"backoff", "wait", "kafka_4.0", NULL};
 
@@ -92,14 +92,14 @@ static const struct field options[] = {
                 "so there may never be a leader",
                 "KafkaRaftClient; KAFKA-18345, pull request 19747"),
     TIMEOUTS_OPTION(
-        struct kraft_config, patience.timeouts, patience_timeouts, "randomized",
+        struct kraft_config, detector.timeouts, detector_timeouts, "randomized",
         "randomized: random election timeouts; fixed: always election_timeout, but the wait "
         "after a lost election stays random; phi_accrual: random election timeouts, and a "
         "follower estimates its fetch timeout from the answers to fetches without new records",
         "QuorumState; Hayashibara 2004"),
-    PATIENCE_OPTIONS(struct kraft_config, patience),
+    DETECTOR_OPTIONS(struct kraft_config, detector),
     LOAD_OPTIONS(
-        struct kraft_config, patience.load,
+        struct kraft_config, detector.load,
         "busy voters (see load_threshold) wait longer before they become candidates; a leader "
         "that becomes busy resigns"),
 };
@@ -184,7 +184,7 @@ _Static_assert(sizeof timers / sizeof *timers == KRAFT_TIMER_CONNECT + 1, "each 
 static size_t state_size(const void *config, unsigned nodes)
 {
     const struct kraft_config *c = config;
-    return sizeof(struct kraft) + patience_size(&c->patience) + kraft_connections_size(c, nodes);
+    return sizeof(struct kraft) + detector_size(&c->detector) + kraft_connections_size(c, nodes);
 }
 
 static size_t workspace_size(const void *config, unsigned nodes)
@@ -219,7 +219,7 @@ static const char *check(const void *config, unsigned nodes, const char **option
     *option = "max_idle_interval";
     if (c->max_idle_interval % MILLISECOND != 0)
         return "must be a whole number of milliseconds";
-    return patience_check(&c->patience, option);
+    return detector_check(&c->detector, option);
 }
 
 /* If all timeouts are equal, votes may be split again and again. The same happens with backoff:
@@ -228,14 +228,14 @@ static const char *check(const void *config, unsigned nodes, const char **option
 static uint32_t promises_with(const void *config, unsigned nodes)
 {
     const struct kraft_config *c = config;
-    uint32_t promised = ELECTION_SAFETY | VOTE_ONCE | TERM_MONOTONIC | LEADER_HAS_QUORUM
-                        | LEADER_COMPLETENESS | STATE_MACHINE_SAFETY;
+    uint32_t invariants = ELECTION_SAFETY | VOTE_ONCE | TERM_MONOTONIC | LEADER_HAS_QUORUM
+                          | LEADER_COMPLETENESS | STATE_MACHINE_SAFETY;
     (void) nodes;
-    bool parts = c->patience.timeouts != PATIENCE_FIXED && !kraft_backs_off(c);
+    bool parts = c->detector.timeouts != DETECTOR_FIXED && !kraft_backs_off(c);
     if (c->fetch_timeout <= c->fetch_max_wait)
-        return promised; /* followers give up before an idle leader answers */
-    sim_assert((promised & ~kraft_algorithm.promises) == 0);
-    return parts ? promised | EVENTUAL_LEADER | EVENTUAL_AGREEMENT : promised;
+        return invariants; /* followers give up before an idle leader answers */
+    sim_assert((invariants & ~kraft_algorithm.promises) == 0);
+    return parts ? invariants | EVENTUAL_LEADER | EVENTUAL_AGREEMENT : invariants;
 }
 
 static sim_ns patience(const void *config, unsigned nodes)
@@ -252,7 +252,7 @@ static sim_ns liveness_bound(const void *config, unsigned nodes)
     /* Busy voters wait up to twice as long in every election. */
     sim_ns busy = sim_times(sim_add(c->fetch_timeout, c->election_timeout), 40);
     return sim_add(sim_times(sim_add(c->fetch_timeout, round), 20),
-                   patience_delay(&c->patience, c->fetch_timeout, busy));
+                   detector_delay(&c->detector, c->fetch_timeout, busy));
 }
 
 /* A node starts in the state that the quorum-state file describes. But a former leader starts as a
@@ -272,7 +272,7 @@ static void on_start(void *state, struct node *self, const void *config, const v
     sim_ns heartbeat = k->config->fetch_max_wait, no_op = k->config->max_idle_interval;
     if (no_op != 0 && no_op < heartbeat)
         heartbeat = no_op;
-    patience_begin(&k->patience, &k->config->patience, heartbeat, k->room);
+    detector_begin(&k->detector, &k->config->detector, heartbeat, k->room);
     if (durable != NULL)
         k->durable = *(const struct kraft_durable *) durable;
     sim_assert(k->durable.epoch > 0 || k->durable.voted_for == NODE_NONE);
@@ -307,7 +307,7 @@ static void on_begin_epoch(struct kraft *k, struct node *self, node_id from,
 static sim_ns succession_wait(const struct kraft *k, const struct node *self,
                               const struct kraft_end_epoch *m)
 {
-    const struct load_options *o = &k->config->patience.load;
+    const struct load_options *o = &k->config->detector.load;
     sim_assert(k->state == KRAFT_FOLLOWER);
     sim_ns delay = kraft_succession_delay(k->config, m->position, m->successors);
     if (!load_is_high(o, self))
@@ -402,7 +402,7 @@ static void stop(struct kraft *k, struct node *self)
     if (led)
         kraft_resign(k, self, STEP_DOWN_STOP, NODE_NONE);
     if (led && k->count > 1)
-        node_set_timer(self, KRAFT_TIMER_SHUTDOWN, SHUTDOWN_PATIENCE);
+        node_set_timer(self, KRAFT_TIMER_SHUTDOWN, SHUTDOWN_TIMEOUT);
     else
         node_exit(self);
 }

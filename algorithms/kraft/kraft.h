@@ -20,7 +20,7 @@ struct kraft_config {
     uint32_t lost_election;   /* enum kraft_lost_election */
     bool pre_vote, pre_vote_after_resignation, early_high_watermark, check_quorum, connections;
     bool millisecond_clock;
-    struct patience_options patience;
+    struct detector_options detector;
 };
 
 enum kraft_message {
@@ -151,8 +151,8 @@ struct kraft {
     bool fetch_overtime; /* the leader never answered the last fetch */
     bool stopping;
     bool was_idle; /* for load_aware: since it became leader, it was not busy at some time */
-    struct patience patience;
-    sim_ns room[]; /* memory for `patience`, then for the connections */
+    struct detector detector;
+    sim_ns room[]; /* memory for `detector`, then for the connections */
 };
 
 enum kraft_ballot { BALLOT_UNRECORDED, BALLOT_GRANTED, BALLOT_REJECTED };

@@ -344,7 +344,7 @@ static void serve(struct kraft *k, struct node *self, node_id from, const struct
  * nobody better, and it stays. */
 static void yield_if_loaded(struct kraft *k, struct node *self)
 {
-    const struct load_options *o = &k->config->patience.load;
+    const struct load_options *o = &k->config->detector.load;
     if (!o->aware || k->state != KRAFT_LEADER)
         return;
     if (!load_is_high(o, self))

@@ -14,7 +14,7 @@ void kraft_set_election_timer(struct kraft *k, struct node *self, sim_ns after)
  * Differs from Kafka: that moment is random, because here computation takes no time. */
 void kraft_set_fetch_timeout(struct kraft *k, struct node *self, sim_ns timeout)
 {
-    timeout = load_lengthened(&k->config->patience.load, self, timeout);
+    timeout = load_lengthened(&k->config->detector.load, self, timeout);
     if (!k->config->millisecond_clock || timeout < MILLISECOND) {
         kraft_set_election_timer(k, self, timeout);
         return;
@@ -62,7 +62,7 @@ static void adopt(struct kraft *k, struct node *self, uint64_t epoch, node_id le
 {
     sim_assert(epoch >= k->durable.epoch);
     if (epoch > k->durable.epoch) {
-        patience_election(&k->patience, self);
+        detector_election(&k->detector, self);
         k->durable.voted_for = NODE_NONE;
     }
     k->durable.epoch = epoch;
@@ -105,7 +105,7 @@ void kraft_become_follower(struct kraft *k, struct node *self, uint64_t epoch, n
     adopt(k, self, epoch, leader);
     k->state = KRAFT_FOLLOWER;
     k->fetched = k->resigned = k->requested = k->fetch_overtime = false;
-    patience_forget(&k->patience);
+    detector_forget(&k->detector);
     if (led)
         kraft_end_epoch(k, self);
     node_return_workspace(self);
@@ -126,7 +126,7 @@ void kraft_become_leader(struct kraft *k, struct node *self)
     leave(k, self, STEP_DOWN_HIGHER_TERM);
     k->state = KRAFT_LEADER;
     k->was_idle = false;
-    patience_leader(&k->patience, self);
+    detector_leader(&k->detector, self);
     k->durable.leader = k->self;
     k->requested = false;
     node_clear_timer(self, KRAFT_TIMER_ELECTION);

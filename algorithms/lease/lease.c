@@ -136,16 +136,16 @@ static uint32_t lease_promises_with(const void *config, unsigned nodes)
 {
     const struct lease_config *c = config;
     (void) nodes;
-    uint32_t promises = ELECTION_SAFETY | EVENTUAL_LEADER | EVENTUAL_AGREEMENT;
+    uint32_t invariants = ELECTION_SAFETY | EVENTUAL_LEADER | EVENTUAL_AGREEMENT;
     sim_ns written = c->lease_duration / SECOND * SECOND;
     if (lease_outlasts(written, longest_leadership(c), c->drift_bound))
-        promises |= LEASE_EXCLUSIVE;
-    return promises;
+        invariants |= LEASE_EXCLUSIVE;
+    return invariants;
 }
 
 /* A failed holder's lease must expire. Other candidates may have seen its last renewal late, and
  * may try again late. */
-static sim_ns lease_patience(const void *config, unsigned nodes)
+static sim_ns lease_election_timeout(const void *config, unsigned nodes)
 {
     const struct lease_config *c = config;
     (void) nodes;
@@ -474,7 +474,7 @@ const struct algorithm lease_algorithm = {
     .services = lease_services,
     .check = lease_check,
     .promises_with = lease_promises_with,
-    .patience = lease_patience,
+    .patience = lease_election_timeout,
     .liveness_bound = lease_liveness_bound,
 
     .on_start = lease_on_start,

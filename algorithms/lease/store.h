@@ -23,7 +23,7 @@ struct lease_operation {
 /* The operation that a message requests. `message->kind` is one of the three requests. */
 struct lease_operation lease_operation_of(const struct message *message);
 
-/* Carries out the operation. A repeated write fails without harm, because its version is outdated.
+/* Carries out the operation. A repeated write fails harmlessly, because its version is outdated.
  */
 struct lease_response lease_apply(struct lease_object *object, const struct lease_operation *op);
 

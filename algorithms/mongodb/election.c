@@ -19,7 +19,7 @@ static void arm(struct mongodb *m, struct node *self, sim_ns timeout)
         return;
     timeout = sim_add(timeout, draw_offset(m, self, timeout));
     node_set_timer(self, MONGODB_TIMER_ELECTION,
-                   load_lengthened(&m->config->patience.load, self, timeout));
+                   load_lengthened(&m->config->detector.load, self, timeout));
 }
 
 void mongodb_arm_election(struct mongodb *m, struct node *self)
@@ -35,21 +35,21 @@ void mongodb_hear_primary(struct mongodb *m, struct node *self, node_id from, bo
     sim_assert(m->role != ROLE_LEADER);
     sim_assert(m->rhythm > 0);
     if (from != m->primary) {
-        patience_leader(&m->patience, self);
+        detector_leader(&m->detector, self);
         mongodb_arm_election(m, self);
         return;
     }
-    patience_expect(&m->patience, m->rhythm);
-    patience_heard(&m->patience, self, m->term * m->count + m->primary,
-                   heartbeat ? PATIENCE_HEARTBEAT : PATIENCE_WORD);
-    arm(m, self, patience_silence(&m->patience, m->config->election_timeout));
+    detector_expect(&m->detector, m->rhythm);
+    detector_heard(&m->detector, self, m->term * m->count + m->primary,
+                   heartbeat ? DETECTOR_HEARTBEAT : DETECTOR_WORD);
+    arm(m, self, detector_silence(&m->detector, m->config->election_timeout));
 }
 
 /* False: the circuit breaker is open. Then the election timer is set for the end of its cool-down,
  * plus a random time, so that the members do not all become candidates together. */
 static bool breaker_allows(struct mongodb *m, struct node *self)
 {
-    sim_ns wait = patience_held_back(&m->patience, self);
+    sim_ns wait = detector_held_back(&m->detector, self);
     if (wait == 0)
         return true;
     sim_ns offset = draw_offset(m, self, m->config->election_timeout);
@@ -101,7 +101,7 @@ void mongodb_consider_takeover(struct mongodb *m, struct node *self)
     const struct mongodb_config *c = m->config;
     struct mongodb_optime last = mongodb_last(m);
     if (m->takeover != 0 || !mongodb_may_lead(m, self, m->self)
-        || load_is_high(&c->patience.load, self))
+        || load_is_high(&c->detector.load, self))
         return;
     bool ahead = c->catchup_timeout != 0 && c->catchup_takeover_delay >= 0 && last.term != m->term
                  && mongodb_before(m->members[m->primary].applied, last);
@@ -180,7 +180,7 @@ static void begin_election(struct mongodb *m, struct node *self)
     sim_assert(!m->stopping);
     m->role = ROLE_CANDIDATE;
     m->primary = m->required = NODE_NONE;
-    patience_election(&m->patience, self);
+    detector_election(&m->detector, self);
     m->term++;
     sim_assert(m->durable.vote_term < m->term); /* it has not voted in this term yet */
     m->durable.vote_term = m->term;
@@ -244,7 +244,7 @@ static void win(struct mongodb *m, struct node *self)
     sim_assert(!m->stepping_down);
     m->role = ROLE_LEADER;
     m->primary = m->self;
-    patience_leader(&m->patience, self);
+    detector_leader(&m->detector, self);
     node_clear_timer(self, MONGODB_TIMER_VOTES);
     node_clear_timer(self, MONGODB_TIMER_ELECTION);
     mongodb_cancel_takeover(m, self);
@@ -484,7 +484,7 @@ void mongodb_end_shutdown(struct mongodb *m, struct node *self)
 void mongodb_yield_if_loaded(struct mongodb *m, struct node *self)
 {
     if (m->mode != MONGODB_WRITABLE || m->stepping_down
-        || !load_is_high(&m->config->patience.load, self))
+        || !load_is_high(&m->config->detector.load, self))
         return;
     sim_assert(m->role == ROLE_LEADER);
     for (node_id id = 0; id < m->count; id++)

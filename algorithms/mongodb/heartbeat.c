@@ -165,7 +165,7 @@ void mongodb_on_heartbeat(struct mongodb *m, struct node *self, node_id from,
         .primary = m->primary,
         .sync_source = m->sync_source,
         .is_primary = m->role == ROLE_LEADER,
-        .electable = mongodb_electable(m, self) && !load_is_high(&m->config->patience.load, self)};
+        .electable = mongodb_electable(m, self) && !load_is_high(&m->config->detector.load, self)};
     node_send(self, from, MONGODB_HEARTBEAT_RESPONSE, &answer);
     /* The sender is the new primary. Its answer to this heartbeat confirms that. */
     if (h->primary == from && m->primary != from && h->term == m->term)

@@ -40,7 +40,7 @@ static const struct field options[] = {
     FIELD(struct mongodb_config, election_timeout_offset, FIELD_RATE, "15%",
           "each election timeout is longer by a random time, up to this share of election_timeout",
           "replElectionTimeoutOffsetLimitFraction"),
-    TIMEOUTS_OPTION(struct mongodb_config, patience.timeouts, patience_timeouts, "randomized",
+    TIMEOUTS_OPTION(struct mongodb_config, detector.timeouts, detector_timeouts, "randomized",
                     "randomized: with the random time of election_timeout_offset; fixed: without "
                     "it; phi_accrual: members that can reach the primary estimate their timeout "
                     "from its answers to heartbeats",
@@ -89,8 +89,8 @@ static const struct field options[] = {
     FIELD(struct mongodb_config, arbiters, FIELD_COUNT, "0",
           "number of arbiters, which vote but hold no data; they are the last members",
           "repl README, Voter Perspective"),
-    PATIENCE_OPTIONS(struct mongodb_config, patience),
-    LOAD_OPTIONS(struct mongodb_config, patience.load,
+    DETECTOR_OPTIONS(struct mongodb_config, detector),
+    LOAD_OPTIONS(struct mongodb_config, detector.load,
                  "busy secondaries (see load_threshold) wait longer before they become candidates, "
                  "and nobody hands over to them; a busy primary hands over to a member that is not "
                  "busy"),
@@ -175,7 +175,7 @@ static size_t state_size(const void *config, unsigned nodes)
 {
     const struct mongodb_config *c = config;
     return sizeof(struct mongodb) + nodes * sizeof(struct mongodb_member)
-           + patience_size(&c->patience);
+           + detector_size(&c->detector);
 }
 
 static const char *check(const void *config, unsigned nodes, const char **option)
@@ -195,7 +195,7 @@ static const char *check(const void *config, unsigned nodes, const char **option
     *option = "heartbeat_timeout";
     if (c->heartbeat_timeout <= 0)
         return "must be greater than 0";
-    return patience_check(&c->patience, option);
+    return detector_check(&c->detector, option);
 }
 
 static sim_ns longest_offset(const struct mongodb_config *c)
@@ -209,12 +209,12 @@ static sim_ns longest_offset(const struct mongodb_config *c)
 static uint32_t promises_with(const void *config, unsigned nodes)
 {
     const struct mongodb_config *c = config;
-    uint32_t promised = ELECTION_SAFETY | VOTE_ONCE | LEADER_HAS_QUORUM | LEADER_COMPLETENESS
-                        | STATE_MACHINE_SAFETY;
+    uint32_t invariants = ELECTION_SAFETY | VOTE_ONCE | LEADER_HAS_QUORUM | LEADER_COMPLETENESS
+                          | STATE_MACHINE_SAFETY;
     if (c->arbiters <= nodes / 2 && sim_times(longest_offset(c), 2) >= c->election_timeout)
-        promised |= EVENTUAL_LEADER | EVENTUAL_AGREEMENT;
-    sim_assert((promised & ~mongodb_algorithm.promises) == 0);
-    return promised;
+        invariants |= EVENTUAL_LEADER | EVENTUAL_AGREEMENT;
+    sim_assert((invariants & ~mongodb_algorithm.promises) == 0);
+    return invariants;
 }
 
 static sim_ns patience(const void *config, unsigned nodes)
@@ -235,7 +235,7 @@ static sim_ns liveness_bound(const void *config, unsigned nodes)
     /* Busy members wait up to twice as long in every election. */
     sim_ns busy = sim_times(c->election_timeout, 40);
     return sim_add(sim_add(before, sim_times(round, 20)),
-                   patience_delay(&c->patience, c->election_timeout, busy));
+                   detector_delay(&c->detector, c->election_timeout, busy));
 }
 
 /* ---- Members --------------------------------------------------------------------------------- */
@@ -263,7 +263,7 @@ void mongodb_follow(struct mongodb *m, struct node *self, uint64_t term, enum st
     m->role = ROLE_FOLLOWER;
     m->mode = MONGODB_SECONDARY;
     if (term > m->term)
-        patience_election(&m->patience, self);
+        detector_election(&m->detector, self);
     m->term = term;
     m->primary = mongodb_seen_primary(m);
     sim_assert(m->primary != m->self);
@@ -311,7 +311,7 @@ static void on_start(void *state, struct node *self, const void *config, const v
         member->sync_source = NODE_NONE;
     }
     m->fetched = mongodb_last(m);
-    patience_begin(&m->patience, &m->config->patience, m->config->heartbeat_interval,
+    detector_begin(&m->detector, &m->config->detector, m->config->heartbeat_interval,
                    m->members + m->count);
     mongodb_arm_election(m, self);
     if (m->count == 1) /* nobody else can be the primary */

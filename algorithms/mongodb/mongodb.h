@@ -17,7 +17,7 @@ struct mongodb_config {
     sim_ns step_down_period, secondary_catchup_period, noop_interval;
     sim_ns shutdown_timeout;
     uint32_t arbiters;
-    struct patience_options patience;
+    struct detector_options detector;
     bool dry_run, election_handoff, chaining;
 };
 
@@ -151,9 +151,9 @@ struct mongodb {
     uint8_t role, mode, reason;
     uint8_t takeover;             /* enum mongodb_reason of the scheduled takeover; 0: none */
     bool stepping_down, stopping; /* stopping: it hands over, and then answers until it ends */
-    struct patience patience;
+    struct detector detector;
     sim_ns rhythm;                   /* time between the latest heartbeats and the next ones */
-    struct mongodb_member members[]; /* the memory of `patience` lies behind them */
+    struct mongodb_member members[]; /* the memory of `detector` lies behind them */
 };
 
 static inline bool mongodb_is_arbiter(const struct mongodb *m, node_id id)
@@ -176,7 +176,7 @@ static inline uint64_t mongodb_offsets(const struct mongodb_config *c, sim_ns ti
 {
     sim_assert(timeout >= 0);
     uint64_t half = UINT64_C(1) << 31;
-    if (c->patience.timeouts == PATIENCE_FIXED)
+    if (c->detector.timeouts == DETECTOR_FIXED)
         return 0;
     return ((uint64_t) (timeout / MILLISECOND) * c->election_timeout_offset + half) >> 32;
 }

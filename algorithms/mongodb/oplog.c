@@ -294,7 +294,7 @@ void mongodb_on_fetch(struct mongodb *m, struct node *self, node_id from,
 
 /* ---- The member that fetches ----------------------------------------------------------------- */
 
-/* The source no longer has the entries before its commit point. That does no harm, because
+/* The source no longer has the entries before its commit point. That is harmless, because
  * committed entries are the same on all members. False: nothing has changed. */
 static bool take_snapshot(struct mongodb *m, struct node *self, const struct mongodb_batch *b)
 {

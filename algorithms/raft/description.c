@@ -42,7 +42,7 @@ static const struct field options[] = {
                 "rules: etcd, unless leader_lease is on",
                 "etcd --initial-election-tick-advance; adjustTicks() in server.go"),
     TIMEOUTS_OPTION(
-        struct raft_config, patience.timeouts, patience_and_dynatune, "randomized",
+        struct raft_config, detector.timeouts, detector_timeouts_and_dynatune, "randomized",
         "how servers choose their election timeout. randomized: a random value from "
         "election_timeout; fixed: the minimum of election_timeout; phi_accrual, dynatune: a random "
         "value above an estimate from the leader's heartbeats (dynatune also adapts the time "
@@ -86,17 +86,17 @@ static const struct field options[] = {
         "number of log entries at the start. equal: none; distinct: n1 has 0, n2 has 1, and "
         "so on; or a list with one number per server",
         "Raft thesis, 9.4"),
-    PHI_OPTIONS(struct raft_config, patience.phi),
-    DYNATUNE_OPTIONS(struct raft_config, patience.dynatune),
+    PHI_OPTIONS(struct raft_config, detector.phi),
+    DYNATUNE_OPTIONS(struct raft_config, detector.dynatune),
     FIELD_NAMED(
-        "priority_timeouts", struct raft_config, patience.priority_timeouts, FIELD_BOOL, "false",
+        "priority_timeouts", struct raft_config, detector.priority_timeouts, FIELD_BOOL, "false",
         "followers with a higher priority become candidates earlier: each priority has its own "
         "part of election_timeout",
         "not in the paper"),
-    LOAD_OPTIONS(struct raft_config, patience.load,
+    LOAD_OPTIONS(struct raft_config, detector.load,
                  "busy followers (see load_threshold) wait longer before they become candidates; a "
                  "busy leader hands over to the least busy follower"),
-    BREAKER_OPTIONS(struct raft_config, patience.breaker),
+    BREAKER_OPTIONS(struct raft_config, detector.breaker),
     FIELD(struct raft_config, strict_reconfig_check, FIELD_BOOL, "true",
           "with rules: etcd, the leader refuses to add or remove a member if the voters that have "
           "been connected for 5 s would not form a quorum afterwards",
@@ -158,22 +158,22 @@ static const char *check(const void *config, unsigned nodes, const char **option
                "ignore requests for votes";
     const char *wrong = quorum_check(&c->quorum, nodes, option);
     if (wrong == NULL)
-        wrong = dynatune_check(&c->patience.dynatune, option);
-    return wrong != NULL ? wrong : patience_check(&c->patience, option);
+        wrong = dynatune_check(&c->detector.dynatune, option);
+    return wrong != NULL ? wrong : detector_check(&c->detector, option);
 }
 
 static uint32_t promises_with(const void *config, unsigned nodes)
 {
     (void) nodes;
     const struct raft_config *c = config;
-    uint32_t promised = ELECTION_SAFETY | VOTE_ONCE | TERM_MONOTONIC | LEADER_HAS_QUORUM
-                        | LEADER_COMPLETENESS | STATE_MACHINE_SAFETY;
+    uint32_t invariants = ELECTION_SAFETY | VOTE_ONCE | TERM_MONOTONIC | LEADER_HAS_QUORUM
+                          | LEADER_COMPLETENESS | STATE_MACHINE_SAFETY;
     if (c->leader_lease)
-        promised |= LEASE_EXCLUSIVE;
+        invariants |= LEASE_EXCLUSIVE;
     /* Dynatune's timeouts last only a few round trips. If some delays are much longer than the
      * others, it deposes healthy leaders again and again. */
-    bool spread = c->patience.timeouts != PATIENCE_FIXED
-                  && c->patience.timeouts != PATIENCE_DYNATUNE
+    bool spread = c->detector.timeouts != DETECTOR_FIXED
+                  && c->detector.timeouts != DETECTOR_DYNATUNE
                   && sim_times(c->election_timeout.max - c->election_timeout.min, 2)
                          >= c->election_timeout.min;
     /* In etcd, each candidacy restarts the other servers' timers. So without pre-vote, a server
@@ -182,16 +182,16 @@ static uint32_t promises_with(const void *config, unsigned nodes)
     /* Counted in ticks, a timeout of two heartbeats can end right after the first one. */
     bool hasty = raft_has_ticks(c) && raft_shortest_timeout(c) < 2 * c->heartbeat_interval;
     if (spread && !delayed && !hasty) /* otherwise votes may be split again and again */
-        promised |= EVENTUAL_LEADER | EVENTUAL_AGREEMENT;
-    sim_assert((promised & ~raft_algorithm.promises) == 0);
-    return promised;
+        invariants |= EVENTUAL_LEADER | EVENTUAL_AGREEMENT;
+    sim_assert((invariants & ~raft_algorithm.promises) == 0);
+    return invariants;
 }
 
 static int64_t drift_bound(const void *config)
 {
     const struct raft_config *c = config;
     if (!c->leader_lease)
-        return INT64_MAX; /* no promise depends on clocks */
+        return INT64_MAX; /* no invariant depends on clocks */
     return leader_lease_drift(c->clock_drift_bound);
 }
 
@@ -213,7 +213,7 @@ static sim_ns liveness_bound(const void *config, unsigned nodes)
     /* In a few elections, adaptive timeouts and busy servers may wait longer. */
     sim_ns silence = c->election_timeout.max;
     return sim_add(bound,
-                   patience_delay(&c->patience, sim_times(silence, 2), sim_times(silence, 20)));
+                   detector_delay(&c->detector, sim_times(silence, 2), sim_times(silence, 20)));
 }
 
 static struct node_view view(const void *state)

@@ -20,7 +20,7 @@ void raft_reset_election_timer(struct raft *r, struct node *self)
     r->special->loop.timeout = raft_special_timeout(r, self);
     /* An estimate may be little longer than a tick. Counted in ticks, it must not become shorter.
      */
-    if (patience_adapts(&r->config->patience))
+    if (detector_adapts(&r->config->detector))
         r->special->loop.timeout
             = sim_add(r->special->loop.timeout, sim_times(r->special->loop.tick, 2));
     sim_assert(r->special->loop.timeout > 0);
@@ -36,7 +36,7 @@ void raft_restart_election_timer(struct raft *r, struct node *self)
         r->heard_at = node_monotonic(self);
         return;
     }
-    if (!r->etcd || patience_adapts(&r->config->patience)) {
+    if (!r->etcd || detector_adapts(&r->config->detector)) {
         raft_reset_election_timer(r, self);
         return;
     }

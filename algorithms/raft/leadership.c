@@ -25,13 +25,13 @@ static void broadcast(struct raft *r, struct node *self,
 void raft_send_heartbeats(struct raft *r, struct node *self)
 {
     sim_assert(r->role == ROLE_LEADER);
-    if (r->config->patience.timeouts == PATIENCE_DYNATUNE) {
+    if (r->config->detector.timeouts == DETECTOR_DYNATUNE) {
         raft_tuned_beat(r, self);
     } else {
         broadcast(r, self, r->etcd ? raft_progress_heartbeat : raft_send_append);
         raft_set_timer(r, self, TIMER_HEARTBEAT, r->config->heartbeat_interval);
     }
-    if (r->config->patience.load.aware)
+    if (r->config->detector.load.aware)
         raft_yield_if_loaded(r, self);
 }
 

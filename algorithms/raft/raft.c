@@ -58,7 +58,7 @@ void raft_begin_term(struct raft *r, struct node *self, uint64_t term, node_id v
     sim_assert(r->role != ROLE_LEADER); /* each leadership lasts one term */
     sim_assert(voted_for == NODE_NONE || voted_for == r->self);
     if (r->special != NULL) {
-        patience_election(&r->special->patience, self);
+        detector_election(&r->special->detector, self);
         r->special->heard_round = 0;
     }
     r->durable.term = term;

@@ -35,7 +35,7 @@ struct raft_config {
     struct counts_option initial_log;
     bool replication;
     bool candidate_backoff, check_quorum, leader_lease, stop_transfers;
-    struct patience_options patience;
+    struct detector_options detector;
     uint32_t max_learners;
     bool strict_reconfig_check, add_needs_all;
 };
@@ -165,7 +165,7 @@ struct raft_loop {
 
 /* What only servers with rare options need. */
 struct raft_special {
-    struct patience patience;
+    struct detector detector;
     uint32_t heard_round; /* the leader's newest broadcast that arrived here */
     struct raft_loop loop;
     /* For hashicorp/raft, with raft_bit_of() each server: an idle connection to it is in the pool;

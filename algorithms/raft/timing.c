@@ -6,26 +6,26 @@
 
 bool raft_has_paths(const struct raft_config *c)
 {
-    return c->patience.timeouts == PATIENCE_DYNATUNE || c->patience.load.aware;
+    return c->detector.timeouts == DETECTOR_DYNATUNE || c->detector.load.aware;
 }
 
 static bool is_special(const struct raft_config *c)
 {
-    const struct patience_options *o = &c->patience;
-    return o->timeouts != PATIENCE_RANDOMIZED || o->breaker.elections > 0 || o->priority_timeouts
+    const struct detector_options *o = &c->detector;
+    return o->timeouts != DETECTOR_RANDOMIZED || o->breaker.elections > 0 || o->priority_timeouts
            || o->load.aware || c->candidate_timeout.max > 0 || c->candidate_backoff
            || raft_has_loop(c);
 }
 
 size_t raft_special_size(const struct raft_config *c)
 {
-    return is_special(c) ? sizeof(struct raft_special) + patience_size(&c->patience) : 0;
+    return is_special(c) ? sizeof(struct raft_special) + detector_size(&c->detector) : 0;
 }
 
 void raft_timing_begin(struct raft *r, struct node *self)
 {
     const struct raft_config *c = r->config;
-    const struct patience_options *o = &c->patience;
+    const struct detector_options *o = &c->detector;
     if (!is_special(c))
         return;
     if (r->special == NULL)
@@ -33,12 +33,12 @@ void raft_timing_begin(struct raft *r, struct node *self)
             = (struct raft_special *) (void *) ((char *) (r + 1)
                                                 + (r->members_change ? sizeof(struct raft_members)
                                                                      : 0));
-    patience_begin(&r->special->patience, o, c->heartbeat_interval, r->special + 1);
+    detector_begin(&r->special->detector, o, c->heartbeat_interval, r->special + 1);
     /* A leader's lease is safe only if all voters wait for at least the minimum timeout. */
-    r->special->patience.least = c->leader_lease ? c->election_timeout.min : 0;
+    r->special->detector.least = c->leader_lease ? c->election_timeout.min : 0;
     for (node_id id = 0; o->priority_timeouts && id < r->count; id++)
-        patience_compete(&r->special->patience, self, id);
-    sim_assert(!o->priority_timeouts || r->special->patience.rank.all == r->count);
+        detector_compete(&r->special->detector, self, id);
+    sim_assert(!o->priority_timeouts || r->special->detector.rank.all == r->count);
 }
 
 /* ---- How long to wait ------------------------------------------------------------------------ */
@@ -48,7 +48,7 @@ sim_ns raft_base_timeout(const struct raft *r)
     struct sim_range range = r->config->election_timeout;
     if (r->special == NULL || r->leader == NODE_NONE)
         return range.min;
-    return patience_least(&r->special->patience, range);
+    return detector_least(&r->special->detector, range);
 }
 
 sim_ns raft_special_timeout(struct raft *r, struct node *self)
@@ -58,7 +58,7 @@ sim_ns raft_special_timeout(struct raft *r, struct node *self)
     bool own = campaigns && c->candidate_timeout.max > 0;
     sim_assert(r->role != ROLE_LEADER);
     sim_assert(r->denied_rounds < 31); /* the exponent of the backoff below */
-    sim_ns drawn = patience_draw(&r->special->patience, self,
+    sim_ns drawn = detector_draw(&r->special->detector, self,
                                  own ? c->candidate_timeout : c->election_timeout,
                                  (enum role) r->role, r->leader);
     return campaigns && c->candidate_backoff ? sim_times(drawn, 1 << r->denied_rounds) : drawn;
@@ -72,9 +72,9 @@ void raft_timing_heard(struct raft *r, struct node *self, node_id from, uint32_t
     bool first = round > r->special->heard_round;
     if (first)
         r->special->heard_round = round;
-    patience_heard(&r->special->patience, self, r->durable.term,
-                   first ? PATIENCE_HEARTBEAT : PATIENCE_WORD);
-    if (r->config->patience.load.aware) {
+    detector_heard(&r->special->detector, self, r->durable.term,
+                   first ? DETECTOR_HEARTBEAT : DETECTOR_WORD);
+    if (r->config->detector.load.aware) {
         struct load_report report = {.term = r->durable.term, .load = node_load(self)};
         node_send(self, from, LOAD_REPORT, &report);
     }
@@ -85,7 +85,7 @@ void raft_timing_heard(struct raft *r, struct node *self, node_id from, uint32_t
 bool raft_may_campaign(struct raft *r, struct node *self)
 {
     sim_assert(r->role != ROLE_LEADER);
-    sim_ns wait = r->special == NULL ? 0 : patience_held_back(&r->special->patience, self);
+    sim_ns wait = r->special == NULL ? 0 : detector_held_back(&r->special->detector, self);
     if (wait == 0)
         return true;
     raft_follow(r, self, NODE_NONE);
@@ -105,7 +105,7 @@ static struct raft_path *paths(const struct raft *r)
 void raft_begin_paths(struct raft *r, struct node *self)
 {
     sim_assert(r->role == ROLE_LEADER);
-    patience_leader(&r->special->patience, self);
+    detector_leader(&r->special->detector, self);
     if (!raft_has_paths(r->config))
         return;
     sim_ns first = sim_add(node_monotonic(self), r->config->heartbeat_interval);
@@ -168,7 +168,7 @@ static void on_tuned_heartbeat(struct raft *r, struct node *self, node_id from,
     r->denied_rounds = 0;
     if (r->special != NULL) {
         raft_timing_heard(r, self, from, 0);
-        answer.interval = patience_tune(&r->special->patience, m->number, m->round_trip);
+        answer.interval = detector_tune(&r->special->detector, m->number, m->round_trip);
     }
     raft_restart_election_timer(r, self);
     uint32_t last = raft_log_last(&r->durable.log);
@@ -208,7 +208,7 @@ sim_ns raft_check_period(const struct raft *r)
 {
     sim_assert(r->role == ROLE_LEADER);
     sim_ns period = r->config->election_timeout.min;
-    if (r->config->patience.timeouts != PATIENCE_DYNATUNE)
+    if (r->config->detector.timeouts != DETECTOR_DYNATUNE)
         return period;
     for (node_id id = 0; id < r->count; id++) {
         sim_ns twice = sim_times(interval_of(r, &paths(r)[id]), 2);
@@ -222,7 +222,7 @@ sim_ns raft_check_period(const struct raft *r)
 static void on_load_report(const struct raft *r, node_id from, const struct load_report *m)
 {
     sim_assert(from != r->self);
-    if (m->term != r->durable.term || r->role != ROLE_LEADER || !r->config->patience.load.aware)
+    if (m->term != r->durable.term || r->role != ROLE_LEADER || !r->config->detector.load.aware)
         return;
     paths(r)[from].load = m->load;
     paths(r)[from].load_known = true;
@@ -237,7 +237,7 @@ static node_id least_loaded(const struct raft *r)
     node_id best = NODE_NONE;
     for (node_id id = 0; id < r->count; id++) {
         if (!p[id].load_known || !raft_is_voter(r, id)
-            || p[id].load >= r->config->patience.load.threshold)
+            || p[id].load >= r->config->detector.load.threshold)
             continue;
         if (best == NODE_NONE || p[id].load < p[best].load
             || (p[id].load == p[best].load && peers[id].match_index > peers[best].match_index))
@@ -251,7 +251,7 @@ void raft_yield_if_loaded(struct raft *r, struct node *self)
 {
     sim_assert(r->role == ROLE_LEADER);
     if (r->transfer_target != NODE_NONE || r->stopping
-        || !load_is_high(&r->config->patience.load, self))
+        || !load_is_high(&r->config->detector.load, self))
         return;
     node_id to = least_loaded(r);
     if (to != NODE_NONE)

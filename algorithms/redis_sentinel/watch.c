@@ -159,7 +159,7 @@ static bool master_is_well(const struct sentinel *s)
 static void on_replica_is_master(struct sentinel *s, struct node *self, node_id id)
 {
     const struct sentinel_instance *i = sentinel_instance(s, id);
-    sim_ns patience = 4 * s->config->publish_period;
+    sim_ns wait = 4 * s->config->publish_period;
     sim_assert(id != s->durable.sentinel.master);
     if (id == s->promoted) {
         if (s->failover != FAILOVER_WAIT_PROMOTION)
@@ -171,8 +171,8 @@ static void on_replica_is_master(struct sentinel *s, struct node *self, node_id 
         sentinel_publish_soon(s);
         /* sentinelGetCurrentMasterAddress(): only now do clients get the new address. */
         node_send(self, id, SENTINEL_CLIENTS_ARRIVE, &(struct sentinel_failover){.master = id});
-    } else if (master_is_well(s) && sentinel_since(s, i->down_since) > patience
-               && sentinel_since(s, i->role_since) > patience) {
+    } else if (master_is_well(s) && sentinel_since(s, i->down_since) > wait
+               && sentinel_since(s, i->role_since) > wait) {
         sentinel_order(s, self, id, s->durable.sentinel.master);
     }
 }
@@ -182,10 +182,10 @@ static void on_replica_of(struct sentinel *s, struct node *self, node_id id,
 {
     struct sentinel_instance *i = sentinel_instance(s, id);
     node_id master = s->durable.sentinel.master;
-    sim_ns patience = s->config->failover_timeout;
+    sim_ns wait = s->config->failover_timeout;
     sim_assert(info->master != id);
-    if (info->master != master && master_is_well(s) && sentinel_since(s, i->down_since) > patience
-        && sentinel_since(s, i->master_since) > patience)
+    if (info->master != master && master_is_well(s) && sentinel_since(s, i->down_since) > wait
+        && sentinel_since(s, i->master_since) > wait)
         sentinel_order(s, self, id, master);
     if (i->reconfiguration == RECONF_SENT && info->master == s->promoted)
         i->reconfiguration = RECONF_IN_PROGRESS;

@@ -21,12 +21,12 @@ static void end_lap(struct circle *c, struct node *self, unsigned kind)
 
 /* How much longer `to` may stay silent before it is skipped, also if new messages are sent to it
  * meanwhile. */
-static sim_ns patience_left(const struct circle *c, const struct node *self, const struct lap *lap)
+static sim_ns time_left(const struct circle *c, const struct node *self, const struct lap *lap)
 {
-    sim_ns patience = sim_times(c->answer_timeout, c->attempts);
+    sim_ns wait = sim_times(c->answer_timeout, c->attempts);
     sim_ns waited = node_monotonic(self) - lap->silent_since;
     sim_assert(waited >= 0);
-    return waited < patience ? patience - waited : 0;
+    return waited < wait ? wait - waited : 0;
 }
 
 static bool try_hop(struct circle *c, struct node *self, unsigned kind)
@@ -56,7 +56,7 @@ bool circle_hand_on(struct circle *c, struct node *self, unsigned kind, struct r
                         .active = true};
     if (!try_hop(c, self, kind))
         return false;
-    sim_ns left = patience_left(c, self, lap);
+    sim_ns left = time_left(c, self, lap);
     if (left < c->answer_timeout)
         node_set_timer(self, kind, left);
     return true;
@@ -67,7 +67,7 @@ bool circle_on_timer(struct circle *c, struct node *self, unsigned kind)
     sim_assert(kind < LAP_KINDS);
     struct lap *lap = &c->laps[kind];
     sim_assert(lap->active);
-    if (lap->attempts >= c->attempts || patience_left(c, self, lap) == 0) {
+    if (lap->attempts >= c->attempts || time_left(c, self, lap) == 0) {
         /* "If the successor is down, the sender skips over" it (Tanenbaum and Van Steen). */
         lap->to = next_after(self, lap->to);
         lap->attempts = 0;

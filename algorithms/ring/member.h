@@ -32,8 +32,8 @@ struct ring {
     uint64_t beat;           /* round of the leader's last heartbeat */
     uint64_t round;          /* counts its own elections and heartbeats */
     struct circle circle;
-    struct patience patience;
-    sim_ns room[]; /* memory that `patience` uses */
+    struct detector detector;
+    sim_ns room[]; /* memory that `detector` uses */
 };
 
 /* How candidates find the highest one. */

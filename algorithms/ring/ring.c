@@ -117,9 +117,9 @@ static void follow(struct ring *r, struct node *self, node_id leader, uint64_t t
         node_follow(self, term, leader);
     }
     end_participation(r, self);
-    patience_heard(&r->patience, self, leader, PATIENCE_HEARTBEAT);
+    detector_heard(&r->detector, self, leader, DETECTOR_HEARTBEAT);
     sim_ns silence = ring_detection_timeout(r->config, node_count(self));
-    node_set_timer(self, TIMER_DETECTION, patience_silence(&r->patience, silence));
+    node_set_timer(self, TIMER_DETECTION, detector_silence(&r->detector, silence));
 }
 
 /* ---- Coordinating ---------------------------------------------------------------------------- */
@@ -141,7 +141,7 @@ static void coordinate(struct ring *r, struct node *self, uint64_t counter)
     r->leader = node_self(self);
     r->term = counter;
     hear_term(r, self, counter, node_self(self));
-    patience_leader(&r->patience, self);
+    detector_leader(&r->detector, self);
     node_clear_timer(self, TIMER_DETECTION);
     node_lead(self, counter);
 }
@@ -172,7 +172,7 @@ void ring_participate(struct ring *r, struct node *self, node_id best, uint64_t 
 static void start_election(struct ring *r, struct node *self, enum campaign_reason why)
 {
     sim_assert(r->phase != PHASE_COORDINATOR);
-    patience_election(&r->patience, self);
+    detector_election(&r->detector, self);
     r->phase = PHASE_CANDIDATE;
     r->leader = NODE_NONE;
     r->campaign = r->durable.counter + 1;
@@ -190,7 +190,7 @@ static void start_election(struct ring *r, struct node *self, enum campaign_reas
 static void campaign_or_wait(struct ring *r, struct node *self, enum campaign_reason why)
 {
     sim_assert(r->phase != PHASE_COORDINATOR);
-    sim_ns wait = patience_held_back(&r->patience, self);
+    sim_ns wait = detector_held_back(&r->detector, self);
     if (wait == 0 && (why == CAMPAIGN_TRANSFER || node_may_campaign(self))) {
         start_election(r, self, why);
         return;
@@ -363,7 +363,7 @@ size_t ring_state_size(const void *config, unsigned nodes)
 {
     (void) nodes;
     const struct ring_config *c = config;
-    return sizeof(struct ring) + patience_size(&c->patience);
+    return sizeof(struct ring) + detector_size(&c->detector);
 }
 
 void ring_start(struct ring *r, struct node *self, const struct ring_contest *contest,
@@ -381,7 +381,7 @@ void ring_start(struct ring *r, struct node *self, const struct ring_contest *co
     else
         node_persist(self, &r->durable); /* from now on it knows that it has run before */
     r->term = r->durable.counter;
-    patience_begin(&r->patience, &r->config->patience, r->config->heartbeat_interval, r->room);
+    detector_begin(&r->detector, &r->config->detector, r->config->heartbeat_interval, r->room);
     if (durable == NULL && node_may_campaign(self)) {
         start_election(r, self, CAMPAIGN_TIMEOUT);
         return;

@@ -31,10 +31,10 @@ const struct field ring_options[RING_OPTIONS] = {
           "an election at once",
           NULL),
     FIXED_OR_PHI_OPTION(
-        struct ring_config, patience,
+        struct ring_config, detector,
         "how nodes choose the silence after which the coordinator counts as failed: fixed is "
         "detection_timeout; phi_accrual estimates it from the heartbeats"),
-    PATIENCE_OPTIONS(struct ring_config, patience),
+    DETECTOR_OPTIONS(struct ring_config, detector),
 };
 
 /* ---- Times, all from the two bounds that the failure detection assumes ----------------------- */
@@ -88,7 +88,7 @@ const char *ring_check(const void *config, unsigned nodes, const char **option)
         return "must be longer than heartbeat_interval + message_delay for each node, or every "
                "heartbeat comes too late";
     }
-    return patience_check(&c->patience, option);
+    return detector_check(&c->detector, option);
 }
 
 /* Phi accrual may suspect a healthy coordinator again and again, as in bully. */
@@ -96,7 +96,7 @@ uint32_t ring_promises_with(const void *config, unsigned nodes)
 {
     const struct ring_config *c = config;
     (void) nodes;
-    if (patience_adapts(&c->patience))
+    if (detector_adapts(&c->detector))
         return 0;
     return EVENTUAL_LEADER | EVENTUAL_AGREEMENT | (c->takeover ? HIGHEST_LEADS : 0u);
 }
@@ -113,7 +113,7 @@ sim_ns ring_liveness_bound_with(const struct ring_config *c, unsigned nodes, uin
 {
     sim_ns silence = ring_detection_timeout(c, nodes);
     sim_ns once = sim_add(silence, sim_times(ring_election_timeout(c, nodes, laps), 2));
-    return sim_add(sim_times(once, 3), patience_delay(&c->patience, silence, 0));
+    return sim_add(sim_times(once, 3), detector_delay(&c->detector, silence, 0));
 }
 
 sim_ns ring_liveness_bound(const void *config, unsigned nodes)

@@ -11,7 +11,7 @@ struct ring_config {
     sim_ns heartbeat_interval, detection_timeout;
     uint32_t attempts, rank;
     bool takeover, handoff;
-    struct patience_options patience;
+    struct detector_options detector;
 };
 
 #define RING_OPTIONS 16

@@ -6,7 +6,7 @@
 
 bool vr_answers(const struct vr_config *c)
 {
-    return c->leader_lease || c->patience.load.aware;
+    return c->leader_lease || c->detector.load.aware;
 }
 
 /* The lease begins when the primary sent the latest Commit that a quorum has answered. The answer
@@ -85,12 +85,12 @@ void vr_move_on_if_loaded(struct vr *v, struct node *self)
     const struct vr_config *c = v->config;
     sim_ns since = sim_add(node_monotonic(self), -c->view_change_timeout);
     node_id best = NODE_NONE;
-    if (!load_is_high(&c->patience.load, self))
+    if (!load_is_high(&c->detector.load, self))
         return;
     for (uint32_t step = 1; step < v->count; step++) {
         node_id id = (v->self + step) % v->count;
         const struct vr_peer *p = &v->peers[id];
-        bool fit = p->known && p->acknowledged >= since && p->load < c->patience.load.threshold;
+        bool fit = p->known && p->acknowledged >= since && p->load < c->detector.load.threshold;
         if (fit && (best == NODE_NONE || p->load < v->peers[best].load))
             best = id;
     }

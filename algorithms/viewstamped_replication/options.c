@@ -20,12 +20,12 @@ const struct field vr_options[VR_OPTIONS] = {
                 "at the same time, the group is lost for ever",
                 "VR Revisited, section 4.3"),
     FIXED_OR_PHI_OPTION(
-        struct vr_config, patience,
+        struct vr_config, detector,
         "how long the primary may be silent. fixed: view_change_timeout; phi_accrual: an "
         "estimate from the intervals between its Commits"),
     QUORUM_OPTION(struct vr_config, "how many replicas must agree to a new view",
                   "VR Revisited: f+1 of 2f+1"),
-    PATIENCE_OPTIONS(struct vr_config, patience),
+    DETECTOR_OPTIONS(struct vr_config, detector),
     FIELD(struct vr_config, leader_lease, FIELD_BOOL, "false",
           "each Commit that a quorum acknowledges gives the primary a lease; the replicas that "
           "acknowledged it join no view change before the lease ends",
@@ -33,7 +33,7 @@ const struct field vr_options[VR_OPTIONS] = {
     FIELD(struct vr_config, clock_drift_bound, FIELD_DRIFT, "1000ppm",
           "how much faster one clock may run than another; makes leases shorter",
           "Ongaro 2014, section 6.4.1"),
-    LOAD_OPTIONS(struct vr_config, patience.load,
+    LOAD_OPTIONS(struct vr_config, detector.load,
                  "a busy primary (see load_threshold) starts the next view in which the least busy "
                  "replica is primary"),
     FIELD(struct vr_config, pre_vote, FIELD_BOOL, "false",
@@ -54,7 +54,7 @@ const char *vr_check(const void *config, unsigned nodes, const char **option)
     if (c->clock_drift_bound < 0)
         return "must not be negative";
     const char *wrong = quorum_check(&c->quorum, nodes, option);
-    return wrong != NULL ? wrong : patience_check(&c->patience, option);
+    return wrong != NULL ? wrong : detector_check(&c->detector, option);
 }
 
 /* If the quorum is larger than a majority, a crashed minority can prevent every view change.
@@ -66,19 +66,19 @@ const char *vr_check(const void *config, unsigned nodes, const char **option)
 uint32_t vr_promises_with(const void *config, unsigned nodes)
 {
     const struct vr_config *c = config;
-    uint32_t promised = ELECTION_SAFETY | VOTE_ONCE | TERM_MONOTONIC | LEADER_HAS_QUORUM;
+    uint32_t invariants = ELECTION_SAFETY | VOTE_ONCE | TERM_MONOTONIC | LEADER_HAS_QUORUM;
     if (c->recovery == VR_RECOVERY_REPLICAS)
-        return promised;
+        return invariants;
     bool meet = c->quorum.rule != QUORUM_COUNT || c->quorum.count > nodes / 2;
     if (c->leader_lease && meet) /* the quorums of a lease and of a view change share a replica */
-        promised |= LEASE_EXCLUSIVE;
+        invariants |= LEASE_EXCLUSIVE;
     if (quorum_is_a_majority(&c->quorum, nodes))
-        promised |= EVENTUAL_LEADER | EVENTUAL_AGREEMENT;
-    sim_assert((promised & ~viewstamped_replication_algorithm.promises) == 0);
-    return promised;
+        invariants |= EVENTUAL_LEADER | EVENTUAL_AGREEMENT;
+    sim_assert((invariants & ~viewstamped_replication_algorithm.promises) == 0);
+    return invariants;
 }
 
-sim_ns vr_patience(const void *config, unsigned nodes)
+sim_ns vr_election_timeout(const void *config, unsigned nodes)
 {
     const struct vr_config *c = config;
     (void) nodes;
@@ -95,7 +95,7 @@ sim_ns vr_liveness_bound(const void *config, unsigned nodes)
         timeouts += 2;
     int64_t times = c->pre_vote ? 2 : 1; /* a replica that asks too early must ask again */
     sim_ns bound = sim_add(sim_times(c->view_change_timeout, timeouts),
-                           patience_delay(&c->patience, c->view_change_timeout, 0));
+                           detector_delay(&c->detector, c->view_change_timeout, 0));
     return sim_times(bound, times);
 }
 

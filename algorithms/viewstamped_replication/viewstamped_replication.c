@@ -126,7 +126,7 @@ static void become_primary(struct vr *v, struct node *self)
     vr_recount_recovering(v);
     for (node_id id = 0; v->peers != NULL && id < v->count; id++)
         v->peers[id] = (struct vr_peer){.known = false};
-    patience_leader(&v->patience, self);
+    detector_leader(&v->detector, self);
     node_clear_timer(self, VR_TIMER_VIEW_CHANGE);
     node_lead(self, vr_term_of(v->durable.view));
     vr_send_to_others(v, self, VR_START_VIEW);
@@ -194,7 +194,7 @@ static void join_view_change(struct vr *v, struct node *self, uint64_t view)
     bool held = v->held;
     uint64_t before = v->durable.view;
     leave_view(v, self);
-    patience_election(&v->patience, self);
+    detector_election(&v->detector, self);
     v->durable.view = view;
     v->status = VR_VIEW_CHANGE;
     clear_sets(v);
@@ -241,15 +241,15 @@ void vr_follow(struct vr *v, struct node *self, uint64_t view)
     if (!known) {
         leave_view(v, self);
         if (view != v->durable.view) {
-            patience_election(&v->patience, self);
+            detector_election(&v->detector, self);
             v->durable.view = view;
             vr_keep_view(v, self);
         }
         v->status = VR_NORMAL;
         node_follow(self, vr_term_of(view), vr_primary_of(v, view));
     }
-    patience_heard(&v->patience, self, vr_term_of(view), PATIENCE_HEARTBEAT);
-    sim_ns silence = patience_silence(&v->patience, v->config->view_change_timeout);
+    detector_heard(&v->detector, self, vr_term_of(view), DETECTOR_HEARTBEAT);
+    sim_ns silence = detector_silence(&v->detector, v->config->view_change_timeout);
     v->silent_at = sim_add(node_monotonic(self), silence);
     node_set_timer(self, VR_TIMER_VIEW_CHANGE, silence);
 }
@@ -344,7 +344,7 @@ static void on_message(void *state, struct node *self, const struct message *m)
 static void on_silence(struct vr *v, struct node *self)
 {
     sim_assert(!vr_leads(v));
-    sim_ns wait = patience_held_back(&v->patience, self);
+    sim_ns wait = detector_held_back(&v->detector, self);
     if (wait > 0)
         node_set_timer(self, VR_TIMER_VIEW_CHANGE, wait);
     else if (v->config->pre_vote)
@@ -371,21 +371,21 @@ static void on_timer(void *state, struct node *self, unsigned timer)
     vr_move_on_if_loaded(v, self);
 }
 
-/* The peers lie behind the three sets and the memory of `patience`. */
+/* The peers lie behind the three sets and the memory of `detector`. */
 static struct vr_peer *peers_of(struct vr *v)
 {
     sim_assert(vr_answers(v->config));
     char *room = (char *) (v->sets + (size_t) 3 * vr_set_words(v->count));
-    return (struct vr_peer *) (void *) (room + patience_size(&v->config->patience));
+    return (struct vr_peer *) (void *) (room + detector_size(&v->config->detector));
 }
 
 /* A lease is safe only if all replicas wait for at least view_change_timeout. */
-static void begin_patience(struct vr *v)
+static void begin_detector(struct vr *v)
 {
     const struct vr_config *c = v->config;
-    patience_begin(&v->patience, &c->patience, c->commit_interval,
+    detector_begin(&v->detector, &c->detector, c->commit_interval,
                    v->sets + (size_t) 3 * vr_set_words(v->count));
-    v->patience.least = c->leader_lease ? c->view_change_timeout : 0;
+    v->detector.least = c->leader_lease ? c->view_change_timeout : 0;
 }
 
 /* After a crash, a replica is still in its last view, but it no longer leads: it waits for a
@@ -400,7 +400,7 @@ static void on_start(void *state, struct node *self, const void *config, const v
     v->status = VR_VIEW_CHANGE;
     v->quorum = quorum_of(&v->config->quorum, self);
     sim_assert(v->quorum > 0);
-    begin_patience(v);
+    begin_detector(v);
     if (vr_answers(v->config))
         v->peers = peers_of(v);
     if (durable != NULL)
@@ -456,7 +456,7 @@ static size_t state_size(const void *config, unsigned nodes)
 {
     const struct vr_config *c = config;
     return sizeof(struct vr) + (size_t) 3 * vr_set_words(nodes) * sizeof(uint64_t)
-           + patience_size(&c->patience) + (vr_answers(c) ? nodes * sizeof(struct vr_peer) : 0);
+           + detector_size(&c->detector) + (vr_answers(c) ? nodes * sizeof(struct vr_peer) : 0);
 }
 
 static enum operation_guard natural_guard(const void *config, unsigned nodes)
@@ -514,7 +514,7 @@ const struct algorithm viewstamped_replication_algorithm = {
     .check = vr_check,
     .promises_with = vr_promises_with,
     .drift_bound = vr_drift_bound,
-    .patience = vr_patience,
+    .patience = vr_election_timeout,
     .liveness_bound = vr_liveness_bound,
     .on_start = on_start,
     .on_message = on_message,

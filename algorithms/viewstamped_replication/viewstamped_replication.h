@@ -14,7 +14,7 @@ struct vr_config {
     sim_ns commit_interval;
     sim_ns view_change_timeout;
     uint32_t recovery;
-    struct patience_options patience;
+    struct detector_options detector;
     struct quorum_option quorum;
     int64_t clock_drift_bound; /* parts of 10^9 */
     bool leader_lease, pre_vote;
@@ -86,7 +86,7 @@ struct vr {
     uint64_t start_weight; /* votes of the senders of StartViewChange, and of this replica */
     uint64_t do_weight;    /* votes of the senders of DoViewChange */
     bool asked;            /* it has sent DoViewChange for this view */
-    struct patience patience;
+    struct detector detector;
     struct vr_peer *peers;
     sim_ns lease_until;    /* of a primary, on its own monotonic clock */
     sim_ns promised_until; /* it has granted a lease, and joins no view change before this time */
@@ -136,7 +136,7 @@ void vr_on_pre_view_change_ok(struct vr *v, struct node *self, node_id from,
 extern const struct field vr_options[VR_OPTIONS];
 const char *vr_check(const void *config, unsigned nodes, const char **option);
 uint32_t vr_promises_with(const void *config, unsigned nodes);
-sim_ns vr_patience(const void *config, unsigned nodes);
+sim_ns vr_election_timeout(const void *config, unsigned nodes);
 sim_ns vr_liveness_bound(const void *config, unsigned nodes);
 int64_t vr_drift_bound(const void *config);
 struct leader_needs vr_needs(const void *config, unsigned nodes);

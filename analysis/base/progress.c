@@ -8,9 +8,9 @@
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
 
-#define PATIENCE 1.0   /* seconds until the first message */
-#define PAUSE 0.2      /* seconds between two messages */
-#define LOG_PAUSE 10.0 /* the same for both, if standard error is no terminal */
+#define FIRST_DELAY 1.0 /* seconds until the first message */
+#define PAUSE 0.2       /* seconds between two messages */
+#define LOG_PAUSE 10.0  /* the same for both, if standard error is no terminal */
 
 double seconds_now(void)
 {
@@ -29,7 +29,7 @@ bool progress_is_due(const struct progress *p)
     if (p == NULL || p->hidden)
         return false;
     const double now = seconds_now();
-    if (now - p->begun < PATIENCE || now - p->shown < PAUSE)
+    if (now - p->begun < FIRST_DELAY || now - p->shown < PAUSE)
         return false;
     return (now - p->begun >= LOG_PAUSE && now - p->shown >= LOG_PAUSE) || text_is_terminal(stderr);
 }

@@ -26,7 +26,7 @@ struct load_request cli_load_request(const struct cli *cli)
         .path = cli->arguments[0],
         .variant = cli_text(cli, &option_variant),
         .set = cli_list(cli, &option_set),
-        .twin = cli_list(cli, &option_twin),
+        .counterfactual = cli_list(cli, &option_twin),
         .seed = cli_number(cli, &option_seed),
         .run = cli_number(cli, &option_run),
     };
@@ -112,7 +112,7 @@ bool cli_read_budget(const struct cli *cli, sim_ns *budget)
     return false;
 }
 
-bool cli_read_ride_out(const struct cli *cli, double *seconds)
+bool cli_read_tolerance(const struct cli *cli, double *seconds)
 {
     const char *text = cli_text(cli, &option_ride_out), *why;
     sim_ns length = 0;

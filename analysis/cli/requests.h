@@ -23,7 +23,7 @@ bool cli_check_jobs(const struct cli *cli);
 /* The same for --nodes. */
 bool cli_check_nodes(const struct cli *cli);
 /* The same for --ride-out; *seconds is 0 without the option. */
-bool cli_read_ride_out(const struct cli *cli, double *seconds);
+bool cli_read_tolerance(const struct cli *cli, double *seconds);
 /* The same for --budget. */
 bool cli_read_budget(const struct cli *cli, sim_ns *budget);
 

@@ -92,7 +92,7 @@ static enum check_result result_of(const struct checks *c, const struct contende
                                    uint32_t group)
 {
     const enum objective_result objective = objectives_worst(&c->objectives[group]);
-    if (objective == OBJECTIVE_FAIL || harms_have(&own->harms, HARM_BROKEN_PROMISE))
+    if (objective == OBJECTIVE_FAIL || problems_have(&own->problems, PROBLEM_VIOLATION))
         return CHECK_FAILED;
     const bool is_decided = objective == OBJECTIVE_PASS && own->untested.ended_early == 0;
     enum check_result result = is_decided ? CHECK_PASSED : CHECK_UNDECIDED;
@@ -118,7 +118,7 @@ bool checks_read(struct database *database, const struct run_groups *groups,
         c->results[i] = result_of(c, &contenders->all[i], i);
         c->variants_with[c->results[i]]++;
         c->has_objectives |= c->objectives[i].count > 0;
-        c->has_violations |= harms_have(&contenders->all[i].harms, HARM_BROKEN_PROMISE);
+        c->has_violations |= problems_have(&contenders->all[i].problems, PROBLEM_VIOLATION);
     }
     return true;
 }

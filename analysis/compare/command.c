@@ -15,7 +15,7 @@
 #include "analysis/compare/verdict.h"
 #include "analysis/store/missing_runs.h"
 
-/* People first see the figures that grow with the trouble: the mean outage falls in a storm. JSON
+/* People first see the figures that grow with the problem: the mean outage falls in a storm. JSON
  * and CSV keep their order, because scripts may count on it. */
 static const char *const usual_for_people[] = {"availability",
                                                "downtime.total",

@@ -134,21 +134,21 @@ enum variation variation_of(const struct contender *all, size_t count)
     return VARIES_BOTH;
 }
 
-struct trouble {
+struct severity {
     const struct contender *contender;
     bool prefers;
 };
 
-static struct observation trouble_at(const void *context, size_t i)
+static struct observation severity_at(const void *context, size_t i)
 {
-    const struct trouble *t = context;
+    const struct severity *t = context;
     const struct scores *run = &t->contender->runs[i];
     const double price = t->contender->traits.change_cost * run->of[SCORE_CHANGES];
     return (struct observation){run->seed, t->prefers ? run->of[SCORE_PREFERRED]
                                                       : run->of[SCORE_OUTAGES] + price};
 }
 
-static double trouble_of(const struct contender *c, bool prefers)
+static double severity_of(const struct contender *c, bool prefers)
 {
     return prefers ? c->preferred.value : contender_lost_time(c);
 }
@@ -157,18 +157,18 @@ struct condition_effect condition_effect_of(const struct contender *all, size_t 
 {
     struct condition_effect e = {0};
     sim_assert(count > 1);
-    double least = trouble_of(all, prefers), most = least;
+    double least = severity_of(all, prefers), most = least;
     for (size_t i = 1; i < count; i++) {
-        const double own = trouble_of(&all[i], prefers);
+        const double own = severity_of(&all[i], prefers);
         e.mildest = own < least ? i : e.mildest;
         e.harshest = own >= most ? i : e.harshest;
         least = fmin(least, own);
         most = fmax(most, own);
     }
-    const struct trouble a = {&all[e.mildest], prefers}, b = {&all[e.harshest], prefers};
+    const struct severity a = {&all[e.mildest], prefers}, b = {&all[e.harshest], prefers};
     const double chance
-        = chance_of_difference(&(struct observations){trouble_at, &a, a.contender->run_count},
-                               &(struct observations){trouble_at, &b, b.contender->run_count});
+        = chance_of_difference(&(struct observations){severity_at, &a, a.contender->run_count},
+                               &(struct observations){severity_at, &b, b.contender->run_count});
     e.clear = (prefers ? least < most : is_noticeably_less(least, most))
               && chance < CHANCE_ALLOWED / (double) count;
     return e;

@@ -1,5 +1,5 @@
 /* Tells what a user chooses, the setup of a cluster, from what the cluster meets: its network,
- * disks, clocks, faults and hiccups. Nobody chooses a packet loss, so setups are compared only
+ * disks, clocks, faults and stalls. Nobody chooses a packet loss, so setups are compared only
  * under equal conditions. */
 #ifndef CONCLAVE_COMPARE_CONDITIONS_H
 #define CONCLAVE_COMPARE_CONDITIONS_H

@@ -8,8 +8,8 @@
 #include "analysis/compare/conditions.h"
 #include "analysis/compare/earlier_problems.h"
 #include "analysis/store/stored_problems.h"
-#include "analysis/store/stored_sums.h"
 #include "analysis/store/stored_run.h"
+#include "analysis/store/stored_sums.h"
 #include "analysis/store/stored_untested.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/read/failure_timeout.h"
@@ -27,7 +27,7 @@ enum {
     ROWS_FAULTS,
     ROWS_FAILED,
     ROWS_PREFERRED,
-    ROWS_HARMS,
+    ROWS_PROBLEMS,
     ROWS_SUMMARY,
     ROWS_OUTAGES,
     ROWS_COUNT
@@ -149,7 +149,7 @@ static bool begin_contender(struct gathering *g, const struct grouped_run *first
     note_failure_timeout(g->into, first->group, group->drawn ? NULL : s);
     if (group->drawn) { /* other seeds have other clusters */
         c->traits.tolerates = TOLERATES_UNKNOWN;
-        c->traits.patience = 0;
+        c->traits.election_timeout = 0;
         if (first->seed != g->groups->runs[0].seed) /* its draw does not compare with the first */
             c->fingerprint.conditions = g->into->all[0].fingerprint.conditions;
         struct group_facts *facts = &g->into->facts[first->group];
@@ -226,13 +226,13 @@ static bool open_rows(struct gathering *g, unsigned at, enum run_rows_kind kind,
 }
 
 /* `end` is that of the run. False with a failure. */
-static bool find_harms(struct gathering *g, const struct grouped_run *run, const struct readings *r,
-                       sim_ns end, struct harms *harms)
+static bool find_problems(struct gathering *g, const struct grouped_run *run,
+                          const struct readings *r, sim_ns end, struct problems *problems)
 {
     const struct traits *traits = &g->into->all[run->group].traits;
     struct run_rows *rows = &g->rows[ROWS_OUTAGES];
-    if (!stored_harms_next(&g->rows[ROWS_HARMS], run->id, run->seed, harms)) {
-        struct harm outages = {0};
+    if (!stored_problems_next(&g->rows[ROWS_PROBLEMS], run->id, run->seed, problems)) {
+        struct problem outages = {0};
         if (rows->cursor == NULL && !open_rows(g, ROWS_OUTAGES, RUN_ROWS_OUTAGES, NULL))
             return false;
         /* Logs have rows only for outages that a new leader ended. */
@@ -240,9 +240,9 @@ static bool find_harms(struct gathering *g, const struct grouped_run *run, const
             earlier_add_outage(
                 &outages, row_number(row, RUN_ROWS_BEGIN_NS), row_number(row, RUN_ROWS_END_NS),
                 row_number(row, RUN_ROWS_END_NS) == end && !database_is_observed(g->database));
-        *harms = earlier_harms(r, &outages, traits);
+        *problems = earlier_problems(r, &outages, traits);
     }
-    harms->of_writes = traits->writes || !isnan(r->of[READING_CLIENTS]);
+    problems->of_writes = traits->writes || !isnan(r->of[READING_CLIENTS]);
     return true;
 }
 
@@ -290,17 +290,16 @@ static bool add_run(struct gathering *g, const struct grouped_run *run)
         return failure_set(g->failure, "out of memory");
     /* Versions without lost_time knew no natural guards: they let a cut-off Raft leader write. */
     if (isnan(r.of[READING_LOST_TIME]) && g->into->facts[run->group].guarded)
-        r.of[READING_TWO_WRITERS] = r.of[READING_STALE_WRITES] = r.of[READING_LOST_WRITES] = 0;
-    struct harms harms;
-    if (!find_harms(g, run, &r, end, &harms))
+        r.of[READING_SPLIT_BRAIN] = r.of[READING_STALE_WRITES] = r.of[READING_LOST_WRITES] = 0;
+    struct problems problems;
+    if (!find_problems(g, run, &r, end, &problems))
         return false;
-    harms_add(&c->harms, &harms);
-    const struct problem_sums problems
-        = stored_problems_next(&g->rows[ROWS_SUMMARY], run->id, run->seed);
-    problem_sums_add(&c->problems, &problems);
-    c->problems.lacks_guard = c->traits.guard_left_out;
+    problems_add(&c->problems, &problems);
+    const struct problem_sums sums = stored_sums_next(&g->rows[ROWS_SUMMARY], run->id, run->seed);
+    problem_sums_add(&c->sums, &sums);
+    c->sums.lacks_guard = c->traits.guard_left_out;
     struct scores *scores = &c->runs[c->run_count++];
-    *scores = scores_from(&r, &harms, &c->traits);
+    *scores = scores_from(&r, &problems, &c->traits);
     const struct untested untested = stored_untested_next(&g->untested, run->id);
     untested_add(&c->untested, &untested);
     scores->run = run->id;
@@ -318,7 +317,7 @@ static bool read_runs(struct gathering *g, const char *prefer)
 {
     bool good = open_rows(g, ROWS_RUN, RUN_ROWS_RUN, NULL)
                 && open_rows(g, ROWS_FAULTS, RUN_ROWS_FAULTS, NULL)
-                && open_rows(g, ROWS_HARMS, RUN_ROWS_HARMS, NULL)
+                && open_rows(g, ROWS_PROBLEMS, RUN_ROWS_PROBLEMS, NULL)
                 && open_rows(g, ROWS_SUMMARY, RUN_ROWS_SUMMARY, NULL)
                 && open_rows(g, ROWS_FAILED, RUN_ROWS_FAILED, NULL)
                 && stored_untested_open(&g->untested, g->database, g->failure)
@@ -404,13 +403,13 @@ struct judgement_request contenders_request(const struct contenders *c,
                                       .has_own_price = c->has_own_price};
 }
 
-bool contenders_read_harms(struct database *database, const struct run_groups *groups,
-                           struct harms *harms, struct failure *failure)
+bool contenders_read_problems(struct database *database, const struct run_groups *groups,
+                              struct problems *problems, struct failure *failure)
 {
     struct contenders c;
     const bool good = contenders_read(database, groups, NULL, &c, failure);
     for (size_t i = 0; good && i < c.count; i++)
-        harms[i] = c.all[i].harms;
+        problems[i] = c.all[i].problems;
     contenders_free(&c);
     return good;
 }

@@ -46,9 +46,9 @@ struct judgement_request contenders_request(const struct contenders *contenders,
 bool contenders_is_binding(const struct contenders *contenders, const struct run_groups *groups,
                            uint32_t group, const char *expectation);
 
-/* What went wrong in the runs of each group, in a database of any version, or from logs. `harms`
+/* What went wrong in the runs of each group, in a database of any version, or from logs. `problems`
  * has a place for each group. False with *failure. */
-bool contenders_read_harms(struct database *database, const struct run_groups *groups,
-                           struct harms *harms, struct failure *failure);
+bool contenders_read_problems(struct database *database, const struct run_groups *groups,
+                              struct problems *problems, struct failure *failure);
 
 #endif

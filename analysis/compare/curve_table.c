@@ -6,22 +6,22 @@
 #define VALUES_MAX (GRID_COLUMNS_MAX - 1) /* in one table */
 
 static const struct {
-    enum harm_kind harm;
+    enum problem_kind problem;
     const char *sign, *note;
 } signs[] = {
-    {HARM_TWO_WRITERS, "*", "marks split brain."},
-    {HARM_STAYS_DOWN, "!", "marks runs that never recover."},
+    {PROBLEM_SPLIT_BRAIN, "*", "marks split brain."},
+    {PROBLEM_STAYS_DOWN, "!", "marks runs that never recover."},
 };
 #define SIGN_COUNT (sizeof signs / sizeof *signs)
 
-static struct phrase cell_of(const struct table *t, const struct harms *harms, uint32_t group)
+static struct phrase cell_of(const struct table *t, const struct problems *problems, uint32_t group)
 {
     const struct table_row *row = &t->rows[group];
     struct phrase cell = row->count == 0
                              ? phrase_format("-")
                              : figure_text(t->metric->unit, row->estimate, row->at_least);
     for (size_t k = 0; k < SIGN_COUNT; k++)
-        if (harms_have(&harms[group], signs[k].harm))
+        if (problems_have(&problems[group], signs[k].problem))
             cell = phrase_format("%s%s", signs[k].sign, cell.text);
     return cell;
 }
@@ -37,7 +37,7 @@ static void fill(struct grid *g, const struct verdict *v, const struct table *t,
     for (unsigned i = 0; i < c->count; i++) {
         grid_add(g, "%s", c->names[i]);
         for (unsigned at = first; at < end; at++)
-            grid_add(g, "%s", cell_of(t, v->harms, curves_group(c, i, at)).text);
+            grid_add(g, "%s", cell_of(t, v->problems, curves_group(c, i, at)).text);
     }
 }
 
@@ -45,13 +45,13 @@ static void add_notes(struct noted_grid *made, const struct verdict *v, const st
 {
     char words[WORDING_TEXT_MAX];
     const char *remark = caption_remark(t->metric);
-    struct harms all = {0};
+    struct problems all = {0};
     for (size_t i = 0; i < t->count; i++)
-        harms_add(&all, &v->harms[i]);
+        problems_add(&all, &v->problems[i]);
     if (remark != NULL)
         noted_grid_note(made, "%s", wording_text(words, &t->wording, remark));
     for (size_t k = 0; k < SIGN_COUNT; k++)
-        if (harms_have(&all, signs[k].harm))
+        if (problems_have(&all, signs[k].problem))
             noted_grid_note(made, "`%s` %s", signs[k].sign, signs[k].note);
 }
 

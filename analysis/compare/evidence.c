@@ -122,7 +122,7 @@ static uint64_t design_of(const struct scenario *s)
     return mix(mix(hash, s->services), tolerated_failures(s)) | 1;
 }
 
-static bool voids_promises(const struct scenario *s)
+static bool voids_invariants(const struct scenario *s)
 {
     uint32_t effects = 0;
     for (uint32_t i = 0; i < s->fault_count; i++)
@@ -132,7 +132,7 @@ static bool voids_promises(const struct scenario *s)
 }
 
 /* Follows sim/network/silence.h, as far as the scenario tells without a run. */
-static bool silences(const struct scenario *s, sim_ns patience)
+static bool silences(const struct scenario *s, sim_ns election_timeout)
 {
     for (uint32_t i = 0; i < s->fault_count; i++) {
         const struct fault_arguments *a = &s->faults[i].arguments;
@@ -142,7 +142,7 @@ static bool silences(const struct scenario *s, sim_ns patience)
                   ? distribution_lower(&a->latency)
                   : sim_times(distribution_lower(&s->network.latency), a->factor) / 1000;
         const bool loses_all = (effects & FAULT_LOSES) != 0 && a->rate >> 32 != 0;
-        if (loses_all || (patience > 0 && delay > patience))
+        if (loses_all || (election_timeout > 0 && delay > election_timeout))
             return true;
     }
     return false;
@@ -152,13 +152,13 @@ struct traits traits_of(const struct scenario *s)
 {
     const struct algorithm *a = s->algorithm;
     const bool writes = scenario_has_load(s), fenced = s->workload.guard == GUARD_FENCING;
-    const sim_ns patience = a->patience == NULL ? 0 : a->patience(s->config, s->nodes);
+    const sim_ns election_timeout = a->patience == NULL ? 0 : a->patience(s->config, s->nodes);
     return (struct traits){.nodes = scenario_first_members(s),
                            .tolerates = tolerated_failures(s),
                            .duration = seconds(scenario_end(s)),
                            .ends_with_steps = s->ends_with_steps,
-                           .patience = seconds(patience),
-                           .silences = silences(s, patience),
+                           .election_timeout = seconds(election_timeout),
+                           .silences = silences(s, election_timeout),
                            .handover = seconds(times_handover(s)),
                            .interval = seconds(s->workload.interval),
                            .asynchronous = !workload_asks_majority(&s->workload),
@@ -170,7 +170,7 @@ struct traits traits_of(const struct scenario *s)
                            .writes = writes,
                            .replicates = a->on_operation != NULL || a->has_client,
                            .guard_left_out = scenario_leaves_guard_out(s),
-                           .voids_promises = voids_promises(s)};
+                           .voids_invariants = voids_invariants(s)};
 }
 
 /* ---- Findings -------------------------------------------------------------------------------- */
@@ -195,33 +195,33 @@ static double missed_share(const struct readings *r)
     return r->faults > 0 && of_run < 1 ? (double) r->missed_faults / (double) r->faults : of_run;
 }
 
-struct scores scores_from(const struct readings *r, const struct harms *harms,
+struct scores scores_from(const struct readings *r, const struct problems *problems,
                           const struct traits *t)
 {
-    const bool two_writers = harms_have(harms, HARM_TWO_WRITERS);
-    const double stale = !two_writers && t->fenced ? 0 : reading(r, READING_STALE_WRITES);
-    const struct harm *lost = &harms->of[HARM_LOST_WRITES];
+    const bool split_brain = problems_have(problems, PROBLEM_SPLIT_BRAIN);
+    const double stale = !split_brain && t->fenced ? 0 : reading(r, READING_STALE_WRITES);
+    const struct problem *lost = &problems->of[PROBLEM_LOST_WRITES];
     /* A real client has no fixed interval, but it has counted its losses. */
     const double counted = fmax((double) lost->count, reading(r, READING_LOST_WRITES));
-    const double changes = (double) harms->of[HARM_LEADER_CHANGES].count;
+    const double changes = (double) problems->of[PROBLEM_LEADER_CHANGES].count;
     return (struct scores){
         .seed = r->seed,
         .of = {
             [SCORE_NO_LEADER] = reading(r, READING_AVAILABILITY) == 0,
             [SCORE_MISSED_FAULTS] = missed_share(r),
             [SCORE_LONGEST] = reading(r, READING_LONGEST),
-            [SCORE_BROKEN] = harms_have(harms, HARM_BROKEN_PROMISE),
-            [SCORE_STAYS_DOWN] = harms_have(harms, HARM_STAYS_DOWN),
+            [SCORE_BROKEN] = problems_have(problems, PROBLEM_VIOLATION),
+            [SCORE_STAYS_DOWN] = problems_have(problems, PROBLEM_STAYS_DOWN),
             [SCORE_FAILED] = (double) r->failed_expectations,
-            [SCORE_TWO_WRITERS] = harms->of[HARM_TWO_WRITERS].seconds,
+            [SCORE_SPLIT_BRAIN] = problems->of[PROBLEM_SPLIT_BRAIN].seconds,
             [SCORE_STALE_WRITES] = stale + reading(r, READING_STALE_LOCK_WRITES),
             [SCORE_LOST_WRITES] = t->interval > 0 ? round(lost->seconds / t->interval) : counted,
-            [SCORE_OUTAGES] = harms_time_down(harms),
+            [SCORE_OUTAGES] = problems_time_down(problems),
             [SCORE_CHANGES] = changes,
             [SCORE_UNMOVED] = isnan(r->of[READING_MOVES]) ? 0 : changes - r->of[READING_MOVES],
             [SCORE_MESSAGES] = reading(r, READING_MESSAGES),
             [SCORE_OVERLAP]
-            = fmax(reading(r, READING_TWO_WRITERS), harms->of[HARM_TWO_WRITERS].seconds),
+            = fmax(reading(r, READING_SPLIT_BRAIN), problems->of[PROBLEM_SPLIT_BRAIN].seconds),
             [SCORE_DOUBLE_GRANTS] = reading(r, READING_DOUBLE_GRANTS),
         }};
 }
@@ -246,8 +246,8 @@ static struct readings readings_of(const struct run_record *record)
 struct scores scores_of(const struct run_record *record, const struct traits *traits)
 {
     const struct readings r = readings_of(record);
-    const struct harms harms = harms_of(record, 0);
-    return scores_from(&r, &harms, traits);
+    const struct problems problems = problems_of(record, 0);
+    return scores_from(&r, &problems, traits);
 }
 
 /* ---- Over all runs --------------------------------------------------------------------------- */

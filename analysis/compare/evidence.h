@@ -7,16 +7,16 @@
 #include "analysis/problems/untested.h"
 #include "analysis/runner/run_one.h"
 
-/* The figures of a run. Less is better. Times are in seconds. Those that problems.h defines come from
- * there. */
+/* The figures of a run. Less is better. Times are in seconds. Those that problems.h defines come
+ * from there. */
 enum score {
     SCORE_NO_LEADER,     /* 1 if nobody ever led */
     SCORE_MISSED_FAULTS, /* share of the faults, or of the run, before the first leader */
     SCORE_LONGEST,       /* the longest outage */
-    SCORE_BROKEN,        /* 1 if a promise was broken */
+    SCORE_BROKEN,        /* 1 if an invariant was violated */
     SCORE_STAYS_DOWN,    /* 1 if the cluster stays down */
     SCORE_FAILED,        /* number of expectations that failed */
-    SCORE_TWO_WRITERS,   /* time with two leaders that can write, unless overlaps were brief */
+    SCORE_SPLIT_BRAIN,   /* time with two leaders that can write, unless overlaps were brief */
     SCORE_STALE_WRITES,
     SCORE_LOST_WRITES,
     SCORE_OUTAGES,   /* time without a leader or, with a workload, without writes */
@@ -24,7 +24,7 @@ enum score {
     SCORE_MESSAGES,  /* per second */
     SCORE_PREFERRED, /* the metric of --prefer, negated if more is better */
     SCORE_UNMOVED,   /* SCORE_CHANGES less leader_moves: the same node can win again */
-    SCORE_OVERLAP,   /* SCORE_TWO_WRITERS with the brief overlaps */
+    SCORE_OVERLAP,   /* SCORE_SPLIT_BRAIN with the brief overlaps */
     SCORE_DOUBLE_GRANTS,
     SCORE_MISSED_ENTRY, /* these three are 1 or 0, as in struct untested; only of stored runs */
     SCORE_OPEN,
@@ -46,7 +46,7 @@ struct traits {
     uint32_t nodes;
     uint32_t tolerates; /* so many members may fail, whichever they are; or TOLERATES_UNKNOWN */
     double duration;    /* of a run */
-    double patience;    /* how long a node waits for a silent leader; 0: unknown */
+    double election_timeout; /* how long a node waits for a silent leader; 0: unknown */
     double handover;    /* two leaders that overlap no longer than this are only handing over */
     double interval;    /* between two writes; 0: there are none */
     double change_cost; /* leader_change_cost */
@@ -59,7 +59,7 @@ struct traits {
     bool replicates;    /* the algorithm has a log, so that lost writes can be counted */
     /* The workload has no guard only because the scenario names none: the algorithm has one. */
     bool guard_left_out;
-    bool voids_promises;  /* a fault erases a disk, and the algorithm assumes durable storage */
+    bool voids_invariants; /* a fault erases a disk, and the algorithm assumes durable storage */
     bool silences;        /* a fault cuts links in other words: by total loss, or by a huge delay */
     bool ends_with_steps; /* so each run has its own length */
 };
@@ -87,8 +87,8 @@ struct contender {
         bool is_unknown; /* because their version did not store it */
     } preferred;
     /* judge() does not need these three. */
-    struct harms harms;           /* of all runs */
-    struct problem_sums problems; /* the same */
+    struct problems problems; /* of all runs */
+    struct problem_sums sums; /* the same */
     struct fingerprint fingerprint;
     struct untested untested;
 };
@@ -102,7 +102,7 @@ struct contender {
     X(LONGEST_WRITES, "write_outage.max")                                                          \
     X(VIOLATIONS, "safety_violations")                                                             \
     X(OVERLAPS, "split_brain_events")                                                              \
-    X(TWO_WRITERS, "effective_split_brain_time")                                                   \
+    X(SPLIT_BRAIN, "effective_split_brain_time")                                                   \
     X(STALE_WRITES, "stale_writes")                                                                \
     X(STALE_LOCK_WRITES, "stale_lock_writes")                                                      \
     X(LOST_WRITES, "lost_writes")                                                                  \
@@ -125,7 +125,7 @@ struct readings {
 double reading(const struct readings *readings, enum reading_id id);
 /* Counts a fault that began at this time. READING_STARTUP must have its value. */
 void readings_add_fault(struct readings *readings, sim_ns begin);
-struct scores scores_from(const struct readings *readings, const struct harms *harms,
+struct scores scores_from(const struct readings *readings, const struct problems *problems,
                           const struct traits *traits);
 
 struct traits traits_of(const struct scenario *scenario);

@@ -24,9 +24,9 @@ size_t flaws_more_seeds(size_t runs)
     return runs < 25 ? 100 : 4 * runs;
 }
 
-bool flaws_stay_down(const struct harms *harms)
+bool flaws_stay_down(const struct problems *problems)
 {
-    return harms_have(harms, HARM_STAYS_DOWN) && !harms_are_restless(harms);
+    return problems_have(problems, PROBLEM_STAYS_DOWN) && !problems_are_unstable(problems);
 }
 
 bool flaws_lack_failover(const struct contender *c)
@@ -52,10 +52,10 @@ static const struct {
     enum score score;
     enum judgement_step step;
 } kinds[] = {
-    {HARM_BROKEN_PROMISE, SCORE_BROKEN, STEP_PROMISES},
-    {HARM_STAYS_DOWN, SCORE_STAYS_DOWN, STEP_WORKS},
-    {HARM_TWO_WRITERS, SCORE_TWO_WRITERS, STEP_WRITES},
-    {HARM_LOST_WRITES, SCORE_LOST_WRITES, STEP_WRITES},
+    {PROBLEM_VIOLATION, SCORE_BROKEN, STEP_INVARIANTS},
+    {PROBLEM_STAYS_DOWN, SCORE_STAYS_DOWN, STEP_WORKS},
+    {PROBLEM_SPLIT_BRAIN, SCORE_SPLIT_BRAIN, STEP_WRITES},
+    {PROBLEM_LOST_WRITES, SCORE_LOST_WRITES, STEP_WRITES},
     {FLAW_STALE_WRITES, SCORE_STALE_WRITES, STEP_WRITES},
     {FLAW_DEFECT, SCORE_COUNT, STEP_WORKS},
     {FLAW_EXPECTATION, SCORE_FAILED, STEP_EXPECTATIONS},
@@ -68,11 +68,11 @@ unsigned flaws_of(const struct contender *c, enum defect defect)
     for (size_t i = 0; i < KIND_COUNT; i++)
         if (kinds[i].score != SCORE_COUNT && contender_runs_with(c, kinds[i].score) > 0)
             flaws |= FLAW(kinds[i].flaw);
-    /* Stale writes are a part of these two harms. */
-    if ((flaws & (FLAW(HARM_TWO_WRITERS) | FLAW(HARM_LOST_WRITES))) != 0)
+    /* Stale writes are a part of these two problems. */
+    if ((flaws & (FLAW(PROBLEM_SPLIT_BRAIN) | FLAW(PROBLEM_LOST_WRITES))) != 0)
         flaws &= ~FLAW(FLAW_STALE_WRITES);
-    if (defect == DEFECT_NO_LEADER && c->harms.down == DOWN_NEVER_LED)
-        flaws &= ~FLAW(HARM_STAYS_DOWN);
+    if (defect == DEFECT_NO_LEADER && c->problems.down == DOWN_NEVER_LED)
+        flaws &= ~FLAW(PROBLEM_STAYS_DOWN);
     return flaws;
 }
 
@@ -87,7 +87,7 @@ unsigned flaws_at(enum judgement_step step)
 static void say_defect(FILE *out, const struct contenders *all, const struct contender *c,
                        enum defect defect)
 {
-    const struct harm *outage = &c->harms.of[HARM_OUTAGE];
+    const struct problem *outage = &c->problems.of[PROBLEM_OUTAGE];
     switch (defect) {
     case DEFECT_NO_LEADER:
         SAY("elected no leader %s", how_often(c, SCORE_NO_LEADER).text);
@@ -99,9 +99,9 @@ static void say_defect(FILE *out, const struct contenders *all, const struct con
         SAY("elects its first leader so late that it misses %.0f %% of the scenario",
             100 * contender_mean(c, SCORE_MISSED_FAULTS));
         return;
-    case DEFECT_TOO_PATIENT:
+    case DEFECT_TIMEOUT_TOO_LONG:
         SAY("takes %s to detect a failed leader, which is longer than a run",
-            phrase_seconds(c->traits.patience).text);
+            phrase_seconds(c->traits.election_timeout).text);
         return;
     case DEFECT_NO_FAILOVER:
         if (outage->remaining > outage->longest)
@@ -121,14 +121,14 @@ static void say_defect(FILE *out, const struct contenders *all, const struct con
 static void say_down(FILE *out, const struct contenders *all, const struct contender *c)
 {
     const struct phrase runs = how_often(c, SCORE_STAYS_DOWN);
-    if (c->harms.restless_runs == 0) {
+    if (c->problems.unstable_runs == 0) {
         SAY("stays down %s (it did not recover in the remaining %s)", runs.text,
-            phrase_seconds(c->harms.of[HARM_STAYS_DOWN].remaining).text);
+            phrase_seconds(c->problems.of[PROBLEM_STAYS_DOWN].remaining).text);
         return;
     }
-    fputs(harms_are_restless(&c->harms) ? "" : "stays down or ", out);
-    SAY(harms_have_many_changes(&c->harms) ? "keeps changing its leader %s"
-                                           : "has one outage after another %s",
+    fputs(problems_are_unstable(&c->problems) ? "" : "stays down or ", out);
+    SAY(problems_have_many_changes(&c->problems) ? "keeps changing its leader %s"
+                                                 : "has one outage after another %s",
         runs.text);
 }
 
@@ -136,16 +136,16 @@ static void say_flaw(FILE *out, const struct contenders *all, const struct conte
                      unsigned flaw)
 {
     const struct failed_expectation *failed = &all->failed[c - all->all];
-    if (flaw == HARM_BROKEN_PROMISE)
+    if (flaw == PROBLEM_VIOLATION)
         SAY("violated an invariant %s", how_often(c, SCORE_BROKEN).text);
-    else if (flaw == HARM_STAYS_DOWN)
+    else if (flaw == PROBLEM_STAYS_DOWN)
         say_down(out, all, c);
-    else if (flaw == HARM_TWO_WRITERS)
-        SAY("had split brain %s (%s per run)", how_often(c, SCORE_TWO_WRITERS).text,
+    else if (flaw == PROBLEM_SPLIT_BRAIN)
+        SAY("had split brain %s (%s per run)", how_often(c, SCORE_SPLIT_BRAIN).text,
             phrase_seconds(contender_mean(c, SCORE_OVERLAP)).text);
-    else if (flaw == HARM_LOST_WRITES)
+    else if (flaw == PROBLEM_LOST_WRITES)
         SAY("lost up to %s of acknowledged writes %s",
-            phrase_seconds(c->harms.of[HARM_LOST_WRITES].longest).text,
+            phrase_seconds(c->problems.of[PROBLEM_LOST_WRITES].longest).text,
             how_often(c, SCORE_LOST_WRITES).text);
     else if (flaw == FLAW_STALE_WRITES)
         SAY("accepted writes from a stale leader %s (%s per run)",
@@ -182,8 +182,8 @@ void flaws_write_losses(FILE *out, const struct contenders *all, const struct co
     const struct phrase elections = flaws_number(won);
     const struct phrase changes = flaws_number(fmax(won - contender_mean(c, SCORE_UNMOVED), 0));
     const bool has_total
-        = !c->traits.writes && c->problems.runs == c->run_count && c->untested.never_led == 0;
-    SAY("has %s", phrase_seconds(has_total ? c->problems.downtime / (double) c->run_count
+        = !c->traits.writes && c->sums.runs == c->run_count && c->untested.never_led == 0;
+    SAY("has %s", phrase_seconds(has_total ? c->sums.downtime / (double) c->run_count
                                            : contender_mean(c, SCORE_OUTAGES))
                       .text);
     if (!briefly)

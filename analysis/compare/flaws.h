@@ -5,7 +5,7 @@
 #include "analysis/compare/contenders.h"
 #include "analysis/compare/judgement.h"
 
-#define VOID_PROMISES                                                                              \
+#define VOID_INVARIANTS                                                                            \
     "The algorithm assumes durable storage, so no violation counts after a disk is wiped."
 #define NO_GUARD "A stale leader can commit, because workload.guard is none; write `guard: auto`."
 
@@ -20,12 +20,12 @@ size_t flaws_more_seeds(size_t runs);
 const char *flaws_try_more(struct arena *arena, size_t runs);
 
 /* Whether a run stayed down, and not only in a storm that did not end. */
-bool flaws_stay_down(const struct harms *harms);
+bool flaws_stay_down(const struct problems *problems);
 /* Whether a fault missed and nothing else happened, so that a figure of 0 would mislead. */
 bool flaws_lack_failover(const struct contender *c);
 
-/* What a variant can fail, each with a bit in a set. The harms have their own numbers. */
-enum { FLAW_DEFECT = HARM_COUNT, FLAW_EXPECTATION, FLAW_STALE_WRITES };
+/* What a variant can fail, each with a bit in a set. The problems have their own numbers. */
+enum { FLAW_DEFECT = PROBLEM_COUNT, FLAW_EXPECTATION, FLAW_STALE_WRITES };
 #define FLAW(number) (1u << (number))
 
 /* The flaws of a variant with this defect. Outages and leader changes are none. */

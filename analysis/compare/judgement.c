@@ -14,8 +14,8 @@ static const struct criterion {
     enum judgement_step step;
     enum score score;
 } criteria[] = {
-    {STEP_PREFERRED, SCORE_PREFERRED}, {STEP_PROMISES, SCORE_BROKEN},
-    {STEP_EXPECTATIONS, SCORE_FAILED}, {STEP_WRITES, SCORE_TWO_WRITERS},
+    {STEP_PREFERRED, SCORE_PREFERRED}, {STEP_INVARIANTS, SCORE_BROKEN},
+    {STEP_EXPECTATIONS, SCORE_FAILED}, {STEP_WRITES, SCORE_SPLIT_BRAIN},
     {STEP_WRITES, SCORE_STALE_WRITES}, {STEP_WRITES, SCORE_LOST_WRITES},
     {STEP_LOST_TIME, SCORE_OUTAGES},   {STEP_LOST_TIME, SCORE_TIME_DOWN},
     {STEP_MESSAGES, SCORE_MESSAGES},
@@ -56,12 +56,12 @@ bool are_shown_alike(const struct observations *a, const struct observations *b,
 bool is_only_faster(const struct contender *a, const struct contender *b)
 {
     return a->traits.design != 0 && a->traits.design == b->traits.design
-           && a->traits.patience < b->traits.patience;
+           && a->traits.election_timeout < b->traits.election_timeout;
 }
 
-static bool harms_writes(enum score f)
+static bool problems_writes(enum score f)
 {
-    return f == SCORE_TWO_WRITERS || f == SCORE_STALE_WRITES || f == SCORE_LOST_WRITES;
+    return f == SCORE_SPLIT_BRAIN || f == SCORE_STALE_WRITES || f == SCORE_LOST_WRITES;
 }
 
 struct column {
@@ -78,7 +78,8 @@ static struct observation column_at(const void *context, size_t i)
     struct observation o = {c->runs[i].seed, c->runs[i].of[score]};
     if (column->score == SCORE_OUTAGES && premise != WITHOUT_PRICE)
         o.value += c->traits.change_cost * c->runs[i].of[SCORE_CHANGES];
-    if (harms_writes(column->score) && premise == WITH_NATURAL_GUARDS && c->traits.guard_left_out)
+    if (problems_writes(column->score) && premise == WITH_NATURAL_GUARDS
+        && c->traits.guard_left_out)
         o.value = 0;
     return o;
 }
@@ -108,9 +109,9 @@ static bool is_clearly_less(const struct contest *c, const struct entry *a, cons
 static double ordinary_failovers(const struct entry *e)
 {
     const struct traits *t = &e->contender->traits;
-    if (t->patience == 0)
+    if (t->election_timeout == 0)
         return e->mean[SCORE_OUTAGES] / 2;
-    return fmax(e->mean[SCORE_CHANGES], 1) * (t->patience + t->change_cost);
+    return fmax(e->mean[SCORE_CHANGES], 1) * (t->election_timeout + t->change_cost);
 }
 
 /* Whether `a` would beat `b` if the means were exact. */
@@ -128,7 +129,7 @@ static bool seems_better(const struct contest *c, const struct entry *a, const s
     if (f == SCORE_LOST_WRITES && !a->contender->traits.replicates)
         return false; /* nobody has counted them */
     /* A later failover shortens the overlap of two leaders, but does not remove its cause. */
-    if (harms_writes(f) && only_slower && (x > 0 || c->request->patience_is_no_cure))
+    if (problems_writes(f) && only_slower && (x > 0 || c->request->longer_timeout_is_no_fix))
         return false;
     /* Runs in which no leader was lost do not show what a longer timeout costs. */
     if (f == SCORE_MESSAGES && (sizes_differ || (only_slower && a->mean[SCORE_LONGEST] == 0)))
@@ -137,7 +138,7 @@ static bool seems_better(const struct contest *c, const struct entry *a, const s
         && (sizes_differ || y - x <= SLIGHT * b->mean[SCORE_OUTAGES]
             || is_noticeably_less(b->mean[SCORE_CHANGES], a->mean[SCORE_CHANGES])))
         return false;
-    if (sizes_differ && harms_writes(f))
+    if (sizes_differ && problems_writes(f))
         return 2 * x < y;
     if (sizes_differ && f == SCORE_OUTAGES && y - x <= ordinary_failovers(b))
         return false;
@@ -163,8 +164,8 @@ static bool beats(const struct contest *c, const struct entry *a, const struct e
 {
     if (!seems_better(c, a, b, k->score) || is_suspect(c, a, b, k))
         return false;
-    /* One run proves that a promise can break. */
-    if (k->step == STEP_PROMISES && a->mean[k->score] == 0)
+    /* One run proves that an invariant can be violated. */
+    if (k->step == STEP_INVARIANTS && a->mean[k->score] == 0)
         return true;
     /* A quantile over all elections can differ although the runs' own values do not show it. */
     if (k->step == STEP_PREFERRED && a->contender->preferred.high < b->contender->preferred.low)
@@ -203,8 +204,8 @@ static enum defect own_defect(const struct entry *e)
         return DEFECT_NO_LEADER;
     if (t->tolerates == 0)
         return DEFECT_NO_SPARE;
-    if (t->patience > t->duration && e->mean[SCORE_CHANGES] == 0)
-        return DEFECT_TOO_PATIENT;
+    if (t->election_timeout > t->duration && e->mean[SCORE_CHANGES] == 0)
+        return DEFECT_TIMEOUT_TOO_LONG;
     return DEFECT_NONE;
 }
 
@@ -236,27 +237,27 @@ static void strike_late(struct contest *c)
 static bool outlasts_failover(double outage, const struct entry *e)
 {
     const struct traits *t = &e->contender->traits;
-    return t->patience > 0
-           && outage - t->store_away > fmax(LONG_OUTAGE, FAILOVER_TIMEOUTS * t->patience);
+    return t->election_timeout > 0
+           && outage - t->store_away > fmax(LONG_OUTAGE, FAILOVER_TIMEOUTS * t->election_timeout);
 }
 
 /* A cluster without a majority is right to stay down. It does not lose against one that goes on
- * with two writers: a later step states this trade. */
-static bool does_more_harm(const struct entry *a, const struct entry *b)
+ * with split brain: a later step states this trade. */
+static bool has_worse_problems(const struct entry *a, const struct entry *b)
 {
     for (enum score f = 0; f < SCORE_COUNT; f++)
-        if ((harms_writes(f) || f == SCORE_BROKEN) && is_noticeably_less(b->mean[f], a->mean[f]))
+        if ((problems_writes(f) || f == SCORE_BROKEN) && is_noticeably_less(b->mean[f], a->mean[f]))
             return true;
     return false;
 }
 
 /* Whether the leader of `e` came back after a long time, but far within its timeout. That is fine
- * if the expectations ask for so much patience. */
+ * if the expectations ask for so long a timeout. */
 static bool oversleeps(const struct entry *e, const struct entry *awake)
 {
     const double longest = e->mean[SCORE_LONGEST];
     return is_only_faster(awake->contender, e->contender) && longest > LONG_OUTAGE
-           && FAILOVER_TIMEOUTS * longest < e->contender->traits.patience
+           && FAILOVER_TIMEOUTS * longest < e->contender->traits.election_timeout
            && awake->mean[SCORE_FAILED] <= e->mean[SCORE_FAILED];
 }
 
@@ -268,7 +269,7 @@ static void strike_those_that_stay_down(struct contest *c)
         if (e->standing.defect != DEFECT_NONE || e->mean[f] == 0)
             continue;
         e->standing.defect = DEFECT_STAYS_DOWN;
-        if (!does_more_harm(up, e)
+        if (!has_worse_problems(up, e)
             && (e->mean[f] - up->mean[f] > 0.5 || is_clearly_less(c, up, e, f)))
             e->standing.out_at = STEP_WORKS;
     }
@@ -284,7 +285,7 @@ static void strike_those_without_failover(struct contest *c)
         const double longest = e->mean[SCORE_LONGEST];
         const bool stuck = outlasts_failover(longest, e);
         const bool needlessly
-            = stuck && !does_more_harm(up, e) && 2 * up->mean[SCORE_LONGEST] < longest;
+            = stuck && !has_worse_problems(up, e) && 2 * up->mean[SCORE_LONGEST] < longest;
         if ((needlessly || oversleeps(e, up)) && up->mean[SCORE_STAYS_DOWN] == 0
             && is_clearly_less(c, up, e, SCORE_OUTAGES))
             e->standing.out_at = STEP_WORKS;
@@ -398,7 +399,7 @@ static void find_doubt(const struct contest *c, struct judgement *j)
     for (const struct criterion *k = criteria; k < CRITERIA_END; k++)
         for (const struct entry *e = best + 1; e < c->end && is_left(e); e++)
             if (seems_better(c, best, e, k->score) || seems_better(c, e, best, k->score)) {
-                j->ruling = RULING_UNDECIDED;
+                j->decision = DECISION_UNDECIDED;
                 j->rival = place_of(c, e);
                 j->step = k->step;
                 j->favourite = seems_better(c, e, best, k->score) ? j->rival : j->best;
@@ -406,7 +407,7 @@ static void find_doubt(const struct contest *c, struct judgement *j)
             }
     for (const struct entry *e = best + 1; e < c->end && is_left(e); e++)
         if (!are_measured(c, best, e)) {
-            j->ruling = RULING_UNDECIDED;
+            j->decision = DECISION_UNDECIDED;
             j->rival = place_of(c, e);
             j->step = STEP_LOST_TIME;
             return;
@@ -430,18 +431,18 @@ static struct judgement decide(struct contest *c, enum premise premise)
     const struct entry *best = c->entries, *trade = find_trade(c);
     const struct entry *rival = trade != NULL ? trade : count > 1 ? best + 1 : NULL;
     sim_assert(is_left(best));
-    struct judgement j = {.ruling = RULING_WINNER,
+    struct judgement j = {.decision = DECISION_WINNER,
                           .best = place_of(c, best),
                           .favourite = place_of(c, best),
                           .rival = rival == NULL ? CONTENDER_NONE : place_of(c, rival),
                           .step = rival == NULL ? STEP_COUNT : rival->standing.out_at};
     if (best->standing.defect > DEFECT_STAYS_DOWN
         || (best->mean[SCORE_BROKEN] > 0 && !c->request->prefers)) {
-        j.ruling = RULING_UNFIT;
+        j.decision = DECISION_UNFIT;
     } else if (trade != NULL) {
-        j.ruling = RULING_TRADE;
+        j.decision = DECISION_TRADE;
     } else if (rival != NULL && is_left(rival)) {
-        j.ruling = RULING_TIE;
+        j.decision = DECISION_TIE;
         find_doubt(c, &j);
     }
     return j;
@@ -449,7 +450,7 @@ static struct judgement decide(struct contest *c, enum premise premise)
 
 static size_t winner_of(const struct judgement *j)
 {
-    return j->ruling == RULING_WINNER ? j->best : CONTENDER_NONE;
+    return j->decision == DECISION_WINNER ? j->best : CONTENDER_NONE;
 }
 
 static void question_guard(struct contest *c, struct judgement *j)
@@ -457,14 +458,14 @@ static void question_guard(struct contest *c, struct judgement *j)
     const struct entry *open = c->entries;
     while (open < c->end && !open->contender->traits.guard_left_out)
         open++;
-    if (open == c->end || j->ruling == RULING_UNFIT)
+    if (open == c->end || j->decision == DECISION_UNFIT)
         return;
     const size_t place = place_of(c, open);
     const struct judgement guarded = decide(c, WITH_NATURAL_GUARDS);
     if (winner_of(&guarded) == winner_of(j)
-        && (guarded.ruling == RULING_TRADE) == (j->ruling == RULING_TRADE))
+        && (guarded.decision == DECISION_TRADE) == (j->decision == DECISION_TRADE))
         return;
-    j->ruling = RULING_ASK_GUARD;
+    j->decision = DECISION_ASK_GUARD;
     j->rival = c->request->contenders[guarded.best].traits.guard_left_out ? guarded.best : place;
     j->step = STEP_WRITES;
 }
@@ -512,14 +513,14 @@ static bool find_price_trade(const struct contest *c, struct price_trade *trade)
     return false;
 }
 
-/* Whether the ruling rests on the lost time, and the user has not said how to weigh its parts. */
+/* Whether the decision rests on the lost time, and the user has not said how to weigh its parts. */
 static bool rests_on_assumed_price(const struct judgement_request *r, const struct judgement *j)
 {
     if (r->prefers || r->has_own_price)
         return false;
-    if (j->ruling == RULING_UNDECIDED)
+    if (j->decision == DECISION_UNDECIDED)
         return j->step >= STEP_LOST_TIME;
-    return j->ruling == RULING_WINNER || j->ruling == RULING_TIE;
+    return j->decision == DECISION_WINNER || j->decision == DECISION_TIE;
 }
 
 bool judge(const struct judgement_request *request, struct judgement *j)
@@ -543,8 +544,8 @@ bool judge(const struct judgement_request *request, struct judgement *j)
     const bool has_trade = find_price_trade(&c, &j->price_trade);
     question_guard(&c, j);
     if (has_trade && rests_on_assumed_price(request, j))
-        j->ruling = RULING_PRICE;
-    if (j->ruling == RULING_WINNER) {
+        j->decision = DECISION_PRICE;
+    if (j->decision == DECISION_WINNER) {
         const struct judgement unpriced = decide(&c, WITHOUT_PRICE);
         j->price_decides = winner_of(&unpriced) != j->best;
     }

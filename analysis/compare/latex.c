@@ -10,7 +10,7 @@ struct printing {
     FILE *out;
     struct arena *arena;
     const struct verdict *verdict;
-    bool two_writers, open; /* these signs have been printed */
+    bool split_brain, open; /* these signs have been printed */
 };
 
 /* ---- Text ------------------------------------------------------------------------------------ */
@@ -100,10 +100,10 @@ static void put_figure(struct printing *p, const struct table *t, size_t index)
 {
     const struct table_row *row = &t->rows[index];
     const struct caption_unit unit = unit_of(t);
-    const struct harms *harms = &p->verdict->harms[index];
-    const bool two = harms_have(harms, HARM_TWO_WRITERS) && metric_is_flattered(t->metric);
+    const struct problems *problems = &p->verdict->problems[index];
+    const bool two = problems_have(problems, PROBLEM_SPLIT_BRAIN) && metric_is_flattered(t->metric);
     const bool open = (t->of_elections && row->censored > 0)
-                      || (flaws_stay_down(harms) && metric_is_flattered(t->metric));
+                      || (flaws_stay_down(problems) && metric_is_flattered(t->metric));
     fputs(" & $", p->out);
     if (row->count == 0)
         fputs("\\mbox{--}", p->out);
@@ -121,7 +121,7 @@ static void put_figure(struct printing *p, const struct table *t, size_t index)
     if (two || open)
         fprintf(p->out, "\\rlap{$^{%s%s}$}", two ? "*" : "", open ? "\\dagger" : "");
     fputc('$', p->out);
-    p->two_writers |= two;
+    p->split_brain |= two;
     p->open |= open;
 }
 
@@ -247,7 +247,7 @@ void latex_print(FILE *out, struct arena *arena, const struct verdict *verdict,
         if (caption_remark(tables[k].metric) != NULL)
             put_note(out, columns, "",
                      wording_text(words, &tables->wording, caption_remark(tables[k].metric)));
-    if (p.two_writers)
+    if (p.split_brain)
         put_note(out, columns, "$^*$",
                  wording_text(words, &tables->wording, "Split brain occurred."));
     if (p.open)

@@ -28,13 +28,13 @@ static uint32_t judge_slice(struct arena *arena, const struct contenders *grid,
     uint32_t best = GROUP_NONE;
     if (!judge(&request, &j)) {
         arena->failed = true;
-    } else if (j.ruling == RULING_WINNER && j.step != STEP_MESSAGES
+    } else if (j.decision == DECISION_WINNER && j.step != STEP_MESSAGES
                && j.standings[j.best].defect == DEFECT_NONE) {
         best = (uint32_t) j.best;
         wins->is_fragile |= is_only_faster(&s->contenders[best], &s->contenders[j.rival]);
         wins->price_decides |= j.price_decides;
     }
-    wins->trade_offs += j.ruling == RULING_PRICE || j.ruling == RULING_TRADE;
+    wins->trade_offs += j.decision == DECISION_PRICE || j.decision == DECISION_TRADE;
     judgement_free(&j);
     return best;
 }

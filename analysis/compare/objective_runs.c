@@ -67,9 +67,9 @@ static void count_run(struct objective_runs *runs, const struct untested *one, d
     runs->never_led += one->never_led > one->ended_early;
 }
 
-static void note_harms(struct objective_runs *runs, int64_t run, const struct harms *harms)
+static void note_problems(struct objective_runs *runs, int64_t run, const struct problems *problems)
 {
-    if (harms_have(harms, HARM_STAYS_DOWN) && !harms_are_restless(harms))
+    if (problems_have(problems, PROBLEM_STAYS_DOWN) && !problems_are_unstable(problems))
         runs->out_of_memory |= !ARRAY_APPEND(NULL, runs->down, runs->down_count, run);
 }
 
@@ -110,10 +110,10 @@ void objective_runs_add(struct objective_runs *runs, const struct run_record *re
         return;
     const struct run_result *r = &record->result;
     const struct untested untested = untested_of(record);
-    const struct harms harms = harms_of(record, 0);
+    const struct problems problems = problems_of(record, 0);
     note_scenario(runs, record->scenario);
     count_run(runs, &untested, (double) r->ended_at / 1e9);
-    note_harms(runs, (int64_t) runs->count, &harms);
+    note_problems(runs, (int64_t) runs->count, &problems);
     for (uint32_t metric = 0; metric < metric_count(); metric++) {
         const struct metric_value *value = &r->metrics[metric];
         struct sampling s = {runs,
@@ -196,9 +196,9 @@ static bool read_runs(const struct stored_groups *s)
 {
     struct stored_untested ends;
     struct listed_run run;
-    struct run_rows harm_rows = {0};
+    struct run_rows problem_rows = {0};
     bool good = stored_untested_open(&ends, s->database, s->failure)
-                && run_rows_open(&harm_rows, s->database, RUN_ROWS_HARMS, NULL, s->failure);
+                && run_rows_open(&problem_rows, s->database, RUN_ROWS_PROBLEMS, NULL, s->failure);
     struct selection all = select_runs(s->database, &run, s->failure);
     while (good && selection_next(&all)) {
         const uint32_t group = groups_of(s->groups, run.id);
@@ -211,11 +211,11 @@ static bool read_runs(const struct stored_groups *s)
             good = read_scenario(s, run.id, runs);
         const struct untested untested = stored_untested_next(&ends, run.id);
         count_run(runs, &untested, run.duration);
-        struct harms harms;
-        if (stored_harms_next(&harm_rows, run.id, (uint64_t) run.seed, &harms))
-            note_harms(runs, run.id, &harms);
+        struct problems problems;
+        if (stored_problems_next(&problem_rows, run.id, (uint64_t) run.seed, &problems))
+            note_problems(runs, run.id, &problems);
     }
-    good = run_rows_close(&harm_rows, s->failure) && good;
+    good = run_rows_close(&problem_rows, s->failure) && good;
     good = selection_close(&all) && good;
     return stored_untested_close(&ends, s->failure) && good;
 }

@@ -24,7 +24,7 @@ struct objective_runs {
     bool out_of_memory;
 };
 
-/* The record needs its outlook: see run_find_outlook(). */
+/* The record needs its prognosis: see run_find_prognosis(). */
 void objective_runs_add(struct objective_runs *runs, const struct run_record *record);
 void objective_runs_free(struct objective_runs *runs);
 

@@ -113,12 +113,13 @@ unsigned overview_remarks(const struct overview *o, uint32_t group,
                           const struct metric_info *metric, bool at_least)
 {
     unsigned remarks = at_least ? REMARK(OPEN) : 0;
-    if (metric_is_flattered(metric) && harms_have(&o->verdict->harms[group], HARM_TWO_WRITERS))
+    if (metric_is_flattered(metric)
+        && problems_have(&o->verdict->problems[group], PROBLEM_SPLIT_BRAIN))
         remarks |= REMARK(SPLIT_BRAIN);
     if (strstr(metric->name, ".mean") != NULL && complete_runs(o, group) < ESTIMATE_FEW_RUNS)
         remarks |= REMARK(FEW_RUNS);
     if (strcmp(metric->name, "availability") == 0
-        && problem_start_matters(&o->verdict->problems[group]))
+        && problem_start_matters(&o->verdict->sums[group]))
         remarks |= REMARK(START);
     return remarks;
 }
@@ -185,10 +186,10 @@ static bool add_metric(struct database *d, struct overview *o, struct metric_col
 static bool writes_suffer_more(const struct overview *o)
 {
     for (uint32_t i = 0; i < o->row_count; i++) {
-        const struct harms *h = &o->verdict->harms[i];
-        const struct problem_sums *p = &o->verdict->problems[i];
+        const struct problems *h = &o->verdict->problems[i];
+        const struct problem_sums *p = &o->verdict->sums[i];
         const bool is_known = h->of_writes && p->runs == h->runs;
-        if (is_known && harms_time_down(h) > 2 * p->downtime + WRITES_GAP * (double) h->runs)
+        if (is_known && problems_time_down(h) > 2 * p->downtime + WRITES_GAP * (double) h->runs)
             return true;
     }
     return false;
@@ -223,7 +224,7 @@ static struct overview_cell in_runs(const struct overview *o, uint32_t group, ui
 
 static struct overview_cell storms(const struct overview *o, uint32_t group)
 {
-    const struct problem_sums *p = &o->verdict->problems[group];
+    const struct problem_sums *p = &o->verdict->sums[group];
     if (p->runs < o->groups->groups[group].runs)
         return (struct overview_cell){"n/a", .order = (double) NAN, .remarks = REMARK(NOT_STORED)};
     struct overview_cell cell = in_runs(o, group, p->storms.runs);
@@ -236,23 +237,23 @@ static struct overview_cell storms(const struct overview *o, uint32_t group)
 /* A late write of a stale leader is split brain, too, but can have no duration. */
 static struct overview_cell split_brain(const struct overview *o, uint32_t group)
 {
-    const struct harms *harms = &o->verdict->harms[group];
-    const struct harm *h = &harms->of[HARM_TWO_WRITERS];
+    const struct problems *problems = &o->verdict->problems[group];
+    const struct problem *h = &problems->of[PROBLEM_SPLIT_BRAIN];
     struct overview_cell cell = in_runs(o, group, h->runs);
     if (h->seconds > 0)
         cell.detail = builder_format(o->arena, "%s per run",
-                                     phrase_seconds(h->seconds / (double) harms->runs).text);
+                                     phrase_seconds(h->seconds / (double) problems->runs).text);
     return cell;
 }
 
 static struct overview_cell violations(const struct overview *o, uint32_t group)
 {
-    return in_runs(o, group, o->verdict->harms[group].of[HARM_BROKEN_PROMISE].runs);
+    return in_runs(o, group, o->verdict->problems[group].of[PROBLEM_VIOLATION].runs);
 }
 
 static struct overview_cell lost_writes(const struct overview *o, uint32_t group)
 {
-    const uint64_t losing = o->verdict->harms[group].of[HARM_LOST_WRITES].runs;
+    const uint64_t losing = o->verdict->problems[group].of[PROBLEM_LOST_WRITES].runs;
     if (losing == 0 && !o->verdict->facts[group].counts_lost_writes)
         return (struct overview_cell){"n/a", .order = (double) NAN, .remarks = REMARK(NO_LOG)};
     return in_runs(o, group, losing);
@@ -260,8 +261,8 @@ static struct overview_cell lost_writes(const struct overview *o, uint32_t group
 
 static struct overview_cell stays_down(const struct overview *o, uint32_t group)
 {
-    const struct harms *h = &o->verdict->harms[group];
-    return in_runs(o, group, flaws_stay_down(h) ? h->of[HARM_STAYS_DOWN].runs : 0);
+    const struct problems *h = &o->verdict->problems[group];
+    return in_runs(o, group, flaws_stay_down(h) ? h->of[PROBLEM_STAYS_DOWN].runs : 0);
 }
 
 static struct overview_cell missed(const struct overview *o, uint32_t group)
@@ -281,7 +282,7 @@ static void add_problems(struct overview *o, bool has_usual)
         const char *heading;
         struct overview_cell (*cell)(const struct overview *o, uint32_t group);
         bool is_usual; /* shown even if no variant has the problem */
-    } problems[] = {
+    } kinds[] = {
         {LABEL_STORMS, storms, true},
         {LABEL_SPLIT_BRAIN, split_brain, true},
         {"invariant violated", violations, false},
@@ -290,18 +291,18 @@ static void add_problems(struct overview *o, bool has_usual)
         {"missed faults", missed, false},
         {"ended early", ended_early, false},
     };
-    for (size_t k = 0; k < sizeof problems / sizeof *problems; k++) {
+    for (size_t k = 0; k < sizeof kinds / sizeof *kinds; k++) {
         bool occurs = false;
         for (uint32_t i = 0; !occurs && i < o->row_count; i++)
-            occurs = problems[k].cell(o, i).is_problem;
-        if (!occurs && !(has_usual && problems[k].is_usual))
+            occurs = kinds[k].cell(o, i).is_problem;
+        if (!occurs && !(has_usual && kinds[k].is_usual))
             continue;
         /* Missed faults also have a line below the table. */
-        const enum column_need need = problems[k].cell == missed ? NEED_CONTEXT : NEED_ALWAYS;
+        const enum column_need need = kinds[k].cell == missed ? NEED_CONTEXT : NEED_ALWAYS;
         struct overview_cell *cells
-            = overview_add(o, problems[k].heading, occurs ? need : NEED_ALL_CLEAR);
+            = overview_add(o, kinds[k].heading, occurs ? need : NEED_ALL_CLEAR);
         for (uint32_t i = 0; cells != NULL && i < o->row_count; i++)
-            cells[i] = problems[k].cell(o, i);
+            cells[i] = kinds[k].cell(o, i);
     }
 }
 

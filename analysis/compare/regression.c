@@ -254,8 +254,8 @@ static bool judge_metric(const struct pairing *p, struct failure *failure)
     return true;
 }
 
-/* One run proves that a promise can break. */
-static bool judge_promises(const struct pairing *p, struct failure *failure)
+/* One run proves that an invariant can be violated. */
+static bool judge_invariants(const struct pairing *p, struct failure *failure)
 {
     (void) failure;
     if (p->rows[SIDE_NEW]->above_zero > 0 && p->rows[SIDE_OLD]->above_zero == 0) {
@@ -286,12 +286,12 @@ static bool was_corrected(const struct regression *r, const struct regression_va
            || (next[SIDE_OLD] != NULL && next[SIDE_NEW] == NULL);
 }
 
-/* Whether the time with two writers grew enough to explain a gain in the time down. */
+/* Whether the time with split brain grew enough to explain a gain in the time down. */
 static bool has_more_writers(const struct regression *r, const struct regression_variant *v)
 {
     const struct contender *old = regression_contender(r, v, SIDE_OLD),
                            *new = regression_contender(r, v, SIDE_NEW);
-    return contender_mean(new, SCORE_TWO_WRITERS) - contender_mean(old, SCORE_TWO_WRITERS)
+    return contender_mean(new, SCORE_SPLIT_BRAIN) - contender_mean(old, SCORE_SPLIT_BRAIN)
            > REGRESSION_TOLERANCE * contender_mean(old, SCORE_OUTAGES);
 }
 
@@ -325,7 +325,7 @@ static const char *doubt_of_loss(const struct regression *r, const struct regres
     return has_recovered ? "the old value is only a lower bound" : NULL;
 }
 
-/* Whether a rise that may be chance is too small to leave the answer open. Needless elections are
+/* Whether a rise that may be chance is too small to leave the answer open. Spurious elections are
  * often so rare that chance doubles them, so they are measured against all elections. */
 static bool is_slight(const struct regression *r, const struct regression_variant *v,
                       const struct regression_figure *f)
@@ -339,7 +339,7 @@ static bool is_slight(const struct regression *r, const struct regression_varian
            <= r->request.tolerance * contender_mean(old, SCORE_CHANGES);
 }
 
-/* Stale writes are a part of the harm of two writers. */
+/* Stale writes are a part of the problem of split brain. */
 static bool is_known(const struct regression *r, const struct regression_variant *v,
                      const struct regression_figure *f)
 {
@@ -350,8 +350,8 @@ static bool is_known(const struct regression *r, const struct regression_variant
            || (of_stale_writes && contender_runs_with(old, SCORE_OVERLAP) > 0);
 }
 
-/* Chance often doubles a harm that only some runs have, and it takes thousands of runs to hold it
- * within the tolerance. So the rise of a known harm leaves the answer open only if it is
+/* Chance often doubles a problem that only some runs have, and it takes thousands of runs to hold
+ * it within the tolerance. So the rise of a known problem leaves the answer open only if it is
  * suspicious. */
 static bool is_usual_noise(const struct regression_variant *v, const struct regression_figure *f)
 {
@@ -419,7 +419,7 @@ static bool judge_all(struct regression *r, struct failure *failure)
         good = note_runs(r, &r->variants[i], failure);
     good = good && regression_judge_shares(r, failure)
            && each_variant(r, "client_availability", note_clients, failure)
-           && each_variant(r, "safety_violations", judge_promises, failure);
+           && each_variant(r, "safety_violations", judge_invariants, failure);
     for (unsigned i = 0; good && i < count; i++)
         good = each_variant(r, named ? r->request.metrics[i] : usual[i], judge_metric, failure);
     return good && arena_check(&r->arena, failure);

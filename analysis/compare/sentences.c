@@ -80,8 +80,8 @@ static bool fails(const struct telling *t, const struct contender *c, enum judge
 /* The first step that the variant fails, whatever the others do; or STEP_COUNT. */
 static enum judgement_step first_failed(const struct telling *t, const struct contender *c)
 {
-    if (fails(t, c, STEP_PROMISES) && standing_of(t, c)->defect <= DEFECT_STAYS_DOWN)
-        return STEP_PROMISES;
+    if (fails(t, c, STEP_INVARIANTS) && standing_of(t, c)->defect <= DEFECT_STAYS_DOWN)
+        return STEP_INVARIANTS;
     enum judgement_step step = STEP_WORKS;
     while (step < STEP_COUNT && !fails(t, c, step))
         step++;
@@ -156,7 +156,7 @@ static void say_that_all_fail(struct telling *t)
 {
     static const char *const heads[STEP_COUNT] = {
         [STEP_WORKS] = "No variant works throughout this scenario",
-        [STEP_PROMISES] = "No variant maintains the invariants",
+        [STEP_INVARIANTS] = "No variant maintains the invariants",
         [STEP_EXPECTATIONS] = "No variant passes the expectations",
     };
     const enum judgement_step step = first_failed(t, t->best);
@@ -247,13 +247,13 @@ static bool are_close(const struct telling *t)
            || !is_noticeably_less(fmin(a, b), fmax(a, b));
 }
 
-static void say_ruling(struct telling *t, const struct contender *baseline)
+static void say_decision(struct telling *t, const struct contender *baseline)
 {
-    switch (t->judgement->ruling) {
-    case RULING_WINNER:
+    switch (t->judgement->decision) {
+    case DECISION_WINNER:
         say_winner(t, baseline);
         return;
-    case RULING_TIE:
+    case DECISION_TIE:
         SAY(t, are_close(t) ? "The runs show no relevant difference between "
                             : "Less than one failover per run separates ");
         say_names_left(t);
@@ -261,27 +261,27 @@ static void say_ruling(struct telling *t, const struct contender *baseline)
         if (t->best->traits.nodes != t->other->traits.nodes)
             SAY(t, "take the smallest cluster that tolerates as many failures as you need");
         return;
-    case RULING_UNDECIDED:
+    case DECISION_UNDECIDED:
         SAY(t, "The runs cannot tell which of ");
         say_names_left(t);
         SAY(t, " is best");
         end_headline(t);
         t->answer->caveats[CAVEAT_SIGNIFICANCE] = flaws_try_more(t->arena, t->best->run_count);
         return;
-    case RULING_TRADE:
+    case DECISION_TRADE:
         SAY(t, "There is a trade-off between safety and availability");
         end_headline(t);
         say_difference(t, STEP_WRITES, name_of(t, t->best));
         return;
-    case RULING_PRICE:
+    case DECISION_PRICE:
         say_price_trade(t);
         return;
-    case RULING_ASK_GUARD:
+    case DECISION_ASK_GUARD:
         SAY(t, "The answer depends on `workload.guard`, which the scenario does not set");
         end_headline(t);
         SAY(t, "without a guard, a stale leader of %s can still commit", name_of(t, t->other));
         return;
-    case RULING_UNFIT:
+    case DECISION_UNFIT:
         SAY(t, "No variant is a good choice");
         end_headline(t);
         return;
@@ -314,18 +314,18 @@ static void say_effect(struct telling *t, enum variation variation)
 static void say_only_variant(struct telling *t)
 {
     const struct contender *c = t->best;
-    const enum harm_kind worst = harms_worst(&c->harms);
-    if (worst < HARM_OUTAGE && (flaws(t, c) & FLAW(worst)) != 0) {
-        harm_write_opening(t->out, &t->contenders->wording, &c->harms, worst);
-    } else if (c->problems.storms.runs > 0) {
+    const enum problem_kind worst = problems_worst(&c->problems);
+    if (worst < PROBLEM_OUTAGE && (flaws(t, c) & FLAW(worst)) != 0) {
+        problem_write_opening(t->out, &t->contenders->wording, &c->problems, worst);
+    } else if (c->sums.storms.runs > 0) {
         SAY(t, "The cluster had an election storm %s, with up to %s",
-            flaws_in_runs(c->problems.storms.runs, c->run_count).text,
-            phrase_counted(c->problems.largest_storm.rounds, "round").text);
+            flaws_in_runs(c->sums.storms.runs, c->run_count).text,
+            phrase_counted(c->sums.largest_storm.rounds, "round").text);
     } else if (flaws(t, c) != 0) {
         SAY(t, "The cluster ");
         say_flaws(t, c, flaws(t, c));
     } else {
-        const struct harm *h = &c->harms.of[HARM_OUTAGE];
+        const struct problem *h = &c->problems.of[PROBLEM_OUTAGE];
         SAY(t, "The cluster ");
         flaws_write_losses(t->out, t->contenders, c, false);
         if (h->unfinished > 0)
@@ -356,7 +356,7 @@ struct answer sentences_answer(struct arena *arena, const struct contenders *c,
     else if (all_fail_early(&t))
         say_that_all_fail(&t);
     else
-        say_ruling(&t, &c->all[baseline]);
+        say_decision(&t, &c->all[baseline]);
     const char *reason = builder_close(&text);
     answer.reason = *reason == '\0' ? NULL : reason;
     if (answer.recommends && flaws(&t, t.best) != 0) {
@@ -443,11 +443,11 @@ void sentences_qualify(struct arena *arena, const struct contenders *c, const st
     for (const struct contender *own = c->all; own < c->all + c->count; own++) {
         if (own->traits.guard_left_out && fails(&t, own, STEP_WRITES))
             a->caveats[CAVEAT_GUARD] = NO_GUARD;
-        if (own->traits.voids_promises)
-            a->caveats[CAVEAT_VOID_INVARIANTS] = VOID_PROMISES;
+        if (own->traits.voids_invariants)
+            a->caveats[CAVEAT_VOID_INVARIANTS] = VOID_INVARIANTS;
     }
     const bool is_late = contender_mean(&c->all[j->best], SCORE_MISSED_FAULTS) > 0.5;
-    if (is_late && j->ruling != RULING_UNFIT && c->limited == 0)
+    if (is_late && j->decision != DECISION_UNFIT && c->limited == 0)
         a->caveats[CAVEAT_LATE_START]
             = "Most of the scenario is over before the first leader is elected.";
 }

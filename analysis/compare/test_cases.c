@@ -25,7 +25,7 @@ static void add_expectation(struct junit *tests, struct junit_case c,
 static void add_group(struct junit *tests, const char *name, const struct contender *own,
                       const struct checks *checks, uint32_t group)
 {
-    const bool violates = harms_have(&own->harms, HARM_BROKEN_PROMISE);
+    const bool violates = problems_have(&own->problems, PROBLEM_VIOLATION);
     junit_add(tests, (struct junit_case){name, "promises of the algorithm",
                                          .failure = violates ? "an invariant was violated" : NULL});
     if (untested_any(&own->untested)) {

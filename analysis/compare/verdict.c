@@ -95,7 +95,7 @@ static uint32_t group_named(const struct run_groups *groups, const char *name)
 /* A variant that a fault has missed looks better than it is. */
 static bool wins_by_missing(const struct contenders *c, const struct judgement *j)
 {
-    if (j->ruling != RULING_WINNER || variation_of(c->all, c->count) != VARIES_SETUP)
+    if (j->decision != DECISION_WINNER || variation_of(c->all, c->count) != VARIES_SETUP)
         return false;
     const double own = contender_mean(&c->all[j->best], SCORE_MISSED_ENTRY);
     for (size_t i = 0; i < c->count; i++)
@@ -147,19 +147,19 @@ static struct answer choose(const struct deciding *d, const struct candidates *s
             d->arena, "%s does best, but fewer faults took effect in it than in another variant",
             c->all[j->best].name));
     struct answer a = sentences_answer(d->arena, c, j, some->baseline);
-    if (v->ruling == VERDICT_EFFECT || d->groups->count == 1)
+    if (v->decision == VERDICT_EFFECT || d->groups->count == 1)
         return a;
-    if (j->ruling == RULING_WINNER && checks_admit(&v->checks, some->groups[j->best])) {
+    if (j->decision == DECISION_WINNER && checks_admit(&v->checks, some->groups[j->best])) {
         if (c->count == 1)
             a.recommends = flaws_of(c->all, d->judgement->standings[*some->groups].defect) == 0;
         const bool is_tested = c->all[j->best].untested.missed == 0;
         v->choice = some->groups[j->best];
-        v->ruling = a.recommends && is_tested ? VERDICT_CHOOSE : VERDICT_RESERVED;
+        v->decision = a.recommends && is_tested ? VERDICT_CHOOSE : VERDICT_RESERVED;
     }
-    for (size_t i = 0; (j->ruling == RULING_TIE || j->ruling == RULING_UNDECIDED) && i < c->count;
-         i++)
+    for (size_t i = 0;
+         (j->decision == DECISION_TIE || j->decision == DECISION_UNDECIDED) && i < c->count; i++)
         v->is_top[some->groups[i]] = j->standings[i].out_at == STEP_COUNT;
-    if (j->ruling == RULING_PRICE)
+    if (j->decision == DECISION_PRICE)
         v->is_top[some->groups[j->price_trade.available]]
             = v->is_top[some->groups[j->price_trade.stable]] = true;
     return a;
@@ -221,7 +221,7 @@ static struct answer answer_of(const struct deciding *d)
     const char *obstacle = find_obstacle(d->groups, d->all, d->arena);
     if (obstacle == NULL) {
         v->curves = curves_find(d->groups, d->all, d->arena);
-        v->ruling = variation == VARIES_SETUP ? VERDICT_OPEN : VERDICT_EFFECT;
+        v->decision = variation == VARIES_SETUP ? VERDICT_OPEN : VERDICT_EFFECT;
     }
     const bool can_rank = obstacle == NULL || (d->metric != NULL && d->all->limited == 0);
     const bool is_grid = v->curves.count > 0 || variation == VARIES_GRID;
@@ -234,7 +234,7 @@ static struct answer answer_of(const struct deciding *d)
     if (!is_grid || (d->metric != NULL && !table_is_stored(d->metric)))
         return overall;
     memset(v->is_top, 0, d->groups->count * sizeof *v->is_top);
-    v->ruling = v->ruling == VERDICT_CHOOSE ? VERDICT_RESERVED : v->ruling;
+    v->decision = v->decision == VERDICT_CHOOSE ? VERDICT_RESERVED : v->decision;
     return leaders_answer(d->arena, d->all, &v->curves, &v->checks, d->metric, v->is_best);
 }
 
@@ -332,7 +332,7 @@ static void decide(const struct deciding *d, const char *missing)
 static void head_advice(const struct contenders *c, const char *variant, struct arena *arena,
                         struct verdict *v)
 {
-    v->ruling = v->choice == GROUP_NONE ? VERDICT_OPEN : VERDICT_RESERVED;
+    v->decision = v->choice == GROUP_NONE ? VERDICT_OPEN : VERDICT_RESERVED;
     if (v->choice == GROUP_NONE) {
         v->answer.headline = "No settings meet all requirements";
     } else if (contender_runs_with(&c->all[v->choice], SCORE_BROKEN) > 0) {
@@ -341,7 +341,7 @@ static void head_advice(const struct contenders *c, const char *variant, struct 
         v->answer.headline = "The search found no better settings";
     } else {
         v->answer.headline = builder_format(arena, "Choose %s", variant);
-        v->ruling = VERDICT_CHOOSE;
+        v->decision = VERDICT_CHOOSE;
     }
 }
 
@@ -368,24 +368,24 @@ static void copy_facts(const struct deciding *d)
 {
     const size_t count = d->all->count;
     struct verdict *v = d->verdict;
-    struct harms *harms = arena_array(d->arena, count, sizeof *harms);
-    struct problem_sums *problems = arena_array(d->arena, count, sizeof *problems);
+    struct problems *problems = arena_array(d->arena, count, sizeof *problems);
+    struct problem_sums *sums = arena_array(d->arena, count, sizeof *sums);
     struct variant_facts *facts = arena_array(d->arena, count, sizeof *facts);
     v->is_best = arena_array(d->arena, count, sizeof *v->is_best);
     v->is_top = arena_array(d->arena, count, sizeof *v->is_top);
     for (size_t i = 0; !d->arena->failed && i < count; i++) {
         const struct contender *c = &d->all->all[i];
-        harms[i] = c->harms;
         problems[i] = c->problems;
+        sums[i] = c->sums;
         facts[i] = (struct variant_facts){
             c->untested.missed, c->untested.ended_early, d->judgement->standings[i].rank,
             /* The upper end of Raft's range would hide that the timeouts are equal. */
             d->all->failure_timeout > 0 ? (double) d->all->failure_timeout / SECOND
-                                        : c->traits.patience,
-            c->problems.runs > 0 ? c->problems.runs_checking_writes > 0 : c->traits.replicates};
+                                        : c->traits.election_timeout,
+            c->sums.runs > 0 ? c->sums.runs_checking_writes > 0 : c->traits.replicates};
     }
-    v->harms = harms;
     v->problems = problems;
+    v->sums = sums;
     v->facts = facts;
 }
 
@@ -393,7 +393,7 @@ bool verdict_read(struct database *database, const struct run_groups *groups,
                   const struct verdict_question *q, struct arena *arena, struct verdict *v,
                   struct failure *failure)
 {
-    *v = (struct verdict){.ruling = VERDICT_OPEN, .choice = GROUP_NONE};
+    *v = (struct verdict){.decision = VERDICT_OPEN, .choice = GROUP_NONE};
     if (groups->count == 0) {
         v->text = v->sentence = "The variants cannot be ranked: the database has no runs.";
         return true;
@@ -435,10 +435,10 @@ bool verdict_table(struct database *database, const struct verdict *v,
     for (size_t i = 0; read && of_writes && !t->of_elections && i < t->count; i++) {
         /* Earlier versions did not store that a write outage was open. It begins a little before
          * or after the outage of the leader. */
-        const struct harms *h = &v->harms[i];
-        const double remaining = fmax(flaws_stay_down(h) ? h->of[HARM_STAYS_DOWN].remaining : 0,
-                                      h->of[HARM_OUTAGE].remaining);
-        if (!t->rows[i].worst.open && remaining > h->of[HARM_OUTAGE].longest
+        const struct problems *h = &v->problems[i];
+        const double remaining = fmax(flaws_stay_down(h) ? h->of[PROBLEM_STAYS_DOWN].remaining : 0,
+                                      h->of[PROBLEM_OUTAGE].remaining);
+        if (!t->rows[i].worst.open && remaining > h->of[PROBLEM_OUTAGE].longest
             && 2 * t->rows[i].worst.value > remaining)
             table_leave_open(&t->rows[i]);
     }

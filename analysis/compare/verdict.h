@@ -8,7 +8,7 @@
 #include "analysis/compare/sentences.h"
 #include "scenarios/language/text/arena.h"
 
-enum verdict_ruling {
+enum verdict_decision {
     VERDICT_OPEN,     /* no variant is the choice */
     VERDICT_RESERVED, /* `choice` does best, but the text has a reservation, or nothing changes */
     VERDICT_CHOOSE,   /* the text advises `choice` */
@@ -25,12 +25,12 @@ struct verdict_question { /* each text can be NULL */
 struct variant_facts {
     uint64_t missed, ended_early; /* runs */
     uint32_t rank;                /* by the judgement; 0 is the best */
-    double timeout;               /* see traits.patience */
+    double timeout;               /* see traits.election_timeout */
     bool counts_lost_writes;
 };
 
 struct verdict {
-    enum verdict_ruling ruling;
+    enum verdict_decision decision;
     uint32_t choice; /* a group that has failed no check, or GROUP_NONE */
     struct answer answer;
     const char *sentence; /* above the table: the answer, in at most three lines */
@@ -41,8 +41,8 @@ struct verdict {
     struct early_ends ends;
     struct curves curves;
     /* These have a place for each group. */
-    const struct harms *harms;
-    const struct problem_sums *problems;
+    const struct problems *problems;
+    const struct problem_sums *sums;
     const struct variant_facts *facts;
     bool *is_best; /* in a grid: under its conditions */
     bool *is_top;  /* without a winner: no other variant clearly beats it */

@@ -216,7 +216,7 @@ bool client_loss_explain(const struct run_record *record, uint64_t events_max,
     struct writer t = {record, loss, first, first, explained, .shown = 0};
     for (uint64_t count = 1; count < loss->count; count += client_write_is_missing(t.last))
         t.last++;
-    *explained = (struct safety_explained){.problem = HARM_LOST_WRITES};
+    *explained = (struct safety_explained){.problem = PROBLEM_LOST_WRITES};
     if (!blame(&t, failure))
         return false;
     add_faults(&t);

@@ -34,7 +34,7 @@ static bool *omit_rows(const struct run_result *result, struct omission o,
     return omitted;
 }
 
-/* The same for whole entries. These include the harmless hiccups, which have no rows. */
+/* The same for whole entries. These include the harmless stalls, which have no rows. */
 static bool *omit_entries(const struct run_record *record, struct omission o,
                           struct world_options *options)
 {

@@ -32,7 +32,7 @@ struct counterfactuals {
 /* The result without these faults, valid until counterfactuals_close(). Results are
  * cached. NULL: a limit is reached, another step has failed, or memory is out. */
 const struct run_result *counterfactual_result(struct counterfactuals *x, struct omission omission);
-/* The same, but the whole record. It has no outlook. */
+/* The same, but the whole record. It has no prognosis. */
 const struct run_record *counterfactual_record(struct counterfactuals *x, struct omission omission);
 /* From now on, calls `watch` with true before each run, and with false in counterfactuals_close().
  * NULL ends that. It is for the whole process, so no other thread may make such runs meanwhile. */

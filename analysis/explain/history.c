@@ -57,7 +57,7 @@ static void on_record(void *context, const struct world *w, const struct record 
         keep(h, &h->records, &h->count, &h->capacity, r);
 }
 
-/* Only now is it known which hiccups keep their rows. */
+/* Only now is it known which stalls keep their rows. */
 static void on_end(void *context, const struct world *w, sim_ns at)
 {
     struct history *h = context;

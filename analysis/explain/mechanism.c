@@ -169,8 +169,8 @@ bool mechanism_find(const struct run_record *record, uint64_t events_max, struct
 {
     struct ballots ballots;
     *m = (struct mechanism){.stale = NULL};
-    const struct harms harms = harms_of(record, 0);
-    if (!harms_have(&harms, HARM_TWO_WRITERS))
+    const struct problems problems = problems_of(record, 0);
+    if (!problems_have(&problems, PROBLEM_SPLIT_BRAIN))
         find_stale(record, m);
     for (unsigned i = 0; i < ROUND_REASON_COUNT; i++)
         m->reasons[i].reason = (enum round_reason) i;

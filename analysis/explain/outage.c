@@ -348,10 +348,10 @@ static bool explain_writes(struct search *s, const struct outages_found *found,
 static void put_heading(struct search *s, const struct outage *outage)
 {
     static const char *const later[]
-        = {[OUTLOOK_UNKNOWN] = "",
-           [OUTLOOK_SERVES] = " In a longer run, it does.",
-           [OUTLOOK_STAYS_DOWN] = "",
-           [OUTLOOK_RESTLESS] = " In a longer run, it does, but never for long."};
+        = {[PROGNOSIS_UNKNOWN] = "",
+           [PROGNOSIS_SERVES] = " In a longer run, it does.",
+           [PROGNOSIS_STAYS_DOWN] = "",
+           [PROGNOSIS_UNSTABLE] = " In a longer run, it does, but never for long."};
     fprintf(s->out, "Outage %" PRIu32 ": ", outage->number);
     put_words(s, outage->kind == OUTAGE_OF_LEADER ? "the cluster had no usable leader"
                                                   : "no write succeeded");
@@ -359,12 +359,12 @@ static void put_heading(struct search *s, const struct outage *outage)
     const struct phrase time = phrase_time(outage->end - outage->begin);
     if (!outage->open)
         fprintf(s->out, " to %s (%s).", phrase_instant(outage->end).text, time.text);
-    else if (s->record->outlook == OUTLOOK_STAYS_DOWN)
+    else if (s->record->prognosis == PROGNOSIS_STAYS_DOWN)
         fputs(" on, and the cluster stays down.", s->out);
     else
         fprintf(s->out, " on, and %sdid not recover in the remaining %s.%s",
                 outage->kind == OUTAGE_OF_LEADER ? "" : "the cluster ", time.text,
-                later[s->record->outlook]);
+                later[s->record->prognosis]);
 }
 
 /* Of the blamed faults, the one that ended last during the outage, after `since`; or NO_FAULT. */

@@ -38,18 +38,20 @@ void problem_print(FILE *out, const struct problem_row *row, const struct run_re
     fputs(".\n", out);
 }
 
-void problems_print(FILE *out, const struct problem_table *table, const struct run_result *result)
+void summary_print_marked(FILE *out, const struct problem_table *table,
+                          const struct run_result *result)
 {
     for (unsigned i = 0; i < table->problem_count; i++)
         problem_print(out, &table->rows[i], result);
 }
 
-enum problem_topic problems_worst(const struct problem_table *table)
+enum problem_topic summary_worst_topic(const struct problem_table *table)
 {
     return table->problem_count > 0 ? table->rows[0].topic : TOPIC_COUNT;
 }
 
-const struct problem_row *problems_row(const struct problem_table *table, enum problem_topic topic)
+const struct problem_row *summary_row_of(const struct problem_table *table,
+                                         enum problem_topic topic)
 {
     for (unsigned i = 0; i < table->count; i++)
         if (table->rows[i].topic == topic)
@@ -58,8 +60,8 @@ const struct problem_row *problems_row(const struct problem_table *table, enum p
 }
 
 const struct problem_row *problems_unmarked_row(const struct problem_table *table,
-                                                const struct harms *harms)
+                                                const struct problems *problems)
 {
-    return problems_row(table,
-                        harms_have(harms, HARM_OUTAGE) ? TOPIC_DOWNTIME : TOPIC_LEADER_CHANGES);
+    return summary_row_of(table, problems_have(problems, PROBLEM_OUTAGE) ? TOPIC_DOWNTIME
+                                                                         : TOPIC_LEADER_CHANGES);
 }

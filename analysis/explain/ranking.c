@@ -23,12 +23,12 @@ struct search {
 static struct cost cost_of(const struct search *s, const struct run_record *record)
 {
     const struct run_result *r = &record->result;
-    const struct harms harms = harms_of(record, 0);
+    const struct problems problems = problems_of(record, 0);
     struct cost cost = {0};
     cost.of[MEASURE_CONDITION]
         = s->condition != NULL && s->condition->holds(s->condition->context, record);
-    cost.of[MEASURE_DOWNTIME] = llround(harms_time_down(&harms) * 1e9);
-    if (s->ranking->includes_start && !r->outages[0].open) /* else `harms` includes it */
+    cost.of[MEASURE_DOWNTIME] = llround(problems_time_down(&problems) * 1e9);
+    if (s->ranking->includes_start && !r->outages[0].open) /* else `problems` includes it */
         cost.of[MEASURE_DOWNTIME] += r->outages[0].end;
     for (uint32_t i = 0; i < r->storm_count; i++)
         cost.of[MEASURE_STORM_ROUNDS] += r->storms[i].rounds;
@@ -146,13 +146,13 @@ static uint32_t list_entries(const struct search *s, const struct outages_found 
     uint32_t count = 0;
     for (uint32_t spec = 0; spec < fault_spec_count(record->scenario); spec++) {
         struct ranked_entry e = entries[spec];
-        const bool has_harmless_hiccups = r->harmless.time > 0
-                                          && scenario_hiccup(record->scenario, spec) != NULL
-                                          && fault_entry(record->scenario, spec) == spec;
+        const bool has_harmless_stalls = r->harmless.time > 0
+                                         && scenario_hiccup(record->scenario, spec) != NULL
+                                         && fault_entry(record->scenario, spec) == spec;
         e.spec = spec;
         e.first_fault = e.fault_count > 0 ? e.first_fault : NO_FAULT;
-        e.is_remote = !has_harmless_hiccups && e.exposure == 0 && outages->count > first_outage;
-        if (e.fault_count > 0 || has_harmless_hiccups)
+        e.is_remote = !has_harmless_stalls && e.exposure == 0 && outages->count > first_outage;
+        if (e.fault_count > 0 || has_harmless_stalls)
             entries[count++] = e;
     }
     qsort(entries, count, sizeof *entries, by_exposure);
@@ -309,9 +309,9 @@ bool ranking_find(const struct run_record *record, const struct ranking_conditio
     if (record->scenario->step_count > 0 || !run_record_is_complete(record))
         return true;
     struct search s = {{.record = record}, condition, ranking, .has_control = false};
-    const struct harms harms = harms_of(record, 0);
+    const struct problems problems = problems_of(record, 0);
     ranking->includes_start
-        = record->result.outages[0].open || problem_sums_of(record, &harms).slow_starts.runs > 0;
+        = record->result.outages[0].open || problem_sums_of(record, &problems).slow_starts.runs > 0;
     ranking->whole = cost_of(&s, record);
     if (is_zero(&ranking->whole))
         return true;

@@ -26,7 +26,7 @@ struct cost {
 /* An entry of `faults` or `hiccups` with all its occurrences, or one fault that `chaos` drew. */
 struct ranked_entry {
     uint32_t spec;        /* see fault_entry() */
-    uint32_t first_fault; /* a row of the result; NO_FAULT if it has only harmless hiccups */
+    uint32_t first_fault; /* a row of the result; NO_FAULT if it has only harmless stalls */
     uint32_t fault_count; /* rows that had a target */
     sim_ns exposure;   /* the downtime during these faults, and within blame_reach() after them */
     bool is_remote;    /* there were outages, but none near its faults */

@@ -267,7 +267,7 @@ static bool add_stale_writes(struct search *s, const struct stale_write_row *row
     return add_faults(s, symptom, s->takeover_fault);
 }
 
-/* `at` is the begin of an incident of HARM_TWO_WRITERS. */
+/* `at` is the begin of an incident of PROBLEM_SPLIT_BRAIN. */
 static bool add_split_brain_at(struct search *s, sim_ns at)
 {
     const struct run_result *r = &s->record->result;
@@ -337,16 +337,16 @@ static bool add_loss_at(struct search *s, sim_ns at)
     sim_unreachable();
 }
 
-bool safety_explain(const struct run_record *record, uint64_t events_max, enum harm_kind problem,
+bool safety_explain(const struct run_record *record, uint64_t events_max, enum problem_kind problem,
                     struct safety_explained *explained, struct failure *failure)
 {
-    const struct harms harms = harms_of(record, 0);
+    const struct problems problems = problems_of(record, 0);
     struct search s = {record, events_max, failure, explained, .takeover_fault = NO_FAULT};
-    sim_assert(harms_have(&harms, problem));
+    sim_assert(problems_have(&problems, problem));
     *explained = (struct safety_explained){.problem = problem};
-    const sim_ns at = harms.of[problem].at;
+    const sim_ns at = problems.of[problem].at;
     const bool good
-        = problem == HARM_TWO_WRITERS ? add_split_brain_at(&s, at) : add_loss_at(&s, at);
+        = problem == PROBLEM_SPLIT_BRAIN ? add_split_brain_at(&s, at) : add_loss_at(&s, at);
     history_clear(&s.history);
     return good && arena_check(&explained->chain.arena, failure);
 }

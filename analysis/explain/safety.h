@@ -7,14 +7,14 @@
 #include "analysis/problems/problems.h"
 
 struct safety_explained {
-    enum harm_kind problem;
+    enum problem_kind problem;
     struct chain chain; /* earliest first */
     struct blame blame;
 };
 
-/* Explains the run's worst case of HARM_TWO_WRITERS or HARM_LOST_WRITES, which must exist. Call
- * chain_clear(&explained->chain) afterwards in any case. False: *failure says why. */
-bool safety_explain(const struct run_record *record, uint64_t events_max, enum harm_kind problem,
+/* Explains the run's worst case of PROBLEM_SPLIT_BRAIN or PROBLEM_LOST_WRITES, which must exist.
+ * Call chain_clear(&explained->chain) afterwards in any case. False: *failure says why. */
+bool safety_explain(const struct run_record *record, uint64_t events_max, enum problem_kind problem,
                     struct safety_explained *explained, struct failure *failure);
 
 #endif

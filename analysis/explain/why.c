@@ -23,7 +23,7 @@
 
 /* The run to explain, and the changed scenario of --twin (or NULL). */
 struct subject {
-    const struct scenario *scenario, *twin;
+    const struct scenario *scenario, *counterfactual;
     uint64_t seed, events_max;
     const struct why_overview *overview; /* once the run has been made */
 };
@@ -32,12 +32,12 @@ static bool compare_with(const struct why_request *request, const struct subject
                          const struct run_record *here, struct json *j, struct failure *failure)
 {
     struct election_diff diff;
-    if (!election_diff_find(here, subject->twin, subject->events_max, &diff, failure))
+    if (!election_diff_find(here, subject->counterfactual, subject->events_max, &diff, failure))
         return false;
     if (j != NULL)
-        why_json_twin(j, &diff);
+        why_json_counterfactual(j, &diff);
     else
-        why_print_twin(here, &diff, &request->load.twin);
+        why_print_counterfactual(here, &diff, &request->load.counterfactual);
     election_diff_clear(&diff);
     return true;
 }
@@ -101,7 +101,7 @@ static void print_steps(const struct why_request *request, const struct subject 
     if (steps.violation != NULL)
         why_violation_print(record, &overview->table, steps.violation, j);
     if (steps.safety != NULL && j == NULL)
-        problems_print(text_out(), &overview->table, &record->result);
+        summary_print_marked(text_out(), &overview->table, &record->result);
     if (steps.safety != NULL)
         why_safety_print(record, steps.safety, j);
     if (steps.safety != NULL && j == NULL)
@@ -125,7 +125,7 @@ static bool election_as_json(const struct why_request *request, const struct sub
         return false;
     why_json_election(j, found);
     why_common_json(record, j);
-    if (subject->twin != NULL && !compare_with(request, subject, record, j, failure))
+    if (subject->counterfactual != NULL && !compare_with(request, subject, record, j, failure))
         return false;
     json_end(j, '}');
     return true;
@@ -143,7 +143,7 @@ static bool election_as_text(const struct why_request *request, const struct sub
     if (shows_breakdown(subject->overview, &found->breakdown))
         why_breakdown_print(record, &found->breakdown);
     why_print_election(record, found, subject->overview->known);
-    return subject->twin == NULL || compare_with(request, subject, record, NULL, failure);
+    return subject->counterfactual == NULL || compare_with(request, subject, record, NULL, failure);
 }
 
 /* `steps` come first. */
@@ -177,7 +177,7 @@ static bool explain_by_default(const struct why_request *request, const struct s
             return false;
         (void) fflush(text_out());
     }
-    if (!request->json && subject->twin == NULL && record->result.election_count > 0
+    if (!request->json && subject->counterfactual == NULL && record->result.election_count > 0
         && !why_main_outage(record, subject->overview->focus, &outage, failure))
         return false;
     return outage != NO_OUTAGE
@@ -193,7 +193,8 @@ static bool explain_steps(const struct why_request *request, const struct subjec
     struct json json = {.out = stdout}, *j = request->json ? &json : NULL;
     const bool asked = request->violation != NULL;
     /* An unrelated election would distract a reader, but scripts rely on its keys. */
-    if (!asked && record->result.election_count > 0 && (j != NULL || subject->twin != NULL))
+    if (!asked && record->result.election_count > 0
+        && (j != NULL || subject->counterfactual != NULL))
         return explain_one_election(request, subject, record, steps, failure);
     if (j != NULL)
         json_begin(j, NULL, '{');
@@ -236,7 +237,7 @@ static bool explain_failed_step(const struct why_request *request, const struct 
     if ((is_broken && !why_violation_find(record, subject->events_max, 1, &violation, failure))
         || !why_step(record, subject->events_max, &subject->overview->table,
                      is_broken ? &violation : NULL, j, failure)
-        || (subject->twin != NULL && !compare_with(request, subject, record, j, failure)))
+        || (subject->counterfactual != NULL && !compare_with(request, subject, record, j, failure)))
         return false;
     if (j != NULL)
         json_end(j, '}');
@@ -286,8 +287,8 @@ static bool explain_run(const struct why_request *request, const struct subject 
 static bool explain_all(const struct why_request *request, const struct subject *subject,
                         const struct run_record *record, struct failure *failure)
 {
-    const struct harms harms = harms_of(record, 0);
-    const bool is_uneventful = harms_worst(&harms) == HARM_COUNT;
+    const struct problems problems = problems_of(record, 0);
+    const bool is_uneventful = problems_worst(&problems) == PROBLEM_COUNT;
     if (is_uneventful)
         why_print_hidden_stall(record, "", "\n");
     if (!explain_run(request, subject, record, failure))
@@ -319,7 +320,7 @@ static enum exit_status explain(const struct why_request *request, struct subjec
     advise_of_mistakes(text_err(), subject->scenario);
     bool good
         = run_once(subject->scenario, subject->seed, subject->events_max, NULL, &record, failure)
-          && run_find_outlook(&record, failure)
+          && run_find_prognosis(&record, failure)
           && find_overview(request, &record, subject->events_max, &overview, failure);
     const bool explains
         = good && (request->json || why_logs_print(text_out(), &record) || !is_plain);
@@ -339,15 +340,16 @@ static enum exit_status why_scenario(const struct why_request *request,
     struct loaded loaded;
     enum exit_status status;
     struct scenario *scenario = load_asked(&request->load, &loaded, &status);
-    struct scenario *twin = scenario == NULL || count == 0
-                                ? NULL
-                                : load_scenario(&request->load, &loaded, request->load.variant,
-                                                changes, count, &status);
+    struct scenario *counterfactual
+        = scenario == NULL || count == 0
+              ? NULL
+              : load_scenario(&request->load, &loaded, request->load.variant, changes, count,
+                              &status);
     if (status == EXIT_WELL)
-        status
-            = explain(request, (struct subject){scenario, twin, load_seed(&request->load, scenario),
-                                                EVENTS_MAX_DEFAULT, NULL});
-    scenario_free(twin);
+        status = explain(request, (struct subject){scenario, counterfactual,
+                                                   load_seed(&request->load, scenario),
+                                                   EVENTS_MAX_DEFAULT, NULL});
+    scenario_free(counterfactual);
     scenario_free(scenario);
     load_free(&loaded);
     return status;
@@ -358,15 +360,15 @@ static enum exit_status why_stored(const struct why_request *request,
 {
     struct loaded_run stored;
     enum exit_status status = load_stored_asked(&request->load, &stored);
-    struct scenario *twin = NULL;
+    struct scenario *counterfactual = NULL;
     if (status == EXIT_WELL && count > 0) {
-        twin = load_stored_changed(&stored, changes, count);
-        status = twin == NULL ? EXIT_USAGE : EXIT_WELL;
+        counterfactual = load_stored_changed(&stored, changes, count);
+        status = counterfactual == NULL ? EXIT_USAGE : EXIT_WELL;
     }
     if (status == EXIT_WELL)
-        status = explain(request, (struct subject){stored.scenario, twin, stored.run.seed,
+        status = explain(request, (struct subject){stored.scenario, counterfactual, stored.run.seed,
                                                    load_stored_events_max(&stored), NULL});
-    scenario_free(twin);
+    scenario_free(counterfactual);
     load_stored_free(&stored);
     return status;
 }
@@ -391,12 +393,12 @@ enum exit_status why_explain(const struct why_request *request)
     struct run_counter counter = {progress_begin(false), 0};
     struct override *changes;
     unsigned count;
-    enum exit_status status = load_twin(&request->load, &changes, &count);
+    enum exit_status status = load_counterfactual(&request->load, &changes, &count);
     counterfactuals_watch(show_progress, &counter);
     if (status == EXIT_WELL)
         status = request->load.run != NULL ? why_stored(request, changes, count)
                                            : why_scenario(request, changes, count);
     counterfactuals_watch(NULL, NULL);
-    load_twin_free(changes, count);
+    load_counterfactual_free(changes, count);
     return status;
 }

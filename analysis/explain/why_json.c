@@ -12,7 +12,7 @@ void why_json_election(struct json *j, const struct why_election *found)
     blame_json(j, &found->blame);
 }
 
-void why_json_twin(struct json *j, const struct election_diff *diff)
+void why_json_counterfactual(struct json *j, const struct election_diff *diff)
 {
     const struct election_pair *pairs = diff->pairs;
     json_begin(j, "twin", '[');

@@ -7,6 +7,6 @@
 #include "analysis/explain/why_election.h"
 
 void why_json_election(struct json *j, const struct why_election *found);
-void why_json_twin(struct json *j, const struct election_diff *diff);
+void why_json_counterfactual(struct json *j, const struct election_diff *diff);
 
 #endif

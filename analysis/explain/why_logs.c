@@ -8,17 +8,17 @@
 /* What the logs have, and the run lacks; or NULL. */
 static const char *find_lack(const struct run_record *record, const struct observed *logs)
 {
-    const struct harms harms = harms_of(record, 0);
-    const struct simulated_harms run
-        = {(double) harms.of[HARM_LEADER_CHANGES].count, harms_time_down(&harms),
-           harms.of[HARM_TWO_WRITERS].seconds, harms_end_in_outage(record)};
+    const struct problems problems = problems_of(record, 0);
+    const struct simulated_problems run
+        = {(double) problems.of[PROBLEM_LEADER_CHANGES].count, problems_time_down(&problems),
+           problems.of[PROBLEM_SPLIT_BRAIN].seconds, problems_end_in_outage(record)};
     if (logs->failed_failover != NULL)
         return "the scenario does not model why the failover failed";
     if (logs->ends_without_leader && !run.stays_down)
         return "the logs end without a known leader, but the run ends with a leader";
-    if (observed_harms_are_missing(logs, &run))
+    if (observed_problems_are_missing(logs, &run))
         return "the run lacks the logged leader changes, outage or split brain";
-    return logs->unexplained != NULL && harms_worst(&harms) == HARM_COUNT
+    return logs->unexplained != NULL && problems_worst(&problems) == PROBLEM_COUNT
                ? "the logs are too short, or have warning signs that no fault models"
                : NULL;
 }
@@ -27,10 +27,11 @@ bool why_logs_print(FILE *out, const struct run_record *record)
 {
     const struct scenario *s = record->scenario;
     const struct observed *logs = &scenario_provenance(s)->observed;
-    const struct harms harms = harms_of(record, 0);
+    const struct problems problems = problems_of(record, 0);
     const char *lack = logs->mistakes.count == 0 ? find_lack(record, logs) : NULL;
     const bool has_only_start
-        = lack != NULL && (record->result.fault_count == 0 || harms_worst(&harms) == HARM_COUNT);
+        = lack != NULL
+          && (record->result.fault_count == 0 || problems_worst(&problems) == PROBLEM_COUNT);
     if (lack != NULL) {
         fputs("This run does not reproduce the incident in your logs: ", out);
         wording_put(out, &s->wording, lack);

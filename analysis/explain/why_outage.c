@@ -108,7 +108,7 @@ bool why_outage(const struct run_record *record, uint64_t events_max, uint64_t n
 static uint32_t final_outage(const struct run_record *record)
 {
     const struct run_result *r = &record->result;
-    if (record->outlook != OUTLOOK_STAYS_DOWN)
+    if (record->prognosis != PROGNOSIS_STAYS_DOWN)
         return NO_OUTAGE;
     if (r->outages[r->outage_count - 1].open)
         return r->outage_count - 1;
@@ -119,7 +119,7 @@ bool why_outage_is_final(const struct run_record *record, uint64_t number)
 {
     const struct run_result *r = &record->result;
     return number == final_outage(record)
-           || (record->outlook == OUTLOOK_STAYS_DOWN && r->clients->outage_is_open
+           || (record->prognosis == PROGNOSIS_STAYS_DOWN && r->clients->outage_is_open
                && number + 1 == r->outage_count + r->write_outage_count);
 }
 
@@ -148,9 +148,9 @@ bool why_main_outage(const struct run_record *record, const struct ranked_entry 
     *number = final_outage(record);
     if (*number != NO_OUTAGE || (cause == NULL && breakdown_applies(r)))
         return true;
-    const bool ends_restless
-        = record->outlook == OUTLOOK_RESTLESS && r->outages[r->outage_count - 1].open;
-    if (ends_restless && !breakdown_applies(r)) {
+    const bool ends_unstable
+        = record->prognosis == PROGNOSIS_UNSTABLE && r->outages[r->outage_count - 1].open;
+    if (ends_unstable && !breakdown_applies(r)) {
         *number = r->outage_count - 1; /* only this one says that outages keep returning */
         return true;
     }

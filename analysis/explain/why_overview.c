@@ -33,7 +33,7 @@ static bool has_problem(const void *context, const struct run_record *record)
     const struct problem_row *original = context;
     struct arena arena = {0};
     const struct problem_table table = problem_table_of_run(&arena, record);
-    const struct problem_row *row = problems_row(&table, original->topic);
+    const struct problem_row *row = summary_row_of(&table, original->topic);
     arena_free(&arena); /* only the texts are in it */
     return row != NULL && row->runs > 0;
 }
@@ -59,7 +59,7 @@ bool why_overview_rank(const struct run_record *record, uint64_t events_max, boo
                        struct why_overview *o, struct failure *failure)
 {
     const enum problem_topic topic = worst_of_availability(&o->table);
-    const bool needs_condition = !is_traced && is_of_safety(problems_worst(&o->table));
+    const bool needs_condition = !is_traced && is_of_safety(summary_worst_topic(&o->table));
     const struct ranking_condition condition = {has_problem, &o->table.rows[0]};
     if (is_traced && topic == TOPIC_COUNT)
         return true;
@@ -93,23 +93,24 @@ static void print_uneventful(const struct run_result *result)
 static void print_without_problem(const struct run_record *record, const struct why_overview *o)
 {
     const struct run_result *result = &record->result;
-    const struct harms harms = harms_of(record, 0);
-    if (harms_worst(&harms) == HARM_COUNT && result->election_count == elections_of_start(result)) {
+    const struct problems problems = problems_of(record, 0);
+    if (problems_worst(&problems) == PROBLEM_COUNT
+        && result->election_count == elections_of_start(result)) {
         print_uneventful(result);
         return;
     }
-    const struct problem_row *row = problems_unmarked_row(&o->table, &harms);
+    const struct problem_row *row = problems_unmarked_row(&o->table, &problems);
     problem_print(text_out(), row, result);
     if (row->topic != TOPIC_LEADER_CHANGES
         && metric_of_run(result, "leader_moves")->lo >= MANY_LEADER_CHANGES)
-        problem_print(text_out(), problems_row(&o->table, TOPIC_LEADER_CHANGES), result);
+        problem_print(text_out(), summary_row_of(&o->table, TOPIC_LEADER_CHANGES), result);
 }
 
 void why_overview_print(const struct run_record *record, const struct why_overview *o)
 {
     if (o->table.problem_count == 0)
         print_without_problem(record, o);
-    problems_print(text_out(), &o->table, &record->result);
+    summary_print_marked(text_out(), &o->table, &record->result);
     ranking_print(text_out(), record, &o->ranking, o->measures, false);
     mechanism_print(text_out(), record, &o->mechanism);
     text_line("");
@@ -127,9 +128,10 @@ void why_overview_print_further(const struct run_record *record, const struct wh
 void why_overview_print_worse(const struct run_record *record, const struct why_overview *o,
                               bool shows_final_outage)
 {
-    const struct harms harms = harms_of(record, 0);
-    const bool hides_final_outage = harms_have(&harms, HARM_STAYS_DOWN) && !shows_final_outage;
-    if (problems_worst(&o->table) > TOPIC_STORMS && !hides_final_outage)
+    const struct problems problems = problems_of(record, 0);
+    const bool hides_final_outage
+        = problems_have(&problems, PROBLEM_STAYS_DOWN) && !shows_final_outage;
+    if (summary_worst_topic(&o->table) > TOPIC_STORMS && !hides_final_outage)
         return;
     text_line("\nThe run has a worse problem, which `why` explains without an option:");
     problem_print(text_out(), &o->table.rows[0], &record->result);
@@ -138,7 +140,7 @@ void why_overview_print_worse(const struct run_record *record, const struct why_
 void why_overview_json(struct json *j, const struct run_record *record,
                        const struct why_overview *o)
 {
-    const enum problem_topic worst = problems_worst(&o->table);
+    const enum problem_topic worst = summary_worst_topic(&o->table);
     json_text(j, "problem", worst == TOPIC_COUNT ? NULL : problem_keys[worst]);
     ranking_json(j, record, &o->ranking);
     mechanism_json(j, &o->mechanism);

@@ -18,7 +18,7 @@ struct why_overview {
     struct mechanism mechanism;
 };
 
-/* Finds the problems; it runs nothing. The record must have its outlook. End with
+/* Finds the problems; it runs nothing. The record must have its prognosis. End with
  * why_overview_clear(), also after a failure. False: *failure says why. */
 bool why_overview_find(const struct run_record *record, struct why_overview *overview,
                        struct failure *failure);

@@ -9,8 +9,8 @@
 
 static void print_text(const struct run_record *record, const struct safety_explained *explained)
 {
-    const uint64_t count = harms_of(record, 0).of[explained->problem].count;
-    const char *noun = explained->problem == HARM_TWO_WRITERS ? "split brain" : "lost writes";
+    const uint64_t count = problems_of(record, 0).of[explained->problem].count;
+    const char *noun = explained->problem == PROBLEM_SPLIT_BRAIN ? "split brain" : "lost writes";
     if (count > 1)
         text_printf("\nSteps to the %s (the worst of %s), earliest first\n", noun,
                     phrase_counted(count, "case").text);
@@ -30,7 +30,7 @@ void why_safety_print(const struct run_record *record, const struct safety_expla
         return;
     }
     json_begin(j, "story", '{');
-    json_text(j, "harm", harm_keys[explained->problem]);
+    json_text(j, "harm", problem_kind_keys[explained->problem]);
     fault_json(j, "fault", explained->blame.fault);
     blame_json(j, &explained->blame);
     chain_steps_json(j, "steps", &explained->chain);
@@ -39,9 +39,9 @@ void why_safety_print(const struct run_record *record, const struct safety_expla
 
 void why_common_json(const struct run_record *record, struct json *j)
 {
-    const struct harms harms = harms_of(record, 0);
+    const struct problems problems = problems_of(record, 0);
     const struct untested untested = untested_of(record);
-    harms_write_json(j, &harms);
+    problems_write_json(j, &problems);
     problem_write_storms_json(j, &record->result);
     why_logs_json(j, record->scenario);
     untested_put(j, &untested);

@@ -212,7 +212,7 @@ static void put_json(struct json *j, const struct events *e, const struct needed
 }
 
 bool why_step(const struct run_record *record, uint64_t events_max,
-              const struct problem_table *problems, const struct why_violation *violation,
+              const struct problem_table *summary, const struct why_violation *violation,
               struct json *j, struct failure *failure)
 {
     struct events e = {.record = record, .input.number = NO_RECORD, .shown_input = NO_RECORD};
@@ -231,7 +231,7 @@ bool why_step(const struct run_record *record, uint64_t events_max,
         put_json(j, &e, &needed);
         why_common_json(record, j);
         if (violation != NULL)
-            why_violation_print(record, problems, violation, j);
+            why_violation_print(record, summary, violation, j);
         return true;
     }
     struct printed printed;
@@ -243,7 +243,7 @@ bool why_step(const struct run_record *record, uint64_t events_max,
     printed_print(text_out(), record, &printed);
     if (violation != NULL) {
         text_line("");
-        why_violation_print(record, problems, violation, NULL);
+        why_violation_print(record, summary, violation, NULL);
     }
     return true;
 }

@@ -70,8 +70,8 @@ static void print_pairs(const struct run_record *here, const struct run_record *
                 counts[PAIR_MOVED], counts[PAIR_VANISHED], counts[PAIR_APPEARED]);
 }
 
-void why_print_twin(const struct run_record *here, const struct election_diff *diff,
-                    const struct text_list *changes)
+void why_print_counterfactual(const struct run_record *here, const struct election_diff *diff,
+                              const struct text_list *changes)
 {
     const uint32_t elections = elections_counted(&diff->record.result, false);
     fputs("\nCounterfactual run with", text_out());

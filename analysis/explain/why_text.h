@@ -10,8 +10,8 @@
 void why_print_election(const struct run_record *record, const struct why_election *found,
                         uint32_t known);
 /* `changes` are the values of --twin. */
-void why_print_twin(const struct run_record *here, const struct election_diff *diff,
-                    const struct text_list *changes);
+void why_print_counterfactual(const struct run_record *here, const struct election_diff *diff,
+                              const struct text_list *changes);
 /* Warns if a disk stalls in a scenario without writes; else prints nothing. */
 void why_print_hidden_stall(const struct run_record *record, const char *before, const char *after);
 /* Names what a client has lost or could not check, the faults that did not happen, and a

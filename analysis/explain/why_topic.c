@@ -3,15 +3,15 @@
 #include "sim/steps/step.h"
 
 /* A real client's lost writes have happened, whereas split brain only allows them. */
-enum harm_kind why_safety_problem(const struct run_record *record)
+enum problem_kind why_safety_problem(const struct run_record *record)
 {
-    const struct harms harms = harms_of(record, 0);
+    const struct problems problems = problems_of(record, 0);
     if (scenario_has_client(record->scenario) && record->result.lost_writes > 0
-        && harms_have(&harms, HARM_LOST_WRITES))
-        return HARM_LOST_WRITES;
-    if (harms_have(&harms, HARM_TWO_WRITERS))
-        return HARM_TWO_WRITERS;
-    return harms_have(&harms, HARM_LOST_WRITES) ? HARM_LOST_WRITES : HARM_COUNT;
+        && problems_have(&problems, PROBLEM_LOST_WRITES))
+        return PROBLEM_LOST_WRITES;
+    if (problems_have(&problems, PROBLEM_SPLIT_BRAIN))
+        return PROBLEM_SPLIT_BRAIN;
+    return problems_have(&problems, PROBLEM_LOST_WRITES) ? PROBLEM_LOST_WRITES : PROBLEM_COUNT;
 }
 
 /* The first rule that applies decides. Problems have the order of the summary. */
@@ -25,7 +25,7 @@ enum why_topic why_topic_of(const struct why_request *request, const struct run_
         return WHY_FAILED_STEP;
     if (run_record_broken(record) > 0)
         return WHY_VIOLATION;
-    return why_safety_problem(record) != HARM_COUNT ? WHY_SAFETY : WHY_AVAILABILITY;
+    return why_safety_problem(record) != PROBLEM_COUNT ? WHY_SAFETY : WHY_AVAILABILITY;
 }
 
 bool why_is_narrowed(const struct why_request *request)

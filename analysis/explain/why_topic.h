@@ -14,8 +14,9 @@ enum why_topic {
 };
 
 enum why_topic why_topic_of(const struct why_request *request, const struct run_record *record);
-/* What WHY_SAFETY explains: HARM_TWO_WRITERS, HARM_LOST_WRITES, or HARM_COUNT for neither. */
-enum harm_kind why_safety_problem(const struct run_record *record);
+/* What WHY_SAFETY explains: PROBLEM_SPLIT_BRAIN, PROBLEM_LOST_WRITES, or PROBLEM_COUNT for
+ * neither. */
+enum problem_kind why_safety_problem(const struct run_record *record);
 /* Whether the user gave --election, --outage or --violation. */
 bool why_is_narrowed(const struct why_request *request);
 

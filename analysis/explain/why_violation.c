@@ -49,7 +49,7 @@ bool why_violation_find(const struct run_record *record, uint64_t events_max, ui
 }
 
 static void print_text(FILE *out, const struct run_record *record,
-                       const struct problem_table *problems, const struct why_violation *v)
+                       const struct problem_table *summary, const struct why_violation *v)
 {
     const struct violation_explained *explained = &v->explained;
     fprintf(out, "Violation %" PRIu64 " of %" PRIu32 ": %s was violated at %.6f s: ", v->number,
@@ -58,10 +58,10 @@ static void print_text(FILE *out, const struct run_record *record,
     wording_put(out, &record->scenario->wording, explained->row->detail);
     fputs(".\n", out);
     /* The outages of a run that has exposed a bug would only distract from that bug. */
-    for (unsigned i = 0; i < problems->problem_count; i++)
-        if (problems->rows[i].topic == TOPIC_SPLIT_BRAIN
-            || problems->rows[i].topic == TOPIC_LOST_WRITES)
-            problem_print(out, &problems->rows[i], &record->result);
+    for (unsigned i = 0; i < summary->problem_count; i++)
+        if (summary->rows[i].topic == TOPIC_SPLIT_BRAIN
+            || summary->rows[i].topic == TOPIC_LOST_WRITES)
+            problem_print(out, &summary->rows[i], &record->result);
     if (explained->cause[0] != '\0')
         fprintf(out, "Cause: %s\n", explained->cause);
     if (explained->step_count > 0)
@@ -81,11 +81,11 @@ static void print_text(FILE *out, const struct run_record *record,
     fputc('\n', out);
 }
 
-void why_violation_print(const struct run_record *record, const struct problem_table *problems,
+void why_violation_print(const struct run_record *record, const struct problem_table *summary,
                          const struct why_violation *v, struct json *j)
 {
     if (j == NULL) {
-        print_text(text_out(), record, problems, v);
+        print_text(text_out(), record, summary, v);
         return;
     }
     json_begin(j, "violation", '{');

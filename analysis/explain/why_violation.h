@@ -19,7 +19,7 @@ bool why_violation_find(const struct run_record *record, uint64_t events_max, ui
                         struct why_violation *v, struct failure *failure);
 /* Prints the member `violation` of a JSON object if `j` is not NULL, else text, which also names
  * the other safety problems. */
-void why_violation_print(const struct run_record *record, const struct problem_table *problems,
+void why_violation_print(const struct run_record *record, const struct problem_table *summary,
                          const struct why_violation *v, struct json *j);
 
 #endif

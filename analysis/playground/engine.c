@@ -41,7 +41,7 @@ static bool simulate(struct playground *p, uint64_t seed)
                && !p->scene.out_of_memory;
     worker_free(worker);
     struct failure failure = {0};
-    ran = ran && run_find_outlook(&p->record, &failure);
+    ran = ran && run_find_prognosis(&p->record, &failure);
     failure_clear(&failure);
     return ran;
 }

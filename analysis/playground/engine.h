@@ -25,8 +25,9 @@ void playground_close(struct playground *p);
 bool playground_tell(const struct playground *p, FILE *out);
 /* The rows of the run; empty after a mistake. */
 const struct scene *playground_scene(const struct playground *p);
-/* Writes which elections of `here` stay the same, move, vanish or appear in its twin: a JSON list
- * of {"change", "here", "there"}. The number 0 means: not in this run. False: out of memory. */
+/* Writes which elections of `here` stay the same, move, vanish or appear in its counterfactual run:
+ * a JSON list of {"change", "here", "there"}. The number 0 means: not in this run. False: out of
+ * memory. */
 bool playground_compare(const struct playground *here, const struct playground *there, FILE *out);
 /* Writes the causes of election `number` (from 1) as JSON. False: there is no such election, or
  * memory is out. */

@@ -15,7 +15,7 @@ void caveats_add(struct caveats *caveats, const struct plot_run *run)
     caveats->never_led += run->never_led;
     caveats->ended_early += run->ended_early;
     caveats->storms += run->storms;
-    caveats->two_writers |= run->two_writers;
+    caveats->split_brain |= run->split_brain;
     caveats->simulated += run->ended_early ? 0 : run->duration;
     caveats->run = run;
 }
@@ -71,7 +71,7 @@ static const struct {
 static bool has_sign(struct caveats c, unsigned sign)
 {
     const bool has[SIGNS]
-        = {c.never_led > 0, c.storms > 0, c.two_writers, c.untested > c.never_led};
+        = {c.never_led > 0, c.storms > 0, c.split_brain, c.untested > c.never_led};
     return has[sign];
 }
 

@@ -9,7 +9,7 @@
 
 struct caveats {                                             /* of a point, a cell or a series */
     unsigned runs, untested, never_led, ended_early, storms; /* numbers of runs */
-    bool two_writers;
+    bool split_brain;
     double simulated;           /* seconds of the complete runs */
     const struct plot_run *run; /* one of them */
 };

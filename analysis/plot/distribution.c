@@ -195,7 +195,7 @@ static void write_rows(const struct sample_plot *d)
                                       .text = summary(d, i, true)};
         if (s->open > 0 || caveats_never_led(caveats))
             rows[i].problem = &colours[COLOUR_OUTAGE];
-        else if (caveats.two_writers)
+        else if (caveats.split_brain)
             rows[i].problem = &colours[COLOUR_SPLIT_BRAIN];
     }
     (void) spread_write(d->chart, d->runs, rows, &d->x, d->subject->style);

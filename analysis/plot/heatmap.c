@@ -49,7 +49,7 @@ static double write_figures(struct chart *chart, const struct points *p,
         const struct caveats c = p->caveats[i];
         const bool led = !caveats_never_led(c), has_colour = cell->count > 0 && led;
         const char *bound = caveats_bound(chart, cell->at_least && led);
-        const char *split = sign_if(chart, c.two_writers, "*", "split brain");
+        const char *split = sign_if(chart, c.split_brain, "*", "split brain");
         const char *storms = sign_if(chart, c.storms > 0 && led, "~", "storms");
         const char *signs
             = chart_words(chart, "%s%s%s", split, storms,

@@ -37,7 +37,7 @@ static const struct colour *problem_at(const struct points *p, size_t at)
         return &colours[COLOUR_OUTAGE];
     for (const struct usual_metric *u = usual; u < usual + USUAL; u++)
         if (strcmp(u->name, p->table.metric->name) == 0 && p->table.rows[at].estimate > 0)
-            return u->problem != &colours[COLOUR_SPLIT_BRAIN] || p->caveats[at].two_writers
+            return u->problem != &colours[COLOUR_SPLIT_BRAIN] || p->caveats[at].split_brain
                        ? u->problem
                        : NULL;
     return NULL;

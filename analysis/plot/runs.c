@@ -139,17 +139,18 @@ bool runs_load(struct database *database, const struct run_groups *groups, bool 
 
 bool runs_find_writers(struct database *database, struct plot_runs *runs, struct failure *failure)
 {
-    struct harms *harms
-        = arena_array(&runs->arena, (size_t) runs->groups->count + 1, sizeof *harms);
+    struct problems *problems
+        = arena_array(&runs->arena, (size_t) runs->groups->count + 1, sizeof *problems);
     if (!arena_check(&runs->arena, failure)
-        || (runs->count > 0 && !contenders_read_harms(database, runs->groups, harms, failure)))
+        || (runs->count > 0
+            && !contenders_read_problems(database, runs->groups, problems, failure)))
         return false;
     for (unsigned i = 0; i < runs->count; i++) {
         struct plot_run *run = &runs->runs[i];
-        run->two_writers
-            = run->group != GROUP_NONE && harms_have(&harms[run->group], HARM_TWO_WRITERS);
+        run->split_brain
+            = run->group != GROUP_NONE && problems_have(&problems[run->group], PROBLEM_SPLIT_BRAIN);
         run->stays_down
-            = run->group != GROUP_NONE && harms_have(&harms[run->group], HARM_STAYS_DOWN);
+            = run->group != GROUP_NONE && problems_have(&problems[run->group], PROBLEM_STAYS_DOWN);
     }
     struct stored_value value;
     struct selection values = select_values(database, "storms", &value, failure);

@@ -27,7 +27,7 @@ struct plot_run {
     struct plot_parameter *parameters;
     unsigned parameter_count;
     uint32_t group; /* the run's group in `compare`; GROUP_NONE for a run that is stored twice */
-    bool two_writers, stays_down; /* in some run of its group */
+    bool split_brain, stays_down; /* in some run of its group */
     bool untested;                /* see untested_skips() */
     bool never_led, ended_early, storms;
     unsigned series; /* index of the run's series; valid after runs_group() */
@@ -60,7 +60,7 @@ struct plot_runs {
 bool runs_load(struct database *database, const struct run_groups *groups, bool all,
                struct plot_runs *runs, struct failure *failure);
 void runs_free(struct plot_runs *runs);
-/* Sets `two_writers`, `stays_down` and `storms` of each run. False: *failure says why. */
+/* Sets `split_brain`, `stays_down` and `storms` of each run. False: *failure says why. */
 bool runs_find_writers(struct database *database, struct plot_runs *runs, struct failure *failure);
 
 /* Sets what the runs did not test. False: *failure says why. */

@@ -63,7 +63,7 @@ static bool read_rounds(struct database *database, int64_t run, struct rounds *r
     struct failed_rounds failed;
     struct selection rows = select_won_elections(database, run, &won, failure);
     while (selection_next(&rows))
-        count(r, won.decided, (struct counts){1, won.needless, 0});
+        count(r, won.decided, (struct counts){1, won.spurious, 0});
     if (!selection_close(&rows))
         return false;
     if (database_is_observed(database))

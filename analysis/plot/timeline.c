@@ -238,9 +238,9 @@ static sim_ns earlier(sim_ns at, const struct record *r)
     return r != NULL && r->at < at ? r->at : at;
 }
 
-/* When the story of an election begins. If the leader was lost, it begins with the loss. Otherwise
- * it begins with the record that set the timer of the first candidate or pre-candidate, or with an
- * earlier problem that still lasted then. */
+/* When the causal chain of an election begins. If the leader was lost, it begins with the loss.
+ * Otherwise it begins with the record that set the timer of the first candidate or pre-candidate,
+ * or with an earlier problem that still lasted then. */
 static sim_ns begin_of_cause(const struct explanation *e, sim_ns begin)
 {
     if (e->election->trigger == TRIGGER_STARTUP

@@ -14,7 +14,7 @@
 #include "scenarios/language/text/units.h"
 
 #define STEPS_WITHIN (60 * SECOND) /* earlier steps would make the last ones too narrow to see */
-#define STORY_RECORDS_MAX (TIMELINE_RECORDS_MAX / 25)
+#define CHAIN_RECORDS_MAX (TIMELINE_RECORDS_MAX / 25)
 
 static bool read_instant(const char *option, const char *text, sim_ns *at, struct failure *failure)
 {
@@ -24,7 +24,7 @@ static bool read_instant(const char *option, const char *text, sim_ns *at, struc
     return failure_set_user(failure, "%s %s: %s", option, text, why);
 }
 
-/* The time window from the first step of a violation's story to the violation. */
+/* The time window from the first step of a violation's causal chain to the violation. */
 static bool around_violation(const struct timeline_request *request,
                              const struct run_record *record, uint64_t events_max,
                              struct timeline *t, struct failure *failure)
@@ -43,13 +43,13 @@ static bool around_violation(const struct timeline_request *request,
     return true;
 }
 
-/* The whole story, unless it is too long for a picture: then its end. */
+/* The whole chain, unless it is too long for a picture: then its end. */
 static void around_steps(const struct run_result *r, struct timeline *t)
 {
     t->to = r->ended_at;
-    t->from = r->records <= STORY_RECORDS_MAX
+    t->from = r->records <= CHAIN_RECORDS_MAX
                   ? 0
-                  : r->ended_at - r->ended_at / (sim_ns) (r->records / STORY_RECORDS_MAX + 1) - 1;
+                  : r->ended_at - r->ended_at / (sim_ns) (r->records / CHAIN_RECORDS_MAX + 1) - 1;
 }
 
 static bool choose_window(const struct timeline_request *request, const struct run_record *record,

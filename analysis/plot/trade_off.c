@@ -13,7 +13,7 @@
 #include "analysis/plot/scatter.h"
 
 #define DEFAULT_Y "needless_elections"
-#define SECOND_Y "messages_per_second" /* if no variant has needless elections */
+#define SECOND_Y "messages_per_second" /* if no variant has spurious elections */
 
 struct point {
     const struct table_row *x, *y;
@@ -186,7 +186,7 @@ static bool find_points(struct trade *t, struct chart *chart, struct failure *fa
         p->y = &t->ys->rows[i];
         p->caveats = caveats_of_series(t->runs, i);
         const bool may_be_worse
-            = is_bound(p) || p->caveats.untested > 0 || (flattered && p->caveats.two_writers);
+            = is_bound(p) || p->caveats.untested > 0 || (flattered && p->caveats.split_brain);
         p->competes = is_drawn(p) && !may_be_worse;
     }
     mark_front(t->points, t->count, (uint32_t) (x - metric_infos), (uint32_t) (y - metric_infos));

@@ -14,8 +14,8 @@
 struct row_writer {
     FILE *out;
     const struct wording *wording;
-    const struct harms *harms;
-    const struct problem_sums *problems;
+    const struct problems *problems;
+    const struct problem_sums *sums;
     struct problem_row row;
 };
 
@@ -23,7 +23,7 @@ struct row_writer {
 
 static bool is_single(const struct row_writer *w)
 {
-    return w->harms->runs == 1;
+    return w->problems->runs == 1;
 }
 
 static void mark(struct row_writer *w, uint64_t runs, uint64_t seed)
@@ -34,7 +34,7 @@ static void mark(struct row_writer *w, uint64_t runs, uint64_t seed)
 
 static void say_runs(const struct row_writer *w, uint64_t runs)
 {
-    SAY(w, "in %s of %s", phrase_count(runs).text, phrase_counted(w->harms->runs, "run").text);
+    SAY(w, "in %s of %s", phrase_count(runs).text, phrase_counted(w->problems->runs, "run").text);
 }
 
 /* " (seed 7)", unless there is only one run. */
@@ -48,7 +48,7 @@ static struct phrase seed_of(const struct row_writer *w, uint64_t seed)
 /* A count of one run, or the mean of many. */
 static struct phrase per_run(const struct row_writer *w, uint64_t count)
 {
-    const double mean = (double) count / (double) w->harms->runs;
+    const double mean = (double) count / (double) w->problems->runs;
     if (is_single(w))
         return phrase_count(count);
     return phrase_format(mean < 100 ? "%.3g per run" : "%.0f per run", mean);
@@ -63,18 +63,18 @@ static void say_mean(const struct row_writer *w, const struct incidence *inciden
 
 static struct phrase time_per_run(const struct row_writer *w, double seconds)
 {
-    return phrase_format("%s%s", phrase_seconds(seconds / (double) w->harms->runs).text,
+    return phrase_format("%s%s", phrase_seconds(seconds / (double) w->problems->runs).text,
                          is_single(w) ? "" : " per run");
 }
 
-static double longest_of(const struct harm *h)
+static double longest_of(const struct problem *h)
 {
     return fmax(h->longest, h->remaining);
 }
 
 static const char *none(const struct row_writer *w)
 {
-    return w->problems->ended_early.runs > 0 ? "none so far" : "none";
+    return w->sums->ended_early.runs > 0 ? "none so far" : "none";
 }
 
 /* ---- Safety ---------------------------------------------------------------------------------- */
@@ -88,7 +88,7 @@ static void say_obstacle(const struct row_writer *w, enum liveness_state state)
            [LIVENESS_FILTERED] = "a fault with `only` lasts to the end",
            [LIVENESS_LOSSY] = "the network loses over 2 %, or long bursts",
            [LIVENESS_EXCUSED] = "the faults broke an assumption of the algorithm"};
-    const sim_ns time = w->problems->liveness_time[state];
+    const sim_ns time = w->sums->liveness_time[state];
     if (state == LIVENESS_TOO_SHORT)
         SAY(w, "it needs `settle: %.0fs`", ceil((double) time / 1e9));
     else if (state == LIVENESS_SLOW)
@@ -100,7 +100,7 @@ static void say_obstacle(const struct row_writer *w, enum liveness_state state)
 /* Names the most frequent obstacle from `first` on. */
 static void say_unchecked_liveness(const struct row_writer *w, enum liveness_state first)
 {
-    const uint64_t *runs = w->problems->liveness;
+    const uint64_t *runs = w->sums->liveness;
     enum liveness_state usual = first;
     uint64_t unchecked = 0;
     for (enum liveness_state state = first; state < LIVENESS_STATE_COUNT; state++) {
@@ -110,7 +110,7 @@ static void say_unchecked_liveness(const struct row_writer *w, enum liveness_sta
     if (unchecked == 0)
         return;
     SAY(w, "; liveness not checked");
-    if (unchecked < w->harms->runs) {
+    if (unchecked < w->problems->runs) {
         SAY(w, " ");
         say_runs(w, unchecked);
     }
@@ -122,8 +122,8 @@ static void say_unchecked_liveness(const struct row_writer *w, enum liveness_sta
  * algorithm declares nothing else. */
 static void say_coverage(const struct row_writer *w)
 {
-    const struct problem_sums *p = w->problems;
-    const bool is_known = p->runs == w->harms->runs;
+    const struct problem_sums *p = w->sums;
+    const bool is_known = p->runs == w->problems->runs;
     if (!is_known || p->runs_with_safety + p->liveness[LIVENESS_CHECKED] > 0) {
         SAY(w, "none violated");
         say_unchecked_liveness(w, LIVENESS_NO_SETTLE + 1);
@@ -137,7 +137,7 @@ static void say_coverage(const struct row_writer *w)
 
 static void write_invariants(struct row_writer *w)
 {
-    const struct harm *h = &w->harms->of[HARM_BROKEN_PROMISE];
+    const struct problem *h = &w->problems->of[PROBLEM_VIOLATION];
     mark(w, h->runs, h->seed);
     if (h->runs == 0) {
         say_coverage(w);
@@ -152,14 +152,14 @@ static void write_invariants(struct row_writer *w)
 }
 
 /* No guard helps against the design, or against an algorithm that violates its invariants. */
-static void say_guard(const struct row_writer *w, const struct harm *h)
+static void say_guard(const struct row_writer *w, const struct problem *h)
 {
-    const bool has_other_cause = h->by_design || harms_have(w->harms, HARM_BROKEN_PROMISE);
-    if (w->problems->lacks_guard && !has_other_cause)
+    const bool has_other_cause = h->by_design || problems_have(w->problems, PROBLEM_VIOLATION);
+    if (w->sums->lacks_guard && !has_other_cause)
         SAY(w, "\nbecause workload.guard is none; write `guard: auto`");
 }
 
-static void say_overlaps(const struct row_writer *w, const struct harm *h)
+static void say_overlaps(const struct row_writer *w, const struct problem *h)
 {
     const struct phrase longest = phrase_seconds(longest_of(h));
     if (!is_single(w))
@@ -175,13 +175,13 @@ static void say_overlaps(const struct row_writer *w, const struct harm *h)
         SAY(w, "\nby design: a leader needs no quorum");
 }
 
-static void say_two_writers(const struct row_writer *w, const struct harm *h)
+static void say_split_brain(const struct row_writer *w, const struct problem *h)
 {
     if (!is_single(w)) {
         say_runs(w, h->runs);
         SAY(w, "; ");
     }
-    if (harms_have_overlap(w->harms))
+    if (problems_have_overlap(w->problems))
         say_overlaps(w, h);
     else
         SAY(w, "a delayed old leader wrote up to %s after the new one began%s",
@@ -192,17 +192,17 @@ static void say_two_writers(const struct row_writer *w, const struct harm *h)
 
 static void write_split_brain(struct row_writer *w)
 {
-    const struct harm *h = &w->harms->of[HARM_TWO_WRITERS];
-    const struct incidence *locks = &w->problems->double_grants;
+    const struct problem *h = &w->problems->of[PROBLEM_SPLIT_BRAIN];
+    const struct incidence *locks = &w->sums->double_grants;
     if (h->runs > 0) {
         mark(w, h->runs, h->seed);
-        say_two_writers(w, h);
+        say_split_brain(w, h);
         say_guard(w, h);
     } else if (locks->runs > 0) {
         mark(w, locks->runs, locks->seed);
-    } else if (w->problems->stale_leader_time > 0) {
+    } else if (w->sums->stale_leader_time > 0) {
         SAY(w, "none; a stale leader acted for %s, but could not commit",
-            time_per_run(w, w->problems->stale_leader_time).text);
+            time_per_run(w, w->sums->stale_leader_time).text);
     } else {
         SAY(w, "%s", none(w));
     }
@@ -213,21 +213,21 @@ static void write_split_brain(struct row_writer *w)
             say_runs(w, locks->runs);
         SAY(w, "%s", seed_of(w, locks->seed).text);
     }
-    if (w->problems->allows_split_brain)
+    if (w->sums->allows_split_brain)
         w->row.missing_expectation = "split_brain == 0";
 }
 
 static void write_lost_writes(struct row_writer *w)
 {
-    const struct harm *h = &w->harms->of[HARM_LOST_WRITES];
-    const struct incidence *lost = &w->problems->lost_writes;
+    const struct problem *h = &w->problems->of[PROBLEM_LOST_WRITES];
+    const struct incidence *lost = &w->sums->lost_writes;
     const bool is_counted = lost->runs >= h->runs;
     mark(w, is_counted ? lost->runs : h->runs, is_counted ? lost->seed : h->seed);
     if (w->row.runs == 0) {
         SAY(w, "%s", none(w));
-        if (w->problems->runs_checking_writes < w->harms->runs) {
+        if (w->sums->runs_checking_writes < w->problems->runs) {
             SAY(w, "; measured only ");
-            say_runs(w, w->problems->runs_checking_writes);
+            say_runs(w, w->sums->runs_checking_writes);
         }
         return;
     }
@@ -242,7 +242,7 @@ static void write_lost_writes(struct row_writer *w)
     SAY(w, "%s%s", seed_of(w, w->row.seed).text,
         h->by_design ? "\nby design: replication is asynchronous" : "");
     say_guard(w, h);
-    if (w->problems->allows_lost_writes)
+    if (w->sums->allows_lost_writes)
         w->row.missing_expectation = "lost_writes == 0";
 }
 
@@ -250,7 +250,7 @@ static void write_lost_writes(struct row_writer *w)
 
 static void say_early_end(const struct row_writer *w)
 {
-    const struct incidence *early = &w->problems->ended_early;
+    const struct incidence *early = &w->sums->ended_early;
     if (is_single(w))
         SAY(w, "unknown: the run ended early");
     else
@@ -260,13 +260,13 @@ static void say_early_end(const struct row_writer *w)
 
 static void write_storms(struct row_writer *w)
 {
-    const struct incidence *storms = &w->problems->storms;
-    const struct storm_row *largest = &w->problems->largest_storm;
+    const struct incidence *storms = &w->sums->storms;
+    const struct storm_row *largest = &w->sums->largest_storm;
     mark(w, storms->runs, storms->seed);
     if (storms->runs == 0) {
-        if (w->problems->runs < w->harms->runs)
+        if (w->sums->runs < w->problems->runs)
             SAY(w, "not measured: stored before 0.7.0, or from logs");
-        else if (w->problems->ended_early.runs > 0)
+        else if (w->sums->ended_early.runs > 0)
             say_early_end(w);
         else
             SAY(w, "none");
@@ -289,8 +289,8 @@ static void write_storms(struct row_writer *w)
 /* An outage that lasts to the end of its run has only a lower bound. */
 static const char *bound_of(const struct row_writer *w, double length)
 {
-    const struct harm *of = w->harms->of;
-    const double open = fmax(of[HARM_OUTAGE].remaining, of[HARM_STAYS_DOWN].remaining);
+    const struct problem *of = w->problems->of;
+    const double open = fmax(of[PROBLEM_OUTAGE].remaining, of[PROBLEM_STAYS_DOWN].remaining);
     return open > 0 && open > length - 1e-9 ? "≥ " : "";
 }
 
@@ -301,7 +301,7 @@ bool problem_start_matters(const struct problem_sums *p)
 
 static void say_availability(const struct row_writer *w)
 {
-    const struct problem_sums *p = w->problems;
+    const struct problem_sums *p = w->sums;
     SAY(w, "; " LABEL_AVAILABILITY " ");
     if (p->ended_early.runs > 0)
         say_early_end(w);
@@ -312,7 +312,7 @@ static void say_availability(const struct row_writer *w)
 
 static void say_outages(const struct row_writer *w)
 {
-    const struct problem_sums *p = w->problems;
+    const struct problem_sums *p = w->sums;
     if (p->outages.runs == 0)
         SAY(w, p->availability == 0 ? "never had a usable leader" : "none after the start");
     else
@@ -341,19 +341,20 @@ static void say_total(const struct row_writer *w, const char *what, double total
 /* For runs that lack the metrics. */
 static void say_time_down(const struct row_writer *w, const char *what)
 {
-    const struct harm *all = &w->harms->of[HARM_OUTAGE], *down = &w->harms->of[HARM_STAYS_DOWN];
-    say_total(w, what, harms_time_down(w->harms), fmax(longest_of(all), longest_of(down)),
+    const struct problem *all = &w->problems->of[PROBLEM_OUTAGE],
+                         *down = &w->problems->of[PROBLEM_STAYS_DOWN];
+    say_total(w, what, problems_time_down(w->problems), fmax(longest_of(all), longest_of(down)),
               all->remaining + down->remaining > 0);
 }
 
 static void say_writes(const struct row_writer *w)
 {
-    const struct problem_sums *p = w->problems;
-    if (!w->harms->of_writes) {
+    const struct problem_sums *p = w->sums;
+    if (!w->problems->of_writes) {
         if (p->has_degradation)
             SAY(w, "\nwrites were not measured; add `workload: {interval: 100ms, guard: auto}`");
     } else if (p->runs_timing_writes < p->runs) {
-        if (harms_time_down(w->harms) > 0)
+        if (problems_time_down(w->problems) > 0)
             say_time_down(w, "\nno successful write for");
     } else if (p->write_outage > 0) {
         say_total(w, "\n" LABEL_WRITE_OUTAGE, p->write_outage, p->longest_write_outage,
@@ -363,9 +364,10 @@ static void say_writes(const struct row_writer *w)
 
 static void write_downtime(struct row_writer *w)
 {
-    const struct incidence *marked = &w->problems->marked_outages;
-    const struct harm *all = &w->harms->of[HARM_OUTAGE], *down = &w->harms->of[HARM_STAYS_DOWN];
-    const bool is_measured = w->problems->runs == w->harms->runs;
+    const struct incidence *marked = &w->sums->marked_outages;
+    const struct problem *all = &w->problems->of[PROBLEM_OUTAGE],
+                         *down = &w->problems->of[PROBLEM_STAYS_DOWN];
+    const bool is_measured = w->sums->runs == w->problems->runs;
     if (marked->runs >= down->runs)
         mark(w, marked->runs, marked->seed);
     else
@@ -373,22 +375,22 @@ static void write_downtime(struct row_writer *w)
     if (is_measured)
         say_outages(w);
     else if (all->runs > 0)
-        say_time_down(w, w->harms->of_writes ? "no successful write for" : "no usable leader for");
+        say_time_down(w,
+                      w->problems->of_writes ? "no successful write for" : "no usable leader for");
     else
         SAY(w, "no outage that ended");
     if (is_measured)
         say_writes(w);
     if (down->runs > 0) {
         SAY(w, "\n");
-        harm_write(w->out, w->wording, w->harms, HARM_STAYS_DOWN);
+        problem_write(w->out, w->wording, w->problems, PROBLEM_STAYS_DOWN);
     } else if (all->unfinished > 0) {
         SAY(w, "\n%s ended during an outage", is_single(w) ? "the run" : "some runs");
     }
     if (marked->runs > down->runs && !is_single(w)) {
         SAY(w, "\ntoo long or too frequent ");
         say_runs(w, marked->runs);
-        SAY(w, "%s",
-            marked->seed == w->problems->outages.seed ? "" : seed_of(w, marked->seed).text);
+        SAY(w, "%s", marked->seed == w->sums->outages.seed ? "" : seed_of(w, marked->seed).text);
     }
 }
 
@@ -409,8 +411,8 @@ static void say_elections(const struct row_writer *w, const char *what,
 
 static void write_leader_changes(struct row_writer *w)
 {
-    const struct harm *h = &w->harms->of[HARM_LEADER_CHANGES];
-    const struct problem_sums *p = w->problems;
+    const struct problem *h = &w->problems->of[PROBLEM_LEADER_CHANGES];
+    const struct problem_sums *p = w->sums;
     const uint64_t moves = h->count - h->same_leader;
     mark(w, p->marked_changes.runs, p->marked_changes.seed);
     SAY(w, "%s", moves == 0 ? none(w) : per_run(w, moves).text);
@@ -427,7 +429,7 @@ static void write_leader_changes(struct row_writer *w)
 }
 
 struct problem_row problem_row_of(struct arena *arena, const struct wording *wording,
-                                  const struct harms *harms, const struct problem_sums *problems,
+                                  const struct problems *problems, const struct problem_sums *sums,
                                   enum problem_topic topic)
 {
     static void (*const writers[TOPIC_COUNT])(struct row_writer *)
@@ -435,7 +437,7 @@ struct problem_row problem_row_of(struct arena *arena, const struct wording *wor
            [TOPIC_LOST_WRITES] = write_lost_writes, [TOPIC_STORMS] = write_storms,
            [TOPIC_DOWNTIME] = write_downtime,       [TOPIC_LEADER_CHANGES] = write_leader_changes};
     struct builder b;
-    struct row_writer w = {builder_open(&b, arena), wording, harms, problems, {.topic = topic}};
+    struct row_writer w = {builder_open(&b, arena), wording, problems, sums, {.topic = topic}};
     writers[topic](&w);
     w.row.text = builder_close(&b);
     char label[WORDING_TEXT_MAX];

@@ -6,7 +6,7 @@
 
 /* The arguments are those of problem_table_of(). */
 struct problem_row problem_row_of(struct arena *arena, const struct wording *wording,
-                                  const struct harms *harms, const struct problem_sums *problems,
+                                  const struct problems *problems, const struct problem_sums *sums,
                                   enum problem_topic topic);
 
 /* Whether a text must say that the availability includes the start. */

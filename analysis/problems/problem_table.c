@@ -15,17 +15,17 @@ const char *const problem_labels[] = {PROBLEM_TOPICS(LABEL)};
 #define MARK_WIDTH 2
 
 struct problem_table problem_table_of(struct arena *arena, const struct wording *wording,
-                                      const struct harms *harms,
-                                      const struct problem_sums *problems)
+                                      const struct problems *problems,
+                                      const struct problem_sums *sums)
 {
-    sim_assert(harms->runs > 0);
-    struct problem_table table = {.runs = harms->runs};
+    sim_assert(problems->runs > 0);
+    struct problem_table table = {.runs = problems->runs};
     const bool measures_writes
-        = problems->runs_checking_writes > 0 || harms_have(harms, HARM_LOST_WRITES);
+        = sums->runs_checking_writes > 0 || problems_have(problems, PROBLEM_LOST_WRITES);
     for (unsigned topic = 0; topic < TOPIC_COUNT; topic++) {
         if (topic == TOPIC_LOST_WRITES && !measures_writes)
             continue;
-        const struct problem_row row = problem_row_of(arena, wording, harms, problems, topic);
+        const struct problem_row row = problem_row_of(arena, wording, problems, sums, topic);
         const unsigned at = row.runs > 0 ? table.problem_count++ : table.count;
         memmove(&table.rows[at + 1], &table.rows[at], (table.count++ - at) * sizeof row);
         table.rows[at] = row;
@@ -35,9 +35,9 @@ struct problem_table problem_table_of(struct arena *arena, const struct wording 
 
 struct problem_table problem_table_of_run(struct arena *arena, const struct run_record *record)
 {
-    const struct harms harms = harms_of(record, 0);
-    const struct problem_sums problems = problem_sums_of(record, &harms);
-    return problem_table_of(arena, &record->scenario->wording, &harms, &problems);
+    const struct problems problems = problems_of(record, 0);
+    const struct problem_sums sums = problem_sums_of(record, &problems);
+    return problem_table_of(arena, &record->scenario->wording, &problems, &sums);
 }
 
 /* ---- Text ------------------------------------------------------------------------------------ */

@@ -40,11 +40,11 @@ struct problem_table {
     unsigned count, problem_count;        /* lost writes have a row only if they were measured */
 };
 
-/* Both summaries are of the same runs; but `problems` lacks those that 0.6.0 or earlier stored. The
+/* Both summaries are of the same runs; but `sums` lacks those that 0.6.0 or earlier stored. The
  * texts live in the arena. */
 struct problem_table problem_table_of(struct arena *arena, const struct wording *wording,
-                                      const struct harms *harms,
-                                      const struct problem_sums *problems);
+                                      const struct problems *problems,
+                                      const struct problem_sums *sums);
 struct problem_table problem_table_of_run(struct arena *arena, const struct run_record *record);
 
 #define PROBLEM_HINT_MAX 160

@@ -11,7 +11,8 @@
 
 #define KEY(name, key, meaning) key,
 #define MEANING(name, key, meaning) meaning,
-const char *const harm_keys[] = {HARMS(KEY)}, *const harm_meanings[] = {HARMS(MEANING)};
+const char *const problem_kind_keys[] = {PROBLEM_KINDS(KEY)}, *const problem_kind_meanings[]
+                                                              = {PROBLEM_KINDS(MEANING)};
 
 struct period {
     sim_ns begin, end;
@@ -28,12 +29,12 @@ static sim_ns later(sim_ns a, sim_ns b)
     return a > b ? a : b;
 }
 
-static double worst_length(const struct harm *h)
+static double worst_length(const struct problem *h)
 {
     return fmax(h->longest, h->remaining);
 }
 
-static void add_incident(struct harm *h, sim_ns at, double length, bool open)
+static void add_incident(struct problem *h, sim_ns at, double length, bool open)
 {
     if (h->count++ == 0 || length > worst_length(h))
         h->at = at;
@@ -47,7 +48,7 @@ static void add_incident(struct harm *h, sim_ns at, double length, bool open)
 }
 
 /* Adds the part of a period from `from` on. */
-static void add_period(struct harm *h, struct period p, sim_ns from)
+static void add_period(struct problem *h, struct period p, sim_ns from)
 {
     const sim_ns begin = later(p.begin, from);
     if (p.end > begin || p.open)
@@ -65,7 +66,7 @@ static bool never_wrote(const struct run_record *record)
            && r->ended_at - r->outages[0].end > sim_add(load->interval, load->timeout);
 }
 
-bool harms_end_in_outage(const struct run_record *record)
+bool problems_end_in_outage(const struct run_record *record)
 {
     const struct run_result *r = &record->result;
     return r->outages[r->outage_count - 1].open || r->clients->outage_is_open
@@ -125,18 +126,18 @@ static struct period merge_outages(const struct run_record *record, period_taker
 }
 
 struct adding {
-    struct harm *harm;
+    struct problem *problem;
     sim_ns from;
 };
 
 static void add_outage(void *context, struct period period)
 {
     const struct adding *a = context;
-    add_period(a->harm, period, a->from);
+    add_period(a->problem, period, a->from);
 }
 
 /* Adds all but the last outage, and returns it. */
-static struct period add_outages(struct harm *h, const struct run_record *record, sim_ns from)
+static struct period add_outages(struct problem *h, const struct run_record *record, sim_ns from)
 {
     return merge_outages(record, add_outage, &(struct adding){h, from});
 }
@@ -162,7 +163,7 @@ static void note_failover(void *context, struct period period)
             s->longest = later(s->longest, period.end - period.begin);
 }
 
-double harms_longest_failover(const struct run_record *record)
+double problems_longest_failover(const struct run_record *record)
 {
     const struct run_result *r = &record->result;
     struct failover_search s = {r->outages + 1, r->outages + r->outage_count, 0};
@@ -170,69 +171,69 @@ double harms_longest_failover(const struct run_record *record)
     return seconds(s.longest);
 }
 
-sim_ns harms_down_since(const struct run_record *record)
+sim_ns problems_down_since(const struct run_record *record)
 {
-    const struct period last = add_outages(&(struct harm){0}, record, 0);
+    const struct period last = add_outages(&(struct problem){0}, record, 0);
     return last.open ? last.begin : SIM_FOREVER;
 }
 
-/* The short outages of hiccups that the cluster rode out have no rows, and no times. */
-static void add_hiccups(struct harm *h, const struct harmless_hiccups *hiccups)
+/* The short outages of stalls that the cluster tolerated have no rows, and no times. */
+static void add_stalls(struct problem *h, const struct harmless_hiccups *stalls)
 {
-    if (hiccups->time == 0)
+    if (stalls->time == 0)
         return;
     h->runs = 1;
-    h->seconds += seconds(hiccups->time);
-    h->longest = fmax(h->longest, seconds(later(hiccups->outage_max, hiccups->write_outage_max)));
+    h->seconds += seconds(stalls->time);
+    h->longest = fmax(h->longest, seconds(later(stalls->outage_max, stalls->write_outage_max)));
 }
 
 /* A run that is too short to show the storm has only its outages. A run that has waited itself
- * shows all that its outlook rests on. */
-static bool shows_restlessness(const struct harms *harms, const struct run_record *record)
+ * shows all that its prognosis rests on. */
+static bool shows_instability(const struct problems *problems, const struct run_record *record)
 {
-    return record->outlook == OUTLOOK_RESTLESS
-           && (harms_have_many_changes(harms)
+    return record->prognosis == PROGNOSIS_UNSTABLE
+           && (problems_have_many_changes(problems)
                || record->result.ended_at > scenario_end(record->scenario));
 }
 
 /* Needs the leader changes. */
-static void find_outages(struct harms *harms, const struct run_record *record, sim_ns from)
+static void find_outages(struct problems *problems, const struct run_record *record, sim_ns from)
 {
     const struct run_result *r = &record->result;
-    const bool down = record->outlook == OUTLOOK_STAYS_DOWN;
-    const struct period last = add_outages(&harms->of[HARM_OUTAGE], record, from);
+    const bool down = record->prognosis == PROGNOSIS_STAYS_DOWN;
+    const struct period last = add_outages(&problems->of[PROBLEM_OUTAGE], record, from);
     const bool start_takes_all = from >= r->ended_at;
     if (down && last.open)
-        add_period(&harms->of[HARM_STAYS_DOWN], last, start_takes_all ? 0 : from);
+        add_period(&problems->of[PROBLEM_STAYS_DOWN], last, start_takes_all ? 0 : from);
     else
-        add_period(&harms->of[HARM_OUTAGE], last, from);
-    harms->restless_runs = shows_restlessness(harms, record) || (down && !last.open);
-    if (harms->restless_runs > 0)
-        add_incident(&harms->of[HARM_STAYS_DOWN], r->ended_at, 0, true);
+        add_period(&problems->of[PROBLEM_OUTAGE], last, from);
+    problems->unstable_runs = shows_instability(problems, record) || (down && !last.open);
+    if (problems->unstable_runs > 0)
+        add_incident(&problems->of[PROBLEM_STAYS_DOWN], r->ended_at, 0, true);
     if (from == 0)
-        add_hiccups(&harms->of[HARM_OUTAGE], &r->harmless);
-    harms->down = harms->restless_runs > 0 || !last.open ? DOWN_RESTLESS
-                  : r->outages[0].open                   ? DOWN_NEVER_LED
-                  : r->outages[r->outage_count - 1].open ? DOWN_NO_LEADER
-                                                         : DOWN_NO_WRITES;
+        add_stalls(&problems->of[PROBLEM_OUTAGE], &r->harmless);
+    problems->down = problems->unstable_runs > 0 || !last.open ? DOWN_UNSTABLE
+                     : r->outages[0].open                      ? DOWN_NEVER_LED
+                     : r->outages[r->outage_count - 1].open    ? DOWN_NO_LEADER
+                                                               : DOWN_NO_WRITES;
 }
 
-static void find_unreadable(struct harms *harms, const struct run_result *r)
+static void find_unreadable(struct problems *problems, const struct run_result *r)
 {
     if (r->client.read_back != READ_BACK_UNREADABLE)
         return;
-    if (!harms_have(harms, HARM_STAYS_DOWN) || harms->restless_runs > 0) {
-        harms->of[HARM_STAYS_DOWN] = (struct harm){0};
-        add_period(&harms->of[HARM_STAYS_DOWN],
+    if (!problems_have(problems, PROBLEM_STAYS_DOWN) || problems->unstable_runs > 0) {
+        problems->of[PROBLEM_STAYS_DOWN] = (struct problem){0};
+        add_period(&problems->of[PROBLEM_STAYS_DOWN],
                    (struct period){r->client.asked_at, r->ended_at, true}, 0);
     }
-    harms->restless_runs = 0;
-    harms->down = DOWN_UNREADABLE;
+    problems->unstable_runs = 0;
+    problems->down = DOWN_UNREADABLE;
 }
 
-/* ---- The other harms ------------------------------------------------------------------------- */
+/* ---- The other problems ---------------------------------------------------------------------- */
 
-static void find_two_writers(struct harm *h, const struct run_record *record, sim_ns from)
+static void find_split_brain(struct problem *h, const struct run_record *record, sim_ns from)
 {
     const struct run_result *r = &record->result;
     for (uint32_t i = 0; i < r->overlap_count; i++) {
@@ -264,7 +265,7 @@ static bool loses_writes_after_a_wipe(const struct run_result *r)
     return false;
 }
 
-static void find_lost_writes(struct harm *h, const struct run_record *record, sim_ns from)
+static void find_lost_writes(struct problem *h, const struct run_record *record, sim_ns from)
 {
     const struct run_result *r = &record->result;
     const struct workload *load = &record->scenario->workload;
@@ -286,7 +287,7 @@ static void find_lost_writes(struct harm *h, const struct run_record *record, si
 }
 
 /* The elections of the metric `elections`, and the older leaders that came back without one. */
-static void find_changes(struct harm *h, const struct run_result *r, sim_ns from)
+static void find_changes(struct problem *h, const struct run_result *r, sim_ns from)
 {
     for (uint32_t i = 0; i < r->election_count; i++) {
         const struct election_row *e = &r->elections[i];
@@ -300,42 +301,42 @@ static void find_changes(struct harm *h, const struct run_result *r, sim_ns from
             add_incident(h, r->comebacks[i], 0, false);
 }
 
-struct harms harms_of(const struct run_record *record, sim_ns from)
+struct problems problems_of(const struct run_record *record, sim_ns from)
 {
     const struct run_result *r = &record->result;
-    struct harms harms = {.runs = 1, .of_writes = scenario_has_load(record->scenario)};
+    struct problems problems = {.runs = 1, .of_writes = scenario_has_load(record->scenario)};
     if (r->outage_count == 0)
-        return harms; /* the run had no memory to begin */
+        return problems; /* the run had no memory to begin */
     for (uint32_t i = 0; i < r->violation_count; i++)
         if (r->violations[i].promised && r->violations[i].at >= from)
-            add_incident(&harms.of[HARM_BROKEN_PROMISE], r->violations[i].at, 0, false);
-    find_changes(&harms.of[HARM_LEADER_CHANGES], r, from);
-    find_outages(&harms, record, from);
-    find_unreadable(&harms, r);
-    find_two_writers(&harms.of[HARM_TWO_WRITERS], record, from);
-    find_lost_writes(&harms.of[HARM_LOST_WRITES], record, from);
-    for (unsigned kind = 0; kind < HARM_COUNT; kind++)
-        if (harms_have(&harms, kind))
-            harms.of[kind].seed = r->seed;
-    return harms;
+            add_incident(&problems.of[PROBLEM_VIOLATION], r->violations[i].at, 0, false);
+    find_changes(&problems.of[PROBLEM_LEADER_CHANGES], r, from);
+    find_outages(&problems, record, from);
+    find_unreadable(&problems, r);
+    find_split_brain(&problems.of[PROBLEM_SPLIT_BRAIN], record, from);
+    find_lost_writes(&problems.of[PROBLEM_LOST_WRITES], record, from);
+    for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++)
+        if (problems_have(&problems, kind))
+            problems.of[kind].seed = r->seed;
+    return problems;
 }
 
 /* ---- Many runs ------------------------------------------------------------------------------- */
 
-void harms_add(struct harms *all, const struct harms *more)
+void problems_add(struct problems *all, const struct problems *more)
 {
     all->runs += more->runs;
-    all->restless_runs += more->restless_runs;
+    all->unstable_runs += more->unstable_runs;
     all->of_writes |= more->of_writes;
-    for (unsigned kind = 0; kind < HARM_COUNT; kind++) {
-        struct harm *h = &all->of[kind];
-        const struct harm *m = &more->of[kind];
+    for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++) {
+        struct problem *h = &all->of[kind];
+        const struct problem *m = &more->of[kind];
         if (m->runs == 0)
             continue;
         if (h->runs == 0 || worst_length(m) > worst_length(h)) {
             h->at = m->at;
             h->seed = m->seed;
-            all->down = kind == HARM_STAYS_DOWN ? more->down : all->down;
+            all->down = kind == PROBLEM_STAYS_DOWN ? more->down : all->down;
         }
         h->by_design = m->by_design && (h->by_design || h->runs == 0);
         h->runs += m->runs;
@@ -350,21 +351,21 @@ void harms_add(struct harms *all, const struct harms *more)
     }
 }
 
-enum harm_kind harms_worst(const struct harms *harms)
+enum problem_kind problems_worst(const struct problems *problems)
 {
     unsigned kind = 0;
-    while (kind < HARM_COUNT && !harms_have(harms, kind))
+    while (kind < PROBLEM_COUNT && !problems_have(problems, kind))
         kind++;
     return kind;
 }
 
-bool harms_have_many_changes(const struct harms *harms)
+bool problems_have_many_changes(const struct problems *problems)
 {
-    const struct harm *changes = &harms->of[HARM_LEADER_CHANGES];
+    const struct problem *changes = &problems->of[PROBLEM_LEADER_CHANGES];
     return changes->runs > 0 && changes->count >= MANY_CHANGES * changes->runs;
 }
 
-double harms_time_down(const struct harms *harms)
+double problems_time_down(const struct problems *problems)
 {
-    return harms->of[HARM_OUTAGE].seconds + harms->of[HARM_STAYS_DOWN].seconds;
+    return problems->of[PROBLEM_OUTAGE].seconds + problems->of[PROBLEM_STAYS_DOWN].seconds;
 }

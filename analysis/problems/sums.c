@@ -88,10 +88,11 @@ static double outage_limit(sim_ns timeout)
 }
 
 static void mark_downtime(struct problem_sums *p, const struct run_record *record,
-                          const struct harms *harms, sim_ns timeout)
+                          const struct problems *problems, sim_ns timeout)
 {
     const struct run_result *r = &record->result;
-    const struct harm *all = &harms->of[HARM_OUTAGE], *down = &harms->of[HARM_STAYS_DOWN];
+    const struct problem *all = &problems->of[PROBLEM_OUTAGE],
+                         *down = &problems->of[PROBLEM_STAYS_DOWN];
     const double limit = outage_limit(timeout);
     /* Every start takes one of the run's own timeouts. */
     const bool starts_slowly = p->startup_time > outage_limit(times_timeout(record->scenario));
@@ -100,12 +101,11 @@ static void mark_downtime(struct problem_sums *p, const struct run_record *recor
     /* A write outage ends only with the client's next write. */
     const double interval = seconds(record->scenario->workload.interval);
     const bool is_long = fmax(p->outages.worst, longest - interval) > limit;
-    const bool adds_up = harms_time_down(harms) - harms_longest_failover(record)
+    const bool adds_up = problems_time_down(problems) - problems_longest_failover(record)
                          > OUTAGE_SHARE_MAX * full_length(record);
     const bool stays_down = down->runs > 0 || result_never_led(r);
     const uint64_t count = all->count + down->count + p->slow_starts.count;
-    if (is_long || adds_up || stays_down
-        || p->slow_starts.runs > 0) /* hiccups may leave no count */
+    if (is_long || adds_up || stays_down || p->slow_starts.runs > 0) /* stalls may leave no count */
         p->marked_outages
             = incidence_of(count > 0 ? count : 1, fmax(longest, p->slow_starts.worst), r->seed);
 }
@@ -133,16 +133,16 @@ static bool fails_for(const struct run_record *record, const char *const *metric
 }
 
 static void find_allowed(struct problem_sums *p, const struct run_record *record,
-                         const struct harms *harms)
+                         const struct problems *problems)
 {
     static const char *const of_split_brain[]
         = {"split_brain",  "split_brain_events",         "split_brain_time",
            "stale_writes", "effective_split_brain_time", NULL};
     static const char *const of_lost_writes[] = {"lost_writes", NULL};
-    if (harms_have(harms, HARM_BROKEN_PROMISE))
+    if (problems_have(problems, PROBLEM_VIOLATION))
         return; /* the run fails anyway */
     p->allows_split_brain
-        = harms_have(harms, HARM_TWO_WRITERS) && !fails_for(record, of_split_brain);
+        = problems_have(problems, PROBLEM_SPLIT_BRAIN) && !fails_for(record, of_split_brain);
     p->allows_lost_writes = p->lost_writes.runs > 0 && !fails_for(record, of_lost_writes);
 }
 
@@ -161,13 +161,14 @@ struct invariant_coverage problem_sums_coverage(const struct problem_sums *p)
     return (struct invariant_coverage){p->runs_with_safety > 0, state, p->liveness_time[state]};
 }
 
-struct problem_sums problem_sums_of(const struct run_record *record, const struct harms *harms)
+struct problem_sums problem_sums_of(const struct run_record *record,
+                                    const struct problems *problems)
 {
-    return problem_sums_with_timeout(record, harms, times_timeout(record->scenario));
+    return problem_sums_with_timeout(record, problems, times_timeout(record->scenario));
 }
 
 struct problem_sums problem_sums_with_timeout(const struct run_record *record,
-                                              const struct harms *harms, sim_ns timeout)
+                                              const struct problems *problems, sim_ns timeout)
 {
     const struct run_result *r = &record->result;
     struct problem_sums p = {.runs = 1, .lacks_guard = scenario_leaves_guard_out(record->scenario)};
@@ -181,7 +182,7 @@ struct problem_sums problem_sums_with_timeout(const struct run_record *record,
     p.without_crash = counted(metric_of_run(r, "elections_without_crash")->lo, r->seed);
     /* A scripted test makes its outages and leader changes on purpose. */
     if (record->scenario->step_count == 0) {
-        mark_downtime(&p, record, harms, timeout);
+        mark_downtime(&p, record, problems, timeout);
         mark_changes(&p, record);
     }
     p.stale_leader_time = metric_of_run(r, "split_brain_time")->lo
@@ -189,7 +190,7 @@ struct problem_sums problem_sums_with_timeout(const struct run_record *record,
     p.double_grants = counted(metric_of_run(r, "double_grants")->lo, r->seed);
     p.runs_checking_writes = metric_of_run(r, "lost_writes")->defined;
     p.lost_writes = counted(metric_of_run(r, "lost_writes")->lo, r->seed);
-    find_allowed(&p, record, harms);
+    find_allowed(&p, record, problems);
     return p;
 }
 

@@ -1,7 +1,7 @@
-/* What the summary of runs needs beyond their harms: its metrics, and whether their amounts get a
- * mark. One ordinary failover gets none. problem_table.h puts all into rows. */
-#ifndef CONCLAVE_PROBLEMS_PROBLEMS_H
-#define CONCLAVE_PROBLEMS_PROBLEMS_H
+/* What the summary of runs needs beyond their problems: its metrics, and whether their amounts get
+ * a mark. One ordinary failover gets none. problem_table.h puts all into rows. */
+#ifndef CONCLAVE_PROBLEMS_SUMS_H
+#define CONCLAVE_PROBLEMS_SUMS_H
 
 #include "analysis/problems/problems.h"
 
@@ -51,12 +51,13 @@ struct invariant_coverage problem_sums_coverage(const struct problem_sums *p);
 /* Whether a fault of this kind can make writes fail while the leader counts as usable. */
 bool problem_is_degradation(uint32_t fault_kind);
 
-/* `harms` are those of the whole run. */
-struct problem_sums problem_sums_of(const struct run_record *record, const struct harms *harms);
+/* `problems` are those of the whole run. */
+struct problem_sums problem_sums_of(const struct run_record *record,
+                                    const struct problems *problems);
 /* The same, but storms and outages are judged by this election timeout, in place of the run's own
  * times_timeout(). Then a longer timeout cannot remove a mark and leave the outage. */
 struct problem_sums problem_sums_with_timeout(const struct run_record *record,
-                                              const struct harms *harms, sim_ns timeout);
+                                              const struct problems *problems, sim_ns timeout);
 void problem_sums_add(struct problem_sums *all, const struct problem_sums *more);
 
 #endif

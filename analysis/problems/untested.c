@@ -53,7 +53,7 @@ static void add_entry(struct untested *u, const struct missed_entry *more)
 
 struct untested untested_begin(struct run_end end)
 {
-    if (end.has_steps) /* a story may end without a leader; its steps say what it has tested */
+    if (end.has_steps) /* a scripted test may end without a leader; its steps are the test */
         end.open = end.never_led = false;
     const bool lacks_check = end.unwritten || end.unread;
     return (struct untested){.runs = 1,

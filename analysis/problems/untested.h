@@ -44,7 +44,7 @@ struct untested {
 struct untested untested_of(const struct run_record *record);
 void untested_add(struct untested *sum, const struct untested *more);
 
-/* Hiccups, `chaos` and faults with `chance` miss by nature, so one run in which they hit has tested
+/* Stalls, `chaos` and faults with `chance` miss by nature, so one run in which they hit has tested
  * them. Returns whether one of them hit in none of the runs. */
 bool untested_never_hit(const struct untested *u);
 /* Whether anything was not tested. Then --strict gives the exit status 1. */

@@ -8,7 +8,7 @@
 struct speaker {
     FILE *out;
     const struct wording *wording;
-    const struct harms *harms;
+    const struct problems *problems;
     bool capital; /* the next text begins a sentence */
 };
 
@@ -26,7 +26,7 @@ __attribute__((format(printf, 2, 3))) static void say(struct speaker *s, const c
     s->capital = false;
 }
 
-/* For each run that shows the harm. */
+/* For each run that shows the problem. */
 static struct phrase times(uint64_t count, uint64_t runs)
 {
     const double mean = (double) count / (double) runs;
@@ -37,16 +37,16 @@ static struct phrase times(uint64_t count, uint64_t runs)
     return phrase_format(count % runs == 0 || mean >= 10 ? "%.0f times" : "%.1f times", mean);
 }
 
-static void say_down(struct speaker *s, const struct harm *h)
+static void say_down(struct speaker *s, const struct problem *h)
 {
     const struct phrase remaining = phrase_seconds(h->remaining);
-    const bool keeps_changing = harms_have_many_changes(s->harms);
-    if (s->harms->restless_runs > 0 && !harms_are_restless(s->harms)) {
+    const bool keeps_changing = problems_have_many_changes(s->problems);
+    if (s->problems->unstable_runs > 0 && !problems_are_unstable(s->problems)) {
         say(s, "the cluster stays down or %s, and waiting does not help",
             keeps_changing ? "keeps changing its leader" : "has one outage after another");
         return;
     }
-    switch (s->harms->down) {
+    switch (s->problems->down) {
     case DOWN_NO_LEADER:
         say(s, "the cluster stays down: it did not recover in the remaining %s", remaining.text);
         break;
@@ -58,7 +58,7 @@ static void say_down(struct speaker *s, const struct harm *h)
     case DOWN_NEVER_LED:
         say(s, "the cluster stays down: it never had a usable leader");
         break;
-    case DOWN_RESTLESS:
+    case DOWN_UNSTABLE:
         say(s, keeps_changing ? "the leader keeps changing" : "outages keep returning");
         break;
     case DOWN_UNREADABLE:
@@ -68,12 +68,12 @@ static void say_down(struct speaker *s, const struct harm *h)
     say(s, ", and waiting does not help");
 }
 
-static void say_two_writers(struct speaker *s, const struct harm *h)
+static void say_split_brain(struct speaker *s, const struct problem *h)
 {
     const struct phrase mean = phrase_seconds(h->seconds / (double) h->runs);
     /* Rounded up, so that it is never 0. */
     const struct phrase stale = phrase_counted((h->stale_writes + h->runs - 1) / h->runs, "write");
-    if (!harms_have_overlap(s->harms)) {
+    if (!problems_have_overlap(s->problems)) {
         say(s, "a delayed stale leader committed %s, up to %s after its successor took over",
             stale.text, phrase_seconds(h->longest).text);
         return;
@@ -90,15 +90,15 @@ static void say_two_writers(struct speaker *s, const struct harm *h)
         say(s, ", and a delayed stale leader committed %s", stale.text);
 }
 
-static void say_outages(struct speaker *s, const struct harm *h)
+static void say_outages(struct speaker *s, const struct problem *h)
 {
-    const char *missing = s->harms->of_writes ? "writes" : "a usable leader";
+    const char *missing = s->problems->of_writes ? "writes" : "a usable leader";
     const struct phrase remaining = phrase_seconds(h->remaining);
-    if (s->harms->runs == 1 && s->harms->down == DOWN_NEVER_LED) {
+    if (s->problems->runs == 1 && s->problems->down == DOWN_NEVER_LED) {
         say(s, "the run ended after %s, before the cluster had a usable leader", remaining.text);
         return;
     }
-    if (harms_are_restless(s->harms) && s->harms->restless_runs == s->harms->runs) {
+    if (problems_are_unstable(s->problems) && s->problems->unstable_runs == s->problems->runs) {
         /* In a storm, it means nothing that the run ended during one of the outages. */
         say(s, "the cluster was without %s for %s", missing,
             phrase_seconds(h->seconds / (double) h->runs).text);
@@ -118,7 +118,7 @@ static void say_outages(struct speaker *s, const struct harm *h)
             h->runs == 1 ? "the last" : "one", remaining.text);
 }
 
-static void say_changes(struct speaker *s, const struct harm *h)
+static void say_changes(struct speaker *s, const struct problem *h)
 {
     const uint64_t moves = h->count - h->same_leader;
     if (h->same_leader == 0)
@@ -133,89 +133,89 @@ static void say_changes(struct speaker *s, const struct harm *h)
         say(s, "the leader changed or was elected again %s", times(h->count, h->runs).text);
 }
 
-static void say_harm(struct speaker *s, enum harm_kind kind)
+static void say_problem(struct speaker *s, enum problem_kind kind)
 {
-    const struct harm *h = &s->harms->of[kind];
+    const struct problem *h = &s->problems->of[kind];
     sim_assert(h->runs > 0);
-    if (s->harms->runs > 1 && h->runs == s->harms->runs)
+    if (s->problems->runs > 1 && h->runs == s->problems->runs)
         say(s, "in all %s, ", phrase_counted(h->runs, "run").text);
-    else if (s->harms->runs > 1)
+    else if (s->problems->runs > 1)
         say(s, "in %s of %s, ", phrase_count(h->runs).text,
-            phrase_counted(s->harms->runs, "run").text);
+            phrase_counted(s->problems->runs, "run").text);
     switch (kind) {
-    case HARM_BROKEN_PROMISE:
+    case PROBLEM_VIOLATION:
         say(s, "the algorithm violated an invariant");
         return;
-    case HARM_STAYS_DOWN:
+    case PROBLEM_STAYS_DOWN:
         say_down(s, h);
         return;
-    case HARM_TWO_WRITERS:
-        say_two_writers(s, h);
+    case PROBLEM_SPLIT_BRAIN:
+        say_split_brain(s, h);
         return;
-    case HARM_LOST_WRITES:
+    case PROBLEM_LOST_WRITES:
         say(s, "up to %s of acknowledged writes were lost%s%s", phrase_seconds(h->longest).text,
             h->count > h->runs ? " at a time" : "",
             h->by_design ? ", because replication is asynchronous" : "");
         return;
-    case HARM_OUTAGE:
+    case PROBLEM_OUTAGE:
         say_outages(s, h);
         return;
-    case HARM_LEADER_CHANGES:
+    case PROBLEM_LEADER_CHANGES:
         say_changes(s, h);
         return;
-    case HARM_COUNT:
+    case PROBLEM_COUNT:
         break;
     }
     sim_unreachable();
 }
 
-void harm_write(FILE *out, const struct wording *wording, const struct harms *harms,
-                enum harm_kind kind)
+void problem_write(FILE *out, const struct wording *wording, const struct problems *problems,
+                   enum problem_kind kind)
 {
-    say_harm(&(struct speaker){out, wording, harms, .capital = false}, kind);
+    say_problem(&(struct speaker){out, wording, problems, .capital = false}, kind);
 }
 
-void harm_write_opening(FILE *out, const struct wording *wording, const struct harms *harms,
-                        enum harm_kind kind)
+void problem_write_opening(FILE *out, const struct wording *wording,
+                           const struct problems *problems, enum problem_kind kind)
 {
-    say_harm(&(struct speaker){out, wording, harms, .capital = true}, kind);
+    say_problem(&(struct speaker){out, wording, problems, .capital = true}, kind);
 }
 
-void harm_write_sentence(FILE *out, const struct wording *wording, const struct harms *harms,
-                         enum harm_kind kind)
+void problem_write_sentence(FILE *out, const struct wording *wording,
+                            const struct problems *problems, enum problem_kind kind)
 {
-    harm_write_opening(out, wording, harms, kind);
+    problem_write_opening(out, wording, problems, kind);
     fputc('.', out);
 }
 
 /* ---- JSON ------------------------------------------------------------------------------------ */
 
-void harm_write_json(struct json *j, const struct harms *harms, enum harm_kind kind,
-                     const char *variant)
+void problem_write_json(struct json *j, const struct problems *problems, enum problem_kind kind,
+                        const char *variant)
 {
-    const struct harm *h = &harms->of[kind];
-    const bool lasts = kind != HARM_BROKEN_PROMISE && kind != HARM_LEADER_CHANGES;
+    const struct problem *h = &problems->of[kind];
+    const bool lasts = kind != PROBLEM_VIOLATION && kind != PROBLEM_LEADER_CHANGES;
     sim_assert(h->runs > 0);
     json_begin(j, NULL, '{');
-    json_text(j, "harm", harm_keys[kind]);
+    json_text(j, "harm", problem_kind_keys[kind]);
     if (variant != NULL)
         json_text(j, "variant", variant);
     json_unsigned(j, "runs", h->runs);
-    json_unsigned(j, "of_runs", harms->runs);
+    json_unsigned(j, "of_runs", problems->runs);
     json_real(j, "count", true, (double) h->count / (double) h->runs);
     json_real(j, "seconds", lasts, h->seconds / (double) h->runs);
     json_real(j, "longest", h->longest > 0, h->longest);
     json_real(j, "remaining", h->unfinished > 0, h->remaining);
     json_bool(j, "by_design", h->by_design);
-    json_unsigned(j, "restless_runs", kind == HARM_STAYS_DOWN ? harms->restless_runs : 0);
+    json_unsigned(j, "restless_runs", kind == PROBLEM_STAYS_DOWN ? problems->unstable_runs : 0);
     json_end(j, '}');
 }
 
-void harms_write_json(struct json *j, const struct harms *harms)
+void problems_write_json(struct json *j, const struct problems *problems)
 {
     json_begin(j, "harms", '[');
-    for (unsigned kind = 0; kind < HARM_COUNT; kind++)
-        if (harms_have(harms, kind))
-            harm_write_json(j, harms, kind, NULL);
+    for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++)
+        if (problems_have(problems, kind))
+            problem_write_json(j, problems, kind, NULL);
     json_end(j, ']');
 }

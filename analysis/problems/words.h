@@ -1,4 +1,4 @@
-/* Puts harms into words and into JSON, in the same way for every command. */
+/* Puts problems into words and into JSON, in the same way for every command. */
 #ifndef CONCLAVE_PROBLEMS_WORDS_H
 #define CONCLAVE_PROBLEMS_WORDS_H
 
@@ -7,22 +7,22 @@
 #include "analysis/base/json.h"
 #include "analysis/problems/problems.h"
 
-/* Writes a harm that the runs have as a clause, without a capital and a full stop, in the system's
- * own words: "two masters could commit for 87 s (split brain)". For several runs, it begins with
- * "in 3 of 10 runs, ". */
-void harm_write(FILE *out, const struct wording *wording, const struct harms *harms,
-                enum harm_kind kind);
+/* Writes a problem that the runs have as a clause, without a capital and a full stop, in the
+ * system's own words: "two masters could commit for 87 s (split brain)". For several runs, it
+ * begins with "in 3 of 10 runs, ". */
+void problem_write(FILE *out, const struct wording *wording, const struct problems *problems,
+                   enum problem_kind kind);
 /* The same with a capital, for a sentence that goes on. */
-void harm_write_opening(FILE *out, const struct wording *wording, const struct harms *harms,
-                        enum harm_kind kind);
+void problem_write_opening(FILE *out, const struct wording *wording,
+                           const struct problems *problems, enum problem_kind kind);
 /* The same as a sentence. */
-void harm_write_sentence(FILE *out, const struct wording *wording, const struct harms *harms,
-                         enum harm_kind kind);
+void problem_write_sentence(FILE *out, const struct wording *wording,
+                            const struct problems *problems, enum problem_kind kind);
 
-/* Adds an object for one harm to an open list. `variant` can be NULL. */
-void harm_write_json(struct json *j, const struct harms *harms, enum harm_kind kind,
-                     const char *variant);
+/* Adds an object for one problem to an open list. `variant` can be NULL. */
+void problem_write_json(struct json *j, const struct problems *problems, enum problem_kind kind,
+                        const char *variant);
 /* Writes the list "harms" of an answer without variants, the worst first. */
-void harms_write_json(struct json *j, const struct harms *harms);
+void problems_write_json(struct json *j, const struct problems *problems);
 
 #endif

@@ -14,7 +14,8 @@ void possible_faults_write(FILE *out, unsigned set, const char *last_separator)
     }
 }
 
-bool observed_harms_are_missing(const struct observed *logs, const struct simulated_harms *run)
+bool observed_problems_are_missing(const struct observed *logs,
+                                   const struct simulated_problems *run)
 {
     const bool lacks_changes = logs->changes > 0 && run->changes == 0;
     const bool lacks_outage = OBSERVED_FACTOR * run->no_leader + 1 < (double) logs->no_leader / 1e9;

@@ -10,15 +10,16 @@
 void possible_faults_write(FILE *out, unsigned set, const char *last_separator);
 
 /* Of one run, or the mean of several. Times are in seconds. */
-struct simulated_harms {
+struct simulated_problems {
     double changes, no_leader, two_leaders;
     bool stays_down;
 };
 #define OBSERVED_FACTOR 2.5 /* runs and logs may differ by so much */
 /* Whether the simulation lacks the changes, the outage or the two leaders of the logs. */
-bool observed_harms_are_missing(const struct observed *logs, const struct simulated_harms *run);
+bool observed_problems_are_missing(const struct observed *logs,
+                                   const struct simulated_problems *run);
 
-/* Whether `assumed:` lists single faults or hiccups, which `logs` has guessed. */
+/* Whether `assumed:` lists single faults or stalls, which `logs` has guessed. */
 bool has_guessed_fault(const struct scenario *scenario);
 /* Writes which faults the logs allow, and which of them the scenario assumes. False: the scenario
  * has no such guess, and nothing is written. */

@@ -13,11 +13,11 @@ struct expectation_outcome {
 };
 
 /* What becomes of the cluster if nobody helps it after the run; see runner/waiting.h. */
-enum outlook {
-    OUTLOOK_UNKNOWN, /* nobody has asked, or waiting would take too many events */
-    OUTLOOK_SERVES,  /* it serves at the end, or will do so again */
-    OUTLOOK_STAYS_DOWN,
-    OUTLOOK_RESTLESS, /* it serves again and again, but never for long */
+enum prognosis {
+    PROGNOSIS_UNKNOWN, /* nobody has asked, or waiting would take too many events */
+    PROGNOSIS_SERVES,  /* it serves at the end, or will do so again */
+    PROGNOSIS_STAYS_DOWN,
+    PROGNOSIS_UNSTABLE, /* it serves again and again, but never for long */
 };
 
 /* A finished run. It owns its memory except for `scenario`, so it can outlive the world and move to
@@ -31,8 +31,8 @@ struct run_record {
      * outage; UINT32_MAX: none. */
     const uint32_t *cause_faults;
     const char *const *cause_names; /* with `causes`: by enum root_cause */
-    enum outlook outlook;
-    uint64_t outlook_events;           /* that run_find_outlook() needed */
+    enum prognosis prognosis;
+    uint64_t prognosis_events;         /* that run_find_prognosis() needed */
     void *block;                       /* the memory of all arrays */
     struct scenario *drawn;            /* the scenario, if the seed has drawn it; owned; or NULL */
     double took;                       /* seconds of real time; only for JUnit files and progress */
@@ -48,9 +48,9 @@ uint64_t run_record_hash(const struct run_record *record);
 /* Whether the run reached its end, or its algorithm broke a rule of sim/engine/node_rules.h. Any
  * other run was stopped by a limit, and could have shown more. */
 bool run_record_is_complete(const struct run_record *record);
-/* The number of broken promises of the algorithm. */
+/* The number of violations of the algorithm's invariants. */
 uint32_t run_record_broken(const struct run_record *record);
-/* Whether an expectation failed or is undecided, or a promise was broken. Then the exit status
+/* Whether an expectation failed or is undecided, or an invariant was violated. Then the exit status
  * is 1. Expectations marked `sometimes` count only in sweeps. */
 bool run_record_failed(const struct run_record *record);
 

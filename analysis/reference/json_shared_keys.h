@@ -33,7 +33,7 @@
     {NULL, "storms[].rounds", "number of its rounds"}, \
     {NULL, "storms[].won", "number of its rounds with a winner"}
 
-#define HARM_KEYS \
+#define PROBLEM_KEYS \
     {NULL, "harms[].harm", "what went wrong, the worst first: see `conclave describe harms`"}, \
     {NULL, "harms[].runs", "number of runs with this problem"}, \
     {NULL, "harms[].of_runs", "number of all runs"}, \

@@ -31,11 +31,11 @@ static void print_storm(void)
               "  conclave plot DB --kind storm                plot the rounds over time");
 }
 
-static void print_harms(void)
+static void print_problems(void)
 {
     text_line("");
-    for (unsigned i = 0; i < HARM_COUNT; i++)
-        text_printf("  %-14s  %s\n", harm_keys[i], harm_meanings[i]);
+    for (unsigned i = 0; i < PROBLEM_COUNT; i++)
+        text_printf("  %-14s  %s\n", problem_kind_keys[i], problem_kind_meanings[i]);
 }
 
 static void print_summary_words(void)
@@ -277,7 +277,7 @@ static const struct topic topics[] = {
      "brain (`two_writers`) if its stale write comes later than a handover plus one write can "
      "explain, as after a long pause. That incident lasts from the election of the new leader to "
      "this write.\n",
-     print_harms},
+     print_problems},
     {"storm", "what counts as an election storm, and how to find one", "", print_storm},
     {"causes", "the root causes that `why` and `sweep --causes` report",
      "To find the cause of an election, Conclave starts at its first candidate and goes back in "

@@ -87,7 +87,7 @@ static void write_sentence(struct report *r, const struct verdict *v)
 /* Advice has settings that the table lacks, so it is open. */
 static void write_reason(struct report *r, const struct verdict *v)
 {
-    const bool has_choice = v->ruling == VERDICT_CHOOSE && v->curves.count == 0;
+    const bool has_choice = v->decision == VERDICT_CHOOSE && v->curves.count == 0;
     if (!v->is_advice && v->answer.reason == NULL && !has_choice)
         return;
     report_section(r, "The answer in detail", v->is_advice);
@@ -164,8 +164,8 @@ static bool write_verdict(struct report *r)
         || !verdict_read(r->database, &r->groups, &(struct verdict_question){0}, &r->arena, v,
                          r->failure))
         return false;
-    r->harms = v->harms;
     r->problems = v->problems;
+    r->sums = v->sums;
     r->checks = &v->checks;
     r->curves = v->curves;
     for (uint32_t i = 0; i < r->groups.count; i++)

@@ -31,7 +31,7 @@ const struct column columns[COLUMN_COUNT] = {
     {"messages_per_reelection", PART_PROBLEMS, true},
 };
 
-/* Replaces the metric by the harm, so that the table agrees with the sentences. */
+/* Replaces the metric by the problem, so that the table agrees with the sentences. */
 static bool leave_out_handovers(struct report *r, struct table *t)
 {
     for (size_t i = 0; i < t->count; i++) {
@@ -83,7 +83,7 @@ static bool read_untested(struct report *r, struct column_tables *tables)
 
 bool columns_read(struct report *r, struct column_tables *tables)
 {
-    *tables = (struct column_tables){.harms = r->harms, .checks = r->checks};
+    *tables = (struct column_tables){.problems = r->problems, .checks = r->checks};
     struct early_ends ends;
     bool good = read_untested(r, tables)
                 && early_ends_read(r->database, &r->groups, &r->arena, &ends, r->failure);
@@ -129,15 +129,15 @@ static bool has_open_outage(const struct column_tables *tables, size_t figure, s
 
 enum flattery columns_flattery(const struct column_tables *tables, size_t figure, size_t variant)
 {
-    if (harms_have(&tables->harms[variant], HARM_TWO_WRITERS)
+    if (problems_have(&tables->problems[variant], PROBLEM_SPLIT_BRAIN)
         && metric_is_flattered(tables->of[figure].metric))
-        return FLATTERY_TWO_WRITERS;
+        return FLATTERY_SPLIT_BRAIN;
     const double runs = (double) tables->of[figure].rows[variant].runs;
     if ((double) tables->untested[variant] > (tables->usual_untested + UNTESTED_SLACK) * runs)
         return FLATTERY_UNTESTED;
     /* A cluster that stays down loses more time after its run, and holds no elections. */
     const bool down
-        = flaws_stay_down(&tables->harms[variant]) && columns[figure].part != PART_PROBLEMS;
+        = flaws_stay_down(&tables->problems[variant]) && columns[figure].part != PART_PROBLEMS;
     return down || has_open_outage(tables, figure, variant) ? FLATTERY_OPEN_OUTAGE : FLATTERY_NONE;
 }
 

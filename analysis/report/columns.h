@@ -18,9 +18,9 @@ extern const struct column columns[COLUMN_COUNT]; /* the most important first */
 
 struct column_tables {
     struct table of[COLUMN_COUNT];
-    bool replaced[COLUMN_COUNT]; /* by a better figure that the runs have */
-    const struct harms *harms;   /* of each variant; borrowed */
-    const struct checks *checks; /* borrowed */
+    bool replaced[COLUMN_COUNT];     /* by a better figure that the runs have */
+    const struct problems *problems; /* of each variant; borrowed */
+    const struct checks *checks;     /* borrowed */
     uint64_t *untested; /* the runs of each variant that skipped something; in the report's arena */
     double usual_untested; /* the lowest share of such runs in any variant */
 };
@@ -33,7 +33,7 @@ void columns_free(struct column_tables *tables);
 struct phrase columns_label(const struct column_tables *tables, size_t figure);
 
 /* Why a variant's figure looks better than the truth. */
-enum flattery { FLATTERY_NONE, FLATTERY_TWO_WRITERS, FLATTERY_OPEN_OUTAGE, FLATTERY_UNTESTED };
+enum flattery { FLATTERY_NONE, FLATTERY_SPLIT_BRAIN, FLATTERY_OPEN_OUTAGE, FLATTERY_UNTESTED };
 enum flattery columns_flattery(const struct column_tables *tables, size_t figure, size_t variant);
 
 /* Whether the variant has a value. It can be a lower bound. */

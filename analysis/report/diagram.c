@@ -28,8 +28,8 @@ static uint64_t worst_election(const struct run_result *result)
 static const char *choose_window(struct report *r, const struct run_record *run,
                                  uint64_t events_max, struct timeline *t)
 {
-    const struct harms harms = harms_of(run, 0);
-    const struct harm *split = &harms.of[HARM_TWO_WRITERS];
+    const struct problems problems = problems_of(run, 0);
+    const struct problem *split = &problems.of[PROBLEM_SPLIT_BRAIN];
     if (split->runs > 0) {
         const sim_ns length = (sim_ns) (1e9 * fmax(split->longest, split->remaining));
         const sim_ns margin = length / 4 + 20 * MILLISECOND, end = split->at + length + margin;

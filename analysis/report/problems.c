@@ -24,7 +24,7 @@ bool report_read_writer_times(struct report *r)
         const struct contender *c = &all.all[run->group];
         const struct scores *found
             = bsearch(&run->seed, c->runs, c->run_count, sizeof *c->runs, by_seed);
-        times[i] = (struct writer_time){run->id, found == NULL ? 0 : found->of[SCORE_TWO_WRITERS]};
+        times[i] = (struct writer_time){run->id, found == NULL ? 0 : found->of[SCORE_SPLIT_BRAIN]};
     }
     contenders_free(&all);
     r->writer_times = times;
@@ -45,18 +45,19 @@ double report_writer_time(const struct report *r, int64_t run)
     return found == NULL ? 0 : found->seconds;
 }
 
-static double length_of(const struct harm *h)
+static double length_of(const struct problem *h)
 {
     return fmax(h->longest, h->remaining);
 }
 
-/* The worst kind of harm decides, then its longest incident, and then the number of incidents. */
-static bool is_worse(const struct harms *a, const struct harms *b)
+/* The worst kind of problem decides, then its longest incident, and then the number of
+ * incidents. */
+static bool is_worse(const struct problems *a, const struct problems *b)
 {
-    const enum harm_kind kind = harms_worst(a);
-    if (kind != harms_worst(b) || kind == HARM_COUNT)
-        return kind < harms_worst(b);
-    const struct harm *x = &a->of[kind], *y = &b->of[kind];
+    const enum problem_kind kind = problems_worst(a);
+    if (kind != problems_worst(b) || kind == PROBLEM_COUNT)
+        return kind < problems_worst(b);
+    const struct problem *x = &a->of[kind], *y = &b->of[kind];
     return length_of(x) != length_of(y) ? length_of(x) > length_of(y) : x->count > y->count;
 }
 
@@ -64,11 +65,11 @@ uint32_t report_worst_variant(const struct report *r)
 {
     uint32_t worst = 0;
     for (uint32_t i = 1; i < r->groups.count; i++)
-        worst = is_worse(&r->harms[i], &r->harms[worst]) ? i : worst;
+        worst = is_worse(&r->problems[i], &r->problems[worst]) ? i : worst;
     return worst;
 }
 
-void report_harm(struct report *r, uint32_t group, enum harm_kind kind)
+void report_problem(struct report *r, uint32_t group, enum problem_kind kind)
 {
     struct builder b;
     FILE *words = builder_open(&b, &r->arena);
@@ -76,10 +77,10 @@ void report_harm(struct report *r, uint32_t group, enum harm_kind kind)
         fputs("<b>", r->out);
         report_variant(r->out, r->groups.groups[group].name);
         fputs("</b>: ", r->out);
-        harm_write(words, &r->groups.wording, &r->harms[group], kind);
+        problem_write(words, &r->groups.wording, &r->problems[group], kind);
         fputc('.', words);
     } else {
-        harm_write_sentence(words, &r->groups.wording, &r->harms[group], kind);
+        problem_write_sentence(words, &r->groups.wording, &r->problems[group], kind);
     }
     xml_escape(r->out, builder_close(&b));
 }

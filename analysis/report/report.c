@@ -144,7 +144,7 @@ static bool write_head(struct report *r)
 
 struct few { /* the variants that the page shows */
     struct run_groups groups;
-    struct harms *harms;
+    struct problems *problems;
 };
 
 /* Reads the variants that report_answer() has chosen, and says so. */
@@ -160,9 +160,9 @@ static bool read_few(struct report *r, struct few *few)
             names[count++] = r->groups.groups[i].name;
     if (!groups_read(r->database, names, &few->groups, r->failure))
         return false;
-    few->harms = arena_array(&r->arena, few->groups.count, sizeof *few->harms);
-    if (few->harms == NULL
-        || !contenders_read_harms(r->database, &few->groups, few->harms, r->failure))
+    few->problems = arena_array(&r->arena, few->groups.count, sizeof *few->problems);
+    if (few->problems == NULL
+        || !contenders_read_problems(r->database, &few->groups, few->problems, r->failure))
         return false;
     fprintf(r->out,
             "<p class=\"note\">To stay readable, this report shows %" PRIu32 " of the %" PRIu32
@@ -178,14 +178,14 @@ static bool read_few(struct report *r, struct few *few)
 static bool write_section(struct report *r, bool (*section)(struct report *), const struct few *few)
 {
     const struct run_groups all = r->groups;
-    const struct harms *harms = r->harms;
+    const struct problems *problems = r->problems;
     if (few != NULL && few->groups.count > 0) {
         r->groups = few->groups;
-        r->harms = few->harms;
+        r->problems = few->problems;
     }
     bool written = section(r) && !r->failure->set;
     r->groups = all;
-    r->harms = harms;
+    r->problems = problems;
     return written;
 }
 

@@ -26,10 +26,10 @@ struct report {
     struct failure *failure;
     const char *playground;   /* the page that plays runs, without a run; or NULL */
     struct run_groups groups; /* the variants; report_write() reads them, the caller frees them */
-    const struct problem_sums *problems; /* as `harms` */
-    const struct harms *harms;           /* of each of these variants; report_answer() reads them */
-    const struct checks *checks;         /* report_answer() reads them */
-    struct curves curves;                /* of all variants; report_answer() finds them */
+    const struct problem_sums *sums; /* as `problems` */
+    const struct problems *problems; /* of each of these variants; report_answer() reads them */
+    const struct checks *checks;     /* report_answer() reads them */
+    struct curves curves;            /* of all variants; report_answer() finds them */
     /* report_answer() chooses the variants that the page shows: `shown` has a place for each group,
      * or is NULL for all of them. `causes` has a row for each chosen one. */
     const bool *shown;
@@ -87,11 +87,12 @@ bool report_player(struct report *report);
 void report_section(struct report *report, const char *title, bool is_open);
 /* Writes a picture by gnuplot, or nothing if there is no data for it. `run` 0: all runs. */
 bool report_plot(struct report *report, const char *kind, const char *caption, int64_t run);
-/* Writes a harm of a variant as a sentence, after the name of the variant if there are several. */
-void report_harm(struct report *report, uint32_t group, enum harm_kind kind);
+/* Writes a problem of a variant as a sentence, after the name of the variant if there are
+ * several. */
+void report_problem(struct report *report, uint32_t group, enum problem_kind kind);
 /* Reads the times for report_writer_time(). */
 bool report_read_writer_times(struct report *report);
-/* The seconds in which two leaders of a run could write, as a harm: unlike in the metric
+/* The seconds in which two leaders of a run could write, as a problem: unlike in the metric
  * `effective_split_brain_time`, handovers do not count. */
 double report_writer_time(const struct report *report, int64_t run);
 /* Writes a line of prose, escaped. What stands between backquotes is code. */

@@ -17,7 +17,7 @@ static const struct {
                                [SHEET_HEADING] = {"\n## ", "<h2>", "</h2>"},
                                [SHEET_SUBHEADING] = {"\n### ", "<h3>", "</h3>"},
                                [SHEET_PARAGRAPH] = {"\n", "<p>", "</p>"},
-                               [SHEET_HARM] = {"\n", "<p class=\"harm\">", "</p>"},
+                               [SHEET_PROBLEM] = {"\n", "<p class=\"harm\">", "</p>"},
                                [SHEET_NOTE] = {"\n", "<p class=\"note\">", "</p>"}};
 
 void sheet_put_html(const struct sheet *sheet, const char *markup)

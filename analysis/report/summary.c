@@ -30,7 +30,7 @@ static void write_row(FILE *out, const struct problem_row *row)
 static void write_summary(struct report *r, uint32_t group)
 {
     const struct problem_table table
-        = problem_table_of(&r->arena, &r->groups.wording, &r->harms[group], &r->problems[group]);
+        = problem_table_of(&r->arena, &r->groups.wording, &r->problems[group], &r->sums[group]);
     fputs("<table class=\"summary\">\n<caption>", r->out);
     if (r->groups.count == 1)
         fprintf(r->out, "Summary of %s", phrase_counted(table.runs, "run").text);

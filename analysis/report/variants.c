@@ -38,15 +38,15 @@ static const char *mark_of(const struct column_tables *tables, size_t figure, si
     return competes && !beaten ? "best" : NULL;
 }
 
-static struct phrase per_run(const struct harms *h, uint64_t count, const char *noun)
+static struct phrase per_run(const struct problems *h, uint64_t count, const char *noun)
 {
     const struct phrase n = flaws_number((double) count / (double) h->runs);
     return phrase_format("%s %s%s", n.text, noun, strcmp(n.text, "1") == 0 ? "" : "s");
 }
 
-static struct phrase changes_of(const struct harms *h)
+static struct phrase changes_of(const struct problems *h)
 {
-    const struct harm *all = &h->of[HARM_LEADER_CHANGES];
+    const struct problem *all = &h->of[PROBLEM_LEADER_CHANGES];
     const struct phrase moves = per_run(h, all->count - all->same_leader, "leader change");
     if (all->same_leader == 0)
         return moves;
@@ -60,14 +60,14 @@ static const char *note_of(struct arena *arena, const struct column_tables *tabl
     const struct table_row *row = &t->rows[index];
     const bool bounded = *figure_interval(t->metric->unit, row->low, row->high).text != '\0';
     const bool open = t->of_elections && row->censored > 0;
-    const bool two = columns_flattery(tables, figure, index) == FLATTERY_TWO_WRITERS;
-    const struct harms *h = &tables->harms[index];
+    const bool two = columns_flattery(tables, figure, index) == FLATTERY_SPLIT_BRAIN;
+    const struct problems *h = &tables->problems[index];
     /* The price of many changes can exceed the length of a run. */
     const char *parts = "";
     if (strcmp(t->metric->name, "lost_time") == 0 && h->runs > 0)
         parts = builder_format(
             arena, "%s%s without a leader or writes, plus the assumed cost of %s",
-            bounded ? "; " : "", phrase_seconds(harms_time_down(h) / (double) h->runs).text,
+            bounded ? "; " : "", phrase_seconds(problems_time_down(h) / (double) h->runs).text,
             changes_of(h).text);
     return builder_format(
         arena, "%s%s%s%s",
@@ -90,7 +90,7 @@ static void add_figure(struct grid *g, const struct column_tables *tables, size_
                           : row->censored > 0                    ? "did not end"
                           : tables->untested[index] >= row->runs ? "not tested"
                                                                  : "no outage",
-                  .note = flattery == FLATTERY_TWO_WRITERS ? "(with split brain)" : NULL);
+                  .note = flattery == FLATTERY_SPLIT_BRAIN ? "(with split brain)" : NULL);
         return;
     }
     GRID_CELL(g, .text = builder_format(g->arena, "%s", table_figure_text(t, row).text),

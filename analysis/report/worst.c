@@ -30,7 +30,7 @@ static bool write_details(struct report *r, uint32_t group, int64_t run, bool op
     }
     fputs("</summary>\n<p>", r->out);
     /* Without an election, `why` begins with the worst problem. */
-    const char *bound = harms_worst(&r->harms[group]) < HARM_OUTAGE ? NULL : "downtime";
+    const char *bound = problems_worst(&r->problems[group]) < PROBLEM_OUTAGE ? NULL : "downtime";
     for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
         fputs(i == 0 ? "" : "<br>\n", r->out);
         report_repeat(r, r->out, words[i], run, strcmp(words[i], "replay") == 0 ? NULL : bound);
@@ -69,21 +69,21 @@ static bool write_all_details(struct report *r, uint32_t worst, int64_t seed)
 
 int64_t report_worst_seed(const struct report *r)
 {
-    const struct harms *harms = &r->harms[report_worst_variant(r)];
-    const enum harm_kind kind = harms_worst(harms);
-    return (int64_t) (kind == HARM_COUNT ? r->groups.runs[0].seed : harms->of[kind].seed);
+    const struct problems *problems = &r->problems[report_worst_variant(r)];
+    const enum problem_kind kind = problems_worst(problems);
+    return (int64_t) (kind == PROBLEM_COUNT ? r->groups.runs[0].seed : problems->of[kind].seed);
 }
 
 bool report_worst_run(struct report *r)
 {
     const uint32_t worst = report_worst_variant(r);
-    const enum harm_kind kind = harms_worst(&r->harms[worst]);
+    const enum problem_kind kind = problems_worst(&r->problems[worst]);
     report_section(r, "The worst run", false);
     fprintf(r->out, "<p>Seed %" PRId64 ". ", report_worst_seed(r));
-    if (kind == HARM_COUNT)
+    if (kind == PROBLEM_COUNT)
         wording_put(r->out, &r->groups.wording, "No run had an outage or a leader change.");
     else
-        report_harm(r, worst, kind);
+        report_problem(r, worst, kind);
     fputs("</p>\n", r->out);
     const bool good = write_all_details(r, worst, report_worst_seed(r));
     fputs("</details>\n", r->out);

@@ -167,10 +167,10 @@ static enum exit_status finish(const struct run_request *request, struct judged_
             "the machine has, or it has more than %" PRIu64
             " messages in flight; nothing was stored",
             (double) record->result.ended_at / 1e9, limit_infos[LIMIT_MESSAGES].most);
-    const bool shows_harms = request->json || request->db != NULL || !request->quiet;
-    const bool needs_outlook
-        = shows_harms || scenario_objectives(run->arena, record->scenario).count > 0;
-    if ((needs_outlook && !run_find_outlook(record, &failure)) || !judge(run, &failure))
+    const bool shows_problems = request->json || request->db != NULL || !request->quiet;
+    const bool needs_prognosis
+        = shows_problems || scenario_objectives(run->arena, record->scenario).count > 0;
+    if ((needs_prognosis && !run_find_prognosis(record, &failure)) || !judge(run, &failure))
         return cli_fail_with(&failure);
     if (!write_all(request, run, trace, &id, &failure)) {
         if (!failure.user)

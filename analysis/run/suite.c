@@ -112,8 +112,8 @@ static void note_tests(struct suite *s, const struct run_record *record,
 /* The runs of one scenario so far. */
 struct sums {
     struct untested untested;
-    struct harms harms;
-    struct problem_sums problems;
+    struct problems problems;
+    struct problem_sums summary;
     struct tally *tallies; /* by expectation */
     uint32_t tally_count;
     struct objective_runs objectives;
@@ -121,10 +121,10 @@ struct sums {
 
 static void add_to_summary(const struct run_record *record, struct sums *sums)
 {
-    const struct harms harms = harms_of(record, 0);
-    const struct problem_sums problems = problem_sums_of(record, &harms);
-    harms_add(&sums->harms, &harms);
-    problem_sums_add(&sums->problems, &problems);
+    const struct problems problems = problems_of(record, 0);
+    const struct problem_sums summary = problem_sums_of(record, &problems);
+    problems_add(&sums->problems, &problems);
+    problem_sums_add(&sums->summary, &summary);
     objective_runs_add(&sums->objectives, record);
     for (uint32_t i = 0; i < record->scenario->expectation_count && i < sums->tally_count; i++)
         tally_add_expectation(&sums->tallies[i], record, i);
@@ -250,7 +250,7 @@ static void sum_up(struct suite *s, const struct scenario *scenario, const struc
     struct builder b;
     heading_print(builder_open(&b, &s->arena), scenario, c->runs, seed, seed + c->runs - 1);
     c->heading = builder_close(&b);
-    c->summary = problem_table_of(&s->arena, &scenario->wording, &sums->harms, &sums->problems);
+    c->summary = problem_table_of(&s->arena, &scenario->wording, &sums->problems, &sums->summary);
     c->expectations = expectation_lines(s, scenario, sums->tallies);
     c->untested = untested_lines(s, scenario, sums);
     judge_objectives(s, scenario, sums, c);
@@ -346,14 +346,14 @@ static void run_seeds(struct seed_work *w)
     struct suite *s = w->suite;
     /* What follows a scripted test is no part of it. */
     const bool has_objectives = scenario_objectives(&s->arena, w->scenario).count > 0;
-    const bool shows_outlook = (s->json || !s->quiet) && w->scenario->step_count == 0;
+    const bool shows_prognosis = (s->json || !s->quiet) && w->scenario->step_count == 0;
     const bool is_one_run = s->seed_count == 1;
     const unsigned jobs = s->seed_count < s->run->jobs ? (unsigned) s->seed_count : s->run->jobs;
     w->options = (struct pool_options){
         .events_max = s->run->events_max,
         .memory_max = s->run->memory_max,
         .with_candidacies = s->run->db != NULL,
-        .finds_outlooks = shows_outlook || has_objectives || s->run->db != NULL,
+        .finds_prognoses = shows_prognosis || has_objectives || s->run->db != NULL,
         .progress = is_one_run && !w->progress.hidden ? &w->progress : NULL};
     const struct pool_work work = {run_seed,
                                    consume,
@@ -493,8 +493,8 @@ static bool take_file(struct suite *s, const char *path)
     if (!arena_check(&s->arena, &s->failure) || status == EXIT_MACHINE)
         return false;
     s->report.counts[c.outcome]++;
-    const bool is_trouble = c.outcome != SUITE_PASSED && (c.outcome != SUITE_SKIPPED || s->strict);
-    if (!s->json && (!s->quiet || is_trouble)) {
+    const bool is_failure = c.outcome != SUITE_PASSED && (c.outcome != SUITE_SKIPPED || s->strict);
+    if (!s->json && (!s->quiet || is_failure)) {
         suite_print_case(&s->report, report_stream(s));
         (void) fflush(text_out());
     }

@@ -1,5 +1,5 @@
-/* The events of a run as lines of text in the order of time: leaders, elections, faults and broken
- * promises. A stored run and a new run give the same lines, so that they can be compared. */
+/* The events of a run as lines of text in the order of time: leaders, elections, faults and
+ * violations. A stored run and a new run give the same lines, so that they can be compared. */
 #ifndef CONCLAVE_RUNNER_ACCOUNT_H
 #define CONCLAVE_RUNNER_ACCOUNT_H
 

@@ -47,7 +47,7 @@ static void try_pre_vote(const struct scenario *scenario, uint64_t events,
     const struct translation *system = scenario_translation(scenario);
     char key[sizeof trial->pre_vote];
     struct diagnostics ignored = {0};
-    struct advice_trial cured;
+    struct advice_trial fixed;
     if (trial->deposed == 0 || system == NULL)
         return;
     write_option_key(key, sizeof key, scenario, "pre_vote");
@@ -56,7 +56,7 @@ static void try_pre_vote(const struct scenario *scenario, uint64_t events,
         return;
     struct scenario *with
         = scenario_changed(scenario, &(struct override){key, "true"}, 1, &ignored);
-    if (with != NULL && trial_run(with, events, &cured) && cured.deposed == 0 && cured.elected > 0)
+    if (with != NULL && trial_run(with, events, &fixed) && fixed.deposed == 0 && fixed.elected > 0)
         memcpy(trial->pre_vote, key, sizeof key);
     scenario_free(with);
     diagnostics_clear(&ignored);

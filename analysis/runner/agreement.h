@@ -1,4 +1,4 @@
-/* Compares a stored run with a repetition of it: leaders, elections, faults, broken promises and
+/* Compares a stored run with a repetition of it: leaders, elections, faults, violations and
  * metrics. */
 #ifndef CONCLAVE_RUNNER_AGREEMENT_H
 #define CONCLAVE_RUNNER_AGREEMENT_H

@@ -35,7 +35,7 @@ static bool run_seed(void *context, uint64_t number, struct pool_bench *bench)
            .without_hash = b->without_hash,
            .with_candidacies = b->with_candidacies,
            .keeps_draw = b->keeps_draw,
-           .finds_outlooks = b->finds_outlooks,
+           .finds_prognoses = b->finds_prognoses,
            .calm = b->calm};
     if (b->budget_cuts && b->budget - b->events < options.events_max)
         options.events_max = b->budget - b->events;

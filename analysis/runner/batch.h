@@ -27,7 +27,7 @@ struct batch {
     bool without_hash;     /* see struct worker_options */
     bool with_candidacies; /* the same */
     bool keeps_draw;       /* else, with `draw:`, each seed draws its own scenario */
-    bool finds_outlooks;   /* see run_find_outlook() */
+    bool finds_prognoses;  /* see run_find_prognosis() */
     const sim_ns *calm; /* not NULL: each run waits for the cluster; see worker_create_waiting() */
 
     /* With one of these, a run depends on the earlier ones. So the caller's thread does all. */

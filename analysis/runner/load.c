@@ -356,7 +356,7 @@ struct scenario *load_scenario_into(const struct load_request *request, const st
                                     enum exit_status *status)
 {
     unsigned own;
-    const char *option = request->twin.count > 0 ? "--twin" : "--vary";
+    const char *option = request->counterfactual.count > 0 ? "--twin" : "--vary";
     if (!load_keeps_seeds(option, more, more_count)) {
         *status = EXIT_USAGE;
         return NULL;
@@ -423,10 +423,10 @@ struct scenario *load_if_right(const struct load_request *request, const struct 
 
 /* ---- Changes of --twin ----------------------------------------------------------------------- */
 
-enum exit_status load_twin(const struct load_request *request, struct override **changes,
-                           unsigned *count)
+enum exit_status load_counterfactual(const struct load_request *request, struct override **changes,
+                                     unsigned *count)
 {
-    const struct text_list *words = &request->twin;
+    const struct text_list *words = &request->counterfactual;
     *count = 0;
     *changes = calloc((size_t) words->count + 1, sizeof **changes);
     if (*changes == NULL)
@@ -439,7 +439,7 @@ enum exit_status load_twin(const struct load_request *request, struct override *
     return EXIT_WELL;
 }
 
-void load_twin_free(struct override *changes, unsigned count)
+void load_counterfactual_free(struct override *changes, unsigned count)
 {
     for (unsigned i = 0; i < count; i++)
         free((char *) (uintptr_t) changes[i].key);

@@ -10,11 +10,11 @@
 /* Which scenario the user means. All zero means a scenario as it is written. Everything is
  * borrowed. */
 struct load_request {
-    const char *path;           /* a file, - or a shipped scenario; with `run`, a database */
-    const char *variant;        /* or NULL */
-    struct text_list set, twin; /* KEY=VALUE of --set and --twin */
-    const uint64_t *seed;       /* NULL: the scenario's own */
-    const uint64_t *run;        /* a stored run, for load_stored_asked(); or NULL */
+    const char *path;    /* a file, - or a shipped scenario; with `run`, a database */
+    const char *variant; /* or NULL */
+    struct text_list set, counterfactual; /* KEY=VALUE of --set and --twin */
+    const uint64_t *seed;                 /* NULL: the scenario's own */
+    const uint64_t *run;                  /* a stored run, for load_stored_asked(); or NULL */
 };
 
 struct loaded {
@@ -71,10 +71,11 @@ bool load_keeps_seeds(const char *option, const struct override *changes, unsign
 void load_name_changes(const char *option, const struct override *changes, unsigned count,
                        struct diagnostics *wrong);
 
-/* Reads the changes of --twin. Errors go to standard error. Call load_twin_free() in any case. */
-enum exit_status load_twin(const struct load_request *request, struct override **changes,
-                           unsigned *count);
-void load_twin_free(struct override *changes, unsigned count);
+/* Reads the changes of --twin. Errors go to standard error. Call load_counterfactual_free() in any
+ * case. */
+enum exit_status load_counterfactual(const struct load_request *request, struct override **changes,
+                                     unsigned *count);
+void load_counterfactual_free(struct override *changes, unsigned count);
 
 /* Finds a shipped scenario by name: `quickstart`, or `pattern/NAME` for one of a group. A file with
  * that name in the current folder takes precedence. *found is NULL if there is no such scenario;

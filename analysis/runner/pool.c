@@ -58,7 +58,7 @@ static bool run_on(struct pool_bench *b, const struct scenario *s, uint64_t seed
         return run_failed(&b->failure);
     if (!fault_loop_check(&b->record, &b->failure))
         return false;
-    return !o->finds_outlooks || run_find_outlook(&b->record, &b->failure);
+    return !o->finds_prognoses || run_find_prognosis(&b->record, &b->failure);
 }
 
 bool pool_bench_run(struct pool_bench *b, const struct scenario *scenario, uint64_t seed,

@@ -16,7 +16,7 @@ struct pool_options {
     bool keeps_draw;                   /* seeds draw no scenario of their own */
     bool without_hash;                 /* see struct worker_options */
     bool with_candidacies;             /* the same */
-    bool finds_outlooks;               /* see run_find_outlook() */
+    bool finds_prognoses;              /* see run_find_prognosis() */
     const sim_ns
         *calm;      /* not NULL: see worker_create_waiting(); only without causes and observer */
     uint64_t first; /* index of the first run; earlier runs are skipped */

@@ -343,7 +343,7 @@ bool worker_run(struct worker *w, uint64_t seed, uint64_t events_max, struct run
     if (!(w->lends ? share_result(result, record) : copy_result(result, record)))
         return false;
     evaluate(record);
-    record->outlook = waiting_outlook(&w->waiting, record);
+    record->prognosis = waiting_prognosis(&w->waiting, record);
     if (w->finder == NULL) {
         record->causes = NULL;
         return true;
@@ -374,24 +374,25 @@ bool run_once(const struct scenario *scenario, uint64_t seed, uint64_t events_ma
     return ran || run_failed(failure);
 }
 
-bool run_find_outlook(struct run_record *record, struct failure *failure)
+bool run_find_prognosis(struct run_record *record, struct failure *failure)
 {
-    if (record->outlook != OUTLOOK_UNKNOWN || record->result.status != WORLD_ENDED)
+    if (record->prognosis != PROGNOSIS_UNKNOWN || record->result.status != WORLD_ENDED)
         return true;
     if (!waiting_is_needed(record)) {
-        record->outlook = OUTLOOK_SERVES;
+        record->prognosis = PROGNOSIS_SERVES;
         return true;
     }
     if (record->scenario->step_count > 0 || record->scenario->campaigns == CAMPAIGNS_MANUAL)
-        return true; /* a story ends where its author ends it */
+        return true; /* a scripted test ends where its author ends it */
     struct run_record longer = {0};
     struct worker *worker = worker_create_waiting(record->scenario, MEMORY_MAX_DEFAULT, 0);
     const uint64_t events_max = record->result.events + WAITING_EVENTS_MAX;
     const bool ran = worker != NULL && worker_run(worker, record->result.seed, events_max, &longer);
-    record->outlook = longer.outlook;
-    if (longer.outlook == OUTLOOK_STAYS_DOWN && harms_down_since(&longer) > record->result.ended_at)
-        record->outlook = OUTLOOK_RESTLESS; /* it has served once more */
-    record->outlook_events = longer.result.events;
+    record->prognosis = longer.prognosis;
+    if (longer.prognosis == PROGNOSIS_STAYS_DOWN
+        && problems_down_since(&longer) > record->result.ended_at)
+        record->prognosis = PROGNOSIS_UNSTABLE; /* it has served once more */
+    record->prognosis_events = longer.result.events;
     run_record_free(&longer);
     worker_free(worker);
     return ran || run_failed(failure);

@@ -60,12 +60,13 @@ void worker_watch(struct worker *worker, worker_watcher *watch, void *context);
 void worker_lend(struct worker *worker);
 
 /* Makes a worker whose runs go on after the scenario's end, until the cluster serves again or
- * waiting is hopeless; see waiting.h for `calm`. Its records have an outlook, and no trace hash. */
+ * waiting is hopeless; see waiting.h for `calm`. Its records have a prognosis, and no trace
+ * hash. */
 struct worker *worker_create_waiting(const struct scenario *scenario, uint64_t memory_max,
                                      sim_ns calm);
-/* Sets the outlook of a finished run. If the run ends in trouble, this repeats it, and waits.
- * harms_of() needs the outlook to tell that a cluster stays down. False: *failure says why. */
-bool run_find_outlook(struct run_record *record, struct failure *failure);
+/* Sets the prognosis of a finished run. If the run ends with a problem, this repeats it, and waits.
+ * problems_of() needs the prognosis to tell that a cluster stays down. False: *failure says why. */
+bool run_find_prognosis(struct run_record *record, struct failure *failure);
 
 /* Runs one seed with a new worker. `observer` can be NULL. False: *failure says why. */
 bool run_once(const struct scenario *scenario, uint64_t seed, uint64_t events_max,

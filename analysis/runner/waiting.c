@@ -6,17 +6,17 @@
 #include "sim/observe/clients.h"
 
 #define CALM_TIMEOUTS 3
-#define PATIENCE_TIMEOUTS_MIN 100
-#define PATIENCE_TIMEOUTS_MAX 1500
+#define WAIT_TIMEOUTS_MIN 100
+#define WAIT_TIMEOUTS_MAX 1500
 /* After a split vote, sentinels wait for six minutes, however short their timeout is. */
-#define SERVICE_PATIENCE (25 * MINUTE)
+#define SERVICE_WAIT (25 * MINUTE)
 /* With heavy loss, an election needs luck, and TCP repeats a packet only every two minutes. */
 #define HEAVY_LOSS ((UINT64_C(1) << 32) / 10)
-#define LUCK_PATIENCE (30 * MINUTE)
+#define LUCK_WAIT (30 * MINUTE)
 /* A real server can block in connect() for 127 s, once for each of two peers. */
-#define SERVER_PATIENCE (5 * MINUTE)
+#define SERVER_WAIT (5 * MINUTE)
 #define LOOKS_PER_TIMEOUT 4
-#define RESTLESS_CHANGES 4u
+#define UNSTABLE_CHANGES 4u
 #define FAULT_END_MAX (365 * DAY) /* a fault that ends later counts as one without an end */
 
 static sim_ns later(sim_ns a, sim_ns b)
@@ -36,13 +36,13 @@ static sim_ns longest_gap(const struct waiting *w)
     return sim_add(sim_add(load->interval, load->timeout), w->timeout);
 }
 
-static sim_ns patience_of(const struct waiting *w)
+static sim_ns max_wait_of(const struct waiting *w)
 {
     const struct scenario *s = w->scenario;
-    const sim_ns least = sim_add(sim_times(w->timeout, PATIENCE_TIMEOUTS_MIN),
+    const sim_ns least = sim_add(sim_times(w->timeout, WAIT_TIMEOUTS_MIN),
                                  has_writes(s) ? sim_times(longest_gap(w), 4) : 0);
-    const sim_ns most = later(sim_times(w->timeout, PATIENCE_TIMEOUTS_MAX),
-                              s->services > 0 ? SERVICE_PATIENCE : 0);
+    const sim_ns most
+        = later(sim_times(w->timeout, WAIT_TIMEOUTS_MAX), s->services > 0 ? SERVICE_WAIT : 0);
     const sim_ns promised = s->algorithm->liveness_bound == NULL
                                 ? 0
                                 : s->algorithm->liveness_bound(s->config, s->nodes);
@@ -64,8 +64,8 @@ static sim_ns luck_of(const struct scenario *s)
 {
     const struct plugin_origin *origin = plugin_origin_of(s);
     if (has_heavy_loss(s))
-        return LUCK_PATIENCE;
-    return origin != NULL && origin->is_server ? SERVER_PATIENCE : 0;
+        return LUCK_WAIT;
+    return origin != NULL && origin->is_server ? SERVER_WAIT : 0;
 }
 
 static void on_record(void *context, const struct world *world, const struct record *r)
@@ -89,9 +89,9 @@ struct observer waiting_open(struct waiting *w, const struct scenario *scenario,
 {
     *w = (struct waiting){.scenario = scenario, .timeout = times_timeout(scenario)};
     w->calm = calm > 0 ? calm : CALM_TIMEOUTS * w->timeout;
-    w->patience = patience_of(w);
+    w->max_wait = max_wait_of(w);
     w->luck = luck_of(scenario);
-    options->overtime = sim_add(FAULT_END_MAX + w->luck, sim_times(w->patience, 2));
+    options->overtime = sim_add(FAULT_END_MAX + w->luck, sim_times(w->max_wait, 2));
     return (struct observer){w, INTEREST(OPERATION) | INTEREST(LED) | INTEREST(FAULT_BEGAN),
                              on_record, NULL};
 }
@@ -99,7 +99,7 @@ struct observer waiting_open(struct waiting *w, const struct scenario *scenario,
 void waiting_reset(struct waiting *w)
 {
     w->calm_since = w->usable_at = w->written_at = w->write_begun = 0;
-    w->outlook = OUTLOOK_UNKNOWN;
+    w->prognosis = PROGNOSIS_UNKNOWN;
 }
 
 static bool has_usable_leader(const struct waiting *w, const struct world *world)
@@ -114,39 +114,39 @@ bool waiting_goes_on(struct waiting *w, const struct world *world, sim_ns *until
 {
     const sim_ns now = *until, end = scenario_end(w->scenario), healed = world_faults_end(world);
     const sim_ns limit
-        = sim_add(healed - end < FAULT_END_MAX ? later(healed, end) : end, w->patience);
+        = sim_add(healed - end < FAULT_END_MAX ? later(healed, end) : end, w->max_wait);
     if (has_usable_leader(w, world))
         w->usable_at = now;
     else
         w->calm_since = now;
     const bool writes = has_writes(w->scenario);
-    const bool has_served = (writes ? w->written_at : w->usable_at) > limit - w->patience / 2;
+    const bool has_served = (writes ? w->written_at : w->usable_at) > limit - w->max_wait / 2;
     const bool still_writes = now - w->written_at <= longest_gap(w);
     if ((writes ? w->write_begun : now) - w->calm_since >= w->calm && (!writes || still_writes))
-        w->outlook = OUTLOOK_SERVES;
+        w->prognosis = PROGNOSIS_SERVES;
     else if (now >= sim_add(limit, has_served ? 0 : w->luck))
-        w->outlook = OUTLOOK_STAYS_DOWN;
+        w->prognosis = PROGNOSIS_STAYS_DOWN;
     *until = sim_add(now, w->timeout / LOOKS_PER_TIMEOUT + 1);
-    return w->outlook == OUTLOOK_UNKNOWN;
+    return w->prognosis == PROGNOSIS_UNKNOWN;
 }
 
 /* A fault can take a while to bring the cluster down, so only the second half of the wait
  * counts. */
-enum outlook waiting_outlook(const struct waiting *w, const struct run_record *record)
+enum prognosis waiting_prognosis(const struct waiting *w, const struct run_record *record)
 {
-    if (w->outlook == OUTLOOK_STAYS_DOWN
-        && harms_down_since(record) > record->result.ended_at - w->patience / 2)
-        return OUTLOOK_RESTLESS;
-    return w->outlook;
+    if (w->prognosis == PROGNOSIS_STAYS_DOWN
+        && problems_down_since(record) > record->result.ended_at - w->max_wait / 2)
+        return PROGNOSIS_UNSTABLE;
+    return w->prognosis;
 }
 
 /* Leaders have come and gone since the last fault began, and none has stayed for the calm. */
-static bool is_restless(const struct run_record *record)
+static bool is_unstable(const struct run_record *record)
 {
     const struct run_result *r = &record->result;
     const sim_ns last_fault = r->fault_count > 0 ? r->faults[r->fault_count - 1].begin : 0;
-    if (r->leadership_count < RESTLESS_CHANGES
-        || r->leaderships[r->leadership_count - RESTLESS_CHANGES].begin < last_fault)
+    if (r->leadership_count < UNSTABLE_CHANGES
+        || r->leaderships[r->leadership_count - UNSTABLE_CHANGES].begin < last_fault)
         return false;
     const sim_ns calm = CALM_TIMEOUTS * times_timeout(record->scenario);
     sim_ns next = r->ended_at;
@@ -160,5 +160,5 @@ static bool is_restless(const struct run_record *record)
 
 bool waiting_is_needed(const struct run_record *record)
 {
-    return harms_end_in_outage(record) || is_restless(record);
+    return problems_end_in_outage(record) || is_unstable(record);
 }

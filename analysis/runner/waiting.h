@@ -4,28 +4,28 @@
  * The cluster serves again when it has been calm for a while: it had one usable leader, writes
  * succeeded, and no fault began. The wait for that lasts about a hundred timeouts, or the time in
  * which the algorithm promises a leader, if that is longer. A cluster that has not become calm by
- * then stays down, or is restless if it still serves now and then.
+ * then stays down, or is unstable if it still serves now and then.
  *
- * Commands use this through run_find_outlook() and worker_create_waiting(). */
+ * Commands use this through run_find_prognosis() and worker_create_waiting(). */
 #ifndef CONCLAVE_RUNNER_WAITING_H
 #define CONCLAVE_RUNNER_WAITING_H
 
 #include "analysis/record/run_record.h"
 
-#define WAITING_EVENTS_MAX UINT64_C(5000000) /* after so many, the outlook stays unknown */
+#define WAITING_EVENTS_MAX UINT64_C(5000000) /* after so many, the prognosis stays unknown */
 
 struct waiting {
     const struct scenario *scenario;
-    sim_ns timeout, calm, patience;
+    sim_ns timeout, calm, max_wait;
     sim_ns luck; /* so much longer is the wait for a cluster that does not serve at all */
     /* Of the present run: */
     sim_ns calm_since, usable_at;
     sim_ns written_at, write_begun; /* of the last write that succeeded */
-    enum outlook outlook;
+    enum prognosis prognosis;
 };
 
 /* Gives *options their overtime, and returns the observer that the world needs. The cluster must be
- * calm for the time `calm`; 0 stands for three timeouts, which also shows delayed trouble. */
+ * calm for the time `calm`; 0 stands for three timeouts, which also shows delayed problems. */
 struct observer waiting_open(struct waiting *w, const struct scenario *scenario, sim_ns calm,
                              struct world_options *options);
 /* Before each run. */
@@ -34,7 +34,7 @@ void waiting_reset(struct waiting *w);
  * is the time of the next look. False: the wait is over. */
 bool waiting_goes_on(struct waiting *w, const struct world *world, sim_ns *until);
 /* The answer, for the record of the run that has waited. */
-enum outlook waiting_outlook(const struct waiting *w, const struct run_record *record);
+enum prognosis waiting_prognosis(const struct waiting *w, const struct run_record *record);
 
 /* Whether a finished run ends in an outage, or with a leader that keeps changing. */
 bool waiting_is_needed(const struct run_record *record);

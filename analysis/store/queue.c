@@ -10,8 +10,8 @@
 #define BATCH 500u               /* runs in a transaction */
 #define BATCH_SECONDS 0.5        /* or fewer, if they take longer than this */
 #define WAITING_MAX (20 * BATCH) /* then the command waits for the database */
-#define SHORT_PATIENCE_MS 500
-#define LONG_PATIENCE_MS 10000
+#define SHORT_BUSY_TIMEOUT_MS 500
+#define LONG_BUSY_TIMEOUT_MS 10000
 #define RETRY_SECONDS 5.0
 
 struct waiting_run {
@@ -26,9 +26,9 @@ static void forget(struct store_queue *q)
     q->waiting_count = 0;
 }
 
-static bool write_waiting(struct store_queue *q, int patience_ms)
+static bool write_waiting(struct store_queue *q, int busy_timeout_ms)
 {
-    store_set_patience(q->store, patience_ms);
+    store_set_busy_timeout(q->store, busy_timeout_ms);
     bool written = store_begin(q->store, q->failure);
     for (uint32_t i = 0; written && i < q->waiting_count; i++)
         written = store_write(q->store, &q->waiting[i].record, q->waiting[i].id, NULL, q->failure);
@@ -55,7 +55,7 @@ bool store_queue_can_wait(struct store_queue *q, const struct store *store, cons
 bool store_queue_flush(struct store_queue *q)
 {
     /* After a signal, the user still gets one long attempt. */
-    while (q->waiting_count > 0 && !write_waiting(q, LONG_PATIENCE_MS))
+    while (q->waiting_count > 0 && !write_waiting(q, LONG_BUSY_TIMEOUT_MS))
         if (interrupt_came() || !store_queue_can_wait(q, q->store, q->path))
             return false;
     return true;
@@ -65,7 +65,7 @@ bool store_queue_try(struct store_queue *q)
 {
     if (q->waiting_count == 0)
         return true;
-    const bool written = write_waiting(q, SHORT_PATIENCE_MS);
+    const bool written = write_waiting(q, SHORT_BUSY_TIMEOUT_MS);
     q->store_at = seconds_now() + (written ? BATCH_SECONDS : RETRY_SECONDS);
     return written || store_queue_can_wait(q, q->store, q->path);
 }

@@ -346,12 +346,12 @@ static bool write_metrics(struct rows *rows, const struct run_record *record)
     return written;
 }
 
-/* Only a record with an outlook can stay down. */
+/* Only a record with a prognosis can stay down. */
 static bool write_summary(struct rows *rows, const struct run_record *record)
 {
-    const struct harms harms = harms_of(record, 0);
-    const struct problem_sums problems = problem_sums_of(record, &harms);
-    return stored_harms_write(rows, &harms) && stored_problems_write(rows, &problems);
+    const struct problems problems = problems_of(record, 0);
+    const struct problem_sums sums = problem_sums_of(record, &problems);
+    return stored_problems_write(rows, &problems) && stored_sums_write(rows, &sums);
 }
 
 bool result_rows_write(struct rows *rows, const struct run_record *record)

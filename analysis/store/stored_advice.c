@@ -16,7 +16,7 @@ bool stored_advice_write(struct sqlite3 *db, const struct stored_advice *advice)
           " choice TEXT, runs TEXT NOT NULL, headline TEXT, ruling TEXT)";
     static const char row[] = "INSERT INTO tune_advice SELECT ?1, ?2, " RUNS_NOW ", ?3, ?4"
                               " WHERE (SELECT count(DISTINCT scenario_text) FROM run) = 1";
-    const char *texts[] = {advice->sentence, advice->choice, advice->headline, advice->ruling};
+    const char *texts[] = {advice->sentence, advice->choice, advice->headline, advice->decision};
     sqlite3_stmt *statement;
     if (sqlite3_exec(db, table, NULL, NULL, NULL) != SQLITE_OK
         || sqlite3_prepare_v2(db, row, -1, &statement, NULL) != SQLITE_OK)

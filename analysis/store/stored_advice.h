@@ -9,7 +9,7 @@
 struct stored_advice {
     const char *sentence;
     const char *choice; /* the name of a variant, or NULL if no settings met the conditions */
-    const char *headline, *ruling; /* as in JSON; both NULL in a database of 0.3.0 */
+    const char *headline, *decision; /* as in JSON; both NULL in a database of 0.3.0 */
 };
 
 /* The texts live in the arena. All are NULL if the database has no advice, or if runs were added or

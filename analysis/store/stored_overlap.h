@@ -4,7 +4,7 @@
 
 #include "analysis/store/query.h"
 
-/* A database has only the sums of a run, so it cannot tell which overlap had two writers. */
+/* A database has only the sums of a run, so it cannot tell which overlap had split brain. */
 enum overlap_writers {
     WRITERS_UNKNOWN,
     WRITERS_ONE, /* old leaders only believed that they led */
@@ -14,7 +14,7 @@ enum overlap_writers {
 
 struct stored_overlap {
     enum overlap_writers writers;
-    double writing;   /* time with two writers, in s */
+    double writing;   /* time with split brain, in s */
     bool has_periods; /* conclave_split_brain has all split brain of the run: since 0.8.0 */
 };
 

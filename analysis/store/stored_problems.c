@@ -14,7 +14,7 @@ static const char *const down_names[] = {[DOWN_NO_LEADER] = "no_leader",
                                          [DOWN_NO_WRITES] = "no_writes",
                                          [DOWN_NEVER_LED] = "never_led",
                                          [DOWN_UNREADABLE] = "unreadable",
-                                         [DOWN_RESTLESS] = "restless"};
+                                         [DOWN_UNSTABLE] = "restless"};
 #define DOWN_COUNT (sizeof down_names / sizeof *down_names)
 
 /* The overlaps of many leaders in a very long run can add up to more than an integer holds. */
@@ -23,11 +23,11 @@ static int64_t nanoseconds(double seconds)
     return llround(fmin(seconds * 1e9, 9e18));
 }
 
-/* The keys in the detail of two_writers, which is JSON. */
+/* The keys in the detail of split_brain, which is JSON. */
 #define STALE_WRITES "\"stale_writes\": "
 #define STALE_INCIDENTS "\"stale_incidents\": "
 
-static void write_stale_writes(struct row *row, const struct harm *h)
+static void write_stale_writes(struct row *row, const struct problem *h)
 {
     char text[96];
     (void) snprintf(text, sizeof text,
@@ -46,7 +46,8 @@ static uint64_t number_in(const char *detail, const char *key)
     return found != NULL ? strtoull(found + strlen(key), NULL, 10) : 0;
 }
 
-static bool write_harm(struct rows *rows, const char *kind, const struct harm *h, const char *down)
+static bool write_problem(struct rows *rows, const char *kind, const struct problem *h,
+                          const char *down)
 {
     struct row row = row_begin(rows, TABLE_HARM);
     row_fixed_text(&row, kind);
@@ -68,15 +69,15 @@ static bool write_harm(struct rows *rows, const char *kind, const struct harm *h
     return row_end(&row);
 }
 
-bool stored_harms_write(struct rows *rows, const struct harms *harms)
+bool stored_problems_write(struct rows *rows, const struct problems *problems)
 {
-    if (harms_worst(harms) == HARM_COUNT)
-        return write_harm(rows, "none", &(struct harm){0}, NULL);
+    if (problems_worst(problems) == PROBLEM_COUNT)
+        return write_problem(rows, "none", &(struct problem){0}, NULL);
     bool written = true;
-    for (unsigned kind = 0; written && kind < HARM_COUNT; kind++)
-        if (harms_have(harms, kind))
-            written = write_harm(rows, harm_keys[kind], &harms->of[kind],
-                                 kind == HARM_STAYS_DOWN ? down_names[harms->down] : NULL);
+    for (unsigned kind = 0; written && kind < PROBLEM_COUNT; kind++)
+        if (problems_have(problems, kind))
+            written = write_problem(rows, problem_kind_keys[kind], &problems->of[kind],
+                                    kind == PROBLEM_STAYS_DOWN ? down_names[problems->down] : NULL);
     return written;
 }
 
@@ -89,30 +90,32 @@ static unsigned place_of(const char *text, const char *const *names, unsigned co
     return count;
 }
 
-bool stored_harms_next(struct run_rows *rows, int64_t run, uint64_t seed, struct harms *harms)
+bool stored_problems_next(struct run_rows *rows, int64_t run, uint64_t seed,
+                          struct problems *problems)
 {
-    *harms = (struct harms){0};
+    *problems = (struct problems){0};
     for (const struct database_row *row; (row = run_rows_next(rows, run)) != NULL;) {
-        const unsigned kind = place_of(row_text(row, KIND), harm_keys, HARM_COUNT);
+        const unsigned kind = place_of(row_text(row, KIND), problem_kind_keys, PROBLEM_COUNT);
         const char *detail = row_text(row, DETAIL);
         const unsigned down = place_of(detail, down_names, DOWN_COUNT);
-        harms->runs = 1;
+        problems->runs = 1;
         if (down < DOWN_COUNT)
-            harms->down = down;
-        harms->restless_runs += down == DOWN_RESTLESS;
-        if (kind < HARM_COUNT)
-            harms->of[kind] = (struct harm){.runs = 1,
-                                            .count = (uint64_t) row_number(row, COUNT),
-                                            .seconds = row_real(row, TIME) / 1e9,
-                                            .longest = row_real(row, LONGEST) / 1e9,
-                                            .unfinished = (uint64_t) row_number(row, UNFINISHED),
-                                            .remaining = row_real(row, REMAINING) / 1e9,
-                                            .at = row_number(row, AT),
-                                            .seed = seed,
-                                            .by_design = row_number(row, BY_DESIGN) != 0,
-                                            .same_leader = number_in(detail, SAME_LEADER),
-                                            .stale_writes = number_in(detail, STALE_WRITES),
-                                            .stale_incidents = number_in(detail, STALE_INCIDENTS)};
+            problems->down = down;
+        problems->unstable_runs += down == DOWN_UNSTABLE;
+        if (kind < PROBLEM_COUNT)
+            problems->of[kind]
+                = (struct problem){.runs = 1,
+                                   .count = (uint64_t) row_number(row, COUNT),
+                                   .seconds = row_real(row, TIME) / 1e9,
+                                   .longest = row_real(row, LONGEST) / 1e9,
+                                   .unfinished = (uint64_t) row_number(row, UNFINISHED),
+                                   .remaining = row_real(row, REMAINING) / 1e9,
+                                   .at = row_number(row, AT),
+                                   .seed = seed,
+                                   .by_design = row_number(row, BY_DESIGN) != 0,
+                                   .same_leader = number_in(detail, SAME_LEADER),
+                                   .stale_writes = number_in(detail, STALE_WRITES),
+                                   .stale_incidents = number_in(detail, STALE_INCIDENTS)};
     }
-    return harms->runs > 0;
+    return problems->runs > 0;
 }

@@ -1,16 +1,17 @@
 /* The rows of the table `harm`: what went wrong in a stored run. */
-#ifndef CONCLAVE_STORE_STORED_HARMS_H
-#define CONCLAVE_STORE_STORED_HARMS_H
+#ifndef CONCLAVE_STORE_STORED_PROBLEMS_H
+#define CONCLAVE_STORE_STORED_PROBLEMS_H
 
 #include "analysis/problems/problems.h"
 #include "analysis/store/read/run_rows.h"
 #include "analysis/store/rows.h"
 
-/* Writes at least one row for the harms of one run. False: as in rows.h. */
-bool stored_harms_write(struct rows *rows, const struct harms *harms);
+/* Writes at least one row for the problems of one run. False: as in rows.h. */
+bool stored_problems_write(struct rows *rows, const struct problems *problems);
 
-/* Reads the next run from rows of the kind RUN_ROWS_HARMS, except for `of_writes`. False: the run
- * has no rows, because it comes from logs or from a version before 0.4.0. */
-bool stored_harms_next(struct run_rows *rows, int64_t run, uint64_t seed, struct harms *harms);
+/* Reads the next run from rows of the kind RUN_ROWS_PROBLEMS, except for `of_writes`. False: the
+ * run has no rows, because it comes from logs or from a version before 0.4.0. */
+bool stored_problems_next(struct run_rows *rows, int64_t run, uint64_t seed,
+                          struct problems *problems);
 
 #endif

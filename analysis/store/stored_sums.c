@@ -43,7 +43,7 @@ static void row_time(struct row *row, double seconds)
     row_integer(row, llround(seconds * 1e9));
 }
 
-bool stored_problems_write(struct rows *rows, const struct problem_sums *p)
+bool stored_sums_write(struct rows *rows, const struct problem_sums *p)
 {
     struct row row = row_begin(rows, TABLE_SUMMARY);
     row_integer(&row, (int64_t) p->outages.count);
@@ -113,7 +113,7 @@ static bool names_degradation(const char *kinds)
     return false;
 }
 
-struct problem_sums stored_problems_next(struct run_rows *rows, int64_t run, uint64_t seed)
+struct problem_sums stored_sums_next(struct run_rows *rows, int64_t run, uint64_t seed)
 {
     const struct database_row *row = run_rows_next(rows, run);
     if (row == NULL)

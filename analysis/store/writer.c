@@ -157,7 +157,7 @@ static struct store *open_store(const char *path, bool alone, struct failure *fa
         return NULL;
     }
     /* SQLite's statistics about memory would lock a mutex at each allocation. The call fails if
-     * SQLite is already in use, which does no harm. */
+     * SQLite is already in use, which is harmless. */
     (void) sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
     int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOMUTEX;
     char *name = path_for_sqlite(path);
@@ -268,7 +268,7 @@ bool store_commit(struct store *s, struct failure *failure)
            || failure_set(failure, "%s: was removed while runs were written to it", s->path);
 }
 
-void store_set_patience(struct store *s, int milliseconds)
+void store_set_busy_timeout(struct store *s, int milliseconds)
 {
     (void) sqlite3_busy_timeout(s->db, milliseconds);
 }

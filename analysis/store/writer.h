@@ -67,7 +67,7 @@ struct stored_advice;
 bool store_advice(struct store *s, const struct stored_advice *advice, struct failure *failure);
 
 /* How long to wait for another process that holds the database; 10 s at first. */
-void store_set_patience(struct store *s, int milliseconds);
+void store_set_busy_timeout(struct store *s, int milliseconds);
 /* Whether the last function failed only because another process holds the database. The caller can
  * then write the same runs again. */
 bool store_is_locked(const struct store *s);

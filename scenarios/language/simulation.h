@@ -36,7 +36,7 @@ const struct run_result *simulation_run(struct simulation *s, uint64_t seed);
  * list metrics`. NAN: there is no metric with this name, or the run had nothing to measure. */
 double simulation_metric(const struct simulation *s, const char *name);
 /* Whether the last run ended well: each line of `expect:` holds, except those marked `sometimes`,
- * and the algorithm kept its promises. */
+ * and the algorithm kept its invariants. */
 bool simulation_passed(const struct simulation *s);
 
 #ifdef __cplusplus

@@ -172,7 +172,7 @@ struct world {
     struct run_result result;
 
     sim_ns faults_end;     /* see world_faults_end() */
-    uint32_t faults_begun; /* hiccups too; so there can be fewer `fault_rows` */
+    uint32_t faults_begun; /* stalls too; so there can be fewer `fault_rows` */
     struct hiccup_ledger hiccups;
     struct miss_row *misses;               /* see misses.c */
     sim_ns newest_fault_at;                /* when the last fault began; or TIME_NONE */

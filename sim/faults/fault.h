@@ -119,7 +119,7 @@ struct fault_kind {
     enum fault_duration duration;
     const char *const *aliases; /* other tools' names; an error message answers them with ours */
     /* Whether `chaos:` draws the kind if the scenario names no kinds. False for a kind that only
-     * undoes others (restart), needs the algorithm's help (transfer) or breaks what promises rest
+     * undoes others (restart), needs the algorithm's help (transfer) or breaks what invariants rest
      * on (wipe).
      */
     bool in_chaos;
@@ -139,7 +139,7 @@ struct fault_kind {
      * it. */
     const char *technique, *unanswered;
     const char *noun; /* as in "the isolation at 5 s"; NULL: the name is a noun */
-    uint32_t needs; /* set of enum obedience: what an algorithm must declare to obey the fault */
+    uint32_t needs;   /* set of enum obedience: what an algorithm must declare to obey the fault */
 };
 
 extern const struct fault_kind *const fault_kinds[]; /* sim/faults/registry.c; NULL at the end */

@@ -1,4 +1,5 @@
-/* Wipe: a restart that loses the disk. This breaks all promises that depend on durable storage. */
+/* Wipe: a restart that loses the disk. This breaks all invariants that depend on durable
+ * storage. */
 #include "sim/faults/fault.h"
 
 static const struct field fields[] = {

@@ -4,7 +4,7 @@
 
 #define CERTAIN (UINT64_C(1) << 32)
 /* A look at a link reads all faults that last. If more than CROWD overlap, the links are not looked
- * at after each of them, but only LOOKS times within the nodes' patience. */
+ * at after each of them, but only LOOKS times within the nodes' election timeout. */
 #define CROWD 256u
 #define LOOKS 16
 
@@ -26,7 +26,7 @@ static sim_ns slowed(sim_ns time, uint32_t thousandths)
     return thousandths == 1000 ? time : sim_times(time, thousandths) / 1000;
 }
 
-static sim_ns patience_of(const struct world *w, node_id node)
+static sim_ns election_timeout_of(const struct world *w, node_id node)
 {
     const struct algorithm *a = w->algorithm;
     return a->patience == NULL ? world_patience(w)
@@ -47,7 +47,7 @@ static sim_ns late_until(const struct world *w, node_id from, node_id to)
 {
     const struct workload *load = &w->scenario->workload;
     const sim_ns delay = delay_of(w, from, to), round_trip = sim_times(delay, 2);
-    if (delay <= patience_of(w, to))
+    if (delay <= election_timeout_of(w, to))
         return 0;
     const bool clients_give_up = load->interval > 0 && load->timeout > 0;
     if (clients_give_up && round_trip > load->timeout)
@@ -124,7 +124,7 @@ static sim_ns backlog_ends(const struct world *w, node_id from, node_id to)
  * connection can close and drop them at any time, so the link needs another look soon. */
 static sim_ns jammed_until(const struct world *w, node_id from, node_id to)
 {
-    const sim_ns until = backlog_ends(w, from, to) - patience_of(w, to);
+    const sim_ns until = backlog_ends(w, from, to) - election_timeout_of(w, to);
     return w->connections != NULL && until > soon(w) ? soon(w) : until;
 }
 
@@ -177,10 +177,10 @@ void silence_open(struct world *w)
             s->of_table.latency = latency;
         s->of_table.loses_all |= loses_all(&w->links[i]);
     }
-    s->shortest_patience = patience_of(w, 0);
+    s->shortest_patience = election_timeout_of(w, 0);
     for (node_id id = 1; id < w->total; id++)
-        if (configs[id] != configs[id - 1] && patience_of(w, id) < s->shortest_patience)
-            s->shortest_patience = patience_of(w, id);
+        if (configs[id] != configs[id - 1] && election_timeout_of(w, id) < s->shortest_patience)
+            s->shortest_patience = election_timeout_of(w, id);
 }
 
 /* The worst values stay until the last fault of their kind has ended. So one fault costs little

@@ -1,8 +1,8 @@
 /* Links that carry nothing although no fault cuts them. Such a link is silent:
  * - It loses every message, or a fault holds its messages.
- * - Its delay is longer than the receiver's patience. The link is silent from the begin of this
- *   delay until a question and its answer can have passed. If clients give up sooner than that, it
- *   is silent for as long as the delay lasts.
+ * - Its delay is longer than the receiver's election timeout. The link is silent from the begin of
+ *   this delay until a question and its answer can have passed. If clients give up sooner than
+ *   that, it is silent for as long as the delay lasts.
  *
  * Observers take a silent link for a cut one: see world_passes(). The network itself never asks
  * this module. */

@@ -125,7 +125,7 @@ static uint32_t excuses(uint32_t property)
     }
 }
 
-/* The assumptions of this promise that the run has broken. */
+/* The assumptions of this invariant that the run has broken. */
 static uint32_t broken_for(const struct assumptions *a, uint32_t property)
 {
     sim_assert(__builtin_popcount(property) == 1);

@@ -1,4 +1,4 @@
-/* Which assumptions of an algorithm a run has broken, and so which of its promises hold. */
+/* Which assumptions of an algorithm a run has broken, and so which of its invariants hold. */
 #ifndef CONCLAVE_SIM_ASSUMPTIONS_H
 #define CONCLAVE_SIM_ASSUMPTIONS_H
 
@@ -19,7 +19,7 @@ void assumptions_open(struct assumptions *a, const struct scenario *scenario);
 /* A new run starts. At this time only the scenario's clocks can have broken an assumption. */
 void assumptions_reset(struct assumptions *a);
 
-/* `broken` is a set. `healthy`: it also counts for promises that hold after `settle`. */
+/* `broken` is a set. `healthy`: it also counts for invariants that hold after `settle`. */
 void assumptions_break(struct assumptions *a, uint32_t broken, bool healthy);
 /* A clock gains or loses this many parts of 10^9. */
 void assumptions_note_drift(struct assumptions *a, int64_t drift);
@@ -37,7 +37,7 @@ bool assumptions_promise(const struct assumptions *a, uint32_t property);
 /* Whether the run has broken an assumption of durable storage, or of a safety property that the
  * algorithm promises. */
 bool assumptions_excuse_crash(const struct assumptions *a);
-/* The promises that no longer hold. Those of liveness count only in a run that has `settled`. */
+/* The invariants that no longer hold. Those of liveness count only in a run that has `settled`. */
 struct voided_promises assumptions_voided(const struct assumptions *a, bool settled);
 
 #endif

@@ -429,7 +429,7 @@ static void on_record(void *context, const struct world *w, const struct record 
     case RECORD_FAULT_ENDED:
     case RECORD_SETTLED:
         if (r->flags != 0)
-            break; /* the end of a hiccup heals nothing: the next one will come */
+            break; /* the end of a stall heals nothing: the next one will come */
         c->healed = true;
         c->recovered = c->recovered_for_good = false;
         c->healed_at = r->at;

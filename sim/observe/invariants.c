@@ -9,7 +9,7 @@
 #include "sim/observe/liveness.h"
 #include "sim/observe/properties.h"
 
-#define ROWS_MAX 1000u /* of promises, and of properties that were never promised */
+#define ROWS_MAX 1000u /* of invariants, and of properties that were never promised */
 
 static const struct ballot no_ballot = {.candidate = NODE_NONE, .receiver = NODE_NONE};
 
@@ -325,14 +325,14 @@ static void on_crash(struct invariants *i, const struct world *w, const struct r
                                                      * yet */
     m->unsettled = false;
     if (r->detail != CRASH_WIPE && !world_has_durable(w, r->node))
-        m->term = 0; /* the promise covers nothing after this */
+        m->term = 0; /* the invariant covers nothing after this */
     m->leads = false;
     m->commit_index = m->commit_term = m->led_term = 0;
     if (i->settled_at != TIME_NONE)
         following_note(&i->following, w, r->node);
 }
 
-/* A disk that lied, or that was wiped while its node was down, breaks no promise until the node
+/* A disk that lied, or that was wiped while its node was down, violates no invariant until the node
  * starts again without the data. The next write that completes also stores what the disk lied
  * about. */
 static void on_start(struct invariants *i, const struct world *w, const struct record *r)

@@ -58,11 +58,11 @@ void invariants_report(struct invariants *i, const struct violation_row *v);
 bool invariants_out_of_memory(const struct invariants *i);
 /* Rows after on_end(), the promised ones first; owned by the observer until the next reset. */
 const struct violation_row *invariants_rows(const struct invariants *i, uint32_t *count);
-/* Promises of liveness whose premises held at the end: they were asked for, and kept or not. */
+/* Liveness properties whose premises held at the end: they were asked for, and kept or not. */
 uint32_t invariants_liveness_checks(const struct invariants *i);
 /* Valid after on_end(). */
 struct invariant_coverage invariants_coverage(const struct invariants *i);
-/* The promises whose assumptions the run has broken. */
+/* The invariants whose assumptions the run has broken. */
 struct voided_promises invariants_voided(const struct invariants *i);
 /* Acknowledged writes that are missing from a later leader's log. *known: the algorithm says which
  * entries hold the writes. */

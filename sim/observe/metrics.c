@@ -220,7 +220,7 @@ static bool is_without_crash(enum election_trigger trigger)
 
 static void set_election_counts(struct collector *c, const struct run_result *r)
 {
-    uint64_t won = 0, split = 0, needless = 0, in_vain = 0, messages = 0, rounds = 0;
+    uint64_t won = 0, split = 0, spurious = 0, in_vain = 0, messages = 0, rounds = 0;
     uint64_t won_later = 0, later_messages = 0, moves = r->comeback_count; /* after the start */
     uint64_t without_crash = 0;
     for (uint32_t i = 0; i < r->election_count; i++) {
@@ -239,7 +239,7 @@ static void set_election_counts(struct collector *c, const struct run_result *r)
         }
         if (row->trigger != TRIGGER_STARTUP)
             rounds += row->rounds - (row->outcome == ELECTION_OPEN);
-        needless += row->trigger == TRIGGER_TIMEOUT && row->deposed;
+        spurious += row->trigger == TRIGGER_TIMEOUT && row->deposed;
         in_vain += row->in_vain;
         split += row->outcome == ELECTION_FAILED ? row->rounds : row->rounds - 1;
     }
@@ -253,7 +253,7 @@ static void set_election_counts(struct collector *c, const struct run_result *r)
     set(c, METRIC_STORMS, r->storm_count);
     set(c, METRIC_LEADER_MOVES, (double) moves);
     set(c, METRIC_SPLIT_VOTES, elections_are_without_votes(c->elections) ? 0 : (double) split);
-    set(c, METRIC_NEEDLESS_ELECTIONS, (double) needless);
+    set(c, METRIC_NEEDLESS_ELECTIONS, (double) spurious);
     set(c, METRIC_NEEDLESS_CANDIDACIES, (double) in_vain);
     if (won > 0)
         set(c, METRIC_MESSAGES_PER_ELECTION, (double) messages / (double) won);
@@ -489,7 +489,7 @@ static void raise_to(struct collector *c, enum metric metric, sim_ns time)
 }
 
 /* A limit for the longest outage must also see the outages without a row. */
-static void set_hiccups(struct collector *c, const struct run_result *r)
+static void set_stalls(struct collector *c, const struct run_result *r)
 {
     set(c, METRIC_HICCUP_ELECTIONS, (double) c->hiccup_elections);
     if (c->scenario->hiccup_count == 0)
@@ -546,7 +546,7 @@ void metrics_compute(struct collector *c, const struct run_result *r)
     set_between_regions(c, r);
     set_lost_time(c, r);
     set_totals(c, r);
-    set_hiccups(c, r);
+    set_stalls(c, r);
     if (r->step_count > 0)
         set(c, METRIC_FAILED_STEPS, steps_failed(r) != NULL);
     set(c, METRIC_MISSED_FAULTS, (double) result_missed_faults(r));

@@ -18,7 +18,7 @@ struct one_leader {
 
 void one_leader_reset(struct one_leader *o);
 /* An observer that checks the property, and passes records on to `inner`. So runs without this
- * promise pay nothing for it. `report` gets the context of `inner`. */
+ * invariant pay nothing for it. `report` gets the context of `inner`. */
 struct observer one_leader_observer(struct one_leader *o, struct assumptions *assumptions,
                                     struct observer inner, one_leader_report *report);
 

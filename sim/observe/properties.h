@@ -1,5 +1,5 @@
 /* Properties that Conclave checks in each run, and the assumptions behind an algorithm's
- * promises. */
+ * invariants. */
 #ifndef CONCLAVE_SIM_PROPERTIES_H
 #define CONCLAVE_SIM_PROPERTIES_H
 
@@ -16,7 +16,7 @@ extern const struct property_info property_infos[];   /* name NULL at the end */
 extern const struct property_info assumption_infos[]; /* name NULL at the end */
 
 /* The properties that a run promises if its algorithm declares `promises`. The simulator itself
- * provides the lock and the guarded resource, so their promises hold with every algorithm. */
+ * provides the lock and the guarded resource, so their invariants hold with every algorithm. */
 uint32_t properties_promised(uint32_t declared);
 
 /* The name of one property bit; asserts that it exists. */

@@ -11,10 +11,10 @@ void start_reset(struct start *s)
 
 void start_note_win(struct start *s, const struct world *w, sim_ns at)
 {
-    const sim_ns patience = world_patience(w);
+    const sim_ns election_timeout = world_patience(w);
     if (at >= s->series_ends)
-        s->series_deadline = sim_add(at, sim_times(patience, SETTLING_TIMEOUTS_MAX));
-    s->series_ends = sim_add(at, patience);
+        s->series_deadline = sim_add(at, sim_times(election_timeout, SETTLING_TIMEOUTS_MAX));
+    s->series_ends = sim_add(at, election_timeout);
     if (s->patient_until != SIM_FOREVER)
         return;
     s->patient_until = s->series_ends;

@@ -2,8 +2,8 @@
  *
  * The start ends when one member alone leads, and all running members that it reaches follow it; or
  * when a fault first takes a leader. Some clusters never agree. Their elections must still count.
- * So the start also ends with a candidate that times out more than the algorithm's patience after
- * the first win, and at the latest after ten times that patience. */
+ * So the start also ends with a candidate that times out more than the algorithm's election timeout
+ * after the first win, and at the latest after ten times that timeout. */
 #ifndef CONCLAVE_SIM_START_H
 #define CONCLAVE_SIM_START_H
 
@@ -14,7 +14,7 @@ struct start {
     bool is_over;
     sim_ns patient_until, deadline; /* SIM_FOREVER until the first win */
     node_id straggler;              /* the member that was last seen not to follow */
-    /* Wins less than a patience apart form a series, which can have one cause. It ends unless
+    /* Wins less than a timeout apart form a series, which can have one cause. It ends unless
      * another win comes in time. Like the start, that cause explains no win after a deadline. */
     sim_ns series_ends, series_deadline;
 };

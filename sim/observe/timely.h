@@ -16,7 +16,7 @@ sim_ns network_longest_delay(const struct scenario *s);
 /* Whether the network is good enough: it loses at most 2 % of the messages and rarely several in a
  * row, and messages and writes take no longer than the algorithm allows. If the algorithm does not
  * say what it allows, many messages must fit into `bound` one after the other, and a question and
- * its answer must arrive twice before a node loses patience. */
+ * its answer must arrive twice before a node times out. */
 bool network_is_timely(const struct scenario *s, sim_ns bound);
 
 #endif

@@ -1,6 +1,6 @@
 #include "sim/steps/acts.h"
 
-#define FIRST_STREAM (UINT64_C(3) << 32) /* between those of the faults and of the hiccups */
+#define FIRST_STREAM (UINT64_C(3) << 32) /* between those of the faults and of the stalls */
 #define FIXED_SELECTORS 6u
 
 struct rng acts_stream(const struct world *w)

@@ -230,7 +230,7 @@ Test(ballot_leader_election, a_server_that_reaches_a_quorum_may_lead)
     cr_expect(leads_with("weighted", 0, 5) && !leads_with("weighted", 0, 4));
 }
 
-Test(ballot_leader_election, agreement_is_promised_only_if_a_server_may_take_over_alone)
+Test(ballot_leader_election, agreement_is_guaranteed_only_if_a_server_may_take_over_alone)
 {
     struct bench *b = create(3);
     const struct algorithm *a = &ballot_leader_election_algorithm;
@@ -241,14 +241,14 @@ Test(ballot_leader_election, agreement_is_promised_only_if_a_server_may_take_ove
     bench_destroy(b);
 }
 
-Test(ballot_leader_election, a_leader_at_last_is_promised_where_a_majority_is_enough)
+Test(ballot_leader_election, a_leader_at_last_is_guaranteed_where_a_majority_is_enough)
 {
     struct bench *b = create(5);
     static const char *const enough[] = {"majority", "3", "2"}, *const more[] = {"all", "4"};
     for (unsigned i = 0; i < 5; i++) {
         bench_set(b, "quorum", i < 3 ? enough[i] : more[i - 3]);
-        uint32_t promised = ballot_leader_election_algorithm.promises_with(bench_config(b, 0), 5);
-        cr_expect_eq((promised & EVENTUAL_LEADER) != 0, i < 3);
+        uint32_t invariants = ballot_leader_election_algorithm.promises_with(bench_config(b, 0), 5);
+        cr_expect_eq((invariants & EVENTUAL_LEADER) != 0, i < 3);
     }
     const char *option = NULL;
     bench_set(b, "quorum", "6");

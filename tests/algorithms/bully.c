@@ -472,7 +472,7 @@ Test(bully, a_coordinator_that_is_stopped_steps_down_first)
     bench_destroy(b);
 }
 
-Test(bully, safety_is_promised_only_with_a_majority_rule)
+Test(bully, safety_is_guaranteed_only_with_a_majority_rule)
 {
     struct bench *b = bench_create(&bully_algorithm, 3);
     cr_expect_eq(bully_algorithm.promises_with(bench_config(b, 0), 3) & ELECTION_SAFETY, 0);

@@ -11,7 +11,7 @@
 extern const struct algorithm raft_algorithm;
 
 static const struct sim_range range = {150 * MS, 300 * MS};
-static const struct patience_options plain = {
+static const struct detector_options plain = {
     .phi = {.threshold = 8, .window = 20, .min_standard_deviation = 10 * MS},
     .dynatune = {.safety_factor = 2, .arrival = UINT64_C(4290672329)}, /* 99.9 % */
     .breaker = {.window = 10 * S, .cool_down = 5 * S},
@@ -22,19 +22,19 @@ static const struct patience_options plain = {
 struct patient {
     struct bench *bench;
     struct node *self;
-    struct patience_options options;
-    struct patience patience;
+    struct detector_options options;
+    struct detector detector;
     sim_ns room[1000];
 };
 
-static struct patient *begin(struct patience_options options)
+static struct patient *begin(struct detector_options options)
 {
     struct patient *t = bench_zeroed(sizeof *t);
     t->bench = bench_create(&raft_algorithm, 3);
     t->self = bench_node(t->bench, 0);
     t->options = options;
-    cr_assert_leq(patience_size(&t->options), sizeof t->room);
-    patience_begin(&t->patience, &t->options, 100 * MS, t->room);
+    cr_assert_leq(detector_size(&t->options), sizeof t->room);
+    detector_begin(&t->detector, &t->options, 100 * MS, t->room);
     return t;
 }
 
@@ -44,10 +44,10 @@ static void end(struct patient *t)
     free(t);
 }
 
-static struct patience_options with_phi(void)
+static struct detector_options with_phi(void)
 {
-    struct patience_options o = plain;
-    o.timeouts = PATIENCE_PHI;
+    struct detector_options o = plain;
+    o.timeouts = DETECTOR_PHI;
     return o;
 }
 
@@ -56,13 +56,13 @@ static void beat(struct patient *t, sim_ns interval)
 {
     for (int i = 0; i < 30; i++) {
         bench_advance(t->bench, interval);
-        patience_heard(&t->patience, t->self, 1, PATIENCE_HEARTBEAT);
+        detector_heard(&t->detector, t->self, 1, DETECTOR_HEARTBEAT);
     }
 }
 
 static sim_ns follower(struct patient *t, node_id leader)
 {
-    return patience_draw(&t->patience, t->self, range, ROLE_FOLLOWER, leader);
+    return detector_draw(&t->detector, t->self, range, ROLE_FOLLOWER, leader);
 }
 
 static bool near(sim_ns value, sim_ns expected)
@@ -72,16 +72,16 @@ static bool near(sim_ns value, sim_ns expected)
 
 /* ---- Plain ----------------------------------------------------------------------------------- */
 
-Test(patience, without_options_it_needs_no_memory_and_waits_as_configured)
+Test(detector, without_options_it_needs_no_memory_and_waits_as_configured)
 {
     struct patient *t = begin(plain);
-    cr_expect_eq(patience_size(&t->options), 0);
+    cr_expect_eq(detector_size(&t->options), 0);
     beat(t, 50 * MS);
     for (int i = 0; i < 100; i++)
-        patience_election(&t->patience, t->self);
-    cr_expect_eq(patience_held_back(&t->patience, t->self), 0);
-    cr_expect_eq(patience_silence(&t->patience, 2 * S), 2 * S);
-    cr_expect_eq(patience_least(&t->patience, range), range.min);
+        detector_election(&t->detector, t->self);
+    cr_expect_eq(detector_held_back(&t->detector, t->self), 0);
+    cr_expect_eq(detector_silence(&t->detector, 2 * S), 2 * S);
+    cr_expect_eq(detector_least(&t->detector, range), range.min);
     for (int i = 0; i < 100; i++) {
         sim_ns drawn = follower(t, 1);
         cr_assert(drawn >= range.min && drawn <= range.max);
@@ -89,14 +89,14 @@ Test(patience, without_options_it_needs_no_memory_and_waits_as_configured)
     end(t);
 }
 
-Test(patience, fixed_timeouts_are_the_least_of_the_range)
+Test(detector, fixed_timeouts_are_the_least_of_the_range)
 {
-    struct patience_options o = plain;
-    o.timeouts = PATIENCE_FIXED;
+    struct detector_options o = plain;
+    o.timeouts = DETECTOR_FIXED;
     struct patient *t = begin(o);
     for (int i = 0; i < 10; i++) {
         cr_expect_eq(follower(t, 1), range.min);
-        cr_expect_eq(patience_draw(&t->patience, t->self, range, ROLE_CANDIDATE, NODE_NONE),
+        cr_expect_eq(detector_draw(&t->detector, t->self, range, ROLE_CANDIDATE, NODE_NONE),
                      range.min);
     }
     end(t);
@@ -105,115 +105,115 @@ Test(patience, fixed_timeouts_are_the_least_of_the_range)
 /* ---- Phi accrual ----------------------------------------------------------------------------- */
 
 /* The estimate is 100 ms + 5.226 times the smallest deviation. */
-Test(patience, an_estimate_from_the_leaders_heartbeats_replaces_the_configured_timeout)
+Test(detector, an_estimate_from_the_leaders_heartbeats_replaces_the_configured_timeout)
 {
     struct patient *t = begin(with_phi());
     beat(t, 100 * MS);
-    cr_expect(near(patience_silence(&t->patience, 2 * S), 152 * MS));
-    cr_expect(near(patience_least(&t->patience, range), 152 * MS));
+    cr_expect(near(detector_silence(&t->detector, 2 * S), 152 * MS));
+    cr_expect(near(detector_least(&t->detector, range), 152 * MS));
     end(t);
 }
 
-Test(patience, a_list_of_two_words_switches_the_same_estimate_on)
+Test(detector, a_list_of_two_words_switches_the_same_estimate_on)
 {
-    struct patience_options o = plain;
+    struct detector_options o = plain;
     o.estimated = 1;
     struct patient *t = begin(o);
     beat(t, 100 * MS);
-    cr_expect(near(patience_silence(&t->patience, 2 * S), 152 * MS));
+    cr_expect(near(detector_silence(&t->detector, 2 * S), 152 * MS));
     end(t);
 }
 
-Test(patience, threshold_deviation_and_pause_each_make_the_estimate_longer)
+Test(detector, threshold_deviation_and_pause_each_make_the_estimate_longer)
 {
-    struct patience_options longer[3] = {with_phi(), with_phi(), with_phi()};
+    struct detector_options longer[3] = {with_phi(), with_phi(), with_phi()};
     longer[0].phi.threshold = 12;
     longer[1].phi.min_standard_deviation = 20 * MS;
     longer[2].phi.acceptable_pause = 30 * MS;
     for (int i = 0; i < 3; i++) {
         struct patient *t = begin(longer[i]);
         beat(t, 100 * MS);
-        cr_expect_gt(patience_silence(&t->patience, 2 * S), 160 * MS, "%d", i);
+        cr_expect_gt(detector_silence(&t->detector, 2 * S), 160 * MS, "%d", i);
         end(t);
     }
 }
 
-Test(patience, no_estimate_is_longer_than_ten_configured_timeouts)
+Test(detector, no_estimate_is_longer_than_ten_configured_timeouts)
 {
-    struct patience_options o = with_phi();
+    struct detector_options o = with_phi();
     o.phi.acceptable_pause = HOUR;
     struct patient *t = begin(o);
-    cr_expect_eq(patience_silence(&t->patience, 2 * S), 20 * S);
-    cr_expect_eq(patience_least(&t->patience, range), 3 * S);
+    cr_expect_eq(detector_silence(&t->detector, 2 * S), 20 * S);
+    cr_expect_eq(detector_least(&t->detector, range), 3 * S);
     cr_expect_eq(follower(t, 1), 3 * S);
     end(t);
 }
 
-Test(patience, no_estimate_is_shorter_than_the_timeout_that_a_lease_needs)
+Test(detector, no_estimate_is_shorter_than_the_timeout_that_a_lease_needs)
 {
     struct patient *t = begin(with_phi());
-    t->patience.least = range.min;
+    t->detector.least = range.min;
     beat(t, 50 * MS);
-    cr_expect_eq(patience_least(&t->patience, range), range.min);
+    cr_expect_eq(detector_least(&t->detector, range), range.min);
     cr_expect_geq(follower(t, 1), range.min);
     end(t);
 }
 
-Test(patience, a_message_beside_the_rhythm_is_no_heartbeat)
+Test(detector, a_message_beside_the_rhythm_is_no_heartbeat)
 {
     struct patient *t = begin(with_phi());
     beat(t, 100 * MS);
     for (int i = 0; i < 50; i++)
-        patience_heard(&t->patience, t->self, 1, PATIENCE_WORD);
+        detector_heard(&t->detector, t->self, 1, DETECTOR_WORD);
     beat(t, 100 * MS);
-    cr_expect(near(patience_silence(&t->patience, 2 * S), 152 * MS));
+    cr_expect(near(detector_silence(&t->detector, 2 * S), 152 * MS));
     end(t);
 }
 
 /* There is a heartbeat every 150 ms. Between them comes a message after which the next heartbeat is
  * due in 100 ms. */
-Test(patience, a_message_that_restarts_the_rhythm_ends_no_interval_but_begins_one)
+Test(detector, a_message_that_restarts_the_rhythm_ends_no_interval_but_begins_one)
 {
     struct patient *t = begin(with_phi());
     for (int i = 0; i < 30; i++) {
         bench_advance(t->bench, 50 * MS);
-        patience_heard(&t->patience, t->self, 1, PATIENCE_RESTART);
+        detector_heard(&t->detector, t->self, 1, DETECTOR_RESTART);
         bench_advance(t->bench, 100 * MS);
-        patience_heard(&t->patience, t->self, 1, PATIENCE_HEARTBEAT);
+        detector_heard(&t->detector, t->self, 1, DETECTOR_HEARTBEAT);
     }
-    cr_expect(near(patience_silence(&t->patience, 2 * S), 152 * MS));
+    cr_expect(near(detector_silence(&t->detector, 2 * S), 152 * MS));
     end(t);
 }
 
 /* As before the first heartbeat, the estimate is 100 ms + 5.226 times a quarter of that. */
-Test(patience, another_leader_or_another_connection_is_measured_anew)
+Test(detector, another_leader_or_another_connection_is_measured_anew)
 {
     struct patient *t = begin(with_phi());
-    sim_ns first = patience_silence(&t->patience, 2 * S);
+    sim_ns first = detector_silence(&t->detector, 2 * S);
     cr_expect(near(first, 231 * MS));
     beat(t, 100 * MS);
-    patience_heard(&t->patience, t->self, 2, PATIENCE_HEARTBEAT);
-    cr_expect_eq(patience_silence(&t->patience, 2 * S), first);
+    detector_heard(&t->detector, t->self, 2, DETECTOR_HEARTBEAT);
+    cr_expect_eq(detector_silence(&t->detector, 2 * S), first);
     beat(t, 100 * MS);
-    patience_forget(&t->patience);
-    cr_expect_eq(patience_silence(&t->patience, 2 * S), first);
+    detector_forget(&t->detector);
+    cr_expect_eq(detector_silence(&t->detector, 2 * S), first);
     end(t);
 }
 
-Test(patience, another_rhythm_is_measured_anew_and_the_same_one_is_not)
+Test(detector, another_rhythm_is_measured_anew_and_the_same_one_is_not)
 {
     struct patient *t = begin(with_phi());
     beat(t, 100 * MS);
-    patience_expect(&t->patience, 100 * MS);
-    cr_expect(near(patience_silence(&t->patience, 2 * S), 152 * MS));
-    patience_expect(&t->patience, 200 * MS);
-    cr_expect(near(patience_silence(&t->patience, 2 * S), 461 * MS));
+    detector_expect(&t->detector, 100 * MS);
+    cr_expect(near(detector_silence(&t->detector, 2 * S), 152 * MS));
+    detector_expect(&t->detector, 200 * MS);
+    cr_expect(near(detector_silence(&t->detector, 2 * S), 461 * MS));
     end(t);
 }
 
 /* The configured range ends at twice its minimum. So the range around an estimate of 102 ms ends at
  * twice the estimate. */
-Test(patience, a_follower_draws_from_the_estimate_on_where_it_knows_its_leader)
+Test(detector, a_follower_draws_from_the_estimate_on_where_it_knows_its_leader)
 {
     struct patient *t = begin(with_phi());
     beat(t, 50 * MS);
@@ -231,47 +231,47 @@ Test(patience, a_follower_draws_from_the_estimate_on_where_it_knows_its_leader)
 
 /* ---- Dynatune -------------------------------------------------------------------------------- */
 
-Test(patience, dynatune_tunes_timeout_and_heartbeats_until_an_election_timeout)
+Test(detector, dynatune_tunes_timeout_and_heartbeats_until_an_election_timeout)
 {
-    struct patience_options o = plain;
-    o.timeouts = PATIENCE_DYNATUNE;
+    struct detector_options o = plain;
+    o.timeouts = DETECTOR_DYNATUNE;
     struct patient *t = begin(o);
     sim_ns interval = 0;
-    cr_expect_eq(patience_least(&t->patience, range), range.min);
-    patience_heard(&t->patience, t->self, 1, PATIENCE_WORD);
+    cr_expect_eq(detector_least(&t->detector, range), range.min);
+    detector_heard(&t->detector, t->self, 1, DETECTOR_WORD);
     for (uint32_t number = 1; number <= 20; number++)
-        interval = patience_tune(&t->patience, number, 40 * MS);
+        interval = detector_tune(&t->detector, number, 40 * MS);
     cr_expect_eq(interval, 20 * MS);
-    cr_expect_eq(patience_least(&t->patience, range), 40 * MS);
-    cr_expect_eq(patience_held_back(&t->patience, t->self), 0);
-    cr_expect_eq(patience_least(&t->patience, range), range.min);
+    cr_expect_eq(detector_least(&t->detector, range), 40 * MS);
+    cr_expect_eq(detector_held_back(&t->detector, t->self), 0);
+    cr_expect_eq(detector_least(&t->detector, range), range.min);
     end(t);
 }
 
-Test(patience, a_node_without_dynatune_asks_for_no_rhythm)
+Test(detector, a_node_without_dynatune_asks_for_no_rhythm)
 {
     struct patient *t = begin(with_phi());
-    cr_expect_eq(patience_tune(&t->patience, 1, 40 * MS), 0);
+    cr_expect_eq(detector_tune(&t->detector, 1, 40 * MS), 0);
     end(t);
 }
 
 /* ---- Circuit breaker ------------------------------------------------------------------------- */
 
 /* circuit_breaker.c tests the rules of the breaker itself. */
-Test(patience, after_too_many_elections_a_node_is_held_back_until_there_is_a_leader)
+Test(detector, after_too_many_elections_a_node_is_held_back_until_there_is_a_leader)
 {
-    struct patience_options o = plain;
+    struct detector_options o = plain;
     o.breaker.elections = 3;
     struct patient *t = begin(o);
     for (int i = 0; i < 3; i++) {
-        cr_expect_eq(patience_held_back(&t->patience, t->self), 0);
-        patience_election(&t->patience, t->self);
+        cr_expect_eq(detector_held_back(&t->detector, t->self), 0);
+        detector_election(&t->detector, t->self);
     }
-    cr_expect_eq(patience_held_back(&t->patience, t->self), 5 * S);
+    cr_expect_eq(detector_held_back(&t->detector, t->self), 5 * S);
     bench_advance(t->bench, 6 * S);
-    patience_leader(&t->patience, t->self);
-    patience_election(&t->patience, t->self);
-    cr_expect_eq(patience_held_back(&t->patience, t->self), 0);
+    detector_leader(&t->detector, t->self);
+    detector_election(&t->detector, t->self);
+    cr_expect_eq(detector_held_back(&t->detector, t->self), 0);
     end(t);
 }
 
@@ -279,18 +279,18 @@ Test(patience, after_too_many_elections_a_node_is_held_back_until_there_is_a_lea
 
 static struct patient *with_priorities(int32_t n1, int32_t n2, int32_t n3)
 {
-    struct patience_options o = plain;
+    struct detector_options o = plain;
     o.priority_timeouts = true;
     struct patient *t = begin(o);
     const int32_t priorities[] = {n1, n2, n3};
     for (node_id id = 0; id < 3; id++)
         bench_set_priority(t->bench, id, priorities[id]);
     for (node_id id = 0; id < 3; id++)
-        patience_compete(&t->patience, t->self, id);
+        detector_compete(&t->detector, t->self, id);
     return t;
 }
 
-Test(patience, nodes_of_higher_priority_draw_from_earlier_parts_of_the_range)
+Test(detector, nodes_of_higher_priority_draw_from_earlier_parts_of_the_range)
 {
     static const struct {
         int32_t n1, n2, n3;
@@ -314,13 +314,13 @@ Test(patience, nodes_of_higher_priority_draw_from_earlier_parts_of_the_range)
     }
 }
 
-Test(patience, a_busy_follower_waits_longer_by_its_load_but_at_most_twice_as_long)
+Test(detector, a_busy_follower_waits_longer_by_its_load_but_at_most_twice_as_long)
 {
     static const struct {
         uint32_t load;
         sim_ns wait;
     } table[] = {{0, 150}, {799, 150}, {800, 270}, {1000, 300}, {5000, 300}};
-    struct patience_options o = plain;
+    struct detector_options o = plain;
     o.load.aware = true;
     struct patient *t = begin(o);
     t->bench->draw_least = true;
@@ -333,14 +333,14 @@ Test(patience, a_busy_follower_waits_longer_by_its_load_but_at_most_twice_as_lon
 
 /* Priority and load do not matter for a candidate, so that candidates of the same time separate by
  * chance. */
-Test(patience, a_candidate_draws_from_the_range_as_it_is)
+Test(detector, a_candidate_draws_from_the_range_as_it_is)
 {
     struct patient *t = with_priorities(3, 2, 1);
     t->options.load.aware = true;
     bench_set_load(t->bench, 0, 1000);
     sim_ns most = 0;
     for (int i = 0; i < 500; i++) {
-        sim_ns drawn = patience_draw(&t->patience, t->self, range, ROLE_CANDIDATE, NODE_NONE);
+        sim_ns drawn = detector_draw(&t->detector, t->self, range, ROLE_CANDIDATE, NODE_NONE);
         most = drawn > most ? drawn : most;
     }
     cr_expect(most > 290 * MS && most <= 300 * MS, "%lld", (long long) most);
@@ -357,7 +357,7 @@ static bool offers(const struct algorithm *a, const char *name)
     return false;
 }
 
-Test(patience, every_algorithm_refuses_options_without_sense_and_names_them)
+Test(detector, every_algorithm_refuses_options_without_sense_and_names_them)
 {
     static const char *const wrong[][2] = {
         {"phi_threshold", "0"},   {"phi_threshold", "101"},     {"window", "1"},
@@ -381,7 +381,7 @@ Test(patience, every_algorithm_refuses_options_without_sense_and_names_them)
     cr_expect_gt(refused, 60);
 }
 
-Test(patience, every_algorithm_promises_a_leader_later_with_adaptive_timeouts_or_a_breaker)
+Test(detector, every_algorithm_guarantees_a_leader_later_with_adaptive_timeouts_or_a_breaker)
 {
     static const char *const later[][2] = {{"phi_threshold", NULL}, {"breaker_elections", "3"}};
     unsigned compared = 0;

@@ -247,7 +247,7 @@ Test(hierarchical_timing, where_all_are_busy_leadership_stays)
 
 /* ---- Options --------------------------------------------------------------------------------- */
 
-Test(hierarchical_timing, a_leader_is_promised_later_where_nodes_may_wait_longer)
+Test(hierarchical_timing, a_leader_is_guaranteed_later_where_nodes_may_wait_longer)
 {
     static const char *const later[][2]
         = {{"timeouts", "phi_accrual"}, {"breaker_elections", "3"}, {"load_aware", "true"}};

@@ -117,7 +117,7 @@ Test(invitation_timing, a_merge_that_somebody_accepts_closes_the_breaker)
     find_another(b);
     find_another(b);
     bench_receive(b, 0, 1, INVITATION_ACCEPT, struct invitation_accept, .group = 15);
-    cr_expect_eq(state_of(b, 0)->patience.breaker->state, BREAKER_CLOSED);
+    cr_expect_eq(state_of(b, 0)->detector.breaker->state, BREAKER_CLOSED);
     bench_destroy(b);
 }
 
@@ -131,14 +131,14 @@ Test(invitation_timing, word_of_another_leader_closes_the_breaker)
             bench_receive(b, 0, 1, INVITATION_READY, struct invitation_ready, .group = 28,
                           .leads = true);
         bench_advance(b, 25 * S);
-        cr_expect_eq(state_of(b, 0)->patience.breaker->state, BREAKER_OPEN);
+        cr_expect_eq(state_of(b, 0)->detector.breaker->state, BREAKER_OPEN);
         if (answer)
             bench_receive(b, 0, 1, INVITATION_THERE_ANSWER, struct invitation_there_answer,
                           .group = 28, .there = true);
         else
             bench_receive(b, 0, 1, INVITATION_READY, struct invitation_ready, .group = 28,
                           .leads = true);
-        cr_expect_eq(state_of(b, 0)->patience.breaker->state, BREAKER_CLOSED);
+        cr_expect_eq(state_of(b, 0)->detector.breaker->state, BREAKER_CLOSED);
         bench_destroy(b);
     }
 }

@@ -59,24 +59,24 @@ Test(kraft_timing, fixed_election_timeouts_are_all_alike)
     bench_destroy(b);
 }
 
-static uint32_t promised_with(const char *timeouts, const char *lost_election)
+static uint32_t invariants_with(const char *timeouts, const char *lost_election)
 {
     struct bench *b = voters("timeouts", timeouts);
     bench_set(b, "lost_election", lost_election);
-    uint32_t promised = kraft_algorithm.promises_with(bench_config(b, 0), 3);
+    uint32_t invariants = kraft_algorithm.promises_with(bench_config(b, 0), 3);
     bench_destroy(b);
-    return promised;
+    return invariants;
 }
 
 /* KAFKA-18345: with equal waits, replicas always become candidates at the same time. */
-Test(kraft_timing, an_eventual_leader_is_promised_where_candidates_part_in_the_end)
+Test(kraft_timing, an_eventual_leader_is_guaranteed_where_candidates_part_in_the_end)
 {
     const uint32_t safety
         = kraft_algorithm.promises & ~(uint32_t) (EVENTUAL_LEADER | EVENTUAL_AGREEMENT);
-    cr_expect_eq(promised_with("randomized", "wait"), kraft_algorithm.promises);
-    cr_expect_eq(promised_with("phi_accrual", "wait"), kraft_algorithm.promises);
-    cr_expect_eq(promised_with("randomized", "backoff"), safety);
-    cr_expect_eq(promised_with("fixed", "wait"), safety);
+    cr_expect_eq(invariants_with("randomized", "wait"), kraft_algorithm.promises);
+    cr_expect_eq(invariants_with("phi_accrual", "wait"), kraft_algorithm.promises);
+    cr_expect_eq(invariants_with("randomized", "backoff"), safety);
+    cr_expect_eq(invariants_with("fixed", "wait"), safety);
 }
 
 /* An idle leader answers a fetch when it writes the next no-op, or else after fetch_max_wait. Here,
@@ -225,8 +225,8 @@ Test(kraft_timing, a_follower_that_is_held_back_grants_pre_votes)
         elect(b);
         bench_run(b, 600 * MS);
         struct kraft *k = bench_state(b, 1);
-        k->patience.breaker->state = BREAKER_OPEN;
-        k->patience.breaker->open_until = 100 * S;
+        k->detector.breaker->state = BREAKER_OPEN;
+        k->detector.breaker->open_until = 100 * S;
         if (held)
             bench_fire(b, 1, KRAFT_TIMER_ELECTION);
         expect_role(b, 1, ROLE_FOLLOWER, 1);
@@ -244,8 +244,8 @@ Test(kraft_timing, a_transfer_that_was_asked_for_is_not_held_back)
         struct bench *b = with_breaker("true");
         elect(b);
         struct kraft *k = bench_state(b, 1);
-        k->patience.breaker->state = BREAKER_OPEN;
-        k->patience.breaker->open_until = 100 * S;
+        k->detector.breaker->state = BREAKER_OPEN;
+        k->detector.breaker->open_until = 100 * S;
         bench_receive(b, 1, 0, KRAFT_END_QUORUM_EPOCH, struct kraft_end_epoch, .epoch = 1,
                       .leader = 0, .successors = 2, .requested = requested);
         bench_fire(b, 1, KRAFT_TIMER_ELECTION);
@@ -260,7 +260,7 @@ Test(kraft_timing, before_pre_vote_the_one_that_is_let_through_is_a_candidate_af
     bench_start_all(b);
     while (bench_announced_count(b, 0, ANNOUNCED_CAMPAIGN) < 3)
         bench_fire(b, 0, KRAFT_TIMER_ELECTION);
-    cr_assert_eq(state_of(b, 0)->patience.breaker->state, BREAKER_OPEN);
+    cr_assert_eq(state_of(b, 0)->detector.breaker->state, BREAKER_OPEN);
     for (int i = 0; i < 4 && bench_view(b, 0).term == 3; i++)
         bench_fire(b, 0, KRAFT_TIMER_ELECTION);
     expect_role(b, 0, ROLE_CANDIDATE, 4);
@@ -272,17 +272,17 @@ Test(kraft_timing, a_fetch_that_succeeds_closes_the_breaker_and_so_does_the_own_
     struct bench *b = with_breaker("true");
     elect(b);
     struct kraft *k = bench_state(b, 1);
-    k->patience.breaker->state = BREAKER_HALF_OPEN;
+    k->detector.breaker->state = BREAKER_HALF_OPEN;
     answer(b, 1, 0);
-    cr_expect_eq(k->patience.breaker->state, BREAKER_CLOSED);
-    k->patience.breaker->state = BREAKER_OPEN;
-    k->patience.breaker->open_until = 0;
+    cr_expect_eq(k->detector.breaker->state, BREAKER_CLOSED);
+    k->detector.breaker->state = BREAKER_OPEN;
+    k->detector.breaker->open_until = 0;
     bench_crash(b, 0);
     ((struct kraft *) bench_state(b, 2))->fetched = false; /* n3 now grants pre-votes */
     bench_fire(b, 1, KRAFT_TIMER_ELECTION);
     bench_settle(b);
     cr_expect_eq(bench_view(b, 1).role, ROLE_LEADER);
-    cr_expect_eq(k->patience.breaker->state, BREAKER_CLOSED);
+    cr_expect_eq(k->detector.breaker->state, BREAKER_CLOSED);
     bench_destroy(b);
 }
 

@@ -6,7 +6,7 @@
 #include "algorithms/lease/lease.h"
 #include "tests/algorithms/lease_cluster.h"
 
-/* ---- Options and promises -------------------------------------------------------------------- */
+/* ---- Options and invariants ------------------------------------------------------------------ */
 
 static const char *offending(const char *option, const char *text)
 {
@@ -19,7 +19,7 @@ static const char *offending(const char *option, const char *text)
     return wrong == NULL ? "" : named;
 }
 
-Test(lease_promises,
+Test(lease_invariants,
      durations_are_checked_as_client_go_does) /* [TestLeaderElectionConfigValidation] */
 {
     cr_expect_str_eq(offending("lease_duration", "15s"), "");
@@ -29,7 +29,7 @@ Test(lease_promises,
     cr_expect_str_eq(offending("retry_period", "0s"), "retry_period");
 }
 
-Test(lease_promises, a_duration_that_truncates_to_zero_seconds_is_refused)
+Test(lease_invariants, a_duration_that_truncates_to_zero_seconds_is_refused)
 {
     struct lease_config c = {.lease_duration = 900 * MILLISECOND,
                              .renew_deadline = 500 * MILLISECOND,
@@ -40,7 +40,7 @@ Test(lease_promises, a_duration_that_truncates_to_zero_seconds_is_refused)
     cr_expect_str_eq(option, "lease_duration");
 }
 
-Test(lease_promises, the_written_duration_is_cut_to_whole_seconds)
+Test(lease_invariants, the_written_duration_is_cut_to_whole_seconds)
 {
     struct bench *b = lease_cluster(1);
     bench_set(b, "lease_duration", "15900ms");
@@ -50,7 +50,7 @@ Test(lease_promises, the_written_duration_is_cut_to_whole_seconds)
 }
 
 /* LEASE-tight: clocks that are wrong by 10 %, and a lease of 10 s. */
-Test(lease_promises, a_holder_is_out_in_time_up_to_the_tight_bound)
+Test(lease_invariants, a_holder_is_out_in_time_up_to_the_tight_bound)
 {
     const sim_ns lease = 10 * SECOND, tight = 8181818181;
     cr_expect(lease_outlasts(lease, tight, 100000000));
@@ -61,7 +61,7 @@ Test(lease_promises, a_holder_is_out_in_time_up_to_the_tight_bound)
     cr_expect(lease_outlasts(lease, lease, 0), "half-open intervals may touch");
 }
 
-Test(lease_promises, exclusiveness_is_promised_when_slow_answers_fit_into_the_lease)
+Test(lease_invariants, exclusiveness_is_guaranteed_when_slow_answers_fit_into_the_lease)
 {
     struct bench *b = bench_create(&lease_algorithm, 3);
     cr_expect_eq(lease_algorithm.promises_with(bench_config(b, 0), 3) & LEASE_EXCLUSIVE, 0,
@@ -104,7 +104,7 @@ static sim_ns failover(struct bench *b, sim_ns until)
     return taken;
 }
 
-Test(lease_promises, failover_after_a_crash_takes_17350_milliseconds_on_average)
+Test(lease_invariants, failover_after_a_crash_takes_17350_milliseconds_on_average)
 {
     struct bench *b = lease_cluster(2);
     lease_start(b, 0);
@@ -149,7 +149,7 @@ static void disturb(struct bench *b, uint64_t *draws)
 }
 
 /* Holds without release_on_cancel. With this option, a holder works on during its release. */
-Test(lease_promises, no_two_nodes_ever_lead_at_once_when_clocks_run_alike)
+Test(lease_invariants, no_two_nodes_ever_lead_at_once_when_clocks_run_alike)
 {
     for (uint64_t seed = 1; seed <= 20; seed++) {
         uint64_t draws = seed;
@@ -173,7 +173,7 @@ Test(lease_promises, no_two_nodes_ever_lead_at_once_when_clocks_run_alike)
     }
 }
 
-Test(lease_promises, somebody_leads_within_the_bound_after_the_last_fault)
+Test(lease_invariants, somebody_leads_within_the_bound_after_the_last_fault)
 {
     for (uint64_t seed = 1; seed <= 40; seed++) {
         uint64_t draws = seed;

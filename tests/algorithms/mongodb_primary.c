@@ -317,7 +317,7 @@ Test(mongodb_primary, options_that_make_no_sense_are_named)
     }
 }
 
-Test(mongodb_primary, an_election_in_time_is_promised_only_with_enough_chance_and_data)
+Test(mongodb_primary, an_election_in_time_is_guaranteed_only_with_enough_chance_and_data)
 {
     struct bench *b = bench_create(&mongodb_algorithm, 3);
     cr_expect((mongodb_algorithm.promises_with(bench_config(b, 0), 3) & EVENTUAL_LEADER) == 0);

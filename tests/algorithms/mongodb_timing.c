@@ -47,7 +47,7 @@ Test(mongodb_timing, fixed_timeouts_have_no_offset)
     bench_destroy(b);
 }
 
-Test(mongodb_timing, an_eventual_primary_is_promised_with_much_chance_in_the_timeouts_only)
+Test(mongodb_timing, an_eventual_primary_is_guaranteed_with_much_chance_in_the_timeouts_only)
 {
     struct bench *b = set_up(3, "election_timeout_offset", "100%");
     cr_expect_neq(mongodb_algorithm.promises_with(bench_config(b, 0), 3) & EVENTUAL_LEADER, 0);
@@ -137,7 +137,7 @@ Test(mongodb_timing, after_so_many_terms_a_member_does_not_even_begin_a_dry_run)
 {
     struct bench *b = after_a_storm();
     struct mongodb *m = bench_state(b, 1);
-    m->patience.breaker->open_until = sim_add(m->patience.breaker->open_until, 20 * S);
+    m->detector.breaker->open_until = sim_add(m->detector.breaker->open_until, 20 * S);
     bench_fire(b, 1, MONGODB_TIMER_ELECTION);
     expect_role(b, 1, ROLE_FOLLOWER, 3);
     expect_not_sent(b, 1, 2, MONGODB_REQUEST_VOTES);
@@ -195,7 +195,7 @@ Test(mongodb_timing, word_of_a_primary_closes_the_breaker_after_the_cool_down)
     bench_advance(b, 6 * S);
     bench_receive(b, 1, 2, MONGODB_HEARTBEAT_RESPONSE, struct mongodb_heartbeat_response, .term = 3,
                   .is_primary = true, .primary = 2, .sync_source = NODE_NONE);
-    cr_expect_eq(m->patience.breaker->state, BREAKER_CLOSED);
+    cr_expect_eq(m->detector.breaker->state, BREAKER_CLOSED);
     bench_destroy(b);
 }
 
@@ -206,7 +206,7 @@ Test(mongodb_timing, the_own_election_closes_the_breaker)
     bench_fire(b, 1, MONGODB_TIMER_ELECTION);
     bench_settle(b);
     expect_role(b, 1, ROLE_LEADER, 4);
-    cr_expect_eq(m->patience.breaker->state, BREAKER_CLOSED);
+    cr_expect_eq(m->detector.breaker->state, BREAKER_CLOSED);
     bench_destroy(b);
 }
 

@@ -122,7 +122,7 @@ Test(raft_etcd, a_transfer_to_a_lagging_isolated_target_is_aborted_after_an_elec
 }
 
 /* n3 hears no heartbeats until its election timeout has passed; n2 hears all of them. */
-static void third_loses_patience(struct bench *b)
+static void third_times_out(struct bench *b)
 {
     bench_isolate(b, 2);
     while (bench_timer(b, 2, TIMER_ELECTION) > 75 * MILLISECOND) {
@@ -138,7 +138,7 @@ static void third_loses_patience(struct bench *b)
 Test(raft_etcd, a_disruptive_follower_deposes_the_leader_by_answering_its_heartbeat)
 {
     struct bench *b = led_by_first("false", "true");
-    third_loses_patience(b);
+    third_times_out(b);
     expect_role(b, 0, ROLE_LEADER, 1);
     expect_role(b, 2, ROLE_CANDIDATE, 2);
     bench_fire(b, 0, TIMER_HEARTBEAT);
@@ -170,7 +170,7 @@ Test(raft_etcd, a_candidate_that_deposed_the_leader_can_lead_in_the_next_term)
 Test(raft_etcd, with_pre_vote_and_check_quorum_an_impatient_follower_changes_nothing)
 {
     struct bench *b = led_by_first("etcd", "true");
-    third_loses_patience(b);
+    third_times_out(b);
     expect_role(b, 0, ROLE_LEADER, 1);
     cr_expect_eq(bench_view(b, 2).term, 1);
     cr_expect_eq(bench_announced_count(b, 2, ANNOUNCED_CAMPAIGN), 0);

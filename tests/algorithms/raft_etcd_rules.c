@@ -183,7 +183,7 @@ Test(raft_etcd_rules, a_leader_sends_entries_before_they_are_durable_and_answers
 
 /* A follower counts ticks, and its first tick can come at once. So it can give up its leader after
  * one heartbeat interval. etcd itself refuses less than five heartbeats. */
-Test(raft_etcd_rules, a_timeout_of_two_heartbeats_promises_no_lasting_leader)
+Test(raft_etcd_rules, a_timeout_of_two_heartbeats_guarantees_no_lasting_leader)
 {
     struct bench *b = servers("true", "true");
     const struct raft *r = bench_state(b, 0);

@@ -84,7 +84,7 @@ Test(ring_techniques, a_member_waits_by_the_rhythm_of_the_heartbeats_that_go_rou
     bench_destroy(b);
 }
 
-Test(ring_techniques, agreement_is_promised_with_fixed_timeouts_only)
+Test(ring_techniques, agreement_is_guaranteed_with_fixed_timeouts_only)
 {
     struct bench *b = bench_create(&ring_algorithm, 4);
     bench_set(b, "timeouts", "phi_accrual");

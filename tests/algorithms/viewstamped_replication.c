@@ -185,14 +185,15 @@ Test(viewstamped_replication, a_replica_asks_for_the_view_when_a_quorum_wants_it
     cr_expect(asks_with("1", 0) && !asks_with("4", 2));
 }
 
-Test(viewstamped_replication, a_primary_at_last_is_promised_where_a_majority_is_enough)
+Test(viewstamped_replication, a_primary_at_last_is_guaranteed_where_a_majority_is_enough)
 {
     struct bench *b = bench_create(&viewstamped_replication_algorithm, 5);
     static const char *const enough[] = {"majority", "3", "2"}, *const more[] = {"all", "4"};
     for (unsigned i = 0; i < 5; i++) {
         bench_set(b, "quorum", i < 3 ? enough[i] : more[i - 3]);
-        uint32_t promised = viewstamped_replication_algorithm.promises_with(bench_config(b, 0), 5);
-        cr_expect_eq((promised & EVENTUAL_LEADER) != 0, i < 3);
+        uint32_t invariants
+            = viewstamped_replication_algorithm.promises_with(bench_config(b, 0), 5);
+        cr_expect_eq((invariants & EVENTUAL_LEADER) != 0, i < 3);
     }
     bench_destroy(b);
 }

@@ -339,7 +339,7 @@ Test(viewstamped_replication_options, a_replica_in_a_later_view_gets_agreement)
     bench_destroy(b);
 }
 
-Test(viewstamped_replication_options, a_primary_is_promised_later_with_leases_and_with_questions)
+Test(viewstamped_replication_options, a_primary_is_guaranteed_later_with_leases_and_with_questions)
 {
     static const char *const later[] = {"leader_lease", "pre_vote"};
     for (size_t i = 0; i < sizeof later / sizeof *later; i++) {

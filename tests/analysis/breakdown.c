@@ -84,8 +84,8 @@ Test(breakdown, counts_the_elections_that_all_commands_count_and_the_failed_ones
     tell_breakdown(&t, "duration: 5m\ncluster: {nodes: 3}\nsystem: etcd 3.4\n"
                        "network: {keep_alive: 10s}\n"
                        "faults: [{every: 60s, for: 4s, isolate: follower}]\n");
-    const struct harms harms = harms_of(&t.w.record, 0);
-    cr_expect_eq(t.breakdown.elections, harms.of[HARM_LEADER_CHANGES].count);
+    const struct problems problems = problems_of(&t.w.record, 0);
+    cr_expect_eq(t.breakdown.elections, problems.of[PROBLEM_LEADER_CHANGES].count);
     cr_expect_gt(t.breakdown.failed, 0);
     cr_expect_eq(1 + t.breakdown.elections + t.breakdown.failed, t.w.record.result.election_count);
     cr_expect_eq(t.breakdown.groups[0].elections, t.breakdown.elections);
@@ -110,11 +110,11 @@ static struct prevention prevention_of(const char *scenario, const struct overri
                                        unsigned count)
 {
     struct finished f = finish_run(scenario, 1);
-    struct scenario *cured = scenario_changed(f.scenario, changes, count, &(struct diagnostics){0});
+    struct scenario *fixed = scenario_changed(f.scenario, changes, count, &(struct diagnostics){0});
     struct prevention p;
-    cr_assert_not_null(cured);
-    cr_assert(prevention_find(&f.record, cured, &p, &(struct failure){0}));
-    scenario_free(cured);
+    cr_assert_not_null(fixed);
+    cr_assert(prevention_find(&f.record, fixed, &p, &(struct failure){0}));
+    scenario_free(fixed);
     finished_close(&f);
     return p;
 }
@@ -140,14 +140,14 @@ Test(breakdown, an_upgrade_that_brings_a_technique_is_named_with_its_version)
     struct finished f = finish_run("duration: 3m\ncluster: {nodes: 3}\nsystem: kafka 3.6\n"
                                    "faults: [{every: 15s, for: 6s, isolate: follower}]\n",
                                    1);
-    struct scenario *cured = scenario_changed(f.scenario, &(struct override){"system", "kafka 4.0"},
+    struct scenario *fixed = scenario_changed(f.scenario, &(struct override){"system", "kafka 4.0"},
                                               1, &(struct diagnostics){0});
     struct prevention p;
-    cr_assert(prevention_find(&f.record, cured, &p, &(struct failure){0}));
+    cr_assert(prevention_find(&f.record, fixed, &p, &(struct failure){0}));
     cr_expect_str_eq(p.technique.name, "pre-vote");
     cr_expect_str_eq(p.technique.upgrade, "4.0");
     cr_expect_eq(p.prevented, elections_counted(&f.record.result, false));
-    scenario_free(cured);
+    scenario_free(fixed);
     finished_close(&f);
 }
 

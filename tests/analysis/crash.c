@@ -44,8 +44,8 @@ static bool stays_down(const char *keys)
 {
     struct measured m;
     measure(&m, keys, CRASHES_QUICK);
-    cr_expect_eq(crash_stays_down(&m.crash), harms_have(&m.crash.harms, HARM_STAYS_DOWN), "%s",
-                 keys);
+    cr_expect_eq(crash_stays_down(&m.crash), problems_have(&m.crash.problems, PROBLEM_STAYS_DOWN),
+                 "%s", keys);
     forget(&m);
     return crash_stays_down(&m.crash);
 }
@@ -101,9 +101,10 @@ Test(crash, the_cache_saves_runs_but_changes_no_result_and_keeps_other_settings_
     for (unsigned i = 0; i < 2; i++) {
         const struct scenario *s = i == 0 ? m.scenario : other;
         const struct results plain = results_of(s, 12, NULL), noted = results_of(s, 12, &cache);
-        cr_expect_eq(noted.crash.harms.runs, plain.crash.harms.runs);
-        cr_expect_eq(harms_time_down(&noted.crash.harms), harms_time_down(&plain.crash.harms));
-        for (unsigned kind = 0; kind < HICCUP_COUNT; kind++)
+        cr_expect_eq(noted.crash.problems.runs, plain.crash.problems.runs);
+        cr_expect_eq(problems_time_down(&noted.crash.problems),
+                     problems_time_down(&plain.crash.problems));
+        for (unsigned kind = 0; kind < STALL_TYPE_COUNT; kind++)
             cr_expect_eq(noted.tolerance.seconds[kind], plain.tolerance.seconds[kind]);
         cr_expect(i == 0 ? noted.events < plain.events / 2 : noted.events == plain.events);
     }
@@ -128,11 +129,11 @@ static bool count_crash(void *context, const struct run_record *record)
     const struct run_result *r = &record->result;
     if (r->fault_count == 0 || r->faults[0].target_count == 0)
         return true;
-    const struct harms harms = harms_of(record, r->faults[0].begin);
-    const double outage = harms.of[HARM_OUTAGE].longest;
+    const struct problems problems = problems_of(record, r->faults[0].begin);
+    const double outage = problems.of[PROBLEM_OUTAGE].longest;
     t->crashes++;
     t->above_median += outage > t->median * 1.1;
-    t->above_bound += outage > t->bound || harms_have(&harms, HARM_STAYS_DOWN);
+    t->above_bound += outage > t->bound || problems_have(&problems, PROBLEM_STAYS_DOWN);
     return t->crashes < FRESH_CRASHES;
 }
 

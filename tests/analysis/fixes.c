@@ -3,11 +3,11 @@
 
 #include "analysis/operate/advice/fix/words.h"
 
-/* ---- The ruling alone ------------------------------------------------------------------------ */
+/* ---- The decision alone ---------------------------------------------------------------------- */
 
 #define IMPACT(outage, changes, ...)                                                               \
     {                                                                                              \
-        .of[HARM_OUTAGE] = outage, .of[HARM_LEADER_CHANGES] = changes, __VA_ARGS__                 \
+        .of[PROBLEM_OUTAGE] = outage, .of[PROBLEM_LEADER_CHANGES] = changes, __VA_ARGS__           \
     }
 #define ONCE .change_cost = 1, .faults = 1, .crashes = 1, .least_gain = 0.5
 #define STEADY .change_cost = 1, .faults = 8, .steady = true, .least_gain = 0.1
@@ -35,25 +35,25 @@ static const struct {
     {"a third less is no fix",
      IMPACT(60, 0, .crash = 1), IMPACT(40, 0, .crash = 1), {ONCE}, false, FIX_NO_FIX},
     {"a fix adds no violation",
-     IMPACT(60, 0, .of[HARM_STAYS_DOWN] = 1, .crash = 1),
-     IMPACT(1, 1, .of[HARM_BROKEN_PROMISE] = 0.1, .crash = 1), {ONCE}, false, FIX_NO_FIX},
+     IMPACT(60, 0, .of[PROBLEM_STAYS_DOWN] = 1, .crash = 1),
+     IMPACT(1, 1, .of[PROBLEM_VIOLATION] = 0.1, .crash = 1), {ONCE}, false, FIX_NO_FIX},
     {"a cluster that is still down most of the time has not stabilised",
-     IMPACT(268, 2.4, .of[HARM_STAYS_DOWN] = 0.2, .down = 0.89, .is_unstable = true, .crash = 1),
+     IMPACT(268, 2.4, .of[PROBLEM_STAYS_DOWN] = 0.2, .down = 0.89, .is_unstable = true, .crash = 1),
      IMPACT(241, 1.4, .down = 0.8, .crash = 1), {STEADY}, true, FIX_NO_FIX},
     {"one that is up most of the time has",
-     IMPACT(268, 2.4, .of[HARM_STAYS_DOWN] = 0.2, .down = 0.89, .is_unstable = true, .crash = 1),
+     IMPACT(268, 2.4, .of[PROBLEM_STAYS_DOWN] = 0.2, .down = 0.89, .is_unstable = true, .crash = 1),
      IMPACT(9, 1.4, .down = 0.03, .crash = 1), {STEADY}, true, FIX_CHOOSE},
     {"surviving less is a trade",
-     IMPACT(0, 1, .of[HARM_TWO_WRITERS] = 30, .crash = 30),
+     IMPACT(0, 1, .of[PROBLEM_SPLIT_BRAIN] = 30, .crash = 30),
      IMPACT(0, 0, .crash = INFINITY), {ONCE}, false, FIX_TRADE_OFF},
     {"so is an unhealthy leader that stays",
      IMPACT(17, 8, .crash = 3),
      IMPACT(6, 1, .crash = 3, .stays_unhealthy = true), {STEADY}, false, FIX_TRADE_OFF},
     {"time does not pay for lost writes",
-     IMPACT(5, 1, .of[HARM_LOST_WRITES] = 9, .crash = 30),
+     IMPACT(5, 1, .of[PROBLEM_LOST_WRITES] = 9, .crash = 30),
      IMPACT(30, 1, .crash = 30), {ONCE}, false, FIX_CHOOSE},
     {"a timeout that outlasts one fault is a trade",
-     IMPACT(30, 1, .of[HARM_LOST_WRITES] = 1, .crash = 30),
+     IMPACT(30, 1, .of[PROBLEM_LOST_WRITES] = 1, .crash = 30),
      IMPACT(45, 0, .crash = 90), {ONCE}, true, FIX_TRADE_OFF},
     {"a slow start fixes nothing",
      IMPACT(9, 9, .crash = 1), IMPACT(0, 0, .late = 1, .crash = 1), {ONCE}, true, FIX_NO_FIX},
@@ -66,7 +66,7 @@ static const struct {
 };
 // clang-format on
 
-Test(fixes, the_verdict_follows_from_the_harms_before_and_after)
+Test(fixes, the_verdict_follows_from_the_problems_before_and_after)
 {
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct impact before = rows[i].before, after = rows[i].after;
@@ -81,7 +81,7 @@ Test(fixes, the_verdict_follows_from_the_harms_before_and_after)
 
 /* ---- The search ------------------------------------------------------------------------------ */
 
-/* `change` is one KEY=VALUE of the best cure; NULL: there is none. */
+/* `change` is one KEY=VALUE of the best fix; NULL: there is none. */
 static void expect_answer(const char *text, enum fix_verdict verdict, const char *change)
 {
     struct diagnostics wrong = {0};

@@ -55,7 +55,7 @@ Test(playground, the_run_has_the_trace_hash_of_a_run_without_a_picture)
     document_free(document);
 }
 
-Test(playground, a_story_lists_its_steps_and_ends_with_them)
+Test(playground, a_scripted_test_lists_its_steps_and_ends_with_them)
 {
     struct playground *p = play("cluster: {nodes: 3}\nalgorithm: raft\n"
                                 "steps: [wait: 2s, check: leaders == 2, wait: 1h]\n");
@@ -166,7 +166,7 @@ Test(playground, an_election_is_explained_in_words_and_drawn)
     playground_close(p);
 }
 
-Test(playground, a_twin_without_the_crash_lacks_the_election_after_it)
+Test(playground, a_counterfactual_without_the_crash_lacks_the_election_after_it)
 {
     struct playground *here = play(five);
     struct playground *there = play("duration: 10s\nseed: 3\ncluster: {nodes: 5}\n"

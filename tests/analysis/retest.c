@@ -1,47 +1,47 @@
-/* The last runs of a cure decide whether the answer may print it. */
+/* The last runs of a fix decide whether the answer may print it. */
 #include "analysis/operate/advice/fix/retest.h"
 
 #include <criterion/criterion.h>
 
 #include "scenarios/language/language.h"
 
-static struct harms runs_with(enum harm_kind kind, uint64_t runs, uint64_t count)
+static struct problems runs_with(enum problem_kind kind, uint64_t runs, uint64_t count)
 {
-    struct harms harms = {.runs = 20};
-    harms.of[kind] = (struct harm){.runs = runs, .count = count};
-    return harms;
+    struct problems problems = {.runs = 20};
+    problems.of[kind] = (struct problem){.runs = runs, .count = count};
+    return problems;
 }
 
 Test(retest, a_fix_must_hold_for_each_failure_of_its_finding)
 {
-    const struct harms before = runs_with(HARM_STAYS_DOWN, 20, 20);
+    const struct problems before = runs_with(PROBLEM_STAYS_DOWN, 20, 20);
     const struct retest own
         = {.is_tried = true, .has_problem = true, .helps = true, .is_whole = true};
-    struct retests all = {.harm = HARM_STAYS_DOWN, .own = &own, .cases_before = &before};
+    struct retests all = {.problem = PROBLEM_STAYS_DOWN, .own = &own, .cases_before = &before};
     cr_assert_eq(retests_result(&all), RETEST_HOLDS);
     all.is_incomplete = true;
     cr_assert_eq(retests_result(&all), RETEST_UNTRIED);
-    all.cases = runs_with(HARM_STAYS_DOWN, 1, 1);
+    all.cases = runs_with(PROBLEM_STAYS_DOWN, 1, 1);
     cr_assert_eq(retests_result(&all), RETEST_NO_HELP);
 }
 
-Test(retest, a_new_severe_harm_in_the_scenario_refutes_a_fix_unless_it_is_lesser_and_by_design)
+Test(retest, a_new_severe_problem_in_the_scenario_refutes_a_fix_unless_it_is_lesser_and_by_design)
 {
     struct retest written = {.is_tried = true,
-                             .harms = runs_with(HARM_LOST_WRITES, 20, 20),
-                             .adds = HARM_BIT(HARM_LOST_WRITES)};
-    struct retests all = {.harm = HARM_STAYS_DOWN, .written = &written};
-    cr_assert_eq(retests_result(&all), RETEST_ADDS_HARM);
-    written.harms.of[HARM_LOST_WRITES].by_design = true;
+                             .problems = runs_with(PROBLEM_LOST_WRITES, 20, 20),
+                             .adds = PROBLEM_BIT(PROBLEM_LOST_WRITES)};
+    struct retests all = {.problem = PROBLEM_STAYS_DOWN, .written = &written};
+    cr_assert_eq(retests_result(&all), RETEST_ADDS_PROBLEM);
+    written.problems.of[PROBLEM_LOST_WRITES].by_design = true;
     cr_assert_eq(retests_result(&all), RETEST_HOLDS);
-    all.harm = HARM_OUTAGE;
-    cr_assert_eq(retests_result(&all), RETEST_ADDS_HARM);
+    all.problem = PROBLEM_OUTAGE;
+    cr_assert_eq(retests_result(&all), RETEST_ADDS_PROBLEM);
 }
 
-Test(retest, only_a_harm_that_recurs_in_the_runs_corrects_a_yearly_figure)
+Test(retest, only_a_problem_that_recurs_in_the_runs_corrects_a_yearly_figure)
 {
-    const struct harms often = runs_with(HARM_LEADER_CHANGES, 20, 200),
-                       once = runs_with(HARM_LEADER_CHANGES, 20, 20);
+    const struct problems often = runs_with(PROBLEM_LEADER_CHANGES, 20, 200),
+                          once = runs_with(PROBLEM_LEADER_CHANGES, 20, 20);
     cr_assert_float_eq(retest_changes_a_year(18, &often, 0.002), 100000, 1);
     cr_assert_float_eq(retest_changes_a_year(90000, &often, 0.002), 90000, 1);
     cr_assert_float_eq(retest_changes_a_year(18, &once, 0.002), 18, 1);

@@ -147,10 +147,10 @@ Test(shrink, frozen_faults_make_the_same_elections)
     unmake(&m);
 }
 
-/* Shrinks the problem of the run. With `twin`, the problem must disappear. The caller frees the
- * text. */
+/* Shrinks the problem of the run. With `counterfactual`, the problem must disappear. The caller
+ * frees the text. */
 static char *shrunk_with(const char *text, uint64_t seed, const char *expression,
-                         const struct override *twin)
+                         const struct override *counterfactual)
 {
     struct made m = make(text);
     struct run_record first;
@@ -167,7 +167,7 @@ static char *shrunk_with(const char *text, uint64_t seed, const char *expression
     cr_assert(goal_met(&s.goal, &first));
     cr_assert(sketch_open(&s.sketch, m.scenario, seed, goal_expectation(&s.goal)));
     struct likeness likeness;
-    cr_assert(likeness_find(&likeness, &s.goal, &first, twin, twin != NULL));
+    cr_assert(likeness_find(&likeness, &s.goal, &first, counterfactual, counterfactual != NULL));
     s.likeness = &likeness;
     cr_assert(shrink(&s));
     cr_assert_not_null(s.best.text);
@@ -306,7 +306,7 @@ static double count_with(const char *text, const char *metric, const struct over
 }
 
 /* n3 loses heartbeats and challenges healthy leaders. A leader that loses its own majority would
- * hold needless elections, too, but pre-vote would not prevent these. */
+ * hold spurious elections, too, but pre-vote would not prevent these. */
 #define LOSSY_FOLLOWER                                                                             \
     "duration: 5m\ncluster: {nodes: 5}\nalgorithm: raft\n"                                         \
     "raft: {election_timeout: 1s..2s, heartbeat_interval: 500ms, check_quorum: true,\n"            \
@@ -326,7 +326,7 @@ Test(shrink, a_lossy_follower_that_deposes_leaders_does_not_become_a_lossy_leade
     }
 }
 
-Test(shrink, with_a_twin_the_result_fails_as_it_is_and_passes_with_the_change)
+Test(shrink, with_a_counterfactual_the_result_fails_as_it_is_and_passes_with_the_change)
 {
     const struct override longer = {"raft.election_timeout", "20s..30s"};
     char *text = shrunk_with(BUSY, 3, "elections > 2", &longer);
@@ -335,7 +335,7 @@ Test(shrink, with_a_twin_the_result_fails_as_it_is_and_passes_with_the_change)
     free(text);
 }
 
-Test(shrink, a_twin_that_does_not_solve_the_problem_is_refused)
+Test(shrink, a_counterfactual_that_does_not_solve_the_problem_is_refused)
 {
     const struct override useless = {"raft.stop_transfers", "true"};
     struct made m = make(BUSY);
@@ -353,11 +353,10 @@ Test(shrink, a_twin_that_does_not_solve_the_problem_is_refused)
     unmake(&m);
 }
 
-Test(shrink, the_likeness_names_no_cure_beside_that_of_the_search)
+Test(shrink, the_likeness_names_no_fix_beside_that_of_the_search)
 {
-    static const struct likeness likeness
-        = {.cures = {{.option = "pre_vote", .key = "etcd.pre-vote", .value = "true"}},
-           .cure_count = 1};
+    static const struct likeness likeness = {
+        .fixes = {{.option = "pre_vote", .key = "etcd.pre-vote", .value = "true"}}, .fix_count = 1};
     char *text = NULL;
     size_t size = 0;
     FILE *out = open_memstream(&text, &size);

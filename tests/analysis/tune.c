@@ -148,17 +148,17 @@ static void open_rig(struct opened *o, struct testbed *testbed, const char *syst
 
 /* A backup waits 3 + 156/256 s after the last advertisement, which can be 1 s old. A paused master
  * advertises as soon as it runs again, but after a cut it waits for its timer. */
-Test(tune, a_cluster_rides_out_what_its_timers_allow_at_their_worst_phase)
+Test(tune, a_cluster_tolerates_what_its_timers_allow_at_their_worst_phase)
 {
     struct opened o;
     struct testbed testbed;
     struct tolerance r;
     open_rig(&o, &testbed, "keepalived");
     cr_assert(tolerance_measure(&testbed, 256, &r, &(struct failure){0}));
-    cr_expect_float_eq(r.seconds[HICCUP_PAUSE], 2.6, 0.01);
-    cr_expect_float_eq(r.seconds[HICCUP_PARTITION], 2, 0.01);
-    cr_expect(isinf(r.seconds[HICCUP_DISK_STALL]));
-    cr_expect_eq(tolerance_weakest(&r), HICCUP_PARTITION);
+    cr_expect_float_eq(r.seconds[STALL_PAUSE], 2.6, 0.01);
+    cr_expect_float_eq(r.seconds[STALL_PARTITION], 2, 0.01);
+    cr_expect(isinf(r.seconds[STALL_DISK]));
+    cr_expect_eq(tolerance_weakest(&r), STALL_PARTITION);
     testbed_close(&testbed);
     close_space(&o);
 }
@@ -178,7 +178,7 @@ static double longest_cut(const char *sync_limit, const char *writes)
     static struct budget budget;
     budget = budget_of(s, 100 * DAY);
     cr_assert(testbed_open(&testbed, s, 1, &budget, &(struct failure){0}));
-    cr_assert(tolerance_longest(&testbed, testbed.hiccups[HICCUP_PARTITION], 16, &seconds,
+    cr_assert(tolerance_longest(&testbed, testbed.stalls[STALL_PARTITION], 16, &seconds,
                                 &(struct failure){0}));
     testbed_close(&testbed);
     scenario_free(s);
@@ -208,7 +208,7 @@ Test(tune, a_disk_stall_meets_writes_although_the_scenario_has_no_workload)
     struct testbed testbed;
     double seconds;
     open_rig(&o, &testbed, "etcd");
-    cr_assert(tolerance_longest(&testbed, testbed.hiccups[HICCUP_DISK_STALL], 32, &seconds,
+    cr_assert(tolerance_longest(&testbed, testbed.stalls[STALL_DISK], 32, &seconds,
                                 &(struct failure){0}));
     cr_expect_float_eq(seconds, 1, 0.2);
     testbed_close(&testbed);

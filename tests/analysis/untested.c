@@ -66,7 +66,7 @@ Test(untested, records_and_the_database_tell_the_same)
                  "Check the timeouts, or increase `duration`.");
 }
 
-Test(untested, hiccups_are_mentioned_only_if_they_hit_in_no_run)
+Test(untested, stalls_are_mentioned_only_if_they_hit_in_no_run)
 {
     const struct miss_row never = {{ENTRY_HICCUPS, 0}, .reason = MISS_TOO_LATE, .at = TIME_NONE};
     const struct untested hit = untested_begin((struct run_end){.told = true});

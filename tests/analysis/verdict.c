@@ -24,7 +24,8 @@ static struct contender *add(const char *name, double outages, double changes)
             i, .of = {[SCORE_OUTAGES] = outages, [SCORE_CHANGES] = changes, [SCORE_MESSAGES] = 40}};
     field.all[field.count] = (struct contender){
         .name = name,
-        .traits = {.nodes = 3, .tolerates = 1, .duration = 600, .patience = 1, .change_cost = 1},
+        .traits
+        = {.nodes = 3, .tolerates = 1, .duration = 600, .election_timeout = 1, .change_cost = 1},
         .runs = runs,
         .run_count = RUNS};
     return &field.all[field.count++];
@@ -77,14 +78,14 @@ Test(verdict, a_late_start_does_not_spare_a_variant_the_faults)
     says("Choose early: late elects its first leader so late that it misses 75 % of the scenario.");
 }
 
-Test(verdict, one_broken_promise_outweighs_any_speed)
+Test(verdict, one_violation_outweighs_any_speed)
 {
     set(add("fast", 1, 1), SCORE_BROKEN, 1, 1);
     add("slow", 50, 1);
     says("Choose slow: fast violated an invariant in 1 of 100 runs; slow in none of 100 runs.");
 }
 
-Test(verdict, nothing_is_chosen_if_all_break_promises)
+Test(verdict, nothing_is_chosen_if_all_violate_invariants)
 {
     set(add("a", 1, 1), SCORE_BROKEN, 1, 50);
     set(add("b", 9, 1), SCORE_BROKEN, 1, 50);
@@ -108,7 +109,7 @@ Test(verdict, a_rare_failure_of_the_faster_variant_leaves_the_question_open)
 Test(verdict, safe_writes_that_more_than_double_the_lost_time_are_a_trade)
 {
     struct contender *safe = add("safe", 2.5, 1);
-    set(add("bully", 1, 1), SCORE_TWO_WRITERS, 30, RUNS);
+    set(add("bully", 1, 1), SCORE_SPLIT_BRAIN, 30, RUNS);
     says("Choose safe: bully is faster, but had split brain in all 100 runs");
     set(safe, SCORE_OUTAGES, 3.5, RUNS);
     says("There is a trade-off between safety and availability: bully is faster, but had split "
@@ -134,7 +135,7 @@ Test(verdict, equal_lost_time_with_unequal_downtime_is_no_tie)
 
 Test(verdict, less_downtime_with_split_brain_is_no_trade_off_in_leader_changes)
 {
-    set(add("unsafe", 1, 30), SCORE_TWO_WRITERS, 30, RUNS);
+    set(add("unsafe", 1, 30), SCORE_SPLIT_BRAIN, 30, RUNS);
     add("calm", 2, 1);
     says("Choose calm");
 }
@@ -147,7 +148,7 @@ Test(verdict, a_price_that_the_user_has_set_decides)
     const struct judgement_request request
         = {.contenders = field.all, .count = field.count, .has_own_price = true};
     cr_assert(judge(&request, &j));
-    cr_expect_eq(j.ruling, RULING_WINNER);
+    cr_expect_eq(j.decision, DECISION_WINNER);
     cr_expect_eq(j.best, 1);
     cr_expect(j.price_decides);
     judgement_free(&j);
@@ -165,13 +166,15 @@ Test(verdict, messages_decide_only_if_the_lost_time_differs_by_less_than_a_tenth
     says("Choose a");
 }
 
-Test(verdict, in_an_earlier_database_overlaps_of_a_few_round_trips_are_no_two_writers)
+Test(verdict, in_an_earlier_database_overlaps_of_a_few_round_trips_are_no_split_brain)
 {
     const struct traits traits = {.handover = 0.04};
-    struct readings r = {.of = {[READING_OVERLAPS] = 3, [READING_TWO_WRITERS] = 0.1}};
-    cr_expect_eq(earlier_harms(&r, &(struct harm){0}, &traits).of[HARM_TWO_WRITERS].runs, 0);
+    struct readings r = {.of = {[READING_OVERLAPS] = 3, [READING_SPLIT_BRAIN] = 0.1}};
+    cr_expect_eq(earlier_problems(&r, &(struct problem){0}, &traits).of[PROBLEM_SPLIT_BRAIN].runs,
+                 0);
     r.of[READING_OVERLAPS] = 1;
-    cr_expect_gt(earlier_harms(&r, &(struct harm){0}, &traits).of[HARM_TWO_WRITERS].runs, 0);
+    cr_expect_gt(earlier_problems(&r, &(struct problem){0}, &traits).of[PROBLEM_SPLIT_BRAIN].runs,
+                 0);
 }
 
 /* ---- How often it errs ----------------------------------------------------------------------- */
@@ -201,7 +204,7 @@ static unsigned winners(size_t variants, size_t seeds, unsigned percent, double 
                 draw_run(&c->runs[i], &stream, percent, field.count == 1 ? 1 : scale);
         }
         struct judgement j = judged();
-        count += j.ruling == RULING_WINNER && (scale == 1 || j.best == 0);
+        count += j.decision == DECISION_WINNER && (scale == 1 || j.best == 0);
         judgement_free(&j);
     }
     return count;

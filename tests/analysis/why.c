@@ -139,7 +139,7 @@ Test(why, a_fault_that_delays_or_loses_fetches_is_a_cause_too)
 }
 
 /* Checks the cause of every election with a healthy leader after the first fault. */
-static void expect_cause_of_needless(const char *text, enum root_cause cause)
+static void expect_cause_of_spurious(const char *text, enum root_cause cause)
 {
     unsigned found = 0;
     for (uint64_t seed = 1; seed <= 10; seed++) {
@@ -163,12 +163,12 @@ static void expect_cause_of_needless(const char *text, enum root_cause cause)
 /* n5 raises its term while it is cut off. When it returns, it deposes the leader. */
 Test(why, a_return_with_a_higher_term_is_explained_by_the_cut_also_under_another_leader)
 {
-    expect_cause_of_needless(RAFT "disk: {sync: 3ms}\nfaults:\n  - {at: 5s, for: 6s, isolate: n5}\n"
+    expect_cause_of_spurious(RAFT "disk: {sync: 3ms}\nfaults:\n  - {at: 5s, for: 6s, isolate: n5}\n"
                                   "  - {at: 7s, for: 2s, pause: leader}\n",
                              ROOT_PARTITION);
 }
 
-/* The run has only one fault and no other trouble, so this fault must explain every later election.
+/* The run has only one fault and no other problem, so this fault must explain every later election.
  * Takeovers are an exception, because some algorithms make them without any fault. */
 Test(why, the_only_fault_is_behind_every_election_after_it)
 {
@@ -340,7 +340,7 @@ Test(why, slowness_explains_elections_after_its_end)
 
 Test(why, a_leader_without_answers_is_explained_by_the_fault_that_held_them_back)
 {
-    expect_cause_of_needless(LEASE "faults: [{at: 60s, for: 15s, slow: s1, by: 2500x}]\n",
+    expect_cause_of_spurious(LEASE "faults: [{at: 60s, for: 15s, slow: s1, by: 2500x}]\n",
                              ROOT_DELAY);
 }
 
@@ -359,7 +359,7 @@ Test(why, a_leader_that_cannot_renew_its_lease_was_lost_to_the_partition)
 
 Test(why, a_slow_leader_whose_answers_came_at_last_is_a_delay)
 {
-    expect_cause_of_needless("duration: 60s\ncluster: {nodes: 3}\nalgorithm: kraft\n"
+    expect_cause_of_spurious("duration: 60s\ncluster: {nodes: 3}\nalgorithm: kraft\n"
                              "kraft: {pre_vote: false}\ndisk: {sync: 4ms}\n"
                              "network: {latency: 1ms}\n"
                              "workload: {interval: 200ms, guard: quorum}\n"
@@ -390,7 +390,7 @@ Test(why, a_history_that_begins_too_late_says_so)
     unwatch(&w);
 }
 
-Test(why, the_story_is_told_backwards_with_the_fault_in_it)
+Test(why, the_causal_chain_is_told_backwards_with_the_fault_in_it)
 {
     struct watched w;
     struct chain chain = {0};
@@ -409,7 +409,7 @@ Test(why, the_story_is_told_backwards_with_the_fault_in_it)
     unwatch(&w);
 }
 
-/* Checks the explanation of the first needless election after the fault, line by line. */
+/* Checks the explanation of the first spurious election after the fault, line by line. */
 static void expect_told(const char *text, const char *const *lines, size_t count)
 {
     struct watched w;
@@ -532,7 +532,7 @@ Test(why, a_long_election_has_the_same_chain_without_the_records_of_its_failed_r
     }
 }
 
-Test(why, the_start_of_a_slower_twin_is_the_same_election_moved)
+Test(why, the_start_of_a_slower_counterfactual_is_the_same_election_moved)
 {
     struct watched a, b;
     watch(&a, RAFT, 1);
@@ -548,7 +548,7 @@ Test(why, the_start_of_a_slower_twin_is_the_same_election_moved)
     unwatch(&b);
 }
 
-Test(why, a_twin_without_the_fault_loses_its_election)
+Test(why, a_counterfactual_without_the_fault_loses_its_election)
 {
     struct watched a, b;
     watch(&a, RAFT "faults: [{at: 5s, crash: n1}, {at: 9s, crash: leader}]\n", 4);

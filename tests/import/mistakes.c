@@ -290,7 +290,7 @@ Test(misread, keepalived_ignores_a_script_below_its_instance)
     imported_free(&above);
 }
 
-Test(misread, the_status_of_a_replica_set_beside_its_configuration_does_no_harm)
+Test(misread, the_status_of_a_replica_set_beside_its_configuration_causes_no_problem)
 {
     const struct files both
         = {.texts = {"{set: 'rs0', members: [{_id: 0, name: 'a:1', stateStr: "

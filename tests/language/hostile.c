@@ -94,8 +94,8 @@ Test(hostile, long_lists_have_a_limit)
     cr_expect_str_eq(report, "5:1: a scenario can have at most 1000 expectations\n");
 }
 
-/* A scenario that is cut at any byte, or has any byte replaced, must do no harm. */
-Test(hostile, truncated_and_damaged_scenarios_do_no_harm)
+/* A scenario that is cut at any byte, or has any byte replaced, must cause no problem. */
+Test(hostile, truncated_and_damaged_scenarios_cause_no_crash)
 {
     static const char whole[]
         = BASE "network: {latency: uniform(1ms, 2ms), links: [{from: n1, to: eu, loss: 5%}]}\n"

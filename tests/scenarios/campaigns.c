@@ -98,7 +98,7 @@ static void bears_random_campaigns(const char *algorithm)
     }
 }
 
-Test(campaigns, campaigns_at_any_moment_break_no_promise)
+Test(campaigns, campaigns_at_any_moment_violate_no_invariant)
 {
     for_each_that_obeys(bears_random_campaigns);
 }

@@ -196,15 +196,15 @@ Test(cases, a_follower_that_comes_and_goes_disturbs_only_without_pre_vote)
         {{"raft.pre_vote", "false"}, {"raft.check_quorum", "false"}},
         {{"raft.pre_vote", "true"}, {"raft.check_quorum", "true"}},
     };
-    double needless[2];
+    double spurious[2];
     for (int i = 0; i < 2; i++) {
         running_open(&r, flapping, sets[i], 2);
         running_run(&r, 1);
-        needless[i] = running_metric(&r, "needless_elections");
+        spurious[i] = running_metric(&r, "needless_elections");
         running_close(&r);
     }
-    cr_assert_geq(needless[0], 5);
-    cr_assert_eq(needless[1], 0);
+    cr_assert_geq(spurious[0], 5);
+    cr_assert_eq(spurious[1], 0);
 }
 
 /* Raft paper, section 9.3: without random timeouts, there is no leader for more than 10 s. */

@@ -35,9 +35,9 @@ static void open_sentinel(const char *down_after)
 Test(databases, a_second_failover_of_redis_sentinel_deposes_a_healthy_master_as_often_as_in_redis)
 {
     open_sentinel("1000");
-    double failover = mean("failover_time.mean", -1), needless = mean("needless_elections", -1);
+    double failover = mean("failover_time.mean", -1), spurious = mean("needless_elections", -1);
     cr_expect(failover > 1.30 && failover < 1.46, "%g s", failover);
-    cr_expect(needless > 0.01 && needless < 0.12, "%g", needless);
+    cr_expect(spurious > 0.01 && spurious < 0.12, "%g", spurious);
     running_close(&r);
 }
 

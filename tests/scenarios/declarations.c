@@ -1,5 +1,5 @@
-/* What algorithms declare about themselves: their guard, their patience, and their use of a store.
- */
+/* What algorithms declare about themselves: their guard, their election timeout, and their use of a
+ * store. */
 #include <criterion/criterion.h>
 #include <stdio.h>
 
@@ -30,7 +30,7 @@ static struct workload workload_of(const char *yaml)
 
 /* ---- Guards ---------------------------------------------------------------------------------- */
 
-static bool has_two_writers(const char *yaml)
+static bool has_split_brain(const char *yaml)
 {
     cr_assert_gt(metric_of(yaml, "split_brain_time"), 0, "%s", yaml);
     return metric_of(yaml, "effective_split_brain_time") > 0;
@@ -38,25 +38,25 @@ static bool has_two_writers(const char *yaml)
 
 Test(natural_guard, a_leader_that_is_cut_off_writes_only_if_the_design_allows_it)
 {
-    cr_expect_not(has_two_writers(CUT "algorithm: raft\n"));
-    cr_expect_not(has_two_writers(CUT "algorithm: viewstamped_replication\n"));
-    cr_expect_not(has_two_writers(CUT "algorithm: kafka_controller\n"));
-    cr_expect(has_two_writers(CUT "algorithm: bully\n"));
-    cr_expect(has_two_writers(CUT "system: keepalived\n"));
-    cr_expect(has_two_writers(CUT "system: redis_sentinel\n" WRITES));
+    cr_expect_not(has_split_brain(CUT "algorithm: raft\n"));
+    cr_expect_not(has_split_brain(CUT "algorithm: viewstamped_replication\n"));
+    cr_expect_not(has_split_brain(CUT "algorithm: kafka_controller\n"));
+    cr_expect(has_split_brain(CUT "algorithm: bully\n"));
+    cr_expect(has_split_brain(CUT "system: keepalived\n"));
+    cr_expect(has_split_brain(CUT "system: redis_sentinel\n" WRITES));
 }
 
 Test(natural_guard, quorums_that_need_not_meet_guard_nothing)
 {
-    cr_expect(has_two_writers(CUT "algorithm: raft\nraft: {quorum: 1}\n"));
-    cr_expect(has_two_writers(CUT "algorithm: ballot_leader_election\n"
+    cr_expect(has_split_brain(CUT "algorithm: raft\nraft: {quorum: 1}\n"));
+    cr_expect(has_split_brain(CUT "algorithm: ballot_leader_election\n"
                                   "ballot_leader_election: {quorum: 1}\n"));
 }
 
 Test(natural_guard, a_leader_that_acknowledges_alone_is_not_stopped_by_the_quorum)
 {
     cr_expect(
-        has_two_writers(CUT "algorithm: raft\n"
+        has_split_brain(CUT "algorithm: raft\n"
                             "workload: {interval: 1s, guard: quorum, acknowledged_by: leader}\n"));
 }
 
@@ -98,29 +98,29 @@ Test(natural_guard, mongodb_asks_for_a_majority_unless_that_needs_every_member_b
     }
 }
 
-/* ---- Patience -------------------------------------------------------------------------------- */
+/* ---- Election timeout ------------------------------------------------------------------------ */
 
-Test(declared_patience, every_algorithm_notices_a_crash_after_about_its_patience)
+Test(declared_timeout, every_algorithm_notices_a_crash_after_about_its_election_timeout)
 {
     for (const struct algorithm *const *a = algorithms; *a != NULL; a++) {
         const struct override named = {"algorithm", (*a)->name};
         cr_assert((*a)->patience != NULL, "%s", (*a)->name);
         running_open(&r, THREE "algorithm: raft\n", &named, 1);
-        const double patience = (double) (*a)->patience(r.scenario->config, 3) / 1e9;
+        const double election_timeout = (double) (*a)->patience(r.scenario->config, 3) / 1e9;
         running_close(&r);
         char yaml[256];
         (void) snprintf(yaml, sizeof yaml,
                         "duration: %.0fs\ncluster: {nodes: 3}\nalgorithm: %s\n"
                         "faults: [{at: 60s..70s, crash: leader}]\n",
-                        80 + 10 * patience, (*a)->name);
+                        80 + 10 * election_timeout, (*a)->name);
         running_open(&r, yaml, NULL, 0);
         double mean = 0;
         for (uint64_t seed = 1; seed <= 10; seed++) {
             running_run(&r, seed);
             mean += running_metric(&r, "detection_time.max") / 10;
         }
-        cr_expect(mean > patience / 3 && mean < patience * 2.5, "%s: %g s, patience %g s",
-                  (*a)->name, mean, patience);
+        cr_expect(mean > election_timeout / 3 && mean < election_timeout * 2.5,
+                  "%s: %g s, patience %g s", (*a)->name, mean, election_timeout);
         running_close(&r);
     }
 }

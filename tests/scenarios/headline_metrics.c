@@ -49,7 +49,7 @@ Test(headline_metrics, totals_include_an_outage_that_lasts_to_the_end)
     cr_expect_float_eq(metric("write_outage.total"), metric("downtime.total"), 0.1);
 }
 
-Test(headline_metrics, totals_include_harmless_hiccups)
+Test(headline_metrics, totals_include_harmless_stalls)
 {
     run(RAFT WRITES "raft: {election_timeout: 1s..2s}\n"
                     "hiccups: [{pause: leader, every: 2s, for: 200ms}]\n");

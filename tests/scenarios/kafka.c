@@ -9,8 +9,8 @@
 
 #define TRIES 100u
 
-/* Runs `nodes` voters with `faults`. At the end there must be a leader, no promise may be broken,
- * and at least the share `least` of the operations must be committed. */
+/* Runs `nodes` voters with `faults`. At the end there must be a leader, no invariant may be
+ * violated, and at least the share `least` of the operations must be committed. */
 static void simulate(const char *nodes, const char *faults, double least)
 {
     static const char *const pre_votes[] = {"true", "false"};
@@ -78,7 +78,7 @@ Test(kafka, can_make_progress_after_back_to_back_leader_failures)
 /* ---- The scenario's story -------------------------------------------------------------------- */
 
 struct figures {
-    double needless, split, availability, downtime, longest;
+    double spurious, split, availability, downtime, longest;
 };
 
 static double defined(const struct running *r, const char *name)
@@ -97,7 +97,7 @@ static struct figures figures_of(const char *variant)
     for (uint64_t seed = 1; seed <= 10; seed++) {
         running_run(&r, seed);
         running_assert_safe(&r);
-        f.needless += running_metric(&r, "needless_elections") / 10;
+        f.spurious += running_metric(&r, "needless_elections") / 10;
         f.split += running_metric(&r, "split_votes") / 10;
         f.availability += running_metric(&r, "availability") / 10;
         f.downtime += defined(&r, "downtime.mean") / 10;
@@ -112,8 +112,8 @@ Test(kafka, a_voter_that_comes_and_goes_disturbs_only_without_pre_vote)
 {
     struct figures with = figures_of("returning"),
                    without = figures_of("returning, without pre-vote");
-    cr_expect_eq(with.needless, 0);
-    cr_expect_geq(without.needless, 7);
+    cr_expect_eq(with.spurious, 0);
+    cr_expect_geq(without.spurious, 7);
     cr_expect_gt(with.availability, without.availability + 0.03);
 }
 

@@ -212,7 +212,7 @@ Test(members, autopilot_keeps_a_server_that_others_reach_or_that_min_quorum_need
     cr_expect_float_eq(when(2, MEMBER_EVENT_REMOVED), 65, 5);
 }
 
-Test(members, the_swarm_meets_every_answer_and_breaks_no_promise)
+Test(members, the_swarm_meets_every_answer_and_violates_no_invariant)
 {
     uint32_t answers = 0, liveness = 0;
     for (unsigned seed = 1; seed <= 150; seed++) {

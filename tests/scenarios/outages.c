@@ -35,7 +35,7 @@ Test(outages, a_member_that_returns_costs_an_outage_that_no_metric_hides)
 }
 
 /* Random losses depose healthy leaders again and again. */
-Test(outages, a_storm_of_needless_elections_is_downtime)
+Test(outages, a_storm_of_spurious_elections_is_downtime)
 {
     running_open(&r,
                  "duration: 10m\ncluster: {nodes: 5}\nalgorithm: raft\n"
@@ -50,7 +50,7 @@ Test(outages, a_storm_of_needless_elections_is_downtime)
     running_close(&r);
 }
 
-Test(outages, in_a_healthy_cluster_a_late_candidate_is_no_needless_election)
+Test(outages, in_a_healthy_cluster_a_late_candidate_is_no_spurious_election)
 {
     uint32_t candidacies = 0;
     running_open(&r,

@@ -56,8 +56,8 @@ static node_id leader_at_end(const struct run_result *result)
     return leader;
 }
 
-/* With these faults and every guest, no promise may be broken, and there must be a leader at the
- * end. */
+/* With these faults and every guest, no invariant may be violated, and there must be a leader at
+ * the end. */
 static void survive(const char *faults, double availability_least)
 {
     for (size_t i = 0; i < GUEST_COUNT; i++) {

@@ -26,7 +26,7 @@ void running_close(struct running *r);
 
 /* A metric of the last run. The test fails if the metric is not defined. */
 double running_metric(const struct running *r, const char *name);
-/* Fails the test if a promise is broken, and names the first broken promise and the seed. */
+/* Fails the test if an invariant is violated, and names the first violation and the seed. */
 void running_assert_safe(const struct running *r);
 
 #endif

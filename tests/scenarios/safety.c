@@ -1,4 +1,4 @@
-/* Random faults against every option of every algorithm. No promise may be broken. */
+/* Random faults against every option of every algorithm. No invariant may be violated. */
 #include <criterion/criterion.h>
 #include <stdio.h>
 
@@ -11,8 +11,8 @@ static const char chaotic[] = "duration: 20s\nsettle: 15s\ncluster: {nodes: 5}\n
                               "workload: {interval: 50ms, guard: quorum}\n"
                               "chaos: {faults: 12}\n";
 
-static void keep_promises(const char *yaml, const struct override *overrides, unsigned count,
-                          unsigned seeds)
+static void keep_invariants(const char *yaml, const struct override *overrides, unsigned count,
+                            unsigned seeds)
 {
     struct running r;
     running_open(&r, yaml, overrides, count);
@@ -24,30 +24,31 @@ static void keep_promises(const char *yaml, const struct override *overrides, un
 }
 
 #define SWARM(seeds, ...)                                                                          \
-    keep_promises(chaotic, (const struct override[]){__VA_ARGS__},                                 \
-                  sizeof((const struct override[]){__VA_ARGS__}) / sizeof(struct override), seeds)
+    keep_invariants(chaotic, (const struct override[]){__VA_ARGS__},                               \
+                    sizeof((const struct override[]){__VA_ARGS__}) / sizeof(struct override),      \
+                    seeds)
 
-Test(safety, plain_raft_keeps_its_promises)
+Test(safety, plain_raft_keeps_its_invariants)
 {
     SWARM(60, {"raft.pre_vote", "false"});
 }
 
-Test(safety, raft_with_pre_vote_and_check_quorum_keeps_its_promises)
+Test(safety, raft_with_pre_vote_and_check_quorum_keeps_its_invariants)
 {
     SWARM(60, {"raft.pre_vote", "true"}, {"raft.check_quorum", "true"});
 }
 
-Test(safety, raft_with_pre_vote_as_etcd_keeps_its_promises)
+Test(safety, raft_with_pre_vote_as_etcd_keeps_its_invariants)
 {
     SWARM(40, {"raft.pre_vote", "etcd"}, {"raft.check_quorum", "true"});
 }
 
-Test(safety, raft_with_a_follower_lease_alone_keeps_its_promises)
+Test(safety, raft_with_a_follower_lease_alone_keeps_its_invariants)
 {
     SWARM(40, {"raft.follower_lease", "true"});
 }
 
-Test(safety, raft_with_a_leader_lease_keeps_its_promises)
+Test(safety, raft_with_a_leader_lease_keeps_its_invariants)
 {
     SWARM(40, {"raft.leader_lease", "true"}, {"raft.check_quorum", "true"});
 }
@@ -62,7 +63,7 @@ static const char crashing[] = "duration: 20s\nsettle: 5s\ncluster: {nodes: 5}\n
 
 Test(safety, logs_of_many_terms_stay_one_history)
 {
-    keep_promises(crashing, NULL, 0, 200);
+    keep_invariants(crashing, NULL, 0, 200);
 }
 
 /* Leaders number their rounds anew in each term. An answer to a message of an old term must not
@@ -77,22 +78,22 @@ Test(safety, an_answer_to_a_message_of_an_old_term_extends_no_lease)
     running_close(&r);
 }
 
-Test(safety, raft_with_backoff_and_own_candidate_timeouts_keeps_its_promises)
+Test(safety, raft_with_backoff_and_own_candidate_timeouts_keeps_its_invariants)
 {
     SWARM(40, {"raft.candidate_backoff", "true"}, {"raft.candidate_timeout", "23ms..46ms"});
 }
 
-Test(safety, raft_with_distinct_logs_keeps_its_promises)
+Test(safety, raft_with_distinct_logs_keeps_its_invariants)
 {
     SWARM(40, {"raft.initial_log", "distinct"});
 }
 
-Test(safety, raft_with_weighted_votes_keeps_its_promises)
+Test(safety, raft_with_weighted_votes_keeps_its_invariants)
 {
     SWARM(40, {"raft.quorum", "weighted"}, {"cluster.weights", "{n1: 3, n2: 2}"});
 }
 
-Test(safety, raft_keeps_its_promises_with_transfers_and_graceful_stops)
+Test(safety, raft_keeps_its_invariants_with_transfers_and_graceful_stops)
 {
     SWARM(40, {"raft.stop_transfers", "true"},
           {"faults", "[{every: 2s, for: 1s, stop: leader}, {every: 3s, transfer: random}]"});
@@ -119,14 +120,14 @@ Test(safety, refusals_of_a_wiped_follower_do_not_multiply)
     running_close(&r);
 }
 
-Test(safety, bully_keeps_its_promises)
+Test(safety, bully_keeps_its_invariants)
 {
     SWARM(40, {"algorithm", "bully"}, {"workload.guard", "fencing"});
     SWARM(40, {"algorithm", "bully"}, {"workload.guard", "fencing"},
           {"bully.require_majority", "true"});
 }
 
-Test(safety, ballot_leader_election_keeps_its_promises)
+Test(safety, ballot_leader_election_keeps_its_invariants)
 {
     SWARM(40, {"algorithm", "ballot_leader_election"});
     SWARM(20, {"algorithm", "ballot_leader_election"}, {"cluster.nodes", "7"});
@@ -139,7 +140,7 @@ Test(safety, ballot_leader_election_keeps_its_promises)
         "kraft.election_backoff_max", "200ms"                                                      \
     }
 
-Test(safety, kraft_keeps_its_promises)
+Test(safety, kraft_keeps_its_invariants)
 {
     SWARM(60, QUICK_KRAFT);
     SWARM(60, QUICK_KRAFT, {"kraft.pre_vote", "false"});
@@ -153,7 +154,7 @@ Test(safety, kraft_keeps_its_promises)
         "fast_leader_election.max_notification_interval", "800ms"                                  \
     }
 
-Test(safety, fast_leader_election_keeps_its_promises)
+Test(safety, fast_leader_election_keeps_its_invariants)
 {
     SWARM(60, QUICK_TICKS);
     SWARM(40, QUICK_TICKS, {"fast_leader_election.initial_zxid", "distinct"},
@@ -162,25 +163,25 @@ Test(safety, fast_leader_election_keeps_its_promises)
           {"faults", "[{every: 2s, for: 1s, stop: leader}]"});
 }
 
-Test(safety, hirschberg_sinclair_keeps_its_promises)
+Test(safety, hirschberg_sinclair_keeps_its_invariants)
 {
     SWARM(30, {"algorithm", "hirschberg_sinclair"}, {"cluster.priorities", "descending"});
     SWARM(10, {"algorithm", "hirschberg_sinclair"}, {"cluster.nodes", "2"});
 }
 
-Test(safety, the_ring_keeps_its_promises)
+Test(safety, the_ring_keeps_its_invariants)
 {
     SWARM(40, {"algorithm", "ring"}, {"workload.guard", "fencing"});
     SWARM(20, {"algorithm", "ring"}, {"workload.guard", "fencing"}, {"cluster.nodes", "2"});
 }
 
-Test(safety, viewstamped_replication_keeps_its_promises)
+Test(safety, viewstamped_replication_keeps_its_invariants)
 {
     SWARM(40, {"algorithm", "viewstamped_replication"});
     SWARM(20, {"algorithm", "viewstamped_replication"}, {"cluster.nodes", "4"});
 }
 
-Test(safety, groups_keep_their_promises)
+Test(safety, groups_keep_their_invariants)
 {
     SWARM(40, {"algorithm", "invitation"}, {"workload.guard", "fencing"});
     SWARM(40, {"algorithm", "invitation"}, {"invitation.require_majority", "true"});
@@ -192,7 +193,7 @@ Test(safety, groups_keep_their_promises)
         name_ ".breaker_cool_down", "500ms"                                                        \
     }
 
-Test(safety, estimated_timeouts_and_breakers_keep_promises)
+Test(safety, estimated_timeouts_and_breakers_keep_invariants)
 {
     SWARM(40, QUICK_KRAFT, PHI_AND_BREAKER("kraft"));
     SWARM(40, QUICK_KRAFT, PHI_AND_BREAKER("kraft"), {"kraft.pre_vote", "false"});
@@ -204,7 +205,7 @@ Test(safety, estimated_timeouts_and_breakers_keep_promises)
 }
 
 /* Connections close, break, are refused and open again. Messages that waited in them are lost. */
-Test(safety, promises_hold_with_tcp)
+Test(safety, invariants_hold_with_tcp)
 {
     static const char *const names[] = {"raft", "mongodb", "zookeeper_recipe", "bully"};
     static const char faults[]
@@ -226,7 +227,7 @@ Test(safety, a_busy_leader_of_kraft_commits_before_it_resigns)
 
 /* With `all`, there can be no leader at all. With `weighted`, the nodes with large weights
  * decide. */
-Test(safety, other_quorums_keep_promises)
+Test(safety, other_quorums_keep_invariants)
 {
     static const char *const names[] = {"viewstamped_replication", "ballot_leader_election"};
     for (unsigned i = 0; i < 2; i++) {
@@ -250,7 +251,7 @@ Test(safety, groups_merge_on_slow_disks)
  * divides the cluster in no clean way, so the run must not ask for a leader. */
 Test(safety, two_nodes_that_reach_the_majority_but_not_each_other_are_no_clean_cut)
 {
-    keep_promises(
+    keep_invariants(
         "duration: 5s\nsettle: 40s\nheal: core\ncluster: {nodes: 5}\nalgorithm: invitation\n"
         "network: {latency: 10ms}\ninvitation: {answer_timeout: 100ms, merge_delay: 120ms}\n"
         "faults:\n  - {at: 1s, partition: [[n1, n4, n5], [n2, n3]]}\n"
@@ -261,10 +262,10 @@ Test(safety, two_nodes_that_reach_the_majority_but_not_each_other_are_no_clean_c
 static void elects_ballots_beside(const char *nodes, const char *faults)
 {
     const struct override beside[] = {{"cluster.nodes", nodes}, {"faults", faults}};
-    keep_promises("duration: 5s\nsettle: 60s\nheal: core\ncluster: {nodes: 5}\n"
-                  "algorithm: ballot_leader_election\nnetwork: {latency: exponential(2ms)}\n"
-                  "ballot_leader_election: {heartbeat_delay: 1s}\n",
-                  beside, 2, 60);
+    keep_invariants("duration: 5s\nsettle: 60s\nheal: core\ncluster: {nodes: 5}\n"
+                    "algorithm: ballot_leader_election\nnetwork: {latency: exponential(2ms)}\n"
+                    "ballot_leader_election: {heartbeat_delay: 1s}\n",
+                    beside, 2, 60);
 }
 
 /* A server that is a hundred times slower than the others makes new leaders again and again. So do
@@ -277,7 +278,7 @@ Test(safety, a_run_needs_a_leader_that_stays_only_if_all_links_work)
                                " {at: 1s, block: {from: n3, to: n6}}]");
 }
 
-Test(safety, hashicorp_raft_keeps_its_promises)
+Test(safety, hashicorp_raft_keeps_its_invariants)
 {
     SWARM(40, {"algorithm", "hashicorp_raft"}, {"hashicorp_raft.heartbeat_timeout", "150ms"},
           {"hashicorp_raft.election_timeout", "150ms"},
@@ -295,7 +296,7 @@ Test(safety, redis_sentinel_and_patroni_have_a_leader_in_the_end)
           {"patroni.retry_timeout", "600ms"});
 }
 
-Test(safety, the_hierarchy_keeps_its_promises)
+Test(safety, the_hierarchy_keeps_its_invariants)
 {
     static const char regions[] = "{eu: [n1, n2, n3], us: [n4, n5, n6], ap: [n7, n8, n9]}";
     SWARM(40, {"algorithm", "hierarchical"}, {"settle", "30s"});
@@ -315,7 +316,7 @@ Test(safety, votes_for_a_later_turn_leave_those_for_an_earlier_one_counted)
                      " {at: 2s, latency: exponential(120ms)}]"});
 }
 
-Test(safety, simple_algorithms_without_consensus_keep_their_few_promises)
+Test(safety, simple_algorithms_without_consensus_keep_their_few_invariants)
 {
     SWARM(40, {"algorithm", "health_check"}, {"workload.guard", "fencing"}, {"settle", "30s"});
     SWARM(40, {"algorithm", "vrrp"}, {"workload.guard", "none"}, {"settle", "30s"});
@@ -324,7 +325,7 @@ Test(safety, simple_algorithms_without_consensus_keep_their_few_promises)
           {"settle", "40s"});
 }
 
-Test(safety, the_lease_keeps_its_promises_over_one_store_and_over_three)
+Test(safety, the_lease_keeps_its_invariants_over_one_store_and_over_three)
 {
     SWARM(20, {"algorithm", "lease"}, {"workload.guard", "fencing"}, {"duration", "120s"},
           {"settle", "60s"});
@@ -332,7 +333,7 @@ Test(safety, the_lease_keeps_its_promises_over_one_store_and_over_three)
           {"settle", "60s"}, {"lease.store", "replicated"}, {"lease.store_nodes", "3"});
 }
 
-/* The checks do find broken promises: with a quorum of two of five, a term can have two leaders. */
+/* The checks do find violations: with a quorum of two of five, a term can have two leaders. */
 Test(safety, the_checks_find_a_quorum_below_a_majority)
 {
     struct running r;
@@ -347,7 +348,7 @@ Test(safety, the_checks_find_a_quorum_below_a_majority)
     cr_assert(found);
 }
 
-Test(safety, a_run_needs_a_leader_at_the_end_only_if_that_was_promised)
+Test(safety, a_run_needs_a_leader_at_the_end_only_if_that_was_guaranteed)
 {
     static const struct {
         const char *key, *value;

@@ -61,7 +61,7 @@ Test(silence, the_receivers_own_timeout_decides)
         0, 1e-6);
 }
 
-Test(silence, a_leader_behind_total_loss_is_lost_and_its_successor_is_not_needless)
+Test(silence, a_leader_behind_total_loss_is_lost_and_its_successor_is_not_spurious)
 {
     running_open(&r, RAFT FAULT("loss: 100%, of: leader"), NULL, 0);
     const struct run_result *result = running_run(&r, 1);
@@ -88,7 +88,7 @@ Test(silence, a_crowd_of_overlapping_faults_measures_nearly_the_same)
                        30, 0.3);
 }
 
-Test(voided, a_wipe_voids_promises_and_loses_writes_although_terms_begin_anew)
+Test(voided, a_wipe_voids_invariants_and_loses_writes_although_terms_begin_anew)
 {
     running_open(&r,
                  "duration: 5s\ncluster: {nodes: 3}\nalgorithm: raft\n"
@@ -103,7 +103,7 @@ Test(voided, a_wipe_voids_promises_and_loses_writes_although_terms_begin_anew)
     running_close(&r);
 }
 
-Test(voided, a_crash_voids_no_promise_of_raft)
+Test(voided, a_crash_voids_no_invariant_of_raft)
 {
     running_open(&r, RAFT FAULT("crash: leader"), NULL, 0);
     cr_expect_eq(running_run(&r, 1)->voided.promises, 0);

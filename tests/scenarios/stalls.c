@@ -13,7 +13,7 @@ static const struct run_result *run(struct running *r, const char *yaml)
     return running_run(r, 1);
 }
 
-Test(hiccups, harmless_ones_are_counted_but_need_no_memory)
+Test(stalls, harmless_ones_are_counted_but_need_no_memory)
 {
     struct running r;
     running_open(&r,
@@ -32,7 +32,7 @@ Test(hiccups, harmless_ones_are_counted_but_need_no_memory)
     running_close(&r);
 }
 
-Test(hiccups, only_the_elections_that_they_cause_are_theirs)
+Test(stalls, only_the_elections_that_they_cause_are_theirs)
 {
     struct running r;
     const struct run_result *result
@@ -50,7 +50,7 @@ Test(hiccups, only_the_elections_that_they_cause_are_theirs)
     running_close(&r);
 }
 
-Test(hiccups, together_makes_one_hiccup_of_all_machines)
+Test(stalls, together_makes_one_stall_of_all_machines)
 {
 #define STALLS                                                                                     \
     ETCD "duration: 5m\nworkload: {interval: 20ms}\nhiccups: [{disk_stall: all, every: 1m, for: "  \
@@ -87,7 +87,7 @@ static sim_ns pauses_of_n2(const char *key, const char *value)
     return sum;
 }
 
-Test(hiccups, variants_meet_the_same_ones)
+Test(stalls, variants_meet_the_same_ones)
 {
     const sim_ns sum = pauses_of_n2("etcd.election-timeout", "500");
     cr_expect_gt(sum, 0);
@@ -95,7 +95,7 @@ Test(hiccups, variants_meet_the_same_ones)
     cr_expect_eq(pauses_of_n2("faults", "[{every: 7s, for: 1s, isolate: n1}]"), sum);
 }
 
-Test(hiccups, all_means_whole_machines_but_a_name_means_one_process)
+Test(stalls, all_means_whole_machines_but_a_name_means_one_process)
 {
     struct running r;
     running_open(&r,
@@ -108,7 +108,7 @@ Test(hiccups, all_means_whole_machines_but_a_name_means_one_process)
     running_close(&r);
 }
 
-Test(hiccups, faults_also_draw_their_times_from_distributions)
+Test(stalls, faults_also_draw_their_times_from_distributions)
 {
     struct running r;
     const struct run_result *result
@@ -125,7 +125,7 @@ Test(hiccups, faults_also_draw_their_times_from_distributions)
     running_close(&r);
 }
 
-/* Both have about 300 elections, so chance alone makes 6 %. The year leaves out hiccups that
+/* Both have about 300 elections, so chance alone makes 6 %. The year leaves out stalls that
  * overlap, so the machines must not stall for more than a few percent of the time. */
 static void expect_year_like_plain_run(const char *yaml)
 {
@@ -153,7 +153,7 @@ static void expect_year_like_plain_run(const char *yaml)
     running_close(&r);
 }
 
-Test(hiccups, the_weighed_year_of_tune_agrees_with_a_plain_long_run)
+Test(stalls, the_weighed_year_of_tune_agrees_with_a_plain_long_run)
 {
 #define LONG ETCD "etcd: {heartbeat-interval: 200}\nworkload: {interval: 1s}\nhiccups:\n"
     expect_year_like_plain_run(

@@ -156,8 +156,8 @@ Test(steps, a_run_ends_after_the_last_step_or_its_duration_and_then_settles)
         running_open(&r, cases[i].yaml, NULL, 0);
         cr_expect_eq(running_run(&r, 1)->ended_at, cases[i].end, "%s", cases[i].yaml);
         cr_expect_eq(r.record.result.leadership_count, cases[i].leaderships);
-        cr_expect(run_find_outlook(&r.record, &failure));
-        cr_expect_eq(r.record.outlook_events, 0, "the run must not be continued");
+        cr_expect(run_find_prognosis(&r.record, &failure));
+        cr_expect_eq(r.record.prognosis_events, 0, "the run must not be continued");
         running_close(&r);
     }
 }

@@ -12,7 +12,7 @@
 #define ALGORITHMS_MAX 64u
 
 struct drawn {
-    uint32_t asked;              /* number of runs that checked a liveness promise */
+    uint32_t asked;              /* number of runs that checked a liveness property */
     uint32_t of[ALGORITHMS_MAX]; /* the same for each algorithm */
     uint64_t kinds;              /* the kinds of faults that occurred, as bits */
 };

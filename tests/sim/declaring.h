@@ -1,21 +1,21 @@
-/* The algorithm of toy.h, with the promises that a test names. */
-#ifndef CONCLAVE_TESTS_PROMISING_H
-#define CONCLAVE_TESTS_PROMISING_H
+/* The algorithm of toy.h, with the invariants that a test names. */
+#ifndef CONCLAVE_TESTS_DECLARING_H
+#define CONCLAVE_TESTS_DECLARING_H
 
 #include "tests/sim/toy.h"
 
 #define MS MILLISECOND
 
 static struct toy t;
-static struct algorithm promising;
+static struct algorithm declaring;
 
 static inline void init(uint32_t nodes, uint32_t promises)
 {
     toy_init(&t, nodes);
-    promising = toy_algorithm;
-    promising.promises = promises;
-    promising.assumptions = ASSUMES_DURABLE_STORAGE;
-    t.scenario.algorithm = &promising;
+    declaring = toy_algorithm;
+    declaring.promises = promises;
+    declaring.assumptions = ASSUMES_DURABLE_STORAGE;
+    t.scenario.algorithm = &declaring;
 }
 
 static inline const struct violation_row *first_broken(uint32_t property)

@@ -66,7 +66,7 @@ Test(invariants, leaders_of_different_terms_break_nothing)
 Test(invariants, a_cut_excuses_no_second_leader_of_a_term)
 {
     init(3, ELECTION_SAFETY);
-    promising.assumptions = ASSUMES_SYNCHRONY | ASSUMES_NO_PAUSE;
+    declaring.assumptions = ASSUMES_SYNCHRONY | ASSUMES_NO_PAUSE;
     toy_fault(&t, "isolate", 50 * MS, 500 * MS, 0);
     TOY_SCRIPT_OF(&t, {100 * MS, 0, TOY_LEAD, 1, 0}, {200 * MS, 1, TOY_LEAD, 1, 0});
     toy_run(&t);
@@ -74,7 +74,7 @@ Test(invariants, a_cut_excuses_no_second_leader_of_a_term)
     toy_close(&t);
 }
 
-Test(invariants, a_property_without_a_promise_is_measured_but_breaks_nothing)
+Test(invariants, a_property_without_a_guarantee_is_measured_but_breaks_nothing)
 {
     init(3, 0);
     TOY_SCRIPT_OF(&t, {100 * MS, 0, TOY_LEAD, 1, 0}, {200 * MS, 1, TOY_LEAD, 1, 0});
@@ -84,12 +84,12 @@ Test(invariants, a_property_without_a_promise_is_measured_but_breaks_nothing)
     toy_close(&t);
 }
 
-Test(invariants, properties_without_a_promise_leave_room_for_a_broken_promise)
+Test(invariants, properties_without_a_guarantee_leave_room_for_a_violation)
 {
     enum { TERMS = 1100 };
     static struct toy_action script[TERMS + 1];
     for (uint32_t k = 0; k < TERMS;
-         k++) /* nobody votes, so each leader lacks a quorum, which is no promise here */
+         k++) /* nobody votes, so each leader lacks a quorum, which is no invariant here */
         script[k] = (struct toy_action){(k + 1) * MS / 2, 0, TOY_LEAD, k + 1, 0};
     script[TERMS] = (struct toy_action){600 * MS, 1, TOY_LEAD, TERMS, 0};
     init(3, ELECTION_SAFETY);
@@ -530,7 +530,7 @@ Test(invariants, a_lease_ends_by_its_holders_clock_whatever_the_rate_is_by_then)
     cr_expect_eq(lease_broken_by(100000000, 490 * MS), 0, "a fast clock: it ends at 468 ms");
 }
 
-static sim_ns short_patience(const void *config, unsigned nodes)
+static sim_ns short_timeout(const void *config, unsigned nodes)
 {
     (void) config;
     (void) nodes;
@@ -540,8 +540,8 @@ static sim_ns short_patience(const void *config, unsigned nodes)
 static uint32_t lease_broken_after_pause(node_id paused, sim_ns at)
 {
     init(3, LEASE_EXCLUSIVE);
-    promising.assumptions = ASSUMES_NO_PAUSE;
-    promising.patience = short_patience;
+    declaring.assumptions = ASSUMES_NO_PAUSE;
+    declaring.patience = short_timeout;
     toy_fault(&t, "pause", at, 20 * MS, paused);
     TOY_SCRIPT_OF(&t, {500 * MS, 0, TOY_HOLD, 1, 100}, {550 * MS, 1, TOY_HOLD, 1, 100});
     toy_run(&t);

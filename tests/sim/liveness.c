@@ -1,4 +1,4 @@
-/* Promises about the end of a run, when all faults are over. They are checked only if their
+/* Properties of the end of a run, when all faults are over. They are checked only if their
  * conditions hold. */
 #include <criterion/criterion.h>
 
@@ -15,7 +15,7 @@ static sim_ns within_300_ms(const void *config, unsigned nodes)
 static void run_with_peace(uint32_t promises, const struct toy_action *script, uint32_t count)
 {
     init(3, promises);
-    promising.liveness_bound = within_300_ms;
+    declaring.liveness_bound = within_300_ms;
     t.scenario.settle = SECOND;
     toy_script(&t, script, count);
     toy_run(&t);
@@ -96,7 +96,7 @@ Test(liveness, a_leader_below_the_highest_breaks_highest_leads)
 static uint32_t agreement_broken(uint64_t loss, sim_ns until)
 {
     init(3, EVENTUAL_AGREEMENT);
-    promising.liveness_bound = within_300_ms;
+    declaring.liveness_bound = within_300_ms;
     t.scenario.settle = SECOND;
     t.scenario.network.loss = loss;
     TOY_SCRIPT_OF(&t, {1100 * MS, 0, TOY_LEAD, 1, 0}, {1110 * MS, 1, TOY_FOLLOW, 1, 0},
@@ -127,8 +127,8 @@ static void never_ends(void *state, struct node *self, enum admin_command comman
 Test(liveness, a_node_that_never_ends_its_shutdown_follows_nobody)
 {
     init(3, EVENTUAL_AGREEMENT);
-    promising.liveness_bound = within_300_ms;
-    promising.on_admin = never_ends;
+    declaring.liveness_bound = within_300_ms;
+    declaring.on_admin = never_ends;
     t.scenario.settle = SECOND;
     toy_fault(&t, "stop", 900 * MS, 50 * MS, 2)->arguments.grace = 5 * SECOND;
     TOY_SCRIPT_OF(&t, {1100 * MS, 0, TOY_LEAD, 1, 0}, {1110 * MS, 1, TOY_FOLLOW, 1, 0},
@@ -142,7 +142,7 @@ Test(liveness, after_the_loss_of_a_disk_the_nodes_need_not_agree)
 {
     for (int wiped = 0; wiped < 2; wiped++) {
         init(3, EVENTUAL_AGREEMENT);
-        promising.liveness_bound = within_300_ms;
+        declaring.liveness_bound = within_300_ms;
         t.scenario.settle = SECOND;
         if (wiped)
             toy_fault(&t, "wipe", 150 * MS, 0, 0);
@@ -162,7 +162,7 @@ static sim_ns some_time(const void *config)
     return 5 * MS;
 }
 
-static sim_ns some_patience(const void *config, unsigned nodes)
+static sim_ns some_timeout(const void *config, unsigned nodes)
 {
     (void) nodes;
     return 2 * some_time(config);
@@ -171,8 +171,8 @@ static sim_ns some_patience(const void *config, unsigned nodes)
 static uint32_t checks_with(void (*change)(void))
 {
     init(3, EVENTUAL_LEADER);
-    promising.liveness_bound = within_300_ms;
-    promising.assumptions = ASSUMES_BOUNDED_DRIFT;
+    declaring.liveness_bound = within_300_ms;
+    declaring.assumptions = ASSUMES_BOUNDED_DRIFT;
     t.scenario.settle = SECOND;
     change();
     toy_run(&t);
@@ -195,27 +195,27 @@ static void much_drift(void)
     t.scenario.drift_min_ppb = -50000000;
 }
 
-static void delay_within_patience(void)
+static void delay_within_timeout(void)
 {
-    promising.patience = some_patience;
+    declaring.patience = some_timeout;
     t.scenario.network.latency.a = 2 * MS;
 }
 
-static void delay_beyond_patience(void)
+static void delay_beyond_timeout(void)
 {
-    promising.patience = some_patience;
+    declaring.patience = some_timeout;
     t.scenario.network.latency.a = 3 * MS;
 }
 
 static void delay_as_declared(void)
 {
-    promising.delay_bound = some_time;
+    declaring.delay_bound = some_time;
     t.scenario.network.latency.a = 5 * MS;
 }
 
 static void delay_beyond_the_declared(void)
 {
-    promising.delay_bound = some_time;
+    declaring.delay_bound = some_time;
     t.scenario.network.latency.a = 5 * MS;
     t.scenario.disk_sync.a = 1;
 }
@@ -242,7 +242,7 @@ static void logs_of(uint32_t count)
 {
     static const struct toy_action logs[]
         = {{100 * MS, 0, TOY_LOG, 1, 1}, {100 * MS, 1, TOY_LOG, 1, 1}};
-    promising.assumptions = ASSUMES_KNOWN_MEMBERS;
+    declaring.assumptions = ASSUMES_KNOWN_MEMBERS;
     toy_script(&t, logs, count);
 }
 
@@ -265,8 +265,8 @@ Test(liveness, a_leader_is_asked_for_where_clocks_messages_and_logs_allow_it)
     } runs[] = {{"nothing", nothing, 1},
                 {"drift of 0.5 %", trifling_drift, 1},
                 {"drift of 5 %", much_drift, 0},
-                {"an answer within patience", delay_within_patience, 1},
-                {"no answer within patience", delay_beyond_patience, 0},
+                {"an answer within patience", delay_within_timeout, 1},
+                {"no answer within patience", delay_beyond_timeout, 0},
                 {"delays as declared", delay_as_declared, 1},
                 {"delays beyond what is declared", delay_beyond_the_declared, 0},
                 {"1 % lost in short bursts", short_bursts, 1},
@@ -284,7 +284,7 @@ Test(liveness, a_node_that_cannot_reach_the_leader_need_not_follow_it)
     uint32_t healed = 0;
     for (uint64_t seed = 1; seed <= 40; seed++) {
         init(5, EVENTUAL_AGREEMENT);
-        promising.liveness_bound = within_300_ms;
+        declaring.liveness_bound = within_300_ms;
         t.scenario.settle = SECOND;
         t.scenario.heal = HEAL_CORE;
         t.scenario.seed = seed;

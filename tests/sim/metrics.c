@@ -114,7 +114,7 @@ Test(metrics, an_outage_without_a_candidate_bounds_the_unmeasured_times)
     toy_close(&t);
 }
 
-Test(metrics, a_candidacy_against_a_healthy_leader_is_needless_and_an_election_only_if_it_deposes)
+Test(metrics, a_candidacy_against_a_healthy_leader_is_spurious_and_an_election_only_if_it_deposes)
 {
     toy_init(&t, 3);
     TOY_SCRIPT_OF(&t, TOY_FIRST_LEADER, {200 * MS, 1, TOY_STAND, 2, 0},

@@ -73,7 +73,7 @@ Test(outages, an_outage_can_end_without_an_election)
     toy_close(&t);
 }
 
-Test(outages, needless_elections_and_takeovers_can_cause_an_outage)
+Test(outages, spurious_elections_and_takeovers_can_cause_an_outage)
 {
     toy_init(&t, 3);
     TOY_SCRIPT_OF(&t, TOY_FIRST_LEADER, {200 * MS, 1, TOY_STAND, 2, 0},

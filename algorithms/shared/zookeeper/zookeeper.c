@@ -73,7 +73,7 @@ int64_t zookeeper_drift_bound(const void *config)
     return SECOND / 10;
 }
 
-sim_ns zookeeper_patience(const void *config, unsigned nodes)
+sim_ns zookeeper_election_timeout(const void *config, unsigned nodes)
 {
     const struct zookeeper_config *c = config;
     (void) nodes;

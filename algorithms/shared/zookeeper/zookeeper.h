@@ -178,7 +178,7 @@ extern const char *const zookeeper_on_disconnect_words[];
 unsigned zookeeper_services(const void *config);
 const char *zookeeper_check(const void *config, unsigned nodes, const char **option);
 int64_t zookeeper_drift_bound(const void *config);
-sim_ns zookeeper_patience(const void *config, unsigned nodes);
+sim_ns zookeeper_election_timeout(const void *config, unsigned nodes);
 sim_ns zookeeper_liveness_bound(const void *config, unsigned nodes);
 size_t zookeeper_durable_size(const void *config, unsigned nodes);
 size_t zookeeper_workspace_size(const void *config, unsigned nodes);

@@ -48,13 +48,13 @@ static bool is_relevant(const struct change_table *t, const struct remedy *r)
     if (origin != NULL && origin->is_server
         && fix_changes_value(&r->changes, "workload.guard") != NULL)
         return false; /* no workload reaches a real server */
-    uint32_t harms = 0;
+    uint32_t problems = 0;
     for (unsigned i = 0; i < t->problem_count; i++) {
         const bool is_unsafe = t->problems[i].is_marked && t->problems[i].topic < TOPIC_STORMS;
-        harms |= is_unsafe ? SAFETY_HARMS : AVAILABILITY_HARMS;
+        problems |= is_unsafe ? SAFETY_PROBLEMS : AVAILABILITY_PROBLEMS;
     }
     const bool is_switch = r->changes.count == 1 && strcmp(r->changes.list[0].value, "true") == 0;
-    return is_switch || (r->changes.count > 0 && (r->meant_for & harms) != 0);
+    return is_switch || (r->changes.count > 0 && (r->meant_for & problems) != 0);
 }
 
 static enum change_kind kind_of(const struct remedy *r, bool changes_timeout)
@@ -195,7 +195,7 @@ bool change_candidates_list(struct change_table *t, struct failure *failure)
     if (!remedies_read(&list, s, &t->space, failure))
         return false;
     if (!plugin_is_program(s->algorithm->name)) { /* its own files may list the members */
-        struct remedy larger = {.meant_for = AVAILABILITY_HARMS};
+        struct remedy larger = {.meant_for = AVAILABILITY_PROBLEMS};
         layouts_grow(s, next_odd_size(s), &t->arena, &larger);
         (void) remedies_add(&list, &larger);
         layouts_list(&list, s);

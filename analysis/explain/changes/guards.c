@@ -2,7 +2,8 @@
 
 #include <string.h>
 
-enum fidelity fidelity_of_runs(const struct scenario *scenario, const struct simulated_harms *runs)
+enum fidelity fidelity_of_runs(const struct scenario *scenario,
+                               const struct simulated_problems *runs)
 {
     const struct observed *logs = &scenario_provenance(scenario)->observed;
     if (logs->mistakes.count > 0)
@@ -11,7 +12,7 @@ enum fidelity fidelity_of_runs(const struct scenario *scenario, const struct sim
         return FIDELITY_OTHER_FAILOVER;
     if (logs->ends_without_leader && !runs->stays_down)
         return FIDELITY_OTHER_ENDING;
-    return observed_harms_are_missing(logs, runs) ? FIDELITY_OTHER_HARMS : FIDELITY_FULL;
+    return observed_problems_are_missing(logs, runs) ? FIDELITY_OTHER_KINDS : FIDELITY_FULL;
 }
 
 bool change_rests_on_guess(const struct scenario *scenario, const struct tune_space *space,

@@ -10,14 +10,15 @@ enum fidelity {
     FIDELITY_OTHER_COUNTS, /* the runs have another number of changes, so advice needs a caveat */
     /* No value is recommended. */
     FIDELITY_ASSUMED,        /* the present timeout, or a setting that would help, is assumed */
-    FIDELITY_OTHER_HARMS,    /* the runs lack the leader changes, outage or split brain */
+    FIDELITY_OTHER_KINDS,    /* the runs lack the leader changes, outage or split brain */
     FIDELITY_OTHER_ENDING,   /* the logs end without a known leader, and the runs do not */
     FIDELITY_OTHER_FAILOVER, /* a failover failed for a reason that no run has */
     FIDELITY_MISCONFIGURED   /* the real cluster is misconfigured */
 };
 
 /* Whether the runs have the kinds of problems under `observed:`. Compares no counts. */
-enum fidelity fidelity_of_runs(const struct scenario *scenario, const struct simulated_harms *runs);
+enum fidelity fidelity_of_runs(const struct scenario *scenario,
+                               const struct simulated_problems *runs);
 
 /* Whether a scenario from logs assumes its timeout or one of the `changed` settings (or NULL); or
  * the change raises timeouts, but the logs may not show the whole fault. Without logs: whether it

@@ -54,15 +54,15 @@ static void put_figures(struct json *j, const char *key, struct change_table *t,
     json_end(j, ']');
 }
 
-void change_write_cure(struct json *j, const struct change_table *t, const struct change_row *row,
-                       struct arena *arena)
+void change_write_fix(struct json *j, const struct change_table *t, const struct change_row *row,
+                      struct arena *arena)
 {
     struct builder b;
     fix_changes_write_json(j, &row->remedy.changes);
     json_begin(j, "removes", '[');
-    for (unsigned kind = 0; kind < HARM_COUNT; kind++)
+    for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++)
         if (change_halves(t, row, kind))
-            json_text(j, NULL, harm_keys[kind]);
+            json_text(j, NULL, problem_kind_keys[kind]);
     json_end(j, ']');
     change_write_cost(builder_open(&b, arena), "", t, row);
     json_text(j, "cost", builder_close(&b));
@@ -101,7 +101,7 @@ void change_table_write_json(struct json *j, struct change_table *t)
     json_begin(j, "cures", '[');
     for (unsigned i = 0; i < t->row_count; i++) {
         json_begin(j, NULL, '{');
-        change_write_cure(j, t, t->rows[i], &t->arena);
+        change_write_fix(j, t, t->rows[i], &t->arena);
         json_end(j, '}');
     }
     json_end(j, ']');

@@ -19,7 +19,7 @@
 
 static enum change_figure figure_of_downtime(const struct change_sample *s)
 {
-    if (s->problems.never_led + s->problems.slow_starts.runs > 0)
+    if (s->summary.never_led + s->summary.slow_starts.runs > 0)
         return FIGURE_AVAILABILITY; /* the others leave the start out */
     return HELPED * s->sums[FIGURE_WRITE_OUTAGE] > s->sums[FIGURE_DOWNTIME] ? FIGURE_WRITE_OUTAGE
                                                                             : FIGURE_DOWNTIME;
@@ -32,9 +32,9 @@ static enum change_figure figure_of(const struct change_sample *s, enum problem_
     case TOPIC_INVARIANTS:
         return FIGURE_VIOLATIONS;
     case TOPIC_SPLIT_BRAIN:
-        if (!harms_have(&s->harms, HARM_TWO_WRITERS))
+        if (!problems_have(&s->problems, PROBLEM_SPLIT_BRAIN))
             return FIGURE_DOUBLE_GRANTS;
-        return harms_have_overlap(&s->harms) ? FIGURE_SPLIT_BRAIN : FIGURE_STALE_WRITES;
+        return problems_have_overlap(&s->problems) ? FIGURE_SPLIT_BRAIN : FIGURE_STALE_WRITES;
     case TOPIC_LOST_WRITES:
         return FIGURE_LOST_WRITES;
     case TOPIC_STORMS:
@@ -42,8 +42,8 @@ static enum change_figure figure_of(const struct change_sample *s, enum problem_
     case TOPIC_DOWNTIME:
         return figure_of_downtime(s);
     case TOPIC_LEADER_CHANGES:
-        return s->problems.marked_changes.count > s->problems.spurious.count ? FIGURE_WITHOUT_CRASH
-                                                                             : FIGURE_SPURIOUS;
+        return s->summary.marked_changes.count > s->summary.spurious.count ? FIGURE_WITHOUT_CRASH
+                                                                           : FIGURE_SPURIOUS;
     case TOPIC_COUNT:
         break;
     }
@@ -85,10 +85,10 @@ static double count_incidents(const struct change_sample *s, const struct change
 {
     const double counts[TOPIC_COUNT] = {
         [TOPIC_INVARIANTS] = s->marks[TOPIC_INVARIANTS],
-        [TOPIC_SPLIT_BRAIN] = (double) s->harms.of[HARM_TWO_WRITERS].count,
-        [TOPIC_LOST_WRITES] = (double) s->harms.of[HARM_LOST_WRITES].count,
+        [TOPIC_SPLIT_BRAIN] = (double) s->problems.of[PROBLEM_SPLIT_BRAIN].count,
+        [TOPIC_LOST_WRITES] = (double) s->problems.of[PROBLEM_LOST_WRITES].count,
         [TOPIC_STORMS] = s->sums[FIGURE_STORMS],
-        [TOPIC_DOWNTIME] = (double) s->harms.of[HARM_OUTAGE].count,
+        [TOPIC_DOWNTIME] = (double) s->problems.of[PROBLEM_OUTAGE].count,
         [TOPIC_LEADER_CHANGES] = s->sums[p->figure],
     };
     return counts[p->topic];
@@ -145,7 +145,7 @@ static bool is_comparable(const struct change_table *t, const struct change_row 
 {
     const struct change_sample *was = &t->written.sample, *is = &row->sample;
     return !is->is_cut && !is_more_frequent(t, was->missed_faults, is->missed_faults)
-           && is->problems.never_led <= was->problems.never_led;
+           && is->summary.never_led <= was->summary.never_led;
 }
 
 static void find_worse(const struct change_table *t, struct change_row *row)
@@ -171,8 +171,8 @@ static void find_worse(const struct change_table *t, struct change_row *row)
 /* Whether the elections are gone because the leader stays, and not because none is won. */
 static bool keeps_leader(const struct change_table *t, const struct change_row *row)
 {
-    const double was = (double) t->written.sample.harms.of[HARM_LEADER_CHANGES].count,
-                 is = (double) row->sample.harms.of[HARM_LEADER_CHANGES].count;
+    const double was = (double) t->written.sample.problems.of[PROBLEM_LEADER_CHANGES].count,
+                 is = (double) row->sample.problems.of[PROBLEM_LEADER_CHANGES].count;
     return was > 0 && is <= GONE * was && row->sample.ends_down <= t->written.sample.ends_down;
 }
 
@@ -226,12 +226,13 @@ bool change_leaves_write_outage(const struct change_table *t, const struct chang
            && !fell_to(t, row, FIGURE_WRITE_OUTAGE, GONE);
 }
 
-bool change_halves(const struct change_table *t, const struct change_row *row, enum harm_kind kind)
+bool change_halves(const struct change_table *t, const struct change_row *row,
+                   enum problem_kind kind)
 {
     const struct change_sample *was = &t->written.sample, *is = &row->sample;
-    if (kind == HARM_STAYS_DOWN)
+    if (kind == PROBLEM_STAYS_DOWN)
         return t->stays_down && was->ends_down > 0 && 2 * is->ends_down <= was->ends_down;
-    const struct harm *before = &was->harms.of[kind], *after = &is->harms.of[kind];
+    const struct problem *before = &was->problems.of[kind], *after = &is->problems.of[kind];
     if (before->seconds > 0)
         return 2 * after->seconds <= before->seconds;
     return before->count > 0 && 2 * after->count <= before->count;

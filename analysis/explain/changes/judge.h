@@ -19,7 +19,7 @@ bool change_problem_is_rare(const struct change_table *table);
  * A further run can only add to its costs and marks. So if it helps nothing, it needs none. */
 void change_compare(const struct change_table *table, struct change_row *row);
 bool change_halves(const struct change_table *table, const struct change_row *row,
-                   enum harm_kind kind);
+                   enum problem_kind kind);
 /* Whether the node that the faults name leads in clearly fewer runs; see named_leader.h. */
 bool change_moves_leader(const struct change_table *table, const struct change_row *row);
 /* Bits of the figures whose problems remain, although the verdict may suggest otherwise. */

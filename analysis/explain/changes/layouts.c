@@ -11,7 +11,7 @@
 #define THIRD_SITE 2u
 #define NEW_MAX 2u /* nodes in one remedy */
 #define MEMBERS_MAX 7u
-#define SHORTAGE (HARM_BIT(HARM_STAYS_DOWN) | HARM_BIT(HARM_OUTAGE))
+#define SHORTAGE (PROBLEM_BIT(PROBLEM_STAYS_DOWN) | PROBLEM_BIT(PROBLEM_OUTAGE))
 #define SITE_COST                                                                                  \
     "it needs a third site, whose links are simulated with the default `network.latency`"
 
@@ -224,7 +224,7 @@ void layouts_list(struct remedies *list, const struct scenario *scenario)
     const bool members_vote = services == 0 && scenario_natural_guard(scenario) == GUARD_QUORUM;
     struct remedy site = {.name = services > 0 ? "one server of the store in a third site"
                                                : "one member in a third site",
-                          .meant_for = HARM_BIT(HARM_STAYS_DOWN),
+                          .meant_for = PROBLEM_BIT(PROBLEM_STAYS_DOWN),
                           .cost = SITE_COST,
                           .kind = REMEDY_ADDS};
     struct remedy apart = {.name = "separate machines for the servers that share one",
@@ -232,7 +232,7 @@ void layouts_list(struct remedies *list, const struct scenario *scenario)
                            .kind = REMEDY_GROWS};
     /* With a dead member, each reboot of another one loses quorum, and so causes an election. */
     struct remedy more
-        = {.meant_for = loses_member_for_good(scenario) ? AVAILABILITY_HARMS : SHORTAGE};
+        = {.meant_for = loses_member_for_good(scenario) ? AVAILABILITY_PROBLEMS : SHORTAGE};
     if (catalog_option(a, counts[0].option, strlen(counts[0].option)) != NULL)
         site.name = "one sentinel in a third site";
     layouts_move_to_third_site(scenario, list->arena, &site.changes);

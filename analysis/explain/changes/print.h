@@ -22,7 +22,7 @@ bool change_print_best_of_run(FILE *out, const char *before, const struct run_re
 /* json.c: writes the keys "changes", "changes_tried" and "cures". */
 void change_table_write_json(struct json *j, struct change_table *table);
 /* The keys of one entry of "cures". */
-void change_write_cure(struct json *j, const struct change_table *table,
-                       const struct change_row *row, struct arena *arena);
+void change_write_fix(struct json *j, const struct change_table *table,
+                      const struct change_row *row, struct arena *arena);
 
 #endif

@@ -17,12 +17,13 @@ static const struct {
     uint32_t meant_for;
     const char *cost;
 } technique_remedies[] = {
-    {"quorum", "majority", SAFETY_HARMS | AVAILABILITY_HARMS,
+    {"quorum", "majority", SAFETY_PROBLEMS | AVAILABILITY_PROBLEMS,
      "a minority can no longer elect a leader"},
-    {"randomized_timeouts", NULL, AVAILABILITY_HARMS, NULL},
-    {"pre_vote", NULL, AVAILABILITY_HARMS, "each election takes one more round trip"},
-    {"handoff", NULL, HARM_BIT(HARM_OUTAGE), NULL},
-    {"fencing", NULL, SAFETY_HARMS, "the guarded resource must check the term of each operation"},
+    {"randomized_timeouts", NULL, AVAILABILITY_PROBLEMS, NULL},
+    {"pre_vote", NULL, AVAILABILITY_PROBLEMS, "each election takes one more round trip"},
+    {"handoff", NULL, PROBLEM_BIT(PROBLEM_OUTAGE), NULL},
+    {"fencing", NULL, SAFETY_PROBLEMS,
+     "the guarded resource must check the term of each operation"},
 };
 
 struct listing {
@@ -184,18 +185,18 @@ static bool fail_file(const struct listing *l, const struct yaml *at, const char
                             at->line, at->column, at->text, why);
 }
 
-static bool read_harms(const struct listing *l, const struct yaml *list, uint32_t *harms)
+static bool read_problems(const struct listing *l, const struct yaml *list, uint32_t *problems)
 {
     for (uint32_t i = 0; i < list->count; i++) {
         const struct yaml *word = list->entries[i].value;
         unsigned kind = 0;
-        while (kind < HARM_COUNT && strcmp(harm_keys[kind], word->text) != 0)
+        while (kind < PROBLEM_COUNT && strcmp(problem_kind_keys[kind], word->text) != 0)
             kind++;
-        if (kind == HARM_COUNT)
+        if (kind == PROBLEM_COUNT)
             return fail_file(l, word,
                              "is no problem that Conclave knows; use broken_promise, stays_down, "
                              "two_writers, lost_writes, outage or leader_changes");
-        *harms |= HARM_BIT(kind);
+        *problems |= PROBLEM_BIT(kind);
     }
     return true;
 }
@@ -250,16 +251,17 @@ static bool read_paste(struct listing *l, const struct yaml *paste, struct remed
 static bool read_remedy(struct listing *l, const struct yaml *entry)
 {
     const struct system *system = l->system->system;
-    const struct yaml *set = yaml_find(entry, "set", NULL), *harms = yaml_find(entry, "for", NULL);
+    const struct yaml *set = yaml_find(entry, "set", NULL),
+                      *problems = yaml_find(entry, "for", NULL);
     const struct yaml *condition = yaml_find(entry, "if", NULL);
     const char *version = yaml_text_of(entry, "version"), *why = NULL;
     struct remedy r = {.name = yaml_text_of(entry, "say"),
-                       .meant_for = harms == NULL ? UINT32_MAX : 0,
+                       .meant_for = problems == NULL ? UINT32_MAX : 0,
                        .cost = yaml_text_of(entry, "cost"),
                        .how = yaml_text_of(entry, "how"),
                        .source = yaml_text_of(entry, "source"),
                        .kind = REMEDY_ADDS};
-    if (harms != NULL && !read_harms(l, harms, &r.meant_for))
+    if (problems != NULL && !read_problems(l, problems, &r.meant_for))
         return false;
     if (condition != NULL
         && !formula_is_true(condition->text, &(struct formula_names){find_name, l}, &why))

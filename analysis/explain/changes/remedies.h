@@ -9,12 +9,14 @@
 #include "analysis/problems/problems.h"
 #include "scenarios/language/text/arena.h"
 
-#define HARM_BIT(kind) (1u << (kind))
-#define SEVERE_HARMS (HARM_BIT(HARM_OUTAGE) - 1)
-#define AVAILABILITY_HARMS                                                                         \
-    (HARM_BIT(HARM_STAYS_DOWN) | HARM_BIT(HARM_OUTAGE) | HARM_BIT(HARM_LEADER_CHANGES))
-#define SAFETY_HARMS                                                                               \
-    (HARM_BIT(HARM_BROKEN_PROMISE) | HARM_BIT(HARM_TWO_WRITERS) | HARM_BIT(HARM_LOST_WRITES))
+#define PROBLEM_BIT(kind) (1u << (kind))
+#define SEVERE_PROBLEMS (PROBLEM_BIT(PROBLEM_OUTAGE) - 1)
+#define AVAILABILITY_PROBLEMS                                                                      \
+    (PROBLEM_BIT(PROBLEM_STAYS_DOWN) | PROBLEM_BIT(PROBLEM_OUTAGE)                                 \
+     | PROBLEM_BIT(PROBLEM_LEADER_CHANGES))
+#define SAFETY_PROBLEMS                                                                            \
+    (PROBLEM_BIT(PROBLEM_VIOLATION) | PROBLEM_BIT(PROBLEM_SPLIT_BRAIN)                             \
+     | PROBLEM_BIT(PROBLEM_LOST_WRITES))
 
 #define FIX_CHANGES_MAX 16u
 
@@ -36,7 +38,7 @@ enum remedy_kind {
 struct remedy {
     struct fix_changes changes; /* only the values that differ from the present ones */
     const char *name;           /* "equal priorities"; NULL: the changes name it */
-    uint32_t meant_for;         /* HARM_BIT() of each harm */
+    uint32_t meant_for;         /* PROBLEM_BIT() of each problem */
     const char *cost;           /* a clause: what a simulation cannot see; or NULL */
     const char *source;         /* or NULL */
     const char *how, *paste;    /* `where` and `lines` of struct rollout_step; or NULL */

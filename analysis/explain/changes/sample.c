@@ -25,14 +25,14 @@ static unsigned count_missed_faults(const struct run_result *r)
 bool change_sample_add(struct change_sample *sample, const struct run_record *record,
                        const struct change_bench *bench)
 {
-    /* An outlook can cost more than the whole table, so no row has one. */
+    /* A prognosis can cost more than the whole table, so no row has one. */
     struct run_record run = *record;
-    run.outlook = OUTLOOK_UNKNOWN;
+    run.prognosis = PROGNOSIS_UNKNOWN;
     struct arena arena = {0};
-    const struct harms harms = harms_of(&run, 0);
-    const struct problem_sums sums = problem_sums_with_timeout(&run, &harms, bench->timeout);
+    const struct problems problems = problems_of(&run, 0);
+    const struct problem_sums sums = problem_sums_with_timeout(&run, &problems, bench->timeout);
     const struct problem_table table
-        = problem_table_of(&arena, &run.scenario->wording, &harms, &sums);
+        = problem_table_of(&arena, &run.scenario->wording, &problems, &sums);
     for (unsigned i = 0; i < table.problem_count; i++)
         sample->marks[table.rows[i].topic]++;
     /* A longer timeout can also join rounds to a storm, which `run` would show. */
@@ -52,9 +52,9 @@ bool change_sample_add(struct change_sample *sample, const struct run_record *re
     sample->runs++;
     sample->events += run.result.events + SETUP_EVENTS;
     sample->missed_faults += count_missed_faults(&run.result);
-    sample->ends_down += harms_end_in_outage(&run);
-    harms_add(&sample->harms, &harms);
-    problem_sums_add(&sample->problems, &sums);
+    sample->ends_down += problems_end_in_outage(&run);
+    problems_add(&sample->problems, &problems);
+    problem_sums_add(&sample->summary, &sums);
     const bool good = arena_check(&arena, bench->failure);
     arena_free(&arena);
     return good;

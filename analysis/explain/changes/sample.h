@@ -48,8 +48,8 @@ struct change_sample {
     node_id leader;         /* of the latest run, at the time of change_bench.named */
     unsigned named_leads;   /* runs in which that is the named node */
     bool is_cut;            /* a further run did not reach its end */
-    struct harms harms;
-    struct problem_sums problems;
+    struct problems problems;
+    struct problem_sums summary;
 };
 
 /* What the runs of a table share. */

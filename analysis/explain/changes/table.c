@@ -68,12 +68,12 @@ static bool try_explained_seed(struct change_table *t, struct change_bench *benc
 static bool choose_seeds(struct change_table *t, struct change_bench *bench)
 {
     struct change_sample *written = &t->written.sample;
-    uint64_t promising = 0, all = 0;
+    uint64_t declaring = 0, all = 0;
     for (const struct change_row *row = t->candidates; row != NULL; row = row->next) {
-        promising += row->is_promising ? row->sample.events : 0;
+        declaring += row->is_promising ? row->sample.events : 0;
         all += row->sample.events;
     }
-    const uint64_t per_seed = written->events + (promising > 0 ? promising : all);
+    const uint64_t per_seed = written->events + (declaring > 0 ? declaring : all);
     const uint64_t affordable = 1 + bench->events / (per_seed + per_seed / 8);
     while (written->runs < seeds_max(t) && written->runs < affordable && !written->is_cut) {
         if (change_runs_with_problem(t) >= ENOUGH_RUNS && written->runs * per_seed >= ENOUGH_EVENTS)
@@ -187,10 +187,10 @@ static bool choose_rows(struct change_table *t, struct change_bench *bench)
 static enum change_outcome outcome_of(const struct change_table *t)
 {
     const struct change_sample *s = &t->written.sample;
-    const struct simulated_harms runs
-        = {(double) s->harms.of[HARM_LEADER_CHANGES].count / s->runs,
-           harms_time_down(&s->harms) / s->runs, s->harms.of[HARM_TWO_WRITERS].seconds / s->runs,
-           s->ends_down > 0};
+    const struct simulated_problems runs
+        = {(double) s->problems.of[PROBLEM_LEADER_CHANGES].count / s->runs,
+           problems_time_down(&s->problems) / s->runs,
+           s->problems.of[PROBLEM_SPLIT_BRAIN].seconds / s->runs, s->ends_down > 0};
     if (fidelity_of_runs(t->scenario, &runs) != FIDELITY_FULL)
         return CHANGES_OTHER_INCIDENT;
     return change_problem_is_rare(t) ? CHANGES_RARE : CHANGES_JUDGED;
@@ -219,12 +219,13 @@ bool change_table_of_run(struct change_table *t, const struct run_record *record
                          struct failure *failure)
 {
     const struct scenario *s = record->scenario;
-    const struct harms harms = harms_of(record, 0);
+    const struct problems problems = problems_of(record, 0);
     struct change_bench bench
         = {times_timeout(s), record->result.seed,
            CHANGE_EVENTS + CHANGE_RUNS * record->result.events, failure, named_leader_of(record)};
-    *t = (struct change_table){
-        .scenario = s, .seed = bench.seed, .stays_down = harms_have(&harms, HARM_STAYS_DOWN)};
+    *t = (struct change_table){.scenario = s,
+                               .seed = bench.seed,
+                               .stays_down = problems_have(&problems, PROBLEM_STAYS_DOWN)};
     const bool is_scripted = s->step_count > 0 || s->campaigns == CAMPAIGNS_MANUAL;
     if (is_scripted || record->result.status != WORLD_ENDED)
         return true;
@@ -251,7 +252,7 @@ bool change_table_of_scenario(struct change_table *t, const struct scenario *sce
          i++) {
         struct run_record record = {0};
         good = run_once(scenario, scenario->seed + i, events_max, NULL, &record, failure)
-               && run_find_outlook(&record, failure) && change_table_of_run(t, &record, failure);
+               && run_find_prognosis(&record, failure) && change_table_of_run(t, &record, failure);
         events += record.result.events;
         run_record_free(&record);
     }

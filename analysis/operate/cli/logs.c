@@ -1,4 +1,4 @@
-/* conclave logs: tells the story of real elections. */
+/* conclave logs: shows the timeline of real elections. */
 #include <unistd.h>
 
 #include "analysis/cli/requests.h"

@@ -1,4 +1,4 @@
-/* conclave probe: records the hiccups of this machine. */
+/* conclave probe: records the stalls of this machine. */
 #include "analysis/operate/probe/probe.h"
 
 #include <string.h>

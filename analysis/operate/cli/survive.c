@@ -1,4 +1,4 @@
-/* conclave survive: which failures and hiccups does a cluster survive? */
+/* conclave survive: which failures and stalls does a cluster survive? */
 #include <string.h>
 
 #include "analysis/cli/requests.h"

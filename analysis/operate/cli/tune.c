@@ -46,8 +46,9 @@ static enum exit_status read_search(const struct cli *cli, struct tune_request *
     enum exit_status status = read_failures(cli, &r->failures);
     if (status != EXIT_WELL)
         return status;
-    return cli_read_budget(cli, &r->budget) && cli_read_ride_out(cli, &r->ride_out) ? EXIT_WELL
-                                                                                    : EXIT_USAGE;
+    return cli_read_budget(cli, &r->budget) && cli_read_tolerance(cli, &r->min_tolerance)
+               ? EXIT_WELL
+               : EXIT_USAGE;
 }
 
 static enum exit_status run(struct cli *cli)

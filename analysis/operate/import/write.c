@@ -369,7 +369,7 @@ static void write_scenario(struct draft *d, const struct cluster *c,
     draft_value(d, NULL, NULL, "", "scenario", parts->title != NULL ? parts->title : title);
     /* The rolling restart takes up to one and a half times the pace for each node. */
     const sim_ns faults = 14 * pace + (sim_ns) c->nodes.count * (pace / 2 * 3);
-    /* Hiccups end when the cluster begins to settle. */
+    /* Stalls end when the cluster begins to settle. */
     const sim_ns played
         = m->recorded > 0 ? (m->recorded < PLAYED_MAX ? m->recorded : PLAYED_MAX) + 2 * pace : 0;
     const sim_ns end = faults > played ? faults : played;

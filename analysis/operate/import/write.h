@@ -17,7 +17,7 @@ struct scenario_parts {
     bool needs_datagrams;            /* TCP would turn a cut of one direction into one of both */
     const struct ping *ping;         /* NULL: a guess */
     const struct machines *machines; /* NULL: nothing was measured */
-    /* Writes the caller's own faults, hiccups and `observed` at the end. NULL: the usual faults,
+    /* Writes the caller's own faults, stalls and `observed` at the end. NULL: the usual faults,
      * and the mistakes of the configuration. */
     void (*events)(struct draft *draft, const void *context);
     const void *context;

@@ -1,4 +1,4 @@
-/* Records the hiccups of this machine: late wake-ups and slow syncs. The file has the format of
+/* Records the stalls of this machine: late wake-ups and slow syncs. The file has the format of
  * scenarios/language/samples/stalls.h. */
 #ifndef CONCLAVE_PROBE_PROBE_H
 #define CONCLAVE_PROBE_PROBE_H

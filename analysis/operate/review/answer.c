@@ -85,7 +85,7 @@ const char *review_survival(const struct review *r)
         return "";
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
         const struct outcome all = survey_outcome(r->survey, kinds[i]);
-        if (all.harms.runs > 0 && !outcome_is_fatal(&all))
+        if (all.problems.runs > 0 && !outcome_is_fatal(&all))
             survived[count++] = case_words[kinds[i]].all;
     }
     if (r->checklist.answers[CHECK_PARTITIONS] == ANSWER_YES)

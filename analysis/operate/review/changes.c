@@ -51,13 +51,13 @@ static void want(struct changes *wanted, struct change change)
 static struct change change_of_finding(const struct review *r, const struct finding *one)
 {
     const struct tune *t = &r->tune;
-    struct change c = {one, one->search, one->fix, one->harm,
+    struct change c = {one, one->search, one->fix, one->problem,
                        .is_optional = one->is_trade_off || (one->is_normal && one->is_optional)};
     /* With the user's options, the choice of `tune` contains the fix, and goes further. */
     const bool is_chosen_by_options
         = r->is_tuned && t->verdict == FIX_CHOOSE && t->reason == REASON_OPTIONS;
     if (is_chosen_by_options && one == t->finding && one->fix != NULL)
-        c = (struct change){one, t->search, t->best->fix, .harm = one->harm};
+        c = (struct change){one, t->search, t->best->fix, .problem = one->problem};
     const bool is_candidate_of_tune
         = c.fix != NULL && c.search == t->search && one->goal.kind == GOAL_NONE;
     c.is_of_tune = r->has_rows && is_candidate_of_tune
@@ -69,7 +69,7 @@ static struct change change_of_finding(const struct review *r, const struct find
 static struct change change_of_tune(const struct review *r)
 {
     const struct tune *t = &r->tune;
-    struct change c = {NULL, t->search, .harm = HARM_OUTAGE,
+    struct change c = {NULL, t->search, .problem = PROBLEM_OUTAGE,
                        .is_optional = t->verdict != FIX_CHOOSE, .is_of_tune = true};
     if (r->has_rows && t->verdict == FIX_CHOOSE && t->reason == REASON_VENDOR)
         c.fix = t->best->fix;
@@ -164,8 +164,8 @@ static void add(struct review *r, struct change change)
     struct changes *all = &r->changes;
     const unsigned needed = changes_needed(all);
     change.number = 1 + (change.is_optional ? all->count - needed : needed);
-    if (change.harm == HARM_COUNT)
-        change.harm = HARM_OUTAGE;
+    if (change.problem == PROBLEM_COUNT)
+        change.problem = PROBLEM_OUTAGE;
     if (!change.is_optional) {
         change.remains = all->needed.remains;
         change.result = all->needed.last.result;

@@ -16,8 +16,8 @@ struct change {
     const struct finding *finding; /* that it fixes; NULL: only `tune` asks for it */
     struct fix_search *search;
     const struct fix *fix;
-    enum harm_kind harm; /* that it is against */
-    /* The user must decide: it is a trade-off, or the system accepts the harm by design. */
+    enum problem_kind problem; /* that it is against */
+    /* The user must decide: it is a trade-off, or the system accepts the problem by design. */
     bool is_optional;
     bool is_of_tune; /* its answer gives the reason */
     unsigned number; /* from 1; changes and options count apart */

@@ -25,11 +25,12 @@ static bool run_trial(void *context, const struct testbed *testbed, size_t numbe
     return trial_wait(testbed, &trial, trial_calm(testbed), NULL, result, failure);
 }
 
-static int by_harm(const void *a, const void *b)
+static int by_problem(const void *a, const void *b)
 {
     const struct trial_result *x = a, *y = b;
-    const double first = harms_have(&x->harms, HARM_STAYS_DOWN) ? INFINITY : trial_outage(x),
-                 second = harms_have(&y->harms, HARM_STAYS_DOWN) ? INFINITY : trial_outage(y);
+    const double first
+        = problems_have(&x->problems, PROBLEM_STAYS_DOWN) ? INFINITY : trial_outage(x),
+        second = problems_have(&y->problems, PROBLEM_STAYS_DOWN) ? INFINITY : trial_outage(y);
     if (first < second || first > second)
         return first < second ? -1 : 1;
     return (x->trial.seed < y->trial.seed) - (x->trial.seed > y->trial.seed);
@@ -46,14 +47,15 @@ static bool try_on_leader(const struct review *r, const char *fault, sim_ns leng
             = trial_of_leader(testbed, starts_settled(testbed), fault, length, i + 1, r->arena);
     if (!arena_check(r->arena, failure) || !testbed_run_tasks(testbed, &tasks, failure))
         return false;
-    qsort(results, LEADER_TRIALS, sizeof *results, by_harm);
+    qsort(results, LEADER_TRIALS, sizeof *results, by_problem);
     for (const struct trial_result *t = results; t < results + LEADER_TRIALS; t++) {
-        if (harms_worst(&t->harms) <= harms_worst(&trials->harms))
+        if (problems_worst(&t->problems) <= problems_worst(&trials->problems))
             trials->worst = *t;
-        harms_add(&trials->harms, &t->harms);
+        problems_add(&trials->problems, &t->problems);
     }
     const struct trial_result *middle = &results[LEADER_TRIALS / 2];
-    trials->median = harms_have(&middle->harms, HARM_STAYS_DOWN) ? INFINITY : trial_outage(middle);
+    trials->median
+        = problems_have(&middle->problems, PROBLEM_STAYS_DOWN) ? INFINITY : trial_outage(middle);
     return true;
 }
 
@@ -66,7 +68,7 @@ static enum check_answer yes_if(bool holds)
 
 static enum check_answer survives(const struct outcome *outcome)
 {
-    return outcome->harms.runs == 0 ? ANSWER_NOT_CHECKED : yes_if(!outcome_is_fatal(outcome));
+    return outcome->problems.runs == 0 ? ANSWER_NOT_CHECKED : yes_if(!outcome_is_fatal(outcome));
 }
 
 /* A scenario can ask for a quorum that its algorithm does not have. */
@@ -83,9 +85,10 @@ static enum operation_guard guard_of(const struct scenario *s)
 static enum check_answer answer_split_brain(const struct review *r)
 {
     const struct fix_search *written = &r->survey->findings.written;
-    if (harms_have(&r->survey->harms, HARM_TWO_WRITERS)
-        || harms_have_overlap(&r->checklist.pause.harms)
-        || (written->is_measured && harms_have(&written->present->harms, HARM_TWO_WRITERS)))
+    if (problems_have(&r->survey->problems, PROBLEM_SPLIT_BRAIN)
+        || problems_have_overlap(&r->checklist.pause.problems)
+        || (written->is_measured
+            && problems_have(&written->present->problems, PROBLEM_SPLIT_BRAIN)))
         return ANSWER_NO;
     return r->checklist.guard != GUARD_NONE ? ANSWER_YES : ANSWER_BY_TIMING;
 }
@@ -103,9 +106,9 @@ static enum check_answer answer_stalls(const struct review *r)
     const struct tune *t = &r->tune;
     if (!r->checklist.knows_stalls || t->verdict == FIX_CANNOT_TELL)
         return ANSWER_NOT_CHECKED;
-    if ((t->now->unmet & UNMET_RIDE_OUT) != 0 || !t->now->tolerates_recording)
+    if ((t->now->unmet & UNMET_TOLERANCE) != 0 || !t->now->tolerates_recording)
         return ANSWER_NO;
-    if (!has_stalls(r->scenario) || t->now->fix->impact.of[HARM_LEADER_CHANGES] == 0)
+    if (!has_stalls(r->scenario) || t->now->fix->impact.of[PROBLEM_LEADER_CHANGES] == 0)
         return ANSWER_YES;
     /* Other faults of the scenario can have caused the elections. */
     const struct tune_candidate *better = t->verdict == FIX_CHOOSE ? t->best : t->other;
@@ -118,7 +121,7 @@ static enum check_answer answer_handover(const struct review *r)
     if (isinf(c->stop.median))
         return ANSWER_NO;
     /* A kill that causes split brain has no outage, so it cannot serve as the reference. */
-    const bool has_measure = !harms_have(&c->kill.harms, HARM_TWO_WRITERS);
+    const bool has_measure = !problems_have(&c->kill.problems, PROBLEM_SPLIT_BRAIN);
     const double timeout = (double) r->survey->testbed.timeout / 1e9;
     const bool is_early = CLEARLY * c->stop.median < fmin(timeout, r->survey->crash.median);
     if (has_measure ? CLEARLY * c->stop.median < c->kill.median : is_early)
@@ -148,16 +151,16 @@ static void add_long_pause(struct review *r)
     const struct leader_trials *pause = &r->checklist.pause;
     const char *occasion = findings_worded(&r->survey->findings, "a long pause of the leader");
     struct builder b;
-    if (!harms_have_overlap(&pause->harms))
+    if (!problems_have_overlap(&pause->problems))
         return;
     FILE *out = builder_open(&b, r->arena);
     fprintf(out, "After %s, ", occasion);
-    harm_write(out, &r->scenario->wording, &pause->worst.harms, HARM_TWO_WRITERS);
+    problem_write(out, &r->scenario->wording, &pause->worst.problems, PROBLEM_SPLIT_BRAIN);
     fputc('.', out);
     (void) findings_add(
         &r->survey->findings,
-        &(struct finding){FINDING_FAILURE, HARM_TWO_WRITERS, builder_close(&b), occasion,
-                          .is_minor = harms_have(&r->survey->harms, HARM_TWO_WRITERS),
+        &(struct finding){FINDING_FAILURE, PROBLEM_SPLIT_BRAIN, builder_close(&b), occasion,
+                          .is_minor = problems_have(&r->survey->problems, PROBLEM_SPLIT_BRAIN),
                           .is_optional = true, .is_of_survey = true, .testbed = &r->survey->testbed,
                           .trial = pause->worst.trial, .acceptance = ACCEPT_LIKE_DEFAULTS});
 }
@@ -166,18 +169,18 @@ static void add_long_pause(struct review *r)
 static const struct finding *worst_of_cases(const struct survey *v, uint32_t kinds)
 {
     for (const struct finding *one = v->findings.first; one != NULL; one = one->next)
-        for (size_t i = 0; i < v->case_count && one->harm < HARM_LOST_WRITES; i++)
+        for (size_t i = 0; i < v->case_count && one->problem < PROBLEM_LOST_WRITES; i++)
             if (v->outcomes[i].finding == one && (kinds >> v->cases[i].kind & 1) != 0)
                 return one;
     return NULL;
 }
 
-/* The worst finding that has this kind, or this harm. */
+/* The worst finding that has this kind, or this problem. */
 static const struct finding *worst_of(const struct findings *f, enum finding_kind kind,
-                                      enum harm_kind harm)
+                                      enum problem_kind problem)
 {
     for (const struct finding *one = f->first; one != NULL; one = one->next)
-        if (one->kind == kind || (harm < HARM_COUNT && one->harm == harm))
+        if (one->kind == kind || (problem < PROBLEM_COUNT && one->problem == problem))
             return one;
     return NULL;
 }
@@ -185,7 +188,8 @@ static const struct finding *worst_of(const struct findings *f, enum finding_kin
 /* A line that only sums up other findings is as normal as the worst of them. */
 static void add_summary(struct review *r, enum check check, const struct finding *worst)
 {
-    add_line(r, check, (struct finding){.harm = HARM_COUNT, .follows = worst, .is_expected = true});
+    add_line(r, check,
+             (struct finding){.problem = PROBLEM_COUNT, .follows = worst, .is_expected = true});
 }
 
 /* ---- All lines ------------------------------------------------------------------------------- */
@@ -211,7 +215,7 @@ bool checklist_try(struct review *review, struct failure *failure)
     struct checklist *c = &review->checklist;
     if (v->is_unstable)
         return true;
-    if (budget_left_out(budget, PART_FAILURES) || budget_left_out(budget, PART_HICCUPS))
+    if (budget_left_out(budget, PART_FAILURES) || budget_left_out(budget, PART_STALLS))
         budget->untried |= 1u << PART_CHECKLIST;
     else if (!budget_optional(budget, PART_CHECKLIST, try_all(review, failure), failure))
         return false;
@@ -228,17 +232,17 @@ bool checklist_try(struct review *review, struct failure *failure)
     c->answers[CHECK_SPLIT_BRAIN] = answer_split_brain(review);
     if (c->renewal.seconds > 0)
         c->answers[CHECK_RENEWAL]
-            = yes_if(v->tolerance.seconds[c->renewal.hiccup] >= c->renewal.to_outlast);
+            = yes_if(v->tolerance.seconds[c->renewal.stall] >= c->renewal.to_outlast);
     c->answers[CHECK_HANDOVER] = answer_handover(review);
     c->answers[CHECK_PARTITIONS] = survives(&c->partitions);
     c->answers[CHECK_MAINTENANCE] = survives(&maintenance);
     add_long_pause(review);
     add_line(review, CHECK_RENEWAL,
-             (struct finding){.harm = HARM_COUNT,
+             (struct finding){.problem = PROBLEM_COUNT,
                               .goal.kind = GOAL_RENEWAL,
                               .acceptance = ACCEPT_LIKE_DEFAULTS});
     add_line(review, CHECK_HANDOVER,
-             (struct finding){.harm = HARM_OUTAGE,
+             (struct finding){.problem = PROBLEM_OUTAGE,
                               .occasion
                               = findings_worded(&v->findings, "a clean shutdown of the leader"),
                               .is_optional = true,
@@ -256,24 +260,25 @@ bool checklist_answer(struct review *review, struct failure *failure)
     struct checklist *c = &review->checklist;
     if (!c->is_tried)
         return true;
-    const struct finding *calm = worst_of(f, FINDING_CALM, HARM_COUNT);
-    const bool is_restless = calm != NULL && !calm->is_normal,
+    const struct finding *calm = worst_of(f, FINDING_CALM, PROBLEM_COUNT);
+    const bool fails_when_calm = calm != NULL && !calm->is_normal,
                is_short = review->has_rows && t->now->is_short;
-    c->knows_stalls = review->has_rows && (t->request.ride_out > 0 || has_stalls(review->scenario));
-    c->answers[CHECK_ROUND_TRIP] = yes_if(v->starts.unstable == 0 && !is_restless && !is_short);
+    c->knows_stalls
+        = review->has_rows && (t->request.min_tolerance > 0 || has_stalls(review->scenario));
+    c->answers[CHECK_ROUND_TRIP] = yes_if(v->starts.unstable == 0 && !fails_when_calm && !is_short);
     c->answers[CHECK_STALLS] = answer_stalls(review);
-    add_summary(review, CHECK_SPLIT_BRAIN, worst_of(f, FINDING_KIND_COUNT, HARM_TWO_WRITERS));
+    add_summary(review, CHECK_SPLIT_BRAIN, worst_of(f, FINDING_KIND_COUNT, PROBLEM_SPLIT_BRAIN));
     add_summary(review, CHECK_ROUND_TRIP,
-                is_short && !is_restless ? worst_of(f, FINDING_WARNING, HARM_COUNT) : calm);
+                is_short && !fails_when_calm ? worst_of(f, FINDING_WARNING, PROBLEM_COUNT) : calm);
     add_summary(review, CHECK_PARTITIONS, worst_of_cases(v, PARTITION_CASES));
     add_summary(review, CHECK_MAINTENANCE, worst_of_cases(v, 1u << CASE_MAINTENANCE));
-    if (c->knows_stalls && (t->now->unmet & UNMET_RIDE_OUT) != 0)
+    if (c->knows_stalls && (t->now->unmet & UNMET_TOLERANCE) != 0)
         add_line(review, CHECK_STALLS,
-                 (struct finding){.harm = HARM_LEADER_CHANGES,
+                 (struct finding){.problem = PROBLEM_LEADER_CHANGES,
                                   .is_searched = true,
                                   .search = t->search,
                                   .fix = t->verdict == FIX_CHOOSE ? t->best->fix : NULL});
     else
-        add_summary(review, CHECK_STALLS, worst_of(f, FINDING_SCENARIO, HARM_COUNT));
+        add_summary(review, CHECK_STALLS, worst_of(f, FINDING_SCENARIO, PROBLEM_COUNT));
     return findings_fix(f, failure);
 }

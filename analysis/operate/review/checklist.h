@@ -41,8 +41,8 @@ extern const struct check_words {
 
 /* A few trials with one fault of the leader. */
 struct leader_trials {
-    struct harms harms;
-    struct trial_result worst; /* by its harm, and then by its outage */
+    struct problems problems;
+    struct trial_result worst; /* by its problem, and then by its outage */
     double median;             /* the median outage in seconds; INFINITY: the cluster stays down */
 };
 

@@ -28,28 +28,28 @@ static void write_split_brain(FILE *out, const struct review *r)
     const struct fix_search *written = &v->findings.written;
     const struct phrase pause = phrase_time(trial_window(&v->testbed));
     for (size_t i = 0; i < v->case_count; i++)
-        if (harms_have(&v->outcomes[i].harms, HARM_TWO_WRITERS)) {
+        if (problems_have(&v->outcomes[i].problems, PROBLEM_SPLIT_BRAIN)) {
             fputs("After ", out);
             case_write_line(out, v, i);
             SAY_OF(r, out, ", there is split brain: two leaders accept writes.");
             return;
         }
-    if (written->is_measured && harms_have(&written->present->harms, HARM_TWO_WRITERS)) {
+    if (written->is_measured && problems_have(&written->present->problems, PROBLEM_SPLIT_BRAIN)) {
         fputs("In the scenario as written: ", out);
-        harm_write(out, &r->scenario->wording, &written->present->harms, HARM_TWO_WRITERS);
+        problem_write(out, &r->scenario->wording, &written->present->problems, PROBLEM_SPLIT_BRAIN);
         fputc('.', out);
         return;
     }
-    if (harms_have(&c->pause.harms, HARM_TWO_WRITERS)) {
+    if (problems_have(&c->pause.problems, PROBLEM_SPLIT_BRAIN)) {
         SAY_OF(r, out,
                "A leader that was paused for %s keeps serving alongside the new one: ", pause.text);
-        harm_write(out, &r->scenario->wording, &c->pause.harms, HARM_TWO_WRITERS);
+        problem_write(out, &r->scenario->wording, &c->pause.problems, PROBLEM_SPLIT_BRAIN);
         fputs(". Neither a quorum nor fencing stops it.", out);
         return;
     }
     SAY_OF(r, out, "No split brain in %s with partitions, or in %s with a pause of %s.",
-           phrase_counted(c->partitions.harms.runs, "trial").text,
-           phrase_count(c->pause.harms.runs).text, pause.text);
+           phrase_counted(c->partitions.problems.runs, "trial").text,
+           phrase_count(c->pause.problems.runs).text, pause.text);
     write_guard(out, r);
 }
 
@@ -64,7 +64,7 @@ static void write_round_trip(FILE *out, const struct review *r)
         fprintf(out, "Without any failure, %u of %u short runs had an outage.", starts->unstable,
                 starts->plain);
     else if (calm->is_measured && !calm->is_normal)
-        fix_search_write_harms(out, calm);
+        fix_search_write_problems(out, calm);
     else if (now == NULL)
         fprintf(out, "None of %u short runs without a failure had an outage.", starts->plain);
     else if (now->year.deposed > 0)
@@ -85,7 +85,7 @@ static void write_stalls(FILE *out, const struct review *r)
     if (!isinf(tolerance_shortest(tolerance)))
         SAY_OF(r, out, "The leader tolerates stalls of %s (%s). ",
                tolerance_phrase(r->survey, tolerance_weakest(tolerance)).text,
-               hiccup_words[tolerance_weakest(tolerance)]);
+               stall_type_words[tolerance_weakest(tolerance)]);
     if (!r->is_tuned)
         fputs("The algorithm names no timeouts.", out);
     else if (!r->has_rows)
@@ -94,8 +94,8 @@ static void write_stalls(FILE *out, const struct review *r)
         fputs("The longest stall of your machines is unknown: measure it with `conclave probe`, or "
               "state it with `--ride-out`.",
               out);
-    else if (t->request.ride_out > 0 && (answer == ANSWER_YES || t->now->unmet != 0))
-        fprintf(out, "You have asked for %s.", ABOUT(t->request.ride_out));
+    else if (t->request.min_tolerance > 0 && (answer == ANSWER_YES || t->now->unmet != 0))
+        fprintf(out, "You have asked for %s.", ABOUT(t->request.min_tolerance));
     else if (answer == ANSWER_NOT_CHECKED)
         fputs("The runs do not show whether the stalls cause elections.", out);
     else if (!t->now->tolerates_recording)
@@ -108,7 +108,7 @@ static void write_stalls(FILE *out, const struct review *r)
 static void write_renewal(FILE *out, const struct review *r)
 {
     const struct checklist *c = &r->checklist;
-    const double limit = r->survey->tolerance.seconds[c->renewal.hiccup];
+    const double limit = r->survey->tolerance.seconds[c->renewal.stall];
     if (c->renewal.seconds == 0) {
         SAY_OF(r, out,
                "Conclave knows no interval for this system's heartbeats or lease renewals.");
@@ -118,13 +118,13 @@ static void write_renewal(FILE *out, const struct review *r)
            c->renewal.is_lease ? "The leader renews its lease every %s. "
                                : "The leader has a heartbeat interval of %s. ",
            ABOUT(c->renewal.seconds));
-    const char *hiccup = hiccup_words[c->renewal.hiccup];
+    const char *stall = stall_type_words[c->renewal.stall];
     if (isinf(limit))
-        fprintf(out, "It tolerates a %s of any length.", hiccup);
+        fprintf(out, "It tolerates a %s of any length.", stall);
     else if (limit == 0)
-        fprintf(out, "At the worst moment, a %s of any length deposes it.", hiccup);
+        fprintf(out, "At the worst moment, a %s of any length deposes it.", stall);
     else
-        fprintf(out, "At the worst moment, it tolerates a %s of %s%s.", hiccup,
+        fprintf(out, "At the worst moment, it tolerates a %s of %s%s.", stall,
                 limit < c->renewal.to_outlast ? "only " : "",
                 phrase_estimate(limit, ROUND_DOWN).text);
 }
@@ -143,7 +143,7 @@ static struct phrase cost_of(const struct review *r, double outage)
 static void write_handover(FILE *out, const struct review *r)
 {
     const struct checklist *c = &r->checklist;
-    const bool has_measure = !harms_have(&c->kill.harms, HARM_TWO_WRITERS);
+    const bool has_measure = !problems_have(&c->kill.problems, PROBLEM_SPLIT_BRAIN);
     fprintf(out, "A clean shutdown %s, and %s %s.", cost_of(r, c->stop.median).text,
             has_measure ? "a killed process" : "the loss of the machine",
             cost_of(r, has_measure ? c->kill.median : r->survey->crash.median).text);
@@ -156,7 +156,7 @@ static void write_handover(FILE *out, const struct review *r)
 static void write_cases(FILE *out, const struct review *r, const struct outcome *all,
                         const char *without)
 {
-    if (all->harms.runs == 0) {
+    if (all->problems.runs == 0) {
         fputs(without, out);
         return;
     }
@@ -167,12 +167,12 @@ static void write_cases(FILE *out, const struct review *r, const struct outcome 
         fputs(": ", out);
         wording_put(out, &r->scenario->wording, outcome_reason(all).text);
     } else if (outcome_kind(all) == OUTCOME_UNAFFECTED) {
-        fprintf(out, "None of %s had an outage", phrase_counted(all->harms.runs, "trial").text);
+        fprintf(out, "None of %s had an outage", phrase_counted(all->problems.runs, "trial").text);
     } else {
         fprintf(out, "The longest %s in %s took %s", noun_of_trial_outage(r->scenario),
-                phrase_counted(all->harms.runs, "trial").text, outcome_phrase(all).text);
+                phrase_counted(all->problems.runs, "trial").text, outcome_phrase(all).text);
     }
-    fputs(harms_worst(&all->harms) == HARM_LOST_WRITES
+    fputs(problems_worst(&all->problems) == PROBLEM_LOST_WRITES
               ? ". The cluster recovers, but loses writes; see the table of failures."
               : ".",
           out);

@@ -128,7 +128,7 @@ enum exit_status review_cluster(const struct review_request *request)
             .jobs = request->jobs,
             .progress = &progress,
             .arena = &arena,
-            .ride_out = request->ride_out},
+            .min_tolerance = request->min_tolerance},
            .only_alerts = request->quiet && !request->json && request->page == NULL};
     struct reviews *all = arena_take(&arena, sizeof *all);
     if (all == NULL)

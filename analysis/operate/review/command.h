@@ -9,8 +9,8 @@ struct review_request {
     struct import_request import; /* the files, and the options of `import` except --set */
     struct plan_request plan;
     struct text_list require;
-    double ride_out; /* in seconds; or 0 */
-    sim_ns budget;   /* or 0 */
+    double min_tolerance; /* in seconds; or 0 */
+    sim_ns budget;        /* or 0 */
     unsigned jobs;
     const char *page, *alerts; /* paths, or NULL */
     bool markdown;             /* the form of the report */

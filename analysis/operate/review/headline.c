@@ -15,33 +15,34 @@ static bool fix_stops_elections(const struct finding *one)
 {
     if (one->fix == NULL || !one->has_search_result)
         return false;
-    const double before = one->search->present->impact.of[HARM_LEADER_CHANGES];
-    return (one->fix->evaluation.removes & HARM_BIT(HARM_LEADER_CHANGES)) != 0
-           && one->fix->impact.of[HARM_LEADER_CHANGES] < before;
+    const double before = one->search->present->impact.of[PROBLEM_LEADER_CHANGES];
+    return (one->fix->evaluation.removes & PROBLEM_BIT(PROBLEM_LEADER_CHANGES)) != 0
+           && one->fix->impact.of[PROBLEM_LEADER_CHANGES] < before;
 }
 
-static const char *harm_of(const struct finding *one)
+static const char *problem_of(const struct finding *one)
 {
-    static const char *const harms[HARM_COUNT + 1]
-        = {[HARM_BROKEN_PROMISE] = "the algorithm violates an invariant",
-           [HARM_STAYS_DOWN] = "the cluster stays down",
-           [HARM_TWO_WRITERS] = "split brain can occur",
-           [HARM_LOST_WRITES] = "acknowledged writes are lost",
-           [HARM_OUTAGE] = "outages are too long",
-           [HARM_LEADER_CHANGES] = "there are too many elections",
-           [HARM_COUNT] = "the settings are risky"};
+    static const char *const problems[PROBLEM_COUNT + 1]
+        = {[PROBLEM_VIOLATION] = "the algorithm violates an invariant",
+           [PROBLEM_STAYS_DOWN] = "the cluster stays down",
+           [PROBLEM_SPLIT_BRAIN] = "split brain can occur",
+           [PROBLEM_LOST_WRITES] = "acknowledged writes are lost",
+           [PROBLEM_OUTAGE] = "outages are too long",
+           [PROBLEM_LEADER_CHANGES] = "there are too many elections",
+           [PROBLEM_COUNT] = "the settings are risky"};
     const bool is_measured = one->search != NULL && one->search->is_measured;
-    if (one->harm == HARM_STAYS_DOWN && is_measured
-        && harms_are_restless(&one->search->present->harms))
+    if (one->problem == PROBLEM_STAYS_DOWN && is_measured
+        && problems_are_unstable(&one->search->present->problems))
         return "the cluster does not stabilise";
-    if (one->harm == HARM_TWO_WRITERS && is_measured
-        && harms_have(&one->search->present->harms, HARM_TWO_WRITERS)
-        && !harms_have_overlap(&one->search->present->harms))
+    if (one->problem == PROBLEM_SPLIT_BRAIN && is_measured
+        && problems_have(&one->search->present->problems, PROBLEM_SPLIT_BRAIN)
+        && !problems_have_overlap(&one->search->present->problems))
         return "a stale leader can commit";
     /* Longer timeouts stop elections, but they do not shorten outages. */
-    if (one->harm == HARM_OUTAGE && fix_stops_elections(one))
-        return harms[one->search->evidence.has_costly_defect ? HARM_OUTAGE : HARM_LEADER_CHANGES];
-    return harms[one->harm];
+    if (one->problem == PROBLEM_OUTAGE && fix_stops_elections(one))
+        return problems[one->search->evidence.has_costly_defect ? PROBLEM_OUTAGE
+                                                                : PROBLEM_LEADER_CHANGES];
+    return problems[one->problem];
 }
 
 static void write_failed_check(FILE *out, const struct review *r, const struct finding *one)
@@ -59,19 +60,19 @@ static void write_failed_check(FILE *out, const struct review *r, const struct f
             wording_put(out, &r->scenario->wording, failures[check]);
 }
 
-static void write_harm(FILE *out, const struct review *r, const struct finding *one)
+static void write_problem(FILE *out, const struct review *r, const struct finding *one)
 {
     if (finding_blames_faults(one))
         fprintf(out, "%s%s, so ", has_guessed_fault(r->scenario) ? "in this scenario, " : "",
                 finding_faults_text(&r->survey->findings, one));
     else if (one->kind == FINDING_CALM)
         fputs("even without faults, ", out);
-    wording_put(out, &r->scenario->wording, harm_of(one));
+    wording_put(out, &r->scenario->wording, problem_of(one));
     if (one->occasion != NULL)
         fprintf(out, " after %s", one->occasion);
 }
 
-static void write_problem(FILE *out, const struct review *r, const struct finding *one)
+static void write_finding(FILE *out, const struct review *r, const struct finding *one)
 {
     if (one->kind == FINDING_TIMEOUT)
         fputs("the timeout is too long", out);
@@ -80,7 +81,7 @@ static void write_problem(FILE *out, const struct review *r, const struct findin
     else if (one->kind == FINDING_CHECKLIST)
         write_failed_check(out, r, one);
     else
-        write_harm(out, r, one);
+        write_problem(out, r, one);
 }
 
 static const char *lack_of_fix(const struct review *r, const struct finding *one)
@@ -128,7 +129,7 @@ static void write_fix(FILE *out, const struct review *r, const struct finding *o
 
 /* ---- All problems ---------------------------------------------------------------------------- */
 
-struct problems {
+struct named_findings {
     const struct finding *named[PROBLEMS_NAMED];
     unsigned count;
 };
@@ -144,13 +145,13 @@ static bool have_same_answer(const struct review *r, const struct finding *a,
         return change_for(r, a) == change_for(r, b);
     const bool both_lack_fix
         = change_for(r, a) == NULL && !finding_needs_repair(a) && !finding_needs_repair(b);
-    return have_same_faults || (both_lack_fix && a->harm == b->harm);
+    return have_same_faults || (both_lack_fix && a->problem == b->problem);
 }
 
-static struct problems problems_of(const struct review *r)
+static struct named_findings named_findings_of(const struct review *r)
 {
     const struct findings *f = &r->survey->findings;
-    struct problems all = {.count = 0};
+    struct named_findings all = {.count = 0};
     for (const struct finding *one = findings_next_to_report(f, NULL);
          one != NULL && all.count < PROBLEMS_NAMED; one = findings_next_to_report(f, one)) {
         const bool is_problem = !one->is_normal || change_for(r, one) != NULL;
@@ -163,7 +164,7 @@ static struct problems problems_of(const struct review *r)
     return all;
 }
 
-static unsigned changes_named(const struct review *r, const struct problems *all)
+static unsigned changes_named(const struct review *r, const struct named_findings *all)
 {
     unsigned count = 0;
     for (unsigned i = 0; i < all->count; i++)
@@ -189,7 +190,7 @@ static void write_no_problem(FILE *out, const struct review *r, const struct rev
 /* Returns the number of changes that it has named. */
 static unsigned write_problems(FILE *out, const struct review *r)
 {
-    const struct problems all = problems_of(r);
+    const struct named_findings all = named_findings_of(r);
     if (all.count == 0) { /* then only `tune` asks for a change */
         fprintf(out, "the documentation recommends other timeouts for production. Choose %s",
                 change_name(r, r->changes.list));
@@ -197,7 +198,7 @@ static unsigned write_problems(FILE *out, const struct review *r)
     }
     for (unsigned i = 0; i < all.count; i++) {
         fputs(i > 0 ? ". Also, " : "", out);
-        write_problem(out, r, all.named[i]);
+        write_finding(out, r, all.named[i]);
         fputs(". ", out);
         write_fix(out, r, all.named[i]);
     }

@@ -48,7 +48,7 @@ void misconfigured_put(const struct sheet *sheet, const struct reviews *all)
     sheet_put(sheet, SHEET_SCOPE, "Design review");
     sheet_put_html(sheet, "<div class=\"answer\">\n");
     for (const char *line; (line = review_next_line(&text, sheet->arena)) != NULL;)
-        sheet_put_marked(sheet, SHEET_HARM, line);
+        sheet_put_marked(sheet, SHEET_PROBLEM, line);
     sheet_put(sheet, SHEET_PARAGRAPH, "%s", untried);
     sheet_put_marked(sheet, SHEET_PARAGRAPH, way_on);
     sheet_put_html(sheet, "</div>\n");

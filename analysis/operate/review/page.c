@@ -61,7 +61,7 @@ static void put_remarks(const struct sheet *p, const struct review_input *input)
 {
     const bool notes_warn = review_input_notes_warn(input);
     put_diagnostics(p, &input->warnings, SHEET_NOTE, false);
-    put_diagnostics(p, &input->imported.notes, notes_warn ? SHEET_HARM : SHEET_NOTE, true);
+    put_diagnostics(p, &input->imported.notes, notes_warn ? SHEET_PROBLEM : SHEET_NOTE, true);
 }
 
 /* ---- The answer ------------------------------------------------------------------------------ */
@@ -102,9 +102,9 @@ static void put_answer(struct writer *w)
     const struct sheet *p = w->sheet;
     const struct review *r = w->review;
     sheet_put_html(p, "<div class=\"answer\">\n");
-    put_lines(p, SHEET_HARM, review_question(r));
-    put_lines(p, SHEET_HARM, review_findings(r, false));
-    put_lines(p, SHEET_HARM, review_gaps(r));
+    put_lines(p, SHEET_PROBLEM, review_question(r));
+    put_lines(p, SHEET_PROBLEM, review_findings(r, false));
+    put_lines(p, SHEET_PROBLEM, review_gaps(r));
     put_lines(p, SHEET_PARAGRAPH, review_survival(r));
     sheet_put_html(p, "<div class=\"normal\">");
     put_lines(p, SHEET_PARAGRAPH, review_findings(r, true));
@@ -163,9 +163,9 @@ static void add_failure(struct grid *g, const struct review *r, size_t index,
               .text = builder_format(g->arena, "%s%s",
                                      wording_text(worded, wording, outcome_phrase(line).text),
                                      line->breaks_requirement ? " FAIL" : ""));
-    const bool keeps_writes = line->harms.of_writes && r->scenario->algorithm->on_operation != NULL
-                              && !harms_have(&line->harms, HARM_LOST_WRITES)
-                              && !outcome_is_fatal(line);
+    const bool keeps_writes
+        = line->problems.of_writes && r->scenario->algorithm->on_operation != NULL
+          && !problems_have(&line->problems, PROBLEM_LOST_WRITES) && !outcome_is_fatal(line);
     grid_add(g, "%s", keeps_writes ? "none" : lost_writes_phrase(line).text);
     grid_add(g, "%s", wording_text(worded, wording, outcome_reason(line).text));
     grid_add(g, "%s", fix_of_line(r, index));
@@ -188,7 +188,7 @@ static void put_failures(struct writer *w)
     sheet_put_table(p, &g, "Failures");
     FILE *out = builder_open(&b, p->arena);
     fprintf(out, "The table comes from %s. Each failure lasts until the end of its trial. ",
-            phrase_counted(v->harms.runs, "trial").text);
+            phrase_counted(v->problems.runs, "trial").text);
     answer_write_limits(out, v);
     put_lines(p, SHEET_NOTE, builder_close(&b));
     put_assumptions(w, COVERS_WRITES);
@@ -207,8 +207,9 @@ static void put_checklist(const struct writer *w)
         const enum check_answer answer = w->review->checklist.answers[check];
         /* Colour marks what needs attention. A yes that loses writes is not shown as good. */
         const struct finding *finding = w->review->checklist.findings[check];
-        const bool loses = check == CHECK_PARTITIONS
-                           && harms_have(&w->review->checklist.partitions.harms, HARM_LOST_WRITES);
+        const bool loses
+            = check == CHECK_PARTITIONS
+              && problems_have(&w->review->checklist.partitions.problems, PROBLEM_LOST_WRITES);
         const bool is_plain = finding != NULL ? finding->is_normal : loses;
         GRID_CELL(&g, .text = check_question(w->review, check),
                   .row_kind = is_plain ? NULL : kinds[answer]);

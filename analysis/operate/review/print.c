@@ -7,7 +7,7 @@
 #include "analysis/operate/survive/answer.h"
 #include "analysis/problems/mistake.h"
 
-#define HARMS_SHOWN 4u /* so that the answer fits on one screen */
+#define PROBLEMS_SHOWN 4u /* so that the answer fits on one screen */
 
 /* ---- The terminal ---------------------------------------------------------------------------- */
 
@@ -19,10 +19,10 @@ static void print_findings(const struct review *r, bool normal)
         lines++;
     /* The last line can be about lost writes. */
     while ((line = review_next_line(&text, r->arena)) != NULL) {
-        if (++count < HARMS_SHOWN || count == lines || lines <= HARMS_SHOWN + 1)
+        if (++count < PROBLEMS_SHOWN || count == lines || lines <= PROBLEMS_SHOWN + 1)
             text_line(line);
-        else if (count == HARMS_SHOWN)
-            text_printf("… and %u more; the report has all of them.\n", lines - HARMS_SHOWN);
+        else if (count == PROBLEMS_SHOWN)
+            text_printf("… and %u more; the report has all of them.\n", lines - PROBLEMS_SHOWN);
     }
 }
 
@@ -152,7 +152,7 @@ static void json_changes(struct json *j, const struct review *r)
         json_text(j, "variant", r->survey->name);
         json_text(j, "name", change_name(r, c));
         json_bool(j, "optional", c->is_optional);
-        json_text(j, "harm", harm_keys[c->harm]);
+        json_text(j, "harm", problem_kind_keys[c->problem]);
         json_text(j, "reason", change_reason(r, c));
         json_text(j, "source", change_source(c));
         fix_changes_write_json(j, &c->fix->changes);

@@ -51,7 +51,7 @@ static enum emergency how_down(const struct scenario *s, const struct outcome *l
         return EMERGENCY_NO_STORE;
     /* If no member is left, or writes hang, it matters whether the members form a quorum at all. */
     const bool lacks_members
-        = *line->quorum_loss.text != '\0' || line->worst.harms.down == DOWN_NO_WRITES;
+        = *line->quorum_loss.text != '\0' || line->worst.problems.down == DOWN_NO_WRITES;
     const bool members_vote = s->services == 0 && scenario_natural_guard(s) == GUARD_QUORUM;
     return line->lacks_quorum || (lacks_members && members_vote) ? EMERGENCY_LOST_QUORUM
                                                                  : EMERGENCY_NO_CANDIDATE;
@@ -60,10 +60,10 @@ static enum emergency how_down(const struct scenario *s, const struct outcome *l
 static bool ends_in(const struct scenario *s, const struct outcome *line, enum emergency emergency)
 {
     if (emergency == EMERGENCY_SPLIT_BRAIN)
-        return harms_have(&line->harms, HARM_TWO_WRITERS);
+        return problems_have(&line->problems, PROBLEM_SPLIT_BRAIN);
     if (emergency == EMERGENCY_LOST_WRITES)
-        return harms_have(&line->harms, HARM_LOST_WRITES);
-    return harms_have(&line->harms, HARM_STAYS_DOWN) && how_down(s, line) == emergency;
+        return problems_have(&line->problems, PROBLEM_LOST_WRITES);
+    return problems_have(&line->problems, PROBLEM_STAYS_DOWN) && how_down(s, line) == emergency;
 }
 
 static void write_failures(FILE *out, const struct review *r, enum emergency emergency)
@@ -77,7 +77,7 @@ static void write_failures(FILE *out, const struct review *r, enum emergency eme
             case_write_line(out, v, i);
             between = "; ";
         }
-    if (emergency == EMERGENCY_SPLIT_BRAIN && harms_have_overlap(&r->checklist.pause.harms))
+    if (emergency == EMERGENCY_SPLIT_BRAIN && problems_have_overlap(&r->checklist.pause.problems))
         wording_print(out, &r->scenario->wording, "%sa long pause of the leader", between);
 }
 
@@ -199,7 +199,7 @@ static void put_misfits(const struct sheet *p, const struct review *review,
                     d->matters != NULL ? ": " : "", or_empty(d->matters));
     }
     fputs(" Take the commands from the source below, and rehearse them.", out);
-    sheet_put_marked(p, SHEET_HARM, builder_close(&b));
+    sheet_put_marked(p, SHEET_PROBLEM, builder_close(&b));
 }
 
 /* The input can lack a setting that the real cluster has, so the report names all of them. */

@@ -14,7 +14,7 @@ static bool tune_settings(struct review *r, struct failure *failure)
     r->tune.request = (struct tune_request){r->scenario,
                                             f,
                                             .preferred = UINT32_MAX,
-                                            .ride_out = f->request.ride_out,
+                                            .min_tolerance = f->request.min_tolerance,
                                             .budget = f->request.budget,
                                             .shows_trade_off = true,
                                             .jobs = f->request.jobs,

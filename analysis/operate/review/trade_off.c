@@ -1,4 +1,4 @@
-/* Hiccup tolerance against failover time, from the rows of `tune`. The plot is inline SVG, so that
+/* Stall tolerance against failover time, from the rows of `tune`. The plot is inline SVG, so that
  * it needs no gnuplot, and its text keeps its size on a phone. */
 #include <math.h>
 
@@ -13,14 +13,14 @@ struct axis {
     double end, step; /* it begins at 0 */
 };
 
-static double hiccup_of(const struct tune_candidate *c)
+static double stall_of(const struct tune_candidate *c)
 {
     return tolerance_shortest(&c->tolerance);
 }
 
 static bool is_drawn(const struct tune_candidate *c)
 {
-    return isfinite(hiccup_of(c)) && isfinite(c->fix->crash.median);
+    return isfinite(stall_of(c)) && isfinite(c->fix->crash.median);
 }
 
 /* At most five steps of 1, 2 or 5 times a power of ten. */
@@ -102,9 +102,9 @@ static void draw_row(FILE *out, const struct tune *t, unsigned row, const struct
                      const struct axis *y)
 {
     const struct tune_candidate *c = t->rows[row];
-    const double across = x_of(x, hiccup_of(c)), down = y_of(y, c->fix->crash.median);
+    const double across = x_of(x, stall_of(c)), down = y_of(y, c->fix->crash.median);
     const double from_now
-        = hypot(across - x_of(x, hiccup_of(t->now)), down - y_of(y, t->now->fix->crash.median));
+        = hypot(across - x_of(x, stall_of(t->now)), down - y_of(y, t->now->fix->crash.median));
     if (c != t->now && from_now < RADIUS)
         draw_ring(out, t, row, across, down);
     else
@@ -113,14 +113,14 @@ static void draw_row(FILE *out, const struct tune *t, unsigned row, const struct
 
 static void draw(FILE *out, const struct tune *t)
 {
-    double hiccup = 0, crash = 0;
+    double stall = 0, crash = 0;
     const char *step = "<path class=\"link\" d=\"M";
     for (unsigned i = 0; i < t->row_count; i++)
         if (is_drawn(t->rows[i])) {
-            hiccup = fmax(hiccup, hiccup_of(t->rows[i]));
+            stall = fmax(stall, stall_of(t->rows[i]));
             crash = fmax(crash, t->rows[i]->fix->crash.median);
         }
-    const struct axis x = axis_up_to(hiccup), y = axis_up_to(crash);
+    const struct axis x = axis_up_to(stall), y = axis_up_to(crash);
     fprintf(out,
             "<figure><svg role=\"img\" aria-label=\"The rows of the table as points\" "
             "viewBox=\"0 0 %d %d\">",
@@ -128,7 +128,7 @@ static void draw(FILE *out, const struct tune *t)
     draw_axes(out, &x, &y);
     for (unsigned i = 0; i < t->row_count; i++)
         if (is_drawn(t->rows[i])) {
-            fprintf(out, "%s%.1f %.1f", step, x_of(&x, hiccup_of(t->rows[i])),
+            fprintf(out, "%s%.1f %.1f", step, x_of(&x, stall_of(t->rows[i])),
                     y_of(&y, t->rows[i]->fix->crash.median));
             step = "L";
         }
@@ -161,13 +161,13 @@ void review_put_trade_off(const struct sheet *sheet, const struct review *r)
     for (unsigned i = 0; i < t->row_count; i++) {
         const struct tune_candidate *c = t->rows[i];
         const char *mark = tune_row_mark(t, c);
-        const bool is_endless = isinf(hiccup_of(c));
+        const bool is_endless = isinf(stall_of(c));
         GRID_CELL(&g, .row_kind = c == t->now ? "now" : NULL,
                   .text
                   = builder_format(sheet->arena, "%c%s%s: %s", 'A' + i, *mark != '\0' ? ", " : "",
                                    mark, c == t->now ? present_settings(t) : tune_name(t, c)));
-        grid_add(&g, "%s%s%s%s", TIME(hiccup_of(c)), is_endless ? "" : " (",
-                 is_endless ? "" : hiccup_words[tolerance_weakest(&c->tolerance)],
+        grid_add(&g, "%s%s%s%s", TIME(stall_of(c)), is_endless ? "" : " (",
+                 is_endless ? "" : stall_type_words[tolerance_weakest(&c->tolerance)],
                  is_endless ? "" : ")");
         grid_add(&g, "%s", tune_time(c->fix->crash.median, "down").text);
     }

@@ -14,9 +14,9 @@
 
 struct phrase outcome_phrase(const struct outcome *outcome)
 {
-    if (outcome->harms.runs == 0)
+    if (outcome->problems.runs == 0)
         return phrase_format("-");
-    if (harms_have(&outcome->harms, HARM_BROKEN_PROMISE))
+    if (problems_have(&outcome->problems, PROBLEM_VIOLATION))
         return phrase_format("unsafe");
     if (outcome_kind(outcome) != OUTCOME_FAILS_OVER)
         return phrase_format("%s", outcome_words[outcome_kind(outcome)]);
@@ -26,16 +26,16 @@ struct phrase outcome_phrase(const struct outcome *outcome)
 struct phrase lost_writes_phrase(const struct outcome *outcome)
 {
     const double seconds = outcome_lost_writes(outcome);
-    if (!harms_have(&outcome->harms, HARM_LOST_WRITES))
+    if (!problems_have(&outcome->problems, PROBLEM_LOST_WRITES))
         return (struct phrase){""};
     return isinf(seconds) ? phrase_format("no limit") : phrase_seconds(seconds);
 }
 
-struct phrase tolerance_phrase(const struct survey *survey, enum hiccup kind)
+struct phrase tolerance_phrase(const struct survey *survey, enum stall_type kind)
 {
     const double seconds = survey->tolerance.seconds[kind];
-    if (survey->case_count == 0 || budget_left_out(&survey->findings.budget, PART_HICCUPS)
-        || (kind == HICCUP_STORE && survey_outcome(survey, CASE_STORE).harms.runs == 0))
+    if (survey->case_count == 0 || budget_left_out(&survey->findings.budget, PART_STALLS)
+        || (kind == STALL_STORE && survey_outcome(survey, CASE_STORE).problems.runs == 0))
         return (struct phrase){""};
     if (isinf(seconds))
         return phrase_format("%s", survey->stops_writes[kind] ? "writes stop" : "any length");
@@ -157,7 +157,7 @@ size_t case_repeated(const struct survey *survey, size_t index)
 static void write_survival(FILE *out, const struct survey *v, enum case_kind kind)
 {
     const struct outcome all = survey_outcome(v, kind);
-    if (all.harms.runs == 0 || outcome_is_fatal(&all))
+    if (all.problems.runs == 0 || outcome_is_fatal(&all))
         return;
     const bool has_question = scenario_provenance(v->testbed.source)->observed.question != NULL;
     fprintf(out, "%s %s", has_question ? "On that condition, it survives" : "Survives",
@@ -167,11 +167,11 @@ static void write_survival(FILE *out, const struct survey *v, enum case_kind kin
     else if (kind == CASE_STORE || crash_stays_down(&v->crash)
              || trial_outage(&all.worst) > v->crash.bound)
         fprintf(out, "; the longest %s in %s took %s", noun_of_trial_outage(v->testbed.source),
-                phrase_counted(all.harms.runs, "trial").text, outcome_phrase(&all).text);
+                phrase_counted(all.problems.runs, "trial").text, outcome_phrase(&all).text);
     else if (kind != CASE_MACHINE)
         wording_print(out, &v->testbed.source->wording,
                       "; in %s, no outage was longer than after the loss of the leader's machine",
-                      phrase_counted(all.harms.runs, "trial").text);
+                      phrase_counted(all.problems.runs, "trial").text);
     fputs(".\n", out);
 }
 
@@ -269,13 +269,13 @@ static bool models_writes_to_disk(const struct scenario *s)
 }
 
 /* A leader that stays, but cannot write, needs a warning. */
-static const char *warning_of(const struct survey *v, enum hiccup kind)
+static const char *warning_of(const struct survey *v, enum stall_type kind)
 {
     if (!isinf(v->tolerance.seconds[kind]))
         return NULL;
     if (v->stops_writes[kind])
         return "writes stop until it ends";
-    if (kind == HICCUP_DISK_STALL && !models_writes_to_disk(v->testbed.source))
+    if (kind == STALL_DISK && !models_writes_to_disk(v->testbed.source))
         return "the model does not show whether writes wait for the disk";
     return NULL;
 }
@@ -283,27 +283,28 @@ static const char *warning_of(const struct survey *v, enum hiccup kind)
 void answer_write_tolerance(FILE *out, const struct survey *v)
 {
     const struct wording *wording = &v->testbed.source->wording;
-    unsigned kinds[HICCUP_COUNT], count = 0;
-    for (unsigned kind = 0; kind < HICCUP_COUNT; kind++)
+    unsigned kinds[STALL_TYPE_COUNT], count = 0;
+    for (unsigned kind = 0; kind < STALL_TYPE_COUNT; kind++)
         if (*tolerance_phrase(v, kind).text != '\0' && warning_of(v, kind) == NULL)
             kinds[count++] = kind;
     for (unsigned i = 0; i < count; i++) {
         wording_put(out, wording, i == 0 ? "The leader survives" : i + 1 < count ? "," : " and");
         if (v->tolerance.seconds[kinds[i]] == 0)
-            fprintf(out, " no %s", hiccup_words[kinds[i]]);
+            fprintf(out, " no %s", stall_type_words[kinds[i]]);
         else
-            fprintf(out, " a %s of %s", hiccup_words[kinds[i]], tolerance_phrase(v, kinds[i]).text);
+            fprintf(out, " a %s of %s", stall_type_words[kinds[i]],
+                    tolerance_phrase(v, kinds[i]).text);
     }
     fputs(count > 0 ? ".\n" : "", out);
 }
 
-static void write_endless_hiccups(FILE *out, const struct survey *v)
+static void write_endless_stalls(FILE *out, const struct survey *v)
 {
     const struct wording *wording = &v->testbed.source->wording;
-    for (unsigned kind = 0; kind < HICCUP_COUNT; kind++)
+    for (unsigned kind = 0; kind < STALL_TYPE_COUNT; kind++)
         if (*tolerance_phrase(v, kind).text != '\0' && warning_of(v, kind) != NULL)
             wording_print(out, wording, "No %s causes a failover, however long it is; %s.\n",
-                          hiccup_words[kind], warning_of(v, kind));
+                          stall_type_words[kind], warning_of(v, kind));
 }
 
 static void write_members_that_never_led(FILE *out, const struct survey *v)
@@ -328,12 +329,12 @@ static void write_notes(FILE *out, const struct survey *survey, bool with_tolera
     fputs("Each outage is the longest in the trials of its row. A row with few trials can miss a "
           "rare, slow election.\n",
           out);
-    if (harms_have(&survey->harms, HARM_LOST_WRITES))
+    if (problems_have(&survey->problems, PROBLEM_LOST_WRITES))
         fprintf(out, "The trials write every %s, so they can miss a shorter loss of writes.\n",
                 phrase_time(trial_interval(&survey->testbed)).text);
     if (with_tolerance)
         answer_write_tolerance(out, survey);
-    write_endless_hiccups(out, survey);
+    write_endless_stalls(out, survey);
     if (cluster_is_large(s))
         fputs("Among nodes with the same settings and region, the table shows the worst one.\n",
               out);

@@ -8,7 +8,7 @@
 
 /* The findings with their fixes, and then what the cluster survives. */
 void answer_write(FILE *out, const struct survey *survey);
-/* The hiccups that the cluster tolerates, and the limits of the trials. */
+/* The stalls that the cluster tolerates, and the limits of the trials. */
 void answer_write_notes(FILE *out, const struct survey *survey);
 
 /* Prints the lines of such a text, each after `indent`. On a terminal, FAIL is red. */
@@ -43,7 +43,7 @@ void case_write_equals(FILE *out, const struct survey *survey, size_t index);
 struct phrase outcome_phrase(const struct outcome *outcome);
 /* "19 s", "no limit"; "" if no writes were lost. */
 struct phrase lost_writes_phrase(const struct outcome *outcome);
-/* "900 ms", "any length", "writes stop"; "" if the cluster has no such hiccup. */
-struct phrase tolerance_phrase(const struct survey *survey, enum hiccup kind);
+/* "900 ms", "any length", "writes stop"; "" if the cluster has no such stall. */
+struct phrase tolerance_phrase(const struct survey *survey, enum stall_type kind);
 
 #endif

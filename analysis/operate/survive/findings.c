@@ -9,22 +9,22 @@
 
 /* Systems are designed for one failure at a time, and for a working store. Some also accept split
  * brain or lost writes by design. */
-static enum acceptance acceptance_of(const struct failure_case *c, const struct harms *harms,
-                                     enum harm_kind harm)
+static enum acceptance acceptance_of(const struct failure_case *c, const struct problems *problems,
+                                     enum problem_kind problem)
 {
     const bool is_double = c->kind == CASE_MAINTENANCE || c->kind == CASE_STORE;
-    return harms->of[harm].by_design || (is_double && harm == HARM_STAYS_DOWN)
+    return problems->of[problem].by_design || (is_double && problem == PROBLEM_STAYS_DOWN)
                ? ACCEPT_LIKE_DEFAULTS
                : ACCEPT_NEVER;
 }
 
-static bool has_reported(const struct survey *v, size_t index, enum harm_kind harm,
+static bool has_reported(const struct survey *v, size_t index, enum problem_kind problem,
                          enum case_kind kind)
 {
     for (size_t i = 0; i < index; i++) {
         const struct finding *one = v->outcomes[i].finding;
         const bool is_of_kind = kind == CASE_KIND_COUNT || v->cases[i].kind == kind;
-        if (one != NULL && one->harm == harm && !one->is_minor && is_of_kind)
+        if (one != NULL && one->problem == problem && !one->is_minor && is_of_kind)
             return true;
     }
     return false;
@@ -34,17 +34,18 @@ static const char *text_of_line(const struct survey *v, size_t index, const stru
                                 const char *occasion)
 {
     const struct wording *wording = &v->testbed.source->wording;
-    const enum harm_kind harm = harms_worst(&line->harms);
+    const enum problem_kind problem = problems_worst(&line->problems);
     struct builder b;
     FILE *out = builder_open(&b, v->findings.request.arena);
     if (outcome_is_fatal(line)) {
         fprintf(out, "Does not survive %s: ", occasion);
         wording_put(out, wording, outcome_reason(line).text);
-        if (line->harms.of[harm].by_design && !has_reported(v, index, harm, CASE_KIND_COUNT))
+        if (line->problems.of[problem].by_design
+            && !has_reported(v, index, problem, CASE_KIND_COUNT))
             wording_put(out, wording, ", because a leader needs no quorum");
-    } else if (harm == HARM_LOST_WRITES) {
+    } else if (problem == PROBLEM_LOST_WRITES) {
         fprintf(out, "After %s, ", occasion);
-        harm_write(out, wording, &line->losing.harms, harm);
+        problem_write(out, wording, &line->losing.problems, problem);
     } else {
         fprintf(out, "After %s, the longest %s took %s", occasion,
                 noun_of_trial_outage(v->testbed.source), outcome_phrase(line).text);
@@ -60,22 +61,22 @@ static struct finding *add_line(struct survey *v, size_t index, const struct out
     struct builder b;
     case_write_line(builder_open(&b, v->findings.request.arena), v, index);
     struct finding one
-        = {FINDING_FAILURE, harms_worst(&line->harms), .occasion = builder_close(&b)};
+        = {FINDING_FAILURE, problems_worst(&line->problems), .occasion = builder_close(&b)};
     one.text = text_of_line(v, index, line, one.occasion);
-    one.is_of_survey
-        = c->kind != CASE_MACHINE || one.harm != HARM_STAYS_DOWN || !crash_stays_down(&v->crash);
-    one.is_optional = c->kind == CASE_MAINTENANCE || one.harm == HARM_LOST_WRITES;
+    one.is_of_survey = c->kind != CASE_MACHINE || one.problem != PROBLEM_STAYS_DOWN
+                       || !crash_stays_down(&v->crash);
+    one.is_optional = c->kind == CASE_MAINTENANCE || one.problem == PROBLEM_LOST_WRITES;
     one.is_minor = !outcome_is_fatal(line) || repeated != index
-                   || (c->kind == CASE_MAINTENANCE && has_reported(v, index, one.harm, c->kind));
-    if (one.harm > HARM_LOST_WRITES) {
+                   || (c->kind == CASE_MAINTENANCE && has_reported(v, index, one.problem, c->kind));
+    if (one.problem > PROBLEM_LOST_WRITES) {
         one.is_expected = true;
     } else if (repeated != index) {
         one.follows = v->outcomes[repeated].finding;
     } else {
         one.testbed = &v->testbed;
-        one.cases = line->harms;
-        one.trial = one.harm == HARM_LOST_WRITES ? line->losing.trial : line->worst.trial;
-        one.acceptance = acceptance_of(c, &line->harms, one.harm);
+        one.cases = line->problems;
+        one.trial = one.problem == PROBLEM_LOST_WRITES ? line->losing.trial : line->worst.trial;
+        one.acceptance = acceptance_of(c, &line->problems, one.problem);
     }
     return findings_add(&v->findings, &one);
 }
@@ -85,23 +86,24 @@ static void report_lost_writes(struct survey *v, struct finding *most, const str
 {
     const struct wording *wording = &v->testbed.source->wording;
     struct builder b;
-    if (most->harm == HARM_LOST_WRITES) {
+    if (most->problem == PROBLEM_LOST_WRITES) {
         most->is_minor = false;
         return;
     }
     FILE *out = builder_open(&b, v->findings.request.arena);
     if (isinf(outcome_lost_writes(line))) {
-        wording_print(
-            out, wording, "During split brain, the acknowledged writes of one leader are lost%s.",
-            line->harms.of[HARM_LOST_WRITES].by_design ? ", because replication is asynchronous"
-                                                       : "");
+        wording_print(out, wording,
+                      "During split brain, the acknowledged writes of one leader are lost%s.",
+                      line->problems.of[PROBLEM_LOST_WRITES].by_design
+                          ? ", because replication is asynchronous"
+                          : "");
     } else {
         fprintf(out, "After %s, ", most->occasion);
-        harm_write(out, wording, &line->losing.harms, HARM_LOST_WRITES);
+        problem_write(out, wording, &line->losing.problems, PROBLEM_LOST_WRITES);
         fputc('.', out);
     }
     (void) findings_add(&v->findings,
-                        &(struct finding){FINDING_FAILURE, HARM_LOST_WRITES, builder_close(&b),
+                        &(struct finding){FINDING_FAILURE, PROBLEM_LOST_WRITES, builder_close(&b),
                                           most->occasion, .is_of_survey = true, .follows = most});
 }
 
@@ -112,7 +114,7 @@ static void add_slow_check(struct survey *v, const struct outcome *line, const c
     if (home == NULL || home->suspects.defaults == NULL || outcome_is_fatal(line))
         return;
     (void) findings_add(&v->findings,
-                        &(struct finding){FINDING_FAILURE, HARM_OUTAGE, .occasion = occasion,
+                        &(struct finding){FINDING_FAILURE, PROBLEM_OUTAGE, .occasion = occasion,
                                           .is_minor = true, .is_of_survey = true,
                                           .testbed = &v->testbed, .trial = line->worst.trial,
                                           .acceptance = ACCEPT_WITHOUT_FIX});
@@ -125,7 +127,7 @@ void survey_add_findings(struct survey *survey)
     survey->findings.retry_cases = survey_retry_cases;
     survey->findings.survey = survey;
     for (size_t i = 0; i < survey->case_count; i++) {
-        if (!case_begins_line(survey, i, &line) || harms_worst(&line.harms) == HARM_COUNT)
+        if (!case_begins_line(survey, i, &line) || problems_worst(&line.problems) == PROBLEM_COUNT)
             continue;
         struct finding *one = add_line(survey, i, &line);
         survey->outcomes[i].finding = one;

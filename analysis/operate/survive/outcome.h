@@ -5,7 +5,7 @@
 #include "analysis/base/phrase.h"
 #include "analysis/operate/advice/testbed/trial.h"
 
-/* X(NAME, word in JSON, words): from the best to the worst, in the order of the harms. */
+/* X(NAME, word in JSON, words): from the best to the worst, in the order of the problems. */
 #define OUTCOME_KINDS(X)                                                                           \
     X(UNAFFECTED, "unaffected", "unaffected")                                                      \
     X(FAILS_OVER, "fails_over", "recovers")                                                        \
@@ -21,8 +21,8 @@ struct finding;
 
 /* All zero: no trials yet. */
 struct outcome {
-    struct harms harms;         /* of all trials; `runs` is their number */
-    struct trial_result worst;  /* by its harms other than lost writes, and then by its outage */
+    struct problems problems;   /* of all trials; `runs` is their number */
+    struct trial_result worst;  /* by its problems other than lost writes, and then by its outage */
     struct trial_result losing; /* the one that lost the most writes, if any did */
     struct phrase quorum_loss;  /* why too few nodes are left after `worst`; or "" */
     bool lacks_store, lacks_quorum; /* they are the store; some are left, but no quorum */
@@ -33,10 +33,10 @@ struct outcome {
 void outcome_add_trial(struct outcome *outcome, const struct trial_result *result);
 void outcome_add(struct outcome *outcome, const struct outcome *more);
 
-enum outcome_kind outcome_kind_of(const struct harms *harms);
+enum outcome_kind outcome_kind_of(const struct problems *problems);
 /* Of the worst trial. */
 enum outcome_kind outcome_kind(const struct outcome *outcome);
-/* Whether the cluster does not survive: a harm is worse than lost writes. */
+/* Whether the cluster does not survive: a problem is worse than lost writes. */
 bool outcome_is_fatal(const struct outcome *outcome);
 /* Whether a replacement ended before the new member had a vote. */
 bool replacement_is_unfinished(const struct trial_result *result);

@@ -8,9 +8,9 @@ extern const char survive_gp[];
 
 static unsigned shade_of(const struct outcome *o)
 {
-    if (harms_have(&o->harms, HARM_BROKEN_PROMISE))
+    if (problems_have(&o->problems, PROBLEM_VIOLATION))
         return OUTCOME_SPLIT_BRAIN;
-    return o->harms.runs == 0 ? OUTCOME_KIND_COUNT : outcome_kind(o);
+    return o->problems.runs == 0 ? OUTCOME_KIND_COUNT : outcome_kind(o);
 }
 
 /* Such as "2+2+1". */
@@ -43,7 +43,8 @@ static void write_chart(const struct surveys *all, const enum case_kind *kinds, 
             chart_cell(chart, column + 1.0);
             chart_cell(chart, row + 1.0);
             chart_cell_text(chart, outcome_phrase(&o).text);
-            chart_cell_text(chart, harms_worst(&o.harms) == HARM_LOST_WRITES ? "loses writes" : "");
+            chart_cell_text(
+                chart, problems_worst(&o.problems) == PROBLEM_LOST_WRITES ? "loses writes" : "");
             CHART_ROW(chart, shade_of(&o));
         }
     chart_block_end(chart);

@@ -93,7 +93,7 @@ static void add_line(struct grid *g, const struct survey *v, size_t index,
     grid_add(g, "%s%s", wording_text(worded, words, outcome_phrase(line).text),
              line->breaks_requirement ? " FAIL" : "");
     grid_add(g, "%s", lost_writes_phrase(line).text);
-    grid_add(g, "%s", phrase_count(line->harms.runs).text);
+    grid_add(g, "%s", phrase_count(line->problems.runs).text);
     grid_add(g, "%s", wording_text(worded, words, outcome_reason(line).text));
 }
 
@@ -155,7 +155,7 @@ unsigned surveys_kinds(const struct surveys *all, enum case_kind kinds[CASE_KIND
     for (unsigned kind = 0; kind < CASE_KIND_COUNT; kind++) {
         bool found = false;
         for (unsigned i = 0; i < all->count; i++)
-            found |= survey_outcome(&all->list[i], kind).harms.runs > 0;
+            found |= survey_outcome(&all->list[i], kind).problems.runs > 0;
         if (found)
             kinds[count++] = kind;
     }
@@ -166,7 +166,7 @@ unsigned surveys_kinds(const struct surveys *all, enum case_kind kinds[CASE_KIND
 static struct phrase survey_cell(const struct survey *survey, enum case_kind kind)
 {
     const struct outcome all = survey_outcome(survey, kind);
-    const bool loses = harms_worst(&all.harms) == HARM_LOST_WRITES;
+    const bool loses = problems_worst(&all.problems) == PROBLEM_LOST_WRITES;
     return phrase_format("%s%s", outcome_phrase(&all).text, loses ? ", loses writes" : "");
 }
 
@@ -175,7 +175,7 @@ struct grid surveys_side_by_side(const struct surveys *all, char alignment[GRID_
     const struct survey *first = all->list, *end = first + all->count;
     struct grid g = {.arena = all->arena, .alignment = alignment, .heading_count = 1};
     enum case_kind kinds[CASE_KIND_COUNT];
-    unsigned hiccups = HICCUP_STORE;
+    unsigned stalls = STALL_STORE;
     alignment[0] = 'l';
     memset(alignment + 1, 'r', all->count);
     alignment[all->count + 1] = '\0';
@@ -184,15 +184,15 @@ struct grid surveys_side_by_side(const struct surveys *all, char alignment[GRID_
         grid_add(&g, "%s", v->name);
     for (unsigned i = 0, count = surveys_kinds(all, kinds); i < count; i++) {
         if (kinds[i] == CASE_STORE)
-            hiccups = HICCUP_COUNT;
+            stalls = STALL_TYPE_COUNT;
         grid_add(&g, "%s", case_words[kinds[i]].label);
         for (const struct survey *v = first; v < end; v++)
             grid_add(&g, "%s", survey_cell(v, kinds[i]).text);
     }
-    for (unsigned hiccup = 0; hiccup < hiccups; hiccup++) {
-        grid_add(&g, "tolerates: %s", hiccup_words[hiccup]);
+    for (unsigned stall = 0; stall < stalls; stall++) {
+        grid_add(&g, "tolerates: %s", stall_type_words[stall]);
         for (const struct survey *v = first; v < end; v++)
-            grid_add(&g, "%s", tolerance_phrase(v, hiccup).text);
+            grid_add(&g, "%s", tolerance_phrase(v, stall).text);
     }
     return g;
 }
@@ -247,7 +247,7 @@ static void json_answer(const struct printer *p, struct json *j)
     json_bool(j, "complete",
               p->survey->case_count > 0
                   && !budget_left_out(&p->survey->findings.budget, PART_FAILURES));
-    json_unsigned(j, "trials", p->survey->harms.runs);
+    json_unsigned(j, "trials", p->survey->problems.runs);
     crash_write_json(j, &p->survey->crash);
     json_text(j, "crash_error", answer_crash_error(p->survey));
     json_end(j, '}');
@@ -258,8 +258,8 @@ static void json_failures(const struct printer *p, struct json *j)
     const struct survey *v = p->survey;
     for (size_t i = 0; i < v->case_count; i++) {
         const struct outcome *o = &v->outcomes[i];
-        const enum harm_kind harm = harms_worst(&o->harms);
-        const bool loses = harms_have(&o->harms, HARM_LOST_WRITES);
+        const enum problem_kind problem = problems_worst(&o->problems);
+        const bool loses = problems_have(&o->problems, PROBLEM_LOST_WRITES);
         char text[WORDING_TEXT_MAX];
         struct builder b;
         case_write_targets(builder_open(&b, p->all->arena), v->testbed.source, &v->cases[i]);
@@ -269,11 +269,11 @@ static void json_failures(const struct printer *p, struct json *j)
         json_text(j, "scope", case_words[v->cases[i].kind].scope);
         json_text(j, "target", builder_close(&b));
         json_text(j, "outcome", outcome_keys[outcome_kind(o)]);
-        json_text(j, "harm", harm < HARM_COUNT ? harm_keys[harm] : NULL);
+        json_text(j, "harm", problem < PROBLEM_COUNT ? problem_kind_keys[problem] : NULL);
         json_real(j, "outage_max", outcome_kind(o) != OUTCOME_DOWN, trial_outage(&o->worst));
         json_bool(j, "lost_writes", loses);
         json_real(j, "lost_writes_max", !isinf(outcome_lost_writes(o)), outcome_lost_writes(o));
-        json_unsigned(j, "trials", o->harms.runs);
+        json_unsigned(j, "trials", o->problems.runs);
         json_text(j, "reason",
                   wording_text(text, &v->testbed.source->wording, outcome_reason(o).text));
         json_text(j, "leader", phrase_format("n%u", o->worst.leader + 1).text);
@@ -292,13 +292,13 @@ static void json_failures(const struct printer *p, struct json *j)
 
 static void json_tolerance(const struct printer *p, struct json *j)
 {
-    for (unsigned kind = 0; kind < HICCUP_COUNT; kind++) {
+    for (unsigned kind = 0; kind < STALL_TYPE_COUNT; kind++) {
         const double seconds = p->survey->tolerance.seconds[kind];
         if (*tolerance_phrase(p->survey, kind).text == '\0')
             continue;
         json_begin(j, NULL, '{');
         json_text(j, "variant", p->survey->name);
-        json_text(j, "hiccup", hiccup_keys[kind]);
+        json_text(j, "hiccup", stall_type_keys[kind]);
         json_real(j, "seconds", !isinf(seconds), seconds);
         json_bool(j, "stuck", p->survey->stops_writes[kind]);
         json_end(j, '}');
@@ -324,13 +324,13 @@ static void json_list(struct printer *p, struct json *j, const char *key,
     json_end(j, ']');
 }
 
-static void json_harms(const struct surveys *all, struct json *j)
+static void json_problems(const struct surveys *all, struct json *j)
 {
     json_begin(j, "harms", '[');
-    for (unsigned kind = 0; kind < HARM_COUNT; kind++)
+    for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++)
         for (const struct survey *v = all->list; v < all->list + all->count; v++)
-            if (harms_have(&v->harms, kind))
-                harm_write_json(j, &v->harms, kind, *v->name != '\0' ? v->name : NULL);
+            if (problems_have(&v->problems, kind))
+                problem_write_json(j, &v->problems, kind, *v->name != '\0' ? v->name : NULL);
     json_end(j, ']');
 }
 
@@ -338,7 +338,7 @@ void surveys_write_json(struct json *j, const struct surveys *all)
 {
     struct printer p = {.all = all};
     const struct assumptions assumed = surveys_assumptions(all);
-    json_harms(all, j);
+    json_problems(all, j);
     crash_write_json(j, &all->list[0].crash);
     assumptions_json(j, &assumed);
     json_list(&p, j, "findings", json_findings);

@@ -18,7 +18,7 @@ struct surveys {
 /* Lists the kinds of cases that at least one variant has, and returns their number. */
 unsigned surveys_kinds(const struct surveys *all, enum case_kind kinds[CASE_KIND_COUNT]);
 
-/* The worst outage of each kind of case, and the hiccups, with a column for each variant. The table
+/* The worst outage of each kind of case, and the stalls, with a column for each variant. The table
  * borrows `alignment`. */
 struct grid surveys_side_by_side(const struct surveys *all, char alignment[GRID_COLUMNS_MAX + 1]);
 struct assumptions surveys_assumptions(const struct surveys *all);

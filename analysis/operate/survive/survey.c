@@ -37,7 +37,7 @@ static void add_trial(const struct work *w, struct outcome *outcome, struct tria
 }
 
 /* Once a case is known to stay down, waiting would tell nothing new. The trial only looks for the
- * other harms, which appear early. */
+ * other problems, which appear early. */
 static bool try_briefly(const struct work *w, struct trial trial, struct trial_result *result)
 {
     struct run_record record;
@@ -45,8 +45,8 @@ static bool try_briefly(const struct work *w, struct trial trial, struct trial_r
     const bool good = trial_simulate(w->testbed, &trial, &record, w->failure)
                       && trial_observe(&trial, &record, w->required, result, w->failure);
     run_record_free(&record);
-    if (good && result->harms.of[HARM_OUTAGE].unfinished > 0)
-        result->harms.of[HARM_OUTAGE] = (struct harm){0};
+    if (good && result->problems.of[PROBLEM_OUTAGE].unfinished > 0)
+        result->problems.of[PROBLEM_OUTAGE] = (struct problem){0};
     return good;
 }
 
@@ -56,7 +56,7 @@ static bool try_patiently(const struct work *w, struct trial trial, struct trial
     for (unsigned windows = 1;; windows *= WINDOW_GROWTH) {
         if (!trial_wait(testbed, &trial, trial_calm(testbed), w->required, result, w->failure))
             return false;
-        if (!replacement_is_unfinished(result) || outcome_kind_of(&result->harms) == OUTCOME_DOWN
+        if (!replacement_is_unfinished(result) || outcome_kind_of(&result->problems) == OUTCOME_DOWN
             || windows >= REPLACEMENT_WINDOWS)
             return true;
         trial.window = sim_times(trial.window, WINDOW_GROWTH);
@@ -107,17 +107,17 @@ static bool try_with_leader(const struct work *w, const struct failure_case *c,
 {
     const struct testbed *testbed = w->testbed;
     const unsigned first = first_seed(testbed->source, start, c->first);
-    struct harms seen = {0};
+    struct problems seen = {0};
     for (unsigned i = 0; i < trials_for(testbed, c, outcome_kind_of(&seen)); i++) {
         const struct trial trial = plan_trial(testbed, c, start, (first + i) % START_TRIALS);
-        const bool down = harms_have(&outcome->harms, HARM_STAYS_DOWN);
+        const bool down = problems_have(&outcome->problems, PROBLEM_STAYS_DOWN);
         struct trial_result result;
         if (down ? !try_briefly(w, trial, &result) : !try_patiently(w, trial, &result))
             return false;
         result.leader = (node_id) (start - w->survey->starts.of);
         add_trial(w, outcome, result);
-        harms_add(&seen, &result.harms);
-        if (harms_have(&outcome->harms, HARM_STAYS_DOWN))
+        problems_add(&seen, &result.problems);
+        if (problems_have(&outcome->problems, PROBLEM_STAYS_DOWN))
             break;
     }
     return true;
@@ -181,7 +181,7 @@ static bool try_case(void *context, const struct testbed *testbed, size_t index,
         if (!add_crashes(&w, c, id, outcome) && v->starts.of[id].count > 0
             && !try_with_leader(&w, c, &v->starts.of[id], outcome))
             return false;
-    return outcome_kind(outcome) != OUTCOME_DOWN || outcome->worst.harms.down == DOWN_RESTLESS
+    return outcome_kind(outcome) != OUTCOME_DOWN || outcome->worst.problems.down == DOWN_UNSTABLE
            || find_quorum_loss(&w, outcome);
 }
 
@@ -201,8 +201,8 @@ static const bool *list_cases(struct survey *v, const struct crash_sample *crash
     const struct trial_result *worst = NULL;
     for (size_t i = 0; i < crashes->count; i++) {
         const struct trial_result *r = &crashes->results[i];
-        if (worst == NULL || harms_worst(&r->harms) < harms_worst(&worst->harms)
-            || (harms_worst(&r->harms) == harms_worst(&worst->harms)
+        if (worst == NULL || problems_worst(&r->problems) < problems_worst(&worst->problems)
+            || (problems_worst(&r->problems) == problems_worst(&worst->problems)
                 && trial_outage(r) > trial_outage(worst)))
             worst = r;
     }
@@ -251,16 +251,16 @@ static void share_among_symmetric(struct survey *v, const bool *leaders)
             }
         for (size_t k = 0; k < v->case_count && differ; k++)
             if (cases_are_symmetric(s, leaders, &v->cases[i], &v->cases[k])) {
-                all.harms.runs = v->outcomes[k].harms.runs;
+                all.problems.runs = v->outcomes[k].problems.runs;
                 v->outcomes[k] = all;
             }
     }
 }
 
-/* ---- Hiccups --------------------------------------------------------------------------------- */
+/* ---- Stalls ---------------------------------------------------------------------------------- */
 
-/* Writes count as stopped if they fail for most of one long hiccup. */
-static bool find_stopped_writes(struct survey *v, enum hiccup kind, struct failure *failure)
+/* Writes count as stopped if they fail for most of one long stall. */
+static bool find_stopped_writes(struct survey *v, enum stall_type kind, struct failure *failure)
 {
     const struct testbed *testbed = &v->testbed;
     const sim_ns at = starts_settled(testbed), length = trial_window(testbed);
@@ -269,24 +269,24 @@ static bool find_stopped_writes(struct survey *v, enum hiccup kind, struct failu
     write_duration(time, at);
     write_duration(lasting, length);
     (void) snprintf(fault, sizeof fault, "{at: %s, for: %s, %s: %s}", time, lasting,
-                    fault_kinds[testbed->hiccups[kind]->kind]->name,
-                    kind == HICCUP_STORE ? "store" : "leader");
+                    fault_kinds[testbed->stalls[kind]->kind]->name,
+                    kind == STALL_STORE ? "store" : "leader");
     const struct trial trial = {NULL, fault, 1, at, at, .window = length + trial_calm(testbed)};
     const bool good = trial_simulate(testbed, &trial, &record, failure);
     if (good) {
-        const struct harms harms = harms_of(&record, at);
-        v->stops_writes[kind] = harms_time_down(&harms) > (double) length / 2e9;
+        const struct problems problems = problems_of(&record, at);
+        v->stops_writes[kind] = problems_time_down(&problems) > (double) length / 2e9;
     }
     run_record_free(&record);
     return good;
 }
 
-static bool try_hiccups(struct survey *v, struct failure *failure)
+static bool try_stalls(struct survey *v, struct failure *failure)
 {
     if (!tolerance_measure(&v->testbed, tolerance_phases(&v->testbed), &v->tolerance, failure))
         return false;
-    for (unsigned kind = 0; kind < HICCUP_COUNT; kind++)
-        if (v->testbed.hiccups[kind] != NULL && isinf(v->tolerance.seconds[kind])
+    for (unsigned kind = 0; kind < STALL_TYPE_COUNT; kind++)
+        if (v->testbed.stalls[kind] != NULL && isinf(v->tolerance.seconds[kind])
             && !find_stopped_writes(v, kind, failure))
             return false;
     return true;
@@ -320,7 +320,7 @@ static bool try_cases(struct survey *v, const struct crash_sample *crashes, stru
         tasks.done--;
     v->case_count = tasks.done;
     for (size_t i = 0; i < v->case_count; i++)
-        harms_add(&v->harms, &v->outcomes[i].harms);
+        problems_add(&v->problems, &v->outcomes[i].problems);
     if (!cluster_is_large(f->request.scenario))
         share_among_symmetric(v, leaders);
     else if (!keep_worst_of_each_class(v, f->request.arena))
@@ -348,9 +348,9 @@ bool survey_make(struct survey *survey, const char *name, const struct requireme
     if (survey->is_unstable)
         return true;
     if (budget_left_out(budget, PART_CRASH))
-        budget->untried |= 1u << PART_FAILURES | 1u << PART_HICCUPS;
+        budget->untried |= 1u << PART_FAILURES | 1u << PART_STALLS;
     else if (!try_cases(survey, &crashes, failure)
-             || !budget_optional(budget, PART_HICCUPS, try_hiccups(survey, failure), failure))
+             || !budget_optional(budget, PART_STALLS, try_stalls(survey, failure), failure))
         return false;
     survey->is_undecided = required->count > 0 && budget_left_out(budget, PART_FAILURES);
     return true;
@@ -373,7 +373,7 @@ static bool is_other_matter(const struct survey *v, const struct finding *one, c
     const enum case_kind kind = one->trial.failure->kind;
     for (size_t i = 0; i < v->case_count; i++) {
         const bool can_be_other
-            = kind == CASE_MAINTENANCE || harms_worst(&v->outcomes[i].harms) <= one->harm;
+            = kind == CASE_MAINTENANCE || problems_worst(&v->outcomes[i].problems) <= one->problem;
         if (v->cases[i].kind == kind && can_be_other && strcmp(name_of(v, i, arena), name) == 0)
             return v->outcomes[case_line_of(v, i)].finding != one;
     }
@@ -416,7 +416,7 @@ static bool retry_cases(struct survey *again, const struct survey *v, const stru
 }
 
 bool survey_retry_cases(const struct survey *survey, const struct finding *one,
-                        const struct scenario *changed, struct harms *harms,
+                        const struct scenario *changed, struct problems *problems,
                         struct failure *failure)
 {
     struct arena arena = {0};
@@ -427,7 +427,7 @@ bool survey_retry_cases(const struct survey *survey, const struct finding *one,
                                    survey->testbed.budget, failure)
                       && retry_cases(again, survey, one, &arena, failure);
     for (size_t i = 0; good && i < again->case_count; i++)
-        harms_add(harms, &again->outcomes[i].harms);
+        problems_add(problems, &again->outcomes[i].problems);
     testbed_close(&again->testbed);
     arena_free(&arena);
     return good;

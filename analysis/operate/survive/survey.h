@@ -16,24 +16,24 @@ struct survey {
     struct failure_case *cases;
     struct outcome *outcomes; /* by case */
     size_t case_count;        /* of the kinds that the budget has sufficed for */
-    bool is_unstable;   /* the cluster does not work even without failures, so there are no cases */
-    bool is_undecided;  /* the budget has ended before all cases had met --require */
-    struct harms harms; /* of all trials; `runs` is their number */
+    bool is_unstable;  /* the cluster does not work even without failures, so there are no cases */
+    bool is_undecided; /* the budget has ended before all cases had met --require */
+    struct problems problems; /* of all trials; `runs` is their number */
     struct crash crash;
     struct tolerance tolerance;
-    bool stops_writes[HICCUP_COUNT]; /* only of a hiccup that the leader outlasts at any length */
+    bool stops_writes[STALL_TYPE_COUNT]; /* only if the leader outlasts stalls of any length */
 };
 
 /* *survey is zero except for its findings, which say what to try, and get what the trials show. The
  * name must outlive the survey. False: *failure says why. Call survey_close() in any case. */
 bool survey_make(struct survey *survey, const char *name, const struct requirements *required,
                  struct failure *failure);
-/* findings.c: adds a finding for each line of the cases that has a harm. */
+/* findings.c: adds a finding for each line of the cases that has a problem. */
 void survey_add_findings(struct survey *survey);
 /* For `retry_cases` of struct findings. It tries each failure of the finding's kind, because a fix
  * may only move the single point of failure. It skips cases that belong to another finding. */
 bool survey_retry_cases(const struct survey *survey, const struct finding *one,
-                        const struct scenario *changed, struct harms *harms,
+                        const struct scenario *changed, struct problems *problems,
                         struct failure *failure);
 void survey_close(struct survey *survey);
 

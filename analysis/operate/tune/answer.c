@@ -91,7 +91,7 @@ static void write_crash(const struct tune *t, const struct tune_candidate *c, FI
     /* The bound depends on a few rare crashes, so a comparison of two would mislead. */
     if (tune_has_bound(t, c))
         fprintf(out, " (at most %s in %s)", tune_bound(c).text,
-                phrase_counted(c->fix->crash.harms.runs, "trial").text);
+                phrase_counted(c->fix->crash.problems.runs, "trial").text);
 }
 
 /* ---- The answer ------------------------------------------------------------------------------ */
@@ -111,10 +111,10 @@ static void write_shorter(const struct tune *t, FILE *out)
     if (c == NULL || (c->unmet & UNMET_LEADER) != 0)
         return;
     const double gain = tune_lost_time(t, t->now) - tune_lost_time(t, c);
-    const enum hiccup risk = tune_risk(t, c);
+    const enum stall_type risk = tune_risk(t, c);
     fprintf(out, " Shorter timeouts (%s) would ", tune_name(t, c));
-    if ((c->unmet & UNMET_RIDE_OUT) != 0)
-        fprintf(out, "not tolerate %s.", TIME(t->request.ride_out));
+    if ((c->unmet & UNMET_TOLERANCE) != 0)
+        fprintf(out, "not tolerate %s.", TIME(t->request.min_tolerance));
     else if (!c->tolerates_recording)
         fputs("not have tolerated the recording.", out);
     else if (c->year.deposed > 0)
@@ -123,17 +123,17 @@ static void write_shorter(const struct tune *t, FILE *out)
         fputs("have tolerated the recording, but it cannot show that they are safe.", out);
     else if (tune_is_less_calm(t, c))
         SAY(t, out, "cause %s %ss %s instead of %s.",
-            fix_number(c->fix->impact.of[HARM_LEADER_CHANGES]).text,
+            fix_number(c->fix->impact.of[PROBLEM_LEADER_CHANGES]).text,
             noun_of_promotions(t->request.scenario),
             t->search->plan.as_year ? "a year with these stalls" : "with these faults",
-            fix_number(t->now->fix->impact.of[HARM_LEADER_CHANGES]).text);
+            fix_number(t->now->fix->impact.of[PROBLEM_LEADER_CHANGES]).text);
     else if (gain <= 0)
         fputs("gain nothing in this scenario.", out);
-    else if (t->request.ride_out > 0 || risk == HICCUP_COUNT)
+    else if (t->request.min_tolerance > 0 || risk == STALL_TYPE_COUNT)
         fprintf(out, "save only %s a year.", TIME(gain));
     else
         fprintf(out, "save %s a year, but only if no %s lasts longer than %s.", TIME(gain),
-                hiccup_words[risk], TIME(c->tolerance.seconds[risk]));
+                stall_type_words[risk], TIME(c->tolerance.seconds[risk]));
 }
 
 static void write_conditional_keep(const struct tune *t, FILE *out)
@@ -141,10 +141,10 @@ static void write_conditional_keep(const struct tune *t, FILE *out)
     const struct tolerance *now = &t->now->tolerance;
     fprintf(out, "Keep %s settings only if ", tune_your(t));
     if (tolerance_shortest(now) > 0)
-        fprintf(out, "no %s lasts longer than %s", hiccup_words[tolerance_weakest(now)],
+        fprintf(out, "no %s lasts longer than %s", stall_type_words[tolerance_weakest(now)],
                 TIME(tolerance_shortest(now)));
     else
-        fprintf(out, "there is never a %s", hiccup_words[tolerance_weakest(now)]);
+        fprintf(out, "there is never a %s", stall_type_words[tolerance_weakest(now)]);
     fprintf(out, ": they are far shorter than the defaults of %s.", system_name(t));
     findings_write_unit(out, t->request.findings);
     fprintf(out, " Longer timeouts (%s) would tolerate %s; then ", tune_name(t, t->longer),
@@ -166,20 +166,20 @@ static void write_keep(const struct tune *t, FILE *out)
     write_shorter(t, out);
 }
 
-/* If the weakest kind of hiccup gains nothing, this names one that does. */
+/* If the weakest kind of stall gains nothing, this names one that does. */
 static void write_gain(const struct tune *t, FILE *out)
 {
     const struct tolerance *best = &t->best->tolerance, *now = &t->now->tolerance;
-    unsigned kind = HICCUP_COUNT;
-    for (unsigned i = 0; i < HICCUP_COUNT; i++)
+    unsigned kind = STALL_TYPE_COUNT;
+    for (unsigned i = 0; i < STALL_TYPE_COUNT; i++)
         if (tolerance_shortest(best) < 1.1 * tolerance_shortest(now)
             && best->seconds[i] > 1.1 * now->seconds[i])
             kind = i;
-    if (kind == HICCUP_COUNT) {
+    if (kind == STALL_TYPE_COUNT) {
         fputs("the cluster then tolerates stalls of ", out);
         write_pair(TIME(tolerance_shortest(best)), TIME(tolerance_shortest(now)), out);
     } else {
-        fprintf(out, "the cluster then tolerates a %s of ", hiccup_words[kind]);
+        fprintf(out, "the cluster then tolerates a %s of ", stall_type_words[kind]);
         write_pair(TIME(best->seconds[kind]), TIME(now->seconds[kind]), out);
     }
 }
@@ -197,21 +197,21 @@ static void write_preferred(const struct tune *t, FILE *out)
 static void write_choice(const struct tune *t, FILE *out)
 {
     const struct tune_candidate *now = t->now, *best = t->best;
-    const enum hiccup risk = tune_risk(t, best);
+    const enum stall_type risk = tune_risk(t, best);
     fprintf(out, "Choose %s", tune_name(t, best));
     if (t->reason == REASON_VENDOR)
         fprintf(out, ", as the documentation of %s recommends for production", system_name(t));
     fputs(": ", out);
-    if (risk == HICCUP_COUNT) {
+    if (risk == STALL_TYPE_COUNT) {
         write_gain(t, out);
         fputs(best->fix->crash.median > 1.05 * now->fix->crash.median ? ", but " : ", and ", out);
     }
     write_crash(t, best, out);
-    if (risk != HICCUP_COUNT)
+    if (risk != STALL_TYPE_COUNT)
         SAY(t, out,
             ". The risk: a %s of more than %s then deposes the leader; %s "
             "settings tolerate %s",
-            hiccup_words[risk], TIME(best->tolerance.seconds[risk]), tune_your(t),
+            stall_type_words[risk], TIME(best->tolerance.seconds[risk]), tune_your(t),
             TIME(now->tolerance.seconds[risk]));
     fputc('.', out);
     if (t->request.preferred != UINT32_MAX)
@@ -224,7 +224,7 @@ static void write_choice(const struct tune *t, FILE *out)
         rest.crash.median = 0; /* the first sentence has named the cost of a crash */
         fix_write_cost(out, rest.evaluation.removes != 0 ? ", but " : "", t->search, &rest);
         fputc('.', out);
-    } else if (t->search->problem < HARM_OUTAGE) {
+    } else if (t->search->problem < PROBLEM_OUTAGE) {
         fputs(" The problem above remains.", out);
     }
     fix_write_last_runs(out, t->search, best->fix);
@@ -239,8 +239,8 @@ static void write_keep_alive(const struct tune_candidate *c, FILE *out)
     if (given != NULL && is_system_default(scenario_translation(c->fix->scenario), given))
         return;
     if (c->fix->scenario->transport == TRANSPORT_TCP
-        && c->tolerance.seconds[HICCUP_PARTITION] < keep_alive
-        && c->tolerance.seconds[HICCUP_PAUSE] > keep_alive)
+        && c->tolerance.seconds[STALL_PARTITION] < keep_alive
+        && c->tolerance.seconds[STALL_PAUSE] > keep_alive)
         fprintf(out,
                 " The scenario assumes that a connection breaks after %s of silence; if yours last "
                 "longer, set `network.keep_alive`.",
@@ -254,8 +254,8 @@ static void write_limit(const struct tune *t, const struct tune_candidate *longe
     if (tolerance_shortest(&longest->tolerance) > tolerance_shortest(&most->tolerance))
         most = longest;
     fprintf(out, "none tolerate %s. The limit is about %s (%s), with %s.",
-            TIME(t->request.ride_out), TIME(tolerance_shortest(&most->tolerance)),
-            hiccup_words[tolerance_weakest(&most->tolerance)],
+            TIME(t->request.min_tolerance), TIME(tolerance_shortest(&most->tolerance)),
+            stall_type_words[tolerance_weakest(&most->tolerance)],
             most == t->now ? phrase_format("%s settings", tune_your(t)).text : tune_name(t, most));
     if (t->limit != NULL && most == longest)
         fprintf(out, " If you go further, %s.", t->limit);
@@ -271,7 +271,7 @@ static void write_nothing(const struct tune *t, FILE *out)
                 tune_lost_expectation(t, t->relaxed));
     else if (!longest->fix->testbed.elects)
         SAY(t, out, "the cluster elects no leader.");
-    else if ((longest->unmet & UNMET_RIDE_OUT) != 0)
+    else if ((longest->unmet & UNMET_TOLERANCE) != 0)
         write_limit(t, longest, out);
     else
         SAY(t, out,
@@ -280,7 +280,7 @@ static void write_nothing(const struct tune *t, FILE *out)
             "any fault.",
             t->request.required.count > 0 ? "violates --require, " : "",
             t->objectives.count > 0 ? "fails an objective, " : "",
-            t->request.ride_out > 0 ? "tolerates less than --ride-out, " : "");
+            t->request.min_tolerance > 0 ? "tolerates less than --ride-out, " : "");
 }
 
 static void write_recording(const struct tune *t, FILE *out)
@@ -454,12 +454,12 @@ static void write_best(const struct tune *t, FILE *out)
             "disks, too.\n");
     /* Tolerances are rounded down by up to 10 %. */
     const double sync = (double) scenario_disk_upper(best->fix->scenario) / 1e9;
-    if (sync > 1.1 * best->tolerance.seconds[HICCUP_DISK_STALL])
+    if (sync > 1.1 * best->tolerance.seconds[STALL_DISK])
         fprintf(out,
                 "Rare syncs take up to %s (`disk.sync`), but these settings tolerate disk stalls "
                 "of only %s. The runs were too short to count them reliably: give --ride-out, or a "
                 "longer --budget.\n",
-                TIME(sync), TIME(best->tolerance.seconds[HICCUP_DISK_STALL]));
+                TIME(sync), TIME(best->tolerance.seconds[STALL_DISK]));
     for (unsigned i = 0; i < 2 && best->fix->remedies[i] != NULL; i++)
         if (best->fix->remedies[i]->source != NULL)
             fprintf(out, "Source: %s.\n", best->fix->remedies[i]->source);
@@ -479,7 +479,7 @@ static void write_assumptions(const struct tune *t, FILE *out)
         fputs(" The yearly estimates exclude the scenario's `faults:`.", out);
     if (r->scenario->hiccup_count > 0)
         fputs(" Stalls come one at a time; if they often overlap, they cost more.", out);
-    else if (r->ride_out == 0)
+    else if (r->min_tolerance == 0)
         fputs(" If you know your machines' longest stall, give it with --ride-out.", out);
     fputc('\n', out);
 }

@@ -118,14 +118,14 @@ const char *tune_lost_expectation(const struct tune *t, const struct tune_candid
     return NULL;
 }
 
-enum hiccup tune_risk(const struct tune *t, const struct tune_candidate *c)
+enum stall_type tune_risk(const struct tune *t, const struct tune_candidate *c)
 {
     const double *own = c->tolerance.seconds, *now = t->now->tolerance.seconds;
-    unsigned risk = HICCUP_COUNT;
-    for (unsigned i = 0; i < HICCUP_COUNT; i++)
-        if (own[i] < AS_LONG * now[i] && (risk == HICCUP_COUNT || own[i] < own[risk]))
+    unsigned risk = STALL_TYPE_COUNT;
+    for (unsigned i = 0; i < STALL_TYPE_COUNT; i++)
+        if (own[i] < AS_LONG * now[i] && (risk == STALL_TYPE_COUNT || own[i] < own[risk]))
             risk = i;
-    return (enum hiccup) risk;
+    return (enum stall_type) risk;
 }
 
 bool tune_knows_years(const struct tune *t)
@@ -135,8 +135,8 @@ bool tune_knows_years(const struct tune *t)
 
 bool tune_is_less_calm(const struct tune *t, const struct tune_candidate *c)
 {
-    return c->fix->impact.of[HARM_LEADER_CHANGES]
-           > MORE_CHANGES * t->now->fix->impact.of[HARM_LEADER_CHANGES];
+    return c->fix->impact.of[PROBLEM_LEADER_CHANGES]
+           > MORE_CHANGES * t->now->fix->impact.of[PROBLEM_LEADER_CHANGES];
 }
 
 bool tune_names_other_fix(const struct tune *t, const struct finding *one)
@@ -270,25 +270,25 @@ static bool tune_run(struct tune *t, struct tune_candidate *c, enum depth depth,
     return true;
 }
 
-/* ---- Hiccups --------------------------------------------------------------------------------- */
+/* ---- Stalls ---------------------------------------------------------------------------------- */
 
-static bool try_ride_out(const struct tune *t, struct tune_candidate *c, unsigned phases,
-                         struct failure *failure)
+static bool try_min_tolerance(const struct tune *t, struct tune_candidate *c, unsigned phases,
+                              struct failure *failure)
 {
     struct testbed *testbed = &c->fix->testbed;
     bool holds = true;
-    for (unsigned i = HICCUP_COUNT; i-- > 0 && holds && t->request.ride_out > 0;)
-        if (testbed->hiccups[i] != NULL
-            && !tolerance_holds(testbed, testbed->hiccups[i], t->request.ride_out, phases, &holds,
-                                failure))
+    for (unsigned i = STALL_TYPE_COUNT; i-- > 0 && holds && t->request.min_tolerance > 0;)
+        if (testbed->stalls[i] != NULL
+            && !tolerance_holds(testbed, testbed->stalls[i], t->request.min_tolerance, phases,
+                                &holds, failure))
             return false;
-    c->unmet |= holds ? 0 : UNMET_RIDE_OUT;
+    c->unmet |= holds ? 0 : UNMET_TOLERANCE;
     return true;
 }
 
 /* ---- All together ---------------------------------------------------------------------------- */
 
-/* Longer timeouts that the user demands may have any cost. Shorter ones must do no harm. */
+/* Longer timeouts that the user demands may have any cost. Shorter ones must cause no problem. */
 static bool try_scenario(struct tune *t, struct tune_candidate *c, struct failure *failure)
 {
     const struct fix *fix = c->fix, *now = t->now->fix;
@@ -301,7 +301,7 @@ static bool try_scenario(struct tune *t, struct tune_candidate *c, struct failur
     const bool is_too_short = is_shorter
                               && (fix->evaluation.rating == RATING_HARMFUL
                                   || tune_is_less_calm(t, c) || !c->tolerates_recording);
-    if (fix->impact.of[HARM_BROKEN_PROMISE] > now->impact.of[HARM_BROKEN_PROMISE]
+    if (fix->impact.of[PROBLEM_VIOLATION] > now->impact.of[PROBLEM_VIOLATION]
         || fix->evaluation.drawback == DRAWBACK_CRASH || is_too_short)
         c->unmet |= UNMET_SAFETY;
     return true;
@@ -320,7 +320,7 @@ bool tune_check(struct tune *t, struct tune_candidate *c, enum depth depth, stru
     progress_say(t->request.progress, "trying a timeout of %s", phrase_time(c->timeout).text);
     if (!fix_open_testbed(t->search, c->fix, failure)
         || ((c->unmet & fatal) == 0
-            && !try_ride_out(t, c, depth == DEPTH_FULL ? t->phases : GLANCE_PHASES, failure))
+            && !try_min_tolerance(t, c, depth == DEPTH_FULL ? t->phases : GLANCE_PHASES, failure))
         || ((c->unmet & fatal) == 0 && !tune_run(t, c, depth, failure)))
         return false;
     if (c->timeout < t->now->timeout && c->year.deposed > 0)
@@ -334,13 +334,13 @@ bool tune_check(struct tune *t, struct tune_candidate *c, enum depth depth, stru
 bool tune_retest(struct tune *t, struct tune_candidate *c, struct failure *failure)
 {
     struct findings *f = t->request.findings;
-    const struct finding of_search = {.harm = t->search->problem, .search = t->search};
+    const struct finding of_search = {.problem = t->search->problem, .search = t->search};
     const bool is_fix = c->fix->evaluation.rating >= RATING_TRADE_OFF;
     const bool is_demanded = (t->now->unmet & UNMET_OPTIONS) != 0 && c->timeout >= t->now->timeout;
     if (c == t->now)
         return true;
     if (is_fix ? !findings_retest_fix(f, &of_search, c->fix, failure)
-               : !findings_retest_choice(f, c->fix, HARM_COUNT, failure))
+               : !findings_retest_choice(f, c->fix, PROBLEM_COUNT, failure))
         return false;
     if (retests_refute(&c->fix->last) && !is_demanded)
         c->unmet |= UNMET_SAFETY;
@@ -350,7 +350,7 @@ bool tune_retest(struct tune *t, struct tune_candidate *c, struct failure *failu
 bool tune_complete(struct tune *t, struct tune_candidate *c, struct failure *failure)
 {
     const bool is_full = c == t->now || c == t->best;
-    const double asked = t->request.ride_out;
+    const double asked = t->request.min_tolerance;
     struct testbed *testbed = &c->fix->testbed;
     /* The full sample has fixed seeds, so it need not run again after a survey. */
     if (crash_has_p99(fix_crash(t->search, c->fix)))
@@ -363,11 +363,11 @@ bool tune_complete(struct tune *t, struct tune_candidate *c, struct failure *fai
             && !crash_measure(testbed, is_full ? CRASHES_FULL : CRASHES_QUICK, &c->fix->crash,
                               failure))
         || !tolerance_measure(testbed, is_full ? t->phases : t->phases / 2, &c->tolerance, failure)
-        || (c->checked != DEPTH_FULL && (c->unmet & UNMET_RIDE_OUT) == 0
-            && !try_ride_out(t, c, t->phases, failure)))
+        || (c->checked != DEPTH_FULL && (c->unmet & UNMET_TOLERANCE) == 0
+            && !try_min_tolerance(t, c, t->phases, failure)))
         return false;
     /* The measured lengths are rounded down, and the user's own length has had its own test. */
-    for (unsigned i = 0; i < HICCUP_COUNT && (c->unmet & UNMET_RIDE_OUT) == 0; i++)
+    for (unsigned i = 0; i < STALL_TYPE_COUNT && (c->unmet & UNMET_TOLERANCE) == 0; i++)
         c->tolerance.seconds[i] = fmax(c->tolerance.seconds[i], asked);
     return true;
 }

@@ -39,7 +39,7 @@ bool tune_complete(struct tune *t, struct tune_candidate *c, struct failure *fai
 const char *tune_value_of(const struct tune_candidate *c, const struct tune_setting *setting);
 /* NULL if the key is not one of the settings that `tune` varies. */
 const struct tune_setting *tune_setting_of(const struct tune *t, const char *key);
-/* In a year of failures and hiccups. */
+/* In a year of failures and stalls. */
 double tune_time_down(const struct tune_candidate *c);
 double tune_changes_a_year(const struct tune_candidate *c);
 double tune_lost_time(const struct tune *t, const struct tune_candidate *c);
@@ -48,9 +48,9 @@ double tune_preferred(const struct tune_candidate *c);
 bool tune_has_bound(const struct tune *t, const struct tune_candidate *c);
 /* The first expectation that the candidate fails where the present settings pass it; or NULL. */
 const char *tune_lost_expectation(const struct tune *t, const struct tune_candidate *c);
-/* Of the kinds of hiccup for which a row has a lower tolerance than the present settings, its
- * weakest one; HICCUP_COUNT if there is none. */
-enum hiccup tune_risk(const struct tune *t, const struct tune_candidate *c);
+/* Of the kinds of stall for which a row has a lower tolerance than the present settings, its
+ * weakest one; STALL_TYPE_COUNT if there is none. */
+enum stall_type tune_risk(const struct tune *t, const struct tune_candidate *c);
 /* Whether the scenario has clearly more leader changes with these settings. */
 bool tune_is_less_calm(const struct tune *t, const struct tune_candidate *c);
 /* False if a recording cannot say how often its stalls come. Then no yearly value is shown. */

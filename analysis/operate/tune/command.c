@@ -81,7 +81,7 @@ static enum exit_status load_and_search(struct tune *t, const struct tune_comman
         findings_open(r->findings, &(struct findings_request){
                                        s, .runs_scenario = true, .budget = r->budget,
                                        .jobs = r->jobs, .progress = r->progress, .arena = r->arena,
-                                       .failures = r->failures, .ride_out = r->ride_out,
+                                       .failures = r->failures, .min_tolerance = r->min_tolerance,
                                        .limits = r->limits, .limit_count = r->limit_count});
         status = search(t, request, &loaded);
         tune_close(t);

@@ -92,7 +92,7 @@ static bool run_until_decided(struct tune *t, struct tune_candidate *c, const st
                               {s->seed + runs.count, looks[i] - runs.count},
                               .jobs = t->request.jobs,
                               .events_max = budget->total / 2,
-                              .finds_outlooks = true};
+                              .finds_prognoses = true};
         good = budget_run(budget, &batch, take_run, &runs, failure);
         c->objectives = objectives_judge(t->request.arena, &runs);
         goes_on = good && !is_rejected(c) && needs_more_runs(&c->objectives);

@@ -9,7 +9,7 @@
 #define LOWEST_STEP (-3 * TUNE_STEPS)   /* an eighth; shorter heartbeats cost a lot */
 #define FARTHEST_STEP (20 * TUNE_STEPS) /* a million times */
 #define LIMIT_HALVINGS 5u
-#define REACH 16.0 /* times the longest hiccup: some systems tolerate a tenth of their timeout */
+#define REACH 16.0 /* times the longest stall: some systems tolerate a tenth of their timeout */
 #define REQUIRED_REACH 64.0 /* times the present timeout */
 
 struct walk {
@@ -58,7 +58,7 @@ static bool is_on_grid(const struct walk *w, unsigned d, int step)
     if (d == 0)
         return step >= w->lowest && step <= w->highest;
     const bool is_near
-        = abs(step) <= 2 * TUNE_STEPS && (step <= 0 || w->tune->request.ride_out > 0);
+        = abs(step) <= 2 * TUNE_STEPS && (step <= 0 || w->tune->request.min_tolerance > 0);
     return step % TUNE_STEPS == 0 && (is_limited(w->space, d) || is_near);
 }
 
@@ -84,7 +84,7 @@ static int highest_step(const struct tune *t)
     const double timeout = (double) t->now->timeout / 1e9;
     const double demanded = (t->now->unmet & UNMET_REQUIRE) != 0 ? REQUIRED_REACH : 0;
     const double factor = fmax(fmax(t->search->range.longest / t->search->range.present, demanded),
-                               REACH * t->request.ride_out / timeout);
+                               REACH * t->request.min_tolerance / timeout);
     int step = 0;
     while (step < FARTHEST_STEP && tune_factor(step + 1) <= factor)
         step++;
@@ -153,7 +153,7 @@ bool tune_list_grid(struct tune *t, const struct tune_candidate *base, struct tu
                            failure};
     struct tune_point point = {0};
     grid->count = 0;
-    if (!limited && t->request.ride_out > 0 && tune_timeout(w.space) != NULL)
+    if (!limited && t->request.min_tolerance > 0 && tune_timeout(w.space) != NULL)
         add_last(&w);
     for (int ring = 1; ring <= FARTHEST_STEP; ring++)
         add_ring(&w, &point, 0, ring);

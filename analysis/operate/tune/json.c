@@ -46,18 +46,18 @@ static void put_values(struct json *j, const struct tune *t, const struct tune_c
     const struct quantile p99 = lengths_quantile(&y->outages, 0.99);
     put_finite(j, "rides_out", tolerance_shortest(&c->tolerance));
     json_begin(j, "hiccups", '[');
-    for (unsigned i = 0; i < HICCUP_COUNT; i++) {
-        if (c->fix->testbed.hiccups[i] == NULL)
+    for (unsigned i = 0; i < STALL_TYPE_COUNT; i++) {
+        if (c->fix->testbed.stalls[i] == NULL)
             continue;
         json_begin(j, NULL, '{');
-        json_text(j, "hiccup", hiccup_keys[i]);
+        json_text(j, "hiccup", stall_type_keys[i]);
         put_finite(j, "seconds", c->tolerance.seconds[i]);
         json_end(j, '}');
     }
     json_end(j, ']');
     put_finite(j, "crash_outage_p50", c->fix->crash.median);
     put_finite(j, "crash_outage_p99", c->fix->crash.bound);
-    json_unsigned(j, "crashes", c->fix->crash.harms.runs);
+    json_unsigned(j, "crashes", c->fix->crash.problems.runs);
     if (!tune_knows_years(t))
         json_bool(j, "rides_out_recording", c->tolerates_recording);
     json_real(j, "lost_time_per_year", tune_knows_years(t), tune_lost_time(t, c));
@@ -109,25 +109,25 @@ static void put_candidate(struct json *j, const struct tune *t, const struct tun
 }
 
 /* Those of the scenario. The answer also begins with a crash that leaves the cluster down. */
-static void write_harms(struct json *j, const struct fix *now)
+static void write_problems(struct json *j, const struct fix *now)
 {
     json_begin(j, "harms", '[');
-    for (unsigned kind = 0; kind < HARM_COUNT; kind++)
-        if (harms_have(&now->harms, kind))
-            harm_write_json(j, &now->harms, kind, NULL);
-        else if (kind == HARM_STAYS_DOWN && harms_have(&now->crash.harms, kind))
-            harm_write_json(j, &now->crash.harms, kind, NULL);
+    for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++)
+        if (problems_have(&now->problems, kind))
+            problem_write_json(j, &now->problems, kind, NULL);
+        else if (kind == PROBLEM_STAYS_DOWN && problems_have(&now->crash.problems, kind))
+            problem_write_json(j, &now->crash.problems, kind, NULL);
     json_end(j, ']');
 }
 
 static void write_row_of_table(struct json *j, struct tune *t, const struct change_row *row)
 {
     uint32_t remains
-        = row->sample.ends_down > 0 && t->table.stays_down ? HARM_BIT(HARM_STAYS_DOWN) : 0;
-    for (unsigned kind = 0; kind < HARM_COUNT; kind++)
-        remains |= harms_have(&row->sample.harms, kind) ? HARM_BIT(kind) : 0;
+        = row->sample.ends_down > 0 && t->table.stays_down ? PROBLEM_BIT(PROBLEM_STAYS_DOWN) : 0;
+    for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++)
+        remains |= problems_have(&row->sample.problems, kind) ? PROBLEM_BIT(kind) : 0;
     json_begin(j, NULL, '{');
-    change_write_cure(j, &t->table, row, t->request.arena);
+    change_write_fix(j, &t->table, row, t->request.arena);
     fix_write_json_remains(j, remains, RETEST_NOT_ASKED);
     json_end(j, '}');
 }
@@ -190,7 +190,7 @@ void tune_print_json(struct tune *t, const struct tune_answer *answer, FILE *out
     tune_put_conditions(&j, t);
     write_fixes(&j, t);
     tune_write_other_faults_json(&j, t);
-    write_harms(&j, t->examples.present != NULL ? t->examples.present : t->search->present);
+    write_problems(&j, t->examples.present != NULL ? t->examples.present : t->search->present);
     crash_write_json(&j, &t->now->fix->crash);
     assumptions_json(&j, &t->assumptions);
     json_begin(&j, "candidates", '[');

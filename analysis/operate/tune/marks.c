@@ -15,20 +15,20 @@
 static bool find_marks(const struct tune *t, const struct scenario *s, struct problem_table *marks,
                        struct failure *failure)
 {
-    struct harms harms = {0};
+    struct problems problems = {0};
     struct problem_sums sums = {0};
-    for (uint64_t events = 0; harms.runs < RUNS_MAX && events < EVENTS_ENOUGH;) {
+    for (uint64_t events = 0; problems.runs < RUNS_MAX && events < EVENTS_ENOUGH;) {
         struct run_record record;
-        if (!run_once(s, s->seed + harms.runs, FIX_BUDGET_QUICK, NULL, &record, failure))
+        if (!run_once(s, s->seed + problems.runs, FIX_BUDGET_QUICK, NULL, &record, failure))
             return false;
-        const struct harms more = harms_of(&record, 0);
+        const struct problems more = problems_of(&record, 0);
         const struct problem_sums more_sums = problem_sums_of(&record, &more);
-        harms_add(&harms, &more);
+        problems_add(&problems, &more);
         problem_sums_add(&sums, &more_sums);
         events += record.result.events;
         run_record_free(&record);
     }
-    *marks = problem_table_of(t->request.arena, &s->wording, &harms, &sums);
+    *marks = problem_table_of(t->request.arena, &s->wording, &problems, &sums);
     return true;
 }
 
@@ -47,7 +47,7 @@ static bool lacks_fix_for_runs(const struct tune *t)
            && !restarts_overlap(t);
 }
 
-/* A worse harm of one fault can hide the storm that another causes. */
+/* A worse problem of one fault can hide the storm that another causes. */
 static bool find_storm(struct tune *t, const struct scenario *s, struct failure *failure)
 {
     struct problem_table marks;
@@ -80,10 +80,10 @@ bool tune_find_marks(struct tune *t, struct failure *failure)
 
 const struct change_row *tune_row_for_finding(const struct tune *t)
 {
-    if (!lacks_fix_for_runs(t) || t->finding->harm == HARM_COUNT)
+    if (!lacks_fix_for_runs(t) || t->finding->problem == PROBLEM_COUNT)
         return NULL;
     for (unsigned i = 0; i < t->table.row_count; i++)
-        if (change_halves(&t->table, t->table.rows[i], t->finding->harm))
+        if (change_halves(&t->table, t->table.rows[i], t->finding->problem))
             return t->table.rows[i];
     return NULL;
 }

@@ -64,7 +64,7 @@ static enum fix_effect effect_of(const struct retest *r)
     const double *before = r->before.of;
     if (!r->is_tried)
         return EFFECT_UNTRIED;
-    if (before[HARM_LEADER_CHANGES] < 0.5 && before[HARM_TWO_WRITERS] == 0)
+    if (before[PROBLEM_LEADER_CHANGES] < 0.5 && before[PROBLEM_SPLIT_BRAIN] == 0)
         return EFFECT_UNKNOWN;
     if (r->adds != 0)
         return EFFECT_HARMS;

@@ -8,7 +8,7 @@
 
 struct point {
     const struct tune_candidate *candidate;
-    double rides_out, crash;
+    double tolerance, crash;
 };
 
 /* The rows with finite figures, from left to right. */
@@ -18,10 +18,10 @@ static unsigned find_points(const struct tune *t, struct point points[TUNE_ROWS_
     for (unsigned i = 0; i < t->row_count; i++) {
         const struct tune_candidate *c = t->rows[i];
         const struct point p = {c, tolerance_shortest(&c->tolerance), c->fix->crash.median};
-        if (isinf(p.rides_out) || isinf(p.crash))
+        if (isinf(p.tolerance) || isinf(p.crash))
             continue;
         unsigned at = count++;
-        for (; at > 0 && p.rides_out < points[at - 1].rides_out; at--)
+        for (; at > 0 && p.tolerance < points[at - 1].tolerance; at--)
             points[at] = points[at - 1];
         points[at] = p;
     }
@@ -36,7 +36,7 @@ static void write_chart(const struct tune *t, const struct point *points, unsign
     for (unsigned i = 0; i < count; i++) {
         const struct tune_candidate *c = points[i].candidate;
         const char *mark = tune_row_mark(t, c);
-        const double x = points[i].rides_out, y = points[i].crash;
+        const double x = points[i].tolerance, y = points[i].crash;
         drawn[i] = (struct scatter_point){{x, x, x},
                                           {y, y, y},
                                           builder_format(&chart->arena, "%s%s%s", mark,

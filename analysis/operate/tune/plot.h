@@ -1,4 +1,4 @@
-/* The rows of a search as a picture: what they ride out against what a crash costs. */
+/* The rows of a search as a picture: what they tolerate against what a crash costs. */
 #ifndef CONCLAVE_TUNE_PLOT_H
 #define CONCLAVE_TUNE_PLOT_H
 

@@ -96,7 +96,7 @@ void tune_write_trade_off(const struct tune *t, FILE *out)
     }
     const struct impact *was = &t->now->fix->impact;
     const struct fix *c = t->other->fix;
-    const double saved = was->of[HARM_LEADER_CHANGES] - c->impact.of[HARM_LEADER_CHANGES];
+    const double saved = was->of[PROBLEM_LEADER_CHANGES] - c->impact.of[PROBLEM_LEADER_CHANGES];
     const double change_cost = t->search->weights.change_cost;
     const char *expectation = tune_lost_expectation(t, t->other);
     if (t->verdict == FIX_KEEP)
@@ -107,7 +107,7 @@ void tune_write_trade_off(const struct tune *t, FILE *out)
     tune_write_fix(out, t->search, c);
     if (expectation != NULL && c->evaluation.drawback != DRAWBACK_EXPECTATION)
         fprintf(out, " It fails the expectation `%s`.", expectation);
-    if (c->evaluation.drawback == DRAWBACK_LOST_TIME && t->search->problem >= HARM_OUTAGE
+    if (c->evaluation.drawback == DRAWBACK_LOST_TIME && t->search->problem >= PROBLEM_OUTAGE
         && saved > 0 && c->evaluation.gain < 0)
         SAY(t, out, " It is worthwhile if a leader change costs you more than %s.",
             phrase_estimate(change_cost - c->evaluation.gain / saved, ROUND_UP).text);
@@ -153,11 +153,11 @@ static void write_examples(const struct tune *t, FILE *out)
 {
     const struct fix_search *search = &t->examples;
     const struct fix *fix = fix_search_best(search);
-    for (unsigned kind = 0; kind < HARM_OUTAGE && search->is_measured; kind++) {
+    for (unsigned kind = 0; kind < PROBLEM_OUTAGE && search->is_measured; kind++) {
         if (search->present->impact.of[kind] == 0)
             continue;
         fputs("With the example faults, ", out);
-        harm_write(out, &t->request.scenario->wording, &search->present->harms, kind);
+        problem_write(out, &t->request.scenario->wording, &search->present->problems, kind);
         fputs(".\n", out);
     }
     if (fix == NULL)

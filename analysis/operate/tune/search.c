@@ -82,7 +82,7 @@ static bool meet_options(struct tune *t, struct tune_candidate *base, struct tun
         struct tune_candidate *c = grid->all[i];
         if ((takes_shorter || c->timeout >= base->timeout) && !offer(t, c, &t->best, failure))
             return false;
-        if ((t->now->unmet & UNMET_RIDE_OUT) != 0 && c->timeout > t->now->timeout
+        if ((t->now->unmet & UNMET_TOLERANCE) != 0 && c->timeout > t->now->timeout
             && (t->longer == NULL || c->timeout > t->longer->timeout))
             t->longer = c;
     }
@@ -159,7 +159,7 @@ static bool has_defaults(const struct tune_space *space)
 static bool shorten(struct tune *t, struct tune_grid *grid, struct failure *failure)
 {
     const bool advised = t->now->differs != NULL && t->is_fast && has_defaults(&t->search->space);
-    const bool allowed = t->request.ride_out > 0 && t->now->year.time_down > FIX_GAIN_MIN;
+    const bool allowed = t->request.min_tolerance > 0 && t->now->year.time_down > FIX_GAIN_MIN;
     struct tune_candidate *pick = NULL, *const relaxed = t->relaxed;
     if (!advised && !allowed)
         return true;
@@ -256,7 +256,7 @@ static bool offer_separate_fix(struct tune *t, struct tune_candidate **base,
 static bool may_shorten(const struct tune *t)
 {
     if (t->best != NULL && t->reason == REASON_FINDING)
-        return t->finding->kind == FINDING_TIMEOUT && t->request.ride_out > 0;
+        return t->finding->kind == FINDING_TIMEOUT && t->request.min_tolerance > 0;
     return t->best == t->now && !tune_has_problem(t);
 }
 
@@ -331,7 +331,7 @@ static void update_finding(struct tune *t)
 bool tune_is_other_incident(const struct tune *t)
 {
     const enum fidelity found = fidelity_of(&t->request.findings->written);
-    return found >= (t->request.ride_out > 0 ? FIDELITY_MISCONFIGURED : FIDELITY_ASSUMED);
+    return found >= (t->request.min_tolerance > 0 ? FIDELITY_MISCONFIGURED : FIDELITY_ASSUMED);
 }
 
 bool tune_has_problem(const struct tune *t)
@@ -393,7 +393,7 @@ static bool add_rows(struct tune *t, struct failure *failure)
 
 static void plan_kills(struct tune *t, const struct scenario *s)
 {
-    const double timeout = fmax((double) times_timeout(s) / 1e9, 2 * t->request.ride_out);
+    const double timeout = fmax((double) times_timeout(s) / 1e9, 2 * t->request.min_tolerance);
     const long long away = (long long) ceil(6 * timeout);
     if (s->fault_count + s->chaos.faults > 0)
         return;
@@ -527,8 +527,9 @@ bool tune_search(struct tune *t, struct failure *failure)
     t->rule = tune_rule_of(t);
     t->verdict = tune_verdict_of(t->rule);
     if (t->rule == TUNE_RULE_DEPOSES_LEADERS)
-        t->finding = findings_add(r->findings, &(struct finding){FINDING_CALM, HARM_LEADER_CHANGES,
-                                                                 .text = tune_deposals_text(t)});
+        t->finding
+            = findings_add(r->findings, &(struct finding){FINDING_CALM, PROBLEM_LEADER_CHANGES,
+                                                          .text = tune_deposals_text(t)});
     update_finding(t);
     if (!findings_fix(r->findings, failure) || !retest_rest(t, failure)
         || !tune_try_other_faults(t, failure) || !tune_judge_choice(t, failure))

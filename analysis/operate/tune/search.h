@@ -20,19 +20,19 @@
 
 /* The conditions that a candidate does not meet. */
 enum unmet {
-    UNMET_RIDE_OUT = 1 << 0,
+    UNMET_TOLERANCE = 1 << 0,
     UNMET_REQUIRE = 1 << 1,     /* --require, or an objective */
     UNMET_RANGE = 1 << 2,       /* --vary excludes it; only of the present settings */
     UNMET_EXPECTATION = 1 << 3, /* it fails one that the present settings pass */
-    UNMET_SAFETY = 1 << 4,      /* it harms the scenario, or deposes healthy leaders */
+    UNMET_SAFETY = 1 << 4,      /* it makes the scenario worse, or deposes healthy leaders */
     UNMET_LEADER = 1 << 5,      /* nobody ever leads */
-    UNMET_OPTIONS = UNMET_RIDE_OUT | UNMET_REQUIRE | UNMET_RANGE
+    UNMET_OPTIONS = UNMET_TOLERANCE | UNMET_REQUIRE | UNMET_RANGE
 };
 
 /* How many runs a candidate has had. */
 enum depth { DEPTH_NONE, DEPTH_GLANCE, DEPTH_ROW /* enough to show it */, DEPTH_FULL };
 
-/* What `tune` knows about settings, beyond their harms. */
+/* What `tune` knows about settings, beyond their problems. */
 struct tune_candidate {
     struct fix *fix;
     sim_ns timeout;            /* see times_timeout() */
@@ -61,7 +61,7 @@ struct tune_request {
     struct requirements required;
     uint32_t preferred;   /* metric of --prefer, or UINT32_MAX */
     double failures;      /* a year; 0: FIX_FAILURES */
-    double ride_out;      /* in seconds; or 0 */
+    double min_tolerance; /* in seconds; or 0 */
     sim_ns budget;        /* calm simulated time for each finalist; 0: a cheap default */
     bool shows_trade_off; /* the rows always have shorter and longer timeouts */
     unsigned jobs;
@@ -71,7 +71,7 @@ struct tune_request {
 
 /* Why the search has chosen `best`. */
 enum tune_reason {
-    REASON_SCENARIO, /* its harms, or that it has none */
+    REASON_SCENARIO, /* its problems, or that it has none */
     REASON_FINDING,  /* another finding, such as a warning */
     REASON_OPTIONS,  /* --ride-out, --require, --vary or --prefer */
     REASON_VENDOR    /* the user has the defaults, and the vendor advises others for production */

@@ -37,7 +37,7 @@ bool tune_shows_runs(const struct tune *t)
 {
     bool all_ran = tune_has_problem(t) && t->reason != REASON_FINDING && !t->search->plan.as_year;
     for (unsigned i = 0; i < t->row_count; i++)
-        all_ran = all_ran && t->rows[i]->fix->harms.runs > 0;
+        all_ran = all_ran && t->rows[i]->fix->problems.runs > 0;
     return all_ran;
 }
 
@@ -46,7 +46,7 @@ static void add_row(struct grid *g, const struct tune *t, const struct tune_cand
     const double shortest = tolerance_shortest(&c->tolerance),
                  *impact = fix_impact(t->search, c->fix)->of;
     const char *weakest
-        = isinf(shortest) ? "all kinds" : hiccup_words[tolerance_weakest(&c->tolerance)];
+        = isinf(shortest) ? "all kinds" : stall_type_words[tolerance_weakest(&c->tolerance)];
     const bool runs = tune_shows_runs(t), years = tune_knows_years(t);
     GRID_ROW(g, tune_row_mark(t, c),
              c->fix->testbed.elects
@@ -57,9 +57,9 @@ static void add_row(struct grid *g, const struct tune *t, const struct tune_cand
                                       : "no",
              tune_time(c->fix->crash.median, "down").text,
              tune_has_bound(t, c) ? tune_bound(c).text : "-",
-             runs || years ? TIME(runs ? impact[HARM_OUTAGE] : tune_time_down(c)) : "",
+             runs || years ? TIME(runs ? impact[PROBLEM_OUTAGE] : tune_time_down(c)) : "",
              runs || years
-                 ? fix_number(runs ? impact[HARM_LEADER_CHANGES] : tune_changes_a_year(c)).text
+                 ? fix_number(runs ? impact[PROBLEM_LEADER_CHANGES] : tune_changes_a_year(c)).text
                  : "",
              fix_number(c->year.messages_per_second).text, settings_cell(t, c));
 }

@@ -7,7 +7,7 @@
 
 static bool has_preference(const struct tune_request *r)
 {
-    return r->ride_out > 0 || r->required.count > 0 || r->preferred != UINT32_MAX;
+    return r->min_tolerance > 0 || r->required.count > 0 || r->preferred != UINT32_MAX;
 }
 
 bool tune_has_options(const struct tune_request *request)
@@ -83,10 +83,10 @@ static bool search_cannot_tell(const struct tune *t)
     return t->search->verdict == FIX_CANNOT_TELL;
 }
 
-/* The user accepts a harm that is not severe, if the present settings meet the options. */
+/* The user accepts a problem that is not severe, if the present settings meet the options. */
 static bool fix_has_drawback(const struct tune *t)
 {
-    const bool is_accepted = has_preference(&t->request) && t->search->problem >= HARM_OUTAGE;
+    const bool is_accepted = has_preference(&t->request) && t->search->problem >= PROBLEM_OUTAGE;
     return t->search->verdict != FIX_KEEP && !is_accepted;
 }
 
@@ -96,7 +96,7 @@ static bool fix_has_drawback(const struct tune *t)
 static bool deposes_leaders(const struct tune *t)
 {
     const struct fix_search *calm = &t->request.findings->calm;
-    const bool is_known = calm->is_measured && calm->present->impact.of[HARM_LEADER_CHANGES] > 0;
+    const bool is_known = calm->is_measured && calm->present->impact.of[PROBLEM_LEADER_CHANGES] > 0;
     return t->finding == NULL && t->now->year.deposed > 0 && !is_known;
 }
 
@@ -147,7 +147,7 @@ bool tune_is_conditional(const struct tune *t)
 {
     const struct scenario *s = t->request.scenario;
     const struct tune_candidate *now = t->now, *longer = t->longer;
-    const bool knows_stalls = t->request.ride_out != 0 || s->hiccup_count > 0;
+    const bool knows_stalls = t->request.min_tolerance != 0 || s->hiccup_count > 0;
     if (knows_stalls || !tune_knows_years(t) || longer == NULL)
         return false;
     const bool vendor_prefers_present = now->differs == NULL && longer->differs != NULL;

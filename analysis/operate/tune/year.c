@@ -34,16 +34,16 @@ static bool add_run(void *context, const struct run_record *record)
     const sim_ns from = r->fault_count > 0 ? r->faults[0].begin : p->from;
     if (p->from == 0 && r->outages[0].end > from)
         return true; /* the fault met no leader */
-    const struct harms harms = harms_of(record, from);
-    const bool down = harms_have(&harms, HARM_STAYS_DOWN);
-    p->time_down += down ? YEAR_REPAIR : harms_time_down(&harms);
-    p->changes += (double) harms.of[HARM_LEADER_CHANGES].count;
+    const struct problems problems = problems_of(record, from);
+    const bool down = problems_have(&problems, PROBLEM_STAYS_DOWN);
+    p->time_down += down ? YEAR_REPAIR : problems_time_down(&problems);
+    p->changes += (double) problems.of[PROBLEM_LEADER_CHANGES].count;
     p->runs++;
     p->runs_down += down;
     y->unreplaced |= down;
     if (p->from > 0) {
         y->quiet_seconds += (double) (record->scenario->duration - from) / 1e9;
-        y->deposed += harms.of[HARM_LEADER_CHANGES].count;
+        y->deposed += problems.of[PROBLEM_LEADER_CHANGES].count;
         y->messages_per_second = (double) r->messages * 1e9 / (double) (r->ended_at + 1);
         return true;
     }

@@ -530,7 +530,8 @@ const struct algorithm libraft_algorithm = {
     .timers = timers,
     .timer_count = sizeof timers / sizeof *timers,
     .durable_size = sizeof(struct disk_log),
-    /* All promises of Raft, although this version breaks some of them: then a run shows the bug. */
+    /* All invariants of Raft, although this version breaks some of them: then a run shows the
+     * bug. */
     .promises = ELECTION_SAFETY | VOTE_ONCE | TERM_MONOTONIC | LEADER_HAS_QUORUM
                 | LEADER_COMPLETENESS | STATE_MACHINE_SAFETY | EVENTUAL_LEADER | EVENTUAL_AGREEMENT,
     .assumptions

@@ -304,7 +304,7 @@ static void tell(const struct hosting *h, const char *reason)
         mishaps_explain(stderr, h);
     else if (h->asked != NULL)
         quote_child(stderr, h->asked, h->first_answer);
-    if (h->new_process_cures)
+    if (h->new_process_fixes)
         fprintf(stderr,
                 "  Two new processes agree, so a global variable of an earlier run is the cause.\n"
                 "  To fix it: --set %s.fresh_process=true\n",

@@ -83,7 +83,7 @@ struct hosting {
     struct ports ports;
     struct json_span first_answer; /* if the repetition gave another one */
     bool repeats;                  /* the run is over, and new processes get its events */
-    bool new_process_cures;        /* two new processes agree at that event */
+    bool new_process_fixes;        /* two new processes agree at that event */
 };
 
 /* See struct plugin_origin. */

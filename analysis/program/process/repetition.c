@@ -116,7 +116,7 @@ static void repeat(struct hosting *h)
         struct bytes second = {0};
         bytes_add(&second, h->asked->answer.at, h->asked->answer.length);
         const struct json_span again = replay(h, h->turn.number);
-        h->new_process_cures = again.at == first.at && !h->failure.set && second.at != NULL
+        h->new_process_fixes = again.at == first.at && !h->failure.set && second.at != NULL
                                && child_has_answered(h->asked, second.at, second.length);
         if (again.at != NULL)
             h->first_answer = again;

@@ -13,10 +13,10 @@
 
 #define PROTOCOL 1
 #define NAME_LENGTH_MAX 40
-#define LIVENESS_PATIENCES 100 /* generous: split votes in a row must not count as a bug */
+#define LIVENESS_TIMEOUTS 100 /* generous: split votes in a row must not count as a bug */
 
 #define LIVENESS (EVENTUAL_LEADER | EVENTUAL_AGREEMENT | HIGHEST_LEADS)
-#define PROMISES (PROMISES_OF_TERMS | ONE_LEADER | LIVENESS)
+#define ALL_INVARIANTS (INVARIANTS_OF_TERMS | ONE_LEADER | LIVENESS)
 
 enum key {
     VERSION,
@@ -51,7 +51,7 @@ static const struct field store_options[] = {OBJECT_STORE_OPTIONS(struct program
 
 static sim_ns patience(const void *config, unsigned nodes)
 {
-    const struct sim_range range = ((const struct program_config *) config)->patience.range;
+    const struct sim_range range = ((const struct program_config *) config)->election_timeout.range;
     (void) nodes;
     return range.max > range.min ? range.max : range.min;
 }
@@ -59,7 +59,7 @@ static sim_ns patience(const void *config, unsigned nodes)
 static sim_ns liveness_bound(const void *config, unsigned nodes)
 {
     const sim_ns once = patience(config, nodes);
-    return once > SIM_FOREVER / LIVENESS_PATIENCES ? SIM_FOREVER : once * LIVENESS_PATIENCES;
+    return once > SIM_FOREVER / LIVENESS_TIMEOUTS ? SIM_FOREVER : once * LIVENESS_TIMEOUTS;
 }
 
 static int64_t drift_bound(const void *config)
@@ -304,22 +304,22 @@ static bool read_events(struct hello *h, struct json_span list, struct failure *
     return reading_list(list, "`events`", failure);
 }
 
-static bool read_patience(struct hello *h, struct json_span name, struct failure *failure)
+static bool read_election_timeout(struct hello *h, struct json_span name, struct failure *failure)
 {
     struct algorithm *a = &h->algorithm;
-    const bool promises_liveness = (a->promises & LIVENESS) != 0;
+    const bool declares_liveness = (a->promises & LIVENESS) != 0;
     for (uint32_t i = 0; i < h->own_option_count; i++) {
         struct field *f = &h->options[i];
         if (json_span_is(name, f->name) && (f->type == FIELD_DURATION || f->type == FIELD_RANGE)) {
-            f->offset = offsetof(struct program_config, patience);
+            f->offset = offsetof(struct program_config, election_timeout);
             f->about = "how long a node waits for its leader";
             a->patience = patience;
             a->tunable = f->name;
-            a->liveness_bound = promises_liveness ? liveness_bound : NULL;
+            a->liveness_bound = declares_liveness ? liveness_bound : NULL;
             return true;
         }
     }
-    return (json_span_is_null(name) && !promises_liveness)
+    return (json_span_is_null(name) && !declares_liveness)
            || reading_refuse(name, "`patience`",
                              "the name of the option that says how long a node waits for its "
                              "leader, such as `timeout` after `options: {timeout: 2s}`",
@@ -358,12 +358,12 @@ static bool read_set(struct json_span list, const char *what, const struct prope
 }
 
 /* With writes come the invariants of a replicated log, whether the line lists them or not. */
-static bool read_promises(struct hello *h, struct json_span promises, struct json_span invariants,
-                          struct failure *failure)
+static bool read_invariants(struct hello *h, struct json_span promises, struct json_span invariants,
+                            struct failure *failure)
 {
-    const uint32_t of_logs = h->asks[ASKS_WRITE] ? PROMISES_OF_LOGS : 0;
+    const uint32_t of_logs = h->asks[ASKS_WRITE] ? INVARIANTS_OF_LOGS : 0;
     const uint32_t possible
-        = PROMISES | (h->is_server ? WRITES_SURVIVE : PROMISES_OF_LOGS | WRITE_DURABILITY);
+        = ALL_INVARIANTS | (h->is_server ? WRITES_SURVIVE : INVARIANTS_OF_LOGS | WRITE_DURABILITY);
     const bool has_alias = !json_span_is_null(promises);
     uint32_t *set = &h->algorithm.promises;
     if (has_alias && !json_span_is_null(invariants))
@@ -371,7 +371,7 @@ static bool read_promises(struct hello *h, struct json_span promises, struct jso
     if (!read_set(has_alias ? promises : invariants, has_alias ? "`promises`" : "`invariants`",
                   property_infos, possible, set, failure))
         return false;
-    const uint32_t need_writes = *set & (PROMISES_OF_LOGS | WRITE_DURABILITY);
+    const uint32_t need_writes = *set & (INVARIANTS_OF_LOGS | WRITE_DURABILITY);
     if (need_writes != 0 && of_logs == 0)
         return failure_set_user(failure, "declared %s, which needs `write` in `events`",
                                 property_name(need_writes & -need_writes));
@@ -419,13 +419,13 @@ static bool read_obedience(struct hello *h, struct json_span initial, struct fai
     return read_words(initial, "`initial`", names, bits, &h->algorithm.obeys, failure);
 }
 
-/* A promise about terms or votes cannot be checked without them, so the program reports them. */
+/* An invariant about terms or votes cannot be checked without them, so the program reports them. */
 static bool read_reports(struct hello *h, struct json_span list, struct failure *failure)
 {
     static const char *const names[] = {"term", "vote", "log", NULL};
     static const uint32_t bits[] = {VIEW_TERM, VIEW_VOTE, VIEW_LOG};
     struct algorithm *a = &h->algorithm;
-    uint32_t reported = ((a->promises & PROMISES_OF_TERMS) != 0 ? VIEW_TERM : 0)
+    uint32_t reported = ((a->promises & INVARIANTS_OF_TERMS) != 0 ? VIEW_TERM : 0)
                         | ((a->promises & (VOTE_ONCE | LEADER_HAS_QUORUM)) != 0 ? VIEW_VOTE : 0);
     if (h->asks[ASKS_WRITE])
         reported |= VIEW_LOG | VIEW_COMMIT;
@@ -494,11 +494,11 @@ bool hello_read(struct hello *h, const struct bytes *line, struct failure *failu
           && read_events(h, v[EVENTS], failure) && read_messages(h, v[MESSAGES], true, failure)
           && read_messages(h, v[HEARTBEATS], false, failure) && read_options(h, v[OPTIONS], failure)
           && read_drift_bound(h, v[DRIFT_BOUND], failure)
-          && read_promises(h, v[PROMISED], v[INVARIANTS], failure)
-          && read_guard(h, v[GUARD], failure) && read_patience(h, v[PATIENCE], failure)
+          && read_invariants(h, v[PROMISED], v[INVARIANTS], failure)
+          && read_guard(h, v[GUARD], failure) && read_election_timeout(h, v[PATIENCE], failure)
           && read_obedience(h, v[INITIAL], failure) && read_reports(h, v[REPORTS], failure)
           && read_aliases(h, v[ALIASES], failure);
-    h->words.without_terms = (a->promises & PROMISES_OF_TERMS) == 0;
+    h->words.without_terms = (a->promises & INVARIANTS_OF_TERMS) == 0;
     a->words = &h->words;
     return good;
 }

@@ -20,7 +20,7 @@ union program_option {
  * need has a fixed place. */
 struct program_config {
     bool fresh_process;
-    union program_option patience, others[PROGRAM_NAMES_MAX];
+    union program_option election_timeout, others[PROGRAM_NAMES_MAX];
     int64_t drift_bound;
     uint32_t services;           /* that run the program's own code */
     uint32_t store, store_nodes; /* these four are zero without a store */
@@ -42,11 +42,11 @@ enum program_event {
 };
 extern const char *const program_event_names[ASKS_COUNT + 1];
 
-#define PROMISES_OF_LOGS (LEADER_COMPLETENESS | STATE_MACHINE_SAFETY)
-/* The other promises hold without terms. */
-#define PROMISES_OF_TERMS                                                                          \
+#define INVARIANTS_OF_LOGS (LEADER_COMPLETENESS | STATE_MACHINE_SAFETY)
+/* The other invariants hold without terms. */
+#define INVARIANTS_OF_TERMS                                                                        \
     (ELECTION_SAFETY | VOTE_ONCE | TERM_MONOTONIC | LEADER_HAS_QUORUM | LEADER_OF_TERM             \
-     | PROMISES_OF_LOGS)
+     | INVARIANTS_OF_LOGS)
 
 #define PROGRAM_SERVICES_MAX 9
 #define ADDED_MAX 8u /* options, and kinds of messages, that Conclave adds to those of a program */

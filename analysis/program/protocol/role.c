@@ -8,7 +8,7 @@
 /* A follower that knows nobody needs no term. */
 static bool read_term(struct hosting *h, struct json_span value, struct shown *s)
 {
-    const uint32_t need_terms = h->program->hello.algorithm.promises & PROMISES_OF_TERMS;
+    const uint32_t need_terms = h->program->hello.algorithm.promises & INVARIANTS_OF_TERMS;
     s->has_term = !json_span_is_null(value);
     if (!s->has_term)
         return need_terms == 0

@@ -60,7 +60,7 @@ static void become(struct shown *s, enum role role, node_id leader)
 static bool guesses_term_of_candidate(const struct program *p)
 {
     return !p->server->patterns.has_candidate_terms
-           && (p->hello.algorithm.promises & PROMISES_OF_TERMS) == ELECTION_SAFETY;
+           && (p->hello.algorithm.promises & INVARIANTS_OF_TERMS) == ELECTION_SAFETY;
 }
 
 /* Returns whether the event concerns the role. A leader that begins to shut down still leads. */

@@ -120,7 +120,7 @@ static void write_json(FILE *out, const struct yaml *value)
     fputc(value->kind == YAML_MAP ? '}' : ']', out);
 }
 
-static const char *promises_key(const struct yaml *root)
+static const char *invariants_key(const struct yaml *root)
 {
     return yaml_find(root, "promises", NULL) != NULL ? "promises" : "invariants";
 }
@@ -134,7 +134,7 @@ static bool declare(struct reader *r, const struct yaml *root, size_t count,
     struct builder b;
     FILE *out = builder_open(&b, r->arena);
     /* Of two equal keys, the later one counts. */
-    fprintf(out, "{\"%s\":[],", promises_key(root));
+    fprintf(out, "{\"%s\":[],", invariants_key(root));
     fputs("\"protocol\":1,\"folder\":true,"
           "\"events\":[\"synced\",\"disconnect\",\"stop\"],"
           "\"heartbeats\":[\"TCP-segment\",\"UDP-datagram\"]",
@@ -167,7 +167,7 @@ static bool declare(struct reader *r, const struct yaml *root, size_t count,
 /* One more key in each round tells which key is wrong. */
 static bool read_declarations(struct reader *r, const struct yaml *root, struct hello *hello)
 {
-    if (required(r, root, "name") == NULL || required(r, root, promises_key(root)) == NULL)
+    if (required(r, root, "name") == NULL || required(r, root, invariants_key(root)) == NULL)
         return false;
     for (size_t i = 0; declarations[i] != NULL; i++) {
         const struct yaml *value = yaml_find(root, declarations[i], NULL);
@@ -471,7 +471,7 @@ static bool read_client(struct server *s, struct reader *r, const struct yaml *r
         return has_only_keys(r, client, (const char *const *[]){part_keys, NULL})
                && read_part(s, r, client, NULL, hello, &s->client);
     if ((hello->algorithm.promises & WRITES_SURVIVE) != 0)
-        complain(r, yaml_find(root, promises_key(root), NULL), "see program-clients.md",
+        complain(r, yaml_find(root, invariants_key(root), NULL), "see program-clients.md",
                  "the invariant writes_survive needs a `client`");
     return !diagnostics_any(r->diagnostics);
 }
@@ -510,8 +510,8 @@ static bool read_tree(struct server *s, struct reader *r, struct hello *hello)
         return false;
     if (!line_patterns_read_plain(&s->expected_exits, r, yaml_find(root, "expected_exits", NULL)))
         return false;
-    if ((hello->algorithm.promises & PROMISES_OF_TERMS) != 0
-        && !line_patterns_need_terms(&s->patterns, r, yaml_find(root, promises_key(root), NULL)))
+    if ((hello->algorithm.promises & INVARIANTS_OF_TERMS) != 0
+        && !line_patterns_need_terms(&s->patterns, r, yaml_find(root, invariants_key(root), NULL)))
         return false;
     if (!read_part(s, r, root, NULL, hello, &s->members) || !addressing_read(r, root, hello, s)
         || (service != NULL && !read_part(s, r, service, NULL, hello, &s->services)))

@@ -16,7 +16,7 @@ static void put_names(FILE *out, const struct property_info *infos, uint32_t set
     }
 }
 
-/* The void promises that the run has in fact broken. */
+/* The void invariants that the run has in fact broken. */
 static uint32_t broken_all_the_same(const struct run_result *r)
 {
     uint32_t broken = 0;
@@ -25,7 +25,7 @@ static uint32_t broken_all_the_same(const struct run_result *r)
     return broken & r->voided.promises;
 }
 
-static void print_void_promises(const struct run_record *record, FILE *out)
+static void print_void_invariants(const struct run_record *record, FILE *out)
 {
     const struct voided_promises *voided = &record->result.voided;
     const uint32_t broken = broken_all_the_same(&record->result);
@@ -47,7 +47,7 @@ static void print_void_promises(const struct run_record *record, FILE *out)
 void caveats_print(const struct run_record *record, FILE *out)
 {
     if (record->result.voided.promises != 0)
-        print_void_promises(record, out);
+        print_void_invariants(record, out);
     server_notes_write_unused(out, record->server_notes);
 }
 

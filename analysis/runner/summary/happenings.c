@@ -174,7 +174,7 @@ static uint32_t gather_leaderships(const struct run_result *r, struct happening 
     return count;
 }
 
-/* If there are many regional leaders, the story leaves out those of the start, or else all. */
+/* If there are many regional leaders, the timeline leaves out those of the start, or else all. */
 static uint32_t gather_groups(const struct run_result *r, struct happening *all)
 {
     uint32_t first = 0, count = 0;

@@ -194,8 +194,8 @@ bool summary_put_json(struct json *j, const struct run_record *record,
     json_unsigned(j, "messages", r->messages);
     json_text(j, "trace_hash", phrase_format("%016" PRIx64, run_record_hash(record)).text);
     json_bool(j, "passed", passed);
-    const struct harms harms = harms_of(record, 0);
-    harms_write_json(j, &harms);
+    const struct problems problems = problems_of(record, 0);
+    problems_write_json(j, &problems);
     struct arena arena = {0};
     const struct problem_table table = problem_table_of_run(&arena, record);
     problem_table_write_json(j, &table);

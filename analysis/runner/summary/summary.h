@@ -17,7 +17,7 @@ bool summary_print(const struct run_record *record, const struct endings *ending
 /* The answer, the first events, the main metrics and the expectations. */
 bool summary_print_brief(const struct run_record *record, const struct endings *endings,
                          bool colour, FILE *out);
-/* Prints only problems: an early end, broken promises, and expectations that did not pass. */
+/* Prints only problems: an early end, violations, and expectations that did not pass. */
 void summary_print_failures(const struct run_record *record, FILE *out);
 /* False: as above. */
 bool summary_print_json(const struct run_record *record, const struct endings *endings, bool strict,
@@ -33,8 +33,9 @@ bool summary_passes(const struct run_record *record, bool strict);
 void summary_print_strict(const struct run_record *record, unsigned topics, struct arena *arena,
                           FILE *out);
 
-/* JUnit's test cases: one for the promises of the algorithm, and one for each step and expectation.
- * `untested` gets one, too. `command` repeats the run. They borrow texts from the scenario. */
+/* JUnit's test cases: one for the invariants of the algorithm, and one for each step and
+ * expectation. `untested` gets one, too. `command` repeats the run. They borrow texts from the
+ * scenario. */
 struct junit summary_junit(const struct run_record *record, const struct untested *untested,
                            const char *command, bool strict, struct arena *arena);
 

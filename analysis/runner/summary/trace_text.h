@@ -30,7 +30,7 @@ void trace_event_write(FILE *out, const struct scenario *scenario, const struct 
 /* Writes one record as a line. */
 void trace_text_write(FILE *out, const struct scenario *scenario, const struct record *record);
 
-/* Writes a line for each broken promise from row *next on that is not later than `until`, and moves
+/* Writes a line for each violation from row *next on that is not later than `until`, and moves
  * *next on. */
 void trace_text_mark(FILE *out, const struct scenario *scenario, const struct violation_row *rows,
                      uint32_t count, uint32_t *next, sim_ns until);

@@ -130,7 +130,7 @@ static void keep_expectations(struct target *t)
 
 /* ---- What the code can do -------------------------------------------------------------------- */
 
-static uint32_t promises_of(const struct scenario *s)
+static uint32_t invariants_of(const struct scenario *s)
 {
     struct assumptions a;
     assumptions_open(&a, s);
@@ -245,7 +245,7 @@ static void find_sizes(struct target *t)
         const struct override size
             = {"cluster.nodes", builder_format(&t->arena, "%" PRIu32, nodes)};
         struct scenario *s = scenario_changed(t->base, &size, 1, &wrong);
-        if (s != NULL && promises_of(s) == t->promises)
+        if (s != NULL && invariants_of(s) == t->promises)
             t->sizes[t->size_count++] = nodes;
         t->arena.failed |= wrong.out_of_memory;
         scenario_free(s);
@@ -259,7 +259,7 @@ bool target_open(struct target *t, const struct scenario *base, const char *file
     *t = (struct target){.base = base,
                          .file = file,
                          .kind = kind_of(base),
-                         .promises = promises_of(base),
+                         .promises = invariants_of(base),
                          .keeps_cluster = keeps_cluster};
     if (!keep_pins(t, failure))
         return false;
@@ -269,8 +269,8 @@ bool target_open(struct target *t, const struct scenario *base, const char *file
     find_sizes(t);
     t->can = abilities_of(t);
     for (node_id id = 0; base->algorithm->patience != NULL && id < base->nodes; id++) {
-        const sim_ns patience = base->algorithm->patience(base->configs[id], base->nodes);
-        t->timeout = patience > t->timeout ? patience : t->timeout;
+        const sim_ns election_timeout = base->algorithm->patience(base->configs[id], base->nodes);
+        t->timeout = election_timeout > t->timeout ? election_timeout : t->timeout;
     }
     if (t->timeout > DAY)
         return failure_set_user(failure, "`fuzz` needs an election timeout of at most one day");

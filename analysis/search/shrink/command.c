@@ -148,9 +148,9 @@ static enum exit_status choose_goal(const struct shrink_request *request,
 /* The run to shrink, with the texts of the request already read. */
 struct subject {
     const struct scenario *scenario;
-    const struct expression *expression; /* of --for, or NULL */
-    const struct override *twin;         /* changes of --twin */
-    unsigned twin_count;
+    const struct expression *expression;   /* of --for, or NULL */
+    const struct override *counterfactual; /* changes of --twin */
+    unsigned counterfactual_count;
     uint64_t seed;
 };
 
@@ -158,7 +158,7 @@ static enum exit_status shrink_goal(const struct shrink_request *request, const 
                                     struct shrinker *s, const struct run_record *first,
                                     struct likeness *likeness)
 {
-    if (!likeness_find(likeness, &s->goal, first, r->twin, r->twin_count))
+    if (!likeness_find(likeness, &s->goal, first, r->counterfactual, r->counterfactual_count))
         return cli_fail(
             EXIT_FAILED,
             "the run with seed %" PRIu64
@@ -178,7 +178,7 @@ static enum exit_status shrink_goal(const struct shrink_request *request, const 
         status
             = cli_fail(EXIT_FAILED, "the run no longer shows the problem when it is written as a "
                                     "scenario file");
-    else if (s->likeness == NULL && r->twin_count > 0)
+    else if (s->likeness == NULL && r->counterfactual_count > 0)
         status = cli_fail(EXIT_FAILED, "the change of --twin no longer solves the problem when the "
                                        "run is written as a scenario file");
     else
@@ -195,7 +195,7 @@ static enum exit_status shrink_run(const struct shrink_request *request, const s
     struct shrinker s = {.runs_max = RUNS_MAX, .steps = request->steps ? stderr : NULL};
     enum exit_status status = EXIT_WELL;
     if (!run_once(r->scenario, r->seed, EVENTS_MAX_DEFAULT, NULL, &first, &failure)
-        || !run_find_outlook(&first, &failure))
+        || !run_find_prognosis(&first, &failure))
         status = cli_fail_with(&failure);
     else
         status = choose_goal(request, r->expression, &first, r->seed, &s.goal);
@@ -207,9 +207,9 @@ static enum exit_status shrink_run(const struct shrink_request *request, const s
 }
 
 /* Reports errors in the changes of --twin, with their place. */
-static enum exit_status check_twin(const struct shrink_request *request,
-                                   const struct loaded *loaded, const struct override *changes,
-                                   unsigned count)
+static enum exit_status check_counterfactual(const struct shrink_request *request,
+                                             const struct loaded *loaded,
+                                             const struct override *changes, unsigned count)
 {
     enum exit_status status = EXIT_WELL;
     if (count == 0)
@@ -232,15 +232,15 @@ enum exit_status shrink_scenario(const struct shrink_request *request)
     const char *variant = request->load.variant, *text = request->condition;
     struct scenario *scenario = load_scenario(&request->load, &loaded, variant, NULL, 0, &status);
     struct expression *expression = text == NULL ? NULL : load_expression("--for", text, &status);
-    enum exit_status read = load_twin(&request->load, &changes, &count);
+    enum exit_status read = load_counterfactual(&request->load, &changes, &count);
     if (status == EXIT_WELL)
-        status = read == EXIT_WELL ? check_twin(request, &loaded, changes, count) : read;
+        status = read == EXIT_WELL ? check_counterfactual(request, &loaded, changes, count) : read;
     if (scenario != NULL && status == EXIT_WELL && !request->quiet)
         advise_of_mistakes(text_err(), scenario);
     if (scenario != NULL && status == EXIT_WELL)
         status = shrink_run(request, &(struct subject){scenario, expression, changes, count,
                                                        load_seed(&request->load, scenario)});
-    load_twin_free(changes, count);
+    load_counterfactual_free(changes, count);
     expression_free(expression);
     scenario_free(scenario);
     load_free(&loaded);

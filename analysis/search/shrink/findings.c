@@ -14,10 +14,10 @@
 static void tell_worst(FILE *out, const char *where, const struct problem_table *table,
                        const struct run_record *record)
 {
-    const struct harms harms = harms_of(record, 0);
+    const struct problems problems = problems_of(record, 0);
     const bool is_marked = table->problem_count > 0;
     fprintf(out, "%s of the %s:\n  ", is_marked ? "Worst problem" : "Result", where);
-    problem_print(out, is_marked ? &table->rows[0] : problems_unmarked_row(table, &harms),
+    problem_print(out, is_marked ? &table->rows[0] : problems_unmarked_row(table, &problems),
                   &record->result);
 }
 
@@ -25,14 +25,14 @@ static bool tell_problems(FILE *out, const struct run_record *small,
                           const struct run_record *original, struct failure *failure)
 {
     struct arena arena = {0};
-    const struct harms harms = harms_of(small, 0);
-    const struct problem_sums sums = problem_sums_of(small, &harms);
+    const struct problems problems = problems_of(small, 0);
+    const struct problem_sums sums = problem_sums_of(small, &problems);
     /* The small scenario may have lost its `system`, and with it the user's terms. */
     const struct problem_table now
-        = problem_table_of(&arena, &original->scenario->wording, &harms, &sums);
+        = problem_table_of(&arena, &original->scenario->wording, &problems, &sums);
     const struct problem_table before = problem_table_of_run(&arena, original);
     tell_worst(out, "small scenario", &now, small);
-    if (problems_worst(&now) != problems_worst(&before))
+    if (summary_worst_topic(&now) != summary_worst_topic(&before))
         tell_worst(out, "original run", &before, original);
     const bool good = arena_check(&arena, failure);
     arena_free(&arena);
@@ -134,10 +134,10 @@ static bool tell_causes(FILE *out, const struct goal *goal, const struct run_rec
 static bool tell(FILE *out, const struct shrinker *s, const struct run_record *small,
                  const struct run_record *original, struct failure *failure)
 {
-    const bool has_twin = s->likeness != NULL && s->likeness->twin_count > 0;
+    const bool has_counterfactual = s->likeness != NULL && s->likeness->counterfactual_count > 0;
     if (s->goal.kind != GOAL_STEP && !tell_problems(out, small, original, failure))
         return false;
-    if (s->goal.kind == GOAL_STEP && !has_twin)
+    if (s->goal.kind == GOAL_STEP && !has_counterfactual)
         fputs("The same step fails, but a shorter test may fail with correct code, too. With\n"
               "--twin KEY=VALUE, `shrink` keeps only tests that pass after this change.\n",
               out);
@@ -164,7 +164,8 @@ bool findings_tell(FILE *out, const struct shrinker *s, const struct run_record 
         = scenario == NULL
               ? failure_set(failure, "out of memory")
               : run_once(scenario, scenario->seed, EVENTS_MAX_DEFAULT, NULL, &small, failure)
-                    && run_find_outlook(&small, failure) && tell(out, s, &small, original, failure)
+                    && run_find_prognosis(&small, failure)
+                    && tell(out, s, &small, original, failure)
                     && change_print_best_of_run(
                         out, "The following was tested on the original scenario:\n", original,
                         failure);

@@ -6,7 +6,7 @@
 #include "analysis/search/shrink/shrink.h"
 
 /* Writes some sentences, each on its own line. The search has a result, and `original` has its
- * outlook. False: *failure says why. */
+ * prognosis. False: *failure says why. */
 bool findings_tell(FILE *out, const struct shrinker *s, const struct run_record *original,
                    struct failure *failure);
 

@@ -90,7 +90,7 @@ bool goal_is_about_elections(const struct goal *goal)
                || strstr(goal->text, "split_votes") != NULL);
 }
 
-bool goal_is_needless(const struct goal *goal)
+bool goal_is_spurious(const struct goal *goal)
 {
     return goal->expression != NULL
            && (expression_has_metric(goal->expression, "needless_elections")

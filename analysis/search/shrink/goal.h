@@ -44,7 +44,7 @@ bool goal_is_lasting(const struct goal *goal);
 /* Whether the problem is about elections: their number, their rounds or their candidates. */
 bool goal_is_about_elections(const struct goal *goal);
 /* Whether the problem is about spurious elections. */
-bool goal_is_needless(const struct goal *goal);
+bool goal_is_spurious(const struct goal *goal);
 /* Whether a run shows the problem only because it has too few nodes, and fewer than `before`: one
  * node holds no election, and of two nodes none can be replaced. False after a violation, or if
  * two nodes led at once. */

@@ -29,7 +29,7 @@ static bool find_cause(const struct run_record *record, const struct goal *goal,
     bool good = reasons != NULL && reasons_find(record, events_max, reasons, &failure);
     for (uint32_t i = 1; good && i < result->election_count; i++) {
         const struct reason *r = &reasons[i];
-        if (goal_is_needless(goal) && result->elections[i].trigger != TRIGGER_TIMEOUT)
+        if (goal_is_spurious(goal) && result->elections[i].trigger != TRIGGER_TIMEOUT)
             continue;
         uint32_t *count = &counts[family_of(r->cause)][r->role];
         if (++*count <= most)
@@ -146,56 +146,57 @@ static bool effect_of(const struct run_record *before, const struct run_record *
 
 /* Whether the changed scenario does not show the problem, and has at least the effect `least`. Its
  * seed is that of `before` plus `later`. */
-static bool is_cured(const struct scenario *changed, const struct goal *goal,
+static bool is_fixed(const struct scenario *changed, const struct goal *goal,
                      const struct run_record *before, uint64_t later, enum effect least,
                      uint64_t events_max)
 {
     struct run_record record = {0};
     struct failure failure = {0};
     enum effect effect = EFFECT_STOPS_CLUSTER;
-    bool cured
+    bool fixed
         = run_once(changed, before->result.seed + later, events_max, NULL, &record, &failure)
           && run_record_is_complete(&record) && !goal_met(goal, &record)
           && steps_failed(&record.result) == NULL
           && (goal->kind == GOAL_STEP || (effect_of(before, &record, &effect) && effect >= least));
     run_record_free(&record);
     failure_clear(&failure);
-    return cured;
+    return fixed;
 }
 
-static bool switch_cures(const struct technique_switch *entry, const struct goal *goal,
+static bool switch_fixes(const struct technique_switch *entry, const struct goal *goal,
                          const struct run_record *record, uint64_t events_max, unsigned further)
 {
     struct scenario *changed = switch_apply(entry, record->scenario);
-    bool cures = changed != NULL && is_cured(changed, goal, record, 0, EFFECT_HARMLESS, events_max);
+    bool fixes = changed != NULL && is_fixed(changed, goal, record, 0, EFFECT_HARMLESS, events_max);
     /* Other seeds have other faults, so their cluster only has to work. */
-    for (uint64_t later = 1; cures && later <= further; later++)
-        cures = is_cured(changed, goal, record, later, EFFECT_HARMS, events_max);
+    for (uint64_t later = 1; fixes && later <= further; later++)
+        fixes = is_fixed(changed, goal, record, later, EFFECT_HARMS, events_max);
     scenario_free(changed);
-    return cures;
+    return fixes;
 }
 
-static bool twin_cures(const struct likeness *likeness, const struct goal *goal,
-                       const struct run_record *record, uint64_t events_max)
+static bool counterfactual_fixes(const struct likeness *likeness, const struct goal *goal,
+                                 const struct run_record *record, uint64_t events_max)
 {
     struct diagnostics ignored = {0};
-    struct scenario *changed
-        = scenario_changed(record->scenario, likeness->twin, likeness->twin_count, &ignored);
-    bool cures = changed != NULL && is_cured(changed, goal, record, 0, EFFECT_HARMS, events_max);
+    struct scenario *changed = scenario_changed(record->scenario, likeness->counterfactual,
+                                                likeness->counterfactual_count, &ignored);
+    bool fixes = changed != NULL && is_fixed(changed, goal, record, 0, EFFECT_HARMS, events_max);
     scenario_free(changed);
     diagnostics_clear(&ignored);
-    return cures;
+    return fixes;
 }
 
 /* ---- Both ------------------------------------------------------------------------------------ */
 
 bool likeness_find(struct likeness *likeness, const struct goal *goal,
-                   const struct run_record *original, const struct override *twin,
-                   unsigned twin_count)
+                   const struct run_record *original, const struct override *counterfactual,
+                   unsigned counterfactual_count)
 {
-    *likeness = (struct likeness){.twin = twin, .twin_count = twin_count};
+    *likeness = (struct likeness){.counterfactual = counterfactual,
+                                  .counterfactual_count = counterfactual_count};
     sim_assert(goal_met(goal, original));
-    if (twin_count > 0 && !twin_cures(likeness, goal, original, EVENTS_MAX))
+    if (counterfactual_count > 0 && !counterfactual_fixes(likeness, goal, original, EVENTS_MAX))
         return false;
     if (!goal_is_about_elections(goal)) {
         find_fault(original, goal, likeness);
@@ -203,14 +204,14 @@ bool likeness_find(struct likeness *likeness, const struct goal *goal,
         return true;
     }
     likeness->has_cause = find_cause(original, goal, EVENTS_MAX, likeness);
-    if (twin_count > 0 || !likeness->has_cause)
+    if (counterfactual_count > 0 || !likeness->has_cause)
         return true;
     struct technique_switch list[SWITCHES_MAX];
     unsigned count = switches_list(original->scenario, list);
     for (unsigned i = 0; i < count; i++)
-        if (switch_cures(&list[i], goal, original, 2 * original->result.events + 10000,
+        if (switch_fixes(&list[i], goal, original, 2 * original->result.events + 10000,
                          FURTHER_SEEDS))
-            likeness->cures[likeness->cure_count++] = list[i];
+            likeness->fixes[likeness->fix_count++] = list[i];
     return true;
 }
 
@@ -222,10 +223,11 @@ bool likeness_holds(const struct likeness *likeness, const struct goal *goal,
         return false;
     if (likeness->has_fault && !keeps_fault(likeness, goal, record))
         return false;
-    if (likeness->twin_count > 0 && !twin_cures(likeness, goal, record, events_max))
+    if (likeness->counterfactual_count > 0
+        && !counterfactual_fixes(likeness, goal, record, events_max))
         return false;
-    for (unsigned i = 0; i < likeness->cure_count; i++)
-        if (!switch_cures(&likeness->cures[i], goal, record, events_max, 0))
+    for (unsigned i = 0; i < likeness->fix_count; i++)
+        if (!switch_fixes(&likeness->fixes[i], goal, record, events_max, 0))
             return false;
     return !likeness->has_cause
            || (find_cause(record, goal, events_max, &found)
@@ -235,9 +237,9 @@ bool likeness_holds(const struct likeness *likeness, const struct goal *goal,
 
 void likeness_tell(FILE *out, const struct likeness *likeness)
 {
-    for (unsigned i = 0; i < likeness->twin_count; i++)
+    for (unsigned i = 0; i < likeness->counterfactual_count; i++)
         fprintf(out, "%s%s=%s", i > 0 ? " and " : "The problem disappears with ",
-                likeness->twin[i].key, likeness->twin[i].value);
-    if (likeness->twin_count > 0)
+                likeness->counterfactual[i].key, likeness->counterfactual[i].value);
+    if (likeness->counterfactual_count > 0)
         fputs(".\n", out);
 }

@@ -23,19 +23,20 @@ struct likeness {
     enum outage_cause outage;
     bool outage_ends; /* before the run does */
 
-    struct technique_switch cures[SWITCHES_MAX]; /* with each of them, the problem disappears */
-    unsigned cure_count;
+    struct technique_switch fixes[SWITCHES_MAX]; /* with each of them, the problem disappears */
+    unsigned fix_count;
 
-    /* The changes of --twin, which fix the problem together; borrowed. Then `cures` is empty. */
-    const struct override *twin;
-    unsigned twin_count;
+    /* The changes of --twin, which fix the problem together; borrowed. Then `fixes` is empty. */
+    const struct override *counterfactual;
+    unsigned counterfactual_count;
 };
 
-/* Finds the likeness of the original run, which shows the problem. `twin` can be NULL. False: the
- * run shows the problem with the changes of `twin`, too, or its cluster then does not work. */
+/* Finds the likeness of the original run, which shows the problem. `counterfactual` can be NULL.
+ * False: the run shows the problem with the changes of `counterfactual`, too, or its cluster then
+ * does not work. */
 bool likeness_find(struct likeness *likeness, const struct goal *goal,
-                   const struct run_record *original, const struct override *twin,
-                   unsigned twin_count);
+                   const struct run_record *original, const struct override *counterfactual,
+                   unsigned counterfactual_count);
 /* Whether a run that shows the problem also has the likeness. False if memory is out, too. */
 bool likeness_holds(const struct likeness *likeness, const struct goal *goal,
                     const struct run_record *record, uint64_t events_max);

@@ -299,8 +299,8 @@ bool shrink(struct shrinker *s)
     if (!sketch_remember(&s->sketch, &original) || !freeze(s))
         return !s->sketch.arena.failed;
     /* --twin proves that the scripted test can pass. */
-    const bool has_twin = s->likeness != NULL && s->likeness->twin_count > 0;
-    s->keeps_state = is_of_step(&s->goal) && !has_twin;
+    const bool has_counterfactual = s->likeness != NULL && s->likeness->counterfactual_count > 0;
+    s->keeps_state = is_of_step(&s->goal) && !has_counterfactual;
     repeat_passes(s);
     if (has_unrolled(s))
         shrink_as_written(s, &original);

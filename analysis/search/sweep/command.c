@@ -128,7 +128,7 @@ static enum exit_status sweep_plan(const struct sweep_request *request, const st
     struct pool_options options = request->pool;
     options.causes = request->causes ? &root_cause_finder : NULL;
     options.tells_of_pauses = true;
-    options.finds_outlooks = true;
+    options.finds_prognoses = true;
     options.with_candidacies = true;
     for (unsigned v = 0; v < plan->variant_count; v++)
         if (plan->scenarios[v]->expectation_count > s.width)
@@ -136,7 +136,7 @@ static enum exit_status sweep_plan(const struct sweep_request *request, const st
     sim_assert(plan->variant_count > 0);
     s.tallies
         = arena_array(&s.arena, plan->variant_count * ((size_t) s.width + 1), sizeof *s.tallies);
-    s.promises = arena_array(&s.arena, plan->variant_count, sizeof *s.promises);
+    s.invariants = arena_array(&s.arena, plan->variant_count, sizeof *s.invariants);
     s.gaps = arena_array(&s.arena, plan->variant_count, sizeof *s.gaps);
     for (unsigned v = 0; s.gaps != NULL && v < plan->variant_count; v++)
         s.gaps[v].variant = plan->names[v];

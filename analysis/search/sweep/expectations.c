@@ -92,7 +92,7 @@ const char *sweep_skips(const struct sweep *s, unsigned variant, uint32_t i)
     /* Another shard may have the run that shows or measures it. */
     if (s->plan->shard_count > 1 || sweep_fails(s, variant, i) || tally->shown > tally->unmeasured)
         return NULL;
-    const struct tally *runs = &s->promises[variant];
+    const struct tally *runs = &s->invariants[variant];
     if (tally->shown + tally->failures == 0 && runs->shown + runs->failures > 0)
         return "no run reached this step";
     if (tally->shown + tally->failures == 0)

@@ -80,7 +80,7 @@ static bool read_groups(struct sweep *s, struct database *d, struct run_groups *
     if (wanted == NULL)
         return failure_set(failure, "out of memory");
     for (unsigned v = 0, count = 0; v < s->plan->variant_count; v++)
-        if (s->promises[v].shown + s->promises[v].failures > 0)
+        if (s->invariants[v].shown + s->invariants[v].failures > 0)
             wanted[count++] = s->plan->names[v];
     return groups_read(d, wanted, groups, failure);
 }
@@ -107,8 +107,8 @@ static bool read_answer(const struct sweep *s, struct database *d, struct figure
         const uint32_t variant = figures->variants[i];
         if (variant == GROUP_NONE)
             continue;
-        harms_add(&figures->harms[variant], &v->harms[i]);
-        problem_sums_add(&figures->problems[variant], &v->problems[i]);
+        problems_add(&figures->problems[variant], &v->problems[i]);
+        problem_sums_add(&figures->sums[variant], &v->sums[i]);
         struct objective_verdicts *own = &figures->objectives[variant];
         if (objectives_worst(&v->checks.objectives[i]) >= objectives_worst(own))
             *own = v->checks.objectives[i];
@@ -127,8 +127,8 @@ bool figures_init(struct sweep *s, struct figures *f)
 {
     const unsigned count = s->plan->variant_count;
     *f = (struct figures){.plan = s->plan, .arena = &s->arena};
-    f->harms = arena_array(f->arena, count, sizeof *f->harms);
     f->problems = arena_array(f->arena, count, sizeof *f->problems);
+    f->sums = arena_array(f->arena, count, sizeof *f->sums);
     f->objectives = arena_array(f->arena, count, sizeof *f->objectives);
     return !f->arena->failed;
 }
@@ -161,16 +161,16 @@ static const struct table_row *row_of(const struct figures *figures, size_t colu
 struct problem_table figures_summary(const struct figures *figures, unsigned variant)
 {
     return problem_table_of(figures->arena, &figures->plan->scenarios[variant]->wording,
-                            &figures->harms[variant], &figures->problems[variant]);
+                            &figures->problems[variant], &figures->sums[variant]);
 }
 
-void figures_write_harms(const struct figures *figures, struct json *j)
+void figures_write_problems(const struct figures *figures, struct json *j)
 {
     json_begin(j, "harms", '[');
-    for (unsigned kind = 0; kind < HARM_COUNT; kind++)
+    for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++)
         for (unsigned v = 0; v < figures->plan->variant_count; v++)
-            if (harms_have(&figures->harms[v], kind))
-                harm_write_json(j, &figures->harms[v], kind, figures->plan->names[v]);
+            if (problems_have(&figures->problems[v], kind))
+                problem_write_json(j, &figures->problems[v], kind, figures->plan->names[v]);
     json_end(j, ']');
 }
 

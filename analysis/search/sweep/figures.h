@@ -17,8 +17,8 @@ struct figures {
     uint32_t *variants; /* by group: its variant in the plan */
     struct verdict verdict;
     const char *choice;                    /* the variant that wins, or NULL; borrowed */
-    struct problem_sums *problems;         /* of each variant of the plan */
-    struct harms *harms;                   /* of each variant of the plan */
+    struct problem_sums *sums;             /* of each variant of the plan */
+    struct problems *problems;             /* of each variant of the plan */
     struct objective_verdicts *objectives; /* of each variant of the plan */
     struct table tables[FIGURE_TABLES];    /* with a row for each variant of the plan */
     struct overview overview;              /* with a row for each group */
@@ -37,7 +37,7 @@ void figures_write_json(const struct figures *figures, unsigned variant, struct 
 /* The summary of a variant that has runs. Its texts live in the arena of the sweep. */
 struct problem_table figures_summary(const struct figures *figures, unsigned variant);
 /* Writes the list "harms" of all variants, the worst first. */
-void figures_write_harms(const struct figures *figures, struct json *j);
+void figures_write_problems(const struct figures *figures, struct json *j);
 
 /* Prints the whole result of the sweep as JSON. */
 void sweep_print_json(const struct sweep *s, const struct figures *figures, bool passed, FILE *out);

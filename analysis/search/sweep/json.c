@@ -76,12 +76,12 @@ static void add_variant(const struct sweep *s, const struct figures *figures, st
 {
     json_begin(j, NULL, '{');
     json_text(j, "variant", s->plan->names[v]);
-    json_unsigned(j, "runs", runs_of(&s->promises[v]));
-    json_unsigned(j, "broken_runs", s->promises[v].failures);
-    add_first(s, j, v, &s->promises[v], "first_broken_seed", "broken_command");
+    json_unsigned(j, "runs", runs_of(&s->invariants[v]));
+    json_unsigned(j, "broken_runs", s->invariants[v].failures);
+    add_first(s, j, v, &s->invariants[v], "first_broken_seed", "broken_command");
     untested_put(j, &s->gaps[v].untested);
     const struct problem_table table
-        = figures->harms[v].runs > 0 ? figures_summary(figures, v) : (struct problem_table){0};
+        = figures->problems[v].runs > 0 ? figures_summary(figures, v) : (struct problem_table){0};
     problem_table_write_json(j, &table);
     add_variant_expectations(s, j, v);
     objectives_put(j, &figures->objectives[v]);
@@ -109,7 +109,7 @@ void sweep_print_json(const struct sweep *s, const struct figures *figures, bool
     json_bool(&j, "passed", passed);
     json_text(&j, "verdict", figures->verdict.text);
     json_text(&j, "choice", figures->choice);
-    figures_write_harms(figures, &j);
+    figures_write_problems(figures, &j);
     add_expectations(s, &j);
     json_begin(&j, "variants", '[');
     for (unsigned v = 0; v < s->plan->variant_count; v++)

@@ -1,5 +1,5 @@
 /* A sweep as JUnit test cases: one for each expectation and objective of each variant, one for its
- * promises, and one for what its runs did not test. */
+ * invariants, and one for what its runs did not test. */
 #include <inttypes.h>
 
 #include "analysis/base/junit.h"
@@ -55,8 +55,8 @@ static void add_variant(const struct sweep *s, unsigned v, struct junit *tests)
     add_case(s, v,
              (struct junit_case){
                  .name = "promises of the algorithm",
-                 .failure = s->promises[v].failures > 0 ? "an invariant was violated" : NULL},
-             &s->promises[v], tests);
+                 .failure = s->invariants[v].failures > 0 ? "an invariant was violated" : NULL},
+             &s->invariants[v], tests);
     for (uint32_t i = 0; i < sc->expectation_count; i++)
         add_case(s, v,
                  (struct junit_case){.name = sc->expectations[i].text,

@@ -103,8 +103,8 @@ static void recall_tally(struct sweep *s, const struct stored_tally *row)
         if (strcmp(row->variant, s->plan->names[v]) != 0)
             continue;
         if (*row->expectation == '\0') {
-            take(&s->promises[v], row);
-            s->broken_runs += s->promises[v].failures;
+            take(&s->invariants[v], row);
+            s->broken_runs += s->invariants[v].failures;
         }
         for (uint32_t i = 0; i < sc->expectation_count; i++)
             if (strcmp(row->expectation, sc->expectations[i].text) == 0)
@@ -146,7 +146,7 @@ void sweep_recall_forget(struct sweep *s)
     s->offset = 0;
     s->before = s->kept = s->limited_runs = s->broken_runs = 0;
     for (unsigned v = 0; v < s->plan->variant_count; v++) {
-        s->promises[v] = (struct tally){0};
+        s->invariants[v] = (struct tally){0};
         s->gaps[v].untested = (struct untested){0};
         for (uint32_t i = 0; i < s->width; i++)
             *sweep_tally_of(s, v, i) = (struct tally){0};

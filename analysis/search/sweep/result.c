@@ -73,24 +73,24 @@ static void print_judged(const struct sweep *s, const struct expectation *e,
 }
 
 /* Prints the invariant violations, if there are any. */
-static void print_promises(const struct sweep *s)
+static void print_invariants(const struct sweep *s)
 {
     struct tally all = {0};
     for (unsigned v = 0; v < s->plan->variant_count; v++) {
-        all.shown += s->promises[v].shown;
-        all.failures += s->promises[v].failures;
+        all.shown += s->invariants[v].shown;
+        all.failures += s->invariants[v].failures;
     }
     if (all.failures == 0)
         return;
     tally_print(text_out(), palette_for(text_out()), "FAIL", false, "invariants", all);
     for (unsigned v = 0; v < s->plan->variant_count; v++)
-        print_wrong(s, v, "violated", &s->promises[v]);
+        print_wrong(s, v, "violated", &s->invariants[v]);
 }
 
 /* `quiet`: only those that failed. */
 static void print_expectations(const struct sweep *s, bool quiet)
 {
-    print_promises(s);
+    print_invariants(s);
     for (unsigned v = 0; v < s->plan->variant_count; v++)
         for (uint32_t i = 0; i < s->plan->scenarios[v]->expectation_count; i++) {
             const struct judged *judged = sweep_judge(s, v, i);
@@ -140,7 +140,7 @@ static void print_objectives(struct sweep *s, const struct figures *figures, boo
 }
 
 /* Runs that end with their steps have different lengths, so their figures rank nothing. */
-static bool tells_story(const struct sweep *s)
+static bool is_scripted_test(const struct sweep *s)
 {
     for (unsigned v = 0; v < s->plan->variant_count; v++)
         if (!s->plan->scenarios[v]->ends_with_steps)
@@ -148,12 +148,12 @@ static bool tells_story(const struct sweep *s)
     return true;
 }
 
-static void print_story_opening(const struct sweep *s)
+static void print_scripted_opening(const struct sweep *s)
 {
     uint64_t runs = 0, failed = 0, passed = 0;
     for (unsigned v = 0; v < s->plan->variant_count; v++) {
         const struct scenario *sc = s->plan->scenarios[v];
-        runs += s->promises[v].shown + s->promises[v].failures;
+        runs += s->invariants[v].shown + s->invariants[v].failures;
         passed += sweep_tally_of(s, v, sc->expectation_count - 1)->shown;
         for (uint32_t i = scenario_expect_count(sc); i < sc->expectation_count; i++)
             failed += sweep_tally_of(s, v, i)->failures;
@@ -167,12 +167,12 @@ static void print_story_opening(const struct sweep *s)
 }
 
 /* The marked rows of each variant's summary: steps can pass despite split brain or a storm. */
-static void print_story(struct sweep *s, const struct figures *figures)
+static void print_scripted_test(struct sweep *s, const struct figures *figures)
 {
-    print_story_opening(s);
+    print_scripted_opening(s);
     struct problem_table with_hints = {0};
     for (unsigned v = 0; v < s->plan->variant_count; v++) {
-        if (figures->harms[v].runs == 0)
+        if (figures->problems[v].runs == 0)
             continue;
         const struct problem_table table = figures_summary(figures, v);
         if (table.problem_count == 0)
@@ -237,7 +237,7 @@ static void print_first_failure(struct sweep *s)
     for (unsigned v = 0; first == NULL && v < s->plan->variant_count; v++) {
         const struct scenario *sc = s->plan->scenarios[v];
         variant = v;
-        first = s->promises[v].failures > 0 ? &s->promises[v] : NULL;
+        first = s->invariants[v].failures > 0 ? &s->invariants[v] : NULL;
         for (uint32_t i = 0; first == NULL && i < sc->expectation_count; i++)
             if (!sc->expectations[i].sometimes && sweep_fails(s, v, i))
                 first = sweep_tally_of(s, v, i);
@@ -266,14 +266,14 @@ static void print_variants(struct sweep *s, const struct figures *figures)
  * printed nevertheless. The results of --causes and --until are printed even with --quiet. */
 static void print_text(struct sweep *s, const struct figures *figures, bool has_figures)
 {
-    const bool quiet = s->quiet, is_story = tells_story(s);
+    const bool quiet = s->quiet, is_scripted = is_scripted_test(s);
     if (quiet || !has_figures) {
         print_expectations(s, quiet);
         print_untested(s);
         print_objectives(s, figures, quiet);
-    } else if (is_story) {
-        print_story(s, figures);
-    } else if (s->plan->variant_count == 1 && figures->harms[0].runs > 0) {
+    } else if (is_scripted) {
+        print_scripted_test(s, figures);
+    } else if (s->plan->variant_count == 1 && figures->problems[0].runs > 0) {
         print_one_variant(s, figures);
     } else {
         print_variants(s, figures);
@@ -283,7 +283,7 @@ static void print_text(struct sweep *s, const struct figures *figures, bool has_
                           text_out());
     if (s->until != NULL)
         until_tell(s->until, s->plan->names, text_out());
-    if (!quiet && (!is_story || s->plan->shard_count > 1))
+    if (!quiet && (!is_scripted || s->plan->shard_count > 1))
         print_next_step(s);
 }
 
@@ -380,7 +380,7 @@ enum exit_status sweep_verdict(struct sweep *s, enum pool_end end)
 /* More runs could change every other verdict. */
 static void print_certain_failures(const struct sweep *s)
 {
-    print_promises(s);
+    print_invariants(s);
     for (unsigned v = 0; v < s->plan->variant_count; v++)
         for (uint32_t i = 0; i < s->plan->scenarios[v]->expectation_count; i++) {
             const struct expectation *e = &s->plan->scenarios[v]->expectations[i];

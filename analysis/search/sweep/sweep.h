@@ -37,13 +37,13 @@ struct sweep {
     struct progress progress;
     bool quiet, fail_fast;
     struct store_queue queue;
-    struct tally *tallies;      /* for each variant `width` tallies, one for each expectation */
-    uint32_t width;             /* the largest number of expectations of a variant */
-    uint32_t *judged_as;        /* for each tally: the index of its expectation in `judged` */
-    struct judged *judged;      /* for each different expectation; see sweep_add_up() */
-    struct tally *promises;     /* for each variant: runs that kept all promises, or broke one */
-    struct gap *gaps;           /* for each variant: what its runs did not test */
-    double *took;               /* for each variant: seconds that its runs took */
+    struct tally *tallies;    /* for each variant `width` tallies, one for each expectation */
+    uint32_t width;           /* the largest number of expectations of a variant */
+    uint32_t *judged_as;      /* for each tally: the index of its expectation in `judged` */
+    struct judged *judged;    /* for each different expectation; see sweep_add_up() */
+    struct tally *invariants; /* for each variant: runs that kept all invariants, or violated one */
+    struct gap *gaps;         /* for each variant: what its runs did not test */
+    double *took;             /* for each variant: seconds that its runs took */
     struct cause_tally *causes; /* for each variant; or NULL */
     struct until *until;        /* or NULL */
 };

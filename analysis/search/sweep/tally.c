@@ -8,7 +8,7 @@
 #include "analysis/search/sweep/sweep.h"
 #include "sim/observe/properties.h"
 
-#define TOLD 10u /* so many runs with a broken promise are printed at once, with their command */
+#define TOLD 10u /* so many runs with a violation are printed at once, with their command */
 
 struct tally *sweep_tally_of(const struct sweep *s, size_t variant, uint32_t i)
 {
@@ -50,7 +50,7 @@ void sweep_count(struct sweep *s, unsigned variant, const struct run_record *rec
                        || record->result.status >= WORLD_PROGRAM_TIMEOUT;
     if (!kept && s->broken_runs++ < TOLD)
         tell_broken(s, variant, record);
-    tally_add(&s->promises[variant], kept ? TRUTH_TRUE : TRUTH_FALSE, seed);
+    tally_add(&s->invariants[variant], kept ? TRUTH_TRUE : TRUTH_FALSE, seed);
     if (s->causes != NULL)
         cause_tally_add(&s->causes[variant], record);
     const struct untested untested = untested_of(record);

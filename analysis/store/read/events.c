@@ -47,7 +47,7 @@ struct selection select_won_elections(struct database *d, int64_t run, struct wo
                                       struct failure *failure)
 {
     selected_columns columns = {INTO(&row->run, "run_id"), INTO(&row->decided, "decided_ns / 1e9"),
-                                INTO(&row->needless, "trigger = 'timeout'")};
+                                INTO(&row->spurious, "trigger = 'timeout'")};
     return selection_open(d, columns, run, failure, WON_ELECTIONS " AND %s", of_run(run));
 }
 

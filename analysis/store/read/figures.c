@@ -118,7 +118,8 @@ struct selection select_metrics(struct database *d, int64_t run, struct stored_f
     return selection_open(d, columns, run, failure, "metric WHERE run_id = ?1");
 }
 
-struct selection select_harm(struct database *d, struct stored_harm *row, struct failure *failure)
+struct selection select_problem(struct database *d, struct stored_problem *row,
+                                struct failure *failure)
 {
     selected_columns columns
         = {INTO(&row->run, "run.id"), INTO(&row->seed, "seed"),

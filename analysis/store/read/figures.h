@@ -42,13 +42,14 @@ struct stored_figure {
 struct selection select_metrics(struct database *d, int64_t run, struct stored_figure *row,
                                 struct failure *failure);
 
-struct stored_harm {
+struct stored_problem {
     int64_t run, seed;
-    double broken;  /* number of broken promises */
+    double broken;  /* number of violations */
     double longest; /* outage; below 0: none */
 };
 /* By run. */
-struct selection select_harm(struct database *d, struct stored_harm *row, struct failure *failure);
+struct selection select_problem(struct database *d, struct stored_problem *row,
+                                struct failure *failure);
 
 struct stored_expectation {
     int64_t run, seed;
@@ -61,13 +62,13 @@ struct selection select_expectations(struct database *d, struct stored_expectati
 
 struct stored_tally {
     const char *variant;
-    const char *expectation;           /* "": the promises of the algorithm */
+    const char *expectation;           /* "": the invariants of the algorithm */
     int64_t passed, failed, undecided; /* runs; `failed` includes `undecided` */
     int64_t unmeasured;                /* runs that passed, but had nothing to measure */
     int64_t first_failed;              /* the lowest seed, or 0 */
     int64_t first_false;               /* as `first_failed`, but without the undecided runs */
 };
-/* A row for the promises of each variant, and one for each of its expectations. */
+/* A row for the invariants of each variant, and one for each of its expectations. */
 struct selection select_tallies(struct database *d, struct stored_tally *row,
                                 struct failure *failure);
 

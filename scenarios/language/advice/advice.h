@@ -11,7 +11,7 @@
 
 enum advice_topic {
     ADVICE_ON_CLUSTER = 1, /* its settings and its network: this concerns every answer */
-    ADVICE_ON_FAULTS = 2,  /* the scenario's own faults and hiccups */
+    ADVICE_ON_FAULTS = 2,  /* the scenario's own faults and stalls */
     ADVICE_ON_FILE = 4,    /* the rest, which matters only if the scenario runs as it is written */
     ADVICE_ON_EFFECTS = 8, /* the remarks of scenario_remarks(); they concern every answer, too */
     ADVICE_ON_SPELLING = 16, /* a value could be written more clearly: a note, and no warning */

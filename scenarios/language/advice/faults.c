@@ -157,16 +157,16 @@ void look_at_group_roles(struct look *l)
     }
 }
 
-/* Many leaders write only for clients. Without clients, they seem to ride out any stall. */
+/* Many leaders write only for clients. Without clients, they seem to tolerate any stall. */
 void look_at_stalls(struct look *l)
 {
     const struct scenario *s = l->scenario;
     const struct advice_trial *trial = l->list->trial;
     /* Where services choose the leader, as for Patroni, the model answers clients from memory. */
     const bool clients_wait = s->algorithm->on_operation != NULL && s->services == 0;
-    const struct yaml *hiccups = yaml_find(l->root, "hiccups", NULL);
+    const struct yaml *stalls = yaml_find(l->root, "hiccups", NULL);
     for (uint32_t i = 0; i < s->hiccup_count && i < FAULTS_LOOKED_AT && clients_wait; i++) {
-        const struct yaml *at = hiccups->entries[s->hiccups[i].entry].value;
+        const struct yaml *at = stalls->entries[s->hiccups[i].entry].value;
         if (s->workload.interval > 0)
             is_used(l, at);
         else if (has_effect(&s->hiccups[i].fault, FAULT_STALLS))

@@ -323,7 +323,7 @@ struct vendor {
     bool warns; /* about times: the advice on the number of servers does not count */
 };
 
-static bool shows_harm(const struct advice_trial *t)
+static bool shows_problem(const struct advice_trial *t)
 {
     return t->deposed > 0 || t->elected == 0;
 }
@@ -374,7 +374,7 @@ static void tell_advice(void *context, const struct yaml *at, const char *say, b
     tell(v->look, at, "the documentation of %s advises: %s%s%s%s%s", v->translation->system->name,
          say, about_trip ? "; here, the longest one takes " : "", about_trip ? taken : "",
          *trial == '\0'                  ? ""
-         : shows_harm(l->list->trial)    ? ". The simulation agrees: "
+         : shows_problem(l->list->trial) ? ". The simulation agrees: "
          : l->list->trial->disturbed > 0 ? ". The simulation cannot tell: "
                                          : ". The simulation shows no problem: ",
          trial);
@@ -422,7 +422,7 @@ void look_at_trial(struct look *l)
     struct vendor vendor;
     char trial[WORDING_TEXT_MAX], example[128] = "";
     silent.tells = false;
-    if (t == NULL || !shows_harm(t) || !judge_settings(&silent, &vendor) || vendor.warns)
+    if (t == NULL || !shows_problem(t) || !judge_settings(&silent, &vendor) || vendor.warns)
         return;
     write_trial(trial, l);
     if (t->deposed > 0)

@@ -43,7 +43,7 @@ static bool has_regions(const struct scenario *s)
     return s->region_count >= 2;
 }
 
-static bool has_hiccups(const struct scenario *s)
+static bool has_stalls(const struct scenario *s)
 {
     return s->hiccup_count > 0;
 }
@@ -65,7 +65,7 @@ static const struct constant {
     const char *otherwise;
 } constants[] = {
     CONSTANT("stale_writes", has_workload, "is always 0 without a `workload`"),
-    CONSTANT("hiccup_elections", has_hiccups, "is always 0 without `hiccups`"),
+    CONSTANT("hiccup_elections", has_stalls, "is always 0 without `hiccups`"),
     CONSTANT("safety_violations", declares_invariants,
              "counts nothing if the algorithm declares no invariants"),
 };
@@ -142,7 +142,7 @@ static const struct need {
     {{"messages_between_regions", "wide_area_"},
      has_regions,
      "has no value without two or more `cluster.regions`"},
-    {{"harmless_hiccups"}, has_hiccups, "has no value without `hiccups`"},
+    {{"harmless_hiccups"}, has_stalls, "has no value without `hiccups`"},
 };
 
 /* The first need of the metric that the scenario does not meet, or NULL. */

@@ -286,7 +286,7 @@ static const struct key step_array[] = {
 const struct key_map step_keys = KEYS(step_array);
 
 /* read_hiccups() reads the values. */
-static const struct key hiccup_array[] = {
+static const struct key stall_array[] = {
     READ("pause", read_nothing, "", "nodes", SELECTOR_SCHEMA,
          "the processes that freeze; `all`: every machine that has a member"),
     READ("disk_stall", read_nothing, "", "nodes", SELECTOR_SCHEMA, "the nodes whose disks stall"),
@@ -306,7 +306,7 @@ static const struct key hiccup_array[] = {
     READ("together", read_nothing, "", "true | false", "\"type\": \"boolean\"",
          "true: each stall affects all these machines at once, as if they shared a disk or a host"),
 };
-const struct key_map hiccup_entry_keys = KEYS(hiccup_array);
+const struct key_map hiccup_entry_keys = KEYS(stall_array);
 
 #define MISTAKE_KIND_WORD(id, key, about, check) " | " key
 static const struct key mistake_array[] = {

@@ -1,5 +1,5 @@
 /* Mistakes in the set-up of a real cluster, such as a wrong certificate. No simulation has them,
- * and no timeout cures them. `logs` and `import` find them, and `observed.mistakes` carries them
+ * and no timeout fixes them. `logs` and `import` find them, and `observed.mistakes` carries them
  * to `tune` and `review`. */
 #ifndef CONCLAVE_LANGUAGE_MISTAKE_H
 #define CONCLAVE_LANGUAGE_MISTAKE_H

@@ -30,9 +30,9 @@ static unsigned error_count(const struct reader *r)
 
 static sim_ns timeout_with(const struct scenario *s, const void *config)
 {
-    const sim_ns patience
+    const sim_ns election_timeout
         = s->algorithm->patience == NULL ? 0 : s->algorithm->patience(config, s->nodes);
-    return patience > 0 ? patience : SECOND;
+    return election_timeout > 0 ? election_timeout : SECOND;
 }
 
 static sim_ns longest_timeout(const struct scenario *s)

@@ -246,8 +246,8 @@ static struct sim_range draw_chaos_lasting(const struct scenario *s, struct rng 
         return (struct sim_range){lasting, lasting};
     }
     if (s->chaos.lasting == CHAOS_TIMEOUTS && a->patience != NULL && rng_below(r, 4) != 0) {
-        sim_ns patience = a->patience(s->config, s->nodes);
-        sim_ns lasting = rng_between(r, patience / 2, sim_times(patience, 2));
+        sim_ns election_timeout = a->patience(s->config, s->nodes);
+        sim_ns lasting = rng_between(r, election_timeout / 2, sim_times(election_timeout, 2));
         return (struct sim_range){lasting, lasting};
     }
     return draw_lasting(r);

@@ -1,11 +1,11 @@
-/* Each hiccup counts as harmless until an election, an outage or a violation points at it. Times
+/* Each stall counts as harmless until an election, an outage or a violation points at it. Times
  * and targets decide that; only `why` proves a cause, with a run without it. */
 #include "sim/engine/world_state.h"
 #include "sim/observe/clients.h"
 #include "sim/observe/collector_state.h"
 
-#define BATCH 1024u /* hiccups from one review to the next */
-/* Shorter hiccups depose nobody. Both are fractions of the time that members wait for a leader. */
+#define BATCH 1024u /* stalls from one review to the next */
+/* Shorter stalls depose nobody. Both are fractions of the time that members wait for a leader. */
 #define LEADER_SHARE 16
 #define BYSTANDER_SHARE 4
 
@@ -17,9 +17,9 @@ struct review {
     struct world *world;
     struct hiccup_ledger *ledger;
     struct fault_row *rows;
-    sim_ns patience;
+    sim_ns election_timeout;
     sim_ns certain_until; /* nothing more can follow from an outage that ended earlier */
-    sim_ns judges_until;  /* a hiccup that ended earlier can no longer be a cause */
+    sim_ns judges_until;  /* a stall that ended earlier can no longer be a cause */
 };
 
 /* ---- Rows of faults -------------------------------------------------------------------------- */
@@ -61,7 +61,7 @@ static void keep(const struct review *v, struct fault_row *f)
 
 static struct span before(const struct review *v, sim_ns begin, sim_ns end)
 {
-    return (struct span){begin - sim_times(v->patience, 2), end};
+    return (struct span){begin - sim_times(v->election_timeout, 2), end};
 }
 
 /* ---- Elections and violations ---------------------------------------------------------------- */
@@ -85,7 +85,7 @@ static sim_ns weight_of(const struct review *v, const struct fault_row *f,
     if (scenario_hiccup(v->world->scenario, f->spec) != NULL) {
         if (f->target_count == 0)
             return 0;
-        if (time < v->patience / (direct ? LEADER_SHARE : BYSTANDER_SHARE))
+        if (time < v->election_timeout / (direct ? LEADER_SHARE : BYSTANDER_SHARE))
             return f->begin == e->vacant;
     } else if (f->begin < s.begin && f->end > s.end) {
         return 0; /* the cluster has lived with it */
@@ -96,7 +96,7 @@ static sim_ns weight_of(const struct review *v, const struct fault_row *f,
     return direct ? time : time / BYSTANDER_SHARE;
 }
 
-/* Whether a hiccup explains the election better than any other fault does. */
+/* Whether a stall explains the election better than any other fault does. */
 static bool blame_election(const struct review *v, const struct election_row *e)
 {
     if (e->trigger == TRIGGER_STARTUP || e->trigger == TRIGGER_CRASH || e->trigger == TRIGGER_STOP
@@ -107,19 +107,19 @@ static bool blame_election(const struct review *v, const struct election_row *e)
     const bool was_vacant = e->vacant != TIME_NONE && e->vacant < e->started;
     const struct span s = before(v, was_vacant ? e->vacant : e->started, e->started);
     sim_ns most = 0;
-    bool of_hiccup = false;
+    bool of_stall = false;
     for (const struct fault_row *f = NULL; (f = next_in(v, s, f)) != NULL;) {
         const sim_ns weight = weight_of(v, f, e, s);
         if (weight > most) {
             most = weight;
-            of_hiccup = scenario_hiccup(v->world->scenario, f->spec) != NULL;
+            of_stall = scenario_hiccup(v->world->scenario, f->spec) != NULL;
         }
     }
     /* Stalls often come in bursts, and then work together. */
-    for (struct fault_row *f = NULL; of_hiccup && (f = next_in(v, s, f)) != NULL;)
+    for (struct fault_row *f = NULL; of_stall && (f = next_in(v, s, f)) != NULL;)
         if (weight_of(v, f, e, s) > most / 3)
             keep(v, f);
-    return of_hiccup;
+    return of_stall;
 }
 
 static void review_elections(const struct review *v)
@@ -169,8 +169,8 @@ struct stretch {
     bool harmless;
 };
 
-/* Whether the outage began and ended with harmless hiccups. */
-static bool is_ridden_out(const struct review *v, const struct outage_row *o)
+/* Whether the outage began and ended with harmless stalls. */
+static bool is_tolerated(const struct review *v, const struct outage_row *o)
 {
     bool began = false, ended = false;
     if (o->end - o->begin >= HICCUP_NOTICED || o->open)
@@ -208,7 +208,7 @@ static struct stretch next_stretch(const struct review *v, const struct lists *l
             s.span = next;
         s.span.end = next.end > s.span.end ? next.end : s.span.end;
         s.harmless = s.harmless
-                     && (is_outage ? is_ridden_out(v, &l->outages[i])
+                     && (is_outage ? is_tolerated(v, &l->outages[i])
                                    : s.outages > 0 && next.end - next.begin < noticed
                                          && next.end < v->world->now);
         s.outages += is_outage;
@@ -216,7 +216,7 @@ static struct stretch next_stretch(const struct review *v, const struct lists *l
     }
 }
 
-/* Keeps the hiccup that began the outage, and those that cover half of it. */
+/* Keeps the stall that began the outage, and those that cover half of it. */
 static void blame_outage(const struct review *v, struct span s)
 {
     for (struct fault_row *f = NULL; (f = next_in(v, s, f)) != NULL;)
@@ -309,7 +309,7 @@ static void review(struct world *w)
         || clients_out_of_memory(w->clients))
         return;
     if (!w->finished) {
-        const sim_ns reach = sim_add(sim_add(sim_times(v.patience, 3), 2 * HICCUP_NOTICED),
+        const sim_ns reach = sim_add(sim_add(sim_times(v.election_timeout, 3), 2 * HICCUP_NOTICED),
                                      sim_add(load->timeout, sim_times(load->interval, 2)));
         v.certain_until = w->now - reach;
         v.judges_until = w->now - sim_times(reach, 2);

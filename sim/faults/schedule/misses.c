@@ -18,9 +18,9 @@ const char *const entry_list_names[] = {[ENTRY_FAULTS] = "faults",
 
 struct fault_entry fault_entry_of(const struct scenario *s, uint32_t spec)
 {
-    const struct hiccup_source *hiccup = scenario_hiccup(s, spec);
-    if (hiccup != NULL)
-        return (struct fault_entry){ENTRY_HICCUPS, hiccup->entry};
+    const struct hiccup_source *stall = scenario_hiccup(s, spec);
+    if (stall != NULL)
+        return (struct fault_entry){ENTRY_HICCUPS, stall->entry};
     if (spec >= s->fault_count)
         return (struct fault_entry){ENTRY_CHAOS, 0};
     if (s->faults[spec].step != 0)
@@ -108,7 +108,7 @@ void schedule_miss(struct world *w, enum fault_miss reason)
         row->miss = reason;
 }
 
-/* FNV-1a. Only equality counts, so addresses in the state do no harm. */
+/* FNV-1a. Only equality counts, so addresses in the state do no problem. */
 static uint64_t state_digest(struct world *w, node_id node)
 {
     const unsigned char *state = world_state(w, node);
@@ -140,16 +140,16 @@ enum fault_miss misses_campaign(struct world *w, node_id node)
  * `hiccups`. */
 static uint32_t row_of(const struct scenario *s, uint32_t spec)
 {
-    const struct hiccup_source *hiccup = scenario_hiccup(s, spec);
-    if (hiccup != NULL)
-        return s->fault_count + 1 + hiccup->entry;
+    const struct hiccup_source *stall = scenario_hiccup(s, spec);
+    if (stall != NULL)
+        return s->fault_count + 1 + stall->entry;
     return spec < s->fault_count ? spec : s->fault_count;
 }
 
 static uint32_t row_count(const struct scenario *s)
 {
-    const uint32_t hiccups = s->hiccup_count > 0 ? s->hiccups[s->hiccup_count - 1].entry + 1 : 0;
-    return s->fault_count + 1 + hiccups;
+    const uint32_t stalls = s->hiccup_count > 0 ? s->hiccups[s->hiccup_count - 1].entry + 1 : 0;
+    return s->fault_count + 1 + stalls;
 }
 
 bool misses_create(struct world *w)

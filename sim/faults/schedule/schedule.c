@@ -18,9 +18,9 @@ static const struct fault_spec *spec_at(const struct world *w, uint32_t spec)
 {
     sim_assert(spec < spec_count(w));
     uint32_t written = w->scenario->fault_count;
-    const struct hiccup_source *hiccup = scenario_hiccup(w->scenario, spec);
-    if (hiccup != NULL)
-        return &hiccup->fault;
+    const struct hiccup_source *stall = scenario_hiccup(w->scenario, spec);
+    if (stall != NULL)
+        return &stall->fault;
     return spec < written ? &w->scenario->faults[spec] : &w->chaos[spec - written];
 }
 
@@ -65,16 +65,16 @@ void schedule_destroy(struct world *w)
                    (size_t) chaos * CHAOS_ITEMS * sizeof *w->chaos_items);
 }
 
-/* The streams of hiccups have the numbers from 2^34 on. */
-static struct rng hiccup_stream(const struct world *w, const struct hiccup_source *h, uint64_t draw)
+/* The streams of stalls have the numbers from 2^34 on. */
+static struct rng stall_stream(const struct world *w, const struct hiccup_source *h, uint64_t draw)
 {
     return rng_stream(w->seed, RNG_FAULT, (((uint64_t) h->entry + 1) << 34) + h->owner, draw);
 }
 
 /* The part of this time that had passed for the source before the run began. */
-static sim_ns hiccup_phase(const struct world *w, const struct hiccup_source *h, sim_ns time)
+static sim_ns stall_phase(const struct world *w, const struct hiccup_source *h, sim_ns time)
 {
-    struct rng stream = hiccup_stream(w, h, UINT64_MAX);
+    struct rng stream = stall_stream(w, h, UINT64_MAX);
     return time > 0 ? rng_between(&stream, 0, time - 1) : 0;
 }
 
@@ -85,7 +85,7 @@ static sim_ns recorded_at(const struct world *w, const struct hiccup_source *h, 
     if (r->count == 0)
         return SIM_FOREVER;
     return sim_add(sim_times(r->period, n / r->count),
-                   r->stalls[n % r->count].at - (h->shifted ? hiccup_phase(w, h, r->period) : 0));
+                   r->stalls[n % r->count].at - (h->shifted ? stall_phase(w, h, r->period) : 0));
 }
 
 static sim_ns draw_gap(const struct fault_spec *s, struct rng *stream)
@@ -111,9 +111,9 @@ static struct rng occurrence_stream(const struct world *w, uint32_t spec)
 {
     uint32_t written = w->scenario->fault_count;
     const struct fault_spec *s = spec_at(w, spec);
-    const struct hiccup_source *hiccup = scenario_hiccup(w->scenario, spec);
-    if (hiccup != NULL)
-        return hiccup_stream(w, hiccup, w->occurrences[spec]);
+    const struct hiccup_source *stall = scenario_hiccup(w->scenario, spec);
+    if (stall != NULL)
+        return stall_stream(w, stall, w->occurrences[spec]);
     sim_assert(s->named_before <= spec);
     uint64_t number = spec - s->named_before;
     if (spec >= written)
@@ -135,7 +135,7 @@ static void schedule_next(struct world *w, uint32_t spec, sim_ns from)
         while ((at = recorded_at(w, h, w->occurrences[spec])) < 0)
             w->occurrences[spec]++;
     else if (h != NULL && w->occurrences[spec] == 0 && has_rhythm)
-        at -= hiccup_phase(w, h, at); /* or `every: 1h` would hit all machines at once */
+        at -= stall_phase(w, h, at); /* or `every: 1h` would hit all machines at once */
     else if (s->recurring && at == w->now && from == w->now)
         at = sim_add(at, 1); /* `every: 0s` must still let time pass */
     if (at <= w->scenario->duration)
@@ -340,8 +340,8 @@ static sim_ns begin_occurrence(struct world *w, uint32_t spec, struct rng *strea
     const struct fault_spec *s = spec_at(w, spec);
     const struct fault_kind *kind = fault_kinds[s->kind];
     uint32_t fault = take_fault(w);
-    const bool is_hiccup = scenario_hiccup(w->scenario, spec) != NULL;
-    if (is_hiccup)
+    const bool is_stall = scenario_hiccup(w->scenario, spec) != NULL;
+    if (is_stall)
         hiccups_begin_one(w);
     struct fault_row *r = fault == NO_SLOT ? NULL : world_append(w, &w->fault_rows, sizeof *r);
     if (r == NULL)
@@ -359,7 +359,7 @@ static sim_ns begin_occurrence(struct world *w, uint32_t spec, struct rng *strea
                             .end = lasts ? SIM_FOREVER : w->now,
                             .target_begin = w->fault_targets.count,
                             .occurrence = row,
-                            .harmless = is_hiccup,
+                            .harmless = is_stall,
                             .lasts = lasts};
     sim_ns lasting = draw_length(w, spec, stream);
     if (s->has_for && lasting > w->hiccups.longest)

@@ -20,7 +20,7 @@ void schedule_reset(struct world *w);
 void schedule_close_rows(struct world *w);
 void schedule_destroy(struct world *w);
 
-/* The row of an occurrence; NULL if it was a harmless hiccup. Valid until the next fault begins. */
+/* The row of an occurrence; NULL if it was a harmless stall. Valid until the next fault begins. */
 struct fault_row *schedule_find_row(const struct world *w, uint32_t occurrence);
 static inline struct fault_row *schedule_row(const struct world *w, uint32_t occurrence)
 {

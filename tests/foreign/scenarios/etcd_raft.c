@@ -192,7 +192,7 @@ Test(etcd_raft, gives_its_memory_back)
         expect_memory_back(regions, 2);
 }
 
-Test(etcd_raft, keeps_its_promises_in_the_swarm)
+Test(etcd_raft, keeps_its_invariants_in_the_swarm)
 {
     static const char *const choices[][2]
         = {{"true", "true"}, {"false", "true"}, {"true", "false"}, {"false", "false"}};

@@ -123,7 +123,7 @@ Test(libraft, with_pre_vote_finds_no_leader_where_the_longer_log_has_the_lower_t
     }
 }
 
-Test(libraft, keeps_its_promises_in_the_swarm)
+Test(libraft, keeps_its_invariants_in_the_swarm)
 {
     running_open_file(&r, "scenarios/swarm.yaml", NULL, &(struct override){"algorithm", "libraft"},
                       1);

@@ -142,8 +142,8 @@ static struct fault_group of_fault(const struct scenario *s, const struct fault_
     return h;
 }
 
-static uint8_t add_hiccup(struct fault_groups *all, const struct scenario *s,
-                          const struct hiccup_source *source)
+static uint8_t add_stall(struct fault_groups *all, const struct scenario *s,
+                         const struct hiccup_source *source)
 {
     const struct recording *r = source->recording;
     struct fault_group h = of_fault(s, &source->fault);
@@ -204,7 +204,7 @@ void faults_group(struct fault_groups *all, const struct scenario *s, bool with_
                   struct arena *arena)
 {
     *all = (struct fault_groups){.of_fault = arena_take(arena, s->fault_count + 1),
-                                 .of_hiccup = arena_take(arena, s->hiccup_count + 1),
+                                 .of_stall = arena_take(arena, s->hiccup_count + 1),
                                  .of_loss = arena_take(arena, s->link_count + 1),
                                  .of_latency = arena_take(arena, s->link_count + 1),
                                  .of_disk = arena_take(arena, s->nodes + s->services + 1)};
@@ -223,7 +223,7 @@ void faults_group(struct fault_groups *all, const struct scenario *s, bool with_
             all->of_fault[i] = add(all, of_fault(s, &s->faults[i]));
     }
     for (uint32_t i = 0; i < s->hiccup_count; i++)
-        all->of_hiccup[i] = add_hiccup(all, s, &s->hiccups[i]);
+        all->of_stall[i] = add_stall(all, s, &s->hiccups[i]);
     if (s->chaos.faults > 0)
         all->of_chaos = add(all, (struct fault_group){.kind = GROUP_CHAOS});
 }
@@ -234,7 +234,7 @@ static void remove_faults(const struct fault_groups *all, uint8_t bits, struct s
                           struct arena *arena)
 {
     struct fault_spec *faults = arena_array(arena, s->fault_count, sizeof *faults);
-    struct hiccup_source *hiccups = arena_array(arena, s->hiccup_count, sizeof *hiccups);
+    struct hiccup_source *stalls = arena_array(arena, s->hiccup_count, sizeof *stalls);
     uint32_t fault_count = 0, hiccup_count = 0;
     if (arena->failed)
         return;
@@ -242,11 +242,11 @@ static void remove_faults(const struct fault_groups *all, uint8_t bits, struct s
         if ((all->of_fault[i] & bits) == 0)
             faults[fault_count++] = s->faults[i];
     for (uint32_t i = 0; i < s->hiccup_count; i++)
-        if ((all->of_hiccup[i] & bits) == 0)
-            hiccups[hiccup_count++] = s->hiccups[i];
+        if ((all->of_stall[i] & bits) == 0)
+            stalls[hiccup_count++] = s->hiccups[i];
     s->faults = faults;
     s->fault_count = fault_count;
-    s->hiccups = hiccups;
+    s->hiccups = stalls;
     s->hiccup_count = hiccup_count;
     if ((all->of_chaos & bits) != 0)
         s->chaos.faults = 0;

@@ -1,4 +1,4 @@
-/* Groups the faults, hiccups, lossy or slow links, and slow disks of a scenario for root cause
+/* Groups the faults, stalls, lossy or slow links, and slow disks of a scenario for root cause
  * analysis. Similar entries form one group. So if all machines pause alike, the one that happens to
  * lead first is not blamed. */
 #ifndef CONCLAVE_ADVICE_FAULTS_GROUPS_H
@@ -33,10 +33,10 @@ struct fault_groups {
     unsigned count;
     /* The group's bit for each entry of the scenario, or 0. The extra entry after the last link is
      * `network:`, and that after the last disk is `disk:`. */
-    uint8_t *of_fault, *of_hiccup, *of_loss, *of_latency, *of_disk, of_chaos;
+    uint8_t *of_fault, *of_stall, *of_loss, *of_latency, *of_disk, of_chaos;
 
     /* Results of the experiments; see fix_blame_faults(). */
-    uint8_t blamed;    /* bit i: list[i]. Removing them all at least halves the harm */
+    uint8_t blamed;    /* bit i: list[i]. Removing them all at least halves the problem */
     bool explains_all; /* without them, the problem is gone */
     uint8_t real;      /* observed or lasting, so reported even if the cluster tolerates them */
 };

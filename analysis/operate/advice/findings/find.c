@@ -24,7 +24,7 @@ static bool open_search(struct findings *f, struct fix_search *search, enum fix_
                                         .is_retested = true,
                                         .thorough = r->runs_scenario,
                                         .failures = r->failures,
-                                        .ride_out = r->ride_out,
+                                        .min_tolerance = r->min_tolerance,
                                         .limits = r->limits,
                                         .limit_count = r->limit_count};
     if (f->home == NULL)
@@ -42,8 +42,9 @@ static bool leave_out_invented_faults(struct findings *f, struct failure *failur
     return f->real != NULL || failure_set(failure, "out of memory");
 }
 
-/* The calm runs are long. They are not needed if the scenario itself shows harm without a fault. */
-static bool find_harms(struct findings *f, struct failure *failure)
+/* The calm runs are long. They are not needed if the scenario itself shows a problem without a
+ * fault. */
+static bool find_problems(struct findings *f, struct failure *failure)
 {
     struct fix_search *written = &f->written, *calm = &f->calm;
     if (f->request.runs_scenario && !open_search(f, written, SUBJECT_SCENARIO, failure))
@@ -54,7 +55,7 @@ static bool find_harms(struct findings *f, struct failure *failure)
         return false;
     if (range_place_of(&f->home->range, f->request.scenario) == RANGE_ABOVE)
         (void) findings_add(
-            f, &(struct finding){FINDING_TIMEOUT, HARM_OUTAGE, .goal.kind = GOAL_RANGE});
+            f, &(struct finding){FINDING_TIMEOUT, PROBLEM_OUTAGE, .goal.kind = GOAL_RANGE});
     if (counts && (!is_calm || !written->is_normal || stalls_have_rates(&written->stalls)))
         (void) findings_add(f, &(struct finding){is_calm ? FINDING_CALM : FINDING_SCENARIO,
                                                  written->problem, .is_minor = true,
@@ -77,13 +78,13 @@ static void find_fatal_crash(struct findings *f)
 {
     const struct fix *present = f->home->present;
     struct failure_case *loss = arena_take(f->request.arena, sizeof *loss);
-    if (loss == NULL || !harms_have(&present->crash.harms, HARM_STAYS_DOWN))
+    if (loss == NULL || !problems_have(&present->crash.problems, PROBLEM_STAYS_DOWN))
         return;
     const char *text = builder_format(
         f->request.arena, "The cluster %s after a leader crash; `conclave survive` says why.",
-        harms_are_restless(&present->crash.harms) ? "does not stabilise" : "stays down");
+        problems_are_unstable(&present->crash.problems) ? "does not stabilise" : "stays down");
     (void) findings_add(
-        f, &(struct finding){FINDING_FAILURE, HARM_STAYS_DOWN, findings_worded(f, text),
+        f, &(struct finding){FINDING_FAILURE, PROBLEM_STAYS_DOWN, findings_worded(f, text),
                              findings_worded(f, "the loss of the leader's machine"),
                              .testbed = &present->testbed,
                              .trial = crash_fatal_trial(&present->crash, present->scenario, loss)});
@@ -99,7 +100,7 @@ static void find_slow_failovers(struct findings *f)
     const struct testbed *testbed = &f->home->present->testbed;
     for (size_t i = 0; i < sizeof faults / sizeof *faults; i++)
         (void) findings_add(
-            f, &(struct finding){FINDING_FAILURE, HARM_OUTAGE,
+            f, &(struct finding){FINDING_FAILURE, PROBLEM_OUTAGE,
                                  .occasion = findings_worded(f, faults[i].occasion),
                                  .is_minor = true, .testbed = testbed,
                                  .trial = trial_of_leader(testbed, starts_settled(testbed),
@@ -123,7 +124,7 @@ static void find_slow_leader(struct findings *f)
     const char *occasion = builder_format(arena, "the choice of n%u as leader", slow + 1);
     const struct trial trial
         = {NULL, setup, 1, ready, ready, trial_window(testbed), .has_own_load = true};
-    (void) findings_add(f, &(struct finding){FINDING_FAILURE, HARM_OUTAGE,
+    (void) findings_add(f, &(struct finding){FINDING_FAILURE, PROBLEM_OUTAGE,
                                              .occasion = findings_worded(f, occasion),
                                              .is_minor = true, .testbed = testbed, .trial = trial});
 }
@@ -144,7 +145,7 @@ static void add_warning(struct findings *f, const struct warning *w)
 {
     struct finding one = {
         FINDING_WARNING,
-        HARM_COUNT,
+        PROBLEM_COUNT,
         builder_format(f->request.arena, "%c%s.", toupper((unsigned char) *w->words), w->words + 1),
         .is_minor = true,
         .is_about_count = w->basis == BASIS_COUNT,
@@ -172,7 +173,7 @@ static void find_warnings(struct findings *f)
 bool findings_find(struct findings *f, struct failure *failure)
 {
     sim_assert(!scenario_draws(f->request.scenario));
-    if (!leave_out_invented_faults(f, failure) || !find_harms(f, failure))
+    if (!leave_out_invented_faults(f, failure) || !find_problems(f, failure))
         return false;
     /* Instability without faults, or a far too long timeout, would mask the effect of a failure. */
     const bool is_steady = f->home->is_measured && f->home->present->testbed.elects

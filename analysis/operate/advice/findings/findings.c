@@ -76,7 +76,7 @@ static void take_result(struct finding *one)
     one->fix = fix_search_best(search) != NULL ? search->list[0] : NULL;
     one->is_trade_off = search->verdict == FIX_TRADE_OFF;
     if (one->kind != FINDING_FAILURE && one->kind != FINDING_CHECKLIST)
-        one->harm = search->problem;
+        one->problem = search->problem;
 }
 
 /* The failure is permanent, so no longer timeout can help. */
@@ -88,7 +88,7 @@ static bool search_trial(struct findings *f, struct finding *one, struct failure
     one->search = arena_take(f->request.arena, sizeof *one->search);
     /* The setup can cause split brain with any settings, so its time is skipped. That is not
      * possible for lost writes, because those of the setup may show only after the failure. */
-    const bool skips_setup = *one->trial.setup != '\0' && one->harm == HARM_TWO_WRITERS;
+    const bool skips_setup = *one->trial.setup != '\0' && one->problem == PROBLEM_SPLIT_BRAIN;
     const bool has_stop
         = one->trial.failure != NULL && one->trial.failure->kind == CASE_MAINTENANCE;
     const struct fix_request request = {one->scenario,
@@ -98,13 +98,13 @@ static bool search_trial(struct findings *f, struct finding *one, struct failure
                                         .shared_budget = &f->budget,
                                         .subject = SUBJECT_TRIAL,
                                         .acceptance = one->acceptance,
-                                        .only = HARM_BIT(one->harm),
+                                        .only = PROBLEM_BIT(one->problem),
                                         .setup = skips_setup ? one->trial.ready : 0,
                                         .prepared = has_stop ? one->trial.ready : 0,
                                         .crashes = &f->crashes,
                                         .is_retested = true,
                                         .no_waiting = true,
-                                        .ride_out = f->request.ride_out,
+                                        .min_tolerance = f->request.min_tolerance,
                                         .limits = f->request.limits,
                                         .limit_count = f->request.limit_count};
     if (one->search == NULL)
@@ -125,7 +125,7 @@ static bool find_goal_fix(struct findings *f, struct finding *one, struct failur
             return false;
     one->is_minor = one->fix != NULL;
     return goal_search(f->home, &one->goal, &one->fix, failure)
-           && (one->fix == NULL || findings_retest_choice(f, one->fix, one->harm, failure));
+           && (one->fix == NULL || findings_retest_choice(f, one->fix, one->problem, failure));
 }
 
 static bool search_goal(struct findings *f, struct finding *one, struct failure *failure)
@@ -145,7 +145,7 @@ static bool search_goal(struct findings *f, struct finding *one, struct failure 
     do {
         if (!find_goal_fix(f, one, failure))
             return false;
-    } while (one->fix != NULL && one->fix->last.result == RETEST_ADDS_HARM);
+    } while (one->fix != NULL && one->fix->last.result == RETEST_ADDS_PROBLEM);
     return true;
 }
 
@@ -172,15 +172,15 @@ static unsigned urgency_of(const struct finding *one)
         return 0;
     if (one->kind == FINDING_CALM || one->kind == FINDING_SCENARIO)
         return 1;
-    return 2 + (unsigned) one->harm;
+    return 2 + (unsigned) one->problem;
 }
 
-/* Of two problems with the same harm, the one that has a fix comes first. */
+/* Of two findings with the same problem, the one that has a fix comes first. */
 static unsigned rank_of(const struct finding *one)
 {
     if (one->is_normal)
-        return 2 * (HARM_COUNT + 1) + (unsigned) one->harm;
-    return 2 * (unsigned) one->harm + !finding_is_fixed(one);
+        return 2 * (PROBLEM_COUNT + 1) + (unsigned) one->problem;
+    return 2 * (unsigned) one->problem + !finding_is_fixed(one);
 }
 
 /* Equal findings keep their order. */

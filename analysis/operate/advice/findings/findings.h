@@ -16,9 +16,9 @@
 /* X(NAME, key in JSON) */
 #define FINDING_KINDS(X)                                                                           \
     X(TIMEOUT, "timeout")     /* above the sensible range */                                       \
-    X(CALM, "calm")           /* a harm without any fault */                                       \
-    X(SCENARIO, "scenario")   /* a harm of the scenario's faults */                                \
-    X(FAILURE, "failure")     /* a harm of a failure that Conclave adds */                         \
+    X(CALM, "calm")           /* a problem without any fault */                                    \
+    X(SCENARIO, "scenario")   /* a problem of the scenario's faults */                             \
+    X(FAILURE, "failure")     /* a problem of a failure that Conclave adds */                      \
     X(WARNING, "warning")     /* of `check` */                                                     \
     X(CHECKLIST, "checklist") /* a line that fails */
 
@@ -28,14 +28,14 @@ enum finding_kind { FINDING_KINDS(FINDING_ENUM) FINDING_KIND_COUNT };
 
 struct finding {
     enum finding_kind kind;
-    enum harm_kind harm;  /* HARM_COUNT: none */
-    const char *text;     /* in sentences; NULL: words.c makes them from the search */
-    const char *occasion; /* of a trial: "the loss of region eu" */
-    bool is_minor;        /* short answers leave it out; see finding_is_reported() */
-    bool is_expected;     /* known to be normal without a search */
-    bool is_optional;     /* if it is normal, its fix is only an option */
-    bool is_about_count;  /* a warning about the number of members */
-    bool is_of_survey;    /* `tune` alone would not have found it */
+    enum problem_kind problem; /* PROBLEM_COUNT: none */
+    const char *text;          /* in sentences; NULL: words.c makes them from the search */
+    const char *occasion;      /* of a trial: "the loss of region eu" */
+    bool is_minor;             /* short answers leave it out; see finding_is_reported() */
+    bool is_expected;          /* known to be normal without a search */
+    bool is_optional;          /* if it is normal, its fix is only an option */
+    bool is_about_count;       /* a warning about the number of members */
+    bool is_of_survey;         /* `tune` alone would not have found it */
 
     /* At most one of these three says how to evaluate and fix it. */
     const struct testbed *testbed; /* of `trial` */
@@ -44,7 +44,7 @@ struct finding {
     struct trial trial;
     enum acceptance acceptance; /* of a trial or a goal */
     const char *setting;        /* the key that a warning names; or NULL */
-    struct harms cases; /* of a survey: the trials of all failures that it stands for; or zero */
+    struct problems cases; /* of a survey: the trials of all failures that it stands for; or zero */
 
     /* Results. findings.c derives `is_normal`; nobody else writes it. */
     bool is_normal, is_searched;
@@ -65,9 +65,9 @@ struct findings_request {
     bool has_survey;                 /* else a crash of the leader stands for all failures */
     sim_ns budget;                   /* --budget; or 0 */
     unsigned jobs;
-    struct progress *progress; /* or NULL */
-    struct arena *arena;       /* for the findings and their texts */
-    double failures, ride_out; /* these three as in struct fix_request */
+    struct progress *progress;      /* or NULL */
+    struct arena *arena;            /* for the findings and their texts */
+    double failures, min_tolerance; /* these three as in struct fix_request */
     const char *const *limits;
     unsigned limit_count;
 };
@@ -78,15 +78,16 @@ struct findings {
     struct findings_request request;
     struct budget budget;
     struct cache cache;
-    /* After findings_fix(): those that are not normal first, each part by harm. */
+    /* After findings_fix(): those that are not normal first, each part by problem. */
     struct finding *first;
     struct scenario *real; /* without the faults that `import` has invented, if it has; owned */
     struct fix_search calm, written;
     struct fix_search *home; /* one of these two; its candidates also serve the goals */
     struct crashes crashes;
-    /* Tries the `cases` of a finding on a changed cluster with new seeds, and adds up the harms. */
+    /* Tries the `cases` of a finding on a changed cluster with new seeds, and adds up the
+     * problems. */
     bool (*retry_cases)(const struct survey *survey, const struct finding *one,
-                        const struct scenario *changed, struct harms *harms,
+                        const struct scenario *changed, struct problems *problems,
                         struct failure *failure);
     const struct survey *survey;
 };

@@ -4,7 +4,7 @@
 #include "analysis/operate/advice/fix/retest.h"
 
 #define SEARCHES_MAX 5u /* for one finding */
-#define USUAL_SIZE 5u   /* each further member mitigates some harm, so the advice needs a limit */
+#define USUAL_SIZE 5u /* each further member mitigates some problem, so the advice needs a limit */
 
 /* ---- One fix --------------------------------------------------------------------------------- */
 
@@ -23,7 +23,7 @@ static bool run_scenario(struct findings *f, const struct fix_changes *changes, 
     if (!fix_with_changes(search, changes, &c, failure))
         return false;
     if (c == NULL) {
-        all->result = RETEST_ADDS_HARM;
+        all->result = RETEST_ADDS_PROBLEM;
         return true;
     }
     all->planned = &c->retests[RETEST_PLANNED];
@@ -57,7 +57,7 @@ static bool run_own(struct findings *f, const struct finding *one, struct fix *c
                     struct retests *all, struct failure *failure)
 {
     struct fix_search *search = one->search;
-    *all = (struct retests){.harm = search->problem,
+    *all = (struct retests){.problem = search->problem,
                             .is_normal = search->is_normal,
                             .own = &c->retests[RETEST_PLANNED]};
     all->must_remove = fix_grows(c) && scenario_first_members(f->request.scenario) >= USUAL_SIZE;
@@ -69,7 +69,7 @@ static bool run_own(struct findings *f, const struct finding *one, struct fix *c
     if (!fix_retest(search, c, RETEST_PLANNED, failure))
         return false;
     all->result = retests_result(all);
-    if (one->cases.runs > 0 && all->harm == one->harm && !retests_refute(all)
+    if (one->cases.runs > 0 && all->problem == one->problem && !retests_refute(all)
         && !run_cases(f, one, &c->changes, all, failure))
         return false;
     all->result = retests_result(all);
@@ -83,7 +83,7 @@ static bool add_scenario(struct findings *f, const struct fix_changes *changes, 
         return true;
     if (!run_scenario(f, changes, all, failure))
         return false;
-    if (all->result != RETEST_ADDS_HARM)
+    if (all->result != RETEST_ADDS_PROBLEM)
         all->result = retests_result(all);
     return true;
 }
@@ -97,12 +97,12 @@ bool findings_retest_fix(struct findings *f, const struct finding *one, struct f
     return run_own(f, one, c, &c->last, failure) && add_scenario(f, &c->changes, &c->last, failure);
 }
 
-bool findings_retest_choice(struct findings *f, struct fix *c, enum harm_kind against,
+bool findings_retest_choice(struct findings *f, struct fix *c, enum problem_kind against,
                             struct failure *failure)
 {
     if (c->last.result != RETEST_NOT_ASKED)
         return true;
-    c->last.harm = against;
+    c->last.problem = against;
     return add_scenario(f, &c->changes, &c->last, failure);
 }
 
@@ -144,7 +144,7 @@ bool findings_retest_search(struct findings *f, const struct finding *one, struc
 
 /* ---- Together -------------------------------------------------------------------------------- */
 
-/* Whether runs have shown the finding's harm, and that its fix helps. */
+/* Whether runs have shown the finding's problem, and that its fix helps. */
 static bool is_fixed_in_runs(const struct finding *one)
 {
     return one != NULL && one->goal.kind == GOAL_NONE && one->fix != NULL
@@ -168,7 +168,7 @@ static bool run_finding(struct findings *f, const struct finding *one,
     if (!fix_with_changes(one->search, changes, &c, failure))
         return false;
     if (c == NULL)
-        all->result = RETEST_ADDS_HARM;
+        all->result = RETEST_ADDS_PROBLEM;
     else if (c->last.own != NULL)
         *all = c->last;
     else
@@ -200,7 +200,7 @@ bool advice_set_fixes(struct advice_set *set, struct findings *f, const struct f
 static bool run_together(struct advice_set *set, struct findings *f, bool *fits,
                          struct failure *failure)
 {
-    set->last = (struct retests){.harm = set->harm};
+    set->last = (struct retests){.problem = set->problem};
     set->remains = 0;
     for (unsigned i = 0; i < set->count && *fits; i++) {
         const struct finding *one = set->fixed[i];
@@ -229,8 +229,8 @@ bool advice_set_add(struct advice_set *set, struct findings *f, const struct fin
         return true;
     more.fixed[more.count++] = one;
     more.fix_count++;
-    if (set->count == 0 || c->last.harm < more.harm)
-        more.harm = c->last.harm;
+    if (set->count == 0 || c->last.problem < more.problem)
+        more.problem = c->last.problem;
     if (set->count == 0) {
         more.last = c->last;
         more.remains = retests_remains(&c->last);

@@ -9,9 +9,9 @@
 /* Fills in c->last, once. `c` is a candidate of one->search that is meant to fix the finding. */
 bool findings_retest_fix(struct findings *f, const struct finding *one, struct fix *c,
                          struct failure *failure);
-/* The same for a candidate that fixes no harm of the runs: a warning or the user's options ask for
- * it. It must only do the scenario no harm. */
-bool findings_retest_choice(struct findings *f, struct fix *c, enum harm_kind against,
+/* The same for a candidate that fixes no problem of the runs: a warning or the user's options ask
+ * for it. It only must add no problem to the scenario. */
+bool findings_retest_choice(struct findings *f, struct fix *c, enum problem_kind against,
                             struct failure *failure);
 /* Retests the fixes that the finding's search has listed, and drops those that fail. If the best
  * one fails, the search goes on without it. */
@@ -24,14 +24,14 @@ struct advice_set {
     struct fix_changes changes;
     const struct finding *fixed[ADVICE_FIXES_MAX]; /* NULL: a fix without a finding */
     unsigned count, fix_count;                     /* one fix can serve several findings */
-    enum harm_kind harm;                           /* the worst one that they are meant to fix */
+    enum problem_kind problem;                     /* the worst one that they are meant to fix */
     struct retests last;                           /* of all changes in the user's scenario */
-    uint32_t remains;                              /* HARM_BIT() of each harm of any of the runs */
+    uint32_t remains; /* PROBLEM_BIT() of each problem of any of the runs */
 };
 
 /* Adds a retested fix if the scenario accepts all changes together, if each fix still helps, and if
- * they add no severe harm. *fits says whether it did. Its values replace earlier ones. `one` can be
- * NULL. */
+ * they add no severe problem. *fits says whether it did. Its values replace earlier ones. `one` can
+ * be NULL. */
 bool advice_set_add(struct advice_set *set, struct findings *f, const struct finding *one,
                     const struct fix *c, bool *fits, struct failure *failure);
 /* *helps: runs show that the changes of the set fix this finding, too. Later fixes must then keep

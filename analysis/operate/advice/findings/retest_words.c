@@ -6,21 +6,22 @@
 
 #define UNTRIED " not validated, because the budget ran out."
 
-static uint32_t harms_in(const struct impact *impact)
+static uint32_t problems_in(const struct impact *impact)
 {
     uint32_t found = 0;
-    for (unsigned kind = 0; kind < HARM_COUNT; kind++)
-        found |= impact->of[kind] > 0 ? HARM_BIT(kind) : 0;
+    for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++)
+        found |= impact->of[kind] > 0 ? PROBLEM_BIT(kind) : 0;
     return found;
 }
 
 static void write_changes(FILE *out, const struct scenario *scenario, const struct retest *r,
                           bool with_time)
 {
-    const double changes = r->impact.of[HARM_LEADER_CHANGES];
+    const double changes = r->impact.of[PROBLEM_LEADER_CHANGES];
     if (changes < 0.95) {
         fputs(noun_of_one_change(scenario, r->impact.reelects).text, out);
-        fprintf(out, " in %s of them", phrase_count(r->harms.of[HARM_LEADER_CHANGES].runs).text);
+        fprintf(out, " in %s of them",
+                phrase_count(r->problems.of[PROBLEM_LEADER_CHANGES].runs).text);
         return;
     }
     fprintf(out, "%s %s%s", fix_number(changes).text,
@@ -30,37 +31,38 @@ static void write_changes(FILE *out, const struct scenario *scenario, const stru
 }
 
 /* " 20 validation runs still show 9 s without writes in 40 min, and 2 leader changes." `runs`
- * follows "20 validation runs". It leaves out the harms of `reported`. */
+ * follows "20 validation runs". It leaves out the problems of `reported`. */
 static void write_runs(FILE *out, const struct scenario *scenario, const struct retest *r,
                        const char *runs, uint32_t reported)
 {
-    const uint32_t unreported = harms_in(&r->impact) & ~reported;
-    const bool has_outage = (unreported & HARM_BIT(HARM_OUTAGE)) != 0,
-               has_changes = (unreported & HARM_BIT(HARM_LEADER_CHANGES)) != 0;
-    const bool is_left_over = unreported != 0 && (unreported & ~harms_in(&r->before)) == 0;
-    fprintf(out, " %s%s %s%s ", phrase_counted(r->harms.runs, "validation run").text, runs,
-            is_left_over ? "still " : "", r->harms.runs == 1 ? "shows" : "show");
+    const uint32_t unreported = problems_in(&r->impact) & ~reported;
+    const bool has_outage = (unreported & PROBLEM_BIT(PROBLEM_OUTAGE)) != 0,
+               has_changes = (unreported & PROBLEM_BIT(PROBLEM_LEADER_CHANGES)) != 0;
+    const bool is_left_over = unreported != 0 && (unreported & ~problems_in(&r->before)) == 0;
+    fprintf(out, " %s%s %s%s ", phrase_counted(r->problems.runs, "validation run").text, runs,
+            is_left_over ? "still " : "", r->problems.runs == 1 ? "shows" : "show");
     if (unreported == 0)
-        fputs(harms_in(&r->impact) == 0 ? "no problem" : "no other problem", out);
+        fputs(problems_in(&r->impact) == 0 ? "no problem" : "no other problem", out);
     else if (!has_outage && !has_changes)
         fputs("a severe problem", out);
     if (has_outage)
         wording_print(out, &scenario->wording,
-                      r->harms.of_writes ? "%s without writes in %s" : "%s without a leader in %s",
-                      ABOUT(r->impact.of[HARM_OUTAGE]), phrase_time(r->duration).text);
+                      r->problems.of_writes ? "%s without writes in %s"
+                                            : "%s without a leader in %s",
+                      ABOUT(r->impact.of[PROBLEM_OUTAGE]), phrase_time(r->duration).text);
     if (has_changes) {
         fputs(has_outage ? ", and " : "", out);
         write_changes(out, scenario, r, !has_outage);
     }
     fputc('.', out);
-    for (unsigned kind = 0; kind < HARM_OUTAGE; kind++)
-        if ((unreported & HARM_BIT(kind)) != 0) {
+    for (unsigned kind = 0; kind < PROBLEM_OUTAGE; kind++)
+        if ((unreported & PROBLEM_BIT(kind)) != 0) {
             fputc(' ', out);
-            harm_write_sentence(out, &scenario->wording, &r->harms, kind);
+            problem_write_sentence(out, &scenario->wording, &r->problems, kind);
         }
 }
 
-static const char *hiccups_noun(const struct fix_search *search)
+static const char *stalls_noun(const struct fix_search *search)
 {
     const uint64_t kinds = blamed_fault_kinds(search);
     for (unsigned i = 0; i < 64; i++)
@@ -74,17 +76,18 @@ static void write_year(FILE *out, const struct fix_search *search, const struct 
 {
     const struct wording *wording = &c->scenario->wording;
     const double *of = c->impact.of;
-    const uint32_t unreported = harms_in(&c->impact) & ~reported;
-    if ((unreported & HARM_BIT(HARM_OUTAGE)) != 0)
+    const uint32_t unreported = problems_in(&c->impact) & ~reported;
+    if ((unreported & PROBLEM_BIT(PROBLEM_OUTAGE)) != 0)
         wording_print(out, wording,
                       search->plan.interval > 0 ? " The %s still block writes for %s."
                                                 : " The %s still leave no leader for %s.",
-                      hiccups_noun(search), fix_time_a_year(of[HARM_OUTAGE]).text);
-    if ((unreported & HARM_BIT(HARM_LEADER_CHANGES)) != 0 && of[HARM_LEADER_CHANGES] >= 1.5)
-        fprintf(out, " %s %ss a year remain.", fix_number(of[HARM_LEADER_CHANGES]).text,
+                      stalls_noun(search), fix_time_a_year(of[PROBLEM_OUTAGE]).text);
+    if ((unreported & PROBLEM_BIT(PROBLEM_LEADER_CHANGES)) != 0
+        && of[PROBLEM_LEADER_CHANGES] >= 1.5)
+        fprintf(out, " %s %ss a year remain.", fix_number(of[PROBLEM_LEADER_CHANGES]).text,
                 noun_of_promotions(c->scenario));
-    if ((harms_in(&c->last.own->impact) & SEVERE_HARMS) != 0)
-        write_runs(out, c->scenario, c->last.own, "", ~SEVERE_HARMS);
+    if ((problems_in(&c->last.own->impact) & SEVERE_PROBLEMS) != 0)
+        write_runs(out, c->scenario, c->last.own, "", ~SEVERE_PROBLEMS);
 }
 
 static const char *as_written(const struct retests *all)
@@ -100,8 +103,8 @@ static bool is_of_scenario(const struct retests *all)
 void fix_write_remains(FILE *out, const struct fix_search *search, const struct fix *c)
 {
     const struct retests *all = &c->last;
-    const uint32_t reported = fix_harms_reported(search, c);
-    const enum harm_kind worst = harms_worst(&all->cases);
+    const uint32_t reported = fix_problems_reported(search, c);
+    const enum problem_kind worst = problems_worst(&all->cases);
     if (all->result == RETEST_UNTRIED)
         fputs(" This fix is" UNTRIED, out);
     if (all->result < RETEST_MITIGATES || all->own == NULL)
@@ -113,11 +116,12 @@ void fix_write_remains(FILE *out, const struct fix_search *search, const struct 
         fputs(" This only mitigates the problem.", out);
     if (search->plan.as_year) {
         write_year(out, search, c, reported);
-    } else if (is_of_scenario(all) || (all->result == RETEST_MITIGATES && worst >= HARM_OUTAGE)) {
+    } else if (is_of_scenario(all)
+               || (all->result == RETEST_MITIGATES && worst >= PROBLEM_OUTAGE)) {
         write_runs(out, c->scenario, all->own, "", reported);
     } else if (all->result == RETEST_MITIGATES) {
         fputc(' ', out);
-        harm_write_sentence(out, &c->scenario->wording, &all->cases, worst);
+        problem_write_sentence(out, &c->scenario->wording, &all->cases, worst);
     }
 }
 

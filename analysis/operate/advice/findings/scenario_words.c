@@ -79,7 +79,7 @@ static void write_overlap(FILE *out, const struct fix_search *search)
                 phrase_node(s, search->overlap.first).text);
 }
 
-/* ---- Harms ----------------------------------------------------------------------------------- */
+/* ---- Problems -------------------------------------------------------------------------------- */
 
 static void write_subject(FILE *out, const struct fix_search *search)
 {
@@ -105,7 +105,7 @@ static void write_subject(FILE *out, const struct fix_search *search)
 static void write_frequency(FILE *out, const struct fix_search *search)
 {
     const struct impact *now = &search->present->impact;
-    const double changes = now->of[HARM_LEADER_CHANGES];
+    const double changes = now->of[PROBLEM_LEADER_CHANGES];
     const double duration = (double) search->plan.duration / 1e9;
     fputs(search->faults.blamed != 0 ? "The " : "Even without faults, the ", out);
     if (now->reelects)
@@ -116,11 +116,11 @@ static void write_frequency(FILE *out, const struct fix_search *search)
         fprintf(out, "%s times a second", fix_number(changes / duration).text);
     else
         fprintf(out, "about every %s", ABOUT(duration / changes));
-    if (now->of[HARM_OUTAGE] >= NOTABLE_SHARE * duration)
+    if (now->of[PROBLEM_OUTAGE] >= NOTABLE_SHARE * duration)
         SAY(search, out,
             search->plan.interval > 0 ? ", and writes stop for %.0f %% of the time"
                                       : ", and there is no leader for %.0f %% of the time",
-            100 * now->of[HARM_OUTAGE] / duration);
+            100 * now->of[PROBLEM_OUTAGE] / duration);
     fputc('.', out);
 }
 
@@ -129,8 +129,8 @@ static void write_availability(FILE *out, const struct fix_search *search)
     const struct fix *now = search->present;
     /* A rare leader change would only distract from the outages of a defect. */
     const bool is_about_outages = search->evidence.has_costly_defect;
-    const double changes = is_about_outages ? 0 : now->impact.of[HARM_LEADER_CHANGES],
-                 outage = now->impact.of[HARM_OUTAGE];
+    const double changes = is_about_outages ? 0 : now->impact.of[PROBLEM_LEADER_CHANGES],
+                 outage = now->impact.of[PROBLEM_OUTAGE];
     const double duration = (double) search->plan.duration / 1e9;
     const bool is_rare = changes < 0.95 && !search->plan.as_year;
     if (changes > 0 && !has_faults(search)) {
@@ -140,8 +140,8 @@ static void write_availability(FILE *out, const struct fix_search *search)
     write_subject(out, search);
     if (changes > 0 && is_rare)
         fprintf(out, "%s in %s of %s", noun_of_one_change(now->scenario, now->impact.reelects).text,
-                phrase_count(now->harms.of[HARM_LEADER_CHANGES].runs).text,
-                phrase_counted(now->harms.runs, "run").text);
+                phrase_count(now->problems.of[PROBLEM_LEADER_CHANGES].runs).text,
+                phrase_counted(now->problems.runs, "run").text);
     else if (changes > 0)
         fprintf(out, "%s %s%s", fix_number(changes).text,
                 noun_of_changes(now->scenario, now->impact.reelects).text,
@@ -159,20 +159,20 @@ static void write_availability(FILE *out, const struct fix_search *search)
                 phrase_time(search->plan.duration).text);
 }
 
-static void write_severe(FILE *out, const struct fix_search *search, enum harm_kind kind,
+static void write_severe(FILE *out, const struct fix_search *search, enum problem_kind kind,
                          bool is_first)
 {
     const struct fix *now = search->present;
     const struct wording *wording = &search->request.scenario->wording;
-    if (harms_have(&now->harms, kind) && is_first && search->faults.blamed == 0) {
+    if (problems_have(&now->problems, kind) && is_first && search->faults.blamed == 0) {
         fputs(has_faults(search) ? "With the scenario's faults: " : "Even without faults: ", out);
-        harm_write(out, wording, &now->harms, kind);
+        problem_write(out, wording, &now->problems, kind);
         fputc('.', out);
-    } else if (harms_have(&now->harms, kind)) {
-        harm_write_sentence(out, wording, &now->harms, kind);
-    } else if (kind > HARM_STAYS_DOWN) {
+    } else if (problems_have(&now->problems, kind)) {
+        problem_write_sentence(out, wording, &now->problems, kind);
+    } else if (kind > PROBLEM_STAYS_DOWN) {
         fprintf(out, "Rare long stalls cause %s of %s a year.", ABOUT(now->impact.of[kind]),
-                kind == HARM_TWO_WRITERS ? "split brain" : "lost writes");
+                kind == PROBLEM_SPLIT_BRAIN ? "split brain" : "lost writes");
     } else {
         fputs("Rare long stalls violate an invariant of the algorithm.", out);
     }
@@ -201,19 +201,19 @@ static void write_load(FILE *out, const struct fix_search *search)
                 phrase_time(plan->interval).text);
 }
 
-void fix_search_write_harms(FILE *out, const struct fix_search *search)
+void fix_search_write_problems(FILE *out, const struct fix_search *search)
 {
     const struct fix *now = search->present;
     /* For a storm, the number of leader changes says more than "stays down". */
     const bool is_storm = fix_search_has_storm(search);
     unsigned count = 0;
     write_overlap(out, search);
-    if (is_storm || search->problem >= HARM_OUTAGE) {
+    if (is_storm || search->problem >= PROBLEM_OUTAGE) {
         write_availability(out, search);
         count++;
     }
-    for (unsigned kind = 0; kind < HARM_OUTAGE; kind++) {
-        if (now->impact.of[kind] == 0 || (is_storm && kind == HARM_STAYS_DOWN))
+    for (unsigned kind = 0; kind < PROBLEM_OUTAGE; kind++) {
+        if (now->impact.of[kind] == 0 || (is_storm && kind == PROBLEM_STAYS_DOWN))
             continue;
         fputs(count > 0 ? " " : "", out);
         write_severe(out, search, kind, count++ == 0);
@@ -256,7 +256,7 @@ void findings_write_unblamed(FILE *out, const struct findings *f, const char *af
     }
     if (findings_tolerated(f) == 0)
         return;
-    const double outage = search->present->impact.of[HARM_OUTAGE];
+    const double outage = search->present->impact.of[PROBLEM_OUTAGE];
     fputs(has_guessed_fault(s) ? "The assumed problem: " : "The problem: ", out);
     faults_write(out, &search->faults, findings_tolerated(f), s, true);
     fputs(". The cluster tolerates that", out);

@@ -73,8 +73,9 @@ static const struct finding *opening_of(const struct findings *f)
     for (const struct finding *one = f->first; one != NULL; one = one->next) {
         const bool is_of_environment
             = finding_blames_faults(one) && describes_environment(&one->search->faults);
-        const bool is_split_brain = one->kind == FINDING_SCENARIO && one->harm == HARM_TWO_WRITERS
-                                    && f->first->harm != HARM_BROKEN_PROMISE;
+        const bool is_split_brain = one->kind == FINDING_SCENARIO
+                                    && one->problem == PROBLEM_SPLIT_BRAIN
+                                    && f->first->problem != PROBLEM_VIOLATION;
         if (one->search == &f->written && !one->is_normal && (is_of_environment || is_split_brain))
             return one;
     }
@@ -173,7 +174,7 @@ static void write_failover(FILE *out, const struct finding *one)
         fputs("the cluster is unstable, even without a fault.", out);
     else
         fprintf(out, "the outage lasts %s on average%s.",
-                ABOUT(one->search->present->impact.of[HARM_OUTAGE]),
+                ABOUT(one->search->present->impact.of[PROBLEM_OUTAGE]),
                 one->is_normal ? "" : ", far longer than with the default settings");
 }
 
@@ -228,7 +229,7 @@ void finding_write(FILE *out, const struct findings *f, const struct finding *fi
     else if (finding->kind == FINDING_FAILURE)
         write_failover(out, finding);
     else
-        fix_search_write_harms(out, finding->search);
+        fix_search_write_problems(out, finding->search);
     if (finding->kind != FINDING_WARNING && finding->follows == NULL)
         write_causes(out, &causes, finding_blames_faults(finding));
     write_even_number(out, f, finding);
@@ -334,12 +335,13 @@ void findings_write_budget(FILE *out, const struct findings *f)
 
 /* ---- JSON ------------------------------------------------------------------------------------ */
 
-/* A search that has found no harm at all leaves nothing to report. */
+/* A search that has found no problem at all leaves nothing to report. */
 static bool is_empty(const struct finding *one)
 {
     const bool is_of_runs = one->kind == FINDING_SCENARIO || one->kind == FINDING_CALM;
     return one->is_normal
-           && ((is_of_runs && one->harm == HARM_COUNT) || one->acceptance == ACCEPT_WITHOUT_FIX);
+           && ((is_of_runs && one->problem == PROBLEM_COUNT)
+               || one->acceptance == ACCEPT_WITHOUT_FIX);
 }
 
 void findings_write_json(struct json *j, const struct findings *f, const char *variant)
@@ -353,7 +355,7 @@ void findings_write_json(struct json *j, const struct findings *f, const char *v
             json_text(j, "variant", variant);
         json_text(j, "finding", finding_text(f, one));
         json_text(j, "kind", kind_keys[one->kind]);
-        json_text(j, "harm", one->harm < HARM_COUNT ? harm_keys[one->harm] : NULL);
+        json_text(j, "harm", one->problem < PROBLEM_COUNT ? problem_kind_keys[one->problem] : NULL);
         json_bool(j, "normal", one->is_normal);
         json_begin(j, "settings", '[');
         for (unsigned i = 0; i < causes.count; i++)

@@ -49,9 +49,9 @@ void findings_write_untried(struct json *j, const struct findings *f, const char
 /* ---- retest_words.c: sentences that follow the effect and the cost of a fix. Each of the first
  * two begins with a blank, and may write nothing. */
 
-/* Whether it is untried or only mitigates the harm, and what remains of that. */
+/* Whether it is untried or only mitigates the problem, and what remains of that. */
 void fix_write_remains(FILE *out, const struct fix_search *search, const struct fix *c);
-/* The same, and what it leaves of the harms of the user's scenario. */
+/* The same, and what it leaves of the problems of the user's scenario. */
 void fix_write_last_runs(FILE *out, const struct fix_search *search, const struct fix *c);
 /* What the user's scenario shows with all changes; nothing if fix_write_remains() has said it. */
 void advice_set_write(FILE *out, const struct advice_set *set, const struct scenario *scenario);
@@ -64,11 +64,12 @@ void blame_write_faults(FILE *out, const struct fix_search *search);
 uint8_t blamed_defects(const struct fix_search *search);
 /* "First repair the disk of n2", without a full stop. There must be defects. */
 void blame_write_repairs(FILE *out, const struct fix_search *search);
-/* The harms that the search has found in its runs, the worst first, in sentences. */
-void fix_search_write_harms(FILE *out, const struct fix_search *search);
+/* The problems that the search has found in its runs, the worst first, in sentences. */
+void fix_search_write_problems(FILE *out, const struct fix_search *search);
 /* Bit i: the search blames faults of the kind fault_kinds[i]; or else its runs have them. */
 uint64_t blamed_fault_kinds(const struct fix_search *search);
-/* The observed or lasting fault groups of the scenario, if they do only normal harm; else 0. */
+/* The observed or lasting fault groups of the scenario, if they cause only normal problems; else
+ * 0. */
 uint8_t findings_tolerated(const struct findings *f);
 /* The fault groups of the scenario that are dead members; and those of them that nothing names. */
 uint8_t findings_dead_members(const struct findings *f);

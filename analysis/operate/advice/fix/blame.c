@@ -7,7 +7,7 @@
 #include "analysis/record/observed.h"
 
 #define BLAMED_MAX 3      /* a longer list is no more useful than "the faults" */
-#define MOST 0.5          /* at most this share of the harm remains without its cause */
+#define MOST 0.5          /* at most this share of the problem remains without its cause */
 #define FAILOVERS 3       /* a defect with less downtime than this many failovers is not reported */
 #define COSTLY_SHARE 0.05 /* of the time; more downtime than this is never normal */
 
@@ -30,7 +30,8 @@ static bool try_without(struct experiments *x, uint8_t bits)
     return fix_try_altered(search, search->present, s, &x->without[bits], x->failure);
 }
 
-/* Of the fault groups in `suspects`, those without which at most this share of the harm is left. */
+/* Of the fault groups in `suspects`, those without which at most this share of the problem is
+ * left. */
 static uint8_t those_that_leave(const struct experiments *x, uint8_t suspects, double share)
 {
     uint8_t found = 0;
@@ -56,7 +57,7 @@ static bool blame_rest(struct experiments *x, uint8_t suspects)
     return true;
 }
 
-/* Tries three explanations in order: the harm needs each of several groups; each group causes a
+/* Tries three explanations in order: the problem needs each of several groups; each group causes a
  * part of it; each group alone causes all of it. */
 static bool blame(struct experiments *x, uint8_t suspects)
 {
@@ -84,13 +85,14 @@ static bool blame(struct experiments *x, uint8_t suspects)
     return blame_rest(x, suspects);
 }
 
-/* A defect or a hiccup often does harm only while its machine leads, so the worst run counts. */
+/* A defect or a stall often causes a problem only while its machine leads, so the worst run
+ * counts. */
 static double worst_time_down(const struct fix_search *search)
 {
     const struct fix_sample *sample = &search->present->samples[LOAD_WORSE];
     double worst = 0;
     for (unsigned i = 0; i < sample->count; i++)
-        worst = fmax(worst, harms_time_down(&sample->runs[i].harms));
+        worst = fmax(worst, problems_time_down(&sample->runs[i].problems));
     return worst;
 }
 
@@ -115,7 +117,7 @@ static uint8_t costly_faults(const struct fix_search *search)
         return 0;
     uint8_t bits = faults_defects(&search->faults, search->request.scenario);
     for (uint32_t i = 0; i < search->request.scenario->hiccup_count; i++)
-        bits |= search->faults.of_hiccup[i];
+        bits |= search->faults.of_stall[i];
     return bits;
 }
 
@@ -140,8 +142,8 @@ bool fix_blame_faults(struct fix_search *search, struct failure *failure)
     const uint8_t defects = may_have_costly_defect(search) ? faults_defects(all, r->scenario) : 0;
     if (!blame(&x, defects | costly_faults(search)))
         return !failure->set;
-    if (all->blamed != 0 && (x.without[all->blamed].removes & HARM_BIT(HARM_OUTAGE)) != 0) {
-        search->weights.abnormal |= HARM_BIT(HARM_OUTAGE);
+    if (all->blamed != 0 && (x.without[all->blamed].removes & PROBLEM_BIT(PROBLEM_OUTAGE)) != 0) {
+        search->weights.abnormal |= PROBLEM_BIT(PROBLEM_OUTAGE);
         search->evidence.has_costly_defect = true;
         fix_search_decide(search);
     } else {

@@ -21,7 +21,7 @@ static bool knows_more(const struct crash *a, const struct crash *b)
 {
     if (crash_stays_down(a) != crash_stays_down(b))
         return crash_stays_down(a);
-    return a->harms.runs > b->harms.runs;
+    return a->problems.runs > b->problems.runs;
 }
 
 const struct crash *crashes_best(const struct crashes *all, const struct fix_changes *changes,

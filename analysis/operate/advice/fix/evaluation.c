@@ -5,8 +5,8 @@
 #define KEY(name, key) key,
 const char *const fix_verdict_keys[] = {FIX_VERDICTS(KEY)};
 
-#define MOST 0.501        /* at most this share of a harm remains */
-#define WORSE 1.5         /* a severe harm that grows by this factor is significant */
+#define MOST 0.501        /* at most this share of a problem remains */
+#define WORSE 1.5         /* a severe problem that grows by this factor is significant */
 #define LATE_SHARE 0.2    /* of the runs */
 #define SAME_TIME 0.05    /* of the lost time */
 #define RECURRING 3       /* this many incidents count as recurring */
@@ -18,17 +18,17 @@ const char *const fix_verdict_keys[] = {FIX_VERDICTS(KEY)};
 /* If some leader changes are spurious, a fix must remove those. */
 static double size_of(const struct impact *impact, const struct weights *weights, unsigned kind)
 {
-    if (kind == HARM_LEADER_CHANGES && (weights->abnormal & HARM_BIT(kind)) != 0)
+    if (kind == PROBLEM_LEADER_CHANGES && (weights->abnormal & PROBLEM_BIT(kind)) != 0)
         return impact->spurious;
     return impact->of[kind];
 }
 
-static uint32_t harms_in(const struct impact *impact, const struct weights *weights)
+static uint32_t problems_in(const struct impact *impact, const struct weights *weights)
 {
     uint32_t found = 0;
-    for (unsigned kind = 0; kind < HARM_COUNT; kind++)
+    for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++)
         if (size_of(impact, weights, kind) > 0)
-            found |= HARM_BIT(kind);
+            found |= PROBLEM_BIT(kind);
     return found;
 }
 
@@ -37,45 +37,45 @@ static bool has_long_outages(const struct impact *impact, const struct weights *
     const double failover
         = LONG_FAILOVER * fmin(impact->crash, FAILOVER_TIMEOUTS * impact->timeout);
     if (weights->calm_outage > 0)
-        return impact->of[HARM_OUTAGE] > weights->calm_outage;
+        return impact->of[PROBLEM_OUTAGE] > weights->calm_outage;
     return impact->overlaps > 0.5 || impact->longest > 2 * failover
-           || impact->of[HARM_OUTAGE] > failover * fmax(weights->faults, 1);
+           || impact->of[PROBLEM_OUTAGE] > failover * fmax(weights->faults, 1);
 }
 
 uint32_t impact_abnormal(const struct impact *impact, const struct weights *weights)
 {
-    const double expected = impact->of[HARM_LEADER_CHANGES] - impact->spurious;
-    uint32_t found = harms_in(impact, weights) & SEVERE_HARMS;
+    const double expected = impact->of[PROBLEM_LEADER_CHANGES] - impact->spurious;
+    uint32_t found = problems_in(impact, weights) & SEVERE_PROBLEMS;
     if (has_long_outages(impact, weights))
-        found |= HARM_BIT(HARM_OUTAGE);
+        found |= PROBLEM_BIT(PROBLEM_OUTAGE);
     if (impact->spurious > CHANCE_CHANGES * fmin(weights->faults, fmax(expected, 1)))
-        found |= HARM_BIT(HARM_LEADER_CHANGES);
+        found |= PROBLEM_BIT(PROBLEM_LEADER_CHANGES);
     return found;
 }
 
-uint32_t impact_problems(const struct impact *impact, const struct weights *weights)
+uint32_t impact_abnormal_problems(const struct impact *impact, const struct weights *weights)
 {
-    const uint32_t found = harms_in(impact, weights);
+    const uint32_t found = problems_in(impact, weights);
     if (weights->only != 0)
         return found & weights->only;
-    if ((found & SEVERE_HARMS) != 0)
-        return found & SEVERE_HARMS;
+    if ((found & SEVERE_PROBLEMS) != 0)
+        return found & SEVERE_PROBLEMS;
     return (found & weights->abnormal) != 0 ? found & weights->abnormal : found;
 }
 
-static uint32_t worst_of(uint32_t harms)
+static uint32_t worst_of(uint32_t problems)
 {
-    return harms & (0 - harms);
+    return problems & (0 - problems);
 }
 
 double impact_lost_time(const struct impact *impact, const struct weights *weights)
 {
-    return impact->of[HARM_OUTAGE] + weights->change_cost * impact->of[HARM_LEADER_CHANGES];
+    return impact->of[PROBLEM_OUTAGE] + weights->change_cost * impact->of[PROBLEM_LEADER_CHANGES];
 }
 
-static bool adds_severe_harm(const struct impact *before, const struct impact *after)
+static bool adds_severe_problem(const struct impact *before, const struct impact *after)
 {
-    for (unsigned kind = 0; kind < HARM_OUTAGE; kind++)
+    for (unsigned kind = 0; kind < PROBLEM_OUTAGE; kind++)
         if (after->of[kind] > WORSE * before->of[kind])
             return true;
     return after->violates_invariant && !before->violates_invariant;
@@ -88,41 +88,42 @@ static double share_left(const struct impact *before, const struct impact *after
 {
     const double was = size_of(before, weights, kind);
     const double share = was > 0 ? size_of(after, weights, kind) / was : 1;
-    const bool is_still_down = kind == HARM_STAYS_DOWN && before->is_unstable && after->down > MOST;
+    const bool is_still_down
+        = kind == PROBLEM_STAYS_DOWN && before->is_unstable && after->down > MOST;
     return is_still_down ? fmax(share, after->down / fmax(before->down, after->down)) : share;
 }
 
-/* A fix must remove every severe harm, but only one of outage and leader changes. */
+/* A fix must remove every severe problem, but only one of outage and leader changes. */
 static void measure_effect(struct evaluation *v, const struct impact *before,
                            const struct impact *after, const struct weights *weights)
 {
-    const uint32_t problems = impact_problems(before, weights);
+    const uint32_t to_fix = impact_abnormal_problems(before, weights);
 
     double sum = 0, count = 0, least = 1;
-    for (unsigned kind = 0; kind < HARM_COUNT; kind++) {
+    for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++) {
         const double share = share_left(before, after, weights, kind);
-        v->removes |= share <= MOST ? HARM_BIT(kind) : 0;
-        if ((problems & HARM_BIT(kind)) == 0)
+        v->removes |= share <= MOST ? PROBLEM_BIT(kind) : 0;
+        if ((to_fix & PROBLEM_BIT(kind)) == 0)
             continue;
         sum += share;
         count++;
         least = fmin(least, share);
     }
-    v->left = (problems & SEVERE_HARMS) != 0 ? sum / count : least;
+    v->left = (to_fix & SEVERE_PROBLEMS) != 0 ? sum / count : least;
     v->is_whole = v->left <= FIX_EQUAL;
     /* Fewer repeated elections are no complete fix. Nor is an unchanged outage fixed just because
      * a longer timeout makes it expected. */
-    const bool has_effect = v->left < 1 - FIX_EQUAL || (v->removes & AVAILABILITY_HARMS) != 0;
-    const bool is_less = (problems & SEVERE_HARMS) == 0 && has_effect;
+    const bool has_effect = v->left < 1 - FIX_EQUAL || (v->removes & AVAILABILITY_PROBLEMS) != 0;
+    const bool is_less = (to_fix & SEVERE_PROBLEMS) == 0 && has_effect;
     if (!weights->is_trial
-        && (problems & weights->abnormal & (weights->wants_all ? UINT32_MAX : AVAILABILITY_HARMS))
+        && (to_fix & weights->abnormal & (weights->wants_all ? UINT32_MAX : AVAILABILITY_PROBLEMS))
                != 0)
         v->is_whole = (v->is_whole || is_less)
-                      && (impact_abnormal(after, weights) & AVAILABILITY_HARMS) == 0;
+                      && (impact_abnormal(after, weights) & AVAILABILITY_PROBLEMS) == 0;
     if (weights->storm > 0 && after->spurious >= weights->storm)
         v->is_whole = false;
     if (v->is_whole)
-        v->removes |= worst_of(problems);
+        v->removes |= worst_of(to_fix);
 }
 
 static enum drawback drawback_of_failovers(const struct impact *before, const struct impact *after)
@@ -145,7 +146,7 @@ static bool comes_again(const struct weights *weights)
 /* Whether leader changes are more frequent than the faults or crashes explain. */
 static bool has_spurious_changes(const struct impact *before, const struct weights *weights)
 {
-    const double changes = before->of[HARM_LEADER_CHANGES];
+    const double changes = before->of[PROBLEM_LEADER_CHANGES];
     return weights->steady ? changes > weights->crashes
                            : changes > weights->faults || changes >= RECURRING;
 }
@@ -154,8 +155,8 @@ struct evaluation fix_evaluate(const struct impact *before, const struct impact 
                                const struct weights *weights, bool waits)
 {
     struct evaluation v = {RATING_NOTHING, drawback_of_failovers(before, after), .left = 1};
-    const uint32_t problems = impact_problems(before, weights);
-    const bool severe = (problems & SEVERE_HARMS) != 0;
+    const uint32_t to_fix = impact_abnormal_problems(before, weights);
+    const bool severe = (to_fix & SEVERE_PROBLEMS) != 0;
     const double was = impact_lost_time(before, weights);
     const double slower
         = isinf(after->crash) || isinf(before->crash) ? 0 : after->crash - before->crash;
@@ -164,34 +165,34 @@ struct evaluation fix_evaluate(const struct impact *before, const struct impact 
     /* A cluster that is still starting, or still waiting, has not met the faults. */
     if (after->late <= before->late + LATE_SHARE)
         measure_effect(&v, before, after, weights);
-    if (adds_severe_harm(before, after)) {
+    if (adds_severe_problem(before, after)) {
         v.rating = RATING_HARMFUL;
         return v;
     }
     /* Reject a partial fix that doubles the outages: the next `tune` would advise to undo it. */
-    const bool doubles_outages = before->of[HARM_OUTAGE] <= MOST * after->of[HARM_OUTAGE];
+    const bool doubles_outages = before->of[PROBLEM_OUTAGE] <= MOST * after->of[PROBLEM_OUTAGE];
     if (!severe && v.left > FIX_EQUAL && doubles_outages && v.lost_time > was)
         return (struct evaluation){RATING_NOTHING, .left = 1, .lost_time = v.lost_time};
-    if ((v.removes & problems) == 0) {
+    if ((v.removes & to_fix) == 0) {
         v.rating = v.left < 1 - FIX_EQUAL ? RATING_LITTLE : RATING_NOTHING;
         return v;
     }
-    /* Fixing a severe harm is worth any added downtime. But a timeout that outlasts a single fault
-     * only fits this scenario. */
+    /* Fixing a severe problem is worth any added downtime. But a timeout that outlasts a single
+     * fault only fits this scenario. */
     const bool is_net_gain
         = weights->at_any_cost || v.gain >= fmax(weights->least_gain, SAME_TIME * was);
     const bool outlasts_once = waits && !comes_again(weights);
-    const bool only_hides = outlasts_once && (problems & ~AVAILABILITY_HARMS) != 0;
+    const bool only_hides = outlasts_once && (to_fix & ~AVAILABILITY_PROBLEMS) != 0;
     const bool is_worth_the_time = is_net_gain || (severe && !outlasts_once);
     if (v.drawback == DRAWBACK_NONE && (only_hides || !is_worth_the_time))
         v.drawback = DRAWBACK_LOST_TIME;
-    const bool stops_spurious_changes
-        = (v.removes & HARM_BIT(HARM_LEADER_CHANGES)) != 0 && has_spurious_changes(before, weights);
+    const bool stops_spurious_changes = (v.removes & PROBLEM_BIT(PROBLEM_LEADER_CHANGES)) != 0
+                                        && has_spurious_changes(before, weights);
     const bool matters
-        = severe || is_net_gain || (problems & weights->abnormal) != 0 || stops_spurious_changes;
+        = severe || is_net_gain || (to_fix & weights->abnormal) != 0 || stops_spurious_changes;
     if (!matters)
         v.rating = RATING_NOTHING;
-    else if (v.drawback != DRAWBACK_NONE || (severe && (v.removes & worst_of(problems)) == 0))
+    else if (v.drawback != DRAWBACK_NONE || (severe && (v.removes & worst_of(to_fix)) == 0))
         v.rating = RATING_TRADE_OFF;
     else
         v.rating = RATING_FIX;
@@ -200,14 +201,14 @@ struct evaluation fix_evaluate(const struct impact *before, const struct impact 
 
 bool fix_is_better(const struct evaluation *later, const struct evaluation *earlier)
 {
-    const uint32_t a = worst_of(later->removes & SEVERE_HARMS),
-                   b = worst_of(earlier->removes & SEVERE_HARMS);
+    const uint32_t a = worst_of(later->removes & SEVERE_PROBLEMS),
+                   b = worst_of(earlier->removes & SEVERE_PROBLEMS);
     if (later->rating != earlier->rating)
         return later->rating > earlier->rating;
     if (a != b)
         return b == 0 || (a != 0 && a < b);
-    /* Trade-offs against a safety harm are compared only by how much of it remains. */
-    if (later->rating == RATING_TRADE_OFF && (a & ~AVAILABILITY_HARMS) != 0)
+    /* Trade-offs against a safety problem are compared only by how much of it remains. */
+    if (later->rating == RATING_TRADE_OFF && (a & ~AVAILABILITY_PROBLEMS) != 0)
         return later->left < earlier->left - FIX_EQUAL;
     if (later->is_whole != earlier->is_whole)
         return later->is_whole;
@@ -220,7 +221,7 @@ bool fix_is_better(const struct evaluation *later, const struct evaluation *earl
 enum fix_verdict fix_verdict_of(const struct impact *before, const struct weights *weights,
                                 const struct evaluation *best)
 {
-    const uint32_t severe = impact_problems(before, weights) & SEVERE_HARMS;
+    const uint32_t severe = impact_abnormal_problems(before, weights) & SEVERE_PROBLEMS;
     if (best == NULL || (severe != 0 && (best->removes & worst_of(severe)) == 0))
         return severe != 0 || weights->abnormal != 0 ? FIX_NO_FIX : FIX_KEEP;
     if (best->rating == RATING_FIX)

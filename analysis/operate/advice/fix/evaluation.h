@@ -19,14 +19,14 @@ enum fix_verdict { FIX_VERDICTS(FIX_VERDICT_ENUM) FIX_VERDICT_COUNT };
 #undef FIX_VERDICT_ENUM
 extern const char *const fix_verdict_keys[FIX_VERDICT_COUNT];
 
-/* Two changes are equally good if they differ by at most this share of a harm. */
+/* Two changes are equally good if they differ by at most this share of a problem. */
 #define FIX_EQUAL 0.15
 
-/* The measured harms of one set of settings. */
+/* The measured problems of one set of settings. */
 struct impact {
     /* Means over the runs. Violations and staying down are shares of the runs, leader changes are a
-     * count, and the others are seconds. HARM_OUTAGE includes staying down. */
-    double of[HARM_COUNT];
+     * count, and the others are seconds. PROBLEM_OUTAGE includes staying down. */
+    double of[PROBLEM_COUNT];
     double spurious;  /* leader changes that no fault explains; see expected.h */
     double longest;   /* outage of a run */
     double overlaps;  /* share of the runs in which overlapping restarts stopped the cluster */
@@ -42,16 +42,16 @@ struct impact {
     bool violates_invariant; /* with one of these leaders */
 };
 
-/* What the scenario and the user say about the weight of harms. */
+/* What the scenario and the user say about the weight of problems. */
 struct weights {
     double change_cost;   /* leader_change_cost */
     bool has_change_cost; /* the user has set it, so it decides a trade-off */
     bool steady;          /* the faults recur */
-    bool is_trial;        /* the failure is Conclave's own, so only the harms of `only` count */
+    bool is_trial;        /* the failure is Conclave's own, so only the problems of `only` count */
     bool wants_all;       /* a safety fix is complete only if availability is normal, too */
     bool at_any_cost;     /* a longer failover is no drawback */
     double calm_outage;   /* above 0: the runs have no faults, and this much outage is normal */
-    uint32_t only;        /* HARM_BIT() of the harms to fix; 0: the worst ones */
+    uint32_t only;        /* PROBLEM_BIT() of the problems to fix; 0: the worst ones */
     uint32_t abnormal;    /* impact_abnormal() of the present settings */
     double faults;        /* in a run; each may cost one failover */
     double crashes;       /* expected in the real time that a run represents */
@@ -60,9 +60,9 @@ struct weights {
 };
 
 enum rating {
-    RATING_HARMFUL, /* it adds a severe harm */
+    RATING_HARMFUL, /* it adds a severe problem */
     RATING_NOTHING,
-    RATING_LITTLE, /* it lessens a harm, so it may help together with another change */
+    RATING_LITTLE, /* it lessens a problem, so it may help together with another change */
     RATING_TRADE_OFF,
     RATING_FIX
 };
@@ -79,19 +79,19 @@ enum drawback {
 struct evaluation {
     enum rating rating;
     enum drawback drawback;
-    uint32_t removes; /* HARM_BIT() of each harm that loses at least half of its size */
+    uint32_t removes; /* PROBLEM_BIT() of each problem that loses at least half of its size */
     double left;      /* the share of the problem that remains */
     bool is_whole;    /* so little remains that no other change needs to be tried */
     double lost_time; /* that remains */
     double gain;      /* in lost time, including the failovers of `crashes` */
 };
 
-/* The harms that are not normal: severe ones, spurious leader changes, and outages that are clearly
- * longer than a failover for each fault. */
+/* The problems that are not normal: severe ones, spurious leader changes, and outages that are
+ * clearly longer than a failover for each fault. */
 uint32_t impact_abnormal(const struct impact *impact, const struct weights *weights);
-/* The harms that a fix is sought for: the severe ones, or else the other abnormal ones, or else
+/* The problems that a fix is sought for: the severe ones, or else the other abnormal ones, or else
  * all. */
-uint32_t impact_problems(const struct impact *impact, const struct weights *weights);
+uint32_t impact_abnormal_problems(const struct impact *impact, const struct weights *weights);
 /* The downtime, plus a fixed cost for each leader change. */
 double impact_lost_time(const struct impact *impact, const struct weights *weights);
 /* `waits`: the change makes timeouts longer. */

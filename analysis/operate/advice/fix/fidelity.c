@@ -16,15 +16,15 @@ static const struct observed *logs_of(const struct fix_search *search)
 static enum fidelity compare_kinds(const struct fix_search *search)
 {
     const double *now = search->present->impact.of;
-    const struct simulated_harms runs
-        = {now[HARM_LEADER_CHANGES], now[HARM_OUTAGE], now[HARM_TWO_WRITERS],
-           harms_have(&search->present->harms, HARM_STAYS_DOWN)};
+    const struct simulated_problems runs
+        = {now[PROBLEM_LEADER_CHANGES], now[PROBLEM_OUTAGE], now[PROBLEM_SPLIT_BRAIN],
+           problems_have(&search->present->problems, PROBLEM_STAYS_DOWN)};
     return fidelity_of_runs(search->request.scenario, &runs);
 }
 
 bool fidelity_lacks_settings(const struct fix_search *search, const struct fix *c)
 {
-    if (search->request.ride_out != 0 || search->request.subject != SUBJECT_SCENARIO)
+    if (search->request.min_tolerance != 0 || search->request.subject != SUBJECT_SCENARIO)
         return false;
     return change_rests_on_guess(search->request.scenario, &search->space,
                                  c != NULL && !fix_grows(c) ? &c->changes : NULL,
@@ -43,7 +43,7 @@ enum fidelity fidelity_of(const struct fix_search *search)
         return kinds;
     if (fidelity_lacks_settings(search, search->withheld))
         return FIDELITY_ASSUMED;
-    const double changes = search->present->impact.of[HARM_LEADER_CHANGES], seen = logs->changes;
+    const double changes = search->present->impact.of[PROBLEM_LEADER_CHANGES], seen = logs->changes;
     return logs->has_changes
                    && (changes < seen / OBSERVED_FACTOR || changes > OBSERVED_FACTOR * seen + 1)
                ? FIDELITY_OTHER_COUNTS
@@ -55,7 +55,7 @@ static void write_differences(FILE *out, const struct fix_search *search)
     const struct wording *words = &search->request.scenario->wording;
     const struct observed *logs = logs_of(search);
     const double *now = search->present->impact.of;
-    const struct phrase changes = fix_number(now[HARM_LEADER_CHANGES]);
+    const struct phrase changes = fix_number(now[PROBLEM_LEADER_CHANGES]);
     fprintf(out, "%s %s%s", changes.text,
             noun_of_changes(search->request.scenario, search->present->impact.reelects).text,
             strcmp(changes.text, "1") != 0 ? "s" : "");
@@ -63,11 +63,11 @@ static void write_differences(FILE *out, const struct fix_search *search)
         fprintf(out, " instead of %u", logs->changes);
     if (logs->no_leader > 0)
         wording_print(out, words, "; %s without a leader instead of %s or more",
-                      phrase_estimate(now[HARM_OUTAGE], ROUND_NEAREST).text,
+                      phrase_estimate(now[PROBLEM_OUTAGE], ROUND_NEAREST).text,
                       phrase_estimate((double) logs->no_leader / 1e9, ROUND_DOWN).text);
     if (logs->two_leaders > 0)
         wording_print(out, words, "; %s with two leaders instead of %s",
-                      phrase_estimate(now[HARM_TWO_WRITERS], ROUND_NEAREST).text,
+                      phrase_estimate(now[PROBLEM_SPLIT_BRAIN], ROUND_NEAREST).text,
                       phrase_estimate((double) logs->two_leaders / 1e9, ROUND_NEAREST).text);
 }
 
@@ -115,7 +115,7 @@ void fidelity_write(FILE *out, const struct fix_search *search)
         if (search->withheld != NULL)
             write_direction(out, search);
         return;
-    case FIDELITY_OTHER_HARMS:
+    case FIDELITY_OTHER_KINDS:
         fputs("This scenario does not reproduce your logs (", out);
         write_differences(out, search);
         fputs("), so Conclave recommends no value.", out);

@@ -49,7 +49,7 @@ struct renewal renewal_of(const struct scenario *scenario)
     /* ZooKeeper's clients tolerate exactly one ping less a round trip. The margin keeps measurement
      * noise from deciding that case. */
     r.to_outlast = 0.95 * r.seconds;
-    r.hiccup = r.is_lease && scenario->services > 0 ? HICCUP_STORE : HICCUP_PARTITION;
+    r.stall = r.is_lease && scenario->services > 0 ? STALL_STORE : STALL_PARTITION;
     return r;
 }
 
@@ -78,8 +78,8 @@ static bool meets(struct fix_search *search, const struct fix_goal *goal, struct
         return true;
     case GOAL_RENEWAL:
         return fix_open_testbed(search, c, failure)
-               && tolerance_holds(&c->testbed, c->testbed.hiccups[renewal.hiccup],
-                                  renewal.to_outlast, tolerance_phases(&c->testbed), met, failure);
+               && tolerance_holds(&c->testbed, c->testbed.stalls[renewal.stall], renewal.to_outlast,
+                                  tolerance_phases(&c->testbed), met, failure);
     case GOAL_NONE:
         break;
     }
@@ -137,7 +137,7 @@ static bool try(const struct attempt *a, const struct fix *base, const struct re
     const bool is_new = c != NULL && c != search->present && !c->is_too_costly;
     if (!is_new || !fix_is_sensible(search, c))
         return true;
-    if (c->last.result == RETEST_ADDS_HARM || fix_allows_split_brain(search, c))
+    if (c->last.result == RETEST_ADDS_PROBLEM || fix_allows_split_brain(search, c))
         return true;
     const bool good = meets(search, a->goal, c, &met, a->failure)
                       && (!met || is_harmless(search, c, &harmless, a->failure))

@@ -1,5 +1,5 @@
-/* Finds settings for a finding that no run shows, such as a warning. They must meet a goal, and do
- * the scenario no harm. */
+/* Finds settings for a finding that no run shows, such as a warning. They must meet a goal, and add
+ * no problem to the scenario. */
 #ifndef CONCLAVE_ADVICE_FIX_GOAL_H
 #define CONCLAVE_ADVICE_FIX_GOAL_H
 
@@ -18,10 +18,10 @@ struct fix_goal {
 
 /* The leader's heartbeat or lease renewal. */
 struct renewal {
-    double to_outlast;  /* the length of the hiccup that stands for one lost renewal */
-    double seconds;     /* between two; 0: not known */
-    bool is_lease;      /* else the leader sends heartbeats */
-    enum hiccup hiccup; /* the kind that drops renewals */
+    double to_outlast;     /* the length of the stall that stands for one lost renewal */
+    double seconds;        /* between two; 0: not known */
+    bool is_lease;         /* else the leader sends heartbeats */
+    enum stall_type stall; /* the kind that drops renewals */
 };
 struct renewal renewal_of(const struct scenario *scenario);
 

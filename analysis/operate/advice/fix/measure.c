@@ -8,7 +8,7 @@
 #include "scenarios/language/systems/translation.h"
 
 #define SEEDS 20u
-#define SEEDS_MAX 80u      /* for a rare harm */
+#define SEEDS_MAX 80u      /* for a rare problem */
 #define SHARES 16u         /* of the budget; the runs of one candidate get one */
 #define CANDIDATE_SHARES 4 /* at most, if a candidate is far busier than the present settings */
 #define QUICK_CRASHES 6u
@@ -60,9 +60,9 @@ static void count_trials(struct fix_search *search, const struct fix *c, uint64_
 static bool note_unhealthy(void *context, const struct run_record *record)
 {
     struct impact *impact = context;
-    const struct harms harms = harms_of(record, 0);
-    impact->stays_unhealthy |= harms_end_in_outage(record);
-    impact->violates_invariant |= harms_have(&harms, HARM_BROKEN_PROMISE);
+    const struct problems problems = problems_of(record, 0);
+    impact->stays_unhealthy |= problems_end_in_outage(record);
+    impact->violates_invariant |= problems_have(&problems, PROBLEM_VIOLATION);
     return true;
 }
 
@@ -75,15 +75,15 @@ bool fix_try_failovers(struct fix_search *search, struct fix *c, struct failure 
                           &c->crash, failure))
         return false;
     c->impact.crash = c->crash.median;
-    c->impact.violates_invariant = harms_have(&c->crash.harms, HARM_BROKEN_PROMISE);
-    struct fault_spec unhealthy = *c->testbed.hiccups[HICCUP_PAUSE];
+    c->impact.violates_invariant = problems_have(&c->crash.problems, PROBLEM_VIOLATION);
+    struct fault_spec unhealthy = *c->testbed.stalls[STALL_PAUSE];
     for (unhealthy.kind = 0; fault_kinds[unhealthy.kind]->effects != FAULT_SICKENS;)
         unhealthy.kind++;
     struct experiment e = testbed_single(&c->testbed, &unhealthy);
     e.duration += TRIAL_TIMEOUTS * c->testbed.timeout;
     e.writes = true;
-    search->runs += c->crash.harms.runs;
-    count_trials(search, c, c->crash.harms.runs + UNHEALTHY_SEEDS);
+    search->runs += c->crash.problems.runs;
+    count_trials(search, c, c->crash.problems.runs + UNHEALTHY_SEEDS);
     c->has_failovers = !c->testbed.elects || c->scenario->algorithm->health_rule == NULL
                        || testbed_run(&c->testbed, &e, (struct seeds){1, UNHEALTHY_SEEDS},
                                       note_unhealthy, &c->impact, failure);
@@ -96,7 +96,7 @@ bool fix_measure_risk(struct fix_search *search, struct fix *c, struct failure *
         || times_timeout(c->scenario) >= times_timeout(search->request.scenario))
         return true;
     return fix_open_testbed(search, c, failure)
-           && tolerance_longest(&c->testbed, c->testbed.hiccups[HICCUP_PAUSE], RISK_PHASES,
+           && tolerance_longest(&c->testbed, c->testbed.stalls[STALL_PAUSE], RISK_PHASES,
                                 &c->longest_pause, failure);
 }
 
@@ -113,7 +113,7 @@ bool fix_tolerates_recordings(struct fix_search *search, struct fix *c, bool *ho
     return true;
 }
 
-/* ---- A year of hiccups ----------------------------------------------------------------------- */
+/* ---- A year of stalls ------------------------------------------------------------------------ */
 
 bool fix_weigh_year(struct fix_search *search, struct fix *c, struct failure *failure)
 {
@@ -140,12 +140,12 @@ bool fix_take_year(struct fix_search *search, struct fix *c, bool retests, struc
 {
     if (!(retests ? fix_retest_year : fix_weigh_year)(search, c, failure))
         return false;
-    c->impact.of[HARM_BROKEN_PROMISE] = c->year.of[SCORE_BROKEN];
-    c->impact.of[HARM_STAYS_DOWN] = !c->testbed.elects;
-    c->impact.of[HARM_TWO_WRITERS] = c->year.of[SCORE_TWO_WRITERS];
-    c->impact.of[HARM_LOST_WRITES] = c->year.of[SCORE_LOST_WRITES];
-    c->impact.of[HARM_OUTAGE] = c->year.of[SCORE_OUTAGES];
-    c->impact.of[HARM_LEADER_CHANGES] = c->impact.spurious = c->year.of[SCORE_CHANGES];
+    c->impact.of[PROBLEM_VIOLATION] = c->year.of[SCORE_BROKEN];
+    c->impact.of[PROBLEM_STAYS_DOWN] = !c->testbed.elects;
+    c->impact.of[PROBLEM_SPLIT_BRAIN] = c->year.of[SCORE_SPLIT_BRAIN];
+    c->impact.of[PROBLEM_LOST_WRITES] = c->year.of[SCORE_LOST_WRITES];
+    c->impact.of[PROBLEM_OUTAGE] = c->year.of[SCORE_OUTAGES];
+    c->impact.of[PROBLEM_LEADER_CHANGES] = c->impact.spurious = c->year.of[SCORE_CHANGES];
     c->impact.reelects = true;
     return true;
 }
@@ -180,10 +180,10 @@ static struct evaluation evaluate_first(const struct fix_search *search, const s
     const struct fix *present = search->present;
     struct impact before = present->impact, after = present->impact;
     (void) fix_sum_runs(search, present, present->samples[LOAD_WORSE].runs, count, &before);
-    const struct harms harms = fix_sum_runs(search, c, runs, count, &after);
-    *shown = impact_problems(&before, &search->weights)
-             == impact_problems(&present->impact, &search->weights);
-    return fix_evaluate_runs(search, c, &harms, before, after, &search->weights);
+    const struct problems problems = fix_sum_runs(search, c, runs, count, &after);
+    *shown = impact_abnormal_problems(&before, &search->weights)
+             == impact_abnormal_problems(&present->impact, &search->weights);
+    return fix_evaluate_runs(search, c, &problems, before, after, &search->weights);
 }
 
 /* A fix must also work under the other load, and must not make that worse. */
@@ -197,14 +197,14 @@ static bool evaluate_other_load(struct fix_search *search, struct fix *c, struct
     if (!run_candidate(search, c, LOAD_OTHER, count, 0, failure))
         return false;
     c->other_impact = c->impact;
-    const struct harms harms
+    const struct problems problems
         = fix_sum_runs(search, c, c->samples[LOAD_OTHER].runs, count, &c->other_impact);
     weights.abnormal = impact_abnormal(before, &weights);
     const struct evaluation other
-        = fix_evaluate_runs(search, c, &harms, *before, c->other_impact, &weights);
+        = fix_evaluate_runs(search, c, &problems, *before, c->other_impact, &weights);
     if (other.rating == RATING_HARMFUL)
         c->evaluation.rating = RATING_HARMFUL;
-    if ((impact_abnormal(&c->other_impact, &weights) & AVAILABILITY_HARMS) != 0
+    if ((impact_abnormal(&c->other_impact, &weights) & AVAILABILITY_PROBLEMS) != 0
         && !other.is_whole) {
         c->evaluation.is_whole = false;
         c->evaluation.left = fmax(c->evaluation.left, fmin(other.left, 1));
@@ -231,12 +231,12 @@ bool fix_check_cost(struct fix_search *search, struct fix *c, struct failure *fa
     return true;
 }
 
-/* A harm that each run shows needs few runs to compare candidates, if the winner is retested. */
+/* A problem that each run shows needs few runs to compare candidates, if the winner is retested. */
 static unsigned seeds_to_compare(const struct fix_search *search)
 {
-    const struct harms *harms = &search->present->harms;
+    const struct problems *problems = &search->present->problems;
     const bool is_certain
-        = search->problem < HARM_COUNT && harms->of[search->problem].runs == harms->runs;
+        = search->problem < PROBLEM_COUNT && problems->of[search->problem].runs == problems->runs;
     const unsigned half = 2 * few_seeds(&search->plan);
     return search->request.is_retested && is_certain && half < search->plan.seeds
                ? half
@@ -263,19 +263,19 @@ bool fix_examine(struct fix_search *search, struct fix *c, bool screens, struct 
                 : !fix_take_year(search, c, search->retests_years, failure))
         return false;
     if (by_runs)
-        c->harms = fix_sum_runs(search, c, sample->runs, sample->count, &c->impact);
+        c->problems = fix_sum_runs(search, c, sample->runs, sample->count, &c->impact);
     else
         c->impact.late = present->impact.late;
     if (!c->has_failovers)
         c->impact.crash = present->impact.crash;
     c->evaluation
-        = fix_evaluate_runs(search, c, &c->harms, present->impact, c->impact, &search->weights);
+        = fix_evaluate_runs(search, c, &c->problems, present->impact, c->impact, &search->weights);
     if (screens && c->evaluation.rating < RATING_TRADE_OFF)
         return true;
     if (!fix_try_failovers(search, c, failure))
         return false;
     c->evaluation
-        = fix_evaluate_runs(search, c, &c->harms, present->impact, c->impact, &search->weights);
+        = fix_evaluate_runs(search, c, &c->problems, present->impact, c->impact, &search->weights);
     /* In a few runs, the longest recorded stall can miss the leader. */
     if (c->waits && c->evaluation.is_whole && search->request.subject == SUBJECT_SCENARIO
         && !fix_tolerates_recordings(search, c, &c->evaluation.is_whole, failure))
@@ -300,11 +300,11 @@ bool fix_try_altered(struct fix_search *search, const struct fix *c, struct scen
 
 /* ---- The present settings -------------------------------------------------------------------- */
 
-static bool is_rare(const struct harms *harms)
+static bool is_rare(const struct problems *problems)
 {
-    const enum harm_kind worst = harms_worst(harms);
-    return worst < HARM_COUNT && harms->of[worst].runs < FIX_EVIDENCE
-           && harms->of[worst].runs < harms->runs;
+    const enum problem_kind worst = problems_worst(problems);
+    return worst < PROBLEM_COUNT && problems->of[worst].runs < FIX_EVIDENCE
+           && problems->of[worst].runs < problems->runs;
 }
 
 static void set_weights(struct fix_search *search)
@@ -348,8 +348,8 @@ static bool run_present(struct fix_search *search, unsigned load, struct impact 
     const uint64_t first = search->events - before;
     if (first < share && !run_candidate(search, c, load, SEEDS, share - first, failure))
         return false;
-    const struct harms harms = fix_sum_runs(search, c, sample->runs, sample->count, impact);
-    if (is_rare(&harms) && !run_candidate(search, c, load, SEEDS_MAX, share, failure))
+    const struct problems problems = fix_sum_runs(search, c, sample->runs, sample->count, impact);
+    if (is_rare(&problems) && !run_candidate(search, c, load, SEEDS_MAX, share, failure))
         return false;
     (void) fix_sum_runs(search, c, sample->runs, sample->count, impact);
     plan->seeds = sample->count;
@@ -357,7 +357,7 @@ static bool run_present(struct fix_search *search, unsigned load, struct impact 
     return true;
 }
 
-/* The worst abnormal harm that only one of the loads has decides, or else the lost time. */
+/* The worst abnormal problem that only one of the loads has decides, or else the lost time. */
 static bool other_load_is_worse(const struct fix_search *search)
 {
     const struct impact *written = &search->present->impact,
@@ -403,7 +403,7 @@ bool fix_measure_present(struct fix_search *search, struct failure *failure)
         return false;
     if (has_other_load && other_load_is_worse(search))
         swap_loads(search);
-    c->harms = fix_sum_runs(search, c, sample->runs, sample->count, &c->impact);
+    c->problems = fix_sum_runs(search, c, sample->runs, sample->count, &c->impact);
     set_weights(search);
     if (search->request.subject != SUBJECT_TRIAL)
         search->weights.abnormal = impact_abnormal(&c->impact, &search->weights);

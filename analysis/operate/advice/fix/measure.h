@@ -5,7 +5,7 @@
 
 #include "analysis/operate/advice/fix/search.h"
 
-#define FIX_EVIDENCE 3u /* runs; a harm in fewer of them could vanish by chance */
+#define FIX_EVIDENCE 3u /* runs; a problem in fewer of them could vanish by chance */
 
 /* ---- candidate.c */
 
@@ -34,7 +34,7 @@ unsigned fix_list_steps(const struct fix_search *search, struct tune_point steps
 
 /* Plans the runs, measures the present settings, and fills in the weights. */
 bool fix_measure_present(struct fix_search *search, struct failure *failure);
-/* From now on, impacts are those of a year of hiccups. */
+/* From now on, impacts are those of a year of stalls. */
 bool fix_turn_to_year(struct fix_search *search, struct failure *failure);
 /* Fills in c->is_too_costly. In a long scenario, a candidate with far more heartbeats would leave
  * no events for the others. */

@@ -25,7 +25,7 @@ static sim_ns mean_gap(const struct fault_spec *f)
     return f->at.min / 2 + f->at.max / 2;
 }
 
-/* The recurring faults and drawn hiccups, from 0 on. NULL for any other entry. */
+/* The recurring faults and drawn stalls, from 0 on. NULL for any other entry. */
 static const struct fault_spec *recurring(const struct scenario *s, uint32_t i)
 {
     if (i < s->fault_count)
@@ -182,26 +182,26 @@ struct scenario *fix_plan_apply(struct fix_search *search, const struct fix_plan
     if (s == NULL)
         return NULL;
     struct fault_spec *faults = arena_array(&search->arena, s->fault_count, sizeof *faults);
-    struct hiccup_source *hiccups = arena_array(&search->arena, s->hiccup_count, sizeof *hiccups);
+    struct hiccup_source *stalls = arena_array(&search->arena, s->hiccup_count, sizeof *stalls);
     for (uint32_t i = 0; faults != NULL && i < s->fault_count; i++) {
         faults[i] = s->faults[i];
         adapt_fault(search, plan->gap, &faults[i], factor * pace);
         faults[i].at = (struct sim_range){paced(search, faults[i].at.min, pace),
                                           paced(search, faults[i].at.max, pace)};
     }
-    for (uint32_t i = 0; hiccups != NULL && i < s->hiccup_count; i++) {
-        hiccups[i] = s->hiccups[i];
-        if (hiccups[i].recording == NULL)
-            adapt_fault(search, plan->gap, &hiccups[i].fault, factor);
+    for (uint32_t i = 0; stalls != NULL && i < s->hiccup_count; i++) {
+        stalls[i] = s->hiccups[i];
+        if (stalls[i].recording == NULL)
+            adapt_fault(search, plan->gap, &stalls[i].fault, factor);
         else if (factor != 1)
-            hiccups[i].recording = lengthen(&search->arena, hiccups[i].recording, factor);
+            stalls[i].recording = lengthen(&search->arena, stalls[i].recording, factor);
     }
     if (search->arena.failed) {
         scenario_free(s);
         return NULL;
     }
     s->faults = faults;
-    s->hiccups = hiccups;
+    s->hiccups = stalls;
     s->duration = scaled(plan->duration, pace);
     s->workload.interval = scaled(plan->interval, pace);
     if (search->request.subject == SUBJECT_CALM) {

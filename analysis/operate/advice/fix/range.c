@@ -16,7 +16,7 @@
 #define ROUND_TRIPS 25
 #define SYNCS 20
 #define STALLS 4
-#define RIDE_OUTS 8
+#define TOLERANCE_FACTOR 8
 #define STALLS_GROWTH_MAX 2 /* of the upper end; for longer stalls, a failover is better */
 
 static double timeout_of(const struct scenario *s, const void *config)
@@ -59,9 +59,9 @@ static const char *read_end(const struct scenario *s, const struct tune_space *s
 static sim_ns length_of_stall(const struct fault_spec *f)
 {
     const uint32_t effects = fault_kinds[f->kind]->effects;
-    const uint32_t hiccups
+    const uint32_t stalls
         = FAULT_PAUSES | FAULT_STALLS | (f->recurring ? FAULT_CUTS | FAULT_HOLDS : 0);
-    return f->has_for && f->lengths == NULL && (effects & hiccups) != 0 ? f->lasting.max : 0;
+    return f->has_for && f->lengths == NULL && (effects & stalls) != 0 ? f->lasting.max : 0;
 }
 
 static double longest_stall(const struct scenario *s)
@@ -88,8 +88,8 @@ static void grow(struct timeout_range *range, double needed, const char *reason)
 }
 
 bool range_find(struct timeout_range *range, const struct scenario *scenario,
-                const struct tune_space *space, const struct suspects *suspects, double ride_out,
-                struct failure *failure)
+                const struct tune_space *space, const struct suspects *suspects,
+                double min_tolerance, struct failure *failure)
 {
     *range = (struct timeout_range){.shortest = SHORTEST, .longest = LONGEST};
     if (!find_standard(range, scenario, suspects->defaults, failure))
@@ -107,8 +107,8 @@ bool range_find(struct timeout_range *range, const struct scenario *scenario,
         grow(range, stalls, "the scenario's stalls need no more");
     grow(range, ROUND_TRIPS * (double) times_round_trip(scenario), "the network needs no more");
     grow(range, SYNCS * (double) times_sync(scenario), "the disks need no more");
-    range->tolerated
-        = fmax(range->longest, fmax(stalls, RIDE_OUTS * ride_out * 1e9) / range->standard);
+    range->tolerated = fmax(range->longest,
+                            fmax(stalls, TOLERANCE_FACTOR * min_tolerance * 1e9) / range->standard);
     sim_assert(range->tolerated >= range->longest);
     return true;
 }

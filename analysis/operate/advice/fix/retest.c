@@ -4,7 +4,7 @@
 #include "analysis/operate/advice/fix/runs.h"
 
 #define SHARES 8u       /* of the search's budget; a retest gets at most one */
-#define FEWER_SEEDS 4u  /* divisor if the search found no harm in such runs */
+#define FEWER_SEEDS 4u  /* divisor if the search found no problem in such runs */
 #define TRIAL_SEEDS 10u /* the runs of a trial differ little */
 
 /* ---- The runs -------------------------------------------------------------------------------- */
@@ -14,7 +14,7 @@ static bool is_in_year(const struct fault_spec *f)
     return f->has_for && f->recurring && f->when == NULL && f->lengths != NULL;
 }
 
-static bool has_only_hiccups(const struct scenario *s)
+static bool has_only_stalls(const struct scenario *s)
 {
     for (uint32_t i = 0; i < s->fault_count; i++)
         if (!is_in_year(&s->faults[i]))
@@ -27,7 +27,7 @@ enum retest_kind retest_kind_of(const struct fix_search *search, enum retest_kin
     const struct fix_plan *plan = &search->plan;
     const struct scenario *s = search->request.scenario;
     const bool is_as_written = plan->is_written && plan->gap == 0;
-    if (kind == RETEST_HICCUPS && has_only_hiccups(s))
+    if (kind == RETEST_STALLS && has_only_stalls(s))
         kind = RETEST_WRITTEN;
     return kind == RETEST_WRITTEN && is_as_written ? RETEST_PLANNED : kind;
 }
@@ -46,15 +46,16 @@ static struct fix_plan plan_of(const struct fix_search *search, enum retest_kind
 static unsigned seeds_of(const struct fix_search *search, enum retest_kind kind)
 {
     const unsigned seeds = plan_of(search, kind).seeds;
-    const bool meets_harm = kind == RETEST_PLANNED ? search->problem < HARM_COUNT
-                                                   : stalls_have_rates(&search->stalls);
-    const struct harms *harms = &search->present->harms;
-    if (search->weights.is_trial && meets_harm && harms->of[search->problem].runs == harms->runs)
+    const bool meets_problem = kind == RETEST_PLANNED ? search->problem < PROBLEM_COUNT
+                                                      : stalls_have_rates(&search->stalls);
+    const struct problems *problems = &search->present->problems;
+    if (search->weights.is_trial && meets_problem
+        && problems->of[search->problem].runs == problems->runs)
         return seeds < TRIAL_SEEDS ? seeds : TRIAL_SEEDS;
-    return meets_harm ? seeds : (seeds + FEWER_SEEDS - 1) / FEWER_SEEDS;
+    return meets_problem ? seeds : (seeds + FEWER_SEEDS - 1) / FEWER_SEEDS;
 }
 
-static void keep_only_hiccups(struct scenario *s, struct arena *arena)
+static void keep_only_stalls(struct scenario *s, struct arena *arena)
 {
     struct fault_spec *kept = arena_array(arena, s->fault_count, sizeof *kept);
     uint32_t count = 0;
@@ -78,8 +79,8 @@ static bool run(struct fix_search *search, struct fix *c, enum retest_kind kind,
     struct fix_runs all
         = {arena_array(&search->arena, count, sizeof *all.runs), .skipped = RETEST_SKIPPED_SEEDS};
     struct scenario *s = fix_plan_apply(search, &plan, c, 1);
-    if (s != NULL && kind == RETEST_HICCUPS)
-        keep_only_hiccups(s, &search->arena);
+    if (s != NULL && kind == RETEST_STALLS)
+        keep_only_stalls(s, &search->arena);
     const uint64_t events = search->events, kept = budget->kept;
     budget->kept = 0;
     const bool good = s == NULL || search->arena.failed
@@ -94,7 +95,7 @@ static bool run(struct fix_search *search, struct fix *c, enum retest_kind kind,
     if (good) {
         r->duration = s->duration;
         r->has_faults = has_any_fault(s);
-        r->harms = fix_sum_all_runs(search, c, &all, &r->impact);
+        r->problems = fix_sum_all_runs(search, c, &all, &r->impact);
     }
     scenario_free(s);
     return budget_optional(budget, PART_RETEST, good, failure);
@@ -112,7 +113,7 @@ static bool has_rare_lengths(const struct stalls *all)
 
 bool fix_retest_year(struct fix_search *search, struct fix *c, struct failure *failure)
 {
-    const enum retest_kind kind = retest_kind_of(search, RETEST_HICCUPS);
+    const enum retest_kind kind = retest_kind_of(search, RETEST_STALLS);
     const bool has_year
         = stalls_have_rates(&search->stalls) && stalls_demanded(&search->stalls) == NULL;
     if (!fix_weigh_year(search, c, failure))
@@ -123,11 +124,11 @@ bool fix_retest_year(struct fix_search *search, struct fix *c, struct failure *f
         return false;
     const struct retest *r = &c->retests[kind];
     if (r->is_tried) {
-        const double years = (double) r->harms.runs * (double) r->duration / 1e9 / YEAR_SECONDS;
+        const double years = (double) r->problems.runs * (double) r->duration / 1e9 / YEAR_SECONDS;
         double *of = c->year.of;
         const double changes = of[SCORE_CHANGES], outages = of[SCORE_OUTAGES];
-        of[SCORE_CHANGES] = retest_changes_a_year(of[SCORE_CHANGES], &r->harms, years);
-        of[SCORE_OUTAGES] = retest_outages_a_year(of[SCORE_OUTAGES], &r->harms, years,
+        of[SCORE_CHANGES] = retest_changes_a_year(of[SCORE_CHANGES], &r->problems, years);
+        of[SCORE_OUTAGES] = retest_outages_a_year(of[SCORE_OUTAGES], &r->problems, years,
                                                   has_rare_lengths(&search->stalls));
         search->retests_years |= of[SCORE_CHANGES] != changes || of[SCORE_OUTAGES] != outages;
     }
@@ -144,16 +145,16 @@ static struct weights weights_of(const struct fix_search *search)
     return weights;
 }
 
-/* A fix need not remove unrelated harms, but it must end a storm completely. Harm that a blamed
- * fault still causes is never normal, because the user can remove that fault. */
+/* A fix need not remove unrelated problems, but it must end a storm completely. A problem that a
+ * blamed fault still causes is never normal, because the user can remove that fault. */
 static bool is_whole(const struct fix_search *search, const struct retest *r,
                      const struct evaluation *v, uint32_t sought)
 {
     const uint32_t related
-        = (sought & HARM_BIT(HARM_STAYS_DOWN)) != 0 ? sought | AVAILABILITY_HARMS : sought;
-    const uint32_t abnormal = impact_abnormal(&r->impact, &search->weights) & AVAILABILITY_HARMS;
+        = (sought & PROBLEM_BIT(PROBLEM_STAYS_DOWN)) != 0 ? sought | AVAILABILITY_PROBLEMS : sought;
+    const uint32_t abnormal = impact_abnormal(&r->impact, &search->weights) & AVAILABILITY_PROBLEMS;
     const bool leaves_outages
-        = search->problem == HARM_OUTAGE && (v->removes & HARM_BIT(HARM_OUTAGE)) == 0;
+        = search->problem == PROBLEM_OUTAGE && (v->removes & PROBLEM_BIT(PROBLEM_OUTAGE)) == 0;
     if (search->faults.blamed != 0 && (leaves_outages || v->left > FIX_EQUAL))
         return false;
     return v->is_whole || (v->left <= FIX_EQUAL && (abnormal & related) == 0);
@@ -167,12 +168,12 @@ static void compare(const struct fix_search *search, struct fix *c, enum retest_
     const struct weights weights = weights_of(search);
     const bool by_year = search->plan.as_year && c->has_year;
     const struct impact was = by_year ? search->present->impact : before;
-    const struct evaluation v
-        = fix_evaluate_runs(search, c, &r->harms, was, by_year ? c->impact : r->impact, &weights);
-    const uint32_t sought = impact_problems(&search->present->impact, &weights);
+    const struct evaluation v = fix_evaluate_runs(search, c, &r->problems, was,
+                                                  by_year ? c->impact : r->impact, &weights);
+    const uint32_t sought = impact_abnormal_problems(&search->present->impact, &weights);
     r->before = before;
-    r->adds = retest_added_harms(&before, &r->impact, &r->harms);
-    r->has_problem = (impact_problems(&was, &weights) & sought) != 0;
+    r->adds = retest_added_problems(&before, &r->impact, &r->problems);
+    r->has_problem = (impact_abnormal_problems(&was, &weights) & sought) != 0;
     r->helps = retest_helps(&v);
     r->is_whole = is_whole(search, r, &v, sought);
 }

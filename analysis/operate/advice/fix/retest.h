@@ -14,7 +14,7 @@ bool fix_retest(struct fix_search *search, struct fix *c, enum retest_kind kind,
                 struct failure *failure);
 /* The first kind that has the same runs as this one. */
 enum retest_kind retest_kind_of(const struct fix_search *search, enum retest_kind kind);
-/* Fills in c->year. Runs with the hiccups at their real rates override it if they disagree. */
+/* Fills in c->year. Runs with the stalls at their real rates override it if they disagree. */
 bool fix_retest_year(struct fix_search *search, struct fix *c, struct failure *failure);
 
 /* Runs any scenario with and without the changes. If it refuses them, they are untried. */

@@ -18,48 +18,50 @@ bool retest_undoes(const struct retest *earlier, const struct retest *further)
 {
     if (earlier == NULL || further == NULL || !earlier->is_tried)
         return false;
-    const double was = earlier->before.of[HARM_OUTAGE], fixed = earlier->impact.of[HARM_OUTAGE];
-    const double is = further->impact.of[HARM_OUTAGE];
+    const double was = earlier->before.of[PROBLEM_OUTAGE],
+                 fixed = earlier->impact.of[PROBLEM_OUTAGE];
+    const double is = further->impact.of[PROBLEM_OUTAGE];
     return fixed <= LEFT_MAX * was && is > WORSE * fixed && is - fixed > FIX_EQUAL * was;
 }
 
-uint32_t retest_added_harms(const struct impact *before, const struct impact *after,
-                            const struct harms *harms)
+uint32_t retest_added_problems(const struct impact *before, const struct impact *after,
+                               const struct problems *problems)
 {
     uint32_t added = 0;
-    for (unsigned kind = 0; kind < HARM_OUTAGE; kind++) {
-        const uint64_t runs = harms->of[kind].runs;
-        const bool is_no_chance = runs > 1 || runs == harms->runs || kind == HARM_BROKEN_PROMISE;
+    for (unsigned kind = 0; kind < PROBLEM_OUTAGE; kind++) {
+        const uint64_t runs = problems->of[kind].runs;
+        const bool is_no_chance = runs > 1 || runs == problems->runs || kind == PROBLEM_VIOLATION;
         if (is_no_chance && after->of[kind] > WORSE * before->of[kind])
-            added |= HARM_BIT(kind);
+            added |= PROBLEM_BIT(kind);
     }
     return added;
 }
 
-/* A recovered cluster can show a harm that its system accepts by design. That is not new. */
-static bool adds_harm(const struct retests *all, const struct retest *r)
+/* A recovered cluster can show a problem that its system accepts by design. That is not new. */
+static bool adds_problem(const struct retests *all, const struct retest *r)
 {
-    for (unsigned kind = 0; r != NULL && kind < HARM_OUTAGE; kind++) {
-        const bool is_accepted = kind > all->harm && r->harms.of[kind].by_design;
-        if ((r->adds & HARM_BIT(kind)) != 0 && !is_accepted)
+    for (unsigned kind = 0; r != NULL && kind < PROBLEM_OUTAGE; kind++) {
+        const bool is_accepted = kind > all->problem && r->problems.of[kind].by_design;
+        if ((r->adds & PROBLEM_BIT(kind)) != 0 && !is_accepted)
             return true;
     }
     return false;
 }
 
-static bool any_adds_harm(const struct retests *all)
+static bool any_adds_problem(const struct retests *all)
 {
-    return adds_harm(all, all->own) || adds_harm(all, all->planned) || adds_harm(all, all->written)
-           || harms_worst(&all->cases) < all->harm;
+    return adds_problem(all, all->own) || adds_problem(all, all->planned)
+           || adds_problem(all, all->written) || problems_worst(&all->cases) < all->problem;
 }
 
-/* The share of the harm that the worst of the cases still has. */
+/* The share of the problem that the worst of the cases still has. */
 static double left_in_cases(const struct retests *all)
 {
-    if (all->cases_before == NULL || !harms_have(&all->cases, all->harm))
+    if (all->cases_before == NULL || !problems_have(&all->cases, all->problem))
         return 0;
-    const struct harm *was = &all->cases_before->of[all->harm], *is = &all->cases.of[all->harm];
-    if (all->harm <= HARM_STAYS_DOWN || is->unfinished > 0)
+    const struct problem *was = &all->cases_before->of[all->problem],
+                         *is = &all->cases.of[all->problem];
+    if (all->problem <= PROBLEM_STAYS_DOWN || is->unfinished > 0)
         return 1;
     return was->unfinished > 0 ? 0 : is->longest / fmax(was->longest, 1e-9);
 }
@@ -93,8 +95,8 @@ static bool only_mitigates(const struct retests *all)
 
 enum retest_result retests_result(const struct retests *all)
 {
-    if (any_adds_harm(all))
-        return RETEST_ADDS_HARM;
+    if (any_adds_problem(all))
+        return RETEST_ADDS_PROBLEM;
     if (does_not_help(all) || (all->must_remove && only_mitigates(all)))
         return RETEST_NO_HELP;
     if (is_untried(all))
@@ -106,11 +108,11 @@ uint32_t retests_remains(const struct retests *all)
 {
     const struct retest *const runs[] = {all->own, all->planned, all->written};
     uint32_t found = 0;
-    for (unsigned kind = 0; kind < HARM_COUNT; kind++) {
-        bool remains = harms_have(&all->cases, kind);
+    for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++) {
+        bool remains = problems_have(&all->cases, kind);
         for (size_t i = 0; i < sizeof runs / sizeof *runs; i++)
-            remains |= runs[i] != NULL && harms_have(&runs[i]->harms, kind);
-        found |= remains ? HARM_BIT(kind) : 0;
+            remains |= runs[i] != NULL && problems_have(&runs[i]->problems, kind);
+        found |= remains ? PROBLEM_BIT(kind) : 0;
     }
     return found;
 }
@@ -121,18 +123,20 @@ static bool exceeds(double more, double less)
     return more > AGREES * less && more - less > DEVIATIONS * sqrt(more);
 }
 
-double retest_changes_a_year(double estimate, const struct harms *runs, double years)
+double retest_changes_a_year(double estimate, const struct problems *runs, double years)
 {
-    const double seen = (double) runs->of[HARM_LEADER_CHANGES].count, expected = estimate * years;
+    const double seen = (double) runs->of[PROBLEM_LEADER_CHANGES].count,
+                 expected = estimate * years;
     const double more = fmax(seen, expected);
     const bool recurs = more >= RECURRING * (double) runs->runs;
     return recurs && exceeds(more, fmin(seen, expected)) ? seen / years : estimate;
 }
 
-double retest_outages_a_year(double estimate, const struct harms *runs, double years,
+double retest_outages_a_year(double estimate, const struct problems *runs, double years,
                              bool has_rare_lengths)
 {
-    const double count = (double) runs->of[HARM_OUTAGE].count, seen = harms_time_down(runs) / years;
+    const double count = (double) runs->of[PROBLEM_OUTAGE].count,
+                 seen = problems_time_down(runs) / years;
     if (count < RECURRING * (double) runs->runs || seen == 0)
         return estimate;
     const double expected = count * estimate / seen; /* outages of the mean length */

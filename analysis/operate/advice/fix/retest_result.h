@@ -8,7 +8,7 @@
 enum retest_kind {
     RETEST_PLANNED, /* as in the search: see struct fix_plan */
     RETEST_WRITTEN, /* with the scenario's own load, and its faults at their own rates */
-    RETEST_HICCUPS, /* the same, but only with the faults that a year has */
+    RETEST_STALLS,  /* the same, but only with the faults that a year has */
     RETEST_KIND_COUNT
 };
 
@@ -18,16 +18,16 @@ struct retest {
     bool is_tried;   /* false: the budget has ended, and all that follows is zero */
     sim_ns duration; /* of a run */
     bool has_faults;
-    struct harms harms;
+    struct problems problems;
     struct impact impact, before;
-    bool has_problem; /* without the changes, such runs have the harm that the search is about */
+    bool has_problem; /* without the changes, such runs have the problem that the search is about */
     bool helps, is_whole;
-    uint32_t adds; /* HARM_BIT() of each severe harm that is new, or clearly worse */
+    uint32_t adds; /* PROBLEM_BIT() of each severe problem that is new, or clearly worse */
 };
 
 enum retest_result {
     RETEST_NOT_ASKED,
-    RETEST_ADDS_HARM,
+    RETEST_ADDS_PROBLEM,
     RETEST_NO_HELP,
     RETEST_UNTRIED,
     RETEST_MITIGATES,
@@ -37,15 +37,15 @@ enum retest_result {
 /* All retests of some changes. Each pointer is NULL if such runs are not needed. */
 struct retests {
     enum retest_result result;
-    enum harm_kind harm;      /* that the changes are meant to fix; HARM_COUNT: none */
-    bool is_normal;           /* that harm is */
-    bool must_remove;         /* the change is too costly for a mere mitigation */
-    const struct retest *own; /* with the faults that cause it */
+    enum problem_kind problem; /* that the changes are meant to fix; PROBLEM_COUNT: none */
+    bool is_normal;            /* that problem is */
+    bool must_remove;          /* the change is too costly for a mere mitigation */
+    const struct retest *own;  /* with the faults that cause it */
     /* The user's scenario. The two can be the same, and the first can be `own`. */
     const struct retest *planned, *written;
     /* Each failure of the same kind, with each leader; the present settings had `cases_before`. */
-    struct harms cases;
-    const struct harms *cases_before;
+    struct problems cases;
+    const struct problems *cases_before;
     bool is_incomplete; /* the budget has left out the cases, or the user's scenario */
 };
 
@@ -57,23 +57,23 @@ static inline bool retest_is_tried(enum retest_result result)
 }
 static inline bool retests_refute(const struct retests *all)
 {
-    return all->result == RETEST_ADDS_HARM || all->result == RETEST_NO_HELP;
+    return all->result == RETEST_ADDS_PROBLEM || all->result == RETEST_NO_HELP;
 }
-/* HARM_BIT() of each harm that any of the runs has. */
+/* PROBLEM_BIT() of each problem that any of the runs has. */
 uint32_t retests_remains(const struct retests *all);
 
 /* Whether further changes bring back outages that earlier ones had removed. Both can be NULL. */
 bool retest_undoes(const struct retest *earlier, const struct retest *further);
 bool retest_helps(const struct evaluation *evaluation);
-uint32_t retest_added_harms(const struct impact *before, const struct impact *after,
-                            const struct harms *harms);
+uint32_t retest_added_problems(const struct impact *before, const struct impact *after,
+                               const struct problems *problems);
 
-/* A yearly estimate comes from single hiccups. These functions return it, unless the harm recurs in
- * runs that cover `years`, at a rate that contradicts it. Then they return that rate. Runs seldom
- * include the longest hiccups of a distribution, so with `has_rare_lengths` they can only raise the
- * outages. */
-double retest_changes_a_year(double estimate, const struct harms *runs, double years);
-double retest_outages_a_year(double estimate, const struct harms *runs, double years,
+/* A yearly estimate comes from single stalls. These functions return it, unless the problem recurs
+ * in runs that cover `years`, at a rate that contradicts it. Then they return that rate. Runs
+ * seldom include the longest stalls of a distribution, so with `has_rare_lengths` they can only
+ * raise the outages. */
+double retest_changes_a_year(double estimate, const struct problems *runs, double years);
+double retest_outages_a_year(double estimate, const struct problems *runs, double years,
                              bool has_rare_lengths);
 
 #endif

@@ -9,13 +9,13 @@
 /* ---- Runs ------------------------------------------------------------------------------------ */
 
 /* Leader changes before the first fault are part of the start. */
-static struct harms harms_after_start(const struct run_record *record, sim_ns from)
+static struct problems problems_after_start(const struct run_record *record, sim_ns from)
 {
-    const struct harms all = harms_of(record, 0);
-    struct harms later = harms_of(record, from);
-    later.of[HARM_BROKEN_PROMISE] = all.of[HARM_BROKEN_PROMISE];
+    const struct problems all = problems_of(record, 0);
+    struct problems later = problems_of(record, from);
+    later.of[PROBLEM_VIOLATION] = all.of[PROBLEM_VIOLATION];
     if (record->result.harmless.time > 0) /* such outages have no times */
-        later.of[HARM_OUTAGE] = all.of[HARM_OUTAGE];
+        later.of[PROBLEM_OUTAGE] = all.of[PROBLEM_OUTAGE];
     return later;
 }
 
@@ -28,10 +28,11 @@ static bool collect(void *context, const struct run_record *record)
     sim_ns first = r->fault_count > 0 ? r->faults[0].begin : r->ended_at;
     const sim_ns started = first < all->settled ? first : all->settled;
     const sim_ns from = all->setup > started ? all->setup : started;
-    *run = (struct fix_run){harms_after_start(record, from), NODE_NONE,
-                            .faults = r->fault_count,        .harmless = r->harmless.count,
-                            .measured = r->ended_at - from,  .overlap = restart_overlap_of(record)};
-    const uint64_t changes = run->harms.of[HARM_LEADER_CHANGES].count;
+    *run = (struct fix_run){
+        problems_after_start(record, from), NODE_NONE,
+        .faults = r->fault_count,           .harmless = r->harmless.count,
+        .measured = r->ended_at - from,     .overlap = restart_overlap_of(record)};
+    const uint64_t changes = run->problems.of[PROBLEM_LEADER_CHANGES].count;
     const uint32_t expected = expected_leader_changes(record, all->longest_timeout);
     run->spurious = changes > expected ? (uint32_t) (changes - expected) : 0;
     for (uint32_t i = 0; i < r->leadership_count && r->leaderships[i].begin <= first; i++)
@@ -66,7 +67,7 @@ bool fix_run_seeds(struct fix_search *search, const struct scenario *s, struct f
            .jobs = r->jobs,
            .events_max = is_probe ? budget_events_max(search->budget) / PROBE_SHARES : 0,
            .budget = budget,
-           .finds_outlooks = r->subject != SUBJECT_TRIAL,
+           .finds_prognoses = r->subject != SUBJECT_TRIAL,
            .calm = r->subject == SUBJECT_TRIAL ? &calm : NULL};
     all->settled = (sim_ns) fmin(2 * slower * (double) start->settled, (double) s->duration / 2);
     /* In a short scenario, the start can take more than half of the run. */
@@ -108,11 +109,11 @@ static bool outlasts(const struct fix *c, const struct fix_run *run)
            && run->open_for < 2 * times_timeout(c->scenario);
 }
 
-static void fill_impact(const struct fix_search *search, const struct harms *h,
+static void fill_impact(const struct fix_search *search, const struct problems *h,
                         struct impact *impact)
 {
     const double runs = (double) h->runs;
-    const struct harm *lost = &h->of[HARM_LOST_WRITES];
+    const struct problem *lost = &h->of[PROBLEM_LOST_WRITES];
     /* Without majority writes, any failover can lose the one write that is in flight. */
     const bool in_flight = lost->by_design && 2 * lost->runs < h->runs
                            && lost->longest < 1.5
@@ -120,29 +121,30 @@ static void fill_impact(const struct fix_search *search, const struct harms *h,
                                                                   ? search->plan.interval
                                                                   : search->other_plan.interval)
                                                   / 1e9;
-    impact->of[HARM_BROKEN_PROMISE] = (double) h->of[HARM_BROKEN_PROMISE].runs / runs;
-    impact->of[HARM_STAYS_DOWN] = (double) h->of[HARM_STAYS_DOWN].runs / runs;
-    impact->of[HARM_TWO_WRITERS] = h->of[HARM_TWO_WRITERS].seconds / runs;
-    impact->of[HARM_LOST_WRITES] = in_flight ? 0 : lost->seconds / runs;
-    impact->of[HARM_OUTAGE] = harms_time_down(h) / runs;
-    impact->of[HARM_LEADER_CHANGES] = (double) h->of[HARM_LEADER_CHANGES].count / runs;
-    impact->reelects = h->of[HARM_LEADER_CHANGES].same_leader > 0;
+    impact->of[PROBLEM_VIOLATION] = (double) h->of[PROBLEM_VIOLATION].runs / runs;
+    impact->of[PROBLEM_STAYS_DOWN] = (double) h->of[PROBLEM_STAYS_DOWN].runs / runs;
+    impact->of[PROBLEM_SPLIT_BRAIN] = h->of[PROBLEM_SPLIT_BRAIN].seconds / runs;
+    impact->of[PROBLEM_LOST_WRITES] = in_flight ? 0 : lost->seconds / runs;
+    impact->of[PROBLEM_OUTAGE] = problems_time_down(h) / runs;
+    impact->of[PROBLEM_LEADER_CHANGES] = (double) h->of[PROBLEM_LEADER_CHANGES].count / runs;
+    impact->reelects = h->of[PROBLEM_LEADER_CHANGES].same_leader > 0;
 }
 
-static struct harms sum_up(const struct fix_search *search, const struct fix *c,
-                           const struct fix_run *runs, unsigned count, bool moves,
-                           struct impact *impact)
+static struct problems sum_up(const struct fix_search *search, const struct fix *c,
+                              const struct fix_run *runs, unsigned count, bool moves,
+                              struct impact *impact)
 {
-    struct harms sum = {0};
+    struct problems sum = {0};
     double late = 0, spurious = 0, longest = 0, overlaps = 0, measured = 0;
     impact->failed = 0;
     for (const struct fix_run *run = runs; run < runs + count; run++) {
         if (moves && !led_before(search, run->leader))
             continue;
-        harms_add(&sum, &run->harms);
+        problems_add(&sum, &run->problems);
         late += run->late || (c->waits && outlasts(c, run));
         spurious += run->spurious;
-        longest += fmax(run->harms.of[HARM_OUTAGE].longest, run->harms.of[HARM_OUTAGE].remaining);
+        longest += fmax(run->problems.of[PROBLEM_OUTAGE].longest,
+                        run->problems.of[PROBLEM_OUTAGE].remaining);
         overlaps += run->overlap.at > 0;
         measured += (double) run->measured / 1e9;
         impact->failed |= run->failed;
@@ -155,34 +157,34 @@ static struct harms sum_up(const struct fix_search *search, const struct fix *c,
     impact->longest = longest / (double) sum.runs;
     impact->overlaps = overlaps / (double) sum.runs;
     fill_impact(search, &sum, impact);
-    impact->down = measured > 0 ? harms_time_down(&sum) / measured : 0;
-    impact->is_unstable = harms_are_restless(&sum);
+    impact->down = measured > 0 ? problems_time_down(&sum) / measured : 0;
+    impact->is_unstable = problems_are_unstable(&sum);
     return sum;
 }
 
-struct harms fix_sum_runs(const struct fix_search *search, const struct fix *c,
-                          const struct fix_run *runs, unsigned count, struct impact *impact)
+struct problems fix_sum_runs(const struct fix_search *search, const struct fix *c,
+                             const struct fix_run *runs, unsigned count, struct impact *impact)
 {
     return sum_up(search, c, runs, count, fix_moves_leader(search, c), impact);
 }
 
-struct harms fix_sum_all_runs(const struct fix_search *search, const struct fix *c,
-                              const struct fix_runs *all, struct impact *impact)
+struct problems fix_sum_all_runs(const struct fix_search *search, const struct fix *c,
+                                 const struct fix_runs *all, struct impact *impact)
 {
     return sum_up(search, c, all->runs, all->count, false, impact);
 }
 
-/* Harms that the caller did not ask about count only if they get worse. A harm that the system
- * accepts by design does not count against defaults that remove a worse one. */
+/* Problems that the caller did not ask about count only if they get worse. A problem that the
+ * system accepts by design does not count against defaults that remove a worse one. */
 struct evaluation fix_evaluate_runs(const struct fix_search *search, const struct fix *c,
-                                    const struct harms *harms, struct impact before,
+                                    const struct problems *problems, struct impact before,
                                     struct impact after, const struct weights *weights)
 {
     const bool restores = fix_causes(c) != NULL;
-    for (unsigned kind = 0; kind < HARM_OUTAGE; kind++) {
-        if (restores && kind > search->problem && harms->of[kind].by_design)
+    for (unsigned kind = 0; kind < PROBLEM_OUTAGE; kind++) {
+        if (restores && kind > search->problem && problems->of[kind].by_design)
             before.of[kind] = after.of[kind] = 0;
-        if (weights->only != 0 && (weights->only & HARM_BIT(kind)) == 0
+        if (weights->only != 0 && (weights->only & PROBLEM_BIT(kind)) == 0
             && after.of[kind] <= CLEARLY_WORSE * before.of[kind])
             before.of[kind] = after.of[kind] = 0;
     }

@@ -7,15 +7,15 @@
 #define CLEARLY_WORSE 1.5
 
 struct fix_run {
-    struct harms harms;
+    struct problems problems;
     node_id leader; /* when the first fault begins */
     bool late;
     uint64_t failed;
     uint32_t faults;
     uint32_t spurious; /* leader changes */
-    uint64_t harmless; /* hiccups that have no rows */
+    uint64_t harmless; /* stalls that have no rows */
     struct restart_overlap overlap;
-    sim_ns measured; /* the time after the start, which `harms` cover */
+    sim_ns measured; /* the time after the start, which `problems` cover */
     sim_ns open_for; /* the last fault still lasts at the end, and began so long before; or 0 */
 };
 
@@ -40,14 +40,14 @@ bool fix_run_seeds(struct fix_search *search, const struct scenario *s, struct f
 bool fix_moves_leader(const struct fix_search *search, const struct fix *c);
 /* Leaves the failover values unchanged. A run does not count if other priorities gave it a leader
  * that the present settings never had, because the faults may miss that one. */
-struct harms fix_sum_runs(const struct fix_search *search, const struct fix *c,
-                          const struct fix_run *runs, unsigned count, struct impact *impact);
+struct problems fix_sum_runs(const struct fix_search *search, const struct fix *c,
+                             const struct fix_run *runs, unsigned count, struct impact *impact);
 /* The same, but each run counts. */
-struct harms fix_sum_all_runs(const struct fix_search *search, const struct fix *c,
-                              const struct fix_runs *all, struct impact *impact);
-/* fix_evaluate() for a candidate whose runs had these harms. */
+struct problems fix_sum_all_runs(const struct fix_search *search, const struct fix *c,
+                                 const struct fix_runs *all, struct impact *impact);
+/* fix_evaluate() for a candidate whose runs had these problems. */
 struct evaluation fix_evaluate_runs(const struct fix_search *search, const struct fix *c,
-                                    const struct harms *harms, struct impact before,
+                                    const struct problems *problems, struct impact before,
                                     struct impact after, const struct weights *weights);
 
 #endif

@@ -90,12 +90,12 @@ static bool try_remedies(struct state *s, const struct fix *base, enum remedy_ki
                          bool goes_on)
 {
     const struct fix_search *search = s->search;
-    const uint32_t problems = impact_problems(&search->present->impact, &search->weights);
+    const uint32_t to_fix = impact_abnormal_problems(&search->present->impact, &search->weights);
     for (const struct remedy *r = search->remedies.first; r != NULL; r = r->next) {
         const bool done
             = kind == REMEDY_GROWS ? search->note != NULL : is_complete(s->best, RATING_FIX);
         struct fix *c;
-        const bool applies = r->kind == kind && (r->meant_for & problems) != 0;
+        const bool applies = r->kind == kind && (r->meant_for & to_fix) != 0;
         if (applies && (goes_on || !done) && !try(s, base, r, NULL, &c))
             return false;
     }
@@ -120,7 +120,7 @@ static bool narrow_suspects(struct state *s)
     return true;
 }
 
-/* Stops at the first timeout that removes the harm: longer ones only slow down failovers. */
+/* Stops at the first timeout that removes the problem: longer ones only slow down failovers. */
 static bool try_steps(struct state *s, const struct fix *base)
 {
     struct fix *c = NULL;
@@ -217,9 +217,9 @@ static void list_fixes(const struct state *s)
 
 static void name_problem(struct fix_search *search)
 {
-    const uint32_t problems = impact_problems(&search->present->impact, &search->weights);
+    const uint32_t to_fix = impact_abnormal_problems(&search->present->impact, &search->weights);
     for (search->problem = 0;
-         search->problem < HARM_COUNT && (problems >> search->problem & 1) == 0;)
+         search->problem < PROBLEM_COUNT && (to_fix >> search->problem & 1) == 0;)
         search->problem++;
 }
 
@@ -240,7 +240,7 @@ static bool try_settings(struct state *s)
     const struct fix_search *search = s->search;
     /* If faults cause split brain or lost writes, longer timeouts only tolerate these particular
      * faults. So they can add to a remedy, but they cannot replace it. */
-    const bool is_unsafe = (HARM_BIT(search->problem) & AVAILABILITY_HARMS) == 0
+    const bool is_unsafe = (PROBLEM_BIT(search->problem) & AVAILABILITY_PROBLEMS) == 0
                            && !search->weights.is_trial && search->weights.faults > 0;
     s->skips_waiting = is_unsafe;
     if (!try_suspects(s))
@@ -314,15 +314,15 @@ static bool try_last_resorts(struct state *s)
     return try_remedies(s, NULL, REMEDY_WEAKENS, search->request.thorough);
 }
 
-/* A cluster's tolerance is below its timeout. So a hiccup can be shorter than the longest
+/* A cluster's tolerance is below its timeout. So a stall can be shorter than the longest
  * sensible timeout, and still too long for it. Only a search that finds no fix shows that. */
-static bool has_one_long_hiccup(const struct fix_search *search)
+static bool has_one_long_stall(const struct fix_search *search)
 {
     const struct impact *now = &search->present->impact;
-    const bool is_one_change_per_fault
-        = now->spurious <= 1 && now->of[HARM_LEADER_CHANGES] <= search->weights.faults + FIX_EQUAL;
+    const double changes = now->of[PROBLEM_LEADER_CHANGES];
+    const bool one_per_fault = now->spurious <= 1 && changes <= search->weights.faults + FIX_EQUAL;
     return search->request.subject == SUBJECT_SCENARIO && !search->weights.steady
-           && search->weights.abnormal == HARM_BIT(HARM_LEADER_CHANGES) && is_one_change_per_fault;
+           && search->weights.abnormal == PROBLEM_BIT(PROBLEM_LEADER_CHANGES) && one_per_fault;
 }
 
 static bool search_round(struct state *s)
@@ -332,12 +332,12 @@ static bool search_round(struct state *s)
     for (struct fix *c = search->present; c != NULL; c = c->next)
         c->evaluation = (struct evaluation){RATING_NOTHING, .left = 1};
     name_problem(search);
-    if (search->problem < HARM_COUNT && !(try_settings(s) && try_last_resorts(s)))
+    if (search->problem < PROBLEM_COUNT && !(try_settings(s) && try_last_resorts(s)))
         return false;
     list_fixes(s);
-    if (search->count == 0 && !search->spent && has_one_long_hiccup(search)) {
+    if (search->count == 0 && !search->spent && has_one_long_stall(search)) {
         search->weights.abnormal = 0;
-        search->evidence.is_one_long_hiccup = true;
+        search->evidence.is_one_long_stall = true;
     }
     if (search->spent && search->count == 0) {
         search->uncertainty = UNCERTAINTY_BUDGET;
@@ -348,19 +348,19 @@ static bool search_round(struct state *s)
     return true;
 }
 
-/* If no change fixes the severe harms, search for one that fixes the others. */
+/* If no change fixes the severe problems, search for one that fixes the others. */
 static bool search_lesser(struct state *s)
 {
     struct fix_search *search = s->search;
-    const uint32_t lesser = search->weights.abnormal & ~SEVERE_HARMS;
-    const bool is_unfixable = search->verdict == FIX_NO_FIX && search->count == 0;
-    if (!search->request.thorough || !is_unfixable || search->problem >= HARM_OUTAGE || lesser == 0)
+    const uint32_t lesser = search->weights.abnormal & ~SEVERE_PROBLEMS;
+    const bool lacks_fix = search->verdict == FIX_NO_FIX && search->count == 0;
+    if (!search->request.thorough || !lacks_fix || search->problem >= PROBLEM_OUTAGE || lesser == 0)
         return true;
     search->weights.only = search->lesser = lesser;
     const bool good = search_round(s);
     search->weights.only = search->request.only;
     name_problem(search);
-    /* The search for a fix of the severe harms is complete. */
+    /* The search for a fix of the severe problems is complete. */
     search->uncertainty = UNCERTAINTY_NONE;
     fix_search_decide(search);
     return good;
@@ -387,22 +387,23 @@ static bool search_year(struct state *s, bool is_rare)
 
 static enum uncertainty uncertainty_of(const struct fix_search *search)
 {
-    const struct harms *harms = &search->present->harms;
-    if (fidelity_of(search) >= FIDELITY_OTHER_HARMS && search->request.subject <= SUBJECT_EXAMPLES)
+    const struct problems *problems = &search->present->problems;
+    if (fidelity_of(search) >= FIDELITY_OTHER_KINDS && search->request.subject <= SUBJECT_EXAMPLES)
         return UNCERTAINTY_OBSERVED;
-    if (search->problem == HARM_COUNT || (search->problem >= HARM_OUTAGE && search->is_normal))
+    if (search->problem == PROBLEM_COUNT
+        || (search->problem >= PROBLEM_OUTAGE && search->is_normal))
         return UNCERTAINTY_NONE;
-    const uint64_t shown = harms->of[search->problem].runs;
-    return shown > 0 && shown < FIX_EVIDENCE && shown < harms->runs ? UNCERTAINTY_RARE
-                                                                    : UNCERTAINTY_NONE;
+    const uint64_t shown = problems->of[search->problem].runs;
+    return shown > 0 && shown < FIX_EVIDENCE && shown < problems->runs ? UNCERTAINTY_RARE
+                                                                       : UNCERTAINTY_NONE;
 }
 
-/* A harm that the caller accepts is normal only if the defaults have it, too. */
+/* A problem that the caller accepts is normal only if the defaults have it, too. */
 static bool compare_with_defaults(struct fix_search *search, struct failure *failure)
 {
     const struct impact *now = &search->present->impact;
     struct fix *c = NULL;
-    if (search->suspects.defaults == NULL || search->problem == HARM_COUNT)
+    if (search->suspects.defaults == NULL || search->problem == PROBLEM_COUNT)
         return true;
     if (!fix_make(search, NULL, search->suspects.defaults, NULL, &c, failure))
         return false;
@@ -410,10 +411,10 @@ static bool compare_with_defaults(struct fix_search *search, struct failure *fai
         return true;
     if (!fix_examine(search, c, true, failure))
         return false;
-    if (c->harms.runs == 0)
+    if (c->problems.runs == 0)
         return true;
     const double longer = fmax(now->timeout / c->impact.timeout, 1);
-    const bool are_alike = search->problem < HARM_OUTAGE
+    const bool are_alike = search->problem < PROBLEM_OUTAGE
                                ? c->evaluation.left > 0
                                : SLOW_FAILOVER * c->evaluation.left * longer > 1;
     search->evidence.defaults = are_alike ? DEFAULTS_ALIKE : DEFAULTS_BETTER;
@@ -423,8 +424,8 @@ static bool compare_with_defaults(struct fix_search *search, struct failure *fai
     return true;
 }
 
-/* Long random hiccups are rare, but do most of the harm. A few runs miss them, so a second round
- * evaluates a whole year. */
+/* Long random stalls are rare, but cause most of the problems. A few runs miss them, so a second
+ * round evaluates a whole year. */
 static bool search_all(struct state *s)
 {
     struct fix_search *search = s->search;
@@ -445,7 +446,7 @@ static bool search_all(struct state *s)
     /* If every run has outages, a yearly estimate would wrongly aim the fix at rare elections. */
     const bool is_evident
         = search->evidence.has_costly_defect
-          || (search->problem < HARM_OUTAGE && search->uncertainty == UNCERTAINTY_NONE);
+          || (search->problem < PROBLEM_OUTAGE && search->uncertainty == UNCERTAINTY_NONE);
     const bool by_runs
         = !weighs || r->scenario->fault_count + r->scenario->chaos.faults > 0 || is_evident;
     const bool is_rare = search->uncertainty == UNCERTAINTY_RARE;
@@ -518,7 +519,8 @@ static bool list_remedies(struct fix_search *search, struct failure *failure)
     suspects_find(&search->suspects, &search->remedies, r->scenario);
     if (tune_has_space(r->scenario) && !tune_space_open(&whole, r->scenario, NULL, 0, failure))
         return false;
-    if (!range_find(&search->range, r->scenario, &whole, &search->suspects, r->ride_out, failure))
+    if (!range_find(&search->range, r->scenario, &whole, &search->suspects, r->min_tolerance,
+                    failure))
         return false;
     if (r->limit_count > 0) {
         search->remedies.first = NULL;
@@ -540,7 +542,7 @@ bool fix_search_open(struct fix_search *search, const struct fix_request *reques
     const struct scenario *scenario = request->scenario;
     struct fix *present;
     *search = (struct fix_search){.uncertainty = UNCERTAINTY_BUDGET,
-                                  .problem = HARM_COUNT,
+                                  .problem = PROBLEM_COUNT,
                                   .request = *request,
                                   .own_budget = budget_of(scenario, 0)};
     fix_search_decide(search);
@@ -570,7 +572,7 @@ bool fix_search_open(struct fix_search *search, const struct fix_request *reques
                                failure);
     }
     name_problem(search);
-    search->evidence.has_abnormal_harm = search->weights.abnormal != 0;
+    search->evidence.has_abnormal_problem = search->weights.abnormal != 0;
     search->uncertainty = uncertainty_of(search);
     fix_search_decide(search);
     return true;
@@ -578,7 +580,8 @@ bool fix_search_open(struct fix_search *search, const struct fix_request *reques
 
 bool fix_search_has_storm(const struct fix_search *search)
 {
-    return search->problem == HARM_STAYS_DOWN && search->present->impact.spurious >= STORM_CHANGES;
+    return search->problem == PROBLEM_STAYS_DOWN
+           && search->present->impact.spurious >= STORM_CHANGES;
 }
 
 bool fix_search_run(struct fix_search *search, const struct fix_request *request,

@@ -32,7 +32,7 @@ enum fix_subject {
     SUBJECT_TRIAL     /* one from trial_scenario(); its times follow each candidate's timeouts */
 };
 
-/* When a harm counts as normal. */
+/* When a problem counts as normal. */
 enum acceptance {
     ACCEPT_NEVER,
     ACCEPT_LIKE_DEFAULTS, /* if the defaults show it, too */
@@ -42,13 +42,13 @@ enum acceptance {
 struct fix_request {
     const struct scenario *scenario; /* must outlive the result */
     uint64_t budget;                 /* one of the two above; --budget raises it */
-    uint64_t seed; /* the first one, such as that of a run that shows the harm; 0: the scenario's */
+    uint64_t seed; /* the first one, e.g. of a run that shows the problem; 0: the scenario's */
     unsigned jobs;
     struct progress *progress;    /* or NULL */
     struct budget *shared_budget; /* of several searches; NULL: this one has a budget of its own */
     enum fix_subject subject;
     enum acceptance acceptance;
-    uint32_t only;           /* HARM_BIT() of the harms to fix; 0: the worst ones */
+    uint32_t only;           /* PROBLEM_BIT() of the problems to fix; 0: the worst ones */
     sim_ns setup;            /* of a trial: until then, faults only move the leadership */
     sim_ns prepared;         /* of a trial: the time of a planned stop before the failure; or 0 */
     struct crashes *crashes; /* that the searches of one answer have measured; or NULL */
@@ -57,7 +57,7 @@ struct fix_request {
     bool thorough;             /* also runs the other load, lists all fixes, and estimates a year */
     bool no_waiting;           /* tries no longer timeouts */
     double failures;           /* of the leader in a year; 0: FIX_FAILURES */
-    double ride_out;           /* in seconds; or 0 */
+    double min_tolerance;      /* in seconds; or 0 */
     const char *const *limits; /* --vary: only these settings change */
     unsigned limit_count;
 };
@@ -65,7 +65,7 @@ struct fix_request {
 #define FIX_FAILURES 12
 #define FIX_GAIN_MIN 60.0 /* seconds a year; less is not worth a change */
 
-/* A scenario runs with the load that does more harm, and with the other one: idle or busy. */
+/* A scenario runs with the load that has worse problems, and with the other one: idle or busy. */
 enum { LOAD_WORSE, LOAD_OTHER, LOAD_COUNT };
 
 /* The runs of one candidate under one load. */
@@ -82,13 +82,13 @@ struct fix {
     struct tune_point point;          /* its timeouts; zero: the present ones */
     bool waits;                       /* they are longer than the present ones */
     struct scenario *scenario;        /* with the changes; owned */
-    struct harms harms;               /* of the scenario's runs */
+    struct problems problems;         /* of the scenario's runs */
     struct impact impact;
     struct evaluation evaluation;
-    struct crash crash; /* from a small sample; `harms.runs` is 0 before the failovers are tried */
+    struct crash crash;   /* from a small sample; `problems.runs` is 0 before that has run */
     double longest_pause; /* tolerated, if it shortens the timeouts; 0: not measured */
     double margin;        /* it also tolerates faults this many times as long; or 0 */
-    struct scores year;   /* what a year of the hiccups costs, if `has_year` */
+    struct scores year;   /* what a year of the stalls costs, if `has_year` */
     bool has_year;
     struct retests last;                      /* see findings/retest.h */
     struct retest retests[RETEST_KIND_COUNT]; /* of this search's scenario */
@@ -108,7 +108,7 @@ enum uncertainty {
     UNCERTAINTY_NONE,
     UNCERTAINTY_DRAWS,    /* each seed draws its own settings */
     UNCERTAINTY_OBSERVED, /* the runs do not reproduce the logs; see fidelity.h */
-    UNCERTAINTY_RARE,     /* too few runs show the harm */
+    UNCERTAINTY_RARE,     /* too few runs show the problem */
     UNCERTAINTY_BUDGET    /* the budget ended before a fix was found */
 };
 
@@ -117,9 +117,9 @@ struct fix_plan {
     sim_ns duration;
     sim_ns interval;   /* of the writes; 0: the cluster is idle */
     bool is_written;   /* the scenario has this load itself, or a heavier one */
-    sim_ns gap;        /* above 0: rarer faults and hiccups get this interval instead */
+    sim_ns gap;        /* above 0: rarer faults and stalls get this interval instead */
     bool is_truncated; /* the scenario is too long, so `duration` is only its first part */
-    bool as_year;      /* the impacts are those of a year of hiccups, and not of the runs */
+    bool as_year;      /* the impacts are those of a year of stalls, and not of the runs */
     unsigned seeds;
     uint64_t events; /* of all these seeds with the present settings */
 };
@@ -128,32 +128,32 @@ struct fix_plan {
 
 /* What the steps of a search have shown. verdict.c derives `verdict` and `is_normal` from it. */
 struct fix_evidence {
-    bool has_abnormal_harm; /* in the runs of the present settings */
+    bool has_abnormal_problem; /* in the runs of the present settings */
     enum { DEFAULTS_NOT_COMPARED, DEFAULTS_ALIKE, DEFAULTS_BETTER } defaults;
-    bool is_one_long_hiccup; /* no sensible timeout tolerates it */
-    bool year_has_problem;   /* a year of hiccups has a harm, or a fix */
+    bool is_one_long_stall; /* no sensible timeout tolerates it */
+    bool year_has_problem;  /* a year of stalls has a problem, or a fix */
     bool has_tried_candidates;
-    bool has_costly_defect; /* each outage is normal, but a defect or hiccups bring too many */
+    bool has_costly_defect; /* each outage is normal, but a defect or stalls bring too many */
 };
 
 struct fix_search {
     /* Only fix_search_decide() writes `verdict` and `is_normal`. */
     enum fix_verdict verdict;
     enum uncertainty uncertainty;
-    enum harm_kind problem; /* the worst problem of the present settings; HARM_COUNT: none */
-    bool is_measured;       /* false: the budget did not suffice for the present settings */
-    bool is_normal;         /* the present settings have only harms that are to be expected */
+    enum problem_kind problem; /* the worst problem of the present settings; PROBLEM_COUNT: none */
+    bool is_measured;          /* false: the budget did not suffice for the present settings */
+    bool is_normal;            /* the present settings have only problems that are to be expected */
     struct fix_evidence evidence;
     struct fault_groups faults;
     struct restart_overlap overlap;
     struct fix *present;
-    /* Fixes and trade-offs, the best first. With FIX_NO_FIX, they remove only a lesser harm. With
-     * FIX_KEEP, the user's `leader_change_cost` makes them a net loss. */
+    /* Fixes and trade-offs, the best first. With FIX_NO_FIX, they remove only a lesser problem.
+     * With FIX_KEEP, the user's `leader_change_cost` makes them a net loss. */
     struct fix *list[FIXES_MAX];
     unsigned count;
     struct fix *note;     /* more machines would help, but are not the choice; or NULL */
     struct fix *withheld; /* the best one, if it rests on assumed settings; see fidelity.h */
-    uint32_t lesser;      /* not 0: the problem has no fix, and the list is about these harms */
+    uint32_t lesser;      /* not 0: the worst problem has no fix, and the list is about these */
     struct fix *others;   /* changes that only retests run; a list */
 
     struct fix_request request;

@@ -5,7 +5,7 @@
 
 #include "sim/network/retransmission.h"
 
-#define LONGEST_TIMEOUTS 12 /* longer hiccups are extrapolated from this length */
+#define LONGEST_TIMEOUTS 12 /* longer stalls are extrapolated from this length */
 #define RETURN_SEEDS 4u
 
 struct weighing {
@@ -27,7 +27,7 @@ static void add_cost(struct cost *sum, const struct cost *c, double weight)
         sum->of[i] += weight * c->of[i];
 }
 
-/* ---- One hiccup ------------------------------------------------------------------------------ */
+/* ---- One stall ------------------------------------------------------------------------------- */
 
 bool year_accepts(const struct run_record *record, struct failure *failure)
 {
@@ -44,7 +44,7 @@ bool year_follow(struct budget *budget, const struct run_record *record, run_vis
     static const sim_ns at_once = 1;
     if (!year_accepts(record, failure))
         return false;
-    if (!harms_end_in_outage(record)) {
+    if (!problems_end_in_outage(record)) {
         (void) visit(context, record);
         return !failure->set;
     }
@@ -74,7 +74,7 @@ struct outcome {
     const struct weighing *weighing;
     struct cost cost;
     bool met_leader, down;
-    bool only_held_up; /* the leader was unavailable only during the hiccup */
+    bool only_held_up; /* the leader was unavailable only during the stall */
     node_id returned;  /* the leader that was deposed and elected again; or NODE_NONE */
 };
 
@@ -86,16 +86,17 @@ static bool note_outcome(void *context, const struct run_record *record)
         return false;
     const struct fault_row *f = &r->faults[0];
     const struct outage_row *last = &r->outages[r->outage_count - 1];
-    const struct harms harms = harms_of(record, f->begin);
-    const struct cost found = {{[SCORE_BROKEN] = harms_have(&harms, HARM_BROKEN_PROMISE),
-                                [SCORE_TWO_WRITERS] = harms.of[HARM_TWO_WRITERS].seconds,
-                                [SCORE_LOST_WRITES] = harms.of[HARM_LOST_WRITES].seconds,
-                                [SCORE_OUTAGES] = harms_time_down(&harms),
-                                [SCORE_CHANGES] = (double) harms.of[HARM_LEADER_CHANGES].count}};
+    const struct problems problems = problems_of(record, f->begin);
+    const struct cost found
+        = {{[SCORE_BROKEN] = problems_have(&problems, PROBLEM_VIOLATION),
+            [SCORE_SPLIT_BRAIN] = problems.of[PROBLEM_SPLIT_BRAIN].seconds,
+            [SCORE_LOST_WRITES] = problems.of[PROBLEM_LOST_WRITES].seconds,
+            [SCORE_OUTAGES] = problems_time_down(&problems),
+            [SCORE_CHANGES] = (double) problems.of[PROBLEM_LEADER_CHANGES].count}};
     const sim_ns interval = record->scenario->workload.interval;
     o->cost = found;
     o->met_leader = r->outages[0].end <= f->begin;
-    o->down = harms_have(&harms, HARM_STAYS_DOWN);
+    o->down = problems_have(&problems, PROBLEM_STAYS_DOWN);
     o->only_held_up = found.of[SCORE_CHANGES] == 0 && last->begin == f->begin && last->end == f->end
                       && found.of[SCORE_OUTAGES] <= (double) (f->end - f->begin + interval) / 1e9
                                                         + o->weighing->traits.handover;
@@ -127,7 +128,7 @@ static bool try_once(const struct weighing *w, struct fault_spec fault, sim_ns l
 /* ---- One length ------------------------------------------------------------------------------ */
 
 /* The expected outage if the leader is unavailable for these lengths. It is computed, because it is
- * random whether a write falls into a short hiccup, and their weight amplifies that noise. */
+ * random whether a write falls into a short stall, and their weight amplifies that noise. */
 static double held_up(const struct weighing *w, const struct stall_bin *bins, unsigned count)
 {
     const struct workload *load = &w->testbed->source->workload;
@@ -163,9 +164,9 @@ static bool add_stratum(const struct weighing *w, const struct fault_spec *fault
         struct outcome o, control = {0};
         if (!try_once(w, *fault, length, 0, seed, &o))
             return false;
-        /* An election that also happens without the hiccup is counted with the calm runs. */
+        /* An election that also happens without the stall is counted with the calm runs. */
         if (o.cost.of[SCORE_CHANGES] > 0 && length < w->testbed->timeout
-            && !try_once(w, *w->testbed->hiccups[HICCUP_DISK_STALL], 0, length, seed, &control))
+            && !try_once(w, *w->testbed->stalls[STALL_DISK], 0, length, seed, &control))
             return false;
         if (!o.met_leader || control.cost.of[SCORE_CHANGES] > 0)
             continue;
@@ -209,7 +210,7 @@ static unsigned divide(const struct testbed *testbed, const struct stall_bin *bi
     return count;
 }
 
-/* The cost of a year of these hiccups on one machine. Those of followers seldom cost anything. */
+/* The cost of a year of these stalls on one machine. Those of followers seldom cost anything. */
 static bool weigh(const struct weighing *w, const struct stall_class *c, bool of_follower,
                   struct cost *sum)
 {
@@ -236,15 +237,15 @@ static bool find_preferred(const struct weighing *w, node_id *preferred)
     for (uint64_t seed = 1; seed == 1 || (seed <= RETURN_SEEDS && *preferred != NODE_NONE);
          seed++) {
         struct outcome o;
-        if (!try_once(w, *w->testbed->hiccups[HICCUP_PAUSE], 4 * timeout,
-                      LONGEST_TIMEOUTS * timeout, seed, &o))
+        if (!try_once(w, *w->testbed->stalls[STALL_PAUSE], 4 * timeout, LONGEST_TIMEOUTS * timeout,
+                      seed, &o))
             return false;
         *preferred = seed == 1 || o.returned == *preferred ? o.returned : NODE_NONE;
     }
     return true;
 }
 
-/* A member that often stalls soon loses leadership, after which its stalls do little harm. So each
+/* A member that often stalls soon loses leadership, after which its stalls cost little. So each
  * member is weighted by the expected length of its leaderships. */
 static struct cost mix(const struct weighing *w, const struct cost *common,
                        const struct cost *while_leading, node_id preferred)

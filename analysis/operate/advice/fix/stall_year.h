@@ -1,4 +1,4 @@
-/* Estimates the yearly cost of hiccups by stratified sampling: it simulates single hiccups of each
+/* Estimates the yearly cost of stalls by stratified sampling: it simulates single stalls of each
  * length, and weights each result by that length's yearly rate. Times are in seconds. A function
  * with a `failure` returns false if *failure says why. */
 #ifndef CONCLAVE_ADVICE_FIX_STALL_YEAR_H
@@ -13,7 +13,7 @@
 struct stall_sample {
     double failures;  /* of the leader in a year; they move the leadership, too */
     unsigned years;   /* at most YEARS_MAX; year n has the same seeds for all settings */
-    unsigned repeats; /* approximate runs for each year and class of hiccups */
+    unsigned repeats; /* approximate runs for each year and class of stalls */
 };
 
 /* *year becomes the mean cost of the classes with STALL_WEIGHED. */

@@ -19,7 +19,7 @@ struct stall_bin {
     double count, seconds; /* in a year on one machine; `seconds` is their sum */
 };
 
-/* A recurring fault whose lengths are a distribution, or the hiccups of machines that are alike. */
+/* A recurring fault whose lengths are a distribution, or the stalls of machines that are alike. */
 struct stall_class {
     enum stall_use use;
     /* If each machine has one member, the fault hits the leader, and `of_follower` has the other

@@ -6,13 +6,13 @@ static bool is_normal(const struct fix_search *search)
     const struct fix_evidence *e = &search->evidence;
     if (e->year_has_problem || e->has_costly_defect)
         return false;
-    if (e->is_one_long_hiccup)
+    if (e->is_one_long_stall)
         return true;
     if (e->defaults != DEFAULTS_NOT_COMPARED)
         return e->defaults == DEFAULTS_ALIKE;
     const bool is_intolerable
         = search->request.subject == SUBJECT_TRIAL && search->request.acceptance == ACCEPT_NEVER;
-    return !is_intolerable && !e->has_abnormal_harm;
+    return !is_intolerable && !e->has_abnormal_problem;
 }
 
 enum fix_verdict verdict_by_candidates(const struct fix_search *search)

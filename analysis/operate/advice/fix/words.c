@@ -55,7 +55,7 @@ static struct phrase downtime(const struct fix_search *search, double seconds)
 
 bool fix_counts_writes(const struct fix_search *search)
 {
-    return search->plan.interval > 0 || search->present->harms.of_writes;
+    return search->plan.interval > 0 || search->present->problems.of_writes;
 }
 
 /* "3 s of downtime" */
@@ -128,7 +128,7 @@ void fix_write_name(FILE *out, const struct fix *c)
 static void add_changes(struct clauses *all, const struct fix_search *search, const struct fix *c)
 {
     const struct impact *before = &search->present->impact, *after = fix_impact(search, c);
-    const double was = before->of[HARM_LEADER_CHANGES], is = after->of[HARM_LEADER_CHANGES];
+    const double was = before->of[PROBLEM_LEADER_CHANGES], is = after->of[PROBLEM_LEADER_CHANGES];
     const struct phrase noun = noun_of_changes(c->scenario, before->reelects || after->reelects);
     const bool is_singular = is == 0 || strcmp(fix_number(is).text, "1") == 0;
     if (is == 0 && search->plan.as_year)
@@ -140,50 +140,50 @@ static void add_changes(struct clauses *all, const struct fix_search *search, co
             is_singular ? "" : "s", search->plan.as_year ? " a year" : "", fix_number(was).text);
 }
 
-static void add_harm(struct clauses *all, const struct fix_search *search, const struct fix *c,
-                     enum harm_kind kind)
+static void add_problem(struct clauses *all, const struct fix_search *search, const struct fix *c,
+                        enum problem_kind kind)
 {
     const double *figures = fix_impact(search, c)->of;
     const double was = search->present->impact.of[kind], is = figures[kind];
     const char *per = search->plan.as_year ? " a year" : "";
     switch (kind) {
-    case HARM_BROKEN_PROMISE:
+    case PROBLEM_VIOLATION:
         add(all, is == 0 ? "no violation" : "fewer violations");
         return;
-    case HARM_STAYS_DOWN:
-        if (harms_are_restless(&search->present->harms))
+    case PROBLEM_STAYS_DOWN:
+        if (problems_are_unstable(&search->present->problems))
             add(all, is > 0 ? "the cluster stabilises in most runs" : "the cluster stabilises");
         else if (is > 0)
             add(all, "the cluster recovers in most runs");
-        else if (figures[HARM_OUTAGE] == 0)
+        else if (figures[PROBLEM_OUTAGE] == 0)
             add(all, "the cluster stays up");
         else
             add(all, "the cluster recovers, with %s on average",
-                outage_amount(search, figures[HARM_OUTAGE]).text);
+                outage_amount(search, figures[PROBLEM_OUTAGE]).text);
         return;
-    case HARM_TWO_WRITERS:
+    case PROBLEM_SPLIT_BRAIN:
         if (is == 0)
             add(all, "no split brain");
         else
             add(all, "%s of split brain%s instead of %s", ABOUT(is), per, ABOUT(was));
         return;
-    case HARM_LOST_WRITES:
+    case PROBLEM_LOST_WRITES:
         if (is == 0)
             add(all, "no lost writes");
         else
             add(all, "%s of lost writes%s instead of %s", ABOUT(is), per, ABOUT(was));
         return;
-    case HARM_OUTAGE:
+    case PROBLEM_OUTAGE:
         if (is > 0)
             add(all, "%s%s instead of %s", outage_amount(search, is).text, per, ABOUT(was));
         else
             add(all, "no %s instead of %s%s",
                 fix_counts_writes(search) ? LABEL_WRITE_OUTAGE : LABEL_DOWNTIME, ABOUT(was), per);
         return;
-    case HARM_LEADER_CHANGES:
+    case PROBLEM_LEADER_CHANGES:
         add_changes(all, search, c);
         return;
-    case HARM_COUNT:
+    case PROBLEM_COUNT:
         break;
     }
     sim_unreachable();
@@ -193,32 +193,32 @@ static uint32_t effects_of(const struct fix_search *search, const struct fix *c)
 {
     const double *is = fix_impact(search, c)->of;
     const bool is_storm = fix_search_has_storm(search)
-                          && (c->evaluation.removes & HARM_BIT(HARM_LEADER_CHANGES)) != 0
+                          && (c->evaluation.removes & PROBLEM_BIT(PROBLEM_LEADER_CHANGES)) != 0
                           && !search->weights.is_trial;
     const bool is_combined
         = c->remedies[1] != NULL || (c->remedies[0] != NULL && c->point.stretch > 0);
-    uint32_t reported = c->evaluation.removes & SEVERE_HARMS;
+    uint32_t reported = c->evaluation.removes & SEVERE_PROBLEMS;
     if (is_storm)
-        reported = HARM_BIT(HARM_LEADER_CHANGES);
+        reported = PROBLEM_BIT(PROBLEM_LEADER_CHANGES);
     else if (reported == 0)
         reported = c->evaluation.removes;
     else if (is_combined)
-        reported |= c->evaluation.removes & HARM_BIT(HARM_LEADER_CHANGES);
+        reported |= c->evaluation.removes & PROBLEM_BIT(PROBLEM_LEADER_CHANGES);
     /* A fix for spurious elections can lengthen the outages, which is reported as a drawback. */
-    const bool waits_longer = is[HARM_OUTAGE] > search->present->impact.of[HARM_OUTAGE];
-    /* What the hiccups of a year still cost gets a sentence of its own. */
+    const bool waits_longer = is[PROBLEM_OUTAGE] > search->present->impact.of[PROBLEM_OUTAGE];
+    /* What the stalls of a year still cost gets a sentence of its own. */
     const bool is_reported_later = search->plan.as_year && c->last.result >= RETEST_MITIGATES;
-    if (reported != HARM_BIT(HARM_OUTAGE) && (waits_longer || is_reported_later))
-        reported &= ~HARM_BIT(HARM_OUTAGE);
+    if (reported != PROBLEM_BIT(PROBLEM_OUTAGE) && (waits_longer || is_reported_later))
+        reported &= ~PROBLEM_BIT(PROBLEM_OUTAGE);
     return reported;
 }
 
 static void add_effects(struct clauses *all, const struct fix_search *search, const struct fix *c)
 {
     const uint32_t reported = effects_of(search, c);
-    for (unsigned kind = 0; kind < HARM_COUNT; kind++)
-        if ((reported & HARM_BIT(kind)) != 0)
-            add_harm(all, search, c, kind);
+    for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++)
+        if ((reported & PROBLEM_BIT(kind)) != 0)
+            add_problem(all, search, c, kind);
 }
 
 void fix_write_effect(FILE *out, const struct fix_search *search, const struct fix *c)
@@ -230,11 +230,11 @@ void fix_write_effect(FILE *out, const struct fix_search *search, const struct f
 
 /* ---- Costs ----------------------------------------------------------------------------------- */
 
-/* Whether the fix ends a severe harm under one load, and leaves it under the other one. */
+/* Whether the fix ends a severe problem under one load, and leaves it under the other one. */
 static bool fits_one_load(const struct fix *c)
 {
-    for (unsigned kind = 0; kind < HARM_OUTAGE; kind++)
-        if ((c->evaluation.removes & HARM_BIT(kind)) != 0 && c->impact.of[kind] == 0
+    for (unsigned kind = 0; kind < PROBLEM_OUTAGE; kind++)
+        if ((c->evaluation.removes & PROBLEM_BIT(kind)) != 0 && c->impact.of[kind] == 0
             && c->other_impact.of[kind] > 0)
             return true;
     return false;
@@ -242,35 +242,35 @@ static bool fits_one_load(const struct fix *c)
 
 static bool lengthens_outages(const struct fix_search *search, const struct fix *c)
 {
-    const double was = search->present->impact.of[HARM_OUTAGE],
-                 is = fix_impact(search, c)->of[HARM_OUTAGE];
+    const double was = search->present->impact.of[PROBLEM_OUTAGE],
+                 is = fix_impact(search, c)->of[PROBLEM_OUTAGE];
     return was > 0 ? is > LONGER * was : search->is_measured && is > search->weights.least_gain;
 }
 
-uint32_t fix_harms_reported(const struct fix_search *search, const struct fix *c)
+uint32_t fix_problems_reported(const struct fix_search *search, const struct fix *c)
 {
     const uint32_t reported = effects_of(search, c);
-    const bool names_outages = (reported & HARM_BIT(HARM_STAYS_DOWN)) != 0
-                               && !harms_are_restless(&search->present->harms);
-    return names_outages || lengthens_outages(search, c) ? reported | HARM_BIT(HARM_OUTAGE)
+    const bool names_outages = (reported & PROBLEM_BIT(PROBLEM_STAYS_DOWN)) != 0
+                               && !problems_are_unstable(&search->present->problems);
+    return names_outages || lengthens_outages(search, c) ? reported | PROBLEM_BIT(PROBLEM_OUTAGE)
                                                          : reported;
 }
 
 struct phrase fix_longer_wait(const struct fix_search *search, const struct fix *c)
 {
-    const double was = search->present->impact.of[HARM_OUTAGE];
+    const double was = search->present->impact.of[PROBLEM_OUTAGE];
     if (was == 0 || !lengthens_outages(search, c))
         return (struct phrase){""};
     return phrase_format("%s grows from %s to %s",
                          fix_counts_writes(search) ? "the time without writes" : LABEL_DOWNTIME,
                          downtime(search, was).text,
-                         downtime(search, fix_impact(search, c)->of[HARM_OUTAGE]).text);
+                         downtime(search, fix_impact(search, c)->of[PROBLEM_OUTAGE]).text);
 }
 
 static void add_costs(struct clauses *all, const struct fix_search *search, const struct fix *c)
 {
     const struct impact *was = &search->present->impact, *is = &c->impact;
-    const double outage = fix_impact(search, c)->of[HARM_OUTAGE];
+    const double outage = fix_impact(search, c)->of[PROBLEM_OUTAGE];
     const uint64_t failed = was->late < 1 ? is->failed & ~was->failed : 0;
     if (fits_one_load(c))
         add(all, search->plan.interval == 0
@@ -281,11 +281,11 @@ static void add_costs(struct clauses *all, const struct fix_search *search, cons
     if (fix_compares_failovers(search) && is->stays_unhealthy && !was->stays_unhealthy)
         add(all, "an unhealthy leader is then not replaced");
     if (c->evaluation.rating == RATING_HARMFUL
-        && is->of[HARM_TWO_WRITERS] > was->of[HARM_TWO_WRITERS])
-        add(all, "split brain then lasts %s", ABOUT(is->of[HARM_TWO_WRITERS]));
+        && is->of[PROBLEM_SPLIT_BRAIN] > was->of[PROBLEM_SPLIT_BRAIN])
+        add(all, "split brain then lasts %s", ABOUT(is->of[PROBLEM_SPLIT_BRAIN]));
     if (c->evaluation.rating == RATING_HARMFUL
-        && is->of[HARM_LOST_WRITES] > was->of[HARM_LOST_WRITES])
-        add(all, "%s of writes are then lost", ABOUT(is->of[HARM_LOST_WRITES]));
+        && is->of[PROBLEM_LOST_WRITES] > was->of[PROBLEM_LOST_WRITES])
+        add(all, "%s of writes are then lost", ABOUT(is->of[PROBLEM_LOST_WRITES]));
     for (uint32_t i = 0; i < 64; i++)
         if ((failed >> i & 1) != 0)
             add(all, "the expectation `%s` then fails", c->scenario->expectations[i].text);
@@ -305,9 +305,9 @@ static void add_costs(struct clauses *all, const struct fix_search *search, cons
         add(all, "a pause of more than %s then deposes the leader",
             phrase_estimate(c->longest_pause, ROUND_DOWN).text);
     const bool only_waits = c->waits && c->remedies[0] == NULL && search->weights.faults > 0;
-    if (only_waits && (c->evaluation.removes & HARM_BIT(HARM_TWO_WRITERS)) != 0)
+    if (only_waits && (c->evaluation.removes & PROBLEM_BIT(PROBLEM_SPLIT_BRAIN)) != 0)
         add(all, "a longer fault still causes split brain");
-    else if (only_waits && (c->evaluation.removes & HARM_BIT(HARM_LOST_WRITES)) != 0)
+    else if (only_waits && (c->evaluation.removes & PROBLEM_BIT(PROBLEM_LOST_WRITES)) != 0)
         add(all, "a longer fault still causes lost writes");
     for (unsigned i = 0; i < 2 && c->remedies[i] != NULL; i++)
         if (c->remedies[i]->cost != NULL && !remedy_allows_split_brain(c->remedies[i]))
@@ -330,18 +330,18 @@ void fix_write_cost(FILE *out, const char *before, const struct fix_search *sear
 
 /* ---- JSON ------------------------------------------------------------------------------------ */
 
-static void write_harm_keys(struct json *j, const char *key, uint32_t harms)
+static void write_problem_keys(struct json *j, const char *key, uint32_t problems)
 {
     json_begin(j, key, '[');
-    for (unsigned kind = 0; kind < HARM_COUNT; kind++)
-        if ((harms & HARM_BIT(kind)) != 0)
-            json_text(j, NULL, harm_keys[kind]);
+    for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++)
+        if ((problems & PROBLEM_BIT(kind)) != 0)
+            json_text(j, NULL, problem_kind_keys[kind]);
     json_end(j, ']');
 }
 
 void fix_write_json_remains(struct json *j, uint32_t remains, enum retest_result result)
 {
-    write_harm_keys(j, "remains", remains);
+    write_problem_keys(j, "remains", remains);
     json_bool(j, "tried", retest_is_tried(result));
 }
 
@@ -349,8 +349,8 @@ void fix_write_json_remains(struct json *j, uint32_t remains, enum retest_result
 static uint32_t remains_of(const struct fix *c)
 {
     uint32_t remains = retests_remains(&c->last);
-    for (unsigned kind = 0; kind < HARM_COUNT && !retest_is_tried(c->last.result); kind++)
-        remains |= harms_have(&c->harms, kind) ? HARM_BIT(kind) : 0;
+    for (unsigned kind = 0; kind < PROBLEM_COUNT && !retest_is_tried(c->last.result); kind++)
+        remains |= problems_have(&c->problems, kind) ? PROBLEM_BIT(kind) : 0;
     return remains;
 }
 
@@ -359,7 +359,7 @@ void fix_write_json(struct json *j, struct fix_search *search, const struct fix 
     struct builder b;
     json_begin(j, NULL, '{');
     fix_changes_write_json(j, &c->changes);
-    write_harm_keys(j, "removes", c->evaluation.removes);
+    write_problem_keys(j, "removes", c->evaluation.removes);
     if (c->last.result != RETEST_NOT_ASKED)
         fix_write_json_remains(j, remains_of(c), c->last.result);
     fix_write_cost(builder_open(&b, &search->arena), "", search, c);

@@ -16,7 +16,7 @@ void fix_search_write_json(struct json *j, struct fix_search *search);
 void fix_write_name(FILE *out, const struct fix *c);
 /* "1 master change instead of 8", "no lost writes" */
 void fix_write_effect(FILE *out, const struct fix_search *search, const struct fix *c);
-/* Whether the search's runs have clients, so that HARM_OUTAGE is the time without writes. */
+/* Whether the search's runs have clients, so that PROBLEM_OUTAGE is the time without writes. */
 bool fix_counts_writes(const struct fix_search *search);
 /* "downtime grows from 9.9 s to 18 s"; or "" */
 struct phrase fix_longer_wait(const struct fix_search *search, const struct fix *c);
@@ -26,8 +26,8 @@ void fix_write_cost(FILE *out, const char *before, const struct fix_search *sear
 /* Adds an object to an open list. */
 void fix_write_json(struct json *j, struct fix_search *search, const struct fix *c);
 
-/* HARM_BIT() of each harm whose value the effect or the cost names. */
-uint32_t fix_harms_reported(const struct fix_search *search, const struct fix *c);
+/* PROBLEM_BIT() of each problem whose value the effect or the cost names. */
+uint32_t fix_problems_reported(const struct fix_search *search, const struct fix *c);
 /* The impact in its retest, or else in the search. */
 const struct impact *fix_impact(const struct fix_search *search, const struct fix *c);
 /* Writes the list "remains", and "tried". */

@@ -77,7 +77,7 @@ static bool fail(struct failure *failure)
 static uint64_t cost_of(const struct run_record *record)
 {
     const uint64_t nodes = record->scenario->nodes + record->scenario->services;
-    return record->result.events + record->outlook_events + RUN_EVENTS + nodes * NODE_EVENTS;
+    return record->result.events + record->prognosis_events + RUN_EVENTS + nodes * NODE_EVENTS;
 }
 
 bool budget_spend(struct budget *budget, uint64_t events, struct failure *failure)

@@ -4,7 +4,7 @@
  * A run that exceeds the budget fails like any other, and its failure has `is_over_budget`. A
  * caller that can do without the result continues like this:
  *
- *     if (!budget_optional(budget, PART_HICCUPS, try_hiccups(survey, failure), failure))
+ *     if (!budget_optional(budget, PART_STALLS, try_stalls(survey, failure), failure))
  *         return false;
  */
 #ifndef CONCLAVE_ADVICE_TESTBED_BUDGET_H
@@ -21,7 +21,7 @@
     X(SCENARIO, "scenario", "the scenario as written")                                             \
     X(CRASH, "crash", "the loss of the leader's machine")                                          \
     X(FAILURES, "failures", "all of the other failures")                                           \
-    X(HICCUPS, "hiccups", "stalls")                                                                \
+    X(STALLS, "hiccups", "stalls")                                                                 \
     X(CHECKLIST, "checklist", "the checklist")                                                     \
     X(DEFAULTS, "defaults", "whether the defaults do better")                                      \
     X(FIXES, "cures", "all fixes")                                                                 \

@@ -99,18 +99,18 @@ int seconds_ascending(const void *a, const void *b)
 
 static void add_crash(struct crash *crash, const struct trial_result *result)
 {
-    if (harms_have(&result->harms, HARM_STAYS_DOWN)
-        && !harms_have(&crash->harms, HARM_STAYS_DOWN)) {
+    if (problems_have(&result->problems, PROBLEM_STAYS_DOWN)
+        && !problems_have(&crash->problems, PROBLEM_STAYS_DOWN)) {
         crash->fatal = *result;
         (void) snprintf(crash->fatal_setup, sizeof crash->fatal_setup, "%s", result->trial.setup);
     }
-    harms_add(&crash->harms, &result->harms);
+    problems_add(&crash->problems, &result->problems);
 }
 
 static bool find_percentiles(const struct testbed *testbed, const struct crash_sample *sample,
                              struct crash *crash, struct failure *failure)
 {
-    if (sample->count == 0 || harms_have(&crash->harms, HARM_STAYS_DOWN))
+    if (sample->count == 0 || problems_have(&crash->problems, PROBLEM_STAYS_DOWN))
         return true;
     double *outages = arena_array(sample->arena, sample->count, sizeof *outages);
     if (outages == NULL)
@@ -144,7 +144,8 @@ bool crash_measure_sample(const struct testbed *testbed, struct crash_sample *sa
         return failure_set(failure, "out of memory");
     const size_t planned = testbed->elects ? list_trials(testbed, sample) : 0;
     for (size_t done = 0, size = FIRST_ROUND;
-         done < planned && !harms_have(&found.harms, HARM_STAYS_DOWN); size *= ROUND_GROWTH) {
+         done < planned && !problems_have(&found.problems, PROBLEM_STAYS_DOWN);
+         size *= ROUND_GROWTH) {
         struct round round = {sample->required, sample->results + done};
         struct testbed_tasks tasks
             = {try_crash, &round, .count = size < planned - done ? size : planned - done};
@@ -181,7 +182,7 @@ struct trial crash_fatal_trial(const struct crash *crash, const struct scenario 
                                struct failure_case *loss)
 {
     struct trial trial = crash->fatal.trial;
-    sim_assert(harms_have(&crash->harms, HARM_STAYS_DOWN));
+    sim_assert(problems_have(&crash->problems, PROBLEM_STAYS_DOWN));
     *loss = (struct failure_case){
         CASE_MACHINE, target_machine(scenario, crash->fatal.leader), {NULL, NODE_NONE}};
     trial.failure = loss;
@@ -199,7 +200,7 @@ bool crash_is_known(const struct crash *crash)
 /* Some seeds have no leader at the time of the crash, and do not count. */
 bool crash_has_p99(const struct crash *crash)
 {
-    return crash->harms.runs >= CRASHES_FULL * 3 / 4;
+    return crash->problems.runs >= CRASHES_FULL * 3 / 4;
 }
 
 bool crash_stays_down(const struct crash *crash)
@@ -212,12 +213,13 @@ struct phrase crash_phrase(const struct crash *crash)
     if (!crash_is_known(crash))
         return phrase_format("not measured");
     if (crash_stays_down(crash))
-        return phrase_format(harms_are_restless(&crash->harms) ? "the cluster does not stabilise"
-                                                               : "the cluster stays down");
+        return phrase_format(problems_are_unstable(&crash->problems)
+                                 ? "the cluster does not stabilise"
+                                 : "the cluster stays down");
     const struct phrase median = phrase_estimate(crash->median, ROUND_NEAREST),
                         bound = phrase_estimate(crash->bound, ROUND_UP);
     return phrase_format("p50 %s, at most %s in %s", median.text, bound.text,
-                         phrase_counted(crash->harms.runs, "trial").text);
+                         phrase_counted(crash->problems.runs, "trial").text);
 }
 
 void crash_write_json(struct json *j, const struct crash *crash)

@@ -14,7 +14,7 @@
 
 /* All zero: not measured. */
 struct crash {
-    struct harms harms; /* of all crashes; `runs` is their number */
+    struct problems problems; /* of all crashes; `runs` is their number */
     /* In seconds. Both are INFINITY if the cluster stays down after any of the crashes, or never
      * has a leader to lose. */
     double median; /* the median outage */
@@ -45,7 +45,8 @@ bool crash_measure_sample(const struct testbed *testbed, struct crash_sample *sa
 /* Whether the sample is large enough for `bound` to be an upper bound of p99. */
 bool crash_has_p99(const struct crash *crash);
 bool crash_is_known(const struct crash *crash);
-/* A trial that shows HARM_STAYS_DOWN, which the crashes must have. It borrows *crash and *loss. */
+/* A trial that shows PROBLEM_STAYS_DOWN, which the crashes must have. It borrows *crash and
+ * *loss. */
 struct trial crash_fatal_trial(const struct crash *crash, const struct scenario *scenario,
                                struct failure_case *loss);
 bool crash_stays_down(const struct crash *crash);

@@ -83,7 +83,7 @@ static bool keep(struct search *h, uint64_t seed)
     return find_store_leader(h, *t, &kept->store_leader);
 }
 
-/* Only stable starts count, so that each harm of a trial is due to its failure. */
+/* Only stable starts count, so that each problem of a trial is due to its failure. */
 static bool note_start(void *context, const struct run_record *record)
 {
     struct search *h = context;
@@ -94,7 +94,7 @@ static bool note_start(void *context, const struct run_record *record)
         return false;
     for (uint32_t i = 0; i < record->result.leadership_count; i++)
         leaderships += record->result.leaderships[i].end > t->ready;
-    const bool calm = harms_worst(&result.harms) == HARM_COUNT && leaderships == 1;
+    const bool calm = problems_worst(&result.problems) == PROBLEM_COUNT && leaderships == 1;
     h->runs->of[h->runs->count++]
         = (struct setup_run){calm ? result.leader : NODE_NONE, result.breaks_requirement};
     sim_assert(h->testbed->skipped_seeds + h->runs->count == record->result.seed);

@@ -18,7 +18,8 @@
 
 #define KEY(name, key, words) key,
 #define WORDS(name, key, words) words,
-const char *const hiccup_keys[] = {HICCUPS(KEY)}, *const hiccup_words[] = {HICCUPS(WORDS)};
+const char *const stall_type_keys[] = {STALL_TYPES(KEY)}, *const stall_type_words[]
+                                                          = {STALL_TYPES(WORDS)};
 
 /* ---- Runs ------------------------------------------------------------------------------------ */
 
@@ -191,7 +192,7 @@ bool testbed_open(struct testbed *testbed, const struct scenario *source, unsign
     testbed->kill = &testbed->scenario->faults[0];
     testbed->crash = &testbed->scenario->faults[1];
     for (uint32_t i = 2; i < testbed->scenario->fault_count; i++)
-        testbed->hiccups[i - 2] = &testbed->scenario->faults[i];
+        testbed->stalls[i - 2] = &testbed->scenario->faults[i];
     for (sim_ns timeouts = START_TIMEOUTS; timeouts <= START_TIMEOUTS_MAX && !testbed->elects;
          timeouts *= 8)
         if (!testbed_run(testbed, &(struct experiment){.duration = timeouts * testbed->timeout},

@@ -7,27 +7,28 @@
 #include "sim/cluster/times.h"
 
 /* X(NAME, key in JSON, words): the short faults that every testbed can inject. */
-#define HICCUPS(X)                                                                                 \
+#define STALL_TYPES(X)                                                                             \
     X(PAUSE, "pause", "pause")                                                                     \
-    X(DISK_STALL, "disk_stall", "disk stall")                                                      \
+    X(DISK, "disk_stall", "disk stall")                                                            \
     X(PARTITION, "cut", "partition")                                                               \
     X(STORE, "store", "store outage")
 
-#define HICCUP_ENUM(name, key, words) HICCUP_##name,
-enum hiccup { HICCUPS(HICCUP_ENUM) HICCUP_COUNT };
-#undef HICCUP_ENUM
-extern const char *const hiccup_keys[HICCUP_COUNT], *const hiccup_words[HICCUP_COUNT];
+#define STALL_ENUM(name, key, words) STALL_##name,
+enum stall_type { STALL_TYPES(STALL_ENUM) STALL_TYPE_COUNT };
+#undef STALL_ENUM
+extern const char *const stall_type_keys[STALL_TYPE_COUNT],
+    *const stall_type_words[STALL_TYPE_COUNT];
 
 struct testbed {
     const struct scenario *source; /* borrowed */
     struct scenario *scenario;     /* owned; each experiment sets its faults and its duration */
-    const struct fault_spec *kill, *crash;          /* of the leader, which stays away */
-    const struct fault_spec *hiccups[HICCUP_COUNT]; /* NULL: the cluster has no store */
-    sim_ns timeout;                                 /* see times_timeout() */
-    sim_ns interval;                                /* of a light workload */
-    sim_ns settled;                                 /* by this time the start is over */
-    bool elects;                                    /* false: nobody ever leads */
-    double events_per_timeout;                      /* without faults */
+    const struct fault_spec *kill, *crash;             /* of the leader, which stays away */
+    const struct fault_spec *stalls[STALL_TYPE_COUNT]; /* NULL: the cluster has no store */
+    sim_ns timeout;                                    /* see times_timeout() */
+    sim_ns interval;                                   /* of a light workload */
+    sim_ns settled;                                    /* by this time the start is over */
+    bool elects;                                       /* false: nobody ever leads */
+    double events_per_timeout;                         /* without faults */
     unsigned jobs;
     uint64_t skipped_seeds; /* by starts_find() */
     struct budget *budget;  /* borrowed; all runs are charged to it */

@@ -5,7 +5,7 @@
 #include <stdio.h>
 
 #define ENDLESS_TIMEOUTS 10
-#define ENDLESS_PHASES 4u  /* the phase hardly matters for such a long hiccup */
+#define ENDLESS_PHASES 4u  /* the phase hardly matters for such a long stall */
 #define SHORTEST_SHARE 500 /* of a timeout; less counts as 0 */
 #define PHASE_EVENTS 60e3
 #define TCP_LATER_PERCENT 10
@@ -115,20 +115,20 @@ static struct fault_spec lasting(const struct fault_spec *fault, sim_ns length)
     return once;
 }
 
-/* The same for a hiccup, but skips seeds whose leader also changes without it, as on a lossy
+/* The same for a stall, but skips seeds whose leader also changes without it, as on a lossy
  * network. If that is true of most seeds, the tolerance is 0. */
 static bool try_length(struct trial_bed *bed, const struct fault_spec *fault, sim_ns length,
                        struct seeds seeds, uint64_t *lost, struct failure *failure)
 {
     struct fault_spec once = lasting(fault, length), none = lasting(fault, 0);
-    const struct experiment hiccup = testbed_single(&bed->testbed, &once);
+    const struct experiment stall = testbed_single(&bed->testbed, &once);
     struct experiment control = testbed_single(&bed->testbed, &none);
     control.duration += length;
     sim_assert(seeds.count > 0);
     const uint64_t end = seeds.first + seeds.count;
     for (uint64_t retries = seeds.count * 3 / 4; seeds.count > 0; retries--) {
         uint64_t anyway = 0;
-        if (!find_loss(bed, hiccup, seeds, lost, failure)
+        if (!find_loss(bed, stall, seeds, lost, failure)
             || (*lost != 0 && retries > 0
                 && !find_loss(bed, control, (struct seeds){*lost, 1}, &anyway, failure)))
             return false;
@@ -223,10 +223,10 @@ bool tolerance_measure(struct testbed *testbed, unsigned phases, struct toleranc
         *tolerance = kept->tolerance;
         return true;
     }
-    for (unsigned i = 0; i < HICCUP_COUNT; i++) {
+    for (unsigned i = 0; i < STALL_TYPE_COUNT; i++) {
         tolerance->seconds[i] = INFINITY;
-        if (testbed->hiccups[i] != NULL
-            && !tolerance_longest(testbed, testbed->hiccups[i], phases, &tolerance->seconds[i],
+        if (testbed->stalls[i] != NULL
+            && !tolerance_longest(testbed, testbed->stalls[i], phases, &tolerance->seconds[i],
                                   failure))
             return false;
     }
@@ -240,13 +240,13 @@ unsigned tolerance_phases(const struct testbed *testbed)
     return (unsigned) fmax(48, fmin(256, PHASE_EVENTS / (testbed->events_per_timeout + 1)));
 }
 
-enum hiccup tolerance_weakest(const struct tolerance *tolerance)
+enum stall_type tolerance_weakest(const struct tolerance *tolerance)
 {
     unsigned weakest = 0;
-    for (unsigned i = 1; i < HICCUP_COUNT; i++)
+    for (unsigned i = 1; i < STALL_TYPE_COUNT; i++)
         if (tolerance->seconds[i] < tolerance->seconds[weakest])
             weakest = i;
-    return (enum hiccup) weakest;
+    return (enum stall_type) weakest;
 }
 
 double tolerance_shortest(const struct tolerance *tolerance)

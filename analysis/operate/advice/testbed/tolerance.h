@@ -1,5 +1,5 @@
-/* Measures the longest hiccup that causes no leader change. That depends on the phase of the timers
- * at which the hiccup begins, so each length is tried at many random phases, and the worst one
+/* Measures the longest stall that causes no leader change. That depends on the phase of the timers
+ * at which the stall begins, so each length is tried at many random phases, and the worst one
  * counts. A limit holds for both an idle and a busy cluster, whatever the scenario's write rate is.
  * A limit for partitions also holds if TCP retransmits 10 % later. Times are in seconds. */
 #ifndef CONCLAVE_ADVICE_TESTBED_TOLERANCE_H
@@ -8,12 +8,12 @@
 #include "analysis/operate/advice/testbed/testbed.h"
 
 struct tolerance {
-    /* INFINITY: ten times the cluster's timeout did no harm, or there is no store. */
-    double seconds[HICCUP_COUNT];
+    /* INFINITY: ten times the cluster's timeout caused no problem, or there is no store. */
+    double seconds[STALL_TYPE_COUNT];
 };
 
-/* The kind of hiccup with the lowest tolerance. */
-enum hiccup tolerance_weakest(const struct tolerance *tolerance);
+/* The kind of stall with the lowest tolerance. */
+enum stall_type tolerance_weakest(const struct tolerance *tolerance);
 double tolerance_shortest(const struct tolerance *tolerance);
 /* How many phases to try: 256, or down to 48 for a cluster whose runs need many events. */
 unsigned tolerance_phases(const struct testbed *testbed);

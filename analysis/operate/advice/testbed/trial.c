@@ -184,7 +184,7 @@ static bool check_end(const struct run_record *record, struct failure *failure)
 
 /* A failure also fails the writes in flight, so their outage begins earlier. If it happens during
  * the failover of a planned step, all of that outage counts, as in `run`. */
-static sim_ns harms_begin(const struct trial *trial, const struct run_record *record)
+static sim_ns problems_begin(const struct trial *trial, const struct run_record *record)
 {
     const struct scenario *s = record->scenario;
     const struct run_result *r = &record->result;
@@ -208,7 +208,7 @@ bool trial_observe(const struct trial *trial, const struct run_record *record,
         return false;
     *result = (struct trial_result){
         .trial = *trial,
-        .harms = harms_of(record, harms_begin(trial, record)),
+        .problems = problems_of(record, problems_begin(trial, record)),
         .leader = leader_before(r, trial->at),
         .ends_with_leader = leader_before(r, r->ended_at) != NODE_NONE,
         .spare_votes = r->member_event_count > 0
@@ -250,8 +250,8 @@ bool trial_simulate(const struct testbed *testbed, const struct trial *trial,
 static sim_ns window_to_show(const struct testbed *testbed, const struct trial_result *result,
                              sim_ns end)
 {
-    const sim_ns enough = result->harms.of[HARM_STAYS_DOWN].at + trial_window(testbed);
-    const bool shortens = harms_worst(&result->harms) == HARM_STAYS_DOWN && enough < end;
+    const sim_ns enough = result->problems.of[PROBLEM_STAYS_DOWN].at + trial_window(testbed);
+    const bool shortens = problems_worst(&result->problems) == PROBLEM_STAYS_DOWN && enough < end;
     return trial_round(testbed, (shortens ? enough : end) - result->trial.at);
 }
 
@@ -271,6 +271,6 @@ bool trial_wait(const struct testbed *testbed, const struct trial *trial, sim_ns
 
 double trial_outage(const struct trial_result *result)
 {
-    const struct harm *h = &result->harms.of[HARM_OUTAGE];
+    const struct problem *h = &result->problems.of[PROBLEM_OUTAGE];
     return fmax(h->longest, h->remaining);
 }

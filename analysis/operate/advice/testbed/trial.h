@@ -22,11 +22,11 @@ struct trial {
 };
 
 struct trial_result {
-    struct trial trial;    /* its window is long enough to show the harms */
-    struct harms harms;    /* from the failure on */
-    node_id leader;        /* just before the failure, or NODE_NONE */
-    bool ends_with_leader; /* who need not be usable */
-    bool spare_votes;      /* the first spare, at the end */
+    struct trial trial;       /* its window is long enough to show the problems */
+    struct problems problems; /* from the failure on */
+    node_id leader;           /* just before the failure, or NODE_NONE */
+    bool ends_with_leader;    /* who need not be usable */
+    bool spare_votes;         /* the first spare, at the end */
     bool breaks_requirement;
 };
 

@@ -38,31 +38,32 @@ static uint32_t count_changes(const struct comparison *w, const struct run_recor
 {
     const struct log_timeline *t = w->timeline;
     const bool ends_in_outage = t->ending->noticed != TIME_NONE && !t->ends_in_change;
-    const sim_ns end = ends_in_outage                                 ? t->ending->noticed
-                       : t->harms.of[HARM_TWO_WRITERS].unfinished > 0 ? t->log->end - SECOND
-                                                                      : TIME_NONE;
+    const sim_ns end = ends_in_outage                                       ? t->ending->noticed
+                       : t->problems.of[PROBLEM_SPLIT_BRAIN].unfinished > 0 ? t->log->end - SECOND
+                                                                            : TIME_NONE;
     const sim_ns until = end != TIME_NONE ? end - w->zero : record->result.ended_at + 1;
     if (until <= w->from)
         return 0;
-    const uint64_t changes = harms_of(record, w->from).of[HARM_LEADER_CHANGES].count
-                             - harms_of(record, until).of[HARM_LEADER_CHANGES].count;
+    const uint64_t changes = problems_of(record, w->from).of[PROBLEM_LEADER_CHANGES].count
+                             - problems_of(record, until).of[PROBLEM_LEADER_CHANGES].count;
     const uint64_t spare = changes > t->changes ? changes - t->changes : 0;
     const uint64_t unlogged = count_optional(t, &record->result, w->from);
     return (uint32_t) (changes - (spare < unlogged ? spare : unlogged));
 }
 
 /* A run can have longer outages, because the logs do not show stalls without an election. */
-static enum fit_verdict compare(const struct log_timeline *t, const struct harms *run,
+static enum fit_verdict compare(const struct log_timeline *t, const struct problems *run,
                                 uint32_t distance, bool ends_in_outage)
 {
     if (t->stays_leaderless && !ends_in_outage)
         return FIT_ENDING;
-    if (OBSERVED_FACTOR * run->of[HARM_TWO_WRITERS].seconds < t->harms.of[HARM_TWO_WRITERS].seconds)
+    if (OBSERVED_FACTOR * run->of[PROBLEM_SPLIT_BRAIN].seconds
+        < t->problems.of[PROBLEM_SPLIT_BRAIN].seconds)
         return FIT_TWO_LEADERS;
     if (distance > t->changes / CHANGES_SHARE)
         return FIT_CHANGES;
-    if (harms_have(&t->harms, HARM_OUTAGE)
-        && OBSERVED_FACTOR * harms_time_down(run) + 1 < (double) t->total.min / 1e9)
+    if (problems_have(&t->problems, PROBLEM_OUTAGE)
+        && OBSERVED_FACTOR * problems_time_down(run) + 1 < (double) t->total.min / 1e9)
         return FIT_OUTAGE;
     return FIT_SAME;
 }
@@ -75,9 +76,9 @@ static bool add_run(void *context, const struct run_record *record)
         return false;
     const uint32_t changes = count_changes(w, record), logged = w->timeline->changes;
     const uint32_t distance = changes > logged ? changes - logged : logged - changes;
-    const struct harms harms = harms_of(record, 0);
+    const struct problems problems = problems_of(record, 0);
     const enum fit_verdict verdict
-        = compare(w->timeline, &harms, distance, harms_end_in_outage(record));
+        = compare(w->timeline, &problems, distance, problems_end_in_outage(record));
     t->least = t->seeds++ == 0 || changes < t->least ? changes : t->least;
     t->most = changes > t->most ? changes : t->most;
     t->same += verdict == FIT_SAME;
@@ -112,7 +113,7 @@ const struct log_event *fit_foreign_refusal(const struct log_timeline *t)
 
 bool fit_matters(const struct log_timeline *t)
 {
-    return harms_worst(&t->harms) != HARM_COUNT && fit_foreign_refusal(t) == NULL
+    return problems_worst(&t->problems) != PROBLEM_COUNT && fit_foreign_refusal(t) == NULL
            && !t->has_mistake;
 }
 
@@ -146,7 +147,7 @@ struct sentence fit_describe(const struct log_timeline *t, const struct fit *fit
            [FIT_OUTAGE] = "most runs have much less time without a leader"};
     const enum fit_verdict verdict = fit_verdict(t, fit);
     const struct fit_runs *runs = &fit->runs;
-    const bool is_uneventful = harms_worst(&t->harms) == HARM_COUNT;
+    const bool is_uneventful = problems_worst(&t->problems) == PROBLEM_COUNT;
     struct sentence text = {""};
     if (verdict == FIT_UNTRIED)
         say(&text, t,

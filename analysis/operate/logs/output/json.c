@@ -143,7 +143,7 @@ void log_timeline_json(struct json *j, const struct log_timeline *t)
     json_text(j, "answer", describe_summary(t, true).text);
     json_number(j, "changes", t->changes);
     mistakes_json(j, &mistakes);
-    harms_write_json(j, &t->harms);
+    problems_write_json(j, &t->problems);
     json_begin(j, "periods", '[');
     for (uint32_t i = 0; i < t->period_count; i++)
         write_period(j, t, &t->periods[i]);

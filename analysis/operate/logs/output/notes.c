@@ -40,7 +40,7 @@ static void note_leaders(struct writer *w, const struct log_timeline *t)
     if (t->restarts > 0)
         NOTE(NULL, "Restarts of the leader without a failover: %u. They are not leader changes",
              t->restarts);
-    if (t->untimed > 0 && harms_have(&t->harms, HARM_OUTAGE))
+    if (t->untimed > 0 && problems_have(&t->problems, PROBLEM_OUTAGE))
         NOTE(NULL, "The total omits %s whose length the logs do not show",
              phrase_counted(t->untimed, "outage").text);
 }

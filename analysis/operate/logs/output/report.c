@@ -47,11 +47,11 @@ static void add_evidence(const struct sheet *p, const struct log_timeline *t, st
 
 static struct sentence title_of(const struct log_timeline *t)
 {
-    const bool two = harms_have(&t->harms, HARM_TWO_WRITERS);
+    const bool two = problems_have(&t->problems, PROBLEM_SPLIT_BRAIN);
     const struct mistakes mistakes = describe_mistakes(t);
-    if (mistakes.count > 0 && harms_worst(&t->harms) > HARM_OUTAGE)
+    if (mistakes.count > 0 && problems_worst(&t->problems) > PROBLEM_OUTAGE)
         return said(t, "The logs show errors about %s", mistake_kinds[mistakes.list->kind].about);
-    if (!harms_have(&t->harms, HARM_OUTAGE))
+    if (!problems_have(&t->problems, PROBLEM_OUTAGE))
         return two ? said(t, "Split brain for %s", words_overlap(t).text)
                    : said(t, "The logs do not measure any time without a leader");
     struct sentence s = said(t, "%s without a leader", words_total(t).text);
@@ -143,7 +143,7 @@ void log_report_write(FILE *out, const struct log_timeline *timeline, const stru
     sheet_begin(&p, words_scope(t).text, style);
     sheet_put(&p, SHEET_TITLE, "%s", title_of(t).text);
     sheet_put(&p, SHEET_SCOPE, "From the logs of %s", words_scope(t).text);
-    sheet_put(&p, timeline_has_problem(t) ? SHEET_HARM : SHEET_PARAGRAPH, "%s", impact.text);
+    sheet_put(&p, timeline_has_problem(t) ? SHEET_PROBLEM : SHEET_PARAGRAPH, "%s", impact.text);
     if (!markdown && !t->clocks_differ)
         log_report_draw(out, t);
     sheet_put(&p, SHEET_HEADING, "Cause");

@@ -196,8 +196,8 @@ static void write_observed(struct draft *d, const struct writer *w)
     const struct log_timeline *t = w->timeline;
     const struct log_event *refusal = fit_foreign_refusal(t);
     const struct mistakes mistakes = describe_mistakes(t);
-    const sim_ns two = (sim_ns) (t->harms.of[HARM_TWO_WRITERS].seconds * 1e9);
-    const sim_ns none = harms_have(&t->harms, HARM_OUTAGE) ? t->total.min : 0;
+    const sim_ns two = (sim_ns) (t->problems.of[PROBLEM_SPLIT_BRAIN].seconds * 1e9);
+    const sim_ns none = problems_have(&t->problems, PROBLEM_OUTAGE) ? t->total.min : 0;
     struct builder b;
     FILE *out = builder_open(&b, w->arena);
     fprintf(out, "changes: %u", t->changes);

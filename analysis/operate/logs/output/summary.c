@@ -6,7 +6,7 @@
 static void say_two_leaders(struct sentence *s, const struct log_timeline *t)
 {
     const struct period *p = timeline_longest(t, PERIOD_TWO_LEADERS), *maybe = NULL;
-    const uint64_t count = t->harms.of[HARM_TWO_WRITERS].count;
+    const uint64_t count = t->problems.of[PROBLEM_SPLIT_BRAIN].count;
     if (p != NULL) {
         say(s, t, "Split brain: two leaders ran at once for %s", words_overlap(t).text);
         if (count > 1)
@@ -33,7 +33,7 @@ static void say_two_leaders(struct sentence *s, const struct log_timeline *t)
 
 static void say_outages(struct sentence *s, const struct log_timeline *t)
 {
-    const struct harm *h = &t->harms.of[HARM_OUTAGE];
+    const struct problem *h = &t->problems.of[PROBLEM_OUTAGE];
     const struct outage *total = &t->total;
     say(s, t, "The logs show %s without a leader", words_total(t).text);
     if (!total->guessed && !total->ambiguous && total->estimate > 0)
@@ -74,7 +74,7 @@ static void say_leader(struct sentence *s, const struct log_timeline *t)
 
 static void say_impact(struct sentence *s, const struct log_timeline *t)
 {
-    const bool has_outage = harms_have(&t->harms, HARM_OUTAGE);
+    const bool has_outage = problems_have(&t->problems, PROBLEM_OUTAGE);
     const bool is_replaced = t->ends_in_change || t->ending->cause == LOG_CAUSE_TAKEOVER;
     const bool ends_unknown = t->leaderless && t->last->state == PERIOD_UNKNOWN && !is_replaced;
     say_two_leaders(s, t);
@@ -124,7 +124,7 @@ static void add_cause(struct sentence *s, const struct log_timeline *t, enum log
 /* If logs are missing, another member may have led between two leaderships of the same one. */
 static struct phrase changes_of(const struct log_timeline *t)
 {
-    const unsigned same = (unsigned) t->harms.of[HARM_LEADER_CHANGES].same_leader;
+    const unsigned same = (unsigned) t->problems.of[PROBLEM_LEADER_CHANGES].same_leader;
     const struct sentence noun = said(t, t->repeats > 0 ? "election" : "leader change");
     const struct phrase all = phrase_counted(t->changes, noun.text);
     return same == 0 ? all : phrase_format("%s (%u re-elected the same member)", all.text, same);

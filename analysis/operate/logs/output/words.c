@@ -116,7 +116,7 @@ struct phrase words_total(const struct log_timeline *t)
 
 struct phrase words_overlap(const struct log_timeline *t)
 {
-    const double seconds = t->harms.of[HARM_TWO_WRITERS].seconds;
+    const double seconds = t->problems.of[PROBLEM_SPLIT_BRAIN].seconds;
     for (const struct period *p = t->periods; p < t->periods + t->period_count; p++)
         if (p->state == PERIOD_TWO_LEADERS && p->at_least)
             return phrase_format("at least %s", phrase_estimate(seconds, ROUND_DOWN).text);

@@ -182,7 +182,8 @@ static void find_reasons(struct log_timeline *t, struct period *p)
 
 static void add_to_totals(struct log_timeline *t, const struct period *p)
 {
-    struct harm *h = &t->harms.of[p->state == PERIOD_NO_LEADER ? HARM_OUTAGE : HARM_TWO_WRITERS];
+    struct problem *h
+        = &t->problems.of[p->state == PERIOD_NO_LEADER ? PROBLEM_OUTAGE : PROBLEM_SPLIT_BRAIN];
     const double length = (double) (p->to - p->from) / 1e9;
     h->runs = 1;
     h->count++;
@@ -224,10 +225,10 @@ static void count_changes(struct log_timeline *t)
         t->repeats += c->old != NULL && !is_leader_restart(c) && c->predecessor == c->member;
         t->untimed += is_leader_change(c) && !c->timed;
     }
-    t->harms.runs = 1;
-    t->harms.of[HARM_LEADER_CHANGES].count = t->changes;
-    t->harms.of[HARM_LEADER_CHANGES].runs = t->changes > 0;
-    t->harms.of[HARM_LEADER_CHANGES].same_leader = t->partial ? 0 : t->repeats;
+    t->problems.runs = 1;
+    t->problems.of[PROBLEM_LEADER_CHANGES].count = t->changes;
+    t->problems.of[PROBLEM_LEADER_CHANGES].runs = t->changes > 0;
+    t->problems.of[PROBLEM_LEADER_CHANGES].same_leader = t->partial ? 0 : t->repeats;
     const bool is_long = t->last->to - t->last->from >= failover_time_max(t);
     t->stays_leaderless = t->leaderless && !t->ends_in_change && (is_long || t->changes == 0);
     if (t->log->logs <= 1 && t->leaderless && !t->ends_in_change && t->ending->decisive != NULL)

@@ -173,7 +173,7 @@ struct log_timeline {
     uint32_t period_count;
     const struct period *last;           /* never NULL */
     const struct period *without_quorum; /* the last or longest quorum loss; or NULL */
-    struct harms harms;                  /* the sums of the periods, and the changes */
+    struct problems problems;            /* the sums of the periods, and the changes */
     struct outage total;                 /* of all periods without a leader */
 
     /* A wrong cause is worse than none. So a misconfiguration is blamed only for a problem that
@@ -223,7 +223,7 @@ static inline bool change_ran_while_failing(const struct leadership *c)
 }
 static inline bool timeline_has_problem(const struct log_timeline *t)
 {
-    return harms_worst(&t->harms) != HARM_COUNT || t->leaderless;
+    return problems_worst(&t->problems) != PROBLEM_COUNT || t->leaderless;
 }
 static inline bool finding_is_warning_sign(const struct finding *f)
 {

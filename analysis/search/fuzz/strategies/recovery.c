@@ -6,7 +6,8 @@ static void draw(struct draft *d)
     const struct target *t = d->target;
     d->length = 10 * TIMEOUTS;
     d->settle = sim_add(target_outage_limit(t, d->nodes), 10 * t->timeout);
-    /* Of the faults that `heal: core` leaves, only the engine knows which ones void a promise. */
+    /* Of the faults that `heal: core` leaves, only the engine knows which ones void an
+     * invariant. */
     d->heals_core = (t->promises & EVENTUAL_LEADER) != 0 && draft_one_in(d, 2);
     d->expects_leader = target_can(t, CAN_RECOVER) && !d->heals_core;
     if (target_can(t, CAN_CUT) && draft_one_in(d, 2))
