@@ -33,6 +33,9 @@ enum field_type {
     FIELD_MESSAGES /* struct message_names (sim/faults/fault.h): kinds of message */
 };
 
+/* The same type, for a number that is no term: a request number, an index or a version. */
+#define FIELD_UINT64 FIELD_TERM
+
 /* The size of a value of this type, in bytes; 0 if `type` is no field type. */
 size_t field_size(enum field_type type);
 

@@ -83,7 +83,7 @@ static const struct field vote_fields[] = {
     MESSAGE_FIELD(struct fle_vote, state, FIELD_COUNT),
     MESSAGE_FIELD(struct fle_vote, again, FIELD_BOOL),
 };
-#define CONNECTION(type) MESSAGE_FIELD(type, connection, FIELD_TERM)
+#define CONNECTION(type) MESSAGE_FIELD(type, connection, FIELD_UINT64)
 #define EPOCH(type) MESSAGE_FIELD(type, epoch, FIELD_TERM)
 static const struct field epoch_fields[] = {CONNECTION(struct fle_epoch), EPOCH(struct fle_epoch)};
 static const struct field ack_epoch_fields[] = {

@@ -119,7 +119,7 @@ static const struct field pre_vote_answer_fields[] = {
 };
 static const struct field votes_fields[] = {
     TERM(struct global_votes),
-    MESSAGE_FIELD(struct global_votes, voters, FIELD_TERM),
+    MESSAGE_FIELD(struct global_votes, voters, FIELD_UINT64),
     MESSAGE_FIELD(struct global_votes, word, FIELD_COUNT),
 };
 static const struct field global_heartbeat_fields[] = {

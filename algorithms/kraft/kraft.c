@@ -130,14 +130,14 @@ static const struct field end_fields[] = {
 };
 static const struct field fetch_fields[] = {
     EPOCH(struct kraft_fetch),
-    MESSAGE_FIELD(struct kraft_fetch, correlation, FIELD_TERM),
+    MESSAGE_FIELD(struct kraft_fetch, correlation, FIELD_UINT64),
     MESSAGE_FIELD(struct kraft_fetch, fetch_offset, FIELD_COUNT),
     MESSAGE_FIELD(struct kraft_fetch, last_fetched_epoch, FIELD_COUNT),
     MESSAGE_FIELD(struct kraft_fetch, high_watermark, FIELD_COUNT),
 };
 static const struct field fetch_response_fields[] = {
     EPOCH(struct kraft_fetch_response),
-    MESSAGE_FIELD(struct kraft_fetch_response, correlation, FIELD_TERM),
+    MESSAGE_FIELD(struct kraft_fetch_response, correlation, FIELD_UINT64),
     LEADER(struct kraft_fetch_response),
     MESSAGE_FIELD(struct kraft_fetch_response, result, FIELD_COUNT),
     MESSAGE_FIELD(struct kraft_fetch_response, fetch_offset, FIELD_COUNT),

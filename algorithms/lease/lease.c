@@ -257,42 +257,42 @@ static uint64_t lease_store_term(const void *state)
 
 #define RECORD_FIELDS(type_)                                                                       \
     MESSAGE_FIELD(type_, record.holder, FIELD_NODE),                                               \
-        MESSAGE_FIELD(type_, record.incarnation, FIELD_TERM),                                      \
+        MESSAGE_FIELD(type_, record.incarnation, FIELD_UINT64),                                    \
         MESSAGE_FIELD(type_, record.duration_seconds, FIELD_COUNT),                                \
         MESSAGE_FIELD(type_, record.acquire_time, FIELD_SIGNED),                                   \
         MESSAGE_FIELD(type_, record.renew_time, FIELD_SIGNED),                                     \
-        MESSAGE_FIELD(type_, record.transitions, FIELD_TERM)
+        MESSAGE_FIELD(type_, record.transitions, FIELD_UINT64)
 
 static const struct field get_fields[] = {
-    MESSAGE_FIELD(struct lease_get, request, FIELD_TERM),
+    MESSAGE_FIELD(struct lease_get, request, FIELD_UINT64),
 };
 static const struct field create_fields[] = {
-    MESSAGE_FIELD(struct lease_create, request, FIELD_TERM),
+    MESSAGE_FIELD(struct lease_create, request, FIELD_UINT64),
     RECORD_FIELDS(struct lease_create),
 };
 static const struct field update_fields[] = {
-    MESSAGE_FIELD(struct lease_update, request, FIELD_TERM),
-    MESSAGE_FIELD(struct lease_update, resource_version, FIELD_TERM),
+    MESSAGE_FIELD(struct lease_update, request, FIELD_UINT64),
+    MESSAGE_FIELD(struct lease_update, resource_version, FIELD_UINT64),
     RECORD_FIELDS(struct lease_update),
 };
 static const struct field response_fields[] = {
-    MESSAGE_FIELD(struct lease_response, request, FIELD_TERM),
+    MESSAGE_FIELD(struct lease_response, request, FIELD_UINT64),
     MESSAGE_FIELD(struct lease_response, status, FIELD_COUNT),
-    MESSAGE_FIELD(struct lease_response, resource_version, FIELD_TERM),
+    MESSAGE_FIELD(struct lease_response, resource_version, FIELD_UINT64),
     MESSAGE_FIELD(struct lease_response, redirect, FIELD_NODE),
     RECORD_FIELDS(struct lease_response),
 };
 
 static const struct field append_fields[] = {
     MESSAGE_FIELD(struct replica_append, term, FIELD_TERM),
-    MESSAGE_FIELD(struct replica_append, index, FIELD_TERM),
-    MESSAGE_FIELD(struct replica_append, object.resource_version, FIELD_TERM),
+    MESSAGE_FIELD(struct replica_append, index, FIELD_UINT64),
+    MESSAGE_FIELD(struct replica_append, object.resource_version, FIELD_UINT64),
     MESSAGE_FIELD(struct replica_append, object.record.holder, FIELD_NODE),
-    MESSAGE_FIELD(struct replica_append, object.record.incarnation, FIELD_TERM),
+    MESSAGE_FIELD(struct replica_append, object.record.incarnation, FIELD_UINT64),
     MESSAGE_FIELD(struct replica_append, object.record.duration_seconds, FIELD_COUNT),
     MESSAGE_FIELD(struct replica_append, object.record.acquire_time, FIELD_SIGNED),
     MESSAGE_FIELD(struct replica_append, object.record.renew_time, FIELD_SIGNED),
-    MESSAGE_FIELD(struct replica_append, object.record.transitions, FIELD_TERM),
+    MESSAGE_FIELD(struct replica_append, object.record.transitions, FIELD_UINT64),
 };
 
 static const struct message_kind messages[] = {

@@ -147,7 +147,7 @@ static const struct field update_position_fields[] = {
     MONGODB_FIELD(update_position, term, FIELD_TERM),
     MONGODB_FIELD(update_position, member, FIELD_NODE),
     OPTIME_FIELDS(update_position, durable),
-    MONGODB_FIELD(update_position, alive, FIELD_TERM),
+    MONGODB_FIELD(update_position, alive, FIELD_UINT64),
 };
 
 static const struct message_kind messages[MONGODB_MESSAGE_COUNT] = {

@@ -49,9 +49,9 @@ static const struct field options[] = {
 };
 
 static const struct field request_fields[] = {
-    MESSAGE_FIELD(struct patroni_request, request, FIELD_TERM),
+    MESSAGE_FIELD(struct patroni_request, request, FIELD_UINT64),
     MESSAGE_FIELD(struct patroni_request, term, FIELD_TERM),
-    MESSAGE_FIELD(struct patroni_request, last_index, FIELD_TERM),
+    MESSAGE_FIELD(struct patroni_request, last_index, FIELD_UINT64),
     MESSAGE_FIELD(struct patroni_request, revision, FIELD_COUNT),
     MESSAGE_FIELD(struct patroni_request, candidate, FIELD_NODE),
     MESSAGE_FIELD(struct patroni_request, lease_lost, FIELD_BOOL),
@@ -59,11 +59,11 @@ static const struct field request_fields[] = {
     MESSAGE_FIELD(struct patroni_request, is_primary, FIELD_BOOL),
 };
 static const struct field cluster_fields[] = {
-    MESSAGE_FIELD(struct patroni_cluster, request, FIELD_TERM),
+    MESSAGE_FIELD(struct patroni_cluster, request, FIELD_UINT64),
     MESSAGE_FIELD(struct patroni_cluster, revision, FIELD_COUNT),
     MESSAGE_FIELD(struct patroni_cluster, leader, FIELD_NODE),
     MESSAGE_FIELD(struct patroni_cluster, term, FIELD_TERM),
-    MESSAGE_FIELD(struct patroni_cluster, last_index, FIELD_TERM),
+    MESSAGE_FIELD(struct patroni_cluster, last_index, FIELD_UINT64),
     MESSAGE_FIELD(struct patroni_cluster, released_by, FIELD_NODE),
     MESSAGE_FIELD(struct patroni_cluster, candidate, FIELD_NODE),
     MESSAGE_FIELD(struct patroni_cluster, sync_leader, FIELD_NODE),
@@ -72,12 +72,12 @@ static const struct field cluster_fields[] = {
     MESSAGE_FIELD(struct patroni_cluster, granted, FIELD_BOOL),
 };
 static const struct field status_fields[] = {
-    MESSAGE_FIELD(struct patroni_status, request, FIELD_TERM),
+    MESSAGE_FIELD(struct patroni_status, request, FIELD_UINT64),
     MESSAGE_FIELD(struct patroni_status, failsafe, FIELD_BOOL),
 };
 static const struct field status_reply_fields[] = {
-    MESSAGE_FIELD(struct patroni_status_reply, request, FIELD_TERM),
-    MESSAGE_FIELD(struct patroni_status_reply, index, FIELD_TERM),
+    MESSAGE_FIELD(struct patroni_status_reply, request, FIELD_UINT64),
+    MESSAGE_FIELD(struct patroni_status_reply, index, FIELD_UINT64),
     MESSAGE_FIELD(struct patroni_status_reply, is_primary, FIELD_BOOL),
 };
 static const struct field ack_fields[] = {
@@ -88,9 +88,9 @@ static const struct field writes_fields[] = {
     LAGGING_POSITION_FIELDS(struct lagging_writes),
 };
 static const struct field forward_fields[] = {
-    MESSAGE_FIELD(struct patroni_forward, request.request, FIELD_TERM),
+    MESSAGE_FIELD(struct patroni_forward, request.request, FIELD_UINT64),
     MESSAGE_FIELD(struct patroni_forward, request.term, FIELD_TERM),
-    MESSAGE_FIELD(struct patroni_forward, request.last_index, FIELD_TERM),
+    MESSAGE_FIELD(struct patroni_forward, request.last_index, FIELD_UINT64),
     MESSAGE_FIELD(struct patroni_forward, request.revision, FIELD_COUNT),
     MESSAGE_FIELD(struct patroni_forward, request.candidate, FIELD_NODE),
     MESSAGE_FIELD(struct patroni_forward, request.lease_lost, FIELD_BOOL),
@@ -100,11 +100,11 @@ static const struct field forward_fields[] = {
     MESSAGE_FIELD(struct patroni_forward, member, FIELD_NODE),
 };
 #define CLUSTER_FIELDS(type_)                                                                      \
-    MESSAGE_FIELD(type_, cluster.request, FIELD_TERM),                                             \
+    MESSAGE_FIELD(type_, cluster.request, FIELD_UINT64),                                           \
         MESSAGE_FIELD(type_, cluster.revision, FIELD_COUNT),                                       \
         MESSAGE_FIELD(type_, cluster.leader, FIELD_NODE),                                          \
         MESSAGE_FIELD(type_, cluster.term, FIELD_TERM),                                            \
-        MESSAGE_FIELD(type_, cluster.last_index, FIELD_TERM),                                      \
+        MESSAGE_FIELD(type_, cluster.last_index, FIELD_UINT64),                                    \
         MESSAGE_FIELD(type_, cluster.released_by, FIELD_NODE),                                     \
         MESSAGE_FIELD(type_, cluster.candidate, FIELD_NODE),                                       \
         MESSAGE_FIELD(type_, cluster.sync_leader, FIELD_NODE),                                     \
@@ -117,7 +117,7 @@ static const struct field forward_reply_fields[] = {
 };
 static const struct field append_fields[] = {
     MESSAGE_FIELD(struct patroni_append, term, FIELD_TERM),
-    MESSAGE_FIELD(struct patroni_append, index, FIELD_TERM),
+    MESSAGE_FIELD(struct patroni_append, index, FIELD_UINT64),
     CLUSTER_FIELDS(struct patroni_append),
 };
 

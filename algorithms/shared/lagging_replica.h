@@ -20,7 +20,7 @@ struct lagging_writes { /* a master sends its last write; those before it come a
     struct lagging_position position;
 };
 #define LAGGING_POSITION_FIELDS(type_)                                                             \
-    MESSAGE_FIELD(type_, position.index, FIELD_TERM),                                              \
+    MESSAGE_FIELD(type_, position.index, FIELD_UINT64),                                            \
         MESSAGE_FIELD(type_, position.term, FIELD_TERM)
 
 /* What a master knows of a replica. The master has an array of them, by node; all are 0 when it

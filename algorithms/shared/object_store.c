@@ -13,7 +13,7 @@ const char *const object_store_words[] = {"single", "replicated", NULL};
 const struct field object_store_vote_request_fields[] = {
     MESSAGE_FIELD(struct replica_vote_request, term, FIELD_TERM),
     MESSAGE_FIELD(struct replica_vote_request, last_term, FIELD_TERM),
-    MESSAGE_FIELD(struct replica_vote_request, last_index, FIELD_TERM),
+    MESSAGE_FIELD(struct replica_vote_request, last_index, FIELD_UINT64),
 };
 const struct field object_store_vote_fields[] = {
     MESSAGE_FIELD(struct replica_vote, term, FIELD_TERM),
@@ -21,7 +21,7 @@ const struct field object_store_vote_fields[] = {
 };
 const struct field object_store_append_response_fields[] = {
     MESSAGE_FIELD(struct replica_append_response, term, FIELD_TERM),
-    MESSAGE_FIELD(struct replica_append_response, index, FIELD_TERM),
+    MESSAGE_FIELD(struct replica_append_response, index, FIELD_UINT64),
 };
 
 unsigned object_store_nodes(uint32_t store, uint32_t store_nodes)

@@ -259,7 +259,7 @@ static const struct field options[] = {
     FIELD(struct options, request_timeout, FIELD_DURATION, "5s", "wait for a reply", NULL),
 };
 static const struct field fields[] = {
-    FIELD_NAMED("version", struct packet, record.version, FIELD_TERM, NULL, NULL, NULL),
+    FIELD_NAMED("version", struct packet, record.version, FIELD_UINT64, NULL, NULL, NULL),
     FIELD_NAMED("holder", struct packet, record.holder, FIELD_NODE, NULL, NULL, NULL),
     FIELD_NAMED("renewed", struct packet, record.renewed, FIELD_SIGNED, NULL, NULL, NULL),
 };

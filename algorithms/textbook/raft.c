@@ -244,7 +244,7 @@ static const struct field options[] = {
 };
 static const struct field request_fields[] = {
     MESSAGE_FIELD(struct request, term, FIELD_TERM),
-    MESSAGE_FIELD(struct request, last_index, FIELD_TERM),
+    MESSAGE_FIELD(struct request, last_index, FIELD_UINT64),
     MESSAGE_FIELD(struct request, last_term, FIELD_TERM),
 };
 static const struct field response_fields[] = {

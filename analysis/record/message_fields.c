@@ -6,7 +6,7 @@
 #include "scenarios/language/read/describe.h"
 
 const struct field json_message_fields[1]
-    = {FIELD_NAMED("json", struct json_message, digest, FIELD_TERM, NULL, NULL, NULL)};
+    = {FIELD_NAMED("json", struct json_message, digest, FIELD_UINT64, NULL, NULL, NULL)};
 
 static struct json_message json_of(const void *body)
 {

@@ -19,7 +19,7 @@ size_t field_size(enum field_type type)
     case FIELD_FACTOR:
     case FIELD_CHOICE:
         return sizeof(uint32_t);
-    case FIELD_TERM:
+    case FIELD_UINT64:
     case FIELD_DURATION:
     case FIELD_SIGNED:
     case FIELD_RATE:

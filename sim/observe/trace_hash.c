@@ -76,7 +76,7 @@ static void add_field(struct reading *r, const struct field *f)
     case FIELD_CHOICE:
         add_part(r, f->offset);
         return;
-    case FIELD_TERM:
+    case FIELD_UINT64:
     case FIELD_DURATION:
     case FIELD_SIGNED:
     case FIELD_RATE:

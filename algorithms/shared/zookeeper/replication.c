@@ -237,7 +237,7 @@ void zookeeper_on_append(struct zookeeper_server *s, struct node *self, node_id 
 const struct field zookeeper_vote_request_fields[3] = {
     MESSAGE_FIELD(struct replica_vote_request, term, FIELD_TERM),
     MESSAGE_FIELD(struct replica_vote_request, last_term, FIELD_TERM),
-    MESSAGE_FIELD(struct replica_vote_request, last_index, FIELD_TERM),
+    MESSAGE_FIELD(struct replica_vote_request, last_index, FIELD_UINT64),
 };
 const struct field zookeeper_vote_fields[2] = {
     MESSAGE_FIELD(struct replica_vote, term, FIELD_TERM),
@@ -246,17 +246,17 @@ const struct field zookeeper_vote_fields[2] = {
 
 #define RECORD_FIELDS(i)                                                                           \
     MESSAGE_FIELD(struct zookeeper_append, number[i], FIELD_COUNT),                                \
-        MESSAGE_FIELD(struct zookeeper_append, records[i].session, FIELD_TERM),                    \
-        MESSAGE_FIELD(struct zookeeper_append, records[i].guid, FIELD_TERM),                       \
-        MESSAGE_FIELD(struct zookeeper_append, records[i].czxid, FIELD_TERM),                      \
+        MESSAGE_FIELD(struct zookeeper_append, records[i].session, FIELD_UINT64),                  \
+        MESSAGE_FIELD(struct zookeeper_append, records[i].guid, FIELD_UINT64),                     \
+        MESSAGE_FIELD(struct zookeeper_append, records[i].czxid, FIELD_UINT64),                    \
         MESSAGE_FIELD(struct zookeeper_append, records[i].member, FIELD_NODE),                     \
         MESSAGE_FIELD(struct zookeeper_append, records[i].sequence, FIELD_COUNT)
 
 const struct field zookeeper_append_fields[ZOOKEEPER_APPEND_FIELDS] = {
     MESSAGE_FIELD(struct zookeeper_append, term, FIELD_TERM),
-    MESSAGE_FIELD(struct zookeeper_append, index, FIELD_TERM),
+    MESSAGE_FIELD(struct zookeeper_append, index, FIELD_UINT64),
     MESSAGE_FIELD(struct zookeeper_append, base_term, FIELD_TERM),
-    MESSAGE_FIELD(struct zookeeper_append, base_index, FIELD_TERM),
+    MESSAGE_FIELD(struct zookeeper_append, base_index, FIELD_UINT64),
     MESSAGE_FIELD(struct zookeeper_append, epoch, FIELD_TERM),
     MESSAGE_FIELD(struct zookeeper_append, version, FIELD_COUNT),
     MESSAGE_FIELD(struct zookeeper_append, last_sequence, FIELD_COUNT),
@@ -272,6 +272,6 @@ const struct field zookeeper_append_fields[ZOOKEEPER_APPEND_FIELDS] = {
 const struct field zookeeper_append_response_fields[4] = {
     MESSAGE_FIELD(struct zookeeper_append_response, term, FIELD_TERM),
     MESSAGE_FIELD(struct zookeeper_append_response, last_term, FIELD_TERM),
-    MESSAGE_FIELD(struct zookeeper_append_response, last_index, FIELD_TERM),
-    MESSAGE_FIELD(struct zookeeper_append_response, lacks, FIELD_TERM),
+    MESSAGE_FIELD(struct zookeeper_append_response, last_index, FIELD_UINT64),
+    MESSAGE_FIELD(struct zookeeper_append_response, lacks, FIELD_UINT64),
 };

@@ -102,20 +102,20 @@ sim_ns zookeeper_liveness_bound(const void *config, unsigned nodes)
 /* ---- Messages ------------------------------------------------------------------------------ */
 
 const struct field zookeeper_request_fields[ZOOKEEPER_REQUEST_FIELDS] = {
-    MESSAGE_FIELD(struct zookeeper_request, session, FIELD_TERM),
-    MESSAGE_FIELD(struct zookeeper_request, request, FIELD_TERM),
-    MESSAGE_FIELD(struct zookeeper_request, guid, FIELD_TERM),
-    MESSAGE_FIELD(struct zookeeper_request, argument, FIELD_TERM),
-    MESSAGE_FIELD(struct zookeeper_request, watch.seen, FIELD_TERM),
+    MESSAGE_FIELD(struct zookeeper_request, session, FIELD_UINT64),
+    MESSAGE_FIELD(struct zookeeper_request, request, FIELD_UINT64),
+    MESSAGE_FIELD(struct zookeeper_request, guid, FIELD_UINT64),
+    MESSAGE_FIELD(struct zookeeper_request, argument, FIELD_UINT64),
+    MESSAGE_FIELD(struct zookeeper_request, watch.seen, FIELD_UINT64),
     MESSAGE_FIELD(struct zookeeper_request, watch.kind, FIELD_COUNT),
     MESSAGE_FIELD(struct zookeeper_request, operation, FIELD_COUNT),
     MESSAGE_FIELD(struct zookeeper_request, version, FIELD_COUNT),
 };
 
 const struct field zookeeper_response_fields[ZOOKEEPER_RESPONSE_FIELDS] = {
-    MESSAGE_FIELD(struct zookeeper_response, session, FIELD_TERM),
-    MESSAGE_FIELD(struct zookeeper_response, request, FIELD_TERM),
-    MESSAGE_FIELD(struct zookeeper_response, czxid, FIELD_TERM),
+    MESSAGE_FIELD(struct zookeeper_response, session, FIELD_UINT64),
+    MESSAGE_FIELD(struct zookeeper_response, request, FIELD_UINT64),
+    MESSAGE_FIELD(struct zookeeper_response, czxid, FIELD_UINT64),
     MESSAGE_FIELD(struct zookeeper_response, term, FIELD_TERM),
     MESSAGE_FIELD(struct zookeeper_response, sequence, FIELD_COUNT),
     MESSAGE_FIELD(struct zookeeper_response, before, FIELD_COUNT),

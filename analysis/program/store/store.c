@@ -21,8 +21,8 @@ _Static_assert(sizeof(struct letter) <= OBJECT_SIZE_MAX, "the store has room");
 
 static const struct field append_fields[] = {
     MESSAGE_FIELD(struct append, term, FIELD_TERM),
-    MESSAGE_FIELD(struct append, index, FIELD_TERM),
-    MESSAGE_FIELD(struct append, keys.version, FIELD_TERM),
+    MESSAGE_FIELD(struct append, index, FIELD_UINT64),
+    MESSAGE_FIELD(struct append, keys.version, FIELD_UINT64),
 };
 
 const struct message_kind store_messages[STORE_MESSAGE_COUNT] = {

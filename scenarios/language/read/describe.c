@@ -196,7 +196,7 @@ void field_write(char *text, size_t size, const struct field *field, const void 
     case FIELD_COUNT:
         put(w, "%" PRIu32, *(const uint32_t *) value);
         return;
-    case FIELD_TERM:
+    case FIELD_UINT64:
         put(w, "%" PRIu64, *(const uint64_t *) value);
         return;
     case FIELD_NODE:
@@ -254,7 +254,7 @@ void field_write_type(char *text, size_t size, const struct field *field)
     static const char *const names[] = {
         [FIELD_BOOL] = "true | false",
         [FIELD_COUNT] = "count",
-        [FIELD_TERM] = "count",
+        [FIELD_UINT64] = "count",
         [FIELD_NODE] = "node",
         [FIELD_DURATION] = "duration",
         [FIELD_SIGNED] = "duration, may be negative",

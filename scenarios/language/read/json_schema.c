@@ -109,7 +109,7 @@ static void write_type(FILE *out, const struct field *field)
         fputs("\"type\": \"boolean\"", out);
         return;
     case FIELD_COUNT:
-    case FIELD_TERM:
+    case FIELD_UINT64:
         fputs("\"type\": \"integer\", \"minimum\": 0", out);
         return;
     case FIELD_CHOICE:

@@ -367,7 +367,7 @@ static const struct key scenario_array[] = {
     CHOICE_IN(heal, "heal", heal_words, "all",
               "which nodes `settle` heals: all, or core, a majority that the seed draws. The other "
               "nodes stay as they are"),
-    IN(seed, "seed", FIELD_TERM, "1", "seed of all random draws; --seed replaces this value"),
+    IN(seed, "seed", FIELD_UINT64, "1", "seed of all random draws; --seed replaces this value"),
     {.field = {"algorithm", FIELD_CHOICE, 0, NULL,
                "name of the election algorithm; write its options under this name, such as `raft: "
                "{pre_vote: true}`",

@@ -212,7 +212,7 @@ static bool read_type(struct reader *r, const struct field *field, const struct 
         return read_bool(r, value, into);
     case FIELD_COUNT:
         return read_count_field(r, value, into);
-    case FIELD_TERM:
+    case FIELD_UINT64:
         return read_count_up_to(r, value, UINT64_MAX, into);
     case FIELD_NODE:
         return read_node(r, value, into);

@@ -87,7 +87,7 @@ static void draw_field(const struct scenario *s, const struct field *f, struct r
         return;
     case FIELD_BOOL:
     case FIELD_COUNT:
-    case FIELD_TERM:
+    case FIELD_UINT64:
     case FIELD_NODE:
     case FIELD_RANGE:
     case FIELD_QUORUM:
