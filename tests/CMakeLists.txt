@@ -1,4 +1,4 @@
-# A new folder with Criterion tests, and a new script in cli/, docs/ or tooling/, need no change here.
+# A new folder with Criterion tests, and a new script in core/, operate/, program/, docs/ or tooling/, need no change here.
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 set(program $<TARGET_FILE:conclave>)
 set(engine conclave_algorithms conclave_sim conclave_algorithms)
@@ -28,6 +28,7 @@ endfunction()
 
 # Sources that a program takes from other folders.
 set(borrowed_by_scenarios hashes/hashes.c)
+set(borrowed_by_operate_unit core/unit/finished.c)
 set(borrowed_by_registry hashes/hashes.c scenarios/running.c)
 set(borrowed_by_foreign_scenarios scenarios/running.c)
 file(GLOB borrowed_by_foreign_machine CONFIGURE_DEPENDS algorithms/bench*.c)
@@ -114,8 +115,9 @@ else()
 endif()
 
 # These scripts get the program. FOLDER/NAME.sh is the test NAME, or FOLDER_NAME if that name is taken.
-file(GLOB scripts CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} cli/*.sh docs/*.sh tooling/*.sh)
-list(REMOVE_ITEM scripts cli/gallery.sh cli/growth.sh) # these take minutes, and are commands of ./bootstrap
+file(GLOB scripts CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}
+  core/*.sh operate/*.sh program/*.sh docs/*.sh tooling/*.sh)
+list(REMOVE_ITEM scripts core/gallery.sh core/growth.sh) # these take minutes, and are commands of ./bootstrap
 foreach(script machine/signals.sh machine/interrupt.sh machine/locks.sh package/completion.sh cluster/slurm.sh
     language/schema.sh cluster/drills.sh ${scripts})
   get_filename_component(name ${script} NAME_WE)
@@ -155,7 +157,7 @@ conclave_label(ci native_tutorial native_outlives package install subfolder with
 set(advice findings last_runs logs_evidence review survive troubles tune tune_advice transcripts)
 conclave_label(advice ${advice})
 # sampled: these take a sample of their cases, unless CONCLAVE_THOROUGH is set. `./bootstrap thorough` sets it.
-conclave_label(sampled analysis scenarios foreign_scenarios foreign_sweep released package install agreement
+conclave_label(sampled core_unit operate_unit program_unit scenarios foreign_scenarios foreign_sweep released package install agreement
   measured program stories words locks logs_damage witnesses blame conformance)
 # once: these tests read sources, or run much that the compiler cannot change. So one build is enough.
 conclave_label(once native_examples native_tutorial tidy mutants_apply without_page subfolder papers real_clusters playground planted
@@ -169,7 +171,7 @@ conclave_label(slow ${advice} scenarios foreign_scenarios foreign_sweep foreign_
 
 # The longest tests start first, so that all processors have work until the end.
 set(cost 1000)
-foreach(name playground planted analysis released scenarios subfolder transcripts review survive algorithms program tune_advice
+foreach(name playground planted core_unit operate_unit released scenarios subfolder transcripts review survive algorithms program tune_advice
     review_alerts examples samples install foreign_scenarios agreement sim signals mistakes plugin
     json_keys why outputs logs_causes)
   if(TEST ${name})

@@ -3,4 +3,4 @@
 source tests/checks/library
 
 need_program
-bash tests/cli/gallery.sh build/conclave
+bash tests/core/gallery.sh build/conclave

@@ -6,4 +6,4 @@ source tests/checks/library
 [ "${1:---all}" = --all ] || die "growth knows only the option --all"
 need "valgrind:counting instructions"
 need_program
-bash tests/cli/growth.sh build/conclave ${1:+all}
+bash tests/core/growth.sh build/conclave ${1:+all}

@@ -4,4 +4,4 @@
 source tests/checks/library
 
 need_program
-bash tests/cli/transcripts.sh build/conclave --write "$@"
+bash tests/core/transcripts.sh build/conclave --write "$@"

@@ -51,7 +51,7 @@ printed tune "$root/tests/transcripts/scenarios/keepalived-preempt.yaml"
 printed survive "$root/tests/transcripts/scenarios/operator-slow-api.yaml"
 printf '%s\n' 'initial-cluster: a=http://a:2380,b=http://b:2380' 'listen-peer-urls: http://127.0.0.1:2380' >loopback.yml
 printed review loopback.yml
-printed review "$root/tests/cli/recovery/cluster.yaml"
+printed review "$root/tests/operate/recovery/cluster.yaml"
 printed logs "$root/tests/logs/members/etcd-port-blocked.log.gz" -o blocked.yaml
 printed why blocked.yaml
 printed logs "$root/tests/logs/patroni-store.log.gz" -o night.yaml
@@ -60,10 +60,10 @@ printed logs "$root/tests/logs/broken/etcd-disk-full.log.gz" -o broken.yaml
 if in_ci; then
     printed tune quickstart --vary raft.election_timeout=100ms..200ms --budget 1h --failures 12/year \
         --set 'objectives=[availability > 50%]' --require 'failover_time.max < 1m'
-    printed tune "$root/tests/cli/hiccups/recorded.yaml"
-    printed tune "$root/tests/cli/broken/guessed-pause.yaml"
-    printed tune "$root/tests/cli/broken/mongodb-day.yaml"
-    printed survive "$root/tests/cli/broken/mongodb-day.yaml"
+    printed tune "$root/tests/operate/hiccups/recorded.yaml"
+    printed tune "$root/tests/operate/broken/guessed-pause.yaml"
+    printed tune "$root/tests/operate/broken/mongodb-day.yaml"
+    printed survive "$root/tests/operate/broken/mongodb-day.yaml"
     printed survive layouts --variant 2+1
     printed survive "$root/tests/transcripts/scenarios/mongodb-psa.yaml" --set workload.acknowledged_by=majority
     echo 'initial-cluster: a=http://a:2380,b=http://b:2380,c=http://c:2380' >etcd.yml

@@ -63,7 +63,7 @@ includes() {
 
 mapfile -t pure < <(printf '%s\n' "${files[@]}" | grep -E '^(sim|algorithms)/')
 mapfile -t no_yaml < <(printf '%s\n' "${files[@]}" | grep -vE '^(scenarios/language/|analysis/operate/import/yaml\.c)')
-mapfile -t no_sqlite < <(printf '%s\n' "${files[@]}" | grep -vE '^(analysis/store/|tests/analysis/store)')
+mapfile -t no_sqlite < <(printf '%s\n' "${files[@]}" | grep -vE '^(analysis/store/|tests/core/unit/store)')
 mapfile -t machines < <(printf '%s\n' "${pure[@]}" | grep -P '^algorithms/(?!textbook/)')
 
 report "not in pure code" < <(includes '(stdio|stdlib|time|math|errno)\.h' "${pure[@]}")
