@@ -130,7 +130,7 @@ foreach(script machine/signals.sh machine/interrupt.sh machine/locks.sh package/
   endif()
 endforeach()
 
-set_tests_properties(verdict PROPERTIES # this test runs outside the source tree
+set_tests_properties(sweep_verdict PROPERTIES # this test runs outside the source tree
   ENVIRONMENT CONCLAVE_SCENARIOS=${PROJECT_SOURCE_DIR}/scenarios)
 # Of the programs that use the libraries, only one in the test `package` pays for link-time optimisation.
 set_tests_properties(package subfolder plugin textbook released foreign_example PROPERTIES
@@ -151,29 +151,31 @@ function(conclave_label label)
 endfunction()
 
 # ci: the tests of packages, of our own tools, of planted bugs, and the longest ones of real programs. CI runs them, and so does `./bootstrap test --all`.
-conclave_label(ci native_tutorial native_outlives package install subfolder without_page plugin foreign_example released mutants_apply real_clusters
-  planted conformance textbook)
+conclave_label(ci native_tutorial native_outlives package install subfolder without_page plugin foreign_example released
+  mutants_apply real_clusters planted conformance_finds_bugs textbook)
 # advice: CI runs all their cases, and only once.
-set(advice findings last_runs logs_evidence review survive troubles tune tune_advice transcripts)
+set(advice broken_clusters verified_fixes logs_evidence review survive environment_causes tune tune_advice transcripts)
 conclave_label(advice ${advice})
 # sampled: these take a sample of their cases, unless CONCLAVE_THOROUGH is set. `./bootstrap thorough` sets it.
-conclave_label(sampled core_unit operate_unit program_unit scenarios foreign_scenarios foreign_sweep released package install agreement
-  measured program stories words locks logs_damage witnesses blame conformance)
+conclave_label(sampled core_unit operate_unit program_unit scenarios foreign_scenarios foreign_sweep released package
+  install agreement listed_measurements program conformance_passes system_terms locks logs_damage outage_measurement
+  why_ranking conformance_finds_bugs)
 # once: these tests read sources, or run much that the compiler cannot change. So one build is enough.
-conclave_label(once native_examples native_tutorial tidy mutants_apply without_page subfolder papers real_clusters playground planted
-  conformance textbook)
+conclave_label(once native_examples native_tutorial tidy mutants_apply without_page subfolder papers real_clusters
+  playground planted conformance_finds_bugs textbook)
 # slow: with sanitizers, only `./bootstrap release` runs these. They simulate many runs, or mostly run other tools. Tests of
 # the parsers of untrusted input do not belong here.
-conclave_label(slow ${advice} scenarios foreign_scenarios foreign_sweep foreign_example measured advice alarms tuning
-  agreement verdict words regressions sweep examples install package released report review_alerts
-  logs_scenario plugin assumed pipes completion json_keys outputs why witnesses stories recovery inputs_stay figures sizes
-  trial_ends signals failed_writes plot_labels)
+conclave_label(slow ${advice} scenarios foreign_scenarios foreign_sweep foreign_example listed_measurements
+  known_answers false_alarms tuning_table agreement sweep_verdict system_terms regressions sweep examples install
+  package released report review_alerts logs_scenario plugin listed_guesses closed_pipes completion json_keys
+  existing_outputs why outage_measurement conformance_passes recovery_steps inputs_stay publication_plots setting_units
+  trial_duration signals failed_writes plot_labels)
 
 # The longest tests start first, so that all processors have work until the end.
 set(cost 1000)
-foreach(name playground planted core_unit operate_unit released scenarios subfolder transcripts review survive algorithms program tune_advice
-    review_alerts examples samples install foreign_scenarios agreement sim signals mistakes plugin
-    json_keys why outputs logs_causes)
+foreach(name playground planted core_unit operate_unit released scenarios subfolder transcripts review survive
+    algorithms program tune_advice review_alerts examples samples install foreign_scenarios agreement sim signals
+    error_messages plugin json_keys why existing_outputs logs_causes)
   if(TEST ${name})
     set_tests_properties(${name} PROPERTIES COST ${cost})
   endif()

@@ -12,4 +12,4 @@ mkdir "$work/bin"
 ln -s "$work/conda/bin/gnuplot" "$work/bin"
 PATH=$work/bin:$PATH
 gnuplot --version
-./bootstrap test -R '^(plot_.*|figures|storm_views|report|demo)$'
+./bootstrap test -R '^(plot_.*|publication_plots|storm_views|report|demo)$'

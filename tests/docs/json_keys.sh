@@ -60,7 +60,7 @@ printed logs "$root/tests/logs/broken/etcd-disk-full.log.gz" -o broken.yaml
 if in_ci; then
     printed tune quickstart --vary raft.election_timeout=100ms..200ms --budget 1h --failures 12/year \
         --set 'objectives=[availability > 50%]' --require 'failover_time.max < 1m'
-    printed tune "$root/tests/operate/hiccups/recorded.yaml"
+    printed tune "$root/tests/operate/stalls/recorded.yaml"
     printed tune "$root/tests/operate/broken/guessed-pause.yaml"
     printed tune "$root/tests/operate/broken/mongodb-day.yaml"
     printed survive "$root/tests/operate/broken/mongodb-day.yaml"

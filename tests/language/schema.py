@@ -70,7 +70,7 @@ check_defaults(schema["properties"], "schema")
 
 shipped = [file for file in sorted((root / "scenarios").rglob("*.yaml")) if "systems" not in file.parts]
 for file in shipped:
-    if errors_in(file.read_text()):  # else it is enough that the test `mistakes` asks the program, which takes long
+    if errors_in(file.read_text()):  # else it is enough that the test `error_messages` asks the program, which takes long
         check_scenario(file.relative_to(root), file.read_text())
 examples = 0
 for page in [root / "README.md", *sorted(root.glob("[a-z]*/README.md"))]:

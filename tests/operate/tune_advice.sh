@@ -3,7 +3,7 @@
 source "$(dirname "$0")/../library"
 cd "$work"
 mkdir known
-cp "$root"/tests/{transcripts/scenarios,operate/cures}/*.yaml known
+cp "$root"/tests/{transcripts/scenarios,operate/fixes}/*.yaml known
 
 again() { ends_with 0,1 tune a.yaml --json "$@"; }
 # tune KEYS ARGUMENT…: tunes three servers. The keys complete the scenario.

@@ -1,6 +1,6 @@
 """What the reference programs share. Each is correct, unless its argument names a bug.
 
-The argument can also name a legal choice. tests/program/conformance.sh tests the conformance suite with both.
+The argument can also name a legal choice. tests/program/conformance_finds_bugs.sh tests the conformance suite with both.
 """
 
 import sys

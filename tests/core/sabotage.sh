@@ -1,8 +1,0 @@
-#!/usr/bin/env bash
-# sabotage.sh CONCLAVE: a scenario that is made worse never turns its gate green.
-source "$(dirname "$0")/../library"
-needs python3
-cases=400
-thorough || cases=48
-in_ci || cases=8
-python3 -B "$root/tests/core/sabotage.py" "$conclave" "$cases"

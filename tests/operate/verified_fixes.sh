@@ -1,0 +1,61 @@
+#!/usr/bin/env bash
+# verified_fixes.sh CONCLAVE: the advice runs each cure before it prints it, and plain runs agree with its figures.
+source "$(dirname "$0")/../library"
+cd "$root/tests/operate/fixes"
+
+ask() { ends_with 0,1 "$@" --json; }
+scenario() { printf '%s\n' 'network: {latency: 1ms}' "$@" >"$work/a.yaml"; }
+
+# A heavier weight cures the death of n1's service, which is the worst trial, but not that of n2's.
+ask review nopreempt/a.conf nopreempt/b.conf
+is 'changes[0].settings[0].value' 0
+is 'changes[0].tried' 1
+holds "j -> '\$.changes[0].remains' NOT LIKE '%stays_down%'"
+
+# Nothing cures the two masters. The outage has a cure, and the answer says what remains with it.
+scenario 'duration: 5m' 'system: keepalived' 'cluster: {nodes: 2, priorities: {n1: 150, n2: 100}}' 'workload: {interval: 500ms}' \
+    'faults: [{at: 30s, for: 30s, block: {from: n1, to: n2}}, {at: 2m, for: 2m, unhealthy: n1}]'
+ask tune "$work/a.yaml"
+is ruling no_cure
+is 'cures[0].settings[0].key' keepalived.track_script
+is 'cures[0].remains[0]' two_writers
+
+# The rest needs longer runs.
+in_ci || exit 0
+
+# New members pause as often as the old ones.
+ask tune kafka-pauses.yaml
+holds "j -> 'cures' NOT LIKE '%cluster.nodes%' AND j ->> 'notes' NOT LIKE '%More members%'"
+
+# One of 80 runs has two masters. That is too few to show a cure, but a year of these hiccups does.
+scenario 'duration: 10m' 'system: keepalived' 'cluster: {nodes: 2, priorities: {n1: 150, n2: 100}}' \
+    'hiccups: [{isolate: n1, every: 4m, for: "lognormal(500ms, 0.7)"}]'
+ask tune "$work/a.yaml"
+is 'cures[0].settings[0].key' keepalived.advert_int
+
+# With two voters away, only a longer wait before the crash would let Consul survive; its timeout does not matter.
+scenario 'duration: 1m' 'system: consul' 'consul: {raft_multiplier: 1}' 'cluster: {nodes: 4}'
+ends_with 0 survive "$work/a.yaml"
+says 'The cause is the even number'
+omits 'raft_multiplier 5'
+
+thorough || exit 0
+
+# The yearly figures agree with a sweep of 10 runs of 2 h.
+ask tune zookeeper-snapshots.yaml
+says 'no more leader changes' 'The pauses still block writes for'
+a_year=$(query "SELECT j ->> '\$.candidates[0].leader_changes_per_year' FROM answer")
+ask sweep zookeeper-snapshots.yaml --seeds 201..210 --db "$work/year.db"
+holds "(SELECT abs(value ->> 'count' * 12 * 365 / $a_year - 1) < 0.3 FROM json_each(j, '\$.harms')
+    WHERE value ->> 'harm' = 'leader_changes')"
+
+# Beside a dead member, more members also help against the elections that the reboots of another one cause.
+scenario 'duration: 10m' 'system: mongodb' 'cluster: {nodes: 3}' 'workload: {interval: 1s}' \
+    'faults: [{at: 30s, crash: n3}, {every: 180s..220s, for: 40s, crash: n1}]'
+ask tune "$work/a.yaml"
+is 'cures[0].settings[0].value' 5
+
+# A store on one machine gets more servers.
+ask review patroni-one-etcd.yaml
+holds "j -> '\$.changes[0].settings' LIKE '%store_nodes%replicated%' AND j ->> '\$.verdicts[0].verdict' = 'change'"
+echo "the advice holds in new runs"
