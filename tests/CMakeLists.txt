@@ -31,7 +31,7 @@ set(borrowed_by_scenarios hashes/hashes.c)
 set(borrowed_by_operate_unit core/unit/finished.c)
 set(borrowed_by_registry hashes/hashes.c scenarios/running.c)
 set(borrowed_by_foreign_scenarios scenarios/running.c)
-file(GLOB borrowed_by_foreign_machine CONFIGURE_DEPENDS algorithms/bench*.c)
+file(GLOB borrowed_by_foreign_machine CONFIGURE_DEPENDS algorithms/rig*.c)
 
 file(GLOB_RECURSE all_sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.c)
 list(FILTER all_sources EXCLUDE REGEX "^(plugin|released)/") # their scripts build them as a user does

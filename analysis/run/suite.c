@@ -323,10 +323,10 @@ static bool go_on_without_db(struct seed_work *w)
     return true;
 }
 
-static bool run_seed(void *context, uint64_t number, struct pool_bench *bench)
+static bool run_seed(void *context, uint64_t number, struct pool_job *job)
 {
     const struct seed_work *w = context;
-    return pool_bench_run(bench, w->scenario, w->first_seed + number, &w->options);
+    return pool_job_run(job, w->scenario, w->first_seed + number, &w->options);
 }
 
 static bool consume(void *context, uint64_t number, struct run_record *record)

@@ -25,7 +25,7 @@ struct visit {
     void *context;
 };
 
-static bool run_seed(void *context, uint64_t number, struct pool_bench *bench)
+static bool run_seed(void *context, uint64_t number, struct pool_job *job)
 {
     const struct batch *b = ((const struct visit *) context)->batch;
     struct pool_options options
@@ -39,7 +39,7 @@ static bool run_seed(void *context, uint64_t number, struct pool_bench *bench)
            .calm = b->calm};
     if (b->budget_cuts && b->budget - b->events < options.events_max)
         options.events_max = b->budget - b->events;
-    return pool_bench_run(bench, b->scenario, b->seeds.first + number, &options);
+    return pool_job_run(job, b->scenario, b->seeds.first + number, &options);
 }
 
 static bool visit_run(void *context, uint64_t number, struct run_record *record)
@@ -65,10 +65,10 @@ bool batch_run(struct batch *batch, run_visitor *visit, void *context, struct fa
 
 /* ---- Tasks ----------------------------------------------------------------------------------- */
 
-static bool run_task(void *context, uint64_t number, struct pool_bench *bench)
+static bool run_task(void *context, uint64_t number, struct pool_job *job)
 {
     const struct batch_tasks *t = context;
-    return t->run(t->context, (size_t) number, &bench->failure);
+    return t->run(t->context, (size_t) number, &job->failure);
 }
 
 static bool count_task(void *context, uint64_t number, struct run_record *record)

@@ -26,10 +26,10 @@ struct pool {
     pthread_mutex_t lock;
     pthread_cond_t finished, consumed;
     struct slot slots[WINDOW];
-    uint64_t next;            /* the run that the next free worker takes */
-    uint64_t due;             /* the run that the consumer waits for */
-    uint64_t end;             /* the first run that is not wanted, or that has failed */
-    struct pool_bench failed; /* why that run has failed */
+    uint64_t next;          /* the run that the next free worker takes */
+    uint64_t due;           /* the run that the consumer waits for */
+    uint64_t end;           /* the first run that is not wanted, or that has failed */
+    struct pool_job failed; /* why that run has failed */
     pthread_t threads[];
 };
 
@@ -41,76 +41,77 @@ unsigned pool_cores(void)
 
 /* ---- One thread ------------------------------------------------------------------------------ */
 
-static bool run_on(struct pool_bench *b, const struct scenario *s, uint64_t seed,
+static bool run_on(struct pool_job *job, const struct scenario *s, uint64_t seed,
                    const struct pool_options *o)
 {
-    if (b->scenario != s) {
-        worker_free(b->worker);
+    if (job->scenario != s) {
+        worker_free(job->worker);
         const struct worker_options options
             = {o->memory_max, o->observer,     o->observer != NULL, o->causes,
                o->calm,       o->without_hash, o->with_candidacies};
-        b->worker = worker_create_with(s, &options);
-        b->scenario = s;
-        if (b->worker != NULL && o->progress != NULL)
-            worker_watch(b->worker, progress_show, o->progress);
+        job->worker = worker_create_with(s, &options);
+        job->scenario = s;
+        if (job->worker != NULL && o->progress != NULL)
+            worker_watch(job->worker, progress_show, o->progress);
     }
-    if (b->worker == NULL || !worker_run(b->worker, seed, o->events_max, &b->record))
-        return run_failed(&b->failure);
-    if (!fault_loop_check(&b->record, &b->failure))
+    if (job->worker == NULL || !worker_run(job->worker, seed, o->events_max, &job->record))
+        return run_failed(&job->failure);
+    if (!fault_loop_check(&job->record, &job->failure))
         return false;
-    return !o->finds_prognoses || run_find_prognosis(&b->record, &b->failure);
+    return !o->finds_prognoses || run_find_prognosis(&job->record, &job->failure);
 }
 
-bool pool_bench_run(struct pool_bench *b, const struct scenario *scenario, uint64_t seed,
-                    const struct pool_options *options)
+bool pool_job_run(struct pool_job *job, const struct scenario *scenario, uint64_t seed,
+                  const struct pool_options *options)
 {
     if (options->keeps_draw || !scenario_draws(scenario))
-        return run_on(b, scenario, seed, options);
-    struct scenario *drawn = scenario_of_seed(scenario, seed, &b->wrong);
-    if (drawn == NULL && (b->wrong.count == 0 || b->wrong.out_of_memory))
-        return run_failed(&b->failure);
+        return run_on(job, scenario, seed, options);
+    struct scenario *drawn = scenario_of_seed(scenario, seed, &job->wrong);
+    if (drawn == NULL && (job->wrong.count == 0 || job->wrong.out_of_memory))
+        return run_failed(&job->failure);
     if (drawn == NULL)
-        return failure_set_user(&b->failure, "seed %" PRIu64 " draws this invalid scenario", seed);
-    const bool good = run_on(b, drawn, seed, options);
-    worker_free(b->worker);
-    b->worker = NULL;
-    b->scenario = NULL;
-    b->record.drawn = drawn;
+        return failure_set_user(&job->failure, "seed %" PRIu64 " draws this invalid scenario",
+                                seed);
+    const bool good = run_on(job, drawn, seed, options);
+    worker_free(job->worker);
+    job->worker = NULL;
+    job->scenario = NULL;
+    job->record.drawn = drawn;
     return good;
 }
 
-static void bench_close(struct pool_bench *b)
+static void job_close(struct pool_job *job)
 {
-    worker_free(b->worker);
-    run_record_free(&b->record);
-    failure_clear(&b->failure);
-    diagnostics_clear(&b->wrong);
+    worker_free(job->worker);
+    run_record_free(&job->record);
+    failure_clear(&job->failure);
+    diagnostics_clear(&job->wrong);
 }
 
-/* Moves the bench's failure to the caller. Returns false. */
-static bool report(struct pool_bench *b, struct failure *failure)
+/* Moves the job's failure to the caller. Returns false. */
+static bool report(struct pool_job *job, struct failure *failure)
 {
-    if (b->failure.user)
-        diagnostics_print(&b->wrong, stderr);
-    return (b->failure.user ? failure_set_user : failure_set)(failure, "%s",
-                                                              failure_text(&b->failure));
+    if (job->failure.user)
+        diagnostics_print(&job->wrong, stderr);
+    return (job->failure.user ? failure_set_user : failure_set)(failure, "%s",
+                                                                failure_text(&job->failure));
 }
 
-static bool produce(const struct pool_work *w, uint64_t n, struct pool_bench *b)
+static bool produce(const struct pool_work *w, uint64_t n, struct pool_job *job)
 {
-    return interrupt_came() ? run_failed(&b->failure) : w->produce(w->context, n, b);
+    return interrupt_came() ? run_failed(&job->failure) : w->produce(w->context, n, job);
 }
 
 static bool work_here(const struct pool_work *w, struct failure *failure)
 {
-    struct pool_bench bench = {0};
+    struct pool_job job = {0};
     bool good = true, go_on = true;
     for (uint64_t n = w->first; go_on && n < w->end; n++) {
-        good = produce(w, n, &bench) || report(&bench, failure);
-        go_on = good && w->consume(w->context, n, &bench.record);
-        run_record_free(&bench.record);
+        good = produce(w, n, &job) || report(&job, failure);
+        go_on = good && w->consume(w->context, n, &job.record);
+        run_record_free(&job.record);
     }
-    bench_close(&bench);
+    job_close(&job);
     return good;
 }
 
@@ -130,16 +131,16 @@ static bool take(struct pool *p, uint64_t *n)
 }
 
 /* The earliest failure counts, whichever thread is faster. It drops all later runs. */
-static void give(struct pool *p, uint64_t n, struct pool_bench *bench, bool good)
+static void give(struct pool *p, uint64_t n, struct pool_job *job, bool good)
 {
     pthread_mutex_lock(&p->lock);
     if (good) {
-        p->slots[n % WINDOW] = (struct slot){bench->record, true};
-        bench->record = (struct run_record){0};
+        p->slots[n % WINDOW] = (struct slot){job->record, true};
+        job->record = (struct run_record){0};
     } else if (n < p->end) {
-        const struct pool_bench later = p->failed;
-        p->failed = *bench;
-        *bench = later;
+        const struct pool_job later = p->failed;
+        p->failed = *job;
+        *job = later;
         p->end = n;
         pthread_cond_broadcast(&p->consumed);
     }
@@ -151,10 +152,10 @@ static void give(struct pool *p, uint64_t n, struct pool_bench *bench, bool good
 static void *work(void *context)
 {
     struct pool *p = context;
-    struct pool_bench bench = {0};
+    struct pool_job job = {0};
     for (uint64_t n; take(p, &n);)
-        give(p, n, &bench, produce(p->work, n, &bench));
-    bench_close(&bench);
+        give(p, n, &job, produce(p->work, n, &job));
+    job_close(&job);
     return NULL;
 }
 
@@ -240,7 +241,7 @@ bool pool_work(const struct pool_work *work, struct failure *failure)
     pthread_cond_init(&p->finished, NULL);
     pthread_cond_init(&p->consumed, NULL);
     const bool good = consume_all(p, failure);
-    bench_close(&p->failed);
+    job_close(&p->failed);
     pthread_cond_destroy(&p->consumed);
     pthread_cond_destroy(&p->finished);
     pthread_mutex_destroy(&p->lock);
@@ -259,12 +260,12 @@ struct planned {
     bool go_on;
 };
 
-static bool run_planned(void *context, uint64_t n, struct pool_bench *bench)
+static bool run_planned(void *context, uint64_t n, struct pool_job *job)
 {
     const struct planned *p = context;
     const uint64_t index = plan_mine(p->plan, n);
-    return pool_bench_run(bench, p->plan->scenarios[plan_variant(p->plan, index)],
-                          plan_seed(p->plan, index), p->options);
+    return pool_job_run(job, p->plan->scenarios[plan_variant(p->plan, index)],
+                        plan_seed(p->plan, index), p->options);
 }
 
 static bool consume_planned(void *context, uint64_t n, struct run_record *record)

@@ -47,7 +47,7 @@ unsigned pool_cores(void);
 /* ---- Any numbered work, for batch.c and suites------------------------------------------------ */
 
 /* What one thread works with. */
-struct pool_bench {
+struct pool_job {
     struct worker *worker; /* kept for the next run of the same scenario */
     const struct scenario *scenario;
     struct run_record record; /* goes to the consumer */
@@ -55,12 +55,12 @@ struct pool_bench {
     struct diagnostics wrong; /* of a scenario that a seed drew */
 };
 
-/* Fills the bench's record. False: its failure says why. */
-bool pool_bench_run(struct pool_bench *bench, const struct scenario *scenario, uint64_t seed,
-                    const struct pool_options *options);
+/* Fills the job's record. False: its failure says why. */
+bool pool_job_run(struct pool_job *job, const struct scenario *scenario, uint64_t seed,
+                  const struct pool_options *options);
 
 struct pool_work {
-    bool (*produce)(void *context, uint64_t number, struct pool_bench *bench);
+    bool (*produce)(void *context, uint64_t number, struct pool_job *job);
     pool_consumer *consume;
     void *context;
     uint64_t first, end; /* of the numbers */

@@ -2,76 +2,76 @@
 #include <criterion/criterion.h>
 
 #include "algorithms/bully/bully.h"
-#include "tests/algorithms/bench.h"
+#include "tests/algorithms/rig.h"
 
 #define MS MILLISECOND
 
-static struct bench *cluster(unsigned members, const char *option, const char *text)
+static struct rig *cluster(unsigned members, const char *option, const char *text)
 {
-    struct bench *b = bench_create(&bully_algorithm, members);
-    bench_set(b, option, text);
-    bench_start_all(b);
+    struct rig *b = rig_create(&bully_algorithm, members);
+    rig_set(b, option, text);
+    rig_start_all(b);
     return b;
 }
 
 Test(bully_techniques, a_member_waits_by_the_rhythm_of_the_coordinators_heartbeats)
 {
-    struct bench *b = bench_create(&bully_algorithm, 3);
-    bench_set(b, "timeouts", "phi_accrual");
-    bench_set(b, "detection_timeout", "1s");
-    bench_set(b, "window", "20");
-    bench_start_all(b);
-    bench_run(b, 5 * SECOND);
-    cr_expect_lt(bench_timer(b, 0, TIMER_DETECTION), 153 * MS); /* at most 100 + 5.226 × 10 */
-    bench_destroy(b);
+    struct rig *b = rig_create(&bully_algorithm, 3);
+    rig_set(b, "timeouts", "phi_accrual");
+    rig_set(b, "detection_timeout", "1s");
+    rig_set(b, "window", "20");
+    rig_start_all(b);
+    rig_run(b, 5 * SECOND);
+    cr_expect_lt(rig_timer(b, 0, TIMER_DETECTION), 153 * MS); /* at most 100 + 5.226 × 10 */
+    rig_destroy(b);
 }
 
 /* Answers arrive at once here. So the timeout consists only of the deviations. */
 Test(bully_techniques, a_member_that_probes_waits_by_the_rhythm_of_the_answers)
 {
-    struct bench *b = bench_create(&bully_algorithm, 3);
-    bench_set(b, "timeouts", "phi_accrual");
-    bench_set(b, "detection", "probe");
-    bench_set(b, "window", "20");
-    bench_start_all(b);
-    bench_run(b, 5 * SECOND);
-    bench_fire(b, 0, TIMER_HEARTBEAT);
-    sim_ns wait = bench_timer(b, 0, TIMER_DETECTION);
+    struct rig *b = rig_create(&bully_algorithm, 3);
+    rig_set(b, "timeouts", "phi_accrual");
+    rig_set(b, "detection", "probe");
+    rig_set(b, "window", "20");
+    rig_start_all(b);
+    rig_run(b, 5 * SECOND);
+    rig_fire(b, 0, TIMER_HEARTBEAT);
+    sim_ns wait = rig_timer(b, 0, TIMER_DETECTION);
     cr_expect(wait > 52 * MS && wait < 53 * MS, "%lld", (long long) wait);
-    bench_destroy(b);
+    rig_destroy(b);
 }
 
 Test(bully_techniques, a_member_of_bully_holds_no_more_elections_and_waits_for_a_coordinator)
 {
-    struct bench *b = cluster(3, "breaker_elections", "3");
-    bench_settle(b);
-    bench_isolate(b, 0); /* n1 has had elections at the start, and after the silence */
-    bench_forget(b);
-    bench_fire(b, 0, TIMER_DETECTION);
-    bench_fire(b, 0, TIMER_ELECTION); /* nobody answers, so n1 becomes coordinator */
-    expect_role(b, 0, ROLE_LEADER, bench_view(b, 0).term);
-    bench_receive(b, 0, 2, HEARTBEAT, struct bully_message, .counter = 7);
+    struct rig *b = cluster(3, "breaker_elections", "3");
+    rig_settle(b);
+    rig_isolate(b, 0); /* n1 has had elections at the start, and after the silence */
+    rig_forget(b);
+    rig_fire(b, 0, TIMER_DETECTION);
+    rig_fire(b, 0, TIMER_ELECTION); /* nobody answers, so n1 becomes coordinator */
+    expect_role(b, 0, ROLE_LEADER, rig_view(b, 0).term);
+    rig_receive(b, 0, 2, HEARTBEAT, struct bully_message, .counter = 7);
     for (int i = 0; i < 3; i++) {
-        bench_fire(b, 0, TIMER_DETECTION);
-        if (bench_view(b, 0).role != ROLE_CANDIDATE)
+        rig_fire(b, 0, TIMER_DETECTION);
+        if (rig_view(b, 0).role != ROLE_CANDIDATE)
             break;
-        bench_receive(b, 0, 2, HEARTBEAT, struct bully_message, .counter = 7);
+        rig_receive(b, 0, 2, HEARTBEAT, struct bully_message, .counter = 7);
     }
     expect_role(b, 0, ROLE_FOLLOWER, 7);
-    cr_expect_eq(bench_view(b, 0).leader, NODE_NONE);
-    cr_expect_gt(bench_timer(b, 0, TIMER_DETECTION), 3 * SECOND);
-    bench_destroy(b);
+    cr_expect_eq(rig_view(b, 0).leader, NODE_NONE);
+    cr_expect_gt(rig_timer(b, 0, TIMER_DETECTION), 3 * SECOND);
+    rig_destroy(b);
 }
 
 /* After a pause, the estimate can stay below the heartbeat interval, because akka's rule does not
  * record an interval that ended a suspicion. So Bully then promises no agreement. */
 Test(bully_techniques, agreement_is_guaranteed_with_fixed_timeouts_only)
 {
-    struct bench *b = bench_create(&bully_algorithm, 3);
-    bench_set(b, "timeouts", "phi_accrual");
-    const void *config = bench_config(b, 0);
+    struct rig *b = rig_create(&bully_algorithm, 3);
+    rig_set(b, "timeouts", "phi_accrual");
+    const void *config = rig_config(b, 0);
     cr_expect_eq(bully_algorithm.promises_with(config, 3) & EVENTUAL_AGREEMENT, 0);
-    bench_set(b, "timeouts", "fixed");
-    cr_expect_neq(bully_algorithm.promises_with(bench_config(b, 0), 3) & EVENTUAL_AGREEMENT, 0);
-    bench_destroy(b);
+    rig_set(b, "timeouts", "fixed");
+    cr_expect_neq(bully_algorithm.promises_with(rig_config(b, 0), 3) & EVENTUAL_AGREEMENT, 0);
+    rig_destroy(b);
 }

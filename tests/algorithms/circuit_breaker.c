@@ -5,7 +5,7 @@
 #include "algorithms/raft/raft.h"
 #include "algorithms/shared/circuit_breaker.h"
 #include "algorithms/viewstamped_replication/viewstamped_replication.h"
-#include "tests/algorithms/bench.h"
+#include "tests/algorithms/rig.h"
 
 #define MS MILLISECOND
 
@@ -99,124 +99,124 @@ Test(circuit_breaker, without_a_number_of_elections_there_is_no_breaker)
 
 /* ---- In the algorithms ----------------------------------------------------------------------- */
 
-static struct bench *cluster(const struct algorithm *algorithm, unsigned members)
+static struct rig *cluster(const struct algorithm *algorithm, unsigned members)
 {
-    struct bench *b = bench_create(algorithm, members);
-    bench_set(b, "breaker_elections", "3");
-    bench_set(b, "breaker_window", "10s");
-    bench_set(b, "breaker_cool_down", "5s");
-    bench_start_all(b);
+    struct rig *b = rig_create(algorithm, members);
+    rig_set(b, "breaker_elections", "3");
+    rig_set(b, "breaker_window", "10s");
+    rig_set(b, "breaker_cool_down", "5s");
+    rig_start_all(b);
     return b;
 }
 
 Test(circuit_breaker, a_server_of_raft_holds_no_elections_after_the_storm_and_tries_once)
 {
-    struct bench *b = cluster(&raft_algorithm, 3);
+    struct rig *b = cluster(&raft_algorithm, 3);
     for (int i = 0; i < 3; i++)
-        bench_fire(b, 0, TIMER_ELECTION);
+        rig_fire(b, 0, TIMER_ELECTION);
     expect_role(b, 0, ROLE_CANDIDATE, 3);
-    bench_fire(b, 0, TIMER_ELECTION);
+    rig_fire(b, 0, TIMER_ELECTION);
     expect_role(b, 0, ROLE_FOLLOWER, 3);
-    sim_ns wait = bench_timer(b, 0, TIMER_ELECTION);
+    sim_ns wait = rig_timer(b, 0, TIMER_ELECTION);
     cr_expect(wait > 4700 * MS && wait <= 5300 * MS, "%lld", (long long) wait);
-    bench_fire(b, 0, TIMER_ELECTION); /* the breaker lets one candidacy through */
+    rig_fire(b, 0, TIMER_ELECTION); /* the breaker lets one candidacy through */
     expect_role(b, 0, ROLE_CANDIDATE, 4);
-    bench_fire(b, 0, TIMER_ELECTION);
+    rig_fire(b, 0, TIMER_ELECTION);
     expect_role(b, 0, ROLE_FOLLOWER, 4);
-    cr_expect_gt(bench_timer(b, 0, TIMER_ELECTION), 5 * SECOND);
-    bench_destroy(b);
+    cr_expect_gt(rig_timer(b, 0, TIMER_ELECTION), 5 * SECOND);
+    rig_destroy(b);
 }
 
 Test(circuit_breaker, terms_that_others_begin_count_too)
 {
-    struct bench *b = cluster(&raft_algorithm, 3);
+    struct rig *b = cluster(&raft_algorithm, 3);
     for (uint64_t term = 1; term <= 3; term++)
-        bench_receive(b, 0, 1, REQUEST_VOTE, struct request_vote, .term = term);
-    bench_fire(b, 0, TIMER_ELECTION);
+        rig_receive(b, 0, 1, REQUEST_VOTE, struct request_vote, .term = term);
+    rig_fire(b, 0, TIMER_ELECTION);
     expect_role(b, 0, ROLE_FOLLOWER, 3);
-    bench_destroy(b);
+    rig_destroy(b);
 }
 
 Test(circuit_breaker, a_server_that_is_no_candidate_still_votes)
 {
-    struct bench *b = cluster(&raft_algorithm, 3);
+    struct rig *b = cluster(&raft_algorithm, 3);
     for (int i = 0; i < 3; i++)
-        bench_fire(b, 0, TIMER_ELECTION);
-    bench_fire(b, 0, TIMER_ELECTION);
-    bench_receive(b, 0, 1, REQUEST_VOTE, struct request_vote, .term = 9);
+        rig_fire(b, 0, TIMER_ELECTION);
+    rig_fire(b, 0, TIMER_ELECTION);
+    rig_receive(b, 0, 1, REQUEST_VOTE, struct request_vote, .term = 9);
     expect_sent(b, 0, 1, REQUEST_VOTE_RESPONSE, struct vote_response, .term = 9, .granted = true);
-    bench_destroy(b);
+    rig_destroy(b);
 }
 
 Test(circuit_breaker, a_leader_that_is_elected_closes_the_breaker)
 {
-    struct bench *b = cluster(&raft_algorithm, 3);
+    struct rig *b = cluster(&raft_algorithm, 3);
     for (int i = 0; i < 5; i++)
-        bench_fire(b, 0, TIMER_ELECTION);
+        rig_fire(b, 0, TIMER_ELECTION);
     expect_role(b, 0, ROLE_CANDIDATE, 4);
-    bench_receive(b, 0, 1, REQUEST_VOTE_RESPONSE, struct vote_response, .term = 4, .granted = true);
+    rig_receive(b, 0, 1, REQUEST_VOTE_RESPONSE, struct vote_response, .term = 4, .granted = true);
     expect_role(b, 0, ROLE_LEADER, 4);
-    bench_receive(b, 0, 1, APPEND_ENTRIES, struct append_entries, .term = 5, .round = 1);
-    bench_fire(b, 0, TIMER_ELECTION);
+    rig_receive(b, 0, 1, APPEND_ENTRIES, struct append_entries, .term = 5, .round = 1);
+    rig_fire(b, 0, TIMER_ELECTION);
     expect_role(b, 0, ROLE_CANDIDATE, 6);
-    bench_destroy(b);
+    rig_destroy(b);
 }
 
 Test(circuit_breaker, a_leader_that_is_heard_closes_the_breaker)
 {
-    struct bench *b = cluster(&raft_algorithm, 3);
+    struct rig *b = cluster(&raft_algorithm, 3);
     for (int i = 0; i < 5; i++)
-        bench_fire(b, 0, TIMER_ELECTION);
-    bench_receive(b, 0, 1, APPEND_ENTRIES, struct append_entries, .term = 5, .round = 1);
-    bench_fire(b, 0, TIMER_ELECTION);
+        rig_fire(b, 0, TIMER_ELECTION);
+    rig_receive(b, 0, 1, APPEND_ENTRIES, struct append_entries, .term = 5, .round = 1);
+    rig_fire(b, 0, TIMER_ELECTION);
     expect_role(b, 0, ROLE_CANDIDATE, 6);
-    bench_destroy(b);
+    rig_destroy(b);
 }
 
 Test(circuit_breaker, a_transfer_that_the_leader_asks_for_is_not_held_back)
 {
-    struct bench *b = cluster(&raft_algorithm, 3);
+    struct rig *b = cluster(&raft_algorithm, 3);
     for (int i = 0; i < 4; i++)
-        bench_fire(b, 0, TIMER_ELECTION);
-    bench_receive(b, 0, 1, APPEND_ENTRIES, struct append_entries, .term = 5, .round = 1);
-    bench_receive(b, 0, 1, TIMEOUT_NOW, struct timeout_now, .term = 5);
+        rig_fire(b, 0, TIMER_ELECTION);
+    rig_receive(b, 0, 1, APPEND_ENTRIES, struct append_entries, .term = 5, .round = 1);
+    rig_receive(b, 0, 1, TIMEOUT_NOW, struct timeout_now, .term = 5);
     expect_role(b, 0, ROLE_CANDIDATE, 6);
-    bench_destroy(b);
+    rig_destroy(b);
 }
 
 Test(circuit_breaker, a_backup_stops_asking_for_views)
 {
-    struct bench *b = cluster(&viewstamped_replication_algorithm, 5);
-    bench_settle(b);
+    struct rig *b = cluster(&viewstamped_replication_algorithm, 5);
+    rig_settle(b);
     for (int i = 0; i < 3; i++)
-        bench_fire(b, 2, VR_TIMER_VIEW_CHANGE);
+        rig_fire(b, 2, VR_TIMER_VIEW_CHANGE);
     expect_role(b, 2, ROLE_CANDIDATE, 4);
-    bench_fire(b, 2, VR_TIMER_VIEW_CHANGE);
+    rig_fire(b, 2, VR_TIMER_VIEW_CHANGE);
     expect_role(b, 2, ROLE_CANDIDATE, 4);
-    cr_expect_gt(bench_timer(b, 2, VR_TIMER_VIEW_CHANGE), 3 * SECOND);
-    bench_receive(b, 2, 3, VR_START_VIEW, struct vr_view, .view = 8); /* n3 still follows leaders */
-    cr_expect_eq(bench_view(b, 2).leader, 3);
-    bench_destroy(b);
+    cr_expect_gt(rig_timer(b, 2, VR_TIMER_VIEW_CHANGE), 3 * SECOND);
+    rig_receive(b, 2, 3, VR_START_VIEW, struct vr_view, .view = 8); /* n3 still follows leaders */
+    cr_expect_eq(rig_view(b, 2).leader, 3);
+    rig_destroy(b);
 }
 
 Test(circuit_breaker, a_server_of_omni_paxos_stops_raising_its_ballot)
 {
-    struct bench *b = bench_create(&ballot_leader_election_algorithm, 3);
-    bench_set(b, "takeover", "alone");
-    bench_set(b, "breaker_elections", "3");
-    bench_start_all(b);
-    bench_run(b, 1 * SECOND);
-    bench_isolate(b, 0);
-    uint64_t before = bench_view(b, 1).term;
+    struct rig *b = rig_create(&ballot_leader_election_algorithm, 3);
+    rig_set(b, "takeover", "alone");
+    rig_set(b, "breaker_elections", "3");
+    rig_start_all(b);
+    rig_run(b, 1 * SECOND);
+    rig_isolate(b, 0);
+    uint64_t before = rig_view(b, 1).term;
     /* the leader appears and disappears, and is not always a candidate */
     for (int i = 0; i < 40; i++) {
-        bench_fire(b, 1, BLE_TIMER_ROUND);
+        rig_fire(b, 1, BLE_TIMER_ROUND);
         const struct heartbeat_request *asked
-            = bench_last_sent(b, 1, NODE_NONE, BLE_HEARTBEAT_REQUEST);
-        bench_receive(b, 1, 2, BLE_HEARTBEAT_REPLY, struct heartbeat_reply,
-                      .n = 100u + (uint64_t) i, .round = asked->round, .candidate = i % 2 == 0);
+            = rig_last_sent(b, 1, NODE_NONE, BLE_HEARTBEAT_REQUEST);
+        rig_receive(b, 1, 2, BLE_HEARTBEAT_REPLY, struct heartbeat_reply, .n = 100u + (uint64_t) i,
+                    .round = asked->round, .candidate = i % 2 == 0);
     }
-    cr_expect_gt(bench_view(b, 1).term, before);
-    cr_expect_lt(bench_announced_count(b, 1, ANNOUNCED_CAMPAIGN), 5);
-    bench_destroy(b);
+    cr_expect_gt(rig_view(b, 1).term, before);
+    cr_expect_lt(rig_announced_count(b, 1, ANNOUNCED_CAMPAIGN), 5);
+    rig_destroy(b);
 }

@@ -3,7 +3,7 @@
 #include <criterion/criterion.h>
 
 #include "algorithms/shared/detector.h"
-#include "tests/algorithms/bench_node.h"
+#include "tests/algorithms/rig_node.h"
 
 #define MS MILLISECOND
 #define S SECOND
@@ -20,7 +20,7 @@ static const struct detector_options plain = {
 
 /* Node n1 of three, which has only this module and no algorithm. */
 struct patient {
-    struct bench *bench;
+    struct rig *rig;
     struct node *self;
     struct detector_options options;
     struct detector detector;
@@ -29,9 +29,9 @@ struct patient {
 
 static struct patient *begin(struct detector_options options)
 {
-    struct patient *t = bench_zeroed(sizeof *t);
-    t->bench = bench_create(&raft_algorithm, 3);
-    t->self = bench_node(t->bench, 0);
+    struct patient *t = rig_zeroed(sizeof *t);
+    t->rig = rig_create(&raft_algorithm, 3);
+    t->self = rig_node(t->rig, 0);
     t->options = options;
     cr_assert_leq(detector_size(&t->options), sizeof t->room);
     detector_begin(&t->detector, &t->options, 100 * MS, t->room);
@@ -40,7 +40,7 @@ static struct patient *begin(struct detector_options options)
 
 static void end(struct patient *t)
 {
-    bench_destroy(t->bench);
+    rig_destroy(t->rig);
     free(t);
 }
 
@@ -55,7 +55,7 @@ static struct detector_options with_phi(void)
 static void beat(struct patient *t, sim_ns interval)
 {
     for (int i = 0; i < 30; i++) {
-        bench_advance(t->bench, interval);
+        rig_advance(t->rig, interval);
         detector_heard(&t->detector, t->self, 1, DETECTOR_HEARTBEAT);
     }
 }
@@ -176,9 +176,9 @@ Test(detector, a_message_that_restarts_the_rhythm_ends_no_interval_but_begins_on
 {
     struct patient *t = begin(with_phi());
     for (int i = 0; i < 30; i++) {
-        bench_advance(t->bench, 50 * MS);
+        rig_advance(t->rig, 50 * MS);
         detector_heard(&t->detector, t->self, 1, DETECTOR_RESTART);
-        bench_advance(t->bench, 100 * MS);
+        rig_advance(t->rig, 100 * MS);
         detector_heard(&t->detector, t->self, 1, DETECTOR_HEARTBEAT);
     }
     cr_expect(near(detector_silence(&t->detector, 2 * S), 152 * MS));
@@ -268,7 +268,7 @@ Test(detector, after_too_many_elections_a_node_is_held_back_until_there_is_a_lea
         detector_election(&t->detector, t->self);
     }
     cr_expect_eq(detector_held_back(&t->detector, t->self), 5 * S);
-    bench_advance(t->bench, 6 * S);
+    rig_advance(t->rig, 6 * S);
     detector_leader(&t->detector, t->self);
     detector_election(&t->detector, t->self);
     cr_expect_eq(detector_held_back(&t->detector, t->self), 0);
@@ -284,7 +284,7 @@ static struct patient *with_priorities(int32_t n1, int32_t n2, int32_t n3)
     struct patient *t = begin(o);
     const int32_t priorities[] = {n1, n2, n3};
     for (node_id id = 0; id < 3; id++)
-        bench_set_priority(t->bench, id, priorities[id]);
+        rig_set_priority(t->rig, id, priorities[id]);
     for (node_id id = 0; id < 3; id++)
         detector_compete(&t->detector, t->self, id);
     return t;
@@ -323,9 +323,9 @@ Test(detector, a_busy_follower_waits_longer_by_its_load_but_at_most_twice_as_lon
     struct detector_options o = plain;
     o.load.aware = true;
     struct patient *t = begin(o);
-    t->bench->draw_least = true;
+    t->rig->draw_least = true;
     for (size_t i = 0; i < sizeof table / sizeof *table; i++) {
-        bench_set_load(t->bench, 0, table[i].load);
+        rig_set_load(t->rig, 0, table[i].load);
         cr_expect_eq(follower(t, 1), table[i].wait * MS, "%u", table[i].load);
     }
     end(t);
@@ -337,7 +337,7 @@ Test(detector, a_candidate_draws_from_the_range_as_it_is)
 {
     struct patient *t = with_priorities(3, 2, 1);
     t->options.load.aware = true;
-    bench_set_load(t->bench, 0, 1000);
+    rig_set_load(t->rig, 0, 1000);
     sim_ns most = 0;
     for (int i = 0; i < 500; i++) {
         sim_ns drawn = detector_draw(&t->detector, t->self, range, ROLE_CANDIDATE, NODE_NONE);
@@ -368,14 +368,14 @@ Test(detector, every_algorithm_refuses_options_without_sense_and_names_them)
         for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {
             if (!offers(algorithms[a], wrong[i][0]))
                 continue;
-            struct bench *b = bench_create(algorithms[a], 3);
+            struct rig *b = rig_create(algorithms[a], 3);
             const char *option = NULL;
             if (offers(algorithms[a], "breaker_elections"))
-                bench_set(b, "breaker_elections", "3");
-            bench_set(b, wrong[i][0], wrong[i][1]);
-            cr_expect_not_null(algorithms[a]->check(bench_config(b, 0), 3, &option));
+                rig_set(b, "breaker_elections", "3");
+            rig_set(b, wrong[i][0], wrong[i][1]);
+            cr_expect_not_null(algorithms[a]->check(rig_config(b, 0), 3, &option));
             cr_expect_str_eq(option, wrong[i][0], "%s", algorithms[a]->name);
-            bench_destroy(b);
+            rig_destroy(b);
             refused++;
         }
     cr_expect_gt(refused, 60);
@@ -391,15 +391,15 @@ Test(detector, every_algorithm_guarantees_a_leader_later_with_adaptive_timeouts_
             /* ZooKeeper's follower never waits for longer than sync_limit. */
             if (!offers(of, later[i][0]) || strcmp(of->name, "fast_leader_election") == 0)
                 continue;
-            struct bench *b = bench_create(of, 3);
-            sim_ns before = of->liveness_bound(bench_config(b, 0), 3);
+            struct rig *b = rig_create(of, 3);
+            sim_ns before = of->liveness_bound(rig_config(b, 0), 3);
             if (later[i][1] == NULL)
-                bench_set(b, "timeouts", "phi_accrual");
+                rig_set(b, "timeouts", "phi_accrual");
             else
-                bench_set(b, later[i][0], later[i][1]);
-            cr_expect_gt(of->liveness_bound(bench_config(b, 0), 3), before, "%s: %s", of->name,
+                rig_set(b, later[i][0], later[i][1]);
+            cr_expect_gt(of->liveness_bound(rig_config(b, 0), 3), before, "%s: %s", of->name,
                          later[i][0]);
-            bench_destroy(b);
+            rig_destroy(b);
             compared++;
         }
     cr_expect_gt(compared, 15);

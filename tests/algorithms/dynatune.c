@@ -4,7 +4,7 @@
 
 #include "algorithms/raft/raft.h"
 #include "algorithms/shared/dynatune.h"
-#include "tests/algorithms/bench.h"
+#include "tests/algorithms/rig.h"
 
 #define MS MILLISECOND
 
@@ -112,148 +112,148 @@ Test(dynatune, an_outage_longer_than_the_window_leaves_no_old_arrivals)
 
 /* ---- In raft --------------------------------------------------------------------------------- */
 
-static struct bench *cluster(void)
+static struct rig *cluster(void)
 {
-    struct bench *b = bench_create(&raft_algorithm, 3);
-    bench_set(b, "timeouts", "dynatune");
-    bench_set(b, "window", "20");
-    bench_start_all(b);
-    bench_fire(b, 0, TIMER_ELECTION);
-    bench_settle(b);
+    struct rig *b = rig_create(&raft_algorithm, 3);
+    rig_set(b, "timeouts", "dynatune");
+    rig_set(b, "window", "20");
+    rig_start_all(b);
+    rig_fire(b, 0, TIMER_ELECTION);
+    rig_settle(b);
     return b;
 }
 
 /* The leader and n2 exchange one heartbeat with this round-trip time. Returns the interval that n2
  * asks for. */
-static sim_ns exchange(struct bench *b, sim_ns trip)
+static sim_ns exchange(struct rig *b, sim_ns trip)
 {
-    bench_forget(b);
-    bench_fire(b, 0, TIMER_HEARTBEAT);
-    const struct tuned_heartbeat *sent = bench_last_sent(b, 0, 1, TUNED_HEARTBEAT);
+    rig_forget(b);
+    rig_fire(b, 0, TIMER_HEARTBEAT);
+    const struct tuned_heartbeat *sent = rig_last_sent(b, 0, 1, TUNED_HEARTBEAT);
     if (sent == NULL)
         return -1;
     struct tuned_heartbeat heartbeat = *sent;
-    bench_receive_body(b, 1, 0, TUNED_HEARTBEAT, &heartbeat);
+    rig_receive_body(b, 1, 0, TUNED_HEARTBEAT, &heartbeat);
     const struct tuned_heartbeat_response *answer
-        = bench_last_sent(b, 1, 0, TUNED_HEARTBEAT_RESPONSE);
+        = rig_last_sent(b, 1, 0, TUNED_HEARTBEAT_RESPONSE);
     struct tuned_heartbeat_response response = *answer;
-    bench_advance(b, trip);
-    bench_receive_body(b, 0, 1, TUNED_HEARTBEAT_RESPONSE, &response);
+    rig_advance(b, trip);
+    rig_receive_body(b, 0, 1, TUNED_HEARTBEAT_RESPONSE, &response);
     return response.interval;
 }
 
 Test(dynatune, a_follower_asks_for_heartbeats_by_the_round_trip_that_the_leader_measures)
 {
-    struct bench *b = cluster();
-    bench_crash(b, 2);
+    struct rig *b = cluster();
+    rig_crash(b, 2);
     sim_ns interval = 0;
     for (int i = 0; i < 40 && interval == 0; i++)
         interval = exchange(b, 20 * MS);
     cr_expect_eq(interval, 10 * MS);
     b->draw_least = true;
     exchange(b, 20 * MS);
-    cr_expect_lt(bench_timer(b, 1, TIMER_ELECTION), 20 * MS);
-    cr_expect_lt(bench_timer(b, 0, TIMER_HEARTBEAT), 10 * MS);
-    bench_destroy(b);
+    cr_expect_lt(rig_timer(b, 1, TIMER_ELECTION), 20 * MS);
+    cr_expect_lt(rig_timer(b, 0, TIMER_HEARTBEAT), 10 * MS);
+    rig_destroy(b);
 }
 
 Test(dynatune, each_follower_is_sent_heartbeats_at_its_own_rhythm)
 {
-    struct bench *b = cluster();
+    struct rig *b = cluster();
     for (int i = 0; i < 200; i++)
         exchange(b, 4 * MS);
-    bench_forget(b);
+    rig_forget(b);
     for (int i = 0; i < 100; i++) {
-        bench_fire(b, 0, TIMER_HEARTBEAT);
-        bench_forget(b);
+        rig_fire(b, 0, TIMER_HEARTBEAT);
+        rig_forget(b);
     }
     sim_ns begun = b->now;
     unsigned near = 0, far = 0;
     while (b->now < begun + 1 * SECOND) {
-        bench_fire(b, 0, TIMER_HEARTBEAT);
-        near += bench_sent_count(b, 0, 1, TUNED_HEARTBEAT);
-        far += bench_sent_count(b, 0, 2, TUNED_HEARTBEAT);
-        bench_forget(b);
+        rig_fire(b, 0, TIMER_HEARTBEAT);
+        near += rig_sent_count(b, 0, 1, TUNED_HEARTBEAT);
+        far += rig_sent_count(b, 0, 2, TUNED_HEARTBEAT);
+        rig_forget(b);
     }
     cr_expect(near > 400 && near < 600, "%u", near); /* a heartbeat every 2 ms */
     cr_expect(far >= 13 && far <= 14, "%u", far);    /* a heartbeat every 75 ms */
-    bench_destroy(b);
+    rig_destroy(b);
 }
 
 Test(dynatune, a_follower_whose_timer_expires_falls_back_to_the_defaults)
 {
-    struct bench *b = cluster();
+    struct rig *b = cluster();
     for (int i = 0; i < 100; i++)
         exchange(b, 20 * MS);
     b->draw_least = true;
     exchange(b, 20 * MS);
-    bench_fire(b, 1, TIMER_ELECTION);
+    rig_fire(b, 1, TIMER_ELECTION);
     expect_role(b, 1, ROLE_CANDIDATE, 2);
-    cr_expect_eq(bench_timer(b, 1, TIMER_ELECTION), 150 * MS);
-    bench_receive(b, 1, 2, TUNED_HEARTBEAT, struct tuned_heartbeat, .term = 3, .number = 1);
-    cr_expect_eq(bench_timer(b, 1, TIMER_ELECTION), 150 * MS);
-    bench_destroy(b);
+    cr_expect_eq(rig_timer(b, 1, TIMER_ELECTION), 150 * MS);
+    rig_receive(b, 1, 2, TUNED_HEARTBEAT, struct tuned_heartbeat, .term = 3, .number = 1);
+    cr_expect_eq(rig_timer(b, 1, TIMER_ELECTION), 150 * MS);
+    rig_destroy(b);
 }
 
 Test(dynatune, a_heartbeat_of_an_older_term_is_answered_with_the_newer_one)
 {
-    struct bench *b = cluster();
-    bench_receive(b, 1, 2, REQUEST_VOTE, struct request_vote, .term = 9);
-    bench_forget(b);
-    bench_receive(b, 1, 0, TUNED_HEARTBEAT, struct tuned_heartbeat, .term = 1, .number = 1);
+    struct rig *b = cluster();
+    rig_receive(b, 1, 2, REQUEST_VOTE, struct request_vote, .term = 9);
+    rig_forget(b);
+    rig_receive(b, 1, 0, TUNED_HEARTBEAT, struct tuned_heartbeat, .term = 1, .number = 1);
     expect_sent(b, 1, 0, TUNED_HEARTBEAT_RESPONSE, struct tuned_heartbeat_response, .term = 9);
-    bench_settle(b);
+    rig_settle(b);
     expect_role(b, 0, ROLE_FOLLOWER, 9);
-    bench_destroy(b);
+    rig_destroy(b);
 }
 
 /* Like etcd after MsgHeartbeatResp: the leader sends the lost entry again, and tells n2 the commit
  * index. */
 Test(dynatune, a_heartbeats_answer_brings_entries_that_were_lost)
 {
-    struct bench *b = cluster();
-    bench_cut(b, 0, 1);
-    bench_operation(b, 0, 77);
-    bench_settle(b);
-    bench_heal_all(b);
-    bench_run(b, 300 * MS);
-    cr_expect_eq(bench_view(b, 1).last_index, bench_view(b, 0).last_index);
-    cr_expect_eq(bench_view(b, 1).commit_index, bench_view(b, 0).last_index);
-    cr_expect_eq(bench_operation_result(b, 0, 77), 1);
-    bench_destroy(b);
+    struct rig *b = cluster();
+    rig_cut(b, 0, 1);
+    rig_operation(b, 0, 77);
+    rig_settle(b);
+    rig_heal_all(b);
+    rig_run(b, 300 * MS);
+    cr_expect_eq(rig_view(b, 1).last_index, rig_view(b, 0).last_index);
+    cr_expect_eq(rig_view(b, 1).commit_index, rig_view(b, 0).last_index);
+    cr_expect_eq(rig_operation_result(b, 0, 77), 1);
+    rig_destroy(b);
 }
 
 /* A follower without Dynatune still follows a leader with Dynatune. */
 Test(dynatune, a_server_without_it_answers_a_tuned_heartbeat)
 {
-    struct bench *b = bench_create(&raft_algorithm, 3);
-    bench_start_all(b);
-    bench_receive(b, 1, 0, TUNED_HEARTBEAT, struct tuned_heartbeat, .term = 1, .sent = 5,
-                  .number = 1);
-    cr_expect_eq(bench_view(b, 1).leader, 0);
+    struct rig *b = rig_create(&raft_algorithm, 3);
+    rig_start_all(b);
+    rig_receive(b, 1, 0, TUNED_HEARTBEAT, struct tuned_heartbeat, .term = 1, .sent = 5,
+                .number = 1);
+    cr_expect_eq(rig_view(b, 1).leader, 0);
     expect_sent(b, 1, 0, TUNED_HEARTBEAT_RESPONSE, struct tuned_heartbeat_response, .term = 1,
                 .sent = 5);
-    bench_destroy(b);
+    rig_destroy(b);
 }
 
 /* If heartbeats are rarer than the election timeout, that must not look like a lost quorum. */
 Test(dynatune, a_leader_waits_two_tuned_heartbeats_for_its_quorum)
 {
-    struct bench *b = bench_create(&raft_algorithm, 3);
-    bench_set(b, "timeouts", "dynatune");
-    bench_set(b, "check_quorum", "true");
-    bench_start_all(b);
-    bench_fire(b, 0, TIMER_ELECTION);
-    bench_settle(b);
+    struct rig *b = rig_create(&raft_algorithm, 3);
+    rig_set(b, "timeouts", "dynatune");
+    rig_set(b, "check_quorum", "true");
+    rig_start_all(b);
+    rig_fire(b, 0, TIMER_ELECTION);
+    rig_settle(b);
     for (int i = 0; i < 2; i++)
-        bench_receive(b, 0, (node_id) (1 + i), TUNED_HEARTBEAT_RESPONSE,
-                      struct tuned_heartbeat_response, .term = 1, .interval = 400 * MS);
-    bench_fire(b, 0, TIMER_ELECTION);
-    cr_expect_eq(bench_timer(b, 0, TIMER_ELECTION), 800 * MS);
+        rig_receive(b, 0, (node_id) (1 + i), TUNED_HEARTBEAT_RESPONSE,
+                    struct tuned_heartbeat_response, .term = 1, .interval = 400 * MS);
+    rig_fire(b, 0, TIMER_ELECTION);
+    cr_expect_eq(rig_timer(b, 0, TIMER_ELECTION), 800 * MS);
     expect_role(b, 0, ROLE_LEADER, 1);
-    bench_fire(b, 0, TIMER_ELECTION);
+    rig_fire(b, 0, TIMER_ELECTION);
     expect_role(b, 0, ROLE_FOLLOWER, 1);
-    bench_destroy(b);
+    rig_destroy(b);
 }
 
 Test(dynatune, options_without_sense_are_refused)
@@ -261,11 +261,11 @@ Test(dynatune, options_without_sense_are_refused)
     static const char *const wrong[][2] = {
         {"dynatune_safety_factor", "0"}, {"dynatune_arrival", "0%"}, {"dynatune_arrival", "100%"}};
     for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {
-        struct bench *b = bench_create(&raft_algorithm, 3);
+        struct rig *b = rig_create(&raft_algorithm, 3);
         const char *option = NULL;
-        bench_set(b, wrong[i][0], wrong[i][1]);
-        cr_expect_not_null(raft_algorithm.check(bench_config(b, 0), 3, &option));
+        rig_set(b, wrong[i][0], wrong[i][1]);
+        cr_expect_not_null(raft_algorithm.check(rig_config(b, 0), 3, &option));
         cr_expect_str_eq(option, wrong[i][0]);
-        bench_destroy(b);
+        rig_destroy(b);
     }
 }

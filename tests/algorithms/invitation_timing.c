@@ -3,31 +3,31 @@
 #include <criterion/criterion.h>
 
 #include "algorithms/invitation/invitation.h"
-#include "tests/algorithms/bench.h"
+#include "tests/algorithms/rig.h"
 
 #define MS MILLISECOND
 #define S SECOND
 
-static struct bench *cluster(const char *option, const char *text)
+static struct rig *cluster(const char *option, const char *text)
 {
-    struct bench *b = bench_create(&invitation_algorithm, 3);
-    bench_set(b, option, text);
+    struct rig *b = rig_create(&invitation_algorithm, 3);
+    rig_set(b, option, text);
     return b;
 }
 
-static struct invitation *state_of(struct bench *b, node_id id)
+static struct invitation *state_of(struct rig *b, node_id id)
 {
-    return bench_state(b, id);
+    return rig_state(b, id);
 }
 
 /* How long n1 waits for an answer that does not come. */
-static sim_ns wait_for_answer(struct bench *b)
+static sim_ns wait_for_answer(struct rig *b)
 {
-    bench_run(b, 10 * S);
-    bench_isolate(b, 0);
+    rig_run(b, 10 * S);
+    rig_isolate(b, 0);
     while (state_of(b, 0)->unanswered == 0)
-        bench_fire(b, 0, INVITATION_TIMER_WATCH);
-    return bench_timer(b, 0, INVITATION_TIMER_WATCH);
+        rig_fire(b, 0, INVITATION_TIMER_WATCH);
+    return rig_timer(b, 0, INVITATION_TIMER_WATCH);
 }
 
 /* ---- Phi accrual ----------------------------------------------------------------------------- */
@@ -35,110 +35,109 @@ static sim_ns wait_for_answer(struct bench *b)
 /* Answers arrive at once here. So the timeout consists only of the deviations. */
 Test(invitation_timing, a_member_waits_for_answers_as_long_as_earlier_answers_took)
 {
-    struct bench *b = cluster("timeouts", "phi_accrual");
-    bench_set(b, "answer_timeout", "400ms");
-    bench_set(b, "window", "20");
-    bench_start_all(b);
+    struct rig *b = cluster("timeouts", "phi_accrual");
+    rig_set(b, "answer_timeout", "400ms");
+    rig_set(b, "window", "20");
+    rig_start_all(b);
     sim_ns wait = wait_for_answer(b);
     cr_expect(wait > 52 * MS && wait < 53 * MS, "%lld", (long long) wait);
-    bench_destroy(b);
+    rig_destroy(b);
 }
 
 Test(invitation_timing, the_coordinator_of_another_group_is_estimated_anew)
 {
-    struct bench *b = cluster("timeouts", "phi_accrual");
-    bench_set(b, "answer_timeout", "400ms");
-    bench_set(b, "window", "20");
-    bench_start_all(b);
+    struct rig *b = cluster("timeouts", "phi_accrual");
+    rig_set(b, "answer_timeout", "400ms");
+    rig_set(b, "window", "20");
+    rig_start_all(b);
     (void) wait_for_answer(b);
     uint64_t group = state_of(b, 0)->group / 3 * 3 + 31; /* a group of n2: 3 * counter + 1 */
-    bench_receive(b, 0, 1, INVITATION_INVITE, struct invitation_invite, .group = group,
-                  .coordinator = 1);
-    bench_receive(b, 0, 1, INVITATION_READY, struct invitation_ready, .group = group,
-                  .leads = true);
-    bench_fire(b, 0, INVITATION_TIMER_WATCH);
-    cr_expect_gt(bench_timer(b, 0, INVITATION_TIMER_WATCH), 400 * MS);
-    bench_destroy(b);
+    rig_receive(b, 0, 1, INVITATION_INVITE, struct invitation_invite, .group = group,
+                .coordinator = 1);
+    rig_receive(b, 0, 1, INVITATION_READY, struct invitation_ready, .group = group, .leads = true);
+    rig_fire(b, 0, INVITATION_TIMER_WATCH);
+    cr_expect_gt(rig_timer(b, 0, INVITATION_TIMER_WATCH), 400 * MS);
+    rig_destroy(b);
 }
 
 /* ---- Circuit breaker ------------------------------------------------------------------------- */
 
 /* n1 has been in three groups: its own one, and two groups of other nodes. */
-static struct bench *after_a_storm(void)
+static struct rig *after_a_storm(void)
 {
-    struct bench *b = cluster("breaker_elections", "3");
-    bench_set(b, "breaker_cool_down", "20s");
-    bench_start(b, 0);
+    struct rig *b = cluster("breaker_elections", "3");
+    rig_set(b, "breaker_cool_down", "20s");
+    rig_start(b, 0);
     for (uint64_t counter = 2; counter <= 3; counter++) {
-        bench_receive(b, 0, 2, INVITATION_INVITE, struct invitation_invite,
-                      .group = 3 * counter + 2, .coordinator = 2);
-        bench_receive(b, 0, 2, INVITATION_READY, struct invitation_ready, .group = 3 * counter + 2,
-                      .leads = true);
+        rig_receive(b, 0, 2, INVITATION_INVITE, struct invitation_invite, .group = 3 * counter + 2,
+                    .coordinator = 2);
+        rig_receive(b, 0, 2, INVITATION_READY, struct invitation_ready, .group = 3 * counter + 2,
+                    .leads = true);
     }
-    bench_receive(b, 0, 2, INVITATION_THERE_ANSWER, struct invitation_there_answer, .group = 11);
+    rig_receive(b, 0, 2, INVITATION_THERE_ANSWER, struct invitation_there_answer, .group = 11);
     expect_role(b, 0, ROLE_LEADER, 12); /* a group of one node, which the breaker never prevents */
-    bench_forget(b);
+    rig_forget(b);
     return b;
 }
 
-static void find_another(struct bench *b)
+static void find_another(struct rig *b)
 {
-    bench_fire(b, 0, INVITATION_TIMER_CHECK);
-    bench_receive(b, 0, 1, INVITATION_COORDINATOR_ANSWER, struct invitation_coordinator_answer,
-                  .coordinator = true);
-    bench_fire(b, 0, INVITATION_TIMER_ANSWER);
-    bench_fire(b, 0, INVITATION_TIMER_MERGE);
+    rig_fire(b, 0, INVITATION_TIMER_CHECK);
+    rig_receive(b, 0, 1, INVITATION_COORDINATOR_ANSWER, struct invitation_coordinator_answer,
+                .coordinator = true);
+    rig_fire(b, 0, INVITATION_TIMER_ANSWER);
+    rig_fire(b, 0, INVITATION_TIMER_MERGE);
 }
 
 Test(invitation_timing, after_so_many_groups_a_coordinator_invites_nobody)
 {
-    struct bench *b = after_a_storm();
+    struct rig *b = after_a_storm();
     find_another(b);
     expect_not_sent(b, 0, 1, INVITATION_INVITE);
     expect_role(b, 0, ROLE_LEADER, 12);
-    sim_ns wait = bench_timer(b, 0, INVITATION_TIMER_CHECK);
+    sim_ns wait = rig_timer(b, 0, INVITATION_TIMER_CHECK);
     cr_expect(wait > 19 * S && wait <= 20 * S, "%lld", (long long) wait);
-    bench_destroy(b);
+    rig_destroy(b);
 }
 
 Test(invitation_timing, a_coordinator_that_invites_nobody_still_accepts)
 {
-    struct bench *b = after_a_storm();
+    struct rig *b = after_a_storm();
     find_another(b);
-    bench_receive(b, 0, 1, INVITATION_INVITE, struct invitation_invite, .group = 3 * 9 + 1,
-                  .coordinator = 1);
+    rig_receive(b, 0, 1, INVITATION_INVITE, struct invitation_invite, .group = 3 * 9 + 1,
+                .coordinator = 1);
     expect_sent(b, 0, 1, INVITATION_ACCEPT, struct invitation_accept, .group = 3 * 9 + 1);
-    bench_destroy(b);
+    rig_destroy(b);
 }
 
 Test(invitation_timing, a_merge_that_somebody_accepts_closes_the_breaker)
 {
-    struct bench *b = after_a_storm();
+    struct rig *b = after_a_storm();
     find_another(b);
     find_another(b);
-    bench_receive(b, 0, 1, INVITATION_ACCEPT, struct invitation_accept, .group = 15);
+    rig_receive(b, 0, 1, INVITATION_ACCEPT, struct invitation_accept, .group = 15);
     cr_expect_eq(state_of(b, 0)->detector.breaker->state, BREAKER_CLOSED);
-    bench_destroy(b);
+    rig_destroy(b);
 }
 
 Test(invitation_timing, word_of_another_leader_closes_the_breaker)
 {
     for (int answer = 0; answer < 2; answer++) {
-        struct bench *b = after_a_storm();
-        bench_receive(b, 0, 1, INVITATION_INVITE, struct invitation_invite, .group = 28,
-                      .coordinator = 1);
+        struct rig *b = after_a_storm();
+        rig_receive(b, 0, 1, INVITATION_INVITE, struct invitation_invite, .group = 28,
+                    .coordinator = 1);
         if (answer)
-            bench_receive(b, 0, 1, INVITATION_READY, struct invitation_ready, .group = 28,
-                          .leads = true);
-        bench_advance(b, 25 * S);
+            rig_receive(b, 0, 1, INVITATION_READY, struct invitation_ready, .group = 28,
+                        .leads = true);
+        rig_advance(b, 25 * S);
         cr_expect_eq(state_of(b, 0)->detector.breaker->state, BREAKER_OPEN);
         if (answer)
-            bench_receive(b, 0, 1, INVITATION_THERE_ANSWER, struct invitation_there_answer,
-                          .group = 28, .there = true);
+            rig_receive(b, 0, 1, INVITATION_THERE_ANSWER, struct invitation_there_answer,
+                        .group = 28, .there = true);
         else
-            bench_receive(b, 0, 1, INVITATION_READY, struct invitation_ready, .group = 28,
-                          .leads = true);
+            rig_receive(b, 0, 1, INVITATION_READY, struct invitation_ready, .group = 28,
+                        .leads = true);
         cr_expect_eq(state_of(b, 0)->detector.breaker->state, BREAKER_CLOSED);
-        bench_destroy(b);
+        rig_destroy(b);
     }
 }

@@ -2,39 +2,39 @@
 
 #include <criterion/criterion.h>
 
-struct bench *lease_cluster(unsigned members)
+struct rig *lease_cluster(unsigned members)
 {
-    struct bench *b = bench_create(&lease_algorithm, members);
-    bench_set(b, "identity", "node");
-    bench_start(b, members);
+    struct rig *b = rig_create(&lease_algorithm, members);
+    rig_set(b, "identity", "node");
+    rig_start(b, members);
     return b;
 }
 
-const struct lease_object *lease_stored(struct bench *b)
+const struct lease_object *lease_stored(struct rig *b)
 {
-    const struct lease_object *object = bench_durable(b, b->members);
+    const struct lease_object *object = rig_durable(b, b->members);
     cr_assert_not_null(object);
     return object;
 }
 
-void lease_start(struct bench *b, node_id node)
+void lease_start(struct rig *b, node_id node)
 {
-    bench_start(b, node);
-    bench_settle(b);
+    rig_start(b, node);
+    rig_settle(b);
 }
 
-void lease_retry(struct bench *b, node_id node)
+void lease_retry(struct rig *b, node_id node)
 {
-    bench_fire(b, node, TIMER_RETRY);
-    bench_settle(b);
+    rig_fire(b, node, TIMER_RETRY);
+    rig_settle(b);
 }
 
-bool lease_leads(struct bench *b, node_id node)
+bool lease_leads(struct rig *b, node_id node)
 {
-    return bench_is_up(b, node) && bench_view(b, node).role == ROLE_LEADER;
+    return rig_is_up(b, node) && rig_view(b, node).role == ROLE_LEADER;
 }
 
-void lease_acquire(struct bench *b, node_id node)
+void lease_acquire(struct rig *b, node_id node)
 {
     for (int tries = 0; tries < 20 && !lease_leads(b, node); tries++)
         lease_retry(b, node);

@@ -10,12 +10,12 @@
 
 static const char *offending(const char *option, const char *text)
 {
-    struct bench *b = bench_create(&lease_algorithm, 3);
-    bench_set(b, "validate", "true");
-    bench_set(b, option, text);
+    struct rig *b = rig_create(&lease_algorithm, 3);
+    rig_set(b, "validate", "true");
+    rig_set(b, option, text);
     const char *named = NULL;
-    const char *wrong = lease_algorithm.check(bench_config(b, 0), 3, &named);
-    bench_destroy(b);
+    const char *wrong = lease_algorithm.check(rig_config(b, 0), 3, &named);
+    rig_destroy(b);
     return wrong == NULL ? "" : named;
 }
 
@@ -42,11 +42,11 @@ Test(lease_invariants, a_duration_that_truncates_to_zero_seconds_is_refused)
 
 Test(lease_invariants, the_written_duration_is_cut_to_whole_seconds)
 {
-    struct bench *b = lease_cluster(1);
-    bench_set(b, "lease_duration", "15900ms");
+    struct rig *b = lease_cluster(1);
+    rig_set(b, "lease_duration", "15900ms");
     lease_start(b, 0);
     cr_expect_eq(lease_stored(b)->record.duration_seconds, 15);
-    bench_destroy(b);
+    rig_destroy(b);
 }
 
 /* LEASE-tight: clocks that are wrong by 10 %, and a lease of 10 s. */
@@ -63,50 +63,50 @@ Test(lease_invariants, a_holder_is_out_in_time_up_to_the_tight_bound)
 
 Test(lease_invariants, exclusiveness_is_guaranteed_when_slow_answers_fit_into_the_lease)
 {
-    struct bench *b = bench_create(&lease_algorithm, 3);
-    cr_expect_eq(lease_algorithm.promises_with(bench_config(b, 0), 3) & LEASE_EXCLUSIVE, 0,
+    struct rig *b = rig_create(&lease_algorithm, 3);
+    cr_expect_eq(lease_algorithm.promises_with(rig_config(b, 0), 3) & LEASE_EXCLUSIVE, 0,
                  "10 s + 2 s + 5 s is more than 15 s");
-    bench_set(b, "request_timeout", "2s");
-    cr_expect_eq(lease_algorithm.promises_with(bench_config(b, 0), 3) & LEASE_EXCLUSIVE, 0,
+    rig_set(b, "request_timeout", "2s");
+    cr_expect_eq(lease_algorithm.promises_with(rig_config(b, 0), 3) & LEASE_EXCLUSIVE, 0,
                  "an attempt has three requests");
-    bench_set(b, "request_timeout", "600ms");
-    cr_expect_neq(lease_algorithm.promises_with(bench_config(b, 0), 3) & LEASE_EXCLUSIVE, 0);
-    bench_set(b, "drift_bound", "100000ppm");
-    cr_expect_eq(lease_algorithm.promises_with(bench_config(b, 0), 3) & LEASE_EXCLUSIVE, 0);
-    bench_destroy(b);
+    rig_set(b, "request_timeout", "600ms");
+    cr_expect_neq(lease_algorithm.promises_with(rig_config(b, 0), 3) & LEASE_EXCLUSIVE, 0);
+    rig_set(b, "drift_bound", "100000ppm");
+    cr_expect_eq(lease_algorithm.promises_with(rig_config(b, 0), 3) & LEASE_EXCLUSIVE, 0);
+    rig_destroy(b);
 }
 
 /* ---- K8S-1: failover after a crash ----------------------------------------------------------- */
 
 /* Runs the earlier one of the two nodes' next tries, and returns its node. */
-static node_id step(struct bench *b)
+static node_id step(struct rig *b)
 {
-    node_id first = bench_timer(b, 0, TIMER_RETRY) <= bench_timer(b, 1, TIMER_RETRY) ? 0 : 1;
+    node_id first = rig_timer(b, 0, TIMER_RETRY) <= rig_timer(b, 1, TIMER_RETRY) ? 0 : 1;
     lease_retry(b, first);
     return first;
 }
 
 /* Crashes the holder at the time `until` after its last renewal. Returns how long there is no
  * leader. */
-static sim_ns failover(struct bench *b, sim_ns until)
+static sim_ns failover(struct rig *b, sim_ns until)
 {
     node_id holder = lease_leads(b, 0) ? 0 : 1, candidate = 1 - holder;
     /* a loop that also counted the candidate's tries would end more often just after one of them */
     for (int renewals = 0; renewals < 15;)
         renewals += step(b) == holder;
     sim_ns crash = b->now + until;
-    bench_crash(b, holder);
+    rig_crash(b, holder);
     while (!lease_leads(b, candidate))
         lease_retry(b, candidate);
     sim_ns taken = b->now - crash;
     lease_start(b, holder);
-    bench_forget(b);
+    rig_forget(b);
     return taken;
 }
 
 Test(lease_invariants, failover_after_a_crash_takes_17350_milliseconds_on_average)
 {
-    struct bench *b = lease_cluster(2);
+    struct rig *b = lease_cluster(2);
     lease_start(b, 0);
     lease_start(b, 1);
     const int trials = 20000;
@@ -123,27 +123,27 @@ Test(lease_invariants, failover_after_a_crash_takes_17350_milliseconds_on_averag
               (long long) mean);
     cr_expect_gt(least, 13 * SECOND);
     cr_expect_lt(most, 23800 * MILLISECOND);
-    bench_destroy(b);
+    rig_destroy(b);
 }
 
 /* ---- Whatever happens ------------------------------------------------------------------------ */
 
-static void disturb(struct bench *b, uint64_t *draws)
+static void disturb(struct rig *b, uint64_t *draws)
 {
-    node_id one = (node_id) bench_draw(draws, b->members), store = b->members;
-    switch (bench_draw(draws, 5)) {
+    node_id one = (node_id) rig_draw(draws, b->members), store = b->members;
+    switch (rig_draw(draws, 5)) {
     case 0:
-        bench_cut(b, one, store);
+        rig_cut(b, one, store);
         break;
     case 1:
     case 2:
-        bench_heal(b, one, store);
+        rig_heal(b, one, store);
         break;
     case 3:
-        bench_restart(b, one);
+        rig_restart(b, one);
         break;
     default:
-        bench_restart(b, store);
+        rig_restart(b, store);
         break;
     }
 }
@@ -153,23 +153,23 @@ Test(lease_invariants, no_two_nodes_ever_lead_at_once_when_clocks_run_alike)
 {
     for (uint64_t seed = 1; seed <= 20; seed++) {
         uint64_t draws = seed;
-        struct bench *b = bench_create(&lease_algorithm, 3);
-        bench_set(b, "identity", seed % 2 ? "node" : "process");
-        bench_start_all(b);
+        struct rig *b = rig_create(&lease_algorithm, 3);
+        rig_set(b, "identity", seed % 2 ? "node" : "process");
+        rig_start_all(b);
         unsigned led = 0;
         for (int i = 0; i < 3000; i++) {
-            if (bench_draw(&draws, 5) == 0)
+            if (rig_draw(&draws, 5) == 0)
                 disturb(b, &draws);
-            bench_run(b, (sim_ns) bench_draw(&draws, 2000) * MILLISECOND);
+            rig_run(b, (sim_ns) rig_draw(&draws, 2000) * MILLISECOND);
             unsigned leaders = 0;
             for (node_id id = 0; id < 3; id++)
                 leaders += lease_leads(b, id);
             cr_assert_leq(leaders, 1, "seed %llu", (unsigned long long) seed);
             led += leaders;
-            bench_forget(b);
+            rig_forget(b);
         }
         cr_expect_gt(led, 0);
-        bench_destroy(b);
+        rig_destroy(b);
     }
 }
 
@@ -177,17 +177,17 @@ Test(lease_invariants, somebody_leads_within_the_bound_after_the_last_fault)
 {
     for (uint64_t seed = 1; seed <= 40; seed++) {
         uint64_t draws = seed;
-        struct bench *b = bench_create(&lease_algorithm, 3);
-        bench_start_all(b);
+        struct rig *b = rig_create(&lease_algorithm, 3);
+        rig_start_all(b);
         for (int i = 0; i < 200; i++) {
             disturb(b, &draws);
-            bench_run(b, (sim_ns) bench_draw(&draws, 10000) * MILLISECOND);
-            bench_forget(b);
+            rig_run(b, (sim_ns) rig_draw(&draws, 10000) * MILLISECOND);
+            rig_forget(b);
         }
-        bench_heal_all(b);
-        bench_run(b, lease_algorithm.liveness_bound(bench_config(b, 0), 3));
+        rig_heal_all(b);
+        rig_run(b, lease_algorithm.liveness_bound(rig_config(b, 0), 3));
         cr_expect_eq(lease_leads(b, 0) + lease_leads(b, 1) + lease_leads(b, 2), 1, "seed %llu",
                      (unsigned long long) seed);
-        bench_destroy(b);
+        rig_destroy(b);
     }
 }

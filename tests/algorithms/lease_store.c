@@ -44,25 +44,25 @@ Test(lease_store, a_lease_is_created_once)
 
 Test(lease_store, the_store_answers_when_its_write_is_durable)
 {
-    struct bench *b = bench_create(&lease_algorithm, 1);
+    struct rig *b = rig_create(&lease_algorithm, 1);
     b->sync_at_once = false;
-    bench_start(b, 1);
-    bench_receive(b, 1, 0, CREATE_LEASE, struct lease_create, .request = 5);
-    bench_receive(b, 1, 0, GET_LEASE, struct lease_get, .request = 6);
+    rig_start(b, 1);
+    rig_receive(b, 1, 0, CREATE_LEASE, struct lease_create, .request = 5);
+    rig_receive(b, 1, 0, GET_LEASE, struct lease_get, .request = 6);
     expect_silence(b);
-    bench_sync(b, 1);
-    cr_expect_eq(bench_sent_count(b, 1, 0, LEASE_RESPONSE), 2);
-    bench_destroy(b);
+    rig_sync(b, 1);
+    cr_expect_eq(rig_sent_count(b, 1, 0, LEASE_RESPONSE), 2);
+    rig_destroy(b);
 }
 
 Test(lease_store, the_store_has_its_lease_after_a_restart)
 {
-    struct bench *b = lease_cluster(1);
+    struct rig *b = lease_cluster(1);
     lease_start(b, 0);
     uint64_t version = lease_stored(b)->resource_version;
-    bench_restart(b, 1);
+    rig_restart(b, 1);
     lease_retry(b, 0);
     cr_expect(lease_leads(b, 0));
     cr_expect_eq(lease_stored(b)->resource_version, version + 1);
-    bench_destroy(b);
+    rig_destroy(b);
 }

@@ -6,7 +6,7 @@
 #include "algorithms/raft/raft.h"
 #include "algorithms/shared/phi_accrual.h"
 #include "algorithms/viewstamped_replication/viewstamped_replication.h"
-#include "tests/algorithms/bench.h"
+#include "tests/algorithms/rig.h"
 
 #define MS MILLISECOND
 
@@ -156,86 +156,85 @@ Test(phi_accrual, the_longest_samples_do_not_overflow_the_sums)
 
 /* ---- Who waits by it ------------------------------------------------------------------------- */
 
-static void beat(struct bench *b, uint32_t round)
+static void beat(struct rig *b, uint32_t round)
 {
-    bench_advance(b, 50 * MS);
-    bench_receive(b, 0, 1, APPEND_ENTRIES, struct append_entries, .term = 1, .round = round);
+    rig_advance(b, 50 * MS);
+    rig_receive(b, 0, 1, APPEND_ENTRIES, struct append_entries, .term = 1, .round = round);
 }
 
-static struct bench *follower(const char *option, const char *text)
+static struct rig *follower(const char *option, const char *text)
 {
-    struct bench *b = bench_create(&raft_algorithm, 3);
-    bench_set(b, "timeouts", "phi_accrual");
-    bench_set(b, "heartbeat_interval", "50ms");
-    bench_set(b, "window", "20");
+    struct rig *b = rig_create(&raft_algorithm, 3);
+    rig_set(b, "timeouts", "phi_accrual");
+    rig_set(b, "heartbeat_interval", "50ms");
+    rig_set(b, "window", "20");
     if (option != NULL)
-        bench_set(b, option, text);
+        rig_set(b, option, text);
     b->draw_least = true;
-    bench_start_all(b);
+    rig_start_all(b);
     return b;
 }
 
 Test(phi_accrual, a_follower_of_raft_adapts_its_timeout_to_the_heartbeats)
 {
-    struct bench *b = follower(NULL, NULL);
-    cr_expect_eq(bench_timer(b, 0, TIMER_ELECTION), 150 * MS); /* n1 knows no leader yet */
+    struct rig *b = follower(NULL, NULL);
+    cr_expect_eq(rig_timer(b, 0, TIMER_ELECTION), 150 * MS); /* n1 knows no leader yet */
     for (uint32_t round = 1; round <= 30; round++)
         beat(b, round);
-    sim_ns wait = bench_timer(b, 0, TIMER_ELECTION);
+    sim_ns wait = rig_timer(b, 0, TIMER_ELECTION);
     cr_expect(wait > 102 * MS && wait < 103 * MS, "%lld", (long long) wait); /* 50 + 5.226 × 10 */
-    bench_destroy(b);
+    rig_destroy(b);
 }
 
 /* Repeated messages, and entries between two heartbeats, must not change the estimate. */
 Test(phi_accrual, only_the_first_message_of_a_broadcast_is_a_heartbeat)
 {
-    struct bench *b = follower(NULL, NULL);
+    struct rig *b = follower(NULL, NULL);
     for (uint32_t round = 1; round <= 30; round++) {
         beat(b, round);
         for (int i = 0; i < 5; i++)
-            bench_receive(b, 0, 1, APPEND_ENTRIES, struct append_entries, .term = 1,
-                          .round = round);
+            rig_receive(b, 0, 1, APPEND_ENTRIES, struct append_entries, .term = 1, .round = round);
     }
-    sim_ns wait = bench_timer(b, 0, TIMER_ELECTION);
+    sim_ns wait = rig_timer(b, 0, TIMER_ELECTION);
     cr_expect(wait > 102 * MS && wait < 103 * MS, "%lld", (long long) wait);
-    bench_destroy(b);
+    rig_destroy(b);
 }
 
 Test(phi_accrual, a_new_leader_is_watched_anew)
 {
-    struct bench *b = follower(NULL, NULL);
+    struct rig *b = follower(NULL, NULL);
     for (uint32_t round = 1; round <= 30; round++)
         beat(b, round);
-    bench_receive(b, 0, 2, APPEND_ENTRIES, struct append_entries, .term = 2, .round = 1);
-    sim_ns wait = bench_timer(b, 0, TIMER_ELECTION);
+    rig_receive(b, 0, 2, APPEND_ENTRIES, struct append_entries, .term = 2, .round = 1);
+    sim_ns wait = rig_timer(b, 0, TIMER_ELECTION);
     cr_expect(wait > 115 * MS && wait < 116 * MS, "%lld", (long long) wait); /* 50 + 5.226 × 12.5 */
-    bench_destroy(b);
+    rig_destroy(b);
 }
 
 /* A leader lease is valid only if all voters wait for the minimum election timeout: thesis
  * 6.4.1. */
 Test(phi_accrual, with_leader_leases_no_follower_of_raft_waits_less_than_the_least_timeout)
 {
-    struct bench *b = follower("leader_lease", "true");
+    struct rig *b = follower("leader_lease", "true");
     for (uint32_t round = 1; round <= 30; round++)
         beat(b, round);
-    cr_expect_eq(bench_timer(b, 0, TIMER_ELECTION), 150 * MS);
-    bench_receive(b, 0, 2, REQUEST_VOTE, struct request_vote, .term = 9, .last_log_term = 9);
+    cr_expect_eq(rig_timer(b, 0, TIMER_ELECTION), 150 * MS);
+    rig_receive(b, 0, 2, REQUEST_VOTE, struct request_vote, .term = 9, .last_log_term = 9);
     expect_not_sent(b, 0, 2, REQUEST_VOTE_RESPONSE);
-    bench_destroy(b);
+    rig_destroy(b);
 }
 
 Test(phi_accrual, a_backup_waits_by_the_rhythm_of_commits)
 {
-    struct bench *b = bench_create(&viewstamped_replication_algorithm, 3);
-    bench_set(b, "timeouts", "phi_accrual");
-    bench_set(b, "window", "20");
-    bench_start_all(b);
-    bench_run(b, 5 * SECOND);
-    bench_crash(b, 0);
-    sim_ns wait = bench_timer(b, 1, VR_TIMER_VIEW_CHANGE);
+    struct rig *b = rig_create(&viewstamped_replication_algorithm, 3);
+    rig_set(b, "timeouts", "phi_accrual");
+    rig_set(b, "window", "20");
+    rig_start_all(b);
+    rig_run(b, 5 * SECOND);
+    rig_crash(b, 0);
+    sim_ns wait = rig_timer(b, 1, VR_TIMER_VIEW_CHANGE);
     cr_expect(wait > 0 && wait < 128 * MS, "%lld", (long long) wait); /* at most 75 + 5.226 × 10 */
-    bench_run(b, 200 * MS);
+    rig_run(b, 200 * MS);
     expect_role(b, 1, ROLE_LEADER, 2);
-    bench_destroy(b);
+    rig_destroy(b);
 }

@@ -8,10 +8,10 @@
 #include <string.h>
 
 #include "algorithms/raft/raft.h"
-#include "tests/algorithms/bench.h"
+#include "tests/algorithms/rig.h"
 
 struct transcript {
-    struct bench *bench;
+    struct rig *rig;
     char text[4096];
     size_t length;
 };
@@ -74,7 +74,7 @@ static void put_message(struct transcript *t, const struct sent_message *m)
 /* All events since the last call: first the states, then the messages. */
 static void expect_events(struct transcript *t, const char *expected)
 {
-    struct bench *b = t->bench;
+    struct rig *b = t->rig;
     t->length = 0;
     t->text[0] = '\0';
     for (size_t i = 0; i < b->announced_count; i++)
@@ -82,13 +82,13 @@ static void expect_events(struct transcript *t, const char *expected)
     for (size_t i = 0; i < b->sent_count; i++)
         put_message(t, &b->sent[i]);
     cr_expect_str_eq(t->text, expected, "expected:\n%sgot:\n%s", expected, t->text);
-    bench_forget(b);
+    rig_forget(b);
 }
 
 /* The states alone: messages are still on their way. */
 static void expect_states(struct transcript *t, const char *expected)
 {
-    struct bench *b = t->bench;
+    struct rig *b = t->rig;
     t->length = 0;
     t->text[0] = '\0';
     for (size_t i = 0; i < b->announced_count; i++)
@@ -99,26 +99,26 @@ static void expect_states(struct transcript *t, const char *expected)
 
 static struct transcript started(const char *pre_vote, const char *check_quorum)
 {
-    struct transcript t = {.bench = bench_create(&raft_algorithm, 3)};
-    bench_set(t.bench, "pre_vote", pre_vote);
-    bench_set(t.bench, "check_quorum", check_quorum);
-    bench_start_all(t.bench);
-    bench_forget(t.bench);
+    struct transcript t = {.rig = rig_create(&raft_algorithm, 3)};
+    rig_set(t.rig, "pre_vote", pre_vote);
+    rig_set(t.rig, "check_quorum", check_quorum);
+    rig_start_all(t.rig);
+    rig_forget(t.rig);
     return t;
 }
 
 /* The clock of `node` jumps to the end of its election timeout; no time passes for the others. */
 static void campaign(struct transcript *t, node_id node)
 {
-    sim_ns left = bench_timer(t->bench, node, TIMER_ELECTION);
+    sim_ns left = rig_timer(t->rig, node, TIMER_ELECTION);
     if (left > 0)
-        bench_shift_monotonic(t->bench, node, left);
-    bench_fire(t->bench, node, TIMER_ELECTION);
+        rig_shift_monotonic(t->rig, node, left);
+    rig_fire(t->rig, node, TIMER_ELECTION);
 }
 
 static void stabilize(struct transcript *t)
 {
-    bench_settle(t->bench);
+    rig_settle(t->rig);
 }
 
 static struct transcript led_by_first(const char *pre_vote, const char *check_quorum)
@@ -126,9 +126,9 @@ static struct transcript led_by_first(const char *pre_vote, const char *check_qu
     struct transcript t = started(pre_vote, check_quorum);
     campaign(&t, 0);
     stabilize(&t);
-    bench_fire(t.bench, 0, TIMER_HEARTBEAT); /* commits are known to all */
+    rig_fire(t.rig, 0, TIMER_HEARTBEAT); /* commits are known to all */
     stabilize(&t);
-    bench_forget(t.bench);
+    rig_forget(t.rig);
     return t;
 }
 
@@ -154,17 +154,17 @@ Test(raft_transcripts, a_campaign_has_etcds_events)
                       "1->3 MsgApp 1\n"
                       "2->1 MsgAppResp 1\n"
                       "3->1 MsgAppResp 1\n");
-    bench_destroy(t.bench);
+    rig_destroy(t.rig);
 }
 
 Test(raft_transcripts, a_pre_vote_has_etcds_events)
 {
     struct transcript t = led_by_first("etcd", "false");
-    bench_cut(t.bench, 0, 2);
-    bench_operation(t.bench, 0, 1);
+    rig_cut(t.rig, 0, 2);
+    rig_operation(t.rig, 0, 1);
     stabilize(&t);
-    bench_heal_all(t.bench);
-    bench_forget(t.bench);
+    rig_heal_all(t.rig);
+    rig_forget(t.rig);
     campaign(&t, 2);
     stabilize(&t);
     expect_events(&t, "3 pre-candidate 1\n"
@@ -173,7 +173,7 @@ Test(raft_transcripts, a_pre_vote_has_etcds_events)
                       "3->2 MsgPreVote 2\n"
                       "1->3 MsgPreVoteResp 1 Rejected\n"
                       "2->3 MsgPreVoteResp 1 Rejected\n");
-    bench_fire(t.bench, 0, TIMER_HEARTBEAT);
+    rig_fire(t.rig, 0, TIMER_HEARTBEAT);
     stabilize(&t);
     expect_events(&t, "3 follower 1 lead 1\n"
                       "1->2 MsgHeartbeat 1\n"
@@ -208,7 +208,7 @@ Test(raft_transcripts, a_pre_vote_has_etcds_events)
                       "2->3 MsgApp 2\n"
                       "1->2 MsgAppResp 2\n"
                       "3->2 MsgAppResp 2\n");
-    bench_destroy(t.bench);
+    rig_destroy(t.rig);
 }
 
 Test(raft_transcripts, check_quorum_has_etcds_events)
@@ -220,7 +220,7 @@ Test(raft_transcripts, check_quorum_has_etcds_events)
                       "2 votes 2 in 2\n"
                       "2->1 MsgVote 2\n"
                       "2->3 MsgVote 2\n");
-    bench_fire(t.bench, 0, TIMER_HEARTBEAT); /* the network is slow: nobody hears of it yet */
+    rig_fire(t.rig, 0, TIMER_HEARTBEAT); /* the network is slow: nobody hears of it yet */
     campaign(&t, 0); /* a leader checks its quorum: followers were active before the first time */
     campaign(&t, 0);
     expect_states(&t, "1 steps down\n"
@@ -247,7 +247,7 @@ Test(raft_transcripts, check_quorum_has_etcds_events)
                       "2->3 MsgApp 3\n"
                       "1->2 MsgAppResp 3\n"
                       "3->2 MsgAppResp 3\n");
-    bench_destroy(t.bench);
+    rig_destroy(t.rig);
 }
 
 Test(raft_transcripts, a_pre_vote_with_check_quorum_has_etcds_events)
@@ -305,19 +305,19 @@ Test(raft_transcripts, a_pre_vote_with_check_quorum_has_etcds_events)
                       "2->3 MsgApp 3\n"
                       "1->2 MsgAppResp 3\n"
                       "3->2 MsgAppResp 3\n");
-    bench_destroy(t.bench);
+    rig_destroy(t.rig);
 }
 
 Test(raft_transcripts, forgetting_the_leader_has_etcds_events)
 {
     struct transcript t = led_by_first("false", "false");
-    bench_admin(t.bench, 0, ADMIN_FORGET_LEADER, NODE_NONE); /* nothing, on the leader */
+    rig_admin(t.rig, 0, ADMIN_FORGET_LEADER, NODE_NONE); /* nothing, on the leader */
     expect_events(&t, "");
-    bench_admin(t.bench, 1, ADMIN_FORGET_LEADER, NODE_NONE);
+    rig_admin(t.rig, 1, ADMIN_FORGET_LEADER, NODE_NONE);
     expect_events(&t, "2 follower 1 lead 0\n");
-    bench_admin(t.bench, 1, ADMIN_FORGET_LEADER, NODE_NONE); /* nothing, the second time */
+    rig_admin(t.rig, 1, ADMIN_FORGET_LEADER, NODE_NONE); /* nothing, the second time */
     expect_events(&t, "");
-    bench_fire(t.bench, 0, TIMER_HEARTBEAT);
+    rig_fire(t.rig, 0, TIMER_HEARTBEAT);
     stabilize(&t);
     expect_events(&t, "2 follower 1 lead 1\n"
                       "1->2 MsgHeartbeat 1\n"
@@ -325,29 +325,29 @@ Test(raft_transcripts, forgetting_the_leader_has_etcds_events)
                       "2->1 MsgAppResp 1\n"
                       "3->1 MsgAppResp 1\n");
     campaign(&t, 2);
-    bench_admin(t.bench, 2, ADMIN_FORGET_LEADER, NODE_NONE); /* nothing, on a candidate */
+    rig_admin(t.rig, 2, ADMIN_FORGET_LEADER, NODE_NONE); /* nothing, on a candidate */
     expect_states(&t, "3 candidate 2\n"
                       "3 votes 3 in 2\n");
     stabilize(&t);
-    expect_role(t.bench, 2, ROLE_LEADER, 2);
-    bench_forget(t.bench);
-    bench_admin(t.bench, 1, ADMIN_FORGET_LEADER, NODE_NONE);
+    expect_role(t.rig, 2, ROLE_LEADER, 2);
+    rig_forget(t.rig);
+    rig_admin(t.rig, 1, ADMIN_FORGET_LEADER, NODE_NONE);
     campaign(&t, 1);
     expect_states(&t, "2 follower 2 lead 0\n"
                       "2 candidate 3\n"
                       "2 votes 2 in 3\n");
-    bench_destroy(t.bench);
+    rig_destroy(t.rig);
 }
 
 Test(raft_transcripts, forgetting_the_leader_with_leases_has_etcds_events)
 {
-    struct transcript t = {.bench = bench_create(&raft_algorithm, 3)};
-    bench_set(t.bench, "leader_lease", "true");
-    bench_start_all(t.bench);
+    struct transcript t = {.rig = rig_create(&raft_algorithm, 3)};
+    rig_set(t.rig, "leader_lease", "true");
+    rig_start_all(t.rig);
     campaign(&t, 0);
     stabilize(&t);
-    bench_forget(t.bench);
-    bench_admin(t.bench, 1, ADMIN_FORGET_LEADER, NODE_NONE);
+    rig_forget(t.rig);
+    rig_admin(t.rig, 1, ADMIN_FORGET_LEADER, NODE_NONE);
     expect_events(&t, "");
-    bench_destroy(t.bench);
+    rig_destroy(t.rig);
 }

@@ -2,137 +2,137 @@
 #include <criterion/criterion.h>
 
 #include "algorithms/viewstamped_replication/viewstamped_replication.h"
-#include "tests/algorithms/bench.h"
+#include "tests/algorithms/rig.h"
 
-static struct bench *cluster(unsigned members)
+static struct rig *cluster(unsigned members)
 {
-    struct bench *b = bench_create(&viewstamped_replication_algorithm, members);
-    bench_start_all(b);
-    bench_settle(b);
+    struct rig *b = rig_create(&viewstamped_replication_algorithm, members);
+    rig_start_all(b);
+    rig_settle(b);
     return b;
 }
 
 Test(viewstamped_replication, the_first_replica_is_primary_of_the_first_view)
 {
-    struct bench *b = cluster(5);
+    struct rig *b = cluster(5);
     expect_role(b, 0, ROLE_LEADER, 1);
     for (node_id id = 1; id < 5; id++)
-        cr_expect_eq(bench_view(b, id).leader, 0);
-    bench_destroy(b);
+        cr_expect_eq(rig_view(b, id).leader, 0);
+    rig_destroy(b);
 }
 
 /* "…advances its view-number, sets its status to view-change, and sends a STARTVIEWCHANGE message
  * to the all other replicas." */
 Test(viewstamped_replication, a_silent_primary_makes_a_backup_ask_for_the_next_view)
 {
-    struct bench *b = cluster(3);
-    bench_forget(b);
-    bench_fire(b, 2, VR_TIMER_VIEW_CHANGE);
+    struct rig *b = cluster(3);
+    rig_forget(b);
+    rig_fire(b, 2, VR_TIMER_VIEW_CHANGE);
     expect_sent(b, 2, 0, VR_START_VIEW_CHANGE, struct vr_view, .view = 1);
     expect_sent(b, 2, 1, VR_START_VIEW_CHANGE, struct vr_view, .view = 1);
     expect_role(b, 2, ROLE_CANDIDATE, 2);
     expect_announced(b, 2, ANNOUNCED_CAMPAIGN, 2, NODE_NONE, CAMPAIGN_TIMEOUT);
-    bench_destroy(b);
+    rig_destroy(b);
 }
 
 /* "When replica i receives STARTVIEWCHANGE messages for its view-number from f other replicas, it
  * sends a DOVIEWCHANGE message to the node that will be the primary in the new view." */
 Test(viewstamped_replication, f_others_are_needed_before_the_next_primary_is_told)
 {
-    struct bench *b = cluster(5);
-    bench_forget(b);
-    bench_fire(b, 3, VR_TIMER_VIEW_CHANGE);
-    bench_receive(b, 3, 2, VR_START_VIEW_CHANGE, struct vr_view, .view = 1);
-    bench_receive(b, 3, 2, VR_START_VIEW_CHANGE, struct vr_view, .view = 1);
+    struct rig *b = cluster(5);
+    rig_forget(b);
+    rig_fire(b, 3, VR_TIMER_VIEW_CHANGE);
+    rig_receive(b, 3, 2, VR_START_VIEW_CHANGE, struct vr_view, .view = 1);
+    rig_receive(b, 3, 2, VR_START_VIEW_CHANGE, struct vr_view, .view = 1);
     expect_not_sent(b, 3, 1, VR_DO_VIEW_CHANGE);
-    bench_receive(b, 3, 4, VR_START_VIEW_CHANGE, struct vr_view, .view = 1);
+    rig_receive(b, 3, 4, VR_START_VIEW_CHANGE, struct vr_view, .view = 1);
     expect_sent(b, 3, 1, VR_DO_VIEW_CHANGE, struct vr_view, .view = 1);
-    bench_destroy(b);
+    rig_destroy(b);
 }
 
 /* "When the new primary receives f + 1 DOVIEWCHANGE messages from different replicas (including
  * itself)…" */
 Test(viewstamped_replication, the_next_in_turn_leads_with_a_majority_and_says_so)
 {
-    struct bench *b = cluster(5);
-    bench_crash(b, 0);
-    bench_forget(b);
-    bench_run(b, 310 * MILLISECOND);
+    struct rig *b = cluster(5);
+    rig_crash(b, 0);
+    rig_forget(b);
+    rig_run(b, 310 * MILLISECOND);
     expect_role(b, 1, ROLE_LEADER, 2);
     expect_sent(b, 1, 4, VR_START_VIEW, struct vr_view, .view = 1);
     for (node_id id = 2; id < 5; id++)
-        cr_expect_eq(bench_view(b, id).leader, 1);
-    bench_destroy(b);
+        cr_expect_eq(rig_view(b, id).leader, 1);
+    rig_destroy(b);
 }
 
 Test(viewstamped_replication, a_next_in_turn_that_is_down_costs_another_timeout)
 {
-    struct bench *b = cluster(5);
-    bench_crash(b, 0);
-    bench_crash(b, 1);
-    bench_run(b, 310 * MILLISECOND);
+    struct rig *b = cluster(5);
+    rig_crash(b, 0);
+    rig_crash(b, 1);
+    rig_run(b, 310 * MILLISECOND);
     expect_role(b, 2, ROLE_CANDIDATE, 2);
-    bench_run(b, 300 * MILLISECOND);
+    rig_run(b, 300 * MILLISECOND);
     expect_role(b, 2, ROLE_LEADER, 3);
-    bench_destroy(b);
+    rig_destroy(b);
 }
 
 Test(viewstamped_replication, a_replica_that_hears_of_a_later_view_change_takes_part)
 {
-    struct bench *b = cluster(3);
-    bench_forget(b);
-    bench_receive(b, 0, 2, VR_START_VIEW_CHANGE, struct vr_view, .view = 4);
+    struct rig *b = cluster(3);
+    rig_forget(b);
+    rig_receive(b, 0, 2, VR_START_VIEW_CHANGE, struct vr_view, .view = 4);
     expect_announced(b, 0, ANNOUNCED_STEP_DOWN, 1, NODE_NONE, STEP_DOWN_HIGHER_TERM);
     expect_sent(b, 0, 1, VR_START_VIEW_CHANGE, struct vr_view, .view = 4);
     /* with three replicas, f is 1 */
     expect_sent(b, 0, 1, VR_DO_VIEW_CHANGE, struct vr_view, .view = 4);
-    bench_destroy(b);
+    rig_destroy(b);
 }
 
 Test(viewstamped_replication, messages_of_an_earlier_view_are_dropped)
 {
-    struct bench *b = cluster(3);
-    bench_receive(b, 0, 2, VR_START_VIEW_CHANGE, struct vr_view, .view = 4);
-    bench_forget(b);
-    bench_receive(b, 0, 1, VR_COMMIT, struct vr_view, .view = 1);
-    bench_receive(b, 0, 1, VR_DO_VIEW_CHANGE, struct vr_view, .view = 3);
+    struct rig *b = cluster(3);
+    rig_receive(b, 0, 2, VR_START_VIEW_CHANGE, struct vr_view, .view = 4);
+    rig_forget(b);
+    rig_receive(b, 0, 1, VR_COMMIT, struct vr_view, .view = 1);
+    rig_receive(b, 0, 1, VR_DO_VIEW_CHANGE, struct vr_view, .view = 3);
     expect_role(b, 0, ROLE_CANDIDATE, 5);
     expect_silence(b);
-    bench_destroy(b);
+    rig_destroy(b);
 }
 
 Test(viewstamped_replication, a_primary_that_restarts_leads_no_more_in_its_view)
 {
-    struct bench *b = cluster(3);
-    bench_restart(b, 0);
+    struct rig *b = cluster(3);
+    rig_restart(b, 0);
     expect_role(b, 0, ROLE_CANDIDATE, 1);
-    bench_run(b, 310 * MILLISECOND);
+    rig_run(b, 310 * MILLISECOND);
     expect_role(b, 1, ROLE_LEADER, 2);
-    cr_expect_eq(bench_view(b, 0).leader, 1);
-    bench_destroy(b);
+    cr_expect_eq(rig_view(b, 0).leader, 1);
+    rig_destroy(b);
 }
 
 Test(viewstamped_replication, a_transfer_goes_to_the_next_view_of_the_target)
 {
-    struct bench *b = cluster(5);
-    bench_admin(b, 0, ADMIN_TRANSFER, 3);
-    bench_settle(b);
+    struct rig *b = cluster(5);
+    rig_admin(b, 0, ADMIN_TRANSFER, 3);
+    rig_settle(b);
     expect_role(b, 3, ROLE_LEADER, 4);
-    bench_admin(b, 3, ADMIN_TRANSFER, 3 - 1);
-    bench_settle(b);
+    rig_admin(b, 3, ADMIN_TRANSFER, 3 - 1);
+    rig_settle(b);
     expect_role(b, 2, ROLE_LEADER, 8);
-    bench_destroy(b);
+    rig_destroy(b);
 }
 
 Test(viewstamped_replication, an_even_cluster_needs_more_than_half)
 {
-    struct bench *b = cluster(4);
-    bench_crash(b, 0);
-    bench_crash(b, 3);
-    bench_run(b, 2 * SECOND);
-    cr_expect_neq(bench_view(b, 1).role, ROLE_LEADER);
-    cr_expect_neq(bench_view(b, 2).role, ROLE_LEADER);
-    bench_destroy(b);
+    struct rig *b = cluster(4);
+    rig_crash(b, 0);
+    rig_crash(b, 3);
+    rig_run(b, 2 * SECOND);
+    cr_expect_neq(rig_view(b, 1).role, ROLE_LEADER);
+    cr_expect_neq(rig_view(b, 2).role, ROLE_LEADER);
+    rig_destroy(b);
 }
 
 /* ---- Other quorums --------------------------------------------------------------------------- */
@@ -141,15 +141,15 @@ Test(viewstamped_replication, an_even_cluster_needs_more_than_half)
  * messages. */
 static bool begins_with(const char *quorum, unsigned votes, uint32_t weight_of_first)
 {
-    struct bench *b = bench_create(&viewstamped_replication_algorithm, 5);
-    bench_set(b, "quorum", quorum);
-    bench_set_weight(b, 0, weight_of_first);
-    bench_start(b, 0);
-    bench_settle(b); /* the replica's own message */
+    struct rig *b = rig_create(&viewstamped_replication_algorithm, 5);
+    rig_set(b, "quorum", quorum);
+    rig_set_weight(b, 0, weight_of_first);
+    rig_start(b, 0);
+    rig_settle(b); /* the replica's own message */
     for (node_id id = 1; id < votes; id++)
-        bench_receive(b, 0, id, VR_DO_VIEW_CHANGE, struct vr_view, .view = 0);
-    bool begins = bench_view(b, 0).role == ROLE_LEADER;
-    bench_destroy(b);
+        rig_receive(b, 0, id, VR_DO_VIEW_CHANGE, struct vr_view, .view = 0);
+    bool begins = rig_view(b, 0).role == ROLE_LEADER;
+    rig_destroy(b);
     return begins;
 }
 
@@ -165,16 +165,16 @@ Test(viewstamped_replication, a_view_begins_with_as_many_as_the_quorum_says)
  * too. */
 static bool asks_with(const char *quorum, unsigned others)
 {
-    struct bench *b = bench_create(&viewstamped_replication_algorithm, 5);
-    bench_set(b, "quorum", quorum);
-    bench_start_all(b);
-    bench_settle(b);
-    bench_forget(b);
-    bench_fire(b, 4, VR_TIMER_VIEW_CHANGE);
+    struct rig *b = rig_create(&viewstamped_replication_algorithm, 5);
+    rig_set(b, "quorum", quorum);
+    rig_start_all(b);
+    rig_settle(b);
+    rig_forget(b);
+    rig_fire(b, 4, VR_TIMER_VIEW_CHANGE);
     for (node_id id = 1; id <= others; id++)
-        bench_receive(b, 4, id, VR_START_VIEW_CHANGE, struct vr_view, .view = 1);
-    bool asks = bench_sent_count(b, 4, 1, VR_DO_VIEW_CHANGE) > 0;
-    bench_destroy(b);
+        rig_receive(b, 4, id, VR_START_VIEW_CHANGE, struct vr_view, .view = 1);
+    bool asks = rig_sent_count(b, 4, 1, VR_DO_VIEW_CHANGE) > 0;
+    rig_destroy(b);
     return asks;
 }
 
@@ -187,23 +187,22 @@ Test(viewstamped_replication, a_replica_asks_for_the_view_when_a_quorum_wants_it
 
 Test(viewstamped_replication, a_primary_at_last_is_guaranteed_where_a_majority_is_enough)
 {
-    struct bench *b = bench_create(&viewstamped_replication_algorithm, 5);
+    struct rig *b = rig_create(&viewstamped_replication_algorithm, 5);
     static const char *const enough[] = {"majority", "3", "2"}, *const more[] = {"all", "4"};
     for (unsigned i = 0; i < 5; i++) {
-        bench_set(b, "quorum", i < 3 ? enough[i] : more[i - 3]);
-        uint32_t invariants
-            = viewstamped_replication_algorithm.promises_with(bench_config(b, 0), 5);
+        rig_set(b, "quorum", i < 3 ? enough[i] : more[i - 3]);
+        uint32_t invariants = viewstamped_replication_algorithm.promises_with(rig_config(b, 0), 5);
         cr_expect_eq((invariants & EVENTUAL_LEADER) != 0, i < 3);
     }
-    bench_destroy(b);
+    rig_destroy(b);
 }
 
 Test(viewstamped_replication, a_count_beyond_the_nodes_is_refused)
 {
-    struct bench *b = bench_create(&viewstamped_replication_algorithm, 5);
+    struct rig *b = rig_create(&viewstamped_replication_algorithm, 5);
     const char *option = NULL;
-    bench_set(b, "quorum", "6");
-    cr_expect_not_null(viewstamped_replication_algorithm.check(bench_config(b, 0), 5, &option));
+    rig_set(b, "quorum", "6");
+    cr_expect_not_null(viewstamped_replication_algorithm.check(rig_config(b, 0), 5, &option));
     cr_expect_str_eq(option, "quorum");
-    bench_destroy(b);
+    rig_destroy(b);
 }

@@ -60,19 +60,19 @@ static struct fix_changes plan(enum change_probe_kind kind, const struct scenari
 }
 
 bool change_probes_run(struct change_probe probes[PROBE_COUNT], const struct scenario *scenario,
-                       unsigned seeds_max, struct change_bench *bench, struct arena *arena)
+                       unsigned seeds_max, struct change_setup *setup, struct arena *arena)
 {
     bool good = true;
     for (unsigned kind = 0; good && kind < PROBE_COUNT; kind++) {
         struct change_sample *sample = &probes[kind].sample;
         probes[kind].set = plan(kind, scenario, arena);
         struct scenario *s = change_apply(scenario, &probes[kind].set, arena);
-        good = s == NULL || change_sample_extend(sample, s, 1, bench);
+        good = s == NULL || change_sample_extend(sample, s, 1, setup);
         if (good && sample->runs > 0) {
             const unsigned wanted = kind == PROBE_CRASH ? CRASHES : ISOLATIONS;
             const double affordable = EVENTS_ENOUGH / (double) sample->events;
             good = change_sample_extend(
-                sample, s, (unsigned) fmin(affordable, fmin(wanted, seeds_max)), bench);
+                sample, s, (unsigned) fmin(affordable, fmin(wanted, seeds_max)), setup);
         }
         scenario_free(s);
     }

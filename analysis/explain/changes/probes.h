@@ -13,9 +13,9 @@ struct change_probe {
     struct change_sample sample;
 };
 
-/* Runs both probes, with at most so many seeds each. False: *bench->failure says why. */
+/* Runs both probes, with at most so many seeds each. False: *setup->failure says why. */
 bool change_probes_run(struct change_probe probes[PROBE_COUNT], const struct scenario *scenario,
-                       unsigned seeds_max, struct change_bench *bench, struct arena *arena);
+                       unsigned seeds_max, struct change_setup *setup, struct arena *arena);
 /* In seconds. INFINITY: most runs got no new leader. NAN: no leader crashed. */
 double change_probes_failover(const struct change_probe probes[PROBE_COUNT]);
 /* Whether the isolation of the leader leads to this problem. */

@@ -23,14 +23,14 @@ static unsigned count_missed_faults(const struct run_result *r)
 }
 
 bool change_sample_add(struct change_sample *sample, const struct run_record *record,
-                       const struct change_bench *bench)
+                       const struct change_setup *setup)
 {
     /* A prognosis can cost more than the whole table, so no row has one. */
     struct run_record run = *record;
     run.prognosis = PROGNOSIS_UNKNOWN;
     struct arena arena = {0};
     const struct problems problems = problems_of(&run, 0);
-    const struct problem_sums sums = problem_sums_with_timeout(&run, &problems, bench->timeout);
+    const struct problem_sums sums = problem_sums_with_timeout(&run, &problems, setup->timeout);
     const struct problem_table table
         = problem_table_of(&arena, &run.scenario->wording, &problems, &sums);
     for (unsigned i = 0; i < table.problem_count; i++)
@@ -47,46 +47,46 @@ bool change_sample_add(struct change_sample *sample, const struct run_record *re
         sample->lower_bounds |= 1u << FIGURE_DOWNTIME | 1u << FIGURE_LONGEST_OUTAGE;
     if (sums.write_outage_is_open)
         sample->lower_bounds |= 1u << FIGURE_WRITE_OUTAGE;
-    sample->leader = named_leader_before(&run.result, bench->named.at);
-    sample->named_leads += sample->leader == bench->named.node;
+    sample->leader = named_leader_before(&run.result, setup->named.at);
+    sample->named_leads += sample->leader == setup->named.node;
     sample->runs++;
     sample->events += run.result.events + SETUP_EVENTS;
     sample->missed_faults += count_missed_faults(&run.result);
     sample->ends_down += problems_end_in_outage(&run);
     problems_add(&sample->problems, &problems);
     problem_sums_add(&sample->summary, &sums);
-    const bool good = arena_check(&arena, bench->failure);
+    const bool good = arena_check(&arena, setup->failure);
     arena_free(&arena);
     return good;
 }
 
 struct extension {
     struct change_sample *sample;
-    const struct change_bench *bench;
+    const struct change_setup *setup;
 };
 
 static bool add_run(void *context, const struct run_record *record)
 {
     const struct extension *x = context;
-    return record->result.status == WORLD_ENDED && change_sample_add(x->sample, record, x->bench);
+    return record->result.status == WORLD_ENDED && change_sample_add(x->sample, record, x->setup);
 }
 
 bool change_sample_extend(struct change_sample *sample, const struct scenario *scenario,
-                          unsigned runs, struct change_bench *bench)
+                          unsigned runs, struct change_setup *setup)
 {
     if (sample->is_cut || sample->runs >= runs)
         return true;
     struct batch batch = {scenario,
-                          {bench->seed + sample->runs, runs - sample->runs},
-                          .budget = bench->events,
+                          {setup->seed + sample->runs, runs - sample->runs},
+                          .budget = setup->events,
                           .budget_cuts = true,
                           .without_hash = true,
                           .keeps_draw = true};
-    if (bench->events > 0
-        && !batch_run(&batch, add_run, &(struct extension){sample, bench}, bench->failure))
+    if (setup->events > 0
+        && !batch_run(&batch, add_run, &(struct extension){sample, setup}, setup->failure))
         return false;
     const uint64_t spent = batch.events + batch.runs * SETUP_EVENTS;
-    bench->events -= spent < bench->events ? spent : bench->events;
+    setup->events -= spent < setup->events ? spent : setup->events;
     sample->is_cut = sample->runs < runs;
     return true;
 }

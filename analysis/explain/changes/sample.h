@@ -45,7 +45,7 @@ struct change_sample {
     unsigned missed_faults; /* entries that often had no target, in all runs together */
     unsigned ends_down;     /* runs that end during an outage */
     uint32_t lower_bounds;  /* bits of the figures that the end of a run has cut short */
-    node_id leader;         /* of the latest run, at the time of change_bench.named */
+    node_id leader;         /* of the latest run, at the time of change_setup.named */
     unsigned named_leads;   /* runs in which that is the named node */
     bool is_cut;            /* a further run did not reach its end */
     struct problems problems;
@@ -53,7 +53,7 @@ struct change_sample {
 };
 
 /* What the runs of a table share. */
-struct change_bench {
+struct change_setup {
     sim_ns timeout;  /* of the scenario as written; it decides the marks of all rows */
     uint64_t seed;   /* the first */
     uint64_t events; /* that are left */
@@ -61,12 +61,12 @@ struct change_bench {
     struct named_leader named; /* in the explained run */
 };
 
-/* False: *bench->failure says why. The same holds for change_sample_extend(). */
+/* False: *setup->failure says why. The same holds for change_sample_extend(). */
 bool change_sample_add(struct change_sample *sample, const struct run_record *record,
-                       const struct change_bench *bench);
+                       const struct change_setup *setup);
 /* Runs the next seeds, until the sample has so many runs or is cut. */
 bool change_sample_extend(struct change_sample *sample, const struct scenario *scenario,
-                          unsigned runs, struct change_bench *bench);
+                          unsigned runs, struct change_setup *setup);
 
 /* Of the runs that have a value; NAN if none has. */
 double change_sample_mean(const struct change_sample *sample, enum change_figure figure);

@@ -23,9 +23,9 @@ static unsigned seeds_max(const struct change_table *t)
 }
 
 static bool try_named_leader(struct change_table *t, struct change_row *row,
-                             struct change_bench *bench)
+                             struct change_setup *setup)
 {
-    const node_id named = bench->named.node, leader = row->sample.leader;
+    const node_id named = setup->named.node, leader = row->sample.leader;
     row->helped_if_named = leader == named ? row->helped : 0;
     row->gone_if_named = leader == named ? row->gone : 0;
     if (leader == named || leader == NODE_NONE || row->helped == 0)
@@ -37,7 +37,7 @@ static bool try_named_leader(struct change_table *t, struct change_row *row,
                                  .gone_if_named = UINT32_MAX};
     if (control.scenario == NULL)
         return true;
-    const bool good = change_sample_extend(&control.sample, control.scenario, 1, bench);
+    const bool good = change_sample_extend(&control.sample, control.scenario, 1, setup);
     change_compare(t, &control);
     row->helped_if_named = control.helped;
     row->gone_if_named = control.gone;
@@ -46,26 +46,26 @@ static bool try_named_leader(struct change_table *t, struct change_row *row,
     return good;
 }
 
-static bool try_explained_seed(struct change_table *t, struct change_bench *bench)
+static bool try_explained_seed(struct change_table *t, struct change_setup *setup)
 {
     for (struct change_row *row = t->candidates; row != NULL; row = row->next) {
         /* A change that makes the run far longer must leave events for the others. */
         const uint64_t fair = 3 * t->written.sample.events + CHANGE_EVENTS / 6;
-        const uint64_t kept = bench->events > fair ? bench->events - fair : 0;
-        bench->events -= kept;
-        if (!change_sample_extend(&row->sample, row->scenario, 1, bench))
+        const uint64_t kept = setup->events > fair ? setup->events - fair : 0;
+        setup->events -= kept;
+        if (!change_sample_extend(&row->sample, row->scenario, 1, setup))
             return false;
         change_screen(t, row);
-        if (!try_named_leader(t, row, bench))
+        if (!try_named_leader(t, row, setup))
             return false;
         row->avoids_problem &= (row->gone_if_named & 1) != 0;
-        bench->events += kept;
+        setup->events += kept;
     }
     return true;
 }
 
 /* The runs as written decide how many seeds all rows get. */
-static bool choose_seeds(struct change_table *t, struct change_bench *bench)
+static bool choose_seeds(struct change_table *t, struct change_setup *setup)
 {
     struct change_sample *written = &t->written.sample;
     uint64_t declaring = 0, all = 0;
@@ -74,24 +74,24 @@ static bool choose_seeds(struct change_table *t, struct change_bench *bench)
         all += row->sample.events;
     }
     const uint64_t per_seed = written->events + (declaring > 0 ? declaring : all);
-    const uint64_t affordable = 1 + bench->events / (per_seed + per_seed / 8);
+    const uint64_t affordable = 1 + setup->events / (per_seed + per_seed / 8);
     while (written->runs < seeds_max(t) && written->runs < affordable && !written->is_cut) {
         if (change_runs_with_problem(t) >= ENOUGH_RUNS && written->runs * per_seed >= ENOUGH_EVENTS)
             break;
         if (written->events >= ENOUGH_EVENTS && change_runs_with_problem(t) == written->runs
             && !change_problem_is_rare(t))
             break; /* long runs repeat the problem by themselves */
-        if (!change_sample_extend(written, t->scenario, written->runs + 1, bench))
+        if (!change_sample_extend(written, t->scenario, written->runs + 1, setup))
             return false;
     }
     return true;
 }
 
-static bool complete(struct change_table *t, struct change_row *row, struct change_bench *bench)
+static bool complete(struct change_table *t, struct change_row *row, struct change_setup *setup)
 {
     change_compare(t, row);
     while (row->helped != 0 && row->sample.runs < t->written.sample.runs) {
-        if (!change_sample_extend(&row->sample, row->scenario, row->sample.runs + 1, bench))
+        if (!change_sample_extend(&row->sample, row->scenario, row->sample.runs + 1, setup))
             return false;
         change_compare(t, row);
     }
@@ -99,20 +99,20 @@ static bool complete(struct change_table *t, struct change_row *row, struct chan
 }
 
 /* One seed is enough to prefer other changes, but not to say that none helps. */
-static bool try_other_seeds(struct change_table *t, struct change_bench *bench)
+static bool try_other_seeds(struct change_table *t, struct change_setup *setup)
 {
     bool has_help = false;
     for (struct change_row *row = t->candidates; row != NULL; row = row->next) {
-        if (row->is_promising && !complete(t, row, bench))
+        if (row->is_promising && !complete(t, row, setup))
             return false;
         has_help |= row->helped != 0 && !change_is_rejected(t, row);
     }
     for (struct change_row *row = t->candidates; row != NULL; row = row->next) {
         if (row->is_promising || row->sample.is_cut || t->written.sample.runs == 1)
             continue;
-        if (has_help || row->sample.events * (t->written.sample.runs - 1) > bench->events)
+        if (has_help || row->sample.events * (t->written.sample.runs - 1) > setup->events)
             t->tried_once++;
-        else if (!complete(t, row, bench))
+        else if (!complete(t, row, setup))
             return false;
     }
     return true;
@@ -144,12 +144,12 @@ static struct change_row *best_of_rest(const struct change_table *t)
     return best;
 }
 
-static bool probe(struct change_table *t, struct change_row *row, struct change_bench *bench)
+static bool probe(struct change_table *t, struct change_row *row, struct change_setup *setup)
 {
     if (t->written.probes[0].set.count == 0
-        && !change_probes_run(t->written.probes, t->scenario, seeds_max(t), bench, &t->arena))
+        && !change_probes_run(t->written.probes, t->scenario, seeds_max(t), setup, &t->arena))
         return false;
-    if (!change_probes_run(row->probes, row->scenario, seeds_max(t), bench, &t->arena))
+    if (!change_probes_run(row->probes, row->scenario, seeds_max(t), setup, &t->arena))
         return false;
     row->is_probed = true;
     row->verdict = change_verdict_of(t, row);
@@ -164,12 +164,12 @@ bool change_row_rests_on_guess(const struct change_table *t, const struct change
 }
 
 /* Probes can only lower a row's place. So a row needs them only when it is the best of the rest. */
-static bool choose_rows(struct change_table *t, struct change_bench *bench)
+static bool choose_rows(struct change_table *t, struct change_setup *setup)
 {
     for (struct change_row *row;
          t->row_count < CHANGE_ROWS_MAX && (row = best_of_rest(t)) != NULL;) {
         if (!row->is_probed) {
-            if (!probe(t, row, bench))
+            if (!probe(t, row, setup))
                 return false;
         } else if (!change_row_rests_on_guess(t, row)) {
             t->rows[t->row_count++] = row;
@@ -196,23 +196,23 @@ static enum change_outcome outcome_of(const struct change_table *t)
     return change_problem_is_rare(t) ? CHANGES_RARE : CHANGES_JUDGED;
 }
 
-static bool try_candidates(struct change_table *t, struct change_bench *bench)
+static bool try_candidates(struct change_table *t, struct change_setup *setup)
 {
-    const uint64_t budget = bench->events;
-    bench->events -= PROBE_EVENTS;
-    if (!try_explained_seed(t, bench) || !choose_seeds(t, bench))
+    const uint64_t budget = setup->events;
+    setup->events -= PROBE_EVENTS;
+    if (!try_explained_seed(t, setup) || !choose_seeds(t, setup))
         return false;
     t->outcome = outcome_of(t);
-    if (t->outcome == CHANGES_JUDGED && !try_other_seeds(t, bench))
+    if (t->outcome == CHANGES_JUDGED && !try_other_seeds(t, setup))
         return false;
-    bench->events += PROBE_EVENTS;
-    if (t->outcome == CHANGES_JUDGED && !choose_rows(t, bench))
+    setup->events += PROBE_EVENTS;
+    if (t->outcome == CHANGES_JUDGED && !choose_rows(t, setup))
         return false;
     for (const struct change_row *row = t->candidates; row != NULL; row = row->next)
         if (row->helped == 0 || !change_is_rejected(t, row))
             ++*(row->sample.is_cut ? &t->untried : &t->tried);
-    t->events = budget - bench->events;
-    return arena_check(&t->arena, bench->failure);
+    t->events = budget - setup->events;
+    return arena_check(&t->arena, setup->failure);
 }
 
 bool change_table_of_run(struct change_table *t, const struct run_record *record,
@@ -220,22 +220,22 @@ bool change_table_of_run(struct change_table *t, const struct run_record *record
 {
     const struct scenario *s = record->scenario;
     const struct problems problems = problems_of(record, 0);
-    struct change_bench bench
+    struct change_setup setup
         = {times_timeout(s), record->result.seed,
            CHANGE_EVENTS + CHANGE_RUNS * record->result.events, failure, named_leader_of(record)};
     *t = (struct change_table){.scenario = s,
-                               .seed = bench.seed,
+                               .seed = setup.seed,
                                .stays_down = problems_have(&problems, PROBLEM_STAYS_DOWN)};
     const bool is_scripted = s->step_count > 0 || s->campaigns == CAMPAIGNS_MANUAL;
     if (is_scripted || record->result.status != WORLD_ENDED)
         return true;
-    if (!change_sample_add(&t->written.sample, record, &bench))
+    if (!change_sample_add(&t->written.sample, record, &setup))
         return false;
     change_find_problems(t, record);
     if (t->problem_count == 0)
         return true;
     if (change_candidates_list(t, failure))
-        return t->candidates == NULL || try_candidates(t, &bench);
+        return t->candidates == NULL || try_candidates(t, &setup);
     if (!failure->user)
         return false;
     failure_clear(failure); /* a wrong remedy in a system's file is for `tune` to report */

@@ -1,4 +1,4 @@
-#include "tests/algorithms/bench_option.h"
+#include "tests/algorithms/rig_option.h"
 
 #include <stdbool.h>
 #include <stdio.h>
@@ -11,7 +11,7 @@
 
 static _Noreturn void refuse(const struct field *field, const char *text)
 {
-    fprintf(stderr, "bench: option %s cannot be \"%s\"\n", field->name, text);
+    fprintf(stderr, "rig: option %s cannot be \"%s\"\n", field->name, text);
     abort();
 }
 
@@ -132,13 +132,13 @@ static struct guest_option guest(const struct field *field, const char *text)
     if (config == NULL)
         refuse(field, text);
     for (uint32_t i = 0; i < (*a)->option_count; i++)
-        bench_read_option(&(*a)->options[i], (*a)->options[i].default_text, config);
+        rig_read_option(&(*a)->options[i], (*a)->options[i].default_text, config);
     option.algorithm = *a;
     option.config = config;
     return option;
 }
 
-void bench_release_option(const struct field *field, void *config)
+void rig_release_option(const struct field *field, void *config)
 {
     void *at = (char *) config + field->offset;
     if (field->type == FIELD_COUNTS)
@@ -147,14 +147,14 @@ void bench_release_option(const struct field *field, void *config)
         return;
     const struct guest_option *option = at;
     for (uint32_t i = 0; option->algorithm != NULL && i < option->algorithm->option_count; i++)
-        bench_release_option(&option->algorithm->options[i], (void *) option->config);
+        rig_release_option(&option->algorithm->options[i], (void *) option->config);
     free((void *) option->config);
 }
 
-void bench_read_option(const struct field *field, const char *text, void *config)
+void rig_read_option(const struct field *field, const char *text, void *config)
 {
     void *into = (char *) config + field->offset;
-    bench_release_option(field, config);
+    rig_release_option(field, config);
     switch (field->type) {
     case FIELD_BOOL:
         if (strcmp(text, "true") != 0 && strcmp(text, "false") != 0)

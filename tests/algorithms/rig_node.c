@@ -1,6 +1,6 @@
-/* The node_*() functions of a bench. They record the node's messages and announcements in the
- * bench's lists, and its other requests in struct node. */
-#include "tests/algorithms/bench_node.h"
+/* The node_*() functions of a rig. They record the node's messages and announcements in the
+ * rig's lists, and its other requests in struct node. */
+#include "tests/algorithms/rig_node.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -15,21 +15,21 @@ static void *grown(void *list, size_t count, size_t *capacity, size_t size)
         return list;
     *capacity = *capacity == 0 ? 64 : *capacity * 2;
     list = realloc(list, *capacity * size);
-    bench_demand(list != NULL, "out of memory");
+    rig_demand(list != NULL, "out of memory");
     return list;
 }
 
 /* The size depends on the options, and this uses the node's own options. */
 static size_t size_without_annex(const struct node *n)
 {
-    const struct algorithm *a = n->bench->algorithm;
+    const struct algorithm *a = n->rig->algorithm;
     return a->durable_size_with == NULL ? a->durable_size
-                                        : a->durable_size_with(n->config, n->bench->members);
+                                        : a->durable_size_with(n->config, n->rig->members);
 }
 
-size_t bench_durable_size(const struct node *n)
+size_t rig_durable_size(const struct node *n)
 {
-    return size_without_annex(n) + n->bench->algorithm->annex_size;
+    return size_without_annex(n) + n->rig->algorithm->annex_size;
 }
 
 /* ---- What a node is told --------------------------------------------------------------------- */
@@ -46,24 +46,24 @@ node_id node_self(const struct node *n)
 
 unsigned node_count(const struct node *n)
 {
-    return n->guest != NULL ? guest_count(n->guest) : n->bench->members;
+    return n->guest != NULL ? guest_count(n->guest) : n->rig->members;
 }
 
 unsigned node_service_count(const struct node *n)
 {
-    return n->guest != NULL ? 0 : n->bench->total - n->bench->members;
+    return n->guest != NULL ? 0 : n->rig->total - n->rig->members;
 }
 
 bool node_is_service(const struct node *n)
 {
-    return n->id >= n->bench->members;
+    return n->id >= n->rig->members;
 }
 
 /* The node with the number `id` in the running algorithm. An algorithm inside another one numbers
  * only the nodes of its group. */
 static struct node *node_meant(const struct node *n, node_id id)
 {
-    return bench_node(n->bench, n->guest != NULL ? guest_member(n->guest, id) : id);
+    return rig_node(n->rig, n->guest != NULL ? guest_member(n->guest, id) : id);
 }
 
 int32_t node_priority(const struct node *n, node_id id)
@@ -96,7 +96,7 @@ uint32_t node_load(const struct node *n)
     return n->load;
 }
 
-/* The bench has no faults. */
+/* The rig has no faults. */
 bool node_may_campaign(const struct node *n)
 {
     (void) n;
@@ -117,16 +117,16 @@ bool node_is_healthy(const struct node *n)
 
 sim_ns node_monotonic(const struct node *n)
 {
-    return sim_add(n->bench->now, n->monotonic_offset);
+    return sim_add(n->rig->now, n->monotonic_offset);
 }
 
 sim_ns node_wall(const struct node *n)
 {
-    return sim_add(n->bench->now, n->wall_offset);
+    return sim_add(n->rig->now, n->wall_offset);
 }
 
 /* SplitMix64. Any good generator works here, because no test expects certain values. */
-static uint64_t draw(struct bench *b)
+static uint64_t draw(struct rig *b)
 {
     uint64_t z = b->random_state += UINT64_C(0x9E3779B97F4A7C15);
     z = (z ^ z >> 30) * UINT64_C(0xBF58476D1CE4E5B9);
@@ -137,11 +137,11 @@ static uint64_t draw(struct bench *b)
 uint64_t node_random(struct node *n, uint64_t bound)
 {
     sim_assert(bound > 0);
-    if (n->bench->draw_least)
+    if (n->rig->draw_least)
         return 0;
     uint64_t unfair = -bound % bound, value;
     do
-        value = draw(n->bench);
+        value = draw(n->rig);
     while (value < unfair);
     return value % bound;
 }
@@ -156,8 +156,8 @@ sim_ns node_random_range(struct node *n, struct sim_range range)
 
 static struct sent_message message_of(struct node *n, node_id to, unsigned kind, const void *body)
 {
-    const struct algorithm *a = n->bench->algorithm;
-    sim_assert(to < n->bench->total);
+    const struct algorithm *a = n->rig->algorithm;
+    sim_assert(to < n->rig->total);
     sim_assert(kind < a->message_count);
     struct sent_message m = {.from = n->id, .to = to, .kind = kind};
     sim_assert(a->messages[kind].size <= sizeof m.body);
@@ -166,7 +166,7 @@ static struct sent_message message_of(struct node *n, node_id to, unsigned kind,
     return m;
 }
 
-void bench_send_now(struct bench *b, struct sent_message m)
+void rig_send_now(struct rig *b, struct sent_message m)
 {
     b->sent = grown(b->sent, b->sent_count, &b->sent_capacity, sizeof *b->sent);
     b->sent[b->sent_count++] = m;
@@ -178,7 +178,7 @@ void node_send(struct node *n, node_id to, unsigned kind, const void *body)
         guest_send(n->guest, n, to, kind, body, false);
         return;
     }
-    bench_send_now(n->bench, message_of(n, to, kind, body));
+    rig_send_now(n->rig, message_of(n, to, kind, body));
 }
 
 void node_send_after_sync(struct node *n, node_id to, unsigned kind, const void *body)
@@ -201,7 +201,7 @@ void node_persist(struct node *n, const void *durable)
         guest_persist(n->guest, n, durable);
         return;
     }
-    size_t size = size_without_annex(n), annex_size = n->bench->algorithm->annex_size;
+    size_t size = size_without_annex(n), annex_size = n->rig->algorithm->annex_size;
     sim_assert(size > 0);
     memcpy(n->written, durable, size);
     if (n->annex != NULL)
@@ -210,11 +210,11 @@ void node_persist(struct node *n, const void *durable)
         memset((char *) n->written + size, 0, annex_size);
     n->unsynced = n->told = true;
     n->persist_count++;
-    if (n->bench->sync_at_once)
-        bench_sync(n->bench, n->id);
+    if (n->rig->sync_at_once)
+        rig_sync(n->rig, n->id);
 }
 
-/* The bench has no connections. */
+/* The rig has no connections. */
 void node_disconnect(struct node *n, node_id peer)
 {
     (void) n;
@@ -233,9 +233,9 @@ sim_ns node_sync_left(const struct node *n)
     return n->sync_left;
 }
 
-void bench_occupy_disk(struct bench *b, node_id id, sim_ns left)
+void rig_occupy_disk(struct rig *b, node_id id, sim_ns left)
 {
-    bench_node(b, id)->sync_left = left;
+    rig_node(b, id)->sync_left = left;
 }
 
 void node_set_timer(struct node *n, unsigned timer, sim_ns after)
@@ -244,7 +244,7 @@ void node_set_timer(struct node *n, unsigned timer, sim_ns after)
         guest_set_timer(n->guest, n, timer, after);
         return;
     }
-    sim_assert(timer < n->bench->algorithm->timer_count);
+    sim_assert(timer < n->rig->algorithm->timer_count);
     sim_assert(after >= 0);
     n->deadlines[timer] = sim_add(node_monotonic(n), after);
 }
@@ -255,24 +255,24 @@ void node_clear_timer(struct node *n, unsigned timer)
         guest_clear_timer(n->guest, n, timer);
         return;
     }
-    sim_assert(timer < n->bench->algorithm->timer_count);
+    sim_assert(timer < n->rig->algorithm->timer_count);
     n->deadlines[timer] = SIM_FOREVER;
 }
 
 static size_t workspace_size(const struct node *n)
 {
-    const struct algorithm *a = n->bench->algorithm;
-    return a->workspace_size == NULL ? 0 : a->workspace_size(n->config, n->bench->members);
+    const struct algorithm *a = n->rig->algorithm;
+    return a->workspace_size == NULL ? 0 : a->workspace_size(n->config, n->rig->members);
 }
 
 void *node_workspace(struct node *n)
 {
     if (n->guest != NULL)
         return guest_workspace(n->guest, n);
-    sim_assert(n->bench->algorithm->workspace_size != NULL);
+    sim_assert(n->rig->algorithm->workspace_size != NULL);
     if (!n->has_workspace) {
         /* Use a new block each time, so that sanitizers find the use of a returned block. */
-        n->workspace = bench_zeroed(workspace_size(n));
+        n->workspace = rig_zeroed(workspace_size(n));
         n->has_workspace = true;
     }
     return n->workspace;
@@ -293,9 +293,9 @@ void *node_annex(struct node *n)
 {
     if (n->guest != NULL)
         return guest_annex(n->guest);
-    sim_assert(n->bench->algorithm->annex_size > 0);
+    sim_assert(n->rig->algorithm->annex_size > 0);
     if (n->annex == NULL)
-        n->annex = bench_zeroed(n->bench->algorithm->annex_size);
+        n->annex = rig_zeroed(n->rig->algorithm->annex_size);
     return n->annex;
 }
 
@@ -309,23 +309,23 @@ void node_return_annex(struct node *n)
     n->annex = NULL;
 }
 
-void bench_restore_annex(struct node *n)
+void rig_restore_annex(struct node *n)
 {
     sim_assert(n->annex == NULL);
-    if (n->has_durable && n->bench->algorithm->annex_size > 0)
+    if (n->has_durable && n->rig->algorithm->annex_size > 0)
         memcpy(node_annex(n), (char *) n->durable + size_without_annex(n),
-               n->bench->algorithm->annex_size);
+               n->rig->algorithm->annex_size);
 }
 
-void bench_forget_process(struct node *n)
+void rig_forget_process(struct node *n)
 {
-    if (n->up && n->bench->algorithm->on_end != NULL)
-        n->bench->algorithm->on_end(n->state);
+    if (n->up && n->rig->algorithm->on_end != NULL)
+        n->rig->algorithm->on_end(n->state);
     node_return_workspace(n);
     node_return_annex(n);
 }
 
-/* All algorithms on a bench are Conclave's own, so a broken rule is a bug. */
+/* All algorithms on a rig are Conclave's own, so a broken rule is a bug. */
 bool node_rule_broken(const struct node *n, enum node_rule rule, const char *function,
                       const char *file, int line)
 {
@@ -339,7 +339,7 @@ bool node_rule_broken(const struct node *n, enum node_rule rule, const char *fun
 static void announce(struct node *n, enum announcement_kind kind, uint64_t term, node_id peer,
                      int reason)
 {
-    struct bench *b = n->bench;
+    struct rig *b = n->rig;
     b->announced
         = grown(b->announced, b->announced_count, &b->announced_capacity, sizeof *b->announced);
     b->announced[b->announced_count++] = (struct announcement){n->id, kind, term, peer, reason};
@@ -371,7 +371,7 @@ void node_vote(struct node *n, uint64_t term, node_id candidate)
 {
     if (n->guest != NULL)
         return;
-    sim_assert(candidate < n->bench->total);
+    sim_assert(candidate < n->rig->total);
     announce(n, ANNOUNCED_VOTE, term, candidate, 0);
 }
 
@@ -389,7 +389,7 @@ void node_follow(struct node *n, uint64_t term, node_id leader)
 {
     if (n->guest != NULL)
         return;
-    sim_assert(leader == NODE_NONE || leader < n->bench->total);
+    sim_assert(leader == NODE_NONE || leader < n->rig->total);
     n->follow_term = term;
     n->follow_leader = leader;
     announce(n, ANNOUNCED_FOLLOW, term, leader, 0);
@@ -409,7 +409,7 @@ void node_step_down(struct node *n, uint64_t term, enum step_down_reason why)
 void node_operation_done(struct node *n, uint64_t operation, bool committed)
 {
     sim_assert(n->guest == NULL);
-    struct bench *b = n->bench;
+    struct rig *b = n->rig;
     b->finished = grown(b->finished, b->finished_count, &b->finished_capacity, sizeof *b->finished);
     b->finished[b->finished_count++] = (struct finished_operation){n->id, operation, committed};
 }
@@ -418,7 +418,7 @@ void node_operation_logged(struct node *n, uint64_t operation, uint64_t index, u
 {
     sim_assert(n->guest == NULL);
     sim_assert(index > 0 && term > 0);
-    struct bench *b = n->bench;
+    struct rig *b = n->rig;
     b->logged = grown(b->logged, b->logged_count, &b->logged_capacity, sizeof *b->logged);
     b->logged[b->logged_count++] = (struct logged_operation){n->id, operation, index};
 }
@@ -426,7 +426,7 @@ void node_operation_logged(struct node *n, uint64_t operation, uint64_t index, u
 /* Ends the node's operations with an index in [first, last]. */
 static void decide(struct node *n, uint64_t first, uint64_t last, bool committed)
 {
-    struct bench *b = n->bench;
+    struct rig *b = n->rig;
     size_t kept = 0;
     for (size_t i = 0; i < b->logged_count; i++) {
         struct logged_operation o = b->logged[i];
@@ -457,7 +457,7 @@ void node_exit(struct node *n)
     n->exiting = true;
 }
 
-/* ---- The members of a bench are fixed -------------------------------------------------------- */
+/* ---- The members of a rig are fixed -------------------------------------------------------- */
 
 struct member_set node_first_members(const struct node *n)
 {
@@ -466,7 +466,7 @@ struct member_set node_first_members(const struct node *n)
 
 void node_members_known(struct node *n, struct member_set set)
 {
-    bench_demand(member_set_equals(set, node_first_members(n)), "the members have changed");
+    rig_demand(member_set_equals(set, node_first_members(n)), "the members have changed");
 }
 
 void node_members_committed(struct node *n, uint64_t index, uint64_t term, struct member_set set)

@@ -1,43 +1,43 @@
-/* What tests ask a bench: which messages and announcements the nodes made, and in which state they
+/* What tests ask a rig: which messages and announcements the nodes made, and in which state they
  * are. */
-#include "tests/algorithms/bench_node.h"
+#include "tests/algorithms/rig_node.h"
 
 #include <string.h>
 
-void bench_forget(struct bench *b)
+void rig_forget(struct rig *b)
 {
     b->sent_count = b->own_first = b->announced_count = b->finished_count = 0;
 }
 
-struct node_view bench_view(const struct bench *b, node_id node)
+struct node_view rig_view(const struct rig *b, node_id node)
 {
-    const struct node *n = bench_node(b, node);
-    bench_demand(n->state != NULL, "the node never started");
+    const struct node *n = rig_node(b, node);
+    rig_demand(n->state != NULL, "the node never started");
     return b->algorithm->view(n->state);
 }
 
-void *bench_state(struct bench *b, node_id node)
+void *rig_state(struct rig *b, node_id node)
 {
-    return bench_node(b, node)->state;
+    return rig_node(b, node)->state;
 }
 
-bool bench_leads(const struct bench *b, node_id node)
+bool rig_leads(const struct rig *b, node_id node)
 {
-    return bench_is_up(b, node) && bench_view(b, node).role == ROLE_LEADER;
+    return rig_is_up(b, node) && rig_view(b, node).role == ROLE_LEADER;
 }
 
-unsigned bench_leader_count(const struct bench *b)
+unsigned rig_leader_count(const struct rig *b)
 {
     unsigned count = 0;
     for (node_id id = 0; id < b->members; id++)
-        count += bench_leads(b, id);
+        count += rig_leads(b, id);
     return count;
 }
 
-sim_ns bench_timer(const struct bench *b, node_id node, unsigned timer)
+sim_ns rig_timer(const struct rig *b, node_id node, unsigned timer)
 {
-    const struct node *n = bench_node(b, node);
-    bench_demand(timer < b->algorithm->timer_count, "no such timer");
+    const struct node *n = rig_node(b, node);
+    rig_demand(timer < b->algorithm->timer_count, "no such timer");
     if (n->deadlines[timer] == SIM_FOREVER)
         return -1;
     sim_ns left = n->deadlines[timer] - node_monotonic(n);
@@ -50,7 +50,7 @@ static bool matches(const struct sent_message *m, node_id from, node_id to, unsi
            && (kind == ANY_KIND || m->kind == kind);
 }
 
-unsigned bench_sent_count(const struct bench *b, node_id from, node_id to, unsigned kind)
+unsigned rig_sent_count(const struct rig *b, node_id from, node_id to, unsigned kind)
 {
     unsigned count = 0;
     for (size_t i = 0; i < b->sent_count; i++)
@@ -58,7 +58,7 @@ unsigned bench_sent_count(const struct bench *b, node_id from, node_id to, unsig
     return count;
 }
 
-const void *bench_last_sent(const struct bench *b, node_id from, node_id to, unsigned kind)
+const void *rig_last_sent(const struct rig *b, node_id from, node_id to, unsigned kind)
 {
     for (size_t i = b->sent_count; i-- > 0;)
         if (matches(&b->sent[i], from, to, kind))
@@ -83,10 +83,9 @@ static bool equal_bodies(const struct message_kind *kind, const void *sent, cons
     return true;
 }
 
-bool bench_has_sent(const struct bench *b, node_id from, node_id to, unsigned kind,
-                    const void *body)
+bool rig_has_sent(const struct rig *b, node_id from, node_id to, unsigned kind, const void *body)
 {
-    bench_demand(kind < b->algorithm->message_count, "no such message");
+    rig_demand(kind < b->algorithm->message_count, "no such message");
     for (size_t i = 0; i < b->sent_count; i++)
         if (matches(&b->sent[i], from, to, kind)
             && equal_bodies(&b->algorithm->messages[kind], b->sent[i].body, body))
@@ -94,7 +93,7 @@ bool bench_has_sent(const struct bench *b, node_id from, node_id to, unsigned ki
     return false;
 }
 
-unsigned bench_announced_count(const struct bench *b, node_id node, enum announcement_kind kind)
+unsigned rig_announced_count(const struct rig *b, node_id node, enum announcement_kind kind)
 {
     unsigned count = 0;
     for (size_t i = 0; i < b->announced_count; i++)
@@ -103,7 +102,7 @@ unsigned bench_announced_count(const struct bench *b, node_id node, enum announc
     return count;
 }
 
-bool bench_has_announced(const struct bench *b, struct announcement wanted)
+bool rig_has_announced(const struct rig *b, struct announcement wanted)
 {
     for (size_t i = 0; i < b->announced_count; i++) {
         const struct announcement *a = &b->announced[i];
@@ -114,7 +113,7 @@ bool bench_has_announced(const struct bench *b, struct announcement wanted)
     return false;
 }
 
-int bench_operation_result(const struct bench *b, node_id node, uint64_t operation)
+int rig_operation_result(const struct rig *b, node_id node, uint64_t operation)
 {
     for (size_t i = 0; i < b->finished_count; i++)
         if (b->finished[i].node == node && b->finished[i].operation == operation)

@@ -1,17 +1,17 @@
-/* A bench for algorithms without a world: it implements the node_*() calls of sim/algorithm.h as a
+/* A rig for algorithms without a world: it implements the node_*() calls of sim/algorithm.h as a
  * recorder, for one node or several, and hands messages on only when a test says so.
  *
- *     struct bench *b = bench_create(&raft_algorithm, 3);
- *     bench_set(b, "pre_vote", "true");
- *     bench_start_all(b);
- *     bench_fire(b, 0, TIMER_ELECTION);
+ *     struct rig *b = rig_create(&raft_algorithm, 3);
+ *     rig_set(b, "pre_vote", "true");
+ *     rig_start_all(b);
+ *     rig_fire(b, 0, TIMER_ELECTION);
  *     expect_sent(b, 0, 1, REQUEST_VOTE, struct request_vote, .term = 1);
  *
- * There is no network and no latency: what a node sends lies in `sent` until bench_settle() or
- * bench_run() delivers it, in the order of sending, over links that are not cut. Nothing fires by
- * itself except inside bench_run(). A broken use ends the test with a message. */
-#ifndef CONCLAVE_TESTS_ALGORITHMS_BENCH_H
-#define CONCLAVE_TESTS_ALGORITHMS_BENCH_H
+ * There is no network and no latency: what a node sends lies in `sent` until rig_settle() or
+ * rig_run() delivers it, in the order of sending, over links that are not cut. Nothing fires by
+ * itself except inside rig_run(). A broken use ends the test with a message. */
+#ifndef CONCLAVE_TESTS_ALGORITHMS_RIG_H
+#define CONCLAVE_TESTS_ALGORITHMS_RIG_H
 
 #include "sim/algorithm.h"
 
@@ -35,7 +35,7 @@ struct announcement {
 struct sent_message {
     node_id from, to;
     unsigned kind;
-    bool delivered; /* bench_settle() has delivered the message, or a cut link has dropped it */
+    bool delivered; /* rig_settle() has delivered the message, or a cut link has dropped it */
     _Alignas(8) unsigned char body[MESSAGE_BODY_MAX];
 };
 
@@ -50,20 +50,20 @@ struct logged_operation { /* an operation that waits for an answer */
     uint64_t operation, index;
 };
 
-#define BENCH_NODES_MAX 16u
-#define BENCH_TIMERS_MAX 32u
+#define RIG_NODES_MAX 16u
+#define RIG_TIMERS_MAX 32u
 
-struct bench {
+struct rig {
     const struct algorithm *algorithm;
     unsigned members, total; /* total: members and services */
-    struct node *nodes;      /* `total` nodes; see bench_node.h */
-    sim_ns now;        /* time of the bench; a node's clock is this time plus the node's offset */
-    bool sync_at_once; /* every persist is durable at once; default true */
+    struct node *nodes;      /* `total` nodes; see rig_node.h */
+    sim_ns now;            /* time of the rig; a node's clock is this time plus the node's offset */
+    bool sync_at_once;     /* every persist is durable at once; default true */
     uint64_t random_state; /* state of node_random(); see also draw_least */
     bool draw_least;       /* node_random() gives 0 and node_random_range() the minimum */
-    bool cut[BENCH_NODES_MAX][BENCH_NODES_MAX]; /* [from][to] */
+    bool cut[RIG_NODES_MAX][RIG_NODES_MAX]; /* [from][to] */
 
-    struct bench_guest *guest; /* if the algorithm runs another one inside: data about both */
+    struct rig_guest *guest; /* if the algorithm runs another one inside: data about both */
 
     struct sent_message *sent;
     size_t sent_count, sent_capacity;
@@ -76,131 +76,130 @@ struct bench {
     size_t logged_count, logged_capacity;
 };
 
-/* ---- Setting up: before the first bench_start() ---------------------------------------------- */
+/* ---- Setting up: before the first rig_start() ---------------------------------------------- */
 
 /* All options have their default values. They determine the number of services. */
-struct bench *bench_create(const struct algorithm *algorithm, unsigned members);
-void bench_destroy(struct bench *b);
+struct rig *rig_create(const struct algorithm *algorithm, unsigned members);
+void rig_destroy(struct rig *b);
 
 /* Set an option of all nodes, or of one node. The text is that of a scenario. */
-void bench_set(struct bench *b, const char *option, const char *text);
-void bench_set_of(struct bench *b, node_id node, const char *option, const char *text);
+void rig_set(struct rig *b, const char *option, const char *text);
+void rig_set_of(struct rig *b, node_id node, const char *option, const char *text);
 /* Sets an option of the algorithm that runs inside this one, for all nodes. Before that, set the
- * regions, and then select the inner algorithm by bench_set(). */
-void bench_set_guest(struct bench *b, const char *option, const char *text);
+ * regions, and then select the inner algorithm by rig_set(). */
+void rig_set_guest(struct rig *b, const char *option, const char *text);
 /* The node's own config struct, which the test can fill. */
-void *bench_config(struct bench *b, node_id node);
+void *rig_config(struct rig *b, node_id node);
 
-void bench_set_priority(struct bench *b, node_id node, int32_t priority);
-void bench_set_weight(struct bench *b, node_id node, uint32_t weight);
-void bench_set_region(struct bench *b, node_id node, uint32_t region);
+void rig_set_priority(struct rig *b, node_id node, int32_t priority);
+void rig_set_weight(struct rig *b, node_id node, uint32_t weight);
+void rig_set_region(struct rig *b, node_id node, uint32_t region);
 /* can change at any time */
-void bench_set_load(struct bench *b, node_id node, uint32_t thousandths);
+void rig_set_load(struct rig *b, node_id node, uint32_t thousandths);
 
 /* ---- Processes and their disks --------------------------------------------------------------- */
 
-void bench_start(struct bench *b, node_id node); /* with the last durable state, if there is one */
-void bench_start_all(struct bench *b);
+void rig_start(struct rig *b, node_id node); /* with the last durable state, if there is one */
+void rig_start_all(struct rig *b);
 /* Loses the state, timers, workspace, unsynced writes, and messages that wait for these writes. */
-void bench_crash(struct bench *b, node_id node);
-void bench_restart(struct bench *b, node_id node); /* crashes a running node first */
-void bench_wipe(struct bench *b, node_id node);    /* empties the disk; the node must be down */
-bool bench_is_up(const struct bench *b, node_id node);
+void rig_crash(struct rig *b, node_id node);
+void rig_restart(struct rig *b, node_id node); /* crashes a running node first */
+void rig_wipe(struct rig *b, node_id node);    /* empties the disk; the node must be down */
+bool rig_is_up(const struct rig *b, node_id node);
 
 /* Without sync_at_once: makes all writes of the node durable, and sends the messages that
  * waited. */
-void bench_sync(struct bench *b, node_id node);
+void rig_sync(struct rig *b, node_id node);
 /* From now on, node_sync_left() returns `left` on this node. */
-void bench_occupy_disk(struct bench *b, node_id id, sim_ns left);
+void rig_occupy_disk(struct rig *b, node_id id, sim_ns left);
 /* The number of writes that were not durable at once. With sync_at_once: the number of all
  * writes. */
-unsigned bench_persist_count(const struct bench *b, node_id node);
+unsigned rig_persist_count(const struct rig *b, node_id node);
 /* The durable state, or NULL. */
-const void *bench_durable(const struct bench *b, node_id node);
+const void *rig_durable(const struct rig *b, node_id node);
 
 /* ---- Stimuli --------------------------------------------------------------------------------- */
 
-void bench_receive_body(struct bench *b, node_id to, node_id from, unsigned kind, const void *body);
-#define bench_receive(b, to, from, kind, type, ...)                                                \
-    bench_receive_body(b, to, from, kind, &(type){__VA_ARGS__})
+void rig_receive_body(struct rig *b, node_id to, node_id from, unsigned kind, const void *body);
+#define rig_receive(b, to, from, kind, type, ...)                                                  \
+    rig_receive_body(b, to, from, kind, &(type){__VA_ARGS__})
 
 /* Fires an armed timer. If the deadline is in the future, time first moves to the deadline. */
-void bench_fire(struct bench *b, node_id node, unsigned timer);
-void bench_admin(struct bench *b, node_id node, enum admin_command command, node_id target);
+void rig_fire(struct rig *b, node_id node, unsigned timer);
+void rig_admin(struct rig *b, node_id node, enum admin_command command, node_id target);
 /* The node's connection to `peer` has closed, or `peer` refuses it. */
-void bench_disconnect(struct bench *b, node_id node, node_id peer);
-void bench_operation(struct bench *b, node_id node, uint64_t operation);
+void rig_disconnect(struct rig *b, node_id node, node_id peer);
+void rig_operation(struct rig *b, node_id node, uint64_t operation);
 
 /* Lets time pass without firing a timer. */
-void bench_advance(struct bench *b, sim_ns by);
+void rig_advance(struct rig *b, sim_ns by);
 /* Add an offset to one of the node's clocks. The node's timers follow its monotonic clock. */
-void bench_shift_monotonic(struct bench *b, node_id node, sim_ns by);
-void bench_shift_wall(struct bench *b, node_id node, sim_ns by);
+void rig_shift_monotonic(struct rig *b, node_id node, sim_ns by);
+void rig_shift_wall(struct rig *b, node_id node, sim_ns by);
 
 /* ---- The lockstep network -------------------------------------------------------------------- */
 
-void bench_cut(struct bench *b, node_id a, node_id c); /* cuts both directions */
-void bench_heal(struct bench *b, node_id a, node_id c);
-void bench_isolate(struct bench *b, node_id node);
-void bench_heal_all(struct bench *b);
+void rig_cut(struct rig *b, node_id a, node_id c); /* cuts both directions */
+void rig_heal(struct rig *b, node_id a, node_id c);
+void rig_isolate(struct rig *b, node_id node);
+void rig_heal_all(struct rig *b);
 
 /* A random number in [0, bound) for tests with random steps. `state` starts as the test's seed. */
-uint64_t bench_draw(uint64_t *state, uint64_t bound);
+uint64_t rig_draw(uint64_t *state, uint64_t bound);
 /* Makes one random change: cuts a link, isolates or restarts a node, or heals all links. */
-void bench_disturb(struct bench *b, uint64_t *draws);
+void rig_disturb(struct rig *b, uint64_t *draws);
 
 /* Delivers the waiting messages in the order of sending, until no node sends another one. Drops
  * messages on cut links and to nodes that are down. */
-void bench_settle(struct bench *b);
+void rig_settle(struct rig *b);
 /* Delivers all messages, then lets this time pass. Timers fire in the order of (deadline, node,
  * number), and messages are delivered after each timer. */
-void bench_run(struct bench *b, sim_ns by);
+void rig_run(struct rig *b, sim_ns by);
 
 /* ---- What came of it ------------------------------------------------------------------------- */
 
 /* Empties the lists of messages, announcements and finished operations. */
-void bench_forget(struct bench *b);
+void rig_forget(struct rig *b);
 
-struct node_view bench_view(const struct bench *b, node_id node);
-void *bench_state(struct bench *b, node_id node);
+struct node_view rig_view(const struct rig *b, node_id node);
+void *rig_state(struct rig *b, node_id node);
 /* Whether the node runs and leads; and the number of members for which that is true. */
-bool bench_leads(const struct bench *b, node_id node);
-unsigned bench_leader_count(const struct bench *b);
+bool rig_leads(const struct rig *b, node_id node);
+unsigned rig_leader_count(const struct rig *b);
 /* Time until the timer fires, by the node's own clock. Negative: the timer is not armed. */
-sim_ns bench_timer(const struct bench *b, node_id node, unsigned timer);
+sim_ns rig_timer(const struct rig *b, node_id node, unsigned timer);
 
 /* Counts messages in `sent`. NODE_NONE and ANY_KIND match all values. */
 #define ANY_KIND UINT32_MAX
-unsigned bench_sent_count(const struct bench *b, node_id from, node_id to, unsigned kind);
+unsigned rig_sent_count(const struct rig *b, node_id from, node_id to, unsigned kind);
 /* The body of the last such message, or NULL. */
-const void *bench_last_sent(const struct bench *b, node_id from, node_id to, unsigned kind);
+const void *rig_last_sent(const struct rig *b, node_id from, node_id to, unsigned kind);
 /* Whether one of these messages equals `body` in every declared field. A remark counts only if
  * `body` has a value other than 0 there. */
-bool bench_has_sent(const struct bench *b, node_id from, node_id to, unsigned kind,
-                    const void *body);
-unsigned bench_announced_count(const struct bench *b, node_id node, enum announcement_kind kind);
-bool bench_has_announced(const struct bench *b, struct announcement wanted);
+bool rig_has_sent(const struct rig *b, node_id from, node_id to, unsigned kind, const void *body);
+unsigned rig_announced_count(const struct rig *b, node_id node, enum announcement_kind kind);
+bool rig_has_announced(const struct rig *b, struct announcement wanted);
 /* 1: committed; 0: failed; -1: not finished. */
-int bench_operation_result(const struct bench *b, node_id node, uint64_t operation);
+int rig_operation_result(const struct rig *b, node_id node, uint64_t operation);
 
 /* Include <criterion/criterion.h> before using these macros. */
 #define expect_sent(b, from, to, kind, type, ...)                                                  \
-    cr_expect(bench_has_sent(b, from, to, kind, &(type){__VA_ARGS__}),                             \
+    cr_expect(rig_has_sent(b, from, to, kind, &(type){__VA_ARGS__}),                               \
               "n%u should have sent n%u %s {%s}", (unsigned) (from) + 1, (unsigned) (to) + 1,      \
               #kind, #__VA_ARGS__)
 #define expect_not_sent(b, from, to, kind)                                                         \
-    cr_expect_eq(bench_sent_count(b, from, to, kind), 0, "there should be no %s", #kind)
+    cr_expect_eq(rig_sent_count(b, from, to, kind), 0, "there should be no %s", #kind)
 #define expect_silence(b) cr_expect_eq((b)->sent_count, 0, "nothing should have been sent")
 #define expect_role(b, id, role_, term_)                                                           \
     do {                                                                                           \
-        struct node_view view_ = bench_view(b, id);                                                \
+        struct node_view view_ = rig_view(b, id);                                                  \
         cr_expect_eq(view_.role, role_, "n%u has role %d, not %s", (unsigned) (id) + 1,            \
                      (int) view_.role, #role_);                                                    \
         cr_expect_eq(view_.term, (uint64_t) (term_), "n%u is in term %llu, not %s",                \
                      (unsigned) (id) + 1, (unsigned long long) view_.term, #term_);                \
     } while (0)
 #define expect_announced(b, id, kind_, term_, peer_, reason_)                                      \
-    cr_expect(bench_has_announced(                                                                 \
+    cr_expect(rig_has_announced(                                                                   \
                   b, (struct announcement){(id), (kind_), (term_), (peer_), (int) (reason_)}),     \
               "n%u should have announced %s", (unsigned) (id) + 1, #kind_)
 
