@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# debian 12|13: run `./bootstrap demo` and `./bootstrap test` of the last commit in a minimal Debian
+# debian 12|13: run `./bootstrap demo` and the tests of the last commit in a minimal Debian
 # This needs root. The system is installed into a temporary root folder, from $CONCLAVE_DEBIAN_MIRROR if that is set.
 source tests/checks/library
 
@@ -22,5 +22,5 @@ git archive --prefix=conclave/ HEAD | tar -x -C "$system/root"
 unshare --mount --pid --fork --kill-child bash -es "$system" <<'END'
 mount -t proc proc "$1/proc"
 mount -t devpts devpts "$1/dev/pts"
-chroot "$1" env -i HOME=/root PATH=/usr/sbin:/usr/bin bash -ec 'cd ~/conclave; ./bootstrap demo; ./bootstrap test' </dev/null
+chroot "$1" env -i HOME=/root PATH=/usr/sbin:/usr/bin bash -ec 'cd ~/conclave; ./bootstrap demo; ./bootstrap test -LE ^ci' </dev/null
 END

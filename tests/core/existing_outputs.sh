@@ -41,6 +41,8 @@ cp etcd-a.yml s.db # the default of --db
 spares s.db sweep s.yaml
 rm s.db link.md
 
+end_of_smoke_test
+
 for file in "$samples"/* "$root"/tests/import/kept/*; do
     case ${file##*/} in
         prom-* | stalls-*) continue ;;   # measurements

@@ -17,6 +17,8 @@ inside fuzz.xml says '<failure' 'conclave run votes-bug.yaml'
 ends_with 1 run votes-bug.yaml "${votes[@]}"
 ends_with 0 run votes-bug.yaml "${votes[@]}" --set votes.mistake=none
 
+end_of_smoke_test
+
 # Its range of seeds also fails with another timing, and passes without the bug.
 read -ra range <<<"$(sed -n 's/^# Test a fix.*: conclave //p' votes-bug.yaml)"
 ends_with 1 "${range[@]}" --set votes.timeout=170ms..310ms

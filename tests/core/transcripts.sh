@@ -6,6 +6,7 @@
 # files of tests/transcripts/scenarios and tests/logs.
 # Without arguments and outside of CI, only every sixth command of review.txt, survive.txt and tune.txt runs.
 # These files begin with the same scenarios, so each file takes another sixth.
+# The smoke test takes only logs.txt, run.txt and sweep.txt.
 source "$(dirname "$0")/../library"
 shift
 write=0
@@ -16,6 +17,7 @@ fi
 cd "$root/tests/transcripts"
 names=("$@")
 [ $# -gt 0 ] || names=(*.txt)
+if [ $# -eq 0 ] && [ $write -eq 0 ] && in_smoke_test; then names=(logs run sweep); fi
 declare -A sixth=()
 [ $# -gt 0 ] || [ $write -eq 1 ] || in_ci || sixth=([review]=1 [survive]=3 [tune]=5)
 mkdir "$work/bin"

@@ -27,6 +27,8 @@ best trade_off raft.election_timeout=4s..8s
 why raft-busy.yaml --set 'raft={}' --set failure_timeout=1s
 says '"failure_timeout='
 
+end_of_smoke_test
+
 # Fencing is no fix for a storm.
 why bully-loss.yaml
 omits 'guard=fencing'

@@ -40,6 +40,8 @@ matches '^Cause: latency .*`faults.1`.* a round trip takes up to 500 ms' '^Also:
 ask why s.yaml --election 2
 matches '^Election storm'
 
+end_of_smoke_test
+
 for condition in 'downtime.max > 10s' 'storms > 0'; do
     ends_with 0 shrink s.yaml --for "$condition" -o small.yaml
     matches '^Cause in the original run: latency' '^Cause in the small scenario: latency'

@@ -64,6 +64,8 @@ tries 0,1 --set 'faults=[{at: 2s, for: 1s, crash: n1}]'
 says 'the process exits with status 3'
 omits 'at its start'
 
+end_of_smoke_test
+
 # The C library does not hold a line back.
 for program in odd static; do
     serves "./$program prints"

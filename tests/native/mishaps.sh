@@ -19,6 +19,8 @@ ends_with 0 "${swept[@]}" --seeds 4..5
 says 'A server ended by itself in 2 of 2 runs. With seed 4, n1 exited with status 3'
 ends_with 1 "${swept[@]}" --seeds 4..5 --resume --strict && says 'A server ended by itself in 2 of 2 runs'
 
+end_of_smoke_test
+
 for pattern in 'more lease' 'exits with status 3'; do
     runs_script "$dies" "expected_exits: [other, '$pattern']"
     ends_with 0 run "${trial[@]}" && omits 'A server ended'

@@ -30,6 +30,8 @@ ask tune "$work/a.yaml" --set 'faults=[{at: 20s, for: 60s, disk_stall: leader}]'
 says 'while clients write'
 inside "$work/tuned.yaml" says 'workload.guard: quorum'
 
+end_of_smoke_test
+
 # A cure that fits only an idle cluster says so. Here, a write takes two syncs, and clients give up before that.
 cluster 'algorithm: raft' 'raft: {election_timeout: 300ms..600ms, heartbeat_interval: 50ms}' 'disk: {sync: 700ms..900ms}'
 for command in tune review; do

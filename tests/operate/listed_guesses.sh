@@ -30,6 +30,8 @@ if in_ci; then
     "$conclave" shrink sentinel.yaml --for 'elections > 0' --quiet -o small.yaml || fail 'the guesses stop shrink'
 fi
 
+end_of_smoke_test
+
 # ---- logs -------------------------------------------------------------------------------------------
 "$conclave" logs "$logs/redis_sentinel.log.gz" --json -o night.yaml >out 2>err
 inside night.yaml says '  redis_sentinel.down-after-milliseconds: 5000'

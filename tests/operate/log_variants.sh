@@ -57,6 +57,8 @@ for time in '10:00:00 PM' '10:00:00pm' '10:00:00 p. m.' '10:00:00 AM +01:00' $'1
     says 'have no date and time' 'cannot read the field with the time'
 done
 
+end_of_smoke_test
+
 # ---- Prefixes ---------------------------------------------------------------------------------------
 load keepalived
 console() { sed -E 's/^[^)]*([0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?)[^(]*: \(/2026-12-25T\1Z Fri Dec 25 \1 2026: (/;t;d'; }

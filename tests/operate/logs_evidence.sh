@@ -31,6 +31,8 @@ inside <(head -n 1 out) says 'came only after an explicit request'
 tell bind-error
 says 'Conclave found no cause.' '> ERROR Exception while listening'
 
+end_of_smoke_test
+
 # An operator's action counts more than the many warnings that follow it, also deep in a log.
 line() { printf '2026-03-01 10:%02d:%02d.000000 %s\n' $(($1 / 60)) $(($1 % 60)) "$2"; }
 {

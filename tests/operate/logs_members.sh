@@ -46,6 +46,8 @@ etcd b '1 raft: newRaft bb [peers' {5,10,15,20}' raft: bb is starting a new elec
 etcd a "$leads"
 needs_rule lone_search never_joined
 
+end_of_smoke_test
+
 # ---- The causes of a change ---------------------------------------------------------------------------
 # decides RULE CAUSE FILE…: the rule gives this cause to a change.
 decides() {

@@ -28,6 +28,8 @@ inside page.html omits '<script|<link|src=|href=|url\('
 inside page.html says 'class="point now"'
 inside page.html says 'endpoint status -w table'
 
+end_of_smoke_test
+
 # The folded commands run with the folded scenario.
 review 0 etcd.yml -o page.md --set election-timeout=1500 --set cluster.nodes=2 --json
 awk '/<summary>The scenario/ { inside = 1 } inside && /^```/ { fences++; next } fences == 1' page.md >cluster.yaml

@@ -40,6 +40,8 @@ outcome one_way 'us to eu' fails_over
 outcome maintenance 'n1 during maintenance of n2' down
 [ "$(value crash eu reason)" = 'quorum lost (1 of 3 members available)' ] || fail "the reason is wrong"
 
+end_of_smoke_test
+
 # The command of a case shows the same outage.
 repeats crash us command "$same_outage"
 

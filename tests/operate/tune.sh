@@ -28,6 +28,8 @@ grep -q "^scenario: Quick start" tuned.yaml || fail "tuned.yaml: lost the scenar
 grep -q "cluster.nodes: 3" tuned.yaml || fail "tuned.yaml: lost a change of --set"
 grep -q "recommended: election_timeout" tuned.svg || fail "tuned.svg: no recommended settings"
 
+end_of_smoke_test
+
 echo $'duration: 1m\ncluster: {nodes: 2}\nsystem: keepalived' >pair.yaml
 tune 0 pair.yaml --budget 2h --failures 120/year
 holds "$(asked recommended now) AND round($(asked quiet_seconds now)) = 7200"

@@ -16,6 +16,7 @@ finds() { # PROPERTY SED : plants a bug
     eval "ends_with 0 why $again --violation 1" && says "$1"
 }
 finds leader_has_quorum 's/ or voter in self.voters//'                              # a vote counts twice
+end_of_smoke_test
 finds vote_once '/a vote must survive a crash/d'                                    # the vote is not stored
 if thorough; then
     finds leader_has_quorum 's/ or term != self.term//'                                 # a vote of an old term counts

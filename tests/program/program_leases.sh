@@ -14,6 +14,8 @@ finds() { # VARIANT SED STEP… : plants a mistake
 }
 finds pause 's/"compare_and_swap", "lock", expect=self.me/"set", "lock"/' 'was paused' 'op=set key=lock'
 
+end_of_smoke_test
+
 # ---- The operations of the store, and the events that a program asks for ----
 cat >events.yaml <<'END'
 duration: 12s

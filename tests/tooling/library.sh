@@ -51,3 +51,7 @@ CONCLAVE_THOROUGH='' CONCLAVE_IN_CI=1 in_ci || fail "CONCLAVE_IN_CI has no effec
 CONCLAVE_THOROUGH=1 CONCLAVE_IN_CI='' in_ci || fail "a thorough test lacks the cases of CI"
 ! CONCLAVE_THOROUGH='' CONCLAVE_IN_CI=1 thorough || fail "CI runs the cases of the release"
 ! CONCLAVE_THOROUGH='' CONCLAVE_IN_CI='' in_ci || fail "the default tests run the cases of CI"
+goes_on() { [ "$(CONCLAVE_THOROUGH='' CONCLAVE_SMOKE=$1 CONCLAVE_IN_CI=$2 end_of_smoke_test && echo yes)" = yes ]; }
+! goes_on 1 '' || fail "a smoke test does not end"
+goes_on '' '' || fail "every test is a smoke test"
+goes_on 1 1 || fail "CI runs only a smoke test"
