@@ -30,21 +30,21 @@ if(ipo_supported)
 endif()
 
 # Another project that takes this folder by add_subdirectory or FetchContent gets only the libraries.
-option(CONCLAVE_PROGRAM "Build the program (needs SQLite, libfyaml, PCRE2 and zlib)" ${PROJECT_IS_TOP_LEVEL})
-option(CONCLAVE_TESTS "Build the tests (needs the program and Criterion)" ${PROJECT_IS_TOP_LEVEL})
+option(CONCLAVE_PROGRAM "Build the program (needs SQLite and libfyaml)" ${PROJECT_IS_TOP_LEVEL})
+option(CONCLAVE_OPERATE "Include import, logs, probe, survive, tune and review (needs PCRE2 and zlib)" ON)
+option(CONCLAVE_REAL_CODE "Include --program, and the Raft libraries of other projects (needs PCRE2)" ON)
+option(CONCLAVE_TESTS "Build the tests (needs the whole program and Criterion)" ${PROJECT_IS_TOP_LEVEL})
 option(CONCLAVE_INSTALL "Add the rules of `cmake --install`" ${PROJECT_IS_TOP_LEVEL})
 option(CONCLAVE_QUICK "In a Release build, optimise only the folders in which commands spend their time" OFF)
 option(CONCLAVE_WERROR "Treat warnings as errors" OFF)
 option(CONCLAVE_ETCD "Include etcd's raft, if Go and the source of etcd are installed" ON)
 include(GNUInstallDirs)
 
-# The engine needs no library. The scenario language needs libfyaml, and the program also SQLite, PCRE2 and zlib.
+# The engine needs no library. The scenario language needs libfyaml, and the core of the program also SQLite.
 if(CONCLAVE_PROGRAM)
   find_package(PkgConfig REQUIRED)
   find_package(Threads REQUIRED)
   pkg_check_modules(SQLITE REQUIRED IMPORTED_TARGET sqlite3>=3.33) # for sqlite_schema
-  pkg_check_modules(PCRE2 REQUIRED IMPORTED_TARGET libpcre2-8)
-  pkg_check_modules(ZLIB REQUIRED IMPORTED_TARGET zlib)
   pkg_check_modules(FYAML REQUIRED IMPORTED_TARGET libfyaml)
 else()
   find_package(PkgConfig QUIET)
@@ -111,7 +111,17 @@ function(conclave_optimise_moderately library)
   target_compile_options(${library} PRIVATE $<$<CONFIG:Release>:-O2>)
 endfunction()
 
-# These two libraries are pure: they use no I/O, no clock and no global state. Each needs the other one.
+# Puts text files into the target, so that it works in any folder. A third argument names a table of them.
+function(conclave_embed target files)
+  set(source ${CMAKE_CURRENT_BINARY_DIR}/generated/${target}_files.c)
+  add_custom_command(OUTPUT ${source} DEPENDS ${files} cmake/embed.cmake
+    COMMAND ${CMAKE_COMMAND} "-DFILES=${files}" -DTABLE=${ARGN} -DOUTPUT=${source}
+            -P ${CMAKE_CURRENT_SOURCE_DIR}/cmake/embed.cmake VERBATIM)
+  target_sources(${target} PRIVATE ${source})
+endfunction()
+
+# These two libraries are pure: they use no I/O, no clock and no global state. The algorithms call the engine,
+# but the engine uses no symbol of theirs. conclave::sim brings them along only because users' projects rely on that.
 conclave_library(conclave_sim sim)
 conclave_library(conclave_algorithms algorithms)
 target_link_libraries(conclave_sim PRIVATE $<BUILD_INTERFACE:conclave_profile>
@@ -136,11 +146,7 @@ if(FYAML_FOUND)
   # The language contains the files of all systems. A new file needs no other change.
   file(GLOB systems CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/systems/*.yaml)
   list(FILTER systems EXCLUDE REGEX "\\.logs\\.yaml$")
-  set(systems_source ${CMAKE_CURRENT_BINARY_DIR}/generated/systems.c)
-  add_custom_command(OUTPUT ${systems_source} DEPENDS ${systems} cmake/embed.cmake
-    COMMAND ${CMAKE_COMMAND} "-DFILES=${systems}" -DTABLE=shipped_systems -DOUTPUT=${systems_source}
-            -P ${CMAKE_CURRENT_SOURCE_DIR}/cmake/embed.cmake VERBATIM)
-  target_sources(conclave_language PRIVATE ${systems_source})
+  conclave_embed(conclave_language "${systems}" shipped_systems)
   list(APPEND libraries language)
 endif()
 add_library(conclave_plugin INTERFACE) # plug-ins need only the headers
@@ -175,109 +181,14 @@ if(NOT CONCLAVE_PROGRAM)
   return() # what follows is the program, its tests and the benchmarks
 endif()
 
-file(GLOB_RECURSE analysis_sources CONFIGURE_DEPENDS analysis/*.c)
-list(FILTER analysis_sources EXCLUDE REGEX "/cli/main\\.c$|/playground/wasm/")
-list(FILTER analysis_sources EXCLUDE REGEX "/program/native/([a-z]+/[a-z]+|preload)\\.c$")
-list(FILTER analysis_sources EXCLUDE REGEX "/program/servers/") # users install libraries there
-include(cmake/native.cmake)
-# Algorithms from foreign libraries. If a library is not installed, the program reports that.
-pkg_check_modules(LIBRAFT IMPORTED_TARGET raft)
-if(NOT LIBRAFT_FOUND)
-  list(FILTER analysis_sources EXCLUDE REGEX "/foreign/libraft")
-endif()
-include(cmake/etcd.cmake)
-if(NOT ETCD_FOUND)
-  list(FILTER analysis_sources EXCLUDE REGEX "/foreign/etcd_raft")
-  set_property(SOURCE analysis/program/foreign/register.c APPEND PROPERTY
-    COMPILE_DEFINITIONS CONCLAVE_ETCD_ABSENT="${etcd_absent}")
-endif()
-add_library(conclave_analysis STATIC ${analysis_sources})
-conclave_optimise_moderately(conclave_analysis)
-set(CONCLAVE_ANALYSIS_FLAGS "" CACHE STRING "More flags for the sources in analysis/")
-target_compile_options(conclave_analysis PRIVATE ${CONCLAVE_ANALYSIS_FLAGS})
-if(CONCLAVE_QUICK) # these folders decide and write sentences; the others work on every event, row or line of a log
-  set(rarely_run ${analysis_sources})
-  list(FILTER rarely_run INCLUDE REGEX "/analysis/(cli|explain|playground|reference|search|operate/(advice|cli|import|review|survive|tune))/")
-  list(FILTER rarely_run EXCLUDE REGEX "/explain/history\\.c$") # it sees every record
-  set_property(SOURCE ${rarely_run} APPEND PROPERTY COMPILE_OPTIONS $<$<CONFIG:Release>:-O0>)
-endif()
-target_compile_definitions(conclave_analysis PRIVATE CONCLAVE_VERSION="${PROJECT_VERSION}")
-target_link_libraries(conclave_analysis PRIVATE conclave_options PkgConfig::SQLITE PkgConfig::FYAML
-  PkgConfig::PCRE2 PkgConfig::ZLIB Threads::Threads m)
-if(LIBRAFT_FOUND)
-  set_property(SOURCE analysis/program/foreign/register.c APPEND PROPERTY
-    COMPILE_DEFINITIONS CONCLAVE_HAVE_LIBRAFT)
-  target_link_libraries(conclave_analysis PRIVATE PkgConfig::LIBRAFT)
-endif()
-
-if(ETCD_FOUND)
-  # One folder deeper, cmake does not take it for a library that all programs share.
-  set(etcd_dir ${CMAKE_INSTALL_LIBDIR}/conclave/foreign)
-  file(RELATIVE_PATH etcd_from_bin /${CMAKE_INSTALL_BINDIR} /${etcd_dir})
-  set_property(SOURCE analysis/program/foreign/register.c APPEND PROPERTY
-    COMPILE_DEFINITIONS CONCLAVE_HAVE_ETCD)
-  set_property(SOURCE analysis/program/foreign/etcd_raft_load.c APPEND PROPERTY
-    COMPILE_DEFINITIONS CONCLAVE_ETCD_FROM_BIN="${etcd_from_bin}")
-  install(FILES ${etcd_library} DESTINATION ${etcd_dir})
-endif()
-
-target_include_directories(conclave_analysis PRIVATE ${generated_headers})
-target_link_libraries(conclave_analysis PRIVATE ${CMAKE_DL_LIBS})
-
-# The program contains the gnuplot scripts, the report's style and the measured figures of algorithms, so
-# that it works in any folder.
-file(GLOB embedded CONFIGURE_DEPENDS analysis/plot/*.gp analysis/report/page.* analysis/operate/review/review.css
-  analysis/operate/survive/survive.gp analysis/cli/complete.* results/algorithms.csv)
-set(embedded_source ${CMAKE_CURRENT_BINARY_DIR}/generated/embedded.c)
-add_custom_command(OUTPUT ${embedded_source} DEPENDS ${embedded} cmake/embed.cmake
-  COMMAND ${CMAKE_COMMAND} "-DFILES=${embedded}" -DOUTPUT=${embedded_source}
-          -P ${CMAKE_CURRENT_SOURCE_DIR}/cmake/embed.cmake VERBATIM)
-target_sources(conclave_analysis PRIVATE ${embedded_source})
-
-file(GLOB log_patterns CONFIGURE_DEPENDS scenarios/systems/*.logs.yaml)
-set(patterns_source ${CMAKE_CURRENT_BINARY_DIR}/generated/log_patterns.c)
-add_custom_command(OUTPUT ${patterns_source} DEPENDS ${log_patterns} cmake/embed.cmake
-  COMMAND ${CMAKE_COMMAND} "-DFILES=${log_patterns}" -DTABLE=shipped_patterns -DOUTPUT=${patterns_source}
-          -P ${CMAKE_CURRENT_SOURCE_DIR}/cmake/embed.cmake VERBATIM)
-target_sources(conclave_analysis PRIVATE ${patterns_source})
-
-# The same version number is not enough to know whether two runs are comparable. So the program also knows
-# a digest of all sources that can change a run.
-file(GLOB_RECURSE run_sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}
-  sim/*.[ch] algorithms/*.[ch] scenarios/language/*.[ch] scenarios/systems/* analysis/plugin/*.[ch]
-  analysis/program/foreign/*.go analysis/program/*.[ch])
-list(FILTER run_sources EXCLUDE REGEX "^algorithms/textbook/|\\.logs\\.yaml$")
-list(SORT run_sources)
-set(digest_source ${CMAKE_CURRENT_BINARY_DIR}/generated/build_digest.c)
-add_custom_command(OUTPUT ${digest_source} DEPENDS ${run_sources} cmake/digest.cmake
-  COMMAND ${CMAKE_COMMAND} "-DFILES=${run_sources}" -DOUTPUT=${digest_source}
-          -P ${CMAKE_CURRENT_SOURCE_DIR}/cmake/digest.cmake
-  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR} VERBATIM)
-target_sources(conclave_analysis PRIVATE ${digest_source})
-
-add_executable(conclave analysis/cli/main.c)
-target_compile_definitions(conclave PRIVATE CONCLAVE_VERSION="${PROJECT_VERSION}")
-target_link_libraries(conclave PRIVATE conclave_options conclave_analysis conclave_language
-  conclave_algorithms conclave_sim conclave_algorithms)
-set_target_properties(conclave PROPERTIES ENABLE_EXPORTS ON) # for plug-ins (--plugin)
-if(NATIVE_FOUND)
-  add_dependencies(conclave conclave_native conclave_launch)
-endif()
-if(CONCLAVE_PROFILE) # the same program, but with the engine that writes the profile
-  add_executable(conclave_training EXCLUDE_FROM_ALL analysis/cli/main.c)
-  target_compile_definitions(conclave_training PRIVATE CONCLAVE_VERSION="${PROJECT_VERSION}")
-  target_include_directories(conclave_training PRIVATE ${generated_headers})
-  set(training ${CMAKE_CURRENT_BINARY_DIR}/training/libconclave)
-  target_link_libraries(conclave_training PRIVATE conclave_options conclave_analysis $<TARGET_FILE:conclave_language>
-    ${training}_algorithms.a ${training}_sim.a ${training}_algorithms.a PkgConfig::FYAML m)
-  target_link_options(conclave_training PRIVATE -fprofile-generate -fno-lto)
-  set_target_properties(conclave_training PROPERTIES INTERPROCEDURAL_OPTIMIZATION_RELEASE OFF)
-endif()
-
+include(cmake/parts.cmake)
 if(CONCLAVE_INSTALL)
   include(cmake/program.cmake)
 endif()
-if(CONCLAVE_TESTS)
+if(CONCLAVE_TESTS AND NOT (CONCLAVE_OPERATE AND CONCLAVE_REAL_CODE))
+  message(STATUS "Conclave: the tests need CONCLAVE_OPERATE and CONCLAVE_REAL_CODE, so they are left out")
+  return()
+elseif(CONCLAVE_TESTS)
   pkg_check_modules(CRITERION IMPORTED_TARGET criterion)
 endif()
 if(CONCLAVE_TESTS AND CRITERION_FOUND)

@@ -5,8 +5,10 @@ install(DIRECTORY scenarios/ DESTINATION ${data_dir}/scenarios
   FILES_MATCHING PATTERN "*.yaml" PATTERN "language" EXCLUDE)
 install(PROGRAMS analysis/jobs/submit analysis/jobs/sweep.sbatch analysis/jobs/merge.sbatch
   DESTINATION ${data_dir}/jobs)
-install(DIRECTORY analysis/program/python analysis/program/node analysis/program/go
-  analysis/program/examples analysis/program/servers DESTINATION ${data_dir}/program PATTERN __pycache__ EXCLUDE PATTERN packages EXCLUDE)
+if(CONCLAVE_REAL_CODE)
+  install(DIRECTORY analysis/program/python analysis/program/node analysis/program/go
+    analysis/program/examples analysis/program/servers DESTINATION ${data_dir}/program PATTERN __pycache__ EXCLUDE PATTERN packages EXCLUDE)
+endif()
 install(FILES build-playground/playground.html DESTINATION ${data_dir} OPTIONAL) # if it was built
 install(FILES LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} RENAME copyright)
 

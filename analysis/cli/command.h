@@ -96,10 +96,10 @@ struct command {
     const struct command_option *options;
     bool many_variants; /* compares variants: --variant can be repeated */
     bool has_verdicts;  /* prints PASS, FAIL or marked problems, in colour on a terminal */
-    enum exit_status (*run)(struct cli *cli);
+    enum exit_status (*run)(struct cli *cli); /* NULL: not built in, as `about` says */
 };
 
-extern const struct command *const commands[]; /* analysis/cli/registry.c; NULL at the end */
+extern const struct command *commands[]; /* analysis/cli/registry.c; NULL at the end */
 /* For each of `commands`, the heading of its group in the help. */
 extern const char *const command_groups[];
 
@@ -123,7 +123,8 @@ const struct command_option *command_option(const struct command *command, const
 
 /* The command with this name, or NULL. */
 const struct command *command_find(const char *name);
-/* The same, but prints a message with the nearest name before it returns NULL. */
+/* The same, if it is built in. Prints the nearest name or the CMake option before it returns
+ * NULL. */
 const struct command *command_named(const char *name);
 enum exit_status command_print_help(const struct command *command);
 

@@ -3,7 +3,7 @@
 
 #include "analysis/base/json.h"
 #include "analysis/cli/command.h"
-#include "analysis/program/load.h"
+#include "analysis/cli/hooks.h"
 #include "analysis/reference/describe.h"
 
 static void describe_json_command(const struct command *c)
@@ -29,6 +29,14 @@ static void describe_json_command(const struct command *c)
     putchar('\n');
 }
 
+static enum exit_status print_go_module(void)
+{
+    struct failure failure = {0};
+    if (program_hooks == NULL)
+        return cli_fail(EXIT_USAGE, "the Go module is " WITHOUT_REAL_CODE);
+    return program_hooks->print_go_module(&failure) ? EXIT_WELL : cli_fail_with(&failure);
+}
+
 static enum exit_status run(struct cli *cli)
 {
     bool json = cli_given(cli, &option_json);
@@ -38,9 +46,8 @@ static enum exit_status run(struct cli *cli)
     }
     const char *name = cli->arguments[0];
     const struct command *command = command_find(name);
-    struct failure failure = {0};
     if (strcmp(name, "go_module") == 0 && !json)
-        return program_print_go_module(&failure) ? EXIT_WELL : cli_fail_with(&failure);
+        return print_go_module();
     if (describe_named(name, json))
         return EXIT_WELL;
     if (command == NULL)

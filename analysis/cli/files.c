@@ -8,7 +8,6 @@
 #include "analysis/base/claims.h"
 #include "analysis/base/output.h"
 #include "analysis/cli/command.h"
-#include "analysis/operate/import/import.h"
 #include "analysis/runner/load.h"
 #include "analysis/store/path.h"
 #include "scenarios/language/read/inputs.h"
@@ -109,7 +108,6 @@ static bool visit_files(const struct cli *cli, file_visitor *visit, struct claim
 enum exit_status cli_claim_files(const struct cli *cli)
 {
     struct claiming c = {0};
-    claims_protect_configurations(import_recognise_file);
     const bool good = visit_files(cli, claim, &c) && visit_files(cli, check_output, &c);
     (void) arena_check(&c.arena, &c.failure);
     arena_free(&c.arena);

@@ -8,13 +8,12 @@
 #include "analysis/base/program_path.h"
 #include "analysis/base/text.h"
 #include "analysis/cli/command.h"
+#include "analysis/cli/hooks.h"
 #include "analysis/cli/requests.h"
+#include "analysis/parts.h"
 #include "analysis/plugin/plugin.h"
-#include "analysis/program/foreign/register.h"
-#include "analysis/program/load.h"
 #include "analysis/runner/load_added.h"
 #include "scenarios/language/advice/metric_names.h"
-#include "scenarios/language/text/units.h"
 
 /* Two commands also have the form of an option. */
 static char *spelled_out(char *word)
@@ -27,26 +26,6 @@ static char *spelled_out(char *word)
     return word;
 }
 
-static enum exit_status load_programs(const struct cli *cli)
-{
-    const struct option_value *programs = cli_get(cli, &option_program),
-                              *limit = cli_get(cli, &option_program_timeout);
-    struct failure failure = {0};
-    sim_ns timeout = (sim_ns) PROGRAM_TIMEOUT_DEFAULT * SECOND;
-    const char *why = NULL;
-    if (limit->given && !programs->given)
-        return cli_fail(EXIT_USAGE, "--program-timeout needs --program");
-    if (limit->given
-        && (!read_duration(limit->text, strlen(limit->text), &timeout, &why) || timeout <= 0))
-        return cli_fail(EXIT_USAGE,
-                        "--program-timeout needs a duration above 0, such as 30s, not `%s`",
-                        limit->text);
-    for (unsigned i = 0; i < programs->count; i++)
-        if (!program_load(programs->texts[i], (double) timeout / 1e9, &failure))
-            return cli_fail_with(&failure);
-    return EXIT_WELL;
-}
-
 static enum exit_status load_plugins(const struct cli *cli)
 {
     const struct option_value *files = cli_get(cli, &option_plugin);
@@ -54,7 +33,11 @@ static enum exit_status load_plugins(const struct cli *cli)
     for (unsigned i = 0; i < files->count; i++)
         if (!plugin_load(files->texts[i], &failure))
             return cli_fail_with(&failure);
-    return load_programs(cli);
+    if (program_hooks != NULL)
+        return program_hooks->load(cli);
+    if (cli_given(cli, &option_program) || cli_given(cli, &option_program_timeout))
+        return cli_fail(EXIT_USAGE, "--program is " WITHOUT_REAL_CODE);
+    return EXIT_WELL;
 }
 
 /* A command without --set, such as `describe`, shows a scenario as it is written. */
@@ -65,7 +48,7 @@ static void watch_added_code(const struct cli *cli)
     if (c->first_argument != FILE_SCENARIO || command_option(c, set, strlen(set)) == NULL)
         return;
     load_added_begin(&(struct added_choice){
-        .only_program = program_only_name(),
+        .only_program = program_hooks != NULL ? program_hooks->only_name() : NULL,
         .changes
         = {cli_list(cli, &option_set), cli_list(cli, &option_vary), cli_list(cli, &option_twin)},
         .variants = cli_list(cli, &option_variant),
@@ -125,7 +108,7 @@ int main(int count, char **arguments)
     program_called(arguments[0]);
     if (!text_begin())
         return (int) cli_fail(EXIT_MACHINE, "out of memory");
-    foreign_register();
+    parts_register();
     if (count >= 2)
         arguments[1] = spelled_out(arguments[1]);
     enum exit_status status;
@@ -139,7 +122,8 @@ int main(int count, char **arguments)
     for (int i = 0; i < count; i++)
         text_distrust(arguments[i]);
     status = cli_given(cli, &option_help) ? command_print_help(cli->command) : run(cli);
-    status = programs_end(status);
+    if (program_hooks != NULL)
+        status = program_hooks->end(status);
     claims_end();
     cli_free(cli);
     text_end();

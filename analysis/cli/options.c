@@ -284,6 +284,10 @@ static bool enough_arguments(const struct cli *cli)
 const struct command *command_named(const char *name)
 {
     const struct command *command = command_find(name);
+    if (command != NULL && command->run == NULL) {
+        cli_fail(EXIT_USAGE, "`conclave %s` is %s", name, command->about);
+        return NULL;
+    }
     if (command != NULL)
         return command;
     struct arena arena = {0};

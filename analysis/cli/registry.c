@@ -1,5 +1,9 @@
 /* All commands, one line each, in the order of the help. */
+#include <string.h>
+
 #include "analysis/cli/command.h"
+#include "analysis/cli/hooks.h"
+#include "sim/assert.h"
 
 #define COMMON "Common commands:"
 #define INSPECT "Inspect a scenario or a run:"
@@ -8,8 +12,9 @@
 #define REAL "Model a real cluster:"
 #define REFERENCE "Reference:"
 
-/* X(name, the heading of its group). The commands of a group follow each other. */
-#define COMMANDS(X)                                                                                \
+/* X(name, the heading of its group). The commands of a group follow each other.
+ * OPERATE keeps the place of a command that analysis/operate registers. */
+#define COMMANDS(X, OPERATE)                                                                       \
     X(init, COMMON)                                                                                \
     X(run, COMMON)                                                                                 \
     X(why, COMMON)                                                                                 \
@@ -17,7 +22,7 @@
     X(compare, COMMON)                                                                             \
     X(plot, COMMON)                                                                                \
     X(fuzz, COMMON)                                                                                \
-    X(review, COMMON)                                                                              \
+    OPERATE(review, COMMON)                                                                        \
     X(check, INSPECT)                                                                              \
     X(timeline, INSPECT)                                                                           \
     X(playground, INSPECT)                                                                         \
@@ -27,20 +32,34 @@
     X(shrink, SEARCH)                                                                              \
     X(report, RESULTS)                                                                             \
     X(merge, RESULTS)                                                                              \
-    X(import, REAL)                                                                                \
-    X(logs, REAL)                                                                                  \
-    X(probe, REAL)                                                                                 \
-    X(survive, REAL)                                                                               \
-    X(tune, REAL)                                                                                  \
+    OPERATE(import, REAL)                                                                          \
+    OPERATE(logs, REAL)                                                                            \
+    OPERATE(probe, REAL)                                                                           \
+    OPERATE(survive, REAL)                                                                         \
+    OPERATE(tune, REAL)                                                                            \
     X(list, REFERENCE)                                                                             \
     X(describe, REFERENCE)                                                                         \
     X(completion, REFERENCE)                                                                       \
     X(help, REFERENCE)                                                                             \
     X(version, REFERENCE)
 
-#define DECLARE(name, group) extern const struct command name##_command;
-COMMANDS(DECLARE)
-#define ENTRY(name, group) &name##_command,
-const struct command *const commands[] = {COMMANDS(ENTRY) NULL};
-#define GROUP(name, group) group,
-const char *const command_groups[] = {COMMANDS(GROUP) NULL};
+#define DECLARE(id, group) extern const struct command id##_command;
+#define DEFINE_ABSENT(id, group)                                                                   \
+    static const struct command id##_command                                                       \
+        = {.name = #id, .arguments = "", .about = WITHOUT_OPERATE, .options = NO_OPTIONS};
+COMMANDS(DECLARE, DEFINE_ABSENT)
+#define ENTRY(id, group) &id##_command,
+const struct command *commands[] = {COMMANDS(ENTRY, ENTRY) NULL};
+#define GROUP(id, group) group,
+const char *const command_groups[] = {COMMANDS(GROUP, GROUP) NULL};
+
+void command_register(const struct command *command)
+{
+    const struct command **place = commands;
+    while (*place != NULL && strcmp((*place)->name, command->name) != 0)
+        place++;
+    sim_assert(*place != NULL);
+    *place = command;
+}
+
+const struct program_hooks *program_hooks;

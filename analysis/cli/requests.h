@@ -4,7 +4,6 @@
 #define CONCLAVE_CLI_REQUESTS_H
 
 #include "analysis/cli/command.h"
-#include "analysis/operate/import/import.h"
 #include "analysis/runner/pool.h"
 
 struct text_list cli_list(const struct cli *cli, const struct cli_option *option);
@@ -16,15 +15,9 @@ struct load_request cli_load_request(const struct cli *cli);
 /* Without --seeds and --seed, the seeds are 1 to `seeds`. */
 struct plan_request cli_plan_request(const struct cli *cli, uint64_t seeds);
 struct pool_options cli_pool_options(const struct cli *cli);
-/* Without --set and -o, whose meaning depends on the command. */
-struct import_request cli_import_request(const struct cli *cli);
 /* Returns false after a message if --jobs is out of range. */
 bool cli_check_jobs(const struct cli *cli);
 /* The same for --nodes. */
 bool cli_check_nodes(const struct cli *cli);
-/* The same for --ride-out; *seconds is 0 without the option. */
-bool cli_read_tolerance(const struct cli *cli, double *seconds);
-/* The same for --budget. */
-bool cli_read_budget(const struct cli *cli, sim_ns *budget);
 
 #endif

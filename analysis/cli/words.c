@@ -46,7 +46,8 @@ static void offer_files(const struct words *w)
 static void offer_commands(const struct words *w)
 {
     for (const struct command *const *c = commands; *c != NULL; c++)
-        offer(w, (*c)->name, (*c)->about);
+        if ((*c)->run != NULL)
+            offer(w, (*c)->name, (*c)->about);
 }
 
 static void offer_scenarios(const struct words *w)

@@ -9,7 +9,7 @@
 #include <strings.h>
 #include <unistd.h>
 
-#include "analysis/operate/import/items.h"
+#include "analysis/patterns/system_option.h"
 #include "scenarios/language/samples/samples.h"
 
 #define LINE_KIND_INFO(id, key, traits, says) {key, traits, says},

@@ -8,7 +8,6 @@
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
 #include "analysis/plot/plot.h"
-#include "analysis/program/server_file/shipped.h"
 #include "analysis/record/labels.h"
 #include "analysis/reference/measured.h"
 #include "analysis/reference/shipped_runs.h"
@@ -287,11 +286,20 @@ static void list_scenarios(struct listing *l)
     free(folder);
 }
 
+static server_finder *find_servers;
+
+void list_find_servers_with(server_finder *finder)
+{
+    find_servers = finder;
+}
+
 static void list_servers(struct listing *l)
 {
+    if (find_servers == NULL)
+        return;
     struct arena arena = {0};
     struct shipped_server *all;
-    const size_t count = shipped_servers(&arena, &all);
+    const size_t count = find_servers(&arena, &all);
     for (size_t i = 0; i < count; i++, l->count++) {
         if (l->json == NULL) {
             text_printf("  %-23s%s\n%25s%s\n", all[i].name, all[i].about, "", all[i].install);

@@ -332,12 +332,12 @@ static size_t count_of(const struct topic *t)
 
 const struct topic *topic_at(unsigned index)
 {
-    const struct topic *const tables[] = {language_topics, topics, file_topics};
+    const struct topic *const tables[] = {language_topics, topics};
     size_t left = index;
     for (size_t i = 0; i < sizeof tables / sizeof *tables; left -= count_of(tables[i++]))
         if (left < count_of(tables[i]))
             return &tables[i][left];
-    return NULL;
+    return file_topic_at(left);
 }
 
 bool topic_print(const char *name)
@@ -349,6 +349,7 @@ bool topic_print(const char *name)
             text_print(t->text, 0, 94);
             if (t->more != NULL)
                 t->more();
+            file_topic_print_keys(name);
             return true;
         }
     return false;

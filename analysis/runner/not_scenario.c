@@ -5,9 +5,15 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/shell.h"
-#include "analysis/operate/import/import.h"
 #include "analysis/runner/own_files.h"
 #include "scenarios/language/text/characters.h"
+
+static configuration_recogniser *recognise;
+
+void not_scenario_recognise_with(configuration_recogniser *recogniser)
+{
+    recognise = recogniser;
+}
 
 /* Whether the text has this key, in block style or between braces. */
 static bool has_key(const char *text, const char *key)
@@ -22,9 +28,11 @@ static bool has_key(const char *text, const char *key)
 
 bool not_scenario_is_configuration(const struct source *file, struct diagnostics *wrong)
 {
+    if (recognise == NULL)
+        return false;
     if (has_key(file->text, "duration") || has_key(file->text, "algorithm"))
         return false; /* a scenario, or our own file */
-    const char *system = import_recognise(file->text, file->length, &wrong->out_of_memory);
+    const char *system = recognise(file->text, file->length, &wrong->out_of_memory);
     if (system == NULL)
         return false;
     struct arena arena = {0};

@@ -5,6 +5,11 @@
 
 #include "scenarios/language/language.h"
 
+/* Returns the system whose configuration the text is, or NULL. */
+typedef const char *configuration_recogniser(const char *text, size_t length, bool *out_of_memory);
+/* Without this call, no file counts as a configuration. */
+void not_scenario_recognise_with(configuration_recogniser *recogniser);
+
 /* Whether this is the configuration of a real system. If so, a diagnostic says how to import it. */
 bool not_scenario_is_configuration(const struct source *file, struct diagnostics *wrong);
 

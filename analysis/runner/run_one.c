@@ -9,10 +9,10 @@
 #include "analysis/base/interrupt.h"
 #include "analysis/base/progress.h"
 #include "analysis/problems/problems.h"
-#include "analysis/program/foreign/register.h"
 #include "analysis/record/origins.h"
 #include "analysis/runner/assertion.h"
 #include "analysis/runner/fault_loop.h"
+#include "analysis/runner/runtime.h"
 #include "analysis/runner/summary/trace_text.h"
 #include "analysis/runner/waiting.h"
 #include "scenarios/language/advice/unmeasured.h"
@@ -300,7 +300,14 @@ static void run_stretch(void *context)
         }
 }
 
-/* The guard stands inside foreign_run(), because no jump may leave a function of Go. */
+static runtime_entry *enter_runtime;
+
+void run_use_runtime(runtime_entry *entry)
+{
+    enter_runtime = entry;
+}
+
+/* The guard stands inside the runtime, because no jump may leave a function of Go. */
 static void run_guarded(void *context)
 {
     struct stretch *s = context;
@@ -314,7 +321,10 @@ static bool run_events(struct worker *w, uint64_t events_max, struct server_note
     if (origin != NULL && origin->program != NULL)
         return origin->host(origin->program,
                             &(struct hosted_run){w->world, w->trace, run_stretch, &stretch, notes});
-    foreign_run(run_guarded, &stretch);
+    if (enter_runtime != NULL)
+        enter_runtime(run_guarded, &stretch);
+    else
+        run_guarded(&stretch);
     if (stretch.has_failed)
         w->world = NULL;
     return !stretch.has_failed;

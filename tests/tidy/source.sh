@@ -35,8 +35,12 @@ layers=(
     'playground'
     'report'
     'reference'
-    'cli'
+    'cli' # the core ends here
+    'patterns'
+    'operate program'
 )
+# The same for the folders of analysis/operate.
+operate_layers=('import probe' 'advice' 'survive tune' 'review' 'logs' 'cli')
 
 # tests/released holds sources of earlier releases, which never change.
 mapfile -t files < <(find sim algorithms scenarios analysis tests -name '*.[ch]' ! -path 'tests/released/*' | sort)
@@ -79,15 +83,24 @@ report "an algorithm includes only the sim headers for algorithms" < <(
 report "a textbook version shares no code with the models" < <(
     includes '[^>"]*' -r algorithms/textbook | grep -vE '"sim/(plugin|words)\.h"' || true)
 
-report "includes a folder that is not above its own in the layers of analysis" < <(
-    above='patterns|operate|program|'
-    for layer in "${layers[@]}"; do
+# upward_includes PARENT LAYER…: prints the includes among the folders of PARENT that break the layers.
+upward_includes() {
+    local parent=$1 above='' layer folder
+    for layer in "${@:2}"; do
         for folder in $layer; do
-            includes 'analysis/[^>"]*' -r --include='*.[ch]' "analysis/$folder" \
-                | grep -vE "include[[:space:]]*[<\"]analysis/($above$folder)/" || true
+            includes "$parent/[^>\"]*/[^>\"]*" -r --include='*.[ch]' "$parent/$folder" \
+                | grep -vE "include[[:space:]]*[<\"]$parent/($above$folder)/" || true
         done
         above+="${layer// /|}|"
-    done)
+    done
+}
+report "includes a folder that is not above its own in the layers of analysis" < <(
+    upward_includes analysis "${layers[@]}"
+    upward_includes analysis/operate "${operate_layers[@]}")
+mapfile -t core < <(printf '%s\n' "${files[@]}" | grep -vE '^(tests|analysis/(operate|patterns|program))/')
+report "the core needs neither PCRE2 nor zlib" < <(includes '(pcre2|zlib)\.h' "${core[@]}")
+report "base knows nothing of elections" < <(
+    includes 'sim/(algorithm|members|result|scenario)\.h' -r analysis/base)
 report "a step of logs includes a later step" < <(
     later='members|timeline|output'
     for step in read members timeline; do
@@ -172,7 +185,8 @@ registered() {
 }
 report "not in its registry" < <(
     registered sim/faults/registry.c fault sim/faults/*.c
-    registered analysis/cli/registry.c command analysis/{,operate/}cli/*.c
+    registered analysis/cli/registry.c command analysis/cli/*.c
+    registered analysis/operate/register.c command analysis/operate/cli/*.c
     registered analysis/plot/plot.c plot analysis/plot/*.c
     registered algorithms/registry.c algorithm algorithms/*.c algorithms/*/*.c)
 
@@ -194,7 +208,7 @@ report "neither registered as an algorithm nor in algorithms/shared" < <(
         grep -qE "X\($name\)" algorithms/registry.c || printf '%s\n' "$path"
     done)
 report "no folder of the layout" < <(
-    find analysis -mindepth 1 -maxdepth 1 -type d -printf '%f\n' | grep -vxFf <(tr ' ' '\n' <<<"jobs manual patterns operate program ${layers[*]}") \
+    find analysis -mindepth 1 -maxdepth 1 -type d -printf '%f\n' | grep -vxFf <(tr ' ' '\n' <<<"jobs manual ${layers[*]}") \
         | sed 's|^|analysis/|' || true)
 
 bash tests/tidy/terms.sh . || failed=1

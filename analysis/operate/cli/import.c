@@ -2,7 +2,7 @@
 #include "analysis/operate/import/import.h"
 
 #include "analysis/base/text.h"
-#include "analysis/cli/requests.h"
+#include "analysis/operate/cli/requests.h"
 
 static enum exit_status write(const struct import_result *result, const char *path)
 {

@@ -2,7 +2,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "analysis/cli/requests.h"
+#include "analysis/operate/cli/requests.h"
 #include "analysis/operate/review/command.h"
 
 static const struct cli_option option_alerts

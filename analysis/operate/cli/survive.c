@@ -1,7 +1,7 @@
 /* conclave survive: which failures and stalls does a cluster survive? */
 #include <string.h>
 
-#include "analysis/cli/requests.h"
+#include "analysis/operate/cli/requests.h"
 #include "analysis/operate/survive/command.h"
 #include "analysis/operate/survive/plot.h"
 #include "analysis/plot/plot.h"

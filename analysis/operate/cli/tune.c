@@ -1,7 +1,7 @@
 /* conclave tune: finds better settings for a scenario, and says what each choice costs. */
 #include <string.h>
 
-#include "analysis/cli/requests.h"
+#include "analysis/operate/cli/requests.h"
 #include "analysis/operate/tune/command.h"
 #include "analysis/operate/tune/plot.h"
 #include "analysis/plot/plot.h"

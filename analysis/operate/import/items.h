@@ -241,7 +241,5 @@ const char *path_tell_apart(const char *path, const char *end, const char *other
 /* Whether the word is in the list, in which blanks separate the words. */
 bool is_one_of(const char *word, const char *list);
 bool is_capitals(const char *name);
-/* The value of --system as a scalar, so that a diagnostic can point at it. NULL: out of memory. */
-const struct yaml *system_option(struct arena *arena, const char *text);
 
 #endif

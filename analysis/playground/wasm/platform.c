@@ -6,7 +6,7 @@
 #include "analysis/base/build.h"
 #include "analysis/base/interrupt.h"
 #include "analysis/base/progress.h"
-#include "analysis/program/foreign/register.h"
+#include "analysis/parts.h"
 #include "analysis/runner/assertion.h"
 #include "scenarios/language/read/catalog.h"
 
@@ -38,14 +38,9 @@ const char *assertion_caught(void)
     return NULL;
 }
 
-void foreign_register(void)
+void parts_register(void)
 {
     static const char why[] = "`Copy as a command` gives the command that runs it";
     (void) catalog_add_absent(&(struct absent_algorithm){"libraft", "C Raft library", why});
     (void) catalog_add_absent(&(struct absent_algorithm){"etcd_raft", "etcd's raft", why});
-}
-
-void foreign_run(void (*work)(void *context), void *context)
-{
-    work(context);
 }

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/parts.h"
 #include "analysis/playground/engine.h"
-#include "analysis/program/foreign/register.h"
 
 #define CALL(name) __attribute__((export_name(#name))) name
 
@@ -28,7 +28,7 @@ static const char *answer_if(bool good)
 /* Call this once, first. */
 void CALL(engine_start)(void)
 {
-    foreign_register();
+    parts_register();
 }
 
 void *CALL(memory_take)(size_t size)

@@ -23,26 +23,18 @@ static enum catalog_status register_libraft(void)
 
 #ifdef CONCLAVE_HAVE_ETCD
 #include "analysis/program/foreign/etcd_raft.h"
+#include "analysis/runner/runtime.h"
 
 static enum catalog_status register_etcd_raft(void)
 {
+    run_use_runtime(etcd_raft_inside);
     return catalog_add(&etcd_raft_algorithm);
-}
-
-void foreign_run(void (*work)(void *context), void *context)
-{
-    etcd_raft_inside(work, context);
 }
 #else
 static enum catalog_status register_etcd_raft(void)
 {
     return catalog_add_absent(&(struct absent_algorithm){
         .name = "etcd_raft", .title = "etcd's raft", .why = "not built in: " CONCLAVE_ETCD_ABSENT});
-}
-
-void foreign_run(void (*work)(void *context), void *context)
-{
-    work(context);
 }
 #endif
 

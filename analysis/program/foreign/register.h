@@ -6,9 +6,4 @@
  * scenario is read. */
 void foreign_register(void);
 
-/* Calls `work` on this thread, inside the foreign runtime if one is loaded. Otherwise each call to
- * a foreign library would enter and leave the runtime, which is slow. */
-
-void foreign_run(void (*work)(void *context), void *context);
-
 #endif

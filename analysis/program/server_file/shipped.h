@@ -3,14 +3,10 @@
 #ifndef CONCLAVE_PROGRAM_SHIPPED_H
 #define CONCLAVE_PROGRAM_SHIPPED_H
 
+#include "analysis/reference/list.h"
 #include "scenarios/language/text/arena.h"
 
 #define SHIPPED_INSTALL "# Install: "
-
-struct shipped_server {
-    const char *name; /* with ".yaml" */
-    const char *path, *about, *install;
-};
 
 /* Returns their number. They are sorted by name. */
 size_t shipped_servers(struct arena *arena, struct shipped_server **all);

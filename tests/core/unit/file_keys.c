@@ -2,6 +2,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
+#include "analysis/operate/register.h"
 #include "analysis/reference/topics_files.h"
 
 struct search {
@@ -19,7 +20,9 @@ static void look_at_key(void *context, const char *name, const char *about)
 
 Test(file_keys, every_key_that_a_parser_accepts_has_a_description)
 {
-    for (const struct topic *t = file_topics; t->name != NULL; t++) {
+    operate_register();
+    for (size_t i = 0; file_topic_at(i) != NULL; i++) {
+        const struct topic *t = file_topic_at(i);
         struct search s = {0};
         file_topic_visit(t->name, look_at_key, &s);
         cr_expect_gt(s.count, 0, "%s lists no keys", t->name);
@@ -34,6 +37,7 @@ Test(file_keys, a_page_names_each_key_once_and_with_its_path)
         {"log_patterns", "{hex_term}"},           {"log_patterns", "patience"},
         {"log_fields", "kubernetespodname"},
     };
+    operate_register();
     for (size_t i = 0; i < sizeof table / sizeof *table; i++) {
         struct search s = {.wanted = table[i][1]};
         file_topic_visit(table[i][0], look_at_key, &s);

@@ -2,6 +2,7 @@
 #include <criterion/redirect.h>
 
 #include "analysis/cli/command.h"
+#include "analysis/operate/register.h"
 
 #define PARSE(...)                                                                                 \
     cli_parse((int) (sizeof((char *[]){"conclave", __VA_ARGS__}) / sizeof(char *)),                \
@@ -102,7 +103,9 @@ Test(options, an_option_of_another_command_that_begins_an_own_one_is_answered_wi
 
 Test(options, every_command_can_be_found_by_its_name)
 {
+    operate_register();
     for (const struct command *const *c = commands; *c != NULL; c++) {
+        cr_expect((*c)->run != NULL, "%s is not registered", (*c)->name);
         cr_expect_eq(command_find((*c)->name), *c);
         cr_expect_leq((*c)->arguments_min, (*c)->arguments_max);
     }
