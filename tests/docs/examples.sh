@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # examples.sh CONCLAVE [--write] [PAGE…]: runs the examples of the project's pages, and compares what they print.
 #
-# A page is a README.md, or in analysis/manual. Its blocks
+# A page is a README.md, CONTRIBUTING.md, or in analysis/manual. Its blocks
 #     ```yaml NAME      are written to the file NAME, so that later commands of the page can use the file
 #     ```python NAME    are appended to the file NAME
 #     ```console        hold lines `$ COMMAND`, each followed by what the command prints
@@ -21,7 +21,7 @@ if [ ${#pages[@]} -eq 0 ] && [ $write -eq 0 ] && ! in_ci; then
     pages=(README.md)
 elif [ ${#pages[@]} -eq 0 ]; then
     mapfile -t pages < <(find . -path './build*' -prune -o -name node_modules -prune -o -path ./tests/released -prune -o \
-        \( -name README.md -o -path './analysis/manual/*.md' \) -print | LC_ALL=C sort)
+        \( -name README.md -o -path ./CONTRIBUTING.md -o -path './analysis/manual/*.md' \) -print | LC_ALL=C sort)
 fi
 mkdir "$work/bin"
 ln -s "$conclave" "$work/bin/conclave"

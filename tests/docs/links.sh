@@ -2,7 +2,7 @@
 # links.sh CONCLAVE: every relative link in a page leads to a file, and its fragment to a heading of that file.
 source "$(dirname "$0")/../library"
 cd "$root"
-mapfile -t pages < <(find ./README.md ./{sim,algorithms,scenarios,analysis,cmake,results,tests} -name node_modules -prune -o -name '*.md' -print)
+mapfile -t pages < <(find ./{README,CONTRIBUTING}.md ./{sim,algorithms,scenarios,analysis,cmake,results,tests} -name node_modules -prune -o -name '*.md' -print)
 
 # Prints `heading PAGE FRAGMENT` with the fragment that GitHub derives, and `link PAGE FILE FRAGMENT`.
 LC_ALL=C awk '
