@@ -10,6 +10,7 @@
 #include "analysis/reference/json_keys.h"
 #include "analysis/reference/topics_files.h"
 #include "analysis/reference/topics_language.h"
+#include "analysis/reference/topics_rules.h"
 #include "analysis/runner/version_changes.h"
 #include "scenarios/language/text/limits.h"
 #include "sim/metrics.h"
@@ -332,7 +333,7 @@ static size_t count_of(const struct topic *t)
 
 const struct topic *topic_at(unsigned index)
 {
-    const struct topic *const tables[] = {language_topics, topics};
+    const struct topic *const tables[] = {language_topics, topics, rule_topics};
     size_t left = index;
     for (size_t i = 0; i < sizeof tables / sizeof *tables; left -= count_of(tables[i++]))
         if (left < count_of(tables[i]))
