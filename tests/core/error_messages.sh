@@ -81,6 +81,7 @@ expect 2 "text.db" "$conclave" compare "$work/text.db"
 expect 2 "text.db" "$conclave" sweep $quick --seeds 1..2 --db "$work/text.db"
 [ "$(cat "$work/text.db")" = "no database" ] || fail "overwrote a stranger's file"
 
+[ $failed -eq 0 ] || exit 1
 end_of_smoke_test
 
 # If there is no folder of scenarios, the message names all places that were tried.
