@@ -246,10 +246,11 @@ void quorum_loss_print(FILE *out, const char *before, const struct quorum_loss *
     else if (q->together == 0 && q->lack != LACK_OF_WEIGHT)
         fprintf(out, "none of the %s was up.", q->nodes);
     else if (q->lack == LACK_OF_WEIGHT)
-        fprintf(out, "quorum was lost: the connected members had %" PRIu32 " of %" PRIu32 " votes.",
+        fprintf(out,
+                "there was no quorum: the connected members had %" PRIu32 " of %" PRIu32 " votes.",
                 q->together, q->all);
     else if (q->lack == LACK_OF_MAJORITY && !q->is_of_services)
-        fprintf(out, "quorum was lost: %" PRIu32 " of %" PRIu32 " %s %s up and connected.",
+        fprintf(out, "there was no quorum: %" PRIu32 " of %" PRIu32 " %s %s up and connected.",
                 q->together, q->all, q->nodes, plural(q->together, "was", "were"));
     else
         fprintf(out, "only %" PRIu32 " of %" PRIu32 " %s %s up and connected: %s.", q->together,

@@ -97,7 +97,7 @@ why s.yaml --set 'faults=[{at: 0s, for: 20s, crash: [n1, n2]}]'
 explains 0 1 confirmed
 never=(s.yaml --set 'faults=[{at: 0s, crash: n1}, {at: 0s, isolate: n2}]')
 ends_with 2 why "${never[@]}"
-matches '`faults.0`: crash' '`faults.1`: isolate' 'quorum was lost: 1 of 3 members was up' 'the run has no election'
+matches '`faults.0`: crash' '`faults.1`: isolate' 'there was no quorum: 1 of 3 members was up' 'the run has no election'
 ask sweep "${never[@]}" --seeds 1..2 --jobs 1 --causes --db never.db
 matches '2 runs never had a usable leader'
 
@@ -125,7 +125,7 @@ matches 'only 2 of 3 sentinels were up and connected: quorum of 3 not reached'
 omits 'no majority'
 scenario 3 20s 'system: etcd' 'faults: [{at: 9s, crash: [n1, n2]}]'
 ask why s.yaml --outage 1
-matches 'quorum was lost: 1 of 3 members was up'
+matches 'there was no quorum: 1 of 3 members was up'
 
 scenario 3 4m 'system: mongodb' 'mongodb: {arbiters: 1}' 'workload: {interval: 1s, acknowledged_by: majority}' \
     'faults: [{at: 60s, for: 2m, kill: leader}]'
