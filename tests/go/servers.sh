@@ -122,7 +122,7 @@ refuses 's/lock, "${node}/lock, "${nodes:${nod}}/' 'wrong.yaml:2:28: unknown pla
 refuses 's/keeper ${node}/keeper ${node/' 'lacks its `}`'
 refuses 's/keeper ${node}/keeper ${node:x}/' 'cannot fill in `${node:x}`'
 refuses 's/one_leader/one_leeder/' 'wrong.yaml:4:11:' 'did you mean `one_leader`'
-refuses 's/one_leader/election_safety/' 'no pattern `leads`, `stands` or `term` has {term}'
+refuses 's/one_leader/election_safety/' 'no pattern `leads` or `stands` has {term}'
 refuses 's/- leads/- serves/' 'no pattern `leads` tells'
 refuses 's/lost_lease/lost_leese/' 'did you mean `lost_lease`'
 refuses 's/is over/is (over/' 'wrong.yaml:8:17: wrong pattern'

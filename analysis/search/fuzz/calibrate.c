@@ -73,8 +73,8 @@ static bool probe(struct target *t, uint32_t nodes, const char *rest, uint64_t s
     struct builder b;
     struct reading reading = {0};
     struct run_record record = {0};
-    const struct observer watch = {p, t->kind == TARGET_MODEL ? 0 : UINT64_MAX, watch_probe, NULL};
     *p = (struct probe){.progress = t->progress};
+    const struct observer watch = {p, t->kind == TARGET_MODEL ? 0 : UINT64_MAX, watch_probe, NULL};
     FILE *out = builder_open(&b, &t->arena);
     target_write_sections(out, t, nodes, t->base->spares, "latency: 500us..1ms");
     draft_write_stagger(out, t);
