@@ -6,6 +6,8 @@
 #include <stdio.h>
 
 #include "analysis/explain/reasons.h"
+#include "analysis/explain/switches.h"
+#include "analysis/runner/run_one.h"
 
 #define BREAKDOWN_ELECTIONS_MIN 5u /* after the start, with or without a winner */
 
@@ -53,5 +55,16 @@ void breakdown_print_group(FILE *out, const struct run_record *record,
                            const struct election_group *group);
 /* Writes the main cause, its counterfactual run, and the number of failed elections. */
 void breakdown_print(FILE *out, const struct run_record *record, const struct breakdown *breakdown);
+
+/* How many elections of one run the technique of a fix prevents, for `storm` in JSON. */
+struct prevention {
+    struct technique_switch technique;
+    uint32_t prevented; /* as breakdown_size() counts; 0: there is no such technique */
+};
+
+/* Repeats the run with the first technique that `fixed` turns on, if breakdown_applies(). False:
+ * *failure says why. */
+bool prevention_find(const struct run_record *record, const struct scenario *fixed,
+                     struct prevention *prevention, struct failure *failure);
 
 #endif

@@ -4,8 +4,7 @@
 
 #include "analysis/base/phrase.h"
 #include "analysis/explain/replay.h"
-#include "analysis/explain/violation_program.h"
-#include "analysis/explain/violation_voter.h"
+#include "analysis/explain/violation_steps.h"
 #include "analysis/record/origins.h"
 #include "analysis/runner/summary/trace_text.h"
 

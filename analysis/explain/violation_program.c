@@ -1,4 +1,5 @@
-#include "analysis/explain/violation_program.h"
+/* The steps of a violation that only a program shows. */
+#include "analysis/explain/violation_steps.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -47,4 +47,16 @@ void steps_add_leading(struct search *s, const struct record *led);
  * roles nor the fields of messages. False: s->failure says why. */
 bool steps_complete(struct search *s);
 
+/* ---- violation_program.c and violation_voter.c ----------------------------------------------- */
+
+/* The steps of a violation that only the views and the data of a program (--program) show.
+ * Adds no step for the invariants about votes. False: s->failure says why. */
+bool violation_program_add(struct search *s, const struct violation_row *v);
+
+/* Two leaders in one term, of code that does not report its votes. Two quorums have a member in
+ * common; the order of the messages shows which one.
+ * Adds that member's part in both elections, and what happened to it in between; nothing if there
+ * is no such member. False: s->failure says why. */
+bool violation_voter_add(struct search *s, const struct violation_row *v);
+
 #endif

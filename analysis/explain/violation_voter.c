@@ -1,4 +1,5 @@
-#include "analysis/explain/violation_voter.h"
+/* Finds the member that two quorums have in common. */
+#include "analysis/explain/violation_steps.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -6,20 +6,65 @@
 #include "analysis/base/progress.h"
 #include "analysis/base/text.h"
 #include "analysis/explain/changes/print.h"
-#include "analysis/explain/why_breakdown.h"
 #include "analysis/explain/why_election.h"
-#include "analysis/explain/why_json.h"
 #include "analysis/explain/why_logs.h"
 #include "analysis/explain/why_outage.h"
 #include "analysis/explain/why_overview.h"
-#include "analysis/explain/why_safety.h"
+#include "analysis/explain/why_print.h"
 #include "analysis/explain/why_step.h"
-#include "analysis/explain/why_text.h"
-#include "analysis/explain/why_topic.h"
 #include "analysis/explain/why_violation.h"
+#include "analysis/problems/problems.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/load.h"
 #include "analysis/runner/load_stored.h"
+#include "sim/steps/step.h"
+
+/* ---- The topic ------------------------------------------------------------------------------- */
+
+enum why_topic {
+    WHY_ASKED_PART,  /* --election or --outage */
+    WHY_FAILED_STEP, /* of the scenario's `steps:` */
+    WHY_VIOLATION,   /* --violation, or the first violation */
+    WHY_SAFETY,      /* split brain or lost writes, step by step */
+    WHY_AVAILABILITY /* the main outage or election */
+};
+
+/* A real client's lost writes have happened, whereas split brain only allows them.
+ * What WHY_SAFETY explains: PROBLEM_SPLIT_BRAIN, PROBLEM_LOST_WRITES, or PROBLEM_COUNT for
+ * neither. */
+static enum problem_kind why_safety_problem(const struct run_record *record)
+{
+    const struct problems problems = problems_of(record, 0);
+    if (scenario_has_client(record->scenario) && record->result.lost_writes > 0
+        && problems_have(&problems, PROBLEM_LOST_WRITES))
+        return PROBLEM_LOST_WRITES;
+    if (problems_have(&problems, PROBLEM_SPLIT_BRAIN))
+        return PROBLEM_SPLIT_BRAIN;
+    return problems_have(&problems, PROBLEM_LOST_WRITES) ? PROBLEM_LOST_WRITES : PROBLEM_COUNT;
+}
+
+/* The first rule that applies decides. Problems have the order of the summary. */
+static enum why_topic why_topic_of(const struct why_request *request,
+                                   const struct run_record *record)
+{
+    if (request->outage != NULL || request->election != NULL)
+        return WHY_ASKED_PART;
+    if (request->violation != NULL)
+        return WHY_VIOLATION;
+    if (steps_failed(&record->result) != NULL)
+        return WHY_FAILED_STEP;
+    if (run_record_broken(record) > 0)
+        return WHY_VIOLATION;
+    return why_safety_problem(record) != PROBLEM_COUNT ? WHY_SAFETY : WHY_AVAILABILITY;
+}
+
+/* Whether the user gave --election, --outage or --violation. */
+static bool why_is_narrowed(const struct why_request *request)
+{
+    return request->election != NULL || request->outage != NULL || request->violation != NULL;
+}
+
+/* ---- The answer ------------------------------------------------------------------------------ */
 
 /* The run to explain, and the changed scenario of --twin (or NULL). */
 struct subject {

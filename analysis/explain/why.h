@@ -3,7 +3,7 @@
 #define CONCLAVE_EXPLAIN_WHY_H
 
 #include "analysis/base/json.h"
-#include "analysis/explain/prevention.h"
+#include "analysis/explain/breakdown.h"
 #include "analysis/record/run_record.h"
 #include "analysis/runner/load.h"
 

@@ -8,7 +8,7 @@
 #include "analysis/explain/breakdown.h"
 #include "analysis/explain/outage.h"
 #include "analysis/explain/printed.h"
-#include "analysis/explain/why_safety.h"
+#include "analysis/explain/why_print.h"
 #include "scenarios/language/text/wording.h"
 
 #define LISTED_MAX 40u

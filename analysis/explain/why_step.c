@@ -8,7 +8,7 @@
 #include "analysis/explain/chain.h"
 #include "analysis/explain/counterfactual.h"
 #include "analysis/explain/printed.h"
-#include "analysis/explain/why_safety.h"
+#include "analysis/explain/why_print.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/remark.h"
 #include "analysis/runner/summary/steps.h"

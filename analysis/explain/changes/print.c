@@ -1,18 +1,126 @@
 #include "analysis/explain/changes/print.h"
 
 #include <inttypes.h>
+#include <math.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/base/phrase.h"
 #include "analysis/base/shell.h"
 #include "analysis/base/text.h"
-#include "analysis/explain/changes/columns.h"
 #include "analysis/explain/changes/guards.h"
 #include "analysis/explain/changes/judge.h"
+#include "analysis/explain/changes/table.h"
 #include "analysis/runner/repeat.h"
 #include "scenarios/language/text/wording.h"
 
 #define WIDTH 100
 #define VERDICT_WIDTH 11
+
+/* ---- Columns --------------------------------------------------------------------------------- */
+
+/* The columns of a table of changes: the figures on which the verdicts of its rows rest. */
+
+struct change_column {
+    enum change_figure figure;
+    enum change_probe_kind probe; /* PROBE_COUNT: the scenario's own faults */
+    const char *heading[2];       /* the first line may be empty */
+};
+
+struct change_columns {
+    struct change_column list[FIGURE_COUNT + 3];
+    unsigned count;
+};
+
+static const struct change_column probe_columns[] = {
+    {FIGURE_FAILOVER, PROBE_CRASH, {"failover", "after a crash"}},
+    {FIGURE_SPLIT_BRAIN, PROBE_ISOLATION, {LABEL_SPLIT_BRAIN, "if isolated"}},
+    {FIGURE_LOST_WRITES, PROBE_ISOLATION, {LABEL_LOST_WRITES, "if isolated"}},
+};
+
+static bool change_column_is_worse(const struct change_table *t, const struct change_column *c,
+                                   const struct change_row *row)
+{
+    if (c->probe == PROBE_COUNT)
+        return (row->worse >> c->figure & 1) != 0;
+    if (c->probe == PROBE_CRASH)
+        return change_slows_failover(t, row);
+    return change_fails_isolation(
+        t, row, c->figure == FIGURE_SPLIT_BRAIN ? TOPIC_SPLIT_BRAIN : TOPIC_LOST_WRITES);
+}
+
+static struct change_columns change_columns_of(const struct change_table *t)
+{
+    struct change_columns all = {.count = 0};
+    uint32_t shown
+        = 1u << FIGURE_DOWNTIME | 1u << FIGURE_LEADER_CHANGES | 1u << t->problems[0].figure;
+    for (unsigned i = 0; i < t->row_count; i++) {
+        const struct change_row *row = t->rows[i];
+        shown |= row->worse | change_leaves(t, row);
+        shown |= 1u << t->problems[__builtin_ctz(row->helped)].figure;
+        shown |= (uint32_t) change_leaves_write_outage(t, row) << FIGURE_WRITE_OUTAGE;
+    }
+    for (unsigned i = 0; i < t->problem_count; i++)
+        if (t->problems[i].topic != TOPIC_LEADER_CHANGES)
+            shown |= 1u << t->problems[i].figure;
+    for (unsigned figure = 0; figure < FIGURE_COUNT; figure++) {
+        const char *const *heading = change_metrics[figure].heading;
+        if ((shown >> figure & 1) != 0)
+            all.list[all.count++]
+                = (struct change_column){figure, PROBE_COUNT, {heading[0], heading[1]}};
+    }
+    for (size_t k = 0; k < sizeof probe_columns / sizeof *probe_columns; k++) {
+        bool matters = probe_columns[k].probe == PROBE_CRASH;
+        for (unsigned i = 0; i < t->row_count; i++)
+            matters |= change_column_is_worse(t, &probe_columns[k], t->rows[i]);
+        if (matters)
+            all.list[all.count++] = probe_columns[k];
+    }
+    return all;
+}
+
+/* The heading in one line, in the system's own words. */
+static struct phrase change_column_label(const struct change_table *t,
+                                         const struct change_column *c)
+{
+    char text[WORDING_TEXT_MAX];
+    const struct phrase label
+        = phrase_format("%s%s%s", c->heading[0], *c->heading[0] != '\0' ? " " : "", c->heading[1]);
+    return phrase_format("%s", wording_text(text, &t->scenario->wording, label.text));
+}
+
+static const struct change_sample *sample_of(const struct change_column *c,
+                                             const struct change_row *row)
+{
+    return c->probe == PROBE_COUNT ? &row->sample : &row->probes[c->probe].sample;
+}
+
+/* A mean of the runs; NAN if there is none, and see change_probes_failover(). */
+static double change_column_value(const struct change_column *c, const struct change_row *row)
+{
+    if (c->probe == PROBE_CRASH)
+        return change_probes_failover(row->probes);
+    return change_sample_mean(sample_of(c, row), c->figure);
+}
+
+static struct phrase change_column_text(const struct change_column *c, const struct change_row *row)
+{
+    const double value = change_column_value(c, row);
+    const enum metric_unit unit = change_metrics[c->figure].unit;
+    if (!isfinite(value))
+        return phrase_format(isnan(value) ? "-" : "unfinished");
+    if (unit == UNIT_COUNT)
+        return phrase_format(value < 100 ? "%.3g" : "%.0f", value);
+    const struct change_sample *sample = sample_of(c, row);
+    /* The metric includes handovers, which the summary of `run` does not call split brain. */
+    const bool is_handover
+        = c->figure == FIGURE_SPLIT_BRAIN && sample->marks[TOPIC_SPLIT_BRAIN] == 0;
+    if (is_handover || (unit == UNIT_SECONDS && value == 0))
+        return phrase_format("none");
+    return phrase_format("%s%s", (sample->lower_bounds >> c->figure & 1) != 0 ? "≥ " : "",
+                         phrase_metric(unit, value).text);
+}
+
+/* ---- Sentences ------------------------------------------------------------------------------- */
 
 static const char *const verdicts[] = {[CHANGE_USELESS] = "",
                                        [CHANGE_HELPS] = "Helps",
@@ -26,8 +134,6 @@ static struct phrase seeds_of(const struct change_table *t)
     return runs == 1 ? phrase_format("seed %" PRIu64, t->seed)
                      : phrase_format("seeds %" PRIu64 "..%" PRIu64, t->seed, t->seed + runs - 1);
 }
-
-/* ---- Sentences ------------------------------------------------------------------------------- */
 
 static void write_settings(FILE *out, const struct change_row *row)
 {
@@ -309,4 +415,106 @@ void change_table_print(FILE *out, const char *before, struct change_table *t, c
     for (unsigned i = 0; i < t->row_count; i++)
         put_row(out, t, &l, t->rows[i]);
     put_command(out, t, path);
+}
+
+/* ---- JSON ------------------------------------------------------------------------------------ */
+
+static const char *const verdict_keys[]
+    = {[CHANGE_HELPS] = "helps", [CHANGE_TRADE_OFF] = "trade_off", [CHANGE_FIX] = "fix"};
+static const char *const outcomes[] = {[CHANGES_NOT_TRIED] = "not_tried",
+                                       [CHANGES_OTHER_INCIDENT] = "other_incident",
+                                       [CHANGES_RARE] = "rare",
+                                       [CHANGES_GUESSED] = "guessed",
+                                       [CHANGES_JUDGED] = "judged"};
+static const char *const probe_keys[PROBE_COUNT + 1]
+    = {[PROBE_CRASH] = "crash", [PROBE_ISOLATION] = "isolation"};
+
+static void put_set(struct json *j, struct change_table *t, const struct fix_changes *set)
+{
+    for (unsigned i = 0; i < set->count; i++)
+        json_text(j, NULL,
+                  builder_format(&t->arena, "%s=%s", set->list[i].key, set->list[i].value));
+}
+
+static void put_seeds(struct json *j, const struct change_table *t, unsigned runs)
+{
+    const struct phrase seeds = phrase_format("%" PRIu64 "..%" PRIu64, t->seed, t->seed + runs - 1);
+    json_text(j, "seeds", runs > 0 ? seeds.text : NULL);
+}
+
+static void put_figures(struct json *j, const char *key, struct change_table *t,
+                        const struct change_row *row)
+{
+    const struct change_columns all = change_columns_of(t);
+    json_begin(j, key, '[');
+    for (const struct change_column *c = all.list; t->row_count > 0 && c < all.list + all.count;
+         c++) {
+        const struct change_probe *probe = c->probe < PROBE_COUNT ? &row->probes[c->probe] : NULL;
+        const double value = change_column_value(c, row);
+        json_begin(j, NULL, '{');
+        json_text(j, "metric", change_metrics[c->figure].name);
+        json_real(j, "mean", isfinite(value), value);
+        json_text(j, "probe", probe_keys[c->probe]);
+        put_seeds(j, t, probe != NULL ? probe->sample.runs : row->sample.runs);
+        json_begin(j, "set", '[');
+        put_set(j, t, &row->remedy.changes);
+        if (probe != NULL)
+            put_set(j, t, &probe->set);
+        json_end(j, ']');
+        json_end(j, '}');
+    }
+    json_end(j, ']');
+}
+
+void change_write_fix(struct json *j, const struct change_table *t, const struct change_row *row,
+                      struct arena *arena)
+{
+    struct builder b;
+    fix_changes_write_json(j, &row->remedy.changes);
+    json_begin(j, "removes", '[');
+    for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++)
+        if (change_halves(t, row, kind))
+            json_text(j, NULL, problem_kind_keys[kind]);
+    json_end(j, ']');
+    change_write_cost(builder_open(&b, arena), "", t, row);
+    json_text(j, "cost", builder_close(&b));
+    json_text(j, "source", row->remedy.source);
+}
+
+static void put_tried(struct json *j, struct change_table *t)
+{
+    const struct change_problem *worst = t->problem_count > 0 ? &t->problems[0] : NULL;
+    json_begin(j, "changes_tried", '{');
+    json_text(j, "outcome", outcomes[t->outcome]);
+    json_number(j, "count", t->tried);
+    put_seeds(j, t, t->written.sample.runs);
+    json_text(j, "mark", worst != NULL && worst->is_marked ? problem_keys[worst->topic] : NULL);
+    json_text(j, "metric", worst != NULL ? change_metrics[worst->figure].name : NULL);
+    json_number(j, "problem_runs", worst != NULL ? change_runs_with_problem(t) : 0);
+    json_unsigned(j, "events", t->events);
+    put_figures(j, "as_written", t, &t->written);
+    json_end(j, '}');
+}
+
+void change_table_write_json(struct json *j, struct change_table *t)
+{
+    json_begin(j, "changes", '[');
+    for (unsigned i = 0; i < t->row_count; i++) {
+        json_begin(j, NULL, '{');
+        json_begin(j, "set", '[');
+        put_set(j, t, &t->rows[i]->remedy.changes);
+        json_end(j, ']');
+        json_text(j, "verdict", verdict_keys[t->rows[i]->verdict]);
+        put_figures(j, "figures", t, t->rows[i]);
+        json_end(j, '}');
+    }
+    json_end(j, ']');
+    put_tried(j, t);
+    json_begin(j, "cures", '[');
+    for (unsigned i = 0; i < t->row_count; i++) {
+        json_begin(j, NULL, '{');
+        change_write_fix(j, t, t->rows[i], &t->arena);
+        json_end(j, '}');
+    }
+    json_end(j, ']');
 }

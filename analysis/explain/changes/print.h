@@ -19,7 +19,7 @@ void change_write_cost(FILE *out, const char *before, const struct change_table 
 bool change_print_best_of_run(FILE *out, const char *before, const struct run_record *record,
                               struct failure *failure);
 
-/* json.c: writes the keys "changes", "changes_tried" and "cures". */
+/* Writes the keys "changes", "changes_tried" and "cures". */
 void change_table_write_json(struct json *j, struct change_table *table);
 /* The keys of one entry of "cures". */
 void change_write_fix(struct json *j, const struct change_table *table,

@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/explain/prevention.h"
 #include "analysis/problems/problems.h"
 #include "tests/core/unit/finished.h"
 #include "tests/core/unit/watched.h"
