@@ -6,6 +6,7 @@
 #include "algorithms/techniques.h"
 #include "analysis/runner/summary/own_words.h"
 #include "scenarios/language/language.h"
+#include "scenarios/language/read/catalog.h"
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/systems/system.h"
 
@@ -14,14 +15,6 @@ static const struct technique further[] = {
     {.name = "check_quorum", .options = {{"check_quorum", NULL, false, 0}}},
     {.name = NULL},
 };
-
-static const struct field *find_option(const struct algorithm *a, const char *name)
-{
-    for (uint32_t i = 0; i < a->option_count; i++)
-        if (strcmp(a->options[i].name, name) == 0)
-            return &a->options[i];
-    return NULL;
-}
 
 static bool has_word(const struct field *field, const char *word)
 {
@@ -38,7 +31,7 @@ static unsigned add(const struct technique *t, const struct scenario *s,
     char now[SWITCH_TEXT_MAX];
     struct technique_answer answer = technique_of(t, s->algorithm);
     const struct field *option = answer.state == TECHNIQUE_BY_OPTION && t->everywhere == NULL
-                                     ? find_option(s->algorithm, answer.key)
+                                     ? catalog_option(s->algorithm, answer.key, strlen(answer.key))
                                      : NULL;
     if (option == NULL || (option->type != FIELD_BOOL && option->type != FIELD_CHOICE))
         return 0;
@@ -56,8 +49,9 @@ static unsigned add(const struct technique *t, const struct scenario *s,
     entry->option = option->name;
     write_option_key(entry->key, sizeof entry->key, s, option->name);
     (void) snprintf(entry->value, sizeof entry->value, "%s", word);
-    entry->has_setting = *s->system == '\0' || own_words_setting(s, option->name) != NULL;
-    entry->upgrade = entry->has_setting ? NULL : own_words_upgrade(s, option->name, word);
+    /* Else only the model of the scenario's system has the option. */
+    const bool has_setting = *s->system == '\0' || own_words_setting(s, option->name) != NULL;
+    entry->upgrade = has_setting ? NULL : own_words_upgrade(s, option->name, word);
     return 1;
 }
 

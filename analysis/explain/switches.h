@@ -12,9 +12,8 @@ struct technique_switch {
     const char *option;          /* "pre_vote" */
     char key[SWITCH_TEXT_MAX];   /* "raft.pre_vote", or "etcd.pre-vote" */
     char value[SWITCH_TEXT_MAX]; /* "true" */
-    bool has_setting;            /* false: only the model of the scenario's system has the option */
-    const char
-        *upgrade; /* then the version that has the technique, or NULL; the scenario owns it */
+    /* If the system has no such setting, the version with the technique; or NULL. Borrowed. */
+    const char *upgrade;
 };
 
 /* Lists the techniques of the scenario's algorithm that are off. Returns their number. */

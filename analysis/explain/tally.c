@@ -74,8 +74,8 @@ static uint64_t total_of(const struct cause_tally *tally)
     return total;
 }
 
-static void print_variant(const struct cause_tally *tally, const struct scenario *scenario,
-                          const char *name, FILE *out)
+void cause_tally_print(const struct cause_tally *tally, const struct scenario *scenario,
+                       const char *name, FILE *out)
 {
     const struct wording *wording = &scenario->wording;
     uint64_t total = total_of(tally);
@@ -95,11 +95,4 @@ static void print_variant(const struct cause_tally *tally, const struct scenario
                       "\n  %" PRIu64
                       " %s never had a usable leader; `conclave why` explains that.\n",
                       tally->leaderless_runs, plural(tally->leaderless_runs, "run", "runs"));
-}
-
-void cause_tally_print(const struct cause_tally *tallies, struct scenario *const *scenarios,
-                       char *const *names, unsigned count, FILE *out)
-{
-    for (unsigned i = 0; i < count; i++)
-        print_variant(&tallies[i], scenarios[i], names[i], out);
 }

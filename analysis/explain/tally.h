@@ -25,8 +25,8 @@ struct cause_tally {
 void cause_tally_add(struct cause_tally *tally, const struct run_record *record);
 /* Writes the members `causes` and `caused_by`. */
 void cause_tally_json(const struct cause_tally *tally, struct json *j);
-/* Prints a table for each variant, with one row for each cause that occurred. */
-void cause_tally_print(const struct cause_tally *tallies, struct scenario *const *scenarios,
-                       char *const *names, unsigned count, FILE *out);
+/* Prints the table of the variant `name`, with one row for each cause that occurred. */
+void cause_tally_print(const struct cause_tally *tally, const struct scenario *scenario,
+                       const char *name, FILE *out);
 
 #endif

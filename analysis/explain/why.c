@@ -29,10 +29,9 @@ enum why_topic {
     WHY_AVAILABILITY /* the main outage or election */
 };
 
-/* A real client's lost writes have happened, whereas split brain only allows them.
- * What WHY_SAFETY explains: PROBLEM_SPLIT_BRAIN, PROBLEM_LOST_WRITES, or PROBLEM_COUNT for
- * neither. */
-static enum problem_kind why_safety_problem(const struct run_record *record)
+/* What WHY_SAFETY explains: PROBLEM_SPLIT_BRAIN, PROBLEM_LOST_WRITES, or PROBLEM_COUNT for neither.
+ * A real client's lost writes have happened, whereas split brain only allows them. */
+static enum problem_kind safety_problem(const struct run_record *record)
 {
     const struct problems problems = problems_of(record, 0);
     if (scenario_has_client(record->scenario) && record->result.lost_writes > 0
@@ -44,8 +43,7 @@ static enum problem_kind why_safety_problem(const struct run_record *record)
 }
 
 /* The first rule that applies decides. Problems have the order of the summary. */
-static enum why_topic why_topic_of(const struct why_request *request,
-                                   const struct run_record *record)
+static enum why_topic topic_of(const struct why_request *request, const struct run_record *record)
 {
     if (request->outage != NULL || request->election != NULL)
         return WHY_ASKED_PART;
@@ -55,51 +53,52 @@ static enum why_topic why_topic_of(const struct why_request *request,
         return WHY_FAILED_STEP;
     if (run_record_broken(record) > 0)
         return WHY_VIOLATION;
-    return why_safety_problem(record) != PROBLEM_COUNT ? WHY_SAFETY : WHY_AVAILABILITY;
+    return safety_problem(record) != PROBLEM_COUNT ? WHY_SAFETY : WHY_AVAILABILITY;
 }
 
 /* Whether the user gave --election, --outage or --violation. */
-static bool why_is_narrowed(const struct why_request *request)
+static bool is_narrowed(const struct why_request *request)
 {
     return request->election != NULL || request->outage != NULL || request->violation != NULL;
 }
 
 /* ---- The answer ------------------------------------------------------------------------------ */
 
-/* The run to explain, and the changed scenario of --twin (or NULL). */
-struct subject {
-    const struct scenario *scenario, *counterfactual;
-    uint64_t seed, events_max;
-    const struct why_overview *overview; /* once the run has been made */
+struct answer {
+    const struct why_request *request;
+    const struct run_record *record;
+    const struct scenario *counterfactual; /* the changed scenario of --twin, or NULL */
+    uint64_t events_max;
+    struct why_overview *overview;
+    struct json *json; /* NULL: the answer is text */
+    struct failure *failure;
 };
 
-static bool compare_with(const struct why_request *request, const struct subject *subject,
-                         const struct run_record *here, struct json *j, struct failure *failure)
+static bool compare_with(const struct answer *a)
 {
     struct election_diff diff;
-    if (!election_diff_find(here, subject->counterfactual, subject->events_max, &diff, failure))
+    if (!election_diff_find(a->record, a->counterfactual, a->events_max, &diff, a->failure))
         return false;
-    if (j != NULL)
-        why_json_counterfactual(j, &diff);
+    if (a->json != NULL)
+        why_json_counterfactual(a->json, &diff);
     else
-        why_print_counterfactual(here, &diff, &request->load.counterfactual);
+        why_print_counterfactual(a->record, &diff, &a->request->load.counterfactual);
     election_diff_clear(&diff);
     return true;
 }
 
 /* Scripts find a long outage in the JSON even if another fault has cost more. */
-static bool explain_main_outage(const struct subject *subject, const struct run_record *record,
-                                struct json *j, struct failure *failure)
+static bool explain_main_outage(const struct answer *a)
 {
-    const struct ranked_entry *cause = subject->overview->focus;
+    const struct ranked_entry *cause = a->overview->focus;
     uint32_t outage;
-    if (!why_main_outage(record, cause, &outage, failure))
+    if (!why_main_outage(a->record, cause, &outage, a->failure))
         return false;
-    const bool takes_any = outage == NO_OUTAGE && cause != NULL && j != NULL;
-    if (takes_any && !why_main_outage(record, NULL, &outage, failure))
+    const bool takes_any = outage == NO_OUTAGE && cause != NULL && a->json != NULL;
+    if (takes_any && !why_main_outage(a->record, NULL, &outage, a->failure))
         return false;
     return outage == NO_OUTAGE
-           || why_outage_before_more(record, subject->events_max, outage, j, failure);
+           || why_outage_before_more(a->record, a->events_max, outage, a->json, a->failure);
 }
 
 /* The breakdown matters only if the overview blames no fault, or one with several effects. */
@@ -110,23 +109,22 @@ static bool shows_breakdown(const struct why_overview *overview, const struct br
 }
 
 /* Only the explanation of the worst problem ends with a fix. */
-static bool print_fix(const struct why_request *request, const struct run_record *record,
-                      struct json *j, struct prevention *prevention, struct failure *failure)
+static bool print_fix(const struct answer *a, struct prevention *prevention)
 {
     struct change_table table;
     *prevention = (struct prevention){.prevented = 0};
-    if (why_is_narrowed(request))
+    if (is_narrowed(a->request))
         return true;
-    bool good = change_table_of_run(&table, record, failure);
-    if (good && j != NULL) {
-        change_table_write_json(j, &table);
+    bool good = change_table_of_run(&table, a->record, a->failure);
+    if (good && a->json != NULL) {
+        change_table_write_json(a->json, &table);
         good = table.row_count == 0
-               || prevention_find(record, table.rows[0]->scenario, prevention, failure);
+               || prevention_find(a->record, table.rows[0]->scenario, prevention, a->failure);
     } else if (good) {
         change_table_print(text_out(), "\n", &table,
-                           request->load.run == NULL ? request->load.path : NULL);
+                           a->request->load.run == NULL ? a->request->load.path : NULL);
     }
-    good = good && arena_check(&table.arena, failure);
+    good = good && arena_check(&table.arena, a->failure);
     change_table_close(&table);
     return good;
 }
@@ -137,118 +135,108 @@ struct steps {
     const struct safety_explained *safety;
 };
 
-static void print_steps(const struct why_request *request, const struct subject *subject,
-                        const struct run_record *record, struct steps steps, struct json *j)
+static void print_steps(const struct answer *a, struct steps steps)
 {
-    const struct why_overview *overview = subject->overview;
-    if (j != NULL && !why_is_narrowed(request))
-        why_overview_json(j, record, overview);
+    const struct why_overview *overview = a->overview;
+    if (a->json != NULL && !is_narrowed(a->request))
+        why_overview_json(a->json, a->record, overview);
     if (steps.violation != NULL)
-        why_violation_print(record, &overview->table, steps.violation, j);
-    if (steps.safety != NULL && j == NULL)
-        summary_print_marked(text_out(), &overview->table, &record->result);
+        why_violation_print(a->record, &overview->table, steps.violation, a->json);
+    if (steps.safety != NULL && a->json == NULL)
+        summary_print_marked(text_out(), &overview->table, &a->record->result);
     if (steps.safety != NULL)
-        why_safety_print(record, steps.safety, j);
-    if (steps.safety != NULL && j == NULL)
-        why_overview_print_further(record, overview);
+        why_safety_print(a->record, steps.safety, a->json);
+    if (steps.safety != NULL && a->json == NULL)
+        why_overview_print_further(a->record, overview);
 }
 
-static bool election_as_json(const struct why_request *request, const struct subject *subject,
-                             const struct run_record *record, struct steps steps,
-                             const struct why_election *found, struct failure *failure)
+static bool election_as_json(const struct answer *a, struct steps steps,
+                             const struct why_election *found)
 {
-    struct json json = {.out = stdout}, *j = &json;
     struct prevention prevention;
-    json_begin(j, NULL, '{');
-    print_steps(request, subject, record, steps, j);
-    if (!print_fix(request, record, j, &prevention, failure)) /* the breakdown needs it */
+    json_begin(a->json, NULL, '{');
+    print_steps(a, steps);
+    if (!print_fix(a, &prevention)) /* the breakdown needs it */
         return false;
-    if (request->election == NULL && !explain_main_outage(subject, record, j, failure))
+    if (a->request->election == NULL && !explain_main_outage(a))
         return false;
     if (found->breakdown.main != NULL
-        && !why_breakdown_json(j, record, &found->breakdown, &prevention, failure))
+        && !why_breakdown_json(a->json, a->record, &found->breakdown, &prevention, a->failure))
         return false;
-    why_json_election(j, found);
-    why_common_json(record, j);
-    if (subject->counterfactual != NULL && !compare_with(request, subject, record, j, failure))
+    why_json_election(a->json, found);
+    why_common_json(a->record, a->json);
+    if (a->counterfactual != NULL && !compare_with(a))
         return false;
-    json_end(j, '}');
+    json_end(a->json, '}');
     return true;
 }
 
-static bool election_as_text(const struct why_request *request, const struct subject *subject,
-                             const struct run_record *record, struct steps steps,
-                             const struct why_election *found, struct failure *failure)
+static bool election_as_text(const struct answer *a, struct steps steps,
+                             const struct why_election *found)
 {
-    print_steps(request, subject, record, steps, NULL);
+    print_steps(a, steps);
     if (steps.violation != NULL || steps.safety != NULL)
         text_line("");
-    if (request->election == NULL && !explain_main_outage(subject, record, NULL, failure))
+    if (a->request->election == NULL && !explain_main_outage(a))
         return false;
-    if (shows_breakdown(subject->overview, &found->breakdown))
-        why_breakdown_print(record, &found->breakdown);
-    why_print_election(record, found, subject->overview->known);
-    return subject->counterfactual == NULL || compare_with(request, subject, record, NULL, failure);
+    if (shows_breakdown(a->overview, &found->breakdown))
+        why_breakdown_print(a->record, &found->breakdown);
+    why_print_election(a->record, found, a->overview->known);
+    return a->counterfactual == NULL || compare_with(a);
 }
 
 /* `steps` come first. */
-static bool explain_one_election(const struct why_request *request, const struct subject *subject,
-                                 const struct run_record *record, struct steps steps,
-                                 struct failure *failure)
+static bool explain_one_election(const struct answer *a, struct steps steps)
 {
     struct why_election found;
-    bool good = why_election_find(record, subject->events_max, request->election,
-                                  subject->overview->focus, &found, failure);
-    if (good && request->json)
-        good = election_as_json(request, subject, record, steps, &found, failure);
+    bool good = why_election_find(a->record, a->events_max, a->request->election,
+                                  a->overview->focus, &found, a->failure);
+    if (good && a->json != NULL)
+        good = election_as_json(a, steps, &found);
     else if (good)
-        good = why_election_find_details(record, subject->events_max, &found, failure)
-               && election_as_text(request, subject, record, steps, &found, failure);
+        good = why_election_find_details(a->record, a->events_max, &found, a->failure)
+               && election_as_text(a, steps, &found);
     why_election_clear(&found);
     return good;
 }
 
 /* A run without a safety problem. The text of an outage includes its election, so the text needs
  * only one of them. The JSON always has the released keys of an election. */
-static bool explain_by_default(const struct why_request *request, const struct subject *subject,
-                               const struct run_record *record, struct failure *failure)
+static bool explain_by_default(const struct answer *a)
 {
     uint32_t outage = NO_OUTAGE;
-    if (!request->json)
-        why_overview_print(record, subject->overview);
+    if (a->json != NULL)
+        return explain_one_election(a, (struct steps){0});
+    why_overview_print(a->record, a->overview);
     /* A run without any election has the released exit status 2. Explain its start first. */
-    if (!request->json && record->result.election_count == 0) {
-        if (!why_outage(record, subject->events_max, 0, NO_FAULT, NULL, failure))
+    if (a->record->result.election_count == 0) {
+        if (!why_outage(a->record, a->events_max, 0, NO_FAULT, NULL, a->failure))
             return false;
         (void) fflush(text_out());
-    }
-    if (!request->json && subject->counterfactual == NULL && record->result.election_count > 0
-        && !why_main_outage(record, subject->overview->focus, &outage, failure))
+    } else if (a->counterfactual == NULL
+               && !why_main_outage(a->record, a->overview->focus, &outage, a->failure)) {
         return false;
+    }
     return outage != NO_OUTAGE
-               ? why_outage(record, subject->events_max, outage, subject->overview->known, NULL,
-                            failure)
-               : explain_one_election(request, subject, record, (struct steps){0}, failure);
+               ? why_outage(a->record, a->events_max, outage, a->overview->known, NULL, a->failure)
+               : explain_one_election(a, (struct steps){0});
 }
 
-static bool explain_steps(const struct why_request *request, const struct subject *subject,
-                          const struct run_record *record, struct steps steps,
-                          struct failure *failure)
+static bool explain_steps(const struct answer *a, struct steps steps)
 {
-    struct json json = {.out = stdout}, *j = request->json ? &json : NULL;
-    const bool asked = request->violation != NULL;
+    const bool asked = a->request->violation != NULL;
     /* An unrelated election would distract a reader, but scripts rely on its keys. */
-    if (!asked && record->result.election_count > 0
-        && (j != NULL || subject->counterfactual != NULL))
-        return explain_one_election(request, subject, record, steps, failure);
-    if (j != NULL)
-        json_begin(j, NULL, '{');
-    print_steps(request, subject, record, steps, j);
-    if (j != NULL) {
-        why_common_json(record, j);
-        if (!print_fix(request, record, j, &(struct prevention){0}, failure))
+    if (!asked && a->record->result.election_count > 0
+        && (a->json != NULL || a->counterfactual != NULL))
+        return explain_one_election(a, steps);
+    if (a->json != NULL)
+        json_begin(a->json, NULL, '{');
+    print_steps(a, steps);
+    if (a->json != NULL) {
+        why_common_json(a->record, a->json);
+        if (!print_fix(a, &(struct prevention){0}))
             return false;
-        json_end(j, '}');
+        json_end(a->json, '}');
     } else if (!asked) {
         text_printf("\n%s--election N and --outage N explain other parts of the run.\n",
                     steps.violation != NULL ? "--violation N, " : "");
@@ -257,126 +245,115 @@ static bool explain_steps(const struct why_request *request, const struct subjec
 }
 
 /* --election or --outage */
-static bool explain_part(const struct why_request *request, const struct subject *subject,
-                         const struct run_record *record, struct failure *failure)
+static bool explain_part(const struct answer *a)
 {
-    struct json json = {.out = stdout}, *j = request->json ? &json : NULL;
-    const uint64_t *outage = request->outage;
+    const uint64_t *outage = a->request->outage;
     if (outage != NULL
-            ? !why_outage(record, subject->events_max, *outage, NO_FAULT, j, failure)
-            : !explain_one_election(request, subject, record, (struct steps){0}, failure))
+            ? !why_outage(a->record, a->events_max, *outage, NO_FAULT, a->json, a->failure)
+            : !explain_one_election(a, (struct steps){0}))
         return false;
-    const bool is_final = outage != NULL && why_outage_is_final(record, *outage);
-    if (j == NULL)
-        why_overview_print_worse(record, subject->overview, is_final);
+    const bool is_final = outage != NULL && why_outage_is_final(a->record, *outage);
+    if (a->json == NULL)
+        why_overview_print_worse(a->record, a->overview, is_final);
     return true;
 }
 
 /* A violation is often the cause of the failed step, so its explanation follows. */
-static bool explain_failed_step(const struct why_request *request, const struct subject *subject,
-                                const struct run_record *record, struct failure *failure)
+static bool explain_failed_step(const struct answer *a)
 {
-    struct json json = {.out = stdout}, *j = request->json ? &json : NULL;
     struct why_violation violation;
-    const bool is_broken = run_record_broken(record) > 0;
-    if ((is_broken && !why_violation_find(record, subject->events_max, 1, &violation, failure))
-        || !why_step(record, subject->events_max, &subject->overview->table,
-                     is_broken ? &violation : NULL, j, failure)
-        || (subject->counterfactual != NULL && !compare_with(request, subject, record, j, failure)))
+    const bool is_broken = run_record_broken(a->record) > 0;
+    if ((is_broken && !why_violation_find(a->record, a->events_max, 1, &violation, a->failure))
+        || !why_step(a->record, a->events_max, &a->overview->table, is_broken ? &violation : NULL,
+                     a->json, a->failure)
+        || (a->counterfactual != NULL && !compare_with(a)))
         return false;
-    if (j != NULL)
-        json_end(j, '}');
+    if (a->json != NULL)
+        json_end(a->json, '}');
     return true;
 }
 
-static bool explain_violation(const struct why_request *request, const struct subject *subject,
-                              const struct run_record *record, struct failure *failure)
+static bool explain_violation(const struct answer *a)
 {
     struct why_violation violation;
-    const uint64_t number = request->violation != NULL ? *request->violation : 1;
-    return why_violation_find(record, subject->events_max, number, &violation, failure)
-           && explain_steps(request, subject, record, (struct steps){.violation = &violation},
-                            failure);
+    const uint64_t number = a->request->violation != NULL ? *a->request->violation : 1;
+    return why_violation_find(a->record, a->events_max, number, &violation, a->failure)
+           && explain_steps(a, (struct steps){.violation = &violation});
 }
 
-static bool explain_safety(const struct why_request *request, const struct subject *subject,
-                           const struct run_record *record, struct failure *failure)
+static bool explain_safety(const struct answer *a)
 {
     struct safety_explained safety;
     const bool good
-        = safety_explain(record, subject->events_max, why_safety_problem(record), &safety, failure)
-          && explain_steps(request, subject, record, (struct steps){.safety = &safety}, failure);
+        = safety_explain(a->record, a->events_max, safety_problem(a->record), &safety, a->failure)
+          && explain_steps(a, (struct steps){.safety = &safety});
     chain_clear(&safety.chain);
     return good;
 }
 
-static bool explain_run(const struct why_request *request, const struct subject *subject,
-                        const struct run_record *record, struct failure *failure)
+static bool explain_run(const struct answer *a)
 {
-    switch (why_topic_of(request, record)) {
+    switch (topic_of(a->request, a->record)) {
     case WHY_ASKED_PART:
-        return explain_part(request, subject, record, failure);
+        return explain_part(a);
     case WHY_FAILED_STEP:
-        return explain_failed_step(request, subject, record, failure);
+        return explain_failed_step(a);
     case WHY_VIOLATION:
-        return explain_violation(request, subject, record, failure);
+        return explain_violation(a);
     case WHY_SAFETY:
-        return explain_safety(request, subject, record, failure);
+        return explain_safety(a);
     case WHY_AVAILABILITY:
-        return explain_by_default(request, subject, record, failure);
+        return explain_by_default(a);
     }
     sim_unreachable();
 }
 
 /* The answer without an option, as text. */
-static bool explain_all(const struct why_request *request, const struct subject *subject,
-                        const struct run_record *record, struct failure *failure)
+static bool explain_all(const struct answer *a)
 {
-    const struct problems problems = problems_of(record, 0);
+    const struct problems problems = problems_of(a->record, 0);
     const bool is_uneventful = problems_worst(&problems) == PROBLEM_COUNT;
     if (is_uneventful)
-        why_print_hidden_stall(record, "", "\n");
-    if (!explain_run(request, subject, record, failure))
+        why_print_hidden_stall(a->record, "", "\n");
+    if (!explain_run(a))
         return false;
     if (!is_uneventful)
-        why_print_hidden_stall(record, "\n", "");
-    return print_fix(request, record, NULL, &(struct prevention){0}, failure);
+        why_print_hidden_stall(a->record, "\n", "");
+    return print_fix(a, &(struct prevention){0});
 }
 
-static bool find_overview(const struct why_request *request, const struct run_record *record,
-                          uint64_t events_max, struct why_overview *overview,
-                          struct failure *failure)
+static bool find_overview(const struct answer *a)
 {
-    const enum why_topic topic = why_topic_of(request, record);
+    const enum why_topic topic = topic_of(a->request, a->record);
     const bool needs_ranking = topic == WHY_SAFETY || topic == WHY_AVAILABILITY;
-    return why_overview_find(record, overview, failure)
+    return why_overview_find(a->record, a->overview, a->failure)
            && (!needs_ranking
-               || why_overview_rank(record, events_max, topic == WHY_SAFETY, overview, failure));
+               || why_overview_rank(a->record, a->events_max, topic == WHY_SAFETY, a->overview,
+                                    a->failure));
 }
 
-static enum exit_status explain(const struct why_request *request, struct subject asked)
+static enum exit_status explain(const struct why_request *request, const struct scenario *scenario,
+                                const struct scenario *counterfactual, uint64_t seed,
+                                uint64_t events_max)
 {
-    struct failure *failure = &(struct failure){0};
+    struct failure failure = {0};
     struct why_overview overview = {.focus = NULL};
-    const struct subject *subject = &asked;
-    asked.overview = &overview;
     struct run_record record = {0};
-    const bool is_plain = !request->json && !why_is_narrowed(request);
-    advise_of_mistakes(text_err(), subject->scenario);
-    bool good
-        = run_once(subject->scenario, subject->seed, subject->events_max, NULL, &record, failure)
-          && run_find_prognosis(&record, failure)
-          && find_overview(request, &record, subject->events_max, &overview, failure);
+    struct json json = {.out = stdout}, *j = request->json ? &json : NULL;
+    const struct answer a = {request, &record, counterfactual, events_max, &overview, j, &failure};
+    const bool is_plain = !request->json && !is_narrowed(request);
+    advise_of_mistakes(text_err(), scenario);
+    bool good = run_once(scenario, seed, events_max, NULL, &record, &failure)
+                && run_find_prognosis(&record, &failure) && find_overview(&a);
     const bool explains
         = good && (request->json || why_logs_print(text_out(), &record) || !is_plain);
     if (explains && !request->json)
         why_print_untested(&record);
     if (explains)
-        good = is_plain ? explain_all(request, subject, &record, failure)
-                        : explain_run(request, subject, &record, failure);
+        good = is_plain ? explain_all(&a) : explain_run(&a);
     why_overview_clear(&overview);
     run_record_free(&record);
-    return good ? EXIT_WELL : cli_fail_with(failure);
+    return good ? EXIT_WELL : cli_fail_with(&failure);
 }
 
 static enum exit_status why_scenario(const struct why_request *request,
@@ -391,9 +368,8 @@ static enum exit_status why_scenario(const struct why_request *request,
               : load_scenario(&request->load, &loaded, request->load.variant, changes, count,
                               &status);
     if (status == EXIT_WELL)
-        status = explain(request, (struct subject){scenario, counterfactual,
-                                                   load_seed(&request->load, scenario),
-                                                   EVENTS_MAX_DEFAULT, NULL});
+        status = explain(request, scenario, counterfactual, load_seed(&request->load, scenario),
+                         EVENTS_MAX_DEFAULT);
     scenario_free(counterfactual);
     scenario_free(scenario);
     load_free(&loaded);
@@ -411,8 +387,8 @@ static enum exit_status why_stored(const struct why_request *request,
         status = counterfactual == NULL ? EXIT_USAGE : EXIT_WELL;
     }
     if (status == EXIT_WELL)
-        status = explain(request, (struct subject){stored.scenario, counterfactual, stored.run.seed,
-                                                   load_stored_events_max(&stored), NULL});
+        status = explain(request, stored.scenario, counterfactual, stored.run.seed,
+                         load_stored_events_max(&stored));
     scenario_free(counterfactual);
     load_stored_free(&stored);
     return status;

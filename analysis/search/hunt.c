@@ -205,8 +205,9 @@ static void print_json(const struct hunt *h, const char *text, const char *comma
 }
 
 static enum exit_status report(const struct hunt_request *request, struct hunt *h,
-                               enum pool_end end, const char *text)
+                               enum pool_end end)
 {
+    const char *text = request->condition;
     if (end == POOL_NO_SCENARIO)
         return EXIT_USAGE;
     const char *command = NULL, *nearest = h->count == 0 ? nearest_words(h) : NULL;
@@ -239,11 +240,10 @@ static enum exit_status report(const struct hunt_request *request, struct hunt *
     return h->count > 0 && !fails_strictly ? EXIT_WELL : EXIT_FAILED;
 }
 
-static enum exit_status hunt(const struct hunt_request *request, const struct plan *plan,
-                             const char *text)
+static enum exit_status hunt(const struct hunt_request *request, const struct plan *plan)
 {
     enum exit_status status;
-    struct expression *e = load_expression("--for", text, &status);
+    struct expression *e = load_expression("--for", request->condition, &status);
     if (e == NULL)
         return status;
     struct hunt h = {.progress = progress_begin(request->quiet),
@@ -256,7 +256,7 @@ static enum exit_status hunt(const struct hunt_request *request, const struct pl
     interrupt_catch();
     const enum pool_end end = pool_run(plan, &options, consume, &h);
     progress_end(&h.progress);
-    status = report(request, &h, end, text);
+    status = report(request, &h, end);
     arena_free(&h.arena);
     expression_free(e);
     return status;
@@ -273,7 +273,7 @@ enum exit_status hunt_seeds(const struct hunt_request *request)
     if (status == EXIT_WELL) {
         if (!request->quiet)
             advise_of_mistakes(text_err(), plan.scenarios[0]);
-        status = hunt(request, &plan, request->condition);
+        status = hunt(request, &plan);
         plan_free(&plan);
     }
     load_free(&loaded);

@@ -20,25 +20,25 @@
 
 /* The columns of a table of changes: the figures on which the verdicts of its rows rest. */
 
-struct change_column {
+struct column {
     enum change_figure figure;
     enum change_probe_kind probe; /* PROBE_COUNT: the scenario's own faults */
     const char *heading[2];       /* the first line may be empty */
 };
 
-struct change_columns {
-    struct change_column list[FIGURE_COUNT + 3];
+struct columns {
+    struct column list[FIGURE_COUNT + 3];
     unsigned count;
 };
 
-static const struct change_column probe_columns[] = {
+static const struct column probe_columns[] = {
     {FIGURE_FAILOVER, PROBE_CRASH, {"failover", "after a crash"}},
     {FIGURE_SPLIT_BRAIN, PROBE_ISOLATION, {LABEL_SPLIT_BRAIN, "if isolated"}},
     {FIGURE_LOST_WRITES, PROBE_ISOLATION, {LABEL_LOST_WRITES, "if isolated"}},
 };
 
-static bool change_column_is_worse(const struct change_table *t, const struct change_column *c,
-                                   const struct change_row *row)
+static bool column_is_worse(const struct change_table *t, const struct column *c,
+                            const struct change_row *row)
 {
     if (c->probe == PROBE_COUNT)
         return (row->worse >> c->figure & 1) != 0;
@@ -48,9 +48,9 @@ static bool change_column_is_worse(const struct change_table *t, const struct ch
         t, row, c->figure == FIGURE_SPLIT_BRAIN ? TOPIC_SPLIT_BRAIN : TOPIC_LOST_WRITES);
 }
 
-static struct change_columns change_columns_of(const struct change_table *t)
+static struct columns columns_of(const struct change_table *t)
 {
-    struct change_columns all = {.count = 0};
+    struct columns all = {.count = 0};
     uint32_t shown
         = 1u << FIGURE_DOWNTIME | 1u << FIGURE_LEADER_CHANGES | 1u << t->problems[0].figure;
     for (unsigned i = 0; i < t->row_count; i++) {
@@ -65,13 +65,12 @@ static struct change_columns change_columns_of(const struct change_table *t)
     for (unsigned figure = 0; figure < FIGURE_COUNT; figure++) {
         const char *const *heading = change_metrics[figure].heading;
         if ((shown >> figure & 1) != 0)
-            all.list[all.count++]
-                = (struct change_column){figure, PROBE_COUNT, {heading[0], heading[1]}};
+            all.list[all.count++] = (struct column){figure, PROBE_COUNT, {heading[0], heading[1]}};
     }
     for (size_t k = 0; k < sizeof probe_columns / sizeof *probe_columns; k++) {
         bool matters = probe_columns[k].probe == PROBE_CRASH;
         for (unsigned i = 0; i < t->row_count; i++)
-            matters |= change_column_is_worse(t, &probe_columns[k], t->rows[i]);
+            matters |= column_is_worse(t, &probe_columns[k], t->rows[i]);
         if (matters)
             all.list[all.count++] = probe_columns[k];
     }
@@ -79,8 +78,7 @@ static struct change_columns change_columns_of(const struct change_table *t)
 }
 
 /* The heading in one line, in the system's own words. */
-static struct phrase change_column_label(const struct change_table *t,
-                                         const struct change_column *c)
+static struct phrase column_label(const struct change_table *t, const struct column *c)
 {
     char text[WORDING_TEXT_MAX];
     const struct phrase label
@@ -88,23 +86,22 @@ static struct phrase change_column_label(const struct change_table *t,
     return phrase_format("%s", wording_text(text, &t->scenario->wording, label.text));
 }
 
-static const struct change_sample *sample_of(const struct change_column *c,
-                                             const struct change_row *row)
+static const struct change_sample *sample_of(const struct column *c, const struct change_row *row)
 {
     return c->probe == PROBE_COUNT ? &row->sample : &row->probes[c->probe].sample;
 }
 
 /* A mean of the runs; NAN if there is none, and see change_probes_failover(). */
-static double change_column_value(const struct change_column *c, const struct change_row *row)
+static double column_value(const struct column *c, const struct change_row *row)
 {
     if (c->probe == PROBE_CRASH)
         return change_probes_failover(row->probes);
     return change_sample_mean(sample_of(c, row), c->figure);
 }
 
-static struct phrase change_column_text(const struct change_column *c, const struct change_row *row)
+static struct phrase column_text(const struct column *c, const struct change_row *row)
 {
-    const double value = change_column_value(c, row);
+    const double value = column_value(c, row);
     const enum metric_unit unit = change_metrics[c->figure].unit;
     if (!isfinite(value))
         return phrase_format(isnan(value) ? "-" : "unfinished");
@@ -142,24 +139,22 @@ static void write_settings(FILE *out, const struct change_row *row)
         fprintf(out, "%s%s=%s", i > 0 ? " with " : "", set->list[i].key, set->list[i].value);
 }
 
-static void write_comparison(FILE *out, const struct change_table *t, const struct change_column *c,
+static void write_comparison(FILE *out, const struct change_table *t, const struct column *c,
                              const struct change_row *row)
 {
-    fprintf(out, "%s: %s instead of %s", change_column_label(t, c).text,
-            change_column_text(c, row).text, change_column_text(c, &t->written).text);
+    fprintf(out, "%s: %s instead of %s", column_label(t, c).text, column_text(c, row).text,
+            column_text(c, &t->written).text);
 }
 
 void change_write_cost(FILE *out, const char *before, const struct change_table *t,
                        const struct change_row *row)
 {
-    const struct change_columns all = change_columns_of(t);
-    for (const struct change_column *c = all.list; c < all.list + all.count; c++)
-        if (change_column_is_worse(t, c, row)) {
+    const struct columns all = columns_of(t);
+    for (const struct column *c = all.list; c < all.list + all.count; c++)
+        if (column_is_worse(t, c, row)) {
             fputs(before, out);
-            if (c->probe == PROBE_ISOLATION
-                && change_column_value(c, row) <= change_column_value(c, &t->written))
-                fprintf(out, "%s remains (%s)", change_column_label(t, c).text,
-                        change_column_text(c, row).text);
+            if (c->probe == PROBE_ISOLATION && column_value(c, row) <= column_value(c, &t->written))
+                fprintf(out, "%s remains (%s)", column_label(t, c).text, column_text(c, row).text);
             else
                 write_comparison(out, t, c, row);
             before = "; ";
@@ -172,11 +167,11 @@ void change_write_cost(FILE *out, const char *before, const struct change_table 
 static bool write_remaining(FILE *out, const char *before, const struct change_table *t,
                             const struct change_row *row)
 {
-    const struct change_columns all = change_columns_of(t);
+    const struct columns all = columns_of(t);
     const uint32_t figures = change_leaves(t, row);
-    for (const struct change_column *c = all.list; c->probe == PROBE_COUNT; c++)
+    for (const struct column *c = all.list; c->probe == PROBE_COUNT; c++)
         if ((figures >> c->figure & 1) != 0) {
-            fprintf(out, "%s%s", before, change_column_label(t, c).text);
+            fprintf(out, "%s%s", before, column_label(t, c).text);
             before = ", ";
         }
     return figures != 0;
@@ -184,13 +179,13 @@ static bool write_remaining(FILE *out, const char *before, const struct change_t
 
 void change_write_row(FILE *out, const struct change_table *t, const struct change_row *row)
 {
-    const struct change_columns all = change_columns_of(t);
+    const struct columns all = columns_of(t);
     fprintf(out, "%s: ", verdicts[row->verdict]);
     write_settings(out, row);
     fputs(" (", out);
-    for (const struct change_column *c = all.list; c->probe == PROBE_COUNT; c++) {
+    for (const struct column *c = all.list; c->probe == PROBE_COUNT; c++) {
         const bool differs = row->sample.sums[c->figure] != t->written.sample.sums[c->figure];
-        if ((differs || c->figure == t->problems[0].figure) && !change_column_is_worse(t, c, row)) {
+        if ((differs || c->figure == t->problems[0].figure) && !column_is_worse(t, c, row)) {
             write_comparison(out, t, c, row);
             fputs("; ", out);
         }
@@ -295,7 +290,7 @@ bool change_print_best_of_run(FILE *out, const char *before, const struct run_re
 /* ---- The table ------------------------------------------------------------------------------- */
 
 struct layout {
-    struct change_columns columns;
+    struct columns columns;
     struct phrase title, headings[FIGURE_COUNT + 3][2];
     int widths[FIGURE_COUNT + 3];
     int figures, left; /* the width of all columns, and of what stands before them */
@@ -315,22 +310,22 @@ static const char *setting_text(struct change_table *t, const struct change_row 
 
 static struct layout layout_of(struct change_table *t, bool has_two_lines)
 {
-    struct layout l = {change_columns_of(t), .has_two_lines = has_two_lines};
+    struct layout l = {columns_of(t), .has_two_lines = has_two_lines};
     const struct phrase share
         = t->untried > 0 ? phrase_format("%u of ", t->tried) : (struct phrase){""};
     l.title = phrase_format("%s%s tried, %s", share.text,
                             phrase_counted(t->tried + t->untried, "change").text, seeds_of(t).text);
     for (unsigned k = 0; k < l.columns.count; k++) {
-        const struct change_column *c = &l.columns.list[k];
+        const struct column *c = &l.columns.list[k];
         char text[WORDING_TEXT_MAX];
-        l.headings[k][1] = change_column_label(t, c);
+        l.headings[k][1] = column_label(t, c);
         for (unsigned line = 0; has_two_lines && line < 2; line++)
             l.headings[k][line]
                 = phrase_format("%s", wording_text(text, &t->scenario->wording, c->heading[line]));
         int width = wider(text_width(l.headings[k][0].text), l.headings[k][1].text);
         for (unsigned i = 0; i < t->row_count; i++)
-            width = wider(width, change_column_text(c, t->rows[i]).text);
-        l.widths[k] = 2 + wider(width, change_column_text(c, &t->written).text);
+            width = wider(width, column_text(c, t->rows[i]).text);
+        l.widths[k] = 2 + wider(width, column_text(c, &t->written).text);
         l.figures += l.widths[k];
     }
     l.left = wider(VERDICT_WIDTH + (int) sizeof "as written (mean)" - 1, l.title.text);
@@ -363,7 +358,7 @@ static void put_row(FILE *out, struct change_table *t, const struct layout *l,
              builder_format(&t->arena, "%-*s%s", VERDICT_WIDTH, verdicts[row->verdict],
                             row == &t->written ? written : setting_text(t, row, 0)));
     for (unsigned k = 0; k < l->columns.count; k++)
-        put_cell(out, l, k, change_column_text(&l->columns.list[k], row).text);
+        put_cell(out, l, k, column_text(&l->columns.list[k], row).text);
     for (unsigned i = 1; i < row->remedy.changes.count; i++)
         fprintf(out, "%*s  with %s\n", VERDICT_WIDTH, "", setting_text(t, row, i));
     char text[WORDING_TEXT_MAX];
@@ -445,12 +440,11 @@ static void put_seeds(struct json *j, const struct change_table *t, unsigned run
 static void put_figures(struct json *j, const char *key, struct change_table *t,
                         const struct change_row *row)
 {
-    const struct change_columns all = change_columns_of(t);
+    const struct columns all = columns_of(t);
     json_begin(j, key, '[');
-    for (const struct change_column *c = all.list; t->row_count > 0 && c < all.list + all.count;
-         c++) {
+    for (const struct column *c = all.list; t->row_count > 0 && c < all.list + all.count; c++) {
         const struct change_probe *probe = c->probe < PROBE_COUNT ? &row->probes[c->probe] : NULL;
-        const double value = change_column_value(c, row);
+        const double value = column_value(c, row);
         json_begin(j, NULL, '{');
         json_text(j, "metric", change_metrics[c->figure].name);
         json_real(j, "mean", isfinite(value), value);

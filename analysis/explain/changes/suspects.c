@@ -7,6 +7,7 @@
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/explain/changes/layouts.h"
+#include "analysis/explain/changes/probes.h"
 #include "scenarios/language/advice/advice.h"
 #include "scenarios/language/systems/translation.h"
 
@@ -112,12 +113,12 @@ static void add_warned_values(const struct listing *l, const char *name, unsigne
         return;
     for (size_t i = 0; i < 2 * sizeof factors / sizeof *factors && added < WARNED_VALUES; i++) {
         char value[TUNE_VALUE_MAX];
-        struct diagnostics wrong = {0};
         if (!tune_value_times(&t, i % 2 == 0 ? factors[i / 2] : 1 / factors[i / 2], value))
             continue;
         const struct override change
             = {builder_format(l->arena, "%s", t.key), builder_format(l->arena, "%s", value)};
-        struct scenario *s = scenario_changed(l->scenario, &change, 1, &wrong);
+        struct scenario *s
+            = change_apply(l->scenario, &(struct fix_changes){{change}, 1}, l->arena);
         if (s != NULL && count_warnings(s) < warnings) {
             (void) remedies_add(
                 l->remedies,
@@ -128,9 +129,7 @@ static void add_warned_values(const struct listing *l, const char *name, unsigne
                                  = {{{change.key, builder_format(l->arena, "%s", t.written)}}, 1}});
             added++;
         }
-        l->arena->failed |= wrong.out_of_memory;
         scenario_free(s);
-        diagnostics_clear(&wrong);
     }
 }
 

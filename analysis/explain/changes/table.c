@@ -74,7 +74,7 @@ static enum change_kind kind_of(const struct remedy *r, bool changes_timeout)
     return changes_timeout ? CHANGE_TIMEOUT : CHANGE_SETTING;
 }
 
-static void add(struct change_table *t, const struct remedy *r)
+static void add_candidate(struct change_table *t, const struct remedy *r)
 {
     struct change_row **end = &t->candidates;
     for (; *end != NULL; end = &(*end)->next)
@@ -112,7 +112,7 @@ static void add_setting(struct change_table *t, const char *key, const char *val
 {
     struct remedy r = {.meant_for = UINT32_MAX, .kind = REMEDY_ADDS};
     set(t, &r, key, value);
-    add(t, &r);
+    add_candidate(t, &r);
 }
 
 /* False also if `failure_timeout` stands for the setting. */
@@ -132,7 +132,7 @@ static void add_defaults(struct change_table *t)
         const bool is_settable = dot == NULL || !is_among(dot + 1, model_options);
         const bool equalizes = fix_changes_value(&r->changes, "cluster.overrides") != NULL;
         if (r->changes.count == 1 && is_settable && (r->is_default || equalizes))
-            add(t, r);
+            add_candidate(t, r);
     }
 }
 
@@ -151,7 +151,7 @@ static void add_system_switches(struct change_table *t)
             r.cost = yaml_text_of(system->settings[i].spec, "weakened");
             r.kind = r.cost != NULL ? REMEDY_WEAKENS : REMEDY_ADDS;
         }
-        add(t, &r);
+        add_candidate(t, &r);
     }
 }
 
@@ -172,7 +172,7 @@ static void add_longer_timeouts(struct change_table *t, unsigned factor)
         if (is_timeout && tune_value_multiple(now, factor, value))
             set(t, &r, now->key, value);
     }
-    add(t, &r);
+    add_candidate(t, &r);
 }
 
 static void add_times(struct change_table *t)
@@ -195,7 +195,7 @@ static void add_times(struct change_table *t)
 }
 
 /* Fills `space` and `candidates` of a table that has its problems. False: *failure says why. */
-static bool change_candidates_list(struct change_table *t, struct failure *failure)
+static bool list_candidates(struct change_table *t, struct failure *failure)
 {
     const struct scenario *s = t->scenario;
     struct remedies list = {.arena = &t->arena};
@@ -211,13 +211,13 @@ static bool change_candidates_list(struct change_table *t, struct failure *failu
     }
     for (const struct remedy *r = list.first; r != NULL; r = r->next)
         if (r->kind != REMEDY_GROWS)
-            add(t, r);
+            add_candidate(t, r);
     add_defaults(t);
     add_times(t);
     add_system_switches(t);
     for (const struct remedy *r = list.first; r != NULL; r = r->next)
         if (r->kind == REMEDY_GROWS)
-            add(t, r);
+            add_candidate(t, r);
     return arena_check(&t->arena, failure);
 }
 
@@ -449,7 +449,7 @@ bool change_table_of_run(struct change_table *t, const struct run_record *record
     change_find_problems(t, record);
     if (t->problem_count == 0)
         return true;
-    if (change_candidates_list(t, failure))
+    if (list_candidates(t, failure))
         return t->candidates == NULL || try_candidates(t, &setup);
     if (!failure->user)
         return false;

@@ -8,6 +8,7 @@
 #include "analysis/runner/assertion.h"
 #include "analysis/runner/run_one.h"
 #include "analysis/search/fuzz/draft.h"
+#include "analysis/search/shrink/goal.h"
 #include "sim/steps/step.h"
 
 #define PROBE_SEEDS 3u
@@ -88,7 +89,7 @@ static bool probe(struct target *t, uint32_t nodes, const char *rest, uint64_t s
         t->failed_probe = (struct suspect){text, seed, CHECK_ASSERTION,
                                            builder_format(&t->arena, "%s", assertion_caught()),
                                            .strategy = "calibration"};
-    const struct violation_row *v = good ? suspect_violation(&record) : NULL;
+    const struct violation_row *v = good ? goal_violation(&record, 0) : NULL;
     if (v != NULL && v->property == LEGAL_CALLS && t->kind < TARGET_SERVER)
         t->illegal_probe = (struct suspect){text,
                                             seed,

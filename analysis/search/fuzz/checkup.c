@@ -7,6 +7,7 @@
 #include "analysis/runner/assertion.h"
 #include "analysis/runner/batch.h"
 #include "analysis/search/fuzz/draft.h"
+#include "analysis/search/shrink/goal.h"
 #include "sim/cluster/needs.h"
 #include "sim/steps/step.h"
 
@@ -154,7 +155,7 @@ static void judge(struct trial *trial, const struct checkup *c, const struct che
     const struct checkup_step *step
         = failed != NULL ? &script->steps[failed - record->result.steps] : NULL;
     const char *check = suspect_check(record);
-    const struct violation_row *v = suspect_violation(record);
+    const struct violation_row *v = goal_violation(record, 0);
     const bool hides_step_downs
         = record->server_notes != NULL && record->server_notes->hides_step_downs;
     trial->row.longest_outage = longest_outage(test, &record->result);

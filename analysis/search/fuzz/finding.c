@@ -78,19 +78,17 @@ static struct goal goal_for(const struct run_record *record)
 }
 
 /* TIME_NONE unless the goal is a violation. */
-static sim_ns time_of(const struct goal *goal, const struct run_result *r)
+static sim_ns time_of(const struct goal *goal, const struct run_record *record)
 {
-    for (uint32_t i = 0; goal->kind == GOAL_VIOLATION && i < r->violation_count; i++)
-        if (r->violations[i].promised && r->violations[i].property == goal->property)
-            return r->violations[i].at;
-    return TIME_NONE;
+    const struct violation_row *v = goal_violation(record, goal->property);
+    return goal->kind == GOAL_VIOLATION && v != NULL ? v->at : TIME_NONE;
 }
 
 static const char *leaders_of(struct arena *arena, const struct goal *goal,
                               const struct run_record *record)
 {
     const struct run_result *r = &record->result;
-    const sim_ns until = time_of(goal, r);
+    const sim_ns until = time_of(goal, record);
     uint32_t count = 0;
     while (count < r->leadership_count
            && (until == TIME_NONE || r->leaderships[count].begin <= until))
@@ -336,7 +334,7 @@ static const char *unshrunk(struct arena *arena, const struct scenario *scenario
 /* Each attempt of a server takes seconds, and the time after a violation shows nothing. */
 static void cut_end(struct shrinker *s, const struct target *t, const struct run_record *record)
 {
-    const sim_ns at = time_of(&s->goal, &record->result), whole = s->sketch.duration;
+    const sim_ns at = time_of(&s->goal, record), whole = s->sketch.duration;
     if (at == TIME_NONE || record->scenario->settle > 0 || at + t->timeout >= whole)
         return;
     s->sketch.duration = at + t->timeout - at % MILLISECOND;

@@ -5,6 +5,7 @@
 #include <strings.h>
 
 #include "analysis/problems/server_notes.h"
+#include "analysis/search/shrink/goal.h"
 #include "sim/observe/properties.h"
 
 bool suspect_is(const struct suspect *s, const char *check)
@@ -41,18 +42,10 @@ const char *suspect_exit(const struct run_record *record)
 
 const char *suspect_check(const struct run_record *record)
 {
-    const struct violation_row *v = suspect_violation(record);
+    const struct violation_row *v = goal_violation(record, 0);
     if (v != NULL)
         return property_name(v->property);
     return suspect_exit(record) != NULL ? CHECK_EXIT : NULL;
-}
-
-const struct violation_row *suspect_violation(const struct run_record *record)
-{
-    for (uint32_t i = 0; i < record->result.violation_count; i++)
-        if (record->result.violations[i].promised)
-            return &record->result.violations[i];
-    return NULL;
 }
 
 uint64_t suspect_hash_message(const char *message)
@@ -90,7 +83,7 @@ static const char *last_error(const char *lines)
 
 uint64_t suspect_signature(const struct run_record *record)
 {
-    const struct violation_row *v = suspect_violation(record);
+    const struct violation_row *v = goal_violation(record, 0);
     if (v != NULL)
         return v->property == LEGAL_CALLS ? suspect_hash_message(v->detail) : 0;
     if (suspect_exit(record) == NULL)

@@ -35,8 +35,6 @@ const char *suspect_failed_start(const struct run_record *record);
 const char *suspect_exit(const struct run_record *record);
 /* The first violated property, or else CHECK_EXIT, or else NULL. The text is constant. */
 const char *suspect_check(const struct run_record *record);
-/* The first violation; or NULL. */
-const struct violation_row *suspect_violation(const struct run_record *record);
 /* For an exit or `legal_calls`, which have many causes: a hash of the message. Else 0. */
 uint64_t suspect_signature(const struct run_record *record);
 /* Hashes the first clause without numbers and nodes, but with the line of `FILE:LINE`. Never 0. */

@@ -4,6 +4,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
+#include "analysis/record/labels.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/steps.h"
 #include "sim/observe/properties.h"
@@ -65,7 +66,7 @@ uint64_t failed_step_state(const struct run_record *record)
 
 /* ---- The goal -------------------------------------------------------------------------------- */
 
-static const struct violation_row *promised(const struct run_record *record, uint32_t property)
+const struct violation_row *goal_violation(const struct run_record *record, uint32_t property)
 {
     for (uint32_t i = 0; i < record->result.violation_count; i++) {
         const struct violation_row *v = &record->result.violations[i];
@@ -77,7 +78,7 @@ static const struct violation_row *promised(const struct run_record *record, uin
 
 struct goal goal_of(const struct run_record *record)
 {
-    const struct violation_row *broken = promised(record, 0);
+    const struct violation_row *broken = goal_violation(record, 0);
     if (broken != NULL)
         return (struct goal){.kind = GOAL_VIOLATION, .property = broken->property};
     if (steps_failed(&record->result) != NULL)
@@ -105,7 +106,7 @@ bool goal_met(const struct goal *goal, const struct run_record *record)
     case GOAL_EXPRESSION:
         return expression_shows(goal->expression, record->result.metrics);
     case GOAL_VIOLATION:
-        return promised(record, goal->property) != NULL;
+        return goal_violation(record, goal->property) != NULL;
     case GOAL_EXPECTATION:
         return expression_judge(goal->expression, &record->result) == goal->truth;
     case GOAL_NONE:
@@ -156,10 +157,9 @@ bool goal_is_spurious(const struct goal *goal)
 
 bool goal_is_empty(const struct goal *goal, const struct run_record *record, uint32_t before)
 {
-    static const char two_leaders[] = "split_brain_events";
-    uint32_t metric = metric_find(two_leaders, strlen(two_leaders));
     return goal->kind != GOAL_VIOLATION && record->scenario->nodes < NODES_FOR_FAILOVER
-           && record->scenario->nodes < before && record->result.metrics[metric].lo < 1;
+           && record->scenario->nodes < before
+           && metric_of_run(&record->result, "split_brain_events")->lo < 1;
 }
 
 const char *goal_expectation(const struct goal *goal)
@@ -207,7 +207,7 @@ void goal_tell(FILE *out, const struct goal *goal, const struct run_record *reco
         return;
     }
     if (goal->kind == GOAL_VIOLATION) {
-        const struct violation_row *v = promised(record, goal->property);
+        const struct violation_row *v = goal_violation(record, goal->property);
         fprintf(out, "%s is violated at %.9g s: %s (%s", property_name(v->property),
                 (double) v->at / 1e9, v->detail, phrase_node(record->scenario, v->node).text);
         if (v->other_node != NODE_NONE && v->other_node != v->node)

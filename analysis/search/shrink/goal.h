@@ -45,6 +45,8 @@ struct goal {
     struct failed_step end;              /* of the original run; no other step may fail */
 };
 
+/* The run's first violation of this property, or of any if it is 0; or NULL. */
+const struct violation_row *goal_violation(const struct run_record *record, uint32_t property);
 /* Finds the problem of a run: a violation, or else a failed step, or else the first
  * expectation that did not pass. The caller sets `end`. */
 struct goal goal_of(const struct run_record *record);

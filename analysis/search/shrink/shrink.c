@@ -5,6 +5,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
+#include "analysis/record/labels.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/read/failure_timeout.h"
 
@@ -26,11 +27,10 @@ static uint32_t count_entries(const struct scenario *scenario)
 
 static void describe(struct attempt *a, const struct goal *goal, const struct run_record *record)
 {
-    static const char metric[] = "availability";
     struct builder b;
     goal_tell(builder_open(&b, &a->arena), goal, record);
     a->problem = builder_close(&b);
-    a->availability = record->result.metrics[metric_find(metric, strlen(metric))].lo;
+    a->availability = metric_of_run(&record->result, "availability")->lo;
     a->latency_is_constant = record->scenario->network.latency.kind == DISTRIBUTION_CONSTANT;
     a->step_count = record->scenario->step_count;
     a->fault_count = record->result.fault_count;

@@ -35,7 +35,7 @@ static bool consume(void *context, uint64_t round_index, struct run_record *reco
     if (!store_queue_add(&s->queue, record, s->offset + (int64_t) index + 1))
         return false;
     progress_count_runs(&s->progress, s->done, s->until != NULL ? 0 : s->wanted, s->failed_runs);
-    return !(s->fail_fast && broken);
+    return !(s->request->fail_fast && broken);
 }
 
 static uint64_t count_mine(const struct plan *plan, uint64_t first)
@@ -77,7 +77,7 @@ static enum exit_status sweep_into(struct sweep *s, const struct pool_options *o
     enum pool_end end = sweep_recall_causes(s, options);
     if (!sweep_store_plan(s))
         return cli_fail_with(&s->failure);
-    s->progress = progress_begin(s->quiet);
+    s->progress = progress_begin(s->request->quiet);
     if (end == POOL_DONE)
         end = s->until != NULL ? run_rounds(s, options) : pool_run(s->plan, options, consume, s);
     progress_end(&s->progress);
@@ -119,11 +119,7 @@ static const char *default_db(struct arena *arena, const char *scenario, const s
 static enum exit_status sweep_plan(const struct sweep_request *request, const struct plan *plan,
                                    const char *scenario)
 {
-    struct sweep s = {.request = request,
-                      .plan = plan,
-                      .round = plan,
-                      .quiet = request->quiet,
-                      .fail_fast = request->fail_fast};
+    struct sweep s = {.request = request, .plan = plan, .round = plan};
     s.db = request->db != NULL ? request->db : default_db(&s.arena, scenario, plan);
     struct pool_options options = request->pool;
     options.causes = request->causes ? &root_cause_finder : NULL;

@@ -117,7 +117,8 @@ static bool read_answer(const struct sweep *s, struct database *d, struct figure
         figures->choice = figures->groups.groups[v->choice].texts[GROUP_VARIANT];
     if (s->request->json)
         return read_tables(d, figures, failure);
-    const bool has_table = !s->quiet && s->plan->variant_count > 1 && figures->groups.count > 0;
+    const bool has_table
+        = !s->request->quiet && s->plan->variant_count > 1 && figures->groups.count > 0;
     return !has_table
            || overview_read(d, &figures->groups, v, (struct text_list){0}, NULL, figures->arena,
                             &figures->overview, failure);

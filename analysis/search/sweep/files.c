@@ -75,7 +75,7 @@ static bool begin_replacement(struct sweep *s, const char *path, uint64_t *first
         (void) chmod(path, (old.st_mode & 0666) | S_IRUSR | S_IWUSR);
     if (s->request->resume && !resume_new_runs(s, first))
         return false;
-    if (!s->quiet && s->replacement.deleted > 0)
+    if (!s->request->quiet && s->replacement.deleted > 0)
         fprintf(text_err(), "when the new runs are complete, they replace %s in %s\n",
                 s->replacement.words, s->old_db);
     return true;

@@ -168,7 +168,7 @@ enum pool_end sweep_recall_causes(struct sweep *s, const struct pool_options *op
     again.end = options->first;
     if (s->causes == NULL || options->first == 0)
         return POOL_DONE;
-    if (!s->quiet)
+    if (!s->request->quiet)
         fprintf(stderr, "repeating %" PRIu64 " stored runs to find their root causes\n", s->before);
     return pool_run(s->plan, &again, add_causes, s);
 }

@@ -109,7 +109,8 @@ static void print_untested(struct sweep *s)
         any |= untested_any(&s->gaps[v].untested);
     if (!s->request->strict || !any)
         return;
-    const unsigned topics = s->quiet ? UNTESTED_ALL : UNTESTED_ALL & ~(unsigned) GAPS_FIRST;
+    const unsigned topics
+        = s->request->quiet ? UNTESTED_ALL : UNTESTED_ALL & ~(unsigned) GAPS_FIRST;
     const char *words = gaps_words(&s->arena, s->gaps, s->plan->variant_count, topics);
     const struct palette p = palette_for(text_out());
     text_printf("  %sFAIL%s  --strict: the runs did not test everything\n", p.bad, p.plain);
@@ -266,7 +267,7 @@ static void print_variants(struct sweep *s, const struct figures *figures)
  * printed nevertheless. The results of --causes and --until are printed even with --quiet. */
 static void print_text(struct sweep *s, const struct figures *figures, bool has_figures)
 {
-    const bool quiet = s->quiet, is_scripted = is_scripted_test(s);
+    const bool quiet = s->request->quiet, is_scripted = is_scripted_test(s);
     if (quiet || !has_figures) {
         print_expectations(s, quiet);
         print_untested(s);
@@ -278,9 +279,8 @@ static void print_text(struct sweep *s, const struct figures *figures, bool has_
     } else {
         print_variants(s, figures);
     }
-    if (s->causes != NULL)
-        cause_tally_print(s->causes, s->plan->scenarios, s->plan->names, s->plan->variant_count,
-                          text_out());
+    for (unsigned v = 0; s->causes != NULL && v < s->plan->variant_count; v++)
+        cause_tally_print(&s->causes[v], s->plan->scenarios[v], s->plan->names[v], text_out());
     if (s->until != NULL)
         until_tell(s->until, s->plan->names, text_out());
     if (!quiet && (!is_scripted || s->plan->shard_count > 1))
@@ -292,7 +292,7 @@ static bool needs_figures(struct sweep *s)
     for (unsigned v = 0; v < s->plan->variant_count; v++)
         if (scenario_objectives(&s->arena, s->plan->scenarios[v]).count > 0)
             return true;
-    return !s->quiet || s->request->json;
+    return !s->request->quiet || s->request->json;
 }
 
 static bool has_passed(const struct sweep *s, const struct figures *figures)
@@ -331,7 +331,7 @@ static enum exit_status write_junit(struct sweep *s, const struct figures *figur
 static void tell_running(const struct sweep *s)
 {
     double took = seconds_now() - s->progress.begun;
-    bool known = s->quiet && s->request->db != NULL;
+    bool known = s->request->quiet && s->request->db != NULL;
     const double rate = took > 0 ? (double) s->events / took : 0;
     const struct phrase speed
         = rate >= 1e6 ? phrase_format("%.1f M", rate / 1e6) : phrase_count((uint64_t) rate);
@@ -404,7 +404,7 @@ enum exit_status sweep_verdict_unstored(struct sweep *s, bool is_complete)
     if (s->request->json) {
         sweep_print_json(s, &none, false, stdout);
     } else if (is_complete) {
-        print_expectations(s, s->quiet);
+        print_expectations(s, s->request->quiet);
         print_untested(s);
     } else {
         print_certain_failures(s);

@@ -15,7 +15,6 @@
 #include "analysis/store/queue.h"
 #include "scenarios/language/text/arena.h"
 
-/* Counts runs that passed and runs that failed, for one expectation of one variant. */
 struct sweep {
     const struct sweep_request *request;
     const struct plan *plan;
@@ -35,7 +34,6 @@ struct sweep {
     uint64_t before; /* runs that were in the database before --resume */
     uint64_t done, wanted, events, failed_runs, broken_runs, limited_runs;
     struct progress progress;
-    bool quiet, fail_fast;
     struct store_queue queue;
     struct tally *tallies;    /* for each variant `width` tallies, one for each expectation */
     uint32_t width;           /* the largest number of expectations of a variant */
