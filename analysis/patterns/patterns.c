@@ -9,7 +9,6 @@
 #include <strings.h>
 #include <unistd.h>
 
-#include "analysis/patterns/system_option.h"
 #include "scenarios/language/samples/samples.h"
 
 #define LINE_KIND_INFO(id, key, traits, says) {key, traits, says},
@@ -511,4 +510,21 @@ bool patterns_match(struct patterns *p, unsigned number, struct span line, size_
 bool patterns_continue(struct patterns *p, unsigned number, struct span next_line)
 {
     return match(p, p->matcher->list[number].next_line, next_line, 0) > 0;
+}
+
+const struct yaml *system_option(struct arena *arena, const char *text)
+{
+    struct yaml *node = arena_take(arena, sizeof *node);
+    struct source *source = arena_take(arena, sizeof *source);
+    if (node == NULL || source == NULL || text == NULL)
+        return NULL;
+    *source = (struct source){"--system", text, strlen(text)};
+    *node = (struct yaml){.kind = YAML_SCALAR,
+                          .source = source,
+                          .end = strlen(text),
+                          .line = 1,
+                          .column = 1,
+                          .text = text,
+                          .length = strlen(text)};
+    return node;
 }

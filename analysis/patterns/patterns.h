@@ -242,4 +242,7 @@ bool patterns_match(struct patterns *p, unsigned number, struct span line, size_
                     struct span parts[PART_COUNT]);
 bool patterns_continue(struct patterns *p, unsigned number, struct span next_line);
 
+/* The value of --system as a scalar, so that a diagnostic can point at it. NULL: out of memory. */
+const struct yaml *system_option(struct arena *arena, const char *text);
+
 #endif

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "analysis/operate/import/fit.h"
-#include "analysis/patterns/system_option.h"
+#include "analysis/patterns/patterns.h"
 
 #define LIST_MAX 400
 

@@ -92,8 +92,6 @@ const char *with_show(struct cluster *c, const char *remedy);
 uint32_t item_number(const struct item *item);
 /* layout.c */
 bool cluster_find_layout(struct cluster *c);
-/* neighbours.c: the machines that members and watchers share. */
-void cluster_find_neighbours(struct cluster *c);
 /* left_out.c. `effect` is a clause that says what the real cluster does. */
 void cluster_find_left_out(struct cluster *c);
 /* The first item that shows this setting. `rule` can have the keys `if` and `default`, or be NULL.

@@ -3,7 +3,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "analysis/operate/import/bundle.h"
 #include "analysis/operate/import/pasted.h"
 #include "analysis/operate/import/tree.h"
 #include "analysis/runner/own_files.h"

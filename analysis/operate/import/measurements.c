@@ -1,4 +1,5 @@
-/* Makes one measurement for each host in a file of round trips. */
+/* Makes one measurement for each host, or pair of sites, in a file of round trips. */
+#include <ctype.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -7,6 +8,183 @@
 #include "analysis/operate/import/ping.h"
 #include "analysis/operate/import/tree.h"
 #include "scenarios/language/samples/samples.h"
+#include "scenarios/language/text/units.h"
+
+/* ---- Between sites --------------------------------------------------------------------------- */
+
+/* A table has a row and a column for each site, or a line for each
+ * pair. The cells can be separated by blanks, commas, semicolons or bars. Other files can look
+ * like such a table and hold secrets, so errors quote no cell. */
+
+struct row {
+    const char **cells;
+    unsigned count, line;
+};
+
+/* Splits a line. Commas and bars separate empty cells, too; blanks do not. */
+static bool take_row(struct arena *arena, const char **next, const char *end, struct row *row)
+{
+    const char *stop = memchr(*next, '\n', (size_t) (end - *next));
+    stop = stop != NULL ? stop : end;
+    char *line = arena_text(arena, *next, (size_t) (stop - *next));
+    *next = stop + (stop < end);
+    row->count = 0;
+    row->line++;
+    if (line == NULL)
+        return false;
+    const char *choice = "|;\t, "; /* the blank if the line has none of the others */
+    while (*choice != ' ' && strchr(line, *choice) == NULL)
+        choice++;
+    const char mark = *choice;
+    size_t room = 1;
+    for (const char *c = line; *c != '\0'; c++)
+        room += *c == mark;
+    row->cells = arena_array(arena, room, sizeof *row->cells);
+    if (row->cells == NULL)
+        return false;
+    for (char *c = line + strspn(line, mark == '|' ? " |" : " ");;) {
+        const char marks[] = {mark, '\r', '\0'};
+        char *cell = c + strspn(c, " \"");
+        c = cell + strcspn(cell, marks);
+        const bool last = *c == '\0' || *c == '\r';
+        *c = '\0';
+        for (char *tail = c; tail > cell && strchr(" \"", tail[-1]) != NULL; tail--)
+            tail[-1] = '\0';
+        if (*cell != '\0' || mark != ' ')
+            row->cells[row->count++] = cell;
+        if (last)
+            break;
+        c++;
+    }
+    if (row->count > 0 && mark == '|' && *row->cells[row->count - 1] == '\0')
+        row->count--; /* behind the last bar */
+    return true;
+}
+
+static bool is_time(const char *cell)
+{
+    return isdigit((unsigned char) *cell)
+           && strspn(cell, "0123456789., msun\xC2\xB5") == strlen(cell)
+           && strchr(cell, '.') == strrchr(cell, '.');
+}
+
+static bool is_empty(const char *cell)
+{
+    return *cell == '\0' || strcmp(cell, "-") == 0 || strcmp(cell, "x") == 0;
+}
+
+/* Whether the row is only a line of a Markdown table: |---|---| */
+static bool is_ruler(const struct row *row)
+{
+    for (unsigned i = 0; i < row->count; i++)
+        if (strspn(row->cells[i], "-: ") != strlen(row->cells[i]))
+            return false;
+    return row->count > 1;
+}
+
+/* Adds half of a round trip. Without a unit, it is in milliseconds, as everywhere. */
+static bool add_time(struct reader *r, struct measurements *m, const char *from, const char *to,
+                     const char *cell, unsigned line)
+{
+    const char *text = arena_format(r->arena, "%s%s", cell,
+                                    isdigit((unsigned char) cell[strlen(cell) - 1]) ? "ms" : "");
+    const char *why;
+    sim_ns time;
+    if (text == NULL)
+        return false;
+    if (!read_duration(text, strlen(text), &time, &why)) {
+        diagnostics_add(r->diagnostics, m->file->name, line, 0, NULL, 0, NULL,
+                        "a round trip in this line %s", why);
+        return false;
+    }
+    int64_t *times = arena_take(r->arena, sizeof *times);
+    if (times == NULL)
+        return false;
+    *times = time / 2;
+    const struct measured one = {from, to, "", times, .count = 1, .lost = NAN, .line = line};
+    return ARRAY_APPEND(r->arena, m->list, m->count, one);
+}
+
+/* The first row names the columns. Its first cell can be a title, or be missing. */
+static bool add_row(struct reader *r, struct measurements *m, const struct row *head,
+                    const struct row *row)
+{
+    const unsigned shift = head->count == row->count || is_empty(head->cells[0]) ? 0 : 1;
+    for (unsigned i = 1; i < row->count; i++) {
+        if (is_empty(row->cells[i]) || i < shift || i - shift >= head->count)
+            continue;
+        if (!is_time(row->cells[i])) {
+            diagnostics_add(r->diagnostics, m->file->name, row->line, 0, NULL, 0,
+                            "write a time such as `80` or `80ms`, or `-`",
+                            "column %u is not a round-trip time", i + 1);
+            return false;
+        }
+        if (!add_time(r, m, row->cells[0], head->cells[i - shift], row->cells[i], row->line))
+            return false;
+    }
+    return true;
+}
+
+enum table_form { NO_TABLE, MATRIX, PAIRS };
+
+/* How the rows look: all names in the first one and a name with times in the others, or two names
+ * and a time in each row. */
+static enum table_form form_of(const struct row *first, const struct row *second)
+{
+    if (first->count > 1 && strcmp(first->cells[1], ":") == 0) /* `db1 : 0.45`, from fping -C */
+        return NO_TABLE;
+    const bool begins_with_names
+        = first->count == 3 && !is_time(first->cells[0]) && !is_time(first->cells[1]);
+    const bool second_is_pair
+        = second->count == 3 && is_time(second->cells[2]) && !is_time(second->cells[1]);
+    if (begins_with_names && (is_time(first->cells[2]) || second_is_pair))
+        return PAIRS;
+    for (unsigned i = 0; i < first->count; i++)
+        if (is_time(first->cells[i]) || (i > 0 && strpbrk(first->cells[i], " =(") != NULL))
+            return NO_TABLE;
+    const bool fits = second->count == first->count || second->count == first->count + 1;
+    if (first->count < 2 || !fits || is_time(second->cells[0]))
+        return NO_TABLE;
+    for (unsigned i = 1; i < second->count; i++)
+        if (!is_time(second->cells[i]) && !is_empty(second->cells[i]))
+            return NO_TABLE;
+    return MATRIX;
+}
+
+/* Whether the file is a table of sites; if so, reads it. *good is false after a diagnostic. */
+static bool read_site_table(struct reader *reader, const struct import_file *file,
+                            struct measurements *into, bool *good)
+{
+    const char *next = file->text, *end = file->text + file->length;
+    struct row first = {.count = 0}, row = {.count = 0};
+    *good = true;
+    while (next < end && (first.count == 0 || *first.cells[0] == '#'))
+        if (!take_row(reader->arena, &next, end, &first))
+            return false;
+    row.line = first.line;
+    while (next < end && (row.count == 0 || is_ruler(&row)))
+        if (!take_row(reader->arena, &next, end, &row))
+            return false;
+    const enum table_form form = form_of(&first, &row);
+    if (form == NO_TABLE)
+        return false;
+    into->table = true;
+    if (form == PAIRS && is_time(first.cells[2]))
+        *good = add_time(reader, into, first.cells[0], first.cells[1], first.cells[2], first.line);
+    for (;;) {
+        if (*good && row.count > 0 && *row.cells[0] != '#' && !is_ruler(&row))
+            *good
+                = form == MATRIX ? add_row(reader, into, &first, &row)
+                  : row.count < 3 || !is_time(row.cells[2])
+                      ? true
+                      : add_time(reader, into, row.cells[0], row.cells[1], row.cells[2], row.line);
+        if (!*good || next >= end)
+            return true;
+        *good = take_row(reader->arena, &next, end, &row);
+    }
+}
+
+/* ---- From one machine ------------------------------------------------------------------------ */
 
 static const char *const doubts[] = {
     [TRIPS_SINGLE] = NULL,

@@ -1,4 +1,4 @@
-/* What mails, chats and terminals add to a configuration. Lines keep their numbers. */
+/* What mails, chats and terminals add to a file. Lines keep their numbers. */
 #ifndef CONCLAVE_IMPORT_PASTED_H
 #define CONCLAVE_IMPORT_PASTED_H
 
@@ -20,5 +20,12 @@ struct session {
 
 /* False if no line begins with a shell's prompt, or if there is no memory. */
 bool pasted_session(struct arena *arena, const char *text, struct session *session);
+
+/* A bundle is the output of `tail -n +1 FILE…`: several files, each below a heading
+ * "==> PATH <==".
+ *
+ * If the line is a heading, returns its path, which has *length bytes; otherwise NULL. The line
+ * ends with a newline or a NUL. Blanks, tabs and carriage returns can surround the heading. */
+const char *bundle_heading(const char *line, size_t *length);
 
 #endif

@@ -57,11 +57,8 @@ void times_sort(int64_t *times, size_t count);
  * file. */
 const char *samples_text(struct arena *arena, const int64_t *times, uint32_t count);
 
-/* The parts of ping_read(). */
+/* measurements.c: the first step of ping_read(). */
 bool measurements_read(struct reader *reader, const struct import_file *file,
                        struct measurements *into);
-/* Whether the file is a table of sites; if so, reads it. *good is false after a diagnostic. */
-bool read_site_table(struct reader *reader, const struct import_file *file,
-                     struct measurements *into, bool *good);
 
 #endif

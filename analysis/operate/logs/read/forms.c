@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/operate/import/bundle.h"
+#include "analysis/operate/import/pasted.h"
 #include "analysis/operate/logs/read/order.h"
 #include "analysis/operate/logs/read/record_json.h"
 #include "analysis/operate/logs/read/record_table.h"
