@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "scenarios/language/samples/samples.h"
+#include "scenarios/language/text/ascii.h"
 
 #define LINE_KIND_INFO(id, key, traits, says) {key, traits, says},
 const struct line_kind_info line_kinds[LINE_KIND_COUNT] = {LINE_KINDS(LINE_KIND_INFO)};
@@ -142,7 +143,7 @@ static bool find_anchor(struct compiled *c, const char *at)
             at = skip_to(at, *at == '[' ? ']' : '}');
         else if (*at == '\\' && at[1] != '\0')
             fixed = !isalnum((unsigned char) *++at);
-        if (!fixed || depth > 0 || at[1] == '?' || at[1] == '*' || strncmp(at + 1, "{0", 2) == 0)
+        if (!fixed || depth > 0 || at[1] == '?' || at[1] == '*' || starts_with(at + 1, "{0"))
             length = 0;
         else if (length < ANCHOR_MAX)
             run[length++] = *at;
@@ -361,7 +362,7 @@ static const char *own_patterns(struct reader *r, const char *system)
         stem--;
     if (memchr(system, '/', length) == NULL)
         return NULL;
-    const size_t skipped = strncmp(system, "./", 2) == 0 ? 2 : 0;
+    const size_t skipped = starts_with(system, "./") ? 2 : 0;
     const size_t end = system[stem - 1] == '.' ? stem - 1 : length;
     return arena_format(r->arena, "%.*s.logs.yaml", (int) (end - skipped), system + skipped);
 }

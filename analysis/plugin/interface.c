@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "analysis/plugin/plugin.h"
+#include "scenarios/language/text/ascii.h"
 #include "sim/plugin.h"
 
 #define NAME_MAX_LENGTH 64
@@ -16,11 +17,6 @@ static const char *const own[] = {CONCLAVE_DECLARATIONS};
 
 /* ---- Declarations ---------------------------------------------------------------------------- */
 
-static bool is_word(char c)
-{
-    return c == '_' || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
-}
-
 /* Writes the name that a declaration gives: `struct field`, `enum role`, `node_id`, `node_send`. */
 static void name_of(const char *declaration, char name[NAME_MAX_LENGTH])
 {
@@ -28,7 +24,7 @@ static void name_of(const char *declaration, char name[NAME_MAX_LENGTH])
     while (end > 0 && declaration[end - 1] == ' ')
         end--;
     if (declaration[strcspn(declaration, "{(@")] != '{') /* the last word; else all words */
-        for (begin = end; begin > 0 && is_word(declaration[begin - 1]);)
+        for (begin = end; begin > 0 && is_in_identifier(declaration[begin - 1]);)
             begin--;
     (void) snprintf(name, NAME_MAX_LENGTH, "%.*s", (int) (end - begin), declaration + begin);
 }
@@ -48,7 +44,7 @@ static bool mentions(const char *text, const char *name)
 {
     const size_t length = strlen(name);
     for (const char *at = text; (at = strstr(at, name)) != NULL; at++)
-        if ((at == text || !is_word(at[-1])) && !is_word(at[length]))
+        if ((at == text || !is_in_identifier(at[-1])) && !is_in_identifier(at[length]))
             return true;
     return false;
 }
@@ -57,7 +53,7 @@ static bool mentions(const char *text, const char *name)
  * struct algorithm, because the program completes the plug-in's table. */
 static bool may_grow(const char *name)
 {
-    return strncmp(name, "enum ", 5) == 0 || strcmp(name, "struct algorithm") == 0;
+    return starts_with(name, "enum ") || strcmp(name, "struct algorithm") == 0;
 }
 
 static bool is_same(const char *name, const char *before, const char *now)
@@ -67,7 +63,7 @@ static bool is_same(const char *name, const char *before, const char *now)
     const char *closing = strstr(before, " }@");
     return may_grow(name) && closing != NULL
            && strncmp(before, now, (size_t) (closing - before)) == 0
-           && !is_word(now[closing - before]);
+           && !is_in_identifier(now[closing - before]);
 }
 
 /* ---- What a plug-in uses --------------------------------------------------------------------- */

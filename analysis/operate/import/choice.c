@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "analysis/base/builder.h"
 #include "analysis/operate/import/fit.h"
 #include "analysis/patterns/patterns.h"
 
@@ -43,8 +44,8 @@ const char *participant_version(struct cluster *c, const struct profile *profile
             continue;
         for (; *rest != '\0' && *form != '*' && *form != '\0'; form++)
             rest += *form == '#' ? strspn(rest, "0123456789") : 1;
-        text = or_empty(arena_format(&c->arena, "%.*s%s", (int) fixed, meant,
-                                     meant[fixed] != '\0' ? rest : ""));
+        text = builder_format(&c->arena, "%.*s%s", (int) fixed, meant,
+                              meant[fixed] != '\0' ? rest : "");
     }
     text += *text == 'v';
     size_t length = strspn(text, "0123456789");
@@ -108,8 +109,8 @@ static void name_all(struct cluster *c, struct election *all)
             taken |= o->profile == e->profile && strcmp(o->name, e->name) == 0;
         }
         if (taken)
-            e->name = or_empty(
-                arena_format(&c->arena, "%s%s%u", e->name, *e->name != '\0' ? "-" : "", number));
+            e->name
+                = builder_format(&c->arena, "%s%s%u", e->name, *e->name != '\0' ? "-" : "", number);
     }
 }
 

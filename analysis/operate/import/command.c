@@ -1,8 +1,9 @@
 /* Reads the words of one command: its variables, its program and its flags. */
-#include <ctype.h>
 #include <string.h>
 
+#include "analysis/base/builder.h"
 #include "analysis/operate/import/items.h"
+#include "scenarios/language/text/ascii.h"
 
 /* Words before the real program, in shells and in Dockerfiles. */
 static const char prefixes[]
@@ -28,7 +29,7 @@ void add_image(const struct text *text, unsigned line, const char *image)
 static bool is_flag(const char *word)
 {
     const size_t dashes = strspn(word, "-");
-    return (dashes == 1 || dashes == 2) && isalpha((unsigned char) word[dashes]);
+    return (dashes == 1 || dashes == 2) && is_letter(word[dashes]);
 }
 
 static void add_flag(const struct text *text, struct word place, const char *name,
@@ -95,8 +96,7 @@ void add_variable(const struct text *text, const char *name, struct word value)
         struct command_line line = {.count = 0};
         split_words(&inner, &line);
         read_flags(&inner, line.words, line.count);
-    } else if (*begin == '{'
-               || (end != NULL && end[1] != '\0' && strncmp(begin, "-----", 5) != 0)) {
+    } else if (*begin == '{' || (end != NULL && end[1] != '\0' && !starts_with(begin, "-----"))) {
         read_any(&inner);
     }
 }
@@ -104,7 +104,7 @@ void add_variable(const struct text *text, const char *name, struct word value)
 static size_t assigned_name(const char *word)
 {
     size_t length = 0;
-    while (isalnum((unsigned char) word[length]) || word[length] == '_' || word[length] == '.')
+    while (is_in_identifier(word[length]) || word[length] == '.')
         length++;
     return word[length + (word[length] == '+')] == '=' ? length : 0;
 }
@@ -115,10 +115,9 @@ bool add_assignment(const struct text *text, struct word word)
     if (length == 0)
         return false;
     const char *name = text_copy(text->input->arena, word.text, length);
-    word.text
-        = word.text[length] == '+'
-              ? or_empty(arena_format(text->input->arena, "${%s}%s", name, word.text + length + 2))
-              : word.text + length + 1;
+    word.text = word.text[length] == '+'
+                    ? builder_format(text->input->arena, "${%s}%s", name, word.text + length + 2)
+                    : word.text + length + 1;
     add_variable(text, name, word);
     return true;
 }

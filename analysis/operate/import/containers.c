@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/operate/import/tree.h"
+#include "scenarios/language/text/ascii.h"
 
 struct manifest {
     struct text text;
@@ -268,7 +269,7 @@ static void read_variables(const struct text *text, const struct tree *container
 
 static bool is_script(const struct tree *entry)
 {
-    return path_matches("*.sh", entry->key) || strncmp(entry->word.text, "#!", 2) == 0;
+    return path_matches("*.sh", entry->key) || starts_with(entry->word.text, "#!");
 }
 
 /* Whether the command names the file. Marks the items that do. */

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
 #include "analysis/operate/import/election.h"
 
@@ -127,8 +128,7 @@ static bool has_open_pool(struct cluster *c, const char *form, const struct proc
             continue;
         last = pool;
         if (!input_spend(&place, p->count)
-            || process_item(
-                   p, or_empty(arena_format(&c->arena, "%.*s%s%s", length, form, pool, mark + 1)))
+            || process_item(p, builder_format(&c->arena, "%.*s%s%s", length, form, pool, mark + 1))
                    == NULL)
             return true;
     }

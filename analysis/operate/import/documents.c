@@ -1,6 +1,7 @@
 /* Turns documents of YAML and JSON into items, unless they are wrappers (containers.c). */
 #include <string.h>
 
+#include "analysis/base/builder.h"
 #include "analysis/operate/import/tree.h"
 
 const struct tree *tree_at(const struct tree *tree, const char *path)
@@ -92,7 +93,7 @@ static void walk_list(const struct text *text, const char *path, const struct tr
         if (*inside.word.text != '\0' && strchr(inside.word.text, '\n') == NULL)
             inside.word.line = e->word.line;
         if (*name == '\0')
-            name = or_empty(arena_format(arena, "%u", index));
+            name = builder_format(arena, "%u", index);
         walk(text, path_join(arena, path, name), &inside, depth + 1);
     }
 }

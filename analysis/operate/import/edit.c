@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "scenarios/language/text/ascii.h"
 
 /* What the edited text must have more often than before. */
 struct attempt {
@@ -33,7 +34,7 @@ static const char *line_of(const struct attempt *a, unsigned line)
 
 static bool is_word_letter(char c)
 {
-    return isalnum((unsigned char) c) || c == '_' || c == '.';
+    return is_in_identifier(c) || c == '.';
 }
 
 /* The first place from `at` on where the word is no part of a longer one; or NULL. */
@@ -54,8 +55,7 @@ static const char *find_word(const char *line, const char *at, const char *word)
 static const char *find_key(const char *line, const char *key)
 {
     const char *at = find_word(line, line, key), *comment = line + strcspn(line, "#");
-    return at != NULL && at < comment && strncmp(line + strspn(line, " \t"), "//", 2) != 0 ? at
-                                                                                           : NULL;
+    return at != NULL && at < comment && !starts_with(line + strspn(line, " \t"), "//") ? at : NULL;
 }
 
 static bool ends_with(const char *line, char letter)

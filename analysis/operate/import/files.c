@@ -6,6 +6,7 @@
 #include "analysis/operate/import/pasted.h"
 #include "analysis/operate/import/tree.h"
 #include "analysis/runner/own_files.h"
+#include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/characters.h"
 
 #define BUNDLED_MAX 256u /* files in all bundles of an import */
@@ -141,8 +142,8 @@ static bool add_parts(struct input *input, struct file_list *list, const struct 
     struct import_file part = *whole;
     const char *begin = whole->text;
     for (const char *line = begin, *next; *line != '\0'; line = next) {
-        size_t length = strcspn(line, "\n");
-        next = line + length + (line[length] != '\0');
+        size_t length = 0;
+        next = line_after(line);
         const char *path = bundle_heading(line, &length);
         if (path == NULL)
             continue;
@@ -150,7 +151,7 @@ static bool add_parts(struct input *input, struct file_list *list, const struct 
             return false;
         part.name = or_empty(shown_name(input->arena, text_copy(input->arena, path, length)));
         part.shown = base_name(part.name);
-        begin = next + (strncmp(next, mark, strlen(mark)) == 0 ? strlen(mark) : 0);
+        begin = next + (starts_with(next, mark) ? strlen(mark) : 0);
     }
     return add_part(input, list, part, begin, whole->text + whole->length);
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/base/builder.h"
 #include "analysis/operate/import/addresses.h"
 
 #define CLAIMS_MAX 64u /* of one rule; the rest is not compared */
@@ -151,7 +152,7 @@ static void add_value(struct fitting *f, const struct participant *participant,
         const struct member address = address_of(f->c, item->value);
         if (is_wildcard(address.host) || is_loopback(address.host))
             return;
-        claim.value = or_empty(arena_format(&f->c->arena, "%s %lu", address.host, address.port));
+        claim.value = builder_format(&f->c->arena, "%s %lu", address.host, address.port);
         claim.doubt = is_numeric_host(address.host) ? DOUBT_NONE : DOUBT_HOST_NAME;
     }
     add_claim(f, claim);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/operate/import/items.h"
+#include "scenarios/language/text/ascii.h"
 
 struct flow flow_within(struct flow outer, struct flow inner)
 {
@@ -69,7 +70,7 @@ static size_t tag_length(const char *at)
         for (size_t i = 2; at[0] == marks[k][0][0] && at[1] == marks[k][0][1] && i < 300
                            && at[i] != '\0' && at[i] != '\n';
              i++)
-            if (strncmp(at + i, marks[k][1], strlen(marks[k][1])) == 0)
+            if (starts_with(at + i, marks[k][1]))
                 return i + strlen(marks[k][1]);
     return 0;
 }
@@ -81,7 +82,7 @@ static bool follow_tag(struct nesting *n, const char *tag, size_t length, unsign
     const char *word = tag + 2 + strspn(tag + 2, "-~+ \t");
     bool loop = begins_with_one_of(word, ends, "for range");
     for (size_t i = 0; *tag == '<' && i + 5 < length; i++) /* Ruby: `hosts.each do |host|` */
-        loop |= strncmp(tag + i, " do |", 5) == 0;
+        loop |= starts_with(tag + i, " do |");
     const bool closes = begins_with_one_of(word, ends, "else elif elsif end endif endfor");
     const bool opens = loop || begins_with_one_of(word, ends, "if unless with else elif elsif");
     turn(n, closes, opens, (struct flow){line, loop});

@@ -6,6 +6,7 @@
 
 #include "analysis/operate/import/pasted.h"
 #include "analysis/operate/import/tree.h"
+#include "scenarios/language/text/ascii.h"
 
 /* How many lines begin like those of each format. */
 struct looks {
@@ -19,7 +20,7 @@ static void look_at(struct looks *looks, const char *line, size_t length)
 {
     char word[40] = "";
     const size_t size = strcspn(line, " \t\r\n{");
-    if (length == 0 || strchr("#!;", *line) != NULL || strncmp(line, "//", 2) == 0)
+    if (length == 0 || strchr("#!;", *line) != NULL || starts_with(line, "//"))
         return;
     if (looks->first == '\0')
         looks->first = *line;
@@ -70,7 +71,7 @@ static struct text without_prompts(const struct text *text)
 {
     struct session session;
     struct text rest = *text;
-    if (text->depth > 0 || strncmp(text->text, "#!/", 3) == 0
+    if (text->depth > 0 || starts_with(text->text, "#!/")
         || !pasted_session(text->input->arena, text->text, &session))
         return rest;
     rest.text = session.printed;
@@ -89,7 +90,7 @@ void read_any(const struct text *given)
         return;
     const struct text pasted = without_prompts(given), *text = &pasted;
     const struct looks looks = looks_of(text->text);
-    const bool object = looks.first == '{', script = strncmp(text->text, "#!/", 3) == 0;
+    const bool object = looks.first == '{', script = starts_with(text->text, "#!/");
     const struct tree *documents
         = object || looks.keys > 0 ? tree_parse(text, object, false) : NULL;
     const bool words = !script && looks.writes == 0;

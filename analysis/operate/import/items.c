@@ -5,6 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "analysis/base/builder.h"
+#include "scenarios/language/text/ascii.h"
+
 #define WORK_MAX (6 * IMPORT_BYTES_MAX)
 #define EXPANDED_MAX 8192u
 #define SHOWN_MAX 40u
@@ -248,7 +251,7 @@ static const char *take_reference(const struct text *text, const char **at, stru
     const int close = *name == '{' ? '}' : *name == '(' ? ')' : '\0';
     name += close != '\0';
     const char *end = name, *standard = NULL;
-    while (isalnum((unsigned char) *end) || *end == '_')
+    while (is_in_identifier(*end))
         end++;
     const size_t length = (size_t) (end - name);
     const char *sign = end + (*end == ':');
@@ -319,8 +322,8 @@ static size_t first_word_length(const char *value)
     const char *at = value + quoted;
     for (;;) {
         const bool is_sign = *at != '\0' && strchr("._+-%", *at) != NULL;
-        const bool is_comma_in_number = *at == ',' && isdigit((unsigned char) at[1]);
-        if (strncmp(at, "µ", strlen("µ")) == 0)
+        const bool is_comma_in_number = *at == ',' && is_digit(at[1]);
+        if (starts_with(at, "µ"))
             at += strlen("µ");
         else if (isalnum((unsigned char) *at) || is_sign || is_comma_in_number)
             at++;
@@ -393,8 +396,7 @@ const char *text_copy(struct arena *arena, const char *text, size_t length)
 const char *path_join(struct arena *arena, const char *path, const char *name)
 {
     const int most = IMPORT_PATH_MAX;
-    return *path == '\0' ? name
-                         : or_empty(arena_format(arena, "%.*s.%.*s", most, path, most, name));
+    return *path == '\0' ? name : builder_format(arena, "%.*s.%.*s", most, path, most, name);
 }
 
 const char *base_name(const char *path)

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/base/builder.h"
 #include "analysis/operate/import/election.h"
 
 void cluster_leave_out(struct cluster *c, const struct item *item, const char *name,
@@ -24,7 +25,7 @@ static const struct item *find_in(struct cluster *c, const struct profile *profi
     if (condition != NULL)
         return process_meets(profile, condition, p);
     const struct yaml *usual = yaml_find(rule, "default", NULL);
-    const char *inner = or_empty(arena_format(&c->arena, "*.%s", name));
+    const char *inner = builder_format(&c->arena, "*.%s", name);
     for (uint32_t i = 0; i < p->count; i++) {
         const struct item *item = p->items[i];
         if (!item_is(profile, name, item) && !item_is(profile, inner, item))

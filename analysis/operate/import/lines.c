@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/operate/import/items.h"
+#include "scenarios/language/text/ascii.h"
 
 struct scanner {
     const struct text *text;
@@ -115,14 +116,14 @@ struct statement {
 static void take_statement(struct scanner *s, struct statement *into)
 {
     static const char ends[] = " \t\r\n;&|";
-    for (skip(s, " \t\r"); strchr("\n;&#", *s->at) == NULL && strncmp(s->at, "||", 2) != 0;
+    for (skip(s, " \t\r"); strchr("\n;&#", *s->at) == NULL && !starts_with(s->at, "||");
          skip(s, " \t\r")) {
         if (*s->at == '|') {
             s->at++;
             /* In `curl URL | sh -s - FLAGS`, the installer gets the flags. */
             if (into->line.count > 0 && is_one_of(into->line.words[0].text, "curl wget"))
                 into->line.count = 0;
-        } else if (strncmp(s->at, "<<", 2) == 0 && s->at[2] != '<') {
+        } else if (starts_with(s->at, "<<") && s->at[2] != '<') {
             skip(s, "<- ");
             into->mark = take_word(s, " \t\r\n;&|>").text;
         } else if (*s->at == '>') {
@@ -130,10 +131,10 @@ static void take_statement(struct scanner *s, struct statement *into)
             skip(s, "> ");
             const char *target = take_word(s, " \t\r\n;&|<").text;
             into->appends |= appends;
-            if (*target != '\0' && strncmp(target, "/dev/", 5) != 0)
+            if (*target != '\0' && !starts_with(target, "/dev/"))
                 into->target = target;
         } else {
-            const bool cat = strncmp(s->at, "cat", 3) == 0;
+            const bool cat = starts_with(s->at, "cat");
             const struct word word = take_word(s, cat ? " \t\r\n;&|<>" : ends);
             if (into->line.count < COMMAND_WORDS_MAX)
                 into->line.words[into->line.count++] = word;
@@ -274,8 +275,7 @@ static bool has_blank_for_sign(const char *name, size_t length)
         = strchr("-{(", *value) == NULL && strchr("\n", end[strspn(end, " \t\r")]) != NULL;
     if (!has_dot)
         return is_one_word && is_camel;
-    return is_one_word
-           && (isdigit((unsigned char) name[length - 1]) || isdigit((unsigned char) *value));
+    return is_one_word && (is_digit(name[length - 1]) || is_digit(*value));
 }
 
 /* Reads `name=value` up to the end of the line, unless the line is rather one of a shell. Java
@@ -321,7 +321,7 @@ void read_lines(const struct text *text)
     struct text here = *text;
     struct scanner s = scanner_of(&here);
     struct nesting nesting = {.levels = {text->flow}};
-    const bool script = strncmp(text->text, "#!", 2) == 0;
+    const bool script = starts_with(text->text, "#!");
     unsigned guarded = 0; /* the line whose rest depends on a test */
     while (input_good(text->input)) {
         skip(&s, " \t\r\n&|()");
@@ -333,7 +333,7 @@ void read_lines(const struct text *text)
                                 (struct flow){.branch = guarded == s.line ? guarded : 0});
         if (keyword > 0)
             s.at += keyword;
-        else if (*s.at == '#' || strncmp(s.at, "//", 2) == 0
+        else if (*s.at == '#' || starts_with(s.at, "//")
                  || (begins_line && strchr("!;", *s.at) != NULL))
             s.at += strcspn(s.at, "\n");
         else if (*s.at == ';')

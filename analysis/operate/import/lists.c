@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "analysis/base/builder.h"
 #include "analysis/operate/import/election.h"
 
 bool is_numeric_host(const char *host)
@@ -92,8 +93,8 @@ static const struct item *beside(const struct reading *r, const char *pattern)
     const size_t before = strcspn(pattern, "*%#");
     if (*r->star == '\0' || pattern[before] == '\0')
         return NULL;
-    return process_item(r->process, or_empty(arena_format(&r->c->arena, "%.*s%s%s", (int) before,
-                                                          pattern, r->star, pattern + before + 1)));
+    return process_item(r->process, builder_format(&r->c->arena, "%.*s%s%s", (int) before, pattern,
+                                                   r->star, pattern + before + 1));
 }
 
 static bool has_vote(const struct reading *r, const char *text)

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "analysis/base/builder.h"
 #include "analysis/operate/import/summary.h"
 
 /* `m1-stalls.csv`, `metrics-etcd-1.txt`: the first and longest run of parts that is a member. */
@@ -65,8 +66,8 @@ bool measured_assign(struct cluster *c, const struct import_file *file, uint32_t
                                   c->nodes.count, names[i]);
         nodes[i] = next++;
         if (strlen(guesses) < 400)
-            guesses = or_empty(arena_format(&c->arena, "%s%s%.80s is n%u", guesses,
-                                            *guesses != '\0' ? ", " : "", names[i], next));
+            guesses = builder_format(&c->arena, "%s%s%.80s is n%u", guesses,
+                                     *guesses != '\0' ? ", " : "", names[i], next);
     }
     if (*guesses != '\0')
         cluster_note(c, &place,

@@ -4,15 +4,10 @@
 #include <string.h>
 
 #include "analysis/operate/import/items.h"
+#include "scenarios/language/text/ascii.h"
 
 #define QUOTES_MAX 8u /* answers to answers */
 #define PROMPT_MAX 200u
-
-static const char *next_line(const char *line)
-{
-    line += strcspn(line, "\n");
-    return line + (*line != '\0');
-}
 
 /* ---- Mails and chats ----------------------------------------------------------------------- */
 
@@ -27,7 +22,7 @@ static size_t mark_length(const char *line)
 static bool is_quoted(const char *text)
 {
     size_t marked = 0, others = 0;
-    for (const char *line = text; *line != '\0'; line = next_line(line)) {
+    for (const char *line = text; *line != '\0'; line = line_after(line)) {
         if (mark_length(line) > 0)
             marked++;
         else if (strchr("\n", line[strspn(line, " \t\r")]) == NULL)
@@ -41,7 +36,7 @@ static void remove_marks(char *text)
     char *to = text;
     for (const char *line = text; *line != '\0';) {
         const char *rest = line + mark_length(line);
-        line = next_line(line);
+        line = line_after(line);
         memmove(to, rest, (size_t) (line - rest));
         to += line - rest;
     }
@@ -53,13 +48,13 @@ static void remove_marks(char *text)
 static void remove_python_warning(char *text)
 {
     char *warning = text;
-    if (strncmp(text, "patronictl ", 11) == 0)
-        warning += next_line(text) - text;
-    const char *source = next_line(warning), *file = strstr(warning, ".py:");
+    if (starts_with(text, "patronictl "))
+        warning += line_after(text) - text;
+    const char *source = line_after(warning), *file = strstr(warning, ".py:");
     const char *kind = file != NULL ? strstr(file, "Warning: ") : NULL;
     if (*warning != '/' || kind == NULL || kind >= source)
         return;
-    for (const char *end = *source == ' ' ? next_line(source) : source; text < end; text++)
+    for (const char *end = *source == ' ' ? line_after(source) : source; text < end; text++)
         *text = *text == '\n' ? '\n' : ' ';
 }
 
@@ -68,8 +63,8 @@ size_t pasted_unwrap(char *text)
     for (unsigned i = 0; i < QUOTES_MAX && is_quoted(text); i++)
         remove_marks(text);
     remove_python_warning(text);
-    for (const char *line = text; *line != '\0'; line = next_line(line))
-        if (strncmp(line, "```", 3) == 0)
+    for (const char *line = text; *line != '\0'; line = line_after(line))
+        if (starts_with(line, "```"))
             memset(text + (line - text), ' ', strcspn(line, "\n"));
     return strlen(text);
 }
@@ -117,7 +112,7 @@ bool pasted_session(struct arena *arena, const char *text, struct session *sessi
 {
     const char *line = text;
     while (*line != '\0' && prompt_length(line) == 0)
-        line = next_line(line);
+        line = line_after(line);
     if (*line == '\0')
         return false;
     char *printed = arena_text(arena, text, strlen(text));
@@ -125,14 +120,14 @@ bool pasted_session(struct arena *arena, const char *text, struct session *sessi
     if (printed == NULL || typed == NULL)
         return false;
     *session = (struct session){printed, typed, false};
-    for (; *line != '\0'; line = next_line(line)) {
+    for (; *line != '\0'; line = line_after(line)) {
         const size_t prompt = prompt_length(line), length = strcspn(line, "\n");
         if (prompt == 0)
             continue;
         memset(typed + (line - text), ' ', prompt);
         memset(printed + (line - text), ' ', length);
         for (size_t i = prompt; i < length; i++)
-            session->has_here_document |= strncmp(line + i, "<<", 2) == 0;
+            session->has_here_document |= starts_with(line + i, "<<");
     }
     return true;
 }

@@ -291,7 +291,7 @@ static const struct distinct_text *find_place(struct cluster *c, struct ping *p,
                          (struct item){.name = site, .line = line}))
         return NULL;
     const struct distinct_text *place
-        = distinct_entry(&s->places, text == NULL ? "" : text, text == NULL ? 0 : strlen(text));
+        = distinct_entry(&s->places, or_empty(text), strlen(or_empty(text)));
     if (place != NULL)
         name->value = place->number;
     return place;

@@ -38,13 +38,17 @@ const char *profile_text(const struct profile *profile, const char *key)
     return or_empty(for_version(profile, profile_key(profile, key))->text);
 }
 
-bool profile_has(const struct profile *profile, const char *key, const char *word)
+bool any_path_matches(const struct yaml *patterns, const char *path)
 {
-    const struct yaml *list = profile_key(profile, key);
-    for (uint32_t i = 0; i < list->count; i++)
-        if (path_matches(list->entries[i].value->text, word))
+    for (uint32_t i = 0; patterns != NULL && i < patterns->count; i++)
+        if (path_matches(patterns->entries[i].value->text, path))
             return true;
     return false;
+}
+
+bool profile_has(const struct profile *profile, const char *key, const char *word)
+{
+    return any_path_matches(profile_key(profile, key), word);
 }
 
 /* ---- Forms and conditions ------------------------------------------------------------------ */

@@ -20,6 +20,8 @@ struct profile profile_of(const struct system *system);
 const struct yaml *profile_key(const struct profile *profile, const char *key);
 /* The text of a key, which can depend on the version; or "". */
 const char *profile_text(const struct profile *profile, const char *key);
+/* As path_matches(), for a list of patterns, which can be NULL. */
+bool any_path_matches(const struct yaml *patterns, const char *path);
 /* Whether the list below `key` has this word. */
 bool profile_has(const struct profile *profile, const char *key, const char *word);
 

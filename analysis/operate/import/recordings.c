@@ -8,6 +8,7 @@
 #include "analysis/operate/import/machines.h"
 #include "analysis/operate/import/side_files.h"
 #include "scenarios/language/samples/stalls.h"
+#include "scenarios/language/text/ascii.h"
 
 #define COLUMN_COUNT 3u /* of STALLS_HEADING */
 #define COLUMNS_MAX 64u
@@ -96,7 +97,7 @@ static void rewrite(struct cluster *c, struct recorded_file *r)
         return;
     struct builder b;
     FILE *out = builder_open(&b, &c->arena);
-    for (; *at != '\0'; at += *at != '\0') {
+    for (; *at != '\0'; at = line_after(at)) {
         for (unsigned k = 0;
              k < COLUMN_COUNT && cell_of(at, *separator, columns[0]).length > 0 && *at != '#';
              k++) {
@@ -106,7 +107,6 @@ static void rewrite(struct cluster *c, struct recorded_file *r)
                 fputc(cell.text[i] == ',' && *separator == ';' ? '.' : cell.text[i], out);
         }
         fputc('\n', out);
-        at += strcspn(at, "\n");
     }
     const char *text = builder_close(&b);
     struct import_file *file = arena_take(&c->arena, sizeof *file);

@@ -4,7 +4,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "analysis/base/builder.h"
 #include "analysis/operate/import/items.h"
+#include "scenarios/language/text/ascii.h"
 
 struct finder {
     const struct text *outer;
@@ -15,11 +17,6 @@ struct finder {
     bool loops; /* a call can then add any number of members */
 };
 
-static bool starts(const char *text, const char *word)
-{
-    return strncmp(text, word, strlen(word)) == 0;
-}
-
 /* Without lines of comments, and without the backslashes of a shell. */
 static const char *unescaped(const struct text *text)
 {
@@ -27,7 +24,7 @@ static const char *unescaped(const struct text *text)
     for (const char *at = text->text; copy != NULL && *at != '\0';) {
         const char *first = at + strspn(at, " \t"), *end = at + strcspn(at, "\n");
         for (; at < end; at++)
-            if (*at != '\\' && *first != '#' && !starts(first, "//"))
+            if (*at != '\\' && *first != '#' && !starts_with(first, "//"))
                 *to++ = *at;
         if (*at != '\0')
             *to++ = *at++;
@@ -72,12 +69,12 @@ static void read_added(struct finder *f, const char *at, bool arbiter)
         (void) items_add(&f->set, f->line, ITEM_SETTING, "members.0.host", NULL, ANY_NUMBER);
         f->member_count++;
     }
-    const char *path = or_empty(arena_format(arena, "members.%u", f->member_count++));
+    const char *path = builder_format(arena, "members.%u", f->member_count++);
     at += strspn(at, " \t");
     const char *host = path_join(arena, path, "host");
     if (*at == '{' || *at == '"' || *at == '\'') {
         at += read_at(f, at, f->line, *at == '{' ? path : host);
-        arbiter |= starts(at + strspn(at, ", "), "true");
+        arbiter |= starts_with(at + strspn(at, ", "), "true");
     }
     const struct item *added = process_item(f->set.process, host);
     if (added == NULL || (f->loops && is_placeholder(added->value)))
@@ -116,7 +113,7 @@ static void read_assigned(struct finder *f, const char *at)
 
 static bool begins_members(const char *at)
 {
-    if (!starts(at, "members"))
+    if (!starts_with(at, "members"))
         return false;
     at += 7 + strspn(at + 7, "\"' \t");
     return *at == ':' && at[1 + strspn(at + 1, " \t\r\n")] == '[';
@@ -142,13 +139,13 @@ void read_replica_sets(const struct text *text)
             depth--;
         } else if (word && depth > 0 && begins_members(at)) {
             read_set(&f, braces[depth - 1].text, braces[depth - 1].line);
-        } else if (word && starts(at, "rs.initiate()")) {
+        } else if (word && starts_with(at, "rs.initiate()")) {
             begin_set(&f);
             (void) items_add(&f.set, f.line, ITEM_SETTING, "members.0.host", NULL, "0.0.0.0");
             f.member_count = 1;
-        } else if (word && (starts(at, "rs.add(") || starts(at, "rs.addArb("))) {
+        } else if (word && (starts_with(at, "rs.add(") || starts_with(at, "rs.addArb("))) {
             read_added(&f, at + (at[6] == 'A' ? 10 : 7), at[6] == 'A');
-        } else if (starts(at, ".members[") || starts(at, ".settings")) {
+        } else if (starts_with(at, ".members[") || starts_with(at, ".settings")) {
             read_assigned(&f, at + 1);
         }
     }

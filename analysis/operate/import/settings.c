@@ -2,7 +2,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/builder.h"
 #include "analysis/operate/import/election.h"
+#include "scenarios/language/text/ascii.h"
 
 static struct given *no_settings(struct cluster *c)
 {
@@ -106,7 +108,7 @@ static bool take_options(struct cluster *c, struct given *shared)
             return cluster_refuse(c, &items[i],
                                   "write NAME=VALUE, for example sessionTimeoutMs=60000",
                                   "a setting needs a name and a value");
-        if (strncmp(set, system, strlen(system)) == 0 && set[strlen(system)] == '.')
+        if (starts_with(set, system) && set[strlen(system)] == '.')
             set += strlen(system) + 1;
         const char *name = text_copy(&c->arena, set, (size_t) (equals - set));
         items[i] = (struct item){
@@ -276,7 +278,7 @@ static void limit_to_nodes(struct cluster *c, struct given *g)
         || strtoul(g->value, NULL, 10) < c->nodes.count)
         return;
     cluster_leave_out(c, g->item, name, or_empty(effect->text));
-    g->value = or_empty(arena_format(&c->arena, "%u", c->nodes.count - 1));
+    g->value = builder_format(&c->arena, "%u", c->nodes.count - 1);
     g->why = "the most that the model allows";
 }
 

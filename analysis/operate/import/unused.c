@@ -5,23 +5,24 @@
 #include <string.h>
 
 #include "analysis/operate/import/election.h"
+#include "scenarios/language/text/ascii.h"
 
 #define LINES_SHOWN 6u
 
 static bool is_word_letter(char c)
 {
-    return isalnum((unsigned char) c) || c == '_' || c == '-' || c == '.';
+    return is_in_identifier(c) || c == '-' || c == '.';
 }
 
 /* The length of the line without its comment. */
 static size_t code_length(const char *line)
 {
     size_t i = strspn(line, " \t");
-    if (line[i] == '!' || line[i] == ';' || line[i] == '*' || strncmp(line + i, "/*", 2) == 0)
+    if (line[i] == '!' || line[i] == ';' || line[i] == '*' || starts_with(line + i, "/*"))
         return 0;
     for (; line[i] != '\0' && line[i] != '\n'; i++)
         if ((i == 0 || isspace((unsigned char) line[i - 1]))
-            && (line[i] == '#' || strncmp(line + i, "//", 2) == 0))
+            && (line[i] == '#' || starts_with(line + i, "//")))
             break;
     return i;
 }
@@ -37,12 +38,11 @@ static bool line_differs(const char *line, size_t length, const char *name, cons
         if (rest == NULL || islower((unsigned char) *rest))
             continue;
         const bool is_inside_word
-            = i > 0 && islower((unsigned char) line[i]) && isalpha((unsigned char) line[i - 1]);
+            = i > 0 && islower((unsigned char) line[i]) && is_letter(line[i - 1]);
         if (is_short && (is_word_letter(*rest) || is_inside_word))
             continue;
         rest += strspn(rest, " \t=:\"'\\");
-        if (value == NULL || strncmp(rest, value, strlen(value)) != 0
-            || is_word_letter(rest[strlen(value)]))
+        if (value == NULL || !starts_with(rest, value) || is_word_letter(rest[strlen(value)]))
             return true;
     }
     return false;
@@ -64,8 +64,7 @@ static void look_for(struct cluster *c, const struct import_file *file, const ch
                 (void) snprintf(others + used, sizeof others - used, "%s%u",
                                 used == 0 ? "; nor that of line " : ", ", number);
         }
-        line += strcspn(line, "\n");
-        line += *line != '\0';
+        line = line_after(line);
     }
     if (count > 0)
         diagnostics_add(c->input.notes, file->name, first.line, 0, NULL, 0, NULL,

@@ -16,14 +16,6 @@ static const struct yaml *change_key(const struct cluster *c, const char *key)
     return yaml_find(yaml_find(c->profile.system.file, "change", NULL), key, NULL);
 }
 
-static bool has_word(const struct yaml *list, const char *word)
-{
-    for (uint32_t i = 0; list != NULL && i < list->count; i++)
-        if (path_matches(list->entries[i].value->text, word))
-            return true;
-    return false;
-}
-
 /* The item that meets the way's condition; without one, any item. NULL: the way does not fit. */
 static const struct item *sign_of(const struct cluster *c, const struct yaml *way)
 {
@@ -47,7 +39,7 @@ const struct yaml *way_for(const struct cluster *c, const char *setting)
         return NULL;
     for (uint32_t i = 0; ways != NULL && i < ways->count; i++) {
         const struct yaml *way = ways->entries[i].value, *only = yaml_find(way, "settings", NULL);
-        if ((only == NULL || has_word(only, setting)) && sign_of(c, way) != NULL)
+        if ((only == NULL || any_path_matches(only, setting)) && sign_of(c, way) != NULL)
             return way;
     }
     return NULL;
@@ -178,7 +170,8 @@ static bool can_add_as(const struct yaml *way, enum item_kind kind)
     const struct yaml *forms = yaml_find(way, "as", NULL);
     if (forms == NULL)
         return kind <= ITEM_QUOTED;
-    return has_word(forms, kind == ITEM_FLAG ? "flag" : kind == ITEM_VARIABLE ? "variable" : "key");
+    const char *form = kind == ITEM_FLAG ? "flag" : kind == ITEM_VARIABLE ? "variable" : "key";
+    return any_path_matches(forms, form);
 }
 
 /* An item that shows where the system reads such settings. */

@@ -5,7 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/builder.h"
 #include "analysis/operate/import/items.h"
+#include "scenarios/language/text/ascii.h"
 
 #define WORDS_MAX 32u
 
@@ -119,7 +121,7 @@ static void open_block(struct blocks *b, unsigned line)
         (void) refuse(&b->text, line, NULL, "blocks are nested more than %u deep", BLOCKS_MAX - 1);
         return;
     }
-    if (b->depth == 0 && strncmp(b->last, "vrrp_instance.", 14) == 0)
+    if (b->depth == 0 && starts_with(b->last, "vrrp_instance."))
         b->text.part = b->last + 14;
     b->paths[b->depth + 1] = path_join(b->text.input->arena, b->paths[b->depth], b->last);
     b->depth++;
@@ -148,9 +150,9 @@ static void track_script(struct blocks *b, const struct word_line *line)
 {
     struct arena *arena = b->text.input->arena;
     const struct process *p = b->text.process;
-    const char *script = or_empty(arena_format(arena, "vrrp_script.%s.%%", line->words[0]));
+    const char *script = builder_format(arena, "vrrp_script.%s.%%", line->words[0]);
     const struct item *before = process_item(p, "tracked");
-    const char *block = or_empty(arena_format(arena, "vrrp_script %s ", line->words[0]));
+    const char *block = builder_format(arena, "vrrp_script %s ", line->words[0]);
     if (input_spend(&b->text, b->text.length) && !has_item_like(p, script)
         && strstr(b->text.text, block) != NULL) {
         (void) items_add(&b->text, line->number, ITEM_SETTING, "tracked_too_early", NULL, "true");
@@ -187,7 +189,7 @@ static void add_words(struct blocks *b, const struct word_line *line)
                          NULL, "true");
     if (path_matches("vrrp_instance.*.track_script", section))
         track_script(b, line);
-    else if (!isalpha((unsigned char) *word) || path_matches("*.unicast_peer", section)
+    else if (!is_letter(*word) || path_matches("*.unicast_peer", section)
              || path_matches("*.virtual_ipaddress", section))
         (void) items_add(&b->text, line->number, ITEM_SETTING, section, NULL, word);
     else

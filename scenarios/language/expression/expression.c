@@ -8,6 +8,7 @@
 
 #include "scenarios/language/expression/metric_hint.h"
 #include "scenarios/language/expression/tree.h"
+#include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/characters.h"
 #include "scenarios/language/text/decimal.h"
 #include "scenarios/language/text/limits.h"
@@ -50,14 +51,9 @@ static void fail(struct parser *p, size_t at, const char *suggestion, const char
 
 /* ---- Words --------------------------------------------------------------------------------- */
 
-static bool is_letter(char c)
+static bool is_name_letter(char c)
 {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_';
-}
-
-static bool is_digit(char c)
-{
-    return c >= '0' && c <= '9';
+    return is_letter(c) || c == '_';
 }
 
 static char peek(const struct parser *p, size_t ahead)
@@ -77,9 +73,9 @@ static void skip_space(struct parser *p)
 static size_t word_length(const struct parser *p)
 {
     size_t length = 0;
-    if (!is_letter(peek(p, 0)))
+    if (!is_name_letter(peek(p, 0)))
         return 0;
-    while (is_letter(peek(p, length)) || is_digit(peek(p, length)) || peek(p, length) == '.')
+    while (is_in_identifier(peek(p, length)) || peek(p, length) == '.')
         length++;
     return length;
 }
@@ -219,7 +215,7 @@ static size_t unit_length(const struct parser *p)
     if (peek(p, 0) == '%')
         return 1;
     size_t length = peek(p, 0) == '/' ? 1 : 0;
-    while (is_letter(peek(p, length)))
+    while (is_name_letter(peek(p, length)))
         length++;
     return length == 1 && peek(p, 0) == '/' ? 0 : length;
 }

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "scenarios/language/read/condition_text.h"
+#include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/units.h"
 #include "sim/metrics.h"
 
@@ -330,7 +331,7 @@ static struct clause *parse_value(struct condition_text *t)
         return c;
     }
     const char *word = condition_word(t);
-    if (*word >= '0' && *word <= '9')
+    if (is_digit(*word))
         return parse_number(t);
     if (t->value->text[t->at + strlen(word)] == '.')
         return parse_about_node(t);

@@ -6,6 +6,7 @@
 
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/read/renamed.h"
+#include "scenarios/language/text/ascii.h"
 
 static struct yaml *copy_node(struct reader *r, const struct yaml *node, uint32_t room)
 {
@@ -96,8 +97,7 @@ static bool find_entry(struct reader *r, const struct yaml *node, const struct y
     }
     char *end;
     unsigned long number = strtoul(part->text, &end, 10);
-    bool digits = part->length > 0 && part->length < 8 && *end == '\0' && part->text[0] >= '0'
-                  && part->text[0] <= '9';
+    bool digits = part->length > 0 && part->length < 8 && *end == '\0' && is_digit(part->text[0]);
     if (node->kind == YAML_LIST && digits && number < node->count) {
         *index = (uint32_t) number;
         return true;

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "scenarios/language/read/reader.h"
+#include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/units.h"
 
 node_id parse_node_name(const struct reader *r, const char *text, size_t length, bool *exists)
@@ -11,7 +12,7 @@ node_id parse_node_name(const struct reader *r, const char *text, size_t length,
     if (length < 2 || (text[0] != 'n' && text[0] != 's'))
         return NODE_NONE;
     for (size_t i = 1; i < length; i++)
-        if (text[i] < '0' || text[i] > '9')
+        if (!is_digit(text[i]))
             return NODE_NONE;
     uint64_t number = 0;
     const char *why;

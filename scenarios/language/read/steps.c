@@ -6,6 +6,7 @@
 
 #include "scenarios/language/expression/expression.h"
 #include "scenarios/language/read/condition.h"
+#include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/units.h"
 
 #define WITHIN_TIMEOUTS 100 /* step_keys says so, too */
@@ -136,7 +137,7 @@ static void read_name(struct steps_reader *sr)
         return;
     const bool is_word = name->length > 0 && name->length <= 40
                          && strspn(name->text, NAME_LETTERS) == name->length
-                         && (name->text[0] < '0' || name->text[0] > '9');
+                         && !is_digit(name->text[0]);
     const uint32_t earlier = find_name(s, name->text);
     if (!is_word)
         complain(r, name, "write for example `old_leader`",

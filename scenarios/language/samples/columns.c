@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "scenarios/language/samples/lines.h"
+#include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/units.h"
 
 /* How programs write that a packet was lost, or that there is no value. */
@@ -18,9 +19,9 @@ static bool is_lost(struct slice text)
 
 /* ---- Headings ------------------------------------------------------------------------------ */
 
-static bool is_letter(char c)
+static bool is_name_letter(char c)
 {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (unsigned char) c >= 0x80;
+    return is_letter(c) || (unsigned char) c >= 0x80;
 }
 
 /* Takes the unit from a heading such as `RTT (ms)` or `probe_duration_seconds`, and notes that the
@@ -32,7 +33,7 @@ static bool read_heading(struct samples *s, struct slice heading)
     bool one_name = true; /* any other line could be a secret */
     for (size_t i = 0; i < heading.length;) {
         size_t begin = i, bytes = 0;
-        while (i < heading.length && is_letter(heading.text[i]))
+        while (i < heading.length && is_name_letter(heading.text[i]))
             i++;
         const struct slice word = {heading.text + begin, i - begin};
         const char *found = duration_unit_at(word.text, word.length, &bytes);
@@ -59,8 +60,9 @@ static bool read_heading(struct samples *s, struct slice heading)
 static bool split_metric(struct slice line, struct slice *name, struct slice *value)
 {
     size_t length = 0;
-    while (length < line.length
-           && (is_letter(line.text[length]) || strchr("_:0123456789", line.text[length]) != NULL))
+    while (
+        length < line.length
+        && (is_name_letter(line.text[length]) || strchr("_:0123456789", line.text[length]) != NULL))
         length++;
     struct slice rest = behind(line, length);
     if (rest.length > 0 && rest.text[0] == '{') {
@@ -214,7 +216,7 @@ bool read_cell(struct samples *s, struct slice line)
     if (cell.length == 0 || is_lost(cell))
         return true;
     const bool full_width = cell.length > 2 && memcmp(cell.text, "\xEF\xBC", 2) == 0;
-    if (s->count == 0 && is_letter(cell.text[0]) && !full_width)
+    if (s->count == 0 && is_name_letter(cell.text[0]) && !full_width)
         return read_heading(s, cell);
     if (!add_time(s, cell, s->words.unit, &rest))
         return false;

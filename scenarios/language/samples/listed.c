@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "scenarios/language/samples/samples.h"
+#include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/units.h"
 
 struct sample {
@@ -25,7 +26,7 @@ static struct sample take_sample(struct slice *rest)
         return s;
     s.count = times == NULL;
     for (const char *c = times != NULL ? times + 1 : end; c < end && s.count <= LISTED_MAX; c++) {
-        if (*c < '0' || *c > '9')
+        if (!is_digit(*c))
             return (struct sample){.text = s.text};
         s.count = 10 * s.count + (uint32_t) (*c - '0');
     }
@@ -37,8 +38,7 @@ bool are_listed_samples(struct slice text)
 {
     const struct sample first = take_sample(&text), second = take_sample(&text);
     return first.count > 1
-           || (first.count == 1 && second.text.length > 0 && *second.text.text >= '0'
-               && *second.text.text <= '9');
+           || (first.count == 1 && second.text.length > 0 && is_digit(*second.text.text));
 }
 
 static int by_time(const void *a, const void *b)

@@ -7,6 +7,7 @@
 #include <strings.h>
 
 #include "scenarios/language/samples/lines.h"
+#include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/characters.h"
 #include "scenarios/language/text/decimal.h"
 #include "scenarios/language/text/units.h"
@@ -59,7 +60,7 @@ bool slice_begins(struct slice text, const char *start)
 
 bool begins_with_digit(struct slice text)
 {
-    return text.length > 0 && text.text[0] >= '0' && text.text[0] <= '9';
+    return text.length > 0 && is_digit(text.text[0]);
 }
 
 bool is_word(struct slice text, const char *word)

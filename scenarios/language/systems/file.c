@@ -5,6 +5,7 @@
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/samples/samples.h"
 #include "scenarios/language/systems/system.h"
+#include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/wording.h"
 #include "scenarios/language/text/words.h"
 
@@ -73,7 +74,7 @@ static bool choose_version(struct reader *r, const struct yaml *at, const char *
     system->version = count > 0 ? versions->entries[count - 1].value->text : "";
     if (*wanted == '\0')
         return true;
-    if (*wanted < '0' || *wanted > '9') {
+    if (!is_digit(*wanted)) {
         complain(r, at,
                  count > 0
                      ? arena_format(r->arena, "the versions are %s to %s", oldest, system->version)

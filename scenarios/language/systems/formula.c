@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/units.h"
 #include "sim/assert.h"
 
@@ -30,16 +31,6 @@ static char skip_blanks(struct formula *f)
     while (f->at < f->end && *f->at == ' ')
         f->at++;
     return (char) (f->at < f->end ? *f->at : '\0');
-}
-
-static bool is_letter(char c)
-{
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-}
-
-static bool is_digit(char c)
-{
-    return c >= '0' && c <= '9';
 }
 
 static struct formula_value sum(struct formula *f);

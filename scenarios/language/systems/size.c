@@ -11,7 +11,8 @@ bool setting_is_size(const struct yaml *spec)
     return yaml_find(spec, "size", NULL) != NULL;
 }
 
-bool size_rule_read(struct reader *r, const struct yaml *spec, struct size_rule *rule)
+/* Returns false after a diagnostic. */
+static bool size_rule_read(struct reader *r, const struct yaml *spec, struct size_rule *rule)
 {
     const struct yaml *size = yaml_find(spec, "size", NULL);
     const struct yaml *unit = yaml_find(size, "other_unit", NULL);

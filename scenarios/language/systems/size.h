@@ -14,8 +14,6 @@ struct size_rule {
 
 /* `spec` is the entry of a setting in the system's file. */
 bool setting_is_size(const struct yaml *spec);
-/* Returns false after a diagnostic. */
-bool size_rule_read(struct reader *r, const struct yaml *spec, struct size_rule *rule);
 
 /* Reads the value into setting->value, in bytes. If it is setting->given and a plain number, the
  * rule decides about its unit, and t->notes gets a note that asks for one. All other plain numbers

@@ -6,6 +6,7 @@
 
 #include "scenarios/language/systems/size.h"
 #include "scenarios/language/systems/translation.h"
+#include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/decimal.h"
 #include "scenarios/language/text/units.h"
 
@@ -70,7 +71,7 @@ static bool read_setting(struct translation *t, struct setting *s, const struct 
         if (!read_field(t->reader, &truth, value, &yes))
             return false;
         s->value.text = yes ? "true" : "false";
-    } else if (standard != NULL && standard->text[0] >= '0' && standard->text[0] <= '9') {
+    } else if (standard != NULL && is_digit(standard->text[0])) {
         s->value.kind = FORMULA_NUMBER;
         const struct yaml *is_signed = yaml_find(s->spec, "signed", NULL);
         const size_t sign = is_signed != NULL && strcmp(is_signed->text, "true") == 0

@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "scenarios/language/text/ascii.h"
+
 #define PLACES_MAX 18
 #define DIGITS_MAX 60
 #define EXPONENT_MAX 1000
@@ -30,7 +32,7 @@ uint64_t power_of_ten(unsigned places)
 
 static bool digit_at(const char *text, size_t length, size_t at)
 {
-    return at < length && text[at] >= '0' && text[at] <= '9';
+    return at < length && is_digit(text[at]);
 }
 
 size_t minus_at(const char *text, size_t length)

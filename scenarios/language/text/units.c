@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/decimal.h"
 
 __extension__ typedef unsigned __int128 wide;
@@ -106,16 +107,6 @@ static const struct measure sizes
 static const char *const range_signs[] = {"...", "..", "\u2026", "to"};
 
 static const char *const backwards = "is a range that starts after its end; swap the two values";
-
-static bool is_digit(char c)
-{
-    return c >= '0' && c <= '9';
-}
-
-static bool is_letter(char c)
-{
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-}
 
 static size_t skip_blanks(const char *text, size_t length, size_t at)
 {

@@ -3,20 +3,17 @@
 #include <stdarg.h>
 #include <string.h>
 
+#include "scenarios/language/text/ascii.h"
+
 #define WORDING_NAME(name, word) word,
 const char *const wording_names[WORDING_COUNT] = {WORDINGS(WORDING_NAME)};
 
 #define PIECE_MAX (WORDING_MAX + 12) /* "is the primary", "primaries" */
 
-static bool is_letter(char c)
-{
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-}
-
 /* A hyphen or an underscore makes one word of two, such as `leader_lease`. */
 static bool is_in_word(char c)
 {
-    return is_letter(c) || (c >= '0' && c <= '9') || c == '_' || c == '-';
+    return is_in_identifier(c) || c == '-';
 }
 
 bool wording_set(struct wording *w, enum wording_word word, const char *own)

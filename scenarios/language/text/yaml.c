@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/characters.h"
 #include "scenarios/language/text/token_text.h"
 #include "sim/assert.h"
@@ -154,11 +155,6 @@ static int open_brackets(const char *text, size_t length)
     for (size_t i = 0; i < length; i++)
         open += text[i] == '(' ? 1 : text[i] == ')' ? -1 : 0;
     return open;
-}
-
-static bool is_digit(char c)
-{
-    return c >= '0' && c <= '9';
 }
 
 /* Whether the text begins like an expression of its own: `3 < elections`. */

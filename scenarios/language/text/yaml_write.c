@@ -1,6 +1,7 @@
 /* Writes values as YAML text on one line. The text reads back as the same values. */
 #include <string.h>
 
+#include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/yaml.h"
 
 /* Whether the text needs no quotes. uniform(5ms, 10ms) needs them, because other YAML tools would
@@ -12,7 +13,7 @@ static bool is_plain(const char *text)
     int depth = 0;
     size_t length = strlen(text);
     if (length == 0 || text[0] == ' ' || text[length - 1] == ' ' || strchr("-%>=<", text[0]))
-        return length > 1 && text[0] == '-' && text[1] >= '0' && text[1] <= '9'
+        return length > 1 && text[0] == '-' && is_digit(text[1])
                && strspn(text + 1, letters) == length - 1;
     for (const char *c = text; *c != '\0'; c++) {
         depth += (*c == '(') - (*c == ')');

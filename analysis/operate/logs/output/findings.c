@@ -5,6 +5,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/operate/logs/output/words.h"
 #include "analysis/problems/mistake.h"
+#include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/wording.h"
 
 static const char *keep(const struct log_timeline *t, const char *text)
@@ -159,8 +160,7 @@ static const struct {
 static void fill_in(struct sentence *s, const struct log_timeline *t, const struct finding *f,
                     const char *at)
 {
-#define FILL(name, ...)                                                                            \
-    (strncmp(at, name, strlen(name)) == 0 ? say_on(s, t, __VA_ARGS__) : (void) 0)
+#define FILL(name, ...) (starts_with(at, name) ? say_on(s, t, __VA_ARGS__) : (void) 0)
     const struct phrase from = words_second(t, later(f->from, 0)), to = words_second(t, f->to);
     const struct phrase times = phrase_counted(f->count, "time");
     const bool lasts = f->to - SECOND >= f->from;

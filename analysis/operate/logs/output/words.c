@@ -1,12 +1,12 @@
 #include "analysis/operate/logs/output/words.h"
 
-#include <ctype.h>
 #include <stdarg.h>
 #include <string.h>
 
 #include "analysis/base/builder.h"
 #include "analysis/operate/import/items.h"
 #include "analysis/record/observed.h"
+#include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/wording.h"
 
 static void append(struct sentence *s, const struct log_timeline *t, const char *format,
@@ -44,7 +44,7 @@ void say(struct sentence *s, const struct log_timeline *t, const char *format, .
     va_start(list, format);
     append(s, t, format, list);
     va_end(list);
-    if (strncmp(begin, "the ", 4) == 0) /* a name keeps its case */
+    if (starts_with(begin, "the ")) /* a name keeps its case */
         *begin = 'T';
 }
 
@@ -53,7 +53,7 @@ struct sentence words_own(const struct log_timeline *t, const char *text)
     static const char usual[] = "the store";
     char words[WORDING_TEXT_MAX];
     const char *store = strstr(wording_text(words, &t->log->wording, text), usual);
-    if (store == NULL || isalpha((unsigned char) store[strlen(usual)]))
+    if (store == NULL || is_letter(store[strlen(usual)]))
         return said(t, "%s", words);
     return said(t, "%.*s%s%s", (int) (store - words), words, log_store(t->log),
                 store + strlen(usual));

@@ -1,10 +1,10 @@
 /* Turns log lines into events and remarks. */
-#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "analysis/base/array.h"
 #include "analysis/operate/logs/read/log.h"
+#include "scenarios/language/text/ascii.h"
 
 #define NAME_LENGTH_MAX 200u
 #define YEAR_LINES 100u
@@ -29,7 +29,7 @@ name_id events_name(struct log_events *e, struct span text)
     for (size_t i = 0; i < length; i++) {
         const char c = text.text[text.length - length + i];
         name[i] = log_name_character(c);
-        if (c == ' ' && isdigit((unsigned char) text.text[text.length - 1]))
+        if (c == ' ' && is_digit(text.text[text.length - 1]))
             name[i] = ':'; /* Sentinel writes a space between host and port */
         slot = (uint16_t) ((slot + (unsigned) name[i]) * 40503u);
     }
@@ -57,10 +57,10 @@ static name_id label_of_path(struct log_events *e, const char *path)
     for (bool ends = false; *end != '\0' && !ends;) {
         end++;
         for (size_t i = 0; i < sizeof endings / sizeof *endings; i++)
-            ends |= strncmp(end, endings[i], strlen(endings[i])) == 0;
-        ends |= strncmp(end, "-20", 3) == 0 && strspn(end, "0123456789-") >= 9;
-        ends |= *end == '.' && isalpha((unsigned char) end[-1]) && isdigit((unsigned char) end[1])
-                && strstr(end, ".log") == NULL;
+            ends |= starts_with(end, endings[i]);
+        ends |= starts_with(end, "-20") && strspn(end, "0123456789-") >= 9;
+        ends
+            |= *end == '.' && is_letter(end[-1]) && is_digit(end[1]) && strstr(end, ".log") == NULL;
     }
     return events_name(e, (struct span){path, (size_t) (end - path)});
 }

@@ -7,6 +7,7 @@
 #include "analysis/operate/logs/read/order.h"
 #include "analysis/operate/logs/read/record_json.h"
 #include "analysis/operate/logs/read/record_table.h"
+#include "scenarios/language/text/ascii.h"
 
 #define HEADING_LINES 20u /* a title can stand above the heading of a table */
 #define OWN_LINES 16u     /* after so many lines of a program's own JSON, parsing ends */
@@ -105,7 +106,7 @@ static void pass_record(struct forms *f, struct export_record *r, struct wrapped
 /* Where JSON begins, also in the journal's json-seq and json-sse; or NULL. */
 static const char *json_start(const char *at)
 {
-    if (*at == 'd' && strncmp(at, "data: {", 7) == 0)
+    if (*at == 'd' && starts_with(at, "data: {"))
         return at + 6;
     while (*at == ' ' || *at == '\t' || *at == '\036')
         at++;
@@ -206,11 +207,10 @@ static bool begin_table(struct forms *f, const struct piece *piece)
 static bool begins_entry(const char *line)
 {
     if (*line == '_')
-        return strncmp(line, "__CURSOR=", 9) == 0
-               || strncmp(line, "__REALTIME_TIMESTAMP=", 21) == 0;
+        return starts_with(line, "__CURSOR=") || starts_with(line, "__REALTIME_TIMESTAMP=");
     struct stamp stamp;
     const char *end = stamp_read(line, &stamp);
-    return end != NULL && strncmp(end, " [s=", 4) == 0;
+    return end != NULL && starts_with(end, " [s=");
 }
 
 static void end_entry(struct forms *f)

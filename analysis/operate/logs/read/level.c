@@ -4,6 +4,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "scenarios/language/text/ascii.h"
+
 #define REACH 200u /* enough for the prefixes of wrappers, and a time */
 
 enum level { LEVEL_NONE, LEVEL_HARMLESS, LEVEL_WARNS };
@@ -42,11 +44,10 @@ bool span_ends_with(const char *begin, const char *end, const char *ending)
 static bool is_short_level(const char *line, const char *at, size_t length)
 {
     if (length == 5)
-        return isupper((unsigned char) *at) && isdigit((unsigned char) at[1])
-               && strspn(at + 1, "0123456789") == 4 && at[5] == ' ';
+        return isupper((unsigned char) *at) && is_digit(at[1]) && strspn(at + 1, "0123456789") == 4
+               && at[5] == ' ';
     return length == 1
-           && ((at - line >= 2 && at[-1] == ' '
-                && (isdigit((unsigned char) at[-2]) || at[-2] == 'Z'))
+           && ((at - line >= 2 && at[-1] == ' ' && (is_digit(at[-2]) || at[-2] == 'Z'))
                || span_ends_with(line, at, "\"s\":\""));
 }
 
@@ -59,7 +60,7 @@ static enum level level_of(const char *line, const char *at, size_t length)
     /* In lower case, the same words occur in sentences, and as keys. */
     if (length < 3 || length >= sizeof words->word
         || (!isupper((unsigned char) at[1])
-            && (at == line || !opens_value(at[-1]) || strncmp(at + length, "\":", 2) == 0)))
+            && (at == line || !opens_value(at[-1]) || starts_with(at + length, "\":"))))
         return LEVEL_NONE;
     for (size_t i = 0; i < sizeof words / sizeof *words; i++)
         if (words[i].word[0] == (*at | ' ') && words[i].word[length] == '\0'

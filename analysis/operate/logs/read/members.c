@@ -5,6 +5,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/operate/logs/read/log.h"
+#include "scenarios/language/text/ascii.h"
 
 #define MIXED UINT16_MAX
 #define ANNOUNCED_WITHIN (3 * SECOND)
@@ -74,7 +75,7 @@ static void read_names(struct finder *f)
     for (const struct log_event *e = list; e < end; e++) {
         const name_id label = f->log->segments[e->segment].label;
         const char *text = label != 0 ? f->log->names[label] : "";
-        const bool piped = strcmp(text, "stdin") == 0 || strncmp(text, "/dev/", 5) == 0;
+        const bool piped = strcmp(text, "stdin") == 0 || starts_with(text, "/dev/");
         raise_rank(f, label, piped ? RANK_PIPE : RANK_LABEL);
         raise_rank(f, e->parts[PART_ME], RANK_ADDRESS);
         raise_rank(f, e->parts[PART_PEER], RANK_ADDRESS);

@@ -7,16 +7,13 @@
 #include <strings.h>
 #include <time.h>
 
+#include "scenarios/language/text/ascii.h"
+
 /* Y, M, D: digits. b: the name of a month. d: a day of one or two digits. c: the time of day.
  * z: a zone, if there is one. l: a level of klog. w: a weekday. Z: the short name of a zone. */
 static const char *const layouts[]
     = {"Y-M-DTcz", "Y-M-D cz", "Y/M/D cz", "Y-M-D @ c",  "lMD c",     "D b Y c",
        "D b c",    "b d c Y:", "b d c",    "b d, Y @ c", "w Y-M-D cZ"};
-
-static bool is_digit(char c)
-{
-    return c >= '0' && c <= '9';
-}
 
 /* These functions pass NULL on. */
 static const char *digits(const char *at, int count, int least, int most, int *value)
@@ -68,7 +65,7 @@ static const char *read_zone(const char *text, struct stamp *s)
     const char *at = text + (*text == ' '), *end;
     if (*text == 'Z') {
         end = text + 1;
-    } else if (strncmp(at, "UTC", 3) == 0 || strncmp(at, "GMT", 3) == 0) {
+    } else if (starts_with(at, "UTC") || starts_with(at, "GMT")) {
         end = read_offset(at + 3, true, s);
         if (end == NULL)
             end = at + 3;
@@ -225,7 +222,7 @@ static int local_month(const char *name, size_t length)
     /* Chinese, Japanese and Korean number the months. */
     int month;
     const char *sign = digits(name, is_digit(name[1]) ? 2 : 1, 1, 12, &month);
-    if (sign != NULL && (strncmp(sign, "月 ", 4) == 0 || strncmp(sign, "월 ", 4) == 0))
+    if (sign != NULL && (starts_with(sign, "月 ") || starts_with(sign, "월 ")))
         return month;
     return 0;
 }
@@ -398,7 +395,7 @@ sim_ns stamp_length(const char *text, size_t length)
         const double number = strtod(text, &unit);
         size_t i = 0;
         unit += *unit == ' ';
-        while (strncmp(unit, units[i].name, strlen(units[i].name)) != 0)
+        while (!starts_with(unit, units[i].name))
             i++;
         sum += number * units[i].ns;
         text = unit + strlen(units[i].name);

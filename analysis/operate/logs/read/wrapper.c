@@ -6,6 +6,7 @@
 
 #include "analysis/operate/logs/read/level.h"
 #include "analysis/operate/logs/read/record.h"
+#include "scenarios/language/text/ascii.h"
 
 #define WRAPPERS_MAX 4
 #define DIGITS "0123456789"
@@ -34,7 +35,7 @@ static size_t rewrite_valkey(char *line, size_t length)
     if (at != NULL && !is_json)
         parts = sscanf(at, "pid=%11[0-9] role=%11s timestamp=\"%39[^\"]\" level=%11s message=\"%n",
                        pid, role, time, level, &size);
-    else if (at != NULL && strncmp(at, "{\"pid\":", 7) == 0)
+    else if (at != NULL && starts_with(at, "{\"pid\":"))
         parts = sscanf(at,
                        "{\"pid\":%11[0-9],\"role\":\"%11[^\"]\",\"timestamp\":\"%39[^\"]\","
                        "\"level\":\"%11[^\"]\",\"message\":\"%n",
@@ -84,12 +85,12 @@ size_t wrapper_number_length(const char *text, const char *separators)
     const char *begin = text, *end;
     while (*begin == ' ')
         begin++;
-    for (end = begin; *end >= '0' && *end <= '9';)
+    for (end = begin; is_digit(*end);)
         end++;
     if (end == begin || end - begin > 9 || *end == '\0' || strchr(separators, *end) == NULL)
         return 0;
     const bool is_time = end - begin == (*end == '-' ? 4 : 2) && strspn(end + 1, DIGITS) == 2
-                         && end[3] == *end && isdigit((unsigned char) end[4]);
+                         && end[3] == *end && is_digit(end[4]);
     return is_time || begins_with_role(begin) ? 0 : (size_t) (end + 1 - text);
 }
 
@@ -101,7 +102,7 @@ static const char *skip_file(const char *at, size_t length, struct wrapped *w)
     const char *end = at + length, *ending = at;
     do
         ending = ending < end ? memchr(ending + 1, '.', (size_t) (end - ending - 1)) : NULL;
-    while (ending != NULL && strncmp(ending, ".log", 4) != 0);
+    while (ending != NULL && !starts_with(ending, ".log"));
     if (ending == NULL)
         return NULL;
     const size_t number = ending[4] == '-' ? wrapper_number_length(ending + 5, "-") : 0;
@@ -114,7 +115,7 @@ static const char *skip_file(const char *at, size_t length, struct wrapped *w)
 /* "[pod/etcd-0/etcd] ", "etcd-1  | ", "etcd.1.k3j2h1@host | ", "m1.log:" */
 static const char *skip_label(const char *at, struct wrapped *w)
 {
-    if (strncmp(at, "[pod/", 5) == 0 && at[5 + word_length(at + 5)] == ']') {
+    if (starts_with(at, "[pod/") && at[5 + word_length(at + 5)] == ']') {
         w->label = (struct span){at + 5, strcspn(at + 5, "/]")};
         return at + 6 + word_length(at + 5);
     }
@@ -145,7 +146,7 @@ static const char *skip_host(const char *at, struct wrapped *w)
     const size_t length = word_length(at);
     if (length > 0 && at[length] == '[' && !is_level(at, length)) {
         const char *end = at + length + 1 + strspn(at + length + 1, DIGITS);
-        return strncmp(end, "]: ", 3) == 0 ? end + 2 : NULL;
+        return starts_with(end, "]: ") ? end + 2 : NULL;
     }
     if (length == 0 || at[length] != ' ' || is_level(at, length))
         return NULL;
@@ -173,16 +174,16 @@ static const char *skip_local_time(const char *at, struct wrapped *w)
 static const char *skip_uptime(const char *at, struct wrapped *w)
 {
     const char *end = at + 1 + strspn(at + 1, "0123456789. <>*");
-    return strncmp(end, "] ", 2) == 0 ? skip_host(end + 2, w) : NULL;
+    return starts_with(end, "] ") ? skip_host(end + 2, w) : NULL;
 }
 
 /* {pod="a", job="b"} */
 static const char *skip_labels(const char *at, struct wrapped *w)
 {
     const char *end = at + 1 + word_length(at + 1);
-    if (strncmp(at, "{} ", 3) == 0)
+    if (starts_with(at, "{} "))
         return at + 2;
-    if (strncmp(end, "=\"", 2) != 0 || (end = strstr(end, "\"}")) == NULL)
+    if (!starts_with(end, "=\"") || (end = strstr(end, "\"}")) == NULL)
         return NULL;
     struct span labels = {at, (size_t) (end + 1 - at)}, value;
     const struct record_key *best = NULL;
@@ -198,7 +199,7 @@ static const char *skip_labels(const char *at, struct wrapped *w)
 /* Whether a program's line begins here. */
 static bool begins_message(const char *at)
 {
-    return strncmp(at, "{\"", 2) == 0 || stamp_begins(at) || begins_with_role(at);
+    return starts_with(at, "{\"") || stamp_begins(at) || begins_with_role(at);
 }
 
 /* A host, or the name of a stream. Without them, the message must have a time of its own. Any word
@@ -231,7 +232,7 @@ static const char *skip_time(const char *at, struct wrapped *w)
     bool rfc5424 = false;
     if (*at == '<' && at[1 + word_length(at + 1)] == '>') {
         at += 2 + word_length(at + 1);
-        rfc5424 = strncmp(at, "1 ", 2) == 0;
+        rfc5424 = starts_with(at, "1 ");
         at += rfc5424 ? 2 : 0;
     }
     struct stamp stamp;
@@ -247,13 +248,13 @@ static const char *skip_time(const char *at, struct wrapped *w)
         rest = end;
         for (int field = 0; field < 5 && strchr(rest, ' ') != NULL; field++)
             rest = strchr(rest, ' ') + 1;
-    } else if (strncmp(end, "stdout F", 8) == 0 || strncmp(end, "stderr F", 8) == 0) {
+    } else if (starts_with(end, "stdout F") || starts_with(end, "stderr F")) {
         rest = end + 8;
     } else if (*end == '{' && end[1] != '"') {
         rest = skip_labels(end, w);
     } else if (stamp.has_zone) {
         rest = skip_writer(end, w, is_time_of_aws(at, end - 1));
-    } else if (isalpha((unsigned char) at[1])) {
+    } else if (is_letter(at[1])) {
         rest = skip_host(end, w);
     }
     if (rest != NULL)
