@@ -3,7 +3,7 @@
 
 #include "analysis/operate/cli/requests.h"
 #include "analysis/operate/survive/command.h"
-#include "analysis/operate/survive/plot.h"
+#include "analysis/operate/survive/print.h"
 #include "analysis/plot/plot.h"
 
 static enum exit_status run(struct cli *cli)

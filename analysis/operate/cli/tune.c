@@ -2,8 +2,8 @@
 #include <string.h>
 
 #include "analysis/operate/cli/requests.h"
+#include "analysis/operate/tune/answer.h"
 #include "analysis/operate/tune/command.h"
-#include "analysis/operate/tune/plot.h"
 #include "analysis/plot/plot.h"
 #include "sim/metrics.h"
 

@@ -1,7 +1,6 @@
 /* The evidence for each answer of the checklist. */
 #include <math.h>
 
-#include "analysis/operate/advice/testbed/nouns.h"
 #include "analysis/operate/review/review.h"
 #include "analysis/operate/survive/answer.h"
 #include "analysis/problems/words.h"

@@ -5,7 +5,6 @@
 
 #include "analysis/base/build.h"
 #include "analysis/base/builder.h"
-#include "analysis/operate/advice/testbed/nouns.h"
 #include "analysis/operate/import/cluster.h"
 #include "analysis/operate/review/misconfigured.h"
 #include "analysis/operate/review/recovery.h"

@@ -3,7 +3,6 @@
 #include <math.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/operate/advice/testbed/nouns.h"
 #include "analysis/operate/review/page.h"
 
 enum { WIDTH = 370, HEIGHT = 250, LEFT = 44, RIGHT = 20, TOP = 30, BOTTOM = 42, RADIUS = 9 };

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "analysis/base/palette.h"
-#include "analysis/operate/advice/testbed/nouns.h"
 #include "scenarios/language/systems/translation.h"
 #include "scenarios/language/text/wording.h"
 

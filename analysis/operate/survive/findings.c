@@ -2,7 +2,6 @@
 #include <math.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/operate/advice/testbed/nouns.h"
 #include "analysis/operate/survive/answer.h"
 #include "analysis/problems/words.h"
 #include "scenarios/language/text/wording.h"

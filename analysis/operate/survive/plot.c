@@ -1,7 +1,7 @@
-#include "analysis/operate/survive/plot.h"
-
+/* The picture of `survive`: the worst outcome for each kind of failure and each variant. */
 #include <string.h>
 
+#include "analysis/operate/survive/print.h"
 #include "analysis/plot/plot.h"
 
 extern const char survive_gp[];

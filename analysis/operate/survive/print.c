@@ -9,7 +9,6 @@
 #include "analysis/base/markdown.h"
 #include "analysis/base/text.h"
 #include "analysis/operate/advice/fix/words.h"
-#include "analysis/operate/advice/testbed/nouns.h"
 #include "analysis/problems/words.h"
 #include "analysis/runner/assumptions.h"
 #include "scenarios/language/text/wording.h"

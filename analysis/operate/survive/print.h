@@ -29,4 +29,7 @@ void surveys_print_json(const struct surveys *all);
 /* The same keys, into an open object. */
 void surveys_write_json(struct json *j, const struct surveys *all);
 
+/* plot.c: the ending of `path` names the format. False: *failure says why. */
+bool survive_draw(const struct surveys *all, const char *path, FILE *file, struct failure *failure);
+
 #endif

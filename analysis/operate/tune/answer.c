@@ -6,7 +6,6 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/operate/advice/fix/fidelity.h"
-#include "analysis/operate/advice/testbed/nouns.h"
 #include "analysis/operate/tune/candidate.h"
 #include "analysis/operate/tune/conditions.h"
 #include "analysis/operate/tune/marks.h"

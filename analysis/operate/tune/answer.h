@@ -70,4 +70,10 @@ void tune_print_json(struct tune *t, const struct tune_answer *answer, FILE *out
 bool tune_store(struct tune *t, const struct tune_answer *answer, struct store *store,
                 uint64_t *runs, struct failure *failure);
 
+/* ---- plot.c */
+
+/* Draws into `file`, in the format of `path`, which plot_format_find() must know. False: *failure
+ * says why. */
+bool tune_draw(const struct tune *t, const char *path, FILE *file, struct failure *failure);
+
 #endif

@@ -1,13 +1,193 @@
 #include "analysis/operate/tune/command.h"
 
+#include <string.h>
+
 #include "analysis/base/builder.h"
 #include "analysis/base/interrupt.h"
+#include "analysis/base/output.h"
 #include "analysis/base/shell.h"
 #include "analysis/base/text.h"
-#include "analysis/operate/tune/files.h"
+#include "analysis/operate/tune/answer.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/repeat.h"
 #include "analysis/store/writer.h"
+#include "scenarios/language/text/yaml.h"
+#include "sim/assert.h"
+
+/* ---- The scenario with two variants ---------------------------------------------------------- */
+
+/* Whether the line begins the key `variants` of the document itself. */
+static bool begins_variants(const char *line)
+{
+    return strncmp(line, "variants:", strlen("variants:")) == 0;
+}
+
+/* Whether the line can belong to a value of the key above it. */
+static bool goes_on(const char *line)
+{
+    return strchr(" \t-#\r\n", *line) != NULL;
+}
+
+/* Copies the text without its `variants:`, because the new ones replace them. */
+static void copy_text(const char *text, FILE *out)
+{
+    bool leaves_out = false;
+    while (*text != '\0') {
+        size_t length = strcspn(text, "\n");
+        length += text[length] == '\n';
+        leaves_out = begins_variants(text) || (leaves_out && goes_on(text));
+        if (!leaves_out)
+            fwrite(text, 1, length, out);
+        text += length;
+        if (*text == '\0' && text[-1] != '\n')
+            fputc('\n', out);
+    }
+}
+
+static bool is_changed(const struct override *changes, int count, const char *key, size_t length)
+{
+    for (int i = 0; i < count; i++)
+        if (strlen(changes[i].key) == length && memcmp(changes[i].key, key, length) == 0)
+            return true;
+    return false;
+}
+
+/* What --variant changes. The new variants replace the one that it names. */
+static void write_old_variant(const struct tune_command_request *request,
+                              const struct scenario *scenario, const struct override *changes,
+                              int count, FILE *out)
+{
+    const struct yaml *variants = yaml_find(scenario_tree(scenario), "variants", NULL);
+    const char *wanted = request->load.variant;
+    for (uint32_t i = 0; wanted != NULL && variants != NULL && i < variants->count; i++) {
+        const struct yaml *variant = variants->entries[i].value;
+        const struct yaml *name = yaml_find(variant, "name", NULL);
+        const struct yaml *set = yaml_find(variant, "set", NULL);
+        if (name == NULL || set == NULL || strcmp(name->text, wanted) != 0)
+            continue;
+        for (uint32_t k = 0; k < set->count; k++) {
+            const struct yaml *key = set->entries[k].key;
+            if (is_changed(changes, count, key->text, key->length))
+                continue;
+            fputs("      ", out);
+            yaml_write_text(out, key->text);
+            fputs(": ", out);
+            yaml_write(out, set->entries[k].value);
+            fputc('\n', out);
+        }
+    }
+}
+
+/* A variant with everything that --variant and --set changed, and with the changes. */
+static void write_variant(const char *name, const struct tune_command_request *request,
+                          const struct scenario *scenario, const struct override *changes,
+                          int count, FILE *out)
+{
+    const struct text_list *sets = &request->load.set;
+    fprintf(out, "  - name: %s\n", name);
+    if (count > 0 || sets->count > 0 || request->load.variant != NULL)
+        fputs("    set:\n", out);
+    write_old_variant(request, scenario, changes, count, out);
+    for (unsigned i = 0; i < sets->count; i++) {
+        const char *equals = strchr(sets->texts[i], '=');
+        sim_assert(equals != NULL);
+        const size_t length = (size_t) (equals - sets->texts[i]);
+        if (!is_changed(changes, count, sets->texts[i], length))
+            fprintf(out, "      %.*s: %s\n", (int) length, sets->texts[i], equals + 1);
+    }
+    for (int i = 0; i < count; i++)
+        fprintf(out, "      %s: %s\n", changes[i].key, changes[i].value);
+}
+
+static void write_variants(const struct tune *t, const struct tune_command_request *request,
+                           const struct scenario *scenario, FILE *out)
+{
+    static const char *const names[] = {"present", "recommended", "trade"};
+    const struct tune_candidate *all[] = {t->now, t->best != NULL ? t->best : t->now, t->other};
+    fputs("variants: # conclave sweep compares them\n", out);
+    if (t->verdict == FIX_CHOOSE && t->reason == REASON_OPTIONS)
+        fputs("  # It does not know the options of `tune`, so it can choose otherwise.\n", out);
+    for (unsigned i = 0; i < 3 && all[i] != NULL; i++) {
+        const struct fix_changes changes = tune_changes_of(t, all[i]);
+        write_variant(names[i], request, scenario, changes.list, (int) changes.count, out);
+    }
+}
+
+/* Whether the text is a scenario with the variants. It is not if the original is written in an
+ * unusual form, such as a single line of JSON. */
+static bool is_right(const char *text, size_t size)
+{
+    struct diagnostics wrong = {0};
+    const struct source source = {"-", text, size};
+    struct document *d = document_open(&source, &wrong);
+    bool right = d != NULL && document_variant_count(d) >= 2;
+    document_free(d);
+    diagnostics_clear(&wrong);
+    return right;
+}
+
+static enum exit_status write_scenario(const struct tune *t,
+                                       const struct tune_command_request *request,
+                                       const struct loaded *loaded, FILE *file)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, t->request.arena);
+    copy_text(loaded->text, out);
+    write_variants(t, request, t->request.scenario, out);
+    const char *text = builder_close(&b);
+    if (t->request.arena->failed)
+        return cli_fail(EXIT_MACHINE, "out of memory");
+    if (!is_right(text, b.size))
+        return cli_fail(EXIT_USAGE,
+                        "%s: cannot add variants to a scenario in this form; write each key of the "
+                        "scenario on a line of its own",
+                        loaded->source.name);
+    fwrite(text, 1, b.size, file);
+    return EXIT_WELL;
+}
+
+/* ---- The file of -o -------------------------------------------------------------------------- */
+
+static bool is_scenario(const char *path)
+{
+    const char *dot = strrchr(path, '.');
+    return dot != NULL && (strcmp(dot, ".yaml") == 0 || strcmp(dot, ".yml") == 0);
+}
+
+/* Checks early that tune_write_file() knows the format, so that no search is wasted. */
+static enum exit_status tune_check_file(const struct tune_command_request *request)
+{
+    const char *path = request->output;
+    if (!is_scenario(path) && request->draw == NULL)
+        return cli_fail(
+            EXIT_USAGE,
+            "-o %s: use .yaml for a scenario, or .svg, .png or .pdf for a plot of the trade-off",
+            path);
+    return EXIT_WELL;
+}
+
+/* Writes a plot of the trade-off, or the scenario with the present and the recommended settings as
+ * its two variants. The extension of `path` decides. */
+static enum exit_status tune_write_file(const struct tune *t,
+                                        const struct tune_command_request *request,
+                                        const struct loaded *loaded, const char *path)
+{
+    struct failure failure = {0};
+    struct output out = {0};
+    if (!output_open(&out, path, &failure))
+        return cli_fail_with(&failure);
+    enum exit_status status = EXIT_WELL;
+    if (is_scenario(path))
+        status = write_scenario(t, request, loaded, out.file);
+    else if (!request->draw(t, path, out.file, &failure)
+             || !arena_check(t->request.arena, &failure))
+        status = cli_fail_with(&failure);
+    if (!output_close(&out, status == EXIT_WELL, &failure))
+        return cli_fail_with(&failure);
+    return status;
+}
+
+/* ---- The command ----------------------------------------------------------------------------- */
 
 static void print_command(const struct tune *t, const struct fix_changes *changes,
                           const struct tune_command_request *request)

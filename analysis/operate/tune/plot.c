@@ -1,5 +1,4 @@
-#include "analysis/operate/tune/plot.h"
-
+/* The rows of a search as a picture: what they tolerate against what a crash costs. */
 #include <math.h>
 
 #include "analysis/operate/tune/answer.h"

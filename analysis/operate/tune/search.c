@@ -4,7 +4,6 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/operate/advice/fix/fidelity.h"
-#include "analysis/operate/advice/testbed/writes.h"
 #include "analysis/operate/tune/answer.h"
 #include "analysis/operate/tune/candidate.h"
 #include "analysis/operate/tune/conditions.h"

@@ -5,7 +5,6 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/grid.h"
 #include "analysis/base/text.h"
-#include "analysis/operate/advice/testbed/nouns.h"
 #include "analysis/operate/tune/answer.h"
 #include "analysis/operate/tune/candidate.h"
 #include "analysis/operate/tune/conditions.h"

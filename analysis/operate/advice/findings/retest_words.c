@@ -1,6 +1,5 @@
 /* What the retests of a fix have shown. */
 #include "analysis/operate/advice/findings/words.h"
-#include "analysis/operate/advice/testbed/nouns.h"
 #include "analysis/problems/words.h"
 #include "scenarios/language/text/wording.h"
 

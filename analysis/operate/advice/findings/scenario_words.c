@@ -2,7 +2,6 @@
 #include <math.h>
 
 #include "analysis/operate/advice/findings/words.h"
-#include "analysis/operate/advice/testbed/nouns.h"
 #include "analysis/problems/words.h"
 #include "analysis/record/observed.h"
 #include "analysis/record/phrase_node.h"

@@ -3,7 +3,6 @@
 
 #include "analysis/operate/advice/fix/measure.h"
 #include "analysis/operate/advice/fix/runs.h"
-#include "analysis/operate/advice/fix/verdict.h"
 #include "analysis/record/observed.h"
 
 #define BLAMED_MAX 3      /* a longer list is no more useful than "the faults" */

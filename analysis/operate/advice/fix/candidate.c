@@ -169,11 +169,6 @@ void fix_close_list(struct fix *first)
     }
 }
 
-const struct crash *fix_crash(const struct fix_search *search, const struct fix *c)
-{
-    return crashes_best(search->request.crashes, &c->changes, &c->crash);
-}
-
 bool fix_is_sensible(const struct fix_search *search, const struct fix *c)
 {
     const struct scenario *present = search->request.scenario;
@@ -260,4 +255,45 @@ unsigned fix_list_steps(const struct fix_search *search, struct tune_point steps
             break;
     }
     return count;
+}
+
+/* ---- Failover samples of several searches ---------------------------------------------------- */
+
+struct crashes_entry {
+    const struct fix_changes *changes;
+    const struct crash *sample;
+    struct crashes_entry *next;
+};
+
+void crashes_add(struct crashes *all, const struct fix_changes *changes, const struct crash *sample)
+{
+    static const struct fix_changes none;
+    struct crashes_entry *entry = all != NULL ? arena_take(all->arena, sizeof *entry) : NULL;
+    if (entry == NULL)
+        return;
+    *entry = (struct crashes_entry){changes != NULL ? changes : &none, sample, all->first};
+    all->first = entry;
+}
+
+/* A sample ends early when the cluster stays down, and that result overrides a larger sample. */
+static bool knows_more(const struct crash *a, const struct crash *b)
+{
+    if (crash_stays_down(a) != crash_stays_down(b))
+        return crash_stays_down(a);
+    return a->problems.runs > b->problems.runs;
+}
+
+/* The largest sample for these changes; `own` if none is larger, or if `all` is NULL. */
+static const struct crash *crashes_best(const struct crashes *all,
+                                        const struct fix_changes *changes, const struct crash *own)
+{
+    for (const struct crashes_entry *e = all != NULL ? all->first : NULL; e != NULL; e = e->next)
+        if (fix_changes_are_equal(e->changes, changes) && knows_more(e->sample, own))
+            own = e->sample;
+    return own;
+}
+
+const struct crash *fix_crash(const struct fix_search *search, const struct fix *c)
+{
+    return crashes_best(search->request.crashes, &c->changes, &c->crash);
 }

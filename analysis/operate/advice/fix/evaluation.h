@@ -27,7 +27,7 @@ struct impact {
     /* Means over the runs. Violations and staying down are shares of the runs, leader changes are a
      * count, and the others are seconds. PROBLEM_OUTAGE includes staying down. */
     double of[PROBLEM_COUNT];
-    double spurious;  /* leader changes that no fault explains; see expected.h */
+    double spurious;  /* leader changes that no fault explains; see runs.c */
     double longest;   /* outage of a run */
     double overlaps;  /* share of the runs in which overlapping restarts stopped the cluster */
     double timeout;   /* see times_timeout() */

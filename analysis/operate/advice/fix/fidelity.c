@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "analysis/operate/advice/fix/words.h"
-#include "analysis/operate/advice/testbed/nouns.h"
 #include "analysis/problems/mistake.h"
 #include "analysis/record/observed.h"
 #include "scenarios/language/text/wording.h"

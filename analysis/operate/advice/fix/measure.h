@@ -76,4 +76,11 @@ struct scenario *fix_plan_apply(struct fix_search *search, const struct fix_plan
 /* The real time that a run stands for, in seconds; 0 if all faults come only once. */
 double fix_plan_span(const struct fix_plan *plan, const struct scenario *scenario);
 
+/* ---- verdict.c */
+
+/* Sets `is_normal` and `verdict`. Call it after each change of the evidence. */
+void fix_search_decide(struct fix_search *search);
+/* The verdict by the candidates that were tried, ignoring the uncertainty. */
+enum fix_verdict verdict_by_candidates(const struct fix_search *search);
+
 #endif

@@ -3,7 +3,6 @@
 #include <math.h>
 
 #include "analysis/operate/advice/fix/measure.h"
-#include "analysis/operate/advice/testbed/writes.h"
 
 #define OCCURRENCES 4 /* of a rare fault in a run */
 #define APART_TIMEOUTS 20

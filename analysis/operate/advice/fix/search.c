@@ -6,7 +6,6 @@
 #include "analysis/explain/changes/layouts.h"
 #include "analysis/operate/advice/fix/fidelity.h"
 #include "analysis/operate/advice/fix/measure.h"
-#include "analysis/operate/advice/fix/verdict.h"
 
 #define MARGIN 1.5      /* factor on fault lengths that a timeout should also tolerate */
 #define STORM_CHANGES 4 /* in a run */

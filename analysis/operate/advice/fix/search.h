@@ -13,8 +13,6 @@
 #define CONCLAVE_ADVICE_FIX_SEARCH_H
 
 #include "analysis/operate/advice/faults/groups.h"
-#include "analysis/operate/advice/fix/crashes.h"
-#include "analysis/operate/advice/fix/expected.h"
 #include "analysis/operate/advice/fix/range.h"
 #include "analysis/operate/advice/fix/retest_result.h"
 #include "analysis/operate/advice/fix/stall_year.h"
@@ -38,6 +36,19 @@ enum acceptance {
     ACCEPT_LIKE_DEFAULTS, /* if the defaults show it, too */
     ACCEPT_WITHOUT_FIX    /* the same, and then it needs no remedy */
 };
+
+/* Several searches of one command measure the failover of the same settings, with different sample
+ * sizes. Each search compares its own samples, which have equal sizes. The output uses the largest
+ * one, so that it shows one value for the same settings. */
+struct crashes {
+    struct arena *arena; /* borrowed; it records a lack of memory */
+    struct crashes_entry *first;
+};
+
+/* Borrows both. The sample may be measured later. `changes` NULL: the present settings. Nothing
+ * happens if `all` is NULL. */
+void crashes_add(struct crashes *all, const struct fix_changes *changes,
+                 const struct crash *sample);
 
 struct fix_request {
     const struct scenario *scenario; /* must outlive the result */
@@ -124,6 +135,12 @@ struct fix_plan {
     uint64_t events; /* of all these seeds with the present settings */
 };
 
+/* A restart began before another one was over, and the cluster was down until one of them ended. */
+struct restart_overlap {
+    node_id first, second;
+    sim_ns at; /* 0: the run has no such overlap */
+};
+
 #define FIXES_MAX 6u
 
 /* What the steps of a search have shown. verdict.c derives `verdict` and `is_normal` from it. */
@@ -185,7 +202,7 @@ bool fix_search_repeat(struct fix_search *search, struct failure *failure);
 void fix_search_truncate(struct fix_search *search, unsigned count);
 void fix_search_close(struct fix_search *search);
 
-/* The failover sample that the output shows for these settings; see crashes.h. */
+/* The failover sample that the output shows for these settings; see struct crashes. */
 const struct crash *fix_crash(const struct fix_search *search, const struct fix *c);
 
 /* Whether the cluster stays down because its leader keeps changing. */

@@ -1,4 +1,5 @@
-#include "analysis/operate/advice/fix/verdict.h"
+/* Decides what the results of a search mean. It runs nothing, and writes no text. */
+#include "analysis/operate/advice/fix/measure.h"
 
 /* Evidence from a later step of the search overrides earlier evidence. */
 static bool is_normal(const struct fix_search *search)

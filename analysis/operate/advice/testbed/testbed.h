@@ -4,6 +4,8 @@
 #define CONCLAVE_ADVICE_TESTBED_TESTBED_H
 
 #include "analysis/operate/advice/testbed/budget.h"
+#include "scenarios/language/language.h"
+#include "scenarios/language/text/arena.h"
 #include "sim/cluster/times.h"
 
 /* X(NAME, key in JSON, words): the short faults that every testbed can inject. */
@@ -72,5 +74,18 @@ bool testbed_run_tasks(const struct testbed *testbed, struct testbed_tasks *task
 /* Changes *fault so that it happens once, at a random phase of the settled cluster's timers. The
  * experiment borrows it, and lasts until the cluster has had time to react. */
 struct experiment testbed_single(const struct testbed *testbed, struct fault_spec *fault);
+
+/* ---- The writes that the advice adds to a scenario */
+
+#define WRITES_CHANGES_MAX 2u
+
+/* The interval for this many writes per timeout, limited to what the disks can sustain. */
+sim_ns writes_interval(const struct scenario *scenario, unsigned per_timeout);
+
+/* Writes the changes with which clients write at this interval, or not at all with 0, and returns
+ * their number. Unless the scenario names a guard, the writes get that of the algorithm. Clients of
+ * a lock stay as they are. The arena owns the texts. */
+unsigned writes_changes(const struct scenario *scenario, sim_ns interval, struct arena *arena,
+                        struct override *changes);
 
 #endif

@@ -4,7 +4,6 @@
 #include <math.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/operate/advice/testbed/writes.h"
 #include "analysis/runner/repeat.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/text/units.h"
