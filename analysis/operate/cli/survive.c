@@ -3,7 +3,6 @@
 
 #include "analysis/operate/cli/requests.h"
 #include "analysis/operate/survive/command.h"
-#include "analysis/operate/survive/print.h"
 #include "analysis/plot/plot.h"
 
 static enum exit_status run(struct cli *cli)
@@ -14,7 +13,6 @@ static enum exit_status run(struct cli *cli)
         .require = cli_list(cli, &option_require),
         .jobs = cli_pool_options(cli).jobs,
         .picture = cli_text(cli, &option_output),
-        .draw = survive_draw,
         .json = cli_given(cli, &option_json),
         .markdown = format != NULL && strcmp(format, "markdown") == 0,
         .details = cli_given(cli, &option_all),

@@ -2,9 +2,7 @@
 #include <string.h>
 
 #include "analysis/operate/cli/requests.h"
-#include "analysis/operate/tune/answer.h"
 #include "analysis/operate/tune/command.h"
-#include "analysis/plot/plot.h"
 #include "sim/metrics.h"
 
 static const struct cli_option option_failures
@@ -61,8 +59,6 @@ static enum exit_status run(struct cli *cli)
         .json = cli_given(cli, &option_json),
         .quiet = cli_given(cli, &option_quiet),
     };
-    if (request.output != NULL && plot_format_find(request.output) != NULL)
-        request.draw = tune_draw;
     const enum exit_status status = read_search(cli, &request.search);
     return status == EXIT_WELL ? tune_scenario(&request) : status;
 }

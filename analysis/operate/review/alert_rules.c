@@ -22,7 +22,6 @@ struct plan {
     uint32_t quorum;
     struct arena *arena;
     struct failure *failure;
-    bool failed;
 };
 
 static const char *const name_endings[ALERT_RULE_COUNT]
@@ -34,10 +33,8 @@ static void refuse(struct plan *p, const char *key, const char *why)
 {
     const struct yaml *value = yaml_find(p->metrics, key, NULL);
     const struct yaml *at = value != NULL ? value : p->metrics;
-    if (!p->failed)
-        failure_set_user(p->failure, "%s:%u:%u: in `metrics`, `%s` %s", at->source->name, at->line,
-                         at->column, key, why);
-    p->failed = true;
+    failure_set_user(p->failure, "%s:%u:%u: in `metrics`, `%s` %s", at->source->name, at->line,
+                     at->column, key, why);
 }
 
 static bool is_word(const char *text, const char *also)
@@ -54,7 +51,7 @@ static void check_keys(struct plan *p)
     for (size_t i = 0; i < sizeof required / sizeof *required; i++)
         if (yaml_text_of(p->metrics, required[i]) == NULL)
             refuse(p, required[i], "is missing");
-    if (p->failed)
+    if (p->failure->set)
         return;
     if (!is_word(yaml_text_of(p->metrics, "job"), "_-./"))
         refuse(p, "job", "may only have letters, digits and the signs _ - . /");
@@ -232,7 +229,7 @@ bool alert_rules_plan(struct alert_rules *rules, const struct survey *survey, st
     if (p.metrics == NULL)
         return true;
     check_keys(&p);
-    if (p.failed)
+    if (failure->set)
         return false;
     if (yaml_text_of(p.metrics, "per") != NULL)
         p.by = builder_format(arena, " by (%s) ", yaml_text_of(p.metrics, "per"));
@@ -250,5 +247,5 @@ bool alert_rules_plan(struct alert_rules *rules, const struct survey *survey, st
         rules->of[kind].name = rule_name(arena, t->system->name, kind);
         rules->count++;
     }
-    return !p.failed && arena_check(arena, failure);
+    return !failure->set && arena_check(arena, failure);
 }

@@ -25,12 +25,15 @@ static bool run_trial(void *context, const struct testbed *testbed, size_t numbe
     return trial_wait(testbed, &trial, trial_calm(testbed), NULL, result, failure);
 }
 
+static double time_down(const struct trial_result *result)
+{
+    return problems_have(&result->problems, PROBLEM_STAYS_DOWN) ? INFINITY : trial_outage(result);
+}
+
 static int by_problem(const void *a, const void *b)
 {
     const struct trial_result *x = a, *y = b;
-    const double first
-        = problems_have(&x->problems, PROBLEM_STAYS_DOWN) ? INFINITY : trial_outage(x),
-        second = problems_have(&y->problems, PROBLEM_STAYS_DOWN) ? INFINITY : trial_outage(y);
+    const double first = time_down(x), second = time_down(y);
     if (first < second || first > second)
         return first < second ? -1 : 1;
     return (x->trial.seed < y->trial.seed) - (x->trial.seed > y->trial.seed);
@@ -53,9 +56,7 @@ static bool try_on_leader(const struct review *r, const char *fault, sim_ns leng
             trials->worst = *t;
         problems_add(&trials->problems, &t->problems);
     }
-    const struct trial_result *middle = &results[LEADER_TRIALS / 2];
-    trials->median
-        = problems_have(&middle->problems, PROBLEM_STAYS_DOWN) ? INFINITY : trial_outage(middle);
+    trials->median = time_down(&results[LEADER_TRIALS / 2]);
     return true;
 }
 

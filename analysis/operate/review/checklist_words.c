@@ -164,7 +164,7 @@ static void write_cases(FILE *out, const struct review *r, const struct outcome 
         fprintf(out, "After %s ", case_words[worst->kind].before);
         case_write_targets(out, r->scenario, worst);
         fputs(": ", out);
-        wording_put(out, &r->scenario->wording, outcome_reason(all).text);
+        wording_put(out, &r->scenario->wording, outcome_reason(all));
     } else if (outcome_kind(all) == OUTCOME_UNAFFECTED) {
         fprintf(out, "None of %s had an outage", phrase_counted(all->problems.runs, "trial").text);
     } else {

@@ -166,7 +166,7 @@ static void add_failure(struct grid *g, const struct review *r, size_t index,
         = line->problems.of_writes && r->scenario->algorithm->on_operation != NULL
           && !problems_have(&line->problems, PROBLEM_LOST_WRITES) && !outcome_is_fatal(line);
     grid_add(g, "%s", keeps_writes ? "none" : lost_writes_phrase(line).text);
-    grid_add(g, "%s", wording_text(worded, wording, outcome_reason(line).text));
+    grid_add(g, "%s", wording_text(worded, wording, outcome_reason(line)));
     grid_add(g, "%s", fix_of_line(r, index));
 }
 

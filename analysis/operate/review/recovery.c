@@ -374,11 +374,9 @@ void recovery_put(const struct sheet *sheet, const struct review *review)
                       "Rehearse the steps before you need them. Give the commands your usual "
                       "options for addresses, TLS and passwords.");
         }
-        struct builder b;
-        wording_put(builder_open(&b, sheet->arena), &review->scenario->wording,
-                    emergencies[emergency].heading);
         sheet_put_html(sheet, "<div class=\"emergency\">");
-        sheet_put(sheet, SHEET_SUBHEADING, "%s", builder_close(&b));
+        sheet_put(sheet, SHEET_SUBHEADING, "%s",
+                  findings_worded(&review->survey->findings, emergencies[emergency].heading));
         sheet_put(sheet, SHEET_NOTE, "After %s.", r.failures);
         if (r.step_count == 0)
             sheet_put(sheet, SHEET_PARAGRAPH, "Conclave knows no documented procedure for this.");

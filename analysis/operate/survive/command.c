@@ -84,7 +84,7 @@ static enum exit_status survey_all(const struct survive_request *request, const 
     enum exit_status status = good ? conclude(request, all) : EXIT_MACHINE;
     if (status != EXIT_MACHINE && request->picture != NULL
         && output_open(&picture, request->picture, &failure)) {
-        const bool drawn = request->draw(all, request->picture, picture.file, &failure);
+        const bool drawn = survive_draw(all, request->picture, picture.file, &failure);
         (void) output_close(&picture, drawn, &failure);
     }
     if (failure.set)

@@ -11,7 +11,6 @@ struct survive_request {
     sim_ns budget; /* or 0 */
     unsigned jobs;
     const char *picture; /* its path, or NULL */
-    bool (*draw)(const struct surveys *all, const char *path, FILE *file, struct failure *failure);
     bool json, markdown, details, quiet;
 };
 

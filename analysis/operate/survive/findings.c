@@ -38,7 +38,7 @@ static const char *text_of_line(const struct survey *v, size_t index, const stru
     FILE *out = builder_open(&b, v->findings.request.arena);
     if (outcome_is_fatal(line)) {
         fprintf(out, "Does not survive %s: ", occasion);
-        wording_put(out, wording, outcome_reason(line).text);
+        wording_put(out, wording, outcome_reason(line));
         if (line->problems.of[problem].by_design
             && !has_reported(v, index, problem, CASE_KIND_COUNT))
             wording_put(out, wording, ", because a leader needs no quorum");

@@ -121,26 +121,21 @@ static const char *why_down(const struct outcome *o)
     sim_unreachable();
 }
 
-static const char *reason_of(const struct outcome *o)
+const char *outcome_reason(const struct outcome *outcome)
 {
-    const enum outcome_kind kind = outcome_kind(o);
-    if (problems_have(&o->problems, PROBLEM_VIOLATION))
+    const enum outcome_kind kind = outcome_kind(outcome);
+    if (problems_have(&outcome->problems, PROBLEM_VIOLATION))
         return "the algorithm violates an invariant";
     if (kind == OUTCOME_DOWN)
-        return why_down(o);
+        return why_down(outcome);
     if (kind == OUTCOME_SPLIT_BRAIN)
         return "split brain (two leaders accept writes)";
-    if (o->worst.trial.failure->kind == CASE_REPLACEMENT)
-        return o->worst.spare_votes ? "remove, then add: the new member becomes a voter"
-                                    : "remove, then add: the new member is still no voter";
-    if (problems_have(&o->worst.problems, PROBLEM_LEADER_CHANGES))
+    if (outcome->worst.trial.failure->kind == CASE_REPLACEMENT)
+        return outcome->worst.spare_votes ? "remove, then add: the new member becomes a voter"
+                                          : "remove, then add: the new member is still no voter";
+    if (problems_have(&outcome->worst.problems, PROBLEM_LEADER_CHANGES))
         return "a new leader takes over";
     return kind == OUTCOME_FAILS_OVER ? "writes stall" : "no failover";
-}
-
-struct phrase outcome_reason(const struct outcome *outcome)
-{
-    return phrase_format("%s", reason_of(outcome));
 }
 
 bool outcomes_agree(const struct outcome *a, const struct outcome *b)
@@ -148,5 +143,5 @@ bool outcomes_agree(const struct outcome *a, const struct outcome *b)
     return outcome_kind(a) == outcome_kind(b) && a->breaks_requirement == b->breaks_requirement
            && problems_have(&a->problems, PROBLEM_LOST_WRITES)
                   == problems_have(&b->problems, PROBLEM_LOST_WRITES)
-           && strcmp(reason_of(a), reason_of(b)) == 0;
+           && strcmp(outcome_reason(a), outcome_reason(b)) == 0;
 }

@@ -44,7 +44,7 @@ bool replacement_is_unfinished(const struct trial_result *result);
 double outcome_lost_writes(const struct outcome *outcome);
 
 /* Why, in the usual words of wording.h. */
-struct phrase outcome_reason(const struct outcome *outcome);
+const char *outcome_reason(const struct outcome *outcome);
 /* Whether two outcomes differ only in their values. */
 bool outcomes_agree(const struct outcome *a, const struct outcome *b);
 

@@ -93,7 +93,7 @@ static void add_line(struct grid *g, const struct survey *v, size_t index,
              line->breaks_requirement ? " FAIL" : "");
     grid_add(g, "%s", lost_writes_phrase(line).text);
     grid_add(g, "%s", phrase_count(line->problems.runs).text);
-    grid_add(g, "%s", wording_text(worded, words, outcome_reason(line).text));
+    grid_add(g, "%s", wording_text(worded, words, outcome_reason(line)));
 }
 
 /* The indent makes a block of code in Markdown, also if a name holds a line break. */
@@ -273,8 +273,7 @@ static void json_failures(const struct printer *p, struct json *j)
         json_bool(j, "lost_writes", loses);
         json_real(j, "lost_writes_max", !isinf(outcome_lost_writes(o)), outcome_lost_writes(o));
         json_unsigned(j, "trials", o->problems.runs);
-        json_text(j, "reason",
-                  wording_text(text, &v->testbed.source->wording, outcome_reason(o).text));
+        json_text(j, "reason", wording_text(text, &v->testbed.source->wording, outcome_reason(o)));
         json_text(j, "leader", phrase_format("n%u", o->worst.leader + 1).text);
         json_real(j, "at", true, (double) o->worst.trial.at / 1e9);
         json_bool(j, "passed", !o->breaks_requirement);

@@ -264,12 +264,10 @@ static bool find_stopped_writes(struct survey *v, enum stall_type kind, struct f
 {
     const struct testbed *testbed = &v->testbed;
     const sim_ns at = starts_settled(testbed), length = trial_window(testbed);
-    char fault[SETUP_TEXT_MAX], time[UNIT_TEXT_MAX], lasting[UNIT_TEXT_MAX];
+    char fault[SETUP_TEXT_MAX];
     struct run_record record;
-    write_duration(time, at);
-    write_duration(lasting, length);
-    (void) snprintf(fault, sizeof fault, "{at: %s, for: %s, %s: %s}", time, lasting,
-                    fault_kinds[testbed->stalls[kind]->kind]->name,
+    (void) snprintf(fault, sizeof fault, "{at: %s, for: %s, %s: %s}", exact_time(at).text,
+                    exact_time(length).text, fault_kinds[testbed->stalls[kind]->kind]->name,
                     kind == STALL_STORE ? "store" : "leader");
     const struct trial trial = {NULL, fault, 1, at, at, .window = length + trial_calm(testbed)};
     const bool good = trial_simulate(testbed, &trial, &record, failure);

@@ -97,11 +97,10 @@ static void write_crash(const struct tune *t, const struct tune_candidate *c, FI
 
 const char *tune_deposals_text(const struct tune *t)
 {
-    struct builder b;
-    fprintf(builder_open(&b, t->request.arena), "Without any fault, the cluster had %s in %s.",
-            phrase_counted(t->now->year.deposed, noun_of_promotions(t->request.scenario)).text,
-            phrase_seconds(t->now->year.quiet_seconds).text);
-    return builder_close(&b);
+    return builder_format(
+        t->request.arena, "Without any fault, the cluster had %s in %s.",
+        phrase_counted(t->now->year.deposed, noun_of_promotions(t->request.scenario)).text,
+        phrase_seconds(t->now->year.quiet_seconds).text);
 }
 
 static void write_shorter(const struct tune *t, FILE *out)
@@ -234,7 +233,7 @@ static void write_keep_alive(const struct tune_candidate *c, FILE *out)
 {
     const double keep_alive = (double) c->fix->scenario->keep_alive / 1e9;
     const struct yaml *network = yaml_find(scenario_tree(c->fix->scenario), "network", NULL);
-    const struct yaml *given = network != NULL ? yaml_find(network, "keep_alive", NULL) : NULL;
+    const struct yaml *given = yaml_find(network, "keep_alive", NULL);
     if (given != NULL && is_system_default(scenario_translation(c->fix->scenario), given))
         return;
     if (c->fix->scenario->transport == TRANSPORT_TCP
@@ -474,7 +473,7 @@ static void write_assumptions(const struct tune *t, FILE *out)
         TIME(t->search->weights.change_cost));
     if (t->now->year.unreplaced)
         SAY(t, out, " A cluster that stays down is repaired in %s.", TIME(YEAR_REPAIR));
-    if (t->kill_count == 0 && !tune_shows_runs(t))
+    if (t->kills.count == 0 && !tune_shows_runs(t))
         fputs(" The yearly estimates exclude the scenario's `faults:`.", out);
     if (r->scenario->hiccup_count > 0)
         fputs(" Stalls come one at a time; if they often overlap, they cost more.", out);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/explain/changes/probes.h"
 #include "analysis/operate/advice/findings/words.h"
 #include "analysis/operate/advice/fix/retest.h"
 #include "analysis/operate/tune/conditions.h"
@@ -37,14 +38,13 @@ static void collect_advice(void *context, const struct yaml *at, const char *say
                            bool about_round_trip)
 {
     struct vendor_advice *l = context;
-    char taken[UNIT_TEXT_MAX];
     (void) at;
-    write_duration(taken, l->round_trip);
     l->about_round_trip |= about_round_trip;
-    if (l->text == NULL || about_round_trip)
-        l->text = builder_format(l->arena, "%s%s%s", say,
-                                 about_round_trip ? "; here, the longest one takes " : "",
-                                 about_round_trip ? taken : "");
+    if (about_round_trip)
+        l->text = builder_format(l->arena, "%s; here, the longest one takes %s", say,
+                                 exact_time(l->round_trip).text);
+    else if (l->text == NULL)
+        l->text = builder_format(l->arena, "%s", say);
 }
 
 struct tune_candidate *tune_candidate_of(struct tune *t, struct fix *fix)
@@ -219,12 +219,9 @@ static bool run_written(struct tune *t, struct watching *w, unsigned shares,
                         struct failure *failure)
 {
     const struct tune_request *r = &t->request;
-    struct diagnostics wrong = {0};
     if (r->required.count + r->scenario->expectation_count == 0 && r->preferred == UINT32_MAX)
         return true;
-    struct scenario *s
-        = scenario_changed(w->candidate->fix->scenario, t->kills, t->kill_count, &wrong);
-    diagnostics_clear(&wrong);
+    struct scenario *s = change_apply(w->candidate->fix->scenario, &t->kills, r->arena);
     if (s == NULL)
         return failure_set(failure, "out of memory");
     if (t->search->plan.is_truncated)

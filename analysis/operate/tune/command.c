@@ -8,6 +8,7 @@
 #include "analysis/base/shell.h"
 #include "analysis/base/text.h"
 #include "analysis/operate/tune/answer.h"
+#include "analysis/plot/plot.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/repeat.h"
 #include "analysis/store/writer.h"
@@ -44,18 +45,19 @@ static void copy_text(const char *text, FILE *out)
     }
 }
 
-static bool is_changed(const struct override *changes, int count, const char *key, size_t length)
+static bool is_changed(const struct fix_changes *changes, const char *key, size_t length)
 {
-    for (int i = 0; i < count; i++)
-        if (strlen(changes[i].key) == length && memcmp(changes[i].key, key, length) == 0)
+    for (unsigned i = 0; i < changes->count; i++)
+        if (strlen(changes->list[i].key) == length
+            && memcmp(changes->list[i].key, key, length) == 0)
             return true;
     return false;
 }
 
 /* What --variant changes. The new variants replace the one that it names. */
 static void write_old_variant(const struct tune_command_request *request,
-                              const struct scenario *scenario, const struct override *changes,
-                              int count, FILE *out)
+                              const struct scenario *scenario, const struct fix_changes *changes,
+                              FILE *out)
 {
     const struct yaml *variants = yaml_find(scenario_tree(scenario), "variants", NULL);
     const char *wanted = request->load.variant;
@@ -67,7 +69,7 @@ static void write_old_variant(const struct tune_command_request *request,
             continue;
         for (uint32_t k = 0; k < set->count; k++) {
             const struct yaml *key = set->entries[k].key;
-            if (is_changed(changes, count, key->text, key->length))
+            if (is_changed(changes, key->text, key->length))
                 continue;
             fputs("      ", out);
             yaml_write_text(out, key->text);
@@ -80,23 +82,23 @@ static void write_old_variant(const struct tune_command_request *request,
 
 /* A variant with everything that --variant and --set changed, and with the changes. */
 static void write_variant(const char *name, const struct tune_command_request *request,
-                          const struct scenario *scenario, const struct override *changes,
-                          int count, FILE *out)
+                          const struct scenario *scenario, const struct fix_changes *changes,
+                          FILE *out)
 {
     const struct text_list *sets = &request->load.set;
     fprintf(out, "  - name: %s\n", name);
-    if (count > 0 || sets->count > 0 || request->load.variant != NULL)
+    if (changes->count > 0 || sets->count > 0 || request->load.variant != NULL)
         fputs("    set:\n", out);
-    write_old_variant(request, scenario, changes, count, out);
+    write_old_variant(request, scenario, changes, out);
     for (unsigned i = 0; i < sets->count; i++) {
         const char *equals = strchr(sets->texts[i], '=');
         sim_assert(equals != NULL);
         const size_t length = (size_t) (equals - sets->texts[i]);
-        if (!is_changed(changes, count, sets->texts[i], length))
+        if (!is_changed(changes, sets->texts[i], length))
             fprintf(out, "      %.*s: %s\n", (int) length, sets->texts[i], equals + 1);
     }
-    for (int i = 0; i < count; i++)
-        fprintf(out, "      %s: %s\n", changes[i].key, changes[i].value);
+    for (unsigned i = 0; i < changes->count; i++)
+        fprintf(out, "      %s: %s\n", changes->list[i].key, changes->list[i].value);
 }
 
 static void write_variants(const struct tune *t, const struct tune_command_request *request,
@@ -109,7 +111,7 @@ static void write_variants(const struct tune *t, const struct tune_command_reque
         fputs("  # It does not know the options of `tune`, so it can choose otherwise.\n", out);
     for (unsigned i = 0; i < 3 && all[i] != NULL; i++) {
         const struct fix_changes changes = tune_changes_of(t, all[i]);
-        write_variant(names[i], request, scenario, changes.list, (int) changes.count, out);
+        write_variant(names[i], request, scenario, &changes, out);
     }
 }
 
@@ -154,11 +156,10 @@ static bool is_scenario(const char *path)
     return dot != NULL && (strcmp(dot, ".yaml") == 0 || strcmp(dot, ".yml") == 0);
 }
 
-/* Checks early that tune_write_file() knows the format, so that no search is wasted. */
-static enum exit_status tune_check_file(const struct tune_command_request *request)
+/* Checks early that write_file() knows the format, so that no search is wasted. */
+static enum exit_status check_file(const char *path)
 {
-    const char *path = request->output;
-    if (!is_scenario(path) && request->draw == NULL)
+    if (!is_scenario(path) && plot_format_find(path) == NULL)
         return cli_fail(
             EXIT_USAGE,
             "-o %s: use .yaml for a scenario, or .svg, .png or .pdf for a plot of the trade-off",
@@ -168,9 +169,8 @@ static enum exit_status tune_check_file(const struct tune_command_request *reque
 
 /* Writes a plot of the trade-off, or the scenario with the present and the recommended settings as
  * its two variants. The extension of `path` decides. */
-static enum exit_status tune_write_file(const struct tune *t,
-                                        const struct tune_command_request *request,
-                                        const struct loaded *loaded, const char *path)
+static enum exit_status write_file(const struct tune *t, const struct tune_command_request *request,
+                                   const struct loaded *loaded, const char *path)
 {
     struct failure failure = {0};
     struct output out = {0};
@@ -179,8 +179,7 @@ static enum exit_status tune_write_file(const struct tune *t,
     enum exit_status status = EXIT_WELL;
     if (is_scenario(path))
         status = write_scenario(t, request, loaded, out.file);
-    else if (!request->draw(t, path, out.file, &failure)
-             || !arena_check(t->request.arena, &failure))
+    else if (!tune_draw(t, path, out.file, &failure) || !arena_check(t->request.arena, &failure))
         status = cli_fail_with(&failure);
     if (!output_close(&out, status == EXIT_WELL, &failure))
         return cli_fail_with(&failure);
@@ -233,7 +232,7 @@ static enum exit_status search(struct tune *t, const struct tune_command_request
     if (!good)
         return status;
     const enum exit_status written
-        = path == NULL ? EXIT_WELL : tune_write_file(t, request, loaded, path);
+        = path == NULL ? EXIT_WELL : write_file(t, request, loaded, path);
     if (status == EXIT_WELL)
         status = written;
     const bool is_complete = !t->request.arena->failed && !t->search->arena.failed;
@@ -283,7 +282,7 @@ enum exit_status tune_scenario(const struct tune_command_request *request)
                                   ? cli_fail(EXIT_MACHINE, "out of memory")
                                   : requirements_read(&required, &request->require, &arena);
     if (status == EXIT_WELL && request->output != NULL)
-        status = tune_check_file(request);
+        status = check_file(request->output);
     if (status == EXIT_WELL) {
         t->request = request->search;
         t->request.findings = findings;

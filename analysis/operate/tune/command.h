@@ -10,8 +10,6 @@ struct tune_command_request {
     struct tune_request search; /* without `scenario`, `required`, `progress` and `arena` */
     struct text_list require;   /* expressions */
     const char *db, *output;    /* files to write, or NULL */
-    /* Draws the trade-off (plot.h). NULL: `output` names no plot. */
-    bool (*draw)(const struct tune *t, const char *path, FILE *file, struct failure *failure);
     bool json, quiet;
 };
 

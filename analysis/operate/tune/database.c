@@ -1,6 +1,7 @@
 /* What `tune --db` stores. The experiments of the search differ between settings, so their runs
  * cannot stand side by side. Runs of the whole scenario can, and `replay` and `why` repeat them. */
 #include "analysis/base/builder.h"
+#include "analysis/explain/changes/probes.h"
 #include "analysis/operate/tune/answer.h"
 #include "analysis/store/stored_advice.h"
 
@@ -26,11 +27,9 @@ static bool store_row(const struct tune *t, struct tune_candidate *c, struct sto
 {
     const struct fix_changes changes = tune_changes_of(t, c);
     const char *variant = variant_of(t, c);
-    struct diagnostics wrong = {0};
     if (!arena_check(t->request.arena, s->failure))
         return false;
-    c->stored = scenario_changed(t->request.scenario, changes.list, changes.count, &wrong);
-    diagnostics_clear(&wrong);
+    c->stored = change_apply(t->request.scenario, &changes, t->request.arena);
     if (c->stored == NULL)
         return failure_set(s->failure, "out of memory");
     c->stored->variant = variant;

@@ -122,10 +122,9 @@ static void write_problems(struct json *j, const struct fix *now)
 
 static void write_row_of_table(struct json *j, struct tune *t, const struct change_row *row)
 {
-    uint32_t remains
-        = row->sample.ends_down > 0 && t->table.stays_down ? PROBLEM_BIT(PROBLEM_STAYS_DOWN) : 0;
-    for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++)
-        remains |= problems_have(&row->sample.problems, kind) ? PROBLEM_BIT(kind) : 0;
+    uint32_t remains = problem_bits(&row->sample.problems);
+    if (row->sample.ends_down > 0 && t->table.stays_down)
+        remains |= PROBLEM_BIT(PROBLEM_STAYS_DOWN);
     json_begin(j, NULL, '{');
     change_write_fix(j, &t->table, row, t->request.arena);
     fix_write_json_remains(j, remains, RETEST_NOT_ASKED);

@@ -5,6 +5,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/json.h"
+#include "analysis/explain/changes/probes.h"
 #include "analysis/operate/advice/fix/retest.h"
 #include "analysis/operate/tune/candidate.h"
 #include "analysis/record/observed.h"
@@ -38,25 +39,21 @@ static bool allows_several(const struct tune *t)
 
 /* ---- The runs -------------------------------------------------------------------------------- */
 
-/* *made is the user's scenario with only this fault; NULL if its algorithm has no such fault. */
-static bool make_scenario(const struct tune *t, enum possible_fault fault, sim_ns length,
-                          struct scenario **made, struct failure *failure)
+/* The user's scenario with only this fault; NULL if its algorithm has no such fault. */
+static struct scenario *make_scenario(const struct tune *t, enum possible_fault fault,
+                                      sim_ns length)
 {
     const struct scenario *base = t->request.scenario;
     const int64_t calm = CALM_TIMEOUTS * times_timeout(base) / MILLISECOND + 1;
     const int64_t lasting = length / MILLISECOND + 1;
     struct arena *arena = t->request.arena;
-    const struct override changes[]
-        = {{"faults",
-            builder_format(arena, "[{at: %" PRId64 "ms..%" PRId64 "ms, for: %" PRId64 "ms, %s}]",
-                           calm, 2 * calm, lasting, fault_texts[fault])},
-           {"hiccups", "[]"},
-           {"duration", builder_format(arena, "%" PRId64 "ms", 4 * calm + lasting)}};
-    struct diagnostics wrong = {0};
-    *made = scenario_changed(base, changes, sizeof changes / sizeof *changes, &wrong);
-    const bool has_memory = !wrong.out_of_memory && !arena->failed;
-    diagnostics_clear(&wrong);
-    return has_memory || failure_set(failure, "out of memory");
+    const char *faults
+        = builder_format(arena, "[{at: %" PRId64 "ms..%" PRId64 "ms, for: %" PRId64 "ms, %s}]",
+                         calm, 2 * calm, lasting, fault_texts[fault]);
+    const char *duration = builder_format(arena, "%" PRId64 "ms", 4 * calm + lasting);
+    const struct fix_changes changes
+        = {{{"faults", faults}, {"hiccups", "[]"}, {"duration", duration}}, 3};
+    return change_apply(base, &changes, arena);
 }
 
 static enum fix_effect effect_of(const struct retest *r)
@@ -80,10 +77,10 @@ static bool try_fault(struct tune *t, enum possible_fault fault, struct other_fa
     sim_ns length = logs_of(t)->silence > 0 ? logs_of(t)->silence : 2 * times_timeout(base);
     enum fix_effect effect = EFFECT_UNKNOWN;
     for (unsigned i = 0; i < LENGTHS && effect == EFFECT_UNKNOWN; i++, length += length / 2) {
-        struct scenario *s = NULL;
+        struct scenario *s = make_scenario(t, fault, length);
         struct retest result;
         const bool good
-            = make_scenario(t, fault, length, &s, failure)
+            = arena_check(t->request.arena, failure)
               && (s == NULL
                   || retest_scenario(s, &found->fix->changes, &t->request.findings->budget,
                                      t->request.jobs, &result, failure));

@@ -400,25 +400,23 @@ static void plan_kills(struct tune *t, const struct scenario *s)
                                         "[{at: %llds..%llds, for: %llds, kill: leader}, "
                                         "{at: %llds..%llds, for: %llds, crash: leader}]",
                                         away, 2 * away, away, 4 * away, 5 * away, away);
-    write_duration(t->kill_duration, 7 * away * SECOND);
-    t->kills[t->kill_count++] = (struct override){"faults", faults};
+    const char *duration
+        = builder_format(t->request.arena, "%s", exact_time(7 * away * SECOND).text);
+    (void) fix_changes_add(&t->kills, (struct override){"faults", faults});
     if (s->duration < 7 * away * SECOND)
-        t->kills[t->kill_count++] = (struct override){"duration", t->kill_duration};
+        (void) fix_changes_add(&t->kills, (struct override){"duration", duration});
 }
 
 bool tune_adds_kills(const struct tune *t)
 {
-    return t->kill_count > 0 && t->request.findings->real == NULL && t->search->is_normal;
+    return t->kills.count > 0 && t->request.findings->real == NULL && t->search->is_normal;
 }
 
 struct fix_changes tune_changes_of(const struct tune *t, const struct tune_candidate *c)
 {
-    struct fix_changes all = {0};
-    for (unsigned i = 0; i < t->kill_count && tune_adds_kills(t); i++)
-        all.list[all.count++] = t->kills[i];
+    struct fix_changes all = tune_adds_kills(t) ? t->kills : (struct fix_changes){0};
     if (!t->search->is_normal && !t->search->plan.is_written)
-        all.count += writes_changes(t->request.scenario, t->search->plan.interval, t->request.arena,
-                                    all.list + all.count);
+        writes_add(&all, t->request.scenario, t->search->plan.interval, t->request.arena);
     for (unsigned i = 0; i < c->fix->changes.count; i++)
         (void) fix_changes_add(&all, c->fix->changes.list[i]);
     return all;
@@ -466,7 +464,7 @@ static bool try_settings(struct tune *t, struct failure *failure)
     if (!tune_is_other_incident(t))
         return open_present(t, failure) && choose_settings(t, failure) && add_rows(t, failure);
     t->best = t->now;
-    return open_present(t, failure) && add_row(t, t->now, failure);
+    return open_present(t, failure);
 }
 
 /* The answer can name `relaxed` and `longer`, and the fixes of other problems. Users who make

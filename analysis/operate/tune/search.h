@@ -103,9 +103,7 @@ struct tune {
     struct budget objective_budget; /* for their runs, besides that of the findings */
     struct assumptions assumptions;
     /* A scenario without faults gets a killed and a crashed leader wherever it runs as a whole. */
-    struct override kills[2];
-    unsigned kill_count; /* of these changes */
-    char kill_duration[UNIT_TEXT_MAX];
+    struct fix_changes kills;
     const char *limit; /* what is wrong with longer settings; or NULL */
 
     struct advice_set advice; /* `best`, and the fixes of the other problems */

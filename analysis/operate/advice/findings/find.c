@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/explain/changes/probes.h"
 #include "analysis/operate/advice/findings/findings.h"
 #include "scenarios/language/read/assumed.h"
 #include "scenarios/language/text/units.h"
@@ -34,11 +35,10 @@ static bool open_search(struct findings *f, struct fix_search *search, enum fix_
 
 static bool leave_out_invented_faults(struct findings *f, struct failure *failure)
 {
-    struct diagnostics wrong = {0};
+    static const struct fix_changes no_faults = {{{"faults", "[]"}}, 1};
     if (!scenario_faults_are_invented(f->request.scenario))
         return true;
-    f->real = scenario_changed(f->request.scenario, &(struct override){"faults", "[]"}, 1, &wrong);
-    diagnostics_clear(&wrong);
+    f->real = change_apply(f->request.scenario, &no_faults, f->request.arena);
     return f->real != NULL || failure_set(failure, "out of memory");
 }
 
@@ -117,10 +117,9 @@ static void find_slow_leader(struct findings *f)
     const node_id slow = faults_slow_member(s, arena);
     if (slow == NODE_NONE || s->workload.interval == 0 || s->algorithm->on_admin == NULL)
         return;
-    char at[UNIT_TEXT_MAX];
     const sim_ns settled = starts_settled(testbed), ready = settled + trial_calm(testbed);
-    write_duration(at, settled);
-    const char *setup = builder_format(arena, "{at: %s, transfer: n%u}", at, slow + 1);
+    const char *setup
+        = builder_format(arena, "{at: %s, transfer: n%u}", exact_time(settled).text, slow + 1);
     const char *occasion = builder_format(arena, "the choice of n%u as leader", slow + 1);
     const struct trial trial
         = {NULL, setup, 1, ready, ready, trial_window(testbed), .has_own_load = true};

@@ -1,5 +1,6 @@
 #include "analysis/operate/advice/findings/retest.h"
 
+#include "analysis/explain/changes/probes.h"
 #include "analysis/operate/advice/fix/measure.h"
 #include "analysis/operate/advice/fix/retest.h"
 
@@ -36,11 +37,8 @@ static bool run_cases(struct findings *f, const struct finding *one,
                       const struct fix_changes *changes, struct retests *all,
                       struct failure *failure)
 {
-    struct diagnostics wrong = {0};
-    struct scenario *s
-        = scenario_changed(f->request.scenario, changes->list, changes->count, &wrong);
+    struct scenario *s = change_apply(f->request.scenario, changes, f->request.arena);
     const uint64_t kept = f->budget.kept;
-    diagnostics_clear(&wrong);
     if (s == NULL)
         return failure_set(failure, "out of memory");
     f->budget.kept = 0;

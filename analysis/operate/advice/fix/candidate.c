@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/explain/changes/probes.h"
 #include "analysis/operate/advice/fix/measure.h"
 #include "scenarios/language/advice/advice.h"
 #include "scenarios/language/advice/intervals.h"
@@ -94,7 +95,6 @@ bool fix_make(struct fix_search *search, const struct fix *base, const struct re
 {
     const struct scenario *present = search->request.scenario;
     struct fix c = {0}, **last = &search->present;
-    struct diagnostics wrong = {0};
     bool fits = true;
     *made = NULL;
     for (unsigned i = 0; base != NULL && i < 2 && base->remedies[i] != NULL; i++)
@@ -104,11 +104,10 @@ bool fix_make(struct fix_search *search, const struct fix *base, const struct re
         point = &base->point;
     if (!fits || (point != NULL && !add_timeouts(search, &c, point)) || search->arena.failed)
         return arena_check(&search->arena, failure);
-    c.scenario = scenario_changed(present, c.changes.list, c.changes.count, &wrong);
-    const bool no_memory = wrong.out_of_memory || (c.scenario == NULL && c.changes.count == 0);
-    diagnostics_clear(&wrong);
+    c.scenario = change_apply(present, &c.changes, &search->arena);
     if (c.scenario == NULL)
-        return !no_memory || failure_set(failure, "out of memory");
+        return c.changes.count > 0 ? arena_check(&search->arena, failure)
+                                   : failure_set(failure, "out of memory");
     while (*last != NULL && !have_same_effect((*last)->scenario, c.scenario))
         last = &(*last)->next;
     c.waits = times_timeout(c.scenario) > times_timeout(present);
@@ -137,18 +136,13 @@ bool fix_with_changes(struct fix_search *search, const struct fix_changes *chang
                       struct fix **made, struct failure *failure)
 {
     const struct scenario *present = search->request.scenario;
-    struct diagnostics wrong = {0};
     *made = find_changes(search->present, changes);
     if (*made == NULL)
         *made = find_changes(search->others, changes);
     if (*made != NULL)
         return true;
-    struct scenario *s = scenario_changed(present, changes->list, changes->count, &wrong);
-    const bool no_memory = wrong.out_of_memory;
-    diagnostics_clear(&wrong);
-    if (s == NULL)
-        return !no_memory || failure_set(failure, "out of memory");
-    *made = arena_take(&search->arena, sizeof **made);
+    struct scenario *s = change_apply(present, changes, &search->arena);
+    *made = s != NULL ? arena_take(&search->arena, sizeof **made) : NULL;
     if (*made == NULL) {
         scenario_free(s);
         return arena_check(&search->arena, failure);

@@ -2,6 +2,7 @@
  * idle and with a write load. */
 #include <math.h>
 
+#include "analysis/explain/changes/probes.h"
 #include "analysis/operate/advice/fix/measure.h"
 
 #define OCCURRENCES 4 /* of a rare fault in a run */
@@ -169,15 +170,12 @@ struct scenario *fix_plan_apply(struct fix_search *search, const struct fix_plan
                                 const struct fix *c, double factor)
 {
     const double pace = pace_of(search, c);
-    struct override changes[WRITES_CHANGES_MAX + 1];
-    struct diagnostics wrong = {0};
-    unsigned count = plan->is_written
-                         ? 0
-                         : writes_changes(c->scenario, plan->interval, &search->arena, changes);
+    struct fix_changes changes = {0};
+    if (!plan->is_written)
+        writes_add(&changes, c->scenario, plan->interval, &search->arena);
     if (search->request.subject == SUBJECT_CALM && c->scenario->expectation_count > 0)
-        changes[count++] = (struct override){"expect", "[]"};
-    struct scenario *s = scenario_changed(c->scenario, changes, count, &wrong);
-    diagnostics_clear(&wrong);
+        (void) fix_changes_add(&changes, (struct override){"expect", "[]"});
+    struct scenario *s = change_apply(c->scenario, &changes, &search->arena);
     if (s == NULL)
         return NULL;
     struct fault_spec *faults = arena_array(&search->arena, s->fault_count, sizeof *faults);

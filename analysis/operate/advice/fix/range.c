@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/explain/changes/probes.h"
 #include "scenarios/language/systems/translation.h"
 #include "sim/cluster/times.h"
 
@@ -25,20 +26,15 @@ static double timeout_of(const struct scenario *s, const void *config)
                                                     : SECOND);
 }
 
-static bool find_standard(struct timeout_range *range, const struct scenario *scenario,
-                          const struct remedy *defaults, struct failure *failure)
+static void find_standard(struct timeout_range *range, const struct scenario *scenario,
+                          const struct remedy *defaults, struct arena *arena)
 {
-    struct diagnostics wrong = {0};
-    struct scenario *s = defaults == NULL ? NULL
-                                          : scenario_changed(scenario, defaults->changes.list,
-                                                             defaults->changes.count, &wrong);
-    const bool good = !wrong.out_of_memory || failure_set(failure, "out of memory");
+    struct scenario *s
+        = defaults != NULL ? change_apply(scenario, &defaults->changes, arena) : NULL;
     range->standard
         = fmax(s != NULL ? timeout_of(s, s->config) : timeout_of(scenario, scenario->config), 1);
     range->present = fmax(timeout_of(scenario, scenario->config), 1) / range->standard;
     scenario_free(s);
-    diagnostics_clear(&wrong);
-    return good;
 }
 
 /* Leaves *factor as it is if the file lacks the key. Returns the source, or NULL. */
@@ -87,13 +83,12 @@ static void grow(struct timeout_range *range, double needed, const char *reason)
     range->reason = reason;
 }
 
-bool range_find(struct timeout_range *range, const struct scenario *scenario,
+void range_find(struct timeout_range *range, const struct scenario *scenario,
                 const struct tune_space *space, const struct suspects *suspects,
-                double min_tolerance, struct failure *failure)
+                double min_tolerance, struct arena *arena)
 {
     *range = (struct timeout_range){.shortest = SHORTEST, .longest = LONGEST};
-    if (!find_standard(range, scenario, suspects->defaults, failure))
-        return false;
+    find_standard(range, scenario, suspects->defaults, arena);
     (void) read_end(scenario, space, "shortest_timeout", &range->shortest);
     range->reason = read_end(scenario, space, "longest_timeout", &range->longest);
     if (range->reason == NULL)
@@ -110,7 +105,6 @@ bool range_find(struct timeout_range *range, const struct scenario *scenario,
     range->tolerated = fmax(range->longest,
                             fmax(stalls, TOLERANCE_FACTOR * min_tolerance * 1e9) / range->standard);
     sim_assert(range->tolerated >= range->longest);
-    return true;
 }
 
 double range_factor_of(const struct timeout_range *range, const struct scenario *scenario)

@@ -18,10 +18,10 @@ struct timeout_range {
 
 enum range_place { RANGE_INSIDE, RANGE_BELOW, RANGE_ABOVE };
 
-/* `min_tolerance` is the user's option, in seconds; or 0. False: *failure says why. */
-bool range_find(struct timeout_range *range, const struct scenario *scenario,
+/* `min_tolerance` is the user's option, in seconds; or 0. The arena records a lack of memory. */
+void range_find(struct timeout_range *range, const struct scenario *scenario,
                 const struct tune_space *space, const struct suspects *suspects,
-                double min_tolerance, struct failure *failure);
+                double min_tolerance, struct arena *arena);
 
 /* Where the members' timeouts lie with these settings. One that is too long decides. */
 enum range_place range_place_of(const struct timeout_range *range, const struct scenario *scenario);

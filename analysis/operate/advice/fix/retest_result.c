@@ -104,16 +104,20 @@ enum retest_result retests_result(const struct retests *all)
     return only_mitigates(all) ? RETEST_MITIGATES : RETEST_HOLDS;
 }
 
+uint32_t problem_bits(const struct problems *problems)
+{
+    uint32_t found = 0;
+    for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++)
+        found |= problems_have(problems, kind) ? PROBLEM_BIT(kind) : 0;
+    return found;
+}
+
 uint32_t retests_remains(const struct retests *all)
 {
     const struct retest *const runs[] = {all->own, all->planned, all->written};
-    uint32_t found = 0;
-    for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++) {
-        bool remains = problems_have(&all->cases, kind);
-        for (size_t i = 0; i < sizeof runs / sizeof *runs; i++)
-            remains |= runs[i] != NULL && problems_have(&runs[i]->problems, kind);
-        found |= remains ? PROBLEM_BIT(kind) : 0;
-    }
+    uint32_t found = problem_bits(&all->cases);
+    for (size_t i = 0; i < sizeof runs / sizeof *runs; i++)
+        found |= runs[i] != NULL ? problem_bits(&runs[i]->problems) : 0;
     return found;
 }
 

@@ -59,6 +59,8 @@ static inline bool retests_refute(const struct retests *all)
 {
     return all->result == RETEST_ADDS_PROBLEM || all->result == RETEST_NO_HELP;
 }
+/* PROBLEM_BIT() of each of these problems. */
+uint32_t problem_bits(const struct problems *problems);
 /* PROBLEM_BIT() of each problem that any of the runs has. */
 uint32_t retests_remains(const struct retests *all);
 

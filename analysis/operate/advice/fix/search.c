@@ -518,9 +518,8 @@ static bool list_remedies(struct fix_search *search, struct failure *failure)
     suspects_find(&search->suspects, &search->remedies, r->scenario);
     if (tune_has_space(r->scenario) && !tune_space_open(&whole, r->scenario, NULL, 0, failure))
         return false;
-    if (!range_find(&search->range, r->scenario, &whole, &search->suspects, r->min_tolerance,
-                    failure))
-        return false;
+    range_find(&search->range, r->scenario, &whole, &search->suspects, r->min_tolerance,
+               &search->arena);
     if (r->limit_count > 0) {
         search->remedies.first = NULL;
         return arena_check(&search->arena, failure);

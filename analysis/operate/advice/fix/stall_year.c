@@ -63,13 +63,6 @@ static sim_ns aftermath(const struct testbed *testbed, const struct fault_spec *
     return again < RETRANSMISSION_MAX ? again : RETRANSMISSION_MAX;
 }
 
-static struct experiment year_single(const struct testbed *testbed, struct fault_spec *fault)
-{
-    struct experiment e = testbed_single(testbed, fault);
-    e.duration = sim_add(e.duration, aftermath(testbed, fault));
-    return e;
-}
-
 struct outcome {
     const struct weighing *weighing;
     struct cost cost;
@@ -119,8 +112,8 @@ static bool try_once(const struct weighing *w, struct fault_spec fault, sim_ns l
     fault.has_for = true;
     fault.lengths = NULL;
     fault.lasting = (struct sim_range){length, length};
-    struct experiment e = year_single(w->testbed, &fault);
-    e.duration = sim_add(e.duration, more);
+    struct experiment e = testbed_single(w->testbed, &fault);
+    e.duration = sim_add(sim_add(e.duration, aftermath(w->testbed, &fault)), more);
     *o = (struct outcome){.weighing = w, .returned = NODE_NONE};
     return testbed_run(w->testbed, &e, (struct seeds){seed, 1}, follow, o, w->failure);
 }

@@ -383,10 +383,8 @@ void fix_write_json_remains(struct json *j, uint32_t remains, enum retest_result
 /* An untried fix has only the runs of its search. */
 static uint32_t remains_of(const struct fix *c)
 {
-    uint32_t remains = retests_remains(&c->last);
-    for (unsigned kind = 0; kind < PROBLEM_COUNT && !retest_is_tried(c->last.result); kind++)
-        remains |= problems_have(&c->problems, kind) ? PROBLEM_BIT(kind) : 0;
-    return remains;
+    const uint32_t remains = retests_remains(&c->last);
+    return retest_is_tried(c->last.result) ? remains : remains | problem_bits(&c->problems);
 }
 
 void fix_write_json(struct json *j, struct fix_search *search, const struct fix *c)

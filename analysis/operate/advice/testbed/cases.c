@@ -244,6 +244,13 @@ size_t cases_list(const struct scenario *s, const bool *leaders, struct failure_
 
 /* ---- Texts ----------------------------------------------------------------------------------- */
 
+struct phrase exact_time(sim_ns time)
+{
+    struct phrase phrase = {""};
+    write_duration(phrase.text, time);
+    return phrase;
+}
+
 void target_write(FILE *out, const struct scenario *s, struct target target)
 {
     if (target.group != NULL)
@@ -301,11 +308,8 @@ bool case_has_preparation(const struct failure_case *c)
 void case_write_restart(FILE *out, const struct scenario *s)
 {
     const struct translation *t = scenario_translation(s);
-    char time[UNIT_TEXT_MAX];
-    if (t == NULL || t->restarts_after == 0)
-        return;
-    write_duration(time, t->restarts_after);
-    fprintf(out, ", for: %s", time);
+    if (t != NULL && t->restarts_after != 0)
+        fprintf(out, ", for: %s", exact_time(t->restarts_after).text);
 }
 
 static sim_ns time_of_sign(char sign, sim_ns prepared_at, sim_ns at)
@@ -322,10 +326,8 @@ void case_write_faults(FILE *out, const struct scenario *s, const struct failure
                        sim_ns prepared_at, sim_ns at)
 {
     for (const char *p = fault_patterns[c->kind]; *p != '\0'; p++) {
-        char time[UNIT_TEXT_MAX];
         if (*p == '@' || *p == '<' || *p == '>') {
-            write_duration(time, time_of_sign(*p, prepared_at, at));
-            fputs(time, out);
+            fputs(exact_time(time_of_sign(*p, prepared_at, at)).text, out);
         } else if (*p == '1' || *p == '2') {
             write_selector(out, s, *p == '1' ? c->first : c->second);
         } else if (*p == 'R') {

@@ -44,13 +44,12 @@ struct trial start_trial(const struct testbed *testbed, const struct start *star
 /* Results list only the cluster's leaders, so this pauses `store_leader` and reads the target. */
 static bool find_store_leader(struct search *h, struct trial t, node_id *leader)
 {
-    char faults[2 * SETUP_TEXT_MAX], time[UNIT_TEXT_MAX];
+    char faults[2 * SETUP_TEXT_MAX];
     struct run_record record;
     if (h->testbed->source->services < 2 || h->testbed->source->algorithm->store_term == NULL)
         return true;
-    write_duration(time, t.ready);
     (void) snprintf(faults, sizeof faults, "%s%s{at: %s, pause: store_leader}", t.setup,
-                    *t.setup != '\0' ? ", " : "", time);
+                    *t.setup != '\0' ? ", " : "", exact_time(t.ready).text);
     t.setup = faults;
     t.window = trial_round(h->testbed, 1);
     const bool good = trial_simulate(h->testbed, &t, &record, h->failure);
@@ -142,9 +141,8 @@ static sim_ns rejoining(const struct testbed *testbed)
 
 static bool try_transfer(struct search *h, node_id to, sim_ns at)
 {
-    char setup[SETUP_TEXT_MAX], time[UNIT_TEXT_MAX];
-    write_duration(time, at);
-    (void) snprintf(setup, sizeof setup, "{at: %s, transfer: n%u}", time, to + 1);
+    char setup[SETUP_TEXT_MAX];
+    (void) snprintf(setup, sizeof setup, "{at: %s, transfer: n%u}", exact_time(at).text, to + 1);
     return try_seeds(h, setup, at + rejoining(h->testbed), SETUP_SEEDS);
 }
 
@@ -157,12 +155,9 @@ struct absence {
 static void add_absence(char setup[SETUP_TEXT_MAX], const struct absence *away, sim_ns at,
                         sim_ns length)
 {
-    char time[UNIT_TEXT_MAX], lasting[UNIT_TEXT_MAX];
     size_t used = strlen(setup);
-    write_duration(time, at);
-    write_duration(lasting, length);
     used += (size_t) snprintf(setup + used, SETUP_TEXT_MAX - used, "%s{at: %s, for: %s, crash: [",
-                              used > 0 ? ", " : "", time, lasting);
+                              used > 0 ? ", " : "", exact_time(at).text, exact_time(length).text);
     for (unsigned i = 0; i < away->count && used < SETUP_TEXT_MAX; i++)
         used += (size_t) snprintf(setup + used, SETUP_TEXT_MAX - used, "n%u%s",
                                   away->members[i] + 1, i + 1 < away->count ? ", " : "]}");

@@ -4,6 +4,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/compare/evidence.h"
+#include "analysis/explain/changes/probes.h"
 #include "analysis/operate/advice/testbed/cases.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/text/units.h"
@@ -33,11 +34,10 @@ bool testbed_run(struct testbed *testbed, const struct experiment *experiment, s
     s->fault_count = experiment->fault_count;
     s->hiccup_count = 0;
     s->duration = experiment->duration;
-    s->settle = experiment->as_written ? testbed->source->settle : 0;
-    s->chaos = experiment->as_written ? testbed->source->chaos : (struct chaos){0};
+    s->settle = 0;
+    s->chaos = (struct chaos){0};
     const sim_ns own = testbed->source->workload.interval, light = testbed->interval;
-    const bool thins
-        = own < light && !experiment->full_load && s->workload.kind == WORKLOAD_OPERATIONS;
+    const bool thins = own < light && s->workload.kind == WORKLOAD_OPERATIONS;
     s->workload.interval = (own == 0 ? experiment->writes : thins) ? light : own;
     struct batch batch = {s, seeds, .jobs = seeds.count >= THREADS_FROM ? testbed->jobs : 1};
     const bool good = budget_run(testbed->budget, &batch, visit, context, failure);
@@ -133,21 +133,19 @@ sim_ns writes_interval(const struct scenario *scenario, unsigned per_timeout)
     return wanted > least ? wanted : least;
 }
 
-unsigned writes_changes(const struct scenario *scenario, sim_ns interval, struct arena *arena,
-                        struct override *changes)
+void writes_add(struct fix_changes *changes, const struct scenario *scenario, sim_ns interval,
+                struct arena *arena)
 {
     const uint32_t guard = scenario_natural_guard(scenario);
-    char text[UNIT_TEXT_MAX];
     if (scenario->workload.kind != WORKLOAD_OPERATIONS)
-        return 0;
-    write_duration(text, interval);
-    changes[0] = (struct override){"workload.interval", builder_format(arena, "%s", text)};
+        return;
+    const char *text = builder_format(arena, "%s", exact_time(interval).text);
+    (void) fix_changes_add(changes, (struct override){"workload.interval", text});
     /* A system's file already sets the guard. */
-    if (interval == 0 || scenario->workload.guard_written || *scenario->system != '\0'
-        || guard == GUARD_NONE)
-        return 1;
-    changes[1] = (struct override){"workload.guard", operation_guard_names[guard]};
-    return WRITES_CHANGES_MAX;
+    const bool has_guard = scenario->workload.guard_written || *scenario->system != '\0';
+    if (interval != 0 && !has_guard && guard != GUARD_NONE)
+        (void) fix_changes_add(changes,
+                               (struct override){"workload.guard", operation_guard_names[guard]});
 }
 
 /* ---- The testbed ----------------------------------------------------------------------------- */
@@ -168,7 +166,7 @@ static bool watch_start(void *context, const struct run_record *record)
     return true;
 }
 
-static struct scenario *with_own_faults(const struct scenario *source, struct diagnostics *wrong)
+static struct scenario *with_own_faults(const struct scenario *source, struct failure *failure)
 {
     struct arena arena = {0};
     struct builder b;
@@ -181,10 +179,11 @@ static struct scenario *with_own_faults(const struct scenario *source, struct di
     for (uint32_t i = 0; i < source->services; i++)
         fprintf(out, "%ss%u", i == 0 ? ", {at: 0s, pause: [" : ", ", i + 1);
     fputs(source->services > 0 ? "]}]" : "]", out);
-    struct override changes[1 + WRITES_CHANGES_MAX] = {{"faults", builder_close(&b)}};
-    /* Each experiment sets the interval. */
-    const unsigned count = 1 + writes_changes(source, SECOND, &arena, changes + 1);
-    struct scenario *s = arena.failed ? NULL : scenario_changed(source, changes, count, wrong);
+    struct fix_changes changes = {{{"faults", builder_close(&b)}}, 1};
+    writes_add(&changes, source, SECOND, &arena); /* each experiment sets the interval */
+    struct scenario *s = arena.failed ? NULL : change_apply(source, &changes, &arena);
+    if (s == NULL && arena_check(&arena, failure))
+        failure_set_user(failure, "the scenario cannot run with other faults");
     arena_free(&arena);
     return s;
 }
@@ -203,7 +202,6 @@ bool testbed_accepts(const struct scenario *scenario, struct failure *failure)
 bool testbed_open(struct testbed *testbed, const struct scenario *source, unsigned jobs,
                   struct budget *budget, struct failure *failure)
 {
-    struct diagnostics wrong = {0};
     *testbed = (struct testbed){.source = source,
                                 .jobs = jobs,
                                 .budget = budget,
@@ -211,12 +209,9 @@ bool testbed_open(struct testbed *testbed, const struct scenario *source, unsign
                                 .interval = writes_interval(source, WRITES_PER_TIMEOUT)};
     if (!testbed_accepts(source, failure))
         return false;
-    testbed->scenario = with_own_faults(source, &wrong);
-    const bool refused = wrong.count > 0 && !wrong.out_of_memory;
-    diagnostics_clear(&wrong);
+    testbed->scenario = with_own_faults(source, failure);
     if (testbed->scenario == NULL)
-        return refused ? failure_set_user(failure, "the scenario cannot run with other faults")
-                       : failure_set(failure, "out of memory");
+        return false;
     testbed->kill = &testbed->scenario->faults[0];
     testbed->crash = &testbed->scenario->faults[1];
     for (uint32_t i = 2; i < testbed->scenario->fault_count; i++)

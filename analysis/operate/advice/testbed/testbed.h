@@ -3,9 +3,8 @@
 #ifndef CONCLAVE_ADVICE_TESTBED_TESTBED_H
 #define CONCLAVE_ADVICE_TESTBED_TESTBED_H
 
+#include "analysis/explain/changes/remedies.h"
 #include "analysis/operate/advice/testbed/budget.h"
-#include "scenarios/language/language.h"
-#include "scenarios/language/text/arena.h"
 #include "sim/cluster/times.h"
 
 /* X(NAME, key in JSON, words): the short faults that every testbed can inject. */
@@ -41,9 +40,7 @@ struct experiment {
     const struct fault_spec *faults;
     uint32_t fault_count;
     sim_ns duration;
-    bool as_written; /* with the scenario's `chaos` and `settle` */
-    bool writes;     /* add a light workload if the scenario has none */
-    bool full_load;  /* false: a heavy workload becomes a light one, which costs less */
+    bool writes; /* add a light workload if the scenario has none; a heavy one is always reduced */
 };
 
 /* These functions return false if *failure says why, also after an interrupt. */
@@ -77,15 +74,13 @@ struct experiment testbed_single(const struct testbed *testbed, struct fault_spe
 
 /* ---- The writes that the advice adds to a scenario */
 
-#define WRITES_CHANGES_MAX 2u
-
 /* The interval for this many writes per timeout, limited to what the disks can sustain. */
 sim_ns writes_interval(const struct scenario *scenario, unsigned per_timeout);
 
-/* Writes the changes with which clients write at this interval, or not at all with 0, and returns
- * their number. Unless the scenario names a guard, the writes get that of the algorithm. Clients of
- * a lock stay as they are. The arena owns the texts. */
-unsigned writes_changes(const struct scenario *scenario, sim_ns interval, struct arena *arena,
-                        struct override *changes);
+/* Adds the changes with which clients write at this interval, or not at all with 0. Unless the
+ * scenario names a guard, the writes get that of the algorithm. Clients of a lock stay as they are.
+ * The arena owns the texts. */
+void writes_add(struct fix_changes *changes, const struct scenario *scenario, sim_ns interval,
+                struct arena *arena);
 
 #endif

@@ -65,14 +65,11 @@ struct trial trial_of_leader(const struct testbed *testbed, sim_ns ready, const 
     /* The fault begins a little after the trial starts to measure, because it also fails the writes
      * that are in flight. */
     const sim_ns delay = trial_round(testbed, testbed->timeout / 2);
-    char at[UNIT_TEXT_MAX], lasting[UNIT_TEXT_MAX];
     struct builder b;
     FILE *out = builder_open(&b, arena);
-    write_duration(at, trial.at + delay);
-    write_duration(lasting, length);
-    fprintf(out, "{at: %s, %s", at, fault);
+    fprintf(out, "{at: %s, %s", exact_time(trial.at + delay).text, fault);
     if (length > 0)
-        fprintf(out, ", for: %s", lasting);
+        fprintf(out, ", for: %s", exact_time(length).text);
     else
         case_write_restart(out, testbed->source);
     fputc('}', out);
@@ -83,17 +80,11 @@ struct trial trial_of_leader(const struct testbed *testbed, sim_ns ready, const 
 
 /* ---- The scenario ---------------------------------------------------------------------------- */
 
-struct changes {
-    struct override list[9];
-    unsigned count;
-    char duration[UNIT_TEXT_MAX];
-};
-
-static void change_if(struct changes *c, bool needed, const char *key, const char *value)
+static void change_if(struct fix_changes *c, bool needed, const char *key, const char *value)
 {
-    sim_assert(c->count < sizeof c->list / sizeof *c->list);
+    sim_assert(c->count < FIX_CHANGES_MAX);
     if (needed)
-        c->list[c->count++] = (struct override){key, value};
+        (void) fix_changes_add(c, (struct override){key, value});
 }
 
 /* A window can end before the last fault: a replacement adds its new member later, and a cluster
@@ -107,36 +98,33 @@ static sim_ns end_of(const struct testbed *testbed, const struct trial *t)
 }
 
 /* The faults are the first change. */
-static void changes_make(struct changes *c, struct arena *arena, const struct testbed *testbed,
-                         const struct trial *t)
+static struct fix_changes changes_of(struct arena *arena, const struct testbed *testbed,
+                                     const struct trial *t)
 {
     const struct scenario *s = testbed->source;
     struct builder b;
     FILE *out = builder_open(&b, arena);
-    *c = (struct changes){0};
     fprintf(out, "[%s%s", t->setup, *t->setup != '\0' && t->failure != NULL ? ", " : "");
     if (t->failure != NULL)
         case_write_faults(out, s, t->failure, t->ready, t->at);
     fputc(']', out);
-    write_duration(c->duration, end_of(testbed, t));
-
-    change_if(c, true, "faults", builder_close(&b));
-    change_if(c, true, "duration", c->duration);
+    const char *duration = builder_format(arena, "%s", exact_time(end_of(testbed, t)).text);
+    struct fix_changes c = {{{"faults", builder_close(&b)}, {"duration", duration}}, 2};
     if (!t->has_own_load)
-        c->count += writes_changes(s, trial_interval(testbed), arena, c->list + c->count);
-    change_if(c, t->failure != NULL && t->failure->kind == CASE_REPLACEMENT && s->spares == 0,
+        writes_add(&c, s, trial_interval(testbed), arena);
+    change_if(&c, t->failure != NULL && t->failure->kind == CASE_REPLACEMENT && s->spares == 0,
               "cluster.spares", "1");
-    change_if(c, s->settle > 0, "settle", "0s");
-    change_if(c, s->chaos.faults > 0, "chaos.faults", "0");
-    change_if(c, s->hiccup_count > 0, "hiccups", "[]");
+    change_if(&c, s->settle > 0, "settle", "0s");
+    change_if(&c, s->chaos.faults > 0, "chaos.faults", "0");
+    change_if(&c, s->hiccup_count > 0, "hiccups", "[]");
+    return c;
 }
 
 const char *trial_command(struct arena *arena, const struct testbed *testbed,
                           const struct trial *trial, const char *path)
 {
-    struct changes c;
+    const struct fix_changes c = changes_of(arena, testbed, trial);
     struct builder b;
-    changes_make(&c, arena, testbed, trial);
     repeat_write(builder_open(&b, arena),
                  &(struct repeat){testbed->source, path, .seed = &trial->seed, c.list, c.count});
     return builder_close(&b);
@@ -146,9 +134,8 @@ struct scenario *trial_scenario(const struct testbed *testbed, const struct tria
                                 struct failure *failure)
 {
     struct arena arena = {0};
-    struct changes c;
+    const struct fix_changes c = changes_of(&arena, testbed, trial);
     struct diagnostics wrong = {0};
-    changes_make(&c, &arena, testbed, trial);
     struct scenario *s
         = arena.failed ? NULL : scenario_changed(testbed->source, c.list, c.count, &wrong);
     if (s == NULL && wrong.count > 0 && !wrong.out_of_memory)
