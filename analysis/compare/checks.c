@@ -4,7 +4,6 @@
 
 #include "analysis/base/array.h"
 #include "analysis/store/read/figures.h"
-#include "analysis/store/stored_outcomes.h"
 
 struct counting {
     const struct run_groups *groups;

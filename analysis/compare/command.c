@@ -13,7 +13,7 @@
 #include "analysis/compare/overview.h"
 #include "analysis/compare/test_cases.h"
 #include "analysis/compare/verdict.h"
-#include "analysis/store/missing_runs.h"
+#include "analysis/store/sweep_plan.h"
 
 /* People first see the figures that grow with the problem: the mean outage falls in a storm. JSON
  * and CSV keep their order, because scripts may count on it. */

@@ -2,7 +2,7 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/phrase.h"
-#include "analysis/store/stored_outcomes.h"
+#include "analysis/store/read/runs.h"
 
 static const char *describe(struct arena *arena, const struct stored_early_end *end)
 {

@@ -1,6 +1,5 @@
 /* The table with which `sweep`, `compare` and the report answer: a row for each variant, and a line
- * for each kind of caveat. overview.c and overview_checks.c build it; overview_write.c lays it out.
- * */
+ * for each kind of caveat. overview.c builds it; overview_write.c lays it out. */
 #ifndef CONCLAVE_COMPARE_OVERVIEW_H
 #define CONCLAVE_COMPARE_OVERVIEW_H
 
@@ -69,15 +68,5 @@ void overview_write_html(FILE *out, const struct overview *overview);
 /* The lines below the table, with code in backquotes. Returns their number. */
 unsigned overview_caveats(const struct overview *overview,
                           const char *lines[CAVEAT_COUNT + REMARK_COUNT]);
-
-/* ---- For overview.c and overview_checks.c ---------------------------------------------------- */
-
-/* Adds a column, and returns its empty cells. NULL: the arena has failed. */
-struct overview_cell *overview_add(struct overview *overview, const char *heading,
-                                   enum column_need need);
-void overview_add_checks(struct overview *overview);
-/* The remarks about a value of the metric in a group. */
-unsigned overview_remarks(const struct overview *overview, uint32_t group,
-                          const struct metric_info *metric, bool at_least);
 
 #endif

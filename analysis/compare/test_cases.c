@@ -3,7 +3,7 @@
 #include <inttypes.h>
 
 #include "analysis/compare/checks.h"
-#include "analysis/store/missing_runs.h"
+#include "analysis/store/sweep_plan.h"
 
 static void add_expectation(struct junit *tests, struct junit_case c,
                             const struct expectation_runs *r)

@@ -7,8 +7,8 @@
 #include "analysis/base/text.h"
 #include "analysis/runner/load.h"
 #include "analysis/runner/run_one.h"
+#include "analysis/store/inputs.h"
 #include "analysis/store/read/runs.h"
-#include "analysis/store/settings.h"
 #include "analysis/store/stored_recordings.h"
 #include "scenarios/language/read/catalog.h"
 

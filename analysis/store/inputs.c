@@ -1,10 +1,14 @@
 #include "analysis/store/inputs.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/base/builder.h"
 #include "analysis/base/json.h"
+#include "analysis/base/text_stream.h"
 #include "analysis/record/origins.h"
+#include "scenarios/language/read/describe.h"
+#include "scenarios/language/text/wording.h"
 #include "sim/guest.h"
 
 static void write_plugin(struct arena *arena, FILE *out, const struct algorithm *algorithm,
@@ -31,4 +35,62 @@ const char *inputs_text(struct arena *arena, const struct scenario *s)
     write_plugin(arena, out, guest_in(s->algorithm, s->config), &first);
     (void) fputc('}', out);
     return builder_close(&b);
+}
+
+#define VALUE_MAX 4096
+
+static void write_option(FILE *out, const struct scenario *s, const struct field *option,
+                         const char *node, const char *value, bool *first)
+{
+    char key[256];
+    (void) snprintf(key, sizeof key, "%s%s.%s", node, s->algorithm->name, option->name);
+    (void) fputc(*first ? '{' : ',', out);
+    json_quote(out, key);
+    (void) fputc(':', out);
+    json_quote(out, value);
+    *first = false;
+}
+
+static void write_term(FILE *out, const char *usual, const char *own, bool *first)
+{
+    fprintf(out, "%s\"terms.%s\":", *first ? "{" : ",", usual);
+    json_quote(out, own);
+    *first = false;
+}
+
+/* Writes the options of one node that differ from the cluster's. */
+static void write_own_options(FILE *out, const struct scenario *s, node_id id, bool *first)
+{
+    char node[NODE_TEXT_MAX + 1], value[VALUE_MAX], common[VALUE_MAX];
+    write_node(node, id, s->nodes);
+    (void) strcat(node, ".");
+    for (uint32_t i = 0; i < s->algorithm->option_count; i++) {
+        const struct field *option = &s->algorithm->options[i];
+        field_write(common, sizeof common, option, s->config, s);
+        field_write(value, sizeof value, option, s->configs[id], s);
+        if (strcmp(common, value) != 0)
+            write_option(out, s, option, node, value, first);
+    }
+}
+
+char *settings_text(const struct scenario *s)
+{
+    char *text, value[VALUE_MAX];
+    size_t length;
+    bool first = true;
+    FILE *out = text_stream(&text, &length);
+    if (out == NULL)
+        return NULL;
+    for (uint32_t i = 0; i < s->algorithm->option_count; i++) {
+        field_write(value, sizeof value, &s->algorithm->options[i], s->config, s);
+        write_option(out, s, &s->algorithm->options[i], "", value, &first);
+    }
+    for (unsigned i = 0; i < WORDING_COUNT; i++)
+        if (s->wording.own[i][0] != '\0')
+            write_term(out, wording_names[i], s->wording.own[i], &first);
+    for (node_id id = 0; id < s->nodes + s->services; id++)
+        if (s->configs[id] != s->config)
+            write_own_options(out, s, id, &first);
+    (void) fputs(first ? "{}" : "}", out);
+    return fclose(out) == 0 ? text : NULL;
 }

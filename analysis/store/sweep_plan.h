@@ -7,6 +7,8 @@
 #include <stdint.h>
 
 #include "analysis/base/failure.h"
+#include "analysis/store/query.h"
+#include "scenarios/language/text/arena.h"
 
 struct sqlite3;
 
@@ -46,5 +48,12 @@ bool missing_add_plan(struct missing *missing, const struct sweep_plan *plan, co
 void missing_pass(struct missing *missing, int64_t run);
 /* Says which runs are missing. The caller frees the text. NULL: none, or memory is out. */
 char *missing_text(const struct missing *missing);
+
+#define SWEEP_INCOMPLETE "The sweep is incomplete"
+
+/* *clause says how many runs are missing, and what to do. It is NULL if none is, or if the database
+ * has no plan. False with *failure. */
+bool missing_runs_read(struct database *database, struct arena *arena, const char **clause,
+                       struct failure *failure);
 
 #endif

@@ -17,7 +17,6 @@
 #include "analysis/store/numbering.h"
 #include "analysis/store/path.h"
 #include "analysis/store/result_rows.h"
-#include "analysis/store/settings.h"
 #include "analysis/store/stored_advice.h"
 #include "analysis/store/stored_host_files.h"
 #include "analysis/store/stored_recordings.h"

@@ -1,16 +1,17 @@
-/* The summary of a run as JSON. */
+/* The summary of a run as JSON, and as JUnit's test cases. */
 
 #include <inttypes.h>
 
 #include "analysis/base/build.h"
+#include "analysis/base/builder.h"
 #include "analysis/base/json.h"
+#include "analysis/base/junit.h"
 #include "analysis/base/phrase.h"
 #include "analysis/problems/problem_table.h"
 #include "analysis/problems/untested.h"
 #include "analysis/problems/words.h"
 #include "analysis/record/fault_target.h"
 #include "analysis/record/phrase_node.h"
-#include "analysis/runner/summary/caveats.h"
 #include "analysis/runner/summary/steps.h"
 #include "analysis/runner/summary/summary.h"
 #include "sim/observe/properties.h"
@@ -147,6 +148,17 @@ static void add_violations(struct json *j, const struct run_record *record)
     json_end(j, ']');
 }
 
+/* Writes the key "void_promises": the names of the invariants that do not hold. */
+static void caveats_write_json(struct json *j, const struct run_record *record)
+{
+    json_begin(j, "void_promises", '[');
+    for (const struct property_info *p = property_infos; p->name != NULL; p++)
+        if ((record->result.voided.promises & p->bit) != 0)
+            json_text(j, NULL, p->name);
+    json_end(j, ']');
+    server_notes_put_unused(j, record->server_notes);
+}
+
 static void add_metrics(struct json *j, const struct run_record *record)
 {
     json_begin(j, "metrics", '{');
@@ -226,4 +238,65 @@ bool summary_print_json(const struct run_record *record, const struct endings *e
     const bool whole = summary_put_json(&j, record, endings, summary_passes(record, strict));
     json_end(&j, '}');
     return whole;
+}
+
+/* ---- JUnit ----------------------------------------------------------------------------------- */
+
+static const char *failure_of(const struct run_record *record, uint32_t i)
+{
+    const enum truth truth = record->expectations[i].truth;
+    if (record->scenario->expectations[i].sometimes || truth == TRUTH_TRUE)
+        return NULL;
+    return truth == TRUTH_FALSE ? "the expectation failed" : summary_undecided_text(record, i);
+}
+
+/* What a failed step has cut short is no second failure. */
+static void judge_after_failed_step(const struct run_record *record, uint32_t i,
+                                    struct arena *arena, struct junit_case *c)
+{
+    struct builder b;
+    if (record->expectations[i].truth == TRUTH_UNDECIDED) {
+        c->failure = NULL;
+        c->skipped = summary_undecided_text(record, i);
+    } else if (c->failure != NULL) {
+        steps_write_failure_line(builder_open(&b, arena), record);
+        c->failure = builder_close(&b);
+        steps_print_failure(builder_open(&b, arena), record);
+        c->detail = builder_close(&b);
+    }
+}
+
+/* All test cases share one run, so each gets the same part of its time. CI servers add them up. */
+struct junit summary_junit(const struct run_record *record, const struct untested *untested,
+                           const char *command, bool strict, struct arena *arena)
+{
+    const struct scenario *s = record->scenario;
+    const uint32_t broken = run_record_broken(record);
+    const struct junit_case shared
+        = {.classname = *s->variant == '\0' ? s->title : s->variant, .command = command};
+    struct junit tests = {.arena = arena, .strict = strict};
+    struct junit_case c = shared;
+    if (untested_any(untested)) {
+        c.name = JUNIT_UNTESTED;
+        c.skipped = untested_words(arena, untested, UNTESTED_ALL);
+        c.failure = untested->ended_early > 0 ? c.skipped : NULL;
+        junit_add(&tests, c);
+    }
+    c = shared;
+    c.seconds = record->took / (s->expectation_count + 1);
+    c.name = "promises of the algorithm";
+    c.failure = broken > 0 ? "an invariant was violated" : NULL;
+    c.detail = builder_format(arena, "value: %u", broken);
+    junit_add(&tests, c);
+    for (uint32_t i = 0; i < s->expectation_count; i++) {
+        const struct expectation_outcome *o = &record->expectations[i];
+        c.name = s->expectations[i].text;
+        c.failure = failure_of(record, i);
+        c.skipped = untested_expectation(record, i);
+        c.detail = o->has_value ? builder_format(arena, "value: %.6g", o->value) : "no value";
+        if (steps_failed(&record->result) != NULL)
+            judge_after_failed_step(record, i, arena, &c);
+        junit_add(&tests, c);
+    }
+    return tests;
 }

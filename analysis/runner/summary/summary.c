@@ -9,10 +9,10 @@
 #include "analysis/base/text.h"
 #include "analysis/problems/client_words.h"
 #include "analysis/problems/problem_table.h"
+#include "analysis/problems/server_notes.h"
 #include "analysis/problems/untested.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/repeat.h"
-#include "analysis/runner/summary/caveats.h"
 #include "analysis/runner/summary/happenings.h"
 #include "analysis/runner/summary/heading.h"
 #include "analysis/runner/summary/own_words.h"
@@ -121,6 +121,54 @@ static void print_header(const struct run_record *record, struct palette p, FILE
     fprintf(out, ", %s simulated: %s events, %s messages\ntrace hash %016" PRIx64 "\n\n",
             phrase_time(r->ended_at).text, phrase_count(r->events).text,
             phrase_count(r->messages).text, run_record_hash(record));
+}
+
+/* Writes the names of a set, as in "a, b and c". */
+static void put_names(FILE *out, const struct property_info *infos, uint32_t set)
+{
+    for (const struct property_info *p = infos; p->name != NULL; p++) {
+        if ((set & p->bit) == 0)
+            continue;
+        set &= ~p->bit;
+        const int left = __builtin_popcount(set);
+        fprintf(out, "%s%s", p->name, left > 1 ? ", " : left == 1 ? " and " : "");
+    }
+}
+
+/* The void invariants that the run has in fact broken. */
+static uint32_t broken_all_the_same(const struct run_result *r)
+{
+    uint32_t broken = 0;
+    for (uint32_t i = 0; i < r->violation_count; i++)
+        broken |= r->violations[i].promised ? 0 : r->violations[i].property;
+    return broken & r->voided.promises;
+}
+
+static void print_void_invariants(const struct run_record *record, FILE *out)
+{
+    const struct voided_promises *voided = &record->result.voided;
+    const uint32_t broken = broken_all_the_same(&record->result);
+    const unsigned count = (unsigned) __builtin_popcount(voided->promises);
+    const unsigned assumptions = (unsigned) __builtin_popcount(voided->assumptions);
+    fprintf(out, "\nThis run violates %s of the algorithm: ",
+            plural(assumptions, "an assumption", "assumptions"));
+    put_names(out, assumption_infos, voided->assumptions);
+    fprintf(out, ". So %s not guaranteed, and safety_violations excludes %s: ",
+            plural(count, "a property is", "some properties are"), plural(count, "it", "them"));
+    put_names(out, property_infos, voided->promises);
+    if (broken != 0) {
+        fputs(". The run did violate ", out);
+        put_names(out, property_infos, broken);
+    }
+    fputs(".\n", out);
+}
+
+/* Writes one paragraph for each caveat, each after an empty line; usually nothing. */
+static void caveats_print(const struct run_record *record, FILE *out)
+{
+    if (record->result.voided.promises != 0)
+        print_void_invariants(record, out);
+    server_notes_write_unused(out, record->server_notes);
 }
 
 /* A time as an offset from the first time of its row. */

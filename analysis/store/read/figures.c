@@ -160,3 +160,12 @@ struct selection select_tallies(struct database *d, struct stored_tally *row,
         " SELECT id, NULL, id NOT IN (SELECT run_id FROM violation), 1 FROM run)"
         " CROSS JOIN run ON run_id = id GROUP BY variant, text");
 }
+
+struct selection select_unmeasured(struct database *d, struct stored_unmeasured *row,
+                                   struct failure *failure)
+{
+    selected_columns columns = {INTO(&row->run, "run_id"), INTO(&row->text, "text")};
+    return selection_open(d, columns, ALL_RUNS, failure,
+                          "(SELECT DISTINCT run_id, text FROM expectation"
+                          " WHERE passed = 1 AND measured = 0)");
+}

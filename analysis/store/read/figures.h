@@ -72,4 +72,11 @@ struct stored_tally {
 struct selection select_tallies(struct database *d, struct stored_tally *row,
                                 struct failure *failure);
 
+struct stored_unmeasured { /* an expectation that passed for lack of a value */
+    int64_t run;
+    const char *text;
+};
+struct selection select_unmeasured(struct database *d, struct stored_unmeasured *row,
+                                   struct failure *failure);
+
 #endif

@@ -72,4 +72,15 @@ struct stored_overview {
 };
 bool select_overview(struct database *d, struct stored_overview *row, struct failure *failure);
 
+struct stored_early_end {
+    int64_t run;
+    double at;
+    bool at_event_limit;
+    const char *message; /* the type that was sent most often; or "" */
+    double share;        /* of that type among all messages */
+};
+/* By run. */
+struct selection select_early_ends(struct database *d, struct stored_early_end *row,
+                                   struct failure *failure);
+
 #endif
