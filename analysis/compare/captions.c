@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/compare/table.h"
 #include "analysis/record/labels.h"
 
 /* "split_votes" becomes "split votes". */
@@ -19,12 +20,8 @@ static void put_spaces(char *text)
 /* Whether the metric grows with the length of a run. */
 static bool is_amount(const struct metric_info *metric)
 {
-    static const char *const sums[]
-        = {".total", "lost_time", "split_brain_time", "double_grant_time"};
-    for (size_t i = 0; i < sizeof sums / sizeof *sums; i++)
-        if (strstr(metric->name, sums[i]) != NULL)
-            return true;
-    return metric->unit == UNIT_COUNT && strstr(metric->name, "_per_") == NULL;
+    return metric_is_total_time(metric)
+           || (metric->unit == UNIT_COUNT && strstr(metric->name, "_per_") == NULL);
 }
 
 static const struct {

@@ -198,7 +198,7 @@ static bool print_details(struct comparison *c, struct failure *failure)
     if (!election_causes_read(c->database, &c->verdict.ends.complete, &c->arena, &causes, failure))
         return false;
     const struct noted_grid table = election_causes_table(&causes, form_of(c));
-    noted_grid_write(stream_of(c), &table, text_columns());
+    noted_grid_write(stream_of(c), &table);
     return print_curves(c, &c->verdict, metric != NULL ? metric : "availability", failure);
 }
 

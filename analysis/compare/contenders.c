@@ -75,7 +75,7 @@ static struct scenario *rebuild(struct gathering *g, uint32_t group, const struc
     d->out_of_memory = d->out_of_memory || all == NULL;
     if (all != NULL && g->document != NULL) {
         for (unsigned i = 0; i < own; i++)
-            all[i] = (struct override){run->overrides[i].key, run->overrides[i].value};
+            all[i] = run->overrides[i];
         memcpy(all + own, without_samples, sizeof without_samples);
         s = document_scenario(g->document, NULL, all, own, &run->seed, d);
         complete = s != NULL;
@@ -133,7 +133,7 @@ static bool begin_contender(struct gathering *g, const struct grouped_run *first
     const uint32_t nodes = (uint32_t) row_number(row, RUN_ROWS_NODES);
     *c = (struct contender){.name = *group->name == '\0' ? "the cluster" : group->name,
                             .short_name = *group->name == '\0' ? NULL : group->spoken_name,
-                            .runs = calloc(group->runs, sizeof *c->runs),
+                            .runs = arena_array(&g->into->arena, group->runs, sizeof *c->runs),
                             .traits = {.nodes = nodes,
                                        .tolerates = nodes == 1 ? 0 : TOLERATES_UNKNOWN,
                                        .duration = row_real(row, RUN_ROWS_DURATION_NS) / 1e9,
@@ -155,7 +155,7 @@ static bool begin_contender(struct gathering *g, const struct grouped_run *first
         struct group_facts *facts = &g->into->facts[first->group];
         *facts = (struct group_facts){.priced = facts->priced};
     }
-    const bool has_memory = c->runs != NULL && !d.out_of_memory && !g->into->arena.failed;
+    const bool has_memory = !d.out_of_memory && !g->into->arena.failed;
     scenario_free(s);
     diagnostics_clear(&d);
     stored_run_free(&run);
@@ -203,7 +203,7 @@ static bool count_failed(struct gathering *g, const struct grouped_run *run, str
         if (!contenders_is_binding(g->into, g->groups, run->group, text))
             continue;
         if (failed->text == NULL)
-            failed->text = strdup(text);
+            failed->text = arena_text(&g->into->arena, text, strlen(text));
         if (failed->text == NULL)
             return false;
         fails_first = fails_first || strcmp(failed->text, text) == 0;
@@ -355,7 +355,7 @@ static bool read_preferred(struct gathering *g)
     return read;
 }
 
-static int by_seed(const void *a, const void *b)
+int scores_by_seed(const void *a, const void *b)
 {
     const struct scores *x = a, *y = b;
     return (x->seed > y->seed) - (x->seed < y->seed);
@@ -374,18 +374,16 @@ bool contenders_read(struct database *database, const struct run_groups *groups,
     g.several_algorithms = groups_differ_in_algorithm(groups);
     into->preferred = prefer == NULL ? NULL : &metric_infos[metric];
     prefer = prefer == NULL ? NULL : metric_infos[metric].name; /* users can type another name */
-    into->all = calloc(room, sizeof *into->all);
-    into->failed = calloc(room, sizeof *into->failed);
+    into->all = arena_array(&into->arena, room, sizeof *into->all);
+    into->failed = arena_array(&into->arena, room, sizeof *into->failed);
     into->facts = arena_array(&into->arena, room, sizeof *into->facts);
-    bool good = into->all != NULL && into->failed != NULL && into->facts != NULL;
-    if (good)
-        into->count = groups->count;
-    else
-        (void) failure_set(failure, "out of memory");
-    good = good && read_runs(&g, prefer) && (prefer == NULL || read_preferred(&g));
+    if (!arena_check(&into->arena, failure))
+        return false;
+    into->count = groups->count;
+    const bool good = read_runs(&g, prefer) && (prefer == NULL || read_preferred(&g));
     for (size_t i = 0; good && i < into->count; i++)
         if (into->all[i].runs != NULL)
-            qsort(into->all[i].runs, into->all[i].run_count, sizeof(struct scores), by_seed);
+            qsort(into->all[i].runs, into->all[i].run_count, sizeof(struct scores), scores_by_seed);
     into->has_own_price = good;
     for (size_t i = 0; good && i < into->count; i++)
         into->has_own_price &= into->facts[i].priced;
@@ -416,12 +414,6 @@ bool contenders_read_problems(struct database *database, const struct run_groups
 
 void contenders_free(struct contenders *c)
 {
-    for (size_t i = 0; i < c->count; i++) {
-        free(c->all[i].runs);
-        free(c->failed[i].text);
-    }
-    free(c->all);
-    free(c->failed);
     arena_free(&c->handicaps.arena);
     arena_free(&c->arena);
     *c = (struct contenders){0};

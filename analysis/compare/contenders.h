@@ -51,4 +51,7 @@ bool contenders_is_binding(const struct contenders *contenders, const struct run
 bool contenders_read_problems(struct database *database, const struct run_groups *groups,
                               struct problems *problems, struct failure *failure);
 
+/* The order of a contender's runs, for qsort() and bsearch(). */
+int scores_by_seed(const void *a, const void *b);
+
 #endif

@@ -71,6 +71,6 @@ void curve_table_write(FILE *out, struct arena *arena, enum grid_form form, cons
         fill(&made.grid, v, t, first, end);
         if (end == count)
             add_notes(&made, v, t);
-        noted_grid_write(out, &made, text_columns());
+        noted_grid_write(out, &made);
     }
 }

@@ -8,6 +8,20 @@
 #include "analysis/compare/share.h"
 #include "sim/assert.h"
 
+int run_value_by_seed(const void *a, const void *b)
+{
+    const struct run_value *x = a, *y = b;
+    if (x->seed != y->seed)
+        return x->seed < y->seed ? -1 : 1;
+    return (x->run > y->run) - (x->run < y->run);
+}
+
+struct observation run_value_at(const void *context, size_t i)
+{
+    const struct run_value *values = context;
+    return (struct observation){values[i].seed, values[i].value};
+}
+
 double figure_clip(enum metric_unit unit, double value)
 {
     if (!isfinite(value))

@@ -4,6 +4,7 @@
 
 #include <stdint.h>
 
+#include "analysis/compare/chance.h"
 #include "analysis/compare/quantile.h"
 #include "sim/metrics.h"
 
@@ -17,6 +18,11 @@ struct run_value {
     int64_t run; /* its id */
     bool open;   /* the run ended first, so the true value is at least `value` */
 };
+
+/* For qsort(): by seed, and then by run. */
+int run_value_by_seed(const void *a, const void *b);
+/* For struct observations, whose context is then an array of struct run_value. */
+struct observation run_value_at(const void *context, size_t i);
 
 /* For one value of each of at least one run. The interval is that of Student's t. If most values
  * are 0, it allows for what the runs were too few to show. */

@@ -19,11 +19,6 @@ struct phrase flaws_in_runs(size_t some, size_t all)
     return phrase_format("in %zu of %zu runs", some, all);
 }
 
-size_t flaws_more_seeds(size_t runs)
-{
-    return runs < 25 ? 100 : 4 * runs;
-}
-
 bool flaws_stay_down(const struct problems *problems)
 {
     return problems_have(problems, PROBLEM_STAYS_DOWN) && !problems_are_unstable(problems);
@@ -38,7 +33,7 @@ bool flaws_lack_failover(const struct contender *c)
 const char *flaws_try_more(struct arena *arena, size_t runs)
 {
     return builder_format(arena, "The result is not statistically significant: try --runs %zu.",
-                          flaws_more_seeds(runs));
+                          runs < 25 ? 100 : 4 * runs);
 }
 
 static struct phrase how_often(const struct contender *c, enum score score)

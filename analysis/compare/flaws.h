@@ -14,9 +14,7 @@ struct phrase flaws_number(double value);
 /* "in 3 of 10 runs" */
 struct phrase flaws_in_runs(size_t some, size_t all);
 
-/* How many seeds to try if so many were too few. */
-size_t flaws_more_seeds(size_t runs);
-/* The same as a sentence. */
+/* A sentence that says how many seeds to try if so many were too few. */
 const char *flaws_try_more(struct arena *arena, size_t runs);
 
 /* Whether a run stayed down, and not only in a storm that did not end. */

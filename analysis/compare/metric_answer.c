@@ -49,17 +49,11 @@ static uint32_t best_except(const struct lineup *f, uint32_t other)
     return best;
 }
 
-static struct observation value_at(const void *context, size_t i)
-{
-    const struct run_value *values = context;
-    return (struct observation){values[i].seed, values[i].value};
-}
-
 static enum finding compare_rows(const struct lineup *f, uint32_t best, uint32_t other)
 {
     const struct table_row *a = row_at(f, best), *b = row_at(f, other);
-    const struct observations x = {value_at, a->values, a->count},
-                              y = {value_at, b->values, b->count};
+    const struct observations x = {run_value_at, a->values, a->count},
+                              y = {run_value_at, b->values, b->count};
     /* Of an availability, the lost share counts. */
     const bool is_kept = f->table->metric->unit == UNIT_RATIO && !f->table->metric->less_is_better;
     const double size = is_kept ? 1 - b->estimate : fmax(a->estimate, b->estimate);

@@ -61,7 +61,7 @@ static void write_text(FILE *out, struct grid g, int width)
     grid_write_text(out, &g, width);
 }
 
-void noted_grid_write(FILE *out, const struct noted_grid *t, int width)
+void noted_grid_write(FILE *out, const struct noted_grid *t)
 {
     sim_assert(t->form != GRID_AS_HTML);
     struct arena *arena = t->grid.arena;
@@ -74,7 +74,7 @@ void noted_grid_write(FILE *out, const struct noted_grid *t, int width)
         fprintf(out, *t->notes == '\0' ? "%s" : "\n%s\n", t->notes);
         return;
     }
-    write_text(out, t->grid, width);
+    write_text(out, t->grid, text_columns());
     struct builder b;
     text_fit(builder_open(&b, arena), t->notes, text_columns_up_to(NOTED_COLUMNS) - 2);
     for (const char *line = builder_close(&b); *line != '\0';) {

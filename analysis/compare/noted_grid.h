@@ -31,7 +31,7 @@ void noted_grid_note(struct noted_grid *table, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
 /* Writes an empty line and the table, whose form must not be HTML. Text continues in a second part
- * if it is wider than `width`. */
-void noted_grid_write(FILE *out, const struct noted_grid *table, int width);
+ * if it is wider than the terminal. */
+void noted_grid_write(FILE *out, const struct noted_grid *table);
 
 #endif

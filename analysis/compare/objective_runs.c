@@ -155,12 +155,12 @@ static bool reads_constant(struct objective_runs *runs, unsigned constants)
 
 /* The scenario stays unknown if its plug-in or its files of samples are gone. */
 static void read_constants(struct objective_runs *runs, const struct source *source,
-                           const struct override *overrides, const struct stored_run *run)
+                           const struct stored_run *run)
 {
     struct diagnostics d = {0};
     struct document *document = document_open(source, &d);
     struct scenario *s = document == NULL ? NULL
-                                          : document_scenario(document, NULL, overrides,
+                                          : document_scenario(document, NULL, run->overrides,
                                                               run->override_count, &run->seed, &d);
     note_scenario(runs, s);
     runs->out_of_memory |= d.out_of_memory;
@@ -176,13 +176,11 @@ static bool read_scenario(const struct stored_groups *s, int64_t id, struct obje
     if (!stored_run_read(s->database, id, &run, s->failure))
         return false;
     const struct source source = {"-", run.scenario_text, strlen(run.scenario_text)};
-    struct override *overrides = arena_array(s->arena, run.override_count + 1, sizeof *overrides);
-    for (unsigned i = 0; overrides != NULL && i < run.override_count; i++)
-        overrides[i] = (struct override){run.overrides[i].key, run.overrides[i].value};
-    if (overrides != NULL && into->count == 0)
-        into->objectives = source_objectives(s->arena, &source, overrides, run.override_count, &d);
-    if (overrides != NULL && reads_constant(into, CONSTANTS_ALL))
-        read_constants(into, &source, overrides, &run);
+    if (into->count == 0)
+        into->objectives
+            = source_objectives(s->arena, &source, run.overrides, run.override_count, &d);
+    if (reads_constant(into, CONSTANTS_ALL))
+        read_constants(into, &source, &run);
     bool good = arena_check(s->arena, s->failure);
     if (good && d.count > 0)
         good = failure_set_user(s->failure, "cannot read the objectives of run %lld: %s",

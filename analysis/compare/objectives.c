@@ -29,22 +29,8 @@ static bool never_ends(const struct objective_runs *runs, const struct run_value
 static int by_run(const void *a, const void *b)
 {
     const struct run_value *x = a, *y = b;
-    if (x->seed != y->seed)
-        return x->seed < y->seed ? -1 : 1;
-    if (x->run != y->run)
-        return x->run < y->run ? -1 : 1;
-    return (x->value > y->value) - (x->value < y->value);
-}
-
-/* Whether the metric adds up what happened within a run, so that the run's end cuts nothing off. */
-static bool is_sum(const struct metric_info *metric)
-{
-    static const char *const sums[]
-        = {".total", "lost_time", "split_brain_time", "double_grant_time"};
-    for (size_t i = 0; i < sizeof sums / sizeof *sums; i++)
-        if (strstr(metric->name, sums[i]) != NULL)
-            return true;
-    return metric->unit != UNIT_SECONDS;
+    const int order = run_value_by_seed(a, b);
+    return order != 0 ? order : (x->value > y->value) - (x->value < y->value);
 }
 
 /* The values that count, by run; the caller frees them. An open time within the limit says nothing
@@ -58,7 +44,8 @@ static struct values values_of(const struct objective_runs *runs, const struct t
     struct values kept = {calloc(from.count + 1, sizeof *kept.all), 0};
     if (kept.all == NULL)
         return kept;
-    const bool can_be_open = !is_sum(v->metric);
+    /* Other metrics add up what happened within a run, so the run's end cuts nothing off. */
+    const bool can_be_open = v->metric->unit == UNIT_SECONDS && !metric_is_total_time(v->metric);
     for (size_t i = 0; i < from.count; i++) {
         struct run_value value = from.all[i];
         value.open &= can_be_open;
@@ -188,7 +175,6 @@ static struct objective_verdict judge_bound(struct arena *arena, const struct ob
     const struct metric_info *metric = &metric_infos[bound->metric];
     struct objective_verdict v = {.metric = metric,
                                   .limit = bound->limit,
-                                  .is_upper_limit = bound->is_upper,
                                   .per = bound->per,
                                   .runs = runs->count,
                                   .never_wrote = objective_runs_never_wrote(runs, bound->metric),

@@ -21,7 +21,6 @@ struct objective_verdict {
     enum objective_result result;
     const struct metric_info *metric;
     double limit;           /* in the unit of `figure` */
-    bool is_upper_limit;    /* < or <= */
     double per;             /* of a rate: `figure` counts per so many seconds; otherwise 0 */
     struct quantile figure; /* only with samples */
     uint64_t samples;       /* single times for a percentile, and otherwise runs */

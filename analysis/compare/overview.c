@@ -311,12 +311,6 @@ static void add_expectations(struct overview *o)
         add_expectation(o, shown > 0 ? "other expectations" : "all expectations", rest);
 }
 
-static void overview_add_checks(struct overview *o)
-{
-    add_objectives(o);
-    add_expectations(o);
-}
-
 /* ---- Problems -------------------------------------------------------------------------------- */
 
 static struct overview_cell in_runs(const struct overview *o, uint32_t group, uint64_t some)
@@ -438,7 +432,8 @@ bool overview_read(struct database *d, const struct run_groups *groups,
     add_marks(o, "top", verdict->is_top, REMARK(TOP));
     add_runs(o);
     add_timeouts(o);
-    overview_add_checks(o);
+    add_objectives(o);
+    add_expectations(o);
     const bool has_usual = metrics.count == 0 && !verdict->checks.has_objectives;
     if (has_usual && !add_usual(d, o, failure))
         return false;

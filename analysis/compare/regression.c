@@ -97,36 +97,23 @@ static bool nothing_means_zero(const char *metric, const struct regression_runs 
                || (begins_with(metric, "write_outage.") && runs->has_clients));
 }
 
-static int by_seed(const void *a, const void *b)
-{
-    const struct run_value *x = a, *y = b;
-    if (x->seed != y->seed)
-        return x->seed < y->seed ? -1 : 1;
-    return (x->run > y->run) - (x->run < y->run);
-}
-
 static bool add_zeros(struct table_row *row, const struct run_groups *groups, uint32_t group)
 {
     const size_t known = row->count;
     for (size_t i = 0; i < groups->run_count; i++) {
         const struct run_value zero = {.seed = groups->runs[i].seed, .run = groups->runs[i].id};
         if (groups->runs[i].group == group
-            && (known == 0 || bsearch(&zero, row->values, known, sizeof zero, by_seed) == NULL)
+            && (known == 0
+                || bsearch(&zero, row->values, known, sizeof zero, run_value_by_seed) == NULL)
             && !ARRAY_APPEND(NULL, row->values, row->count, zero))
             return false;
     }
     if (row->count > known)
-        qsort(row->values, row->count, sizeof *row->values, by_seed);
+        qsort(row->values, row->count, sizeof *row->values, run_value_by_seed);
     return true;
 }
 
 /* ---- Figures --------------------------------------------------------------------------------- */
-
-static struct observation observation_at(const void *context, size_t i)
-{
-    const struct run_value *values = context;
-    return (struct observation){values[i].seed, values[i].value};
-}
 
 static double mean_of(const struct table_row *row)
 {
@@ -177,8 +164,8 @@ static struct regression_figure figure_of(const struct pairing *p)
                        p->regression->request.tolerance);
     if (f.values[SIDE_OLD] != 0 || f.values[SIDE_NEW] != 0)
         f.chance
-            = chance_of_difference(&(struct observations){observation_at, old->values, old->count},
-                                   &(struct observations){observation_at, new->values, new->count});
+            = chance_of_difference(&(struct observations){run_value_at, old->values, old->count},
+                                   &(struct observations){run_value_at, new->values, new->count});
     return f;
 }
 
@@ -459,8 +446,6 @@ bool regression_passed(const struct regression *r)
 void regression_close(struct regression *r)
 {
     arena_free(&r->arena);
-    free(r->variants);
-    free(r->successors);
     for (unsigned side = 0; side < SIDE_COUNT; side++) {
         contenders_free(&r->contenders[side]);
         groups_free(&r->groups[side]);

@@ -68,7 +68,7 @@ struct regression {
     struct database *databases[SIDE_COUNT];
     struct run_groups groups[SIDE_COUNT];
     struct contenders contenders[SIDE_COUNT];
-    struct arena arena;                  /* for the figures and texts of the variants */
+    struct arena arena;                  /* for the variants and their successors */
     struct regression_variant *variants; /* one for each group of the new database */
     uint32_t variant_count;
     uint32_t *successors;         /* the variant of each group of the old database */

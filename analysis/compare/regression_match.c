@@ -1,6 +1,5 @@
 /* Finds each variant of an old database in a new one. */
 #include <ctype.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/compare/regression.h"
@@ -90,8 +89,8 @@ static bool find_successor(struct regression *r, uint32_t group, struct failure 
 bool regression_match(struct regression *r, struct failure *failure)
 {
     const struct run_groups *old = &r->groups[SIDE_OLD], *new = &r->groups[SIDE_NEW];
-    r->variants = calloc(new->count, sizeof *r->variants);
-    r->successors = calloc(old->count, sizeof *r->successors);
+    r->variants = arena_array(&r->arena, new->count, sizeof *r->variants);
+    r->successors = arena_array(&r->arena, old->count, sizeof *r->successors);
     if (r->variants == NULL || r->successors == NULL)
         return failure_set(failure, "out of memory");
     r->variant_count = new->count;

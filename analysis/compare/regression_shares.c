@@ -134,12 +134,6 @@ static struct unmet *find_unmet(struct regression *r, struct unmet_list *list, u
     return r->arena.failed ? NULL : &list->all[place->number];
 }
 
-static int by_seed(const void *a, const void *b)
-{
-    const struct scores *x = a, *y = b;
-    return (x->seed > y->seed) - (x->seed < y->seed);
-}
-
 static bool read_unmet(struct regression *r, enum regression_side side, struct unmet_list *list,
                        struct failure *failure)
 {
@@ -152,7 +146,7 @@ static bool read_unmet(struct regression *r, enum regression_side side, struct u
             continue;
         const struct contender *c = &r->contenders[side].all[group];
         const struct scores *run = bsearch(&(struct scores){.seed = (uint64_t) row.seed}, c->runs,
-                                           c->run_count, sizeof *run, by_seed);
+                                           c->run_count, sizeof *run, scores_by_seed);
         struct unmet *unmet
             = find_unmet(r, list, side == SIDE_NEW ? group : r->successors[group], row.text);
         if (unmet != NULL && run != NULL)

@@ -51,7 +51,7 @@ static bool read_trial(struct regression *r, unsigned side, uint32_t group, stru
             settings_visit(tree, add_setting, trial);
         if (draws)
             settings_visit(draw, add_setting, trial);
-        for (const struct stored_override *o = run.overrides;
+        for (const struct override *o = run.overrides;
              o != NULL && o < run.overrides + run.override_count; o++)
             if (!draws || yaml_find(draw, o->key, NULL) == NULL)
                 add_setting(trial, o->key, o->value);

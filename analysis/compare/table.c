@@ -58,14 +58,6 @@ static bool take_all(struct table *t, struct selection *values, const struct sto
 
 /* ---- Figures --------------------------------------------------------------------------------- */
 
-static int by_seed(const void *a, const void *b)
-{
-    const struct run_value *x = a, *y = b;
-    if (x->seed != y->seed)
-        return x->seed < y->seed ? -1 : 1;
-    return (x->run > y->run) - (x->run < y->run);
-}
-
 /* Of equal values, the one of the first run. Any open value may yet become the worst one. */
 static struct run_value worst_of(const struct metric_info *metric, const struct ranking *r)
 {
@@ -158,7 +150,7 @@ static bool compute(const struct table *t, struct table_row *row)
             .values = row->values, .samples = row->samples, .lacks_samples = true};
     if (row->count == 0)
         return true;
-    qsort(row->values, row->count, sizeof *row->values, by_seed);
+    qsort(row->values, row->count, sizeof *row->values, run_value_by_seed);
     const bool sampled = row->sample_count > 0;
     if (!ranking_make(&ranking, sampled ? row->samples : row->values,
                       sampled ? row->sample_count : row->count))
@@ -338,4 +330,14 @@ bool metric_mixes_elections(const struct metric_info *metric)
 bool metric_is_outage(const struct metric_info *metric)
 {
     return strncmp(metric->name, "downtime.", 9) == 0 && strcmp(metric->name + 9, "total") != 0;
+}
+
+bool metric_is_total_time(const struct metric_info *metric)
+{
+    static const char *const sums[]
+        = {".total", "lost_time", "split_brain_time", "double_grant_time"};
+    for (size_t i = 0; i < sizeof sums / sizeof *sums; i++)
+        if (strstr(metric->name, sums[i]) != NULL)
+            return true;
+    return false;
 }

@@ -11,12 +11,6 @@
 
 /* ---- The text -------------------------------------------------------------------------------- */
 
-static bool has_suffix(const char *name, const char *suffix)
-{
-    size_t length = strlen(name), wanted = strlen(suffix);
-    return length >= wanted && strcmp(name + length - wanted, suffix) == 0;
-}
-
 bool until_open(struct until *u, const char *text, unsigned variants, struct failure *failure)
 {
     const char *sign = strstr(text, "±"), *why;
@@ -43,12 +37,11 @@ bool until_open(struct until *u, const char *text, unsigned variants, struct fai
     if (rate == 0)
         return failure_set_user(failure, "--until: ± 0%% can never be reached; use a larger share");
     u->metric = &metric_infos[metric];
-    if (has_suffix(u->metric->name, ".max"))
+    if (metric_estimate(u->metric) == ESTIMATE_MAX)
         return failure_set_user(failure, "--until: a maximum has no confidence interval; use a "
                                          "quantile, for example `.p99`");
     u->tightness = (double) rate / 4294967296.0;
-    const char *dot = strrchr(u->metric->name, '.');
-    u->pools_samples = dot != NULL && dot[1] == 'p';
+    u->pools_samples = metric_estimate(u->metric) == ESTIMATE_QUANTILE;
     u->variants = calloc(variants, sizeof *u->variants);
     u->variant_count = variants;
     return u->variants != NULL || failure_set(failure, "out of memory");
@@ -107,7 +100,7 @@ static struct quantile figure_of(struct until *u, const struct until_samples *s)
         q = estimate_mean(u->metric->unit, s->values, s->count);
         q.at_least = s->open;
     } else if (ranking_make(&ranking, s->values, s->count)) {
-        q = estimate_quantile(&ranking, strtod(strrchr(u->metric->name, '.') + 2, NULL) / 100);
+        q = estimate_quantile(&ranking, metric_share(u->metric));
         free(ranking.sorted);
     } else {
         u->out_of_memory = true;

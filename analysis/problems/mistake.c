@@ -2,7 +2,8 @@
 
 #include "scenarios/language/text/yaml.h"
 
-const char *mistake_check(const struct mistake *m)
+/* Sentences about what to check. */
+static const char *mistake_check(const struct mistake *m)
 {
     return m->check != NULL ? m->check : mistake_kinds[m->kind].check;
 }

@@ -11,6 +11,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
 #include "analysis/record/fault_target.h"
+#include "analysis/record/phrase_node.h"
 #include "analysis/store/read/events.h"
 #include "analysis/store/read/figures.h"
 #include "scenarios/language/read/describe.h"
@@ -69,13 +70,6 @@ static bool account_of_stored(struct account *a, struct database *d, int64_t run
     return selection_close(&lines) && finish(a, failure);
 }
 
-static struct phrase name_of(const struct run_record *record, node_id id)
-{
-    struct phrase name = {0};
-    write_node_of(name.text, id, record->scenario);
-    return name;
-}
-
 static void add_election(struct account *a, const struct run_record *record,
                          const struct election_row *e)
 {
@@ -85,8 +79,10 @@ static void add_election(struct account *a, const struct run_record *record,
     add(a, e->decided == TIME_NONE ? e->started : e->decided,
         "election %" PRIu32 " %s: winner %s, previous leader %s, term %" PRIu64 ", %" PRIu32
         " rounds, %" PRIu32 " candidates, %" PRIu64 " messages",
-        e->number, election_outcome_names[e->outcome], name_of(record, e->winner).text,
-        name_of(record, e->previous_leader).text, e->term, e->rounds, e->candidates, e->messages);
+        e->number, election_outcome_names[e->outcome],
+        phrase_node(record->scenario, e->winner).text,
+        phrase_node(record->scenario, e->previous_leader).text, e->term, e->rounds, e->candidates,
+        e->messages);
     if (e->recognized != TIME_NONE)
         add(a, e->recognized, "a majority follows the winner of election %" PRIu32, e->number);
 }
@@ -106,7 +102,7 @@ static bool account_of_run(struct account *a, const struct run_record *record,
     const struct run_result *r = &record->result;
     for (uint32_t i = 0; i < r->leadership_count; i++) {
         const struct leadership_row *l = &r->leaderships[i];
-        const struct phrase node = name_of(record, l->node);
+        const struct phrase node = phrase_node(record->scenario, l->node);
         add(a, l->begin, "%s leads term %" PRIu64, node.text, l->term);
         add(a, l->end, "%s stopped leading term %" PRIu64 ": %s", node.text, l->term,
             leadership_end_names[l->end_reason]);
@@ -119,7 +115,8 @@ static bool account_of_run(struct account *a, const struct run_record *record,
         const struct violation_row *v = &r->violations[i];
         if (v->promised)
             add(a, v->at, "%s is broken by %s, %s", property_name(v->property),
-                name_of(record, v->node).text, name_of(record, v->other_node).text);
+                phrase_node(record->scenario, v->node).text,
+                phrase_node(record->scenario, v->other_node).text);
     }
     return finish(a, failure);
 }

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/builder.h"
 #include "analysis/base/text.h"
 #include "analysis/runner/load.h"
 #include "analysis/runner/run_one.h"
@@ -26,8 +27,7 @@ static struct scenario *rebuild(const struct stored_run *run, const struct docum
         return NULL;
     }
     for (unsigned i = 0; i < own + count; i++)
-        all[i] = i < own ? (struct override){run->overrides[i].key, run->overrides[i].value}
-                         : changes[i - own];
+        all[i] = i < own ? run->overrides[i] : changes[i - own];
     struct scenario *s = document_scenario(document, NULL, all, own + count, &run->seed, &d);
     load_name_changes("--twin", changes, count, &d);
     if (s != NULL)
@@ -82,12 +82,12 @@ enum exit_status load_stored_compare(const char *path, int64_t id, const struct 
     struct failure failure = {0};
     if (*loaded->scenario->system == '\0')
         return EXIT_WELL;
-    char *now = settings_text(loaded->scenario);
-    struct database *d = now != NULL ? database_open(path, &failure) : NULL;
-    bool good = now != NULL || failure_set(&failure, "out of memory");
-    good = good && d != NULL && say_changes(d, id, now, loaded->scenario->system, &failure);
+    struct arena arena = {0};
+    const char *now = settings_text(&arena, loaded->scenario);
+    struct database *d = arena_check(&arena, &failure) ? database_open(path, &failure) : NULL;
+    const bool good = d != NULL && say_changes(d, id, now, loaded->scenario->system, &failure);
     database_close(d);
-    free(now);
+    arena_free(&arena);
     return good ? EXIT_WELL : cli_fail_with(&failure);
 }
 

@@ -5,7 +5,6 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/json.h"
-#include "analysis/base/text_stream.h"
 #include "analysis/record/origins.h"
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/text/wording.h"
@@ -73,14 +72,12 @@ static void write_own_options(FILE *out, const struct scenario *s, node_id id, b
     }
 }
 
-char *settings_text(const struct scenario *s)
+const char *settings_text(struct arena *arena, const struct scenario *s)
 {
-    char *text, value[VALUE_MAX];
-    size_t length;
+    char value[VALUE_MAX];
     bool first = true;
-    FILE *out = text_stream(&text, &length);
-    if (out == NULL)
-        return NULL;
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
     for (uint32_t i = 0; i < s->algorithm->option_count; i++) {
         field_write(value, sizeof value, &s->algorithm->options[i], s->config, s);
         write_option(out, s, &s->algorithm->options[i], "", value, &first);
@@ -92,5 +89,5 @@ char *settings_text(const struct scenario *s)
         if (s->configs[id] != s->config)
             write_own_options(out, s, id, &first);
     (void) fputs(first ? "{}" : "}", out);
-    return fclose(out) == 0 ? text : NULL;
+    return builder_close(&b);
 }

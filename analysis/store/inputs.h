@@ -14,8 +14,8 @@ const char *inputs_text(struct arena *arena, const struct scenario *scenario);
 /* All options of the algorithm, defaults included, and the system's own words.
  * For example {"raft.pre_vote":"false","raft.election_timeout":"150ms..300ms"}. The values are as a
  * scenario would say them. A node with an option of its own adds an entry like
- * "n4.raft.election_timeout". If a system calls a leader a primary, "terms.leader" says so. The
- * caller frees the text. NULL: memory is out. */
-char *settings_text(const struct scenario *scenario);
+ * "n4.raft.election_timeout". If a system calls a leader a primary, "terms.leader" says so.
+ * A text of builder.h. */
+const char *settings_text(struct arena *arena, const struct scenario *scenario);
 
 #endif

@@ -130,11 +130,7 @@ static bool open_output(struct merge *m, struct failure *failure)
 {
     if (!output_open_new(&m->file, m->output, failure))
         return false;
-    int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX;
-    char *name = path_for_sqlite(m->file.temporary);
-    int code = name == NULL ? SQLITE_NOMEM : sqlite3_open_v2(name, &m->db, flags, NULL);
-    free(name);
-    if (code != SQLITE_OK)
+    if (path_open(m->file.temporary, 0, &m->db) != SQLITE_OK)
         return failure_set(failure, "%s: %s", m->output,
                            m->db == NULL ? "out of memory" : sqlite3_errmsg(m->db));
     return (rows_configure(m->db)
@@ -210,7 +206,7 @@ static bool name_additions(const struct merge *m, struct failure *failure)
     for (unsigned i = 0; good && i < m->count; i++) {
         char *sql = left_out_sql(m->sources[i].version, &m->sources[i].names);
         good = sql == NULL ? failure_set(failure, "out of memory")
-                           : database_each(m->databases[i], sql, NULL, 0, warn_of_additions,
+                           : database_each(m->databases[i], sql, 0, warn_of_additions,
                                            &m->sources[i], failure);
         sqlite3_free(sql);
     }

@@ -25,8 +25,9 @@ static void write_number(sqlite3_str *sql, const char *text)
     sqlite3_str_appendall(sql, " END END");
 }
 
-static void write_view(sqlite3_str *sql)
+char *parameter_view_sql(void)
 {
+    sqlite3_str *sql = sqlite3_str_new(NULL);
     sqlite3_str_appendall(
         sql, "CREATE VIEW " PARAMETER_VIEW " AS SELECT run_id, key, text,"
              " CASE WHEN low = high THEN low END AS value,"
@@ -43,11 +44,5 @@ static void write_view(sqlite3_str *sql)
                           " trim(CASE instr(p.value, '..') WHEN 0 THEN p.value"
                           " ELSE substr(p.value, instr(p.value, '..') + 2) END) AS tail"
                           " FROM run, json_each(run.parameters) AS p))");
-}
-
-char *parameter_view_sql(void)
-{
-    sqlite3_str *sql = sqlite3_str_new(NULL);
-    write_view(sql);
     return sqlite3_str_finish(sql);
 }

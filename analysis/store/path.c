@@ -9,13 +9,25 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-char *path_for_sqlite(const char *path)
+/* SQLite takes some names for something else than a file: `:memory:`, or `file:a?mode=memory`. This
+ * function returns a name of the same file that SQLite takes as it is. The caller frees the name.
+ * NULL: memory is out. */
+static char *path_for_sqlite(const char *path)
 {
     size_t size = strlen(path) + 3;
     char *name = malloc(size);
     if (name != NULL)
         (void) snprintf(name, size, "%s%s", *path == '/' ? "" : "./", path);
     return name;
+}
+
+int path_open(const char *path, int flags, struct sqlite3 **db)
+{
+    char *name = path_for_sqlite(path);
+    flags |= SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX;
+    const int code = name == NULL ? SQLITE_NOMEM : sqlite3_open_v2(name, db, flags, NULL);
+    free(name);
+    return code;
 }
 
 static bool ends_with(const char *path, const char *ending)

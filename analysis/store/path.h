@@ -7,10 +7,11 @@
 /* `sweep --replace` adds this to the name of a database, for the file in which its runs wait. */
 #define PATH_NEW_RUNS ".new-runs"
 
-/* SQLite takes some names for something else than a file: `:memory:`, or `file:a?mode=memory`. This
- * function returns a name of the same file that SQLite takes as it is. The caller frees the name.
- * NULL: memory is out. */
-char *path_for_sqlite(const char *path);
+struct sqlite3;
+
+/* Opens a connection that may write, for one thread. The path always names a file, even `:memory:`.
+ * `flags` and the result are those of sqlite3_open_v2(). *db stays NULL if memory is out. */
+int path_open(const char *path, int flags, struct sqlite3 **db);
 
 /* Whether results that are written to this path can be read again. False: *failure says why; it is
  * the user's mistake. */

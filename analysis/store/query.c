@@ -79,11 +79,11 @@ static bool take_number(void *context, const struct database_row *row)
 static bool check_identity(struct database *d, struct failure *failure)
 {
     int64_t application = 0, version = 0, tables = 0;
-    if (!database_each(d, "PRAGMA application_id", NULL, 0, take_number, &application, failure)
-        || !database_each(d, "PRAGMA user_version", NULL, 0, take_number, &version, failure))
+    if (!database_each(d, "PRAGMA application_id", 0, take_number, &application, failure)
+        || !database_each(d, "PRAGMA user_version", 0, take_number, &version, failure))
         return false;
     if (application == 0
-        && !database_each(d, "SELECT count(*) FROM sqlite_schema", NULL, 0, take_number, &tables,
+        && !database_each(d, "SELECT count(*) FROM sqlite_schema", 0, take_number, &tables,
                           failure))
         return false;
     if (application == 0 && tables == 0)
@@ -112,10 +112,7 @@ static bool check_identity(struct database *d, struct failure *failure)
  * before it reads, but only through a connection that may write. */
 static bool open_file(struct database *d, struct failure *failure)
 {
-    char *name = path_for_sqlite(d->path);
-    int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX;
-    int code = name == NULL ? SQLITE_NOMEM : sqlite3_open_v2(name, &d->db, flags, NULL);
-    free(name);
+    const int code = path_open(d->path, 0, &d->db);
     if (d->db == NULL)
         return failure_set(failure, "out of memory");
     (void) sqlite3_busy_timeout(d->db, BUSY_TIMEOUT_MS);
@@ -142,7 +139,7 @@ struct database *database_open_any(const char *path, struct failure *failure)
         return NULL;
     }
     if (!open_file(d, failure)
-        || !database_each(d, IS_OBSERVED_SQL, NULL, 0, take_number, &d->observed, failure)) {
+        || !database_each(d, IS_OBSERVED_SQL, 0, take_number, &d->observed, failure)) {
         database_close(d);
         return NULL;
     }
@@ -194,14 +191,12 @@ struct sqlite3 *database_connection(const struct database *d, int *version)
     return d->db;
 }
 
-bool database_each(struct database *d, const char *sql, const char *const *texts, int64_t number,
-                   database_visitor *visitor, void *context, struct failure *failure)
+bool database_each(struct database *d, const char *sql, int64_t number, database_visitor *visitor,
+                   void *context, struct failure *failure)
 {
     struct database_row row;
     if (sqlite3_prepare_v2(d->db, sql, -1, &row.statement, NULL) != SQLITE_OK)
         return fail(d, failure);
-    for (int i = 0; texts != NULL && texts[i] != NULL; i++)
-        sqlite3_bind_text(row.statement, i + 1, texts[i], -1, SQLITE_STATIC);
     if (sqlite3_bind_parameter_count(row.statement) >= NUMBER_PARAMETER)
         sqlite3_bind_int64(row.statement, NUMBER_PARAMETER, number);
     int code;

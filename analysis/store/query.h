@@ -31,10 +31,9 @@ struct sqlite3 *database_connection(const struct database *d, int *version);
 /* Is called for each row. Returning false ends the query, which is no failure. */
 typedef bool database_visitor(void *context, const struct database_row *row);
 
-/* Runs a query. `texts` are the values of ?1, ?2 and so on, up to a NULL; `texts` itself may be
- * NULL. `number` is the value of ?9. False: *failure says why. */
-bool database_each(struct database *d, const char *sql, const char *const *texts, int64_t number,
-                   database_visitor *visitor, void *context, struct failure *failure);
+/* Runs a query. `number` is the value of ?9. False: *failure says why. */
+bool database_each(struct database *d, const char *sql, int64_t number, database_visitor *visitor,
+                   void *context, struct failure *failure);
 
 /* The same for callers with a loop of their own: open, bind (the first parameter is 1), call
  * cursor_next() until it returns false, and close. NULL: *failure says why. */

@@ -14,14 +14,6 @@
 #include "sim/observe/properties.h"
 #include "sim/observe/split_brain.h"
 
-static void time(struct row *row, sim_ns value)
-{
-    if (value == TIME_NONE)
-        row_null(row);
-    else
-        row_integer(row, value);
-}
-
 /* Of another row; 0: none. */
 static void number(struct row *row, uint32_t value)
 {
@@ -45,10 +37,9 @@ static void node(struct row *row, const struct run_record *record, node_id id)
     }
 }
 
-static bool write_elections(struct rows *rows, const struct run_record *record)
+static void write_elections(struct rows *rows, const struct run_record *record)
 {
-    bool written = true;
-    for (uint32_t i = 0; written && i < record->result.election_count; i++) {
+    for (uint32_t i = 0; i < record->result.election_count; i++) {
         const struct election_row *e = &record->result.elections[i];
         struct row row = row_begin(rows, TABLE_ELECTION);
         row_integer(&row, e->number);
@@ -57,10 +48,10 @@ static bool write_elections(struct rows *rows, const struct run_record *record)
         node(&row, record, e->previous_leader);
         node(&row, record, e->winner);
         row_integer(&row, (int64_t) e->term);
-        time(&row, e->vacant);
-        time(&row, e->started);
-        time(&row, e->decided);
-        time(&row, e->recognized);
+        row_time(&row, e->vacant);
+        row_time(&row, e->started);
+        row_time(&row, e->decided);
+        row_time(&row, e->recognized);
         row_integer(&row, e->rounds);
         row_integer(&row, e->candidates);
         row_integer(&row, (int64_t) e->messages);
@@ -69,30 +60,26 @@ static bool write_elections(struct rows *rows, const struct run_record *record)
             row_null(&row);
         else
             row_fixed_text(&row, record->cause_names[record->causes[i]]);
-        written = row_end(&row);
+        row_end(&row);
     }
-    return written;
 }
 
-static bool write_rounds(struct rows *rows, const struct run_result *r)
+static void write_rounds(struct rows *rows, const struct run_result *r)
 {
-    bool written = true;
     const struct round_row *first = r->rounds;
     for (uint32_t i = 0; i < r->election_count; first += r->elections[i++].rounds)
-        for (uint32_t k = 1; written && k < r->elections[i].rounds; k++) {
+        for (uint32_t k = 1; k < r->elections[i].rounds; k++) {
             struct row row = row_begin(rows, TABLE_ROUND);
             row_integer(&row, r->elections[i].number);
             row_integer(&row, k + 1);
-            time(&row, first[k].started);
-            written = row_end(&row);
+            row_time(&row, first[k].started);
+            row_end(&row);
         }
-    return written;
 }
 
-static bool write_candidacies(struct rows *rows, const struct run_record *record)
+static void write_candidacies(struct rows *rows, const struct run_record *record)
 {
-    bool written = true;
-    for (uint32_t i = 0; written && i < record->result.candidacy_count; i++) {
+    for (uint32_t i = 0; i < record->result.candidacy_count; i++) {
         const struct candidacy_row *c = &record->result.candidacies[i];
         struct row row = row_begin(rows, TABLE_CANDIDACY);
         row_integer(&row, i + 1);
@@ -102,12 +89,11 @@ static bool write_candidacies(struct rows *rows, const struct run_record *record
         row_integer(&row, c->end);
         row_fixed_text(&row, candidacy_outcome_names[c->outcome]);
         number(&row, c->election);
-        written = row_end(&row);
+        row_end(&row);
     }
-    return written;
 }
 
-static bool write_split_brain(struct rows *rows, const struct run_record *record, const char *kind,
+static void write_split_brain(struct rows *rows, const struct run_record *record, const char *kind,
                               const struct overlap_row *period)
 {
     struct row row = row_begin(rows, TABLE_SPLIT_BRAIN);
@@ -117,126 +103,112 @@ static bool write_split_brain(struct rows *rows, const struct run_record *record
     row_integer(&row, period->begin);
     row_integer(&row, period->end);
     row_integer(&row, period->open);
-    return row_end(&row);
+    row_end(&row);
 }
 
-static bool write_split_brains(struct rows *rows, const struct run_record *record)
+static void write_split_brains(struct rows *rows, const struct run_record *record)
 {
     const struct run_result *r = &record->result;
     if (split_brain_count(record->scenario, r) == 0)
-        return true; /* faster than a test of each handover */
-    bool written = true;
-    for (uint32_t i = 0; written && i < r->overlap_count; i++)
+        return; /* faster than a test of each handover */
+    for (uint32_t i = 0; i < r->overlap_count; i++)
         if (split_brain_is_overlap(record->scenario, &r->overlaps[i]))
-            written = write_split_brain(rows, record, "overlap", &r->overlaps[i]);
-    for (uint32_t i = 0; written && i < r->stale_write_count; i++) {
+            write_split_brain(rows, record, "overlap", &r->overlaps[i]);
+    for (uint32_t i = 0; i < r->stale_write_count; i++) {
         const struct stale_write_row *s = &r->stale_writes[i];
         const struct overlap_row period = {s->begin, s->end, s->older, s->newer, false};
         if (split_brain_is_stale_write(record->scenario, r, s))
-            written = write_split_brain(rows, record, "stale_write", &period);
+            write_split_brain(rows, record, "stale_write", &period);
     }
-    return written;
 }
 
-static bool write_storms(struct rows *rows, const struct run_result *r)
+static void write_storms(struct rows *rows, const struct run_result *r)
 {
-    bool written = true;
-    for (uint32_t i = 0; written && i < r->storm_count; i++) {
+    for (uint32_t i = 0; i < r->storm_count; i++) {
         struct row row = row_begin(rows, TABLE_STORM);
         row_integer(&row, i + 1);
-        time(&row, r->storms[i].begin);
-        time(&row, r->storms[i].end);
+        row_time(&row, r->storms[i].begin);
+        row_time(&row, r->storms[i].end);
         row_integer(&row, r->storms[i].rounds);
         row_integer(&row, r->storms[i].won);
-        written = row_end(&row);
+        row_end(&row);
     }
-    return written;
 }
 
-static bool write_leaderships(struct rows *rows, const struct run_record *record)
+static void write_leaderships(struct rows *rows, const struct run_record *record)
 {
-    bool written = true;
-    for (uint32_t i = 0; written && i < record->result.leadership_count; i++) {
+    for (uint32_t i = 0; i < record->result.leadership_count; i++) {
         const struct leadership_row *l = &record->result.leaderships[i];
         struct row row = row_begin(rows, TABLE_LEADERSHIP);
         node(&row, record, l->node);
         row_integer(&row, (int64_t) l->term);
-        time(&row, l->begin);
-        time(&row, l->end);
+        row_time(&row, l->begin);
+        row_time(&row, l->end);
         row_fixed_text(&row, leadership_end_names[l->end_reason]);
         number(&row, l->election);
-        written = row_end(&row);
+        row_end(&row);
     }
-    return written;
 }
 
-static bool write_regional_leaders(struct rows *rows, const struct run_record *record)
+static void write_regional_leaders(struct rows *rows, const struct run_record *record)
 {
-    bool written = true;
-    for (uint32_t i = 0; written && i < record->result.group_leader_count; i++) {
+    for (uint32_t i = 0; i < record->result.group_leader_count; i++) {
         const struct group_leader_row *l = &record->result.group_leaders[i];
         struct row row = row_begin(rows, TABLE_REGIONAL_LEADER);
         node(&row, record, l->node);
         row_copied_text(&row, phrase_group(record->scenario, l->group).text);
-        time(&row, l->begin);
-        time(&row, l->end);
-        written = row_end(&row);
+        row_time(&row, l->begin);
+        row_time(&row, l->end);
+        row_end(&row);
     }
-    return written;
 }
 
 /* Most faults hit one node, and need no memory. */
-static bool write_target(struct row *row, const struct run_record *record,
+static void write_target(struct row *row, const struct run_record *record,
                          const struct fault_row *fault)
 {
     const node_id *targets = fault_target_nodes(&record->result, fault);
     if (fault->target_count == 1 && targets[0] != NODE_NONE) {
         node(row, record, targets[0]);
-        return true;
+        return;
     }
     struct arena arena = {0};
     row_copied_text(row, fault_target_text(&arena, record, fault));
-    const bool whole = !arena.failed;
+    row->bad |= arena.failed;
     arena_free(&arena);
-    return whole;
 }
 
-static bool write_faults(struct rows *rows, const struct run_record *record)
+static void write_faults(struct rows *rows, const struct run_record *record)
 {
-    bool written = true;
-    for (uint32_t i = 0; written && i < record->result.fault_count; i++) {
+    for (uint32_t i = 0; i < record->result.fault_count; i++) {
         const struct fault_row *f = &record->result.faults[i];
         struct row row = row_begin(rows, TABLE_FAULT);
         row_fixed_text(&row, fault_kinds[f->kind]->name);
-        row.bad |= !write_target(&row, record, f);
-        time(&row, f->begin);
-        time(&row, f->end);
+        write_target(&row, record, f);
+        row_time(&row, f->begin);
+        row_time(&row, f->end);
         row_integer(&row, i + 1);
         row_copied_text(&row, untested_entry_name(fault_entry_of(record->scenario, f->spec)).text);
         row_integer(&row, f->miss == MISS_NONE);
-        written = row_end(&row);
+        row_end(&row);
     }
-    return written;
 }
 
-static bool write_nonvoters(struct rows *rows, const struct run_record *record)
+static void write_nonvoters(struct rows *rows, const struct run_record *record)
 {
-    bool written = true;
-    for (struct nonvoter p = {0}; written && nonvoter_next(record, &p);) {
+    for (struct nonvoter p = {0}; nonvoter_next(record, &p);) {
         struct row row = row_begin(rows, TABLE_NONVOTER);
         node(&row, record, p.node);
         row_fixed_text(&row, p.status);
         row_integer(&row, p.begin);
         row_integer(&row, p.end);
-        written = row_end(&row);
+        row_end(&row);
     }
-    return written;
 }
 
-static bool write_traffic(struct rows *rows, const struct run_record *record)
+static void write_traffic(struct rows *rows, const struct run_record *record)
 {
-    bool written = true;
-    for (uint32_t i = 0; written && i < record->result.traffic_count; i++) {
+    for (uint32_t i = 0; i < record->result.traffic_count; i++) {
         const struct traffic_row *t = &record->result.traffic[i];
         struct row row = row_begin(rows, TABLE_TRAFFIC);
         row_copied_text(&row, record->scenario->algorithm->messages[i].name);
@@ -245,71 +217,63 @@ static bool write_traffic(struct rows *rows, const struct run_record *record)
         row_integer(&row, (int64_t) t->lost);
         row_integer(&row, (int64_t) t->duplicated);
         row_integer(&row, (int64_t) t->retransmitted);
-        written = row_end(&row);
+        row_end(&row);
     }
-    return written;
 }
 
-static bool write_outages(struct rows *rows, const struct run_record *record)
+static void write_outages(struct rows *rows, const struct run_record *record)
 {
-    bool written = true;
-    for (uint32_t i = 0; written && i < record->result.outage_count; i++) {
+    for (uint32_t i = 0; i < record->result.outage_count; i++) {
         const struct outage_row *o = &record->result.outages[i];
         struct row row = row_begin(rows, TABLE_OUTAGE);
         row_integer(&row, o->number);
         row_fixed_text(&row, outage_cause_names[o->cause]);
-        time(&row, o->begin);
-        time(&row, o->end);
+        row_time(&row, o->begin);
+        row_time(&row, o->end);
         number(&row, link_outage_to_fault(record, i));
         row_integer(&row, o->open);
-        written = row_end(&row);
+        row_end(&row);
     }
-    return written;
 }
 
-static bool write_client_outages(struct rows *rows, const struct run_result *r)
+static void write_client_outages(struct rows *rows, const struct run_result *r)
 {
-    bool written = true;
-    for (uint32_t i = 0; written && i < r->write_outage_count; i++) {
+    for (uint32_t i = 0; i < r->write_outage_count; i++) {
         struct row row = row_begin(rows, TABLE_WRITE_OUTAGE);
         row_integer(&row, i + 1);
-        time(&row, r->write_outages[i].begin);
-        time(&row, r->write_outages[i].end);
+        row_time(&row, r->write_outages[i].begin);
+        row_time(&row, r->write_outages[i].end);
         row_integer(&row, r->clients->outage_is_open && i + 1 == r->write_outage_count);
-        written = row_end(&row);
+        row_end(&row);
     }
-    return written;
 }
 
-static bool write_run_end(struct rows *rows, const struct run_result *r)
+static void write_run_end(struct rows *rows, const struct run_result *r)
 {
     struct row row = row_begin(rows, TABLE_RUN_END);
-    time(&row, r->vacant_since);
-    return row_end(&row);
+    row_time(&row, r->vacant_since);
+    row_end(&row);
 }
 
-static bool write_violations(struct rows *rows, const struct run_record *record)
+static void write_violations(struct rows *rows, const struct run_record *record)
 {
-    bool written = true;
-    for (uint32_t i = 0; written && i < record->result.violation_count; i++) {
+    for (uint32_t i = 0; i < record->result.violation_count; i++) {
         const struct violation_row *v = &record->result.violations[i];
         if (!v->promised)
             continue;
         struct row row = row_begin(rows, TABLE_VIOLATION);
         row_copied_text(&row, property_name(v->property));
-        time(&row, v->at);
+        row_time(&row, v->at);
         node(&row, record, v->node);
         node(&row, record, v->other_node);
         row_copied_text(&row, v->detail);
-        written = row_end(&row);
+        row_end(&row);
     }
-    return written;
 }
 
-static bool write_expectations(struct rows *rows, const struct run_record *record)
+static void write_expectations(struct rows *rows, const struct run_record *record)
 {
-    bool written = true;
-    for (uint32_t i = 0; written && i < record->scenario->expectation_count; i++) {
+    for (uint32_t i = 0; i < record->scenario->expectation_count; i++) {
         const struct expectation_outcome *e = &record->expectations[i];
         struct row row = row_begin(rows, TABLE_EXPECTATION);
         row_copied_text(&row, record->scenario->expectations[i].text);
@@ -322,16 +286,14 @@ static bool write_expectations(struct rows *rows, const struct run_record *recor
         else
             row_integer(&row, e->truth == TRUTH_TRUE);
         row_integer(&row, e->measured);
-        written = row_end(&row);
+        row_end(&row);
     }
-    return written;
 }
 
 /* Most rows of a short run are metrics. In the order of the table's key, SQLite only appends. */
-static bool write_metrics(struct rows *rows, const struct run_record *record)
+static void write_metrics(struct rows *rows, const struct run_record *record)
 {
-    bool written = true;
-    for (uint32_t i = 0; written && i < metric_count(); i++) {
+    for (uint32_t i = 0; i < metric_count(); i++) {
         const uint32_t metric = rows->metrics[i];
         const struct metric_value *value = &record->result.metrics[metric];
         struct row row = row_begin(rows, TABLE_METRIC);
@@ -341,28 +303,38 @@ static bool write_metrics(struct rows *rows, const struct run_record *record)
         else
             row_null(&row);
         row_integer(&row, metric_is_open(value));
-        written = row_end(&row);
+        row_end(&row);
     }
-    return written;
 }
 
 /* Only a record with a prognosis can stay down. */
-static bool write_summary(struct rows *rows, const struct run_record *record)
+static void write_summary(struct rows *rows, const struct run_record *record)
 {
     const struct problems problems = problems_of(record, 0);
     const struct problem_sums sums = problem_sums_of(record, &problems);
-    return stored_problems_write(rows, &problems) && stored_sums_write(rows, &sums);
+    stored_problems_write(rows, &problems);
+    stored_sums_write(rows, &sums);
 }
 
 bool result_rows_write(struct rows *rows, const struct run_record *record)
 {
-    return write_elections(rows, record) && write_rounds(rows, &record->result)
-           && write_candidacies(rows, record) && write_split_brains(rows, record)
-           && write_storms(rows, &record->result) && write_leaderships(rows, record)
-           && write_regional_leaders(rows, record) && write_faults(rows, record)
-           && write_nonvoters(rows, record) && write_traffic(rows, record)
-           && write_outages(rows, record) && write_client_outages(rows, &record->result)
-           && write_run_end(rows, &record->result) && write_violations(rows, record)
-           && write_expectations(rows, record) && write_metrics(rows, record)
-           && write_summary(rows, record) && stored_untested_write(rows, record);
+    write_elections(rows, record);
+    write_rounds(rows, &record->result);
+    write_candidacies(rows, record);
+    write_split_brains(rows, record);
+    write_storms(rows, &record->result);
+    write_leaderships(rows, record);
+    write_regional_leaders(rows, record);
+    write_faults(rows, record);
+    write_nonvoters(rows, record);
+    write_traffic(rows, record);
+    write_outages(rows, record);
+    write_client_outages(rows, &record->result);
+    write_run_end(rows, &record->result);
+    write_violations(rows, record);
+    write_expectations(rows, record);
+    write_metrics(rows, record);
+    write_summary(rows, record);
+    stored_untested_write(rows, record);
+    return !rows->failed;
 }

@@ -80,14 +80,15 @@ void rows_forget(struct rows *rows)
 {
     for (unsigned i = 0; i < TABLE_COUNT; i++)
         bulk_forget(&rows->tables[i]);
+    rows->failed = false;
 }
 
 struct row row_begin(struct rows *rows, enum table_id table)
 {
-    struct row row = {.table = &rows->tables[table]};
+    struct row row = {rows, &rows->tables[table], .bad = rows->failed};
     /* The runs go first, because a user's trigger may look up the run of a row. */
-    row.bad = bulk_is_full(row.table)
-              && !(bulk_flush(&rows->tables[TABLE_RUN]) && bulk_flush(row.table));
+    if (!row.bad && bulk_is_full(row.table))
+        row.bad = !(bulk_flush(&rows->tables[TABLE_RUN]) && bulk_flush(row.table));
     if (!row.bad) {
         row.next = bulk_add(row.table);
         row.end = row.next + row.table->columns;
@@ -117,6 +118,14 @@ void row_real_number(struct row *row, double value)
 void row_null(struct row *row)
 {
     add_value(row, (struct bulk_value){.type = BULK_NULL});
+}
+
+void row_time(struct row *row, sim_ns time)
+{
+    if (time == TIME_NONE)
+        row_null(row);
+    else
+        row_integer(row, time);
 }
 
 void row_fixed_text(struct row *row, const char *text)
@@ -150,5 +159,6 @@ void row_value(struct row *row, struct sqlite3_value *value)
 bool row_end(const struct row *row)
 {
     sim_assert(row->bad || row->next == row->end);
+    row->rows->failed |= row->bad;
     return !row->bad;
 }

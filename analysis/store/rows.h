@@ -8,12 +8,14 @@
 
 #include "analysis/store/bulk.h"
 #include "analysis/store/schema.h"
+#include "sim/result.h"
 
 struct rows {
     struct sqlite3 *db; /* borrowed */
     struct bulk tables[TABLE_COUNT];
     int64_t run;       /* set it to the number of the run whose rows come next */
     uint32_t *metrics; /* their indexes, in the order of their names */
+    bool failed;       /* a row was not accepted, and no later one is until rows_forget() */
 };
 
 /* Executes SQL and frees it with sqlite3_free(). NULL counts as a failure. */
@@ -31,6 +33,7 @@ void rows_forget(struct rows *rows);
 
 /* One row. Give its values in the order of the columns after the number of the run. */
 struct row {
+    struct rows *rows;
     struct bulk *table;
     struct bulk_value *next, *end; /* of its values */
     bool bad;                      /* a value was not accepted */
@@ -42,6 +45,8 @@ void row_copied_text(struct row *row, const char *text);
 void row_fixed_text(struct row *row, const char *text);       /* which stays until rows_flush() */
 void row_value(struct row *row, struct sqlite3_value *value); /* of any type; it is copied */
 void row_null(struct row *row);
+void row_time(struct row *row, sim_ns time); /* NULL for TIME_NONE */
+/* False, and sets `failed`, if the row was not accepted. So one check after many rows is enough. */
 bool row_end(const struct row *row);
 
 #endif

@@ -61,10 +61,10 @@ bool stored_advice_read(struct database *database, struct arena *arena,
     static const char row[]
         = "SELECT sentence, choice, headline, ruling FROM tune_advice WHERE runs = " RUNS_NOW;
     struct reading r = {.arena = arena};
-    const bool good = database_each(database, table, NULL, 0, take_columns, &r, failure)
-                      && (r.columns == 0
-                          || database_each(database, r.columns > 3 ? row : old, NULL, 0, take_texts,
-                                           &r, failure));
+    const bool good
+        = database_each(database, table, 0, take_columns, &r, failure)
+          && (r.columns == 0
+              || database_each(database, r.columns > 3 ? row : old, 0, take_texts, &r, failure));
     *advice = (struct stored_advice){r.texts[0], r.texts[1], r.texts[2], r.texts[3]};
     return good && arena_check(arena, failure);
 }

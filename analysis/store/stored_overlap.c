@@ -34,5 +34,5 @@ bool stored_overlap_read(struct database *database, int64_t run, struct stored_o
           " (SELECT value FROM metric WHERE run_id = ?9 AND name = 'split_brain')"
           " FROM run WHERE id = ?9";
     *overlap = (struct stored_overlap){.writers = WRITERS_UNKNOWN};
-    return database_each(database, sql, NULL, run, take_times, overlap, failure);
+    return database_each(database, sql, run, take_times, overlap, failure);
 }

@@ -46,7 +46,7 @@ static uint64_t number_in(const char *detail, const char *key)
     return found != NULL ? strtoull(found + strlen(key), NULL, 10) : 0;
 }
 
-static bool write_problem(struct rows *rows, const char *kind, const struct problem *h,
+static void write_problem(struct rows *rows, const char *kind, const struct problem *h,
                           const char *down)
 {
     struct row row = row_begin(rows, TABLE_HARM);
@@ -66,19 +66,17 @@ static bool write_problem(struct rows *rows, const char *kind, const struct prob
         row_copied_text(&row, phrase_format("{" SAME_LEADER "%" PRIu64 "}", h->same_leader).text);
     else
         row_null(&row);
-    return row_end(&row);
+    row_end(&row);
 }
 
-bool stored_problems_write(struct rows *rows, const struct problems *problems)
+void stored_problems_write(struct rows *rows, const struct problems *problems)
 {
     if (problems_worst(problems) == PROBLEM_COUNT)
-        return write_problem(rows, "none", &(struct problem){0}, NULL);
-    bool written = true;
-    for (unsigned kind = 0; written && kind < PROBLEM_COUNT; kind++)
+        write_problem(rows, "none", &(struct problem){0}, NULL);
+    for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++)
         if (problems_have(problems, kind))
-            written = write_problem(rows, problem_kind_keys[kind], &problems->of[kind],
-                                    kind == PROBLEM_STAYS_DOWN ? down_names[problems->down] : NULL);
-    return written;
+            write_problem(rows, problem_kind_keys[kind], &problems->of[kind],
+                          kind == PROBLEM_STAYS_DOWN ? down_names[problems->down] : NULL);
 }
 
 /* `count` if the text is none of the names. */

@@ -6,8 +6,8 @@
 #include "analysis/store/read/run_rows.h"
 #include "analysis/store/rows.h"
 
-/* Writes at least one row for the problems of one run. False: as in rows.h. */
-bool stored_problems_write(struct rows *rows, const struct problems *problems);
+/* Writes at least one row for the problems of one run. */
+void stored_problems_write(struct rows *rows, const struct problems *problems);
 
 /* Reads the next run from rows of the kind RUN_ROWS_PROBLEMS, except for `of_writes`. False: the
  * run has no rows, because it comes from logs or from a version before 0.4.0. */

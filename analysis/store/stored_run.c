@@ -33,7 +33,7 @@ static bool take_run(void *context, const struct database_row *row)
 static bool take_override(void *context, const struct database_row *row)
 {
     struct stored_run *run = context;
-    const struct stored_override override = {copy(run, row, 0), copy(run, row, 1)};
+    const struct override override = {copy(run, row, 0), copy(run, row, 1)};
     return ARRAY_APPEND(&run->arena, run->overrides, run->override_count, override);
 }
 
@@ -47,11 +47,11 @@ bool stored_run_read(struct database *d, int64_t id, struct stored_run *run,
                               " (SELECT build FROM origin WHERE run_id = ?9),"
                               " (SELECT inputs FROM origin WHERE run_id = ?9)"
                               " FROM run WHERE id = ?9",
-                              NULL, id, take_run, run, failure)
+                              id, take_run, run, failure)
                 && database_each(d,
                                  "SELECT key, json_each.value FROM run, json_each(parameters)"
                                  " WHERE run.id = ?9 ORDER BY json_each.id",
-                                 NULL, id, take_override, run, failure);
+                                 id, take_override, run, failure);
     read = read && stored_wording_read(d, id, &run->wording, failure)
            && arena_check(&run->arena, failure);
     if (read && run->version == NULL)

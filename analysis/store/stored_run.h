@@ -6,12 +6,9 @@
 
 #include "analysis/base/failure.h"
 #include "analysis/store/query.h"
+#include "scenarios/language/language.h"
 #include "scenarios/language/text/arena.h"
 #include "sim/scenario.h"
-
-struct stored_override {
-    const char *key, *value;
-};
 
 struct stored_run {
     struct arena arena; /* holds the texts and the overrides */
@@ -20,7 +17,7 @@ struct stored_run {
     struct wording wording;
     uint64_t seed;
     int64_t events, messages;
-    struct stored_override *overrides; /* of --set, --vary and the variant */
+    struct override *overrides; /* of --set, --vary and the variant */
     unsigned override_count;
 };
 

@@ -38,24 +38,24 @@ enum {
     STORM_WON
 };
 
-static void row_time(struct row *row, double seconds)
+static void row_seconds(struct row *row, double seconds)
 {
     row_integer(row, llround(seconds * 1e9));
 }
 
-bool stored_sums_write(struct rows *rows, const struct problem_sums *p)
+void stored_sums_write(struct rows *rows, const struct problem_sums *p)
 {
     struct row row = row_begin(rows, TABLE_SUMMARY);
     row_integer(&row, (int64_t) p->outages.count);
-    row_time(&row, p->downtime);
-    row_time(&row, p->outages.worst);
+    row_seconds(&row, p->downtime);
+    row_seconds(&row, p->outages.worst);
     row_real_number(&row, p->availability);
-    row_time(&row, p->slow_starts.worst);
+    row_seconds(&row, p->slow_starts.worst);
     row_integer(&row, (int64_t) p->marked_outages.count);
-    row_time(&row, p->marked_outages.worst);
+    row_seconds(&row, p->marked_outages.worst);
     row_integer(&row, (int64_t) p->marked_changes.count);
     row_integer(&row, p->marked_changes.runs > 0 ? (int64_t) p->spurious.count : 0);
-    row_time(&row, p->stale_leader_time);
+    row_seconds(&row, p->stale_leader_time);
     row_integer(&row, (int64_t) p->double_grants.count);
     if (p->runs_checking_writes > 0)
         row_integer(&row, (int64_t) p->lost_writes.count);
@@ -67,7 +67,7 @@ bool stored_sums_write(struct rows *rows, const struct problem_sums *p)
     row_integer(&row, coverage.has_safety);
     row_fixed_text(&row, liveness_state_names[coverage.liveness]);
     row_integer(&row, coverage.time);
-    return row_end(&row);
+    row_end(&row);
 }
 
 static uint64_t count_at(const struct database_row *row, int column)

@@ -6,8 +6,7 @@
 #include "analysis/store/read/run_rows.h"
 #include "analysis/store/rows.h"
 
-/* False: as in rows.h. */
-bool stored_sums_write(struct rows *rows, const struct problem_sums *sums);
+void stored_sums_write(struct rows *rows, const struct problem_sums *sums);
 
 /* Reads the next run from rows of the kind RUN_ROWS_SUMMARY. All zero if the run has no row,
  * because it comes from logs or from a version before 0.7.0. */

@@ -8,10 +8,9 @@ enum { ENTRY = 1, KIND, TIMED, REASON, AT, MISSED, HIT };
 enum { TOLD = 1, OPEN, EARLY, NEVER_LED, HAS_STEPS, ACKNOWLEDGED, LOST };
 enum { NOTE_KIND = 1, NOTE_SEED, NOTE_TEXT, NOTE_LINES }; /* of RUN_ROWS_SERVER_NOTES */
 
-static bool write_server_notes(struct rows *rows, const struct server_notes *notes)
+static void write_server_notes(struct rows *rows, const struct server_notes *notes)
 {
-    bool written = true;
-    for (unsigned kind = 0; written && notes != NULL && kind < SERVER_NOTE_KINDS; kind++) {
+    for (unsigned kind = 0; notes != NULL && kind < SERVER_NOTE_KINDS; kind++) {
         const struct server_note *note = &notes->of[kind];
         if (note->count == 0)
             continue;
@@ -20,15 +19,14 @@ static bool write_server_notes(struct rows *rows, const struct server_notes *not
         row_integer(&row, note->count);
         row_copied_text(&row, note->text);
         row_copied_text(&row, note->lines);
-        written = row_end(&row);
+        row_end(&row);
     }
-    return written;
 }
 
-bool stored_untested_write(struct rows *rows, const struct run_record *record)
+void stored_untested_write(struct rows *rows, const struct run_record *record)
 {
-    bool written = write_server_notes(rows, record->server_notes);
-    for (uint32_t i = 0; written && i < record->result.miss_count; i++) {
+    write_server_notes(rows, record->server_notes);
+    for (uint32_t i = 0; i < record->result.miss_count; i++) {
         const struct miss_row *m = &record->result.misses[i];
         struct row row = row_begin(rows, TABLE_MISS);
         row_copied_text(&row, untested_entry_name(m->entry).text);
@@ -38,15 +36,11 @@ bool stored_untested_write(struct rows *rows, const struct run_record *record)
             row_fixed_text(&row, fault_kinds[m->kind]->name);
         row_integer(&row, m->timed);
         row_fixed_text(&row, fault_miss_names[m->reason]);
-        if (m->at == TIME_NONE)
-            row_null(&row);
-        else
-            row_integer(&row, m->at);
+        row_time(&row, m->at);
         row_integer(&row, m->missed);
         row_integer(&row, m->hit);
-        written = row_end(&row);
+        row_end(&row);
     }
-    return written;
 }
 
 bool stored_untested_open(struct stored_untested *reader, struct database *d,

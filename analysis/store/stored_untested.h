@@ -6,8 +6,7 @@
 #include "analysis/store/read/run_rows.h"
 #include "analysis/store/rows.h"
 
-/* False: as in rows.h. */
-bool stored_untested_write(struct rows *rows, const struct run_record *record);
+void stored_untested_write(struct rows *rows, const struct run_record *record);
 
 struct stored_untested {
     struct run_rows ends, misses, server_notes;

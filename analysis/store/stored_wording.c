@@ -31,7 +31,7 @@ bool stored_wording_read(struct database *database, int64_t run, struct wording 
     (void) snprintf(sql, sizeof sql,
                     "SELECT DISTINCT %s FROM (SELECT DISTINCT settings FROM origin%s)", columns + 2,
                     run == 0 ? "" : " WHERE run_id = ?9");
-    if (!database_each(database, sql, NULL, run, take_words, &reading, failure))
+    if (!database_each(database, sql, run, take_words, &reading, failure))
         return false;
     const struct wording usual = {0};
     *wording = reading.differs ? usual : reading.wording;

@@ -35,9 +35,8 @@ struct store {
     uint32_t host_files; /* those that it has got */
     /* The origin of the last run, because the next one usually has the same. */
     const struct scenario *scenario;
-    char *settings;
-    const char *inputs;
-    struct arena texts; /* holds `inputs` */
+    const char *settings, *inputs;
+    struct arena texts; /* holds these two */
     struct arena words; /* about the old runs */
 };
 
@@ -158,11 +157,7 @@ static struct store *open_store(const char *path, bool alone, struct failure *fa
     /* SQLite's statistics about memory would lock a mutex at each allocation. The call fails if
      * SQLite is already in use, which is harmless. */
     (void) sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
-    int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOMUTEX;
-    char *name = path_for_sqlite(path);
-    int code = name == NULL ? SQLITE_NOMEM : sqlite3_open_v2(name, &s->db, flags, NULL);
-    free(name);
-    if (code != SQLITE_OK) {
+    if (path_open(path, SQLITE_OPEN_CREATE, &s->db) != SQLITE_OK) {
         failure_set(failure, "%s: %s", path,
                     s->db == NULL ? "out of memory" : sqlite3_errmsg(s->db));
         store_close(s);
@@ -330,7 +325,6 @@ void store_close(struct store *s)
     sqlite3_close(s->db);
     if (s->file >= 0)
         (void) close(s->file);
-    free(s->settings);
     arena_free(&s->texts);
     arena_free(&s->words);
     free(s->path);
@@ -466,12 +460,11 @@ static bool write_origin(struct store *s, const struct run_record *record)
     if (s->scenario != record->scenario) {
         if (!stored_recordings_write(s->db, record->scenario))
             return false;
-        free(s->settings);
         arena_free(&s->texts);
-        s->settings = settings_text(record->scenario);
+        s->settings = settings_text(&s->texts, record->scenario);
         s->inputs = inputs_text(&s->texts, record->scenario);
     }
-    const bool known = s->settings != NULL && !s->texts.failed;
+    const bool known = !s->texts.failed;
     /* A scenario that the run owns is freed with it, and the next one may get its address. */
     s->scenario = known && record->drawn == NULL ? record->scenario : NULL;
     if (!known || !stored_host_files_write(s->db, &s->host_files))

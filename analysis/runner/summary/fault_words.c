@@ -215,17 +215,17 @@ bool fault_words_write(FILE *out, const struct run_record *record, const struct 
             write_node(name, id, record->scenario->nodes);
         take_target(&hit, name, strlen(name));
     }
-    bool none = hits_no_node(kind, &hit);
-    const char *why = none ? why_no_node(record, fault) : NULL;
     fputs(kind->name, out);
-    if (none)
-        fputs(why == NULL ? ": no node" : ": no node (", out);
-    if (why != NULL) {
-        wording_put(out, &record->scenario->wording, why);
-        fputc(')', out);
-    }
-    if (none)
+    if (hits_no_node(kind, &hit)) {
+        const char *why = why_no_node(record, fault);
+        fputs(": no node", out);
+        if (why != NULL) {
+            fputs(" (", out);
+            wording_put(out, &record->scenario->wording, why);
+            fputc(')', out);
+        }
         return false;
+    }
     if (fault->target_count > 0)
         fputc(' ', out);
     fault_target_write(out, record, fault);

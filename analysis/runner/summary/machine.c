@@ -16,14 +16,6 @@
 #include "analysis/runner/summary/summary.h"
 #include "sim/observe/properties.h"
 
-static void time_member(struct json *j, const char *key, sim_ns time)
-{
-    if (time == TIME_NONE)
-        json_text(j, key, NULL);
-    else
-        json_number(j, key, time);
-}
-
 static void add_elections(struct json *j, const struct run_record *record)
 {
     json_begin(j, "elections", '[');
@@ -36,10 +28,10 @@ static void add_elections(struct json *j, const struct run_record *record)
         json_node(j, "previous_leader", record->scenario, e->previous_leader);
         json_node(j, "winner", record->scenario, e->winner);
         json_unsigned(j, "term", e->term);
-        time_member(j, "vacant_ns", e->vacant);
-        time_member(j, "started_ns", e->started);
-        time_member(j, "decided_ns", e->decided);
-        time_member(j, "recognized_ns", e->recognized);
+        json_instant(j, "vacant_ns", e->vacant);
+        json_instant(j, "started_ns", e->started);
+        json_instant(j, "decided_ns", e->decided);
+        json_instant(j, "recognized_ns", e->recognized);
         json_unsigned(j, "rounds", e->rounds);
         json_unsigned(j, "candidates", e->candidates);
         json_unsigned(j, "messages", e->messages);
@@ -56,8 +48,8 @@ static void add_leaderships(struct json *j, const struct run_record *record)
         json_begin(j, NULL, '{');
         json_node(j, "node", record->scenario, l->node);
         json_unsigned(j, "term", l->term);
-        time_member(j, "begin_ns", l->begin);
-        time_member(j, "end_ns", l->end);
+        json_instant(j, "begin_ns", l->begin);
+        json_instant(j, "end_ns", l->end);
         json_text(j, "end_reason", leadership_end_names[l->end_reason]);
         json_end(j, '}');
     }
@@ -72,8 +64,8 @@ static void add_outages(struct json *j, const struct run_record *record)
         json_begin(j, NULL, '{');
         json_unsigned(j, "number", o->number);
         json_text(j, "cause", outage_cause_names[o->cause]);
-        time_member(j, "begin_ns", o->begin);
-        time_member(j, "end_ns", o->end);
+        json_instant(j, "begin_ns", o->begin);
+        json_instant(j, "end_ns", o->end);
         json_bool(j, "open", o->open);
         json_end(j, '}');
     }
@@ -91,8 +83,8 @@ static void add_faults(struct json *j, const struct run_record *record)
         fputc('"', j->out);
         fault_target_write(j->out, record, f);
         fputc('"', j->out);
-        time_member(j, "begin_ns", f->begin);
-        time_member(j, "end_ns", f->end);
+        json_instant(j, "begin_ns", f->begin);
+        json_instant(j, "end_ns", f->end);
         json_bool(j, "hit", f->miss == MISS_NONE);
         json_end(j, '}');
     }
@@ -106,7 +98,7 @@ static void add_endings(struct json *j, const struct run_record *record,
     for (uint32_t i = 0; endings != NULL && i < endings->count && i < ENDINGS_MAX; i++) {
         json_begin(j, NULL, '{');
         json_node(j, "node", record->scenario, endings->items[i].node);
-        time_member(j, "at_ns", endings->items[i].at);
+        json_instant(j, "at_ns", endings->items[i].at);
         json_text(j, "why", endings->items[i].why);
         json_end(j, '}');
     }
@@ -139,7 +131,7 @@ static void add_violations(struct json *j, const struct run_record *record)
             continue;
         json_begin(j, NULL, '{');
         json_text(j, "property", property_name(v->property));
-        time_member(j, "at_ns", v->at);
+        json_instant(j, "at_ns", v->at);
         json_node(j, "node", record->scenario, v->node);
         json_node(j, "other_node", record->scenario, v->other_node);
         json_text(j, "detail", v->detail);

@@ -189,14 +189,6 @@ void steps_print(FILE *out, const struct run_record *record, struct palette colo
     steps_print_failure(out, record);
 }
 
-static void put_time(struct json *j, const char *key, sim_ns time)
-{
-    if (time == TIME_NONE)
-        json_text(j, key, NULL);
-    else
-        json_number(j, key, time);
-}
-
 static void put_number(struct json *j, const char *key, bool exists, uint64_t number)
 {
     if (exists)
@@ -251,8 +243,8 @@ void steps_put_json(struct json *j, const struct run_record *record)
         json_unsigned(j, "line", step_of(record, row)->line);
         json_text(j, "text", step_of(record, row)->text);
         json_text(j, "outcome", steps_outcome_word(row->outcome));
-        put_time(j, "begin_ns", row->begin);
-        put_time(j, "end_ns", row->end);
+        json_instant(j, "begin_ns", row->begin);
+        json_instant(j, "end_ns", row->end);
         json_end(j, '}');
     }
     json_end(j, ']');

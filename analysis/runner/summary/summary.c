@@ -11,6 +11,7 @@
 #include "analysis/problems/problem_table.h"
 #include "analysis/problems/server_notes.h"
 #include "analysis/problems/untested.h"
+#include "analysis/record/labels.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/repeat.h"
 #include "analysis/runner/summary/happenings.h"
@@ -41,7 +42,7 @@ const char *summary_undecided_text(const struct run_record *record, uint32_t exp
         return "the cluster never had a usable leader";
     if (name != NULL && result_missed_timed_fault(&record->result))
         return "there was nothing to measure, and a fault had no target or no effect";
-    if (name != NULL && !record->result.metrics[metric_find(name, strlen(name))].unbounded)
+    if (name != NULL && !metric_of_run(&record->result, name)->unbounded)
         return "the cluster had no usable leader for some time, but no election shows this time; "
                "see downtime";
     return "the run ended during an election or without a leader; increase `duration`, or set "
@@ -299,7 +300,7 @@ static bool is_expected(const struct scenario *s, const char *metric)
 
 static double measured(const struct run_record *record, const char *name)
 {
-    return record->result.metrics[metric_find(name, strlen(name))].lo;
+    return metric_of_run(&record->result, name)->lo;
 }
 
 static void print_main_metrics(const struct run_record *record, FILE *out)

@@ -118,18 +118,6 @@ struct selection select_metrics(struct database *d, int64_t run, struct stored_f
     return selection_open(d, columns, run, failure, "metric WHERE run_id = ?1");
 }
 
-struct selection select_problem(struct database *d, struct stored_problem *row,
-                                struct failure *failure)
-{
-    selected_columns columns
-        = {INTO(&row->run, "run.id"), INTO(&row->seed, "seed"),
-           INTO(&row->broken, "ifnull(b.value, 0)"), INTO(&row->longest, "ifnull(d.value, -1)")};
-    return selection_open(
-        d, columns, ALL_RUNS, failure,
-        "run CROSS JOIN metric b ON b.run_id = run.id AND b.name = 'safety_violations' CROSS JOIN "
-        "metric d ON d.run_id = run.id AND d.name = 'downtime.max' ORDER BY run.id");
-}
-
 struct selection select_expectations(struct database *d, struct stored_expectation *row,
                                      struct failure *failure)
 {

@@ -42,15 +42,6 @@ struct stored_figure {
 struct selection select_metrics(struct database *d, int64_t run, struct stored_figure *row,
                                 struct failure *failure);
 
-struct stored_problem {
-    int64_t run, seed;
-    double broken;  /* number of violations */
-    double longest; /* outage; below 0: none */
-};
-/* By run. */
-struct selection select_problem(struct database *d, struct stored_problem *row,
-                                struct failure *failure);
-
 struct stored_expectation {
     int64_t run, seed;
     const char *text;

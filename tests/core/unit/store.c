@@ -336,7 +336,7 @@ Test(store, a_reader_sees_added_runs_but_never_mixes_old_runs_with_their_replace
     struct database *d = database_open(path, &failure);
     cr_assert_not_null(d);
     store_run(path, &f.record, 2);
-    cr_expect(database_each(d, "SELECT id FROM run", NULL, 0, skip_row, NULL, &failure));
+    cr_expect(database_each(d, "SELECT id FROM run", 0, skip_row, NULL, &failure));
 
     struct store *s = store_open_alone(path, &failure), *from = store_open_alone(next, &failure);
     cr_assert(s != NULL && from != NULL);
@@ -344,7 +344,7 @@ Test(store, a_reader_sees_added_runs_but_never_mixes_old_runs_with_their_replace
                             &failure));
     cr_expect_eq(replacement.deleted, 2);
     cr_expect_eq(number_in(path, "SELECT id FROM run"), 3);
-    cr_expect_not(database_each(d, "SELECT id FROM run", NULL, 0, skip_row, NULL, &failure));
+    cr_expect_not(database_each(d, "SELECT id FROM run", 0, skip_row, NULL, &failure));
     cr_expect_not_null(strstr(failure_text(&failure), "repeat the command"));
     failure_clear(&failure);
     database_close(d);

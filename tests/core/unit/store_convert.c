@@ -66,7 +66,7 @@ static char *rows_of(const char *path, int64_t last, unsigned *rows)
                              i + 1);
         printing.columns = table->column_count;
         fprintf(printing.out, "%s\n", table->name);
-        cr_assert(database_each(d, sql, NULL, last, print_row, &printing, &failure), "%s",
+        cr_assert(database_each(d, sql, last, print_row, &printing, &failure), "%s",
                   failure_text(&failure));
     }
     (void) fclose(printing.out);
@@ -87,7 +87,7 @@ static int64_t number_in(const char *path, const char *sql)
     int64_t number = -1;
     struct database *d = database_open(path, &failure);
     cr_assert_not_null(d, "%s", failure_text(&failure));
-    cr_assert(database_each(d, sql, NULL, 0, take_number, &number, &failure));
+    cr_assert(database_each(d, sql, 0, take_number, &number, &failure));
     database_close(d);
     return number;
 }

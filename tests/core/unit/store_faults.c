@@ -268,8 +268,8 @@ static void expect_readable(const char *path, int earlier, int at)
     int64_t runs = 0, metrics = 0;
     struct database *d = database_open(path, &failure);
     cr_assert_not_null(d, "killed at %d: %s", at, failure_text(&failure));
-    cr_assert(database_each(d, "SELECT count(*) FROM run", NULL, 0, take_number, &runs, &failure));
-    cr_assert(database_each(d, "SELECT count(DISTINCT run_id) FROM metric", NULL, 0, take_number,
+    cr_assert(database_each(d, "SELECT count(*) FROM run", 0, take_number, &runs, &failure));
+    cr_assert(database_each(d, "SELECT count(DISTINCT run_id) FROM metric", 0, take_number,
                             &metrics, &failure));
     database_close(d);
     cr_assert(runs == earlier || runs == earlier + 1, "killed at %d: %d runs", at, (int) runs);
