@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/plot/names.h"
+#include "analysis/plot/legend.h"
 #include "analysis/record/labels.h"
 
 #define NAMED_MAX 3u /* series in the legend's entry of a sign */

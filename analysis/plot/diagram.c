@@ -6,7 +6,6 @@
 #include "analysis/base/json.h"
 #include "analysis/base/phrase.h"
 #include "analysis/plot/drawing.h"
-#include "analysis/plot/events.h"
 #include "analysis/plot/timeline.h"
 #include "analysis/record/nonvoters.h"
 #include "analysis/runner/summary/fault_words.h"

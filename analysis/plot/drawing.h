@@ -3,8 +3,9 @@
 #ifndef CONCLAVE_PLOT_DRAWING_H
 #define CONCLAVE_PLOT_DRAWING_H
 
+#include <stddef.h>
+
 #include "analysis/plot/colours.h"
-#include "analysis/plot/name_lines.h"
 #include "analysis/plot/painter.h"
 #include "analysis/plot/timeline.h"
 
@@ -49,6 +50,24 @@ void drawing_put_label(const struct drawing *d, struct drawing_span span, int y,
                        const char *shorter, const char *colour);
 /* The middle of the node's lane. */
 int drawing_y(const struct drawing *d, node_id node);
+
+#define NAME_LINES_MAX 3
+
+/* A few lines for names, which are placed from left to right, so that none collides or is cut off. All lengths have the same unit, and a line begins at 0. */
+struct name_lines {
+    int count;            /* of lines, at most NAME_LINES_MAX */
+    double width, letter; /* of a line, and of a wide letter */
+    double free_from[NAME_LINES_MAX];
+};
+
+struct name_place {
+    int line;    /* the first one with room; -1: none has room */
+    double from; /* left of the wanted place if the line ends too soon */
+};
+
+/* Takes the room for a name of so many letters that should begin at `at`. */
+struct name_place name_lines_place(struct name_lines *lines, double at, size_t letters);
+
 /* Empty lines for names, across the whole picture. */
 struct name_lines drawing_lines(const struct drawing *d, int count);
 
@@ -67,6 +86,20 @@ void drawing_end_tooltip(const struct drawing *d);
 void drawing_end_group(const struct drawing *d);
 /* Writes the marks of the times, and the frame of the focus. */
 void drawing_put_axis(const struct drawing *d);
+
+/* ---- Messages, votes and timers: events.c ---------------------------------------------------- */
+
+/* Chooses at most one event for each pixel of the width: all, those of elections, or a part of
+ * these. True: that part is small, and should be magnified. */
+bool events_choose(struct drawing *d);
+bool events_have_message(const struct drawing *d, uint32_t kind);
+void events_draw(const struct drawing *d);
+
+/* For the legend: the symbols around their middles. */
+void events_put_message(const struct drawing *d, int64_t x, int y, uint32_t kind);
+void events_put_cross(const struct drawing *d, int64_t x, int y, struct ink ink);
+void events_put_vote(const struct drawing *d, int64_t x, int y);
+void events_put_timer(const struct drawing *d, int64_t x, int y);
 
 /* ---- The rows below the axis: round_rows.c, step_rows.c -------------------------------------- */
 

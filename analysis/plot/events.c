@@ -1,17 +1,19 @@
-#include "analysis/plot/events.h"
-
+/* Draws the events of a space-time diagram: messages, votes and timers. */
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "analysis/base/json.h"
 #include "analysis/base/phrase.h"
-#include "analysis/plot/message_note.h"
+#include "analysis/plot/drawing.h"
 #include "analysis/record/message_fields.h"
 #include "analysis/runner/summary/remark.h"
 #include "analysis/runner/summary/trace_text.h"
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/text/wording.h"
+#include "sim/scenario.h"
 
 /* A request and its response mostly follow each other: they get one shape, filled and hollow. */
 static void put_head(const struct drawing *d, int64_t x, int y, uint32_t kind)
@@ -98,6 +100,51 @@ struct segment {
     int64_t x1, x2;
     int y1, y2;
 };
+
+/* What a space-time diagram writes beside the line of a message. */
+struct message_note {
+    char text[12]; /* "granted", "refused", the id that the message carries, or "" */
+    bool refuses;
+};
+
+static bool has_word(const char *name, const char *word)
+{
+    for (; *name != '\0'; name++)
+        if (strncasecmp(name, word, strlen(word)) == 0)
+            return true;
+    return false;
+}
+
+static bool names_candidate(const struct message_fields *f)
+{
+    static const char *const names[] = {"id", "candidate", "leader"};
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+        if (strcmp(f->name, names[i]) == 0)
+            return strcmp(f->value, "-") != 0;
+    return false;
+}
+
+/* The names of the message and of its fields decide, so plug-ins and programs have notes, too.
+ * `body` can be NULL. */
+static struct message_note message_note(const struct scenario *s, const struct message_kind *kind,
+                                        const void *body)
+{
+    /* A store also grants things, but these are no votes. */
+    const bool votes = has_word(kind->name, "vote") || has_word(kind->name, "ballot");
+    struct message_note note = {0};
+    struct message_fields f = {.scenario = s, .kind = kind, .body = body};
+    while ((votes || kind->for_election) && message_fields_next(&f)) {
+        const bool answers = votes && has_word(f.name, "granted");
+        if (answers && strcmp(f.value, "true") == 0)
+            return (struct message_note){.text = "granted"};
+        if (answers && strcmp(f.value, "false") == 0)
+            return (struct message_note){.text = "refused", .refuses = true};
+        const size_t length = strlen(f.value);
+        if (note.text[0] == '\0' && names_candidate(&f) && length < sizeof note.text)
+            memcpy(note.text, f.value, length + 1);
+    }
+    return note;
+}
 
 #define NOTES_KEPT 64u
 

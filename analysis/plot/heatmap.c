@@ -7,8 +7,6 @@
 #include "analysis/plot/plot.h"
 #include "analysis/plot/points.h"
 #include "analysis/plot/scale.h"
-
-#include "analysis/plot/metric.h"
 #include "analysis/plot/ticks.h"
 
 #define FIGURE_COLUMNS_MAX 8u /* with more columns or rows, a bar explains the colours instead */

@@ -9,7 +9,7 @@
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/colours.h"
 #include "analysis/plot/gnuplot.h"
-#include "analysis/plot/names.h"
+#include "analysis/plot/legend.h"
 #include "analysis/plot/panel.h"
 #include "analysis/plot/strips.h"
 #include "analysis/plot/wishes.h"

@@ -3,7 +3,7 @@
 #include <limits.h>
 #include <string.h>
 
-#include "analysis/plot/metric.h"
+#include "analysis/plot/points.h"
 #include "analysis/plot/series.h"
 
 /* If `drawn` is not NULL, it has the plotted values, for the last columns. */

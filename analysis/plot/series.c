@@ -5,7 +5,6 @@
 
 #include "analysis/base/array.h"
 #include "analysis/plot/legend.h"
-#include "analysis/plot/names.h"
 #include "analysis/plot/scale.h"
 #include "analysis/plot/ticks.h"
 

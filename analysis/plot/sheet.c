@@ -1,6 +1,82 @@
 #include "analysis/plot/sheet.h"
 
+#include <math.h>
+#include <string.h>
+
 #include "analysis/plot/chart.h"
+#include "sim/assert.h"
+
+#define ITEM_BYTES 14u
+
+static bool continues_character(char byte)
+{
+    return ((unsigned char) byte & 0xc0) == 0x80;
+}
+
+static double width_of(char byte, bool cells)
+{
+    static const struct {
+        const char *letters;
+        double width;
+    } widths[] = {
+        {"ijl'", 0.28},  {" .,I", 0.32},  {"f:;/|-\\", 0.36},  {"rt()[]!", 0.41},
+        {"_*s?z", 0.53}, {"ckvxy", 0.59}, {"w=+<>#&~^", 0.84}, {"mMW%@", 0.99},
+    };
+    if (continues_character(byte))
+        return 0;
+    if (cells)
+        return LETTERS_CELL;
+    if ((unsigned char) byte >= 0x80) /* characters of three or four bytes are often square */
+        return (unsigned char) byte >= 0xe0 ? 1 : 0.7;
+    for (size_t i = 0; i < sizeof widths / sizeof *widths; i++)
+        if (strchr(widths[i].letters, byte) != NULL)
+            return widths[i].width;
+    return byte >= 'A' && byte <= 'Z' ? 0.74 : 0.635;
+}
+
+double letters_width(const char *text, size_t length, bool cells)
+{
+    double width = 0;
+    for (size_t i = 0; i < length; i++)
+        width += width_of(text[i], cells);
+    return width;
+}
+
+/* The length of the first line, which has at least one character. */
+static size_t line_length(const char *text, double width, bool cells)
+{
+    size_t length = 0, at_space = 0, at_sign = 0;
+    for (; text[length] != '\0'; length++) {
+        /* A short item of a list, such as "p99 5 ms", stays on one line. */
+        const bool is_in_item = at_space > ITEM_BYTES && text[at_space - 1] == ','
+                                && strchr(",;.", text[length - 1]) == NULL
+                                && length < at_space + ITEM_BYTES;
+        if (text[length] == ' ' && !is_in_item)
+            at_space = length;
+        width -= width_of(text[length], cells);
+        if (width < 0 && length > 0 && !continues_character(text[length]))
+            return at_space > 0 ? at_space : at_sign > 0 ? at_sign : length;
+        if (strchr("_=,", text[length]) != NULL)
+            at_sign = length + 1;
+    }
+    return length;
+}
+
+struct lines letters_wrap(const char *text, double width, unsigned most, bool cells)
+{
+    struct lines lines = {.count = 0};
+    sim_assert(most <= LINES_MAX);
+    while (text != NULL && *text != '\0' && lines.count < most) {
+        size_t length = line_length(text, width, cells);
+        lines.cut = lines.count + 1 == most && text[length] != '\0';
+        if (lines.cut)
+            length = line_length(text, width - 1, cells);
+        lines.all[lines.count++] = (struct line){text, length};
+        lines.width = fmax(lines.width, letters_width(text, length, cells) + lines.cut);
+        text += length + strspn(text + length, " ");
+    }
+    return lines;
+}
 
 double sheet_gap(const struct sheet *s)
 {

@@ -5,7 +5,6 @@
 
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/legend.h"
-#include "analysis/plot/names.h"
 #include "analysis/plot/ticks.h"
 
 #define DOTS_MAX 600u /* of a panel */

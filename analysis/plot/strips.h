@@ -65,7 +65,7 @@ bool strips_show(const struct strips *s, const struct span *span);
 /* A round number of at least `value`, whose half is round, too. */
 double strips_round_up(double value);
 
-/* Repeats a stored run for an observer (rerun.c). *is_same is false if this program cannot, or gets
+/* Repeats a stored run for an observer. *is_same is false if this program cannot, or gets
  * other numbers of events or messages. False: *failure says why. */
 bool plot_repeat_run(const char *path, int64_t id, struct observer observer, bool *is_same,
                      struct failure *failure);

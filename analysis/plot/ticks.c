@@ -3,7 +3,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/plot/letters.h"
+#include "analysis/plot/sheet.h"
 
 #define LABELS_MAX 8u /* of round numbers; more would only crowd the picture */
 

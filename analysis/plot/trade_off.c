@@ -6,8 +6,6 @@
 
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/legend.h"
-#include "analysis/plot/metric.h"
-#include "analysis/plot/names.h"
 #include "analysis/plot/plot.h"
 #include "analysis/plot/points.h"
 #include "analysis/plot/scatter.h"

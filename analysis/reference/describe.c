@@ -14,7 +14,7 @@
 #include "analysis/reference/shipped_runs.h"
 #include "analysis/reference/systems.h"
 #include "analysis/reference/techniques.h"
-#include "analysis/reference/topics_language.h"
+#include "analysis/reference/topics.h"
 #include "analysis/runner/load.h"
 #include "analysis/runner/shipped.h"
 #include "scenarios/language/read/catalog.h"

@@ -9,8 +9,6 @@
 #include "analysis/reference/database_tables.h"
 #include "analysis/reference/json_keys.h"
 #include "analysis/reference/topics_files.h"
-#include "analysis/reference/topics_language.h"
-#include "analysis/reference/topics_rules.h"
 #include "analysis/runner/version_changes.h"
 #include "scenarios/language/text/limits.h"
 #include "sim/metrics.h"

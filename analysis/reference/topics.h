@@ -20,4 +20,13 @@ bool topic_put(const char *name);
 /* Whether the page `summary` explains the word: a trigger, or why a leader stopped leading. */
 bool topic_has_summary_word(const char *word);
 
+/* The rare rules of commands, which the manual leaves out. */
+extern const struct topic rule_topics[]; /* the last one has no name */
+
+/* The pages about the scenario language. Each ends with a list from the parser's own tables. */
+extern const struct topic language_topics[]; /* ends with a NULL name */
+
+/* Whether the word is a selector in the parser's table, such as `follower`. */
+bool is_selector_word(const char *word);
+
 #endif

@@ -1,11 +1,10 @@
-#include "analysis/reference/topics_language.h"
-
 #include <stdio.h>
 #include <string.h>
 
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
 #include "analysis/reference/fields.h"
+#include "analysis/reference/topics.h"
 #include "scenarios/language/expression/expression.h"
 #include "scenarios/language/read/condition.h"
 #include "scenarios/language/read/describe.h"

@@ -1,6 +1,6 @@
-#include "analysis/reference/topics_rules.h"
-
 #include <stddef.h>
+
+#include "analysis/reference/topics.h"
 
 const struct topic rule_topics[] = {
     {"why_rules", "how `why` attributes a problem to faults, and when it gives no verdict",

@@ -1,6 +1,7 @@
 #include "analysis/report/report.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/base/json.h"
@@ -121,6 +122,45 @@ void report_entry_end(FILE *out, uint32_t index, uint32_t count)
         fputs("</details>", out);
 }
 
+static int by_seed(const void *seed, const void *run)
+{
+    const uint64_t a = *(const uint64_t *) seed, b = ((const struct scores *) run)->seed;
+    return (a > b) - (a < b);
+}
+
+/* Reads the times for report_writer_time(). */
+static bool report_read_writer_times(struct report *r)
+{
+    struct contenders all = {0};
+    struct writer_time *times = arena_array(&r->arena, r->groups.run_count, sizeof *times);
+    const bool good
+        = times != NULL && contenders_read(r->database, &r->groups, NULL, &all, r->failure);
+    for (size_t i = 0; good && i < r->groups.run_count; i++) {
+        const struct grouped_run *run = &r->groups.runs[i];
+        const struct contender *c = &all.all[run->group];
+        const struct scores *found
+            = bsearch(&run->seed, c->runs, c->run_count, sizeof *c->runs, by_seed);
+        times[i] = (struct writer_time){run->id, found == NULL ? 0 : found->of[SCORE_SPLIT_BRAIN]};
+    }
+    contenders_free(&all);
+    r->writer_times = times;
+    r->writer_time_count = r->groups.run_count;
+    return good;
+}
+
+static int by_run(const void *run, const void *time)
+{
+    const int64_t a = *(const int64_t *) run, b = ((const struct writer_time *) time)->run;
+    return (a > b) - (a < b);
+}
+
+double report_writer_time(const struct report *r, int64_t run)
+{
+    const struct writer_time *found
+        = bsearch(&run, r->writer_times, r->writer_time_count, sizeof *found, by_run);
+    return found == NULL ? 0 : found->seconds;
+}
+
 static bool write_head(struct report *r)
 {
     if (!groups_read(r->database, NULL, &r->groups, r->failure)
@@ -138,6 +178,38 @@ static bool write_head(struct report *r)
     colours_write_css(r->out);
     fprintf(r->out, "%s</style>\n</head>\n<body>\n<main>\n", page_css);
     return true;
+}
+
+/* ---- The only section about runs from logs --------------------------------------------------- */
+
+/* The text of an observed run is its timeline, whose first line is the answer. */
+static bool write_timeline(struct report *r, int64_t id, const char *timeline, const char *heading)
+{
+    const size_t length = strcspn(timeline, "\n");
+    fprintf(r->out, "<section>\n<%s>", heading);
+    xml_escape(r->out, builder_format(&r->arena, "%.*s", (int) length, timeline));
+    fprintf(r->out, "</%s>\n<p>This run was reconstructed from real logs.</p>\n", heading);
+    const bool good = report_plot(r, "leadership", "The leaders over time", id)
+                      && report_plot(r, "storm", "The elections over time", id);
+    fputs("<pre class=\"table\" tabindex=\"0\">", r->out);
+    xml_escape(r->out, timeline + length + strspn(timeline + length, "\n"));
+    fputs("</pre>\n</section>\n", r->out);
+    return good;
+}
+
+static bool report_observed(struct report *r)
+{
+    struct listed_run run;
+    struct selection runs = select_runs(r->database, &run, r->failure);
+    bool good = true;
+    for (unsigned i = 0; good && selection_next(&runs); i++) {
+        struct run_contents contents;
+        struct selection one = select_contents(r->database, run.id, &contents, r->failure);
+        good = !selection_next(&one)
+               || write_timeline(r, run.id, contents.scenario_text, i == 0 ? "h1" : "h2");
+        good = selection_close(&one) && good;
+    }
+    return selection_close(&runs) && good;
 }
 
 /* ---- Many variants --------------------------------------------------------------------------- */

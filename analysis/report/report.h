@@ -54,8 +54,6 @@ bool report_write(struct report *report);
 
 /* A part of the answer: the settings of the chosen group. */
 void report_choice(struct report *r, uint32_t choice);
-/* Another part: the summary of the only variant, or of each variant for readers to open. */
-void report_summaries(struct report *r);
 /* Another part: the lanes of the worst seed. Of many variants, it chooses a sample. */
 bool report_lanes(struct report *r, const struct verdict *v);
 /* Another part, for curves: their plot. */
@@ -72,12 +70,8 @@ uint32_t report_worst_variant(const struct report *report);
 int64_t report_worst_seed(const struct report *report);
 bool report_origin(struct report *report); /* scenario, parameters, version, trace hashes */
 
-bool report_observed(struct report *report); /* the only section about runs from logs */
 /* Repeats the run, and draws its worst split brain, or else the election of its longest outage. */
 bool report_diagram(struct report *report, int64_t run);
-/* Writes a button that opens the run in the playground, if the report has one. */
-struct loaded_run;
-bool report_play(struct report *report, const struct loaded_run *stored);
 /* Writes the playground, for the buttons of the runs. Does nothing without a playground. */
 bool report_player(struct report *report);
 
@@ -87,11 +81,6 @@ bool report_player(struct report *report);
 void report_section(struct report *report, const char *title, bool is_open);
 /* Writes a picture by gnuplot, or nothing if there is no data for it. `run` 0: all runs. */
 bool report_plot(struct report *report, const char *kind, const char *caption, int64_t run);
-/* Writes a problem of a variant as a sentence, after the name of the variant if there are
- * several. */
-void report_problem(struct report *report, uint32_t group, enum problem_kind kind);
-/* Reads the times for report_writer_time(). */
-bool report_read_writer_times(struct report *report);
 /* The seconds in which two leaders of a run could write, as a problem: unlike in the metric
  * `effective_split_brain_time`, handovers do not count. */
 double report_writer_time(const struct report *report, int64_t run);

@@ -1,8 +1,11 @@
 /* The report's section about the worst run. All variants are shown with the seed of that run, so
  * that they meet the same network and, mostly, the same faults. */
 #include <inttypes.h>
+#include <math.h>
 #include <string.h>
 
+#include "analysis/base/json.h"
+#include "analysis/problems/words.h"
 #include "analysis/report/report.h"
 
 /* More pictures of single runs would make the page slow. The worst variant always has them. */
@@ -66,6 +69,48 @@ static bool write_all_details(struct report *r, uint32_t worst, int64_t seed)
 }
 
 /* ---- The section ----------------------------------------------------------------------------- */
+
+static double length_of(const struct problem *h)
+{
+    return fmax(h->longest, h->remaining);
+}
+
+/* The worst kind of problem decides, then its longest incident, and then the number of
+ * incidents. */
+static bool is_worse(const struct problems *a, const struct problems *b)
+{
+    const enum problem_kind kind = problems_worst(a);
+    if (kind != problems_worst(b) || kind == PROBLEM_COUNT)
+        return kind < problems_worst(b);
+    const struct problem *x = &a->of[kind], *y = &b->of[kind];
+    return length_of(x) != length_of(y) ? length_of(x) > length_of(y) : x->count > y->count;
+}
+
+uint32_t report_worst_variant(const struct report *r)
+{
+    uint32_t worst = 0;
+    for (uint32_t i = 1; i < r->groups.count; i++)
+        worst = is_worse(&r->problems[i], &r->problems[worst]) ? i : worst;
+    return worst;
+}
+
+/* Writes a problem of a variant as a sentence, after the name of the variant if there are
+ * several. */
+static void report_problem(struct report *r, uint32_t group, enum problem_kind kind)
+{
+    struct builder b;
+    FILE *words = builder_open(&b, &r->arena);
+    if (r->groups.count > 1) {
+        fputs("<b>", r->out);
+        report_variant(r->out, r->groups.groups[group].name);
+        fputs("</b>: ", r->out);
+        problem_write(words, &r->groups.wording, &r->problems[group], kind);
+        fputc('.', words);
+    } else {
+        problem_write_sentence(words, &r->groups.wording, &r->problems[group], kind);
+    }
+    xml_escape(r->out, builder_close(&b));
+}
 
 int64_t report_worst_seed(const struct report *r)
 {
