@@ -150,13 +150,13 @@ static enum exit_status refuse_unused(const struct plot_kind *kind,
     if ((request->x != NULL && !kind->takes_x) || (request->y != NULL && !kind->takes_y))
         return cli_fail(EXIT_USAGE, "plot kind `%s` takes no --%c", kind->name,
                         request->x != NULL && !kind->takes_x ? 'x' : 'y');
-    const bool wrong_x = request->x_log == LOG_YES && !kind->logs_x;
+    const bool wrong_x = request->x_log == LOG_YES && !kind->has_scales;
     if (wrong_x || (request->y_log == LOG_YES && !kind->logs_y))
         return cli_fail(EXIT_USAGE, "plot kind `%s` has no logarithmic %c axis; it takes --log %s",
                         kind->name, wrong_x ? 'x' : 'y',
-                        kind->logs_x   ? "x or none"
-                        : kind->logs_y ? "y or none"
-                                       : "none");
+                        kind->has_scales ? "x or none"
+                        : kind->logs_y   ? "y or none"
+                                         : "none");
     const unsigned panels
         = kind->in_panels && request->metric_count > 1 ? request->metric_count : 1;
     if (request->y_label_count > 0 && request->y_label_count != panels)

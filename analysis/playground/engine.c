@@ -287,7 +287,7 @@ bool playground_draw(const struct playground *p, sim_ns from, sim_ns to, FILE *o
         = run_once(p->scenario, p->record.result.seed, p->events_max, &observer, &again, &failure)
           && timeline_gathered(&t, &failure);
     if (good)
-        timeline_write_svg(out, &t, &again);
+        timeline_paint(out, &svg_painter, &t, &again);
     timeline_clear(&t);
     run_record_free(&again);
     failure_clear(&failure);

@@ -38,13 +38,6 @@ const char *caveats_absence(struct chart *chart, struct caveats caveats, const c
     return caveats.runs > 0 && caveats.ended_early == caveats.runs ? "ended early" : usual;
 }
 
-struct phrase caveats_early_end(const struct plot_run *run)
-{
-    if (!run->ended_early)
-        return (struct phrase){""};
-    return phrase_format("ended early, at %s", phrase_seconds(run->duration).text);
-}
-
 struct caveats caveats_of_series(const struct plot_runs *runs, unsigned series)
 {
     struct caveats caveats = {0};

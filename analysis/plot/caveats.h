@@ -23,8 +23,6 @@ const struct plot_run *caveats_complete_run(const struct plot_runs *runs, int64_
 /* Why a place has no value: "ended early" or "no leader" if that holds for all of its runs,
  * else `usual`. */
 const char *caveats_absence(struct chart *chart, struct caveats caveats, const char *usual);
-/* For the plot of a single run: "ended early, at 3 s", or "". */
-struct phrase caveats_early_end(const struct plot_run *run);
 
 struct caveats caveats_of_series(const struct plot_runs *runs, unsigned series);
 

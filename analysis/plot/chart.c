@@ -190,6 +190,7 @@ void chart_csv_block(struct chart *chart, const char *columns, const char *last_
 
 void chart_block(struct chart *chart, const char *name)
 {
+    chart->in_csv = false;
     fprintf(chart->program, "$%s << END_OF_DATA\n", name);
 }
 
@@ -256,7 +257,5 @@ void chart_series_end(struct chart *chart)
 
 void chart_block_end(struct chart *chart)
 {
-    if (!chart->in_csv)
-        fputs("END_OF_DATA\n", chart->program);
-    chart->in_csv = false;
+    fputs("END_OF_DATA\n", chart->program);
 }

@@ -175,9 +175,9 @@ struct chart_axis chart_names(unsigned count, bool downwards);
 /* Sets a variable of the gnuplot program. */
 void chart_number(struct chart *chart, const char *name, double value);
 
-/* Begins gnuplot's data block $NAME. */
+/* Begins gnuplot's data block $NAME, up to chart_block_end(). */
 void chart_block(struct chart *chart, const char *name);
-/* Begins a block that goes only to the CSV. `last_columns`, which can be NULL, follow those of
+/* Sends the next rows to the CSV. `last_columns`, which can be NULL, follow those of
  * chart_caveat_cells(). Each row calls that function, and ends with chart_csv_row_end(). */
 void chart_csv_block(struct chart *chart, const char *columns, const char *last_columns);
 /* Writes the CSV's cells `metric`, `at_least` and `untested_runs`, as far as it has them. */

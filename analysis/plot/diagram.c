@@ -460,8 +460,3 @@ void timeline_paint(FILE *out, const struct painter *painter, const struct timel
     draw_legend(&d);
     painter->end(out);
 }
-
-void timeline_write_svg(FILE *out, const struct timeline *t, const struct run_record *run)
-{
-    timeline_paint(out, &svg_painter, t, run);
-}

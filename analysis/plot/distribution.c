@@ -133,7 +133,6 @@ static void write_csv(struct chart *chart, const struct plot_runs *runs,
             chart_csv_row_end(chart);
         }
     }
-    chart_block_end(chart);
 }
 
 static void write_values(struct chart *chart, const struct plot_runs *runs,
@@ -146,7 +145,6 @@ static void write_values(struct chart *chart, const struct plot_runs *runs,
             chart_cell_text(chart, runs->labels[i]);
             CHART_ROW(chart, (double) v->run, v->value, v->open);
         }
-    chart_block_end(chart);
 }
 
 struct sample_plot {
@@ -432,7 +430,6 @@ const struct plot_kind distribution_plot = {
     .metrics_max = 1,
     .takes_style = true,
     .needs_all_runs = true,
-    .logs_x = true,
     .has_scales = true,
     .names_variants = true,
     .build = build_any,
@@ -441,7 +438,6 @@ const struct plot_kind distribution_plot = {
 const struct plot_kind downtime_plot = {
     .name = "downtime",
     .about = "cumulative distribution of outage lengths for each variant, with p50, p90, p99",
-    .logs_x = true,
     .has_scales = true,
     .names_variants = true,
     .build = build_downtime,
@@ -451,7 +447,6 @@ const struct plot_kind election_time_plot = {
     .name = "election-time",
     .about = "cumulative distribution of re-election times for each variant, with p50, p90, p99",
     .metrics_max = 1,
-    .logs_x = true,
     .has_scales = true,
     .names_variants = true,
     .build = build_election_time,

@@ -36,26 +36,18 @@ static void write_sample(const struct sheet *s, const struct chart_entry *entry,
         return;
     }
     if (entry->line != NULL && !s->cells) {
-        fputs("set arrow from ", s->out);
-        sheet_put_place(s, x, y);
-        fputs(" to ", s->out);
-        sheet_put_place(s, x + width, y);
-        fprintf(s->out, " nohead %s\n", entry->line);
+        fprintf(s->out, "set arrow from %s to %s nohead %s\n", sheet_place(s, x, y).text,
+                sheet_place(s, x + width, y).text, entry->line);
         /* In an SVG, gnuplot joins successive lines of one colour, and loses their dashes. */
         fputs("set arrow from screen 0, 0 to screen 0.001, 0 nohead linecolor 'white'\n", s->out);
     }
-    if (entry->point != NULL) {
-        fputs("set label \"\" at ", s->out);
-        sheet_put_place(s, x + width / 2, y);
-        fprintf(s->out, " point %s front\n", entry->point);
-    }
-    if (entry->box != NULL) {
-        fputs("set object rectangle from ", s->out);
-        sheet_put_place(s, x, y - 0.4);
-        fputs(" to ", s->out);
-        sheet_put_place(s, x + width, y + 0.4);
-        fprintf(s->out, " noclip %s\n", entry->box);
-    }
+    if (entry->point != NULL)
+        fprintf(s->out, "set label \"\" at %s point %s front\n",
+                sheet_place(s, x + width / 2, y).text, entry->point);
+    if (entry->box != NULL)
+        fprintf(s->out, "set object rectangle from %s to %s noclip %s\n",
+                sheet_place(s, x, y - 0.4).text, sheet_place(s, x + width, y + 0.4).text,
+                entry->box);
 }
 
 /* Writes columns of `rows` entries each. Returns the height, and sets *width. */

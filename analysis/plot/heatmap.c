@@ -1,6 +1,5 @@
 /* The plot `heatmap`: a metric over two varied parameters, with the same figures as `compare`. */
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/plot/caveats.h"
@@ -26,7 +25,6 @@ static void write_csv(struct chart *chart, const struct points *p)
         chart_caveat_cells(chart, p->table.rows[i].at_least, p->caveats[i].untested);
         chart_csv_row_end(chart);
     }
-    chart_block_end(chart);
 }
 
 static const char *sign_if(struct chart *chart, bool applies, const char *sign, const char *words)

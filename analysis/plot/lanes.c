@@ -42,7 +42,6 @@ static bool build(struct database *database, struct plot_runs *runs,
         write_csv(s, r, r->history.lane);
         write_csv(s, r, r->history.storms);
     }
-    chart_block_end(chart);
     strips_end(s, NULL);
     return true;
 }
@@ -50,7 +49,6 @@ static bool build(struct database *database, struct plot_runs *runs,
 const struct plot_kind lanes_plot = {
     .name = "lanes",
     .about = "faults, outages and split brain over time, with a lane for each variant (--seed)",
-    .script = strips_gp,
     .names_variants = true,
     .over_time = true,
     .build = build,

@@ -97,7 +97,6 @@ static void add_leaders(const struct strips *s, struct rows *rows)
             chart_cell_text(chart, names[part]);
         chart_csv_row_end(chart);
     }
-    chart_block_end(chart);
 }
 
 /* Adds the node's faults. Of the parts of a leadership, only the longest keeps its label. */
@@ -190,8 +189,7 @@ static bool build(struct database *database, struct plot_runs *runs,
         (void) row_of(&rows, phrase_format("n%u", i + 1).text);
     add_leaders(s, &rows);
     if (s->is_observed && rows.count == 0)
-        return chart_empty(chart, "the logs name no leader")
-               || failure_set(failure, "out of memory");
+        return chart_empty(chart, "the logs name no leader");
     if (!s->is_observed
         && !(add_stale_writes(request->path, database, s, &rows, failure)
              && add_others(database, run->id, &rows, failure)))
@@ -212,7 +210,6 @@ static bool build(struct database *database, struct plot_runs *runs,
 const struct plot_kind leadership_plot = {
     .name = "leadership",
     .about = "leaders of one run (--run) over time, with terms, split brain, faults and violations",
-    .script = strips_gp,
     .over_time = true,
     .build = build,
 };

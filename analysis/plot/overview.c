@@ -171,7 +171,6 @@ static void write_csv(struct chart *chart, const struct points *p)
         chart_caveat_cells(chart, p->table.rows[i].at_least, p->caveats[i].untested);
         chart_csv_row_end(chart);
     }
-    chart_block_end(chart);
 }
 
 /* The varied number with the most values, if it joins the variants into a few curves; or NULL. */
@@ -249,7 +248,6 @@ const struct plot_kind overview_plot = {
     .in_panels = true,
     .takes_x = true,
     .takes_y = true,
-    .logs_x = true,
     .logs_y = true,
     .has_scales = true,
     .names_variants = true,

@@ -116,11 +116,8 @@ static void write_leader_line(const struct sheet *s, double x, double from, doub
 {
     if (s->out == NULL || s->cells)
         return;
-    fputs("set arrow from ", s->out);
-    sheet_put_place(s, x, from);
-    fputs(" to ", s->out);
-    sheet_put_place(s, x, to);
-    fputs(" nohead linewidth 0.6 linecolor rgb '#999999' back\n", s->out);
+    fprintf(s->out, "set arrow from %s to %s nohead linewidth 0.6 linecolor rgb '#999999' back\n",
+            sheet_place(s, x, from).text, sheet_place(s, x, to).text);
 }
 
 /* The names of curves keep the order of their ends, and move apart as little as they must. Returns

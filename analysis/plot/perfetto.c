@@ -2,8 +2,6 @@
  * decimals. Process 1 holds the nodes. Each node has two tracks: one for its role, and one for its
  * messages. */
 #include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
 
 #include "analysis/base/builder.h"
 #include "analysis/base/json.h"
@@ -24,6 +22,7 @@ struct perfetto {
     FILE *out;
     const struct timeline *t;
     const struct run_record *run;
+    struct arena arena;
     bool comma;
 };
 
@@ -53,28 +52,20 @@ static void begin_event(struct perfetto *p, const char *phase, int process, int 
     p->comma = true;
 }
 
-static void end_event(struct perfetto *p)
-{
-    fputc('}', p->out);
-}
-
 static void name_process(struct perfetto *p, int process, const char *name)
 {
     begin_event(p, "M", process, 0, "process_name");
     fputs(",\"args\":{\"name\":", p->out);
     json_quote(p->out, name);
-    fputc('}', p->out);
-    end_event(p);
+    fputs("}}", p->out);
 }
 
 static void name_track(struct perfetto *p, int track, const char *node, const char *what)
 {
     begin_event(p, "M", PROCESS_NODES, track, "thread_name");
-    fprintf(p->out, ",\"args\":{\"name\":\"%s%s\"}", node, what);
-    end_event(p);
+    fprintf(p->out, ",\"args\":{\"name\":\"%s%s\"}}", node, what);
     begin_event(p, "M", PROCESS_NODES, track, "thread_sort_index");
-    fprintf(p->out, ",\"args\":{\"sort_index\":%d}", track);
-    end_event(p);
+    fprintf(p->out, ",\"args\":{\"sort_index\":%d}}", track);
 }
 
 /* ---- Roles ----------------------------------------------------------------------------------- */
@@ -83,8 +74,6 @@ static void write_role(struct perfetto *p, const struct timeline_state *s, sim_n
 {
     static const char *const roles[] = {"follower", "pre-candidate", "candidate", "leader"};
     sim_ns from = s->at < p->t->from ? p->t->from : s->at;
-    if (until > p->t->to)
-        until = p->t->to;
     if (until <= from)
         return;
     char role[WORDING_TEXT_MAX];
@@ -96,8 +85,7 @@ static void write_role(struct perfetto *p, const struct timeline_state *s, sim_n
     fputs(",\"cat\":\"role\"", p->out);
     put_time(p->out, "ts", from);
     put_time(p->out, "dur", until - from);
-    fprintf(p->out, ",\"args\":{\"term\":%" PRIu64 "}", s->term);
-    end_event(p);
+    fprintf(p->out, ",\"args\":{\"term\":%" PRIu64 "}}", s->term);
 }
 
 static void write_roles(struct perfetto *p, node_id node)
@@ -158,14 +146,14 @@ static void write_end_of_arrow(struct perfetto *p, const struct timeline_record 
     put_time(p->out, "ts", record->at);
     fputs(",\"dur\":0.001", p->out);
     write_fields(p, r);
-    end_event(p);
+    fputc('}', p->out);
     if (phase == NULL)
         return;
     begin_event(p, phase, PROCESS_NODES, message_track(record->node), name);
     fprintf(p->out, ",\"cat\":\"message\",\"id\":%" PRIu64 "%s", id,
             *phase == 'f' ? ",\"bp\":\"e\"" : "");
     put_time(p->out, "ts", record->at);
-    end_event(p);
+    fputc('}', p->out);
 }
 
 static void write_instant(struct perfetto *p, const struct record *r)
@@ -182,7 +170,7 @@ static void write_instant(struct perfetto *p, const struct record *r)
     put_time(p->out, "ts", r->at);
     if (r->term != 0)
         fprintf(p->out, ",\"args\":{\"term\":%" PRIu64 "}", r->term);
-    end_event(p);
+    fputc('}', p->out);
 }
 
 static void write_record(struct perfetto *p, const struct timeline_record *r)
@@ -209,25 +197,23 @@ static void write_record(struct perfetto *p, const struct timeline_record *r)
 
 /* ---- Elections and faults -------------------------------------------------------------------- */
 
-/* Begins a slice on its own track. The slice covers the time from `from` to `to` that is inside the
- * window. */
-static void begin_span(struct perfetto *p, const char *phase, int process, uint64_t id, sim_ns at,
-                       const char *name, const char *category)
+static void write_span_edge(struct perfetto *p, const char *phase, int process, uint64_t id,
+                            sim_ns at, const char *name, const char *category)
 {
     begin_event(p, phase, process, 0, name);
     fprintf(p->out, ",\"cat\":\"%s\",\"id\":%" PRIu64, category, id);
     put_time(p->out, "ts", at);
+    fputc('}', p->out);
 }
 
+/* A slice on its own track, for the time from `from` to `to` that is inside the window. */
 static void write_span(struct perfetto *p, int process, uint64_t id, sim_ns from, sim_ns to,
                        const char *name, const char *category)
 {
     if (to < p->t->from || from > p->t->to)
         return;
-    begin_span(p, "b", process, id, from < p->t->from ? p->t->from : from, name, category);
-    end_event(p);
-    begin_span(p, "e", process, id, to > p->t->to ? p->t->to : to, name, category);
-    end_event(p);
+    write_span_edge(p, "b", process, id, from < p->t->from ? p->t->from : from, name, category);
+    write_span_edge(p, "e", process, id, to > p->t->to ? p->t->to : to, name, category);
 }
 
 static void write_elections(struct perfetto *p)
@@ -257,15 +243,13 @@ static void write_rounds(struct perfetto *p)
         write_span(p, PROCESS_ELECTIONS, ++id, round.begin, round.end, "failed round", "round");
 }
 
-/* False: out of memory. */
-static bool write_faults(struct perfetto *p)
+static void write_faults(struct perfetto *p)
 {
-    struct arena arena = {0};
     const struct run_result *r = &p->run->result;
     for (uint32_t i = 0; i < r->fault_count; i++) {
         const struct fault_row *f = &r->faults[i];
         struct builder name;
-        (void) fault_words_write(builder_open(&name, &arena), p->run, f);
+        (void) fault_words_write(builder_open(&name, &p->arena), p->run, f);
         write_span(p, PROCESS_FAULTS, i + UINT64_C(1), f->begin, f->end, builder_close(&name),
                    "fault");
     }
@@ -275,30 +259,21 @@ static bool write_faults(struct perfetto *p)
             continue;
         begin_event(p, "i", PROCESS_FAULTS, 0, property_name(v->property));
         put_time(p->out, "ts", v->at);
-        fputs(",\"s\":\"g\",\"cat\":\"violation\"", p->out);
-        end_event(p);
+        fputs(",\"s\":\"g\",\"cat\":\"violation\"}", p->out);
     }
-    const bool whole = !arena.failed;
-    arena_free(&arena);
-    return whole;
 }
 
-/* False: out of memory. */
-static bool write_steps(struct perfetto *p)
+static void write_steps(struct perfetto *p)
 {
-    struct arena arena = {0};
     const struct run_result *r = &p->run->result;
     if (r->step_count > 0)
         name_process(p, PROCESS_STEPS, "steps");
     for (uint32_t i = 0; i < r->step_count && r->steps[i].outcome >= STEP_PASSED; i++) {
         struct builder name;
-        steps_write_outcome(builder_open(&name, &arena), p->run, i);
+        steps_write_outcome(builder_open(&name, &p->arena), p->run, i);
         write_span(p, PROCESS_STEPS, i + UINT64_C(1), r->steps[i].begin, r->steps[i].end,
                    builder_close(&name), "step");
     }
-    const bool whole = !arena.failed;
-    arena_free(&arena);
-    return whole;
 }
 
 bool timeline_write_perfetto(FILE *out, const struct timeline *t, const struct run_record *run)
@@ -322,9 +297,12 @@ bool timeline_write_perfetto(FILE *out, const struct timeline *t, const struct r
     }
     write_elections(&p);
     write_rounds(&p);
-    bool whole = write_faults(&p) && write_steps(&p);
+    write_faults(&p);
+    write_steps(&p);
     for (size_t i = 0; i < t->count; i++)
         write_record(&p, &t->records[i]);
     fputs("\n]}\n", out);
+    const bool whole = !p.arena.failed;
+    arena_free(&p.arena);
     return whole;
 }

@@ -1,11 +1,9 @@
 #include "analysis/plot/plot.h"
 
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
 #include "analysis/base/array.h"
-#include "analysis/compare/table.h"
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/colours.h"
 #include "analysis/plot/gnuplot.h"
@@ -167,11 +165,6 @@ static const struct plot_format formats[] = {
     {.name = "pdf", .medium = MEDIUM_PDF},
     {.name = "terminal", .medium = MEDIUM_TERMINAL},
     {.name = "gp", .medium = MEDIUM_SVG, .is_program = true},
-};
-
-const struct plot_format plot_page_formats[PLOT_PAGE_FORMATS] = {
-    [PLOT_WIDE] = {"wide", MEDIUM_SVG, .size = {.width = 580, .font = 14}},
-    [PLOT_NARROW] = {"narrow", MEDIUM_SVG, .size = {.width = 358, .font = 12}},
 };
 
 const struct plot_format *plot_format_find(const char *name)

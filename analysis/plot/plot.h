@@ -42,8 +42,8 @@ struct plot_kind {
     bool takes_x, takes_y, takes_style;
     bool needs_all_runs; /* it takes no --run */
     bool in_panels;      /* each --metric gets a panel */
-    bool logs_x, logs_y; /* the axis can be logarithmic */
-    bool has_scales;     /* it takes ranges and an overlay */
+    bool logs_y;         /* the y axis can be logarithmic */
+    bool has_scales;     /* it takes ranges, an overlay, and a logarithmic x axis */
     bool names_variants; /* it takes labels */
     bool over_time;      /* it shows single runs, and takes --seed and --x-range */
     /* Fills the chart, or calls chart_empty() with the reason why there is nothing to draw. There
@@ -69,10 +69,6 @@ struct plot_format {
     bool is_program; /* write the gnuplot program itself */
     struct canvas_size size;
 };
-
-/* Pictures on a web page: one for a wide screen, and one for a narrow screen. */
-enum { PLOT_WIDE, PLOT_NARROW, PLOT_PAGE_FORMATS };
-extern const struct plot_format plot_page_formats[PLOT_PAGE_FORMATS];
 
 /* The format with this name or, if `name` has a dot, with this ending. NULL: unknown. */
 const struct plot_format *plot_format_find(const char *name);

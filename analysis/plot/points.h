@@ -8,7 +8,6 @@
 #include "analysis/plot/axis.h"
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/runs.h"
-#include "sim/metrics.h"
 
 /* Finds the metric with this name. `name` NULL: `lost_time`, or `availability` if a run is too old
  * to have it. Both get worse with every outage, while the mean outage falls in a storm of short

@@ -224,17 +224,15 @@ static bool left_out(const char *key, const char *const *keys, unsigned key_coun
     return false;
 }
 
-static void add_part(FILE *out, bool *first, const char *text, size_t length)
+static void add_part(FILE *out, const char *text, size_t length)
 {
-    if (length == 0)
-        return;
-    fprintf(out, "%s%.*s", *first ? "" : ", ", (int) length, text);
-    *first = false;
+    if (length > 0)
+        fprintf(out, "%s%.*s", ftell(out) > 0 ? ", " : "", (int) length, text);
 }
 
 /* Writes the variant's name without the KEY=VALUE parts that are on an axis. */
-static void write_variant(FILE *out, bool *first, const struct plot_run *run,
-                          const char *const *keys, unsigned key_count)
+static void write_variant(FILE *out, const struct plot_run *run, const char *const *keys,
+                          unsigned key_count)
 {
     const char *at = run->variant;
     while (*at != '\0') {
@@ -250,7 +248,7 @@ static void write_variant(FILE *out, bool *first, const struct plot_run *run,
             const char *end = strstr(at, ", ");
             size_t length = end == NULL ? strlen(at) : (size_t) (end - at);
             size_t prefix = strncmp(at, "algorithm=", 10) == 0 ? 10 : 0;
-            add_part(out, first, at + prefix, length - prefix);
+            add_part(out, at + prefix, length - prefix);
             at += length;
         } else {
             at += skipped;
@@ -264,33 +262,29 @@ static void write_variant(FILE *out, bool *first, const struct plot_run *run,
 static void write_label(FILE *out, const struct plot_runs *runs, const struct plot_run *run,
                         const char *const *keys, unsigned key_count, bool all)
 {
-    bool first = true;
     char text[24];
     const struct run_group *group
         = all && run->group != GROUP_NONE ? &runs->groups->groups[run->group] : NULL;
     const char *origin = group == NULL ? "" : group->origin;
     unsigned number = group == NULL ? 0 : group->text_number;
     if (runs->several_scenarios)
-        add_part(out, &first, run->scenario, groups_title_length(runs->groups, run->scenario));
+        add_part(out, run->scenario, groups_title_length(runs->groups, run->scenario));
     if (number > 0)
-        add_part(out, &first, text, (size_t) snprintf(text, sizeof text, "text %u", number));
+        add_part(out, text, (size_t) snprintf(text, sizeof text, "text %u", number));
     const bool on_axis = left_out("algorithm", keys, key_count);
     if (runs->several_algorithms && !on_axis && strstr(run->variant, run->algorithm) == NULL)
-        add_part(out, &first, run->algorithm, strlen(run->algorithm));
-    bool bare = first;
-    if (*run->variant != '\0')
-        write_variant(out, &first, run, keys, key_count);
+        add_part(out, run->algorithm, strlen(run->algorithm));
+    write_variant(out, run, keys, key_count);
     for (unsigned i = 0; (all || *run->variant == '\0') && i < run->parameter_count; i++) {
         const struct plot_parameter *p = &run->parameters[i];
         if (left_out(p->key, keys, key_count) || !find_key(runs, p->key)->differs
             || strcmp(p->key, "algorithm") == 0 || named_in_variant(run, p->key))
             continue;
-        add_part(out, &first, p->key, strlen(p->key));
+        add_part(out, p->key, strlen(p->key));
         fprintf(out, "=%s", p->value);
     }
-    if (group != NULL)
-        fprintf(out, "%s%s", ftell(out) > 0 && *origin != '\0' ? ", " : "", origin);
-    if (bare && ftell(out) == 0)
+    add_part(out, origin, strlen(origin));
+    if (ftell(out) == 0)
         fputs(on_axis ? "all" : run->algorithm, out);
 }
 

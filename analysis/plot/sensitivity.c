@@ -31,7 +31,6 @@ static void write_csv(struct chart *chart, const struct points *p, const struct 
         }
         chart_csv_row_end(chart);
     }
-    chart_block_end(chart);
 }
 
 static bool has_value(const struct table *table, bool above_zero)
@@ -134,7 +133,6 @@ const struct plot_kind sensitivity_plot = {
     .metrics_max = PLOT_METRICS_MAX,
     .in_panels = true,
     .takes_x = true,
-    .logs_x = true,
     .logs_y = true,
     .has_scales = true,
     .names_variants = true,
@@ -146,7 +144,6 @@ const struct plot_kind messages_plot = {
     .about = "messages per re-election by cluster size, compared with n and n²",
     .metrics_max = PLOT_METRICS_MAX,
     .in_panels = true,
-    .logs_x = true,
     .logs_y = true,
     .has_scales = true,
     .names_variants = true,

@@ -83,9 +83,9 @@ double sheet_gap(const struct sheet *s)
     return s->cells ? 0 : 0.4;
 }
 
-void sheet_put_place(const struct sheet *s, double x, double y)
+struct phrase sheet_place(const struct sheet *s, double x, double y)
 {
-    fprintf(s->out, "screen %.4f, screen %.4f", x / s->width, 1 - y / s->height);
+    return phrase_format("screen %.4f, screen %.4f", x / s->width, 1 - y / s->height);
 }
 
 void sheet_put_line(const struct sheet *s, struct line line, bool cut, double x, double y,
@@ -95,9 +95,7 @@ void sheet_put_line(const struct sheet *s, struct line line, bool cut, double x,
         return;
     fputs("set label ", s->out);
     chart_quote(s->out, line.text, line.length);
-    fputs(cut ? ".\"…\" at " : " at ", s->out);
-    sheet_put_place(s, x, y);
-    fprintf(s->out, " %s front\n", how);
+    fprintf(s->out, "%s at %s %s front\n", cut ? ".\"…\"" : "", sheet_place(s, x, y).text, how);
 }
 
 double sheet_put_lines(const struct sheet *s, const struct lines *lines, double x, double top,

@@ -7,6 +7,8 @@
 #include <stddef.h>
 #include <stdio.h>
 
+#include "analysis/base/phrase.h"
+
 #define LETTERS_CELL 0.6 /* the width of a character in a terminal */
 #define LINES_MAX 24u
 
@@ -39,8 +41,8 @@ struct sheet {
 
 /* A little room between two parts. */
 double sheet_gap(const struct sheet *s);
-/* Writes "screen X, screen Y". */
-void sheet_put_place(const struct sheet *s, double x, double y);
+/* "screen X, screen Y" */
+struct phrase sheet_place(const struct sheet *s, double x, double y);
 /* Writes a label, with an ellipsis if the line is `cut`. `y` is the middle of the line. `how` are
  * gnuplot's words, such as "left". */
 void sheet_put_line(const struct sheet *s, struct line line, bool cut, double x, double y,

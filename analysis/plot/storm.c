@@ -96,7 +96,6 @@ static void write_csv(const struct strips *s, unsigned index, const struct round
         chart_cell(chart, r->has_measured_storms ? (double) in_storm : (double) NAN);
         chart_csv_row_end(chart);
     }
-    chart_block_end(chart);
 }
 
 /* A bar shows the rounds per so many seconds. Per second, one round would exceed a storm in a very
@@ -193,7 +192,6 @@ static bool build(struct database *database, struct plot_runs *runs,
 const struct plot_kind storm_plot = {
     .name = "storm",
     .about = "won and failed election rounds over time, above the lane of each variant",
-    .script = strips_gp,
     .names_variants = true,
     .over_time = true,
     .build = build,

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/plot/caveats.h"
 #include "analysis/plot/legend.h"
 #include "analysis/plot/wishes.h"
 #include "analysis/runner/load_stored.h"
@@ -35,7 +34,8 @@ static bool choose_runs(struct strips *s, struct plot_runs *runs,
         if (run->seed != seed && !request->one_run)
             name = chart_words(s->chart, "%s (seed %lld)", name, (long long) run->seed);
         if (run->ended_early)
-            name = chart_words(s->chart, "%s (%s)", name, caveats_early_end(run).text);
+            name = chart_words(s->chart, "%s (ended early, at %s)", name,
+                               phrase_seconds(run->duration).text);
         s->runs[s->run_count++] = (struct shown_run){run, .name = name};
         s->to = fmax(s->to, run->duration);
     }
@@ -277,6 +277,8 @@ void strips_add_faults(struct strips *s, struct spans faults)
 
 /* ---- The panel ------------------------------------------------------------------------------- */
 
+extern const char strips_gp[];
+
 void strips_end(struct strips *s, const char *y_label)
 {
     struct chart *chart = s->chart;
@@ -305,6 +307,7 @@ void strips_end(struct strips *s, const char *y_label)
     p->height = s->height * SHEET_LINE;
     p->least_height = 0.85 * p->height;
     chart->strips = s;
+    chart->script = strips_gp;
     chart->wide = true;
     strips_explain(s);
 }

@@ -78,6 +78,4 @@ void strips_write(const struct strips *s, const struct panel_box *box, FILE *out
 /* Draws the whole chart with characters. This needs no gnuplot. */
 void strips_print(const struct chart *chart, FILE *out);
 
-extern const char strips_gp[];
-
 #endif

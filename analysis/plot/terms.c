@@ -133,9 +133,8 @@ static void add_curves(struct strips *s, const struct watch *w, struct strip_cur
     if (strip.curve_count < w->count)
         chart_note(s->chart, "The %u of %u nodes that differ most.", strip.curve_count, w->count);
     curves[strip.curve_count++] = common;
-    chart_entry(s->chart,
-                (struct chart_entry){common.name, .letter = "*",
-                                     .line = "linecolor rgb target_colour linewidth 5"});
+    chart_entry(s->chart, (struct chart_entry){common.name, .letter = "*",
+                                               .line = "linecolor rgb target_colour linewidth 5"});
     strips_add(s, (struct strip){.height = 0.8});
     strips_add(s, strip);
     strips_add(s, (struct strip){.height = 0.4});
@@ -161,7 +160,6 @@ static bool build(struct database *database, struct plot_runs *runs,
     if (!plot_repeat_run(request->path, run->id,
                          (struct observer){&w, EVENTS, on_record, read_last}, &is_same, failure))
         return false;
-    chart_block_end(chart);
     EACH_SPAN (leader, s->runs->history.leaders)
         has_terms |= leader->term > 0;
     if (!is_same)
@@ -180,7 +178,6 @@ static bool build(struct database *database, struct plot_runs *runs,
 const struct plot_kind terms_plot = {
     .name = "terms",
     .about = "the term of each node over the time of one run (--run)",
-    .script = strips_gp,
     .over_time = true,
     .build = build,
 };

@@ -90,7 +90,6 @@ bool timeline_choose_election(struct timeline *t, const struct run_record *run, 
 /* Writes the diagram: a lane for each node, messages as slanted lines, and losses as crosses. */
 void timeline_paint(FILE *out, const struct painter *painter, const struct timeline *t,
                     const struct run_record *run);
-void timeline_write_svg(FILE *out, const struct timeline *t, const struct run_record *run);
 /* Writes trace-event JSON, which Perfetto and chrome://tracing can open. Each node has a track with
  * its roles, and arrows show messages. Elections, failed rounds, storms and faults have their own
  * tracks. False: out of memory. */

@@ -108,7 +108,7 @@ static bool write(const struct timeline_request *request, const struct timeline 
         return false;
     bool good = true;
     if (request->format == TIMELINE_SVG)
-        timeline_write_svg(out.file, t, record);
+        timeline_paint(out.file, &svg_painter, t, record);
     else if (request->format == TIMELINE_PNG)
         good = write_with_gnuplot(out.file, &png_painter, t, record, failure);
     else if (request->format == TIMELINE_PDF)

@@ -1,7 +1,6 @@
 /* The plot `trade-off`: two metrics, with a point for each variant. It shows what an improvement of
  * one metric costs in the other. */
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/plot/caveats.h"
@@ -83,7 +82,6 @@ static void write_csv(const struct trade *t, const struct trade *drawn, struct c
         chart_cell_text(chart, drawn->ys->metric->name);
         CHART_ROW(chart, q->y->estimate, q->y->low, q->y->high, q->best);
     }
-    chart_block_end(chart);
 }
 
 /* Many variants are easier to read as a few lines, along a varied number. If there is such a
@@ -290,7 +288,6 @@ const struct plot_kind trade_off_plot = {
     .metrics_max = 2,
     .takes_x = true,
     .takes_y = true,
-    .logs_x = true,
     .logs_y = true,
     .has_scales = true,
     .names_variants = true,

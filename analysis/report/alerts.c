@@ -162,10 +162,8 @@ static bool is_open(struct report *r, const struct alert *alert, const struct ra
 static void write_variant(struct report *r, FILE *out, const struct watch *w, uint32_t group)
 {
     const struct raised *raised = &w->raised[group];
-    fputs("<p><b>", out);
-    report_variant(out, r->groups.groups[group].name);
-    fprintf(out, "</b> in %" PRIu64 " of %" PRIu64 " runs; %s %s with seed %" PRId64 ": ",
-            raised->tripped, raised->runs,
+    fprintf(out, "<p><b>%s</b> in %" PRIu64 " of %" PRIu64 " runs; %s %s with seed %" PRId64 ": ",
+            report_variant(r, group), raised->tripped, raised->runs,
             is_open(r, w->alert, raised) ? "did not end in the remaining" : "worst value",
             worst_of(w->alert, raised).text, raised->seed);
     report_repeat(r, out, "why", raised->run, w->alert->metric);
@@ -186,13 +184,10 @@ static void add_row(struct report *r, struct grid *g, const struct watch *w)
                                           : count > 0 ? "NOTE"
                                                       : "OK"));
     FILE *out = builder_open(&b, &r->arena);
-    for (uint32_t i = 0; i < r->groups.count; i++) {
-        if (w->raised[i].tripped == 0)
-            continue;
-        if (report_entry(out, entry, count))
+    for (uint32_t i = 0; i < r->groups.count; i++)
+        if (w->raised[i].tripped > 0 && report_entry(out, entry++, count))
             write_variant(r, out, w, i);
-        report_entry_end(out, entry++, count);
-    }
+    report_entries_end(out, count);
     GRID_CELL(g, .markup = builder_close(&b));
 }
 

@@ -44,10 +44,8 @@ static void write_title(struct report *r)
 {
     const struct distinct *titles = &r->groups.titles;
     fputs("<header>\n<h1>", r->out);
-    for (uint32_t i = 0; i < titles->count && i < TITLES_MAX; i++) {
-        fputs(i > 0 ? "; " : "", r->out);
-        xml_escape(r->out, titles->texts[i].text);
-    }
+    for (uint32_t i = 0; i < titles->count && i < TITLES_MAX; i++)
+        fprintf(r->out, "%s%s", i > 0 ? "; " : "", report_text(r, titles->texts[i].text));
     if (titles->count > TITLES_MAX)
         fprintf(r->out, "; and %" PRIu32 " more", titles->count - TITLES_MAX);
     fputs("</h1>\n", r->out);
@@ -67,16 +65,9 @@ static void write_size(struct report *r)
     fputs(".</p>\n", r->out);
 }
 
-static void write_prose(FILE *out, const char *before, const char *text, const char *after)
-{
-    fputs(before, out);
-    report_prose(out, text, strlen(text));
-    fputs(after, out);
-}
-
 static void write_sentence(struct report *r, const struct verdict *v)
 {
-    write_prose(r->out, "<p class=\"lead\">", v->answer.headline, "");
+    report_element(r->out, "<p class=\"lead\">", v->answer.headline, "");
     if (v->untested != NULL)
         fputs("; the runs did not test everything", r->out);
     else if (v->answer.caveats[CAVEAT_UNFAIR] != NULL)
@@ -94,7 +85,7 @@ static void write_reason(struct report *r, const struct verdict *v)
     for (const char *rest = v->sentence; v->is_advice && *rest != '\0';)
         rest = write_paragraph(r->out, rest);
     if (!v->is_advice && v->answer.reason != NULL)
-        write_prose(r->out, "<p>Reason: ", v->answer.reason, ".</p>\n");
+        report_element(r->out, "<p>Reason: ", v->answer.reason, ".</p>\n");
     if (has_choice)
         report_choice(r, v->choice);
     fputs("</details>\n", r->out);
@@ -144,14 +135,13 @@ static void write_summary_row(FILE *out, const struct problem_row *row)
         fputs("</small>", out);
     }
     if (row->missing_expectation != NULL) {
-        fputs("<small>", out);
         (void) problem_hint(hint, row);
-        report_prose(out, hint, strlen(hint));
-        fputs("</small>", out);
+        report_element(out, "<small>", hint, "</small>");
     }
     fputs("</td></tr>\n", out);
 }
 
+/* The summary that `run` and `sweep` print. */
 static void write_summary(struct report *r, uint32_t group)
 {
     const struct problem_table table
@@ -160,20 +150,15 @@ static void write_summary(struct report *r, uint32_t group)
     if (r->groups.count == 1)
         fprintf(r->out, "Summary of %s", phrase_counted(table.runs, "run").text);
     else
-        report_variant(r->out, r->groups.groups[group].short_name);
+        xml_escape(r->out, report_name(r->groups.groups[group].short_name));
     fputs("</caption>\n", r->out);
     for (unsigned i = 0; i < table.count; i++)
         write_summary_row(r->out, &table.rows[i]);
     fputs("</table>\n", r->out);
 }
 
-/* What `run` and `sweep` print: the summary of the only variant, or of each variant for readers to open. */
-static void report_summaries(struct report *r)
+static void write_summaries(struct report *r)
 {
-    if (r->groups.count == 1) {
-        write_summary(r, 0);
-        return;
-    }
     report_section(r, "Summary of each variant, with the worst seeds", false);
     fputs("<div class=\"summaries\">\n", r->out);
     for (uint32_t i = 0; i < r->groups.count; i++)
@@ -188,7 +173,7 @@ static bool write_table(struct report *r, const struct verdict *v)
 {
     if (r->groups.count == 1 && !v->checks.has_objectives) { /* its summary says more */
         if (v->untested != NULL)
-            write_prose(r->out, "<p class=\"doubt\">", v->untested, "</p>\n");
+            report_element(r->out, "<p class=\"doubt\">", v->untested, "</p>\n");
         return true;
     }
     struct overview o;
@@ -205,8 +190,8 @@ static bool write_table(struct report *r, const struct verdict *v)
     const char *lines[CAVEAT_COUNT + REMARK_COUNT];
     const unsigned count = overview_caveats(&o, lines);
     for (unsigned i = 0; i < count; i++)
-        write_prose(r->out, i == 0 ? "<ul class=\"note\">\n<li>" : "<li>", lines[i],
-                    i + 1 == count ? "</li>\n</ul>\n" : "</li>\n");
+        report_element(r->out, i == 0 ? "<ul class=\"note\">\n<li>" : "<li>", lines[i],
+                       i + 1 == count ? "</li>\n</ul>\n" : "</li>\n");
     return true;
 }
 
@@ -232,7 +217,7 @@ static bool write_verdict(struct report *r)
     if (!report_lanes(r, v) || !write_table(r, v))
         return false;
     if (r->groups.count == 1)
-        report_summaries(r);
+        write_summary(r, 0);
     const bool good = v->curves.count == 0 || report_curve_picture(r);
     fputs("</header>\n", r->out);
     write_reason(r, v);
@@ -244,7 +229,7 @@ bool report_answer(struct report *r)
     if (!write_verdict(r))
         return false;
     if (r->groups.count > 1)
-        report_summaries(r);
+        write_summaries(r);
     const char *text = r->groups.groups[0].texts[GROUP_SCENARIO_TEXT];
     bool several = false;
     for (uint32_t i = 0; i < r->groups.count; i++)

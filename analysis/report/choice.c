@@ -23,7 +23,7 @@ static const char *find_key(const char *settings, const char *line)
 static void write_setting(struct report *r, const char *heading, const char *line, const char *ends)
 {
     const char *part = builder_format(&r->arena, "%.*s", (int) strcspn(line, ends), line);
-    fprintf(r->out, "%s<dd>%s</dd>\n", heading, report_code(r, part));
+    fprintf(r->out, "%s<dd><code>%s</code></dd>\n", heading, report_text(r, part));
 }
 
 /* If the choice has the scenario's own algorithm, its settings do not name it. */
@@ -67,16 +67,12 @@ static void write_settings(struct report *r, const char *own, const char *other)
 static void write_against(struct report *r, uint32_t choice, uint32_t rival)
 {
     const struct run_group *own = &r->groups.groups[choice], *other = &r->groups.groups[rival];
-    fputs("<div><p>Compared with <b>", r->out);
-    report_variant(r->out, other->name);
-    fputs("</b></p>\n<dl>", r->out);
+    fprintf(r->out, "<div><p>Compared with <b>%s</b></p>\n<dl>", report_variant(r, rival));
     if (!own->drawn && !other->drawn && !lacks_system(own, other)
         && own->texts[GROUP_SCENARIO_TEXT] == other->texts[GROUP_SCENARIO_TEXT]) {
         write_settings(r, settings_of(r, own, other), other->texts[GROUP_SETTINGS]);
     } else { /* the settings are not the whole difference */
-        fputs("<dt>Use</dt><dd>", r->out);
-        report_variant(r->out, own->name);
-        fputs("</dd>\n", r->out);
+        fprintf(r->out, "<dt>Use</dt><dd>%s</dd>\n", report_variant(r, choice));
     }
     fputs("</dl></div>\n", r->out);
 }

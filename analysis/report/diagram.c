@@ -55,7 +55,7 @@ static void write_figure(struct report *r, struct timeline *t, const struct run_
     for (int is_narrow = 0; is_narrow <= 1; is_narrow++) {
         struct builder b;
         t->width = is_narrow ? 350 : 820;
-        timeline_write_svg(builder_open(&b, &r->arena), t, run);
+        timeline_paint(builder_open(&b, &r->arena), &svg_painter, t, run);
         const char *svg = builder_close(&b);
         fprintf(r->out,
                 "<%s=\"Space-time diagram: a lane for each node, messages as slanted lines, losses "

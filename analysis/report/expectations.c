@@ -103,20 +103,16 @@ static bool holds(const struct report *r, const struct expected *e)
     return e->sometimes ? shown : !broken;
 }
 
-static void write_variant(struct report *r, FILE *out, const char *name, const char *text,
-                          const struct outcome *o)
+static void write_variant(struct report *r, FILE *out, const struct expected *e, uint32_t group)
 {
+    const struct outcome *o = &e->outcomes[group];
     uint64_t runs = o->passed + o->failed + o->undecided;
-    fputs("<p><b>", out);
-    report_variant(out, name);
-    if (o->failed > 0)
-        fprintf(out, "</b> FAIL in %" PRIu64 " of %" PRIu64 " runs", o->failed, runs);
-    else
-        fprintf(out, "</b> undecided in %" PRIu64 " of %" PRIu64 " runs", o->undecided, runs);
+    fprintf(out, "<p><b>%s</b> %s in %" PRIu64 " of %" PRIu64 " runs", report_variant(r, group),
+            o->failed > 0 ? "FAIL" : "undecided", o->failed > 0 ? o->failed : o->undecided, runs);
     if (o->failed > 0 && o->undecided > 0)
         fprintf(out, ", undecided in %" PRIu64, o->undecided);
     fprintf(out, ", first seed %" PRId64 ": ", o->seed);
-    report_repeat(r, out, "why", o->run, text);
+    report_repeat(r, out, "why", o->run, e->text);
     fputs("</p>", out);
 }
 
@@ -131,8 +127,8 @@ static void add_row(struct report *r, struct grid *g, const struct expected *e)
         entries += e->outcomes[i].failed + e->outcomes[i].undecided > 0;
     }
     GRID_CELL(g, .row_kind = good ? "pass" : "alert",
-              .markup = builder_format(&r->arena, "%s%s", e->sometimes ? "sometimes: " : "",
-                                       report_code(r, e->text)));
+              .markup = builder_format(&r->arena, "%s<code>%s</code>",
+                                       e->sometimes ? "sometimes: " : "", report_text(r, e->text)));
     GRID_CELL(g, .markup = good ? "<strong>PASS</strong>" : "<strong>FAIL</strong>");
     struct builder b;
     FILE *out = builder_open(&b, &r->arena);
@@ -145,10 +141,10 @@ static void add_row(struct report *r, struct grid *g, const struct expected *e)
     for (uint32_t i = 0; !e->sometimes && i < r->groups.count; i++) {
         if (e->outcomes[i].failed + e->outcomes[i].undecided == 0)
             continue;
-        if (report_entry(out, entry, entries))
-            write_variant(r, out, r->groups.groups[i].name, e->text, &e->outcomes[i]);
-        report_entry_end(out, entry++, entries);
+        if (report_entry(out, entry++, entries))
+            write_variant(r, out, e, i);
     }
+    report_entries_end(out, entry);
     GRID_CELL(g, .markup = builder_close(&b));
 }
 

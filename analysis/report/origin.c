@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "analysis/base/distinct.h"
-#include "analysis/base/json.h"
 #include "analysis/report/report.h"
 
 static void add_variant(struct report *r, struct grid *g, const struct run_group *group,
@@ -14,7 +13,8 @@ static void add_variant(struct report *r, struct grid *g, const struct run_group
     grid_add(g, "%" PRId64, d->nodes);
     grid_add(g, "%s", phrase_seconds(d->duration).text);
     grid_add(g, "%" PRIu64, group->runs);
-    GRID_CELL(g, .markup = report_code(r, d->settings));
+    GRID_CELL(g,
+              .markup = builder_format(&r->arena, "<code>%s</code>", report_text(r, d->settings)));
     grid_add(g, "%s", d->version);
 }
 
@@ -43,15 +43,6 @@ static bool write_variants(struct report *r)
 #define SCENARIO_BYTES_MAX 1000000u /* for all scenarios together */
 #define HASHES_MAX 1000
 
-static void write_scenario(FILE *out, const char *title, const char *text)
-{
-    fputs("<details><summary>Scenario: <b>", out);
-    xml_escape(out, title);
-    fputs("</b></summary>\n<pre tabindex=\"0\">", out);
-    xml_escape(out, text);
-    fputs("</pre></details>\n", out);
-}
-
 /* Writes each scenario of the variants once. */
 static bool write_scenarios(struct report *r)
 {
@@ -69,7 +60,10 @@ static bool write_scenarios(struct report *r)
         if (i > 0 && size > SCENARIO_BYTES_MAX)
             left_out++;
         else
-            write_scenario(r->out, scenario[1], scenario[0]);
+            fprintf(r->out,
+                    "<details><summary>Scenario: <b>%s</b></summary>\n"
+                    "<pre tabindex=\"0\">%s</pre></details>\n",
+                    report_text(r, scenario[1]), report_text(r, scenario[0]));
     }
     distinct_free(&written);
     if (left_out > 0)

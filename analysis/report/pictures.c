@@ -2,7 +2,6 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "analysis/base/json.h"
 #include "analysis/plot/plot.h"
 #include "analysis/report/report.h"
 
@@ -10,10 +9,11 @@
 
 /* Writes the picture as base64. */
 static bool write_picture(struct report *r, const struct plot_kind *kind, const struct chart *chart,
-                          const struct plot_format *format)
+                          struct canvas_size size)
 {
+    const struct plot_format format = {"svg", MEDIUM_SVG, .size = size};
     struct builder b;
-    const bool good = plot_draw(kind, chart, format, builder_open(&b, &r->arena), r->failure);
+    const bool good = plot_draw(kind, chart, &format, builder_open(&b, &r->arena), r->failure);
     const char *svg = builder_close(&b);
     r->picture_bytes += b.size;
     report_base64(r->out, (const unsigned char *) svg, b.size);
@@ -23,19 +23,15 @@ static bool write_picture(struct report *r, const struct plot_kind *kind, const 
 static bool write_figure(struct report *r, const struct plot_kind *kind, const struct chart *chart,
                          const char *caption)
 {
-    struct plot_format wide = plot_page_formats[PLOT_WIDE];
-    wide.size.width = kind->over_time || chart->wide ? FULL_WIDTH : wide.size.width;
+    const struct canvas_size narrow = {.width = 358, .font = 12};
+    const struct canvas_size wide = {kind->over_time || chart->wide ? FULL_WIDTH : 580, .font = 14};
     fputs("<figure><picture><source media=\"(max-width: 40rem)\" "
           "srcset=\"data:image/svg+xml;base64,",
           r->out);
-    bool good = write_picture(r, kind, chart, &plot_page_formats[PLOT_NARROW]);
-    fputs("\"><img alt=\"", r->out);
-    xml_escape(r->out, caption);
-    fputs("\" src=\"data:image/svg+xml;base64,", r->out);
-    good = good && write_picture(r, kind, chart, &wide);
-    fputs("\"></picture><figcaption>", r->out);
-    xml_escape(r->out, caption);
-    fputs("</figcaption></figure>\n", r->out);
+    bool good = write_picture(r, kind, chart, narrow);
+    fprintf(r->out, "\"><img alt=\"%s\" src=\"data:image/svg+xml;base64,", report_text(r, caption));
+    good = good && write_picture(r, kind, chart, wide);
+    fprintf(r->out, "\"></picture><figcaption>%s</figcaption></figure>\n", report_text(r, caption));
     return good;
 }
 

@@ -7,7 +7,6 @@
 #include "analysis/base/json.h"
 #include "analysis/base/shell.h"
 #include "analysis/compare/contenders.h"
-#include "analysis/compare/verdict.h"
 #include "analysis/plot/colours.h"
 #include "analysis/record/origins.h"
 #include "analysis/store/read/events.h"
@@ -34,19 +33,16 @@ const char *report_name(const char *variant)
     return *variant == '\0' ? "all runs" : variant;
 }
 
-void report_variant(FILE *out, const char *variant)
-{
-    xml_escape(out, report_name(variant));
-}
-
-const char *report_code(struct report *r, const char *text)
+const char *report_text(struct report *r, const char *text)
 {
     struct builder b;
-    FILE *out = builder_open(&b, &r->arena);
-    fputs("<code>", out);
-    xml_escape(out, text);
-    fputs("</code>", out);
+    xml_escape(builder_open(&b, &r->arena), text);
     return builder_close(&b);
+}
+
+const char *report_variant(struct report *r, uint32_t group)
+{
+    return report_text(r, report_name(r->groups.groups[group].name));
 }
 
 void report_prose(FILE *out, const char *line, size_t length)
@@ -64,18 +60,17 @@ void report_prose(FILE *out, const char *line, size_t length)
     xml_escape_part(out, line, length);
 }
 
+void report_element(FILE *out, const char *before, const char *text, const char *after)
+{
+    fputs(before, out);
+    report_prose(out, text, strlen(text));
+    fputs(after, out);
+}
+
 void report_section(struct report *r, const char *title, bool is_open)
 {
     fprintf(r->out, "<details class=\"folded\"%s><summary><h2>%s</h2></summary>\n",
             is_open ? " open" : "", title);
-}
-
-void report_table(FILE *out, const struct noted_grid *table, const char *kind)
-{
-    grid_write_html(out, &table->grid, table->title, kind);
-    fputs("<p class=\"note\">", out);
-    report_prose(out, table->notes, strlen(table->notes));
-    fputs("</p>\n", out);
 }
 
 /* Writes "conclave COMMAND DB". */
@@ -85,8 +80,7 @@ static void begin_command(struct report *r, FILE *out, const char *command)
     FILE *words = builder_open(&b, &r->arena);
     shell_put_word(words, r->path);
     plugin_put_options(words, NULL);
-    fprintf(out, "<code>conclave %s", command);
-    xml_escape(out, builder_close(&b));
+    fprintf(out, "<code>conclave %s%s", command, report_text(r, builder_close(&b)));
 }
 
 void report_repeat(struct report *r, FILE *out, const char *command, int64_t id, const char *bound)
@@ -111,11 +105,8 @@ bool report_entry(FILE *out, uint32_t index, uint32_t count)
     return index < REPORT_VARIANTS_MAX;
 }
 
-void report_entry_end(FILE *out, uint32_t index, uint32_t count)
+void report_entries_end(FILE *out, uint32_t count)
 {
-    sim_assert(index < count);
-    if (index + 1 != count)
-        return;
     if (count > REPORT_VARIANTS_MAX)
         fprintf(out, "<p>… and %" PRIu32 " others</p>", count - REPORT_VARIANTS_MAX);
     if (count > ENTRIES_SHOWN + 1)
@@ -187,7 +178,7 @@ static bool write_timeline(struct report *r, int64_t id, const char *timeline, c
 {
     const size_t length = strcspn(timeline, "\n");
     fprintf(r->out, "<section>\n<%s>", heading);
-    xml_escape(r->out, builder_format(&r->arena, "%.*s", (int) length, timeline));
+    xml_escape_part(r->out, timeline, length);
     fprintf(r->out, "</%s>\n<p>This run was reconstructed from real logs.</p>\n", heading);
     const bool good = report_plot(r, "leadership", "The leaders over time", id)
                       && report_plot(r, "storm", "The elections over time", id);

@@ -86,24 +86,23 @@ bool report_plot(struct report *report, const char *kind, const char *caption, i
 double report_writer_time(const struct report *report, int64_t run);
 /* Writes a line of prose, escaped. What stands between backquotes is code. */
 void report_prose(FILE *out, const char *line, size_t length);
-/* Writes a table and its notes. `kind` is its class in the style sheet. */
-void report_table(FILE *out, const struct noted_grid *table, const char *kind);
+/* The same for a whole text, between two pieces of markup. */
+void report_element(FILE *out, const char *before, const char *text, const char *after);
 /* Writes the bytes as base64. */
 void report_base64(FILE *out, const unsigned char *bytes, size_t size);
 /* The variant's name; "all runs" if it has none. */
 const char *report_name(const char *variant);
-/* Writes that name, escaped. */
-void report_variant(FILE *out, const char *variant);
+/* These return escaped texts: that name of a group, and any text. */
+const char *report_variant(struct report *report, uint32_t group);
+const char *report_text(struct report *report, const char *text);
 /* Writes a command line about run `id`, escaped and quoted for a shell. `bound` is an expectation
  * or a metric: the command then names the election that is worst for it, if there is one. NULL: no
  * election. */
 void report_repeat(struct report *report, FILE *out, const char *command, int64_t id,
                    const char *bound);
-/* Returns the text, escaped, in a `code` element. */
-const char *report_code(struct report *report, const char *text);
-/* Keeps a long list of variants short: call them before and after entry `index` of `count`. The
+/* Keeps a long list of variants short: call them before entry `index` of `count`, and after the list. The
  * reader opens what follows the first entries. Write the entry only if report_entry() is true. */
 bool report_entry(FILE *out, uint32_t index, uint32_t count);
-void report_entry_end(FILE *out, uint32_t index, uint32_t count);
+void report_entries_end(FILE *out, uint32_t count);
 
 #endif

@@ -3,10 +3,8 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/base/json.h"
 #include "analysis/compare/checks.h"
 #include "analysis/compare/flaws.h"
-#include "analysis/compare/overview.h"
 #include "analysis/compare/sample.h"
 #include "analysis/record/labels.h"
 #include "analysis/report/report.h"
@@ -109,7 +107,7 @@ static bool read_untested(struct report *r, struct column_tables *tables)
     return stored_untested_close(&reader, r->failure) && good;
 }
 
-/* False: the report has failed. Call columns_free() in any case. */
+/* False: the report has failed. Free the tables in any case. */
 static bool columns_read(struct report *r, struct column_tables *tables)
 {
     *tables = (struct column_tables){.problems = r->problems, .checks = r->checks};
@@ -135,12 +133,6 @@ static bool columns_read(struct report *r, struct column_tables *tables)
     for (size_t i = 0; good && mixes && i < COLUMN_COUNT; i++)
         tables->replaced[i] |= metric_mixes_elections(tables->of[i].metric);
     return good;
-}
-
-static void columns_free(struct column_tables *tables)
-{
-    for (size_t i = 0; i < COLUMN_COUNT; i++)
-        table_free(&tables->of[i]);
 }
 
 /* The heading of a figure, from the table of words. */
@@ -344,7 +336,8 @@ bool report_variants(struct report *r)
         if (election_causes_mix(&r->causes)) {
             const struct noted_grid causes = election_causes_table(&r->causes, GRID_AS_HTML);
             fprintf(r->out, "<h3>%s</h3>\n", causes.title);
-            report_table(r->out, &causes, "sortable values");
+            grid_write_html(r->out, &causes.grid, causes.title, "sortable values");
+            report_element(r->out, "<p class=\"note\">", causes.notes, "</p>\n");
         }
         fputs("<h3>Safety and costs</h3>\n", r->out);
         write_table(r, &tables, "Safety and costs of each variant", PART_PROBLEMS);
@@ -362,6 +355,7 @@ bool report_variants(struct report *r)
               "≥ marks a lower bound: a run ended first.</p>\n</details>\n",
               r->out);
     }
-    columns_free(&tables);
+    for (size_t i = 0; i < COLUMN_COUNT; i++)
+        table_free(&tables.of[i]);
     return read;
 }

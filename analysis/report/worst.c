@@ -26,11 +26,8 @@ static bool write_details(struct report *r, uint32_t group, int64_t run, bool op
 {
     static const char *const words[] = {"why", "timeline", "replay"};
     fprintf(r->out, "<details%s><summary>Details", open ? " open" : "");
-    if (r->groups.count > 1) {
-        fputs(": <b>", r->out);
-        report_variant(r->out, r->groups.groups[group].name);
-        fputs("</b>", r->out);
-    }
+    if (r->groups.count > 1)
+        fprintf(r->out, ": <b>%s</b>", report_variant(r, group));
     fputs("</summary>\n<p>", r->out);
     /* Without an election, `why` begins with the worst problem. */
     const char *bound = problems_worst(&r->problems[group]) < PROBLEM_OUTAGE ? NULL : "downtime";
@@ -96,14 +93,12 @@ uint32_t report_worst_variant(const struct report *r)
 
 /* Writes a problem of a variant as a sentence, after the name of the variant if there are
  * several. */
-static void report_problem(struct report *r, uint32_t group, enum problem_kind kind)
+static void write_problem(struct report *r, uint32_t group, enum problem_kind kind)
 {
     struct builder b;
     FILE *words = builder_open(&b, &r->arena);
     if (r->groups.count > 1) {
-        fputs("<b>", r->out);
-        report_variant(r->out, r->groups.groups[group].name);
-        fputs("</b>: ", r->out);
+        fprintf(r->out, "<b>%s</b>: ", report_variant(r, group));
         problem_write(words, &r->groups.wording, &r->problems[group], kind);
         fputc('.', words);
     } else {
@@ -128,7 +123,7 @@ bool report_worst_run(struct report *r)
     if (kind == PROBLEM_COUNT)
         wording_put(r->out, &r->groups.wording, "No run had an outage or a leader change.");
     else
-        report_problem(r, worst, kind);
+        write_problem(r, worst, kind);
     fputs("</p>\n", r->out);
     const bool good = write_all_details(r, worst, report_worst_seed(r));
     fputs("</details>\n", r->out);

@@ -63,7 +63,7 @@ static void gather(struct drawn *d, bool svg)
     cr_assert(timeline_gathered(&d->timeline, &failure));
     FILE *out = open_memstream(&d->text, &size);
     if (svg)
-        timeline_write_svg(out, &d->timeline, &d->record);
+        timeline_paint(out, &svg_painter, &d->timeline, &d->record);
     else
         timeline_write_text(out, &d->timeline, &d->record);
     cr_assert_eq(fclose(out), 0);
