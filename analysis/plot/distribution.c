@@ -13,8 +13,6 @@
 #include "analysis/plot/points.h"
 #include "analysis/plot/scale.h"
 #include "analysis/plot/spread.h"
-#include "analysis/plot/ticks.h"
-#include "analysis/plot/wishes.h"
 #include "analysis/record/labels.h"
 #include "analysis/store/read/events.h"
 #include "analysis/store/read/figures.h"

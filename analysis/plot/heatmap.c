@@ -6,7 +6,6 @@
 #include "analysis/plot/plot.h"
 #include "analysis/plot/points.h"
 #include "analysis/plot/scale.h"
-#include "analysis/plot/ticks.h"
 
 #define FIGURE_COLUMNS_MAX 8u /* with more columns or rows, a bar explains the colours instead */
 #define FIGURE_ROWS_MAX 40u

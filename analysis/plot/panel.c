@@ -1,9 +1,10 @@
-#include "analysis/plot/panel.h"
-
+/* Lays out one panel of a chart: its axes with their numbers, names and labels, its heading and its
+ * tags. */
 #include <math.h>
 #include <string.h>
 
-#include "analysis/plot/ticks.h"
+#include "analysis/plot/frame.h"
+#include "analysis/plot/scale.h"
 
 #define TICK_ROOM 1.1   /* from an axis to its numbers */
 #define NAME_WIDTH 24.0 /* a longer name below an axis is cut */

@@ -6,11 +6,10 @@
 #include "analysis/base/array.h"
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/colours.h"
+#include "analysis/plot/frame.h"
 #include "analysis/plot/gnuplot.h"
 #include "analysis/plot/legend.h"
-#include "analysis/plot/panel.h"
 #include "analysis/plot/strips.h"
-#include "analysis/plot/wishes.h"
 #include "analysis/store/stored_wording.h"
 
 /* Made at build time from the files of this folder. */

@@ -1,7 +1,8 @@
-/* Chooses the range of an axis for some values, and whether it is logarithmic. */
+/* Chooses the range of an axis for some values, whether it is logarithmic, and its ticks. */
 #ifndef CONCLAVE_PLOT_SCALE_H
 #define CONCLAVE_PLOT_SCALE_H
 
+#include "analysis/base/phrase.h"
 #include "analysis/compare/captions.h"
 #include "analysis/plot/chart.h"
 
@@ -50,5 +51,28 @@ const char *scale_heading(const struct scale *scale, struct chart_axis *axis);
 double scale_value(const struct scale *scale, double value);
 /* The same for an end of an interval, which stops at 0 and at 100 %. It can lie beyond the axis. */
 double scale_end(const struct scale *scale, double value);
+
+/* ---- The numbers along an axis, for the length that it has in a picture ---------------------- */
+
+#define TICKS_MAX 200u
+
+struct ticks {
+    struct tick {
+        double at;
+        struct phrase label; /* "": a small tick */
+    } all[TICKS_MAX];
+    unsigned count;
+    double widest; /* label, in em */
+};
+
+/* For an axis without names. `length` is in em. No two labels touch. */
+void ticks_choose(struct ticks *ticks, const struct chart_axis *axis, double length, bool upright);
+
+/* Writes the list for gnuplot's `set xtics`, with its brackets. */
+void ticks_write(FILE *out, const struct ticks *ticks);
+
+/* The place of a value: 0 at `from`, and 1 at `to`. */
+double ticks_place(const struct chart_axis *axis, double value);
+double ticks_value(const struct chart_axis *axis, double place);
 
 #endif

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "analysis/plot/legend.h"
-#include "analysis/plot/ticks.h"
+#include "analysis/plot/scale.h"
 #include "sim/assert.h"
 
 #define NAME_BYTES 24u /* a longer name stands in the legend, and not at its point */

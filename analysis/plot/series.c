@@ -6,7 +6,6 @@
 #include "analysis/base/array.h"
 #include "analysis/plot/legend.h"
 #include "analysis/plot/scale.h"
-#include "analysis/plot/ticks.h"
 
 #define ROWS_MAX (CHART_PANELS_MAX / PLOT_METRICS_MAX)
 #define GUIDE "linecolor rgb '#aaaaaa' linewidth 3" /* as in series.gp */

@@ -5,7 +5,7 @@
 
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/legend.h"
-#include "analysis/plot/ticks.h"
+#include "analysis/plot/scale.h"
 
 #define DOTS_MAX 600u /* of a panel */
 #define BINS 40u

@@ -1,8 +1,8 @@
 /* The plot `storm`: won and failed election rounds, above the lane of each variant. */
 #include <math.h>
 
+#include "analysis/plot/plot.h"
 #include "analysis/plot/strips.h"
-#include "analysis/plot/wishes.h"
 #include "analysis/store/read/events.h"
 
 #define RUNS_MAX 60u

@@ -5,7 +5,7 @@
 
 #include "analysis/base/array.h"
 #include "analysis/plot/legend.h"
-#include "analysis/plot/wishes.h"
+#include "analysis/plot/plot.h"
 #include "analysis/runner/load_stored.h"
 #include "analysis/runner/run_one.h"
 

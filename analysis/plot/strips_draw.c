@@ -4,8 +4,8 @@
 
 #include "analysis/base/text.h"
 #include "analysis/plot/colours.h"
+#include "analysis/plot/scale.h"
 #include "analysis/plot/strips.h"
-#include "analysis/plot/ticks.h"
 
 #define WIDTH_MIN 0.2  /* the least width of a box, in em */
 #define LABEL_GAP 0.25 /* in em */

@@ -1,10 +1,10 @@
-#include "analysis/plot/wishes.h"
-
+/* Applies --overlay, --x-range and --y-range to a chart. */
 #include <math.h>
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/plot/ticks.h"
+#include "analysis/plot/plot.h"
+#include "analysis/plot/scale.h"
 #include "scenarios/language/text/decimal.h"
 #include "scenarios/language/text/units.h"
 

@@ -52,9 +52,7 @@ bool report_write(struct report *report);
 
 /* ---- Sections of the page, in order. False: report->failure or report->arena has failed. ----- */
 
-/* A part of the answer: the settings of the chosen group. */
-void report_choice(struct report *r, uint32_t choice);
-/* Another part: the lanes of the worst seed. Of many variants, it chooses a sample. */
+/* A part of the answer: the lanes of the worst seed. Of many variants, it chooses a sample. */
 bool report_lanes(struct report *r, const struct verdict *v);
 /* Another part, for curves: their plot. */
 bool report_curve_picture(struct report *r);

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "analysis/plot/gnuplot.h"
-#include "analysis/plot/ticks.h"
+#include "analysis/plot/scale.h"
 #include "tests/core/unit/store_filled.h"
 
 #define ELECTION(run, number, trigger, outcome, vacant, started, decided)                          \

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "analysis/plot/scale.h"
-#include "analysis/plot/ticks.h"
 #include "tests/core/unit/store_filled.h"
 
 static struct chart_axis axis_for(enum metric_unit unit, double least, double most,
