@@ -8,6 +8,7 @@
 #include "analysis/program/register.h"
 #else
 #include "analysis/cli/hooks.h"
+#include "analysis/reference/list.h"
 #include "scenarios/language/read/catalog.h"
 #endif
 
@@ -20,6 +21,7 @@ void parts_register(void)
     program_register();
 #else
     static const char why[] = WITHOUT_REAL_CODE;
+    list_lack_servers(why);
     (void) catalog_add_absent(&(struct absent_algorithm){"libraft", "C Raft library", why});
     (void) catalog_add_absent(&(struct absent_algorithm){"etcd_raft", "etcd's raft", why});
 #endif

@@ -37,6 +37,13 @@ static enum exit_status print_go_module(void)
     return program_hooks->print_go_module(&failure) ? EXIT_WELL : cli_fail_with(&failure);
 }
 
+/* The pages that analysis/operate registers. */
+static bool is_topic_of_operate(const char *name)
+{
+    return strcmp(name, "log_patterns") == 0 || strcmp(name, "log_rules") == 0
+           || strcmp(name, "log_fields") == 0;
+}
+
 static enum exit_status run(struct cli *cli)
 {
     bool json = cli_given(cli, &option_json);
@@ -50,6 +57,8 @@ static enum exit_status run(struct cli *cli)
         return print_go_module();
     if (describe_named(name, json))
         return EXIT_WELL;
+    if (is_topic_of_operate(name))
+        return cli_fail(EXIT_USAGE, "the topic `%s` is " WITHOUT_OPERATE, name);
     if (command == NULL)
         return describe_other(name, json);
     if (!json)

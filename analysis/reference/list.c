@@ -287,6 +287,12 @@ static void list_scenarios(struct listing *l)
 }
 
 static server_finder *find_servers;
+static const char *why_no_servers;
+
+void list_lack_servers(const char *why)
+{
+    why_no_servers = why;
+}
 
 void list_find_servers_with(server_finder *finder)
 {
@@ -295,6 +301,10 @@ void list_find_servers_with(server_finder *finder)
 
 static void list_servers(struct listing *l)
 {
+    if (why_no_servers != NULL && l->json == NULL) {
+        text_printf("  %s\n", why_no_servers);
+        l->count++;
+    }
     if (find_servers == NULL)
         return;
     struct arena arena = {0};
@@ -391,6 +401,8 @@ enum exit_status list_print(const char *wanted, bool as_json, bool all)
         found = found || strcmp(categories[i].name, wanted) == 0;
     if (wanted != NULL && !found)
         return unknown(wanted);
+    if (found && why_no_servers != NULL && strcmp(wanted, "servers") == 0)
+        return cli_fail(EXIT_USAGE, "the server files are %s", why_no_servers);
     if (to != NULL)
         json_begin(to, NULL, '{');
     for (unsigned i = 0, listed = 0; i < CATEGORY_COUNT; i++) {

@@ -37,7 +37,16 @@ for program in build/core_{alone,with_operate}; do
     names_option CONCLAVE_REAL_CODE "$program" run quickstart --program true
     names_option CONCLAVE_REAL_CODE "$program" run quickstart --set algorithm=libraft
     names_option CONCLAVE_REAL_CODE "$program" describe go_module
+    names_option CONCLAVE_REAL_CODE "$program" list servers
+    names_option CONCLAVE_REAL_CODE "$program" list servers --json
 done
+for program in build/core_{alone,with_operate,with_real_code}; do # each has a topic, or names its option
+    for topic in $({ build/core_with_operate list topics && build/core_with_real_code list topics; } | awk '/^  [a-z]/ { print $1 }' | sort -u); do
+        "$program" describe "$topic" &>/dev/null || names_option CONCLAVE_OPERATE "$program" describe "$topic"
+    done
+done
+names_option CONCLAVE_OPERATE build/core_alone describe log_rules --json
+[[ $(build/core_alone list) == *"NAME.yaml"$'\n'"  not built in"* ]] || die "list does not say why it has no servers"
 build/core_with_operate import --system etcd -o "$work/etcd.yaml"
 build/core_alone check "$work/etcd.yaml"
 build/core_with_real_code describe go_module
