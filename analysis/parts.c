@@ -1,13 +1,15 @@
 /* The only file whose object depends on which parts are built. */
 #include "analysis/parts.h"
 
+#include "analysis/base/claims.h"
+#include "analysis/cli/hooks.h"
+
 #ifdef CONCLAVE_OPERATE
 #include "analysis/operate/register.h"
 #endif
 #ifdef CONCLAVE_REAL_CODE
 #include "analysis/program/register.h"
 #else
-#include "analysis/cli/hooks.h"
 #include "analysis/reference/list.h"
 #include "scenarios/language/read/catalog.h"
 #endif
@@ -16,6 +18,8 @@ void parts_register(void)
 {
 #ifdef CONCLAVE_OPERATE
     operate_register();
+#else
+    claims_guard_outputs(cli_may_replace);
 #endif
 #ifdef CONCLAVE_REAL_CODE
     program_register();

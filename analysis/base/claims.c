@@ -31,6 +31,12 @@ static struct arena arena;
 static struct claim *claims;
 static size_t claim_count;
 static claims_recogniser *recognise;
+static claims_guard *may_replace;
+
+void claims_guard_outputs(claims_guard *guard)
+{
+    may_replace = guard;
+}
 
 void claims_protect_configurations(claims_recogniser *recogniser)
 {
@@ -94,8 +100,10 @@ static bool agree(const struct claim *earlier, const struct claim *c, struct fai
 /* The shell turns `--alerts etcd-*.yml` into an output and two inputs. */
 static bool spares_configuration(const struct claim *c, struct failure *failure)
 {
-    if (c->use == CLAIM_READ || is_standard(c) || recognise == NULL)
+    if (c->use == CLAIM_READ || is_standard(c))
         return true;
+    if (recognise == NULL)
+        return may_replace == NULL || c->use == CLAIM_DATABASE || may_replace(c->path, failure);
     const char *system = recognise(c->path, failure);
     if (system == NULL)
         return !failure->set;

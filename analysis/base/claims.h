@@ -16,6 +16,10 @@ enum claim_use {
 typedef const char *claims_recogniser(const char *path, struct failure *failure);
 /* Call this before the first claim. Without it, no file counts as a configuration. */
 void claims_protect_configurations(claims_recogniser *recogniser);
+/* For a program without a recogniser. Returns false after *failure if the file must stay. Databases
+ * need no guard: SQLite refuses other files. */
+typedef bool claims_guard(const char *path, struct failure *failure);
+void claims_guard_outputs(claims_guard *guard);
 
 /* `option` names the file in messages, and must stay valid; it can be NULL. False after *failure:
  * the file clashes with an earlier claim, an output is a configuration, or memory is out. */

@@ -2,13 +2,16 @@
  * declare. */
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "analysis/base/builder.h"
 #include "analysis/base/claims.h"
 #include "analysis/base/output.h"
 #include "analysis/cli/command.h"
+#include "analysis/cli/hooks.h"
 #include "analysis/runner/load.h"
+#include "analysis/runner/own_files.h"
 #include "analysis/store/path.h"
 #include "scenarios/language/read/inputs.h"
 
@@ -113,4 +116,40 @@ enum exit_status cli_claim_files(const struct cli *cli)
     arena_free(&c.arena);
     inputs_watch(claim_for_scenario);
     return c.failure.set ? cli_fail_with(&c.failure) : good ? EXIT_WELL : EXIT_MACHINE;
+}
+
+/* The name of a link says nothing about its target. */
+static bool is_named_as_result(const char *path)
+{
+    static const char *const endings[] = {".csv", ".gp", ".html", ".pdf", ".png", ".svg"};
+    const char *dot = strrchr(path, '.');
+    struct stat status;
+    for (size_t i = 0; dot != NULL && i < sizeof endings / sizeof *endings; i++)
+        if (strcmp(dot, endings[i]) == 0)
+            return lstat(path, &status) == 0 && S_ISREG(status.st_mode);
+    return false;
+}
+
+static bool is_own_file(const char *path)
+{
+    char start[16384];
+    FILE *file = fopen(path, "rb");
+    if (file == NULL)
+        return false;
+    start[fread(start, 1, sizeof start - 1, file)] = '\0';
+    (void) fclose(file);
+    return own_file_kind(start) != NULL;
+}
+
+bool cli_may_replace(const char *path, struct failure *failure)
+{
+    struct stat status;
+    const bool has_contents
+        = stat(path, &status) == 0 && S_ISREG(status.st_mode) && status.st_size > 0;
+    if (!has_contents || is_named_as_result(path) || is_own_file(path))
+        return true;
+    return failure_set_user(failure,
+                            "%s exists, and may be a system's configuration; give the output "
+                            "another name, or remove the file. The exact check is " WITHOUT_OPERATE,
+                            path);
 }

@@ -50,3 +50,18 @@ names_option CONCLAVE_OPERATE build/core_alone describe log_rules --json
 build/core_with_operate import --system etcd -o "$work/etcd.yaml"
 build/core_alone check "$work/etcd.yaml"
 build/core_with_real_code describe go_module
+
+# Without the parsers of configurations, an output replaces only Conclave's own kinds of files.
+printf 'tickTime=2000\ninitLimit=10\nsyncLimit=5\n' | tee "$work/zoo.cfg" >"$work/original"
+ln -s zoo.cfg "$work/link.svg"
+for program in build/core_{alone,with_real_code}; do
+    names_option CONCLAVE_OPERATE "$program" report "$work/demo/three.db" -o "$work/zoo.cfg"
+    names_option CONCLAVE_OPERATE "$program" run quickstart --trace "$work/zoo.cfg"
+    names_option CONCLAVE_OPERATE "$program" timeline quickstart -o "$work/link.svg"
+    ! "$program" run quickstart --db "$work/zoo.cfg" &>/dev/null || die "$program takes a configuration for a database"
+    cmp "$work/zoo.cfg" "$work/original"
+    # The second program finds the outputs of the first.
+    "$program" run quickstart --quiet --db "$work/again.db" --junit "$work/again.xml"
+    "$program" plot "$work/again.db" -o "$work/again.gp" --csv "$work/again.csv"
+    "$program" shrink quickstart --for 'leader_changes > 0' -o "$work/again.yaml" >/dev/null
+done
