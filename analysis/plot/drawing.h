@@ -53,7 +53,8 @@ int drawing_y(const struct drawing *d, node_id node);
 
 #define NAME_LINES_MAX 3
 
-/* A few lines for names, which are placed from left to right, so that none collides or is cut off. All lengths have the same unit, and a line begins at 0. */
+/* A few lines for names, which are placed from left to right, so that none collides or is cut off.
+ * All lengths have the same unit, and a line begins at 0. */
 struct name_lines {
     int count;            /* of lines, at most NAME_LINES_MAX */
     double width, letter; /* of a line, and of a wide letter */

@@ -6,8 +6,9 @@
 #include "analysis/plot/chart.h"
 #include "analysis/plot/runs.h"
 
-/* The user's own name (--label), or else a short one. It lives in the chart. A label VARIANT=TEXT replaces a whole name, or a part of it between
- * commas. What long names share becomes the heading of the chart's legend. */
+/* The user's own name (--label), or else a short one. It lives in the chart. A label VARIANT=TEXT
+ * replaces a whole name, or a part of it between commas. What long names share becomes the heading
+ * of the chart's legend. */
 const char *names_of_series(struct chart *chart, const struct plot_runs *runs, unsigned series);
 
 /* Call this when the chart is complete. False: a label has named nothing, and *failure says so. */

@@ -84,7 +84,8 @@ bool plot_draw(const struct plot_kind *kind, const struct chart *chart,
 /* ---- The ranges and the overlay of a request: wishes.c --------------------------------------- */
 
 /* Changes a finished chart as the user wishes: the points of an overlay, and the ranges of the
- * axes. Then extends each axis by its band, which must hold no values. False: a value does not fit its axis, and *failure says why. */
+ * axes. Then extends each axis by its band, which must hold no values. False: a value does not fit
+ * its axis, and *failure says why. */
 bool wishes_apply(struct chart *chart, const struct plot_request *request, struct failure *failure);
 
 /* Sets the axis `name` to the range A..B. False: *failure says why. */

@@ -88,14 +88,14 @@ static bool write_diagram(struct report *r, const struct loaded_run *stored)
             && timeline_gathered(&t, r->failure))
             write_figure(r, &t, &second, subject);
     }
-    good = good && !r->failure->set;
     timeline_clear(&t);
     run_record_free(&first);
     run_record_free(&second);
-    return good;
+    return good && !r->failure->set;
 }
 
-/* Writes a button that opens the run in the playground, if the report has one. The page holds the playground once, for all runs. */
+/* Writes a button that opens the run in the playground, if the report has one. The page holds the
+ * playground once, for all runs. */
 static bool report_play(struct report *r, const struct loaded_run *stored)
 {
     if (r->playground == NULL)

@@ -72,20 +72,15 @@ static bool write_scenarios(struct report *r)
     return good;
 }
 
-static void write_how(struct report *r)
-{
-    fputs("<p>The scenario, its settings and the seed determine a run completely. ", r->out);
-    report_repeat(r, r->out, "replay", 1, NULL);
-    fputs(" repeats the first run and compares its trace hash, elections and metrics with this "
-          "database. <code>conclave report</code> generates this report again.</p>\n",
-          r->out);
-}
-
 bool report_origin(struct report *r)
 {
     FILE *out = r->out;
     report_section(r, "How to reproduce these runs", false);
-    write_how(r);
+    fputs("<p>The scenario, its settings and the seed determine a run completely. ", out);
+    report_repeat(r, out, "replay", 1, NULL);
+    fputs(" repeats the first run and compares its trace hash, elections and metrics with this "
+          "database. <code>conclave report</code> generates this report again.</p>\n",
+          out);
     if (!write_variants(r) || !write_scenarios(r))
         return false;
     fputs("<details><summary>Trace hashes: run, seed, hash</summary>\n<pre tabindex=\"0\">", out);

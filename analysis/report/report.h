@@ -98,8 +98,9 @@ const char *report_text(struct report *report, const char *text);
  * election. */
 void report_repeat(struct report *report, FILE *out, const char *command, int64_t id,
                    const char *bound);
-/* Keeps a long list of variants short: call them before entry `index` of `count`, and after the list. The
- * reader opens what follows the first entries. Write the entry only if report_entry() is true. */
+/* Keeps a long list of variants short: call them before entry `index` of `count`, and after the
+ * list. The reader opens what follows the first entries. Write the entry only if report_entry() is
+ * true. */
 bool report_entry(FILE *out, uint32_t index, uint32_t count);
 void report_entries_end(FILE *out, uint32_t count);
 
