@@ -113,7 +113,7 @@ struct chart {
     size_t program_size, csv_size;
     FILE *program, *csv;        /* NULL after chart_finish() */
     struct arena arena;         /* for the texts of the chart and of its plot */
-    bool in_csv;                /* the open block goes to CSV, and not to gnuplot */
+    bool in_csv;                /* rows go to the CSV until the next chart_block() */
     bool has_caveats;           /* the CSV has the columns of chart_caveat_cells() */
     bool has_columns;           /* the CSV has its header */
     unsigned column;            /* of the open row */

@@ -6,8 +6,6 @@
 #include "analysis/base/array.h"
 #include "analysis/plot/legend.h"
 #include "analysis/plot/plot.h"
-#include "analysis/runner/load_stored.h"
-#include "analysis/runner/run_one.h"
 
 #define FAULT_NAMES_MAX 8u
 #define RECURRING_MAX 3u   /* names of faults that recur; each needs a row */
@@ -84,27 +82,6 @@ struct strips *strips_begin(struct database *database, struct plot_runs *runs,
                    runs_max == 1 ? ", seed" : "Seed", (long long) shown->run->seed,
                    is_part ? part.text : "");
     return s;
-}
-
-bool plot_repeat_run(const char *path, int64_t id, struct observer observer, bool *is_same,
-                     struct failure *failure)
-{
-    struct loaded_run stored = {0};
-    struct run_record record = {0};
-    const enum exit_status loaded = path != NULL ? load_stored(path, id, &stored) : EXIT_FAILED;
-    struct worker *worker = loaded == EXIT_WELL
-                                ? worker_create(stored.scenario, MEMORY_MAX_DEFAULT, &observer, 1)
-                                : NULL;
-    const bool ran
-        = worker != NULL
-          && worker_run(worker, stored.run.seed, load_stored_events_max(&stored), &record);
-    *is_same = ran && (int64_t) record.result.events == stored.run.events
-               && (int64_t) record.result.messages == stored.run.messages;
-    run_record_free(&record);
-    worker_free(worker);
-    load_stored_free(&stored);
-    return (loaded == EXIT_WELL ? ran : loaded != EXIT_MACHINE)
-           || failure_set(failure, "out of memory");
 }
 
 bool strips_show(const struct strips *s, const struct span *span)

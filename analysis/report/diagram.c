@@ -1,11 +1,7 @@
 /* The space-time diagram of a run's longest split brain or worst election, message by message. */
 #include <inttypes.h>
 #include <math.h>
-#include <stdlib.h>
-#include <string.h>
 
-#include "analysis/base/json.h"
-#include "analysis/playground/web_page.h"
 #include "analysis/plot/timeline.h"
 #include "analysis/report/report.h"
 #include "analysis/runner/load_stored.h"
@@ -92,33 +88,6 @@ static bool write_diagram(struct report *r, const struct loaded_run *stored)
     run_record_free(&first);
     run_record_free(&second);
     return good && !r->failure->set;
-}
-
-/* Writes a button that opens the run in the playground, if the report has one. The page holds the
- * playground once, for all runs. */
-static bool report_play(struct report *r, const struct loaded_run *stored)
-{
-    if (r->playground == NULL)
-        return true;
-    char *data
-        = web_page_data(stored->scenario, "run.yaml", &stored->run.seed, NULL, 0, r->failure);
-    if (data == NULL)
-        return false;
-    fputs("<p><button class=\"play\" data-run=\"", r->out);
-    xml_escape(r->out, data);
-    fputs("\">Play this run</button></p>\n", r->out);
-    free(data);
-    return true;
-}
-
-bool report_player(struct report *r)
-{
-    if (r->playground == NULL)
-        return true;
-    fputs("<script type=\"text/plain\" id=\"playground\">", r->out);
-    report_base64(r->out, (const unsigned char *) r->playground, strlen(r->playground));
-    fputs("</script>\n", r->out);
-    return true;
 }
 
 bool report_diagram(struct report *r, int64_t run)

@@ -104,4 +104,8 @@ void report_repeat(struct report *report, FILE *out, const char *command, int64_
 bool report_entry(FILE *out, uint32_t index, uint32_t count);
 void report_entries_end(FILE *out, uint32_t count);
 
+struct loaded_run; /* analysis/runner/load_stored.h */
+/* Writes a button that opens the run in the playground, if the report has one. */
+bool report_play(struct report *r, const struct loaded_run *stored);
+
 #endif
