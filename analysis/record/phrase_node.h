@@ -1,4 +1,4 @@
-/* The name of a node, as users write it: "n3" for a member, "s1" for a service. */
+/* Nodes and instants of a run in output. "n3" names a member, and "s1" a service. */
 #ifndef CONCLAVE_RECORD_PHRASE_NODE_H
 #define CONCLAVE_RECORD_PHRASE_NODE_H
 

@@ -8,14 +8,14 @@
 /* The places of some columns in schema_tables[]. */
 enum { RUN_ID = 0, RUN_TEXT = 9, RUN_VERSION = 10, ORIGIN_BUILD = 1 };
 
-static bool fail(const struct source *source, struct failure *failure)
+static bool fail(const struct copy_source *source, struct failure *failure)
 {
     return failure_set(failure, "%s: %s", source->path, sqlite3_errmsg(source->db));
 }
 
 /* ---- Opening --------------------------------------------------------------------------------- */
 
-static bool advance(struct source *source, enum table_id table, struct failure *failure)
+static bool advance(struct copy_source *source, enum table_id table, struct failure *failure)
 {
     int step = sqlite3_step(source->tables[table]);
     source->more[table] = step == SQLITE_ROW;
@@ -38,7 +38,7 @@ static bool metrics_are_sorted(sqlite3 *db)
     return sqlite3_finalize(statement) == SQLITE_OK && sorted;
 }
 
-static char *ordered_sql(const struct source *source, enum table_id table)
+static char *ordered_sql(const struct copy_source *source, enum table_id table)
 {
     const char *order = earlier_is_table(table, source->version) ? "1, _rowid_" : "1";
     if (schema_tables[table].without_rowid)
@@ -52,10 +52,10 @@ static char *ordered_sql(const struct source *source, enum table_id table)
     return sql;
 }
 
-bool source_open(struct source *source, struct sqlite3 *db, int version, const char *path,
+bool source_open(struct copy_source *source, struct sqlite3 *db, int version, const char *path,
                  struct failure *failure)
 {
-    *source = (struct source){.db = db, .path = path, .version = version};
+    *source = (struct copy_source){.db = db, .path = path, .version = version};
     if (!names_read(&source->names, db, version))
         return fail(source, failure);
     for (unsigned i = 0; i < TABLE_COUNT; i++) {
@@ -72,14 +72,14 @@ bool source_open(struct source *source, struct sqlite3 *db, int version, const c
     return true;
 }
 
-void source_close(struct source *source)
+void source_close(struct copy_source *source)
 {
     for (unsigned i = 0; i < TABLE_COUNT; i++)
         (void) sqlite3_finalize(source->tables[i]);
-    *source = (struct source){0};
+    *source = (struct copy_source){0};
 }
 
-bool source_next(const struct source *source, int64_t *run)
+bool source_next(const struct copy_source *source, int64_t *run)
 {
     /* Users can give a run any number. */
     if (source->more[TABLE_RUN]
@@ -91,7 +91,7 @@ bool source_next(const struct source *source, int64_t *run)
 
 /* ---- Copying one run ------------------------------------------------------------------------- */
 
-char *source_identity(const struct source *source)
+char *source_identity(const struct copy_source *source)
 {
     sqlite3_stmt *run = source->tables[TABLE_RUN];
     const char *version = (const char *) sqlite3_column_text(run, RUN_VERSION);
@@ -112,7 +112,7 @@ static bool copy_row(sqlite3_stmt *from, struct rows *target, enum table_id tabl
     return row_end(&row);
 }
 
-bool source_copy(struct source *source, struct rows *target, const char *target_path,
+bool source_copy(struct copy_source *source, struct rows *target, const char *target_path,
                  struct failure *failure)
 {
     const int64_t run = sqlite3_column_int64(source->tables[TABLE_RUN], RUN_ID);

@@ -6,7 +6,7 @@
 #include "analysis/store/names.h"
 #include "analysis/store/rows.h"
 
-struct source {
+struct copy_source {
     struct sqlite3 *db; /* borrowed */
     const char *path;   /* for messages; borrowed */
     int version;        /* of the schema */
@@ -17,17 +17,17 @@ struct source {
 };
 
 /* False: *failure says why. source_close() is fine in any case. */
-bool source_open(struct source *source, struct sqlite3 *db, int version, const char *path,
+bool source_open(struct copy_source *source, struct sqlite3 *db, int version, const char *path,
                  struct failure *failure);
-void source_close(struct source *source);
+void source_close(struct copy_source *source);
 
 /* The number that the next run gets. False: there is none. */
-bool source_next(const struct source *source, int64_t *run);
+bool source_next(const struct copy_source *source, int64_t *run);
 /* A text that is equal for the runs of one sweep: the version, the build and the scenario file of
  * the next run. Free it with sqlite3_free(). NULL: memory is out. */
-char *source_identity(const struct source *source);
+char *source_identity(const struct copy_source *source);
 /* Copies the next run with all its rows, and goes on to the one after it. */
-bool source_copy(struct source *source, struct rows *target, const char *target_path,
+bool source_copy(struct copy_source *source, struct rows *target, const char *target_path,
                  struct failure *failure);
 
 #endif

@@ -25,7 +25,7 @@ struct merge {
     const char *const *inputs;
     unsigned count;
     struct database **databases; /* one for each input, all open at the same time */
-    struct source *sources;
+    struct copy_source *sources;
     char *identity; /* of the last run: see source_identity() */
     int64_t offset; /* of the result: see numbering.h */
     struct rows rows;
@@ -80,9 +80,9 @@ static bool is_settled(const char *path, struct failure *failure)
  * takes the highest. The variants that a replacement has kept have no such common numbering. */
 static bool align_numbers(struct merge *m, struct failure *failure)
 {
-    const struct source *behind = NULL;
+    const struct copy_source *behind = NULL;
     bool has_kept_runs = false;
-    for (struct source *source = m->sources; source < m->sources + m->count; source++) {
+    for (struct copy_source *source = m->sources; source < m->sources + m->count; source++) {
         int64_t offset, first;
         if (!numbering_read(source->db, &offset))
             return failure_set(failure, "%s: %s", source->path, sqlite3_errmsg(source->db));
@@ -91,7 +91,7 @@ static bool align_numbers(struct merge *m, struct failure *failure)
         if (offset > m->offset)
             m->offset = offset;
     }
-    for (struct source *source = m->sources; source < m->sources + m->count; source++) {
+    for (struct copy_source *source = m->sources; source < m->sources + m->count; source++) {
         source->shift += m->offset;
         if (source->shift > 0)
             behind = source;
@@ -192,7 +192,7 @@ static char *left_out_sql(int version, const struct names *names)
 
 static bool warn_of_additions(void *context, const struct database_row *row)
 {
-    const struct source *source = context;
+    const struct copy_source *source = context;
     const char *list = row_text(row, 0);
     if (list != NULL)
         fprintf(stderr, "warning: merge copies only the runs. Keep %s if you need its %s\n",
@@ -236,7 +236,8 @@ static unsigned find_next(const struct merge *m, int64_t *run, unsigned *twice)
     return first;
 }
 
-static bool is_of_the_sweep(struct merge *m, const struct source *source, struct failure *failure)
+static bool is_of_the_sweep(struct merge *m, const struct copy_source *source,
+                            struct failure *failure)
 {
     char *identity = source_identity(source);
     if (identity == NULL)

@@ -1,4 +1,4 @@
-/* Names of database files. */
+/* Opens database files by their names. */
 #ifndef CONCLAVE_STORE_PATH_H
 #define CONCLAVE_STORE_PATH_H
 

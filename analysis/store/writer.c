@@ -400,7 +400,7 @@ bool store_may_replace(struct store *s, const struct sweep_scope *scope,
 
 static bool copy_runs(struct store *s, struct store *from, int64_t offset, struct failure *failure)
 {
-    struct source source;
+    struct copy_source source;
     int64_t run;
     bool good = source_open(&source, from->db, STORE_VERSION, from->path, failure);
     source.shift = offset;
