@@ -386,11 +386,12 @@ static enum exit_status unknown(const char *name)
     for (unsigned i = 0; i < CATEGORY_COUNT; i++)
         names[i] = categories[i].name;
     const char *near = nearest_name(name, strlen(name), names, CATEGORY_COUNT);
-    return cli_fail(EXIT_USAGE,
-                    "unknown list `%s`%s%s%s lists are systems, algorithms, techniques, faults, "
-                    "distributions, metrics, plots, scenarios, servers and topics",
-                    name, near == NULL ? "" : "; did you mean `", near == NULL ? "" : near,
-                    near == NULL ? "; the" : "`? The");
+    fprintf(text_err(), "conclave: unknown list `%s`; %s lists are %s", name,
+            near == NULL ? "the" : phrase_format("did you mean `%s`? The", near).text, names[0]);
+    for (unsigned i = 1; i < CATEGORY_COUNT; i++)
+        fprintf(text_err(), "%s%s", i + 1 < CATEGORY_COUNT ? ", " : " and ", names[i]);
+    fputc('\n', text_err());
+    return EXIT_USAGE;
 }
 
 enum exit_status list_print(const char *wanted, bool as_json, bool all)

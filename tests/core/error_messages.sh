@@ -92,6 +92,7 @@ expect 2 "set CONCLAVE_SCENARIOS=FOLDER" bash -c "cd '$work/alone' && ./conclave
 expect 2 "no scenarios in /nowhere, the folder that CONCLAVE_SCENARIOS names" env CONCLAVE_SCENARIOS=/nowhere "$conclave" run quickstart
 expect 0 "" bash -c "cd '$work/alone' && ./conclave list scenarios"
 grep -q "no scenarios in ./scenarios, " "$work/out" || fail "list: no word of the places" "$work/out"
+expect 2 "faults, steps, distributions" "$conclave" list stepz
 expect 0 "" "$conclave" help run
 grep -q CONCLAVE_SCENARIOS "$work/out" || fail "help run: no word of CONCLAVE_SCENARIOS"
 
