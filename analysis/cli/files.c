@@ -2,6 +2,7 @@
  * declare. */
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -125,7 +126,7 @@ static bool is_named_as_result(const char *path)
     const char *dot = strrchr(path, '.');
     struct stat status;
     for (size_t i = 0; dot != NULL && i < sizeof endings / sizeof *endings; i++)
-        if (strcmp(dot, endings[i]) == 0)
+        if (strcasecmp(dot, endings[i]) == 0)
             return lstat(path, &status) == 0 && S_ISREG(status.st_mode);
     return false;
 }

@@ -62,6 +62,6 @@ for program in build/core_{alone,with_real_code}; do
     cmp "$work/zoo.cfg" "$work/original"
     # The second program finds the outputs of the first.
     "$program" run quickstart --quiet --db "$work/again.db" --junit "$work/again.xml"
-    "$program" plot "$work/again.db" -o "$work/again.gp" --csv "$work/again.csv"
+    "$program" plot "$work/again.db" -o "$work/again.gp" --csv "$work/again.CSV"
     "$program" shrink quickstart --for 'leader_changes > 0' -o "$work/again.yaml" >/dev/null
 done
