@@ -153,13 +153,13 @@ endfunction()
 # ci: the tests of packages, of our own tools, of planted bugs, and the longest ones of real programs. CI runs them, and so does `./bootstrap test --all`.
 conclave_label(ci native_tutorial native_outlives package install subfolder without_page plugin foreign_example released
   mutants_apply real_clusters planted conformance_finds_bugs textbook)
-# advice: CI runs all their cases, and only once.
+# advice: with sanitizers, these are a part of the release by themselves.
 set(advice broken_clusters verified_fixes logs_evidence review survive environment_causes tune tune_advice transcripts)
 conclave_label(advice ${advice})
 # sampled: these take a sample of their cases, unless CONCLAVE_THOROUGH is set. `./bootstrap thorough` sets it.
 conclave_label(sampled core_unit operate_unit program_unit scenarios foreign_scenarios foreign_sweep released package
   install agreement listed_measurements program conformance_passes system_terms locks logs_damage outage_measurement
-  why_ranking conformance_finds_bugs)
+  why_ranking conformance_finds_bugs verified_fixes tune_guesses existing_outputs fuzz_command worse_never_passes)
 # once: these tests read sources, or run much that the compiler cannot change. So one build is enough.
 conclave_label(once native_examples native_tutorial tidy mutants_apply without_page subfolder papers real_clusters
   playground planted conformance_finds_bugs textbook)
