@@ -91,7 +91,7 @@ case ${1:-} in
         python3 tests/go/without_conclave.py "$programs/plain"
         ;;
     tutorials)
-        bash tests/go/tutorial.sh "$conclave" analysis/manual/program-go.md 'violated in 20 of 20'
+        bash tests/go/tutorial.sh "$conclave" analysis/manual/program-go.md '4 of 5 variants meet all' 'pause          FAIL 20/20'
         ;;
     native)
         need "etcd-server:etcd" "python3-pysyncobj:PySyncObj" "redis-server:Redis" "redis-sentinel:Redis" "zookeeper:ZooKeeper"
