@@ -269,8 +269,10 @@ static void write_label(FILE *out, const struct plot_runs *runs, const struct pl
     unsigned number = group == NULL ? 0 : group->text_number;
     if (runs->several_scenarios)
         add_part(out, run->scenario, groups_title_length(runs->groups, run->scenario));
-    if (number > 0)
-        add_part(out, text, (size_t) snprintf(text, sizeof text, "text %u", number));
+    if (number > 0) {
+        (void) snprintf(text, sizeof text, "text %u", number);
+        add_part(out, text, strlen(text));
+    }
     const bool on_axis = left_out("algorithm", keys, key_count);
     if (runs->several_algorithms && !on_axis && strstr(run->variant, run->algorithm) == NULL)
         add_part(out, run->algorithm, strlen(run->algorithm));
