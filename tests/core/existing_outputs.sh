@@ -77,6 +77,7 @@ for system in "${systems[@]}"; do
     ends_with 0 import --system "$system" --nodes 3 -o own/mine.yaml
     ends_with 0,1 run own/mine.yaml --json --junit own/junit.xml --trace own/trace
     cp "$work/out" own/run.json
+    truncate -s '<1M' own/trace # `import` refuses a large file before it looks at the contents
     ends_with 0,1 review own/mine.yaml --json -o own/review.md --alerts own/rules.yml
     cp "$work/out" own/review.json
     ends_with 0 describe "$system" --json
