@@ -464,10 +464,14 @@ static void trace_loss(const struct past *p, struct explanation *e)
         e->cause = cause_of_end(p, e, e->lost);
         return;
     }
+    /* Without a vacancy, the leader has been unheard since it won. */
+    const struct leadership_row *l = leadership_before(p->result, row);
+    const sim_ns won = l != NULL ? l->begin : row->started;
+    const sim_ns since = row->vacant != TIME_NONE ? row->vacant : won;
     struct delivery_error t
-        = delivery_between(p, row->previous_leader, NODE_NONE, row->vacant, row->started);
+        = delivery_between(p, row->previous_leader, NODE_NONE, since, row->started);
     e->cause = cause_of_error(e, &t, ROOT_PARTITION);
-    sim_ns last = row->started > row->vacant ? row->started : row->vacant;
+    sim_ns last = row->started > since ? row->started : since;
     if (e->fault == NO_FAULT) /* the leader had been isolated before, and sent nothing since */
         e->fault = fault_that_isolated(p->history, row->previous_leader, last, p->incomplete);
 }
@@ -567,7 +571,7 @@ struct explanation explain_election(const struct history *h, const struct scenar
     if (row->trigger == TRIGGER_TIMEOUT) {
         follow_term(&past, &e);
         e.cause = cause_of_spurious(&past, &e);
-    } else if (row->vacant != TIME_NONE) {
+    } else if (row->vacant != TIME_NONE || row->trigger == TRIGGER_PARTITION) {
         trace_loss(&past, &e);
     } else {
         trace_change(&past, &e);

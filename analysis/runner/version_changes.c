@@ -64,7 +64,9 @@
 #define START_LIMITED                                                                              \
     "the start ends at the latest 10 timeouts after the first win, and a series of elections "     \
     "shares a trigger for no longer; heavy loss could hide all elections"
-#define START_RIVALS "nodes that win at the start without reaching each other have had no failover"
+#define WINS_CUT_OFF                                                                               \
+    "a leader that needs no quorum and wins during a partition begins no failover until it "       \
+    "crashes or pauses"
 #define FULL_LOG "writes resume after 24 leaders in a row have committed nothing"
 #define STORE_ANSWERS                                                                              \
     "messages from services to members count, too, and so does the read before a lease is taken"
@@ -189,6 +191,9 @@ static const char *const with_services[]
     = {"lease", "zookeeper_recipe", "kafka_controller", "redis_sentinel", "manual_failover", NULL};
 static const char *const without_votes[]
     = {"bully", "invitation", "ring", "hirschberg_sinclair", "vrrp", "health_check", NULL};
+static const char *const without_quorum[]
+    = {"bully",        "invitation",      "ring",    "hirschberg_sinclair", "vrrp",
+       "health_check", "manual_failover", "patroni", "redis_sentinel",      NULL};
 /* Their leaders can take a new term without an election. */
 static const char *const renumbering[]
     = {"bully", "invitation", "patroni", "redis_sentinel", "ring", "vrrp", NULL};
@@ -473,9 +478,10 @@ const struct version_change version_changes[] = {
     {"0.8.0", "missed_faults", NULL, START_LIMITED, without_votes},
     {"0.8.0", "messages_per_reelection", NULL, START_LIMITED, without_votes},
     TIMES_CHANGED_IN("0.8.0", "reelection_time", START_LIMITED, without_votes),
-    TIMES_CHANGED_IN("0.8.0", "detection_time", START_RIVALS, without_votes),
-    TIMES_CHANGED_IN("0.8.0", "failover_time", START_RIVALS, without_votes),
-    {"0.8.0", "agreement_time", NULL, START_RIVALS, without_votes},
+    TIMES_CHANGED_IN("0.8.0", "detection_time", WINS_CUT_OFF, without_quorum),
+    TIMES_CHANGED_IN("0.8.0", "failover_time", WINS_CUT_OFF, without_quorum),
+    {"0.8.0", "elections_without_crash", NULL, WINS_CUT_OFF, without_quorum},
+    {"0.8.0", "agreement_time", NULL, WINS_CUT_OFF, without_quorum},
     {"0.8.0", ELECTION_MESSAGES, NULL, STORE_ANSWERS, with_services},
     {"0.8.0", "messages_per_election", NULL, STORE_ANSWERS, with_services},
     {"0.8.0", "messages_per_reelection", NULL, STORE_ANSWERS, with_services},

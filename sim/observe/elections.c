@@ -36,22 +36,14 @@ static void charge_election(struct elections *e)
     rounds_note_disturbance(e);
 }
 
-/* A winner of the start that could never reach the others has not been lost. Its rivals would count
- * as failovers of no length. */
-static bool follows_unheard_winner(const struct elections *e, const struct election_row *row)
-{
-    return row->trigger == TRIGGER_STARTUP && row->vacant != TIME_NONE
-           && row->vacant == election_rows_at(&e->rows, e->leader.election)->decided;
-}
-
 static void open_election(struct elections *e, struct candidacy *opener)
 {
     const struct newest_leader *l = &e->leader;
     bool vacant = l->lost && l->node != NODE_NONE;
     election_rows_begin(&e->rows, opener, triggers_of_election(e, opener), l->node,
                         vacant ? l->lost_at : TIME_NONE);
-    if (e->rows.open && follows_unheard_winner(e, election_rows_last(&e->rows)))
-        election_rows_last(&e->rows)->vacant = TIME_NONE;
+    if (e->rows.open && l->won_cut_off)
+        election_rows_last(&e->rows)->vacant = l->vacant_since;
     if (e->rows.open && l->deposed)
         charge_election(e);
 }
@@ -107,7 +99,12 @@ static void look_at_leader(struct elections *e, const struct world *w, const str
     } else if (leads(e, e->leader.node)) {
         const bool begins_alone = r->kind == RECORD_LED || r->kind == RECORD_FOLLOWED;
         e->start.is_over |= !begins_alone && !e->leader.lost;
+        e->leader.won_cut_off |= begins_alone && !e->leader.lost && e->leader.needs_nobody;
         lose_leader(e, triggers_of_loss(r), r->at);
+        if (e->leader.won_cut_off && world_acts(w, e->leader.node)) {
+            e->leader.vacant_since = TIME_NONE;
+            e->leader.lost_by = TRIGGER_PARTITION;
+        }
     }
 }
 
@@ -563,5 +560,5 @@ const struct leadership_row *elections_leaderships(const struct elections *e, ui
 sim_ns elections_vacant_since(const struct elections *e)
 {
     sim_assert(!e->leader.lost || e->leader.node != NODE_NONE);
-    return e->leader.lost && !e->rows.open ? e->leader.lost_at : TIME_NONE;
+    return e->rows.open ? TIME_NONE : e->leader.vacant_since;
 }

@@ -24,7 +24,8 @@ void newest_leader_reset(struct newest_leader *l)
                                 .lost_by = TRIGGER_STARTUP,
                                 .followed = l->followed,
                                 .begun = l->begun,
-                                .unbegun = l->members};
+                                .unbegun = l->members,
+                                .vacant_since = TIME_NONE};
 }
 
 void newest_leader_close(struct newest_leader *l)
@@ -39,7 +40,8 @@ void newest_leader_replace(struct newest_leader *l, node_id node, uint32_t elect
     sim_assert(election > l->election);
     l->node = node;
     l->election = election;
-    l->lost = l->was_lost = l->deposed = l->charged = false;
+    l->lost = l->was_lost = l->deposed = l->charged = l->won_cut_off = false;
+    l->vacant_since = TIME_NONE;
     l->followers = l->following = 0;
 }
 
@@ -129,10 +131,13 @@ bool newest_leader_look(struct newest_leader *l, const struct world *w)
 bool newest_leader_lose(struct newest_leader *l, enum election_trigger by, sim_ns at)
 {
     sim_assert(l->lost_at <= at);
+    if (l->vacant_since == TIME_NONE) {
+        l->vacant_since = at;
+        l->lost_by = by;
+    }
     if (l->lost)
         return false;
     l->lost = l->was_lost = true;
-    l->lost_by = by;
     l->lost_at = at;
     return true;
 }
@@ -143,5 +148,6 @@ void newest_leader_return(struct newest_leader *l, sim_ns at)
     sim_assert(l->node != NODE_NONE);
     if (l->lost)
         l->back_at = at;
-    l->lost = false;
+    l->lost = l->won_cut_off = false;
+    l->vacant_since = TIME_NONE;
 }

@@ -31,6 +31,11 @@ struct newest_leader {
     sim_ns all_begun; /* when the last of them began */
 
     uint32_t majority, voteless; /* see newest_leader_count_voters() */
+
+    /* A leader that needs nobody can win while it is cut off. It is `lost` at once, which explains
+     * the elections of the others. But no failover begins while it acts. */
+    bool won_cut_off;    /* and has been cut off ever since */
+    sim_ns vacant_since; /* the beginning of its failover, or TIME_NONE */
 };
 
 /* Returns false when memory is out. Call newest_leader_close() in any case. */

@@ -214,3 +214,23 @@ Test(system_rules, a_stopped_zookeeper_leader_keeps_its_connections_until_java_h
     always(THREE("zookeeper") "faults: [{at: 20s..22s, stop: leader}]\n", "downtime.max", 0.51,
            0.63);
 }
+
+#define SPLIT_PAIR(faults)                                                                         \
+    HEAD "cluster: {nodes: 2, priorities: {n1: 110}}\nsystem: keepalived\n"                        \
+         "faults: [{at: 20s, isolate: n1}" faults "]\n"
+
+Test(system_rules, a_master_that_takes_over_during_a_partition_ends_the_failover)
+{
+    always(SPLIT_PAIR(""), "failover_time.max", 2, 4);
+    always(SPLIT_PAIR(", {at: 80s, for: 1s, crash: n1}"), "failover_time.max", 2, 4);
+    always(SPLIT_PAIR(", {at: 80s, for: 1s, pause: n2}"), "failover_time.max", 2, 4);
+    always(HEAD "cluster: {nodes: 2}\nsystem: redis_sentinel\nfaults: [{at: 20s, isolate: n1}]\n",
+           "failover_time.max", 29, 33);
+}
+
+Test(system_rules, the_next_failover_of_a_partitioned_master_begins_with_its_crash)
+{
+    always(SPLIT_PAIR(", {at: 110s, crash: n2}"), "failover_time.max", 10, 10);
+    always(SPLIT_PAIR(", {at: 80s, for: 5s, crash: n2}"), "failover_time.max", 8, 9);
+    always(SPLIT_PAIR(", {at: 80s, for: 5s, crash: n2}"), "elections_without_crash", 1, 1);
+}
