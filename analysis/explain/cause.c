@@ -468,6 +468,7 @@ static void trace_loss(const struct past *p, struct explanation *e)
     const struct leadership_row *l = leadership_before(p->result, row);
     const sim_ns won = l != NULL ? l->begin : row->started;
     const sim_ns since = row->vacant != TIME_NONE ? row->vacant : won;
+    *p->incomplete |= p->history->skipped && since < p->history->from;
     struct delivery_error t
         = delivery_between(p, row->previous_leader, NODE_NONE, since, row->started);
     e->cause = cause_of_error(e, &t, ROOT_PARTITION);

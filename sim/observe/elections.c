@@ -3,6 +3,7 @@
 #include "sim/cluster/membership.h"
 #include "sim/cluster/needs.h"
 #include "sim/observe/elections_state.h"
+#include "sim/observe/sides.h"
 #include "sim/words.h"
 
 /* on_stepped_down() takes one for the other. */
@@ -36,6 +37,21 @@ static void charge_election(struct elections *e)
     rounds_note_disturbance(e);
 }
 
+/* The newest leader won while it was cut off, so the candidate may have lost another leader. */
+static void take_vacancy_of_side(const struct newest_leader *l, node_id candidate,
+                                 struct election_row *row)
+{
+    const struct side *side = &l->sides[candidate];
+    if (side->lost_at == TIME_NONE) {
+        row->vacant = l->vacant_since;
+        return;
+    }
+    row->vacant = side->lost_at;
+    row->previous_leader = side->leader;
+    if (row->trigger != TRIGGER_STARTUP)
+        row->trigger = side->lost_by;
+}
+
 static void open_election(struct elections *e, struct candidacy *opener)
 {
     const struct newest_leader *l = &e->leader;
@@ -43,7 +59,7 @@ static void open_election(struct elections *e, struct candidacy *opener)
     election_rows_begin(&e->rows, opener, triggers_of_election(e, opener), l->node,
                         vacant ? l->lost_at : TIME_NONE);
     if (e->rows.open && l->won_cut_off)
-        election_rows_last(&e->rows)->vacant = l->vacant_since;
+        take_vacancy_of_side(l, opener->node, election_rows_last(&e->rows));
     if (e->rows.open && l->deposed)
         charge_election(e);
 }
@@ -86,6 +102,18 @@ static void note_agreement(struct elections *e, const struct world *w, sim_ns at
         row->agreed = at;
 }
 
+static void look_at_sides(struct elections *e, const struct world *w, const struct record *r)
+{
+    struct newest_leader *l = &e->leader;
+    sides_look(l->sides, w, triggers_of_loss(r), r->at);
+    if (world_acts(w, l->node)) {
+        l->vacant_since = TIME_NONE;
+        l->lost_by = TRIGGER_PARTITION;
+    } else if (e->rows.open && election_rows_last(&e->rows)->vacant == TIME_NONE) {
+        election_rows_last(&e->rows)->vacant = l->vacant_since;
+    }
+}
+
 /* After each record that can cut the newest leader off, or connect it again. */
 static void look_at_leader(struct elections *e, const struct world *w, const struct record *r)
 {
@@ -99,13 +127,14 @@ static void look_at_leader(struct elections *e, const struct world *w, const str
     } else if (leads(e, e->leader.node)) {
         const bool begins_alone = r->kind == RECORD_LED || r->kind == RECORD_FOLLOWED;
         e->start.is_over |= !begins_alone && !e->leader.lost;
-        e->leader.won_cut_off |= begins_alone && !e->leader.lost && e->leader.needs_nobody;
-        lose_leader(e, triggers_of_loss(r), r->at);
-        if (e->leader.won_cut_off && world_acts(w, e->leader.node)) {
-            e->leader.vacant_since = TIME_NONE;
-            e->leader.lost_by = TRIGGER_PARTITION;
+        if (begins_alone && !e->leader.lost && e->leader.needs_nobody) {
+            e->leader.won_cut_off = true;
+            sides_reset(e->leader.sides, e->scenario->nodes);
         }
+        lose_leader(e, triggers_of_loss(r), r->at);
     }
+    if (e->leader.won_cut_off)
+        look_at_sides(e, w, r);
 }
 
 /* A process that has just started shows no view yet. */

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "sim/cluster/membership.h"
+#include "sim/observe/sides.h"
 #include "sim/scenario.h"
 
 bool newest_leader_open(struct newest_leader *l, const struct sim_memory *memory, uint32_t members)
@@ -10,7 +11,8 @@ bool newest_leader_open(struct newest_leader *l, const struct sim_memory *memory
     *l = (struct newest_leader){.memory = memory, .members = members};
     l->followed = memory_zeroed(memory, members * sizeof *l->followed);
     l->begun = memory_zeroed(memory, members * sizeof *l->begun);
-    return l->followed != NULL && l->begun != NULL;
+    l->sides = memory_zeroed(memory, members * sizeof *l->sides);
+    return l->followed != NULL && l->begun != NULL && l->sides != NULL;
 }
 
 void newest_leader_reset(struct newest_leader *l)
@@ -25,13 +27,15 @@ void newest_leader_reset(struct newest_leader *l)
                                 .followed = l->followed,
                                 .begun = l->begun,
                                 .unbegun = l->members,
-                                .vacant_since = TIME_NONE};
+                                .vacant_since = TIME_NONE,
+                                .sides = l->sides};
 }
 
 void newest_leader_close(struct newest_leader *l)
 {
     memory_release(l->memory, l->followed, l->members * sizeof *l->followed);
     memory_release(l->memory, l->begun, l->members * sizeof *l->begun);
+    memory_release(l->memory, l->sides, l->members * sizeof *l->sides);
 }
 
 void newest_leader_replace(struct newest_leader *l, node_id node, uint32_t election)

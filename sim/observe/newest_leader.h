@@ -36,6 +36,7 @@ struct newest_leader {
      * the elections of the others. But no failover begins while it acts. */
     bool won_cut_off;    /* and has been cut off ever since */
     sim_ns vacant_since; /* the beginning of its failover, or TIME_NONE */
+    struct side *sides;  /* by member; valid only with won_cut_off */
 };
 
 /* Returns false when memory is out. Call newest_leader_close() in any case. */

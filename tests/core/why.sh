@@ -306,3 +306,8 @@ for format in svg text perfetto; do
 done
 ask run "${run[@]}" --trace trace.txt
 grep -q 'VIOLATION vote_once' trace.txt || fail "the trace does not mark the violation"
+
+# Of two masters, the earlier one crashes.
+ends_with 0 why - --election 3 <<<'{duration: 2m, system: keepalived, cluster: {nodes: 3, priorities: {n1: 130, n2: 120}},
+    faults: [{at: 20s, isolate: n3}, {at: 60s, crash: n1}]}'
+says 'because the master crashed (`faults.1`' 'without `faults.1`, this election does not happen'

@@ -234,3 +234,16 @@ Test(system_rules, the_next_failover_of_a_partitioned_master_begins_with_its_cra
     always(SPLIT_PAIR(", {at: 80s, for: 5s, crash: n2}"), "failover_time.max", 8, 9);
     always(SPLIT_PAIR(", {at: 80s, for: 5s, crash: n2}"), "elections_without_crash", 1, 1);
 }
+
+Test(system_rules, each_side_of_a_partition_has_its_own_failovers)
+{
+#define THIRD_IS_ISOLATED(fault)                                                                   \
+    HEAD "cluster: {nodes: 3, priorities: {n1: 130, n2: 120}}\nsystem: keepalived\n"               \
+         "faults: [{at: 20s, isolate: n3}, {at: 60s, " fault ": n1}]\n"
+    always(THIRD_IS_ISOLATED("crash"), "failover_time.max", 2, 4);
+    always(THIRD_IS_ISOLATED("pause"), "failover_time.max", 2, 4);
+    always(THIRD_IS_ISOLATED("isolate"), "failover_time.max", 2, 4);
+    always(HEAD "cluster: {nodes: 5, priorities: {n1: 130, n4: 120}}\nsystem: keepalived\n"
+                "faults: [{at: 20s, partition: [[n4, n5]]}, {at: 60s, isolate: n4}]\n",
+           "failover_time.max", 2, 4);
+}
