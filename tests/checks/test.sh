@@ -8,7 +8,10 @@ source tests/checks/library
 # The smoke test leaves out the scripts that have no short beginning, and these tests of Criterion.
 long_scripts='agreement|known_answers|listed_measurements|logs_drawn|native_spins|outage_measurement|papers|program_expiry'
 long_scripts+='|conformance_passes|logs_causes|signals|tuning_table|why_ranking'
+long_scripts+='|allocations|closed_pipes|environment_causes|json_keys|locks|plot_labels|setting_units|trial_duration'
 long_cases='store_faults/*|store/questions_*|swarm/*|etcd_rules/*|crash/in_every_*|blame/every_*|etcd_raft/keeps_its_*'
+long_cases+='|etcd_raft/gives_its_memory_*|etcd_raft/lives_through_*|fixes/a_master_that_needs_*|blame/of_two_faults_*'
+long_cases+='|stalls/the_weighed_year_*|shrink/a_rate_keeps_*'
 
 leave_out=(-LE '^ci$' -E "^($long_scripts)\$") options=()
 for word in "$@"; do
