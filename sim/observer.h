@@ -167,7 +167,7 @@ sim_ns world_timer_due(const struct world *w, node_id node, uint32_t timer);
 
 /* All messages that have been sent until now. */
 uint64_t world_message_count(const struct world *w);
-/* The election messages that members have sent: until now, and before the present or latest
+/* The election messages from or to members: until now, and before the present or latest
  * callback. Heartbeats do not count; see struct message_kind. */
 uint64_t world_election_messages(const struct world *w);
 uint64_t world_election_messages_before(const struct world *w);

@@ -12,9 +12,9 @@
 
 /* ---- Between sites --------------------------------------------------------------------------- */
 
-/* A table has a row and a column for each site, or a line for each
- * pair. The cells can be separated by blanks, commas, semicolons or bars. Other files can look
- * like such a table and hold secrets, so errors quote no cell. */
+/* A table has a row and a column for each site, or a line for each pair. The cells can be separated
+ * by blanks, commas, semicolons or bars. Other files can look like such a table and hold secrets,
+ * so errors quote no cell. */
 
 struct row {
     const char **cells;
