@@ -108,6 +108,7 @@ test("a visitor of a system reads the system's own words, and follows the causes
   await page.getByRole("button", { name: /^Why was election/ }).last().click();
   await page.locator(".causes li:last-child.now").waitFor();
   assert.match(await page.locator(".causes > p").first().textContent(), /^Because the primary crashed/);
+  assert.equal(await page.locator(".causes code").first().textContent(), "faults.0");
   const times = (await page.locator(".causes .time").allTextContents()).map(parseFloat);
   assert.deepEqual(times, [...times].sort((a, b) => a - b));
   assert.ok(times.at(-1) > 20 && Math.abs(parseFloat(await page.locator("#clock").textContent()) - times.at(-1)) < 0.01);

@@ -10,6 +10,13 @@ export function seconds(time: number, digits = 3): string {
   return `${(time / 1e9).toFixed(digits)} s`;
 }
 
+// The engine writes for a terminal, with names between backquotes.
+function withCode(text: string): HTMLElement {
+  const line = element("span");
+  line.append(...text.split(/`([^`]+)`/).map((part, index) => (index % 2 === 0 ? part : element("code", "", part))));
+  return line;
+}
+
 // Lines with a time. A click on a line moves the picture there, and the latest line that has happened is marked.
 class Moments {
   readonly list = element("ol");
@@ -21,7 +28,7 @@ class Moments {
   // Lines come in the order of time.
   add(at: number, text: string): HTMLElement {
     const jump = button("", () => this.go(at), "jump");
-    jump.append(element("span", "time", seconds(at, this.digits)), element("span", "", text));
+    jump.append(element("span", "time", seconds(at, this.digits)), withCode(text));
     this.times.push(at);
     const item = this.list.appendChild(element("li"));
     item.append(jump);
