@@ -65,8 +65,8 @@
     "the start ends at the latest 10 timeouts after the first win, and a series of elections "     \
     "shares a trigger for no longer; heavy loss could hide all elections"
 #define WINS_CUT_OFF                                                                               \
-    "a leader that wins without reaching a majority no longer begins a failover at once. The "     \
-    "next election has the time and the trigger of the loss on its own side"
+    "a leader that wins without reaching a majority no longer begins a failover at once, nor "     \
+    "ends that of the majority. An election has the time and the trigger of its own side's loss"
 #define FULL_LOG "writes resume after 24 leaders in a row have committed nothing"
 #define STORE_ANSWERS                                                                              \
     "messages from services to members count, too, and so does the read before a lease is taken"

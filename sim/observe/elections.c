@@ -37,19 +37,15 @@ static void charge_election(struct elections *e)
     rounds_note_disturbance(e);
 }
 
-/* The newest leader won while it was cut off, so the candidate may have lost another leader. */
-static void take_vacancy_of_side(const struct newest_leader *l, node_id candidate,
-                                 struct election_row *row)
+/* During a partition, the candidate may have lost another leader than the newest one. */
+static void take_vacancy_of_side(struct elections *e, const struct world *w, node_id candidate)
 {
-    const struct side *side = &l->sides[candidate];
-    if (side->lost_at == TIME_NONE) {
-        row->vacant = l->vacant_since;
-        return;
-    }
-    row->vacant = side->lost_at;
-    row->previous_leader = side->leader;
+    const struct side loss = newest_leader_loss_of(&e->leader, w, candidate);
+    struct election_row *row = election_rows_last(&e->rows);
+    row->vacant = loss.lost_at;
+    row->previous_leader = loss.leader;
     if (row->trigger != TRIGGER_STARTUP)
-        row->trigger = side->lost_by;
+        row->trigger = loss.lost_by;
 }
 
 static void open_election(struct elections *e, struct candidacy *opener)
@@ -58,8 +54,6 @@ static void open_election(struct elections *e, struct candidacy *opener)
     bool vacant = l->lost && l->node != NODE_NONE;
     election_rows_begin(&e->rows, opener, triggers_of_election(e, opener), l->node,
                         vacant ? l->lost_at : TIME_NONE);
-    if (e->rows.open && l->won_cut_off)
-        take_vacancy_of_side(l, opener->node, election_rows_last(&e->rows));
     if (e->rows.open && l->deposed)
         charge_election(e);
 }
@@ -102,18 +96,6 @@ static void note_agreement(struct elections *e, const struct world *w, sim_ns at
         row->agreed = at;
 }
 
-static void look_at_sides(struct elections *e, const struct world *w, const struct record *r)
-{
-    struct newest_leader *l = &e->leader;
-    sides_look(l->sides, w, triggers_of_loss(r), r->at);
-    if (world_acts(w, l->node)) {
-        l->vacant_since = TIME_NONE;
-        l->lost_by = TRIGGER_PARTITION;
-    } else if (e->rows.open && election_rows_last(&e->rows)->vacant == TIME_NONE) {
-        election_rows_last(&e->rows)->vacant = l->vacant_since;
-    }
-}
-
 /* After each record that can cut the newest leader off, or connect it again. */
 static void look_at_leader(struct elections *e, const struct world *w, const struct record *r)
 {
@@ -127,14 +109,15 @@ static void look_at_leader(struct elections *e, const struct world *w, const str
     } else if (leads(e, e->leader.node)) {
         const bool begins_alone = r->kind == RECORD_LED || r->kind == RECORD_FOLLOWED;
         e->start.is_over |= !begins_alone && !e->leader.lost;
-        if (begins_alone && !e->leader.lost && e->leader.needs_nobody) {
-            e->leader.won_cut_off = true;
-            sides_reset(e->leader.sides, e->scenario->nodes);
-        }
+        e->leader.won_cut_off |= begins_alone && !e->leader.lost && e->leader.needs_nobody;
         lose_leader(e, triggers_of_loss(r), r->at);
     }
-    if (e->leader.won_cut_off)
-        look_at_sides(e, w, r);
+    if (e->leader.won_cut_off && world_acts(w, e->leader.node)) {
+        e->leader.vacant_since = TIME_NONE;
+        e->leader.lost_by = TRIGGER_PARTITION;
+    }
+    if (e->leader.needs_nobody)
+        sides_look(e->leader.sides, w, triggers_of_loss(r), r->at);
 }
 
 /* A process that has just started shows no view yet. */
@@ -229,6 +212,8 @@ static void on_campaign(struct elections *e, const struct world *w, const struct
         return; /* memory is out */
     const struct newest_leader *l = &e->leader;
     struct election_row *row = election_rows_last(&e->rows);
+    if (l->won_cut_off)
+        take_vacancy_of_side(e, w, r->node);
     if (l->node != NODE_NONE && !l->lost && !l->deposed)
         row->in_vain += row->trigger == TRIGGER_TIMEOUT;
     else if (begins_round && has_quorum(e, w))
@@ -287,6 +272,14 @@ static bool open_election_of_winner(struct elections *e, const struct record *le
     return e->rows.open;
 }
 
+/* The majority has lost its leader, and gains nothing from this win. */
+static bool wins_in_minority(const struct elections *e, const struct world *w, node_id winner)
+{
+    if (!elections_are_without_votes(e) || !e->leader.lost)
+        return false;
+    return !sides_is_in_majority(w, winner) && sides_have_majority(w);
+}
+
 static void on_led(struct elections *e, const struct world *w, const struct record *r)
 {
     if (r->node == e->leader.node && leads(e, r->node)) {
@@ -301,6 +294,8 @@ static void on_led(struct elections *e, const struct world *w, const struct reco
     }
     if (!open_election_of_winner(e, r))
         return;
+    if (e->leader.won_cut_off || wins_in_minority(e, w, r->node))
+        take_vacancy_of_side(e, w, r->node);
     if (e->leader.node != NODE_NONE)
         charge_election(e);
     rounds_note_disturbance(e);
@@ -394,11 +389,20 @@ static void give_up(struct elections *e, sim_ns at)
     lose_leader(e, suffers_still(e, at) ? e->leader.lost_by : TRIGGER_TIMEOUT, at);
 }
 
-static void on_stepped_down(struct elections *e, const struct record *r)
+static void leave_side(struct newest_leader *l, const struct world *w, const struct record *r)
+{
+    if (r->detail == STEP_DOWN_HIGHER_TERM || r->detail == STEP_DOWN_TRANSFER)
+        sides_forget(l->sides, l->members, r->node);
+    sides_look(l->sides, w, r->detail == STEP_DOWN_STOP ? TRIGGER_STOP : TRIGGER_TIMEOUT, r->at);
+}
+
+static void on_stepped_down(struct elections *e, const struct world *w, const struct record *r)
 {
     sim_assert(r->detail <= STEP_DOWN_STOP);
     leaderships_end(&e->leaderships, r->node, r->at, (enum leadership_end) r->detail);
     e->start.is_over |= r->detail == STEP_DOWN_STOP;
+    if (e->leader.needs_nobody)
+        leave_side(&e->leader, w, r);
     if (r->node != e->leader.node)
         return;
     if (r->detail == STEP_DOWN_STOP)
@@ -457,7 +461,7 @@ static void take_record(struct elections *e, const struct world *w, const struct
         on_followed(e, w, r);
         return;
     case RECORD_STEPPED_DOWN:
-        on_stepped_down(e, r);
+        on_stepped_down(e, w, r);
         return;
     case RECORD_CRASHED:
         on_crashed(e, w, r);
@@ -487,6 +491,9 @@ static void on_end(void *context, const struct world *w, sim_ns at)
 {
     struct elections *e = context;
     e->rows.messages = world_election_messages(w);
+    e->leader.vacant_since = newest_leader_earliest_loss(&e->leader, w);
+    if (e->rows.open && e->leader.won_cut_off && election_rows_last(&e->rows)->vacant == TIME_NONE)
+        election_rows_last(&e->rows)->vacant = e->leader.vacant_since;
     election_rows_finish(&e->rows);
     for (node_id id = 0; id < e->scenario->nodes; id++)
         leaderships_end(&e->leaderships, id, at, LEADERSHIP_RUN_ENDED);

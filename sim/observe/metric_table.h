@@ -24,8 +24,8 @@
 #define VACANCY                                                                                    \
     "The leader is lost when it crashes, stops, is paused, gives up, or is partitioned from what " \
     "it needs. If the leader comes back before there is a candidate, the loss does not count. "    \
-    "A leader that wins without reaching a majority is not lost while it acts: each side of the "  \
-    "partition is timed from the loss of its own leader. "
+    "Where each side of a partition elects a leader, as in VRRP, only the side with a majority "   \
+    "counts; if there is none, each side counts. "
 #define GUARD                                                                                      \
     "The guard (workload.guard) checks each operation: `none` accepts everything, `fencing` "      \
     "rejects a token older than the newest it has accepted, `quorum` requires that the leader's "  \

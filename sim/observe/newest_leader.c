@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "sim/cluster/membership.h"
-#include "sim/observe/sides.h"
 #include "sim/scenario.h"
 
 bool newest_leader_open(struct newest_leader *l, const struct sim_memory *memory, uint32_t members)
@@ -19,6 +18,7 @@ void newest_leader_reset(struct newest_leader *l)
 {
     memset(l->followed, 0, l->members * sizeof *l->followed);
     memset(l->begun, 0, l->members * sizeof *l->begun);
+    sides_reset(l->sides, l->members);
     *l = (struct newest_leader){.memory = l->memory,
                                 .members = l->members,
                                 .needs_nobody = l->needs_nobody,
@@ -112,15 +112,6 @@ void newest_leader_begin(struct newest_leader *l, node_id member, sim_ns at)
     l->all_begun = at;
 }
 
-static bool is_cut_off(const struct newest_leader *l, const struct world *w)
-{
-    uint32_t connected = 0;
-    for (node_id id = 0; id < l->members; id++)
-        connected += world_passes_both_ways(w, l->node, id);
-    sim_assert(connected > 0); /* itself */
-    return connected < membership_majority(w);
-}
-
 bool newest_leader_look(struct newest_leader *l, const struct world *w)
 {
     sim_assert(l->node != NODE_NONE);
@@ -129,7 +120,7 @@ bool newest_leader_look(struct newest_leader *l, const struct world *w)
     sim_assert(l->reach <= l->members);
     if (!acts || l->unbegun > 0)
         return acts;
-    return l->needs_nobody ? !is_cut_off(l, w) : world_can_lead(w, l->node);
+    return l->needs_nobody ? sides_is_in_majority(w, l->node) : world_can_lead(w, l->node);
 }
 
 bool newest_leader_lose(struct newest_leader *l, enum election_trigger by, sim_ns at)
@@ -154,4 +145,44 @@ void newest_leader_return(struct newest_leader *l, sim_ns at)
         l->back_at = at;
     l->lost = l->won_cut_off = false;
     l->vacant_since = TIME_NONE;
+}
+
+/* ---- Failovers during a partition ------------------------------------------------------------ */
+
+static struct side loss_of(const struct newest_leader *l, const struct world *w, node_id member,
+                           bool has_majority)
+{
+    const struct side own = {l->node, l->vacant_since, l->lost_by};
+    const struct side none = {l->node, TIME_NONE, TRIGGER_PARTITION};
+    if (world_scenario(w)->services > 0) { /* they choose one leader for all sides */
+        const struct side *side = &l->sides[member];
+        return side->leader == l->node && side->lost_at >= l->lost_at ? *side : own;
+    }
+    if (has_majority && !sides_is_in_majority(w, member))
+        return none;
+    const struct side latest = sides_latest_loss(l->sides, w, member);
+    if (latest.lost_at != TIME_NONE)
+        return latest;
+    return has_majority ? none : own;
+}
+
+struct side newest_leader_loss_of(const struct newest_leader *l, const struct world *w,
+                                  node_id member)
+{
+    sim_assert(l->needs_nobody && l->lost);
+    return loss_of(l, w, member, sides_have_majority(w));
+}
+
+sim_ns newest_leader_earliest_loss(const struct newest_leader *l, const struct world *w)
+{
+    if (!l->won_cut_off || world_scenario(w)->services > 0)
+        return l->vacant_since;
+    const bool has_majority = sides_have_majority(w);
+    sim_ns earliest = TIME_NONE;
+    for (node_id id = 0; id < l->members; id++) {
+        const sim_ns at = loss_of(l, w, id, has_majority).lost_at;
+        if (at != TIME_NONE && (earliest == TIME_NONE || at < earliest))
+            earliest = at;
+    }
+    return earliest;
 }

@@ -4,6 +4,7 @@
 #define CONCLAVE_SIM_NEWEST_LEADER_H
 
 #include "sim/memory.h"
+#include "sim/observe/sides.h"
 #include "sim/observer.h"
 #include "sim/result.h"
 
@@ -36,7 +37,7 @@ struct newest_leader {
      * the elections of the others. But no failover begins while it acts. */
     bool won_cut_off;    /* and has been cut off ever since */
     sim_ns vacant_since; /* the beginning of its failover, or TIME_NONE */
-    struct side *sides;  /* by member; valid only with won_cut_off */
+    struct side *sides;  /* by member; valid only with needs_nobody */
 };
 
 /* Returns false when memory is out. Call newest_leader_close() in any case. */
@@ -70,5 +71,12 @@ bool newest_leader_look(struct newest_leader *l, const struct world *w);
 bool newest_leader_lose(struct newest_leader *l, enum election_trigger by, sim_ns at);
 /* The newest leader is healthy again. */
 void newest_leader_return(struct newest_leader *l, sim_ns at);
+
+/* The loss whose failover a win of this member ends, when a leader that needs nobody is `lost`.
+ * If one side of a partition has a majority, only that side has failovers; else each side has. */
+struct side newest_leader_loss_of(const struct newest_leader *l, const struct world *w,
+                                  node_id member);
+/* When the oldest open failover began, or TIME_NONE. */
+sim_ns newest_leader_earliest_loss(const struct newest_leader *l, const struct world *w);
 
 #endif

@@ -1,5 +1,6 @@
 /* Without a quorum, each side of a partition can have a leader. This notes when each member lost
- * the leader of its side, which need not be the newest leader. */
+ * the leader of its side, which need not be the newest leader. Only links define a side: members
+ * that are down belong to it, too. */
 #ifndef CONCLAVE_SIM_SIDES_H
 #define CONCLAVE_SIM_SIDES_H
 
@@ -7,14 +8,22 @@
 #include "sim/result.h"
 
 struct side {
-    node_id leader; /* the last other node that acted as leader within its reach; or NODE_NONE */
+    node_id leader; /* the last node that acted as leader within its reach; or NODE_NONE */
     sim_ns lost_at; /* TIME_NONE: the member still has that leader, or has had none */
     enum election_trigger lost_by;
 };
+
+/* Whether the member has links to a majority, and whether any member has. */
+bool sides_is_in_majority(const struct world *w, node_id member);
+bool sides_have_majority(const struct world *w);
 
 /* `sides` has an entry for each member. */
 void sides_reset(struct side *sides, uint32_t members);
 /* Call this after each event that can separate members from leaders. `by` names that event. */
 void sides_look(struct side *sides, const struct world *w, enum election_trigger by, sim_ns at);
+/* The leader has yielded to another node, which is no loss. */
+void sides_forget(struct side *sides, uint32_t members, node_id leader);
+/* The latest loss within the member's reach. Its time is TIME_NONE if the member has a leader. */
+struct side sides_latest_loss(const struct side *sides, const struct world *w, node_id member);
 
 #endif

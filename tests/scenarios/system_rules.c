@@ -235,15 +235,54 @@ Test(system_rules, the_next_failover_of_a_partitioned_master_begins_with_its_cra
     always(SPLIT_PAIR(", {at: 80s, for: 5s, crash: n2}"), "elections_without_crash", 1, 1);
 }
 
-Test(system_rules, each_side_of_a_partition_has_its_own_failovers)
+Test(system_rules, without_a_majority_each_side_of_a_partition_has_its_own_failovers)
 {
-#define THIRD_IS_ISOLATED(fault)                                                                   \
+#define HALVED(faults)                                                                             \
+    HEAD "cluster: {nodes: 4, priorities: {n1: 130, n3: 120}}\nsystem: keepalived\n"               \
+         "faults: [{at: 20s, partition: [[n3, n4]]}, " faults "]\n"
+    always(HALVED("{at: 50s, for: 30s, pause: n2}, {at: 60s, crash: n1}"), "failover_time.max", 20,
+           24);
+    always(HALVED("{at: 50s, for: 30s, pause: n4}, {at: 60s, isolate: n3}"), "failover_time.max",
+           20, 24);
+}
+
+/* n3 becomes a second master after 23 s. */
+#define WITH_MINORITY(faults)                                                                      \
     HEAD "cluster: {nodes: 3, priorities: {n1: 130, n2: 120}}\nsystem: keepalived\n"               \
-         "faults: [{at: 20s, isolate: n3}, {at: 60s, " fault ": n1}]\n"
-    always(THIRD_IS_ISOLATED("crash"), "failover_time.max", 2, 4);
-    always(THIRD_IS_ISOLATED("pause"), "failover_time.max", 2, 4);
-    always(THIRD_IS_ISOLATED("isolate"), "failover_time.max", 2, 4);
-    always(HEAD "cluster: {nodes: 5, priorities: {n1: 130, n4: 120}}\nsystem: keepalived\n"
-                "faults: [{at: 20s, partition: [[n4, n5]]}, {at: 60s, isolate: n4}]\n",
+         "faults: [{at: 20s, isolate: n3}, " faults "]\n"
+
+Test(system_rules, the_majority_has_its_failover_beside_a_master_in_the_minority)
+{
+    always(WITH_MINORITY("{at: 60s, crash: n1}"), "failover_time.max", 2, 4);
+    always(WITH_MINORITY("{at: 60s, pause: n1}"), "failover_time.max", 2, 4);
+    always(WITH_MINORITY("{at: 60s, isolate: n1}"), "failover_time.max", 2, 4);
+    always(WITH_MINORITY("{at: 60s, stop: n1}"), "failover_time.max", 0.4, 0.7);
+}
+
+Test(system_rules, a_win_in_the_minority_does_not_end_the_failover_of_the_majority)
+{
+    always(WITH_MINORITY("{at: 22s, crash: n1}"), "failover_time.mean", 2.5, 4);
+    always(WITH_MINORITY("{at: 21s, for: 60s, pause: n2}, {at: 22s, crash: n1}"),
+           "failover_time.mean", 59, 63);
+}
+
+Test(system_rules, the_failover_of_the_majority_goes_on_while_its_members_are_down)
+{
+    always(WITH_MINORITY("{at: 50s, for: 50s, crash: n2}, {at: 60s, crash: n1}"),
+           "failover_time.max", 43, 44);
+    always(WITH_MINORITY("{at: 60s, for: 10s, crash: [n1, n2]}"), "failover_time.max", 13, 14);
+}
+
+Test(system_rules, the_failover_of_the_majority_can_be_open_at_the_end)
+{
+    always(WITH_MINORITY("{at: 118s, crash: n1}"), "failover_time.max", 2, 2);
+    always(WITH_MINORITY("{at: 50s, crash: n2}, {at: 60s, crash: n1}"), "failover_time.max", 60,
+           60);
+}
+
+Test(system_rules, the_crash_of_a_master_in_the_minority_begins_no_failover)
+{
+    always(WITH_MINORITY("{at: 40s, crash: n3}, {at: 118s, crash: n1}"), "failover_time.max", 2, 2);
+    always(WITH_MINORITY("{at: 40s, for: 30s, crash: n3}, {at: 90s, crash: n1}"),
            "failover_time.max", 2, 4);
 }
