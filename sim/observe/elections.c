@@ -272,12 +272,15 @@ static bool open_election_of_winner(struct elections *e, const struct record *le
     return e->rows.open;
 }
 
-/* The majority has lost its leader, and gains nothing from this win. */
-static bool wins_in_minority(const struct elections *e, const struct world *w, node_id winner)
+/* The newest leader is lost, but this win does not end that failover: the winner is in the
+ * minority, or has had an older leader since. */
+static bool has_other_vacancy(const struct elections *e, const struct world *w, node_id winner)
 {
-    if (!elections_are_without_votes(e) || !e->leader.lost)
+    const struct newest_leader *l = &e->leader;
+    if (!elections_are_without_votes(e) || !l->lost)
         return false;
-    return !sides_is_in_majority(w, winner) && sides_have_majority(w);
+    const bool is_in_minority = !sides_is_in_majority(w, winner) && sides_have_majority(w);
+    return is_in_minority || newest_leader_loss_of(l, w, winner).lost_at > l->lost_at;
 }
 
 static void on_led(struct elections *e, const struct world *w, const struct record *r)
@@ -294,7 +297,7 @@ static void on_led(struct elections *e, const struct world *w, const struct reco
     }
     if (!open_election_of_winner(e, r))
         return;
-    if (e->leader.won_cut_off || wins_in_minority(e, w, r->node))
+    if (e->leader.won_cut_off || has_other_vacancy(e, w, r->node))
         take_vacancy_of_side(e, w, r->node);
     if (e->leader.node != NODE_NONE)
         charge_election(e);

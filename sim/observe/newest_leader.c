@@ -163,7 +163,7 @@ static struct side loss_of(const struct newest_leader *l, const struct world *w,
     const struct side latest = sides_latest_loss(l->sides, w, member);
     if (latest.lost_at != TIME_NONE)
         return latest;
-    return has_majority ? none : own;
+    return has_majority || world_acts(w, l->node) ? none : own;
 }
 
 struct side newest_leader_loss_of(const struct newest_leader *l, const struct world *w,
@@ -175,7 +175,8 @@ struct side newest_leader_loss_of(const struct newest_leader *l, const struct wo
 
 sim_ns newest_leader_earliest_loss(const struct newest_leader *l, const struct world *w)
 {
-    if (!l->won_cut_off || world_scenario(w)->services > 0)
+    const bool sides_elect = l->needs_nobody && world_scenario(w)->services == 0;
+    if (!sides_elect || !l->lost)
         return l->vacant_since;
     const bool has_majority = sides_have_majority(w);
     sim_ns earliest = TIME_NONE;

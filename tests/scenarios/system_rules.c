@@ -286,3 +286,13 @@ Test(system_rules, the_crash_of_a_master_in_the_minority_begins_no_failover)
     always(WITH_MINORITY("{at: 40s, for: 30s, crash: n3}, {at: 90s, crash: n1}"),
            "failover_time.max", 2, 4);
 }
+
+Test(system_rules, no_failover_goes_on_while_every_running_router_has_a_master)
+{
+#define PAIR(faults)                                                                               \
+    HEAD "cluster: {nodes: 2, priorities: {n1: 110}}\nsystem: keepalived\nfaults: [" faults "]\n"
+#define OLDER_RETURNS "{at: 20s, for: 20s, pause: n1}, {at: 30s, crash: n2}"
+    always(PAIR("{at: 10s, crash: n1}, {at: 20s, isolate: n2}"), "failover_time.max", 2, 4);
+    always(PAIR(OLDER_RETURNS), "failover_time.max", 2, 4);
+    always(PAIR(OLDER_RETURNS ", {at: 80s, for: 5s, crash: n1}"), "failover_time.max", 8, 9);
+}
