@@ -464,6 +464,13 @@ static void trace_loss(const struct past *p, struct explanation *e)
         e->cause = cause_of_end(p, e, e->lost);
         return;
     }
+    const bool has_started = e->armed != NULL && e->armed->kind == RECORD_STARTED;
+    if (row->vacant == TIME_NONE && has_started)
+        e->fault = fault_behind(p->history, e->armed);
+    if (e->fault != NO_FAULT) {
+        e->cause = ROOT_RESTART;
+        return;
+    }
     /* Without a vacancy, the leader has been unheard since it won. */
     const struct leadership_row *l = leadership_before(p->result, row);
     const sim_ns won = l != NULL ? l->begin : row->started;

@@ -265,6 +265,19 @@ Test(why, a_restart_is_explained_by_the_fault_that_stopped_the_node)
     unwatch(&w);
 }
 
+Test(why, a_follower_that_restarts_during_a_split_brain_is_no_crashed_leader)
+{
+    struct watched w;
+    watch(&w,
+          "duration: 30s\nalgorithm: bully\ncluster: {nodes: 3}\n"
+          "faults: [{at: 10s, for: 15s, crash: n2}, {at: 12s, partition: [[n1]]}]\n",
+          1);
+    const struct explanation e = explain(&w, w.record.result.election_count);
+    cr_expect_eq(e.cause, ROOT_RESTART);
+    cr_expect_eq(e.fault, 0);
+    unwatch(&w);
+}
+
 /* MongoDB's primary hands over before it stops, and waits until another member has all writes. */
 Test(why, a_leader_that_stops_slowly_was_stopped_by_its_fault)
 {
