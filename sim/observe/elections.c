@@ -272,17 +272,6 @@ static bool open_election_of_winner(struct elections *e, const struct record *le
     return e->rows.open;
 }
 
-/* The newest leader is lost, but this win does not end that failover: the winner is in the
- * minority, or has had an older leader since. */
-static bool has_other_vacancy(const struct elections *e, const struct world *w, node_id winner)
-{
-    const struct newest_leader *l = &e->leader;
-    if (!elections_are_without_votes(e) || !l->lost)
-        return false;
-    const bool is_in_minority = !sides_is_in_majority(w, winner) && sides_have_majority(w);
-    return is_in_minority || newest_leader_loss_of(l, w, winner).lost_at > l->lost_at;
-}
-
 static void on_led(struct elections *e, const struct world *w, const struct record *r)
 {
     if (r->node == e->leader.node && leads(e, r->node)) {
@@ -297,7 +286,7 @@ static void on_led(struct elections *e, const struct world *w, const struct reco
     }
     if (!open_election_of_winner(e, r))
         return;
-    if (e->leader.won_cut_off || has_other_vacancy(e, w, r->node))
+    if (newest_leader_has_other_loss(&e->leader, w, r->node))
         take_vacancy_of_side(e, w, r->node);
     if (e->leader.node != NODE_NONE)
         charge_election(e);
@@ -392,20 +381,13 @@ static void give_up(struct elections *e, sim_ns at)
     lose_leader(e, suffers_still(e, at) ? e->leader.lost_by : TRIGGER_TIMEOUT, at);
 }
 
-static void leave_side(struct newest_leader *l, const struct world *w, const struct record *r)
-{
-    if (r->detail == STEP_DOWN_HIGHER_TERM || r->detail == STEP_DOWN_TRANSFER)
-        sides_forget(l->sides, l->members, r->node);
-    sides_look(l->sides, w, r->detail == STEP_DOWN_STOP ? TRIGGER_STOP : TRIGGER_TIMEOUT, r->at);
-}
-
 static void on_stepped_down(struct elections *e, const struct world *w, const struct record *r)
 {
     sim_assert(r->detail <= STEP_DOWN_STOP);
     leaderships_end(&e->leaderships, r->node, r->at, (enum leadership_end) r->detail);
     e->start.is_over |= r->detail == STEP_DOWN_STOP;
     if (e->leader.needs_nobody)
-        leave_side(&e->leader, w, r);
+        sides_note_step_down(e->leader.sides, w, r);
     if (r->node != e->leader.node)
         return;
     if (r->detail == STEP_DOWN_STOP)

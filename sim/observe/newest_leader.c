@@ -163,7 +163,7 @@ static struct side loss_of(const struct newest_leader *l, const struct world *w,
     const struct side latest = sides_latest_loss(l->sides, w, member);
     if (latest.lost_at != TIME_NONE)
         return latest;
-    return has_majority || world_acts(w, l->node) ? none : own;
+    return has_majority || side_has_leader(&l->sides[l->node]) ? none : own;
 }
 
 struct side newest_leader_loss_of(const struct newest_leader *l, const struct world *w,
@@ -173,10 +173,23 @@ struct side newest_leader_loss_of(const struct newest_leader *l, const struct wo
     return loss_of(l, w, member, sides_have_majority(w));
 }
 
+static bool is_lost_without_votes(const struct newest_leader *l, const struct world *w)
+{
+    return l->lost && l->needs_nobody && world_scenario(w)->services == 0;
+}
+
+bool newest_leader_has_other_loss(const struct newest_leader *l, const struct world *w,
+                                  node_id member)
+{
+    if (l->won_cut_off || !is_lost_without_votes(l, w))
+        return l->won_cut_off;
+    const bool is_in_minority = !sides_is_in_majority(w, member) && sides_have_majority(w);
+    return is_in_minority || newest_leader_loss_of(l, w, member).lost_at > l->lost_at;
+}
+
 sim_ns newest_leader_earliest_loss(const struct newest_leader *l, const struct world *w)
 {
-    const bool sides_elect = l->needs_nobody && world_scenario(w)->services == 0;
-    if (!sides_elect || !l->lost)
+    if (!is_lost_without_votes(l, w))
         return l->vacant_since;
     const bool has_majority = sides_have_majority(w);
     sim_ns earliest = TIME_NONE;

@@ -76,6 +76,10 @@ void newest_leader_return(struct newest_leader *l, sim_ns at);
  * If one side of a partition has a majority, only that side has failovers; else each side has. */
 struct side newest_leader_loss_of(const struct newest_leader *l, const struct world *w,
                                   node_id member);
+/* Whether that loss can differ from the one at `lost_at`: the newest leader won while cut off, or
+ * the member is in the minority, or has had an older leader since. */
+bool newest_leader_has_other_loss(const struct newest_leader *l, const struct world *w,
+                                  node_id member);
 /* When the oldest open failover began, or TIME_NONE. */
 sim_ns newest_leader_earliest_loss(const struct newest_leader *l, const struct world *w);
 

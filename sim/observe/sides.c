@@ -27,7 +27,7 @@ void sides_reset(struct side *sides, uint32_t members)
         sides[id] = (struct side){.leader = NODE_NONE, .lost_at = TIME_NONE};
 }
 
-static bool has_leader(const struct side *side)
+bool side_has_leader(const struct side *side)
 {
     return side->leader != NODE_NONE && side->lost_at == TIME_NONE;
 }
@@ -49,7 +49,7 @@ static uint32_t assign_leader(struct side *sides, const struct world *w, node_id
 {
     uint32_t assigned = 0;
     for (node_id id = 0; id < world_scenario(w)->nodes; id++) {
-        if (has_leader(&sides[id]) || !serves(w, leader, id))
+        if (side_has_leader(&sides[id]) || !serves(w, leader, id))
             continue;
         sides[id] = (struct side){.leader = leader, .lost_at = TIME_NONE};
         assigned++;
@@ -63,29 +63,31 @@ void sides_look(struct side *sides, const struct world *w, enum election_trigger
     uint32_t leaderless = 0;
     for (node_id id = 0; id < members; id++) {
         struct side *side = &sides[id];
-        if (has_leader(side) && !serves(w, side->leader, id))
+        if (side_has_leader(side) && !serves(w, side->leader, id))
             *side = (struct side){side->leader, at, by};
         if (side->lost_at != TIME_NONE && !awaits_successor(side, w, id))
             sides_reset(side, 1);
-        leaderless += !has_leader(side);
+        leaderless += !side_has_leader(side);
     }
     for (node_id id = 0; id < members && leaderless > 0; id++)
         if (world_acts(w, id))
             leaderless -= assign_leader(sides, w, id);
 }
 
-void sides_forget(struct side *sides, uint32_t members, node_id leader)
+void sides_note_step_down(struct side *sides, const struct world *w, const struct record *r)
 {
-    for (node_id id = 0; id < members; id++)
-        if (has_leader(&sides[id]) && sides[id].leader == leader)
+    const bool yields = r->detail == STEP_DOWN_HIGHER_TERM || r->detail == STEP_DOWN_TRANSFER;
+    for (node_id id = 0; yields && id < world_scenario(w)->nodes; id++)
+        if (side_has_leader(&sides[id]) && sides[id].leader == r->node)
             sides_reset(&sides[id], 1);
+    sides_look(sides, w, r->detail == STEP_DOWN_STOP ? TRIGGER_STOP : TRIGGER_TIMEOUT, r->at);
 }
 
 struct side sides_latest_loss(const struct side *sides, const struct world *w, node_id member)
 {
     _Static_assert(TIME_NONE < 0, "no loss is earlier than any loss");
     struct side latest = sides[member];
-    if (has_leader(&latest))
+    if (side_has_leader(&latest))
         return latest;
     for (node_id id = 0; id < world_scenario(w)->nodes; id++)
         if (sides[id].lost_at > latest.lost_at && world_passes_both_ways(w, member, id))

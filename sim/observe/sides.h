@@ -13,6 +13,8 @@ struct side {
     enum election_trigger lost_by;
 };
 
+bool side_has_leader(const struct side *side);
+
 /* Whether the member has links to a majority, and whether any member has. */
 bool sides_is_in_majority(const struct world *w, node_id member);
 bool sides_have_majority(const struct world *w);
@@ -21,8 +23,8 @@ bool sides_have_majority(const struct world *w);
 void sides_reset(struct side *sides, uint32_t members);
 /* Call this after each event that can separate members from leaders. `by` names that event. */
 void sides_look(struct side *sides, const struct world *w, enum election_trigger by, sim_ns at);
-/* The leader has yielded to another node, which is no loss. */
-void sides_forget(struct side *sides, uint32_t members, node_id leader);
+/* The same for a record STEPPED_DOWN. A leader that yields to another node is no loss. */
+void sides_note_step_down(struct side *sides, const struct world *w, const struct record *r);
 /* The latest loss within the member's reach. Its time is TIME_NONE if the member has a leader. */
 struct side sides_latest_loss(const struct side *sides, const struct world *w, node_id member);
 
