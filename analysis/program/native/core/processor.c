@@ -13,6 +13,20 @@
 
 /* ---- The vDSO -------------------------------------------------------------------------------- */
 
+/* A caller first asks for the parameters of its state, and uses the system call if that fails. But
+ * glibc 2.41 has asked before this library starts, and passes later errors on to the program. */
+static long vdso_getrandom(void *into, size_t size, unsigned flags, const void *state,
+                           size_t state_size)
+{
+    (void) flags;
+    (void) state;
+    const bool asks_for_parameters = state_size == SIZE_MAX;
+    if (asks_for_parameters)
+        return call_is_missing();
+    machine_draw_bytes(into, size);
+    return (long) size;
+}
+
 static const struct {
     const char *name;
     void (*function)(void);
@@ -22,7 +36,7 @@ static const struct {
     {"__vdso_gettimeofday", (void (*)(void)) sys_gettimeofday},
     {"__vdso_time", (void (*)(void)) sys_time},
     {"__vdso_getcpu", (void (*)(void)) sys_getcpu},
-    {"__vdso_getrandom", (void (*)(void)) call_is_missing},
+    {"__vdso_getrandom", (void (*)(void)) vdso_getrandom},
 };
 
 bool processor_write_code(const void *place, const char *code, long length)
