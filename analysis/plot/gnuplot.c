@@ -36,8 +36,10 @@ struct exchange {
 extern char **environ;
 
 /* These variables could change the picture on another machine, so they have fixed values. All other
- * variables stay as they are. */
-static const char *const fixed_environment[] = {"LC_ALL=C.UTF-8", "GNUTERM=dumb", "TZ=UTC0"};
+ * variables stay as they are. Without CAIRO_DEBUG_PDF, cairo 1.18 compresses the date of a PDF,
+ * and remove_date() cannot replace it. */
+static const char *const fixed_environment[]
+    = {"LC_ALL=C.UTF-8", "GNUTERM=dumb", "TZ=UTC0", "CAIRO_DEBUG_PDF=1"};
 #define FIXED_COUNT (sizeof fixed_environment / sizeof *fixed_environment)
 
 static bool is_fixed(const char *entry)

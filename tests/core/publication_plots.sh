@@ -97,13 +97,8 @@ draw --kind sensitivity --title '' --no-notes
 inside out omits Failover confidence
 inside err says 'for your caption: 3 runs per point.'
 ends_with 0 plot paper.db --kind sensitivity --size 3.5inx2in -o picture.pdf
-# From 1.18 on, cairo puts the page's size into a compressed stream.
-python3 - >objects <<'END'
-import re, zlib
-pdf = open("picture.pdf", "rb").read()
-print(pdf, *(zlib.decompressobj().decompress(pdf[m.end():]) for m in re.finditer(rb"(?s)/ObjStm.*?stream\n", pdf)))
-END
-grep -q 'MediaBox \[ 0 0 25[12] 14[34] \]' objects || fail "the PDF does not have 3.5 by 2 inches"
+grep -q 'MediaBox \[ 0 0 25[12] 14[34] \]' picture.pdf || fail "the PDF does not have 3.5 by 2 inches"
+grep -qF '/CreationDate (D:20000101000000' picture.pdf || fail "the PDF has the time at which it was drawn"
 for axes in x y xy none; do
     ends_with 0 plot paper.db --kind sensitivity --log $axes -o picture.gp
     [ "$(sed -n 's/^set logscale //p' picture.gp | tr -d '\n')" = "${axes/none/}" ] || fail "--log $axes" picture.gp
