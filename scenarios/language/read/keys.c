@@ -130,7 +130,8 @@ static const struct key network_array[] = {
         "notice only that it is silent: see `keep_alive`. Simplifications: two nodes share one "
         "connection; a reply does not count as an acknowledgement; a message that is only late is "
         "not retransmitted; the data in flight is limited only after a loss; no message arrives "
-        "twice, and `duplicate` and `order` have no effect",
+        "twice, and `duplicate` and `order` have no effect. Every `system` except keepalived "
+        "defaults to tcp",
         NULL, transport_words, false},
      .read = read_transport},
     {.field = {"keep_alive", FIELD_DURATION, 0, KEEP_ALIVE,
