@@ -26,6 +26,15 @@ zcat "$root/tests/logs/drawn/etcd-12781883.log.gz" | sed -n '158,173p' >"$work/s
 ends_with 0 logs "$work/stopping.log"
 omits 'was down'
 
+# n1 restarts as master after two failovers. Without the restart of n2, it is the only second master.
+zcat "$root/tests/logs/drawn/sentinel-13286022.log.gz" | sed '/^5309:/d; /truth.json/,$d' >"$work/returns.log"
+ends_with 0 logs "$work/returns.log"
+says 'two masters ran at once for' 'from 00:00:47 (n1 and n3)'
+# The same if it restarts before n3 is promoted.
+sed -i '/^12291:/s/00:00:47\./00:00:40./' "$work/returns.log"
+ends_with 0 logs "$work/returns.log"
+says 'two masters ran at once for' 'from 00:00:42 (n1 and n3)'
+
 if in_ci; then
     python3 -B "$root/tests/damage/excerpts.py" "$conclave" 100 "$root"/tests/logs/drawn/*.log.gz
     python3 -B "$root/tests/damage/lies.py" "$conclave" "$root"/tests/logs/drawn/*.log.gz

@@ -29,23 +29,23 @@ static void take_own_line(struct stale_leader *a, const struct log_event *e)
         take_sign(a, e);
 }
 
-/* False: the old leader followed, so the line about its step down is missing. */
-static bool follow_old_leader(struct stale_leader *a, const struct leadership *c)
+/* The first event after the leadership. */
+static const struct log_event *end_of(const struct leadership *c)
 {
-    const name_id old = c->predecessor;
-    const struct log_event *end
-        = log_seek(c->log, (c[1].vacant != TIME_NONE ? c[1].vacant : c[1].at) + 1);
-    a->leads = !change_ends_process(c) && !change_ended_before(c, c->at);
-    a->interrupted = !a->leads;
-    if (c->resumed != NULL)
-        take_own_line(a, c->resumed);
-    for (const struct log_event *e = log_seek(c->log, c->at + 1); e < end && a->end == NULL; e++) {
+    return log_seek(c->log, (c[1].vacant != TIME_NONE ? c[1].vacant : c[1].at) + 1);
+}
+
+/* False: the old leader followed, so the line about its step down is missing. */
+static bool follow_old_leader(struct stale_leader *a, const struct log_events *log, name_id old,
+                              const struct log_event *begin, const struct log_event *end)
+{
+    for (const struct log_event *e = begin; e < end && a->end == NULL; e++) {
         const bool is_heard = event_is(e, KIND(RETURNS) | KIND(HEARS)) && e->peer == old;
         if (e->who == old && e->kind == LINE_CLOSED)
             return false;
         if (e->who == old)
             take_own_line(a, e);
-        else if (a->leads && is_heard && c->log->members[old].last > e->at)
+        else if (a->leads && is_heard && log->members[old].last > e->at)
             take_sign(a, e);
     }
     return true;
@@ -61,19 +61,16 @@ static sim_ns led_until(const struct log_timeline *t, const struct leadership *c
     return later(lost, outage_last_sign(c, c[1].vacant));
 }
 
-static void stale_leader(struct log_timeline *t, struct leadership *c)
+static void add_overlap(struct log_timeline *t, struct leadership *c, name_id old,
+                        struct stale_leader a)
 {
-    struct stale_leader a = {0};
-    if (c->predecessor == 0 || c->predecessor == c->member || !c->exact
-        || !follow_old_leader(&a, c))
-        return;
     const struct log_event *last = a.end != NULL ? a.end : a.last;
     struct period p = {PERIOD_UNKNOWN,
                        PERIOD_OF_OVERLAP,
                        c->ready,
                        last ? last->at : c->ready,
                        c,
-                       .other = c->predecessor,
+                       .other = old,
                        .evidence = {{c->shown}, .count = 1}};
     /* Unless others watch it, only its own log shows that the successor still leads. */
     const bool is_watched = !t->members[c->member].is_voter;
@@ -88,8 +85,9 @@ static void stale_leader(struct log_timeline *t, struct leadership *c)
     const sim_ns from = is_proven && !ran_all_along ? later(p.from, a.first->at) : p.from;
     if (p.to - from <= HANDOVER || (!is_proven && a.interrupted))
         return;
-    c->is_seamless = ran_all_along && c->vacant_late;
-    c->outage.ran_on = is_proven && !a.interrupted ? c->predecessor : 0;
+    c->is_seamless |= ran_all_along && c->vacant_late;
+    if (is_proven && !a.interrupted)
+        c->outage.ran_on = old;
     cite(&p.evidence, a.first);
     if (!a.interrupted && from - p.from > HANDOVER) {
         struct period before = p;
@@ -104,6 +102,52 @@ static void stale_leader(struct log_timeline *t, struct leadership *c)
     p.open = a.end == NULL && p.to == t->log->end;
     p.from = from;
     period_add(t, p);
+}
+
+static void stale_leader(struct log_timeline *t, struct leadership *c)
+{
+    if (c->predecessor == 0 || c->predecessor == c->member || !c->exact)
+        return;
+    const bool leads = !change_ends_process(c) && !change_ended_before(c, c->at);
+    struct stale_leader a = {.leads = leads, .interrupted = !leads};
+    if (c->resumed != NULL)
+        take_own_line(&a, c->resumed);
+    if (follow_old_leader(&a, t->log, c->predecessor, log_seek(t->log, c->at + 1), end_of(c)))
+        add_overlap(t, c, c->predecessor, a);
+}
+
+static bool led_before(const struct leadership *c, name_id member)
+{
+    const struct leadership *old = c->old;
+    while (old != NULL && old->member != member)
+        old = old->old;
+    return old != NULL;
+}
+
+/* The next start of the same member, or else `end`. */
+static const struct log_event *next_start(const struct log_event *start,
+                                          const struct log_event *end)
+{
+    const struct log_event *e = start + 1;
+    while (e < end && !(e->who == start->who && event_is(e, STARTING_KINDS | KIND(BEGINS))))
+        e++;
+    return e;
+}
+
+/* A leader from before the predecessor also restarts as master, maybe before `c` began. */
+static void earlier_leader(struct log_timeline *t, struct leadership *c)
+{
+    if (c->old == NULL || !c->exact)
+        return;
+    const struct log_event *end = end_of(c);
+    for (const struct log_event *e = log_seek(t->log, c->old->at + 1); e < end; e++) {
+        const bool is_third = e->who != c->member && e->who != c->predecessor;
+        if (e->kind != LINE_BEGINS || !is_third || !led_before(c, e->who))
+            continue;
+        struct stale_leader a = {0};
+        if (follow_old_leader(&a, t->log, e->who, e, next_start(e, end)))
+            add_overlap(t, c, e->who, a);
+    }
 }
 
 static void heard_rival(struct log_timeline *t, const struct leadership *c)
@@ -136,8 +180,10 @@ static void older_rival(struct log_timeline *t, const struct leadership *c)
 void overlaps_find(struct log_timeline *t)
 {
     for (struct leadership *c = t->leaderships; c < t->ending && t->system->writes_alone; c++) {
-        if (USES(t->log, stale_leader))
+        if (USES(t->log, stale_leader)) {
             stale_leader(t, c);
+            earlier_leader(t, c);
+        }
         if (USES(t->log, heard_rival))
             heard_rival(t, c);
         if (USES(t->log, older_rival))
