@@ -134,7 +134,7 @@ static const struct log_event *next_start(const struct log_event *start,
     return e;
 }
 
-/* A leader from before the predecessor also restarts as master, maybe before `c` began. */
+/* Any former Redis master can restart as master, during `c` or the leadership before it. */
 static void earlier_leader(struct log_timeline *t, struct leadership *c)
 {
     if (c->old == NULL || !c->exact)
