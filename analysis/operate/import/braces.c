@@ -11,6 +11,7 @@ struct braces {
     const char *at, *end;
     unsigned line, depth;
     unsigned typical, foreign; /* statements at the top that only HCL has, and that it has not */
+    bool is_script;            /* so `name="value"` is an assignment of a shell */
 };
 
 static bool read_value(struct braces *b, const char *path);
@@ -81,6 +82,11 @@ static const char *take_name(struct braces *b)
     const char *begin = b->at;
     if (*b->at == '"' || *b->at == '\'')
         return take_quoted(b);
+    /* Only a command has a flag and a variable outside of all blocks. */
+    if (b->depth == 0 && *b->at == '-' && !b->is_script) {
+        const size_t rest = strcspn(b->at, "$\n");
+        b->is_script = input_spend(b->text, rest) && b->at[rest] == '$';
+    }
     while (b->at < b->end && is_name_letter(*b->at))
         b->at++;
     return arena_text(b->arena, begin, (size_t) (b->at - begin));
@@ -274,7 +280,7 @@ bool is_hcl(const struct text *text)
     struct braces trial = braces_of(&quiet);
     (void) read_body(&trial, "", true);
     text->input->item_count -= scratch.count;
-    return trial.typical > 4 * trial.foreign;
+    return !trial.is_script && trial.typical > 4 * trial.foreign;
 }
 
 bool read_braces(const struct text *text)

@@ -20,6 +20,7 @@ struct cluster_request {
 
 struct member {
     const char *name, *host;     /* either can be ""; both are safe in comments and terminals */
+    const char *placeholder;     /* the address from the host on, if `host` is unknown; or NULL */
     unsigned long port;          /* 0: not known */
     const struct item *item;     /* where it is listed; or NULL */
     const struct item *priority; /* NULL: the default */

@@ -244,6 +244,12 @@ bool is_ansible_template(const struct import_file *file)
     return path_matches("*.j2", file->name);
 }
 
+/* Whether the value is unknown, and says less than the name of its variable would in an address. */
+static bool is_opaque(const char *value)
+{
+    return strcmp(value, ANY_NUMBER) == 0 || starts_with(value, "$(") || *value == '`';
+}
+
 /* The value of the reference at *at, which then moves behind it. NULL if it has no known value. */
 static const char *take_reference(const struct text *text, const char **at, struct item *into)
 {
@@ -267,7 +273,8 @@ static const char *take_reference(const struct text *text, const char **at, stru
         item = defined_for_template(text, name, length);
         into->fallback |= item != NULL; /* the inventory can set the variable, too */
     }
-    if (item == NULL && standard == NULL)
+    const bool is_host = end[close != '\0'] == ':';
+    if (item == NULL ? standard == NULL : is_host && is_opaque(item->value))
         return NULL;
     *at = end + (close != '\0');
     into->fallback |= item == NULL || item->fallback;
@@ -311,6 +318,11 @@ bool is_placeholder(const char *value)
                                   || (*value == '@' && has_marked_name(value, "@"));
     const bool is_in_angles = angle != NULL && strchr(angle, '>') != NULL;
     return has_template_sign || is_between_marks || is_in_angles;
+}
+
+bool is_named_placeholder(const char *value)
+{
+    return is_placeholder(value) && strstr(value, ANY_NUMBER) == NULL;
 }
 
 /* ---- Values in messages -------------------------------------------------------------------- */

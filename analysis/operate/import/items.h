@@ -114,7 +114,7 @@ struct text {
 
 /* ---- files.c --------------------------------------------------------------------------------- */
 
-/* Reads the files, and gives each process the files that it names. */
+/* Reads the files and folders, and gives each process the files that it names. */
 bool input_read(struct input *input, const char *const *paths, unsigned count);
 bool input_read_text(struct input *input, const char *text, size_t length);
 /* Only loads a file; "-" is standard input. NULL after a diagnostic, or if there is no memory. */
@@ -217,6 +217,8 @@ bool is_ansible_template(const struct import_file *file);
 #define BLOCK_MARK "$$_" /* begins the placeholder for a tag that begins or ends a block */
 /* Whether the value is to be filled in by a tool: `${X}`, `%X%`, `<x>`, `__X__`, `@X@`. */
 bool is_placeholder(const char *value);
+/* The same, but only if equal texts stand for equal values. */
+bool is_named_placeholder(const char *value);
 
 /* An open quote, a stray backslash or a lost line end joins other text to a value, and that can be
  * a password. These functions find such text, and give the first word with `…` in place of it. */

@@ -138,13 +138,15 @@ static void pair_the_rest(struct cluster *c)
 
 /* ---- The same address is the same machine ---------------------------------------------------- */
 
-/* The first address of `127.0.0.1 -::1 10.0.0.5` that not every machine has; or "". */
+/* The first address of `127.0.0.1 -::1 10.0.0.5` that not every machine has; or "". It can be a
+ * placeholder, so it is not safe to print. */
 static const char *own_host(struct cluster *c, const char *addresses)
 {
     for (const char *at = addresses; *at != '\0'; at += strspn(at, " ")) {
         at += *at == '-';
         const size_t length = strcspn(at, " ");
-        const char *host = clean_name(text_copy(&c->arena, at, length));
+        const char *text = text_copy(&c->arena, at, length);
+        const char *host = is_named_placeholder(text) ? text : clean_name(text);
         if (*host != '\0' && !is_one_of(host, "127.0.0.1 localhost ::1 0.0.0.0 :: ::0"))
             return host;
         at += length;
@@ -219,14 +221,33 @@ static void share_by_address(struct cluster *c)
         pair_the_rest(c);
 }
 
+/* `$ip:2380` and `${ip}:2480`. With equal ports, the text only hides several hosts, as in an
+ * example with `<ip>:2380` for each member. */
+static bool differ_only_in_port(const char *a, const char *b)
+{
+    for (;; a++, b++) {
+        a += strspn(a, "{}");
+        b += strspn(b, "{}");
+        if (*a != *b || *a == '\0')
+            return false;
+        if (*a == ':')
+            return strcmp(a, b) != 0;
+    }
+}
+
+static bool share_a_host(const struct member *a, const struct member *b)
+{
+    if (a->placeholder != NULL && b->placeholder != NULL)
+        return differ_only_in_port(a->placeholder, b->placeholder);
+    return !is_loopback(b->host) && !is_wildcard(b->host) && is_same_host(a->host, b->host);
+}
+
 static void share_listed_addresses(struct cluster *c)
 {
     for (uint32_t i = 0; i < c->nodes.count; i++) {
         const struct member *m = &c->members[i];
-        if (is_loopback(m->host) || is_wildcard(m->host))
-            continue;
         uint32_t first = 0;
-        while (!is_same_host(c->members[first].host, m->host))
+        while (first < i && !share_a_host(&c->members[first], m))
             first++;
         if (first == i)
             continue;

@@ -6,6 +6,8 @@
 #include "analysis/operate/import/items.h"
 #include "scenarios/language/text/ascii.h"
 
+#define USE_WITHIN 16384u /* bytes from the assignment of a variable to its use */
+
 struct scanner {
     const struct text *text;
     const char *at;
@@ -278,9 +280,43 @@ static bool has_blank_for_sign(const char *name, size_t length)
     return is_one_word && (is_digit(name[length - 1]) || is_digit(*value));
 }
 
+/* Whether a line can use a variable, and is no property of Java, which knows no variables. */
+static bool has_shell_line(const char *text)
+{
+    for (const char *line = text; *line != '\0'; line = line_after(line)) {
+        line += strspn(line, " \t");
+        const size_t length = strcspn(line, "\n"), name = strcspn(line, "=: \t\n");
+        const char *arrow = memchr(line, '<', length), *sign = line + name;
+        sign += strspn(sign, " \t");
+        const bool is_property = islower((unsigned char) *line) && (*sign == '=' || *sign == ':');
+        const bool has_here_document = arrow != NULL && arrow[1] == '<';
+        if (*line != '#' && !is_property && (has_here_document || memchr(line, '$', length)))
+            return true;
+    }
+    return false;
+}
+
+/* Whether `name=` stands here, and the text goes on to use $name or ${name}. */
+static bool assigns_used_variable(const struct scanner *s)
+{
+    size_t length = 0;
+    while (is_in_identifier(s->at[length]))
+        length++;
+    if (length == 0 || s->at[length] != '=')
+        return false;
+    const char *at = s->at + strcspn(s->at, ";\n"), *end = at + strnlen(at, USE_WITHIN);
+    while ((at = memchr(at, '$', (size_t) (end - at))) != NULL && input_spend(s->text, 1)) {
+        const char *name = at + 1 + (at[1] == '{');
+        if (strncmp(name, s->at, length) == 0 && !is_in_identifier(name[length]))
+            return true;
+        at++;
+    }
+    return false;
+}
+
 /* Reads `name=value` up to the end of the line, unless the line is rather one of a shell. Java
  * keeps quotes and comments as part of the value. */
-static bool read_property(struct scanner *s, bool script)
+static bool read_property(struct scanner *s)
 {
     size_t length = 0;
     while (isalnum((unsigned char) s->at[length])
@@ -303,7 +339,7 @@ static bool read_property(struct scanner *s, bool script)
     const char *rest = text_copy(s->text->input->arena, sign, plain);
     const bool needs_shell = strchr("\n", sign[plain]) == NULL || strchr(rest, ' ') != NULL;
     const bool is_one_assignment = strchr(rest, ';') == NULL && sign == s->at + length;
-    if (script || (variable && needs_shell && is_one_assignment))
+    if (variable && needs_shell && is_one_assignment)
         return false;
     s->at = sign + 1 + strspn(sign + 1, " \t");
     const struct word value = take_rest(s, unit);
@@ -322,6 +358,7 @@ void read_lines(const struct text *text)
     struct scanner s = scanner_of(&here);
     struct nesting nesting = {.levels = {text->flow}};
     const bool script = starts_with(text->text, "#!");
+    const bool may_be_script = has_shell_line(text->text);
     unsigned guarded = 0; /* the line whose rest depends on a test */
     while (input_good(text->input)) {
         skip(&s, " \t\r\n&|()");
@@ -331,6 +368,7 @@ void read_lines(const struct text *text)
         const size_t keyword = *s.at != '#' ? flow_follow(&nesting, s.at, s.line) : 0;
         here.flow = flow_within(flow_now(&nesting),
                                 (struct flow){.branch = guarded == s.line ? guarded : 0});
+        const bool is_shell = script || (may_be_script && assigns_used_variable(&s));
         if (keyword > 0)
             s.at += keyword;
         else if (*s.at == '#' || starts_with(s.at, "//")
@@ -338,7 +376,7 @@ void read_lines(const struct text *text)
             s.at += strcspn(s.at, "\n");
         else if (*s.at == ';')
             s.at++;
-        else if (!read_property(&s, script) && read_statement(&s))
+        else if ((is_shell || !read_property(&s)) && read_statement(&s))
             guarded = s.line;
     }
 }

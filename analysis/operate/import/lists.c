@@ -34,8 +34,10 @@ struct member address_of(struct cluster *c, const char *address)
     text += bracket;
     const size_t length = strcspn(text, bracket ? "]" : six ? " " : ":/?|; ");
     const char *end = text + length + (text[length] == ']');
+    const char *host = text_copy(&c->arena, text, length);
     return (struct member){.name = "",
-                           .host = clean_name(text_copy(&c->arena, text, length)),
+                           .host = clean_name(host),
+                           .placeholder = is_named_placeholder(host) ? text : NULL,
                            .port = *end == ':' || *end == ' ' ? strtoul(end + 1, NULL, 10) : 0};
 }
 
