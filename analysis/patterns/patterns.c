@@ -40,6 +40,8 @@ const struct log_key log_keys[] = {
      "beside an event: a pattern that the writer's next line must match"},
     {"name", LOG_KEY_OF_PATTERN, 0,
      "beside `setting`: the name of the setting. Beside `foreign`: the name of the system"},
+    {"value", LOG_KEY_OF_PATTERN, 0,
+     "beside `setting`: the value that the line implies, if it has no {value}"},
     {"reason", LOG_KEY_OF_PATTERN, 0, "beside an event: why the failover failed; see below"},
     {"kind", LOG_KEY_OF_PATTERN, 0, "beside `error`: the kind of misconfiguration; see below"},
     {"says", LOG_KEY_OF_PATTERN, 0,
@@ -229,6 +231,7 @@ static bool add_pattern(struct patterns *p, struct reader *r, const struct yaml 
     p->list[p->count++] = (struct pattern){.kind = kind,
                                            .systems = 1u << p->system_count,
                                            .setting = text_of(entry, "name"),
+                                           .value = text_of(entry, "value"),
                                            .by_observer = text_of(entry, "by") != NULL,
                                            .refusal = read_refusal(r, entry),
                                            .hint = text_of(entry, "hint"),
@@ -504,6 +507,9 @@ bool patterns_match(struct patterns *p, unsigned number, struct span line, size_
                        ? (struct span){line.text + at[k], at[k + 1] - at[k]}
                        : (struct span){"", 0};
     }
+    const char *implied = p->list[number].value;
+    if (implied != NULL)
+        parts[PART_VALUE] = (struct span){implied, strlen(implied)};
     *offset = at[1];
     return true;
 }

@@ -200,6 +200,7 @@ struct pattern {
     enum line_kind kind;
     uint32_t systems;    /* a bit for each system that writes such lines */
     const char *setting; /* the name of PART_VALUE; of LINE_FOREIGN, that of the system */
+    const char *value;   /* PART_VALUE, if the line only implies it; or NULL */
     bool by_observer;    /* the writer is no candidate: a sentinel */
     enum log_refusal refusal;
     enum mistake_kind mistake; /* of LINE_ERROR */

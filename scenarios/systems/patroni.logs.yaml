@@ -5,6 +5,12 @@ logs:
   - {bring: "Patroni's own log of each member, at log level INFO: `journalctl -u patroni`", patience: 60s, quiet_stop: true}
   - quiet_start: true
   - ignore: '\bSTATEMENT:  '
+  - {setting: 'because failsafe mode is enabled', name: failsafe_mode, value: true}
+  - {setting: 'Got response from \S+ http\S+: Accepted', name: failsafe_mode, value: true}
+  - {setting: 'Request failed to \S+: POST .*/failsafe\b', name: failsafe_mode, value: true}
+  - {setting: 'Enabled synchronous replication', name: synchronous_mode, value: true}
+  - {setting: 'Assigning synchronous standby status to', name: synchronous_mode, value: true}
+  - {setting: 'Disabled synchronous replication', name: synchronous_mode, value: false}
   - starts: 'trying to bootstrap a new cluster'
   - leads: 'promoted self to (?:a standby )?leader by acquiring session lock'
   - leads: 'acquired session lock as a leader'

@@ -152,6 +152,9 @@ static const struct {
     [RULE_foreign_stall]
     = {"{system}, whose lines are in the same logs, waited {stall} for its disk ({place}).",
        "Look at the disk first."},
+    [RULE_failed_request] = {"{whom} stayed the leader when a requested failover failed at {from}: "
+                             "{refusal} ({place}).{no_outage}",
+                             NULL},
     [RULE_absent_member] = {"{span}{again}.", NULL},
     [RULE_idle_member] = {"{who} restarted, but no later line shows that {they} rejoined.", NULL},
     [RULE_lost_voters] = {"{error} ({lines}).", NULL}};
@@ -165,6 +168,9 @@ static void fill_in(struct sentence *s, const struct log_timeline *t, const stru
     const struct phrase times = phrase_counted(f->count, "time");
     const bool lasts = f->to - SECOND >= f->from;
     FILL("{who}", "%s", words_members(t, &f->who).text);
+    FILL("{whom}", "%s", words_members(t, &f->whom).text);
+    FILL("{refusal}", "%s", words_refusal(t, f->event).text);
+    FILL("{no_outage}", "%s", timeline_has_problem(t) ? "" : " No line shows an outage.");
     FILL("{they}", "%s", plural(f->who.count, "it", "they"));
     FILL("{from}", "%s", from.text);
     FILL("{during}", "%s %s", lasts ? phrase_format("from %s to", from.text).text : "at", to.text);

@@ -60,6 +60,29 @@ const struct log_event *log_last(const struct log_events *log, uint64_t kinds, n
     return NULL;
 }
 
+const struct log_event *log_before(const struct log_events *log, const struct log_event *e,
+                                   uint64_t kinds)
+{
+    for (const struct log_event *b = e; b > log->events && e - b < LINES_SEARCHED;)
+        if (fits(--b, kinds, e->who, 0))
+            return b;
+    return NULL;
+}
+
+bool log_writer_had_timed_out(const struct log_events *log, const struct log_event *e)
+{
+    return event_is(log_before(log, e, KIND(TIMES_OUT) | NAMING_KINDS), KIND(TIMES_OUT));
+}
+
+const struct log_event *log_failed_request(const struct log_events *log, const struct log_event *e)
+{
+    if (!event_is(e, KIND(ABORTS)))
+        return NULL;
+    const struct log_event *last
+        = log_before(log, e, KIND(TRANSFER) | KIND(DEPOSES) | KIND(ABORTS));
+    return event_is_idle_request(log, last) && !log_writer_had_timed_out(log, e) ? last : NULL;
+}
+
 const char *log_file_name(const struct log_events *log, const struct log_event *event)
 {
     return log->files[log->segments[event->segment].file].name;

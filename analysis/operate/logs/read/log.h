@@ -80,6 +80,18 @@ const struct log_event *log_first(const struct log_events *log, uint64_t kinds, 
                                   name_id about, sim_ns from, sim_ns to);
 const struct log_event *log_last(const struct log_events *log, uint64_t kinds, name_id who,
                                  name_id about, sim_ns from, sim_ns to);
+/* The last event of these kinds that the writer of `e` wrote before it; or NULL. */
+const struct log_event *log_before(const struct log_events *log, const struct log_event *e,
+                                   uint64_t kinds);
+/* Whether the writer of `e` had lost its leader, and found none since. */
+bool log_writer_had_timed_out(const struct log_events *log, const struct log_event *e);
+/* Whether a voter was asked to replace the leader `peer`, and promoted nobody. */
+static inline bool event_is_idle_request(const struct log_events *log, const struct log_event *e)
+{
+    return event_is(e, KIND(TRANSFER)) && log_pattern(log, e)->kind == LINE_LEAVES;
+}
+/* The request whose failover `e` aborts, if its writer had not lost the leader; otherwise NULL. */
+const struct log_event *log_failed_request(const struct log_events *log, const struct log_event *e);
 static inline bool event_is_about(const struct log_event *e, name_id member)
 {
     return e->peer == 0 || member == 0 || e->peer == member || e->kind == LINE_TIMES_OUT;

@@ -74,6 +74,19 @@ static bool is_outdated(const struct log_events *log, const struct log_event *he
     return failover_goes_on(log, hearing) || missed_failover(log, hearing);
 }
 
+/* An observer begins a failover on request with the same line as after an agreement. Unless it goes
+ * on to replace the leader, that line only repeats the request. */
+static bool only_repeats_request(const struct log_events *log, const struct log_event *attempt)
+{
+    const struct log_event *before
+        = log_before(log, attempt, KIND(TRANSFER) | KIND(DEPOSES) | KIND(ABORTS) | KIND(PROMOTES));
+    if (!event_is(before, KIND(TRANSFER)) || attempt->at - before->at > SECOND)
+        return false;
+    const struct log_event *outcome
+        = log_first(log, KIND(ABORTS) | KIND(PROMOTES), attempt->who, 0, attempt->at, log->end);
+    return !event_is(outcome, KIND(PROMOTES));
+}
+
 /* The connections that other members lost at the same time. */
 struct other_closings {
     bool is_mutual;  /* a connection to its writer, so both ends ran */
@@ -150,6 +163,8 @@ void observers_translate(struct log_events *log)
             e->kind = LINE_RETURNS;
         else if (event_is(e, CLOSING_KINDS) && USES(log, cut_connection) && is_partition(log, e))
             e->kind = LINE_RUNS;
+        else if (e->kind == LINE_DEPOSES && USES(log, idle_request) && only_repeats_request(log, e))
+            e->kind = LINE_TRANSFER;
         else if (e->kind == LINE_MISSES)
             measure_wait(log, e);
     find_report(log);

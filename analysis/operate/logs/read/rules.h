@@ -7,7 +7,8 @@
     X(announced_name, "an unknown name that is announced right after an election is the winner")   \
     X(dialled_name, "the address that followers dial belongs to the member they sync from")        \
     X(cut_connection, "a reset is no exit if both ends log it, or the next connect times out")     \
-    X(running_failover, "a failover goes on even if a voter hears from the old leader again")
+    X(running_failover, "a failover goes on even if a voter hears from the old leader again")      \
+    X(idle_request, "a requested failover that promotes nobody shows no loss of the leader")
 
 /* Of two rules, the later one counts. */
 #define HISTORY_RULES(X)                                                                           \
@@ -88,6 +89,7 @@
     X(stray_election, "a member loses its leader or becomes a candidate outside a leader change")  \
     X(unknown_warning, "a healthy member warns about its peers, and no pattern knows the line")    \
     X(foreign_stall, "another system in the same logs waited for the disk")                        \
+    X(failed_request, "a requested failover fails, and the leader stays")                          \
     X(absent_member, "a member is unavailable, and no leader change covers that")                  \
     X(idle_member, "a member starts, and takes no part in the missing election")                   \
     X(lost_voters, "there is no leader, and a voter has lost contact with other voters")

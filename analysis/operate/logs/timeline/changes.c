@@ -20,7 +20,9 @@ bool change_found_leader(const struct leadership *c, name_id who, sim_ns from)
 static bool proves_vacancy(const struct leadership *c, const struct log_event *e)
 {
     const bool appoints = e->kind == LINE_ABORTS && !c->log->members[e->who].is_candidate;
-    if (appoints || e->kind == LINE_DEPOSES)
+    if (event_is_idle_request(c->log, e))
+        return log_writer_had_timed_out(c->log, e) && event_is_about(e, c->predecessor);
+    if ((appoints && log_failed_request(c->log, e) == NULL) || e->kind == LINE_DEPOSES)
         return event_is_about(e, c->predecessor);
     return event_is(e, KIND(FAILS) | KIND(VACANT));
 }

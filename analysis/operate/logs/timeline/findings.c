@@ -127,6 +127,22 @@ static bool foreign_stall(const struct log_timeline *t, struct finding *f)
     return f->event->number > 0;
 }
 
+static bool failed_request(const struct log_timeline *t, struct finding *f)
+{
+    for (const struct log_event *e = t->log->events; e < t->log->events_end; e++) {
+        const struct log_event *request = log_failed_request(t->log, e);
+        const struct leadership *c = request != NULL ? timeline_leadership_at(t, e->at) : NULL;
+        if (c == NULL || c->member != request->peer)
+            continue;
+        const bool was_lost = (c + 1 < t->ending || t->leaderless) && c[1].onset <= e->at;
+        if (!was_lost && (c->end == NULL || c->end->at > e->at)) {
+            member_list_add(&f->whom, c->member);
+            return take_event(f, t, e);
+        }
+    }
+    return false;
+}
+
 /* ---- Members --------------------------------------------------------------------------------- */
 
 static bool is_reported(const struct log_timeline *t, const struct member_span *span)

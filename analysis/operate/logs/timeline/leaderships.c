@@ -226,14 +226,24 @@ static void resumption(struct walk *w, const struct log_event *e)
         (void) add(w, e->who, e, NO_TERM);
 }
 
+/* Whether the promotion was part of a requested failover that the voters did not complete. */
+static bool was_given_up(const struct leadership *c)
+{
+    const uint64_t outcomes = KIND(ABORTS) | KIND(PROMOTES);
+    const struct log_event *request
+        = log_failed_request(c->log, log_first(c->log, outcomes, ANYONE, 0, c->at, c->log->end));
+    return request != NULL && request->at <= c->at;
+}
+
 /* A manual promotion shows when the member rejoins the leader, which never stepped down. */
 static void hand_promotion(struct walk *w, const struct log_event *e)
 {
     const struct leadership *now = w->now;
     const struct log_member *members = w->log->members;
-    if (members[e->who].is_voter || !is_of(now, e->who) || now->term != NO_TERM)
+    if (members[e->who].is_voter || !is_of(now, e->who) || now->old == NULL)
         return;
-    if (now->old == NULL || now->old->end != NULL || members[now->old->member].last <= e->at)
+    const bool is_unelected = now->term == NO_TERM && members[now->old->member].last > e->at;
+    if (now->old->end != NULL || !(is_unelected || was_given_up(now)))
         return;
     if (log_first(w->log, KIND(PROMOTES), ANYONE, 0, now->at, e->at) == NULL) {
         add_rival(w, now->shown, e, now->at, e->at);
@@ -311,7 +321,9 @@ static void lost_leader(struct walk *w, const struct log_event *e)
     const bool has_campaigned
         = w->states[e->who].term > 0 && w->now != NULL && w->now->member != e->who;
     end = end != NULL && e->at - end->at <= SECOND ? end : NULL;
-    if (event_is(e, KIND(LEAVES) | KIND(DEPOSES) | KIND(TIMES_OUT)) && e->peer != 0)
+    const bool names_leader = event_is(e, KIND(LEAVES) | KIND(DEPOSES) | KIND(TIMES_OUT))
+                              || event_is_idle_request(w->log, e);
+    if (names_leader && e->peer != 0)
         note_lost_peer(w, e);
     else if (e->kind == LINE_LOST_QUORUM && has_campaigned)
         (void) add(w, e->who, e, NO_TERM); /* the line about its latest election is missing */
