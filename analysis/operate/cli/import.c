@@ -49,7 +49,7 @@ const struct command import_command = {
     = "Reads the configuration of a system such as etcd (`conclave list systems`) and writes a\n"
       "scenario with its members, its settings and the faults that such a cluster meets. Comments\n"
       "say where each value comes from. FILE can be a configuration file, a unit file, a manifest\n"
-      "of Kubernetes or Docker Compose, or a command with its flags; - is standard input. Several\n"
+      "of Kubernetes or Docker Compose, a command, or a folder; - is standard input. Several\n"
       "files can configure one member or several. Without -o, the scenario goes to standard\n"
       "output. Passwords and other values that the scenario does not need are never printed.\n"
       "--ping, --metrics and --stalls add what you have measured. A recording outside the\n"

@@ -3,6 +3,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "analysis/base/array.h"
+#include "analysis/base/builder.h"
+#include "analysis/operate/import/folder.h"
 #include "analysis/operate/import/pasted.h"
 #include "analysis/operate/import/tree.h"
 #include "analysis/runner/own_files.h"
@@ -10,6 +13,8 @@
 #include "scenarios/language/text/characters.h"
 
 #define BUNDLED_MAX 256u /* files in all bundles of an import */
+#define SKIPPED_SHOWN 6u
+#define ENVIRONMENT_FILE ".env" /* of Docker Compose */
 
 static bool complain_about(struct input *input, const char *file, const char *remedy,
                            const char *message)
@@ -106,6 +111,40 @@ struct import_file *input_open(struct input *input, const char *path, size_t byt
     if (file->text[strspn(file->text, " \t\r\n")] == '\0')
         return complain_about(input, file->name, NULL, "the file is empty"), NULL;
     return file;
+}
+
+/* ---- Folders --------------------------------------------------------------------------------- */
+
+/* Appends the path, or the configurations in a folder. A note names what a folder has besides. */
+static bool add_paths(struct input *input, struct paths *into, const char *path)
+{
+    struct arena *arena = input->arena;
+    struct failure failure = {0};
+    struct paths found = {0};
+    const unsigned before = into->count;
+    const bool is_folder = path_is_folder(path);
+    const char *names = "";
+    unsigned skipped = 0;
+    if (!folder_expand(&found, path, ENVIRONMENT_FILE, arena, &failure)) {
+        arena->failed |= !failure.user;
+        if (failure.user)
+            complain_about(input, "conclave", NULL, failure_text(&failure));
+        failure_clear(&failure);
+        return false;
+    }
+    for (unsigned i = 0; i < found.count; i++)
+        if (!is_folder || folder_may_configure(found.list[i]))
+            (void) ARRAY_APPEND(arena, into->list, into->count, found.list[i]);
+        else if (skipped++ < SKIPPED_SHOWN)
+            names = builder_format(arena, "%s%s%.80s", names, skipped > 1 ? ", " : "",
+                                   or_empty(shown_name(arena, base_name(found.list[i]))));
+    if (skipped > 0)
+        diagnostics_add(input->notes, path, 0, 0, NULL, 0, NULL,
+                        "note: Conclave skips %s%s; to read such a file, name it", names,
+                        skipped > SKIPPED_SHOWN ? " and more" : "");
+    return !arena->failed
+           && (into->count > before
+               || complain_about(input, path, NULL, "this folder has no configuration"));
 }
 
 /* ---- Bundles --------------------------------------------------------------------------------- */
@@ -313,7 +352,7 @@ static void read_file(struct input *input, struct import_file *file)
                                .line = 1};
     const struct text own = begin_process(&whole, PROCESS_FILE, file->name, 0);
     read_any(&own);
-    if (strcmp(file->shown, ".env") == 0)
+    if (strcmp(file->shown, ENVIRONMENT_FILE) == 0)
         input->environment = own.process;
 }
 
@@ -321,7 +360,7 @@ static void read_file(struct input *input, struct import_file *file)
 #define LAST_PASS 2u
 static unsigned pass_of(const struct import_file *file)
 {
-    if (strcmp(file->shown, ".env") == 0)
+    if (strcmp(file->shown, ENVIRONMENT_FILE) == 0)
         return 0;
     return is_ansible_template(file) ? LAST_PASS : 1;
 }
@@ -329,7 +368,11 @@ static unsigned pass_of(const struct import_file *file)
 bool input_read(struct input *input, const char *const *paths, unsigned count)
 {
     struct file_list list = {0};
-    if (!open_all(input, paths, count, &list))
+    struct paths all = {0};
+    for (unsigned i = 0; i < count; i++)
+        if (!add_paths(input, &all, paths[i]))
+            return false;
+    if (!open_all(input, all.list, all.count, &list))
         return false;
     input->files = arena_array(input->arena, list.count + 1, sizeof(struct import_file *));
     for (unsigned pass = 0; pass <= LAST_PASS; pass++)

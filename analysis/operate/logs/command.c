@@ -7,8 +7,8 @@
 #include "analysis/base/output.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
+#include "analysis/operate/import/folder.h"
 #include "analysis/operate/logs/output/output.h"
-#include "analysis/operate/logs/read/folder.h"
 
 struct work {
     const struct logs_request *request;
@@ -53,7 +53,7 @@ static bool read_events(struct work *w)
     const struct logs_request *r = w->request;
     struct paths paths = {0};
     for (unsigned i = 0; i < r->file_count; i++)
-        if (!folder_expand(&paths, r->files[i], &w->arena, &w->failure))
+        if (!folder_expand(&paths, r->files[i], NULL, &w->arena, &w->failure))
             return false;
     if (!events_read(&w->log, paths.list, paths.count, r->quiet))
         return false;

@@ -8,6 +8,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/text.h"
+#include "analysis/operate/import/folder.h"
 #include "analysis/runner/not_scenario.h"
 #include "scenarios/language/read/assumed.h"
 #include "scenarios/language/read/reader.h"
@@ -138,12 +139,12 @@ enum exit_status review_input_read(struct review_input *input, const struct impo
                                    const struct plan_request *plan, struct arena *arena)
 {
     struct plan_request request = *plan;
+    const bool is_one_file = import->file_count == 1 && !path_is_folder(import->files[0]);
     /* A pipe can be read only once, so `import` gets the same text. */
-    enum exit_status status
-        = import->file_count == 1 ? load_read(import->files[0], &input->loaded) : EXIT_WELL;
+    enum exit_status status = is_one_file ? load_read(import->files[0], &input->loaded) : EXIT_WELL;
     if (status != EXIT_WELL)
         return status;
-    if (import->file_count != 1 || !not_scenario_seems_scenario(&input->loaded.source)) {
+    if (!is_one_file || !not_scenario_seems_scenario(&input->loaded.source)) {
         status = read_configuration(input, *import, &plan->load.set, arena);
         request.load.set = settings_of(&plan->load.set, true, arena);
     } else if (option_of_import(import) != NULL) {

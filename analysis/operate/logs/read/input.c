@@ -10,7 +10,7 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/progress.h"
-#include "analysis/operate/logs/read/folder.h"
+#include "analysis/operate/logs/read/copies.h"
 #include "analysis/operate/logs/read/forms.h"
 
 #define BUFFER_SIZE ((size_t) 4 * LOG_LINE_MAX)
@@ -68,6 +68,35 @@ static size_t remove_zeros(char *bytes, size_t count)
     for (size_t i = 0; i < count; i++)
         if (bytes[i] != '\0')
             bytes[kept++] = bytes[i];
+    return kept;
+}
+
+/* The length of the no-break space that begins at this place; or 0. Browsers and chats put them
+ * into pasted lines. A lone 0xA0 is that of Latin-1, or of UTF-16 without its zeros. */
+static size_t no_break_length(const char *bytes, size_t at, size_t count)
+{
+    static const char *const spaces[] = {"\xc2\xa0", "\xe2\x80\xaf", "\xe2\x80\x87"};
+    if ((unsigned char) bytes[at] < 0x80)
+        return 0;
+    for (size_t i = 0; i < sizeof spaces / sizeof *spaces; i++)
+        if (count - at >= strlen(spaces[i]) && !memcmp(bytes + at, spaces[i], strlen(spaces[i])))
+            return strlen(spaces[i]);
+    return bytes[at] == '\xa0' && (at == 0 || (unsigned char) bytes[at - 1] < 0x80);
+}
+
+static size_t replace_no_break_spaces(char *bytes, size_t count)
+{
+    if (memchr(bytes, 0xa0, count) == NULL && memchr(bytes, 0xe2, count) == NULL)
+        return count;
+    size_t kept = 0;
+    for (size_t at = 0; at < count; at++) {
+        const size_t length = no_break_length(bytes, at, count);
+        if (length > 0) {
+            at += length - 1;
+            bytes[at] = ' ';
+        }
+        bytes[kept++] = bytes[at];
+    }
     return kept;
 }
 
@@ -141,6 +170,8 @@ static void read_stream(struct input *in, gzFile stream, struct log_file *file)
             failure_set_user(failure, "%s: not a text file; unpack it with `%s`", file->name,
                              command);
         in->filled += remove_zeros(room, (size_t) count);
+        /* This includes the rest of the last block, which can end inside a character. */
+        in->filled = replace_no_break_spaces(in->buffer, in->filled);
         if (first)
             begin_text(in);
         take_lines(in);

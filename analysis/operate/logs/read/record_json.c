@@ -28,6 +28,15 @@ static void keep(struct record_json *j, const char *text, size_t length)
     j->length += length;
 }
 
+/* The character that stands for an escaped one. */
+static char ascii_for(long code)
+{
+    const bool is_no_break_space = code == 0xa0 || code == 0x202f || code == 0x2007;
+    if (code > 0 && code < 128)
+        return (char) code;
+    return (char) (is_no_break_space ? ' ' : code == 0xb5 ? 'u' : '?');
+}
+
 static struct span unescape(struct record_json *j)
 {
     const char *at = j->text + j->token_begin, *end = j->text + j->length;
@@ -38,8 +47,7 @@ static struct span unescape(struct record_json *j)
         char c = *at;
         if (c == '\\' && end - at > 5 && at[1] == 'u') {
             const char hex[] = {at[2], at[3], at[4], at[5], '\0'};
-            const long code = strtol(hex, NULL, 16);
-            c = (char) (code > 0 && code < 128 ? code : code == 0xb5 ? 'u' : '?');
+            c = ascii_for(strtol(hex, NULL, 16));
             at += 5;
         } else if (c == '\\' && end - at > 1) {
             c = *++at;
