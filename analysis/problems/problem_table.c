@@ -183,7 +183,7 @@ static void say_overlaps(const struct row_writer *w, const struct problem *h)
     if (h->unfinished > 0)
         SAY(w, is_single(w) ? ", until the end" : "; some last until the end");
     if (h->by_design)
-        SAY(w, "\nby design: a leader needs no quorum");
+        wording_put(w->out, w->wording, phrase_format("\nby design: %s", problem_design(h)).text);
 }
 
 static void say_split_brain(const struct row_writer *w, const struct problem *h)

@@ -233,14 +233,38 @@ static void find_unreadable(struct problems *problems, const struct run_result *
 
 /* ---- The other problems ---------------------------------------------------------------------- */
 
+/* Whether the process was dead or paused at this time, by a fault in its latest leadership. */
+static bool was_halted(const struct run_result *r, node_id id, sim_ns at)
+{
+    sim_ns since = 0;
+    for (uint32_t i = 0; i < r->leadership_count; i++)
+        if (r->leaderships[i].node == id && r->leaderships[i].begin <= at)
+            since = r->leaderships[i].begin;
+    for (uint32_t i = 0; i < r->fault_count; i++) {
+        const struct fault_row *f = &r->faults[i];
+        const bool halts = (fault_kinds[f->kind]->effects & (FAULT_CRASHES | FAULT_PAUSES)) != 0;
+        const bool is_on = f->begin >= since && f->begin <= at && (!f->lasts || f->end >= at);
+        for (uint32_t k = 0; halts && is_on && k < f->target_count; k++)
+            if (r->fault_targets[f->target_begin + k] == id)
+                return true;
+    }
+    return false;
+}
+
 static void find_split_brain(struct problem *h, const struct run_record *record, sim_ns from)
 {
     const struct run_result *r = &record->result;
+    bool keeps_address = record->scenario->algorithm->machine_keeps_office;
     for (uint32_t i = 0; i < r->overlap_count; i++) {
         const struct overlap_row *row = &r->overlaps[i];
+        const uint64_t before = h->count;
         if (split_brain_is_overlap(record->scenario, row))
             add_period(h, (struct period){row->begin, row->end, row->open}, from);
+        if (keeps_address && h->count > before)
+            keeps_address
+                = was_halted(r, row->older, row->begin) || was_halted(r, row->newer, row->begin);
     }
+    h->keeps_address = h->runs > 0 && keeps_address;
     h->by_design = h->runs > 0 && needs_of(record->scenario).what == NEEDS_NOBODY
                    && member_with_other_interval(record->scenario) == NODE_NONE;
     for (uint32_t i = 0; i < r->stale_write_count; i++) {
@@ -339,6 +363,7 @@ void problems_add(struct problems *all, const struct problems *more)
             all->down = kind == PROBLEM_STAYS_DOWN ? more->down : all->down;
         }
         h->by_design = m->by_design && (h->by_design || h->runs == 0);
+        h->keeps_address = m->keeps_address && (h->keeps_address || h->runs == 0);
         h->runs += m->runs;
         h->count += m->count;
         h->stale_writes += m->stale_writes;

@@ -37,6 +37,9 @@ struct problem {
     sim_ns at;
     uint64_t seed;
     bool by_design; /* the system accepts this problem; see words.c for the reasons */
+    /* Of PROBLEM_SPLIT_BRAIN: in each overlap, the machine of a killed or paused leader went on
+     * answering at its address. No quorum would have prevented that. */
+    bool keeps_address;
     /* Of PROBLEM_SPLIT_BRAIN, in all runs together: the writes of split_brain_is_stale_write(). */
     uint64_t stale_writes;
     uint64_t stale_incidents; /* so many of `count` are such writes, and no overlap */

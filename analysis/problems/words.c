@@ -68,9 +68,16 @@ static void say_down(struct speaker *s, const struct problem *h)
     say(s, ", and waiting does not help");
 }
 
+const char *problem_design(const struct problem *split_brain)
+{
+    return split_brain->keeps_address ? "the old leader's machine keeps the address"
+                                      : "a leader needs no quorum";
+}
+
 static void say_split_brain(struct speaker *s, const struct problem *h)
 {
     const struct phrase mean = phrase_seconds(h->seconds / (double) h->runs);
+    char words[WORDING_TEXT_MAX];
     /* Rounded up, so that it is never 0. */
     const struct phrase stale = phrase_counted((h->stale_writes + h->runs - 1) / h->runs, "write");
     if (!problems_have_overlap(s->problems)) {
@@ -85,7 +92,7 @@ static void say_split_brain(struct speaker *s, const struct problem *h)
         say(s, "two leaders could commit for %s (split brain)%s", mean.text,
             h->unfinished > 0 ? ", and still could at the end" : "");
     if (h->by_design)
-        say(s, ", because a leader needs no quorum");
+        say(s, ", because %s", wording_text(words, s->wording, problem_design(h)));
     if (h->stale_writes > 0)
         say(s, ", and a delayed stale leader committed %s", stale.text);
 }

@@ -12,7 +12,9 @@
  * begins with "in 3 of 10 runs, ". */
 void problem_write(FILE *out, const struct wording *wording, const struct problems *problems,
                    enum problem_kind kind);
-/* The same with a capital, for a sentence that goes on. */
+/* Why a split brain is by design, as a clause in the usual words of wording.h. */
+const char *problem_design(const struct problem *split_brain);
+/* As problem_write(), with a capital, for a sentence that goes on. */
 void problem_write_opening(FILE *out, const struct wording *wording,
                            const struct problems *problems, enum problem_kind kind);
 /* The same as a sentence. */

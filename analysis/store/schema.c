@@ -173,8 +173,8 @@ static const struct schema_column harm_columns[] = {
     {"by_design", COLUMN_INTEGER, .about = "1 if the system accepts this problem, or 0"},
     {"detail", COLUMN_TEXT,
      .about = "of stays_down: no_leader, no_writes, never_led or restless; of two_writers with "
-              "late stale writes, and of leader_changes if the same leader won again: their "
-              "counts as JSON; else NULL"},
+              "late stale writes or a kept address, and of leader_changes if the same leader won "
+              "again: their counts as JSON; else NULL"},
 };
 
 static const struct schema_column miss_columns[] = {

@@ -26,13 +26,14 @@ static int64_t nanoseconds(double seconds)
 /* The keys in the detail of split_brain, which is JSON. */
 #define STALE_WRITES "\"stale_writes\": "
 #define STALE_INCIDENTS "\"stale_incidents\": "
+#define KEEPS_ADDRESS "\"keeps_address\": "
 
-static void write_stale_writes(struct row *row, const struct problem *h)
+static void write_split_brain(struct row *row, const struct problem *h)
 {
-    char text[96];
-    (void) snprintf(text, sizeof text,
-                    "{" STALE_WRITES "%" PRIu64 ", " STALE_INCIDENTS "%" PRIu64 "}",
-                    h->stale_writes, h->stale_incidents);
+    char text[128];
+    (void) snprintf(
+        text, sizeof text, "{" STALE_WRITES "%" PRIu64 ", " STALE_INCIDENTS "%" PRIu64 "%s}",
+        h->stale_writes, h->stale_incidents, h->keeps_address ? ", " KEEPS_ADDRESS "1" : "");
     row_copied_text(row, text);
 }
 
@@ -60,8 +61,8 @@ static void write_problem(struct rows *rows, const char *kind, const struct prob
     row_integer(&row, h->by_design);
     if (down != NULL)
         row_fixed_text(&row, down);
-    else if (h->stale_incidents > 0)
-        write_stale_writes(&row, h);
+    else if (h->stale_incidents > 0 || h->keeps_address)
+        write_split_brain(&row, h);
     else if (h->same_leader > 0)
         row_copied_text(&row, phrase_format("{" SAME_LEADER "%" PRIu64 "}", h->same_leader).text);
     else
@@ -111,6 +112,7 @@ bool stored_problems_next(struct run_rows *rows, int64_t run, uint64_t seed,
                                    .at = row_number(row, AT),
                                    .seed = seed,
                                    .by_design = row_number(row, BY_DESIGN) != 0,
+                                   .keeps_address = number_in(detail, KEEPS_ADDRESS) != 0,
                                    .same_leader = number_in(detail, SAME_LEADER),
                                    .stale_writes = number_in(detail, STALE_WRITES),
                                    .stale_incidents = number_in(detail, STALE_INCIDENTS)};

@@ -22,8 +22,18 @@ static bool has_reported(const struct survey *v, size_t index, enum problem_kind
 {
     for (size_t i = 0; i < index; i++) {
         const struct finding *one = v->outcomes[i].finding;
-        const bool is_of_kind = kind == CASE_KIND_COUNT || v->cases[i].kind == kind;
-        if (one != NULL && one->problem == problem && !one->is_minor && is_of_kind)
+        if (one != NULL && one->problem == problem && !one->is_minor && v->cases[i].kind == kind)
+            return true;
+    }
+    return false;
+}
+
+static bool has_explained(const struct survey *v, size_t index, const struct problem *split_brain)
+{
+    for (size_t i = 0; i < index; i++) {
+        const struct finding *one = v->outcomes[i].finding;
+        if (one != NULL && one->problem == PROBLEM_SPLIT_BRAIN && !one->is_minor
+            && one->cases.of[PROBLEM_SPLIT_BRAIN].keeps_address == split_brain->keeps_address)
             return true;
     }
     return false;
@@ -39,9 +49,9 @@ static const char *text_of_line(const struct survey *v, size_t index, const stru
     if (outcome_is_fatal(line)) {
         fprintf(out, "Does not survive %s: ", occasion);
         wording_put(out, wording, outcome_reason(line));
-        if (line->problems.of[problem].by_design
-            && !has_reported(v, index, problem, CASE_KIND_COUNT))
-            wording_put(out, wording, ", because a leader needs no quorum");
+        const struct problem *h = &line->problems.of[problem];
+        if (h->by_design && !has_explained(v, index, h))
+            wording_put(out, wording, phrase_format(", because %s", problem_design(h)).text);
     } else if (problem == PROBLEM_LOST_WRITES) {
         fprintf(out, "After %s, ", occasion);
         problem_write(out, wording, &line->losing.problems, problem);
