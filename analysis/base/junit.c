@@ -115,8 +115,9 @@ void junit_write_suite(const struct junit *tests, const char *suite, FILE *out)
     }
     fputs("  <testsuite name=\"", out);
     xml_escape(out, suite);
-    fprintf(out, "\" tests=\"%zu\" failures=\"%zu\" time=\"%.6f\" skipped=\"%zu\">\n", tests->count,
-            failures, seconds, skipped);
+    /* The schema of Jenkins's xUnit plug-in needs `errors`, and allows three decimals here. */
+    fprintf(out, "\" tests=\"%zu\" failures=\"%zu\" errors=\"0\" time=\"%.3f\" skipped=\"%zu\">\n",
+            tests->count, failures, seconds, skipped);
     for (size_t i = 0; i < tests->count; i++)
         put_case(out, &tests->cases[i]);
     fputs("  </testsuite>\n", out);

@@ -24,11 +24,19 @@ static void note_closed_pipe(int signal_number)
     pipe_closed = 1;
 }
 
+static void do_nothing(int signal_number)
+{
+    (void) signal_number;
+}
+
+/* Programs that we start would inherit SIG_IGN, but they do not inherit a handler. */
 void output_allow_closed_pipes(void)
 {
     struct sigaction action = {.sa_handler = note_closed_pipe, .sa_flags = SA_RESTART | SA_ONSTACK};
     (void) sigemptyset(&action.sa_mask);
     (void) sigaction(SIGPIPE, &action, NULL);
+    action.sa_handler = do_nothing;
+    (void) sigaction(SIGXFSZ, &action, NULL);
 }
 
 void output_end_with_reader(void)

@@ -45,7 +45,8 @@ bool output_finish_with(struct output *o, const char *text, struct failure *fail
 bool output_flush_stdout(void);
 
 /* After this call, a pipe whose reader has left is no failure: with `conclave … | head`, the reader
- * has what it wants. The command does the rest of its work, and keeps its exit status. */
+ * has what it wants. The command does the rest of its work, and keeps its exit status.
+ * A write beyond `ulimit -f` raises no fatal signal either: it fails, as on a full disk. */
 void output_allow_closed_pipes(void);
 /* The opposite, for a command whose only result goes to a pipe: it ends when the reader leaves. */
 void output_end_with_reader(void);

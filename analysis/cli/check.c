@@ -1,4 +1,4 @@
-/* conclave check: checks a scenario and all its variants without running them. */
+/* conclave check: checks a scenario and all its variants for errors and ineffective settings. */
 #include "analysis/runner/check.h"
 #include "analysis/cli/requests.h"
 #include "analysis/run/suite.h"
@@ -28,7 +28,7 @@ const struct command check_command = {
     .arguments_max = ARGUMENTS_MAX,
     .first_argument = FILE_SCENARIO,
     .other_arguments = FILE_SCENARIO,
-    .about = "check a scenario without running it",
+    .about = "check a scenario for errors and ineffective settings",
     .details
     = "Checks SCENARIO with every variant. An error is reported with its line and column.\n"
       "A setting that is valid but cannot have its effect gives a warning on standard error, for\n"

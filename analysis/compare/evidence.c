@@ -208,7 +208,7 @@ struct scores scores_from(const struct readings *r, const struct problems *probl
         .seed = r->seed,
         .of = {
             [SCORE_NO_LEADER] = reading(r, READING_AVAILABILITY) == 0,
-            [SCORE_MISSED_FAULTS] = missed_share(r),
+            [SCORE_MISSED_FAULTS] = t->ends_with_steps ? 0 : missed_share(r), /* steps wait */
             [SCORE_LONGEST] = reading(r, READING_LONGEST),
             [SCORE_BROKEN] = problems_have(problems, PROBLEM_VIOLATION),
             [SCORE_STAYS_DOWN] = problems_have(problems, PROBLEM_STAYS_DOWN),

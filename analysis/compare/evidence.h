@@ -10,7 +10,7 @@
 /* The figures of a run. Less is better. Times are in seconds. Those that problems.h defines come
  * from there. */
 enum score {
-    SCORE_NO_LEADER,     /* 1 if nobody ever led */
+    SCORE_NO_LEADER,     /* 1 if no leader was ever usable */
     SCORE_MISSED_FAULTS, /* share of the faults, or of the run, before the first leader */
     SCORE_LONGEST,       /* the longest outage */
     SCORE_BROKEN,        /* 1 if an invariant was violated */

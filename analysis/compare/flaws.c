@@ -85,7 +85,7 @@ static void say_defect(FILE *out, const struct contenders *all, const struct con
     const struct problem *outage = &c->problems.of[PROBLEM_OUTAGE];
     switch (defect) {
     case DEFECT_NO_LEADER:
-        SAY("elected no leader %s", how_often(c, SCORE_NO_LEADER).text);
+        SAY("had no usable leader %s", how_often(c, SCORE_NO_LEADER).text);
         return;
     case DEFECT_NO_SPARE:
         SAY("cannot fail over, because it tolerates no failure");

@@ -200,7 +200,8 @@ static const struct entry *front_runner(const struct entry *from, const struct e
 static enum defect own_defect(const struct entry *e)
 {
     const struct traits *t = &e->contender->traits;
-    if (e->mean[SCORE_NO_LEADER] >= 0.5)
+    /* Steps can end each leadership, or the run, at the moment when a leader is elected. */
+    if (!t->ends_with_steps && e->mean[SCORE_NO_LEADER] >= 0.5)
         return DEFECT_NO_LEADER;
     if (t->tolerates == 0)
         return DEFECT_NO_SPARE;

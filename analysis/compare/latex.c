@@ -5,6 +5,7 @@
 
 #include "analysis/compare/captions.h"
 #include "analysis/compare/flaws.h"
+#include "analysis/compare/latex_text.h"
 
 struct printing {
     FILE *out;
@@ -14,41 +15,6 @@ struct printing {
 };
 
 /* ---- Text ------------------------------------------------------------------------------------ */
-
-static void put_text(FILE *out, const char *text)
-{
-    static const struct {
-        const char *sign, *command;
-    } signs[] = {
-        {"\\", "\\textbackslash{}"},
-        {"~", "\\textasciitilde{}"},
-        {"^", "\\textasciicircum{}"},
-        {"<", "\\textless{}"},
-        {">", "\\textgreater{}"},
-        {"|", "\\textbar{}"},
-        {"\"", "\\texttt{\\char34}"},
-        {"`", "\\textasciigrave{}"},
-        {"µ", "$\\mu$"},
-        {"[", "{[}"},
-        {"*", "{*}"}, /* at the begin of a row, they would belong to \\ */
-        {"--", "-{}-{}"},
-    };
-    while (*text != '\0') {
-        size_t i = 0;
-        while (i < sizeof signs / sizeof *signs
-               && strncmp(text, signs[i].sign, strlen(signs[i].sign)) != 0)
-            i++;
-        if (i < sizeof signs / sizeof *signs) {
-            fputs(signs[i].command, out);
-            text += strlen(signs[i].sign);
-            continue;
-        }
-        if (strchr("#$%&_{}", *text) != NULL)
-            fputc('\\', out);
-        fputc((unsigned char) *text < ' ' || *text == 0x7f ? ' ' : *text, out);
-        text++;
-    }
-}
 
 static void put_comment(FILE *out, const char *text)
 {
@@ -150,7 +116,7 @@ static void begin_table(FILE *out, unsigned figures)
 static void put_across(FILE *out, unsigned columns, char alignment, const char *text)
 {
     fprintf(out, "\\multicolumn{%u}{%c}{", columns, alignment);
-    put_text(out, text);
+    latex_put_text(out, text);
     fputs("} \\\\\n", out);
 }
 
@@ -160,10 +126,10 @@ static void put_heading(const struct printing *p, const char *text)
     const char *space = strchr(text + strlen(text) / 3, ' ');
     fputs(" & \\shortstack[r]{\\strut ", p->out);
     if (space != NULL) {
-        put_text(p->out, builder_format(p->arena, "%.*s", (int) (space - text), text));
+        latex_put_text(p->out, builder_format(p->arena, "%.*s", (int) (space - text), text));
         fputs("\\\\\\strut ", p->out);
     }
-    put_text(p->out, space != NULL ? space + 1 : text);
+    latex_put_text(p->out, space != NULL ? space + 1 : text);
     fputc('}', p->out);
 }
 
@@ -172,7 +138,7 @@ static unsigned put_variants(struct printing *p, const struct table *tables, uns
 {
     const unsigned figures = baseline != NULL ? 2 * count : count;
     begin_table(p->out, figures);
-    put_text(p->out, strcmp(tables->heading, "variant") == 0 ? "Variant" : tables->heading);
+    latex_put_text(p->out, strcmp(tables->heading, "variant") == 0 ? "Variant" : tables->heading);
     for (unsigned k = 0; k < count; k++) {
         put_heading(p, heading_of(p, &tables[k]));
         if (baseline != NULL)
@@ -181,7 +147,7 @@ static unsigned put_variants(struct printing *p, const struct table *tables, uns
     fputs(" \\\\\n\\hline\n", p->out);
     for (size_t i = 0; i < tables[0].count; i++) {
         const char *name = tables[0].rows[i].short_name;
-        put_text(p->out, *name == '\0' ? "(all)" : caption_variant(p->arena, name));
+        latex_put_text(p->out, *name == '\0' ? "(all)" : caption_variant(p->arena, name));
         for (unsigned k = 0; k < count; k++) {
             put_figure(p, &tables[k], i);
             if (baseline != NULL)
@@ -197,17 +163,17 @@ static unsigned put_curves(struct printing *p, const struct table *tables, unsig
 {
     const struct curves *c = &p->verdict->curves;
     begin_table(p->out, c->value_count);
-    put_text(p->out, caption_key(p->arena, c->key));
+    latex_put_text(p->out, caption_key(p->arena, c->key));
     for (unsigned at = 0; at < c->value_count; at++) {
         fputs(" & ", p->out);
-        put_text(p->out, c->values[at]);
+        latex_put_text(p->out, c->values[at]);
     }
     fputs(" \\\\\n\\hline\n", p->out);
     for (const struct table *t = tables; t < tables + count; t++) {
         fputs(" & ", p->out);
         put_across(p->out, c->value_count, 'c', heading_of(p, t));
         for (unsigned i = 0; i < c->count; i++) {
-            put_text(p->out, c->names[i]);
+            latex_put_text(p->out, c->names[i]);
             for (unsigned at = 0; at < c->value_count; at++)
                 put_figure(p, t, curves_group(c, i, at));
             fputs(" \\\\\n", p->out);
@@ -220,7 +186,7 @@ static unsigned put_curves(struct printing *p, const struct table *tables, unsig
 static void put_note(FILE *out, unsigned columns, const char *sign, const char *text)
 {
     fprintf(out, "\\multicolumn{%u}{l}{\\footnotesize %s", columns, sign);
-    put_text(out, text);
+    latex_put_text(out, text);
     fputs("} \\\\\n", out);
 }
 

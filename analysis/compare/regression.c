@@ -303,7 +303,7 @@ static const char *doubt_of_loss(const struct regression *r, const struct regres
 {
     const struct regression_runs *old = &v->runs[SIDE_OLD];
     if (old->leaderless == old->count)
-        return "no old run elected a leader";
+        return "no old run had a usable leader";
     const bool hits_at_last = flaws_lack_failover(regression_contender(r, v, SIDE_OLD))
                               && regression_contender(r, v, SIDE_NEW)->untested.missed == 0;
     if (hits_at_last && f->values[SIDE_OLD] == 0 && !f->is_share)

@@ -75,7 +75,7 @@ static const char *proof_of(enum score score, const struct regression_figure *f)
     const double old = f->values[SIDE_OLD], new = f->values[SIDE_NEW];
     if (score == SCORE_ENDED_EARLY && new > 0 && !(old > 0))
         return "runs end early, and did not before";
-    return score == SCORE_NO_LEADER && new == 1 && old < 1 ? "no run elects a leader" : NULL;
+    return score == SCORE_NO_LEADER && new == 1 && old < 1 ? "no run has a usable leader" : NULL;
 }
 
 static void add_kind(struct regression *r, struct regression_variant *v, const struct share_kind *k)

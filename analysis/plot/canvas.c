@@ -1,13 +1,17 @@
 #include "analysis/plot/canvas.h"
 
+#include <limits.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/text.h"
+
 #define POINTS_PER_CM (72 / 2.54)
 #define PAPER_FONT 7.0 /* pt; DejaVu Sans is then as large as 8 pt of Times */
 #define COLUMN (8.5 * POINTS_PER_CM / PAPER_FONT) /* in em */
-#define TERMINAL_COLUMNS 100
+#define PIPE_COLUMNS 100                          /* if the output has no width */
+#define TERMINAL_COLUMNS_MAX 240
 
 static const struct {
     double per_point; /* of the medium's unit */
@@ -70,6 +74,11 @@ bool canvas_size_read(const char *text, struct canvas_size *size, struct failure
 
 /* ---- Fitting --------------------------------------------------------------------------------- */
 
+static int terminal_columns(void)
+{
+    return text_columns() == INT_MAX ? PIPE_COLUMNS : text_columns_up_to(TERMINAL_COLUMNS_MAX);
+}
+
 /* The picture becomes as wide as the chart needs. */
 static struct frame grow(const struct chart *chart, struct sheet sheet)
 {
@@ -95,7 +104,7 @@ struct canvas canvas_make(const struct chart *chart, enum canvas_medium medium,
     struct canvas c = {.medium = medium, .font = media[medium].font, .shrunk = 1};
     if (medium == MEDIUM_TERMINAL) {
         c.frame = frame_make(
-            chart, (struct sheet){.width = TERMINAL_COLUMNS * LETTERS_CELL, .cells = true});
+            chart, (struct sheet){.width = terminal_columns() * LETTERS_CELL, .cells = true});
         return c;
     }
     if (size.width == 0) {
@@ -152,7 +161,7 @@ void canvas_write(const struct canvas *c, FILE *out)
                 c->font / 10);
         return;
     case MEDIUM_TERMINAL:
-        fprintf(out, "set terminal dumb noenhanced size %d,%.0f\ndot = 1\n", TERMINAL_COLUMNS,
+        fprintf(out, "set terminal dumb noenhanced size %d,%.0f\ndot = 1\n", terminal_columns(),
                 c->frame.sheet.height / SHEET_LINE);
         return;
     }

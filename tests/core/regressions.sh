@@ -53,7 +53,7 @@ compare 1 old calm --metric downtime.p99
 
 # A dead cluster and a run that a limit stops have few outages and elections, but are not better.
 sweep dead 1..50 --set network.loss=100%
-compare 1 dead old; matches 'no run elects a leader'; omits '^  better'
+compare 1 dead old; matches 'no run has a usable leader'; omits '^  better'
 compare 1 dead old --metric elections; omits '^  better'
 compare 0 old dead; matches 'better +runs_without_leader'
 sweep stopped 1..50 --max-events 100

@@ -68,7 +68,7 @@ Test(verdict, a_cluster_that_elects_nobody_is_not_safe)
 {
     set(add("dead", 0, 0), SCORE_NO_LEADER, 1, RUNS);
     add("alive", 9, 3);
-    says("Choose alive: dead elected no leader in all 100 runs.");
+    says("Choose alive: dead had no usable leader in all 100 runs.");
 }
 
 Test(verdict, a_late_start_does_not_spare_a_variant_the_faults)
