@@ -34,12 +34,22 @@ static void put_quoted(FILE *out, const char *text)
         }
 }
 
-void shell_put_word(FILE *out, const char *word)
+static void put_word(FILE *out, const char *prefix, const char *word)
 {
     bool plain = begins_plainly(word) && is_plain(word);
-    fputs(plain ? " " : " '", out);
+    fprintf(out, plain ? " %s" : " '%s", prefix);
     put_quoted(out, word);
     fputs(plain ? "" : "'", out);
+}
+
+void shell_put_word(FILE *out, const char *word)
+{
+    put_word(out, "", word);
+}
+
+void shell_put_path(FILE *out, const char *path)
+{
+    put_word(out, path[0] == '-' && path[1] != '\0' ? "./" : "", path);
 }
 
 void shell_put_setting(FILE *out, const char *key, const char *value)

@@ -49,7 +49,7 @@ static enum exit_status create(const char *path)
 static void print_next(const char *purpose, const char *path, const char *options)
 {
     text_printf("%-20sconclave run", purpose);
-    shell_put_word(text_out(), path);
+    shell_put_path(text_out(), path);
     text_line(options);
 }
 

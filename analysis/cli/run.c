@@ -1,6 +1,10 @@
 /* conclave run: simulates one run, prints a summary, and stores the run if asked to. */
-#include "analysis/run/run.h"
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/base/output.h"
 #include "analysis/cli/requests.h"
+#include "analysis/run/run.h"
 #include "analysis/run/suite.h"
 #include "analysis/run/suite_files.h"
 #include "scenarios/language/text/limits.h"
@@ -23,14 +27,26 @@ static enum exit_status run_suite(const struct cli *cli, struct run_request requ
     return suite_run(&request, arguments, seeds->last - seeds->number + 1);
 }
 
+/* In `DB N`, the second argument is a number that names no file or folder. */
+static bool names_stored_run(const struct cli *cli, uint64_t *id)
+{
+    const char *word = cli->argument_count == 2 ? cli->arguments[1] : "";
+    const size_t digits = strspn(word, "0123456789");
+    *id = strtoull(word, NULL, 10);
+    return digits > 0 && word[digits] == '\0' && *id <= INT64_MAX && !output_exists(word);
+}
+
 static enum exit_status run(struct cli *cli)
 {
     if (!cli_check_jobs(cli))
         return EXIT_USAGE;
     const struct pool_options pool = cli_pool_options(cli);
-    const struct text_list arguments = {cli->arguments, cli->argument_count};
-    const bool is_suite = suite_is_meant(arguments) || cli_given(cli, &option_seeds);
-    const struct run_request request = {
+    uint64_t id;
+    const bool is_stored = names_stored_run(cli, &id);
+    const struct text_list arguments = {cli->arguments, is_stored ? 1 : cli->argument_count};
+    const bool is_suite
+        = (!is_stored && suite_is_meant(arguments)) || cli_given(cli, &option_seeds);
+    struct run_request request = {
         .events_max = pool.events_max,
         .memory_max = pool.memory_max,
         .jobs = pool.jobs,
@@ -43,6 +59,7 @@ static enum exit_status run(struct cli *cli)
         .strict = cli_given(cli, &option_strict),
         .quiet = cli_given(cli, &option_quiet),
     };
+    request.load.run = is_stored ? &id : NULL;
     return is_suite ? run_suite(cli, request, arguments) : run_scenario(&request);
 }
 
@@ -56,6 +73,9 @@ const struct command run_command = {
     .about = "simulate a scenario or a suite, and print a summary",
     .details
     = "SCENARIO is a file, - for standard input, or the name of a shipped scenario.\n"
+      "DB N repeats run N of a database. With --set, --seed, --seeds or --runs, it makes new runs "
+      "of "
+      "that run's scenario and settings.\n"
       "The output begins with a summary (`conclave describe summary`). The main metrics and the "
       "expectations follow. --all adds the other metrics and a table of the elections. With --runs "
       "or --seeds, the summary covers all runs, and names the worst seeds.\n"

@@ -14,6 +14,7 @@
 #include "analysis/base/shell.h"
 #include "analysis/compare/gaps.h"
 #include "analysis/compare/regression.h"
+#include "analysis/record/origins.h"
 
 #define VARIANTS_MAX 3u /* that get a note about their trial */
 #define FEW_RUNS 10u
@@ -292,8 +293,9 @@ static void add_case(const struct regression *r, const struct regression_variant
     struct builder command;
     FILE *words = builder_open(&command, arena);
     fputs("conclave replay", words);
-    shell_put_word(words, r->request.paths[SIDE_NEW]);
+    shell_put_path(words, r->request.paths[SIDE_NEW]);
     fprintf(words, " %" PRId64, f->worst_run);
+    plugin_put_options(words, NULL);
     const char *message = builder_format(
         arena, "%s: %s was %s, and is %s (%s)", shifts[f->shift].words, f->name,
         value_of(f, SIDE_OLD).text, value_of(f, SIDE_NEW).text, change_of(f, arena));

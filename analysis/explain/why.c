@@ -16,7 +16,7 @@
 #include "analysis/problems/problems.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/load.h"
-#include "analysis/runner/load_stored.h"
+#include "analysis/runner/stored_repeat.h"
 #include "sim/steps/step.h"
 
 /* ---- The topic ------------------------------------------------------------------------------- */
@@ -332,27 +332,22 @@ static bool find_overview(const struct answer *a)
                                     a->failure));
 }
 
-static enum exit_status explain(const struct why_request *request, const struct scenario *scenario,
-                                const struct scenario *counterfactual, uint64_t seed,
-                                uint64_t events_max)
+static enum exit_status explain(const struct why_request *request, struct run_record *record,
+                                const struct scenario *counterfactual, uint64_t events_max)
 {
     struct failure failure = {0};
     struct why_overview overview = {.focus = NULL};
-    struct run_record record = {0};
     struct json json = {.out = stdout}, *j = request->json ? &json : NULL;
-    const struct answer a = {request, &record, counterfactual, events_max, &overview, j, &failure};
+    const struct answer a = {request, record, counterfactual, events_max, &overview, j, &failure};
     const bool is_plain = !request->json && !is_narrowed(request);
-    advise_of_mistakes(text_err(), scenario);
-    bool good = run_once(scenario, seed, events_max, NULL, &record, &failure)
-                && run_find_prognosis(&record, &failure) && find_overview(&a);
+    bool good = run_find_prognosis(record, &failure) && find_overview(&a);
     const bool explains
-        = good && (request->json || why_logs_print(text_out(), &record) || !is_plain);
+        = good && (request->json || why_logs_print(text_out(), record) || !is_plain);
     if (explains && !request->json)
-        why_print_untested(&record);
+        why_print_untested(record);
     if (explains)
         good = is_plain ? explain_all(&a) : explain_run(&a);
     why_overview_clear(&overview);
-    run_record_free(&record);
     return good ? EXIT_WELL : cli_fail_with(&failure);
 }
 
@@ -367,9 +362,16 @@ static enum exit_status why_scenario(const struct why_request *request,
               ? NULL
               : load_scenario(&request->load, &loaded, request->load.variant, changes, count,
                               &status);
-    if (status == EXIT_WELL)
-        status = explain(request, scenario, counterfactual, load_seed(&request->load, scenario),
-                         EVENTS_MAX_DEFAULT);
+    if (status == EXIT_WELL) {
+        struct failure failure = {0};
+        struct run_record record = {0};
+        const uint64_t seed = load_seed(&request->load, scenario);
+        advise_of_mistakes(text_err(), scenario);
+        status = run_once(scenario, seed, EVENTS_MAX_DEFAULT, NULL, &record, &failure)
+                     ? explain(request, &record, counterfactual, EVENTS_MAX_DEFAULT)
+                     : cli_fail_with(&failure);
+        run_record_free(&record);
+    }
     scenario_free(counterfactual);
     scenario_free(scenario);
     load_free(&loaded);
@@ -380,15 +382,20 @@ static enum exit_status why_stored(const struct why_request *request,
                                    const struct override *changes, unsigned count)
 {
     struct loaded_run stored;
-    enum exit_status status = load_stored_asked(&request->load, &stored);
+    struct run_record record;
+    enum exit_status status
+        = stored_repeat(&request->load, (struct stored_repeat){0}, &stored, &record);
     struct scenario *counterfactual = NULL;
     if (status == EXIT_WELL && count > 0) {
         counterfactual = load_stored_changed(&stored, changes, count);
         status = counterfactual == NULL ? EXIT_USAGE : EXIT_WELL;
     }
-    if (status == EXIT_WELL)
-        status = explain(request, stored.scenario, counterfactual, stored.run.seed,
-                         load_stored_events_max(&stored));
+    if (status == EXIT_WELL) {
+        stored_repeat_warn(request->json ? text_err() : text_out(), &stored, "\n");
+        advise_of_mistakes(text_err(), stored.scenario);
+        status = explain(request, &record, counterfactual, load_stored_events_max(&stored));
+    }
+    run_record_free(&record);
     scenario_free(counterfactual);
     load_stored_free(&stored);
     return status;
@@ -414,12 +421,13 @@ enum exit_status why_explain(const struct why_request *request)
     struct run_counter counter = {progress_begin(false), 0};
     struct override *changes;
     unsigned count;
-    enum exit_status status = load_counterfactual(&request->load, &changes, &count);
+    enum exit_status status
+        = load_changes("--twin", &request->load.counterfactual, &changes, &count);
     counterfactuals_watch(show_progress, &counter);
     if (status == EXIT_WELL)
         status = request->load.run != NULL ? why_stored(request, changes, count)
                                            : why_scenario(request, changes, count);
     counterfactuals_watch(NULL, NULL);
-    load_counterfactual_free(changes, count);
+    load_changes_free(changes, count);
     return status;
 }

@@ -13,6 +13,7 @@
 #include "analysis/problems/untested.h"
 #include "analysis/problems/words.h"
 #include "analysis/record/phrase_node.h"
+#include "analysis/runner/stored_repeat.h"
 
 /* ---- An election, and --twin ----------------------------------------------------------------- */
 
@@ -277,4 +278,5 @@ void why_common_json(const struct run_record *record, struct json *j)
     problem_write_storms_json(j, &record->result);
     why_logs_json(j, record->scenario);
     untested_put(j, &untested);
+    stored_repeat_put_json(j, record->scenario);
 }

@@ -1,25 +1,28 @@
 #include "analysis/plot/strips.h"
 
-#include "analysis/runner/load_stored.h"
-#include "analysis/runner/run_one.h"
+#include <inttypes.h>
+
+#include "analysis/base/text.h"
+#include "analysis/runner/stored_repeat.h"
 
 bool plot_repeat_run(const char *path, int64_t id, struct observer observer, bool *is_same,
                      struct failure *failure)
 {
-    struct loaded_run stored = {0};
-    struct run_record record = {0};
-    const enum exit_status loaded = path != NULL ? load_stored(path, id, &stored) : EXIT_FAILED;
-    struct worker *worker = loaded == EXIT_WELL
-                                ? worker_create(stored.scenario, MEMORY_MAX_DEFAULT, &observer, 1)
-                                : NULL;
-    const bool ran
-        = worker != NULL
-          && worker_run(worker, stored.run.seed, load_stored_events_max(&stored), &record);
-    *is_same = ran && (int64_t) record.result.events == stored.run.events
-               && (int64_t) record.result.messages == stored.run.messages;
+    *is_same = false;
+    if (path == NULL)
+        return true;
+    const uint64_t run = (uint64_t) id;
+    const struct stored_repeat how = {&observer, .takes_any_end = true};
+    struct loaded_run stored;
+    struct run_record record;
+    const enum exit_status status
+        = stored_repeat(&(struct load_request){path, .run = &run}, how, &stored, &record);
+    if (status == EXIT_WELL) {
+        *is_same = stored.comparison.counts_agree;
+        stored_repeat_warn(text_err(), &stored, "");
+    }
     run_record_free(&record);
-    worker_free(worker);
     load_stored_free(&stored);
-    return (loaded == EXIT_WELL ? ran : loaded != EXIT_MACHINE)
-           || failure_set(failure, "out of memory");
+    return status != EXIT_MACHINE
+           || failure_set(failure, "%s: run %" PRId64 " could not be repeated", path, id);
 }

@@ -1,16 +1,18 @@
 #include "analysis/plot/timeline_command.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 #include "analysis/base/builder.h"
 #include "analysis/base/output.h"
 #include "analysis/base/phrase.h"
+#include "analysis/base/text.h"
 #include "analysis/explain/violation.h"
 #include "analysis/plot/gnuplot.h"
 #include "analysis/plot/timeline.h"
 #include "analysis/runner/load.h"
-#include "analysis/runner/load_stored.h"
 #include "analysis/runner/run_one.h"
+#include "analysis/runner/stored_repeat.h"
 #include "scenarios/language/text/units.h"
 
 #define STEPS_WITHIN (60 * SECOND) /* earlier steps would make the last ones too narrow to see */
@@ -123,20 +125,19 @@ static bool write(const struct timeline_request *request, const struct timeline 
     return output_close(&out, good, failure) && good;
 }
 
-/* Runs the scenario twice: first to find the time window, then to gather its events. */
+/* Finds the time window in the first run, and repeats that to gather the window's events. */
 static enum exit_status draw(const struct timeline_request *request,
-                             const struct scenario *scenario, uint64_t seed, uint64_t events_max)
+                             const struct scenario *scenario, const struct run_record *first,
+                             uint64_t events_max)
 {
     struct failure failure = {0};
-    struct run_record first = {0}, second = {0};
+    struct run_record second = {0};
     struct timeline t = {.scenario = scenario};
     struct observer observer = timeline_observer(&t);
-    bool drawn = run_once(scenario, seed, events_max, NULL, &first, &failure)
-                 && choose_window(request, &first, events_max, &t, &failure)
-                 && run_once(scenario, seed, events_max, &observer, &second, &failure)
+    bool drawn = choose_window(request, first, events_max, &t, &failure)
+                 && run_once(scenario, first->result.seed, events_max, &observer, &second, &failure)
                  && timeline_gathered(&t, &failure) && write(request, &t, &second, &failure);
     timeline_clear(&t);
-    run_record_free(&first);
     run_record_free(&second);
     return drawn ? EXIT_WELL : cli_fail_with(&failure);
 }
@@ -144,20 +145,38 @@ static enum exit_status draw(const struct timeline_request *request,
 static enum exit_status draw_stored(const struct timeline_request *request)
 {
     struct loaded_run stored;
-    enum exit_status status = load_stored_asked(&request->load, &stored);
+    struct run_record first;
+    enum exit_status status
+        = stored_repeat(&request->load, (struct stored_repeat){0}, &stored, &first);
+    if (status == EXIT_WELL && stored.comparison.differs) {
+        stored_repeat_warn(text_err(), &stored, "");
+        /* The picture is passed on without the warning. */
+        stored.scenario->title
+            = builder_format(&stored.run.arena, "Differs from stored run %" PRId64 ": %s",
+                             stored.id, stored.scenario->title);
+        status = stored.run.arena.failed ? cli_fail(EXIT_MACHINE, "out of memory") : status;
+    }
     if (status == EXIT_WELL)
-        status = draw(request, stored.scenario, stored.run.seed, load_stored_events_max(&stored));
+        status = draw(request, stored.scenario, &first, load_stored_events_max(&stored));
+    run_record_free(&first);
     load_stored_free(&stored);
     return status;
 }
 
 static enum exit_status draw_scenario(const struct timeline_request *request)
 {
+    struct failure failure = {0};
+    struct run_record first = {0};
     struct loaded loaded;
     enum exit_status status;
     struct scenario *scenario = load_asked(&request->load, &loaded, &status);
-    if (scenario != NULL)
-        status = draw(request, scenario, load_seed(&request->load, scenario), EVENTS_MAX_DEFAULT);
+    if (scenario != NULL) {
+        const uint64_t seed = load_seed(&request->load, scenario);
+        status = run_once(scenario, seed, EVENTS_MAX_DEFAULT, NULL, &first, &failure)
+                     ? draw(request, scenario, &first, EVENTS_MAX_DEFAULT)
+                     : cli_fail_with(&failure);
+    }
+    run_record_free(&first);
     scenario_free(scenario);
     load_free(&loaded);
     return status;

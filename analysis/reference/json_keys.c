@@ -28,6 +28,7 @@ static const struct json_key {
     {NULL, "messages", "number of messages that the algorithm sent"},
     {NULL, "trace_hash", "16 hexadecimal digits; equal hashes mean equal runs"},
     {NULL, "passed", "whether all expectations passed"},
+    STORED_RUN_KEYS,
     PROBLEM_KEYS,
     SUMMARY_KEYS(""),
     STORM_KEYS,
@@ -196,6 +197,7 @@ static const struct json_key {
     {NULL, "variants[].figures[].reason", "the rule that decided instead of the test, or null"},
 
     {"why", "election", "number of the election"},
+    STORED_RUN_KEYS,
     {NULL, "problem", "without an option: the worst `topic` of the summary of `run`, or null"},
     STORM_KEYS,
     {NULL, "causes[].entry", "an entry of the scenario, such as faults.0; the costliest is first"},

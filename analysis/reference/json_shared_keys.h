@@ -71,6 +71,12 @@
     {NULL, "failed_step.nodes[].leader", "the leader that it follows, or null"}, \
     {NULL, "failed_step.nodes[].vote", "the node for which it has voted, or null"}, \
     {NULL, "failed_step.nodes[].last_index", "the last index of its log, or null"}
+#define STORED_RUN_KEYS \
+    {NULL, "stored_run.id", "only for DB N without changes: the run that was repeated"}, \
+    {NULL, "stored_run.version", "version that stored it"}, \
+    {NULL, "stored_run.differs", "whether this answer is about another run than the stored one"}, \
+    {NULL, "stored_run.reason", "what has changed since; null if the run is the same"}
+
 #define SUITE_KEYS \
     {NULL, "scenarios[].file", "only of a suite, which has no other keys: path of each file"}, \
     {NULL, "scenarios[].title", "title of the scenario"}, \

@@ -2,10 +2,11 @@
 #include <inttypes.h>
 #include <math.h>
 
+#include "analysis/base/text.h"
 #include "analysis/plot/timeline.h"
 #include "analysis/report/report.h"
-#include "analysis/runner/load_stored.h"
 #include "analysis/runner/run_one.h"
+#include "analysis/runner/stored_repeat.h"
 
 /* The election after the longest time without a leader. 0: no leader was lost. */
 static uint64_t worst_election(const struct run_result *result)
@@ -70,38 +71,54 @@ static void write_figure(struct report *r, struct timeline *t, const struct run_
             subject, phrase_instant(t->from).text, phrase_time(t->to - t->from).text);
 }
 
-static bool write_diagram(struct report *r, const struct loaded_run *stored)
+static bool write_diagram(struct report *r, const struct loaded_run *stored,
+                          const struct run_record *first)
 {
-    struct run_record first = {0}, second = {0};
+    struct run_record second = {0};
     struct timeline t = {.scenario = stored->scenario};
     struct observer observer = timeline_observer(&t);
-    const uint64_t seed = stored->run.seed, events_max = load_stored_events_max(stored);
-    bool good = run_once(t.scenario, seed, events_max, NULL, &first, r->failure);
-    const char *subject = good ? choose_window(r, &first, events_max, &t) : NULL;
+    const uint64_t events_max = load_stored_events_max(stored);
+    const char *subject = choose_window(r, first, events_max, &t);
     if (subject != NULL) {
-        timeline_for_picture(&t, &first.result);
-        if (run_once(t.scenario, seed, events_max, &observer, &second, r->failure)
+        timeline_for_picture(&t, &first->result);
+        if (run_once(t.scenario, stored->seed, events_max, &observer, &second, r->failure)
             && timeline_gathered(&t, r->failure))
             write_figure(r, &t, &second, subject);
     }
     timeline_clear(&t);
-    run_record_free(&first);
     run_record_free(&second);
-    return good && !r->failure->set;
+    return !r->failure->set;
+}
+
+static void warn_of_difference(struct report *r, const struct loaded_run *stored)
+{
+    if (!stored->comparison.differs)
+        return;
+    stored_repeat_warn(text_err(), stored, "");
+    fprintf(r->out,
+            "<p><b class=\"warning\">What follows is a repetition that differs from the stored "
+            "run:</b> %s.</p>\n",
+            report_text(r, stored->comparison.reason));
 }
 
 bool report_diagram(struct report *r, int64_t run)
 {
-    struct loaded_run stored = {0};
-    enum exit_status loaded = load_stored(r->path, run, &stored);
-    bool good = loaded != EXIT_MACHINE
-                || failure_set(r->failure, "%s: run %" PRId64 " could not be read", r->path, run);
-    if (loaded == EXIT_WELL)
-        good = write_diagram(r, &stored) && report_play(r, &stored);
-    else if (good)
+    const uint64_t id = (uint64_t) run;
+    struct loaded_run stored;
+    struct run_record first;
+    const enum exit_status status = stored_repeat(&(struct load_request){r->path, .run = &id},
+                                                  (struct stored_repeat){0}, &stored, &first);
+    bool good
+        = status != EXIT_MACHINE
+          || failure_set(r->failure, "%s: run %" PRId64 " could not be repeated", r->path, run);
+    if (status == EXIT_WELL) {
+        warn_of_difference(r, &stored);
+        good = write_diagram(r, &stored, &first) && report_play(r, &stored);
+    } else if (good)
         fputs("<p>This version of Conclave cannot repeat the run. <code>conclave report</code> "
               "printed the reason.</p>\n",
               r->out);
+    run_record_free(&first);
     load_stored_free(&stored);
     return good;
 }

@@ -78,7 +78,7 @@ static void begin_command(struct report *r, FILE *out, const char *command)
 {
     struct builder b;
     FILE *words = builder_open(&b, &r->arena);
-    shell_put_word(words, r->path);
+    shell_put_path(words, r->path);
     plugin_put_options(words, NULL);
     fprintf(out, "<code>conclave %s%s", command, report_text(r, builder_close(&b)));
 }

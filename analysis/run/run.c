@@ -14,6 +14,7 @@
 #include "analysis/runner/load.h"
 #include "analysis/runner/repeat.h"
 #include "analysis/runner/run_one.h"
+#include "analysis/runner/stored_repeat.h"
 #include "analysis/runner/summary/summary.h"
 #include "analysis/runner/summary/trace_text.h"
 #include "analysis/store/writer.h"
@@ -25,6 +26,7 @@ struct judged_run {
     const struct endings *endings;
     struct objective_verdicts verdicts;
     struct arena *arena;
+    struct loaded_run *stored; /* that it repeats; or NULL */
 };
 
 /* Refuses a wrong file before a long run. A missing or empty file is not touched yet. */
@@ -86,6 +88,7 @@ static bool print_json(const struct run_request *request, const struct judged_ru
     const bool whole = summary_put_json(&j, run->record, run->endings, passes(request, run));
     if (run->verdicts.count > 0)
         objectives_put(&j, &run->verdicts);
+    stored_repeat_put_json(&j, run->record->scenario);
     json_end(&j, '}');
     return whole;
 }
@@ -106,6 +109,8 @@ static void print_objectives(const struct run_request *request, const struct jud
 static bool tell(const struct run_request *request, const struct judged_run *run, int64_t id)
 {
     bool json = request->json, quiet = request->quiet, whole = true;
+    if (run->stored != NULL)
+        stored_repeat_warn(json || quiet ? text_err() : text_out(), run->stored, "\n");
     if (json)
         whole = print_json(request, run);
     else if (quiet)
@@ -167,6 +172,8 @@ static enum exit_status finish(const struct run_request *request, struct judged_
             "the machine has, or it has more than %" PRIu64
             " messages in flight; nothing was stored",
             (double) record->result.ended_at / 1e9, limit_infos[LIMIT_MESSAGES].most);
+    if (run->stored != NULL && !stored_repeat_compare(run->stored, record, true, &failure))
+        return cli_fail_with(&failure);
     const bool shows_problems = request->json || request->db != NULL || !request->quiet;
     const bool needs_prognosis
         = shows_problems || scenario_objectives(run->arena, record->scenario).count > 0;
@@ -198,7 +205,8 @@ static bool run_watched(const struct run_request *request, struct worker *worker
     return ran;
 }
 
-static enum exit_status simulate(const struct run_request *request, const struct scenario *scenario)
+static enum exit_status simulate(const struct run_request *request, const struct scenario *scenario,
+                                 struct loaded_run *stored)
 {
     struct failure failure = {0};
     struct output trace_file = {0};
@@ -223,7 +231,8 @@ static enum exit_status simulate(const struct run_request *request, const struct
                  worker == NULL ? "the cluster needs more memory than --max-memory allows"
                                 : "out of memory");
     else
-        status = finish(request, &(struct judged_run){&record, &endings, .arena = &arena},
+        status = finish(request,
+                        &(struct judged_run){&record, &endings, .arena = &arena, .stored = stored},
                         &trace_file);
     if (traced && !output_close(&trace_file, status <= EXIT_FAILED, &failure))
         status = cli_fail_with(&failure);
@@ -242,19 +251,42 @@ static void tell_of_variants(const struct document *document)
                     count);
 }
 
-enum exit_status run_scenario(const struct run_request *request)
+static enum exit_status run_loaded(const struct run_request *request, const struct loaded *file,
+                                   struct scenario *scenario, struct loaded_run *stored)
 {
     struct failure failure = {0};
+    if (request->db != NULL && !can_store(request->db, &failure))
+        return cli_fail_with(&failure);
+    advise(&request->load, file, &scenario, 1, (struct advise_options){.quiet = request->quiet});
+    return simulate(request, scenario, stored);
+}
+
+/* The run needs its own observers and limits, so this simulates it in place of stored_repeat(). */
+static enum exit_status run_stored(struct run_request request)
+{
+    struct loaded_run stored;
+    enum exit_status status = load_stored_asked(&request.load, &stored);
+    if (status == EXIT_WELL) {
+        const struct loaded file = load_stored_file(&stored);
+        if (request.events_max == EVENTS_MAX_DEFAULT)
+            request.events_max = load_stored_events_max(&stored);
+        stored.is_changed |= request.events_max != load_stored_events_max(&stored);
+        request.load.seed = &stored.seed;
+        status = run_loaded(&request, &file, stored.scenario, &stored);
+    }
+    load_stored_free(&stored);
+    return status;
+}
+
+enum exit_status run_scenario(const struct run_request *request)
+{
+    if (request->load.run != NULL)
+        return run_stored(*request);
     struct loaded loaded;
     enum exit_status status;
     struct scenario *scenario = load_asked(&request->load, &loaded, &status);
-    if (scenario != NULL && request->db != NULL && !can_store(request->db, &failure)) {
-        status = cli_fail_with(&failure);
-    } else if (scenario != NULL) {
-        advise(&request->load, &loaded, &scenario, 1,
-               (struct advise_options){.quiet = request->quiet});
-        status = simulate(request, scenario);
-    }
+    if (scenario != NULL)
+        status = run_loaded(request, &loaded, scenario, NULL);
     const bool has_summary = !request->json && !request->quiet && status <= EXIT_FAILED;
     if (scenario != NULL && has_summary && *scenario->variant == '\0')
         tell_of_variants(loaded.document);

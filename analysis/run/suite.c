@@ -14,6 +14,7 @@
 #include "analysis/run/suite_files.h"
 #include "analysis/run/suite_report.h"
 #include "analysis/runner/advise.h"
+#include "analysis/runner/load_stored.h"
 #include "analysis/runner/pool.h"
 #include "analysis/runner/repeat.h"
 #include "analysis/runner/summary/heading.h"
@@ -454,6 +455,21 @@ static enum exit_status run_file(struct suite *s, const struct loaded *loaded,
     return status;
 }
 
+static enum exit_status run_stored(struct suite *s, struct suite_case *c)
+{
+    struct loaded_run stored;
+    enum exit_status status = load_stored_asked(&s->run->load, &stored);
+    if (status == EXIT_WELL) {
+        const struct loaded file = load_stored_file(&stored);
+        c->title = builder_format(&s->arena, "%s", stored.scenario->title);
+        advise(&s->run->load, &file, &stored.scenario, 1,
+               (struct advise_options){.quiet = s->quiet});
+        status = run_and_store(s, stored.scenario, c) ? EXIT_WELL : EXIT_MACHINE;
+    }
+    load_stored_free(&stored);
+    return status == EXIT_FAILED ? EXIT_USAGE : status; /* its scenario has errors */
+}
+
 /* ---- `check` --------------------------------------------------------------------------------- */
 
 static enum exit_status check_file(struct suite *s, const struct loaded *loaded,
@@ -475,15 +491,20 @@ static bool take_file(struct suite *s, const char *path)
 {
     struct suite_case c = {.file = path, .title = path, .detail = "", .command = ""};
     struct diagnostics wrong = {0};
-    struct loaded loaded;
+    struct loaded loaded = {0};
+    const bool is_stored = s->run != NULL && s->run->load.run != NULL;
     text_distrust(path);
-    enum exit_status status = load_document_into(path, &loaded, &wrong);
-    if (status == EXIT_WELL) {
+    enum exit_status status
+        = is_stored ? run_stored(s, &c) : load_document_into(path, &loaded, &wrong);
+    if (status == EXIT_WELL && !is_stored) {
         take_names(s, &loaded, &c);
         status = (s->run != NULL ? run_file : check_file)(s, &loaded, &wrong, &c);
     }
     if (status == EXIT_USAGE)
         refuse(s, &wrong, &c);
+    const bool is_only_error = s->is_one_file && c.outcome == SUITE_WRONG;
+    if (is_only_error)
+        diagnostics_print(&wrong, text_err());
     if (s->junit != NULL && !s->is_one_file)
         c.path = suite_relative_path(c.file);
     s->arena.failed |= wrong.out_of_memory;
@@ -494,7 +515,7 @@ static bool take_file(struct suite *s, const char *path)
         return false;
     s->report.counts[c.outcome]++;
     const bool is_failure = c.outcome != SUITE_PASSED && (c.outcome != SUITE_SKIPPED || s->strict);
-    if (!s->json && (!s->quiet || is_failure)) {
+    if (!s->json && !is_only_error && (!s->quiet || is_failure)) {
         suite_print_case(&s->report, report_stream(s));
         (void) fflush(text_out());
     }
@@ -514,9 +535,10 @@ static bool write_junit(struct suite *s)
 static enum exit_status conclude(const struct suite *s)
 {
     const size_t *counts = s->report.counts;
+    const bool is_only_error = s->is_one_file && counts[SUITE_WRONG] > 0;
     if (s->json)
         suite_print_json(&s->report, stdout);
-    else if (!s->quiet)
+    else if (!s->quiet && !is_only_error)
         suite_print_total(&s->report, text_out());
     (void) fflush(text_out());
     if (counts[SUITE_WRONG] > 0)

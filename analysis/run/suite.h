@@ -6,11 +6,11 @@
 #include "analysis/run/run.h"
 #include "analysis/runner/check.h"
 
-/* Both ignore `load.path`. They return EXIT_USAGE if a scenario has mistakes, and EXIT_FAILED if
+/* Both return EXIT_USAGE if a scenario has mistakes, and EXIT_FAILED if
  * one failed, if all were skipped, or if the request is strict and one was skipped. */
 
 /* Runs each scenario with `seed_count` seeds, from `load.seed` or its own seed on. It writes no
- * trace. */
+ * trace. With `load.run`, the only scenario is that of this run of the database `load.path`. */
 enum exit_status suite_run(const struct run_request *request, struct text_list arguments,
                            uint64_t seed_count);
 /* `junit` is a file to write, or NULL. */

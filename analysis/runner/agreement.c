@@ -154,16 +154,23 @@ static void print_line(FILE *out, const char *whose, const char *version, const 
 
 /* ---- Events ---------------------------------------------------------------------------------- */
 
-/* Names the changes of the algorithm's rules in later versions, if there are any. */
-static void print_changed_rules(const struct agreement *a, FILE *out)
+const struct version_change *agreement_changed_rule(const struct agreement *a,
+                                                    const struct version_change *from)
 {
     const char *algorithm = a->stored->algorithm, *version = a->stored->version;
-    for (const struct version_change *change
-         = version_change_find(a->changes, version, NULL, algorithm);
-         change != NULL; change = version_change_find(change + 1, version, NULL, algorithm))
-        if (a->now->scenario->ends_with_steps || strcmp(change->algorithm, ENDS_WITH_STEPS) != 0)
-            fprintf(out, "  version %s changed a rule of `%s`: %s\n", change->version, algorithm,
-                    change->what);
+    const struct version_change *change = version_change_find(from, version, NULL, algorithm);
+    while (change != NULL && !a->now->scenario->ends_with_steps
+           && strcmp(change->algorithm, ENDS_WITH_STEPS) == 0)
+        change = version_change_find(change + 1, version, NULL, algorithm);
+    return change;
+}
+
+static void print_changed_rules(const struct agreement *a, FILE *out)
+{
+    for (const struct version_change *change = agreement_changed_rule(a, a->changes);
+         change != NULL; change = agreement_changed_rule(a, change + 1))
+        fprintf(out, "  version %s changed a rule of `%s`: %s\n", change->version,
+                a->stored->algorithm, change->what);
 }
 
 /* The first difference, apart from counts of messages that a later version has corrected. */

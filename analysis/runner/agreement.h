@@ -24,5 +24,8 @@ struct agreement {
 
 bool agreement_check(const struct agreement *a, struct database *d, FILE *out, bool *agree,
                      struct failure *failure);
+/* The first change of a rule, from `from` on, that concerns the run; or NULL. */
+const struct version_change *agreement_changed_rule(const struct agreement *a,
+                                                    const struct version_change *from);
 
 #endif

@@ -186,9 +186,8 @@ static enum exit_status no_scenario(const char *path)
 {
     return cli_fail(
         EXIT_USAGE,
-        "%s: this is a database, not a scenario. `conclave replay DB N` repeats run N of "
-        "the database; `conclave why` and `conclave timeline` show it with --run N. To list the "
-        "runs: "
+        "%s: this is a database, not a scenario. `conclave run DB N` repeats run N of the "
+        "database; `why`, `timeline` and `replay` also take DB N. To list the runs: "
         "sqlite3 DB 'SELECT id, variant, seed FROM run'",
         path);
 }
@@ -421,25 +420,24 @@ struct scenario *load_if_right(const struct load_request *request, const struct 
     return scenario;
 }
 
-/* ---- Changes of --twin ----------------------------------------------------------------------- */
+/* ---- Lists of changes ------------------------------------------------------------------------ */
 
-enum exit_status load_counterfactual(const struct load_request *request, struct override **changes,
-                                     unsigned *count)
+enum exit_status load_changes(const char *option, const struct text_list *words,
+                              struct override **changes, unsigned *count)
 {
-    const struct text_list *words = &request->counterfactual;
     *count = 0;
     *changes = calloc((size_t) words->count + 1, sizeof **changes);
     if (*changes == NULL)
         return cli_fail(EXIT_MACHINE, "out of memory");
     while (*count < words->count) {
-        if (!load_override(words->texts[*count], "--twin", &(*changes)[*count]))
+        if (!load_override(words->texts[*count], option, &(*changes)[*count]))
             return EXIT_USAGE;
         ++*count;
     }
     return EXIT_WELL;
 }
 
-void load_counterfactual_free(struct override *changes, unsigned count)
+void load_changes_free(struct override *changes, unsigned count)
 {
     for (unsigned i = 0; i < count; i++)
         free((char *) (uintptr_t) changes[i].key);

@@ -71,11 +71,11 @@ bool load_keeps_seeds(const char *option, const struct override *changes, unsign
 void load_name_changes(const char *option, const struct override *changes, unsigned count,
                        struct diagnostics *wrong);
 
-/* Reads the changes of --twin. Errors go to standard error. Call load_counterfactual_free() in any
- * case. */
-enum exit_status load_counterfactual(const struct load_request *request, struct override **changes,
-                                     unsigned *count);
-void load_counterfactual_free(struct override *changes, unsigned count);
+/* Reads the KEY=VALUE of --set or --twin. Errors go to standard error. Call load_changes_free() in
+ * any case. */
+enum exit_status load_changes(const char *option, const struct text_list *words,
+                              struct override **changes, unsigned *count);
+void load_changes_free(struct override *changes, unsigned count);
 
 /* Finds a shipped scenario by name: `quickstart`, or `pattern/NAME` for one of a group. A file with
  * that name in the current folder takes precedence. *found is NULL if there is no such scenario;

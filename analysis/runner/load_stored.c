@@ -4,40 +4,39 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/base/text.h"
-#include "analysis/runner/load.h"
 #include "analysis/runner/run_one.h"
-#include "analysis/store/inputs.h"
-#include "analysis/store/read/runs.h"
 #include "analysis/store/stored_recordings.h"
 #include "scenarios/language/read/catalog.h"
+#include "scenarios/language/read/variants.h"
 
-/* Builds the scenario of a stored run with its stored changes, and then with `changes`. Returns
- * NULL after a message. If the machine failed, *status says so. */
-static struct scenario *rebuild(const struct stored_run *run, const struct document *document,
+static struct loaded_run *loaded_runs; /* only the main thread loads runs */
+
+/* Builds the scenario of a stored run; or, if it has one, that scenario with the `changes` of
+ * `option`. Returns NULL after a message. If the machine failed, *status says so. */
+static struct scenario *rebuild(const struct loaded_run *loaded, const char *option,
                                 const struct override *changes, unsigned count,
                                 enum exit_status *status)
 {
+    const struct stored_run *run = &loaded->run;
     struct diagnostics d = {0};
-    unsigned own = run->override_count;
-    struct override *all = calloc((size_t) own + count + 1, sizeof *all);
-    if (all == NULL) {
-        *status = cli_fail(EXIT_MACHINE, "out of memory");
-        return NULL;
-    }
-    for (unsigned i = 0; i < own + count; i++)
-        all[i] = i < own ? run->overrides[i] : changes[i - own];
-    struct scenario *s = document_scenario(document, NULL, all, own + count, &run->seed, &d);
-    load_name_changes("--twin", changes, count, &d);
-    if (s != NULL)
-        s->wording = run->wording; /* the system's file may have changed since */
-    else
+    struct scenario *s = loaded->scenario == NULL
+                             ? document_scenario(loaded->document, NULL, run->overrides,
+                                                 run->override_count, &loaded->seed, &d)
+                             : scenario_changed(loaded->scenario, changes, count, &d);
+    load_name_changes(option, changes, count, &d);
+    if (s == NULL) {
         diagnostics_print(&d, text_err());
+    } else {
+        s->variant = run->variant;
+        if (strcmp(s->title, document_title(loaded->document)) == 0)
+            s->title = run->title; /* the default is the name of the original file */
+        if (loaded->scenario == NULL || strcmp(s->system, loaded->scenario->system) == 0)
+            s->wording = run->wording; /* the system's file may have changed since */
+    }
     if (d.out_of_memory)
         *status = EXIT_MACHINE;
     diagnostics_clear(&d);
-    free(all);
     return s;
 }
 
@@ -62,51 +61,16 @@ struct scenario *load_stored_changed(const struct loaded_run *loaded,
     enum exit_status ignored;
     if (!load_keeps_seeds("--twin", changes, count))
         return NULL;
-    return rebuild(&loaded->run, loaded->document, changes, count, &ignored);
+    return rebuild(loaded, "--twin", changes, count, &ignored);
 }
 
-/* A newer file of a system can have other defaults or other formulas. */
-static bool say_changes(struct database *d, int64_t id, const char *now, const char *system,
-                        struct failure *failure)
-{
-    const char *changes = "";
-    struct selection row = select_changed_settings(d, id, now, &changes, failure);
-    if (selection_next(&row) && *changes != '\0')
-        cli_say("the system `%s` has changed since this run, so its repetition can differ: %s",
-                system, changes);
-    return selection_close(&row);
-}
-
-enum exit_status load_stored_compare(const char *path, int64_t id, const struct loaded_run *loaded)
+/* `seed` is NULL for that of the run. */
+static enum exit_status load(const char *path, int64_t id, const uint64_t *seed,
+                             struct loaded_run *loaded)
 {
     struct failure failure = {0};
-    if (*loaded->scenario->system == '\0')
-        return EXIT_WELL;
-    struct arena arena = {0};
-    const char *now = settings_text(&arena, loaded->scenario);
-    struct database *d = arena_check(&arena, &failure) ? database_open(path, &failure) : NULL;
-    const bool good = d != NULL && say_changes(d, id, now, loaded->scenario->system, &failure);
-    database_close(d);
-    arena_free(&arena);
-    return good ? EXIT_WELL : cli_fail_with(&failure);
-}
-
-enum exit_status load_stored_asked(const struct load_request *request, struct loaded_run *loaded)
-{
-    *loaded = (struct loaded_run){0};
-    if (request->seed != NULL || request->set.count > 0 || request->variant != NULL)
-        return cli_fail(EXIT_USAGE,
-                        "--run uses the seed and the settings of the stored run; remove "
-                        "--seed, --set and --variant");
-    const int64_t id = (int64_t) *request->run;
-    enum exit_status status = load_stored(request->path, id, loaded);
-    return status != EXIT_WELL ? status : load_stored_compare(request->path, id, loaded);
-}
-
-enum exit_status load_stored(const char *path, int64_t id, struct loaded_run *loaded)
-{
-    struct failure failure = {0};
-    *loaded = (struct loaded_run){0};
+    *loaded = (struct loaded_run){.path = path, .id = id, .next = loaded_runs};
+    loaded_runs = loaded;
     struct database *d = database_open(path, &failure);
     bool read = d != NULL && stored_run_read(d, id, &loaded->run, &failure);
     enum exit_status status = EXIT_WELL;
@@ -124,23 +88,82 @@ enum exit_status load_stored(const char *path, int64_t id, struct loaded_run *lo
                         "the plug-in with --plugin FILE.so, start your code with --program "
                         "COMMAND, or use a program that was built with the algorithm",
                         id, loaded->run.algorithm);
+    loaded->seed = seed != NULL ? *seed : loaded->run.seed;
+    loaded->is_changed = loaded->seed != loaded->run.seed;
     if (loaded->document != NULL)
-        loaded->scenario = rebuild(&loaded->run, loaded->document, NULL, 0, &status);
+        loaded->scenario = rebuild(loaded, "--set", NULL, 0, &status);
     return loaded->scenario != NULL || status != EXIT_WELL
                ? status
                : cli_fail(EXIT_FAILED,
                           "run %" PRId64 " cannot be repeated because of the errors above", id);
 }
 
+enum exit_status load_stored(const char *path, int64_t id, struct loaded_run *loaded)
+{
+    return load(path, id, NULL, loaded);
+}
+
+static enum exit_status apply(struct loaded_run *loaded, const struct override *changes,
+                              unsigned count)
+{
+    for (unsigned i = 0; i < count; i++)
+        if (strcmp(changes[i].key, "seed") == 0)
+            return cli_fail(EXIT_USAGE, "--set cannot change the seed of a stored run; use --seed");
+    enum exit_status status = EXIT_USAGE;
+    struct scenario *changed = rebuild(loaded, "--set", changes, count, &status);
+    if (changed == NULL)
+        return status;
+    scenario_free(loaded->scenario);
+    loaded->scenario = changed;
+    loaded->is_changed = true;
+    return EXIT_WELL;
+}
+
+enum exit_status load_stored_asked(const struct load_request *request, struct loaded_run *loaded)
+{
+    *loaded = (struct loaded_run){0};
+    if (request->variant != NULL)
+        return cli_fail(EXIT_USAGE, "a stored run has its own variant; remove --variant");
+    struct override *changes;
+    unsigned count;
+    enum exit_status status = load_changes("--set", &request->set, &changes, &count);
+    if (status == EXIT_WELL)
+        status = load(request->path, (int64_t) *request->run, request->seed, loaded);
+    if (status == EXIT_WELL && count > 0)
+        status = apply(loaded, changes, count);
+    load_changes_free(changes, count);
+    return status;
+}
+
+/* All scenarios of a document share its text. */
+const struct loaded_run *load_stored_of(const struct scenario *scenario)
+{
+    const struct loaded_run *l = loaded_runs;
+    while (l != NULL && (l->scenario == NULL || l->scenario->text != scenario->text))
+        l = l->next;
+    return l;
+}
+
+struct loaded load_stored_file(const struct loaded_run *loaded)
+{
+    const char *text = loaded->run.scenario_text;
+    return (struct loaded){{loaded->path, text, strlen(text)}, .document = loaded->document};
+}
+
 uint64_t load_stored_events_max(const struct loaded_run *loaded)
 {
-    bool limited = loaded->run.outcome != NULL
+    bool limited = !loaded->is_changed && loaded->run.outcome != NULL
                    && strcmp(loaded->run.outcome, world_status_names[WORLD_EVENT_LIMIT]) == 0;
     return limited ? (uint64_t) loaded->run.events : EVENTS_MAX_DEFAULT;
 }
 
 void load_stored_free(struct loaded_run *loaded)
 {
+    struct loaded_run **link = &loaded_runs;
+    while (*link != NULL && *link != loaded)
+        link = &(*link)->next;
+    if (*link != NULL)
+        *link = loaded->next;
     scenario_free(loaded->scenario);
     if (loaded->document != NULL)
         document_free(loaded->document);

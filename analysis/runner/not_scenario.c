@@ -39,7 +39,7 @@ bool not_scenario_is_configuration(const struct source *file, struct diagnostics
     struct builder b;
     FILE *out = builder_open(&b, &arena);
     fputs("make a scenario of it: conclave import", out);
-    shell_put_word(out, file->name);
+    shell_put_path(out, file->name);
     fputs(" -o scenario.yaml", out);
     diagnostics_add(wrong, file->name, 0, 0, NULL, 0, builder_close(&b),
                     "this is a configuration of %s, not a scenario", system);

@@ -5,6 +5,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/shell.h"
 #include "analysis/record/origins.h"
+#include "analysis/runner/load_stored.h"
 
 static void write_settings(FILE *out, const struct override *settings, unsigned count)
 {
@@ -19,8 +20,14 @@ void repeat_write(FILE *out, const struct repeat *repeat)
     const struct scenario *s = repeat->scenario;
     unsigned own_count;
     const struct override *own = scenario_overrides(s, &own_count);
+    const struct loaded_run *stored = repeat->path == NULL ? load_stored_of(s) : NULL;
+    const unsigned implied = repeat->path_has_settings ? own_count
+                             : stored != NULL          ? stored->run.override_count
+                                                       : 0;
     fprintf(out, "conclave %s", repeat->command != NULL ? repeat->command : "run");
-    shell_put_word(out, repeat->path != NULL ? repeat->path : s->file);
+    shell_put_path(out, repeat->path != NULL ? repeat->path : s->file);
+    if (stored != NULL)
+        fprintf(out, " %" PRId64, stored->id);
     plugin_put_options(out, s);
     if (repeat->seed != NULL)
         fprintf(out, " --seed %" PRIu64, *repeat->seed);
@@ -28,7 +35,8 @@ void repeat_write(FILE *out, const struct repeat *repeat)
         fputs(" --variant", out);
         shell_put_word(out, scenario_base(s));
     }
-    write_settings(out, own, repeat->path_has_settings ? 0 : own_count);
+    if (implied < own_count)
+        write_settings(out, own + implied, own_count - implied);
     write_settings(out, repeat->changes, repeat->change_count);
 }
 

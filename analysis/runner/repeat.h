@@ -9,7 +9,7 @@
 
 struct repeat {
     const struct scenario *scenario; /* gives the plug-in, the variant and the first --set */
-    const char *path;                /* NULL: the scenario's own file */
+    const char *path;                /* NULL: the scenario's own file, or its DB N */
     bool path_has_settings;          /* so the command needs no variant and no earlier --set */
     const uint64_t *seed;            /* NULL: no --seed */
     const struct override *changes;  /* more --set */

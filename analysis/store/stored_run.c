@@ -27,6 +27,7 @@ static bool take_run(void *context, const struct database_row *row)
     run->algorithm = copy(run, row, 8);
     run->build = copy(run, row, 9);
     run->inputs = copy(run, row, 10);
+    run->title = copy(run, row, 11);
     return false;
 }
 
@@ -45,7 +46,7 @@ bool stored_run_read(struct database *d, int64_t id, struct stored_run *run,
                               "SELECT scenario_text, variant, version, trace_hash, seed, events,"
                               " messages, outcome, algorithm,"
                               " (SELECT build FROM origin WHERE run_id = ?9),"
-                              " (SELECT inputs FROM origin WHERE run_id = ?9)"
+                              " (SELECT inputs FROM origin WHERE run_id = ?9), scenario"
                               " FROM run WHERE id = ?9",
                               id, take_run, run, failure)
                 && database_each(d,

@@ -12,7 +12,7 @@
 
 struct stored_run {
     struct arena arena; /* holds the texts and the overrides */
-    const char *scenario_text, *algorithm, *variant, *version, *trace_hash, *outcome;
+    const char *scenario_text, *title, *algorithm, *variant, *version, *trace_hash, *outcome;
     const char *build, *inputs; /* as in the table `origin` */
     struct wording wording;
     uint64_t seed;

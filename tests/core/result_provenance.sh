@@ -65,7 +65,7 @@ grep -q 'is the chief, term 1$' out || fail "run does not use the words of the s
 sed -i 's/chief/boss/; s/default: 100/default: 50/' own.yaml
 "$conclave" why system.db --run 1 >out 2>err || fail "why does not explain the run"
 grep -q 'the chief crashed' out || fail "why does not use the words that the run had"
-grep -q 'the system `own` has changed since this run.*raft.heartbeat_interval was 100ms and is now 50ms' err \
+grep -q 'the system `own` has changed (raft.heartbeat_interval was 100ms and is now 50ms' out \
     || fail "why does not say that the system has changed"
 "$conclave" report system.db -o page.html >out 2>err
 grep -q 'without a usable chief' page.html || fail "the report does not use the words that the run had"

@@ -25,6 +25,8 @@ for start in 'node_set_timer(self, BEAT, -1)' 'node_exit(self)'; do
     printed run quickstart --plugin ./wrong.so --set algorithm=lowest
 done
 printed sweep quickstart --seeds 1..3 --causes --set 'objectives=[availability > 50%]' --db runs.db
+printed run runs.db 1
+printed why runs.db 1 --election 1
 printed compare runs.db
 printed compare runs.db --against runs.db
 printed sweep quickstart --seeds 1..2 --set faults.0.at=1ms --db missed.db

@@ -208,7 +208,7 @@ static void print(const struct tune *t, const struct tune_answer *answer,
         return;
     printf("\n%llu runs with the settings of the table are in the database: conclave compare",
            (unsigned long long) stored);
-    shell_put_word(stdout, request->db);
+    shell_put_path(stdout, request->db);
     putchar('\n');
 }
 

@@ -232,7 +232,7 @@ enum exit_status shrink_scenario(const struct shrink_request *request)
     const char *variant = request->load.variant, *text = request->condition;
     struct scenario *scenario = load_scenario(&request->load, &loaded, variant, NULL, 0, &status);
     struct expression *expression = text == NULL ? NULL : load_expression("--for", text, &status);
-    enum exit_status read = load_counterfactual(&request->load, &changes, &count);
+    enum exit_status read = load_changes("--twin", &request->load.counterfactual, &changes, &count);
     if (status == EXIT_WELL)
         status = read == EXIT_WELL ? check_counterfactual(request, &loaded, changes, count) : read;
     if (scenario != NULL && status == EXIT_WELL && !request->quiet)
@@ -240,7 +240,7 @@ enum exit_status shrink_scenario(const struct shrink_request *request)
     if (scenario != NULL && status == EXIT_WELL)
         status = shrink_run(request, &(struct subject){scenario, expression, changes, count,
                                                        load_seed(&request->load, scenario)});
-    load_counterfactual_free(changes, count);
+    load_changes_free(changes, count);
     expression_free(expression);
     scenario_free(scenario);
     load_free(&loaded);

@@ -200,7 +200,7 @@ static void print_next_step(const struct sweep *s)
         return;
     }
     fputs("\nNext: conclave compare", text_out());
-    shell_put_word(text_out(), s->db);
+    shell_put_path(text_out(), s->db);
     fputc('\n', text_out());
 }
 

@@ -215,7 +215,7 @@ void fit_print(FILE *out, const struct log_timeline *t, const struct fit *fit, c
               out);
     else if (!is_tunable)
         fputs("`tune` recommends nothing for this incident until you add what is missing to", out);
-    shell_put_word(out, path);
+    shell_put_path(out, path);
     fputc('\n', out);
 }
 
