@@ -6,6 +6,7 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
+#include "scenarios/language/read/variants.h"
 #include "scenarios/language/text/limits.h"
 
 /* One --vary: a key and its values. Commas inside brackets do not separate values. */
@@ -139,7 +140,7 @@ static enum exit_status add_variants(const struct plan_request *request,
     const struct text_list *only = &request->variants;
     unsigned wanted = only->count > 0 ? only->count : variants;
     if (status == EXIT_WELL)
-        status = count_variants(all, vary->count, wanted, loaded->source.length);
+        status = count_variants(all, vary->count, wanted, document_expanded_size(loaded->document));
     if (status == EXIT_WELL && wanted == 0)
         status = add_product(request, loaded, NULL, all, vary->count, plan);
     for (unsigned i = 0; status == EXIT_WELL && i < wanted; i++)

@@ -24,6 +24,7 @@ many() { head -n "$1" < <(yes "$2") | tr -d '\n'; }   # COUNT TEXT
 numbered() { for ((i = 1; i <= $1; i++)); do printf "$2" $i; done; } # COUNT FORMAT
 
 { printf '%s# ' "$base"; many 200000 'comment '; } | beyond 'file size' check -
+{ printf 'a: &a '; many 2000 x; printf '\nb: ['; many 600 '*a, '; echo ']'; } | beyond aliases check -
 truncate -s 17M samples
 printf '%snetwork: {latency: empirical(samples)}' "$base" >sampled.yaml
 beyond samples check sampled.yaml

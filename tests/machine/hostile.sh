@@ -20,8 +20,8 @@ refused() { answers 2 "$1" run -; }
 repeated() { head -c "$2" < <(yes -- "$1" | tr -d '\n'); } # TEXT BYTES
 
 # ---- Too much of it --------------------------------------------------------------------------------
-{ printf 'a: &a [ha, ha, ha]\n'; for i in b c d e f g h i j k l m n o p; do printf '%s: &%s [*a, *a, *a]\n' $i $i; done; } | refused "anchors"
-printf 'a: *b\n' | refused "aliases"
+{ last=a; printf 'a: &a [ha, ha, ha]\n'; for i in {b..z}; do printf '%s: &%s [*%s, *%s, *%s]\n' $i $i $last $last $last; last=$i; done; } | refused "aliases expanded"
+printf '%sabout: *b\n' "$base" | refused "unknown alias"
 { printf '%s' "$base"; repeated '# so what ' 10000000; } | refused "a scenario can have at most 1 MiB"
 { printf '%sabout: "' "$base"; repeated 'x' 1000000; printf '"\n'; } | answers 0 "" run -
 repeated '[' 100000 | refused "nested at most 64 deep"

@@ -14,6 +14,7 @@
 #include "scenarios/language/systems/system.h"
 #include "scenarios/language/systems/translation.h"
 #include "scenarios/language/text/characters.h"
+#include "scenarios/language/text/yaml_aliases.h"
 
 struct variant {
     const char *name;
@@ -194,6 +195,12 @@ struct document *document_open(const struct source *source, struct diagnostics *
         return d;
     document_free(d);
     return NULL;
+}
+
+size_t document_expanded_size(const struct document *document)
+{
+    const size_t expanded = document->root->uses_anchors ? yaml_extent(document->root).size : 0;
+    return expanded > document->source.length ? expanded : document->source.length;
 }
 
 void document_free(struct document *document)

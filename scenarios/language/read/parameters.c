@@ -1,6 +1,7 @@
 #include "scenarios/language/read/parameters.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 struct parameter {
@@ -40,11 +41,30 @@ static size_t begin_of(const struct yaml *value)
     return begin == 0 || text[begin - 1] == '\n' ? begin : value->begin;
 }
 
-static struct parameter parameter_of(const struct change *change)
+/* A parameter is read again without the rest of its file, so it must not have aliases. */
+static const char *without_aliases(struct arena *arena, const struct yaml *value)
+{
+    char *text = NULL;
+    size_t length = 0;
+    FILE *out = open_memstream(&text, &length);
+    if (out != NULL)
+        yaml_write(out, value);
+    const bool is_written = out != NULL && ferror(out) == 0;
+    const bool is_whole = out != NULL && fclose(out) == 0 && is_written && text != NULL;
+    const char *copy = is_whole ? arena_text(arena, text, length) : NULL;
+    free(text);
+    arena->failed |= copy == NULL;
+    return copy != NULL ? copy : "";
+}
+
+static struct parameter parameter_of(struct arena *arena, const struct change *change)
 {
     const struct yaml *value = change->value;
     struct parameter p = {change->key->text, value->text, value->length};
-    if (value->kind != YAML_SCALAR) {
+    if (value->kind != YAML_SCALAR && value->uses_anchors) {
+        p.value = without_aliases(arena, value);
+        p.value_length = strlen(p.value);
+    } else if (value->kind != YAML_SCALAR) {
         p.value = value->source->text + begin_of(value);
         p.value_length = value->end - begin_of(value);
         while (p.value_length > 0 && strchr(" \r\n", p.value[p.value_length - 1]) != NULL)
@@ -64,7 +84,7 @@ const char *write_parameters(struct reader *r, const struct change *changes, uin
         uint32_t at = 0;
         while (at < count && strcmp(parameters[at].key, changes[i].key->text) != 0)
             at++;
-        parameters[at] = parameter_of(&changes[i]);
+        parameters[at] = parameter_of(r->arena, &changes[i]);
         count += at == count;
     }
     for (uint32_t i = 0; i < count; i++)

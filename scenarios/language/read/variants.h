@@ -11,4 +11,7 @@ bool document_needs_variant(const struct document *document);
 /* The title as the document writes it, or else the name of its file. The document owns it. */
 const char *document_title(const struct document *document);
 
+/* The bytes of its text, or about those with its aliases expanded, if they are more. */
+size_t document_expanded_size(const struct document *document);
+
 #endif

@@ -79,7 +79,9 @@
     X(LOG_FAULTS, "log scenario", 1000, "a scenario from logs can have at most", "leader changes") \
     X(ALGORITHMS, "plug-ins", PLUGIN_ALGORITHMS_MAX, "plug-ins can add at most", "algorithms")     \
     X(MESSAGE_SIZE, "message size", MESSAGE_BODY_MAX, "a message of a plug-in can have at most",   \
-      "bytes")
+      "bytes")                                                                                     \
+    X(ALIASES, "aliases", YAML_LENGTH_MAX,                                                         \
+      "with its aliases expanded, a scenario can have at most", "bytes")
 
 #define LIMIT_ID(id, name, most, before, after) LIMIT_##id,
 enum limit { LIMITS(LIMIT_ID) LIMIT_COUNT };

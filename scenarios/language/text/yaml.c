@@ -2,13 +2,14 @@
 
 #include <errno.h>
 #include <libfyaml.h>
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/characters.h"
 #include "scenarios/language/text/token_text.h"
+#include "scenarios/language/text/yaml_aliases.h"
+#include "scenarios/language/text/yaml_errors.h"
 #include "sim/assert.h"
 
 #define CALL_LENGTH_MAX 512 /* limit for a call like uniform(5ms, 10ms) inside [ ] or { } */
@@ -29,6 +30,8 @@ struct builder {
     struct frame frames[YAML_DEPTH_MAX];
     unsigned depth;
     const struct yaml *root;
+    struct yaml_anchor anchors;
+    size_t repeated; /* the size of all that aliases have repeated so far */
     bool failed;
 };
 
@@ -38,51 +41,10 @@ static bool is_plain_ascii(char c)
     return c >= ' ' && c <= '~';
 }
 
-static void find_place(const struct source *source, size_t offset, unsigned *line, unsigned *column)
-{
-    *line = 1;
-    *column = 1;
-    for (size_t i = 0; i < offset && i < source->length; i++) {
-        unsigned char c = (unsigned char) source->text[i];
-        if (c == '\n') {
-            ++*line;
-            *column = 1;
-        } else if ((c & 0xC0) != 0x80) {
-            ++*column;
-        }
-    }
-}
-
-static void complain_at(struct diagnostics *diagnostics, const struct source *source, size_t offset,
-                        const char *suggestion, const char *format, ...)
-    __attribute__((format(printf, 5, 6)));
-
-/* Adds a diagnostic at a byte of the source, with its line. */
-static void complain_at(struct diagnostics *diagnostics, const struct source *source, size_t offset,
-                        const char *suggestion, const char *format, ...)
-{
-    if (diagnostics->count
-        == DIAGNOSTICS_MAX) { /* finding the line takes time, and nobody would see it */
-        diagnostics->omitted++;
-        return;
-    }
-    unsigned line, column;
-    find_place(source, offset, &line, &column);
-    size_t length;
-    const char *text = yaml_line(source, offset, &length);
-    char message[512];
-    va_list arguments;
-    va_start(arguments, format);
-    vsnprintf(message, sizeof message, format, arguments);
-    va_end(arguments);
-    diagnostics_add(diagnostics, source->name, line, column, text, length, suggestion, "%s",
-                    message);
-}
-
 static void refuse(struct builder *b, size_t offset, const char *message)
 {
     b->failed = true;
-    complain_at(b->diagnostics, b->source, offset, NULL, "%s", message);
+    yaml_complain(b->diagnostics, b->source, offset, NULL, "%s", message);
 }
 
 /* ---- Text that libfyaml is not shown ------------------------------------------------------- */
@@ -96,11 +58,9 @@ static bool text_is_clean(struct builder *b)
                         limit_write(text, LIMIT_FILE_SIZE));
         return false;
     }
-    bool indenting = true;
     for (size_t i = 0; i < source->length;) {
         unsigned char c = (unsigned char) source->text[i];
         if (is_plain_ascii(source->text[i])) {
-            indenting = indenting && c == ' ';
             i++;
             continue;
         }
@@ -111,11 +71,8 @@ static bool text_is_clean(struct builder *b)
             refuse(b, i, "a scenario cannot contain a NUL byte");
         else if (is_control_character((const unsigned char *) source->text + i, source->length - i))
             refuse(b, i, "a scenario cannot contain control characters");
-        else if (c == '\t' && indenting)
-            refuse(b, i, "YAML does not allow tabs as indentation; use spaces");
         if (b->failed)
             return false;
-        indenting = c == '\n';
         i += bytes;
     }
     return true;
@@ -178,6 +135,12 @@ static bool is_decimal_comma(const struct builder *b, const struct yaml *value,
     return !in_list || (strpbrk(value->text, "<>=\xE2") != NULL && !begins_expression(next->text));
 }
 
+/* No plain scalar begins with `*`. */
+static bool is_alias(const struct builder *b, const struct yaml *scalar)
+{
+    return b->source->text[scalar->begin] == '*';
+}
+
 /* Inside [ ] and { }, YAML ends a value at a comma, even in `uniform(5ms, 10ms)` and `0,5%`. This
  * function joins the pieces again. It returns true if `next` was the rest of `last`. */
 static bool join(struct builder *b, const struct yaml_entry *last, const struct yaml *next,
@@ -187,22 +150,22 @@ static bool join(struct builder *b, const struct yaml_entry *last, const struct 
     if (value->kind != YAML_SCALAR || !value->plain || next->kind != YAML_SCALAR || !next->plain
         || value->length == 0 || next->length == 0)
         return false;
+    if (is_alias(b, value) || next->uses_anchors)
+        return false;
     if (open_brackets(value->text, value->length) <= 0
         && !is_decimal_comma(b, value, next, in_list))
         return false;
     if (next->end - value->begin > CALL_LENGTH_MAX)
         return false;
-    struct yaml *joined = arena_take(b->arena, sizeof *joined);
     char *text = arena_text(b->arena, b->source->text + value->begin, next->end - value->begin);
-    if (joined == NULL || text == NULL) {
+    if (text == NULL) {
         b->failed = true;
         return true;
     }
-    *joined = *value;
+    struct yaml *joined = (struct yaml *) value; /* in place, because an anchor may name it */
     joined->end = next->end;
     joined->text = text;
     joined->length = next->end - value->begin;
-    ((struct yaml_entry *) last)->value = joined;
     return true;
 }
 
@@ -248,14 +211,12 @@ static void add(struct builder *b, struct yaml *node)
         return;
     }
     struct frame *frame = &b->frames[b->depth - 1];
+    frame->node->uses_anchors |= node->uses_anchors;
     if (frame->node->kind == YAML_LIST) {
         append(b, frame, NULL, node);
     } else if (frame->key == NULL) {
         if (node->kind != YAML_SCALAR)
             refuse(b, node->begin, "a key must be text, not a list or a mapping");
-        else if (node->plain && strcmp(node->text, "<<") == 0)
-            refuse(b, node->begin,
-                   "merge keys (`<<`) are not supported; write the merged keys here");
         frame->key = node;
     } else {
         if (node->kind == YAML_SCALAR && node->length == 0 && node->plain)
@@ -265,10 +226,24 @@ static void add(struct builder *b, struct yaml *node)
     }
 }
 
-static void open_collection(struct builder *b, struct fy_event *event, enum yaml_kind kind)
+/* `anchor` is NULL if the node has none. */
+static bool name_node(struct builder *b, struct yaml *node, struct fy_token *anchor)
+{
+    if (anchor == NULL)
+        return true;
+    size_t length = 0;
+    const char *name = token_text(anchor, &length);
+    node->uses_anchors = true;
+    if (name == NULL || !yaml_anchor_set(b->arena, &b->anchors, name, length, node))
+        b->arena->failed = b->failed = true;
+    return !b->failed;
+}
+
+static void open_collection(struct builder *b, struct fy_event *event, enum yaml_kind kind,
+                            struct fy_token *anchor)
 {
     struct yaml *node = new_node(b, event, kind);
-    if (node == NULL)
+    if (node == NULL || !name_node(b, node, anchor))
         return;
     if (b->depth == YAML_DEPTH_MAX) {
         char text[LIMIT_TEXT_MAX];
@@ -308,9 +283,9 @@ static void refuse_duplicates(struct builder *b, const struct yaml *map)
         if (strcmp(keys[i - 1]->text, keys[i]->text) != 0)
             continue;
         b->failed = true;
-        complain_at(b->diagnostics, keys[i]->source, keys[i]->begin, NULL,
-                    "duplicate key `%.80s`; the first one is in line %u", keys[i]->text,
-                    keys[i - 1]->line);
+        yaml_complain(b->diagnostics, keys[i]->source, keys[i]->begin, NULL,
+                      "duplicate key `%.80s`; the first one is in line %u", keys[i]->text,
+                      keys[i - 1]->line);
     }
     free(keys);
 }
@@ -325,6 +300,8 @@ static void close_collection(struct builder *b, struct fy_event *event)
         frame->node->end = b->offset + end->input_pos;
     if (frame->node->kind == YAML_MAP)
         refuse_duplicates(b, frame->node);
+    if (frame->node->kind == YAML_MAP && !b->failed)
+        b->failed = !yaml_merge(b->arena, frame->node, b->diagnostics);
     add(b, frame->node);
 }
 
@@ -344,7 +321,7 @@ static bool has_control_character(const char *text, size_t length)
 static void add_scalar(struct builder *b, struct fy_event *event)
 {
     struct yaml *node = new_node(b, event, YAML_SCALAR);
-    if (node == NULL)
+    if (node == NULL || !name_node(b, node, event->scalar.anchor))
         return;
     struct fy_token *token = event->scalar.value;
     size_t length = 0;
@@ -356,6 +333,11 @@ static void add_scalar(struct builder *b, struct fy_event *event)
     }
     if (text != NULL && has_control_character(text, length)) {
         refuse(b, node->begin, "a scenario cannot contain control characters");
+        return;
+    }
+    if (node->plain && b->depth > 0
+        && !yaml_lines_are_indented(b->diagnostics, node, b->frames[b->depth - 1].node)) {
+        b->failed = true;
         return;
     }
     /* `latency: >` with the value on the next line: the line's end is no part of the value. */
@@ -374,45 +356,84 @@ static void add_scalar(struct builder *b, struct fy_event *event)
     add(b, node);
 }
 
-static void refuse_properties(struct builder *b, const struct fy_token *anchor,
-                              struct fy_token *tag)
+/* Whether the value may be repeated at this byte; if not, there is a diagnostic. */
+static bool may_repeat(struct builder *b, const struct yaml *value, size_t at)
 {
-    struct fy_token *token = anchor != NULL ? (struct fy_token *) anchor : tag;
-    if (token == NULL)
+    char text[LIMIT_TEXT_MAX];
+    for (unsigned i = 0; i < b->depth; i++)
+        if (b->frames[i].node == value) {
+            refuse(b, at, "an alias cannot stand inside the value that it names");
+            return false;
+        }
+    const struct yaml_extent extent = yaml_extent(value);
+    b->repeated += extent.size;
+    if (b->source->length + b->repeated > limit_infos[LIMIT_ALIASES].most)
+        refuse(b, at, limit_write(text, LIMIT_ALIASES));
+    else if (b->depth + extent.depth > YAML_DEPTH_MAX)
+        refuse(b, at, limit_write(text, LIMIT_NESTING));
+    return !b->failed;
+}
+
+/* The alias keeps its own place for diagnostics, and shares the entries of its anchor. */
+static void add_alias(struct builder *b, struct fy_event *event)
+{
+    size_t length = 0;
+    const char *name = token_text(event->alias.anchor, &length);
+    struct yaml *node = new_node(b, event, YAML_SCALAR);
+    if (name == NULL || node == NULL) {
+        b->arena->failed = b->failed = true;
         return;
-    const struct fy_mark *mark = fy_token_start_mark(token);
+    }
+    if (node->begin > b->offset && b->source->text[node->begin - 1] == '*') {
+        node->begin--;
+        node->column--;
+    }
+    const struct yaml place = *node, *value = yaml_anchor_get(&b->anchors, name, length);
+    if (value == NULL) {
+        b->failed = true;
+        yaml_complain(b->diagnostics, b->source, place.begin,
+                      "an alias needs an earlier anchor in the same text; put quotes around a "
+                      "text that begins with `*`",
+                      "unknown alias `*%.*s`", (int) (length < 80 ? length : 80), name);
+    } else if (may_repeat(b, value, place.begin)) {
+        *node = *value;
+        node->begin = place.begin;
+        node->end = place.end;
+        node->line = place.line;
+        node->column = place.column;
+        add(b, node);
+    }
+}
+
+static bool has_no_tag(struct builder *b, struct fy_token *tag)
+{
+    if (tag == NULL)
+        return true;
+    const struct fy_mark *mark = fy_token_start_mark(tag);
     size_t at = b->offset + (mark != NULL ? mark->input_pos : 0);
-    if (at > b->offset && (b->source->text[at - 1] == '&' || b->source->text[at - 1] == '!'))
+    if (at > b->offset && b->source->text[at - 1] == '!')
         at--;
-    refuse(b, at,
-           anchor != NULL ? "anchors (`&name`) are not supported; write the value itself"
-                          : "tags (`!name`) are not supported; remove the tag");
+    refuse(b, at, "tags (`!name`) are not supported; remove the tag");
+    return false;
 }
 
 static void take_event(struct builder *b, struct fy_event *event)
 {
     switch (event->type) {
-    case FYET_ALIAS: {
-        const struct fy_mark *mark = fy_event_start_mark(event);
-        size_t at = b->offset + (mark != NULL ? mark->input_pos : 0);
-        refuse(b, at > b->offset && b->source->text[at - 1] == '*' ? at - 1 : at,
-               "aliases (`*name`) are not supported; write the value itself");
+    case FYET_ALIAS:
+        add_alias(b, event);
         return;
-    }
     case FYET_SCALAR:
-        refuse_properties(b, event->scalar.anchor, event->scalar.tag);
-        if (!b->failed)
+        if (has_no_tag(b, event->scalar.tag))
             add_scalar(b, event);
         return;
     case FYET_SEQUENCE_START:
-        refuse_properties(b, event->sequence_start.anchor, event->sequence_start.tag);
-        if (!b->failed)
-            open_collection(b, event, YAML_LIST);
+        if (has_no_tag(b, event->sequence_start.tag))
+            open_collection(b, event, YAML_LIST, event->sequence_start.anchor);
         return;
     case FYET_MAPPING_START:
-        refuse_properties(b, event->mapping_start.anchor, event->mapping_start.tag);
-        if (!b->failed)
-            open_collection(b, event, YAML_MAP);
+        if (has_no_tag(b, event->mapping_start.tag))
+            open_collection(b, event, YAML_MAP, event->mapping_start.anchor);
         return;
     case FYET_SEQUENCE_END:
     case FYET_MAPPING_END:
@@ -449,28 +470,6 @@ static size_t offset_of(const struct builder *b, int line, int column)
     return at;
 }
 
-/* The messages of libfyaml use the terms of the YAML standard. These hints say what to do. */
-static const char *hint_for(const char *message)
-{
-    static const struct {
-        const char *part, *hint;
-    } hints[] = {
-        {"block sequence on the same line", "begin the list on the next line"},
-        {"on the same line", "put quotes around a value that contains a colon and a space"},
-        {"multiline plain key", "keys of the same section must begin in the same column"},
-        {"indentation in mapping", "keys of the same section must begin in the same column"},
-        {"expected '-'", "keys of the same entry must begin in the same column"},
-        {"expected key", "keys of the same section must begin in the same column"},
-        {"indendation", "entries of the same list must begin in the same column"},
-        {"cannot start with '`'", "delete the lines with ```: they belong to Markdown"},
-        {"flow", "every `{` needs a `}`, every `[` needs a `]`, and commas separate the entries"},
-    };
-    for (size_t i = 0; i < sizeof hints / sizeof *hints; i++)
-        if (strstr(message, hints[i].part) != NULL)
-            return hints[i].hint;
-    return NULL;
-}
-
 /* libfyaml stops without a message if it runs out of memory, and for some texts like `%YAML
  * 9.9`. */
 static void report_errors(struct builder *b, struct fy_diag *diag)
@@ -486,11 +485,8 @@ static void report_errors(struct builder *b, struct fy_diag *diag)
         return;
     }
     /* Only the first error is reported, because the others may follow from it. */
-    size_t at = offset_of(b, error->line, error->column), length;
-    const char *line = yaml_line(b->source, at, &length);
-    const char *invisible = invisible_character(line, length);
-    complain_at(b->diagnostics, b->source, at, invisible != NULL ? invisible : hint_for(error->msg),
-                "invalid YAML: %.200s", error->msg);
+    yaml_complain_invalid(b->diagnostics, b->source, offset_of(b, error->line, error->column),
+                          error->msg);
 }
 
 static void parse(struct builder *b, struct fy_parser *parser)

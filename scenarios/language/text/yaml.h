@@ -1,5 +1,6 @@
-/* Reads YAML text into a tree that knows the place of every value. It refuses anchors, aliases,
- * tags, duplicate keys, several documents, deep nesting and large texts. */
+/* Reads YAML text into a tree that knows the place of every value. Aliases and merge keys
+ * are resolved. It refuses tags, duplicate keys, several documents, deep nesting, and texts that
+ * are large, or that their aliases make large. */
 #ifndef CONCLAVE_LANGUAGE_YAML_H
 #define CONCLAVE_LANGUAGE_YAML_H
 
@@ -27,6 +28,7 @@ struct yaml {
     const struct yaml_entry *entries;
     uint32_t count;
     uint32_t final_newlines; /* of a block scalar; `text` lacks them */
+    bool uses_anchors; /* it has an anchor or an alias, so its source text cannot stand alone */
 };
 
 /* Reads source->text from `offset` on. The offset must be in the first line of the source. Returns

@@ -45,7 +45,7 @@ void yaml_write_text(FILE *out, const char *text)
 void yaml_write(FILE *out, const struct yaml *value)
 {
     if (value->kind == YAML_SCALAR) {
-        yaml_write_text(out, value->text);
+        yaml_write_text(out, yaml_is_empty(value) ? "null" : value->text);
         return;
     }
     fputc(value->kind == YAML_LIST ? '[' : '{', out);
