@@ -17,6 +17,7 @@
 #include "analysis/reference/topics.h"
 #include "analysis/runner/load.h"
 #include "analysis/runner/shipped.h"
+#include "scenarios/language/expression/metric_hint.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/read/variants.h"
@@ -396,6 +397,10 @@ static enum exit_status unknown(const char *name)
     } else {
         near = nearest_of_all(name);
     }
+    char hint[METRIC_HINT_MAX];
+    if (a == NULL && near != NULL && metric_find(near, strlen(near)) != UINT32_MAX)
+        return cli_fail(EXIT_USAGE, "unknown name `%s`; %s", name,
+                        metric_hint(hint, name, strlen(name)));
     const bool is_option = a != NULL && near != NULL;
     const struct phrase see
         = is_option ? phrase_see(phrase_format("%s.%s", a->name, near).text) : phrase_see(near);

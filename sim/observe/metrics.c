@@ -27,6 +27,12 @@ static const struct {
 } aliases[] = {
     {"leader_changes", METRIC_LEADER_MOVES},
     {"spurious_elections", METRIC_NEEDLESS_ELECTIONS},
+    {"election_time.median", METRIC_ELECTION_TIME_P50},
+    {"reelection_time.median", METRIC_REELECTION_TIME_P50},
+    {"detection_time.median", METRIC_DETECTION_TIME_P50},
+    {"downtime.median", METRIC_DOWNTIME_P50},
+    {"failover_time.median", METRIC_FAILOVER_TIME_P50},
+    {"write_outage.median", METRIC_WRITE_OUTAGE_P50},
 };
 
 const char *metric_typed_name(uint32_t n)
