@@ -14,6 +14,7 @@
 #include "analysis/plugin/plugin.h"
 #include "analysis/runner/load_added.h"
 #include "scenarios/language/advice/metric_names.h"
+#include "scenarios/language/expression/rates.h"
 
 /* Two commands also have the form of an option. */
 static char *spelled_out(char *word)
@@ -65,6 +66,18 @@ static bool takes_metrics(const struct cli_option *option)
     return false;
 }
 
+/* The command has accepted the expression, so there is no diagnostic to print. */
+static void note_quotient(const char *text)
+{
+    struct diagnostics d = {0};
+    struct expression *e = expression_parse(text, strlen(text), "", 1, 1, text, strlen(text), &d);
+    const char *note = e != NULL ? expression_quotient_note(e) : NULL;
+    if (note != NULL)
+        (void) cli_say("note: `%s`: %s", text, note);
+    expression_free(e);
+    diagnostics_clear(&d);
+}
+
 static void note_misleading_metrics(const struct cli *cli)
 {
     unsigned given = 0;
@@ -79,6 +92,8 @@ static void note_misleading_metrics(const struct cli *cli)
             const char *text = is_list ? value->texts[i] : value->text;
             for (const char *note; (note = metric_name_note(text, &given)) != NULL;)
                 (void) cli_say("note: %s", note);
+            if (strchr(text, '/') != NULL)
+                note_quotient(text);
         }
     }
 }

@@ -6,6 +6,7 @@
 
 #include "analysis/compare/table.h"
 #include "analysis/record/labels.h"
+#include "scenarios/language/expression/objective.h"
 
 /* "split_votes" becomes "split votes". */
 static void put_spaces(char *text)

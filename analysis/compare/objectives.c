@@ -83,17 +83,24 @@ static size_t average_runs(struct values values)
     return runs;
 }
 
+/* A cluster that stays down uses up every budget of downtime, however short the run was. */
+static bool is_downtime_budget(const struct objective_verdict *v)
+{
+    const char *name = v->metric->name;
+    return v->per > 0 && (strstr(name, ".total") != NULL || strcmp(name, "lost_time") == 0);
+}
+
 static void take_mean(struct objective_verdict *v, const struct objective_runs *all,
                       struct values values)
 {
     const double seconds_per_run = all->seconds / (double) all->count;
-    v->endless = count_endless(all, values);
+    v->endless = is_downtime_budget(v) ? all->down_count : count_endless(all, values);
     const size_t runs = average_runs(values);
     struct quantile mean = estimate_mean(v->metric->unit, values.all, runs);
     /* Zeros have no spread from which to estimate an upper end. But they limit the share of runs
      * with another value, and such a time can last for the whole run. */
     if (mean.value == 0 && isinf(mean.high)) {
-        if (v->per > 0)
+        if (v->per > 0 && v->metric->unit != UNIT_SECONDS)
             mean = (struct quantile){.high = NORMAL_95 * NORMAL_95 / (double) runs};
         else if (v->metric->unit == UNIT_SECONDS && runs >= ESTIMATE_FEW_RUNS)
             mean.high = share_wilson_95(0, runs).high * seconds_per_run;

@@ -5,6 +5,9 @@
 
 #include "analysis/compare/objectives.h"
 #include "scenarios/language/advice/unmeasured.h"
+#include "scenarios/language/text/ascii.h"
+#include "scenarios/language/text/periods.h"
+#include "scenarios/language/text/units.h"
 
 static const struct {
     const char *word, *key;
@@ -25,20 +28,37 @@ const char *objective_result_key(enum objective_result result)
     return results[result].key;
 }
 
-static struct phrase rate_text(double count, double per)
+/* "d", "min", "30d" */
+static struct phrase period_text(double seconds)
 {
-    if (count == 0)
+    const sim_ns period = llround(fmin(seconds * (double) SECOND, 0x1p63 - 1024)); /* must fit */
+    char text[UNIT_TEXT_MAX];
+    write_duration(text, period);
+    const bool is_unit = text[0] == '1' && is_letter(text[1]);
+    return phrase_format("%s", period == TIME_YEAR ? "year"
+                               : period == MINUTE  ? "min"
+                                                   : text + is_unit);
+}
+
+/* "1.1/d", or "12 min/30d" for an error budget. */
+static struct phrase rate_text(const struct objective_verdict *v, double amount)
+{
+    if (amount == 0)
         return phrase_format("0");
-    const char *unit = per == 1 ? "s" : per == 3600 ? "h" : "d";
-    return phrase_format(count < 10 ? "%.2g/%s" : "%.0f/%s", count, unit);
+    const struct phrase period = period_text(v->per);
+    if (v->metric->unit == UNIT_SECONDS)
+        return phrase_format("%s/%s", phrase_seconds(amount).text, period.text);
+    return phrase_format(amount < 10 ? "%.2g/%s" : "%.0f/%s", amount, period.text);
 }
 
 struct phrase objective_value(const struct objective_verdict *v)
 {
     if (v->samples == 0)
         return phrase_format("-");
-    return v->per > 0 ? rate_text(v->figure.value, v->per)
-                      : figure_text(v->metric->unit, v->figure.value, v->figure.at_least);
+    if (v->per == 0)
+        return figure_text(v->metric->unit, v->figure.value, v->figure.at_least);
+    return phrase_format("%s%s", v->figure.at_least ? "≥ " : "",
+                         rate_text(v, v->figure.value).text);
 }
 
 /* "" if there is none. */
@@ -48,8 +68,8 @@ static struct phrase interval_text(const struct objective_verdict *v)
         return figure_interval(v->metric->unit, v->figure.low, v->figure.high);
     if (isinf(v->figure.high))
         return (struct phrase){""};
-    return phrase_format("%s .. %s", rate_text(v->figure.low, v->per).text,
-                         rate_text(v->figure.high, v->per).text);
+    return phrase_format("%s .. %s", rate_text(v, v->figure.low).text,
+                         rate_text(v, v->figure.high).text);
 }
 
 /* What limits the interval; or "". */

@@ -8,9 +8,8 @@
 #include "analysis/base/phrase.h"
 #include "analysis/compare/sample.h"
 #include "analysis/store/read/figures.h"
-#include "scenarios/language/diagnostic.h"
+#include "scenarios/language/expression/metric_hint.h"
 #include "sim/assert.h"
-#include "sim/observe/metric_aliases.h"
 
 #define SAME_SHARE 0.05 /* smaller differences matter to nobody */
 
@@ -19,13 +18,9 @@ bool metric_named(const char *name, size_t length, uint32_t *metric, struct fail
     *metric = metric_find(name, length);
     if (*metric != UINT32_MAX)
         return true;
-    const char *names[256];
-    unsigned count = 0;
-    for (; metric_typed_name(count) != NULL && count < 256; count++)
-        names[count] = metric_typed_name(count);
-    const char *near = nearest_name(name, length, names, count);
-    return failure_set_user(failure, "unknown metric `%.*s`%s `conclave list metrics`",
-                            (int) length, name, phrase_see(near).text);
+    char hint[METRIC_HINT_MAX];
+    return failure_set_user(failure, "unknown metric `%.*s`; %s", (int) length, name,
+                            metric_hint(hint, name, length));
 }
 
 /* ---- Reading --------------------------------------------------------------------------------- */
@@ -330,14 +325,4 @@ bool metric_mixes_elections(const struct metric_info *metric)
 bool metric_is_outage(const struct metric_info *metric)
 {
     return strncmp(metric->name, "downtime.", 9) == 0 && strcmp(metric->name + 9, "total") != 0;
-}
-
-bool metric_is_total_time(const struct metric_info *metric)
-{
-    static const char *const sums[]
-        = {".total", "lost_time", "split_brain_time", "double_grant_time"};
-    for (size_t i = 0; i < sizeof sums / sizeof *sums; i++)
-        if (strstr(metric->name, sums[i]) != NULL)
-            return true;
-    return false;
 }

@@ -25,9 +25,6 @@ bool metric_mixes_elections(const struct metric_info *metric);
 /* Whether the metric is a length of outages, so that a run without a value had none. */
 bool metric_is_outage(const struct metric_info *metric);
 
-/* Whether the metric adds up periods within a run. */
-bool metric_is_total_time(const struct metric_info *metric);
-
 /* How the estimate is computed. The metric's name decides. */
 enum estimate_kind {
     ESTIMATE_MEAN,     /* mean over runs; interval by Student's t */

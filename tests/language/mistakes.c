@@ -116,7 +116,7 @@ Test(mistakes, unknown_keys_get_the_nearest_name_as_a_suggestion)
          "4:20: unknown distribution `unifrm` (did you mean `uniform`?)\n"},
         {BASE "bully: {majority: true}\n", /* a part of the option's name */
          "4:9: `bully` has no option `majority` (did you mean `require_majority`?)\n"},
-        {BASE "settle: 5s..6s\n", "4:9: `5s..6s` is a range; write a single duration here\n"},
+        {BASE "settle: 5s..6s\n", "4:9: `5s..6s` is a range; write a single value here\n"},
     };
     EXPECT_REPORTS(mistakes);
 }
@@ -184,8 +184,10 @@ Test(mistakes, numbers_and_units_out_of_range_are_refused)
     static const struct mistake mistakes[] = {
         {BASE "settle: 5\n", "4:9: `5` needs a unit: ns us ms s m h d\n"},
         {BASE "settle: -5s\n", "4:9: `-5s` must not be negative\n"},
-        {BASE "settle: 1000000y\n",
-         "4:9: `1000000y` has the wrong unit; write one of ns us ms s m h d\n"},
+        {BASE "settle: 2/day\n",
+         "4:9: `2/day` is a rate; write a duration here, such as 12h for 2/day\n"},
+        {BASE "settle: 1000000q\n",
+         "4:9: `1000000q` has the wrong unit; write one of ns us ms s m h d\n"},
         {BASE "settle: 365000000d\n", "4:9: `365000000d` is too large\n"},
         {BASE "seed: -1\n", "4:7: `-1` must not be negative\n"},
         {BASE "network: {loss: 101%}\n", "4:17: `101%` is more than 100%\n"},

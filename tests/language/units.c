@@ -38,7 +38,7 @@ Test(units, an_invalid_duration_does_not_change_the_value)
                                       "1s1s",
                                       "1,500ms",
                                       "1s..2s",
-                                      "1y",
+                                      "1q",
                                       "0x1s",
                                       "9223372036854775808ns",
                                       "99999999999999999999s",

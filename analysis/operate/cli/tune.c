@@ -3,26 +3,31 @@
 
 #include "analysis/operate/cli/requests.h"
 #include "analysis/operate/tune/command.h"
+#include "scenarios/language/expression/metric_hint.h"
+#include "scenarios/language/text/decimal.h"
+#include "scenarios/language/text/periods.h"
 #include "sim/metrics.h"
 
 static const struct cli_option option_failures
     = {"--failures", VALUE_TEXT, FILE_NONE, "N/year",
        "how often the leader is killed or its machine is lost; default 12/year"};
 
-/* "12/year" */
+/* Reads a rate such as `12/year` or `1 per month`, as failures in a year. */
 static enum exit_status read_failures(const struct cli *cli, double *failures)
 {
     const char *text = cli_text(cli, &option_failures), *why;
-    const char *slash = text == NULL ? NULL : strchr(text, '/');
-    int64_t value;
+    int64_t amount;
     *failures = 0;
     if (text == NULL)
         return EXIT_WELL;
-    if (slash == NULL || strcmp(slash, "/year") != 0
-        || !read_fixed(text, (size_t) (slash - text), &value, &why) || value <= 0)
-        return cli_fail(EXIT_USAGE,
-                        "--failures needs a number a year, for example 12/year, not `%s`", text);
-    *failures = (double) value / 4294967296.0;
+    const size_t digits = strcspn(text, "/pP"), rest = strlen(text + digits);
+    const struct period period = period_at(text + digits, rest);
+    if (period.length == 0 || period.bytes != rest || !read_fixed(text, digits, &amount, &why)
+        || amount <= 0)
+        return cli_fail(EXIT_USAGE, "--failures needs a rate, for example 12/year, not `%s`", text);
+    *failures = (double) amount / 4294967296.0 * ((double) TIME_YEAR / (double) period.length);
+    if (*failures > INT32_MAX)
+        return cli_fail(EXIT_USAGE, "--failures: `%s` %s", text, number_too_large);
     return EXIT_WELL;
 }
 
@@ -36,9 +41,10 @@ static enum exit_status read_search(const struct cli *cli, struct tune_request *
         .preferred = usual ? UINT32_MAX : metric_find(prefer, strlen(prefer)),
         .jobs = cli_pool_options(cli).jobs,
     };
+    char hint[METRIC_HINT_MAX];
     if (!usual && r->preferred == UINT32_MAX)
-        return cli_fail(EXIT_USAGE, "--prefer: unknown metric `%s`; see `conclave list metrics`",
-                        prefer);
+        return cli_fail(EXIT_USAGE, "--prefer: unknown metric `%s`; %s", prefer,
+                        metric_hint(hint, prefer, strlen(prefer)));
     if (!cli_check_jobs(cli))
         return EXIT_USAGE;
     enum exit_status status = read_failures(cli, &r->failures);

@@ -533,6 +533,8 @@ static void look_at_old_names(struct look *l)
       "failover")                                                                                  \
     X(percentile_of_one_run, look_at_percentiles, NAMES,                                           \
       "a percentile under `expect` is that of a single run")                                       \
+    X(quotient_as_rate, look_at_quotients, FILE,                                                   \
+      "under `expect`, `1/24h` and `5m/30d` are quotients, not rates")                             \
     X(unmeasured, look_at_unmeasured, FILE,                                                        \
       "an expectation tests nothing if it is always true, or if the scenario cannot have its "     \
       "metric, as one about writes without a `workload`")                                          \

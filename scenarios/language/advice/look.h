@@ -70,6 +70,7 @@ void look_at_unmeasured(struct look *l);
 /* These are in metric_names.c. */
 void look_at_metric_names(struct look *l);
 void look_at_percentiles(struct look *l);
+void look_at_quotients(struct look *l);
 /* These are in faults.c. */
 void look_at_answers(struct look *l);
 void look_at_restarts(struct look *l);

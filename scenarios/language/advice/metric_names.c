@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "scenarios/language/advice/look.h"
-#include "scenarios/language/expression/expression.h"
+#include "scenarios/language/expression/rates.h"
 #include "sim/metrics.h"
 
 static const struct {
@@ -77,5 +77,15 @@ void look_at_percentiles(struct look *l)
              "`objectives` judges all runs together",
              name);
         return;
+    }
+}
+
+void look_at_quotients(struct look *l)
+{
+    const struct yaml *expect = yaml_find(l->root, "expect", NULL);
+    for (uint32_t i = 0; expect != NULL && i < scenario_expect_count(l->scenario); i++) {
+        const char *note = expression_quotient_note(l->scenario->expectations[i].expression);
+        if (note != NULL)
+            tell(l, i < expect->count ? expect->entries[i].value : expect, "%s", note);
     }
 }

@@ -33,8 +33,13 @@ bool terms_match(const struct term *a, const struct term *b)
     return b->dimension == DIMENSION_PLAIN && a->dimension != DIMENSION_TIME;
 }
 
+static bool is_rate_of_events(const struct term *t)
+{
+    return t->per > 0 && t->dimension != DIMENSION_TIME;
+}
+
 bool terms_are_count_and_rate(const struct term *a, const struct term *b)
 {
-    return (a->dimension == DIMENSION_COUNT && b->per > 0)
-           || (b->dimension == DIMENSION_COUNT && a->per > 0);
+    return (a->dimension == DIMENSION_COUNT && is_rate_of_events(b))
+           || (b->dimension == DIMENSION_COUNT && is_rate_of_events(a));
 }

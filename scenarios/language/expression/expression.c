@@ -7,12 +7,12 @@
 #include <strings.h>
 
 #include "scenarios/language/expression/metric_hint.h"
-#include "scenarios/language/expression/tree.h"
+#include "scenarios/language/expression/rates.h"
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/characters.h"
 #include "scenarios/language/text/decimal.h"
 #include "scenarios/language/text/limits.h"
-#include "scenarios/language/text/units.h"
+#include "scenarios/language/text/periods.h"
 
 struct parser {
     struct expression *expression;
@@ -163,6 +163,8 @@ static struct term *join(struct parser *p, size_t at, enum term_kind kind, struc
             return NULL;
         }
     }
+    if (kind != TERM_MULTIPLY && kind != TERM_DIVIDE)
+        terms_align_rates(a, b);
     struct term t = {.kind = kind, .left = a, .right = b};
     if (logic) {
         t.dimension = DIMENSION_TRUTH;
@@ -192,72 +194,65 @@ static struct term *join(struct parser *p, size_t at, enum term_kind kind, struc
 /* ---- Numbers and metrics ------------------------------------------------------------------- */
 
 struct number_unit {
-    const char *name;
-    double size;
+    double size; /* in seconds, shares of 1, per hour or per second */
     enum dimension dimension;
+    double per; /* see struct term */
 };
-static const struct number_unit number_units[] = {{"ns", 1e-9, DIMENSION_TIME},
-                                                  {"us", 1e-6, DIMENSION_TIME},
-                                                  {"ms", 1e-3, DIMENSION_TIME},
-                                                  {"s", 1, DIMENSION_TIME},
-                                                  {"m", 60, DIMENSION_TIME},
-                                                  {"h", 3600, DIMENSION_TIME},
-                                                  {"d", 86400, DIMENSION_TIME},
-                                                  {"%", 0.01, DIMENSION_RATIO},
-                                                  {"/h", 1, DIMENSION_PER_HOUR},
-                                                  {"/s", 1, DIMENSION_PER_SECOND},
-                                                  {"/d", 1.0 / 24, DIMENSION_PER_HOUR},
-                                                  {"x", 1, DIMENSION_PLAIN}};
+#define NUMBER_UNITS "ns us ms s m h d % /h /s /d"
 
-/* The number of bytes that directly follow a number and can be its unit. */
-static size_t unit_length(const struct parser *p)
+static double seconds_of(sim_ns time)
 {
-    if (peek(p, 0) == '%')
-        return 1;
-    size_t length = peek(p, 0) == '/' ? 1 : 0;
+    return (double) time / (double) SECOND;
+}
+
+/* Takes `/day` or `per 24h`, and returns its seconds; or 0. An objective has no arithmetic, so only
+ * there `/24h` is a period, too. */
+static double take_period(struct parser *p)
+{
+    const size_t begin = p->at;
+    skip_space(p);
+    const struct period period = period_at(p->text + p->at, p->length - p->at);
+    const bool is_taken = period.length > 0 && (p->is_objective || !period.is_also_divisor);
+    p->at = is_taken ? p->at + period.bytes : begin;
+    return is_taken ? seconds_of(period.length) : 0;
+}
+
+/* False after a diagnostic. */
+static bool take_unit(struct parser *p, struct number_unit *unit)
+{
+    const double per = take_period(p);
+    if (per > 0) {
+        *unit = per == 1 ? (struct number_unit){1, DIMENSION_PER_SECOND, per}
+                         : (struct number_unit){3600 / per, DIMENSION_PER_HOUR, per};
+        return true;
+    }
+    const size_t begin = p->at;
+    size_t length = 0;
+    skip_space(p);
     while (is_name_letter(peek(p, length)))
         length++;
-    return length == 1 && peek(p, 0) == '/' ? 0 : length;
-}
-
-static const struct number_unit *find_number_unit(const char *name, size_t length)
-{
-    for (size_t i = 0; i < sizeof number_units / sizeof *number_units; i++)
-        if (strlen(number_units[i].name) == length
-            && memcmp(number_units[i].name, name, length) == 0)
-            return &number_units[i];
-    return NULL;
-}
-
-static const struct number_unit *take_unit(struct parser *p)
-{
-    static const struct number_unit none = {"", 1, DIMENSION_PLAIN};
-    size_t begin = p->at, bytes;
-    skip_space(p);
-    size_t length = unit_length(p);
-    const struct number_unit *unit = find_number_unit(p->text + p->at, length);
-    const char *time = duration_unit_at(p->text + p->at, p->length - p->at, &bytes);
-    if (unit == NULL && time != NULL) {
-        unit = find_number_unit(time, strlen(time));
-        length = bytes;
-    }
-    if (unit != NULL) {
+    const sim_ns time = time_unit_at(p->text + p->at, p->length - p->at, &length);
+    *unit = (struct number_unit){1, DIMENSION_PLAIN, 0};
+    if (time > 0) {
+        *unit = (struct number_unit){seconds_of(time), DIMENSION_TIME, 0};
         p->at += length;
-        return unit;
-    }
-    /* Behind a blank comes the next word, and behind a slash a metric. */
-    if (length == 0 || p->at > begin || peek(p, 0) == '/') {
+    } else if (peek(p, 0) == '%') {
+        *unit = (struct number_unit){0.01, DIMENSION_RATIO, 0};
+        p->at++;
+    } else if (length == 1 && peek(p, 0) == 'x') {
+        p->at++;
+    } else if (length == 0 || p->at > begin) { /* behind a blank comes the next word */
         p->at = begin;
-        return &none;
+    } else {
+        fail(p, p->at, NULL, "unknown unit `%.*s`; the units are %s",
+             (int) (length < 40 ? length : 40), p->text + p->at, NUMBER_UNITS);
     }
-    fail(p, p->at, NULL, "unknown unit `%.*s`; the units are ns us ms s m h d %% /h /s /d",
-         (int) (length < 40 ? length : 40), p->text + p->at);
-    return NULL;
+    return !p->failed;
 }
 
 /* Reads digits with at most one point or comma, the same way in every locale. Both parts are whole
  * numbers. */
-static const struct number_unit *parse_quantity(struct parser *p, double *value)
+static bool parse_quantity(struct parser *p, double *value, struct number_unit *unit)
 {
     double number = 0, place = 1;
     bool point = false, comma = false;
@@ -275,47 +270,56 @@ static const struct number_unit *parse_quantity(struct parser *p, double *value)
     }
     if (p->at - begin > 30) {
         fail(p, begin, NULL, "this number has too many digits");
-        return NULL;
+        return false;
     }
-    const struct number_unit *unit = take_unit(p);
-    if (unit == NULL)
-        return NULL;
+    if (!take_unit(p, unit))
+        return false;
     if (comma && place == 1000 && number >= 1000 && unit->dimension != DIMENSION_RATIO) {
         fail(p, begin, "write 1.5 or 1500",
              "the comma could be a decimal point or could group thousands");
-        return NULL;
+        return false;
     }
     /* One rounding each: 99.9% is the double nearest to 999/1000, as a metric's would be. */
     *value = unit->size < 1 ? number / (place * (1 / unit->size)) : number * unit->size / place;
-    return unit;
+    return true;
 }
 
-/* `1m30s` is one number. */
+/* `1m30s` is one number, and so is the error budget `1m30s/30d`. */
 static struct term *parse_number(struct parser *p)
 {
+    const size_t begin = p->at;
     double value = 0, part = 0;
-    const struct number_unit *unit = parse_quantity(p, &value);
-    while (unit != NULL && unit->dimension == DIMENSION_TIME && is_digit(peek(p, 0))) {
-        size_t at = p->at;
-        const struct number_unit *next = parse_quantity(p, &part);
-        if (next != NULL && (next->dimension != DIMENSION_TIME || next->size >= unit->size))
+    struct number_unit unit, next;
+    if (!parse_quantity(p, &value, &unit))
+        return NULL;
+    for (; unit.dimension == DIMENSION_TIME && is_digit(peek(p, 0)); unit = next) {
+        const size_t at = p->at;
+        if (!parse_quantity(p, &part, &next))
+            return NULL;
+        if (next.dimension != DIMENSION_TIME || next.size >= unit.size)
             fail(p, at, NULL, "write a time like `1m30s`, with the larger unit first");
-        unit = p->failed ? NULL : next;
         value += part;
     }
-    if (unit == NULL)
-        return NULL;
-    const struct number_unit *per = *unit->name == '/' ? find_number_unit(unit->name + 1, 1) : NULL;
-    return new_term(p, (struct term){.kind = TERM_NUMBER,
-                                     .dimension = unit->dimension,
-                                     .number = value,
-                                     .per = per != NULL ? per->size : 0});
+    const double per = unit.dimension == DIMENSION_TIME ? take_period(p) : unit.per;
+    if (unit.dimension == DIMENSION_TIME && per > 0 && !p->is_objective)
+        fail(p, begin, NULL, "only `objectives:` can have an error budget");
+    const size_t end = p->at;
+    if (take_word(p, "per"))
+        fail(p, end + 1, "write for example `1 per day` or `5m per 30d`",
+             "`per` needs a count or a time before it, and a duration after it");
+    p->at = end;
+    return new_term(
+        p, (struct term){
+               .kind = TERM_NUMBER, .dimension = unit.dimension, .number = value, .per = per});
 }
 
+/* With what follows, if it is written like the call `p99(failover_time)`. */
 static void fail_unknown_metric(struct parser *p, size_t length)
 {
     char hint[METRIC_HINT_MAX];
     const char *word = p->text + p->at;
+    const char *end = peek(p, length) == '(' ? memchr(word, ')', p->length - p->at) : NULL;
+    length = end != NULL ? (size_t) (end - word) + 1 : length;
     fail(p, p->at, metric_hint(hint, word, length), "unknown metric `%.*s`",
          (int) (length < 80 ? length : 80), word);
 }
@@ -550,11 +554,9 @@ static void add_word(char *text, size_t size, const char *word)
 
 void expression_visit_grammar(expression_visitor *visitor, void *context)
 {
-    char comparisons[64] = "", units[64] = "";
+    char comparisons[64] = "";
     for (size_t i = 0; i < sizeof signs / sizeof *signs; i++)
         add_word(comparisons, sizeof comparisons, signs[i].sign);
-    for (size_t i = 0; i < sizeof number_units / sizeof *number_units; i++)
-        add_word(units, sizeof units, number_units[i].name);
     visitor(context, "or", "true if at least one side is true");
     visitor(context, "and", "true if both sides are true; binds tighter than `or`");
     visitor(context, "not", "true if the comparison after it is false");
@@ -566,10 +568,10 @@ void expression_visit_grammar(expression_visitor *visitor, void *context)
             "equal, greater or equal and not equal also work");
     visitor(context, "+ - * /", "as in arithmetic; * and / bind tighter");
     visitor(context, "( )", "are evaluated first");
-    visitor(context, units,
-            "units, written directly after the number; a number without a unit fits every kind "
-            "except times");
+    visitor(context, NUMBER_UNITS " x",
+            "units, written after the number; a number without a unit fits every kind except "
+            "times. A rate takes any unit of time: 1/day, 2/min, 1 per 12h");
     visitor(context, "names",
             "metrics; see `conclave list metrics`. A metric with many values has a mean and "
-            "quantiles: .mean .p50 .p99 .max and others");
+            "quantiles: .mean, .p50 or .median, .p99, .max and others");
 }

@@ -25,6 +25,30 @@ static bool counts_events(const struct metric_info *metric)
     return metric->unit == UNIT_COUNT && strstr(metric->name, "_per_") == NULL;
 }
 
+bool metric_is_total_time(const struct metric_info *metric)
+{
+    static const char *const sums[]
+        = {".total", "lost_time", "split_brain_time", "double_grant_time"};
+    for (size_t i = 0; i < sizeof sums / sizeof *sums; i++)
+        if (strstr(metric->name, sums[i]) != NULL)
+            return true;
+    return false;
+}
+
+/* A time in each period: `5m/30d`. */
+static bool take_budget(const struct conversion *c, const struct term *number,
+                        struct objective_bound *bound)
+{
+    if (!metric_is_total_time(&metric_infos[bound->metric]))
+        return refuse(c, "only a sum of times has an error budget",
+                      "write for example `downtime.total < 5m/30d`");
+    if (number->number >= number->per)
+        return refuse(c, "an error budget must be shorter than its period",
+                      "`m` is a minute; write a month as `30d`");
+    bound->per = number->per;
+    return true;
+}
+
 static bool take_limit(const struct conversion *c, const struct term *number,
                        struct objective_bound *bound)
 {
@@ -35,6 +59,10 @@ static bool take_limit(const struct conversion *c, const struct term *number,
                       "use a percentile such as `.p99`, or check each run with `expect:`");
     if (bound->limit == 0 && bound->is_upper)
         return refuse(c, "no number of runs proves a limit of 0", "check each run with `expect:`");
+    if (number->dimension == DIMENSION_TIME && number->per > 0)
+        return take_budget(c, number, bound);
+    if (metric->unit == UNIT_SECONDS && number->per > 0) /* 0 fits every metric */
+        return refuse(c, "a time has no rate", "write for example `downtime.total < 5m/30d`");
     if (counts_events(metric) && number->per == 0)
         return refuse(c, "a count needs a rate",
                       "write the limit like `1/d` or `5/h`, or check each run with `expect:`");

@@ -4,11 +4,12 @@
 #define CONCLAVE_LANGUAGE_OBJECTIVE_H
 
 #include "scenarios/language/text/yaml.h"
+#include "sim/metrics.h"
 
 struct objective_bound {
     uint32_t metric; /* index into metric_infos */
     double limit;
-    double per; /* the limit of a count is per so many simulated seconds; otherwise 0 */
+    double per; /* of a rate or an error budget: the limit is per so many seconds; otherwise 0 */
     bool is_upper, is_inclusive;
 };
 
@@ -18,6 +19,9 @@ struct objective_term {
     struct objective_bound bound;
     const struct objective_term *left, *right; /* NULL in a bound */
 };
+
+/* Whether the metric is a time that adds up during a run. Only such a one has an error budget. */
+bool metric_is_total_time(const struct metric_info *metric);
 
 /* Parses a scalar into the arena. NULL: there is a diagnostic, or memory is out. */
 const struct objective_term *objective_parse(struct arena *arena, const struct yaml *text,

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "scenarios/language/read/reader.h"
+#include "scenarios/language/read/refusal.h"
 #include "scenarios/language/text/units.h"
 
 void read_latency(struct reader *r, const struct yaml *value, void *base)
@@ -20,7 +21,7 @@ void read_duplicate(struct reader *r, const struct yaml *value, void *base)
     if (read_rate(value->text, value->length, &conditions->duplicate, &why))
         conditions->has_duplicate = true;
     else
-        complain(r, value, NULL, "`%.80s` %s", value->text, why);
+        (void) refuse_number(r, value, why);
 }
 
 /* Reads the four rates of `burst(1%, 20%, 80%, 0%)`. */
@@ -65,7 +66,7 @@ void read_loss(struct reader *r, const struct yaml *value, void *base)
     } else if (read_rate(value->text, value->length, &conditions->loss, &why)) {
         conditions->has_loss = true;
     } else {
-        complain(r, value, NULL, "`%.80s` %s", value->text, why);
+        (void) refuse_number(r, value, why);
     }
 }
 
@@ -198,7 +199,7 @@ void read_clock_drift(struct reader *r, const struct yaml *value, void *base)
         why = "is more than 50%";
     }
     if (!good) {
-        complain(r, value, NULL, "`%.80s` %s", value->text, why);
+        (void) refuse_number(r, value, why);
         return;
     }
     into->drift_min_ppb = drift.min;
@@ -211,5 +212,5 @@ void read_clock_offset(struct reader *r, const struct yaml *value, void *base)
     const char *why;
     if (need_scalar(r, value, "a duration or a range like 1s..2s")
         && !read_signed_range(value->text, value->length, &into->clock_offset, &why))
-        complain(r, value, NULL, "`%.80s` %s", value->text, why);
+        (void) refuse_number(r, value, why);
 }

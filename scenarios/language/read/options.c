@@ -6,14 +6,9 @@
 #include <strings.h>
 
 #include "scenarios/language/read/reader.h"
+#include "scenarios/language/read/refusal.h"
 #include "scenarios/language/text/units.h"
 #include "scenarios/language/text/words.h"
-
-static bool refuse_value(struct reader *r, const struct yaml *value, const char *why)
-{
-    complain(r, value, NULL, "`%.80s` %s", value->text, why);
-    return false;
-}
 
 /* YAML 1.1 and 1.2 agree about `True` and `TRUE`. They disagree about `yes`, `on` and the like:
  * for YAML 1.2 these are plain texts. */
@@ -59,16 +54,16 @@ bool read_count_up_to(struct reader *r, const struct yaml *value, uint64_t limit
     if (!need_scalar(r, value, "a whole number"))
         return false;
     if (!read_count(value->text, value->length, &number, &why))
-        return refuse_value(r, value, why);
+        return refuse_number(r, value, why);
     if (number > limit)
-        return refuse_value(r, value, "is too large");
+        return refuse_number(r, value, "is too large");
     *into = number;
     return true;
 }
 
 static bool read_count_field(struct reader *r, const struct yaml *value, uint32_t *into)
 {
-    uint64_t number;
+    uint64_t number = 0;
     if (!read_count_up_to(r, value, UINT32_MAX, &number))
         return false;
     *into = (uint32_t) number;
@@ -201,7 +196,7 @@ static bool read_unit(struct reader *r, enum field_type type, const struct yaml 
         good = read_factor(text, length, into, &why);
     else
         good = read_drift(text, length, into, &why);
-    return good || refuse_value(r, value, why);
+    return good || refuse_number(r, value, why);
 }
 
 static bool read_type(struct reader *r, const struct field *field, const struct yaml *value,

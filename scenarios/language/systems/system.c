@@ -1,6 +1,7 @@
 /* Translates the settings of a system into the options of its algorithm. Each new value of the tree
  * keeps the place of the setting, so that messages show what the user wrote. */
 #include "scenarios/language/systems/system.h"
+#include "scenarios/language/read/refusal.h"
 
 #include <string.h>
 
@@ -82,7 +83,8 @@ static bool read_setting(struct translation *t, struct setting *s, const struct 
             s->value.number = value->text[0] == '-' ? -(int64_t) count : (int64_t) count;
     }
     if (why != NULL)
-        complain(t->reader, value, NULL, "`%s`: `%.80s` %s", s->name, value->text, why);
+        complain(t->reader, value, range_hint(t->reader, value, why), "`%s`: `%.80s` %s", s->name,
+                 value->text, why);
     return why == NULL;
 }
 

@@ -1,11 +1,11 @@
 #include "scenarios/language/text/units.h"
 
-#include <inttypes.h>
-#include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/decimal.h"
+#include "scenarios/language/text/periods.h"
 
 __extension__ typedef unsigned __int128 wide;
 
@@ -13,12 +13,6 @@ struct unit {
     const char *name;
     sim_ns size;
 };
-
-/* From large to small, because write_duration() needs this order. */
-static const struct unit duration_units[]
-    = {{"d", DAY},          {"h", HOUR},         {"m", MINUTE},     {"s", SECOND},
-       {"ms", MILLISECOND}, {"us", MICROSECOND}, {"ns", NANOSECOND}};
-#define DURATION_UNIT_COUNT (sizeof duration_units / sizeof *duration_units)
 
 /* A kind of quantity with a unit: how people write its units, and what they are told. */
 struct measure {
@@ -29,6 +23,15 @@ struct measure {
 
 /* The micro sign is U+00B5, and U+03BC on Greek keyboards. */
 static const struct unit duration_words[] = {
+    {"y", TIME_YEAR},
+    {"yr", TIME_YEAR},
+    {"year", TIME_YEAR},
+    {"years", TIME_YEAR},
+    {"month", 30 * DAY},
+    {"months", 30 * DAY},
+    {"w", 7 * DAY},
+    {"week", 7 * DAY},
+    {"weeks", 7 * DAY},
     {"d", DAY},
     {"day", DAY},
     {"days", DAY},
@@ -76,10 +79,6 @@ static const struct measure drifts
     = {drift_words, "is not a multiple of 1ppb", "needs a unit: ppm ppb %",
        "needs a unit: ppm ppb %", "is not a drift; write one such as 100ppm"};
 
-/* From large to small, because write_size() needs this order. */
-static const struct unit size_units[]
-    = {{"TiB", 1LL << 40}, {"GiB", 1 << 30}, {"MiB", 1 << 20}, {"KiB", 1 << 10}, {"B", 1}};
-
 static const struct unit size_words[] = {
     {"b", 1},
     {"byte", 1},
@@ -106,6 +105,7 @@ static const struct measure sizes
 /* Between the ends of a range; a longer one before one that it begins with. */
 static const char *const range_signs[] = {"...", "..", "\u2026", "to"};
 
+const char *const number_is_range = "is a range; write a single value here";
 static const char *const backwards = "is a range that starts after its end; swap the two values";
 
 static size_t skip_blanks(const char *text, size_t length, size_t at)
@@ -144,15 +144,13 @@ static const struct unit *find_unit(const struct measure *measure, const char *t
     return NULL;
 }
 
-const char *duration_unit_at(const char *text, size_t length, size_t *bytes)
+sim_ns time_unit_at(const char *text, size_t length, size_t *bytes)
 {
-    const struct unit *written = find_unit(&durations, text, length, 0);
-    for (size_t i = 0; written != NULL && i < DURATION_UNIT_COUNT; i++)
-        if (duration_units[i].size == written->size) {
-            *bytes = strlen(written->name);
-            return duration_units[i].name;
-        }
-    return NULL;
+    const struct unit *unit = find_unit(&durations, text, length, 0);
+    if (unit == NULL)
+        return 0;
+    *bytes = strlen(unit->name);
+    return unit->size;
 }
 
 /* One end of a range, or a whole value. */
@@ -221,6 +219,44 @@ static size_t range_sign(const char *text, size_t length, size_t at)
     return minus_at(text + at, length - at);
 }
 
+struct period period_at(const char *text, size_t length)
+{
+    const struct period none = {0};
+    size_t at = skip_blanks(text, length, 0), bytes = 0;
+    const bool has_slash = at < length && text[at] == '/';
+    const bool has_per = length - at > 4 && strncasecmp(text + at, "per ", 4) == 0;
+    if (!has_slash && !has_per)
+        return none;
+    at = skip_blanks(text, length, at + (has_slash ? 1 : 4));
+    const sim_ns unit = time_unit_at(text + at, length - at, &bytes);
+    if (unit > 0)
+        return (struct period){unit, at + bytes, false};
+    struct quantity q;
+    const char *why;
+    if (!scan_quantity(&durations, text, length, false, &at, &q, &why) || q.value == 0)
+        return none;
+    return (struct period){q.value, at, has_slash};
+}
+
+/* Why a value cannot go on as it does at text[at]. */
+static const char *why_rest(const char *text, size_t length, size_t at, const char *otherwise)
+{
+    if (at < length && (text[at] == '%' || text[at] == 'x'))
+        at = skip_blanks(text, length, at + 1);
+    const size_t sign = range_sign(text, length, at);
+    const size_t behind = skip_blanks(text, length, at + sign);
+    return sign > 0 && (behind == length || !is_letter(text[behind])) ? number_is_range : otherwise;
+}
+
+/* The same behind a quantity. `every: 2/day` is the likely mistake. */
+static const char *why_unit(const struct measure *measure, const char *text, size_t length,
+                            size_t at)
+{
+    const bool is_rate = measure == &durations && period_at(text + at, length - at).length > 0;
+    return is_rate ? "is a rate; write a duration here, such as 12h for 2/day"
+                   : measure->wrong_unit;
+}
+
 static bool read_quantity(const struct measure *measure, const char *text, size_t length,
                           bool with_sign, int64_t *value, const char **why)
 {
@@ -229,8 +265,7 @@ static bool read_quantity(const struct measure *measure, const char *text, size_
     if (!scan_quantity(measure, text, length, with_sign, &at, &q, why))
         return false;
     if (at < length) {
-        *why = range_sign(text, length, at) > 0 ? "is a range; write a single duration here"
-                                                : measure->wrong_unit;
+        *why = why_rest(text, length, at, why_unit(measure, text, length, at));
         return false;
     }
     if (lacks_unit(&q)) {
@@ -301,7 +336,7 @@ static bool read_any_range(const struct measure *measure, const char *text, size
     second = first;
     if (at < length) {
         if (sign == 0 || behind == length) {
-            *why = sign == 0 ? measure->wrong_unit : "is a range without an end";
+            *why = sign == 0 ? why_unit(measure, text, length, at) : "is a range without an end";
             return false;
         }
         if (with_sign && minus_at(text + at, length - at) == sign && text[at - 1] == ' '
@@ -366,7 +401,8 @@ bool read_rate(const char *text, size_t length, uint64_t *value, const char **wh
         return false;
     bool percent = unit_is(text + rest, length - rest, "%");
     if (!percent && rest != length) {
-        *why = "has the wrong unit; write a percentage (5%) or a fraction (0.05)";
+        *why = why_rest(text, length, rest,
+                        "has the wrong unit; write a percentage (5%) or a fraction (0.05)");
         return false;
     }
     uint64_t divisor = percent ? 100 : 1;
@@ -386,7 +422,8 @@ bool read_factor(const char *text, size_t length, uint32_t *value, const char **
         return false;
     bool percent = unit_is(text + rest, length - rest, "%");
     if (!percent && rest != length && !unit_is(text + rest, length - rest, "x")) {
-        *why = "has the wrong unit; write a factor like 10x, 1.5x or 80%";
+        *why = why_rest(text, length, rest,
+                        "has the wrong unit; write a factor like 10x, 1.5x or 80%");
         return false;
     }
     if (number.unclear_comma) {
@@ -408,7 +445,8 @@ bool read_count(const char *text, size_t length, uint64_t *value, const char **w
     if (!read_decimal(text, length, false, &number, &rest, why))
         return false;
     if (rest != length || number.places > 0 || number.unclear_comma) {
-        *why = number.unclear_comma ? number_with_unclear_comma : "is not a whole number";
+        *why = number.unclear_comma ? number_with_unclear_comma
+                                    : why_rest(text, length, rest, "is not a whole number");
         return false;
     }
     *value = number.whole;
@@ -455,131 +493,4 @@ bool read_fixed(const char *text, size_t length, int64_t *value, const char **wh
     uint64_t fixed = to_fixed(&number, 1);
     *value = number.negative ? -(int64_t) fixed : (int64_t) fixed;
     return true;
-}
-
-/* Writes digits / 10^places without trailing zeros; places <= 18. */
-static void write_decimal(char *text, size_t size, bool negative, uint64_t digits, unsigned places,
-                          const char *unit)
-{
-    while (places > 0 && digits % 10 == 0) {
-        digits /= 10;
-        places--;
-    }
-    uint64_t power = power_of_ten(places);
-    const char *sign = negative ? "-" : "";
-    if (places == 0)
-        snprintf(text, size, "%s%" PRIu64 "%s", sign, digits, unit);
-    else
-        snprintf(text, size, "%s%" PRIu64 ".%0*" PRIu64 "%s", sign, digits / power, (int) places,
-                 digits % power, unit);
-}
-
-void write_duration(char text[UNIT_TEXT_MAX], sim_ns value)
-{
-    uint64_t size = value < 0 ? 0 - (uint64_t) value : (uint64_t) value;
-    if (size == 0) {
-        snprintf(text, UNIT_TEXT_MAX, "0s");
-        return;
-    }
-    text[0] = '\0';
-    unsigned places = 9;
-    for (size_t i = 0; i < DURATION_UNIT_COUNT; i++) {
-        const struct unit *unit = &duration_units[i];
-        uint64_t unit_size = (uint64_t) unit->size;
-        char candidate[UNIT_TEXT_MAX] = "";
-        if (size % unit_size == 0)
-            write_decimal(candidate, sizeof candidate, value < 0, size / unit_size, 0, unit->name);
-        else if (unit->size <= SECOND && size > unit_size) /* 100ms, not 0.1s */
-            write_decimal(candidate, sizeof candidate, value < 0, size, places, unit->name);
-        bool whole = size % unit_size == 0;
-        size_t now = strlen(candidate), best = strlen(text);
-        bool better
-            = best == 0 || now < best || (now == best && whole && strchr(text, '.') != NULL);
-        if (now > 0 && better)
-            memcpy(text, candidate, now + 1);
-        if (unit->size <= SECOND)
-            places -= 3;
-    }
-}
-
-void write_range(char text[UNIT_TEXT_MAX], struct sim_range value)
-{
-    char min[UNIT_TEXT_MAX], max[UNIT_TEXT_MAX];
-    write_duration(min, value.min);
-    write_duration(max, value.max);
-    if (value.min == value.max)
-        memcpy(text, min, sizeof min);
-    else
-        snprintf(text, UNIT_TEXT_MAX, "%.30s..%.30s", min, max);
-}
-
-void write_size(char text[UNIT_TEXT_MAX], int64_t bytes)
-{
-    const struct unit *unit = size_units;
-    while (unit->size > 1 && (bytes == 0 || bytes % unit->size != 0))
-        unit++;
-    (void) snprintf(text, UNIT_TEXT_MAX, "%" PRId64 "%s", bytes / unit->size, unit->name);
-}
-
-void write_rate(char text[UNIT_TEXT_MAX], uint64_t value)
-{
-    for (unsigned places = 0; places <= 12; places++) {
-        wide scaled = (wide) value * 100 * power_of_ten(places);
-        uint64_t digits = (uint64_t) ((scaled + ((wide) 1 << 31)) >> 32);
-        write_decimal(text, UNIT_TEXT_MAX, false, digits, places, "%");
-        uint64_t again;
-        const char *why;
-        if (read_rate(text, strlen(text), &again, &why) && again == value)
-            return;
-    }
-}
-
-void write_factor(char text[UNIT_TEXT_MAX], uint32_t value)
-{
-    write_decimal(text, UNIT_TEXT_MAX, false, value, 3, "x");
-}
-
-void write_drift(char text[UNIT_TEXT_MAX], int64_t ppb)
-{
-    uint64_t size = ppb < 0 ? 0 - (uint64_t) ppb : (uint64_t) ppb;
-    write_decimal(text, UNIT_TEXT_MAX, ppb < 0, size, 3, "ppm");
-}
-
-void write_fixed(char text[UNIT_TEXT_MAX], int64_t value)
-{
-    uint64_t size = value < 0 ? 0 - (uint64_t) value : (uint64_t) value;
-    for (unsigned places = 0; places <= 10; places++) {
-        wide scaled = (wide) size * power_of_ten(places);
-        uint64_t digits = (uint64_t) ((scaled + ((wide) 1 << 31)) >> 32);
-        write_decimal(text, UNIT_TEXT_MAX, value < 0, digits, places, "");
-        int64_t again;
-        const char *why;
-        if (read_fixed(text, strlen(text), &again, &why) && again == value)
-            return;
-    }
-}
-
-/* ---- What there is --------------------------------------------------------------------------- */
-
-const struct number_info number_infos[] = {
-    {"duration", "250ms, 1.5s, 1m30s, 500us, 30 s",
-     "a number with a unit, exact to the nanosecond; the unit is required. `us` may have a micro "
-     "sign"},
-    {"range", "150ms..300ms, 150-300ms, 150ms - 300ms, 2s",
-     "two durations. Each use draws a value from the range, which includes both ends. A single "
-     "duration is a range with one value"},
-    {"rate", "1%, 0.5, 99.9%", "a share: a percentage, or a number from 0 to 1"},
-    {"factor", "10x, 1.5x, 80%", "a multiple, also as a percentage"},
-    {"drift", "100ppm, -50ppm, 0.1%",
-     "how much faster than real time a clock runs, in ppb, ppm or %"},
-    {"count", "0, 3, 1000000", "a whole number without a unit"},
-    {NULL, NULL, NULL},
-};
-
-void write_duration_units(char *text, size_t size)
-{
-    size_t used = 0;
-    for (size_t i = DURATION_UNIT_COUNT; i-- > 0 && used < size;)
-        used += (size_t) snprintf(text + used, size - used, "%s%s", duration_units[i].name,
-                                  i > 0 ? " " : "");
 }
