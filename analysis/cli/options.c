@@ -106,9 +106,30 @@ static void fail_foreign_option(const struct command *command, const struct cli_
              command->name, option->spelling, owner->name, command->name);
 }
 
+/* Whether `--WORD` is a value of the command's --format, whose help lists them. */
+static bool names_format(const struct command *command, const char *text, size_t length)
+{
+    const char *spelling = option_format.spelling;
+    const struct command_option *format = command_option(command, spelling, strlen(spelling));
+    if (format == NULL || strncmp(text, "--", 2) != 0)
+        return false;
+    for (const char *at = option_about(format); *at != '\0' && *at != ';'; at += strspn(at, " ,")) {
+        const size_t word = strcspn(at, " ,;");
+        if (word > strlen("or") && word == length - 2 && strncmp(at, text + 2, word) == 0)
+            return true;
+        at += word;
+    }
+    return false;
+}
+
 static bool fail_option(struct cli *cli, const char *text, size_t length)
 {
     const struct command *command = cli->command;
+    if (names_format(command, text, length)) {
+        cli_fail(EXIT_USAGE, "`conclave %s` has no option %.*s; write --format %.*s", command->name,
+                 (int) length, text, (int) length - 2, text + 2);
+        return false;
+    }
     for (const struct command *const *c = commands; *c != NULL; c++) {
         const struct command_option *foreign = command_option(*c, text, length);
         if (foreign != NULL) {
@@ -177,6 +198,24 @@ static bool append(struct arena *arena, struct option_value *value, const char *
     return ARRAY_APPEND(arena, value->texts, with_end, NULL);
 }
 
+/* `a,b` stands for the option given twice. */
+static bool append_each(struct arena *arena, struct option_value *value, const char *text)
+{
+    for (;; text++) {
+        text += strspn(text, " ");
+        const size_t length = strcspn(text, ",");
+        size_t kept = length;
+        while (kept > 0 && text[kept - 1] == ' ')
+            kept--;
+        value->text = arena_text(arena, text, kept);
+        if (value->text == NULL || !append(arena, value, value->text))
+            return false;
+        text += length;
+        if (*text == '\0')
+            return true;
+    }
+}
+
 static bool read_value(struct cli *cli, const struct cli_option *option, const char *text)
 {
     static const char *const wanted[] = {
@@ -203,7 +242,8 @@ static bool read_value(struct cli *cli, const struct cli_option *option, const c
         good = size_of(text, value);
         break;
     case VALUE_LIST:
-        return append(&cli->arena, value, text);
+        return option == &option_metric ? append_each(&cli->arena, value, text)
+                                        : append(&cli->arena, value, text);
     case VALUE_FLAG:
     case VALUE_TEXT:
         break;
