@@ -35,6 +35,7 @@ option(CONCLAVE_OPERATE "Include import, logs, probe, survive, tune and review (
 option(CONCLAVE_REAL_CODE "Include --program, and the Raft libraries of other projects (needs PCRE2)" ON)
 option(CONCLAVE_TESTS "Build the tests (needs the whole program and Criterion)" ${PROJECT_IS_TOP_LEVEL})
 option(CONCLAVE_INSTALL "Add the rules of `cmake --install`" ${PROJECT_IS_TOP_LEVEL})
+option(CONCLAVE_HIDE_NAMES "Hide or prefix the names of the libraries for other projects (needs objcopy)" ON)
 option(CONCLAVE_QUICK "In a Release build, optimise only the folders in which commands spend their time" OFF)
 option(CONCLAVE_WERROR "Treat warnings as errors" OFF)
 option(CONCLAVE_ETCD "Include etcd's raft, if Go and the source of etcd are installed" ON)
@@ -168,11 +169,12 @@ endblock()
 # The targets conclave::sim and so on are the same for find_package, add_subdirectory and FetchContent.
 set(headers_dir ${CMAKE_INSTALL_INCLUDEDIR}/conclave)
 foreach(library ${libraries} plugin)
-  add_library(conclave::${library} ALIAS conclave_${library})
   set_target_properties(conclave_${library} PROPERTIES EXPORT_NAME ${library})
   target_include_directories(conclave_${library} INTERFACE $<INSTALL_INTERFACE:${headers_dir}>
     $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}> $<BUILD_INTERFACE:${generated_headers}>)
 endforeach()
+add_library(conclave::plugin ALIAS conclave_plugin)
+include(cmake/public.cmake)
 
 if(CONCLAVE_INSTALL)
   include(cmake/install.cmake)

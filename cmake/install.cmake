@@ -1,36 +1,19 @@
 # Installs the libraries with their headers, for find_package(conclave) and pkg-config.
 include(CMakePackageConfigHelpers)
 
-# Installs the headers of a folder: the public ones, which lie directly in it, those that a release has installed,
-# and all that these include. Other headers stay in the source tree.
-function(conclave_install_headers folder)
-  file(GLOB waiting CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/${folder}/*.h)
-  file(STRINGS ${PROJECT_SOURCE_DIR}/cmake/moved_headers.txt released REGEX "^${folder}/")
-  list(TRANSFORM released REPLACE ".* " "")
-  list(APPEND waiting ${released})
-  set(done sim/interface.h) # the build makes it
-  while(waiting)
-    list(POP_FRONT waiting header)
-    if(NOT header IN_LIST done)
-      list(APPEND done ${header})
-      cmake_path(GET header PARENT_PATH place)
-      install(FILES ${header} DESTINATION ${headers_dir}/${place})
-      set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${header})
-      file(STRINGS ${PROJECT_SOURCE_DIR}/${header} lines REGEX "^#include \"")
-      string(REGEX MATCHALL "\"[^\"]+\\.h\"" included "${lines}")
-      string(REPLACE "\"" "" included "${included}")
-      list(APPEND waiting ${included})
-    endif()
-  endwhile()
+foreach(header ${installed_headers})
+  cmake_path(GET header PARENT_PATH place)
+  install(FILES ${public_headers}/${header} DESTINATION ${headers_dir}/${place})
+endforeach()
+foreach(folder ${header_folders})
   install(DIRECTORY ${generated_headers}/${folder}/ DESTINATION ${headers_dir}/${folder})
-endfunction()
+endforeach()
 
 set(package_dir ${CMAKE_INSTALL_LIBDIR}/cmake/conclave)
 install(TARGETS conclave_sim conclave_algorithms conclave_plugin EXPORT conclave
   ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})
 install(EXPORT conclave NAMESPACE conclave:: FILE conclave-targets.cmake
   DESTINATION ${package_dir})
-conclave_install_headers(sim)
 
 # A relative path, so that the files are right for every --prefix.
 file(RELATIVE_PATH prefix_of_pc /${CMAKE_INSTALL_LIBDIR}/pkgconfig /)
@@ -41,7 +24,16 @@ if(TARGET conclave_language)
   install(TARGETS conclave_language EXPORT conclave-language ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})
   install(EXPORT conclave-language NAMESPACE conclave:: FILE conclave-language-targets.cmake
     DESTINATION ${package_dir})
-  conclave_install_headers(scenarios/language)
+endif()
+if(TARGET conclave_public) # CMake exports only targets that it compiles, so their files are replaced
+  set(place "\${CMAKE_INSTALL_PREFIX}/${CMAKE_INSTALL_LIBDIR}")
+  if(IS_ABSOLUTE ${CMAKE_INSTALL_LIBDIR})
+    set(place ${CMAKE_INSTALL_LIBDIR})
+  endif()
+  foreach(library ${libraries})
+    install(CODE "file(COPY_FILE [[${public}/libconclave_${library}.a]]
+      \"\$ENV{DESTDIR}${place}/$<TARGET_FILE_NAME:conclave_${library}>\")")
+  endforeach()
 endif()
 foreach(name ${pkgconfig_files})
   configure_file(cmake/${name}.pc.in ${name}.pc @ONLY)

@@ -13,6 +13,8 @@ int main(int count, char **arguments)
         return 2;
     std::printf("longest outage: %g s\n", simulation_metric(s, "downtime.max"));
     simulation_close(s);
+    if (fault_kinds[0] == nullptr) // its header does not say `extern "C"` itself
+        return 1;
     rng stream = rng_stream(7, RNG_SWARM, 0, 0);
     return rng_below(&stream, 10) < 10 && metric_count() > 0 ? 0 : 1;
 }

@@ -6,14 +6,14 @@ build=$1
 here=$root/tests/package
 
 cmake --install "$build" --prefix "$work/prefix" > "$work/log"
-# gcc's link-time optimisation of the whole engine takes half a minute. Only by-pkg-config gets it, in a thorough test.
-quick="${CONSUMER_FLAGS:-} -fno-lto" flags=${CONSUMER_FLAGS:-}
-thorough || flags=$quick
-cmake -S "$here" -B "$work/consumer" -DCMAKE_PREFIX_PATH="$work/prefix" -DCMAKE_C_FLAGS="$quick" > "$work/log"
+flags=${CONSUMER_FLAGS:-}
+cmake -S "$here" -B "$work/consumer" -DCMAKE_PREFIX_PATH="$work/prefix" -DCMAKE_C_FLAGS="$flags" > "$work/log"
 cmake --build "$work/consumer" > "$work/log" || fail "$(cat "$work/log")"
 "$work/consumer/consumer"
+"$work/consumer/link_clash" "$root/scenarios/quickstart.yaml"
 
 pc=$(dirname "$(find "$work/prefix" -name conclave.pc)")
+bash "$here/names.sh" "$(realpath "$build")" "$pc/.." "$work/prefix/include/conclave"
 export PKG_CONFIG_PATH=$pc
 # shellcheck disable=SC2046,SC2086
 ${CC:-cc} $flags -std=c17 "$here/consumer.c" -o "$work/by-pkg-config" \
@@ -32,19 +32,19 @@ longest=$(awk -F'[:,]' '/"downtime.max"/ { printf "%g", $2; exit }' "$work/run.j
 [ "$said" = "longest outage: $longest s" ] || fail "the library says '$said', but the program '$longest'"
 
 # The headers also work in C++, except for the engine's internal ones: sim/engine/world_state.h, and those
-# that include it.
+# that include it. A header that has moved only includes one of the others.
 if ! command -v c++ > /dev/null; then
     echo "skipped: the headers in C++, because there is no c++"
     exit 0
 fi
 include=$work/prefix/include/conclave
 plus=(c++ -std=c++17 -Wall -Wextra -Wpedantic -Werror "-I$include")
-(cd "$include" && find . -name '*.h' | sort) | while read -r header; do
+(cd "$include" && grep -rL 'This header has moved' . | sort) | while read -r header; do
     printf '#include "%s"\n' "$header" > "$work/header.cpp"
     "${plus[@]}" -fsyntax-only "$work/header.cpp" 2> "$work/log" && continue
     [[ $("${plus[@]}" -M "$work/header.cpp" 2> /dev/null) = *world_state.h* ]] || fail "$header is no C++: $(cat "$work/log")"
 done
 # shellcheck disable=SC2046,SC2086
-c++ $quick -std=c++17 "$here/plus.cpp" -o "$work/plus" \
+c++ $flags -std=c++17 "$here/plus.cpp" -o "$work/plus" \
     $(pkg-config --define-variable=prefix="$work/prefix" --cflags --libs conclave-language)
 [ "$("$work/plus" "$quickstart")" = "$said" ] || fail "a C++ program has another result"
