@@ -90,3 +90,8 @@ chooses 'advert_int 1'
 tune 1 pair.yaml --ride-out 9s --set 'expect=[downtime.max < 5s]'
 is found 0
 says '`downtime.max < 5s`' 'advert_int 5'
+
+# An anchor in the replaced variants still reaches a later key.
+printf '%s\n' 'algorithm: raft' 'duration: 5s' 'variants: [{name: a, set: {cluster: &c {nodes: 3}}}]' 'cluster: *c' >anchor.yaml
+ends_with 0,1 tune anchor.yaml --budget 1h --vary raft.election_timeout=150ms..200ms -o tuned.yaml
+inside tuned.yaml says 'cluster: {nodes: 3}'

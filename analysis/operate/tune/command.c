@@ -45,6 +45,39 @@ static void copy_text(const char *text, FILE *out)
     }
 }
 
+/* Whether a key after `variants` could name an anchor that is left out with them. */
+static bool may_need_variants(const struct yaml *root)
+{
+    bool follows_anchors = false;
+    for (uint32_t i = 0; i < root->count; i++) {
+        const struct yaml_entry *e = &root->entries[i];
+        if (follows_anchors && e->value->uses_anchors)
+            return true;
+        follows_anchors |= strcmp(e->key->text, "variants") == 0 && e->value->uses_anchors;
+    }
+    return false;
+}
+
+/* Keeps the user's comments and layout where it can. */
+static void copy_scenario(struct arena *arena, const struct loaded *loaded, FILE *out)
+{
+    struct diagnostics wrong = {0};
+    const struct yaml *root = yaml_read(arena, &loaded->source, 0, &wrong);
+    arena->failed |= wrong.out_of_memory;
+    diagnostics_clear(&wrong);
+    if (root == NULL || !may_need_variants(root)) {
+        copy_text(loaded->text, out);
+        return;
+    }
+    for (const struct yaml_entry *e = root->entries; e < root->entries + root->count; e++)
+        if (strcmp(e->key->text, "variants") != 0) {
+            yaml_write(out, e->key);
+            fputs(": ", out);
+            yaml_write(out, e->value);
+            fputc('\n', out);
+        }
+}
+
 static bool is_changed(const struct fix_changes *changes, const char *key, size_t length)
 {
     for (unsigned i = 0; i < changes->count; i++)
@@ -134,7 +167,7 @@ static enum exit_status write_scenario(const struct tune *t,
 {
     struct builder b;
     FILE *out = builder_open(&b, t->request.arena);
-    copy_text(loaded->text, out);
+    copy_scenario(t->request.arena, loaded, out);
     write_variants(t, request, t->request.scenario, out);
     const char *text = builder_close(&b);
     if (t->request.arena->failed)
