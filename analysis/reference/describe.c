@@ -261,7 +261,7 @@ static enum exit_status describe_scenario(const char *name, bool json)
             text_printf("%s  %s\n", i == 0 ? "\nVariants (--variant NAME)\n" : "",
                         document_variant_name(loaded.document, i));
         text_printf("\nRun it: conclave %s", variant != NULL ? "sweep" : "run");
-        shell_put_word(text_out(), name);
+        shell_put_path(text_out(), name);
         text_line("");
     }
     scenario_free(s);
