@@ -1,15 +1,19 @@
 #!/usr/bin/env bash
-# fuzz [SECONDS | --sample]: test the parsers with random texts, by default for 60 seconds
-# --sample takes 120 seconds, and always starts from the same seed. Inputs that fail are kept in build-fuzz.
+# fuzz [--sample | --seed N]: test the parsers with random texts, from seed 1
+# Each fuzzer tries a fixed number of inputs: with --sample a fifteenth of them. --seed takes a sample from another seed.
+# Inputs that fail are kept in build-fuzz.
 source tests/checks/library
 
+declare -A sample_inputs=([scenario]=30000 [expression]=1000000 [import]=10000 [logs]=3000)
+failed=0 running=() seed=1 factor=1
+case $* in
+    '') factor=15 ;;
+    --sample) say "sample: a fifteenth of the inputs" ;;
+    '--seed '[1-9]*) seed=$2 ;;
+    *) die "fuzz knows only the options --sample and --seed N" ;;
+esac
 need "${test_packages[@]}" "${sanitizer_packages[@]}"
-seconds=${1:-60} failed=0 running=() seed=0 # 0: libFuzzer chooses
-if [ "$seconds" = --sample ]; then
-    seconds=120 seed=1
-    say "sample: every fuzzer for $seconds s, from seed $seed"
-fi
-[[ $seconds =~ ^[1-9][0-9]*$ ]] || die "fuzz takes a number of seconds, or --sample"
+rm -rf build-fuzz/{scenario,expression,import,logs} # the inputs of an earlier run would change this one
 mkdir -p build-fuzz/scenario build-fuzz/expression build-fuzz/import
 cp tests/import/samples/* tests/fuzz/import-seeds/* build-fuzz/import/
 for folder in . pattern papers; do
@@ -31,13 +35,13 @@ for name in scenario expression import logs; do
 done
 for name in scenario expression import logs; do
     LSAN_OPTIONS=suppressions=tests/fuzz/leaks.supp:print_suppressions=0 "build-fuzz/fuzz_$name" \
-        -seed=$seed -max_total_time="$seconds" -timeout=5 -rss_limit_mb=400 -max_len=20000 -print_final_stats=1 \
+        -seed=$seed -runs=$((sample_inputs[$name] * factor)) -reload=0 -timeout=5 -rss_limit_mb=400 -max_len=20000 -print_final_stats=1 \
         -artifact_prefix="build-fuzz/$name-" "build-fuzz/$name" >"build-fuzz/$name.log" 2>&1 &
     running+=($!)
 done
 for name in "${running[@]}"; do wait "$name" || failed=1; done
 for name in scenario expression import logs; do
-    say "$name: $(sed -n 's/^stat::number_of_executed_units: *//p' "build-fuzz/$name.log") inputs in $seconds s," \
+    say "$name: $(sed -n 's/^stat::number_of_executed_units: *//p' "build-fuzz/$name.log") inputs," \
         "$(find build-fuzz -maxdepth 1 -name "$name-*" ! -name '*.log' | wc -l) findings"
 done
 exit $failed

@@ -22,17 +22,6 @@ breaks() { # promise, scenario, server, then options
     grep -q "$1" <<<"$said" || die "$3 keeps its promise $1: ${*:2}"
 }
 
-# Each commit draws other incidents. They stay in build/drawn.
-logs_are_true() { # server file, number of incidents
-    local damage=$PWD/tests/damage folder first
-    folder=build/drawn/$(basename "$1" .yaml)
-    first=$((16#$(git rev-parse --short=6 HEAD | head -c 6)))
-    rm -rf "$folder"
-    mkdir -p "$folder"
-    (cd "$folder" && python3 -B "$damage/draw.py" "$conclave" "$1" "$first..$((first + $2 - 1))")
-    python3 -B "$damage/drawn.py" "$conclave" "$folder"/*.log.gz
-}
-
 # Prints the folder of the programs. Each package has its own environment, because OpenSearch brings another `java`.
 conda_programs() { # package=version
     local folder=${CONCLAVE_CACHE:-$PWD/build}/servers/${1/=/-}
@@ -62,7 +51,7 @@ case ${1:-} in
         results/real/make-etcd "$programs"
         bash tests/go/repeat_servers.sh "$conclave" "$programs/etcd.yaml"
         bash tests/bench/go.sh "$conclave" "$programs/etcd.yaml"
-        logs_are_true "$programs/etcd.yaml" 40
+        ./bootstrap incidents etcd 1..40
         rm -f "$programs/crashes.db" # a sweep refuses the runs of another build
         "$conclave" sweep "$go_servers/crashes.yaml" --program "$programs/etcd-writes.yaml" --set settle=30s --seeds 1..10 \
             --db "$programs/crashes.db" || die "etcd has lost writes: suspect the rule of analysis/program/disk/unsynced.h"
@@ -98,8 +87,8 @@ case ${1:-} in
         examples=(bully etcd syncobj sentinel redis-cluster zookeeper)
         SEEDS=100 bash tests/native/examples.sh "$conclave" "${examples[@]}"
         bash tests/bench/native.sh "$conclave" "${examples[@]}"
-        logs_are_true "$PWD/analysis/program/servers/sentinel.yaml" 20
-        logs_are_true "$PWD/analysis/program/servers/zookeeper.yaml" 10
+        ./bootstrap incidents sentinel 1..20
+        ./bootstrap incidents zookeeper 1..10
         need "python3-redis:the client of Redis" "python3-kazoo:the client of ZooKeeper"
         bash tests/go/tutorial.sh "$conclave" analysis/manual/program-clients.md \
             'The cluster lost' 'exit status 1' 'n1 acknowledged write' 'without `faults.0`, this loss does not happen'
