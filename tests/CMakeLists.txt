@@ -3,6 +3,50 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 set(program $<TARGET_FILE:conclave>)
 set(engine conclave_algorithms conclave_sim conclave_algorithms)
 
+# ---- Labels ----
+
+# Sets tests_quick, tests_release and tests_large from the file `labels`.
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS labels)
+file(STRINGS labels rows REGEX "^[a-z]")
+foreach(row ${rows})
+  separate_arguments(names UNIX_COMMAND "${row}")
+  list(POP_FRONT names label)
+  list(APPEND tests_${label} ${names})
+endforeach()
+
+# The time limits, in seconds. They leave room for a busy machine that is four times slower.
+set(limit_quick 120)
+set(limit_ci 600)
+set(limit_release 3600)
+set(slowdown 1)
+if(CMAKE_C_FLAGS MATCHES "-fsanitize|--coverage")
+  set(instrumented ON)
+  set(slowdown 5)
+endif()
+
+# Adds the test NAME with its label and time limit, and NAME_large if it has a large sample. The command follows.
+function(conclave_test name folder)
+  set(label ci)
+  foreach(listed quick release)
+    if(name IN_LIST tests_${listed})
+      set(label ${listed})
+    endif()
+  endforeach()
+  set(tests ${name})
+  if(name IN_LIST tests_large)
+    list(APPEND tests ${name}_large)
+  endif()
+  set(sample small)
+  foreach(test ${tests})
+    string(REPLACE @TEST@ ${test} command "${ARGN}")
+    add_test(NAME ${test} COMMAND env CONCLAVE_SAMPLE=${sample} ${command} WORKING_DIRECTORY ${folder})
+    math(EXPR limit "${limit_${label}} * ${slowdown}")
+    set_tests_properties(${test} PROPERTIES LABELS ${label} TIMEOUT ${limit} SKIP_RETURN_CODE 77)
+    set(sample large)
+    set(label release)
+  endforeach()
+endfunction()
+
 # ---- Test programs ----
 
 # Builds the program test_NAME from the sources that follow.
@@ -21,9 +65,8 @@ function(conclave_test_program name)
     set_target_properties(test_${name} PROPERTIES INTERPROCEDURAL_OPTIMIZATION_RELEASE OFF)
     target_link_options(test_${name} PRIVATE -fno-lto)
   endif()
-  add_test(NAME ${name} COMMAND test_${name} --tap=${CMAKE_CURRENT_BINARY_DIR}/${name}.tap
-    WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
-  set_tests_properties(${name} PROPERTIES ENVIRONMENT CONCLAVE=${program} LABELS criterion)
+  conclave_test(${name} ${PROJECT_SOURCE_DIR} CONCLAVE=${program} $<TARGET_FILE:test_${name}>
+    --tap=${CMAKE_CURRENT_BINARY_DIR}/@TEST@.tap)
 endfunction()
 
 # Sources that a program takes from other folders.
@@ -63,61 +106,78 @@ endforeach()
 
 # ---- Scripts ----
 
-# The script's arguments follow. A script that lacks a tool ends with status 77.
+# The script's arguments follow. A script that lacks a tool ends with status 77. `environment` has more variables for it.
 function(conclave_test_script name script)
-  add_test(NAME ${name} COMMAND env BASH_ENV=${CMAKE_CURRENT_SOURCE_DIR}/checks/name_failures
-    bash ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${ARGN}
-    WORKING_DIRECTORY ${PROJECT_BINARY_DIR})
-  set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77)
+  conclave_test(${name} ${PROJECT_BINARY_DIR} BASH_ENV=${CMAKE_CURRENT_SOURCE_DIR}/checks/name_failures ${environment}
+    bash ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${ARGN})
 endfunction()
 
 function(conclave_skipped_test name reason)
-  add_test(NAME ${name} COMMAND ${CMAKE_COMMAND} -E echo "skipped: ${reason}")
-  set_tests_properties(${name} PROPERTIES SKIP_REGULAR_EXPRESSION skipped)
+  conclave_test(${name} ${PROJECT_BINARY_DIR} sh -c "echo 'skipped: ${reason}' && exit 77")
 endfunction()
 
-conclave_test_script(tidy tidy/source.sh)
-conclave_test_script(mutants_apply mutants/applies.sh)
-conclave_test_script(without_page package/without_page.sh)
-conclave_test_script(subfolder package/subfolder.sh)
+# These scripts compile programs that use the libraries.
+set(environment "CC=${CMAKE_C_COMPILER}" "CONSUMER_FLAGS=${CMAKE_C_FLAGS}")
 conclave_test_script(package package/run.sh ${PROJECT_BINARY_DIR})
-conclave_test_script(install package/install.sh ${PROJECT_BINARY_DIR})
-conclave_test_script(plugin plugin/run.sh ${PROJECT_BINARY_DIR})
-conclave_test_script(textbook textbook/run.sh ${PROJECT_BINARY_DIR})
 conclave_test_script(released released/run.sh ${PROJECT_BINARY_DIR})
 conclave_test_script(foreign_example foreign/example/run.sh ${PROJECT_BINARY_DIR})
+if(NOT instrumented)
+  conclave_test_script(subfolder package/subfolder.sh)
+  conclave_test_script(textbook textbook/run.sh ${PROJECT_BINARY_DIR})
+endif()
+if(CMAKE_C_COMPILER_ID STREQUAL "GNU")
+  string(APPEND environment " -fno-lto")
+endif()
+conclave_test_script(plugin plugin/run.sh ${PROJECT_BINARY_DIR})
+set(environment "")
+
+conclave_test_script(install package/install.sh ${PROJECT_BINARY_DIR})
 conclave_test_script(foreign_sweep foreign/sweep.sh ${program})
 conclave_test_script(report report/page.sh ${program})
-conclave_test_script(playground playground/page.sh ${program})
+conclave_test_script(readme docs/examples.sh ${program} README.md)
+file(GLOB transcripts CONFIGURE_DEPENDS transcripts/*.txt)
+foreach(transcript ${transcripts})
+  get_filename_component(name ${transcript} NAME_WE)
+  conclave_test_script(transcript_${name} core/transcripts.sh ${program} ${name})
+endforeach()
 if(LIBRAFT_FOUND)
   conclave_test_script(foreign_names foreign/names.sh ${program} ${LIBRAFT_LINK_LIBRARIES})
 else()
   conclave_skipped_test(foreign_names "libraft is not installed")
 endif()
-if(NOT CMAKE_C_FLAGS MATCHES "-fsanitize") # Go does not run beside sanitizers
-  conclave_test_script(foreign_etcd_raft foreign/etcd_raft.sh ${program})
-endif()
-# Sanitizers and coverage add data, calls and address space, which these tests would report.
-if(NOT CMAKE_C_FLAGS MATCHES "-fsanitize|--coverage")
-  conclave_test_script(allocations machine/allocations.sh ${program} 40)
-  set_tests_properties(allocations PROPERTIES ENVIRONMENT FAILURES=12) # the release lets many more fail
-  conclave_test_script(hostile machine/hostile.sh ${program})
-  conclave_test_script(pure_line tidy/objects.sh $<TARGET_FILE:conclave_sim> $<TARGET_FILE:conclave_algorithms>)
-endif()
-foreach(name addresses calls clients commands confined crashes gaps installed lookups machine mishaps outlives shortcuts spins starts verdicts voters examples tutorial)
+foreach(name addresses calls clients commands confined crashes gaps installed lookups machine mishaps outlives shortcuts spins
+    starts verdicts voters)
   conclave_test_script(native_${name} native/${name}.sh ${program})
 endforeach()
-find_program(PYTHON python3)
-if(PYTHON)
-  add_test(NAME real_clusters COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/cluster/real.py)
+file(GLOB scripts CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} core/*.sh operate/*.sh program/*.sh docs/*.sh tooling/*.sh)
+list(REMOVE_ITEM scripts core/transcripts.sh core/gallery.sh core/growth.sh) # the last two are commands of ./bootstrap
+
+if(instrumented)
+  list(FILTER scripts EXCLUDE REGEX "^tooling/|/(planted|conformance_finds_bugs)\\.sh$")
 else()
-  conclave_skipped_test(real_clusters "python3 is not installed")
+  # Sanitizers and coverage add data, calls and address space, which these would report. Go does not run beside sanitizers.
+  conclave_test_script(foreign_etcd_raft foreign/etcd_raft.sh ${program})
+  conclave_test_script(hostile machine/hostile.sh ${program})
+  conclave_test_script(pure_line tidy/objects.sh $<TARGET_FILE:conclave_sim> $<TARGET_FILE:conclave_algorithms>)
+  set(environment FAILURES=6) # `./bootstrap allocations` lets many more fail
+  conclave_test_script(allocations machine/allocations.sh ${program} 40)
+  set(environment "")
+  # These read sources, or mostly run other programs.
+  conclave_test_script(tidy tidy/source.sh)
+  conclave_test_script(mutants_apply mutants/applies.sh)
+  conclave_test_script(without_page package/without_page.sh)
+  conclave_test_script(playground playground/page.sh ${program})
+  conclave_test_script(native_examples native/examples.sh ${program})
+  conclave_test_script(native_tutorial native/tutorial.sh ${program})
+  find_program(PYTHON python3)
+  if(PYTHON)
+    conclave_test(real_clusters ${CMAKE_CURRENT_BINARY_DIR} python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/cluster/real.py)
+  else()
+    conclave_skipped_test(real_clusters "python3 is not installed")
+  endif()
 endif()
 
 # These scripts get the program. FOLDER/NAME.sh is the test NAME, or FOLDER_NAME if that name is taken.
-file(GLOB scripts CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}
-  core/*.sh operate/*.sh program/*.sh docs/*.sh tooling/*.sh)
-list(REMOVE_ITEM scripts core/gallery.sh core/growth.sh) # these take minutes, and are commands of ./bootstrap
 foreach(script machine/signals.sh machine/interrupt.sh machine/locks.sh package/completion.sh cluster/slurm.sh
     language/schema.sh cluster/drills.sh ${scripts})
   get_filename_component(name ${script} NAME_WE)
@@ -125,62 +185,10 @@ foreach(script machine/signals.sh machine/interrupt.sh machine/locks.sh package/
     string(REGEX REPLACE "/.*" _${name} name ${script})
   endif()
   conclave_test_script(${name} ${script} ${program})
-  if(script MATCHES "^tooling/")
-    set_tests_properties(${name} PROPERTIES LABELS "once;ci")
-  endif()
 endforeach()
 
 set_tests_properties(sweep_verdict PROPERTIES # this test runs outside the source tree
   ENVIRONMENT CONCLAVE_SCENARIOS=${PROJECT_SOURCE_DIR}/scenarios)
-# Of the programs that use the libraries, only one in the test `package` pays for link-time optimisation.
-set_tests_properties(package subfolder plugin textbook released foreign_example PROPERTIES
-  ENVIRONMENT "CC=${CMAKE_C_COMPILER};CONSUMER_FLAGS=${CMAKE_C_FLAGS}")
-if(CMAKE_C_COMPILER_ID STREQUAL "GNU")
-  set_tests_properties(plugin PROPERTIES ENVIRONMENT_MODIFICATION "CONSUMER_FLAGS=string_append: -fno-lto")
-endif()
-
-# ---- Where and when tests run ----
-
-# Gives the label to the tests that follow. Some builds lack some of them.
-function(conclave_label label)
-  foreach(name ${ARGN})
-    if(TEST ${name})
-      set_property(TEST ${name} APPEND PROPERTY LABELS ${label})
-    endif()
-  endforeach()
-endfunction()
-
-# ci: the tests of packages, of our own tools, of planted bugs, and the longest ones of real programs. CI runs them, and so does `./bootstrap test --all`.
-conclave_label(ci native_tutorial native_outlives package install subfolder without_page plugin foreign_example released
-  mutants_apply real_clusters planted conformance_finds_bugs textbook)
-# advice: with sanitizers, these are a part of the release by themselves.
-set(advice broken_clusters verified_fixes logs_evidence review survive environment_causes tune tune_advice transcripts)
-conclave_label(advice ${advice})
-# sampled: these take a sample of their cases, unless CONCLAVE_THOROUGH is set. `./bootstrap thorough` sets it.
-conclave_label(sampled core_unit operate_unit program_unit scenarios foreign_scenarios foreign_sweep released package
-  install agreement listed_measurements program conformance_passes system_terms locks logs_damage outage_measurement
-  why_ranking conformance_finds_bugs verified_fixes tune_guesses existing_outputs fuzz_command worse_never_passes)
-# once: these tests read sources, or run much that the compiler cannot change. So one build is enough.
-conclave_label(once native_examples native_tutorial tidy mutants_apply without_page subfolder papers real_clusters
-  playground planted conformance_finds_bugs textbook)
-# slow: with sanitizers, only `./bootstrap release` runs these. They simulate many runs, or mostly run other tools. Tests of
-# the parsers of untrusted input do not belong here.
-conclave_label(slow ${advice} scenarios foreign_scenarios foreign_sweep foreign_example listed_measurements
-  known_answers false_alarms tuning_table agreement sweep_verdict system_terms regressions sweep examples install
-  package released report review_alerts logs_scenario plugin listed_guesses closed_pipes completion json_keys
-  existing_outputs why outage_measurement conformance_passes recovery_steps inputs_stay publication_plots setting_units
-  trial_duration signals failed_writes plot_labels)
-
-# The longest tests start first, so that all processors have work until the end.
-set(cost 1000)
-foreach(name playground planted core_unit operate_unit released scenarios subfolder transcripts review survive
-    algorithms program tune_advice review_alerts examples samples install foreign_scenarios agreement sim signals
-    error_messages plugin json_keys why existing_outputs logs_causes)
-  if(TEST ${name})
-    set_tests_properties(${name} PROPERTIES COST ${cost})
-  endif()
-  math(EXPR cost "${cost} - 1")
-endforeach()
 
 # ---- Benchmarks ----
 

@@ -5,7 +5,7 @@
 #include "algorithms/ring/ring.h"
 #include "sim/base/rng.h"
 #include "tests/algorithms/rig.h"
-#include "tests/checks/thorough.h"
+#include "tests/checks/sample.h"
 
 extern const struct algorithm ring_algorithm;
 
@@ -119,7 +119,7 @@ Test(ring, a_greater_number_that_comes_back_takes_over)
  * average (Chang and Roberts 1979): 5.5 for three nodes, 11.417 for five, 21.743 for eight. */
 Test(ring, an_election_costs_n_times_the_harmonic_number_of_n_messages_on_average)
 {
-    const unsigned trials = quick_size(12000);
+    const unsigned trials = sample_size(12000);
     static const struct {
         unsigned nodes;
         double mean;

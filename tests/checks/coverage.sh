@@ -2,7 +2,7 @@
 # coverage: measure which lines of sim and algorithms the tests of modules and scenarios reach
 # Fails below 95 %.
 source tests/checks/library
-export CONCLAVE_THOROUGH=1
+export CONCLAVE_SAMPLE=large
 
 CONCLAVE_CACHE= # the objects name the files for their counts
 need "${test_packages[@]}" "${coverage_packages[@]}"

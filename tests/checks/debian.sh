@@ -22,5 +22,5 @@ git archive --prefix=conclave/ HEAD | tar -x -C "$system/root"
 unshare --mount --pid --fork --kill-child bash -es "$system" <<'END'
 mount -t proc proc "$1/proc"
 mount -t devpts devpts "$1/dev/pts"
-chroot "$1" env -i HOME=/root PATH=/usr/sbin:/usr/bin bash -ec 'cd ~/conclave; ./bootstrap demo; ./bootstrap test -LE ^ci' </dev/null
+chroot "$1" env -i HOME=/root PATH=/usr/sbin:/usr/bin bash -ec 'cd ~/conclave; ./bootstrap demo; ./bootstrap test --all' </dev/null
 END

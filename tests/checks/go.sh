@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# go [--all]: check the Go module with `go vet`, its tests, and a short test with hashicorp/raft and with client-go
-# It downloads these libraries, and a supported release of Go if another one is installed. With --all, it also tests
-# every supported release and all layouts of labs, repeats 200 seeds on a busy machine, compares the libraries with our models, and measures the speed.
+# go [--all]: check the Go module with `go vet`, its tests, and a short test with hashicorp/raft
+# It downloads that library, and a supported release of Go if another one is installed. With --all, it also checks client-go,
+# tests every supported release and all layouts of labs, repeats 200 seeds on a busy machine, compares the libraries with our
+# models, and measures the speed.
 source tests/checks/library
 source tests/go/library
 
@@ -11,14 +12,14 @@ need_program
 conclave=$PWD/build/conclave programs=$PWD/build-go
 mkdir -p "$programs"
 
-test_runtime() {
+test_runtime() { # [--all]
     say "Testing the runtime with $(go env GOVERSION)"
     build_go "$programs/ordinary" tests/go ./ordinary
     bash tests/go/runtime.sh "$conclave" "$programs/ordinary"
     build_go "$programs/server" tests/go ./server
     bash tests/go/servers.sh "$conclave" "$programs/server"
     bash tests/go/modules.sh "$conclave"
-    bash tests/native/go.sh "$conclave" || [ $? = 77 ] # a machine may lack the simulated kernel
+    bash tests/native/go.sh "$conclave" "$@" || [ $? = 77 ] # a machine may lack the simulated kernel
     build_go "$programs/files" tests/go ./files
     bash tests/native/crashes.sh "$conclave" "$programs/files"
     build_go "$programs/properties" tests/go ./properties
@@ -27,26 +28,29 @@ test_runtime() {
 }
 
 use_any_go
-test_runtime
+test_runtime "$@"
 bash tests/go/mistakes.sh "$conclave"
 bash tests/go/labs.sh "$conclave" "$@"
 build_go "$programs/hashicorp_raft" "$go_examples" ./hashicorp_raft
-build_go "$programs/client_go" "$go_examples" ./client_go
 build_go "$programs/snapshots" "$go_examples" "$PWD/tests/go/snapshots/main.go"
 go test -C tests/go -vet=off conclave/internal/network
 vet_go tests/go ./plain ./files ./ordinary ./server ./properties
 vet_go "$go_examples" "$PWD/tests/go/snapshots/main.go"
-vet_go "$go_examples" ./... conclave conclave/{gobuild,lab/...,internal/harness,internal/machine,internal/network,hashicorpraft,clientgo}
-bash tests/go/libraries.sh "$conclave" "$programs"
+vet_go "$go_examples" ./hashicorp_raft conclave conclave/{gobuild,lab/...,internal/harness,internal/machine,internal/network,hashicorpraft}
+bash tests/go/hashicorp_raft.sh "$conclave" "$programs"
 [ $# -gt 0 ] || exit 0
 
+# client-go imports the whole API of Kubernetes, which takes longer to compile than all the rest.
+build_go "$programs/client_go" "$go_examples" ./client_go
+vet_go "$go_examples" ./... conclave/clientgo
+bash tests/go/client_go.sh "$conclave" "$programs/client_go"
 bash tests/go/repeat.sh "$conclave" "$programs"/{hashicorp_raft,client_go}
 results/real/make-go "$programs"
 tested=$(go env GOVERSION)
 for release in "${go_releases[@]}"; do
     [[ $tested != "$release".* ]] || continue
     use_go "$release"
-    test_runtime
+    test_runtime --all
     bash tests/go/labs.sh "$conclave"
     build_go "$programs/hashicorp_raft" "$go_examples" ./hashicorp_raft
     bash tests/go/repeat.sh "$conclave" "$programs/hashicorp_raft"

@@ -1,15 +1,18 @@
 #!/usr/bin/env bash
-# lint [--deep [--sample]] [PATH…]: check all C, shell, Python, Go, JavaScript and TypeScript with their linters
-# A path, from the root folder, limits the check to a file or folder. With --deep, clang's analyzer follows more paths.
-# --sample limits that to every 8th C file of each folder, but at least one, and leaves out the other languages.
+# lint [--medium | --deep [--sample]] [PATH…]: check all C, shell, Python, Go, JavaScript and TypeScript with their linters
+# A path, from the root folder, limits the check to a file or folder. With --medium and --deep, clang's analyzer follows more paths.
+# --sample limits --deep to every 8th C file of each folder, but at least one, and leaves out the other languages.
 source tests/checks/library
 
 # The analyzer's time goes into the few functions that use up their steps. 225000 is clang's default.
-steps=10000 sampled=false
+steps=1500 sampled=false
 if [ "${1:-}" = --deep ]; then
     steps=225000
     shift
     if [ "${1:-}" = --sample ]; then sampled=true && shift; fi
+elif [ "${1:-}" = --medium ]; then
+    steps=10000
+    shift
 fi
 [ $# -gt 0 ] || set -- bootstrap .ci algorithms analysis cmake results scenarios sim tests
 for path in "$@"; do [ -e "$path" ] || die "there is no file or folder \`$path'"; done

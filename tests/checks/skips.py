@@ -5,7 +5,6 @@ FOLDER has ctest's results.xml and Criterion's *.tap. A script that leaves out a
 prints a line that begins with "skipped:".
 """
 
-import os
 import re
 import sys
 from collections.abc import Iterator
@@ -32,9 +31,7 @@ def skipped(folder: Path) -> Iterator[Skip]:
     for report in sorted(folder.glob("*.tap")):
         text = report.read_text(errors="replace")
         for name, said in re.findall(r"^ok - (\S+).*# SKIP *(.*)", text, re.M):
-            filtered = "CRITERION_TEST_PATTERN" in os.environ and said == "test was skipped"
-            if not filtered:
-                yield Skip(name, False, [said])
+            yield Skip(name, False, [said])
 
 
 def all_allowed(skips: list[Skip], allowed: Path) -> bool:

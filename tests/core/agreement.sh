@@ -3,8 +3,7 @@
 source "$(dirname "$0")/../library"
 needs python3
 sample=(1..54 9)
-thorough || sample=(1..26 9)
-in_ci || sample=(7..9 9)
+is_large_sample || sample=(7..14 9)
 python3 -B "$root/tests/agreement/agree.py" "$conclave" "${sample[@]}"
 # A delayed old leader makes a stale write here, and the database must keep that.
 python3 -B "$root/tests/agreement/agree.py" "$conclave" 391..391 9

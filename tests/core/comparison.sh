@@ -37,8 +37,6 @@ ends_with 0 sweep "${short[@]}" --set duration=30s --runs 2 --db long.db --vary 
 fits long.db 12
 matches '^  false, true, 200ms..400ms '
 
-end_of_smoke_test
-
 # A leader with a stalled disk is usable, but commits nothing.
 ends_with 0 sweep "${short[@]}" --set duration=30s --set 'faults=[{at: 5s, for: 10s, disk_stall: all}]' \
     --set 'workload={interval: 100ms, guard: quorum}' --vary cluster.nodes=3,5 --runs 2 --db stall.db

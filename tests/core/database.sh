@@ -45,8 +45,6 @@ for release in 0.1.0 0.2.0; do
     is_ordinary
 done
 
-end_of_smoke_test
-
 # Columns and rows keep the order of 0.2.0, in a conversion and in a merge.
 everything() {
     sqlite3 -header "$1" 'SELECT * FROM run WHERE id <= 12'

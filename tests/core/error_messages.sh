@@ -82,7 +82,6 @@ expect 2 "text.db" "$conclave" sweep $quick --seeds 1..2 --db "$work/text.db"
 [ "$(cat "$work/text.db")" = "no database" ] || fail "overwrote a stranger's file"
 
 [ $failed -eq 0 ] || exit 1
-end_of_smoke_test
 
 # If there is no folder of scenarios, the message names all places that were tried.
 mkdir "$work/alone"
@@ -117,9 +116,7 @@ expect 1 "" "$conclave" check $quick --set network.loss=1 --strict --quiet
 expect 0 "means 100%" "$conclave" check $quick --set network.loss=1
 expect 0 "" "$conclave" check $quick --strict
 # The program accepts each shipped scenario. It may warn only if a comment in the line above explains why.
-turn=0
 for scenario in scenarios/*.yaml scenarios/*/*.yaml; do
-    in_ci || ((turn++ % 5 == 0)) || continue
     "$conclave" check "$scenario" > "$work/out" 2> "$work/err" || [[ $scenario == scenarios/systems/* ]] \
         || matches 'built without|plug-in'
     sed -n 's/^[^:]*:\([0-9]*\):[0-9]*: warning: .*/\1/p' "$work/err" > "$work/lines"

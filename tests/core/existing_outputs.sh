@@ -41,8 +41,6 @@ cp etcd-a.yml s.db # the default of --db
 spares s.db sweep s.yaml
 rm s.db link.md
 
-end_of_smoke_test
-
 for file in "$samples"/* "$root"/tests/import/kept/*; do
     case ${file##*/} in
         prom-* | stalls-*) continue ;;   # measurements
@@ -71,8 +69,7 @@ is_ours() {
 }
 mkdir own
 systems=(etcd kubernetes)
-in_ci || systems=(kubernetes)
-! thorough || mapfile -t systems < <(system_names)
+! is_large_sample || mapfile -t systems < <(system_names)
 for system in "${systems[@]}"; do
     ends_with 0 import --system "$system" --nodes 3 -o own/mine.yaml
     ends_with 0,1 run own/mine.yaml --json --junit own/junit.xml --trace own/trace

@@ -29,8 +29,6 @@ done < <(
 )
 for command in logs run sweep tune; do refuses 'cannot make this file' $command absent --db missing/x; done
 
-end_of_smoke_test
-
 # ---- A result is printed although the disk has become full ----
 
 ln -s /dev/full full.yaml

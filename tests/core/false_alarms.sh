@@ -17,8 +17,6 @@ call check cluster.yaml; omits warning
 scenario 'algorithm: raft' 'faults: [{at: 10s, disk_stall: all}, {at: 11s, crash: leader}]' # votes
 call check cluster.yaml; omits warning
 
-end_of_smoke_test
-
 # Each algorithm gets a warning if the network is slower than its timeouts.
 call list algorithms
 mapfile -t algorithms < <(awk '/^  [a-z_]+  / && !/not built in/ { print $1 }' out)

@@ -17,8 +17,6 @@ inside fuzz.xml says '<failure' 'conclave run votes-bug.yaml'
 ends_with 1 run votes-bug.yaml "${votes[@]}"
 ends_with 0 run votes-bug.yaml "${votes[@]}" --set votes.mistake=none
 
-end_of_smoke_test
-
 # Its range of seeds also fails with another timing, and passes without the bug.
 read -ra range <<<"$(sed -n 's/^# Test a fix.*: conclave //p' votes-bug.yaml)"
 ends_with 1 "${range[@]}" --set votes.timeout=170ms..310ms
@@ -132,8 +130,6 @@ refuses 'say what to test' fuzz
 refuses 'draws the faults' fuzz --set algorithm=raft --set chaos.faults=3
 refuses 'above 0' fuzz --set algorithm=raft --runs 0
 
-in_ci || exit 0
-
 # A failed assertion of the code is a bug like any other, also in the runs before the search.
 with_assertion() {
     sed "s/^    s->role = ROLE_LEADER;/$1;\n&/" "$root/tests/plugin/votes.c" >asserts.c
@@ -164,7 +160,7 @@ if "$conclave" describe etcd_raft >/dev/null 2>&1 && [ -e "$(dirname "$conclave"
     ends_with 0 fuzz --set algorithm=etcd_raft --runs 136
 fi
 runs=24
-if thorough; then runs=2000; fi
+if is_large_sample; then runs=2000; fi
 while read -r algorithm; do
     ends_with 0 fuzz --set algorithm="$algorithm" --runs $runs
 done < <(grep -oP '^ *X\(\K[a-z_]+' "$root/algorithms/registry.c")

@@ -66,8 +66,6 @@ END
 echo 'probe -o' >>../covered # it reads no file
 refused merge r.db ./r.db
 
-end_of_smoke_test
-
 # ---- Every option that reads --------------------------------------------------------------------
 reads() {
     refused "$@" in.yaml

@@ -15,7 +15,7 @@ done
 stored "${names[@]}" > "$work/now.csv"
 
 # The sample is every fifth algorithm.
-thorough || mapfile -t names < <(printf '%s\n' "${names[@]}" | sed -n '4~5p')
+is_large_sample || mapfile -t names < <(printf '%s\n' "${names[@]}" | sed -n '4~5p')
 results/make-algorithms "$work/measured.csv" "${names[@]}"
 stored "${names[@]}" | diff - "$work/measured.csv" || fail "results/algorithms.csv (<) is not what the program does (>); run results/make-algorithms"
 

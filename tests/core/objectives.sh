@@ -49,8 +49,6 @@ ends_with 1 compare constant.db --strict && says 'is always 0 without a `workloa
 judges passed 'stale_writes < 1/s' 5 --set workload.interval=100ms --db writes.db
 ends_with 0 compare writes.db --strict
 
-end_of_smoke_test
-
 # An open failover counts only beyond the limit, or if the cluster stays down.
 stays_down=(--set cluster.nodes=2)
 judges failed 'failover_time.p50 < 1s' 30 "${stays_down[@]}"

@@ -3,9 +3,8 @@
 source "$(dirname "$0")/../library"
 needs python3
 seeds=1..440
-thorough || seeds=1..22
-in_ci || seeds=13..16
+is_large_sample || seeds=13..20
 python3 -B "$root/tests/witnesses/outages.py" "$conclave" "$seeds"
 seeds=1..50
-thorough || seeds=1..3
-! in_ci || python3 -B "$root/tests/witnesses/rows.py" "$conclave" "$seeds"
+is_large_sample || seeds=1..1
+python3 -B "$root/tests/witnesses/rows.py" "$conclave" "$seeds"

@@ -34,8 +34,6 @@ sweep 0 gate both --set 'expect=[]' --vary raft.election_timeout=150ms..300ms,11
 says 'The crash at 1 s had no target in 20 of 40 runs'; omits 'Choose raft.election_timeout=1100'
 matches ' missed$' '^  1100ms..2s .* 20/20$'
 
-end_of_smoke_test
-
 # A run that a limit ends passes nothing.
 sweep 1 gate short --max-events 50; omits PASS; cases short 2 0; says '--max-events 50'
 ends_with 1 run gate.yaml --max-events 50 --junit run.xml; cases run 2 0

@@ -32,8 +32,6 @@ omits 'had no target' 'not fully tested'
 ends_with 1 plot late.db --kind downtime --variant 'raft.election_timeout=6s..9s, cluster.nodes=3' --csv none.csv
 says 'nothing to draw' 'had no target in 4 of 4 runs'
 
-end_of_smoke_test
-
 # Two nodes have no majority after the crash.
 ends_with 0 sweep s.yaml --vary cluster.nodes=2,3 --seeds 1..4 --db down.db
 draws down.db --kind downtime

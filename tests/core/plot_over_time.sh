@@ -33,8 +33,6 @@ for kind in lanes storm leadership terms; do
 done
 refuses 'the run ends at 140 s' plot three.db --kind lanes --x-range 3m..4m --terminal
 
-end_of_smoke_test
-
 # Labels: adjacent marks share their sum, a leadership has one, and a node's row has its faults.
 ends_with 0 plot three.db --kind lanes --variant raft --x-range 0s..1h --terminal
 says " $(sqlite3 three.db 'SELECT CAST(round(sum(end_ns - begin_ns) / 1e6) AS INT) FROM outage WHERE run_id = 1 AND number > 0') ms total"

@@ -55,8 +55,6 @@ says '"too few runs to judge' 'without a bar have too few values'
 refuses 'have different units; choose panels with --metric' plot s.db --x-range 10ms..1s --terminal
 refuses 'have different units; choose panels with --metric' plot s.db --x-range 1..60 --terminal
 
-end_of_smoke_test
-
 # The sentence of `compare` has the figure of the plot, which includes handovers.
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully --set network.latency=20ms --seeds 1..8 --db slow.db
 figure=$(paste -sd ' ' out | sed -n 's/.*split brain[^(]*(\([^)]*\) per run).*/\1/p')

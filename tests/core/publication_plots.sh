@@ -46,8 +46,6 @@ omits 110
 ends_with 0 plot paper.db --kind sensitivity --terminal
 says 'Lost time per run (s)' viewstamped_replication
 
-end_of_smoke_test
-
 # ---- The plot is the same with --csv, which has the plotted values in its last columns ----
 for kind in messages trade-off election-time; do
     ends_with 0 plot paper.db --kind $kind -o alone.gp

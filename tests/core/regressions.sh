@@ -30,8 +30,6 @@ compare 1 slow old --json; is passed 0
 # The availability falls by less than 10 %, but the time without a leader doubles.
 compare 1 slow old --metric availability
 
-end_of_smoke_test
-
 # Other seeds are no regression, even without a tolerance: about 1 comparison in 40 may fail.
 alarms=0
 for block in {1..20}; do

@@ -29,8 +29,6 @@ inside small.yaml says 'system: mongodb' 'electionTimeoutMillis: 2000' 'every: 1
 inside small.yaml omits algorithm etcd
 ends_with 1 run small.yaml --set mongodb.electionTimeoutMillis=10000
 
-end_of_smoke_test
-
 # ---- One occurrence of a recurring fault gets a fixed time ----
 shrinks 'spurious_elections > 0' 12 60
 inside small.yaml omits every

@@ -39,8 +39,6 @@ ends_with 1 run s.yaml --strict && says 'had no effect'
 scenario 'duration: 2s' 'faults: [{at: 1s, for: 0s, isolate: leader}]' 'expect: [downtime.max < 1s]'
 is_untested 'Give it a longer `for`'
 
-end_of_smoke_test
-
 # A crash of no length is a restart, and one instant is enough to meet a message.
 steps '{crash: follower, as: it}, end: it, check: it.leader == none' && is_tested
 steps 'crash: leader' 'settle: 2s' && is_tested

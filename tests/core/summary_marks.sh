@@ -24,8 +24,6 @@ omits '  ! ' && says 'write outage 10 s'
 run 'system: keepalived, duration: 60s, network: {latency: 1ms..5ms}, faults: [{at: 20s..22s, crash: leader}]' --runs 20
 omits '  ! '
 
-end_of_smoke_test
-
 # ---- Outages are long, or add up ----
 run "$raft, faults: [{at: 5s, for: 2s, crash: all}]"
 says '! downtime'

@@ -21,8 +21,6 @@ grep -q " runs" "$work/terminal"
 "$conclave" timeline "$work/watched.db" --run 1 -o "$work/watched.svg" > "$work/log" 2>&1
 same watched
 
-end_of_smoke_test
-
 for i in 0 1 2 3; do
     "${sweep[@]}" --shard "$i/4" --db "$work/shard$i.db" 2> "$work/log"
 done

@@ -56,8 +56,6 @@ cp "$root/tests/released/0.1.0/sweep.db" x.db
 ends_with 0 sweep s.yaml --set "scenario='$(sql x.db 'SELECT scenario FROM run LIMIT 1')'" --seed 1 --db x.db --replace
 gives x.db 'SELECT count(*), min(id) > 1 FROM run' '3|1'
 
-end_of_smoke_test
-
 # ---- With --variant, the other variants stay ----
 start
 ends_with 0 sweep s.yaml --variant a --vary network.loss=0%,1% --seed 1 --db x.db --replace

@@ -40,8 +40,6 @@ for from in whole part; do
 done
 echo "going on forgets nothing"
 
-end_of_smoke_test
-
 # A list can have the same expectation twice, once with `sometimes`. Each keeps its own count.
 twice=("$root/scenarios/quickstart.yaml" --seeds 1..8 --set 'expect=[elections > 1, {sometimes: elections > 1}]')
 sweep whole "${twice[@]}"

@@ -6,9 +6,8 @@ cd "$work"
 [ -n "$systems" ] || fail "no system has a word for its leader"
 
 turn=0 step=1
-thorough || step=3
+is_large_sample || step=3
 for system in $systems; do
-    in_ci || [[ $system == @(keepalived|patroni|kubernetes).yaml ]] || continue
     system=${system%.yaml}
     printf 'duration: 40s\nsystem: %s\ncluster: {nodes: 3}\nfaults: [{at: 20s, for: 10s, crash: leader}]\n' "$system" >a.yaml
     "$conclave" run a.yaml --trace trace --db runs.db >run

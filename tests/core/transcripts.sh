@@ -4,9 +4,6 @@
 # A line `$ COMMAND` is followed by the command's output and errors, and by `[status N]` unless the status is 0. With
 # --write, the script writes the transcripts again. The commands of one transcript run in order, in a folder with the
 # files of tests/transcripts/scenarios and tests/logs.
-# Without arguments and outside of CI, only every sixth command of review.txt, survive.txt and tune.txt runs.
-# These files begin with the same scenarios, so each file takes another sixth.
-# The smoke test takes only logs.txt, run.txt and sweep.txt.
 source "$(dirname "$0")/../library"
 shift
 write=0
@@ -17,9 +14,6 @@ fi
 cd "$root/tests/transcripts"
 names=("$@")
 [ $# -gt 0 ] || names=(*.txt)
-if [ $# -eq 0 ] && [ $write -eq 0 ] && in_smoke_test; then names=(logs run sweep); fi
-declare -A sixth=()
-[ $# -gt 0 ] || [ $write -eq 1 ] || in_ci || sixth=([review]=1 [survive]=3 [tune]=5)
 mkdir "$work/bin"
 ln -s "$conclave" "$work/bin/conclave"
 CONCLAVE_SCENARIOS=$(realpath ../../scenarios)
@@ -36,7 +30,7 @@ record() { # NAME
     local command status folder=$work/$1
     cp -r scenarios "$folder"
     cp ../logs/*.log.gz "$folder"
-    sed -n 's/^\$ //p' "$work/$1.old" | while IFS= read -r command; do
+    sed -n 's/^\$ //p' "$1.txt" | while IFS= read -r command; do
         status=0
         printf '$ %s\n' "$command"
         (cd "$folder" && bash -c "$command") >"$folder.out" 2>"$folder.err" </dev/null || status=$?
@@ -49,12 +43,10 @@ record() { # NAME
 failed=0
 for name in "${names[@]%.txt}"; do
     grep -q '^\$ ' "$name.txt" || { echo "tests/transcripts/$name.txt has no command"; exit 2; }
-    awk -v sixth="${sixth[$name]:-}" '/^\$ / { left_out = sixth != "" && commands++ % 6 != sixth } !left_out' "$name.txt" \
-        >"$work/$name.old"
     record "$name" >"$work/$name.txt"
     if [ $write -eq 1 ]; then
         cp "$work/$name.txt" "$name.txt"
-    elif ! diff -u -F '^\$ ' --label "$name.txt" --label now "$work/$name.old" "$work/$name.txt"; then
+    elif ! diff -u -F '^\$ ' --label "$name.txt" --label now "$name.txt" "$work/$name.txt"; then
         failed=1
     fi
 done

@@ -21,8 +21,6 @@ for text in 'duration: 1s\nalgorithm: raft\ncluster:\n\tnodes: 3' 'duraton: 1s' 
     matches '^ *\^$'
 done
 
-end_of_smoke_test
-
 odd=$'a\033[31m\033]0;b\a\302\233'
 plain() {
     ends_with 0,1,2,3 "$@"

@@ -26,8 +26,6 @@ ends_with 0 compare s.db --variant raft.election_timeout=300ms..400ms --strict
 ends_with 1 report s.db -o page.html
 inside page.html matches '<p class="lead">2 of 4 variants meet all objectives' '>700ms..1s</th>.* ms FAIL</mark>'
 
-end_of_smoke_test
-
 # ---- Merged shards get the same answer ----
 for shard in 0 1; do ends_with 1 sweep "${four[@]}" "${median[@]}" --shard $shard/2 --quiet; done
 ends_with 0 merge merged.db s.shard0.db s.shard1.db

@@ -50,8 +50,6 @@ explains 1 2 confirmed
 is outage.second_fault 1
 holds "j ->> '\$.outage.second_share_ns' BETWEEN 22.3e9 AND 27.8e9 AND j ->> '\$.harms[0].longest' BETWEEN 27 AND 29"
 
-end_of_smoke_test
-
 # Most hiccups are harmless, and have no number.
 scenario 3 10m 'system: etcd' 'hiccups: [{pause: all, every: "exponential(10s)", for: "lognormal(500ms, 1)"}]'
 ask why s.yaml

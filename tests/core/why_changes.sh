@@ -27,8 +27,6 @@ best trade_off raft.election_timeout=4s..8s
 why raft-busy.yaml --set 'raft={}' --set failure_timeout=1s
 says '"failure_timeout='
 
-end_of_smoke_test
-
 # Fencing is no fix for a storm.
 why bully-loss.yaml
 omits 'guard=fencing'
@@ -101,21 +99,19 @@ tune bully-takeover.yaml
 is 'cures[0].settings[0].key' bully.takeover
 tune raft-paused-leaders.yaml
 is 'cures[0].settings[0].key' raft.election_timeout
-if in_ci; then
-    tune curator-store.yaml
-    is ruling trade
-    is 'cures[0].settings[0].key' curator.on_disconnect
-    # Beyond the sensible range, the table still has a row.
-    tune raft-paused-leaders.yaml --set raft.election_timeout=1s..2s --set raft.heartbeat_interval=200ms --set faults.0.for=5s
-    is ruling trade
-    omits 'changes helps'
-    for asked in tune review; do
-        ends_with 0,1 $asked raft-storm-and-crashes.yaml
-        says 'problem with election storms' raft.pre_vote=true
-    done
-    tune raft-two-faults.yaml --set 'faults=[]' --set duration=2s --set 'objectives=[elections_without_crash < 1/d]'
-    is ruling cannot_tell
-    omits Keep
-fi
+tune curator-store.yaml
+is ruling trade
+is 'cures[0].settings[0].key' curator.on_disconnect
+# Beyond the sensible range, the table still has a row.
+tune raft-paused-leaders.yaml --set raft.election_timeout=1s..2s --set raft.heartbeat_interval=200ms --set faults.0.for=5s
+is ruling trade
+omits 'changes helps'
+for asked in tune review; do
+    ends_with 0,1 $asked raft-storm-and-crashes.yaml
+    says 'problem with election storms' raft.pre_vote=true
+done
+tune raft-two-faults.yaml --set 'faults=[]' --set duration=2s --set 'objectives=[elections_without_crash < 1/d]'
+is ruling cannot_tell
+omits Keep
 
 if installed python3; then python3 -B ../changes.py "$conclave" 1..4; fi

@@ -40,8 +40,6 @@ matches '^Cause: latency .*`faults.1`.* a round trip takes up to 500 ms' '^Also:
 ask why s.yaml --election 2
 matches '^Election storm'
 
-end_of_smoke_test
-
 for condition in 'downtime.max > 10s' 'storms > 0'; do
     ends_with 0 shrink s.yaml --for "$condition" -o small.yaml
     matches '^Cause in the original run: latency' '^Cause in the small scenario: latency'
@@ -120,7 +118,7 @@ says 'crash n3 at 60 s' 'n3 was down, so a quorum needed every running member'
 
 # ---- Progress -----------------------------------------------------------------------------------------
 # It shows only after a second, so the scenario arrives late.
-if in_ci && installed script; then
+if installed script; then
     scenario 3 20s 'algorithm: raft' 'faults: [{at: 5s, crash: leader}]'
     NO_COLOR=1 TERM=xterm script --quiet --return --command "(sleep 1.2; cat s.yaml) | $(printf %q "$conclave") why -" terminal >out
     inside terminal matches $'counterfactual run 1\r\033\\[K'

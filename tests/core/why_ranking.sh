@@ -3,5 +3,5 @@
 source "$(dirname "$0")/../library"
 needs python3
 seeds=1..12
-if thorough; then seeds=1..300; fi
+if is_large_sample; then seeds=1..300; fi
 python3 -B "$root/tests/blame/blame.py" "$conclave" $seeds

@@ -37,8 +37,6 @@ for model in 'algorithm: raft' 'system: etcd' 'system: consul' 'system: kafka' '
     fails older_term "$absent, {at: 18100ms, transfer: n3}, {at: 19s, transfer: n1}, {at: 60s, campaign: n2}, {at: 80s, campaign: n3}"
 done
 
-end_of_smoke_test
-
 # A model that does not mark its votes gets no guess.
 scenario 'system: zookeeper' 'cluster: {nodes: 3}' 'duration: 1m' 'faults: [{at: 20s, crash: [n2, n3]}]'
 ask --json

@@ -3,6 +3,5 @@
 source "$(dirname "$0")/../library"
 needs python3
 cases=400
-thorough || cases=48
-in_ci || cases=8
+is_large_sample || cases=48
 python3 -B "$root/tests/core/worse_never_passes.py" "$conclave" "$cases"

@@ -7,7 +7,7 @@
 #     ```console        hold lines `$ COMMAND`, each followed by what the command prints
 # In the printed text, a line `…` stands for any number of lines. With --write, the printed text is replaced by today's,
 # except where it holds such a line. Every page runs in a folder of its own, with `build/conclave`, `scenarios`
-# and `tests/logs`. Without arguments and outside of CI, only the front page runs.
+# and `tests/logs`.
 source "$(dirname "$0")/../library"
 shift
 write=0
@@ -17,9 +17,7 @@ if [ "${1:-}" = --write ]; then
 fi
 cd "$root"
 pages=("$@")
-if [ ${#pages[@]} -eq 0 ] && [ $write -eq 0 ] && ! in_ci; then
-    pages=(README.md)
-elif [ ${#pages[@]} -eq 0 ]; then
+if [ ${#pages[@]} -eq 0 ]; then
     mapfile -t pages < <(find . -path './build*' -prune -o -name node_modules -prune -o -path ./tests/released -prune -o \
         \( -name README.md -o -path ./CONTRIBUTING.md -o -path './analysis/manual/*.md' \) -print | LC_ALL=C sort)
 fi

@@ -49,7 +49,6 @@ printed hunt quickstart --seeds 1..3 --for 'elections > 0' --set faults.0.at=1ms
 printed threshold quickstart --seeds 1..4 --vary network.loss=1%..60% --for 'elections > 4' --set faults.0.at=1ms
 printed threshold lease-fast-clock --variant 'slow holder' --seeds 1..20 --vary faults.0.to=-400000ppm..0ppm \
     --level any --for 'split_brain_events > 0'
-printed tune "$root/tests/transcripts/scenarios/keepalived-preempt.yaml"
 printed survive "$root/tests/transcripts/scenarios/operator-slow-api.yaml"
 printf '%s\n' 'initial-cluster: a=http://a:2380,b=http://b:2380' 'listen-peer-urls: http://127.0.0.1:2380' >loopback.yml
 printed review loopback.yml
@@ -59,20 +58,17 @@ printed why blocked.yaml
 printed logs "$root/tests/logs/patroni-store.log.gz" -o night.yaml
 printed logs "$root/tests/logs/broken/etcd-disk-full.log.gz" -o broken.yaml
 # Some keys of the advice appear only for special clusters.
-if in_ci; then
-    printed tune quickstart --vary raft.election_timeout=100ms..200ms --budget 1h --failures 12/year \
-        --set 'objectives=[availability > 50%]' --require 'failover_time.max < 1m'
-    printed tune "$root/tests/operate/stalls/recorded.yaml"
-    printed tune "$root/tests/operate/broken/guessed-pause.yaml"
-    printed tune "$root/tests/operate/broken/mongodb-day.yaml"
-    printed survive "$root/tests/operate/broken/mongodb-day.yaml"
-    printed survive layouts --variant 2+1
-    printed survive "$root/tests/transcripts/scenarios/mongodb-psa.yaml" --set workload.acknowledged_by=majority
-    echo 'initial-cluster: a=http://a:2380,b=http://b:2380,c=http://c:2380' >etcd.yml
-    printed review etcd.yml --system 'etcd 3.5' --ride-out 1s
-    printed review --system patroni --nodes 2
-    printed tune broken.yaml
-fi
+printed tune quickstart --vary raft.election_timeout=100ms..200ms --budget 1h --failures 12/year \
+    --set 'objectives=[availability > 50%]' --require 'failover_time.max < 1m'
+printed tune "$root/tests/operate/broken/guessed-pause.yaml"
+printed tune "$root/tests/operate/broken/mongodb-day.yaml"
+printed survive "$root/tests/operate/broken/mongodb-day.yaml"
+printed survive layouts --variant 2+1
+printed survive "$root/tests/transcripts/scenarios/mongodb-psa.yaml" --set workload.acknowledged_by=majority
+echo 'initial-cluster: a=http://a:2380,b=http://b:2380,c=http://c:2380' >etcd.yml
+printed review etcd.yml --system 'etcd 3.5' --ride-out 1s
+printed review --system patroni --nodes 2
+printed tune broken.yaml
 printed check quickstart
 printed check stories/bully
 printed run stories/bully --set 'objectives=[availability > 50%]'
@@ -85,10 +81,6 @@ printed check wrong.yaml
 # `review` also prints the keys of `survive`, and the list has them only once.
 sed -n 's/^survive /review /p' described.sorted >shared.txt
 grep -vxFf shared.txt printed.txt | LC_ALL=C sort -u >printed.sorted
-if ! in_ci; then # without the special clusters, keys of the advice may be missing
-    awk 'NR == FNR { printed[$0]; next } $0 in printed || !/^(tune|survive|review) /' printed.sorted described.sorted >sample
-    mv sample described.sorted
-fi
 sed -i '/untested\.servers\[\]$/d; /unused_patterns/d' described.sorted # these need a real server: tests/native/mishaps.sh
 diff described.sorted printed.sorted || fail "< described but not printed, > printed but not described"
 echo "$(wc -l <described.sorted) JSON keys"

@@ -10,7 +10,6 @@ fi
 
 # Many processes run the same seed.
 processes=20
-in_ci || processes=3
 for _ in $(seq $processes); do
     "$conclave" run scenarios/swarm.yaml --set algorithm=etcd_raft --seed 5 --trace - --quiet 2>"$work/log" |
         sha256sum
@@ -38,7 +37,6 @@ long raft TERM
 [ "$(cat "$work/loaded")" = 0 ] || fail "raft runs with Go's runtime in its process"
 [ "$(cat "$work/threads")" = 1 ] || fail "raft runs with $(cat "$work/threads") threads"
 signals=(TERM INT HUP)
-in_ci || signals=(INT)
 for signal in "${signals[@]}"; do
     long raft $signal
     expected=$(cat "$work/status")

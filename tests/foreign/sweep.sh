@@ -4,8 +4,7 @@
 source "$(dirname "$0")/../library"
 cd "$root"
 compared=0 seeds=120
-thorough || seeds=24
-in_ci || seeds=6
+is_large_sample || seeds=24
 for library in libraft etcd_raft; do
     if "$conclave" list algorithms | grep "^ *$library  *not built in"; then
         for command in "describe $library" "run quickstart --set algorithm=$library"; do

@@ -211,19 +211,13 @@ void hashes_write_swarm(FILE *out, enum scheduler_structure structure)
     free(text);
 }
 
-void hashes_write_generated(FILE *out, enum scheduler_structure structure)
+void hashes_write(FILE *out, enum scheduler_structure structure)
 {
     queue = structure;
+    hash_files(out);
     for (const struct algorithm *const *a = algorithms; *a != NULL; a++)
         for (const struct fault_kind *const *f = fault_kinds; *f != NULL; f++)
             hash_fault(*a, *f, out);
     hash_guests(out);
     hashes_write_swarm(out, structure);
-}
-
-void hashes_write(FILE *out, enum scheduler_structure structure)
-{
-    queue = structure;
-    hash_files(out);
-    hashes_write_generated(out, structure);
 }

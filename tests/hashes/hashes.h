@@ -11,8 +11,6 @@
 /* Writes a line with the hash and the name of each run. The event queue must not change the hashes.
  * Aborts on errors. Do not call this from several threads. */
 void hashes_write(FILE *out, enum scheduler_structure structure);
-/* Writes the last part of these lines: all but those of the shipped scenarios. */
-void hashes_write_generated(FILE *out, enum scheduler_structure structure);
 /* Writes only the runs of the swarm. */
 void hashes_write_swarm(FILE *out, enum scheduler_structure structure);
 

@@ -8,7 +8,6 @@ set +e # most commands here are meant to fail
 shopt -s nullglob
 most=${FAILURES:-60}
 step=${2:-1}
-[ -z "${FAILURES:-}" ] || in_ci || most=$(((most + 2) / 3))
 only=${3:-}
 cd "$root" || exit 2
 cc -shared -fPIC -O1 -fno-builtin tests/machine/fail_allocation.c -o "$work/fail.so" || exit 1

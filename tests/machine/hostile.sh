@@ -41,8 +41,6 @@ printf '%sseed: 18446744073709551616' "$base" | refused ":4:7: \`184467440737095
 printf '%snetwork: {loss: 1e99%%}' "$base" | refused ":4:17: "
 printf '%sfaults: [{at: -1s, crash: n1}]' "$base" | refused ":4:15: "
 
-end_of_smoke_test
-
 # ---- Many things at once -----------------------------------------------------------------------------
 runs() { answers 0 "" run - --quiet; }
 printf '%schaos: {faults: 100000}' "$base" | runs

@@ -13,10 +13,10 @@ for ((i = 0; i < 10; i++)); do
     "$conclave" compare busy.db --metric downtime.p50 >out 2>err || fail "could not read while a sweep writes"
 done
 
-# The sweep goes on while a reader holds a lock for longer than SQLite waits by default. Only a thorough test
+# The sweep goes on while a reader holds a lock for longer than SQLite waits by default. Only the large sample
 # waits that long.
 seconds=12
-thorough || seconds=1
+is_large_sample || seconds=1
 sqlite3 -cmd '.timeout 20000' busy.db 'BEGIN' 'SELECT count(*) FROM run' ".shell sleep $seconds" >held 2>err &
 reader=$!
 wait $reader || fail "the reader failed"

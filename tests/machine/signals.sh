@@ -6,7 +6,6 @@ source "$(dirname "$0")/../library"
 cd "$root"
 storm=(scenarios/mongodb-micro-partitions.yaml --variant plain --set duration=30m --set expect=[])
 moments=(0.002 0.005 0.01 0.02 0.03 0.05 0.08 0.12 0.2 0.3)
-in_ci || moments=(0.002 0.01 0.03 0.12)
 ended=0 stopped=0
 
 # after SIGNAL SECONDS COMMAND…: sends the signal after this time, if the command still runs.

@@ -38,8 +38,6 @@ tries 0 "${two[@]}" && says 'n1 hears Connection refused and Connection refused'
 serves "$asks"' 127.0.0.${number}:7 ${peers:127.0.0.${number}:7}' 'hostname: localhost'
 tries 0 "${two[@]}" && says 'hears localhost@127.0.0.2 and localhost@127.0.0.2'
 
-end_of_smoke_test
-
 # ---- A node that waits for its own server does not reach that of an earlier node ----
 serves "$asks :7 localhost:7" "overrides: {n2: {command: '$asks :7 localhost:7 late'}}"
 tries 0 "${two[@]}" && says 'n1 hears n1@' 'n2 hears Connection refused and Connection refused' 'add `localhost: shared`'

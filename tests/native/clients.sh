@@ -46,14 +46,12 @@ says 'No loss was tested, because the client ended at 20.000 s without `done`' '
 is_untested "$writes" 'echo done' 'the client reads back only during `settle`' --set settle=0s
 checks 0 check --set settle=0s
 says 'without `settle`, the client never reads its writes back'
-if in_ci; then
-    is_untested "$writes" 'sleep 9.5; echo found 1; sleep 1000' 'The client was still reading'
-    is_untested "$writes" 'echo tried 5; echo tried 6; sleep 1000' 'went on writing after SIGTERM'
-    checks 1 sweep --seeds 1..2 --strict --db sweep.db
-    says 'The client did not read all of its writes back in 2 of 2 runs'
-    checks 1 sweep --seeds 1..2 --strict --db sweep.db --resume
-    says 'The client did not read all of its writes back in 2 of 2 runs'
-fi
+is_untested "$writes" 'sleep 9.5; echo found 1; sleep 1000' 'The client was still reading'
+is_untested "$writes" 'echo tried 5; echo tried 6; sleep 1000' 'went on writing after SIGTERM'
+checks 1 sweep --seeds 1..2 --strict --db sweep.db
+says 'The client did not read all of its writes back in 2 of 2 runs'
+checks 1 sweep --seeds 1..2 --strict --db sweep.db --resume
+says 'The client did not read all of its writes back in 2 of 2 runs'
 
 # Faults must meet a write. These are acknowledged at about 1 s and 3 s, and a timeout is 1 s.
 has_client "$writes" 'echo found 3 values; echo found 1; echo found 3; echo found 4; echo done'
@@ -75,13 +73,11 @@ checks 1 run "${apart[@]}"
 # A line that we misread could hide a loss.
 is_wrong() { has_client "$1" "$2" && checks 1 run && says "$3"; } # BEFORE AFTER TEXT
 is_wrong 'echo acknowledged 1' : 'printed `acknowledged 1`, but it has not tried this write'
-if in_ci; then
-    is_wrong 'echo tried 1; echo acknowledged 1 by n2' : '`by` needs the name or the address of a node'
-    is_wrong 'echo tried 1; echo acknowledged 1 today' : 'the form is'
-    is_wrong 'echo tried 2; echo tried 1' : 'must rise'
-    is_wrong 'echo tried 1; echo found 1' : 'only after SIGTERM'
-    is_wrong "$writes" 'echo found 1; echo acknowledged 2' 'it has begun to read back'
-fi
+is_wrong 'echo tried 1; echo acknowledged 1 by n2' : '`by` needs the name or the address of a node'
+is_wrong 'echo tried 1; echo acknowledged 1 today' : 'the form is'
+is_wrong 'echo tried 2; echo tried 1' : 'must rise'
+is_wrong 'echo tried 1; echo found 1' : 'only after SIGTERM'
+is_wrong "$writes" 'echo found 1; echo acknowledged 2' 'it has begun to read back'
 serves 'sleep 1'
 promises
 checks 2 check
@@ -101,14 +97,12 @@ refuses_server 'unknown key `comand`' 'overrides: {n1: {comand: x}}'
 refuses_server '`a` is also under `files`' 'files: {a: b}' 'first_files: {a: c}'
 
 # ---- No fault stops the client, or cuts it off ----
-if in_ci; then
-    serves 'python3 ${here}/notebook.py serve' 'client: {command: "python3 ${here}/notebook.py write n1"}' \
-        'overrides: {n2: {command: sleep 1000}}'
-    promises
-    checks 0 run --strict --set cluster.nodes=2 --set 'expect=[client_availability > 90%, lost_writes == 0]' \
-        --set 'faults=[{at: 1s, for: 2s, isolate: n1}, {at: 3s, for: 3s, partition: [[n1], [n2]]}, {at: 6s, block: {from: all, to: n1}}]'
-    checks 0 why --set cluster.nodes=2 --set 'faults=[{at: 2s, for: 1s, pause: n2}, {at: 5s, for: 1s, kill: n1}]'
-    says 'The client does not say which node did. At that time, n1 led.' '`faults.1`: kill n1' 'n1 won election 2' \
-        'without `faults.1`, this loss does not happen'
-fi
+serves 'python3 ${here}/notebook.py serve' 'client: {command: "python3 ${here}/notebook.py write n1"}' \
+    'overrides: {n2: {command: sleep 1000}}'
+promises
+checks 0 run --strict --set cluster.nodes=2 --set 'expect=[client_availability > 90%, lost_writes == 0]' \
+    --set 'faults=[{at: 1s, for: 2s, isolate: n1}, {at: 3s, for: 3s, partition: [[n1], [n2]]}, {at: 6s, block: {from: all, to: n1}}]'
+checks 0 why --set cluster.nodes=2 --set 'faults=[{at: 2s, for: 1s, pause: n2}, {at: 5s, for: 1s, kill: n1}]'
+says 'The client does not say which node did. At that time, n1 led.' '`faults.1`: kill n1' 'n1 won election 2' \
+    'without `faults.1`, this loss does not happen'
 echo 'clients find what is lost'

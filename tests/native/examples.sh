@@ -61,8 +61,7 @@ repeats() { # NAME SEEDS
 # A node cannot see the real /tmp, in which the jars may be.
 [ -z "${KAFKA_LIBS:-}" ] || cp -r "$KAFKA_LIBS" libs
 if [ ${#names[@]} = 0 ]; then
-    names=(bully)
-    if in_ci; then names+=(etcd sentinel); fi
+    names=(bully etcd sentinel)
 fi
 for name in "${names[@]}"; do
     if [ -n "${SEEDS:-}" ]; then repeats "$name" "$SEEDS"; else works "$name"; fi

@@ -24,8 +24,6 @@ says 'The last lines of n1 were: | I leave ENOSYS' '- the system call semget is 
 omits /proc/7
 [ "$(grep -c semget out)" = 1 ] || fail 'a refusal is listed twice'
 
-end_of_smoke_test
-
 runs_script <<<'cat /sys/class/net/eth0/speed; sleep 0.1; echo "cannot be run as root"; sleep 0.1; exit 1'
 ends_with 1 run "${trial[@]}"
 [[ $(head -n 1 out) = 'A program did not start: n1 exited at its start with status 1'* ]] || fail 'the answer begins otherwise'

@@ -55,7 +55,7 @@ python3 -c 'import re; b = open("plain", "rb").read(); open("plain", "wb").write
 serves './plain order clock'
 tries 0 && says "warning: $work/./plain has a Go runtime that Conclave does not know" '= order eabcd' '= clock ends'
 
-if in_ci; then
+if [ "${2:-}" = --all ]; then # each of these builds compiles Go's library again
     CGO_ENABLED=1 builds -ldflags=-linkmode=external && works
     CGO_ENABLED=0 builds -buildmode=pie && works
     # As in Nomad, megabytes of relocations precede the code.

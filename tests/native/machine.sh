@@ -64,8 +64,6 @@ tries 0,1 --set 'faults=[{at: 2s, for: 1s, crash: n1}]'
 says 'the process exits with status 3'
 omits 'at its start'
 
-end_of_smoke_test
-
 # The C library does not hold a line back.
 for program in odd static; do
     serves "./$program prints"
@@ -106,7 +104,7 @@ printed facts | cmp -s - first || fail 'the same seed gives other facts'
 runs_script 'echo started $(date +%s); sleep 99'
 tries 0,1 --set 'faults=[{at: 0s, for: 4s, crash: n1}]'
 [ "$(printed started)" = 946684804 ] || fail 'the crash at 0 s has not hit'
-if in_ci && installed g++; then
+if installed g++; then
     cat >draws.cpp <<'END'
 #include <cstdio>
 #include <random>

@@ -19,8 +19,6 @@ ends_with 0 "${swept[@]}" --seeds 4..5
 says 'A server ended by itself in 2 of 2 runs. With seed 4, n1 exited with status 3'
 ends_with 1 "${swept[@]}" --seeds 4..5 --resume --strict && says 'A server ended by itself in 2 of 2 runs'
 
-end_of_smoke_test
-
 for pattern in 'more lease' 'exits with status 3'; do
     runs_script "$dies" "expected_exits: [other, '$pattern']"
     ends_with 0 run "${trial[@]}" && omits 'A server ended'
@@ -143,23 +141,22 @@ ends_with 0 why "${trial[@]}" --set cluster.nodes=2 --set 'faults=[{at: 3s, cras
 matches 'UDP-datagram from n1 had last arrived 1(\.[01][0-9]*)? s earlier' && omits 'set the timer'
 
 # ---- For `fuzz`, an exit is a bug, unless a fault has kept the server from starting ----
-if in_ci; then
-    panics() { runs_script "[ -e ran ] && $1; : >ran; echo I lead; sleep 9999" 'options: {timeout: 1s}' 'patience: timeout' "${@:2}"; }
-    alone=(fuzz --program trial.yaml --set cluster.nodes=1 --program-timeout 120s)
-    panics 'echo panic && exit 3'
-    ends_with 1 "${alone[@]}" --runs 1 -o scripted.yaml --junit exit.xml
-    says 'test `restart all`' 'n1 exited with status 3' '| panic' && inside exit.xml says '<failure'
-    ends_with 1 "${alone[@]}" --shard 1/2 -o drawn.yaml --json && is bug.check unexpected_exit
-    for file in scripted drawn; do ends_with 1 run $file.yaml "${trial[@]:1}"; done
-    panics 'echo panic && exit 3' 'expected_exits: [panic]'
-    ends_with 0 "${alone[@]}" --runs 2 && says 'exits on purpose'
-    panics true
-    for file in scripted drawn; do ends_with 0 run $file.yaml "${trial[@]:1}"; done
-    runs_script 'exit 3'
-    ends_with 2 "${alone[@]}"
+panics() { runs_script "[ -e ran ] && $1; : >ran; echo I lead; sleep 9999" 'options: {timeout: 1s}' 'patience: timeout' "${@:2}"; }
+alone=(fuzz --program trial.yaml --set cluster.nodes=1 --program-timeout 120s)
+panics 'echo panic && exit 3'
+ends_with 1 "${alone[@]}" --runs 1 -o scripted.yaml --junit exit.xml
+says 'test `restart all`' 'n1 exited with status 3' '| panic' && inside exit.xml says '<failure'
+ends_with 1 "${alone[@]}" --shard 1/2 -o drawn.yaml --json && is bug.check unexpected_exit
+for file in scripted drawn; do ends_with 1 run $file.yaml "${trial[@]:1}"; done
+panics 'echo panic && exit 3' 'expected_exits: [panic]'
+ends_with 0 "${alone[@]}" --runs 2 && says 'exits on purpose'
+panics true
+for file in scripted drawn; do ends_with 0 run $file.yaml "${trial[@]:1}"; done
+runs_script 'exit 3'
+ends_with 2 "${alone[@]}"
 
-    # A base backup fills the send buffers of several connections at one instant.
-    cat >bulk.py <<'END'
+# A base backup fills the send buffers of several connections at one instant.
+cat >bulk.py <<'END'
 import socket, sys, time
 if sys.argv[1] == "n1":
     source = socket.create_server(("", 7))
@@ -171,9 +168,9 @@ else:
     kept = socket.create_connection(("n1", 7))
 time.sleep(1000)
 END
-    serves 'python3 -S ${here}/bulk.py ${node}'
-    ends_with 0 run "${trial[@]}" --set cluster.nodes=3 && says 'n1 leads'
-    cat >joins.py <<'END'
+serves 'python3 -S ${here}/bulk.py ${node}'
+ends_with 0 run "${trial[@]}" --set cluster.nodes=3 && says 'n1 leads'
+cat >joins.py <<'END'
 import socket, sys, time
 if sys.argv[1] == "n1":
     founder = socket.create_server(("", 7))
@@ -183,13 +180,12 @@ else:
     socket.create_connection(("n1", 7), 0.5)
 time.sleep(1000)
 END
-    serves 'python3 -S ${here}/joins.py ${node}' 'options: {timeout: 1s}' 'patience: timeout'
-    # Only the first shard has the check-up, in which nobody would replace n1. This one has a cold start.
-    ends_with 0 fuzz --program trial.yaml --set cluster.nodes=3 --runs 13 --shard 12/13 -o joins.yaml --program-timeout 120s
-    says 'can only find crashes' 'a fault kept a server from starting in 1 run' 'exited' 'conclave run joins.yaml'
-    # A failover of minutes is rarely the election timeout.
-    runs_script '[ ${node} = n1 ] || sleep 200; echo I lead; sleep 9999'
-    ends_with 0 fuzz --program trial.yaml --set cluster.nodes=2 --runs 1 --shard 1/2 --program-timeout 120s
-    says "as slow as TCP's own timeouts"
-fi
+serves 'python3 -S ${here}/joins.py ${node}' 'options: {timeout: 1s}' 'patience: timeout'
+# Only the first shard has the check-up, in which nobody would replace n1. This one has a cold start.
+ends_with 0 fuzz --program trial.yaml --set cluster.nodes=3 --runs 13 --shard 12/13 -o joins.yaml --program-timeout 120s
+says 'can only find crashes' 'a fault kept a server from starting in 1 run' 'exited' 'conclave run joins.yaml'
+# A failover of minutes is rarely the election timeout.
+runs_script '[ ${node} = n1 ] || sleep 200; echo I lead; sleep 9999'
+ends_with 0 fuzz --program trial.yaml --set cluster.nodes=2 --runs 1 --shard 1/2 --program-timeout 120s
+says "as slow as TCP's own timeouts"
 echo "mishaps are told"

@@ -12,7 +12,6 @@ fuzzes() {
 }
 
 fuzzes 0 '' 'logs: [leads: "leader {term}"]' && says 'no test checks agreement' && omits 'Wall clocks'
-in_ci || exit 0
 fuzzes 0 seeds-seconds "$all" && says 'Wall clocks differ'
 fuzzes 1 'exits-deposed exits-restarted' "$all" && says 'is deposed' 'has restarted' trial-bug-2.yaml && omits trial-bug-3.yaml
 fuzzes 1 'retires waits' "$all" 'expected_exits: [retires]' && matches 'start +FAIL .*no usable leader'

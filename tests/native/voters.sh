@@ -15,8 +15,6 @@ says 'Cause: n2 answered n1 and then answered n3' 'In between, it heard from the
 matches ' n1  I lead term 1$'
 omits '31m' '\[0m'
 
-end_of_smoke_test
-
 # n1 takes part in both, too, but refuses the second candidate. The vote of n5 comes last.
 explains '' 5 '{at: 0s, for: 2s, crash: [n4, n5]}, {at: 4s, for: 1s, crash: n3}, {at: 5900ms, for: 600ms, pause: n5}'
 says 'Cause: n3 answered n1 and then answered n4' 'In between, it restarted' 'n3 crashed' \

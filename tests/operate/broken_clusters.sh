@@ -1,25 +1,7 @@
 #!/usr/bin/env bash
 # broken_clusters.sh CONCLAVE: the advice never reassures a broken cluster, and it names the cause.
-source "$(dirname "$0")/../library"
-cd "$root/tests/operate/broken"
-
-ask() { ends_with 0,1 "$@" --json; }
-# cluster LINE…: writes a scenario with three members. The lines complete it.
-cluster() { printf '%s\n' 'duration: 2m' 'cluster: {nodes: 3}' 'network: {latency: 1ms}' "$@" >"$work/a.yaml"; }
-# settings PATH PATTERN: the pattern of GLOB matches this list of settings, written as KEY=VALUE,KEY=VALUE.
-settings() {
-    holds "(SELECT group_concat((value ->> 'key') || '=' || (value ->> 'value')) FROM json_each(j, '\$.$1')) GLOB '$2'"
-}
-# problem HARM [SETTING]: the first finding is not normal, and has this harm and this cause.
-problem() {
-    is 'findings[0].normal' 0
-    is 'findings[0].harm' "$1"
-    is 'findings[0].settings[0]' "${2:-}"
-}
-chooses() { is ruling choose && is 'findings[0].cured' 1 && settings 'cures[0].settings' "$1"; }
-changes() { is 'verdicts[0].verdict' change && is 'changes[0].optional' 0 && settings 'changes[0].settings' "$1"; }
-finds() { holds "EXISTS (SELECT 1 FROM json_each(j, '\$.findings') WHERE $1)"; }
-reassures() { holds "NOT EXISTS (SELECT 1 FROM json_each(j, '\$.findings') WHERE NOT value ->> 'normal') AND j -> 'untried' = '[]'"; }
+# shellcheck source=tests/operate/helpers/broken_clusters
+source "$(dirname "$0")/helpers/broken_clusters"
 
 # Added writes must not serve as heartbeats, and they get the algorithm's guard.
 cluster 'algorithm: raft'
@@ -30,8 +12,6 @@ ask tune "$work/a.yaml" --set 'faults=[{at: 20s, for: 60s, disk_stall: leader}]'
 says 'while clients write'
 inside "$work/tuned.yaml" says 'workload.guard: quorum'
 
-end_of_smoke_test
-
 # A cure that fits only an idle cluster says so. Here, a write takes two syncs, and clients give up before that.
 cluster 'algorithm: raft' 'raft: {election_timeout: 300ms..600ms, heartbeat_interval: 50ms}' 'disk: {sync: 700ms..900ms}'
 for command in tune review; do
@@ -40,126 +20,3 @@ for command in tune review; do
 done
 ask tune "$work/a.yaml" --set workload.timeout=10s
 holds "j ->> 'ruling' = 'choose' AND j ->> 'answer' NOT LIKE '%holds only%'"
-
-# The rest tries more causes and systems.
-in_ci || exit 0
-
-# A storm that only an idle cluster has. Its cause is a setting of the user.
-ask tune kafka-short-fetch.yaml --set duration=1m --set 'workload.interval=50ms' -o "$work/tuned.yaml"
-problem stays_down kafka.controller.quorum.fetch.timeout.ms
-chooses kafka.controller.quorum.fetch.timeout.ms=2000
-says 'only while the cluster is idle'
-# The file of `tune` shows the same storm.
-changes="(SELECT value ->> 'count' FROM json_each(j, '\$.harms') WHERE value ->> 'harm' = 'leader_changes')"
-storm=$(query "SELECT $changes FROM answer")
-ask sweep "$work/tuned.yaml" --variant present --seeds 1..20 --db "$work/tuned.db"
-holds "abs($changes - $storm) < 0.1 * $storm AND $storm > 100"
-
-# A timeout far above the range gets the upper end, although the budget does not suffice for its trials.
-ask review mongodb-day.yaml
-problem outage mongodb.electionTimeoutMillis
-changes mongodb.electionTimeoutMillis=70000
-holds "j ->> '\$.untried[0].part' = 'calm' AND j ->> '\$.crash.p50' IS NULL AND json_type(j, '\$.crash') = 'object'"
-cp "$work/out" "$work/parallel"
-ask review mongodb-day.yaml --jobs 1
-cmp "$work/out" "$work/parallel" || fail 'the end of the budget depends on the number of jobs'
-ends_with 0 survive mongodb-day.yaml
-says 'The budget ran out' 'electionTimeoutMillis 86400000 makes the trials so long'
-omits '^Survives'
-ends_with 1 survive mongodb-day.yaml --require 'safety_violations == 0'
-
-# More members come with a site, and before a weaker setting.
-ask tune etcd-4-two-sites.yaml
-chooses 'cluster.nodes=5,cluster.regions={*third_site: ?n5?}'
-
-# Inside the range, a timeout is no finding.
-ask review zookeeper-image-defaults.yaml
-is 'verdicts[0].verdict' nothing_to_change
-reassures
-
-# Other causes have other cures.
-ask tune bully-wan.yaml
-chooses bully.message_delay=100ms
-ask tune raft-slow-fsync.yaml
-holds "j ->> 'answer' LIKE 'The problem: the disks of all members%'"
-chooses 'raft.election_timeout=[12]*s..*'
-ask tune etcd-one-bad-disk.yaml
-problem leader_changes
-holds "j ->> 'answer' LIKE 'The problem: the disk of n1%First repair the disk of n1%' AND j ->> 'ruling' <> 'keep'"
-ask tune consul-fast-rolling.yaml
-holds "j ->> 'answer' LIKE 'The restarts overlap%' AND j ->> 'ruling' = 'no_cure'"
-ask tune etcd-mixed-timeouts.yaml
-problem outage etcd.heartbeat-interval
-chooses 'cluster.overrides={}'
-ask tune nomad-two-servers.yaml
-chooses cluster.nodes=3
-ask tune patroni-two-sites.yaml
-chooses 'cluster.regions={*third_site: ?s2?}'
-ask tune curator-long-gc.yaml
-problem two_writers
-chooses 'workload.guard=fencing,curator.sessionTimeoutMs=*'
-
-# The default is not always the cure, and a setting that buys safety stays if it can.
-ask tune sentinel-minreplicas2.yaml
-problem stays_down redis_sentinel.min-replicas-to-write
-chooses redis_sentinel.min-replicas-to-write=1
-cluster 'system: patroni' 'patroni: {synchronous_mode: true, synchronous_mode_strict: true}'
-ask tune "$work/a.yaml" --set cluster.nodes=2
-chooses cluster.nodes=3
-cluster 'system: patroni' 'patroni: {nofailover: true}'
-ask tune "$work/a.yaml"
-chooses patroni.nofailover=false
-holds "j ->> '\$.cures[0].cost' LIKE '%can become leader%'"
-
-# Two failures at once are normal only if the defaults do not survive them either.
-cluster 'system: etcd'
-ask survive "$work/a.yaml"
-finds "value ->> 'normal' AND value ->> 'harm' = 'stays_down'"
-reassures
-ask review sentinel-quorum-3/?/*.conf --nodes 3
-problem stays_down redis_sentinel.quorum
-changes redis_sentinel.quorum=2
-
-# A setting other than the timeout can make failovers slow.
-cluster 'system: kafka' 'kafka: {controller.quorum.election.timeout.ms: 30000}'
-ask tune "$work/a.yaml"
-problem outage kafka.controller.quorum.election.timeout.ms
-
-# Below the range, the longer timeout lies in the range. Above it, a mistaken unit is named.
-ask review mongodb-20ms.js
-changes mongodb.electionTimeoutMillis=10000
-says 'if you meant 20 s, write 20000'
-cluster 'system: etcd' 'etcd: {heartbeat-interval: 10, election-timeout: 100}'
-ask tune "$work/a.yaml"
-says 'Keep your settings only if' 'election-timeout 1000)'
-# The upper end grows with the network.
-cluster 'system: etcd' 'etcd: {heartbeat-interval: 600, election-timeout: 6000}'
-ask tune "$work/a.yaml" --set network.latency=275ms
-reassures
-ask tune "$work/a.yaml"
-problem outage etcd.heartbeat-interval
-
-# No sensible timeout rides out this pause of 2 s, so its one leader change is normal.
-ask tune quickstart
-reassures
-
-# In a long scenario, a default with far more heartbeats must not take the budget from the cure.
-ask tune mongodb-micro-partitions --variant plain
-chooses raft.pre_vote=true
-
-# The store has too few servers, or two of them share a machine.
-cluster 'system: curator' 'curator: {store: replicated, store_nodes: 2}'
-ask review "$work/a.yaml"
-changes curator.store_nodes=3
-cluster 'system: kubernetes' 'kubernetes: {store: replicated, store_nodes: 3}'
-ask review "$work/a.yaml" --set 'cluster.machines={m1: [n1, s1, s2]}'
-is 'changes[0].settings[0].value' '{m1: [n1, s1]}'
-# A session outlasts exactly one ping, whatever its length is.
-cluster 'system: curator' 'curator: {sessionTimeoutMs: 20000}'
-ask review "$work/a.yaml"
-reassures
-
-ask review keepalived-no-script.conf
-changes keepalived.track_script=true
-refuses '--budget must be at least 1h' survive "$work/a.yaml" --budget 1s
-echo "the advice reassures no broken cluster"

@@ -49,8 +49,6 @@ has 'system: vault 2.0'
 take kafka-own-image.yaml --system kafka
 has 'nodes: 3' 'cluster.nodes: 3'
 
-end_of_smoke_test
-
 # ---- Settings that change other settings ------------------------------------------------------------
 for address in 2001:db8 fd00; do
     sed "s/2001:db8/$address/" ka-ipv6.conf | take - --nodes 2

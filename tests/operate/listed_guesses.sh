@@ -25,12 +25,8 @@ printf 'replication: {replSetName: rs0}\n' >mongod.conf
 inside mongo.yaml says '  mongodb.electionTimeoutMillis: 10000'
 "$conclave" import --system curator --quiet -o curator.yaml
 "$conclave" check curator.yaml --strict >out || fail 'a guessed default gives a warning'
-if in_ci; then
-    "$conclave" import --system redis_sentinel --quiet -o sentinel.yaml
-    "$conclave" shrink sentinel.yaml --for 'elections > 0' --quiet -o small.yaml || fail 'the guesses stop shrink'
-fi
-
-end_of_smoke_test
+"$conclave" import --system redis_sentinel --quiet -o sentinel.yaml
+"$conclave" shrink sentinel.yaml --for 'elections > 0' --quiet -o small.yaml || fail 'the guesses stop shrink'
 
 # ---- logs -------------------------------------------------------------------------------------------
 "$conclave" logs "$logs/redis_sentinel.log.gz" --json -o night.yaml >out 2>err

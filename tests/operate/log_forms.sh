@@ -73,8 +73,6 @@ rows "iso || ' ' || who || ' ' || text" | same 'aws logs tail'
 rows "who || ' scheduler ' || text" | same stern
 rows "'kube-system ' || who || ' scheduler ' || iso || ' ' || text" | same 'stern in all namespaces'
 
-end_of_smoke_test
-
 # ---- The outputs of journalctl ----------------------------------------------------------------------
 short() { rows "$2 || ' ' || who || ' scheduler[7]: ' || text" "${3:-rowid}" | same "$1"; }
 short short "'Dec 25 ' || substr(at, 1, 8)"

@@ -57,8 +57,6 @@ for time in '10:00:00 PM' '10:00:00pm' '10:00:00 p. m.' '10:00:00 AM +01:00' $'1
     says 'have no date and time' 'cannot read the field with the time'
 done
 
-end_of_smoke_test
-
 # ---- Prefixes ---------------------------------------------------------------------------------------
 load keepalived
 console() { sed -E 's/^[^)]*([0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?)[^(]*: \(/2026-12-25T\1Z Fri Dec 25 \1 2026: (/;t;d'; }
@@ -88,7 +86,6 @@ aws_tail() {
         { print "2026-12-25T" (at == "" ? "02:00:00" : at) ".000000+00:00", stream, $0 }'
 }
 recordings=(consul nomad zookeeper kafka)
-in_ci || recordings=(nomad)
 for recording in "${recordings[@]}"; do
     load $recording
     filtered aws_tail
@@ -102,7 +99,6 @@ done
 with_context() { awk '{ print NR (NR % 2 ? ":" : "-") $0 }'; }
 with_name() { with_context | sed -E "s/^[0-9]+([:-])/$member.log\1&/"; }
 recordings=(nomad nomad-json kafka zookeeper etcd incidents/sentinel-killed)
-in_ci || recordings=(nomad-json incidents/sentinel-killed)
 for recording in "${recordings[@]}"; do
     load $recording
     same_after cat -n

@@ -34,8 +34,6 @@ for log in "$logs"/*.log.gz; do
     omits 'At least|No log could be' # the logs of all members are there
 done
 
-end_of_smoke_test
-
 # ---- The form of the logs does not change the story -------------------------------------------------
 unpack etcd
 leaders m?.log >wanted

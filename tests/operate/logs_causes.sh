@@ -188,9 +188,6 @@ blames auth mine.log --system ./mine.yaml
 is 'leaders[0].member' mine
 says 'the member in mine.log was not let in'
 
-# The rest tunes the scenarios of more logs.
-in_ci || exit 0
-
 advises_nothing no_cure 'No timeout fixes a misconfiguration: the member in untimed.log reported a cluster ID mismatch with a peer' untimed.log
 advises_nothing cannot_tell 'This scenario does not reproduce your logs: their failovers failed for a reason' "$excerpts/consul-all-left.log"
 advises_nothing cannot_tell 'This scenario does not reproduce your logs: they end without a known leader' \

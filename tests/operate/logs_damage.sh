@@ -4,6 +4,5 @@ source "$(dirname "$0")/../library"
 needs python3
 cd "$work"
 damages=100 recordings=() # none: all
-thorough || damages=2
-in_ci || recordings=(etcd-3.4 patroni consul kafka zookeeper mongodb drills/redis-two-masters drills/keepalived-partition)
+is_large_sample || damages=2
 python3 -B "$root/tests/damage/damage.py" "$conclave" $damages "${recordings[@]}"

@@ -35,7 +35,5 @@ sed -i '/^12291:/s/00:00:47\./00:00:40./' "$work/returns.log"
 ends_with 0 logs "$work/returns.log"
 says 'two masters ran at once for' 'from 00:00:42 (n1 and n3)'
 
-if in_ci; then
-    python3 -B "$root/tests/damage/excerpts.py" "$conclave" 100 "$root"/tests/logs/drawn/*.log.gz
-    python3 -B "$root/tests/damage/lies.py" "$conclave" "$root"/tests/logs/drawn/*.log.gz
-fi
+python3 -B "$root/tests/damage/excerpts.py" "$conclave" 100 "$root"/tests/logs/drawn/*.log.gz
+python3 -B "$root/tests/damage/lies.py" "$conclave" "$root"/tests/logs/drawn/*.log.gz

@@ -31,8 +31,6 @@ inside <(head -n 1 out) says 'came only after an explicit request'
 tell bind-error
 says 'Conclave found no cause.' '> ERROR Exception while listening'
 
-end_of_smoke_test
-
 # An operator's action counts more than the many warnings that follow it, also deep in a log.
 line() { printf '2026-03-01 10:%02d:%02d.000000 %s\n' $(($1 / 60)) $(($1 % 60)) "$2"; }
 {
@@ -189,8 +187,6 @@ asks "cannot bind its host" "$reports/own-address-is-host/compose.yml"
 sed 's/^    environment:/    network_mode: host\n&/' "$reports/own-address-is-host/compose.yml" >compose.yml
 ends_with 0 import compose.yml --quiet -o asked.yaml
 inside asked.yaml omits 'question:'
-
-in_ci || exit 0
 
 ends_with 0 import "$reports/lag-zero/show-config.yml" --nodes 3 --quiet -o asked.yaml
 ends_with 0 survive asked.yaml

@@ -46,8 +46,6 @@ etcd b '1 raft: newRaft bb [peers' {5,10,15,20}' raft: bb is starting a new elec
 etcd a "$leads"
 needs_rule lone_search never_joined
 
-end_of_smoke_test
-
 # ---- The causes of a change ---------------------------------------------------------------------------
 # decides RULE CAUSE FILE…: the rule gives this cause to a change.
 decides() {
@@ -164,9 +162,6 @@ tell manager.log -o lease.yaml
 is changes 1
 is fit.verdict same
 says 'the member in manager.log could not renew its lease at the API server'
-
-# The rest tunes these scenarios.
-in_ci || exit 0
 
 ends_with 0 tune killed.yaml
 says 'Two members are down at once'

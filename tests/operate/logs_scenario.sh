@@ -40,9 +40,6 @@ inside stall.html matches '<rect class="believer"'
 inside stall.md matches '\(a/&lt;b>\\\*\\\[x\\\]\(y\)\\\|\.log:2\)'
 [ "$(grep '^## ' stall.md | head -n 3 | xargs)" = '## Cause ## Fix ## Evidence' ] || fail 'the order'
 
-# The rest simulates longer incidents, and tunes their scenarios.
-in_ci || exit 0
-
 # ---- A follower that returns deposes the leader, so pre-vote is off ---------------------------------
 fits same "$incidents"/etcd-returning-follower-?.log
 [ "$(grep -c '^  - .*isolate: follower' s.yaml)" = 3 ] || fail 'three followers were cut off'

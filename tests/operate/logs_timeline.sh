@@ -44,8 +44,6 @@ is leaderless.cause higher_term
 count 1 "p ->> 'refusal' = 'name'"
 count 0 "state = 'no_leader'"
 
-end_of_smoke_test
-
 # The log that could have shown the next leader ends too early.
 echo '7:M 04 Mar 2025 03:00:00.000 * DB saved on disk' >"$work/later.log"
 echo '7:M 04 Mar 2025 02:00:00.000 * Background saving started' | cat - "$work/later.log" >"$work/other.log"

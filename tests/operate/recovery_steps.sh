@@ -47,8 +47,6 @@ is 'recovery[0].tried_with' 'store 1.2'
 is 'recovery[0].recognise' 'It shows `no leader`. Run `store status <HOST>`.'
 holds "j ->> '\$.recovery[0].do' LIKE 'Bring % Warning: this loses writes. Restore. Run \`store restore <FILE>\`.'"
 
-end_of_smoke_test
-
 # A page numbers the steps, keeps their commands inside of the list, and explains each placeholder once.
 inside page.md matches '^1\. Bring ' '^   ````$' '^   # no heading' '^3\. \*\*Warning: this loses writes\.\*\* Restore\.$' \
     '^   `<FILE>` is a new file\.$' '^Tested with store 1\.2\. Source: its manual\.$'

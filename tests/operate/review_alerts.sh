@@ -17,7 +17,6 @@ rules() {
 wait_of() { sed -n "/alert: .*$1/,/for:/s/^ *for: //p" rules.yml; }
 
 recordings=("$review"/series/*.csv)
-in_ci || recordings=("$review/series/etcd.csv")
 for series in "${recordings[@]}"; do
     system=$(basename "$series" .csv)
     rules 4 "system: $system, cluster: {nodes: 3}"
@@ -25,9 +24,6 @@ for series in "${recordings[@]}"; do
     python3 -B "$review/replay.py" "$series" rules.yml >stories.json
     promtool test rules stories.json >out 2>&1 || fail "$series fires other alerts"
 done
-
-# The rest tries unusual clusters and names.
-in_ci || exit 0
 
 # The thresholds follow from the cluster.
 rules 4 "system: patroni, cluster: {nodes: 3, overrides: {n3: {patroni.nofailover: true}}}, patroni: {ttl: 120}"

@@ -40,8 +40,6 @@ outcome one_way 'us to eu' fails_over
 outcome maintenance 'n1 during maintenance of n2' down
 [ "$(value crash eu reason)" = 'quorum lost (1 of 3 members available)' ] || fail "the reason is wrong"
 
-end_of_smoke_test
-
 # The command of a case shows the same outage.
 repeats crash us command "$same_outage"
 
@@ -89,9 +87,6 @@ inside a.svg omits 'Nodes per region'
 survive 2 "$bully" -o a.txt
 survive 2 "$bully" --require 'downtime.mx < 1s'
 says downtime.max
-
-# The rest tries more systems and layouts.
-in_ci || exit 0
 
 # A primary that cannot write counts as down.
 arbiter='system: mongodb, mongodb: {arbiters: 1}, cluster: {nodes: 3}'

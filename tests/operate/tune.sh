@@ -28,8 +28,6 @@ grep -q "^scenario: Quick start" tuned.yaml || fail "tuned.yaml: lost the scenar
 grep -q "cluster.nodes: 3" tuned.yaml || fail "tuned.yaml: lost a change of --set"
 grep -q "recommended: election_timeout" tuned.svg || fail "tuned.svg: no recommended settings"
 
-end_of_smoke_test
-
 echo $'duration: 1m\ncluster: {nodes: 2}\nsystem: keepalived' >pair.yaml
 tune 0 pair.yaml --budget 2h --failures 120/year
 holds "$(asked recommended now) AND round($(asked quiet_seconds now)) = 7200"
@@ -68,9 +66,6 @@ refuses "--ride-out: " tune quickstart --ride-out soon
 refuses "at least 1h" tune quickstart --budget 1s
 refuses "use .yaml for a scenario" tune "${few[@]}" -o tuned.txt
 [ ! -e tuned.txt ] || fail "leaves a file behind"
-
-# The rest tries more limits for the search.
-in_ci || exit 0
 
 # --require and --vary can exclude the present settings.
 tune 0 pair.yaml --set keepalived.advert_int=4 --require 'downtime.max < 8s'

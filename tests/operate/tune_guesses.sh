@@ -9,8 +9,6 @@ says 'If the fault was a pause or a partition of another member, ' 'does not hel
     'cannot reproduce your incident with an outage of the store'
 is 'possible_faults[3].effect' no_help
 
-in_ci || exit 0
-
 # No sensible timeout outlasts such a pause. But against a partition of a follower, pre-vote would help.
 sed 's/2500ms/20s/g; s/at: 25s/at: 45s/; s/40s/80s/' "$guess" >long.yaml
 ends_with 0 tune long.yaml --json
@@ -19,9 +17,7 @@ says 'If the fault was a pause, keep' 'The answer can differ for a partition of 
 # failsafe_mode cures the assumed fault. It does not help a frozen leader, and the answer says so.
 store='{at: 60s, for: 25s, pause: store}'
 patroni="duration: 200s, system: patroni, cluster: {nodes: 3}, network: {latency: 1ms}, faults: [$store], assumed: {faults.0: $store}"
-if thorough; then
-    ends_with 0 tune - --json <<<"{$patroni}"
-    says 'Choose failsafe_mode true:'
-fi
+ends_with 0 tune - --json <<<"{$patroni}"
+says 'Choose failsafe_mode true:'
 ends_with 0 tune - --json <<<"{$patroni, observed: {changes: 1, possible_faults: [pause, store], assumed_faults: [store], silence: 25s}}"
 says 'If the fault was an outage of the store, choose failsafe_mode true:' 'does not help against a pause'

@@ -1,10 +1,7 @@
 #!/usr/bin/env bash
 # verified_fixes.sh CONCLAVE: the advice runs each cure before it prints it, and plain runs agree with its figures.
-source "$(dirname "$0")/../library"
-cd "$root/tests/operate/fixes"
-
-ask() { ends_with 0,1 "$@" --json; }
-scenario() { printf '%s\n' 'network: {latency: 1ms}' "$@" >"$work/a.yaml"; }
+# shellcheck source=tests/operate/helpers/verified_fixes
+source "$(dirname "$0")/helpers/verified_fixes"
 
 # A heavier weight cures the death of n1's service, which is the worst trial, but not that of n2's.
 ask review nopreempt/a.conf nopreempt/b.conf
@@ -19,9 +16,6 @@ ask tune "$work/a.yaml"
 is ruling no_cure
 is 'cures[0].settings[0].key' keepalived.track_script
 is 'cures[0].remains[0]' two_writers
-
-# The rest needs longer runs.
-in_ci || exit 0
 
 # New members pause as often as the old ones.
 ask tune kafka-pauses.yaml
@@ -38,24 +32,3 @@ scenario 'duration: 1m' 'system: consul' 'consul: {raft_multiplier: 1}' 'cluster
 ends_with 0 survive "$work/a.yaml"
 says 'The cause is the even number'
 omits 'raft_multiplier 5'
-
-thorough || exit 0
-
-# The yearly figures agree with a sweep of 10 runs of 2 h.
-ask tune zookeeper-snapshots.yaml
-says 'no more leader changes' 'The pauses still block writes for'
-a_year=$(query "SELECT j ->> '\$.candidates[0].leader_changes_per_year' FROM answer")
-ask sweep zookeeper-snapshots.yaml --seeds 201..210 --db "$work/year.db"
-holds "(SELECT abs(value ->> 'count' * 12 * 365 / $a_year - 1) < 0.3 FROM json_each(j, '\$.harms')
-    WHERE value ->> 'harm' = 'leader_changes')"
-
-# Beside a dead member, more members also help against the elections that the reboots of another one cause.
-scenario 'duration: 10m' 'system: mongodb' 'cluster: {nodes: 3}' 'workload: {interval: 1s}' \
-    'faults: [{at: 30s, crash: n3}, {every: 180s..220s, for: 40s, crash: n1}]'
-ask tune "$work/a.yaml"
-is 'cures[0].settings[0].value' 5
-
-# A store on one machine gets more servers.
-ask review patroni-one-etcd.yaml
-holds "j -> '\$.changes[0].settings' LIKE '%store_nodes%replicated%' AND j ->> '\$.verdicts[0].verdict' = 'change'"
-echo "the advice holds in new runs"

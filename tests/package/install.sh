@@ -7,7 +7,7 @@ needs dpkg-deb dpkg-shlibdeps file # from Debian's dpkg-dev and file
 
 cpack --config "$build/CPackConfig.cmake" -B "$work/packages" > "$work/log" 2>&1 || fail "$(cat "$work/log")"
 deb=$(echo "$work"/packages/*.deb) archive=$(echo "$work"/packages/*.tar.gz)
-if thorough && command -v lintian > /dev/null; then
+if is_large_sample && command -v lintian > /dev/null; then
     lintian --allow-root --fail-on error "$deb" > "$work/lintian" 2>&1 || fail "$(cat "$work/lintian")"
 fi
 

@@ -2,7 +2,7 @@
 # conformance_finds_bugs.sh CONCLAVE: the conformance suite finds every bug of the reference programs, and blames no legal variant.
 source "$(dirname "$0")/library"
 bug_runs=1 choice_runs=1 model_runs=3
-if thorough; then bug_runs=100 choice_runs=5 model_runs=100; fi
+if is_large_sample; then bug_runs=100 choice_runs=5 model_runs=100; fi
 
 for kind in raft bully lease; do
     # ---- A bug breaks the rule of its test with the default seed, and with 95 of 100 seeds ----

@@ -2,7 +2,7 @@
 # conformance_passes.sh CONCLAVE: the conformance suite passes with correct code; suites of `run` and `check`.
 source "$(dirname "$0")/library"
 seeds=1..3 program_seeds=1
-if thorough; then seeds=1..100 program_seeds=1..100; fi
+if is_large_sample; then seeds=1..100 program_seeds=1..100; fi
 
 # ---- The models keep every rule ----
 ends_with 0 run stories "$root/tests/stories" --seeds $seeds --strict
@@ -14,8 +14,8 @@ done
 
 # ---- So do the examples, and they run only the tests that are for them ----
 examples=('python3 my_raft.py')
-if in_ci && installed node; then examples+=('node my_raft.js'); fi
-if in_ci && installed go; then
+if installed node; then examples+=('node my_raft.js'); fi
+if installed go; then
     go build my_raft.go
     examples+=(./my_raft)
 fi
@@ -27,7 +27,7 @@ ends_with 0 run stories --program 'python3 my_lease.py' --seeds $program_seeds -
 # ---- The libraries pass every command on ----
 cp "$root/tests/program/commands.yaml" .
 ends_with 0 run commands.yaml --program 'python3 commands.py'
-if in_ci && installed node; then ends_with 0 run commands.yaml --program 'node commands.js'; fi
+if installed node; then ends_with 0 run commands.yaml --program 'node commands.js'; fi
 refuses 'cannot hand its leadership over' run stories/raft/transfer --program 'python3 my_raft.py'
 printf 'duration: 3s\nalgorithm: raft\ncluster: {nodes: 3}\nfaults: [{at: 2s, stop: leader}]\n' >stop.yaml
 ends_with 0 run stop.yaml --program 'python3 reference_raft.py' && says 'stopped leading' # it takes commands, but not `stop`

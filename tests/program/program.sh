@@ -16,9 +16,8 @@ finds() { # PROPERTY SED : plants a bug
     eval "ends_with 0 why $again --violation 1" && says "$1"
 }
 finds leader_has_quorum 's/ or voter in self.voters//'                              # a vote counts twice
-end_of_smoke_test
 finds vote_once '/a vote must survive a crash/d'                                    # the vote is not stored
-if thorough; then
+if is_large_sample; then
     finds leader_has_quorum 's/ or term != self.term//'                                 # a vote of an old term counts
     finds vote_once 's/if term > self.term:/if term > self.term or self.role != "follower":/' # stepping down clears the vote
     finds vote_once 's/send_after_sync(candidate/send(candidate/'                       # the vote leaves before the sync
@@ -26,8 +25,8 @@ fi
 
 # ---- The examples keep their promises ----
 examples=('python3 my_raft.py') clocks=('python3 clocks.py')
-if in_ci && installed node; then examples+=('node my_raft.js') clocks+=('node clocks.js'); fi
-if in_ci && installed go; then # the first build also compiles Go's library
+if installed node; then examples+=('node my_raft.js') clocks+=('node clocks.js'); fi
+if installed go; then # the first build also compiles Go's library
     go build my_raft.go
     examples+=(./my_raft)
 fi
@@ -48,7 +47,7 @@ network: {latency: 5ms}
 faults: [{at: 700ms, crash: leader}]
 END
 seeds=400 tolerance=0.07 # the standard error of the ratio is 2.5 %
-thorough || seeds=50 tolerance=0.2
+is_large_sample || seeds=50 tolerance=0.2
 ends_with 0 sweep crash.yaml "${python[@]}" --vary algorithm=raft,my_raft --seeds 1..$seeds --jobs 1 --db both.db
 sqlite3 both.db "SELECT avg(value) FROM metric JOIN run ON id = run_id WHERE name = 'downtime.max' GROUP BY algorithm" >out
 awk -v most=$tolerance 'NR == 1 { first = $1 } END { exit !(NR == 2 && (first / $1 - 1) ^ 2 < most ^ 2) }' out || fail 'the times differ'

@@ -14,8 +14,6 @@ finds() { # VARIANT SED STEP… : plants a mistake
 }
 finds pause 's/"compare_and_swap", "lock", expect=self.me/"set", "lock"/' 'was paused' 'op=set key=lock'
 
-end_of_smoke_test
-
 # ---- The operations of the store, and the events that a program asks for ----
 cat >events.yaml <<'END'
 duration: 12s
@@ -78,9 +76,6 @@ printf 'duration: 1s\ncluster: {nodes: 3}\nalgorithm: raft\nvariants: [{name: a}
 ends_with 0 sweep both.yaml "${lease[@]}" --seed 1 --db both.db
 omits 'testing|no run uses' # a variant uses the program
 ends_with 0,1 run both.yaml --variant a "${lease[@]}" --json && is algorithm my_lease
-
-# The rest tries more mistakes and faults.
-in_ci || exit 0
 
 # ---- More classic mistakes ----
 finds 'slow then cut' 's/hold_until(sent/hold_until(self.now/' 'held back a StoreReply' 'which had expired at'

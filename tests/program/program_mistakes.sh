@@ -22,8 +22,6 @@ begins "{$name, \"messages\": [$(seq -s, -f '"m%g"' 65)]}" 'at most 64 messages'
 begins "{$name, \"options\": {\"wait\": 0.5}}" 'a duration such as'
 begins "{$name, \"options\": {\"wait\": \"5 weeks\"}}" 'the default of option `wait` is wrong'
 
-end_of_smoke_test
-
 # ---- A wrong answer fails the run, and names its seed and event ----
 hello="echo '{$name, \"messages\": [\"Ping\"]}' >&3; read -r event"
 view='"view": {"role": "follower", "term": 0}'

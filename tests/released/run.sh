@@ -2,7 +2,7 @@
 # run.sh BUILD: what worked with a release works with BUILD, too. A difference that is wanted stands in the
 # release's file `accepted`, below a line with the reason. An expectation may have another outcome only if
 # `conclave describe changes` names its metric or its algorithm, in a version after that release.
-# Without $CONCLAVE_THOROUGH, it takes a sample: the last release, whose commands include those of all earlier ones,
+# Its small sample is the last release, whose commands include those of all earlier ones,
 # without the searches that run an algorithm in Python, and without three calls of `tune`. Of the earlier releases,
 # it only compiles headers.c: they have names that the last release no longer counts as public.
 set -euo pipefail
@@ -36,7 +36,7 @@ sed 's/.*/skipped: the algorithm &, which this build lacks/' "$work/absent"
 
 mapfile -t releases < <(printf '%s\n' */ | sort -V)
 leave_out=''
-if [ -z "${CONCLAVE_THOROUGH:-}" ]; then
+if [ "${CONCLAVE_SAMPLE:-}" != large ]; then
     for release in "${releases[@]:0:${#releases[@]}-1}"; do
         ./compiles "$work/prefix" "$release" >"$work/compiles"
         grep -vxFf "$work/compiles" "$release/headers.c" | sed 's/^/headers.c: /' | grep -vxFf "$release/accepted" >"$work/new" || true

@@ -24,8 +24,6 @@ if grep '<h2>' "$work/page.html" | grep -v '<details class="folded"><summary>'; 
 [[ $(grep -o "<h2>[^<]*" "$work/page.html" | tr -d '\n') == *"<h2>Expectations<h2>The worst run<h2>Elections over time<h2>Metrics by variant<h2>More plots<h2>Common alert"*"<h2>How to reproduce these runs" ]]
 grep -q "<p>This is a first scenario to run" "$work/page.html" || fail "the page does not say what the scenario is about"
 
-end_of_smoke_test
-
 # The answer in detail has the settings to change. A name may contain a colon.
 "$conclave" sweep - --seeds 1..10 --quiet --db "$work/choice.db" <<'END'
 {duration: 20s, cluster: {nodes: 3}, algorithm: raft, leader_change_cost: 1s, faults: [{every: 1s, for: 100ms, pause: leader}, {at: 18.5s, crash: leader}], variants: [

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "scenarios/language/read/catalog.h"
-#include "tests/checks/thorough.h"
+#include "tests/checks/sample.h"
 #include "tests/scenarios/running.h"
 
 static struct running r;
@@ -91,7 +91,7 @@ static void bears_random_campaigns(const char *algorithm)
                         "chaos: {faults: 12, kinds: [campaign, crash, stop, pause, hold, isolate]}",
                         modes[i]);
         (void) run(algorithm, text);
-        for (uint64_t seed = 2; seed <= (is_thorough() ? 300 : 6); seed++) {
+        for (uint64_t seed = 2; seed <= (is_large_sample() ? 300 : 6); seed++) {
             (void) running_run(&r, seed);
             running_assert_safe(&r);
         }

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tests/checks/thorough.h"
+#include "tests/checks/sample.h"
 #include "tests/hashes/hashes.h"
 
 static const char golden_path[] = "tests/scenarios/golden.txt";
@@ -67,26 +67,24 @@ static void is_as_written(const char *now, bool whole)
     free(expected);
 }
 
-/* The shipped scenarios take most of the time, so only CI runs them. */
 Test(golden, trace_hashes_are_what_they_were)
 {
-    const bool rewrite = getenv("GOLDEN_REWRITE") != NULL, whole = rewrite || is_in_ci();
-    char *now = hashes_with(whole ? hashes_write : hashes_write_generated, SCHEDULER_AUTO);
-    if (rewrite) {
+    char *now = hashes_with(hashes_write, SCHEDULER_AUTO);
+    if (getenv("GOLDEN_REWRITE") != NULL) {
         FILE *file = fopen(golden_path, "w");
         cr_assert_not_null(file);
         fputs(now, file);
         fclose(file);
     }
-    is_as_written(now, whole);
+    is_as_written(now, true);
     free(now);
 }
 
 /* The sample is the swarm, which mixes all algorithms and faults. */
 static void is_the_same_with(enum scheduler_structure structure)
 {
-    char *now = hashes_with(is_thorough() ? hashes_write : hashes_write_swarm, structure);
-    is_as_written(now, is_thorough());
+    char *now = hashes_with(is_large_sample() ? hashes_write : hashes_write_swarm, structure);
+    is_as_written(now, is_large_sample());
     free(now);
 }
 

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "tests/checks/thorough.h"
+#include "tests/checks/sample.h"
 #include "tests/scenarios/running.h"
 
 #define TRIES 100u

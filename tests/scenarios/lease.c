@@ -55,7 +55,7 @@ Test(lease, an_election_counts_a_read_and_a_write_with_their_answers)
     cr_expect_eq(running_metric(&r, "messages_per_reelection"), 4);
 }
 
-/* tests/go/libraries.sh runs the same scenario with client-go. */
+/* tests/go/client_go.sh runs the same scenario with client-go. */
 Test(lease, a_lost_answer_and_a_partition_cause_split_brain_with_the_defaults)
 {
     unsigned split = 0;

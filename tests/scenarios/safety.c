@@ -2,7 +2,7 @@
 #include <criterion/criterion.h>
 #include <stdio.h>
 
-#include "tests/checks/thorough.h"
+#include "tests/checks/sample.h"
 #include "tests/scenarios/running.h"
 
 static const char chaotic[] = "duration: 20s\nsettle: 15s\ncluster: {nodes: 5}\nalgorithm: raft\n"

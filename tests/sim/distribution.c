@@ -8,7 +8,7 @@
 
 #include "sim/base/fixed.h"
 #include "sim/distribution.h"
-#include "tests/checks/thorough.h"
+#include "tests/checks/sample.h"
 
 #define DRAWS_MAX 1000000
 #define BINS 100
@@ -19,7 +19,7 @@ static int draws;
 
 static void choose_draws(void)
 {
-    draws = (int) quick_size(DRAWS_MAX);
+    draws = (int) sample_size(DRAWS_MAX);
 }
 
 TestSuite(distribution, .init = choose_draws);

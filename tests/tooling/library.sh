@@ -45,13 +45,3 @@ status=0
 (needs bash no-such-tool) >message || status=$?
 [ $status = 77 ] || fail "a missing tool gives the status $status"
 inside message says 'skipped: no-such-tool is not installed'
-CONCLAVE_THOROUGH=1 thorough || fail "CONCLAVE_THOROUGH has no effect"
-! CONCLAVE_THOROUGH='' thorough || fail "no test takes a sample"
-CONCLAVE_THOROUGH='' CONCLAVE_IN_CI=1 in_ci || fail "CONCLAVE_IN_CI has no effect"
-CONCLAVE_THOROUGH=1 CONCLAVE_IN_CI='' in_ci || fail "a thorough test lacks the cases of CI"
-! CONCLAVE_THOROUGH='' CONCLAVE_IN_CI=1 thorough || fail "CI runs the cases of the release"
-! CONCLAVE_THOROUGH='' CONCLAVE_IN_CI='' in_ci || fail "the default tests run the cases of CI"
-goes_on() { [ "$(CONCLAVE_THOROUGH='' CONCLAVE_SMOKE=$1 CONCLAVE_IN_CI=$2 end_of_smoke_test && echo yes)" = yes ]; }
-! goes_on 1 '' || fail "a smoke test does not end"
-goes_on '' '' || fail "every test is a smoke test"
-goes_on 1 1 || fail "CI runs only a smoke test"

@@ -1,14 +1,14 @@
 #!/usr/bin/env bash
-# The release goes on where it stopped: it skips the parts that have passed on this commit, and no others.
+# The release goes on where it stopped: it skips the parts that have passed with the same inputs, and no others.
 source "$(dirname "$0")/../library"
 needs git
 export work GIT_CONFIG_GLOBAL=/dev/null
 
 # A clone with the real release. Each check only notes its name, and then runs the script $work/NAME if there is one.
-mkdir -p "$work"/clone/{cmake/commands,tests/checks}
+mkdir -p "$work"/clone/{cmake/commands,tests/checks,sim,results,analysis/{manual,operate/logs}}
 cd "$work/clone"
 cp "$root"/{bootstrap,.gitignore} .
-cp "$root"/tests/checks/{release.sh,parts} tests/checks
+cp "$root"/tests/checks/{release.sh,parts,inputs} tests/checks
 echo 'set -euo pipefail' >tests/checks/library
 for check in gallery papers swarm; do
     printf 'echo %s >>"$work/ran"; [ ! -e "$work/%s" ] || source "$work/%s"\n' $check $check $check >tests/checks/$check.sh
@@ -45,29 +45,46 @@ runs "$all" 1 --restart
 rm "$work/swarm"
 runs swarm 0
 
-# With a changed or a new file, nothing is skipped, and nothing is remembered.
-echo >>.gitignore
-runs "$all" 0
-says 'no result is remembered'
-git checkout -q .gitignore
+# A part repeats after a change of its inputs, whether that is committed or not. A commit alone repeats nothing.
+commit
 runs '' 0
+echo new >analysis/manual/why.md
+echo new >analysis/operate/logs/read.c
+runs '' 0
+echo new >analysis/manual/compare.md
+runs gallery 0
+echo new >results/make
+runs 'gallery papers' 0
+echo new >sim/world.c
+runs "$all" 0
 commit
-touch new
+runs '' 0
+chmod +x results/make
+runs 'gallery papers' 0
+mv sim/world.c sim/moved.c
 runs "$all" 0
-rm new
+echo new >'a file that no group knows'
 runs "$all" 0
+git checkout -q . && git clean -qf # earlier results still count
+runs '' 0
 
-# A result counts only if the files were those of the commit before and after the part.
-commit
-echo 'touch new' >"$work/gallery"
-echo 'rm new' >"$work/papers"
+# --reading names these parts in advance.
+reading() { ./bootstrap release --reading "$1" --list | cut -d: -f1 | grep -xE 'ci|gallery|swarm|native' | xargs; }
+[ "$(reading sim/world.c)" = 'ci gallery swarm native' ] || fail "the engine repeats: $(reading sim/world.c)"
+[ "$(reading analysis/operate/logs/read.c)" = 'ci native' ] || fail "logs repeats: $(reading analysis/operate/logs/read.c)"
+[ "$(reading README.md)" = ci ] || fail "a page repeats: $(reading README.md)"
+
+# A result counts only if the inputs were the same before and after the part.
+echo 'touch sim/new.c' >"$work/gallery"
+echo 'rm sim/new.c' >"$work/papers"
+echo changed >sim/world.c
 runs "$all" 0
 says 'not remembered'
 rm "$work"/{gallery,papers}
 runs 'gallery papers' 0
 
 # Ctrl-C ends the release, even if the check handles the signal. The finished parts stay.
-commit
+echo again >sim/world.c
 echo 'trap "exit 2" INT; kill -INT 0' >"$work/papers"
 : >"$work/ran"
 ! env --default-signal=INT setsid -w ./bootstrap release gallery papers swarm >"$work/out" 2>&1 || fail "Ctrl-C is a success"
@@ -75,7 +92,7 @@ echo 'trap "exit 2" INT; kill -INT 0' >"$work/papers"
 rm "$work/papers"
 runs 'papers swarm' 0
 
-# An archive of the sources has no commit.
+# An archive of the sources is no clone.
 rm -rf .git
 runs "$all" 0
 runs "$all" 0

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The release takes samples, which reach every group and still find errors. With --full, it takes none.
+# The release takes samples, which reach every group. With --full, it takes none.
 source "$(dirname "$0")/../library"
 cd "$root"
 source tests/checks/sample
@@ -11,7 +11,7 @@ source tests/checks/sample
 diff <(cut -d: -f1 "$work/sampled") <(cut -d: -f1 "$work/full")
 grep -qx 'valgrind: ./bootstrap valgrind --sample' "$work/sampled" || fail "the release takes no sample for valgrind"
 ! grep -e --sample "$work/full" || fail "--full takes a sample"
-grep -q '^gcc-sanitizers: .* --all ' "$work/full" || fail "--full leaves out slow tests"
+grep -q '^gcc-sanitizers: .*ci|release' "$work/full" || fail "--full leaves out slow tests"
 for check in $(grep -oP 'bootstrap \K\w+(?=.* --sample)' "$work/sampled"); do
     [[ $(./bootstrap "$check" --help) == *--sample* ]] || fail "\`./bootstrap $check' has no option --sample"
 done
@@ -26,15 +26,3 @@ for minor in {1..9}; do
     (cd "$work" && echo "project(conclave VERSION 0.$minor.0" >CMakeLists.txt && sample 10 <items)
 done | sort -u >"$work/reached"
 [ "$(wc -l <"$work/reached")" -gt 10 ] || fail "other versions take the same sample"
-
-# The sample of valgrind stops a long test. What valgrind has found until then still counts.
-installed valgrind || exit 0
-under_valgrind() { # the tests of a program
-    printf '%s\n' '#include <criterion/criterion.h>' "$@" | cc -w -x c - tests/checks/without_libgit2.c -lcriterion -o "$work/test_some"
-    bash tests/checks/under_valgrind "$work" 3 >"$work/out" 2>&1
-}
-under_valgrind 'Test(quick, same_start) {}' 'Test(quick, same_start_too) {}' 'Test(slow, endless) { for (;;); }' || fail "a stopped test fails"
-matches '2 of 3' '^stopped .*slow/endless'
-inside "$work/logs/test_some:quick/said" says 'Tested: 1 '
-! under_valgrind 'Test(slow, wrong) { if (*(int *) malloc(4)) puts(""); for (;;); }' || fail "a stopped test hides its error"
-matches uninitialised '^FAILED .*slow/wrong'

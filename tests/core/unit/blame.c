@@ -8,7 +8,7 @@
 #include "analysis/explain/outage.h"
 #include "analysis/runner/summary/own_words.h"
 #include "scenarios/language/systems/system.h"
-#include "tests/checks/thorough.h"
+#include "tests/checks/sample.h"
 #include "tests/core/unit/finished.h"
 
 #define TEXT_MAX 1024
@@ -137,7 +137,7 @@ static unsigned expect_only_fault(const struct scenario *s, const struct run_rec
 Test(blame, every_system_names_every_kind_of_fault)
 {
     for (const char *const *system = shipped_systems; *system != NULL; system += 2) {
-        if ((system - shipped_systems) / 2 % quick_step() != 0)
+        if ((system - shipped_systems) / 2 % sample_step() != 0)
             continue;
         const long timeout = timeout_ms_of(*system);
         struct finished calm = run_system(*system, timeout, "");
@@ -202,7 +202,7 @@ Test(blame, of_two_faults_that_overlap_the_deciding_one_is_named)
     for (const char *const *system = shipped_systems; *system != NULL; system += 2)
         systems++;
     const unsigned step = getenv("BLAME_ALL_PAIRS") != NULL ? 1 : 2 * systems + 1;
-    for (size_t turn = 0; turn < systems; turn += quick_step()) {
+    for (size_t turn = 0; turn < systems; turn += sample_step()) {
         const char *system = shipped_systems[2 * turn];
         const long timeout = timeout_ms_of(system);
         for (size_t pair = turn % step; pair < (size_t) kinds * kinds; pair += step) {
@@ -221,7 +221,7 @@ Test(blame, of_two_faults_that_overlap_the_deciding_one_is_named)
                 finished_close(&runs[k]);
         }
     }
-    cr_expect_gt(count, quick_size(150));
+    cr_expect_gt(count, sample_size(150));
 }
 
 static void expect_known_names(const struct algorithm *a, const char *text)

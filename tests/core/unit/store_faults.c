@@ -13,7 +13,7 @@
 #include "analysis/compare/groups.h"
 #include "analysis/store/query.h"
 #include "analysis/store/writer.h"
-#include "tests/checks/thorough.h"
+#include "tests/checks/sample.h"
 #include "tests/core/unit/finished.h"
 
 struct shim_file {
@@ -221,7 +221,7 @@ static struct finished finish_short_run(void)
 static int next_try(enum operation operation, int at)
 {
     const bool frequent = operation == OPERATION_READ || operation == OPERATION_WRITE;
-    return at + (frequent ? (int) (sample_step() * quick_step()) : 1);
+    return at + (frequent ? (int) sample_step() : 1);
 }
 
 /* Lets each operation fail, one in each try. Returns how many failures were reported. */

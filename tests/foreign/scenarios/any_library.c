@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/faults/fault.h"
-#include "tests/checks/thorough.h"
+#include "tests/checks/sample.h"
 
 void elects_again_after_a_crash(struct running *r, const char *yaml)
 {
@@ -71,7 +71,7 @@ static void live_through(struct running *r, const char *algorithm, const struct 
 void lives_through_every_kind_of_fault(struct running *r, const char *algorithm)
 {
     for (const struct fault_kind *const *kind = fault_kinds; *kind != NULL; kind++)
-        if ((kind - fault_kinds) % quick_step() == 0)
+        if ((kind - fault_kinds) % sample_step() == 0)
             live_through(r, algorithm, *kind);
 }
 

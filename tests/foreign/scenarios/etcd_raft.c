@@ -10,7 +10,7 @@
 #include "analysis/program/foreign/etcd_raft.h"
 #include "scenarios/language/read/catalog.h"
 #include "sim/world.h"
-#include "tests/checks/thorough.h"
+#include "tests/checks/sample.h"
 #include "tests/foreign/scenarios/any_library.h"
 
 static struct running r;
@@ -57,7 +57,7 @@ Test(etcd_raft, pre_vote_protects_the_leader_from_a_server_that_was_cut_off)
     for (int pre_vote = 0; pre_vote < 2; pre_vote++) {
         struct override o[] = {{"etcd_raft.pre_vote", pre_vote ? "true" : "false"}};
         running_open(&r, cut, o, 1);
-        for (uint64_t seed = 1; seed <= quick_size(10); seed++) {
+        for (uint64_t seed = 1; seed <= sample_size(10); seed++) {
             const struct run_result *result = running_run(&r, seed);
             running_assert_safe(&r);
             node_id last = result->leaderships[result->leadership_count - 1].node;
@@ -76,7 +76,7 @@ Test(etcd_raft, the_same_seed_gives_the_same_run)
     running_open(&r, HARD, NULL, 0);
     running_open(&other, HARD, NULL, 0);
     uint64_t hash = running_run(&r, 7)->trace_hash;
-    for (uint64_t seed = 1; seed <= quick_size(sample_size(200)); seed++) {
+    for (uint64_t seed = 1; seed <= sample_size(200); seed++) {
         running_run(&other, seed % 20);
         cr_assert_eq(running_run(&r, 7)->trace_hash, hash, "time %d", (int) seed);
     }
@@ -123,7 +123,7 @@ static void *run_lane(void *context)
     struct lane *l = context;
     struct running own;
     running_open(&own, HARD, NULL, 0);
-    const uint64_t seeds = quick_size(SEEDS);
+    const uint64_t seeds = sample_size(SEEDS);
     for (uint64_t i = 0; i < seeds; i++) {
         uint64_t seed = l->backwards ? seeds - 1 - i : i;
         l->hashes[seed] = running_run(&own, seed)->trace_hash;
@@ -188,7 +188,7 @@ Test(etcd_raft, gives_its_memory_back)
     struct override regions[]
         = {{"algorithm", "hierarchical"}, {"hierarchical.regional_election", "etcd_raft"}};
     expect_memory_back(NULL, 0);
-    if (is_thorough())
+    if (is_large_sample())
         expect_memory_back(regions, 2);
 }
 
@@ -203,7 +203,7 @@ Test(etcd_raft, keeps_its_invariants_in_the_swarm)
                                        {"etcd_raft.pre_vote", choices[i][0]},
                                        {"etcd_raft.check_quorum", choices[i][1]}};
         running_open_file(&r, "scenarios/swarm.yaml", NULL, overrides, 5);
-        for (uint64_t seed = 1 + 25 * i; seed <= quick_size(sample_size(25)) + 25 * i; seed++) {
+        for (uint64_t seed = 1 + 25 * i; seed <= sample_size(25) + 25 * i; seed++) {
             running_run(&r, seed);
             running_assert_safe(&r);
         }

@@ -3,7 +3,7 @@
 
 #include "analysis/program/foreign/libraft.h"
 #include "scenarios/language/read/catalog.h"
-#include "tests/checks/thorough.h"
+#include "tests/checks/sample.h"
 #include "tests/foreign/scenarios/any_library.h"
 
 static struct running r;
@@ -127,7 +127,7 @@ Test(libraft, keeps_its_invariants_in_the_swarm)
 {
     running_open_file(&r, "scenarios/swarm.yaml", NULL, &(struct override){"algorithm", "libraft"},
                       1);
-    for (uint64_t seed = 1; seed <= quick_size(sample_size(300)); seed++) {
+    for (uint64_t seed = 1; seed <= sample_size(300); seed++) {
         running_run(&r, seed);
         running_assert_safe(&r);
     }

@@ -6,7 +6,7 @@
 #include "scenarios/language/language.h"
 #include "scenarios/language/systems/system.h"
 #include "scenarios/language/text/units.h"
-#include "tests/checks/thorough.h"
+#include "tests/checks/sample.h"
 
 struct measured {
     struct document *document;
@@ -175,6 +175,6 @@ static void check_bound(const char *system)
 Test(crash, in_every_system_at_most_25_of_1000_fresh_crashes_take_longer_than_the_bound)
 {
     for (size_t i = 0; shipped_systems[i] != NULL; i += 2)
-        if (i / 2 % ((size_t) sample_step() * quick_step()) == 0)
+        if (i / 2 % sample_step() == 0)
             check_bound(shipped_systems[i]);
 }

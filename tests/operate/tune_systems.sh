@@ -1,0 +1,100 @@
+#!/usr/bin/env bash
+# tune_systems.sh CONCLAVE: `conclave tune` knows the remedies and the limits of each system.
+# shellcheck source=tests/operate/helpers/tune_advice
+source "$(dirname "$0")/helpers/tune_advice"
+
+# Other systems have other remedies.
+known k8s-rolling-update
+rules choose kubernetes.LeaderElectionReleaseOnCancel=true
+known patroni-frozen
+rules choose patroni.synchronous_mode=true
+holds "j -> '\$.cures[0].removes' LIKE '%lost_writes%'"
+tune "system: mongodb, mongodb: {arbiters: 1}, workload: {acknowledged_by: majority}"
+rules choose mongodb.arbiters=0
+finds "now ->> 'lost_time_per_year' > 3600"
+known keepalived-blocked
+holds "j ->> 'ruling' = 'no_cure' AND j ->> 'found'"
+# A killed server stays away for as long with any timeout. A replica helps only together with a third sentinel.
+known one-redis-full
+holds "j ->> 'answer' LIKE 'The cluster stays down after a master crash%Choose 2 members instead of 1, 3 sentinels instead of 2:%'"
+
+# Longer timeouts that keep clients waiting are a trade, which the user's preference decides.
+known etcd-slow-disk --set duration=5m
+rules trade '*election-timeout=5000'
+# A store that stalls needs longer timeouts with a margin, as far as the expectations allow.
+pauses="faults: [{every: 4m..6m, for: 12s..19s, pause: s1}]"
+tune "system: kubernetes, $pauses"
+finds "best ->> '\$.hiccups[3].seconds' >= 24 AND best ->> 'crash_outage_p99' < 90"
+# Hiccups count at their rate, however short the scenario is.
+tune 'system: kubernetes, hiccups: [{pause: store, every: 1d, for: "lognormal(5s, 0.5)"}]'
+finds "j ->> 'ruling' = 'choose' AND best ->> 'lost_time_per_year' < now ->> 'lost_time_per_year'"
+
+# The makers' advice for production replaces the default.
+tune "system: consul"
+rules choose consul.raft_multiplier=1
+# A scenario without hiccups does not show that settings far below the defaults are enough.
+tune "system: kubernetes, kubernetes: {leader-elect-lease-duration: 4s, leader-elect-renew-deadline: 2s, leader-elect-retry-period: 500ms}"
+is ruling keep
+says 'only if no ' 'shorter than the defaults' # JSON lacks this condition
+finds "EXISTS (SELECT 1 FROM json_each(j, '\$.candidates') WHERE value ->> 'rides_out' > now ->> 'rides_out')"
+
+# Shorter ticks shorten neither initLimit nor sessions.
+tune "system: zookeeper" --vary zookeeper.tickTime=400..500
+holds "j ->> 'change' GLOB '*tickTime=500?minSessionTimeout=4000?maxSessionTimeout=40000?initLimit=40'"
+# --ride-out says where the system's limit is.
+tune "system: etcd" --ride-out 60s
+rules no_cure
+is found 0
+says 'election-timeout 50000' '50000 ms'
+tune "system: curator" --ride-out 60s
+is found 0
+says '`conclave describe curator`'
+
+# More remedies.
+known patroni-etcd-away
+rules choose patroni.failsafe_mode=true
+known vault-dead-voters
+rules choose 'vault.cleanup_dead_servers=true,*min_quorum=3,*threshold=60'
+known mongodb-priority0
+rules choose 'cluster.priorities={}'
+# A crash that leaves the cluster down is a problem, also if the scenario has none.
+known sentinel-quorum3 --set faults=[] --set redis_sentinel.down-after-milliseconds=2000
+rules choose redis_sentinel.quorum=2
+holds "json_type(j, '\$.crash') = 'null' AND j ->> '\$.harms[0].harm' = 'stays_down'"
+# A single server cannot outlive a crash, but its lossy way to the store has a cure.
+known one-patroni-full
+rules choose patroni.failsafe_mode=true
+holds "j ->> 'answer' LIKE '%Choose failsafe_mode true%stays down after a leader crash%'"
+holds "json_type(j, '\$.crash') = 'null' AND j ->> '\$.harms[0].harm' = 'stays_down'"
+# Preferences decide a trade.
+known etcd-slow-disk --set duration=5m --set leader_change_cost=30s
+rules choose '*election-timeout=5000'
+known etcd-slow-disk --set duration=5m --require 'elections < 2'
+rules choose '*election-timeout=5000'
+tune "system: kubernetes, $pauses, expect: [downtime.max < 45s]"
+finds "j ->> 'ruling' = 'choose' AND best ->> 'outage_p99' < 45"
+# The makers' advice does not replace a value that the user chose.
+tune "system: consul, consul: {raft_multiplier: 2}" --failures 200/year
+rules keep
+# That advice is not meant for a slow network.
+tune "system: consul" --set network.latency=100ms
+rules keep
+# A fraction of a second does not keep shorter settings out.
+tune "system: kubernetes, kubernetes: {leader-elect-retry-period: 500ms}" --prefer downtime.p99
+finds "best ->> 'crash_outage_p99' < 10"
+# A lost machine takes ZooKeeper ten seconds.
+tune "system: zookeeper" --prefer downtime.p99
+holds "j ->> 'change' GLOB 'syncLimit=[12]' AND j ->> 'while_members_differ' LIKE 'the smaller syncLimit%'"
+# Timeouts that are too short for the network.
+tune "algorithm: raft, raft: {election_timeout: 50ms..100ms, heartbeat_interval: 20ms}" --set network.latency=100ms --set duration=30s
+finds "j ->> 'ruling' = 'choose' AND best ->> 'crash_outage_p50' < 2"
+# --ride-out takes the smallest change, and names other limits.
+known patroni-long-ttl --ride-out 30s
+rules choose 'patroni.retry_timeout=[345][0-9]'
+tune "system: zookeeper" --ride-out 10s --set network.keep_alive=10s
+is found 0
+says network.keep_alive
+# The longest value that a system takes is tried, although it lies between two steps.
+tune "system: nomad" --ride-out 3s
+rules choose nomad.raft_multiplier=10
+echo "tune does no harm"
