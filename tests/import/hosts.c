@@ -50,6 +50,7 @@ Test(hosts, other_variables_and_redacted_hosts_with_one_port_are_other_machines)
 {
     static const char *const lists[]
         = {"a=http://$x:2380,b=http://$y:2480,c=http://$xy:2580",
+           "a=http://${H:0:8}:2380,b=http://${H:9:8}:2380,c=http://${H:18:8}:2380",
            "'a=http://<ip>:2380,b=http://<ip>:2380,c=http://<ip>:2380'"};
     for (size_t k = 0; k < sizeof lists / sizeof *lists; k++) {
         struct imported i = import_etcd("", lists[k]);

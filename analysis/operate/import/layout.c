@@ -225,12 +225,13 @@ static void share_by_address(struct cluster *c)
  * example with `<ip>:2380` for each member. */
 static bool differ_only_in_port(const char *a, const char *b)
 {
-    for (;; a++, b++) {
-        a += strspn(a, "{}");
+    for (int depth = 0;; a++, b++) {
+        for (; *a == '{' || *a == '}'; a++)
+            depth += *a == '{' ? 1 : -1;
         b += strspn(b, "{}");
         if (*a != *b || *a == '\0')
             return false;
-        if (*a == ':')
+        if (*a == ':' && depth == 0) /* `${hosts:0:8}` has no port */
             return strcmp(a, b) != 0;
     }
 }
