@@ -7,10 +7,10 @@ source tests/checks/library
 source tests/checks/inputs
 source tests/checks/parts
 
-sample=' --sample' no_large=' -E _large$' gcc_labels='quick|ci' kind=sample restart=false reading='' words=()
+sample=' --sample' no_large=' -E _large$' gcc_labels=ci kind=sample restart=false reading='' words=()
 while [ $# -gt 0 ]; do
     case $1 in
-        --full) sample='' no_large='' gcc_labels='quick|ci|release' kind=full ;;
+        --full) sample='' no_large='' gcc_labels='ci|release' kind=full ;;
         --restart) restart=true ;;
         --reading) reading=${2:?needs a file} && shift ;;
         *) words+=("$1") ;;
@@ -55,7 +55,7 @@ part go-tutorials       "$manual/program-go.md"    './bootstrap servers tutorial
 part allocations        'operate logs tests'       "./bootstrap allocations$sample"
 part sanitizers         all                        './bootstrap sanitizers -L ci'
 part advice-sanitizers  "$release_tests"           "./bootstrap sanitizers -L release$no_large"
-part gcc-sanitizers     all                        "./bootstrap sanitizers gcc -L '$gcc_labels'"
+part gcc-sanitizers     all                        "./bootstrap sanitizers gcc && ./bootstrap sanitizers gcc -L '$gcc_labels'"
 part warnings           'operate logs'             './bootstrap warnings'
 part clang              all                        "./bootstrap clang$sample"
 part lint               'operate logs tests results' "./bootstrap lint --medium && ./bootstrap lint --deep$sample"
