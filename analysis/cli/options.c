@@ -202,7 +202,7 @@ static bool append(struct arena *arena, struct option_value *value, const char *
 static bool append_each(struct arena *arena, struct option_value *value, const char *text)
 {
     for (;; text++) {
-        text += strspn(text, " ");
+        text += strspn(text, ", ");
         const size_t length = strcspn(text, ",");
         size_t kept = length;
         while (kept > 0 && text[kept - 1] == ' ')
@@ -211,7 +211,7 @@ static bool append_each(struct arena *arena, struct option_value *value, const c
         if (value->text == NULL || !append(arena, value, value->text))
             return false;
         text += length;
-        if (*text == '\0')
+        if (text[strspn(text, ", ")] == '\0')
             return true;
     }
 }

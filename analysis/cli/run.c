@@ -74,8 +74,7 @@ const struct command run_command = {
     .details
     = "SCENARIO is a file, - for standard input, or the name of a shipped scenario.\n"
       "DB N repeats run N of a database. With --set, --seed, --seeds or --runs, it makes new runs "
-      "of "
-      "that run's scenario and settings.\n"
+      "of that run's scenario and settings.\n"
       "The output begins with a summary (`conclave describe summary`). The main metrics and the "
       "expectations follow. --all adds the other metrics and a table of the elections. With --runs "
       "or --seeds, the summary covers all runs, and names the worst seeds.\n"

@@ -150,7 +150,7 @@ static enum exit_status draw_stored(const struct timeline_request *request)
         = stored_repeat(&request->load, (struct stored_repeat){0}, &stored, &first);
     if (status == EXIT_WELL && stored.comparison.differs) {
         stored_repeat_warn(text_err(), &stored, "");
-        /* The picture is passed on without the warning. */
+        /* The diagram is passed on without the warning. */
         stored.scenario->title
             = builder_format(&stored.run.arena, "Differs from stored run %" PRId64 ": %s",
                              stored.id, stored.scenario->title);

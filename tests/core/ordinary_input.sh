@@ -60,7 +60,8 @@ ends_with 0 check small.yaml
 refuses 'times the size of the scenario' sweep wide.yaml --vary cluster.nodes=3,5 --db wide.db
 
 # ---- Options ----
-ends_with 0 compare runs.db --json --metric 'elections, downtime.median' --metric availability
+ends_with 0 run quickstart --set 'expect=[messages_per_second < 2 * 6000/min, messages_per_second > 2 * 60/min]'
+ends_with 0 compare runs.db --json --metric 'elections, downtime.median' --metric availability,
 is '[0].metric' elections && is '[1].metric' downtime.p50 && is '[2].metric' availability
 refuses '`downtime` has the statistics' compare runs.db --metric elections,downtime.p75
 refuses '`downtime` has the statistics' describe downtime.p75

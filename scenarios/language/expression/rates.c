@@ -2,6 +2,11 @@
 
 static bool convert_rate(struct term *number, enum dimension to)
 {
+    if (number->kind == TERM_MULTIPLY) { /* as in `2 * 600/min` */
+        const bool is_converted = convert_rate(number->left, to) || convert_rate(number->right, to);
+        number->dimension = is_converted ? to : number->dimension;
+        return is_converted;
+    }
     if (number->kind != TERM_NUMBER)
         return false;
     if (number->dimension == DIMENSION_PER_HOUR && to == DIMENSION_PER_SECOND)
