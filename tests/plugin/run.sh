@@ -135,7 +135,7 @@ loads algorithm.h 's|/\* This node.s number.*\*/|/* Another; comment { */|'
 loads distribution.h 's/uint32_t table_count;/uint64_t table_count;/'                     # no option of the plug-in is a distribution
 loads algorithm.h 's/void node_persist(struct node \*n,/void node_persist(struct node *n, int how,/' # the plug-in does not call this function
 loads field.h 's/FIELD_NODES, .*/FIELD_NODES/; /^    FIELD_GROUPS,/,/^};/{/^};/!d}' # later versions can add values to enum field_type
-last=$(awk '/^struct algorithm \{/ { on = 1 } on && /^    [a-z].*;/ { line = NR } on && /^};/ { print line; exit }' "$root/sim/algorithm.h")
+last=$(awk '/^struct algorithm \{/ { on = 1 } on && /^    [a-z].*;/ { line = NR } on && /^};/ { print line; exit }' "$work/prefix/include/conclave/sim/algorithm.h")
 loads algorithm.h "${last}d"                                                              # later versions can add members to struct algorithm
 changed 'struct message' algorithm.h 's/^    unsigned kind;/    uint64_t kind;/'
 changed 'struct node_view' algorithm.h 's/^    uint64_t last_index, last_term;/    uint64_t last_term, last_index;/'

@@ -20,7 +20,7 @@ begins "{$name, \"messages\": [\"<b>\"]}" 'letters, digits'
 begins "{$name, \"messages\": [\"A\"], \"heartbeats\": [\"A\"]}" 'declared `A` twice'
 begins "{$name, \"messages\": [$(seq -s, -f '"m%g"' 65)]}" 'at most 64 messages'
 begins "{$name, \"options\": {\"wait\": 0.5}}" 'a duration such as'
-begins "{$name, \"options\": {\"wait\": \"5 weeks\"}}" 'the default of option `wait` is wrong'
+begins "{$name, \"options\": {\"wait\": \"5 apples\"}}" 'the default of option `wait` is wrong'
 
 # ---- A wrong answer fails the run, and names its seed and event ----
 hello="echo '{$name, \"messages\": [\"Ping\"]}' >&3; read -r event"

@@ -1,5 +1,5 @@
-/* WebAssembly has no signals, threads, plug-ins and links. These functions stand for the program's
- * own ones. */
+/* WebAssembly has no signals, threads, plug-ins, databases and links. These functions stand for
+ * the program's own ones. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,6 +8,7 @@
 #include "analysis/base/progress.h"
 #include "analysis/parts.h"
 #include "analysis/runner/assertion.h"
+#include "analysis/runner/load_stored.h"
 #include "scenarios/language/read/catalog.h"
 
 const char build_digest[] = "playground";
@@ -35,6 +36,12 @@ bool assertion_guard(void (*work)(void *context), void *context)
 
 const char *assertion_caught(void)
 {
+    return NULL;
+}
+
+const struct loaded_run *load_stored_of(const struct scenario *scenario)
+{
+    (void) scenario;
     return NULL;
 }
 

@@ -112,6 +112,20 @@ static const char *list_statistics(char text[METRIC_HINT_MAX], const char *stem)
     return text;
 }
 
+/* The statistic of which the word is a typo, as `mx` of `max`; else the word. */
+static const char *statistic_meant(const char *word)
+{
+    const size_t length = strlen(word);
+    for (size_t i = 0; i < sizeof statistics / sizeof *statistics && length > 1; i++) {
+        const char *known = statistics[i].word;
+        const size_t known_length = strlen(known);
+        const bool has_its_ends = *word == *known && word[length - 1] == known[known_length - 1];
+        if (has_its_ends && strspn(word, known) == length && length + 1 >= known_length)
+            return statistics[i].ours;
+    }
+    return word;
+}
+
 static bool is_metric(const char *name)
 {
     return metric_find(name, strlen(name)) != UINT32_MAX;
@@ -123,7 +137,7 @@ static const char *hint_for_stem(char text[METRIC_HINT_MAX], const char *stem,
     char name[2 * WORD_MAX];
     const char *ours = our_statistic(statistic);
     (void) snprintf(name, sizeof name, "%s%s%s", stem, *statistic == '\0' ? "" : ".",
-                    ours != NULL ? ours : statistic);
+                    ours != NULL ? ours : statistic_meant(statistic));
     if (is_metric(name))
         (void) snprintf(text, METRIC_HINT_MAX, "did you mean `%.80s`?", name);
     else if (is_metric(stem))

@@ -350,8 +350,8 @@ Test(program, why_a_stored_run_had_an_election_is_why_its_scenario_had)
     cr_expect_str_eq(said, again);
     (void) snprintf(arguments, sizeof arguments, "why %s --run 9", db);
     expect_says(arguments, 2, "no run 9");
-    (void) snprintf(arguments, sizeof arguments, "why %s --run 1 --seed 4", db);
-    expect_says(arguments, 2, "remove --seed, --set and --variant");
+    (void) snprintf(arguments, sizeof arguments, "why %s --run 1 --variant a", db);
+    expect_says(arguments, 2, "remove --variant");
     (void) snprintf(arguments, sizeof arguments, "why %s --run 1 --twin raft.pre_vot=true", db);
     expect_says(arguments, 2, "did you mean `pre_vote`?");
     free(db);
