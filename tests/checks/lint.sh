@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # lint [--medium | --deep [--sample]] [PATH…]: check all C, shell, Python, Go, JavaScript and TypeScript with their linters
-# A path, from the root folder, limits the check to a file or folder. With --medium and --deep, clang's analyzer follows more paths.
+# A path, from the root folder, limits the check to a file or folder. --medium adds clang's analyzer, and with --deep it follows more paths.
 # --sample limits --deep to every 8th C file of each folder, but at least one, and leaves out the other languages.
 source tests/checks/library
 
 # The analyzer's time goes into the few functions that use up their steps. 225000 is clang's default.
-steps=1500 sampled=false
+steps=0 sampled=false
 if [ "${1:-}" = --deep ]; then
     steps=225000
     shift
