@@ -350,4 +350,5 @@ const struct algorithm health_check_algorithm = {
     .needs = needs_nobody,
     .timing = timing,
     .view_lacks = VIEW_VOTE | VIEW_LOG,
+    .has_fixed_phase = true,
 };

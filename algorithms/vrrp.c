@@ -490,4 +490,5 @@ const struct algorithm vrrp_algorithm = {
     .needs = needs_nobody,
     .health_rule = health_rule,
     .view_lacks = VIEW_VOTE | VIEW_LOG,
+    .has_fixed_phase = true,
 };

@@ -549,6 +549,10 @@ struct algorithm {
     /* The options that `failure_timeout` sets; `option` NULL at the end. The first is the silence
      * after which a leader counts as failed. NULL: the algorithm refuses that key. */
     const struct scaled_time *scaled_times;
+
+    /* Its heartbeats or checks come at the same instants with every seed. So a fault at a fixed
+     * time always shows the same failover, and Conclave advises a range of times. */
+    bool has_fixed_phase;
 };
 
 extern const struct algorithm *const algorithms[]; /* algorithms/registry.c; NULL at the end */

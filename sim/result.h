@@ -328,6 +328,7 @@ struct harmless_hiccups {
     sim_ns time;        /* that their outages or write outages cover */
     sim_ns outage_time; /* that their outages cover */
     sim_ns outage_max, write_outage_max;
+    uint64_t outages; /* the number of their outages */
 };
 
 /* Invariants of the algorithm that do not hold in a run, because the run broke their

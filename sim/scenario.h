@@ -96,6 +96,11 @@ struct fault_spec {
     /* The actions that it waits for; or NULL. With them, it is `recurring`, and `at` is 0. */
     const struct clause *when;
     uint64_t chance; /* that such an action begins the fault; parts of 2^32 */
+    /* `at` and `until` of a recurring fault. `first` is the first occurrence of `every`, or the
+     * time from which `when` reacts. No occurrence begins at `until` or later; 0: no limit. */
+    bool has_first;
+    struct sim_range first;
+    sim_ns until;
 };
 
 struct recorded_stall {

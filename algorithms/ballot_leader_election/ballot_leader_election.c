@@ -254,4 +254,5 @@ const struct algorithm ballot_leader_election_algorithm = {
     .natural_guard = natural_guard,
     .timing = timing,
     .view_lacks = VIEW_VOTE | VIEW_LOG,
+    .has_fixed_phase = true,
 };

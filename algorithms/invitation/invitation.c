@@ -1,8 +1,7 @@
 /* Invitation: elections without any assumption about time (the second algorithm of Garcia-Molina
  * 1982). Nodes form groups. Each group has a number and a coordinator, and all its members agree
  * about both. Coordinators look for each other and invite each other's groups into one group. If a
- * partition separates nodes, each side has a coordinator; the groups merge when the partition
- * heals.
+ * partition separates nodes, each side has a coordinator; the groups merge when it heals.
  *
  * Differs from Garcia-Molina 1982:
  *  - The number of a group is its term. The paper pairs a counter with the coordinator's number.
@@ -597,4 +596,5 @@ const struct algorithm invitation_algorithm = {
     .needs = invitation_needs,
     .timing = timing,
     .view_lacks = VIEW_LOG,
+    .has_fixed_phase = true,
 };

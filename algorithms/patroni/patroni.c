@@ -407,4 +407,5 @@ const struct algorithm patroni_algorithm = {
     .timing = timing,
     .obeys = OBEYS_TRANSFER,
     .view_lacks = VIEW_VOTE | VIEW_COMMIT,
+    .has_fixed_phase = true,
 };

@@ -26,6 +26,7 @@ const struct fault_kind add_member_fault = {
     .name = "add_member",
     .about = "starts a node of `cluster.spares`, and asks the leader to make it a member",
     .example = "{at: 30s, add_member: n4}",
+    .words = "{add_member} [starts|start], and the leader is asked to add [it|them]",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_INSTANT,

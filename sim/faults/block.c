@@ -25,6 +25,7 @@ const struct fault_kind block_fault = {
     .name = "block",
     .about = "drops all messages from some nodes to others, in this direction only",
     .example = "{at: 16s, for: 2s, block: {from: n1, to: n2}}",
+    .words = "{messages} are dropped, only in this direction",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,
     .value_is_map = true,

@@ -26,6 +26,7 @@ const struct fault_kind campaign_fault = {
     .name = "campaign",
     .about = "makes members begin an election now, as if their timeout had passed",
     .example = "{at: 27s, campaign: n2}",
+    .words = "{campaign} [begins|begin] an election",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_INSTANT,

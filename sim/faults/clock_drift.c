@@ -19,6 +19,7 @@ const struct fault_kind clock_drift_fault = {
     .name = "clock_drift",
     .about = "makes the targets' clocks run faster or slower from now on",
     .example = "{at: 25s, clock_drift: n2, to: -10%}",
+    .words = "the clocks of {clock_drift} drift by {to} from then on",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_INSTANT,

@@ -23,6 +23,7 @@ const struct fault_kind crash_fault = {
              "survives, and volatile state is lost. If only the process dies, use `kill`. With "
              "`for`, the node restarts after that time",
     .example = "{at: 1s, crash: leader}",
+    .words = "{crash} [crashes|crash]",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_EITHER,

@@ -24,6 +24,7 @@ const struct fault_kind disk_stall_fault = {
     .about = "the disk completes no writes. The process keeps running, but messages that need a "
              "durable write wait",
     .example = "{at: 23s, for: 2s, disk_stall: n1}",
+    .words = "the [disk|disks] of {disk_stall} [stalls|stall]",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_LASTING,

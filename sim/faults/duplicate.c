@@ -22,6 +22,7 @@ const struct fault_kind duplicate_fault = {
     .name = "duplicate",
     .about = "each message arrives twice with this probability",
     .example = "{at: 21s, for: 2s, duplicate: 10%}",
+    .words = "{duplicate} of {messages} arrive twice",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_LASTING,

@@ -140,6 +140,15 @@ struct fault_kind {
     const char *technique, *unanswered;
     const char *noun; /* as in "the isolation at 5 s"; NULL: the name is a noun */
     uint32_t needs;   /* set of enum obedience: what an algorithm must declare to obey the fault */
+    /* What happens, for `conclave check`: "{crash} [crashes|crash]". NULL: its name and value.
+     *
+     *     {FIELD}       the field's value; {CHOICE:a|b} has a text for each choice
+     *     {messages}    the messages that FAULT_LINKS, or `from` and `to`, and `only` select
+     *     [one|many]    by the number of nodes in the selector before it
+     *
+     * Other fields follow in parentheses if they differ from their defaults. */
+    const char *words;
+    const char *instead; /* with `unanswered`: what to write for such algorithms; or NULL */
 };
 
 extern const struct fault_kind *const fault_kinds[]; /* sim/faults/registry.c; NULL at the end */

@@ -29,6 +29,7 @@ const struct fault_kind forget_leader_fault = {
     .name = "forget_leader",
     .about = "tells nodes to forget the leader that they follow (etcd's ForgetLeader)",
     .example = "{at: 26s, forget_leader: n3}",
+    .words = "{forget_leader} [forgets|forget] the leader",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_INSTANT,

@@ -26,6 +26,7 @@ const struct fault_kind hold_fault = {
     .about
     = "buffers messages from some nodes to others, and delivers them in order when the fault ends",
     .example = "{at: 18s, for: 1s, hold: {from: n1, to: n2}}",
+    .words = "{messages} are held back",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,
     .value_is_map = true,

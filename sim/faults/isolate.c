@@ -66,6 +66,8 @@ const struct fault_kind isolate_fault = {
     .name = "isolate",
     .about = "drops all messages between each target and all other nodes, in one direction or both",
     .example = "{at: 12s, for: 3s, isolate: leader, direction: both}",
+    .words = "{isolate} [is|are each] {direction:cut off from|unable to receive from|unable to "
+             "send to} all other nodes",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_LASTING,

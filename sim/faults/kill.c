@@ -29,6 +29,7 @@ const struct fault_kind kill_fault = {
              "`crash`, except with `algorithm: vrrp`: there, the machine keeps the leader's "
              "address. With `for`, the process restarts after that time",
     .example = "{at: 1s, kill: leader}",
+    .words = "the [process|processes] of {kill} [is|are] killed",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_EITHER,

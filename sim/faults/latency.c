@@ -24,6 +24,7 @@ const struct fault_kind latency_fault = {
     .name = "latency",
     .about = "each message takes this time, whatever `network.latency` says",
     .example = "{at: 21s, for: 2s, latency: \"uniform(100ms, 300ms)\"}",
+    .words = "{messages} take {latency}",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_LASTING,

@@ -17,10 +17,13 @@ const struct fault_kind load_fault = {
     .name = "load",
     .about = "sets how busy the targets are, for algorithms that consider the load",
     .example = "{at: 10s, load: leader, to: 90%}",
+    .words = "the load of {load} becomes {to}",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_INSTANT,
     .begin = begin,
     .technique = "load_aware",
     .unanswered = "ignores the load",
+    .instead = "for a blocked thread write `pause`, and for starved requests "
+               "`hold: {from: all, to: it}`",
 };

@@ -28,6 +28,7 @@ const struct fault_kind loss_fault = {
     .name = "loss",
     .about = "the network loses each message with this probability, whatever `network.loss` says",
     .example = "{at: 21s, for: 2s, loss: 30%}",
+    .words = "{loss} of {messages} are lost",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_LASTING,

@@ -217,6 +217,7 @@ const struct fault_kind partition_fault = {
     .name = "partition",
     .about = "the network splits the members into groups that cannot reach each other",
     .example = "{at: 8s, for: 3s, partition: [[n1, n2], [n3, n4, n5]]}",
+    .words = "{partition}",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_LASTING,

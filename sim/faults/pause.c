@@ -24,6 +24,7 @@ const struct fault_kind pause_fault = {
     .about = "the process freezes, as in a long garbage collection or a stopped VM. Its clock "
              "keeps running; messages and timers wait",
     .example = "{at: 19s, for: 2s, pause: leader}",
+    .words = "{pause} [pauses|pause]",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_LASTING,

@@ -17,6 +17,7 @@ const struct fault_kind promote_member_fault = {
     .name = "promote_member",
     .about = "asks the leader to promote a learner to a voter",
     .example = "{at: 35s, promote_member: n4}",
+    .words = "the leader is asked to give {promote_member} a vote",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_INSTANT,

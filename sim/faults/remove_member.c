@@ -17,6 +17,7 @@ const struct fault_kind remove_member_fault = {
     .name = "remove_member",
     .about = "asks the leader to remove a member. This does not stop the process of the member",
     .example = "{at: 38s, remove_member: n1}",
+    .words = "the leader is asked to remove {remove_member}",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_INSTANT,

@@ -17,6 +17,7 @@ const struct fault_kind restart_fault = {
     .name = "restart",
     .about = "starts nodes that are down, with their durable state",
     .example = "{at: 5s, restart: crashed}",
+    .words = "{restart} [starts|start] again, if down",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_INSTANT,

@@ -25,6 +25,7 @@ const struct fault_kind slow_fault = {
     .name = "slow",
     .about = "messages and disk writes of the targets take several times as long",
     .example = "{at: 22s, for: 2s, slow: n1, by: 10x}",
+    .words = "the messages and the disk of {slow} take {by} as long",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_LASTING,

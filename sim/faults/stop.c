@@ -28,6 +28,7 @@ const struct fault_kind stop_fault = {
              "again after "
              "that time",
     .example = "{at: 27s, stop: leader}",
+    .words = "{stop} [shuts|shut] down gracefully",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_EITHER,

@@ -39,6 +39,7 @@ const struct fault_kind transfer_fault = {
     .name = "transfer",
     .about = "asks the leader to hand over its leadership to another node",
     .example = "{at: 26s, transfer: n3}",
+    .words = "the leader is asked to hand over to {transfer}",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_INSTANT,

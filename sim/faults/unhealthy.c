@@ -27,6 +27,7 @@ const struct fault_kind unhealthy_fault = {
     .about = "the local health check fails (keepalived's vrrp_script). The process keeps running, "
              "but serves no clients",
     .example = "{at: 20s, for: 5s, unhealthy: leader}",
+    .words = "the health check of {unhealthy} fails",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_LASTING,

@@ -18,6 +18,7 @@ const struct fault_kind wipe_fault = {
     .name = "wipe",
     .about = "the node crashes, loses all data on its disk, and starts again",
     .example = "{at: 21s, wipe: n2}",
+    .words = "{wipe} [loses its disk, and restarts|lose their disks, and restart]",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_INSTANT,

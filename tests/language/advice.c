@@ -57,7 +57,7 @@ Test(advice, a_scenario_with_default_settings_gets_no_advice)
 
 Test(advice, members_without_a_region_get_a_note_and_no_warning)
 {
-#define PLACED "duration: 30s\nalgorithm: raft\ncluster: {regions: {a: [n1], b: [n2]}, "
+#define PLACED "duration: 30s\nalgorithm: raft\ncluster: {regions: {a: [n1, n2]}, "
     expect_advice(PLACED "nodes: 3}\n", "3:11: note: n3 is in no region");
     expect_advice(PLACED "nodes: 13}\n", "note: n3, n4, n5, n6, n7, n8, n9, n10 and 3 more are in");
     expect_no_advice(PLACED "nodes: 2}\n");
@@ -392,12 +392,13 @@ Test(advice, a_partition_that_cuts_off_the_service_from_all_nodes_gets_a_warning
 {
     static const char head[] = "duration: 30s\nalgorithm: lease\n"
                                "cluster: {nodes: 3, regions: {eu: [n1, s1], us: [n2, n3]}}\n"
+                               "network: {links: [{between: [eu, us], latency: 40ms}]}\n"
                                "faults:\n";
     char text[256];
     (void) snprintf(text, sizeof text, "%s  - {at: 1s, partition: [[n1], [n2, n3]]}\n", head);
     expect_advice(text,
-                  "5:25: warning: no node can reach s1, the service of `lease`, because s1 is in "
-                  "none of these groups; add it to a group");
+                  "6:25: warning: no node can reach s1, the service of `lease`, because s1 is in "
+                  "none of these groups; add `store` to a group");
     (void) snprintf(text, sizeof text, "%s  - {at: 1s, partition: [eu, us]}\n", head);
     expect_no_advice(text);
     (void) snprintf(text, sizeof text, "%s  - {at: 1s, partition: [[n1], [n2]]}\n", head);

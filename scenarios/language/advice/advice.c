@@ -109,18 +109,6 @@ const struct yaml *warn_about(struct look *l, const struct part *p, const char *
     return place_of(l, p, first, second);
 }
 
-bool names_node(const struct scenario *s, const struct selector *selector, node_id id)
-{
-    for (uint32_t i = 0; i < selector->count; i++) {
-        const struct selector_item *item = &selector->items[i];
-        if (item->kind == SELECTOR_NODE     ? item->index == id
-            : item->kind == SELECTOR_REGION ? s->region_of[id] == item->index
-                                            : true)
-            return true;
-    }
-    return false;
-}
-
 /* ---- What the cluster says of its members ---------------------------------------------------- */
 
 static const struct field *quorum_of(const struct algorithm *a)
@@ -406,8 +394,8 @@ static void look_at_homeless(struct look *l)
         if (s->region_of[s->nodes + i] == NODE_NONE) {
             tell(l, key_of(yaml_find(l->root, "cluster", NULL), "regions"),
                  "the service s%u is in no region, so it survives the loss of every region; add "
-                 "each service to a region, or to a machine in `cluster.machines`",
-                 i + 1);
+                 "`store` to a region, as in `%.40s: [n1, store]`",
+                 i + 1, s->regions[0].name);
             return;
         }
 }
@@ -524,6 +512,20 @@ static void look_at_old_names(struct look *l)
       "a service that is in no region survives the loss of every region")                          \
     X(members_without_region, look_at_unplaced, GAPS,                                              \
       "a member that is in no region survives the loss of every region")                           \
+    X(regions_without_service, look_at_store_regions, FILE,                                        \
+      "the services go in turn to the regions that list `store`, so a region can get none")        \
+    X(one_way_links, look_at_ways_back, GAPS,                                                      \
+      "a link with `from` and `to` sets no latency for the way back")                              \
+    X(regions_without_distance, look_at_distances, GAPS,                                           \
+      "without `network.links`, messages between regions are as fast as those inside one")         \
+    X(single_groups, look_at_single_groups, GAPS,                                                  \
+      "`partition: [n4, n5]` makes a group of each node, and one more of the rest")                \
+    X(cut_faults, look_at_cut_faults, GAPS, "`duration` ends a fault before its `for` has passed") \
+    X(fixed_phase, look_at_phase, GAPS,                                                            \
+      "if an algorithm's timers are the same with every seed, a fault at a fixed time biases "     \
+      "the failover time")                                                                         \
+    X(uncounted_elections, look_at_spurious, NAMES,                                                \
+      "spurious_elections leaves out the elections after pauses and partitions of the leader")     \
     X(needs_tcp, look_at_transport, GAPS,                                                          \
       "the network loses datagrams, but the real protocol relies on TCP to retransmit them")       \
     X(idle_options, look_at_switches, CLUSTER,                                                     \

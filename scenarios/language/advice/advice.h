@@ -53,6 +53,7 @@ struct advice_list {
      * with; or NULL. Borrowed. */
     const struct advice_trial *trial;
     unsigned skipped; /* bits of enum advice_topic: advice_add() leaves this advice out */
+    bool sums_seeds;  /* the answer comes from several seeds, so a fixed time can bias it */
 };
 
 enum warning_basis { BASIS_MODEL, BASIS_MAKERS, BASIS_ROUND_TRIP, BASIS_COUNT };
@@ -67,6 +68,8 @@ bool advice_may_be_used(const struct advice_list *list);
 unsigned advice_count(const struct advice_list *list);
 /* The same without the warnings of this kind. */
 unsigned advice_count_without(const struct advice_list *list, const char *kind);
+/* The number of notes that advice_print() prints. */
+unsigned advice_count_notes(const struct advice_list *list);
 /* One warning of a list, which owns its texts. */
 struct warning {
     const struct advice_kind *kind;

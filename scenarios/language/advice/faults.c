@@ -26,12 +26,16 @@ void look_at_answers(struct look *l)
         const char *why;
         if (kind->technique == NULL)
             continue;
+        const char *joint = kind->instead != NULL ? "; " : "";
+        const char *instead = kind->instead != NULL ? kind->instead : "";
         if (technique_works(l, kind->technique, setting, sizeof setting, &why))
             is_used(l, at);
         else if (*setting != '\0')
-            tell_idle(l, at, "`%s` %s here; set %s", s->algorithm->name, kind->unanswered, setting);
+            tell_idle(l, at, "`%s` %s here; set %s%s%s", s->algorithm->name, kind->unanswered,
+                      setting, joint, instead);
         else
-            tell_idle(l, at, "`%s` %s: %s", s->algorithm->name, kind->unanswered, why);
+            tell_idle(l, at, "`%s` %s: %s%s%s", s->algorithm->name, kind->unanswered, why, joint,
+                      instead);
     }
 }
 
@@ -110,7 +114,7 @@ void look_at_groups(struct look *l)
                 break;
             tell(l, yaml_find(entry_of(l, i), value->name, NULL),
                  "no node can reach s%u, the service of `%s`, because s%u is in none of these "
-                 "groups; add it to a group",
+                 "groups; add `store` to a group",
                  id - s->nodes + 1, s->algorithm->name, id - s->nodes + 1);
         }
     }

@@ -8,17 +8,23 @@
 static const char *idle_by_time(const struct scenario *s, const struct fault_spec *f)
 {
     const bool is_undone = fault_kinds[f->kind]->duration == FAULT_LASTING;
-    if (f->gaps != NULL && f->at.min > s->duration)
+    const bool is_drawn = f->gaps != NULL && !f->has_first;
+    const struct sim_range first = f->has_first ? f->first : f->at;
+    if (is_drawn && first.min > s->duration)
         return "does not occur in many runs: on average, `every` is longer than `duration`";
-    if (f->gaps == NULL && f->at.min > s->duration)
+    if (!is_drawn && f->until > 0 && first.min >= f->until)
+        return "never begins: `every` must be shorter than `until`";
+    if (!is_drawn && first.min > s->duration)
         return "never begins: `every` is longer than `duration`";
-    if (f->gaps == NULL && f->recurring && f->at.min == s->duration)
+    if (f->has_first && first.min == s->duration)
+        return "never begins: `at` must be earlier than `duration`";
+    if (!is_drawn && f->recurring && first.min == s->duration)
         return "never begins: `every` must be shorter than `duration`";
-    if (f->gaps == NULL && f->at.max > s->duration)
+    if (!is_drawn && first.max > s->duration)
         return "does not occur in some runs: `every` can be longer than `duration`";
-    if (f->gaps == NULL && f->at.min == s->duration && s->settle == 0)
+    if (!is_drawn && first.min == s->duration && s->settle == 0)
         return "can show nothing: the run ends when it begins";
-    if (f->gaps == NULL && f->at.min == s->duration && is_undone && s->heal == HEAL_ALL)
+    if (!is_drawn && first.min == s->duration && is_undone && s->heal == HEAL_ALL)
         return "has no effect: `settle` ends it when it begins";
     if (f->has_for && f->lasting.max == 0 && is_undone)
         return "has no effect: `for` is 0s";

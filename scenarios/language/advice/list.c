@@ -113,6 +113,14 @@ unsigned advice_count(const struct advice_list *list)
     return count;
 }
 
+unsigned advice_count_notes(const struct advice_list *list)
+{
+    unsigned count = 0;
+    for (size_t i = 0; i < list->count; i++)
+        count += is_said(&list->items[i]) && !is_warning(&list->items[i]);
+    return count;
+}
+
 unsigned advice_count_without(const struct advice_list *list, const char *kind)
 {
     unsigned count = 0;

@@ -3,6 +3,7 @@
 #define CONCLAVE_LANGUAGE_ADVICE_LOOK_H
 
 #include "scenarios/language/advice/advice.h"
+#include "scenarios/language/read/links.h"
 #include "scenarios/language/text/yaml.h"
 
 /* An algorithm that runs, and its section of the document. There is one part for the scenario's
@@ -47,7 +48,6 @@ const struct yaml *place_of(const struct look *l, const struct part *p, const ch
 /* Makes that option the setting of the next warning, and returns its place. */
 const struct yaml *warn_about(struct look *l, const struct part *p, const char *first,
                               const char *second);
-bool names_node(const struct scenario *s, const struct selector *selector, node_id id);
 
 #define ADVICE_SETTING_MAX 128
 /* Whether the scenario's algorithm or its guest has a technique, and the technique is switched on.
@@ -71,12 +71,22 @@ void look_at_unmeasured(struct look *l);
 void look_at_metric_names(struct look *l);
 void look_at_percentiles(struct look *l);
 void look_at_quotients(struct look *l);
+/* The first entry of `expect` or `objectives` that names the metric; or NULL. */
+const struct yaml *test_of_metric(const struct yaml *root, const char *metric);
 /* These are in faults.c. */
 void look_at_answers(struct look *l);
 void look_at_restarts(struct look *l);
 void look_at_groups(struct look *l);
 void look_at_group_roles(struct look *l);
 void look_at_stalls(struct look *l);
+/* These are in misreadings.c. */
+void look_at_ways_back(struct look *l);
+void look_at_distances(struct look *l);
+void look_at_store_regions(struct look *l);
+void look_at_single_groups(struct look *l);
+void look_at_cut_faults(struct look *l);
+void look_at_phase(struct look *l);
+void look_at_spurious(struct look *l);
 /* These are in health.c. */
 void look_at_health_weights(struct look *l);
 void look_at_health_faults(struct look *l);

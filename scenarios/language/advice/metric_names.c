@@ -56,6 +56,19 @@ void look_at_metric_names(struct look *l)
         look_at_entries(l, yaml_find(l->root, keys[i], NULL), &given);
 }
 
+const struct yaml *test_of_metric(const struct yaml *root, const char *metric)
+{
+    const struct yaml *lists[]
+        = {yaml_find(root, "expect", NULL), yaml_find(root, "objectives", NULL)};
+    for (size_t k = 0; k < sizeof lists / sizeof *lists; k++)
+        for (uint32_t i = 0; lists[k] != NULL && i < lists[k]->count; i++) {
+            const struct yaml *test = lists[k]->entries[i].value;
+            if (test->kind == YAML_SCALAR && begins_a_word(test->text, metric))
+                return test;
+        }
+    return NULL;
+}
+
 static const char *percentile_in(const struct expression *e)
 {
     for (const struct metric_info *m = metric_infos; m < metric_infos + metric_count(); m++)

@@ -223,12 +223,7 @@ static sim_ns usual(const struct distribution *d)
 
 static sim_ns way(const struct scenario *s, node_id from, node_id to)
 {
-    const struct distribution *latency = &s->network.latency;
-    for (uint32_t i = 0; i < s->link_count; i++)
-        if (s->links[i].conditions.has_latency && names_node(s, &s->links[i].from, from)
-            && names_node(s, &s->links[i].to, to))
-            latency = &s->links[i].conditions.latency;
-    return usual(latency);
+    return usual(latency_between(s, from, to));
 }
 
 /* Comparing all pairs takes long. So only the first members of a large cluster are compared, and

@@ -142,6 +142,20 @@ static void add_neighbours(const struct scenario *s, const struct grouping *g, u
     }
 }
 
+static bool is_store(const struct yaml *item)
+{
+    return item->kind == YAML_SCALAR
+           && strcmp(item->text, selector_words[SELECTOR_STORE - SELECTOR_LEADER]) == 0;
+}
+
+const struct yaml *store_in_region(const struct yaml *value)
+{
+    for (uint32_t i = 0; value->kind == YAML_LIST && i < value->count; i++)
+        if (is_store(value->entries[i].value))
+            return value->entries[i].value;
+    return is_store(value) ? value : NULL;
+}
+
 static void read_group(struct reader *r, const struct grouping *g, uint32_t index,
                        const struct yaml_entry *entry)
 {
@@ -149,7 +163,9 @@ static void read_group(struct reader *r, const struct grouping *g, uint32_t inde
     const bool list = value->kind == YAML_LIST, has_machines = r->scenario->host_count > 0;
     const uint32_t count = list ? value->count : 1;
     const size_t each = has_machines ? (size_t) limit_infos[LIMIT_PROCESSES].most : 1;
-    node_id *nodes = arena_array(r->arena, count * each, sizeof *nodes);
+    const bool takes_services = !g->of_machines && store_in_region(value) != NULL;
+    const size_t places = (size_t) count + (takes_services ? r->scenario->services : 0);
+    node_id *nodes = arena_array(r->arena, places * each, sizeof *nodes);
     struct region *into = &g->groups[index];
     *into = (struct region){.name = entry->key->text, .nodes = nodes};
     if (nodes == NULL || !name_is_free(r, g, entry->key)
@@ -158,7 +174,10 @@ static void read_group(struct reader *r, const struct grouping *g, uint32_t inde
     if (count == 0)
         complain(r, value, NULL, "a %s must have at least one node", g->word);
     for (uint32_t i = 0; i < count; i++) {
-        node_id id = read_inhabitant(r, g, index, list ? value->entries[i].value : value);
+        const struct yaml *item = list ? value->entries[i].value : value;
+        if (takes_services && is_store(item))
+            continue;
+        node_id id = read_inhabitant(r, g, index, item);
         if (id != NODE_NONE)
             nodes[into->count++] = id;
     }
@@ -188,6 +207,26 @@ void read_machines(struct reader *r, const struct yaml *value, void *base)
     s->host_count = value->count;
 }
 
+/* The services that no region names go in turn to the regions that list `store`. */
+static void place_services(const struct scenario *s, const struct grouping *g,
+                           const struct yaml *regions)
+{
+    uint32_t turn = 0;
+    for (node_id id = s->nodes; id < s->nodes + s->services; id++)
+        for (uint32_t tried = 0; tried < regions->count && g->group_of[id] == NODE_NONE; tried++) {
+            const uint32_t index = turn++ % regions->count;
+            struct region *region = &g->groups[index];
+            node_id *nodes = (node_id *) (uintptr_t) region->nodes;
+            if (nodes == NULL || store_in_region(regions->entries[index].value) == NULL)
+                continue;
+            g->group_of[id] = index;
+            nodes[region->count++] = id;
+            if (s->host_count > 0)
+                add_neighbours(s, g, index, nodes);
+            qsort(nodes, region->count, sizeof *nodes, by_number);
+        }
+}
+
 void read_regions(struct reader *r, const struct yaml *value, void *base)
 {
     (void) base;
@@ -201,6 +240,7 @@ void read_regions(struct reader *r, const struct yaml *value, void *base)
         return;
     for (uint32_t i = 0; i < value->count; i++)
         read_group(r, &g, i, &value->entries[i]);
+    place_services(r->scenario, &g, value);
     r->scenario->regions = g.groups;
     r->scenario->region_count = value->count;
 }

@@ -226,6 +226,35 @@ static void check_drift(struct reader *r, const struct yaml *entry, const struct
                  percent, percent);
 }
 
+static void check_bounds(struct reader *r, const struct yaml *entry, const struct fault_spec *spec)
+{
+    const struct yaml *key = NULL, *until = yaml_find(entry, "until", &key);
+    if (spec->first.min < spec->first.max && yaml_find(entry, "when", NULL) != NULL)
+        complain(r, yaml_find(entry, "at", NULL), NULL,
+                 "with `when`, `at` takes one time, not a range");
+    if (until != NULL && !spec->recurring)
+        complain(r, key, "for the length of one fault, write `for`",
+                 "`until` needs `every` or `when`");
+    else if (until != NULL && spec->until <= spec->first.max)
+        complain(r, until, "`until` is a time of the run, not a length",
+                 "`until` must be later than %s", spec->has_first ? "`at`" : "0s");
+}
+
+/* The time in which a recurring fault can begin. */
+static sim_ns span_of(const struct scenario *s, const struct fault_spec *spec)
+{
+    const sim_ns end = spec->until > 0 && spec->until < s->duration ? spec->until : s->duration;
+    return end > spec->first.min ? end - spec->first.min : 0;
+}
+
+bool fault_is_cut_short(const struct scenario *s, const struct fault_spec *spec)
+{
+    const bool is_timed = !spec->recurring && spec->step == 0 && !s->ends_with_steps;
+    const bool all_end = s->heal == HEAL_ALL || s->settle == 0;
+    return is_timed && all_end && spec->has_for
+           && sim_add(spec->at.min, spec->lasting.min) > s->duration;
+}
+
 static void check_times(struct reader *r, const struct yaml *entry, const struct fault_kind *kind,
                         const struct fault_spec *spec)
 {
@@ -239,19 +268,18 @@ static void check_times(struct reader *r, const struct yaml *entry, const struct
     if (yaml_find(entry, "chance", &chance_key) != NULL && when == NULL)
         complain(r, chance_key, "write for example `{when: any votes, chance: 20%, crash: it}`",
                  "`chance` needs `when`");
-    if (when != NULL && (at != NULL || every != NULL))
-        complain(r, when, NULL, "use either `%s` or `when`, not both", at != NULL ? "at" : "every");
-    else if (at != NULL && every != NULL)
-        complain(r, every, NULL, "use either `at` or `every`, not both");
+    check_bounds(r, entry, spec);
+    if (when != NULL && every != NULL)
+        complain(r, when, NULL, "use either `every` or `when`, not both");
     else if (every != NULL && spec->recurring && spec->at.min <= 0)
         complain(r, every, NULL, "`every` must be more than 0s");
     else if (every != NULL && spec->recurring)
         (void) keeps_limit(r, every, LIMIT_REPETITIONS,
-                           (uint64_t) (r->scenario->duration / spec->at.min));
-    if (at != NULL && every == NULL && r->scenario->duration > 0
-        && spec->at.max > r->scenario->duration) {
+                           (uint64_t) (span_of(r->scenario, spec) / spec->at.min));
+    const sim_ns latest = spec->has_first ? spec->first.max : spec->at.max;
+    if (at != NULL && r->scenario->duration > 0 && latest > r->scenario->duration) {
         char begin[UNIT_TEXT_MAX], end[UNIT_TEXT_MAX];
-        write_duration(begin, spec->at.max);
+        write_duration(begin, latest);
         write_duration(end, r->scenario->duration);
         complain(r, at, NULL, "this fault begins at %s, after the end of the run at %s", begin,
                  end);
@@ -283,6 +311,7 @@ static const struct distribution *read_time(struct reader *r, const struct yaml 
 void read_every(struct reader *r, const struct yaml *value, void *base)
 {
     struct fault_spec *spec = base;
+    spec->first = spec->at; /* the table of keys has `at` first */
     spec->gaps = read_time(r, value, &spec->at);
     if (spec->gaps != NULL)
         spec->at.min = spec->at.max = distribution_mean(spec->gaps);
@@ -313,6 +342,11 @@ void read_fault(struct reader *r, const struct yaml *entry, struct fault_spec *i
     bool times_read = r->diagnostics->count + r->diagnostics->omitted == errors;
     const bool has_when = yaml_find(entry, "when", NULL) != NULL;
     into->recurring = has_when || yaml_find(entry, "every", NULL) != NULL;
+    into->has_first = into->recurring && yaml_find(entry, "at", NULL) != NULL;
+    if (has_when) {
+        into->first = into->at;
+        into->at = (struct sim_range){0, 0};
+    }
     into->has_for = yaml_find(entry, "for", NULL) != NULL;
     if (!find_kind_of(r, entry, &named, &into->kind))
         return;
@@ -377,7 +411,7 @@ static void check_restart_loop(struct reader *r, const struct yaml *when,
     const bool is_certain = spec->chance == UINT64_C(1) << 32;
     const sim_ns period = sim_add(spec->lasting.max, 1);
     const bool is_too_often
-        = (uint64_t) (r->scenario->duration / period) > limit_infos[LIMIT_REPETITIONS].most;
+        = (uint64_t) (span_of(r->scenario, spec) / period) > limit_infos[LIMIT_REPETITIONS].most;
     if (restarts && is_certain && is_too_often
         && waits_for_start_of(spec->when, &spec->arguments.target, r->scenario->nodes))
         complain(

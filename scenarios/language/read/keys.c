@@ -89,7 +89,8 @@ static const struct key cluster_array[] = {
          "processes that share a machine: {a: [n1, s1], b: [n2, s2]}. A fault or hiccup that names "
          "the machine affects them all, and they are in the same region"),
     READ("regions", read_regions, "", "mapping of names to nodes", MAP_SCHEMA,
-         "named groups of nodes: {eu: [n1, n2], us: [n3]}; a node can be in only one region"),
+         "named groups of nodes: {eu: [n1, n2], us: [n3]}; a node can be in only one region. The "
+         "services go in turn to the regions that list `store`"),
     READ("priorities", read_priorities, "", "mapping of nodes to whole numbers, or an order",
          "\"anyOf\": [{" MAP_SCHEMA "}, {\"enum\": [\"ascending\", \"descending\", \"shuffled\"]}]",
          "priority of each node, for algorithms that use priorities: {n1: 2}; default 0. With "
@@ -239,13 +240,18 @@ static const struct key chaos_array[] = {
 static const struct key_map chaos_keys = KEYS(chaos_array);
 
 static const struct key fault_array[] = {
-    {.field = FIELD(struct fault_spec, at, FIELD_RANGE, "",
-                    "when the fault begins; from a range, each seed draws a time", NULL)},
+    {.field
+     = FIELD(struct fault_spec, at, FIELD_RANGE, "",
+             "when the fault begins; from a range, each seed draws a time. With `every`: the "
+             "first occurrence. With `when`: earlier actions do not count",
+             NULL)},
     READ("every", read_every, "", "duration or distribution", TIME_SCHEMA,
-         "instead of `at`, for a recurring fault: time between two occurrences"),
+         "for a recurring fault: time between two occurrences"),
     READ("when", read_nothing, "", "action", TEXT_SCHEMA,
-         "instead of `at`: the fault begins right after each such action, such as `any votes` or "
+         "the fault begins right after each such action, such as `any votes` or "
          "`n1 leads`. The selector `it` is the node that acted"),
+    {.field = FIELD(struct fault_spec, until, FIELD_DURATION, "",
+                    "with `every` or `when`: no occurrence begins at this time or later", NULL)},
     {.field = FIELD(struct fault_spec, chance, FIELD_RATE, "100%",
                     "with `when`: the probability that an action begins the fault", NULL)},
     READ("for", read_for, "", "duration or distribution", TIME_SCHEMA,
@@ -384,7 +390,7 @@ static const struct key scenario_array[] = {
         "as `etcd: {election-timeout: 1000}`. `conclave list systems` shows all systems"),
     IN(failure_timeout, "failure_timeout", FIELD_DURATION, "",
        "silence after which a leader counts as failed. It sets the times of raft, bully and lease, "
-       "for a comparison at equal timeouts; `conclave describe ALGORITHM` shows how. If the "
+       "for a comparison at equal timeouts; `conclave check` shows the result. If the "
        "algorithm's section has one of these times, it sets none"),
     READ("requires", read_requires, "", "list of words", LIST_SCHEMA,
          "what any algorithm needs for this scenario: invariants such as `vote_once`; what a "

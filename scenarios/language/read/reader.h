@@ -88,6 +88,10 @@ bool read_distribution(struct reader *r, const struct yaml *value, struct distri
 
 /* An estimate from a fixed sample; it is too low for a very heavy tail. */
 sim_ns distribution_mean(const struct distribution *d);
+/* Whether `duration` ends the fault before its `for` has passed, with every seed. */
+bool fault_is_cut_short(const struct scenario *s, const struct fault_spec *spec);
+/* The word `store` in the value of an entry of `cluster.regions`; or NULL. */
+const struct yaml *store_in_region(const struct yaml *value);
 
 /* Finds node n3 or service s1 by its name. Returns NODE_NONE if the text does not have the form of
  * such a name. `*exists` tells whether the cluster has the node. */

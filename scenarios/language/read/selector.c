@@ -118,9 +118,17 @@ static bool need_store(struct reader *r, const struct yaml *at, uint32_t kind)
     return false;
 }
 
-static bool read_item(struct reader *r, const struct yaml *value, bool with_words,
+/* Which words a selector takes. */
+enum words {
+    WORDS_FIXED, /* only `all` */
+    WORDS_ALL,
+    WORDS_IN_GROUP /* also a `store` that selects nothing, so that one file suits all algorithms */
+};
+
+static bool read_item(struct reader *r, const struct yaml *value, enum words words,
                       struct selector_item *into)
 {
+    const bool with_words = words != WORDS_FIXED;
     if (!need_scalar(r, value, "a node, a region or a word like `leader`"))
         return false;
     bool exists;
@@ -147,8 +155,9 @@ static bool read_item(struct reader *r, const struct yaml *value, bool with_word
         if (strcmp(selector_words[i], value->text) == 0
             && (with_words || i + SELECTOR_LEADER == SELECTOR_ALL)) {
             *into = (struct selector_item){i + SELECTOR_LEADER, 0};
-            return into->kind < SELECTOR_STORE || into->kind > SELECTOR_STORE_LEADER
-                   || need_store(r, value, into->kind);
+            const bool needs_store = into->kind == SELECTOR_STORE_LEADER
+                                     || (into->kind == SELECTOR_STORE && words != WORDS_IN_GROUP);
+            return !needs_store || need_store(r, value, into->kind);
         }
     if (!with_words || strcmp(value->text, SELECTOR_ACTOR_WORD) != 0)
         return complain_unknown_node(r, value, with_words);
@@ -159,7 +168,7 @@ static bool read_item(struct reader *r, const struct yaml *value, bool with_word
     return r->has_actor;
 }
 
-static bool read_items(struct reader *r, const struct yaml *value, bool with_words,
+static bool read_items(struct reader *r, const struct yaml *value, enum words words,
                        struct selector *into)
 {
     bool list = value->kind == YAML_LIST;
@@ -179,7 +188,7 @@ static bool read_items(struct reader *r, const struct yaml *value, bool with_wor
         const struct yaml *item = list ? value->entries[i].value : value;
         const struct region *machine = find_machine(r, item);
         if (machine == NULL)
-            good &= read_item(r, item, with_words, &items[used++]);
+            good &= read_item(r, item, words, &items[used++]);
         for (uint32_t k = 0; machine != NULL && k < machine->count; k++)
             items[used++] = (struct selector_item){SELECTOR_NODE, machine->nodes[k]};
     }
@@ -189,12 +198,12 @@ static bool read_items(struct reader *r, const struct yaml *value, bool with_wor
 
 bool read_selector(struct reader *r, const struct yaml *value, struct selector *into)
 {
-    return read_items(r, value, true, into);
+    return read_items(r, value, WORDS_ALL, into);
 }
 
 bool read_fixed_selector(struct reader *r, const struct yaml *value, struct selector *into)
 {
-    return read_items(r, value, false, into);
+    return read_items(r, value, WORDS_FIXED, into);
 }
 
 bool read_pair(struct reader *r, const char *key, const struct yaml *value,
@@ -272,8 +281,10 @@ static bool read_listed_groups(struct reader *r, const struct yaml *value, struc
     if (listed == NULL)
         return false;
     bool good = true;
-    for (uint32_t i = 0; i < value->count; i++)
-        good &= read_selector(r, value->entries[i].value, &listed[i]);
+    for (uint32_t i = 0; i < value->count; i++) {
+        const struct yaml *group = value->entries[i].value;
+        good &= read_items(r, group, group->count > 1 ? WORDS_IN_GROUP : WORDS_ALL, &listed[i]);
+    }
     if (!good || !r->nodes_known || !groups_are_apart(r, value, listed, value->count))
         return false;
     *into = (struct groups){.kind = GROUPS_LISTED, .count = value->count, .listed = listed};

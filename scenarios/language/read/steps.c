@@ -341,7 +341,8 @@ static const struct yaml *plain_fault(struct steps_reader *sr)
             lasting->length = strlen(text);
             e.value = lasting;
         }
-        if (strcmp(e.key->text, "at") == 0 || strcmp(e.key->text, "every") == 0)
+        if (strcmp(e.key->text, "at") == 0 || strcmp(e.key->text, "every") == 0
+            || strcmp(e.key->text, "until") == 0)
             complain(sr->r, e.key, "put `wait: 1s` before it, or move the fault to `faults:`",
                      "a step has no `%s`; it follows the step before it", e.key->text);
         else if (strcmp(e.key->text, "when") == 0 || strcmp(e.key->text, "chance") == 0)
@@ -488,7 +489,7 @@ static void derive_duration(struct reader *r, const struct yaml *list)
         const struct yaml *at = faults->entries[i].value;
         if (f->recurring && f->at.min > 0) /* else it has `when` */
             (void) keeps_limit(r, at, LIMIT_REPETITIONS, (uint64_t) (s->duration / f->at.min));
-        else if (f->at.max > s->duration)
+        if ((f->recurring ? f->first.max : f->at.max) > s->duration)
             complain(r, at, "set `duration`, or make the fault a step",
                      "this fault begins after the last step, which ends the run");
     }

@@ -234,6 +234,7 @@ static void move_rows(struct hiccup_ledger *ledger, struct lists *l, const struc
             l->outages[++ledger->done.outages] = o;
             continue;
         }
+        h->outages++;
         h->outage_time += o.end - o.begin;
         h->outage_max = o.end - o.begin > h->outage_max ? o.end - o.begin : h->outage_max;
     }

@@ -57,13 +57,19 @@ static void react(struct world *w, uint32_t spec, node_id actor)
     world_push(w, w->now + 1, EVENT_REQUESTS, SLOT_OF_REACTION);
 }
 
+static bool reacts_at(const struct fault_spec *f, sim_ns now)
+{
+    return f->when != NULL && now >= f->first.min && (f->until == 0 || now + 1 < f->until);
+}
+
 static void on_record(void *context, const struct world *w, const struct record *r)
 {
     const struct scenario *s = w->scenario;
     if (w->settled || w->now + 1 >= s->duration)
         return;
     for (uint32_t spec = 0; spec < s->fault_count; spec++)
-        if (s->faults[spec].when != NULL && condition_names_record(w, s->faults[spec].when, r))
+        if (reacts_at(&s->faults[spec], w->now)
+            && condition_names_record(w, s->faults[spec].when, r))
             react(context, spec, r->node);
 }
 

@@ -88,8 +88,11 @@ static sim_ns recorded_at(const struct world *w, const struct hiccup_source *h, 
                    r->stalls[n % r->count].at - (h->shifted ? stall_phase(w, h, r->period) : 0));
 }
 
-static sim_ns draw_gap(const struct fault_spec *s, struct rng *stream)
+static sim_ns draw_gap(const struct world *w, uint32_t spec, struct rng *stream)
 {
+    const struct fault_spec *s = spec_at(w, spec);
+    if (s->recurring && s->has_first && w->occurrences[spec] == 0)
+        return rng_between(stream, s->first.min, s->first.max);
     return s->gaps != NULL ? distribution_draw(s->gaps, stream)
                            : rng_between(stream, s->at.min, s->at.max);
 }
@@ -130,7 +133,7 @@ static void schedule_next(struct world *w, uint32_t spec, sim_ns from)
     struct rng stream = occurrence_stream(w, spec);
     const struct hiccup_source *h = scenario_hiccup(w->scenario, spec);
     const bool has_rhythm = s->gaps == NULL || s->gaps->kind != DISTRIBUTION_EXPONENTIAL;
-    sim_ns at = sim_add(from, draw_gap(s, &stream));
+    sim_ns at = sim_add(from, draw_gap(w, spec, &stream));
     if (h != NULL && h->recording != NULL)
         while ((at = recorded_at(w, h, w->occurrences[spec])) < 0)
             w->occurrences[spec]++;
@@ -138,7 +141,8 @@ static void schedule_next(struct world *w, uint32_t spec, sim_ns from)
         at -= stall_phase(w, h, at); /* or `every: 1h` would hit all machines at once */
     else if (s->recurring && at == w->now && from == w->now)
         at = sim_add(at, 1); /* `every: 0s` must still let time pass */
-    if (at <= w->scenario->duration)
+    const bool is_over = s->recurring && s->until > 0 && at >= s->until;
+    if (at <= w->scenario->duration && !is_over)
         world_push(w, at, EVENT_FAULT_BEGIN, spec);
 }
 
@@ -483,7 +487,7 @@ void schedule_begin(struct world *w, uint32_t spec)
     const bool has_written_time = !s->recurring && spec < w->scenario->fault_count;
     if (w->settled || (is_last_instant(w) && !has_written_time))
         return;
-    (void) draw_gap(s, &stream); /* spent on the instant */
+    (void) draw_gap(w, spec, &stream); /* spent on the instant */
     w->occurrences[spec]++;
     if (s->recurring)
         schedule_next(w, spec, w->now);

@@ -185,6 +185,9 @@ struct scenario *fix_plan_apply(struct fix_search *search, const struct fix_plan
         adapt_fault(search, plan->gap, &faults[i], factor * pace);
         faults[i].at = (struct sim_range){paced(search, faults[i].at.min, pace),
                                           paced(search, faults[i].at.max, pace)};
+        faults[i].first = (struct sim_range){paced(search, faults[i].first.min, pace),
+                                             paced(search, faults[i].first.max, pace)};
+        faults[i].until = paced(search, faults[i].until, pace);
     }
     for (uint32_t i = 0; stalls != NULL && i < s->hiccup_count; i++) {
         stalls[i] = s->hiccups[i];

@@ -1,0 +1,219 @@
+/* Notes about valid lines that often mean something else than their author thinks. Each rule is
+ * narrow on purpose: wider forms also fit scenarios that are right. */
+#include <string.h>
+
+#include "scenarios/language/advice/look.h"
+#include "scenarios/language/read/reader.h"
+#include "scenarios/language/text/units.h"
+#include "sim/cluster/times.h"
+
+/* ---- The network ----------------------------------------------------------------------------- */
+
+/* The region that a value names, if it has nodes; or NULL. */
+static const struct region *region_called(const struct scenario *s, const struct yaml *name)
+{
+    for (uint32_t i = 0; name != NULL && name->kind == YAML_SCALAR && i < s->region_count; i++)
+        if (s->regions[i].count > 0 && strcmp(s->regions[i].name, name->text) == 0)
+            return &s->regions[i];
+    return NULL;
+}
+
+void look_at_ways_back(struct look *l)
+{
+    const struct scenario *s = l->scenario;
+    const struct yaml *links = yaml_find(yaml_find(l->root, "network", NULL), "links", NULL);
+    for (uint32_t i = 0; links != NULL && i < links->count && i < FAULTS_LOOKED_AT; i++) {
+        const struct yaml *link = links->entries[i].value;
+        const struct region *from = region_called(s, yaml_find(link, "from", NULL));
+        const struct region *to = region_called(s, yaml_find(link, "to", NULL));
+        const bool joins_regions = from != NULL && to != NULL && from != to;
+        if (joins_regions && yaml_find(link, "latency", NULL) != NULL
+            && latency_between(s, to->nodes[0], from->nodes[0]) == &s->network.latency)
+            tell(l, link,
+                 "this latency is one-way, and the way back takes `network.latency`; for both, "
+                 "write `between: [%.40s, %.40s]`",
+                 from->name, to->name);
+    }
+}
+
+void look_at_distances(struct look *l)
+{
+    const struct scenario *s = l->scenario;
+    const struct yaml *key = NULL;
+    (void) yaml_find(yaml_find(l->root, "cluster", NULL), "regions", &key);
+    if (s->region_count < 2)
+        return;
+    for (uint32_t i = 0; i < s->link_count; i++)
+        if (s->links[i].conditions.has_latency) {
+            is_used(l, key);
+            return;
+        }
+    tell_idle(l, key,
+              "no link sets a latency, so the regions are no farther apart than the nodes of one; "
+              "write `network.links: [{between: [%.40s, %.40s], latency: 40ms}]`",
+              s->regions[0].name, s->regions[1].name);
+}
+
+void look_at_store_regions(struct look *l)
+{
+    const struct scenario *s = l->scenario;
+    const struct yaml *regions = yaml_find(yaml_find(l->root, "cluster", NULL), "regions", NULL);
+    for (uint32_t i = 0; i < s->region_count && s->services > 0; i++) {
+        const struct region *region = &s->regions[i];
+        const struct yaml *word = store_in_region(regions->entries[i].value);
+        const bool has_service = region->count > 0 && region->nodes[region->count - 1] >= s->nodes;
+        if (has_service)
+            is_used(l, word);
+        else
+            tell_idle(l, word, "`store` selects no node in `%.40s`: `%s` has only %u service%s",
+                      region->name, s->algorithm->name, s->services, s->services == 1 ? "" : "s");
+    }
+}
+
+/* ---- Faults ---------------------------------------------------------------------------------- */
+
+static bool is_bare_node(const struct yaml *written, const struct selector *group)
+{
+    return written->kind == YAML_SCALAR && group->count == 1 && group->items->kind == SELECTOR_NODE;
+}
+
+void look_at_single_groups(struct look *l)
+{
+    const struct scenario *s = l->scenario;
+    for (uint32_t i = 0; i < s->fault_count && i < FAULTS_LOOKED_AT; i++) {
+        const struct field *value = &fault_kinds[s->faults[i].kind]->fields[0];
+        const struct groups *g = &s->faults[i].arguments.groups;
+        const struct yaml *list = yaml_find(entry_of(l, i), value->name, NULL);
+        if (value->type != FIELD_GROUPS || g->count < 2 || list == NULL)
+            continue;
+        char names[128] = "";
+        uint32_t bare = 0, members = 0;
+        for (; bare < g->count && is_bare_node(list->entries[bare].value, &g->listed[bare]);
+             bare++) {
+            members += g->listed[bare].items->index < scenario_first_members(s);
+            (void) snprintf(names + strlen(names), sizeof names - strlen(names), "%s%s",
+                            bare > 0 ? ", " : "", list->entries[bare].value->text);
+        }
+        if (bare == g->count && members < scenario_first_members(s))
+            tell(l, list,
+                 "each of these nodes is alone, so there are %u groups; to keep them together, "
+                 "write `%s: [[%s]]`",
+                 g->count + 1, value->name, names);
+    }
+}
+
+void look_at_cut_faults(struct look *l)
+{
+    const struct scenario *s = l->scenario;
+    for (uint32_t i = 0; i < s->fault_count && i < FAULTS_LOOKED_AT; i++) {
+        const struct fault_spec *f = &s->faults[i];
+        char left[UNIT_TEXT_MAX], needed[UNIT_TEXT_MAX];
+        if (!fault_is_cut_short(s, f) || f->at.min == s->duration)
+            continue; /* look_at_idle_faults() tells of a fault that has no time at all */
+        write_duration(left, s->duration - f->at.min);
+        write_duration(needed, sim_add(f->at.max, f->lasting.max));
+        tell(l, yaml_find(entry_of(l, i), "for", NULL),
+             "`duration` ends this fault after %s%s; for its whole length, write `duration: %s`",
+             f->at.min < f->at.max ? "at most " : "", left, needed);
+    }
+}
+
+static bool has_word_of(const struct selector *selector, enum selector_kind kind)
+{
+    for (uint32_t i = 0; i < selector->count; i++)
+        if (selector->items[i].kind == kind)
+            return true;
+    return false;
+}
+
+static bool aims_at(const struct fault_spec *f, enum selector_kind kind)
+{
+    const struct groups *g = &f->arguments.groups;
+    for (uint32_t i = 0; i < g->count; i++)
+        if (has_word_of(&g->listed[i], kind))
+            return true;
+    return has_word_of(&f->arguments.target, kind) || has_word_of(&f->arguments.from, kind);
+}
+
+static struct sim_range first_time(const struct fault_spec *f)
+{
+    return f->has_first ? f->first : f->at;
+}
+
+/* The earliest timed fault after which followers wait for a silent leader; or UINT32_MAX. */
+static uint32_t first_leader_fault(const struct scenario *s)
+{
+    uint32_t first = UINT32_MAX;
+    for (uint32_t i = 0; i < s->fault_count; i++) {
+        const struct fault_spec *f = &s->faults[i];
+        const uint32_t silences = FAULT_CRASHES | FAULT_PAUSES | FAULT_CUTS | FAULT_HOLDS;
+        const bool is_timed = f->step == 0 && f->when == NULL;
+        const bool is_earlier
+            = first == UINT32_MAX || first_time(f).min < first_time(&s->faults[first]).min;
+        if (is_timed && is_earlier && (fault_kinds[f->kind]->effects & silences) != 0
+            && aims_at(f, SELECTOR_LEADER))
+            first = i;
+    }
+    return first;
+}
+
+void look_at_phase(struct look *l)
+{
+    const struct scenario *s = l->scenario;
+    const struct algorithm *a = l->parts[l->part_count - 1].algorithm;
+    const uint32_t first = first_leader_fault(s);
+    const struct yaml *chosen = yaml_find(l->root, "algorithm", NULL);
+    /* The fixed times of a shipped scenario suit the algorithms that it names itself. */
+    const bool is_reviewed = (l->list->skipped & ADVICE_FOR_AUTHOR) != 0 && chosen != NULL
+                             && chosen->source == l->root->source;
+    if (!l->list->sums_seeds || !a->has_fixed_phase || first == UINT32_MAX || is_reviewed)
+        return;
+    const struct fault_spec *f = &s->faults[first];
+    const sim_ns at = first_time(f).min;
+    const bool is_drawn = at < first_time(f).max || (f->gaps != NULL && !f->has_first);
+    if (is_drawn || at >= s->duration)
+        return;
+    /* A timeout covers several heartbeats, so each moment between two is about equally likely. */
+    const sim_ns width = (times_timeout(s) + SECOND - 1) / SECOND * SECOND;
+    const sim_ns end = at + width < s->duration ? at + width : s->duration;
+    char range[UNIT_TEXT_MAX];
+    if (at % SECOND == 0 && end % SECOND == 0) /* not `10m..603s` */
+        (void) snprintf(range, sizeof range, "%llds..%llds", (long long) (at / SECOND),
+                        (long long) (end / SECOND));
+    else
+        write_range(range, (struct sim_range){at, end});
+    tell(l, entry_of(l, first),
+         "with every seed, this fault meets the timers of `%s` at the same point, which biases the "
+         "failover time; %s `at: %s`",
+         a->name, f->recurring && !f->has_first ? "add" : "write", range);
+}
+
+/* ---- Tests ----------------------------------------------------------------------------------- */
+
+/* Whether the fault can silence a leader whose process lives on, for as long as a short timeout. */
+static bool can_depose(const struct fault_spec *f, sim_ns timeout)
+{
+    const uint32_t effects = fault_kinds[f->kind]->effects;
+    const bool is_long = !f->has_for || f->lasting.max >= timeout / 2;
+    if ((effects & FAULT_PAUSES) != 0)
+        return is_long && !aims_at(f, SELECTOR_FOLLOWER);
+    return is_long && (effects & FAULT_CUTS) != 0 && aims_at(f, SELECTOR_LEADER);
+}
+
+void look_at_spurious(struct look *l)
+{
+    const struct scenario *s = l->scenario;
+    const struct yaml *test = test_of_metric(l->root, "spurious_elections");
+    if (test == NULL || test_of_metric(l->root, "elections_without_crash") != NULL)
+        return;
+    const sim_ns timeout = times_timeout(s);
+    for (uint32_t i = 0; i < s->fault_count + s->hiccup_count; i++) {
+        const struct fault_spec *f
+            = i < s->fault_count ? &s->faults[i] : &s->hiccups[i - s->fault_count].fault;
+        if (can_depose(f, timeout))
+            tell(l, test,
+                 "`spurious_elections` leaves out the elections that `%s` causes; to count them, "
+                 "test `elections_without_crash`",
+                 fault_kinds[f->kind]->name);
+    }
+}

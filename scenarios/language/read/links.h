@@ -1,0 +1,13 @@
+/* What the rules of `network.links` and `cluster.overrides` say about two nodes. */
+#ifndef CONCLAVE_LANGUAGE_LINKS_H
+#define CONCLAVE_LANGUAGE_LINKS_H
+
+#include "sim/scenario.h"
+
+/* Whether the selector can select the node. A word such as `all` or `leader` can select any. */
+bool names_node(const struct scenario *s, const struct selector *selector, node_id id);
+
+/* The latency of messages in this direction. It is &s->network.latency if no rule sets one. */
+const struct distribution *latency_between(const struct scenario *s, node_id from, node_id to);
+
+#endif
