@@ -217,6 +217,8 @@ static void write_split_brain(struct row_writer *w)
     } else {
         SAY(w, "%s", none(w));
     }
+    if (w->row.runs == 0 && w->sums->handover_time > 0)
+        SAY(w, "; handover overlaps took %s", time_per_run(w, w->sums->handover_time).text);
     if (locks->runs > 0) {
         SAY(w, "%stwo clients held the lock at once%s", h->runs > 0 ? "\n" : "",
             is_single(w) ? "" : " ");
@@ -332,6 +334,9 @@ static void say_outages(const struct row_writer *w)
             is_single(w) ? "" : " per run", p->never_led > 0 ? " with a leader" : "");
     if (is_single(w) && p->outages.count > 0)
         SAY(w, " in %s", phrase_counted(p->outages.count, "outage").text);
+    if (is_single(w) && p->stalls > 0)
+        SAY(w, " %s %s", p->outages.count > 0 ? "and" : "in",
+            phrase_counted(p->stalls, "stall").text);
     if (p->outages.runs > 0 && (p->outages.worst < p->downtime || !is_single(w)))
         SAY(w, ", longest %s%s%s", bound_of(w, p->outages.worst),
             phrase_seconds(p->outages.worst).text, seed_of(w, p->outages.seed).text);

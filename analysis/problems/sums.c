@@ -61,6 +61,7 @@ static void find_outages(struct problem_sums *p, const struct run_result *r)
     if (r->outage_count > 1 || p->downtime > 0)
         p->outages = (struct incidence){1, r->outage_count - 1,
                                         metric_of_run(r, "downtime.max")->lo, r->seed};
+    p->stalls = r->harmless.outages;
     p->availability = metric_of_run(r, "availability")->lo;
     p->never_led = result_never_led(r);
     p->startup_time = seconds(r->outages[0].end);
@@ -187,6 +188,8 @@ struct problem_sums problem_sums_with_timeout(const struct run_record *record,
     }
     p.stale_leader_time = metric_of_run(r, "split_brain_time")->lo
                           - metric_of_run(r, "effective_split_brain_time")->lo;
+    if (!problems_have(problems, PROBLEM_SPLIT_BRAIN))
+        p.handover_time = metric_of_run(r, "effective_split_brain_time")->lo;
     p.double_grants = counted(metric_of_run(r, "double_grants")->lo, r->seed);
     p.runs_checking_writes = metric_of_run(r, "lost_writes")->defined;
     p.lost_writes = counted(metric_of_run(r, "lost_writes")->lo, r->seed);
@@ -234,6 +237,8 @@ void problem_sums_add(struct problem_sums *all, const struct problem_sums *more)
     all->has_degradation |= more->has_degradation;
     all->lacks_guard |= more->lacks_guard;
     all->stale_leader_time += more->stale_leader_time;
+    all->stalls += more->stalls;
+    all->handover_time += more->handover_time;
     all->runs_checking_writes += more->runs_checking_writes;
     all->runs_with_safety += more->runs_with_safety;
     for (unsigned state = 0; state < LIVENESS_STATE_COUNT; state++) {
