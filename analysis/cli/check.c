@@ -31,6 +31,8 @@ const struct command check_command = {
     .about = "check a scenario for errors and ineffective settings",
     .details
     = "Checks SCENARIO with every variant. An error is reported with its line and column.\n"
+      "For a single correct scenario, it prints the model that it understood, with the effective "
+      "values.\n"
       "A setting that is valid but cannot have its effect gives a warning on standard error, for\n"
       "example heartbeats that are slower than the election timeout. Warnings do not change the\n"
       "exit status, except with --strict. `run` and `sweep` print the same warnings. --quiet turns "

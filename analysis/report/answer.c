@@ -7,6 +7,7 @@
 #include "analysis/compare/verdict.h"
 #include "analysis/report/report.h"
 #include "analysis/runner/load_stored.h"
+#include "analysis/runner/model/model.h"
 
 /* Writes a paragraph, and returns the text after the paragraph. Indented lines, such as tables and
  * commands, keep their form. */
@@ -24,7 +25,7 @@ static const char *write_paragraph(FILE *out, const char *text)
     return text + strspn(text, "\n");
 }
 
-/* Writes the scenario's `about:`. */
+/* Writes the scenario's `about:`, and the model as `check` prints it. */
 static bool write_about(struct report *r)
 {
     struct loaded_run stored = {0};
@@ -33,6 +34,9 @@ static bool write_about(struct report *r)
     text += strspn(text, "\n");
     while (*text != '\0')
         text = write_paragraph(r->out, text);
+    if (loaded == EXIT_WELL)
+        fprintf(r->out, "<pre tabindex=\"0\">%s</pre>\n",
+                report_text(r, model_text(&r->arena, stored.scenario)));
     load_stored_free(&stored);
     return loaded != EXIT_MACHINE
            || failure_set(r->failure, "%s: the first run could not be read", r->path);

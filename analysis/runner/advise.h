@@ -5,10 +5,18 @@
 
 #include "analysis/runner/load.h"
 
+/* What advise() has printed. */
+struct advise_counts {
+    unsigned warnings, notes;
+};
+
 struct advise_options {
-    bool quiet;  /* print nothing */
-    bool strict; /* count the warnings even if `quiet` */
-    bool tries;  /* short runs show whether the simulation agrees with a system's makers */
+    bool quiet;          /* print nothing */
+    bool strict;         /* count the warnings even if `quiet` */
+    bool tries;          /* short runs show whether the simulation agrees with a system's makers */
+    bool is_single_run;  /* so there are no notes about figures over several seeds */
+    bool names_variants; /* a note says if the runs leave out the variants of the file */
+    struct advise_counts *counts; /* or NULL */
 };
 
 /* Names the mistakes of the real cluster (`observed.mistakes`), because no simulated run has them.

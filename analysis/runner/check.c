@@ -8,6 +8,7 @@
 #include "analysis/base/text.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/load.h"
+#include "analysis/runner/model/model.h"
 #include "scenarios/language/read/variants.h"
 
 #define SEEDS 300u
@@ -17,7 +18,9 @@ struct finding {
     struct diagnostics wrong;
     const char *variant; /* NULL: the scenario without a variant */
     uint64_t seed;       /* the seed that draws wrong settings; 0: the mistake is in every seed */
-    unsigned warnings;
+    unsigned warnings;   /* that fail --strict */
+    struct advise_counts printed;
+    bool prints_model;
 };
 
 /* Checks the settings that the first seeds draw: every choice, and many pairs of choices. */
@@ -46,6 +49,19 @@ static enum exit_status check_one(const struct check_request *request, const str
     return *checked == NULL ? status : check_draws(*checked, finding);
 }
 
+static enum exit_status print_model(const struct scenario *scenario)
+{
+    struct arena arena = {0};
+    const char *text = model_text(&arena, scenario);
+    const bool failed = arena.failed;
+    if (!failed)
+        text_line(text);
+    arena_free(&arena);
+    (void) fflush(text_out()); /* the warnings follow on standard error */
+    (void) fflush(stdout);
+    return failed ? cli_fail(EXIT_MACHINE, "out of memory") : EXIT_WELL;
+}
+
 /* Checks the scenario without a variant, if it is complete, then with each of its variants. */
 static enum exit_status check_all(const struct check_request *request, const struct loaded *loaded,
                                   unsigned variants, struct finding *finding)
@@ -53,14 +69,18 @@ static enum exit_status check_all(const struct check_request *request, const str
     struct scenario **all = calloc((size_t) variants + 1, sizeof(struct scenario *));
     if (all == NULL)
         return cli_fail(EXIT_MACHINE, "out of memory");
-    const struct advise_options options
-        = {.quiet = request->quiet, .strict = request->strict, .tries = true};
+    const struct advise_options options = {.quiet = request->quiet,
+                                           .strict = request->strict,
+                                           .tries = true,
+                                           .counts = &finding->printed};
     const unsigned first = document_needs_variant(loaded->document) ? 1 : 0;
     enum exit_status status
         = first == 0 ? check_one(request, loaded, NULL, finding, &all[0]) : EXIT_WELL;
     for (unsigned i = 0; i < variants && status == EXIT_WELL; i++)
         status = check_one(request, loaded, document_variant_name(loaded->document, i), finding,
                            &all[i + 1]);
+    if (status == EXIT_WELL && finding->prints_model)
+        status = print_model(all[first]);
     if (status == EXIT_WELL)
         finding->warnings
             = advise(&request->load, loaded, all + first, variants + 1 - first, options);
@@ -98,21 +118,29 @@ static void print_json(const char *file, unsigned variants, const struct finding
     json_end(&j, '}');
 }
 
-static void print_text(const struct check_request *request, const char *file, unsigned variants,
+static void print_text(const struct check_request *request, unsigned variants,
                        const struct finding *finding)
 {
     diagnostics_print(&finding->wrong, text_err());
     if (finding->seed > 0)
         cli_say("seed %" PRIu64 " draws these settings", finding->seed);
-    if (!diagnostics_any(&finding->wrong) && !request->quiet)
-        text_printf("%s: good%s%s\n", file, variants > 0 ? ", " : "",
-                    variants > 0 ? phrase_counted(variants, "variant").text : "");
+    if (diagnostics_any(&finding->wrong) || request->quiet)
+        return;
+    const struct advise_counts *printed = &finding->printed;
+    text_printf("No errors");
+    if (variants > 0)
+        text_printf(" in %s", phrase_counted(variants, "variant").text);
+    if (printed->warnings > 0)
+        text_printf(", %s", phrase_counted(printed->warnings, "warning").text);
+    if (printed->notes > 0)
+        text_printf(", %s", phrase_counted(printed->notes, "note").text);
+    text_line(".");
 }
 
 enum exit_status check_variants(const struct check_request *request)
 {
     struct loaded loaded;
-    struct finding finding = {0};
+    struct finding finding = {.prints_model = !request->json && !request->quiet};
     const char *file = request->load.path;
     unsigned variants = 0;
     enum exit_status status = load_document_into(file, &loaded, &finding.wrong);
@@ -126,7 +154,7 @@ enum exit_status check_variants(const struct check_request *request)
         if (request->json)
             print_json(file, variants, &finding);
         else
-            print_text(request, file, variants, &finding);
+            print_text(request, variants, &finding);
     }
     diagnostics_clear(&finding.wrong);
     load_free(&loaded);

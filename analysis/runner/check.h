@@ -1,4 +1,4 @@
-/* `conclave check`: prints the mistakes and warnings of a scenario and all its variants. */
+/* `conclave check`: prints a scenario's model, and the mistakes and warnings of its variants. */
 #ifndef CONCLAVE_RUNNER_CHECK_H
 #define CONCLAVE_RUNNER_CHECK_H
 

@@ -1,0 +1,339 @@
+/* The rows `faults`, `hiccups`, `chaos` and `steps`. Each kind of fault has its own words: see
+ * fault_kind.words. */
+#include <math.h>
+#include <string.h>
+
+#include "analysis/runner/model/rows.h"
+#include "scenarios/language/read/describe.h"
+#include "scenarios/language/read/links.h"
+#include "scenarios/language/read/reader.h"
+#include "sim/steps/step.h"
+
+#define FAULTS_MAX 8u
+#define HICCUPS_MAX 4u
+#define GROUPS_MAX 12u
+
+/* ---- What happens ---------------------------------------------------------------------------- */
+
+static bool is_fixed(const struct selector_item *item)
+{
+    return item->kind == SELECTOR_NODE || item->kind == SELECTOR_REGION
+           || item->kind == SELECTOR_STORE;
+}
+
+/* Takes the nodes of the group out of `is_left`. Returns how many more members its words select,
+ * at least. */
+static unsigned take_group(const struct scenario *s, const struct selector *group, bool *is_left)
+{
+    unsigned roles = 0;
+    for (const struct selector_item *item = group->items; item < group->items + group->count;
+         item++) {
+        roles += !is_fixed(item);
+        const node_id first = item->kind == SELECTOR_STORE ? s->nodes : 0;
+        if (item->kind == SELECTOR_NODE)
+            is_left[item->index] = false;
+        else
+            for (node_id id = first; is_fixed(item) && id < s->nodes + s->services; id++)
+                is_left[id] = is_left[id] && !names_node(s, &(struct selector){item, 1}, id);
+    }
+    return roles;
+}
+
+static const char *listed_groups(const struct model *m, const struct groups *g, const char *length)
+{
+    const struct scenario *s = m->s;
+    bool *is_left = arena_array(m->arena, s->nodes + s->services, sizeof *is_left);
+    const char *text = "";
+    unsigned count = 0, roles = 0, left = 0;
+    if (is_left == NULL)
+        return "";
+    for (node_id id = 0; id < s->nodes + s->services; id++)
+        is_left[id] = true;
+    for (const struct selector *group = g->listed; group < g->listed + g->count; group++) {
+        const bool is_empty = group->count == 1 && group->items->kind == SELECTOR_REGION
+                              && s->regions[group->items->index].count == 0;
+        roles += take_group(s, group, is_left);
+        if (!is_empty && count++ <= GROUPS_MAX)
+            text = model_join(m, text, " | ",
+                              count > GROUPS_MAX ? "…" : model_selector(m, group, NULL));
+    }
+    for (node_id id = 0; id < s->nodes + s->services; id++)
+        left += is_left[id];
+    const char *rest = model_nodes(m, is_left);
+    if (left > roles)
+        text = model_join(m, text, " | ", roles == 0 ? rest : TEXT(m, "the rest of %s", rest));
+    return TEXT(m, "%s%s: %s", phrase_counted(count + (left > roles), "group").text, length, text);
+}
+
+static const char *groups_text(const struct model *m, const struct groups *g, const char *length)
+{
+    const char *of = model_selector(m, &g->of, NULL);
+    const char *services = m->s->services > 0 ? TEXT(m, " with %s", model_services(m)) : "";
+    switch ((enum groups_kind) g->kind) {
+    case GROUPS_LISTED:
+        return listed_groups(m, g, length);
+    case GROUPS_BRIDGE:
+        return TEXT(m, "2 random halves%s; only %s reaches both", length, of);
+    case GROUPS_RING:
+        return TEXT(m, "a ring%s: each member reaches only its two neighbours", length);
+    case GROUPS_HALVES:
+        return TEXT(m, "2 groups%s: a random half%s | the rest", length, services);
+    case GROUPS_MAJORITY:
+        return TEXT(m, "2 groups%s: a random majority%s%s | the rest", length,
+                    g->of.count > 0 ? TEXT(m, " around %s", of) : "", services);
+    }
+    sim_unreachable();
+}
+
+static const char *message_names(const struct model *m, const struct message_names *only)
+{
+    const char *text = "";
+    for (uint32_t i = 0; i < only->count; i++)
+        text = model_join(m, text, ", ", only->names[i]);
+    return text;
+}
+
+static const char *messages_text(const struct model *m, const struct fault_arguments *a)
+{
+    const char *which = a->only.count > 0 ? TEXT(m, "the messages (%s)", message_names(m, &a->only))
+                                          : "all messages";
+    if (a->between.ends[0].count > 0)
+        return TEXT(m, "%s between %s and %s", which, model_selector(m, &a->between.ends[0], NULL),
+                    model_selector(m, &a->between.ends[1], NULL));
+    if (a->from.count > 0)
+        return TEXT(m, "%s from %s to %s", which, model_selector(m, &a->from, NULL),
+                    model_selector(m, &a->to, NULL));
+    return a->target.count > 0
+               ? TEXT(m, "%s from and to %s", which, model_selector(m, &a->target, NULL))
+               : which;
+}
+
+/* A sentence that is being filled in. */
+struct sentence {
+    const struct model *m;
+    const struct fault_kind *kind;
+    const struct fault_arguments *arguments;
+    const char *length; /* " for 5 s"; "" once it has its place */
+    uint64_t said;      /* a bit for each field */
+    bool is_plural;
+};
+
+/* The text number `index` of "a|b|c", which ends at `}` or `]`. */
+static const char *choice_of(const struct model *m, const char *choices, uint32_t index)
+{
+    for (; index > 0 && choices[strcspn(choices, "|}]")] == '|'; index--)
+        choices += strcspn(choices, "|") + 1;
+    return TEXT(m, "%.*s", (int) strcspn(choices, "|}]"), choices);
+}
+
+static bool selects_messages(const struct field *f)
+{
+    return f->type == FIELD_NODES || f->type == FIELD_PAIR || f->type == FIELD_MESSAGES;
+}
+
+/* `name` points behind an opening brace. */
+static const char *fill(struct sentence *t, const char *name)
+{
+    const size_t size = strcspn(name, ":}");
+    const bool is_messages = strncmp(name, "messages}", size + 1) == 0;
+    for (uint32_t i = 0; i < t->kind->field_count; i++) {
+        const struct field *f = &t->kind->fields[i];
+        const void *value = (const char *) t->arguments + f->offset;
+        const bool is_meant = strlen(f->name) == size && strncmp(f->name, name, size) == 0;
+        t->said |= (uint64_t) (is_meant || (is_messages && selects_messages(f))) << i;
+        if (!is_meant)
+            continue;
+        if (name[size] == ':')
+            return choice_of(t->m, name + size + 1, *(const uint32_t *) value);
+        if (f->type == FIELD_NODES)
+            return model_selector(t->m, value, &t->is_plural);
+        if (f->type != FIELD_GROUPS)
+            return model_value(t->m, f, t->arguments);
+        const char *groups = groups_text(t->m, value, t->length);
+        t->length = "";
+        return groups;
+    }
+    sim_assert(is_messages);
+    return messages_text(t->m, t->arguments);
+}
+
+static const char *other_fields(const struct sentence *t)
+{
+    const char *text = "";
+    for (uint32_t i = 0; i < t->kind->field_count; i++) {
+        const struct field *f = &t->kind->fields[i];
+        char value[256];
+        field_write(value, sizeof value, f, t->arguments, t->m->s);
+        const bool is_unset
+            = *value == '\0' || strcmp(value, "[]") == 0 || strcmp(value, "[[], []]") == 0;
+        const bool is_default = f->default_text != NULL && strcmp(value, f->default_text) == 0;
+        if ((t->said >> i & 1) == 0 && !is_unset && !is_default)
+            text = model_join(t->m, text, ", ", TEXT(t->m, "%s: %s", f->name, value));
+    }
+    return text;
+}
+
+static const char *what_happens(const struct model *m, const struct fault_spec *f,
+                                const char *length)
+{
+    struct sentence t = {m, fault_kinds[f->kind], &f->arguments, .length = length};
+    const char *text = "";
+    if (t.kind->words == NULL)
+        return TEXT(m, "%s (%s)%s", t.kind->name, other_fields(&t), length);
+    for (const char *at = t.kind->words; *at != '\0';) {
+        const size_t plain = strcspn(at, "{[");
+        const char *part = plain > 0    ? model_worded(m, TEXT(m, "%.*s", (int) plain, at))
+                           : *at == '{' ? fill(&t, at + 1)
+                                        : choice_of(m, at + 1, t.is_plural);
+        text = TEXT(m, "%s%s", text, part);
+        at += plain > 0 ? plain : strcspn(at, "}]") + 1;
+    }
+    const char *others = other_fields(&t);
+    return TEXT(m, *others != '\0' ? "%s%s (%s)" : "%s%s%s", text, t.length, others);
+}
+
+/* ---- When, and for how long ------------------------------------------------------------------ */
+
+static struct phrase time_of(sim_ns time)
+{
+    return model_range((struct sim_range){time, time});
+}
+
+static const char *length_of(const struct model *m, const struct fault_spec *f)
+{
+    const struct scenario *s = m->s;
+    const enum fault_duration duration = fault_kinds[f->kind]->duration;
+    if (duration == FAULT_INSTANT)
+        return "";
+    if (!f->has_for)
+        return duration == FAULT_EITHER ? " (no `for`, so no restart)"
+                                        : " until the end (no `for`)";
+    const char *whole = f->lengths != NULL ? model_distribution(m, f->lengths)
+                                           : TEXT(m, "%s", model_range(f->lasting).text);
+    if (fault_is_cut_short(s, f)) {
+        const struct sim_range left = {s->duration - f->at.max, s->duration - f->at.min};
+        return TEXT(m, " for %s, not %s", model_range(left).text, whole);
+    }
+    return TEXT(m, duration == FAULT_ONE_BY_ONE ? ", each down for %s" : " for %s", whole);
+}
+
+static double middle(struct sim_range range)
+{
+    return ((double) range.min + (double) range.max) / 2;
+}
+
+static const char *how_often(const struct model *m, const struct fault_spec *f)
+{
+    const struct scenario *s = m->s;
+    const sim_ns end = f->until > 0 && f->until < s->duration ? f->until : s->duration;
+    const struct sim_range first = f->has_first ? f->first : f->at;
+    const bool is_exact = f->gaps == NULL && f->at.min == f->at.max && first.min == first.max;
+    const double gaps = ((double) end - middle(first)) / middle(f->at);
+    const double count = fmax(is_exact ? ceil(gaps) : round(gaps + 0.5), 0);
+    const char *every = f->gaps != NULL ? TEXT(m, "%s on average", phrase_time(f->at.min).text)
+                                        : TEXT(m, "%s", model_range(f->at).text);
+    if (s->ends_with_steps)
+        return TEXT(m, "every %s", every);
+    return TEXT(m, "%s, every %s",
+                count == 0   ? (is_exact || first.min >= end ? "never" : "rarely")
+                : count == 1 ? (is_exact ? "once" : "about once")
+                             : TEXT(m, "%s%s times", is_exact ? "" : "about ",
+                                    phrase_count((uint64_t) count).text),
+                every);
+}
+
+static const char *when_it_begins(const struct model *m, const struct fault_spec *f,
+                                  const struct yaml *entry)
+{
+    const struct yaml *action = yaml_find(entry, "when", NULL);
+    if (!f->recurring)
+        return TEXT(m, "once, at %s", model_range(f->at).text);
+    const char *text
+        = action != NULL ? TEXT(m, "whenever %s", model_yaml(m, action)) : how_often(m, f);
+    if (action != NULL && f->chance < UINT64_C(1) << 32)
+        text = TEXT(m, "%s, with a chance of %s", text, model_rate(f->chance).text);
+    if (f->has_first)
+        text = TEXT(m, "%s from %s", text, model_range(f->first).text);
+    return f->until > 0 ? TEXT(m, "%s until %s", text, time_of(f->until).text) : text;
+}
+
+/* ---- The rows -------------------------------------------------------------------------------- */
+
+static void write_faults(struct model *m)
+{
+    const struct scenario *s = m->s;
+    struct model_pair pairs[FAULTS_MAX] = {0};
+    unsigned count = 0;
+    for (uint32_t i = 0; i < s->fault_count; i++) {
+        const struct fault_spec *f = &s->faults[i];
+        if (f->step == 0 && count++ < FAULTS_MAX)
+            pairs[count - 1]
+                = (struct model_pair){when_it_begins(m, f, fault_in_tree(m->root, s, i)),
+                                      what_happens(m, f, length_of(m, f))};
+    }
+    m->label = "faults";
+    model_pairs(m, pairs, count < FAULTS_MAX ? count : FAULTS_MAX);
+    if (count > FAULTS_MAX)
+        model_line(m, "and %u more", count - FAULTS_MAX);
+    if (s->fault_count + s->hiccup_count + s->chaos.faults == 0)
+        model_line(m, "none");
+}
+
+/* An entry has a source for each machine and kind. Its first one stands for the others. */
+static void write_hiccups(struct model *m)
+{
+    const struct scenario *s = m->s;
+    struct model_pair pairs[HICCUPS_MAX] = {0};
+    unsigned count = 0;
+    for (uint32_t i = 0, next = 0; i < s->hiccup_count; i = next) {
+        const struct hiccup_source *h = &s->hiccups[i];
+        while (next < s->hiccup_count && s->hiccups[next].entry == h->entry
+               && s->hiccups[next].fault.kind == h->fault.kind)
+            next++;
+        if (count++ >= HICCUPS_MAX)
+            continue;
+        const bool is_recorded = h->recording != NULL;
+        const char *what = what_happens(
+            m, &h->fault,
+            is_recorded ? TEXT(m, " for up to %s", phrase_time(h->fault.lasting.max).text)
+                        : length_of(m, &h->fault));
+        pairs[count - 1] = (struct model_pair){
+            is_recorded ? TEXT(m, "as recorded, %u in %s", h->recording->count,
+                               phrase_time(h->recording->period).text)
+                        : how_often(m, &h->fault),
+            next - i > 1 ? TEXT(m, "%s; likewise %u more, independently", what, next - i - 1)
+                         : what};
+    }
+    m->label = "hiccups";
+    model_pairs(m, pairs, count < HICCUPS_MAX ? count : HICCUPS_MAX);
+    if (count > HICCUPS_MAX)
+        model_line(m, "and %u more", count - HICCUPS_MAX);
+}
+
+static void write_chaos(struct model *m)
+{
+    const struct chaos *chaos = &m->s->chaos;
+    const char *kinds = "";
+    for (uint32_t i = 0; i < chaos->kind_count; i++)
+        kinds = model_join(m, kinds, ", ", fault_kinds[chaos->kinds[i]]->name);
+    m->label = "chaos";
+    if (chaos->faults > 0)
+        model_line(m, "%s%s%s: %s", chaos->subset ? "up to " : "",
+                   phrase_counted(chaos->faults, "random fault").text,
+                   chaos->lasting == CHAOS_RANGE ? TEXT(m, " of %s", model_range(chaos->range).text)
+                                                 : "",
+                   kinds);
+}
+
+void model_faults(struct model *m)
+{
+    write_faults(m);
+    write_hiccups(m);
+    write_chaos(m);
+    unsigned faults = 0;
+    for (uint32_t i = 0; i < m->s->step_count; i++)
+        faults += m->s->steps[i].kind == STEP_FAULT;
+    m->label = "steps";
+    if (m->s->step_count > 0)
+        model_line(m, "%u, with %s", m->s->step_count, phrase_counted(faults, "fault").text);
+}

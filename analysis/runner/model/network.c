@@ -1,0 +1,243 @@
+/* The rows `round trips` and `messages`. */
+#include <string.h>
+
+#include "analysis/record/phrase_node.h"
+#include "analysis/runner/model/rows.h"
+#include "scenarios/language/read/links.h"
+#include "scenarios/language/read/reader.h"
+
+#define PLACES_MAX 64u /* all pairs are compared */
+#define TRIPS_MAX 6u   /* the pairs of four regions */
+#define LOSSES_MAX 3u
+
+/* Nodes to which the same latencies apply. */
+struct place {
+    const char *name;
+    node_id first, second; /* `second` is NODE_NONE if the place has one node */
+    uint32_t region;
+};
+
+struct places {
+    struct place all[PLACES_MAX];
+    unsigned count;
+    bool is_cut; /* there are more */
+};
+
+static void mark_named(const struct selector *selector, bool *is_named)
+{
+    for (uint32_t i = 0; i < selector->count; i++)
+        if (selector->items[i].kind == SELECTOR_NODE)
+            is_named[selector->items[i].index] = true;
+}
+
+static const char *name_of_place(const struct model *m, node_id id, bool has_named)
+{
+    const struct scenario *s = m->s;
+    if (s->region_of[id] != NODE_NONE)
+        return TEXT(m, "%s%s", has_named ? "rest of " : "", s->regions[s->region_of[id]].name);
+    return id >= s->nodes ? model_services(m) : "other nodes";
+}
+
+/* A node that a link names is a place of its own. The others form one for each region. Outside the
+ * regions, members and services form one each. */
+static void find_places(const struct model *m, struct places *p)
+{
+    const struct scenario *s = m->s;
+    bool *is_named = arena_array(m->arena, scenario_node_total(s), sizeof *is_named);
+    bool *has_named = arena_array(m->arena, s->region_count + 2, sizeof *has_named);
+    struct place **shared
+        = (struct place **) arena_array(m->arena, s->region_count + 2, sizeof *shared);
+    if (is_named == NULL || has_named == NULL || shared == NULL)
+        return;
+    for (uint32_t i = 0; i < s->link_count; i++)
+        if (s->links[i].conditions.has_latency) {
+            mark_named(&s->links[i].from, is_named);
+            mark_named(&s->links[i].to, is_named);
+        }
+    for (node_id id = 0; id < s->nodes + s->services; id++)
+        if (is_named[id] && s->region_of[id] != NODE_NONE)
+            has_named[s->region_of[id]] = true;
+    for (node_id id = 0; id < s->nodes + s->services; id++) {
+        const uint32_t region = s->region_of[id];
+        const uint32_t key = region != NODE_NONE ? region : s->region_count + (id >= s->nodes);
+        if (!is_named[id] && shared[key] != NULL) {
+            shared[key]->second = id;
+        } else if (p->count == PLACES_MAX) {
+            p->is_cut = true;
+        } else {
+            const char *name = is_named[id] ? TEXT(m, "%s", phrase_node(s, id).text)
+                                            : name_of_place(m, id, has_named[key]);
+            p->all[p->count++] = (struct place){name, id, NODE_NONE, region};
+            if (!is_named[id])
+                shared[key] = &p->all[p->count - 1];
+        }
+    }
+}
+
+struct trip {
+    const struct place *a, *b;
+    const struct distribution *there, *back;
+};
+
+static sim_ns mean_of(struct trip t)
+{
+    return sim_add(distribution_mean(t.there), distribution_mean(t.back));
+}
+
+static bool is_bounded(const struct distribution *d)
+{
+    return d->kind == DISTRIBUTION_CONSTANT || d->kind == DISTRIBUTION_UNIFORM;
+}
+
+static sim_ns upper_end(const struct distribution *d)
+{
+    return d->kind == DISTRIBUTION_UNIFORM ? d->b : d->a;
+}
+
+static const char *time_of(const struct model *m, struct trip t)
+{
+    const char *there = model_distribution(m, t.there), *back = model_distribution(m, t.back);
+    const bool has_range = is_bounded(t.there) && is_bounded(t.back);
+    const struct sim_range range
+        = {sim_add(t.there->a, t.back->a), sim_add(upper_end(t.there), upper_end(t.back))};
+    const char *sum = has_range ? TEXT(m, "%s", model_range(range).text)
+                                : TEXT(m, "%s on average", phrase_time(mean_of(t)).text);
+    if (strcmp(there, back) != 0)
+        return TEXT(m, "%s (%s there, %s back)", sum, there, back);
+    return has_range ? sum : TEXT(m, "%s (each way %s)", sum, there);
+}
+
+static struct model_pair pair_of(const struct model *m, struct trip t, const char *prefix)
+{
+    return (struct model_pair){t.a == t.b ? TEXT(m, "%sinside %s", prefix, t.a->name)
+                                          : TEXT(m, "%s%s - %s", prefix, t.a->name, t.b->name),
+                               time_of(m, t)};
+}
+
+struct trips {
+    struct trip first[TRIPS_MAX], shortest, longest;
+    unsigned count;
+    /* Where `network.latency` applies; these trips are not in the list. */
+    bool is_usual_inside, is_usual_to_services, is_usual_elsewhere;
+};
+
+static void add_trip(const struct scenario *s, struct trips *all, const struct place *a,
+                     const struct place *b)
+{
+    const node_id other = a == b ? a->second : b->first;
+    if (other == NODE_NONE)
+        return;
+    const struct trip t
+        = {a, b, latency_between(s, a->first, other), latency_between(s, other, a->first)};
+    const bool has_regions = a->region != NODE_NONE && b->region != NODE_NONE;
+    const bool is_usual = t.there == &s->network.latency && t.back == t.there;
+    if (is_usual && has_regions && a->region == b->region) {
+        all->is_usual_inside = true;
+    } else if (is_usual && !has_regions) {
+        const bool is_to_service = b->region == NODE_NONE && b->first >= s->nodes;
+        *(is_to_service ? &all->is_usual_to_services : &all->is_usual_elsewhere) = true;
+    } else {
+        if (all->count == 0 || mean_of(t) < mean_of(all->shortest))
+            all->shortest = t;
+        if (all->count == 0 || mean_of(t) >= mean_of(all->longest))
+            all->longest = t;
+        if (all->count++ < TRIPS_MAX)
+            all->first[all->count - 1] = t;
+    }
+}
+
+static const char *where_usual(const struct model *m, const struct trips *all)
+{
+    if (m->s->region_count == 0)
+        return all->is_usual_elsewhere || all->is_usual_to_services ? "usually" : "";
+    const char *text = all->is_usual_inside ? "inside a region" : "";
+    if (all->is_usual_elsewhere)
+        return model_join(m, text, ", and ", "to nodes in no region");
+    return all->is_usual_to_services
+               ? model_join(m, text, ", and ", TEXT(m, "to %s", model_services(m)))
+               : text;
+}
+
+static void write_round_trips(struct model *m)
+{
+    const struct scenario *s = m->s;
+    struct places places = {0};
+    struct trips all = {0};
+    find_places(m, &places);
+    for (unsigned a = 0; a < places.count; a++)
+        for (unsigned b = a; b < places.count; b++)
+            add_trip(s, &all, &places.all[a], &places.all[b]);
+    const char *usual
+        = time_of(m, (struct trip){.there = &s->network.latency, .back = &s->network.latency});
+    struct model_pair pairs[TRIPS_MAX + 1] = {{where_usual(m, &all), usual}};
+    unsigned count = *pairs[0].left != '\0';
+    m->label = "round trips";
+    if (all.count == 0 && !places.is_cut) {
+        model_line(m, "%s", usual);
+        return;
+    }
+    for (unsigned i = 0; all.count <= TRIPS_MAX && i < all.count; i++)
+        pairs[count++] = pair_of(m, all.first[i], "");
+    if (all.count > TRIPS_MAX) {
+        pairs[count++] = pair_of(m, all.shortest, TEXT(m, "shortest of %u: ", all.count));
+        pairs[count++] = pair_of(m, all.longest, "longest: ");
+    }
+    model_pairs(m, pairs, count);
+    if (places.is_cut)
+        model_line(m, "(only the first %u regions and nodes were compared)", PLACES_MAX);
+}
+
+/* ---- Messages -------------------------------------------------------------------------------- */
+
+static const char *luck_of(const struct model *m, const struct link_conditions *c, bool tells_zero)
+{
+    const char *text = "";
+    if (c->has_burst)
+        text = TEXT(m, "bursts lose %s, otherwise %s are lost", model_rate(c->burst.loss_bad).text,
+                    model_rate(c->burst.loss_good).text);
+    else if (c->has_loss && c->loss > 0)
+        text = TEXT(m, "%s are lost", model_rate(c->loss).text);
+    else if (c->has_loss || tells_zero)
+        text = "none are lost";
+    if (c->has_duplicate && c->duplicate > 0 && m->s->transport == TRANSPORT_DATAGRAM)
+        return model_join(m, text, ", ", TEXT(m, "%s arrive twice", model_rate(c->duplicate).text));
+    return text;
+}
+
+static bool are_same(const struct selector *a, const struct selector *b)
+{
+    return a->count == b->count && memcmp(a->items, b->items, a->count * sizeof *a->items) == 0;
+}
+
+static void write_messages(struct model *m)
+{
+    const struct scenario *s = m->s;
+    const bool has_tcp = s->transport == TRANSPORT_TCP;
+    unsigned count = 0;
+    m->label = "messages";
+    model_line(m, "%s; %s",
+               has_tcp   ? "TCP, which repeats lost packets"
+               : s->fifo ? "datagrams, in order"
+                         : "datagrams",
+               luck_of(m, &s->network, true));
+    for (uint32_t i = 0; i < s->link_count; i++) {
+        const struct link_rule *rule = &s->links[i], *next = rule + 1;
+        const char *luck = luck_of(m, &rule->conditions, false);
+        const bool is_mutual = i + 1 < s->link_count && are_same(&rule->from, &next->to)
+                               && are_same(&rule->to, &next->from)
+                               && strcmp(luck, luck_of(m, &next->conditions, false)) == 0;
+        i += is_mutual;
+        if (*luck != '\0' && count++ < LOSSES_MAX)
+            model_line(m, is_mutual ? "between %s and %s, %s" : "only from %s to %s, %s",
+                       model_selector(m, &rule->from, NULL), model_selector(m, &rule->to, NULL),
+                       luck);
+    }
+    if (count > LOSSES_MAX)
+        model_line(m, "and %u more", count - LOSSES_MAX);
+}
+
+void model_network(struct model *m)
+{
+    write_round_trips(m);
+    write_messages(m);
+}
