@@ -5,6 +5,8 @@
 #include "analysis/cli/command.h"
 #include "analysis/cli/hooks.h"
 #include "analysis/reference/describe.h"
+#include "analysis/reference/overview.h"
+#include "analysis/reference/topics.h"
 
 static void describe_json_command(const struct command *c)
 {
@@ -44,6 +46,15 @@ static bool is_topic_of_operate(const char *name)
            || strcmp(name, "log_fields") == 0;
 }
 
+/* Such a page lists its keys itself. */
+static bool is_topic(const char *name)
+{
+    for (unsigned i = 0; topic_at(i) != NULL; i++)
+        if (strcmp(topic_at(i)->name, name) == 0)
+            return true;
+    return false;
+}
+
 static enum exit_status run(struct cli *cli)
 {
     bool json = cli_given(cli, &option_json);
@@ -55,8 +66,13 @@ static enum exit_status run(struct cli *cli)
     const struct command *command = command_find(name);
     if (strcmp(name, "go_module") == 0 && !json)
         return print_go_module();
-    if (describe_named(name, json))
+    if (!json && !cli_given(cli, &option_all) && overview_of_algorithm(name))
         return EXIT_WELL;
+    if (describe_named(name, json)) {
+        if (!json && !is_topic(name))
+            overview_of_keys(name);
+        return EXIT_WELL;
+    }
     if (is_topic_of_operate(name))
         return cli_fail(EXIT_USAGE, "the topic `%s` is " WITHOUT_OPERATE, name);
     if (command == NULL)
@@ -78,6 +94,8 @@ const struct command describe_command = {
       "`conclave describe language`. `conclave describe schema` prints the JSON schema of the\n"
       "language, for editors.",
     .example = "conclave describe raft",
-    .options = OPTIONS(TAKES(option_json), TAKES_PLUGINS),
+    .options
+    = OPTIONS(TAKES(option_json), TAKES_AS(option_all, NULL, "show the whole page of an algorithm"),
+              TAKES_PLUGINS),
     .run = run,
 };

@@ -18,7 +18,7 @@ const struct command list_command = {
       "scenarios, servers or topics.",
     .example = "conclave list algorithms",
     .options = OPTIONS(TAKES(option_json),
-                       TAKES_AS(option_all, NULL, "list all metrics, not only the main ones"),
+                       TAKES_AS(option_all, NULL, "list all metrics, and do not shorten the texts"),
                        TAKES_PLUGINS),
     .run = run,
 };

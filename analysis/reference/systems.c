@@ -226,6 +226,20 @@ static void put_system(const struct system *s)
     text_line("");
 }
 
+void system_print_settings(const char *name)
+{
+    struct opened o;
+    const struct yaml *settings
+        = open_system(&o, name) ? yaml_find(o.system.file, "settings", NULL) : NULL;
+    char names[1024] = "";
+    for (uint32_t i = 0; settings != NULL && i < settings->count; i++)
+        (void) snprintf(names + strlen(names), sizeof names - strlen(names), "%s%s",
+                        i > 0 ? ", " : "", settings->entries[i].key->text);
+    if (settings != NULL)
+        text_print_beside(phrase_format("Settings with `system: %s`:", name).text, names, 2, 96);
+    close_system(&o);
+}
+
 bool system_describe(const char *name, bool json)
 {
     struct opened o;

@@ -9,6 +9,8 @@ void systems_visit(void (*visit)(void *context, const char *name, const char *ab
                    void *context);
 /* Whether there is a system of this name, and it runs the algorithm. */
 bool system_runs(const char *name, const char *algorithm);
+/* Prints the names of its settings; nothing if there is no such system. */
+void system_print_settings(const char *name);
 /* Explains a system. Returns false if the program contains no system of this name. */
 bool system_describe(const char *name, bool json);
 

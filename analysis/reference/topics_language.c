@@ -156,7 +156,7 @@ const struct topic language_topics[] = {
      "  algorithm: raft\n"
      "  raft: {pre_vote: true}\n"
      "  faults:\n"
-     "    - {at: 10s, crash: leader, for: 5s}\n"
+     "    - {at: 10s..15s, crash: leader, for: 5s}\n"
      "  expect:\n"
      "    - downtime.max < 2s and safety_violations == 0\n"
      "\n"

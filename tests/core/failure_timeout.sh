@@ -76,5 +76,5 @@ says etcd.election-timeout
 ends_with 0,1 tune equal.yaml --set 'faults=[{every: 20s, for: 7s, pause: leader}]' --set algorithm=bully --vary failure_timeout=5s..12s --jobs 1
 says failure_timeout=
 omits 'bully\.[a-z_]+='
-ends_with 0 describe raft
+ends_with 0 describe raft --all
 matches 'election_timeout +1 T to 2 T'
