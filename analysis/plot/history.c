@@ -180,6 +180,36 @@ static void find_overlaps(struct reading *r)
     cut_leaders(r, r->overlaps, SPAN_OVERLAP);
 }
 
+/* The parts of one overlap have the same begin. */
+static bool has_successor(struct spans leaders, const struct span *own)
+{
+    const struct span *l = own;
+    while (l > leaders.all && l[-1].begin == own->begin)
+        l--;
+    for (; l < leaders.all + leaders.count && l->begin == own->begin; l++)
+        if (l->kind == SPAN_OVERLAP
+            && (l->term != own->term ? l->term > own->term : l->elected > own->elected))
+            return true;
+    return false;
+}
+
+void history_add_overlap(const struct history *h, const struct span *part, struct arena *arena,
+                         struct spans *row)
+{
+    struct span rest = *part;
+    rest.kind = h->has_stale_leaders && has_successor(h->leaders, part) ? SPAN_STALE : SPAN_LEADER;
+    EACH_SPAN (state, h->lane) {
+        struct span both = {state->kind, fmax(state->begin, part->begin),
+                            fmin(state->end, part->end), .text = NULL};
+        if ((state->kind != SPAN_SPLIT && state->kind != SPAN_OVERLAP) || both.begin >= both.end)
+            continue;
+        spans_add(arena, row, both);
+        if (both.end - both.begin > part->end - part->begin - 1e-9)
+            return;
+    }
+    spans_add(arena, row, rest);
+}
+
 /* ---- The lane -------------------------------------------------------------------------------- */
 
 static void add_problem(const struct reading *r, enum span_kind kind, const char *name,

@@ -13,6 +13,7 @@ enum span_kind {
     SPAN_NONVOTER,
     SPAN_REGIONAL,
     SPAN_LEADER,
+    SPAN_ACTING, /* a leader in its own row, below the lane */
     SPAN_PAUSED,
     SPAN_STALE,
     SPAN_START,   /* until the first leader */
@@ -55,6 +56,11 @@ struct history {
 /* Everything lives in the arena. False: *failure says why. */
 bool history_read(struct database *database, const char *path, const struct plot_run *run,
                   struct arena *arena, struct history *history, struct failure *failure);
+
+/* Adds what a SPAN_OVERLAP of `leaders` was for its node. It is split brain where the lane says so.
+ * Elsewhere, the older leader may be stale. */
+void history_add_overlap(const struct history *history, const struct span *part,
+                         struct arena *arena, struct spans *row);
 
 bool span_hits(const struct span *fault, const char *node);
 /* If memory is out, the arena says so. */

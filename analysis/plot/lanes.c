@@ -1,7 +1,97 @@
-/* The plot `lanes`: what happened when. Each variant has a lane for the same seed. */
+/* The plot `lanes`: what happened when. Each variant has a lane for the same seed. A single
+ * lane also gets a row for each node that led. */
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/base/array.h"
 #include "analysis/plot/strips.h"
 
 #define LANES_MAX 60u
+#define ROWS_MAX 7u /* if more nodes led, those with the shortest times share the last row */
+
+/* ---- Who led --------------------------------------------------------------------------------- */
+
+struct leader {
+    const char *node;
+    double time;
+};
+
+static int by_name(const void *a, const void *b)
+{
+    const char *x = ((const struct leader *) a)->node, *y = ((const struct leader *) b)->node;
+    return strlen(x) != strlen(y) ? (strlen(x) < strlen(y) ? -1 : 1) : strcmp(x, y);
+}
+
+static int by_time(const void *a, const void *b)
+{
+    const struct leader *x = a, *y = b;
+    return x->time != y->time ? (x->time > y->time ? -1 : 1) : by_name(a, b);
+}
+
+/* Returns the number of nodes that led. Those with a row of their own come first, by name. */
+static unsigned find_leaders(const struct strips *s, struct leader **found)
+{
+    struct leader *all = NULL;
+    unsigned count = 0;
+    EACH_SPAN (l, s->runs->history.leaders) {
+        unsigned i = 0;
+        if (!strips_show(s, l))
+            continue;
+        while (i < count && strcmp(all[i].node, l->node) != 0)
+            i++;
+        if (i < count || ARRAY_APPEND(&s->chart->arena, all, count, (struct leader){l->node, 0}))
+            all[i].time += fmin(l->end, s->to) - fmax(l->begin, s->from);
+    }
+    if (count > 0) {
+        qsort(all, count, sizeof *all, by_time);
+        qsort(all, count > ROWS_MAX ? ROWS_MAX - 1 : count, sizeof *all, by_name);
+    }
+    *found = all;
+    return count;
+}
+
+static void finish_row(struct chart *chart, struct spans *row)
+{
+    EACH_SPAN (span, *row) {
+        char words[WORDING_TEXT_MAX];
+        span->term = 0;
+        span->kind = span->kind == SPAN_LEADER ? SPAN_ACTING : span->kind;
+        if (span->kind != SPAN_STALE)
+            continue;
+        span->brief = chart_words(chart, "%s", phrase_seconds(span->end - span->begin).text);
+        span->text = chart_words(chart, "%s, %s",
+                                 wording_text(words, &chart->wording, "stale leader"), span->brief);
+    }
+    spans_sort(row);
+}
+
+static void add_leader_rows(struct strips *s)
+{
+    const struct history *history = &s->runs->history;
+    struct arena *arena = &s->chart->arena;
+    struct spans rows[ROWS_MAX] = {0};
+    struct leader *leaders;
+    const unsigned count = find_leaders(s, &leaders), own = count > ROWS_MAX ? ROWS_MAX - 1 : count;
+    EACH_SPAN (l, history->leaders) {
+        unsigned row = 0;
+        if (!strips_show(s, l) || arena->failed)
+            continue;
+        while (row < own && strcmp(leaders[row].node, l->node) != 0)
+            row++;
+        if (l->kind == SPAN_OVERLAP)
+            history_add_overlap(history, l, arena, &rows[row]);
+        else
+            spans_add(arena, &rows[row], *l);
+    }
+    for (unsigned i = 0; i < count && i < ROWS_MAX; i++) {
+        finish_row(s->chart, &rows[i]);
+        strips_add(s, (struct strip){i < own ? leaders[i].node : "others", 1.3, .spans = rows[i]});
+    }
+    s->has_leader_rows = count > 0;
+}
+
+/* ---- The plot -------------------------------------------------------------------------------- */
 
 static void write_csv(const struct strips *s, const struct shown_run *shown, struct spans spans)
 {
@@ -42,6 +132,8 @@ static bool build(struct database *database, struct plot_runs *runs,
         write_csv(s, r, r->history.lane);
         write_csv(s, r, r->history.storms);
     }
+    if (s->run_count == 1)
+        add_leader_rows(s);
     strips_end(s, NULL);
     return true;
 }

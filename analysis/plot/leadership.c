@@ -36,36 +36,6 @@ static void add(struct rows *rows, const char *node, struct span span)
         spans_add(rows->arena, &rows->all[row < ROWS_MAX ? row : ROWS_MAX].spans, span);
 }
 
-/* The parts of one overlap have the same begin. */
-static bool has_successor(struct spans leaders, const struct span *own)
-{
-    const struct span *l = own;
-    while (l > leaders.all && l[-1].begin == own->begin)
-        l--;
-    for (; l < leaders.all + leaders.count && l->begin == own->begin; l++)
-        if (l->kind == SPAN_OVERLAP
-            && (l->term != own->term ? l->term > own->term : l->elected > own->elected))
-            return true;
-    return false;
-}
-
-/* An overlap is split brain where the lane says so. Elsewhere, the older leader may be stale. */
-static void add_overlap(struct rows *rows, const struct history *h, const struct span *part)
-{
-    struct span rest = *part;
-    rest.kind = h->has_stale_leaders && has_successor(h->leaders, part) ? SPAN_STALE : SPAN_LEADER;
-    EACH_SPAN (state, h->lane) {
-        struct span both = {state->kind, fmax(state->begin, part->begin),
-                            fmin(state->end, part->end), .text = NULL};
-        if ((state->kind != SPAN_SPLIT && state->kind != SPAN_OVERLAP) || both.begin >= both.end)
-            continue;
-        add(rows, part->node, both);
-        if (both.end - both.begin > part->end - part->begin - 1e-9)
-            return;
-    }
-    add(rows, part->node, rest);
-}
-
 static void add_leaders(const struct strips *s, struct rows *rows)
 {
     static const char *const names[] = {"acting", "paused", "split_brain"};
@@ -81,10 +51,13 @@ static void add_leaders(const struct strips *s, struct rows *rows)
             l->text = chart_words(chart, "term %lld", (long long) l->term);
             l->brief = chart_words(chart, "%lld", (long long) l->term);
         }
+        struct spans parts = {0};
         if (l->kind == SPAN_OVERLAP)
-            add_overlap(rows, &s->runs->history, l);
+            history_add_overlap(&s->runs->history, l, rows->arena, &parts);
         else
             add(rows, l->node, *l);
+        EACH_SPAN (each, parts)
+            add(rows, l->node, *each);
         chart_cell(chart, row_of(rows, l->node) + 1);
         chart_cell(chart, l->begin);
         chart_cell(chart, l->end);

@@ -32,6 +32,7 @@ struct plot_request {
     const char *const *labels; /* VARIANT=TEXT */
     unsigned label_count;
     const struct overlay *overlay; /* or NULL */
+    bool prefers_seed; /* like `has_seed`, but a variant without that seed shows its first one */
 };
 
 struct plot_kind {

@@ -149,11 +149,60 @@ static void add_run(struct strips *s, const struct shown_run *shown, const struc
                           "are spread evenly over each election.");
 }
 
+struct largest_storm {
+    int64_t seed, rounds;
+    unsigned runs; /* that have a storm */
+    bool has_other_seeds;
+};
+
+static bool find_largest_storm(struct database *database, const struct plot_runs *runs,
+                               struct largest_storm *largest, struct failure *failure)
+{
+    for (const struct plot_run *run = runs->runs; run < runs->runs + runs->count; run++) {
+        largest->has_other_seeds |= run->seed != runs->runs->seed;
+        bool has_storm = false;
+        struct stored_storm storm;
+        struct selection rows = select_storms(database, run->id, &storm, failure);
+        while (selection_next(&rows)) {
+            has_storm = true;
+            if (storm.rounds > largest->rounds) {
+                largest->rounds = storm.rounds;
+                largest->seed = run->seed;
+            }
+        }
+        if (!selection_close(&rows))
+            return false;
+        largest->runs += has_storm;
+    }
+    return true;
+}
+
+/* Unless the user chooses, this shows the seed with the largest storm. */
+static struct strips *begin(struct database *database, struct plot_runs *runs,
+                            struct plot_request request, struct chart *chart,
+                            struct failure *failure)
+{
+    const bool is_observed = database_is_observed(database);
+    const bool is_chosen = request.has_seed || request.one_run || is_observed;
+    struct largest_storm largest = {0};
+    if (!is_chosen && !find_largest_storm(database, runs, &largest, failure))
+        return NULL;
+    const bool chooses = largest.rounds > 0 && largest.has_other_seeds;
+    if (chooses)
+        request.seed = largest.seed;
+    request.prefers_seed = chooses;
+    struct strips *s
+        = strips_begin(database, runs, &request, is_observed ? 1 : RUNS_MAX, chart, failure);
+    if (s != NULL && chooses)
+        chart_note(chart, "This seed has the largest storm; %u of %u runs %s one.", largest.runs,
+                   runs->count, plural(largest.runs, "has", "have"));
+    return s;
+}
+
 static bool build(struct database *database, struct plot_runs *runs,
                   const struct plot_request *request, struct chart *chart, struct failure *failure)
 {
-    struct strips *s = strips_begin(database, runs, request,
-                                    database_is_observed(database) ? 1 : RUNS_MAX, chart, failure);
+    struct strips *s = begin(database, runs, *request, chart, failure);
     if (s == NULL)
         return false;
     struct rounds *all = arena_array(&chart->arena, s->run_count, sizeof *all);

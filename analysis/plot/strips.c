@@ -17,7 +17,8 @@
 static bool choose_runs(struct strips *s, struct plot_runs *runs,
                         const struct plot_request *request, unsigned most, struct failure *failure)
 {
-    const int64_t seed = request->has_seed ? request->seed : runs->runs[0].seed;
+    const int64_t seed
+        = request->has_seed || request->prefers_seed ? request->seed : runs->runs[0].seed;
     for (unsigned series = 0; series < runs->series_count && s->run_count < most; series++) {
         const struct plot_run *run = NULL;
         for (const struct plot_run *r = runs->runs; r < runs->runs + runs->count; r++) {
@@ -112,6 +113,38 @@ void strips_add_text(struct strips *s, const char *text, const char *brief)
     strips_add(s, line);
 }
 
+/* Outages that are less than a column apart become one span, which names their sum. Those with
+ * more service than outage between them stay apart, because a solid bar would overstate them. */
+static struct spans merge_outages(const struct strips *s, struct spans lane, unsigned *outages)
+{
+    const double column = (s->to - s->from) / STRIP_COLUMNS;
+    struct spans merged = {0};
+    unsigned last = 0, parts = 0;
+    double sum = 0;
+    EACH_SPAN (span, lane) {
+        const bool is_outage = span->kind == SPAN_OUTAGE && strips_show(s, span);
+        const double length = fmin(span->end, s->to) - fmax(span->begin, s->from);
+        const double gap = parts > 0 ? span->begin - merged.all[last].end : (double) INFINITY;
+        if (is_outage && gap < fmin(column, sum / fmax(parts, 1))) {
+            struct span *whole = &merged.all[last];
+            sum += length;
+            whole->end = span->end;
+            whole->brief = chart_words(s->chart, "%s total", phrase_seconds(sum).text);
+            whole->text
+                = chart_words(s->chart, "%s in %u outages", phrase_seconds(sum).text, ++parts);
+            continue;
+        }
+        spans_add(&s->chart->arena, &merged, *span);
+        if (is_outage && !s->chart->arena.failed) {
+            last = merged.count - 1;
+            parts = 1;
+            sum = length;
+            ++*outages;
+        }
+    }
+    return merged;
+}
+
 void strips_add_lane(struct strips *s, const struct history *history, const char *name)
 {
     double time[SPAN_KINDS] = {0};
@@ -127,10 +160,12 @@ void strips_add_lane(struct strips *s, const struct history *history, const char
         }
     EACH_SPAN (storm, history->storms)
         count[SPAN_STORM] += strips_show(s, storm);
-    strips_add(s, (struct strip){name, s->run_count > 8 ? 1.5 : 2.4, .spans = history->lane});
+    unsigned bars = 0;
+    const struct spans lane = merge_outages(s, history->lane, &bars);
+    strips_add(s, (struct strip){name, s->run_count > 8 ? 1.5 : 2.4, .spans = lane});
     if (count[SPAN_STORM] > 0)
         strips_add(s, (struct strip){.height = 1.2, .spans = history->storms});
-    if (count[SPAN_OUTAGE] > LABELLED_MAX || count[SPAN_SPLIT] > LABELLED_MAX) {
+    if (bars > LABELLED_MAX || count[SPAN_SPLIT] > LABELLED_MAX) {
         const struct phrase outages
             = phrase_format("%s, total %s", phrase_counted(count[SPAN_OUTAGE], "outage").text,
                             phrase_seconds(time[SPAN_OUTAGE]).text);

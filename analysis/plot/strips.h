@@ -40,7 +40,8 @@ struct strips { /* everything lives in the chart */
     double from, to;  /* in s */
     const char *unit; /* of the time axis */
     bool is_observed;
-    struct spans faults; /* those that were named last */
+    bool has_leader_rows; /* with SPAN_ACTING */
+    struct spans faults;  /* those that were named last */
     struct strip *all;
     unsigned count;
     double height;

@@ -25,6 +25,7 @@ static const struct {
     [SPAN_NONVOTER] = {"non-voter", ":", COLOUR_PRE_CANDIDATE, 0.1, 0.9},
     [SPAN_REGIONAL] = {"regional leader", "r", COLOUR_SPURIOUS, 0.7, 1},
     [SPAN_LEADER] = {"leader", "─", COLOUR_AVAILABLE, 0.1, 0.9},
+    [SPAN_ACTING] = {"acts as leader", "=", COLOUR_LEADER, 0.1, 0.9},
     [SPAN_PAUSED] = {"paused leader", "p", COLOUR_EXPIRED, 0.35, 0.65},
     [SPAN_STALE] = {"stale leader: cannot commit", "s", COLOUR_STALE_LEADER, 0.1, 0.9},
     [SPAN_START] = {"start", ".", COLOUR_FOLLOWER, 0.1, 0.9},
@@ -271,7 +272,9 @@ static void put_labels(struct pen *p)
             return;
         const bool is_inside = label_inside(p, next, next->text)
                                || (next->brief != NULL && label_inside(p, next, next->brief));
-        if (!is_inside && next->kind >= SPAN_OVERLAP && !lacks_label
+        const bool names_length
+            = next->kind >= SPAN_OVERLAP || (next->kind == SPAN_STALE && next->term == 0);
+        if (!is_inside && names_length && !lacks_label
             && !is_crowded(p->s, p->strip->spans, next->kind))
             lacks_label = !label_beside(p, next, &p->sums[i]);
         if (!is_inside && next->kind == SPAN_TEXT)
@@ -285,8 +288,10 @@ void strips_explain(const struct strips *s)
     struct chart *chart = s->chart;
     for (enum span_kind kind = SPAN_STORM; kind < SPAN_KINDS; kind++) {
         char words[WORDING_TEXT_MAX];
+        const char *legend
+            = kind == SPAN_LEADER && s->has_leader_rows ? "usable leader" : looks[kind].legend;
         const struct chart_entry entry
-            = {chart_words(chart, "%s", wording_text(words, &chart->wording, looks[kind].legend)),
+            = {chart_words(chart, "%s", wording_text(words, &chart->wording, legend)),
                .box = chart_words(chart, "fillcolor rgb '%s' fillstyle solid 1 noborder",
                                   colours[looks[kind].colour].fill),
                .letter = looks[kind].glyph};
