@@ -9,17 +9,17 @@ about: |
   work. Only ZooKeeper can tell it that it was replaced. Its client needs 1 to 2 s to connect
   again, and for so long there are two controllers.
 
-    - `no guard`: the resource accepts 10 to 20 stale writes.
+    - `no guard`: the resource accepts about 15 stale writes.
     - `fencing`: the resource has seen the newer epoch and refuses the writes.
     - `brokers`: the brokers refuse the writes, as in Kafka (STALE_CONTROLLER_EPOCH). The old
       controller only logs that.
 
   An isolated controller is worse. By default, a Kafka broker stops only when ZooKeeper tells
-  it that its session has expired (`on_disconnect: act`). For about 14 s there are two
+  it that its session has expired (`on_disconnect: act`). For about 13 s there are two
   controllers.
 
-    - `cut off, no guard`: about 140 writes of the old controller succeed.
-    - `cut off, fencing`: one or two writes succeed, before the resource receives the first
+    - `cut off, no guard`: about 130 writes of the old controller succeed.
+    - `cut off, fencing`: up to two writes succeed, before the resource receives the first
       write of the new controller. Fencing orders the writes. It does not prevent two
       controllers.
     - `cut off, stops`: the controller stops as soon as it loses ZooKeeper. No stale write
@@ -42,7 +42,7 @@ workload:
   guard: fencing
 
 faults:
-  - {at: 20s, for: 25s, pause: leader}
+  - {at: 20s..26s, for: 25s, pause: leader}
 
 variants:
   - name: no guard
@@ -55,18 +55,18 @@ variants:
   - name: cut off, no guard
     set:
       workload.guard: none
-      faults: [{at: 20s, for: 25s, isolate: leader}]
+      faults: [{at: 20s..26s, for: 25s, isolate: leader}]
       expect: [safety_violations == 0, effective_split_brain_time > 5s, stale_writes > 50]
   - name: cut off, fencing
     set:
       workload.guard: fencing
-      faults: [{at: 20s, for: 25s, isolate: leader}]
+      faults: [{at: 20s..26s, for: 25s, isolate: leader}]
       expect: [safety_violations == 0, split_brain_time > 5s, effective_split_brain_time < 300ms, stale_writes <= 3]
   - name: cut off, stops
     set:
       workload.guard: none
       kafka_controller.on_disconnect: stop
-      faults: [{at: 20s, for: 25s, isolate: leader}]
+      faults: [{at: 20s..26s, for: 25s, isolate: leader}]
       expect: [safety_violations == 0, split_brain_events == 0, stale_writes == 0]
 
 expect:

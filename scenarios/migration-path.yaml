@@ -31,8 +31,8 @@ workload:
   guard: none
 
 faults:
-  - {at: 30m, for: 1h, crash: leader}
-  - {at: 2h, for: 1h, isolate: leader}
+  - {at: 1800s..1801s, for: 1h, crash: leader}
+  - {at: 7200s..7201s, for: 1h, isolate: leader}
 
 variants:
   - name: manual

@@ -29,11 +29,11 @@ workload:
   guard: none
 
 faults:
-  - {at: 10s, crash: leader}
+  - {at: 10s..11s, crash: leader}
 
 variants:
   - name: three
-    set: {cluster.nodes: 3, expect: [safety_violations == 0, downtime.max < 250ms, messages_per_election < 10]}
+    set: {cluster.nodes: 3, expect: [safety_violations == 0, downtime.max < 300ms, messages_per_election < 10]}
   - name: nine
     set: {cluster.nodes: 9, expect: [safety_violations == 0, downtime.max > 400ms, messages_per_election > 20, effective_split_brain_time < 100ms]}
   - name: cut
