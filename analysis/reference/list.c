@@ -10,6 +10,7 @@
 #include "analysis/plot/plot.h"
 #include "analysis/record/labels.h"
 #include "analysis/reference/measured.h"
+#include "analysis/reference/overview.h"
 #include "analysis/reference/shipped_runs.h"
 #include "analysis/reference/systems.h"
 #include "analysis/reference/techniques.h"
@@ -23,15 +24,25 @@
 /* Where an entry is printed: as an aligned line, or as an object in a JSON array. */
 struct listing {
     struct json *json; /* NULL: text */
-    bool all;          /* also the metrics that are no headline metrics */
+    bool all;          /* all metrics, and whole texts */
     unsigned count;
+    int indent; /* of the texts */
 };
+
+static void print_entry(const struct listing *l, const char *name, const char *about)
+{
+    const struct phrase left = phrase_format("  %s", name);
+    if (l->all)
+        text_print_beside(left.text, about, l->indent, 100 - l->indent);
+    else
+        overview_line(left.text, l->indent, about);
+}
 
 static void entry(struct listing *l, const char *name, const char *title, const char *about)
 {
     l->count++;
     if (l->json == NULL) {
-        text_printf("  %-27s  %s%s%s\n", name, title, *title == '\0' ? "" : ": ", about);
+        print_entry(l, name, about);
         return;
     }
     json_begin(l->json, NULL, '{');
@@ -144,7 +155,7 @@ static void list_techniques(struct listing *l)
     for (const struct technique *t = techniques; t->name != NULL; t++) {
         l->count++;
         if (l->json == NULL) {
-            text_printf("  %-22s%s\n", t->name, t->about);
+            print_entry(l, t->name, t->about);
             technique_print_holders(t);
             continue;
         }
@@ -197,7 +208,7 @@ static void list_metrics(struct listing *l)
         const struct metric_info *m = &metric_infos[i];
         l->count++;
         if (l->json == NULL) {
-            text_printf("  %-29s  %s\n", m->name, m->about);
+            overview_line(phrase_format("  %s", m->name).text, l->indent, m->about);
             continue;
         }
         json_begin(l->json, NULL, '{');
@@ -312,7 +323,8 @@ static void list_servers(struct listing *l)
     const size_t count = find_servers(&arena, &all);
     for (size_t i = 0; i < count; i++, l->count++) {
         if (l->json == NULL) {
-            text_printf("  %-23s%s\n%25s%s\n", all[i].name, all[i].about, "", all[i].install);
+            text_print_beside(phrase_format("  %s", all[i].name).text, all[i].about, 25, 75);
+            text_print(all[i].install, 25, 75);
             continue;
         }
         json_begin(l->json, NULL, '{');
@@ -345,18 +357,19 @@ static void list_topics(struct listing *l)
 static const struct category {
     const char *name, *title;
     void (*list)(struct listing *l);
+    int indent;
 } categories[] = {
-    {"systems", "Systems (`system:`), with their own names of settings", list_systems},
-    {"algorithms", "Algorithms (`algorithm:`)", list_algorithms},
-    {"techniques", "Techniques, and which algorithm has them", list_techniques},
-    {"faults", "Faults (entries of `faults:`)", list_faults},
-    {"steps", "Steps (keys in `steps:`, which also takes all faults)", list_steps},
-    {"distributions", "Distributions of latency and disk time", list_distributions},
-    {"metrics", "Metrics, for `expect:`, `objectives:`, --for and --metric", list_metrics},
-    {"plots", "Plots, for `conclave plot DB --kind`", list_plots},
-    {"scenarios", "Shipped scenarios: conclave run NAME", list_scenarios},
-    {"servers", "Shipped server files, and what they need: --program NAME.yaml", list_servers},
-    {"topics", "Topics: the scenario language and more, for `conclave describe`", list_topics},
+    {"systems", "Systems (`system:`), with their own names of settings", list_systems, 19},
+    {"algorithms", "Algorithms (`algorithm:`)", list_algorithms, 0},
+    {"techniques", "Techniques, and which algorithm has them", list_techniques, 24},
+    {"faults", "Faults (entries of `faults:`)", list_faults, 19},
+    {"steps", "Steps (keys in `steps:`, which also takes all faults)", list_steps, 10},
+    {"distributions", "Distributions of latency and disk time", list_distributions, 15},
+    {"metrics", "Metrics, for `expect:`, `objectives:`, --for and --metric", list_metrics, 31},
+    {"plots", "Plots, for `conclave plot DB --kind`", list_plots, 17},
+    {"scenarios", "Shipped scenarios: conclave run NAME", list_scenarios, 35},
+    {"servers", "Shipped server files, and what they need: --program NAME.yaml", list_servers, 0},
+    {"topics", "Topics: the scenario language and more, for `conclave describe`", list_topics, 18},
 };
 
 #define CATEGORY_COUNT (sizeof categories / sizeof *categories)
@@ -368,7 +381,7 @@ const char *list_name(unsigned n)
 
 static void list_category(const struct category *c, struct json *json, bool all)
 {
-    struct listing l = {.json = json, .all = all};
+    struct listing l = {.json = json, .all = all, .indent = c->indent};
     if (json == NULL)
         text_printf("%s\n", c->title);
     else

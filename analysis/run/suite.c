@@ -448,7 +448,9 @@ static enum exit_status run_file(struct suite *s, const struct loaded *loaded,
         = load_scenario_into(load, loaded, load->variant, NULL, 0, wrong, &status);
     if (scenario == NULL)
         return status;
-    advise(load, loaded, &scenario, 1, (struct advise_options){.quiet = s->quiet});
+    advise(load, loaded, &scenario, 1,
+           (struct advise_options){s->quiet, .is_single_run = s->seed_count == 1,
+                                   .names_variants = s->is_one_file});
     status = run_and_store(s, scenario, c) ? EXIT_WELL : EXIT_MACHINE;
     note_variants(s, scenario, document_variant_count(loaded->document), c);
     scenario_free(scenario);

@@ -96,7 +96,7 @@ static bool is_shipped(const struct scenario *s)
 unsigned advise(const struct load_request *request, const struct loaded *loaded,
                 struct scenario *const *scenarios, unsigned count, struct advise_options options)
 {
-    struct advice_list list = {0};
+    struct advice_list list = {.sums_seeds = !options.is_single_run};
     const bool quiet = options.quiet;
     if (quiet && !options.strict)
         return 0;
@@ -118,7 +118,14 @@ unsigned advise(const struct load_request *request, const struct loaded *loaded,
     if (!quiet) {
         advise_of_mistakes(text_err(), scenarios[0]);
         advice_print(&list, text_err());
+        if (options.names_variants && *scenarios[0]->variant == '\0'
+            && document_variant_count(loaded->document) > 0)
+            (void) cli_say("note: these runs use none of the file's variants; --variant NAME runs "
+                           "one, and `conclave sweep` compares them");
     }
+    if (options.counts != NULL)
+        *options.counts = (struct advise_counts){
+            advice_count(&list) + mistakes_of(scenarios[0])->count, advice_count_notes(&list)};
     /* `import` of version 0.2.0 wrote such stalls, and its scenarios must still pass --strict. */
     const unsigned warnings = advice_count_without(&list, "idle_stalls");
     advice_clear(&list);

@@ -102,7 +102,7 @@ expect 0 "" "$conclave" check "$work/mine.yaml"
 
 # ---- Right, and yet not meant so: a warning, and 0 --------------------------------------------------
 expect 0 "warning: with a heartbeat every 150ms, a follower that waits only 150ms" "$conclave" check $quick --set raft.heartbeat_interval=150ms
-grep -q "good" "$work/out" || fail "a warning is no mistake"
+grep -q "No errors" "$work/out" || fail "a warning is no mistake"
 expect 0 "needs raft.timeouts=phi_accrual" "$conclave" run $quick --set raft.phi_threshold=9 --set expect=[]
 expect 0 "needs raft.timeouts=phi_accrual" "$conclave" sweep $quick --set raft.phi_threshold=9 --set expect=[] --seeds 1..2 --vary network.loss=0%,1% --db "$work/told.db"
 [ "$(grep -c warning "$work/err")" = 1 ] || fail "told more than once" "$work/err"

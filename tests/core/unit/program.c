@@ -55,7 +55,7 @@ Test(program, a_run_in_which_all_is_well_exits_with_0_and_shows_its_parts)
 {
     expect_says("run " QUICK, 0, "What happened");
     expect_says("run " QUICK, 0, "trace hash");
-    expect_says("check " QUICK, 0, "good");
+    expect_says("check " QUICK, 0, "No errors.");
     expect_says("run - < " QUICK, 0, "PASS");
     expect_says("--version", 0, "conclave ");
     expect_says("run --help", 0, "--max-memory SIZE");
@@ -184,10 +184,10 @@ Test(program, pictures_and_pages_are_not_written_to_a_terminal)
 
 Test(program, describe_shows_the_measurements_of_an_algorithm_and_its_scenarios)
 {
-    expect_says("describe manual_failover", 0, " min without a leader (five nodes);");
+    expect_says("describe manual_failover --all", 0, " min without a leader (five nodes);");
     expect_says("describe manual_failover", 0, "what its failover time means");
-    expect_says("describe mongodb", 0, "\n  mongodb-failover\n");
-    expect_says("describe mongodb", 0, "\n  pattern/127-elections-in-six-hours\n");
+    expect_says("describe mongodb --all", 0, "\n  mongodb-failover\n");
+    expect_says("describe mongodb --all", 0, "\n  pattern/127-elections-in-six-hours\n");
 }
 
 Test(program, describe_knows_options_other_names_and_near_scenarios)
@@ -220,7 +220,7 @@ Test(program, list_and_describe_agree_about_the_techniques_of_algorithms)
     expect_says("list techniques --json", 0, "\"name\": \"circuit_breaker\"");
     expect_says("describe circuit_breaker", 0, "kraft                   breaker_elections");
     expect_says("describe circuit_breaker --json", 0, "\"has\": false");
-    expect_says("describe ring", 0, "quorum                does not fit: there are no votes");
+    expect_says("describe ring --all", 0, "quorum                does not fit: there are no votes");
     expect_says("describe raft --json", 0, "\"techniques\"");
     expect_says("describe circuit_braker", 2, "did you mean `circuit_breaker`?");
 }
@@ -228,13 +228,13 @@ Test(program, list_and_describe_agree_about_the_techniques_of_algorithms)
 Test(program, the_page_of_an_algorithm_folds_arrays_and_names_what_draws_it)
 {
     static char said[SAID_MAX];
-    expect_says("describe fast_leader_election", 0, "\n  ACK: connection, ");
-    expect_says("describe zookeeper_recipe", 0, "records[…].session, ");
-    (void) conclave("describe zookeeper_recipe", said);
+    expect_says("describe fast_leader_election --all", 0, "\n  ACK: connection, ");
+    expect_says("describe zookeeper_recipe --all", 0, "records[…].session, ");
+    (void) conclave("describe zookeeper_recipe --all", said);
     cr_expect_null(strstr(said, "records[1]"), "%s", said);
-    expect_says("describe ring", 0, "\n  swarm\n");
-    expect_says("describe raft", 0, "\n  swarm\n");
-    (void) conclave("describe health_check", said);
+    expect_says("describe ring --all", 0, "\n  swarm\n");
+    expect_says("describe raft --all", 0, "\n  swarm\n");
+    (void) conclave("describe health_check --all", said);
     cr_expect_null(strstr(said, "\n  quickstart\n"), "%s", said);
 }
 
