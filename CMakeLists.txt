@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 3.22...3.25)
 project(conclave VERSION 0.9.0 LANGUAGES C
         DESCRIPTION "Deterministic simulator of leader-election algorithms")
 
@@ -39,6 +39,7 @@ option(CONCLAVE_HIDE_NAMES "Hide or prefix the names of the libraries for other 
 option(CONCLAVE_QUICK "In a Release build, optimise only the folders in which commands spend their time" OFF)
 option(CONCLAVE_WERROR "Treat warnings as errors" OFF)
 option(CONCLAVE_ETCD "Include etcd's raft, if Go and the source of etcd are installed" ON)
+option(CONCLAVE_PORTABLE "Let the program need no library but glibc (needs Debian's static libraries)" OFF)
 include(GNUInstallDirs)
 
 # The engine needs no library. The scenario language needs libfyaml, and the core of the program also SQLite.
@@ -113,10 +114,15 @@ function(conclave_optimise_moderately library)
 endfunction()
 
 # Puts text files into the target, so that it works in any folder. A third argument names a table of them.
+# After a fourth argument, a folder, the table names each file by its path from there.
 function(conclave_embed target files)
   set(source ${CMAKE_CURRENT_BINARY_DIR}/generated/${target}_files.c)
+  list(POP_FRONT ARGN table base)
+  if(base)
+    set(source ${CMAKE_CURRENT_BINARY_DIR}/generated/${table}.c)
+  endif()
   add_custom_command(OUTPUT ${source} DEPENDS ${files} cmake/embed.cmake
-    COMMAND ${CMAKE_COMMAND} "-DFILES=${files}" -DTABLE=${ARGN} -DOUTPUT=${source}
+    COMMAND ${CMAKE_COMMAND} "-DFILES=${files}" -DTABLE=${table} -DBASE=${base} -DOUTPUT=${source}
             -P ${CMAKE_CURRENT_SOURCE_DIR}/cmake/embed.cmake VERBATIM)
   target_sources(${target} PRIVATE ${source})
 endfunction()
@@ -152,19 +158,23 @@ if(FYAML_FOUND)
 endif()
 add_library(conclave_plugin INTERFACE) # plug-ins need only the headers
 target_compile_options(conclave_plugin INTERFACE -ffp-contract=off)
+if(APPLE) # its linker refuses functions that only the program has
+  target_link_options(conclave_plugin INTERFACE LINKER:-undefined,dynamic_lookup)
+endif()
 
 # Plug-ins and the program share declarations. This header lists them.
 foreach(header algorithm distribution field time)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS sim/${header}.h)
 endforeach()
 set(generated_headers ${CMAKE_CURRENT_BINARY_DIR}/generated/headers)
-block()
+function(conclave_generate_headers) # keeps the variables of the two scripts local
   set(HEADERS ${CMAKE_CURRENT_SOURCE_DIR}/sim)
   set(VERSION ${PROJECT_VERSION})
   set(OUTPUT ${generated_headers}/sim/interface.h)
   include(cmake/interface.cmake)
   include(cmake/moved_headers.cmake)
-endblock()
+endfunction()
+conclave_generate_headers()
 
 # The targets conclave::sim and so on are the same for find_package, add_subdirectory and FetchContent.
 set(headers_dir ${CMAKE_INSTALL_INCLUDEDIR}/conclave)
@@ -184,6 +194,9 @@ if(NOT CONCLAVE_PROGRAM)
 endif()
 
 include(cmake/parts.cmake)
+if(CONCLAVE_PORTABLE)
+  include(cmake/portable.cmake)
+endif()
 if(CONCLAVE_INSTALL)
   include(cmake/program.cmake)
 endif()

@@ -1,15 +1,24 @@
 # Writes the text files FILES as C strings into OUTPUT. The file trade-off.gp becomes trade_off_gp. With TABLE, an array
-# of this name has the name of each file without its ending, and then its text.
+# of this name has the name of each file without its ending, and then its text. With BASE, a name is the path from that folder.
 set(text "/* Generated from text files by cmake/embed.cmake. */
 \n")
 set(table "")
 foreach(file ${FILES})
   get_filename_component(name ${file} NAME)
+  if(BASE)
+    file(RELATIVE_PATH name ${BASE} ${file})
+  endif()
+  string(REGEX REPLACE "\\.[^/]*$" "" short ${name})
   string(MAKE_C_IDENTIFIER ${name} name)
   file(READ ${file} hex HEX)
   string(REGEX REPLACE "(..)" "'\\\\x\\1'," bytes "${hex}")
-  string(APPEND text "extern const char ${name}[];\nconst char ${name}[] = {${bytes}0};\n")
-  get_filename_component(short ${file} NAME_WE)
+  if(BASE) # only the table leads to these texts, and two paths can give the same identifier
+    string(MD5 name ${short})
+    set(name text_${name})
+    string(APPEND text "static const char ${name}[] = {${bytes}0};\n")
+  else()
+    string(APPEND text "extern const char ${name}[];\nconst char ${name}[] = {${bytes}0};\n")
+  endif()
   string(APPEND table "\"${short}\", ${name}, ")
 endforeach()
 if(TABLE)

@@ -1,6 +1,7 @@
-# Writes the manual pages and the JSON schema into FOLDER: cmake -DCONCLAVE=… -DFOLDER=… -P manual.cmake
+# Writes the manual pages and the JSON schema into FOLDER: cmake -DCONCLAVE=… [-DEMULATOR=…] -DFOLDER=… -P manual.cmake
 # The program prints them from the tables of its help.
 file(MAKE_DIRECTORY ${FOLDER})
+list(PREPEND CONCLAVE ${EMULATOR})
 function(print file)
   execute_process(COMMAND ${CONCLAVE} ${ARGN} OUTPUT_FILE ${FOLDER}/${file} COMMAND_ERROR_IS_FATAL ANY)
 endfunction()

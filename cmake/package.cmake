@@ -2,9 +2,9 @@
 set(root ${CPACK_TEMPORARY_DIRECTORY}/${CPACK_PACKAGING_INSTALL_PREFIX})
 
 # The libraries also contain the compiler's own form of the code, which only the same compiler can read.
-find_program(STRIP NAMES strip)
+find_program(STRIP NAMES ${CPACK_CONCLAVE_STRIP} strip)
 file(GLOB_RECURSE libraries ${root}/*.a)
-if(STRIP AND libraries)
+if(STRIP AND libraries AND NOT CMAKE_HOST_APPLE) # its strip knows none of these options
   execute_process(COMMAND ${STRIP} --strip-debug --enable-deterministic-archives
     --remove-section=.gnu.lto_* --remove-section=.comment ${libraries} COMMAND_ERROR_IS_FATAL ANY)
 endif()
@@ -28,6 +28,7 @@ endif()
 
 # Files of the same commit then give the same packages.
 if(DEFINED ENV{SOURCE_DATE_EPOCH})
-  execute_process(COMMAND find ${CPACK_TEMPORARY_DIRECTORY} -exec touch -d @$ENV{SOURCE_DATE_EPOCH} {} +
+  string(TIMESTAMP date UTC) # of SOURCE_DATE_EPOCH, in a form that BSD's touch reads, too
+  execute_process(COMMAND find ${CPACK_TEMPORARY_DIRECTORY} -exec touch -d ${date} {} +
     COMMAND_ERROR_IS_FATAL ANY)
 endif()

@@ -28,6 +28,10 @@ conclave_objects(conclave_core ${sources})
 conclave_objects(conclave_main analysis/cli/main.c)
 file(GLOB files CONFIGURE_DEPENDS analysis/plot/*.gp analysis/report/page.* analysis/cli/complete.* results/algorithms.csv)
 conclave_embed(conclave_core "${files}")
+file(GLOB_RECURSE files CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} scenarios/*.yaml)
+list(FILTER files EXCLUDE REGEX "^scenarios/systems/")
+list(TRANSFORM files PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
+conclave_embed(conclave_core "${files}" shipped_scenario_files ${CMAKE_CURRENT_SOURCE_DIR}/scenarios)
 
 # The same version number is not enough to know whether two runs are comparable. So the program also knows
 # a digest of all sources that can change a run.
@@ -75,7 +79,11 @@ if(CONCLAVE_REAL_CODE)
   list(FILTER sources EXCLUDE REGEX "/program/servers/") # users install libraries there
   include(cmake/native.cmake)
   # Algorithms from foreign libraries. If a library is not installed, the program reports that.
-  pkg_check_modules(LIBRAFT IMPORTED_TARGET raft)
+  if(CONCLAVE_PORTABLE)
+    set(LIBRAFT_FOUND OFF)
+  else()
+    pkg_check_modules(LIBRAFT IMPORTED_TARGET raft)
+  endif()
   if(NOT LIBRAFT_FOUND)
     list(FILTER sources EXCLUDE REGEX "/foreign/libraft")
   endif()
@@ -132,6 +140,9 @@ endfunction()
 set(simulator conclave_language conclave_algorithms conclave_sim conclave_algorithms)
 conclave_executable(conclave "${part_options}" conclave_analysis ${simulator})
 set_target_properties(conclave PROPERTIES ENABLE_EXPORTS ON) # for plug-ins (--plugin)
+if(APPLE) # else link-time optimisation removes the functions that only plug-ins call
+  target_link_options(conclave PRIVATE LINKER:-export_dynamic)
+endif()
 if(TARGET conclave_native)
   add_dependencies(conclave conclave_native conclave_launch)
 endif()

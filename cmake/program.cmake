@@ -20,11 +20,12 @@ install(FILES analysis/cli/complete.zsh RENAME _conclave
 install(FILES analysis/cli/complete.fish RENAME conclave.fish
   DESTINATION ${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d)
 
-# The program prints its manual, so it must run on this machine.
-if(NOT CMAKE_CROSSCOMPILING)
+# The program prints its manual, so it must run on this machine, or in an emulator.
+if(NOT CMAKE_CROSSCOMPILING OR CMAKE_CROSSCOMPILING_EMULATOR)
   set(manual ${CMAKE_CURRENT_BINARY_DIR}/manual)
   add_custom_command(OUTPUT ${manual}/conclave.1 VERBATIM
-    COMMAND ${CMAKE_COMMAND} -DCONCLAVE=$<TARGET_FILE:conclave> -DFOLDER=${manual}
+    COMMAND ${CMAKE_COMMAND} -DCONCLAVE=$<TARGET_FILE:conclave> "-DEMULATOR=${CMAKE_CROSSCOMPILING_EMULATOR}"
+            -DFOLDER=${manual}
             -P ${CMAKE_CURRENT_SOURCE_DIR}/cmake/manual.cmake
     DEPENDS conclave cmake/manual.cmake COMMENT "Printing the manual")
   add_custom_target(conclave_manual ALL DEPENDS ${manual}/conclave.1)
@@ -38,6 +39,7 @@ string(TOLOWER "${PROJECT_NAME}-${PROJECT_VERSION}-${CMAKE_SYSTEM_NAME}-${CMAKE_
   CPACK_PACKAGE_FILE_NAME)
 set(CPACK_PACKAGE_CONTACT "The Conclave authors <maintainers@users.noreply.conclave.example>")
 set(CPACK_STRIP_FILES ON)
+set(CPACK_CONCLAVE_STRIP ${CMAKE_STRIP}) # the one for the target
 set(CPACK_RESOURCE_FILE_LICENSE ${CMAKE_CURRENT_SOURCE_DIR}/LICENSE)
 set(CPACK_PRE_BUILD_SCRIPTS ${CMAKE_CURRENT_SOURCE_DIR}/cmake/package.cmake)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)

@@ -55,12 +55,10 @@ static void offer_commands(const struct words *w)
 
 static void offer_scenarios(const struct words *w)
 {
-    char *folder = load_scenarios_folder();
-    struct shipped all = shipped_names(folder);
+    struct shipped all = shipped_scenarios("");
     for (size_t i = 0; i < all.count; i++)
         offer(w, all.names[i], "shipped scenario");
     shipped_free(&all);
-    free(folder);
     offer_files(w);
 }
 

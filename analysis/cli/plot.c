@@ -258,7 +258,7 @@ const struct command plot_command = {
       "y,\n"
       "optionally label, and metric if there are several panels. Times and percentages need their\n"
       "units there and in ranges: 150ms, 5%.\n"
-      "This command needs gnuplot (package gnuplot-nox).",
+      "This command needs gnuplot.",
     .example = "conclave plot results.db -o overview.svg --csv overview.csv",
     .options = OPTIONS(
         TAKES(option_variant), TAKES(option_output), TAKES(option_kind), TAKES(option_csv),

@@ -69,7 +69,7 @@ const struct command report_command = {
                "space-time diagram, and the "
                "commands that reproduce the runs. It is one file, and needs no network. A failed "
                "objective gives status 1, after the report is written.\n\n"
-               "This command needs gnuplot (package gnuplot-nox).",
+               "This command needs gnuplot.",
     .example = "conclave report results.db -o report.html",
     .options
     = OPTIONS(TAKES_AS(option_output, "FILE", "write the report to this HTML file"),

@@ -46,9 +46,12 @@ char *web_page_read(struct failure *failure)
             return read_file(path, failure);
         }
     }
+    const char *from = folder != NULL ? folder : "the folder of conclave";
+    failure_set(failure,
+                "this build has no playground: neither %s/%s nor %s/%s exists. In the source "
+                "folder, `./bootstrap playground` builds it; the packages contain it",
+                from, places[0], from, places[1]);
     free(folder);
-    failure_set(failure, "this build has no playground. In the source folder, "
-                         "`./bootstrap playground` builds it; the packages contain it");
     return NULL;
 }
 

@@ -13,7 +13,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#define PACKAGE "gnuplot-nox"
+#include "analysis/base/program_path.h"
+
+#define SUDO "sudo "
 #define READ_SIZE ((size_t) 65536)
 #define MESSAGES_SHOWN 600 /* bytes */
 
@@ -70,11 +72,47 @@ static char **make_environment(void)
     return made;
 }
 
+static bool is_on_path(const char *name)
+{
+    char *path = program_on_path(name);
+    const bool found = path != NULL;
+    free(path);
+    return found;
+}
+
+/* The command that installs gnuplot for this user, or NULL. An active environment of conda comes
+ * first, because it needs no root. */
+static const char *installer(void)
+{
+    static const struct {
+        const char *program, *command;
+        bool needs_root, needs_environment;
+    } installers[] = {
+        {"conda", "conda install -c conda-forge gnuplot", false, true},
+        {"micromamba", "micromamba install -c conda-forge gnuplot", false, true},
+        {"apt-get", SUDO "apt-get install gnuplot-nox", true, false},
+        {"dnf", SUDO "dnf install gnuplot", true, false},
+        {"brew", "brew install gnuplot", false, false},
+        {"conda", "conda install -c conda-forge gnuplot", false, false},
+    };
+    for (size_t i = 0; i < sizeof installers / sizeof *installers; i++) {
+        if (installers[i].needs_environment && getenv("CONDA_PREFIX") == NULL)
+            continue;
+        const bool omits_sudo = installers[i].needs_root && geteuid() == 0;
+        if (is_on_path(installers[i].program))
+            return installers[i].command + (omits_sudo ? strlen(SUDO) : 0);
+    }
+    return NULL;
+}
+
 static bool not_started(int error, struct failure *failure)
 {
+    const char *command = error == ENOENT ? installer() : NULL;
+    if (command != NULL)
+        return failure_set(failure, "gnuplot is not installed, and plots need it: %s", command);
     if (error == ENOENT)
-        return failure_set(failure, "gnuplot is not installed: install the package " PACKAGE
-                                    " (apt-get install " PACKAGE ")");
+        return failure_set(failure, "gnuplot is not installed, and plots need it: install the "
+                                    "package gnuplot (on Debian and Ubuntu, gnuplot-nox)");
     return failure_set(failure, "gnuplot could not be started: %s", strerror(error));
 }
 

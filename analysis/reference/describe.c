@@ -116,11 +116,10 @@ static void print_measured(const struct algorithm *a)
 
 static void print_scenarios(const struct algorithm *a)
 {
-    char *folder = load_scenarios_folder();
-    struct shipped all = shipped_names(folder);
+    struct shipped all = shipped_scenarios("");
     bool titled = false;
     for (size_t i = 0; i < all.count; i++) {
-        if (!shipped_runs(folder, all.names[i], a->name))
+        if (!shipped_runs(all.names[i], a->name))
             continue;
         if (!titled)
             text_printf("\nScenarios with this algorithm (conclave describe NAME)\n");
@@ -128,7 +127,6 @@ static void print_scenarios(const struct algorithm *a)
         text_printf("  %s\n", all.names[i]);
     }
     shipped_free(&all);
-    free(folder);
 }
 
 static void print_scaled_times(const struct algorithm *a)
@@ -352,7 +350,8 @@ static bool is_scenario(const char *name)
     if (load_find_shipped(name, &path) != EXIT_WELL)
         return false;
     bool named_as_file = strchr(name, '/') != NULL || strchr(name, '.') != NULL;
-    bool found = path != NULL || (named_as_file && access(name, F_OK) == 0);
+    bool found
+        = path != NULL || shipped_text(name) != NULL || (named_as_file && access(name, F_OK) == 0);
     free(path);
     return found;
 }

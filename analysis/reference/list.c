@@ -228,10 +228,10 @@ static void list_plots(struct listing *l)
 }
 
 /* An algorithm of the scenario that this program was built without, or NULL. */
-static const struct absent_algorithm *missing_in(const char *folder, const char *name)
+static const struct absent_algorithm *missing_in(const char *name)
 {
     const struct absent_algorithm *a = catalog_absent();
-    while (a->name != NULL && !shipped_runs(folder, name, a->name))
+    while (a->name != NULL && !shipped_runs(name, a->name))
         a++;
     return a->name == NULL ? NULL : a;
 }
@@ -251,50 +251,46 @@ static void list_loaded(struct listing *l, const char *name, const struct scenar
     entry(l, name, "", about);
 }
 
-static void list_scenario(struct listing *l, const char *folder, const char *name)
+static void list_scenario(struct listing *l, const char *name)
 {
     const struct load_request none = {0};
-    char *path = load_join(folder, name, ".yaml");
+    struct arena arena = {0};
+    const char *path = shipped_find(&arena, name);
     struct loaded loaded = {0};
     struct diagnostics wrong = {0};
     struct scenario *scenario = NULL;
     if (path != NULL && load_document_into(path, &loaded, &wrong) == EXIT_WELL)
         scenario = load_if_right(&none, &loaded, NULL);
-    list_loaded(l, name, scenario, missing_in(folder, name));
+    list_loaded(l, name, scenario, missing_in(name));
     scenario_free(scenario);
     load_free(&loaded);
     diagnostics_clear(&wrong);
-    free(path);
+    arena_free(&arena);
 }
 
-static void list_stories(struct listing *l, const char *folder)
+static void list_stories(struct listing *l)
 {
-    char *below = folder == NULL ? NULL : load_join(folder, "stories", "");
-    struct shipped all = shipped_names(below);
+    struct shipped all = shipped_scenarios("stories/");
     if (all.count > 0)
         entry(l, "stories", "",
               "The conformance suite: one scripted test for each rule; --program COMMAND tests "
               "your own code");
     for (size_t i = 0; i < all.count; i++)
-        list_scenario(l, folder, builder_format(&all.arena, "stories/%s", all.names[i]));
+        list_scenario(l, builder_format(&all.arena, "stories/%s", all.names[i]));
     shipped_free(&all);
-    free(below);
 }
 
 static void list_scenarios(struct listing *l)
 {
-    char *folder = load_scenarios_folder();
-    struct shipped all = shipped_names(folder);
+    if (shipped_wrong_folder() != NULL && l->json == NULL) {
+        text_printf("  " WRONG_SCENARIO_FOLDER "\n", shipped_wrong_folder());
+        l->count++;
+    }
+    struct shipped all = shipped_scenarios("");
     for (size_t i = 0; i < all.count; i++)
-        list_scenario(l, folder, all.names[i]);
-    list_stories(l, folder);
-    char *places = all.count == 0 && l->json == NULL ? load_places_text() : NULL;
-    if (places != NULL)
-        text_print(places, 2, 92);
-    l->count += places != NULL;
-    free(places);
+        list_scenario(l, all.names[i]);
+    list_stories(l);
     shipped_free(&all);
-    free(folder);
 }
 
 static server_finder *find_servers;
@@ -335,6 +331,11 @@ static void list_servers(struct listing *l)
     }
     if (l->json == NULL && count > 0)
         text_line("  To change one, copy it from share/conclave/program/servers.");
+    if (l->json == NULL && count == 0) {
+        text_line("  The server files are missing. The packages have them in "
+                  "share/conclave/program/servers.");
+        l->count++;
+    }
     arena_free(&arena);
 }
 

@@ -1,11 +1,10 @@
 #include "analysis/reference/shipped_runs.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/reference/systems.h"
-#include "analysis/runner/load.h"
+#include "analysis/runner/shipped.h"
 
 static bool goes_on(char c)
 {
@@ -56,20 +55,27 @@ static bool text_names_system(const char *text, const char *algorithm)
     return false;
 }
 
-bool shipped_runs(const char *folder, const char *name, const char *algorithm)
+/* The start of the file, or NULL. */
+static const char *read_start(struct arena *arena, const char *path)
 {
-    char *path = load_join(folder, name, ".yaml");
-    FILE *file = path == NULL ? NULL : fopen(path, "rb");
-    bool runs = false;
     static const size_t most = 1 << 16;
-    char *text = file == NULL ? NULL : malloc(most);
-    if (text != NULL) {
+    FILE *file = fopen(path, "rb");
+    if (file == NULL)
+        return shipped_text(path);
+    char *text = arena_take(arena, most);
+    if (text != NULL)
         text[fread(text, 1, most - 1, file)] = '\0';
-        runs = text_runs(text, algorithm) || text_names_system(text, algorithm);
-    }
-    free(text);
-    if (file != NULL)
-        (void) fclose(file);
-    free(path);
+    (void) fclose(file);
+    return text;
+}
+
+bool shipped_runs(const char *name, const char *algorithm)
+{
+    struct arena arena = {0};
+    const char *path = shipped_find(&arena, name);
+    const char *text = path == NULL ? NULL : read_start(&arena, path);
+    const bool runs
+        = text != NULL && (text_runs(text, algorithm) || text_names_system(text, algorithm));
+    arena_free(&arena);
     return runs;
 }

@@ -5,6 +5,6 @@
 #include <stdbool.h>
 
 /* Whether the scenario or one of its variants uses this algorithm. */
-bool shipped_runs(const char *folder, const char *name, const char *algorithm);
+bool shipped_runs(const char *name, const char *algorithm);
 
 #endif

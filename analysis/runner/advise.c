@@ -1,4 +1,3 @@
-#define _XOPEN_SOURCE 700 /* for realpath() */
 #include "analysis/runner/advise.h"
 
 #include <stdlib.h>
@@ -79,20 +78,6 @@ void advise_of_mistakes(FILE *out, const struct scenario *scenario)
     }
 }
 
-static bool is_shipped(const struct scenario *s)
-{
-    char *named = load_scenarios_folder();
-    char *folder = named == NULL ? NULL : realpath(named, NULL);
-    char *file = realpath(scenario_tree(s)->source->name, NULL);
-    const bool is_inside = folder != NULL && file != NULL
-                           && strncmp(file, folder, strlen(folder)) == 0
-                           && file[strlen(folder)] == '/';
-    free(named);
-    free(folder);
-    free(file);
-    return is_inside;
-}
-
 unsigned advise(const struct load_request *request, const struct loaded *loaded,
                 struct scenario *const *scenarios, unsigned count, struct advise_options options)
 {
@@ -100,7 +85,8 @@ unsigned advise(const struct load_request *request, const struct loaded *loaded,
     const bool quiet = options.quiet;
     if (quiet && !options.strict)
         return 0;
-    list.skipped = is_shipped(scenarios[0]) ? ADVICE_FOR_AUTHOR : 0;
+    list.skipped
+        = shipped_is_ours(scenario_tree(scenarios[0])->source->name) ? ADVICE_FOR_AUTHOR : 0;
     for (unsigned i = 0; i < count; i++) {
         struct advice_trial trial;
         const bool tried = options.tries && trial_is_needed(scenarios[i])

@@ -6,9 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
-#include "analysis/base/program_path.h"
 #include "analysis/base/text.h"
 #include "analysis/runner/load_added.h"
 #include "analysis/runner/not_scenario.h"
@@ -55,59 +53,15 @@ char *load_join(const char *folder, const char *name, const char *suffix)
     return path;
 }
 
-static const char *given_folder(void)
-{
-    const char *folder = getenv("CONCLAVE_SCENARIOS");
-    return folder == NULL || *folder == '\0' ? NULL : folder;
-}
-
-/* The n-th folder (from 0) that can hold the scenarios; NULL after the last one. The caller owns
- * the text. */
-static char *place(unsigned n)
-{
-    static const char *const beside[] = {"../scenarios", "../share/conclave/scenarios"};
-    if (n == 0)
-        return strdup("scenarios");
-    char *folder = n <= 2 ? program_folder() : NULL;
-    char *path = folder == NULL ? NULL : load_join(folder, beside[n - 1], "");
-    free(folder);
-    return path;
-}
-
 char *load_scenarios_folder(void)
 {
-    char *path;
-    if (given_folder() != NULL)
-        return strdup(given_folder());
-    for (unsigned n = 0; (path = place(n)) != NULL; n++) {
-        if (is_directory(path))
-            return path;
-        free(path);
-    }
-    return NULL;
-}
-
-char *load_places_text(void)
-{
     struct arena arena = {0};
-    struct builder b;
-    FILE *out = builder_open(&b, &arena);
-    char *path;
-    if (given_folder() != NULL) {
-        fprintf(out, "no scenarios in %s, the folder that CONCLAVE_SCENARIOS names",
-                given_folder());
-    } else {
-        fputs("no scenarios in ", out);
-        for (unsigned n = 0; (path = place(n)) != NULL; n++) {
-            fprintf(out, "%s%s", n == 0 ? "./" : ", ", path);
-            free(path);
-        }
-        fputs("; set CONCLAVE_SCENARIOS=FOLDER to the folder with the scenarios", out);
-    }
-    const char *built = builder_close(&b);
-    char *text = arena.failed ? NULL : strdup(built);
+    const char *path = shipped_find(&arena, "quickstart");
+    char *folder = path == NULL || arena.failed
+                       ? NULL
+                       : strndup(path, strlen(path) - strlen("/quickstart.yaml"));
     arena_free(&arena);
-    return text;
+    return folder;
 }
 
 enum exit_status load_find_shipped(const char *name, char **found)
@@ -115,40 +69,37 @@ enum exit_status load_find_shipped(const char *name, char **found)
     *found = NULL;
     if (access(name, F_OK) == 0 || *name == '/' || strchr(name, '.') != NULL)
         return EXIT_WELL;
-    errno = 0;
-    char *folder = load_scenarios_folder();
-    char *path = folder == NULL ? NULL : load_join(folder, name, ".yaml");
-    bool out_of_memory = path == NULL && errno == ENOMEM;
-    free(folder);
-    if (out_of_memory)
-        return cli_fail(EXIT_MACHINE, "out of memory");
-    if (path != NULL && access(path, R_OK) == 0)
-        *found = path;
-    else
-        free(path);
-    return EXIT_WELL;
+    struct arena arena = {0};
+    const char *path = shipped_find(&arena, name);
+    *found = path == NULL || arena.failed ? NULL : strdup(path);
+    const bool out_of_memory = arena.failed || (path != NULL && *found == NULL);
+    arena_free(&arena);
+    return out_of_memory ? cli_fail(EXIT_MACHINE, "out of memory") : EXIT_WELL;
 }
 
 /* Reports that the file does not exist, and suggests the shipped scenario with the nearest name. */
 static enum exit_status no_file(const char *path)
 {
-    char *folder = load_scenarios_folder();
-    struct shipped all = shipped_names(folder);
+    if (shipped_wrong_folder() != NULL)
+        return cli_fail(EXIT_USAGE, "%s: %s; " WRONG_SCENARIO_FOLDER, path, strerror(ENOENT),
+                        shipped_wrong_folder());
+    struct shipped all = shipped_scenarios("");
     const char *near = nearest_name(path, strlen(path), (const char *const *) all.names, all.count);
-    char *places = all.count == 0 ? load_places_text() : NULL;
-    enum exit_status status
-        = places != NULL
-              ? cli_fail(EXIT_USAGE, "%s: %s; %s", path, strerror(ENOENT), places)
-              : cli_fail(EXIT_USAGE, "%s: %s%s `conclave list scenarios` for the shipped scenarios",
-                         path, strerror(ENOENT), phrase_see(near).text);
-    free(places);
+    const enum exit_status status
+        = cli_fail(EXIT_USAGE, "%s: %s%s `conclave list scenarios` for the shipped scenarios", path,
+                   strerror(ENOENT), phrase_see(near).text);
     shipped_free(&all);
-    free(folder);
     return status;
 }
 
 static enum exit_status read_text(const char *path, struct loaded *loaded)
 {
+    const char *inside = shipped_text(path);
+    if (inside != NULL) {
+        loaded->text = strdup(inside);
+        loaded->source.length = strlen(inside);
+        return loaded->text == NULL ? cli_fail(EXIT_MACHINE, "out of memory") : EXIT_WELL;
+    }
     bool standard = strcmp(path, "-") == 0;
     if (!standard && is_directory(path))
         return cli_fail(EXIT_USAGE, "%s: this is a directory; give a scenario file", path);

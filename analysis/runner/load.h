@@ -4,6 +4,7 @@
 
 #include "analysis/base/status.h"
 #include "analysis/base/text_list.h"
+#include "analysis/runner/shipped.h"
 #include "scenarios/language/expression/expression.h"
 #include "scenarios/language/language.h"
 
@@ -85,16 +86,7 @@ enum exit_status load_find_shipped(const char *name, char **found);
 /* FOLDER/NAMESUFFIX. The caller owns the text. NULL when memory is out. */
 char *load_join(const char *folder, const char *name, const char *suffix);
 
-#define SCENARIO_PLACES                                                                            \
-    "Conclave looks for shipped scenarios in the folder that CONCLAVE_SCENARIOS names, or in\n"    \
-    "./scenarios, or beside the program in ../scenarios and ../share/conclave/scenarios."
-
-/* Says in which folders Conclave looked for scenarios without success, and how to name another one.
- * The caller owns the text. NULL when memory is out. */
-char *load_places_text(void);
-
-/* The folder of the shipped scenarios, or NULL: the first that exists of the places in
- * SCENARIO_PLACES. The caller owns the text. */
+/* The folder that has `quickstart`, or NULL. The caller owns the text. */
 char *load_scenarios_folder(void);
 
 #endif

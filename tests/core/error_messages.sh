@@ -83,14 +83,10 @@ expect 2 "text.db" "$conclave" sweep $quick --seeds 1..2 --db "$work/text.db"
 
 [ $failed -eq 0 ] || exit 1
 
-# If there is no folder of scenarios, the message names all places that were tried.
-mkdir "$work/alone"
-cp "$conclave" "$work/alone/conclave"
-expect 2 "No such file or directory; no scenarios in ./scenarios, $work/alone/../scenarios, " bash -c "cd '$work/alone' && ./conclave run quickstart"
-expect 2 "set CONCLAVE_SCENARIOS=FOLDER" bash -c "cd '$work/alone' && ./conclave run quickstart"
+# A misspelt folder of scenarios is named.
 expect 2 "no scenarios in /nowhere, the folder that CONCLAVE_SCENARIOS names" env CONCLAVE_SCENARIOS=/nowhere "$conclave" run quickstart
-expect 0 "" bash -c "cd '$work/alone' && ./conclave list scenarios"
-grep -q "no scenarios in ./scenarios, " "$work/out" || fail "list: no word of the places" "$work/out"
+expect 0 "" env CONCLAVE_SCENARIOS=/nowhere "$conclave" list scenarios
+grep -q "no scenarios in /nowhere" "$work/out" || fail "list: no word of the folder" "$work/out"
 expect 2 "faults, steps, distributions" "$conclave" list stepz
 expect 0 "" "$conclave" help run
 grep -q CONCLAVE_SCENARIOS "$work/out" || fail "help run: no word of CONCLAVE_SCENARIOS"

@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 3.22)
 project(consumer LANGUAGES C)
 find_package(conclave 0.1 REQUIRED) # as a project of the first release asks
 add_executable(consumer consumer.c)

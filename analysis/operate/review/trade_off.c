@@ -102,8 +102,9 @@ static void draw_row(FILE *out, const struct tune *t, unsigned row, const struct
 {
     const struct tune_candidate *c = t->rows[row];
     const double across = x_of(x, stall_of(c)), down = y_of(y, c->fix->crash.median);
-    const double from_now
-        = hypot(across - x_of(x, stall_of(t->now)), down - y_of(y, t->now->fix->crash.median));
+    const double dx = across - x_of(x, stall_of(t->now));
+    const double dy = down - y_of(y, t->now->fix->crash.median);
+    const double from_now = sqrt(dx * dx + dy * dy); /* hypot() would need glibc 2.35 */
     if (c != t->now && from_now < RADIUS)
         draw_ring(out, t, row, across, down);
     else

@@ -264,6 +264,11 @@ static bool undo_write(int fd, const struct unsynced_write *w, int64_t spared)
            || ftruncate(fd, has_grown ? c->offset + spared : c->size) == 0;
 }
 
+#ifdef __APPLE__
+#define st_atim st_atimespec
+#define st_mtim st_mtimespec
+#endif
+
 /* The file keeps its rights, and its simulated date. */
 static bool undo_writes(const char *real_path, const struct stat *facts,
                         const struct unsynced_file *f, struct loss loss)

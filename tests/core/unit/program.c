@@ -22,7 +22,8 @@ static int conclave(const char *arguments, char said[SAID_MAX])
     said[length] = '\0';
     while (fgetc(pipe) != EOF)
         continue;
-    return WEXITSTATUS(pclose(pipe));
+    const int status = pclose(pipe);
+    return WEXITSTATUS(status);
 }
 
 /* The same, but standard output is a terminal. */
@@ -39,7 +40,8 @@ static int on_terminal(const char *arguments, char said[SAID_MAX])
     said[length] = '\0';
     while (fgetc(pipe) != EOF)
         continue;
-    return WEXITSTATUS(pclose(pipe));
+    const int status = pclose(pipe);
+    return WEXITSTATUS(status);
 }
 
 static void expect_says(const char *arguments, int status, const char *words)
