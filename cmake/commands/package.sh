@@ -1,21 +1,102 @@
 #!/usr/bin/env bash
-# package: build a Debian package and an archive
-# They contain the program, the playground, the libraries and the scenarios. The same commit gives the same bytes.
+# package [--no-playground] [KIND…]: build wheels, archives and a Debian package
+# The result is in build/packages. The same commit gives the same bytes. Without a KIND, it builds all that this machine can.
+#   `native'   a wheel and an archive for this machine; built on Debian 12 or Ubuntu 22.04, they need only glibc 2.34
+#   `aarch64'  the same for Linux on Arm, by cross-compiling on Debian
+#   `deb'      the Debian package, which uses the system's libraries
+# --no-playground leaves out the page of `conclave playground', which needs clang and npm.
 source cmake/commands/library
 
-CONCLAVE_CACHE= # ccache changes the paths that the program contains
-need "${program_packages[@]}" "dpkg-dev:the package's dependencies" "file:the package's dependencies"
-build_for_speed build -DCONCLAVE_TESTS=OFF -DCONCLAVE_QUICK=OFF
-rm -f build-playground/playground.html # a page from other sources would play other runs
-./bootstrap playground || say "The packages lack the page that \`conclave playground' fills in. To get the page, install" \
-    "what is missing above (the page needs npm and ${playground_packages[*]%%:*}), then repeat \`./bootstrap package'."
-if [ -z "${SOURCE_DATE_EPOCH:-}" ]; then
-    SOURCE_DATE_EPOCH=$(git log -1 --format=%ct 2>/dev/null || date +%s)
+work=build-package out=build/packages
+libraries='sqlite3:sqlite3:libsqlite3-dev libfyaml:fyaml:libfyaml-dev libpcre2-8:pcre2-8:libpcre2-dev zlib:z:zlib1g-dev'
+deb_packages=("dpkg-dev:the Debian package" "file:the Debian package")
+cross_packages=("gcc-aarch64-linux-gnu:the packages for Arm" "libc6-dev-arm64-cross:the packages for Arm"
+    "qemu-user-static:the manual pages of the packages for Arm")
+
+kinds=' ' playground=true chosen=true
+for word in "$@"; do
+    case $word in
+        native | aarch64 | deb) kinds+="$word " ;;
+        --no-playground) playground=false ;;
+        *) say "bootstrap: unknown argument \`$word'; the kinds of packages are native, aarch64 and deb" && exit 2 ;;
+    esac
+done
+is_debian() { has_program dpkg-deb >/dev/null; }
+is_asked() { [[ $kinds == *" $1 "* ]]; }
+
+# A kind that the user has named must succeed. The others are left out with a note.
+leave_out() { # kind
+    if $chosen; then die "this machine cannot build the packages \`$1'"; fi
+    say "The packages \`$1' are left out."
+    kinds=${kinds/ $1 / }
+}
+
+has_static_libraries() {
+    local library module name package
+    for library in $libraries; do
+        IFS=: read -r module name package <<<"$library"
+        [ -f "$(pkg-config --variable=libdir "$module")/lib$name.a" ] && [ -f "/usr/share/doc/$package/copyright" ] || return 1
+    done
+}
+
+pack() { # build folder, generator
+    rm -rf "$1/packed"
+    cpack --config "$1/CPackConfig.cmake" -G "$2" -B "$1/packed" >&2
+    rm -rf "$1/packed/_CPack_Packages"
+    [ "$2" != TGZ ] || python3 -B cmake/wheel/backend.py "$1"/packed/*.tar.gz "$out"
+    mv "$1"/packed/* "$out"
+}
+
+# A profile is of no use here, because the training would have to run in the emulator.
+build_for_arm() {
+    local root=$PWD/$work/arm64/root tuple=aarch64-linux-gnu
+    PKG_CONFIG_PATH='' PKG_CONFIG_LIBDIR=$root/usr/lib/$tuple/pkgconfig PKG_CONFIG_SYSROOT_DIR=$root \
+        PKG_CONFIG_ALLOW_SYSTEM_CFLAGS=1 PKG_CONFIG_ALLOW_SYSTEM_LIBS=1 \
+        configure_release $work/aarch64 "${options[@]}" -DCONCLAVE_PORTABLE=ON -DCONCLAVE_WERROR=OFF \
+        -DCMAKE_SYSTEM_NAME=Linux -DCMAKE_SYSTEM_PROCESSOR=aarch64 -DCMAKE_C_COMPILER=$tuple-gcc \
+        "-DCMAKE_CROSSCOMPILING_EMULATOR=qemu-aarch64-static;-L;/usr/$tuple"
+    cmake --build $work/aarch64 >&2
+}
+
+if [ "$kinds" = ' ' ]; then
+    kinds=' native ' chosen=false
+    if is_debian; then kinds+='deb '; fi
+    if is_debian && [ "$(uname -m)" != aarch64 ]; then kinds+='aarch64 '; fi
 fi
-export SOURCE_DATE_EPOCH
-generators="TGZ"
-if command -v dpkg-shlibdeps >/dev/null; then generators="DEB;TGZ"; fi
-rm -rf build/packages
-cpack --config build/CPackConfig.cmake -G "$generators" -B build/packages >&2
-rm -rf build/packages/_CPack_Packages
-say "packages: $(echo build/packages/*)"
+if is_asked aarch64 && [ "$(uname -sm)" = 'Linux aarch64' ]; then kinds=${kinds/ aarch64 / native }; fi
+
+need "${build_packages[@]}" "python3:the wheel"
+if is_asked deb; then { is_debian && want "${deb_packages[@]}"; } || leave_out deb; fi
+if is_asked aarch64; then
+    { is_debian && want "${cross_packages[@]}" && quietly "Downloading the libraries for Arm" \
+        download_for arm64 $work/arm64 libsqlite3-dev libfyaml-dev libpcre2-dev zlib1g-dev; } || leave_out aarch64
+fi
+rm -f build-playground/playground.html # a page from other sources would play other runs
+if $playground && ! ./bootstrap playground; then
+    say "The packages lack the page that \`conclave playground' fills in. To get it, install what is missing above," \
+        "then repeat \`./bootstrap package'."
+fi
+
+CONCLAVE_CACHE= # ccache changes the paths that the program contains
+export SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct 2>/dev/null || date +%s)}
+options=(-DCONCLAVE_TESTS=OFF -DCONCLAVE_QUICK=OFF -DCMAKE_INSTALL_LIBDIR=lib -DCMAKE_INSTALL_RPATH_USE_LINK_PATH=ON)
+rm -rf $out
+mkdir -p $out
+if is_asked deb; then
+    build_for_speed $work/native "${options[@]}" -DCONCLAVE_PORTABLE=OFF
+    pack $work/native DEB
+fi
+if is_asked native; then # it shares nearly all objects with the Debian package
+    portable=ON
+    if ! has_static_libraries; then
+        portable=OFF
+        say "Without Debian's static libraries, the wheel and the archive need the shared libraries of this machine."
+    fi
+    build_for_speed $work/native "${options[@]}" -DCONCLAVE_PORTABLE=$portable
+    pack $work/native TGZ
+fi
+if is_asked aarch64; then
+    build_for_arm
+    pack $work/aarch64 TGZ
+fi
+say "packages: $(echo $out/*)"

@@ -4,7 +4,7 @@
 source cmake/commands/library
 
 page=analysis/playground folder=$PWD/build-playground
-need "${playground_packages[@]}"
+need "${playground_packages[@]}" "${page_packages[@]}"
 if uses_ccache; then export "${ccache_settings[@]}" PATH="/usr/lib/ccache:$PATH"; fi
 "$page/wasm/build" "$folder" >&2
 need_page_tools

@@ -7,20 +7,6 @@ source tests/checks/library
 sampled=false
 if takes_sample "$@"; then sampled=true; fi
 
-# Downloads the YAML library for another architecture and unpacks it into FOLDER, without installing it.
-foreign_parser() { # architecture, folder
-    local arch=$1 folder=$PWD/$2 options
-    [ -z "$(find "$folder/root" -name libfyaml.a 2>/dev/null)" ] || return 0
-    mkdir -p "$folder"/{state/lists,cache/archives}/partial "$folder/packages"
-    : >"$folder/state/status"
-    options=(-q -o "Dir::State=$folder/state" -o "Dir::State::status=$folder/state/status"
-        -o "Dir::Cache=$folder/cache" -o "APT::Architecture=$arch" -o "APT::Architectures=$arch"
-        -o APT::Sandbox::User=root)
-    apt-get "${options[@]}" update
-    (cd "$folder/packages" && apt-get "${options[@]}" download libfyaml-dev)
-    dpkg -x "$folder"/packages/*.deb "$folder/root"
-}
-
 # Builds the program of tests/hashes, and compares its hashes.
 same_hashes() { # name, emulator or "", compiler and flags
     local name=$1 runner=$2 folder=build-determinism/$1 sources
@@ -41,7 +27,7 @@ same_hashes_of_queues() {
 # Another machine, which qemu emulates.
 foreign_hashes() { # name, architecture, tuple
     local name=$1 arch=$2 tuple=$3 folder=build-determinism/$1
-    foreign_parser "$arch" "$folder" >"$folder.log" 2>&1 || { cat "$folder.log"; return 1; }
+    download_for "$arch" "$folder" libfyaml-dev >"$folder.log" 2>&1 || { cat "$folder.log"; return 1; }
     same_hashes "$name" "qemu-$name-static" "$tuple-gcc" -O2 -static -isystem "$folder/root/usr/include" \
         -L"$folder/root/usr/lib/$tuple"
 }
