@@ -7,6 +7,7 @@
 # --no-playground leaves out the page of `conclave playground', which needs clang and npm.
 source cmake/commands/library
 
+CONCLAVE_CACHE= # ccache changes the paths that the program contains
 work=build-package out=build/packages
 libraries='sqlite3:sqlite3:libsqlite3-dev libfyaml:fyaml:libfyaml-dev libpcre2-8:pcre2-8:libpcre2-dev zlib:z:zlib1g-dev'
 deb_packages=("dpkg-dev:the Debian package" "file:the Debian package")
@@ -77,7 +78,6 @@ if $playground && ! ./bootstrap playground; then
         "then repeat \`./bootstrap package'."
 fi
 
-CONCLAVE_CACHE= # ccache changes the paths that the program contains
 export SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct 2>/dev/null || date +%s)}
 options=(-DCONCLAVE_TESTS=OFF -DCONCLAVE_QUICK=OFF -DCMAKE_INSTALL_LIBDIR=lib -DCMAKE_INSTALL_RPATH_USE_LINK_PATH=ON)
 rm -rf $out

@@ -8,6 +8,6 @@ oldest=$(from_pypi cmake==3.22.6)
 PATH=$oldest/cmake/data/bin:$PATH
 [[ $(cmake --version) == 'cmake version 3.22.'* ]] || die "this is not CMake 3.22: $(command -v cmake)"
 cmake --list-presets >/dev/null
-configure build-cmake -DCMAKE_BUILD_TYPE=None -DCONCLAVE_LTO=OFF
-cmake --build build-cmake >&2
+configure build-cmake -DCMAKE_BUILD_TYPE=None -DCONCLAVE_LTO=OFF -DCONCLAVE_ETCD=OFF
+cmake --build build-cmake --target conclave_manual conclave_public >&2
 run_tests build-cmake -R '^(package|plugin)$'

@@ -10,8 +10,7 @@ cd "$work/clone"
 git init -q && git add --all --force && git -c user.name=test -c user.email=test@example.org commit -qm source
 cd "$work/home"
 
-user=(env -i "HOME=$work/home" PATH=/usr/bin:/bin LC_ALL=C.UTF-8 PIP_NO_INDEX=1 PIP_DISABLE_PIP_VERSION_CHECK=1
-    ${USER_CACHE:+"CONCLAVE_CACHE=$USER_CACHE"}) # a cache that this user may write to spares the clone its compilation
+user=(env -i "HOME=$work/home" PATH=/usr/bin:/bin LC_ALL=C.UTF-8 PIP_NO_INDEX=1 PIP_DISABLE_PIP_VERSION_CHECK=1)
 if [ "$(id -u)" -eq 0 ]; then
     chown -R nobody "$work"
     user=(setpriv --reuid=nobody --regid=nogroup --clear-groups "${user[@]}")
@@ -34,7 +33,7 @@ works() { # prefix of the files, then the command
     as_user "$@" run quickstart --db runs.db --quiet
     as_user "$@" plot runs.db --kind lanes -o lanes.svg
     inside lanes.svg says '<svg' '</svg>'
-    as_user "$@" run quickstart --program "python3 $files/program/examples/raft.py" --set duration=2s --set faults=[] --set expect=[]
+    as_user "$@" run quickstart --program "python3 $files/program/examples/my_raft.py" --set duration=2s --set faults=[] --set expect=[]
     says 'leads'
     rm runs.db lanes.svg
     echo "    trace hash $hash, a plot, and --program"

@@ -1,0 +1,33 @@
+# This workflow has not run on a hosted service yet. `./bootstrap jobs` checks it with linters.
+name: ci
+on:
+  push: {branches: [main], tags: ['*']}
+  pull_request:
+permissions: {contents: read}
+env: # in a container, the checkout belongs to another user
+  GIT_CONFIG_COUNT: 1
+  GIT_CONFIG_KEY_0: safe.directory
+  GIT_CONFIG_VALUE_0: '*'
+jobs:
+  linux:
+    runs-on: ubuntu-latest
+    container: buildpack-deps:bookworm-scm # Debian 12 with git
+    steps:
+      - uses: actions/checkout@v4
+      - run: .ci/run
+  macos:
+    runs-on: macos-latest
+    steps:
+      - uses: actions/checkout@v4
+      - run: .ci/macos
+  packages:
+    if: github.ref_type == 'tag'
+    needs: [linux, macos]
+    runs-on: ubuntu-latest
+    container: buildpack-deps:bookworm-scm
+    permissions: {contents: write}
+    steps:
+      - uses: actions/checkout@v4
+      - run: ./bootstrap package deb native aarch64
+      - run: .ci/attach "$GITHUB_REF_NAME"
+        env: {GH_TOKEN: '${{ github.token }}', GH_REPO: '${{ github.repository }}'}
