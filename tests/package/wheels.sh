@@ -25,7 +25,7 @@ installs() { # file or URL, then the command
 }
 
 works() { # prefix of the files, then the command
-    local files=$1/share/conclave hash
+    local data=$1/share/conclave hash
     shift
     as_user "$@" run quickstart --json
     hash=$(json trace_hash)
@@ -33,7 +33,7 @@ works() { # prefix of the files, then the command
     as_user "$@" run quickstart --db runs.db --quiet
     as_user "$@" plot runs.db --kind lanes -o lanes.svg
     inside lanes.svg says '<svg' '</svg>'
-    as_user "$@" run quickstart --program "python3 $files/program/examples/my_raft.py" --set duration=2s --set faults=[] --set expect=[]
+    as_user "$@" run quickstart --program "python3 $data/program/examples/my_raft.py" --set duration=2s --set faults=[] --set expect=[]
     says 'leads'
     rm runs.db lanes.svg
     echo "    trace hash $hash, a plot, and --program"
@@ -52,14 +52,14 @@ done
 as_user python3 -m venv venv
 wheel=$(echo "$work"/*_x86_64.whl)
 installs "$wheel" venv/bin/pip install "$wheel"
-files=$(echo "$PWD"/venv/lib/*/site-packages/conclave_sim)
-works "$files" venv/bin/conclave
+installed_at=$(echo "$PWD"/venv/lib/*/site-packages/conclave_sim)
+works "$installed_at" venv/bin/conclave
 runs_a_server venv/bin/conclave
 for licence in libsqlite3 libfyaml libpcre2-8 libz; do
-    [ -s "$files/share/doc/conclave/licences/$licence" ] || fail "the wheel lacks the licence of $licence"
+    [ -s "$installed_at/share/doc/conclave/licences/$licence" ] || fail "the wheel lacks the licence of $licence"
 done
 as_user venv/bin/pip uninstall --yes conclave-sim
-[[ ! -e $files && ! -e venv/bin/conclave ]] || fail "pip leaves files behind"
+[[ ! -e $installed_at && ! -e venv/bin/conclave ]] || fail "pip leaves files behind"
 
 archive=$(echo "$work"/*-x86_64.tar.gz)
 as_user mkdir local
@@ -76,4 +76,4 @@ installs "$wheel" venv/bin/pip install --platform manylinux_2_34_aarch64 --only-
 works "$PWD/arm/conclave_sim" qemu-aarch64-static -L /usr/aarch64-linux-gnu arm/conclave_sim/bin/conclave
 
 installs "git+file" venv/bin/pip install "git+file://$work/clone"
-works "$files" venv/bin/conclave
+works "$installed_at" venv/bin/conclave
