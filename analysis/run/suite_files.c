@@ -11,7 +11,7 @@
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/claims.h"
-#include "analysis/runner/load.h"
+#include "analysis/runner/shipped.h"
 
 static bool is_folder(const char *path)
 {
@@ -26,11 +26,7 @@ static const char *folder_of(struct arena *arena, const char *argument)
         return NULL;
     if (access(argument, F_OK) == 0 || *argument == '/' || strchr(argument, '.') != NULL)
         return is_folder(argument) ? argument : NULL;
-    char *shipped = load_scenarios_folder();
-    const char *path = shipped == NULL ? "" : builder_format(arena, "%s/%s", shipped, argument);
-    free(shipped);
-    const bool is_scenario = access(builder_format(arena, "%s.yaml", path), F_OK) == 0;
-    return !is_scenario && is_folder(path) ? path : NULL;
+    return shipped_find_group(arena, argument);
 }
 
 bool suite_is_meant(struct text_list arguments)
@@ -50,9 +46,8 @@ static const char *below(const char *folder, const char *path)
 
 const char *suite_relative_path(const char *path)
 {
-    char here[PATH_MAX], *shipped = load_scenarios_folder();
-    path = below(shipped, path);
-    free(shipped);
+    char here[PATH_MAX];
+    path = shipped_relative_path(path);
     return below(".", below(getcwd(here, sizeof here), path));
 }
 
@@ -91,6 +86,12 @@ static bool is_scenario(const char *path)
 static bool add_folder(struct arena *arena, const char *folder, struct suite_files *files,
                        struct failure *failure)
 {
+    const char *inside;
+    size_t count = 0;
+    for (; (inside = shipped_member(arena, folder, count)) != NULL; count++)
+        (void) ARRAY_APPEND(arena, files->paths, files->count, inside);
+    if (count > 0)
+        return true;
     struct suite_files entries = {0};
     bool good = list_folder(arena, folder, &entries, failure);
     for (size_t i = 0; good && i < entries.count; i++)

@@ -53,17 +53,6 @@ char *load_join(const char *folder, const char *name, const char *suffix)
     return path;
 }
 
-char *load_scenarios_folder(void)
-{
-    struct arena arena = {0};
-    const char *path = shipped_find(&arena, "quickstart");
-    char *folder = path == NULL || arena.failed
-                       ? NULL
-                       : strndup(path, strlen(path) - strlen("/quickstart.yaml"));
-    arena_free(&arena);
-    return folder;
-}
-
 enum exit_status load_find_shipped(const char *name, char **found)
 {
     *found = NULL;

@@ -86,7 +86,4 @@ enum exit_status load_find_shipped(const char *name, char **found);
 /* FOLDER/NAMESUFFIX. The caller owns the text. NULL when memory is out. */
 char *load_join(const char *folder, const char *name, const char *suffix);
 
-/* The folder that has `quickstart`, or NULL. The caller owns the text. */
-char *load_scenarios_folder(void);
-
 #endif

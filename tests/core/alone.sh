@@ -39,6 +39,14 @@ ln -s nowhere scenarios/loop.yaml
 refuses 'loop' run loop
 unset CONCLAVE_SCENARIOS
 
+# ---- A group is a name, too ----
+mkdir scenarios/stories
+cp scenarios/mine.yaml scenarios/stories
+ends_with 0 run stories/bully/ --junit inside.xml
+(cd "$root" && ends_with 0 run stories/bully --junit "$work/home/files.xml")
+diff <(grep -o ' \(class\)\?name="[^"]*"' inside.xml) <(grep -o ' \(class\)\?name="[^"]*"' files.xml)
+ends_with 0 run stories && says scenarios/mine && omits bully
+
 # ---- Other files are named ----
 ends_with 3 playground quickstart -o page.html && says "$work/alone/bin/../share/conclave/playground.html"
 ends_with 0 list servers && says share/conclave/program/servers

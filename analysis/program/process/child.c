@@ -70,6 +70,8 @@ static int spawn(pid_t *process, const char *path, char *const *words, pid_t gro
     (void) posix_spawnattr_destroy(&attributes);
     if (error != 0)
         *process = 0;
+    else /* in an emulator, posix_spawn() can return before the process has its group */
+        (void) setpgid(*process, group);
     return error;
 }
 
