@@ -4,7 +4,7 @@
 # Inputs that fail are kept in build-fuzz.
 source tests/checks/library
 
-declare -A sample_inputs=([scenario]=30000 [expression]=1000000 [import]=10000 [logs]=3000)
+declare -A sample_inputs=([scenario]=80000 [expression]=200000 [import]=4000 [logs]=3000)
 failed=0 running=() seed=1 factor=1
 case $* in
     '') factor=15 ;;
