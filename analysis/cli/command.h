@@ -95,6 +95,7 @@ struct command {
     const char *example;          /* a command line that works */
     const struct command_option *options;
     bool many_variants; /* compares variants: --variant can be repeated */
+    bool chooses_runs;  /* takes --runs auto */
     bool has_verdicts;  /* prints PASS, FAIL or marked problems, in colour on a terminal */
     enum exit_status (*run)(struct cli *cli); /* NULL: not built in, as `about` says */
 };
@@ -111,6 +112,7 @@ void cli_free(struct cli *cli);
 /* What the user gave for an option. All zero if the user or the command lacks the option. */
 const struct option_value *cli_get(const struct cli *cli, const struct cli_option *option);
 bool cli_given(const struct cli *cli, const struct cli_option *option);
+bool cli_runs_are_auto(const struct cli *cli);
 const char *cli_text(const struct cli *cli, const struct cli_option *option);
 
 /* Claims all files that the command line names (see claims.h). Fails after a message if an output

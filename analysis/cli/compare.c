@@ -2,16 +2,18 @@
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "analysis/cli/requests.h"
-#include "analysis/compare/against.h"
 #include "analysis/compare/command.h"
+#include "analysis/compare/regression/against.h"
+#include "analysis/search/sweep/against.h"
 
 static const struct cli_option option_baseline
     = {"--baseline", VALUE_TEXT, FILE_NONE, "VARIANT", "compare the other variants with this one"};
 static const struct cli_option option_against
-    = {"--against", VALUE_TEXT, FILE_READ, "DB",
-       "exit with status 1 if a metric is worse than in this earlier database"};
+    = {"--against", VALUE_TEXT, FILE_READ, "OLD",
+       "exit with status 1 if a metric is worse than with this earlier scenario or database"};
 static const struct cli_option option_tolerance
     = {"--tolerance", VALUE_TEXT, FILE_NONE, "SHARE",
        "with --against: how much worse a metric may get; default 10%"};
@@ -42,6 +44,33 @@ static bool read_tolerance(const char *text, double *tolerance)
            && (percent || (*end == '\0' && number < 1));
 }
 
+/* A shipped scenario has no ending. */
+static bool is_scenario(const char *path)
+{
+    const char *dot = strrchr(path, '.');
+    return dot == NULL ? access(path, F_OK) != 0
+                       : strcmp(dot, ".yaml") == 0 || strcmp(dot, ".yml") == 0;
+}
+
+static bool has_scenarios(const struct cli *cli)
+{
+    return cli_given(cli, &option_against) && is_scenario(cli_text(cli, &option_against))
+           && is_scenario(cli->arguments[0]);
+}
+
+static enum exit_status run_scenarios(const struct cli *cli, struct regression_request request,
+                                      const struct against_outputs *to)
+{
+    const struct sweep_request sweep
+        = {.plan = cli_plan_request(cli, SEQUENCE_RUNS_MAX),
+           .pool = cli_pool_options(cli),
+           .is_sequential = cli_runs_are_auto(cli) || !cli_given(cli, &option_seeds)};
+    request.files[SIDE_OLD] = request.paths[SIDE_OLD];
+    request.files[SIDE_NEW] = request.paths[SIDE_NEW];
+    request.set = sweep.plan.load.set;
+    return cli_check_jobs(cli) ? sweep_against(&sweep, request, to) : EXIT_USAGE;
+}
+
 static enum exit_status run_against(const struct cli *cli, bool markdown)
 {
     const char *tolerance = cli_text(cli, &option_tolerance), *junit = cli_text(cli, &option_junit);
@@ -63,6 +92,14 @@ static enum exit_status run_against(const struct cli *cli, bool markdown)
         return cli_fail(EXIT_USAGE, "--tolerance takes a share such as 10%%, not `%s`", tolerance);
     const struct against_outputs to
         = {.junit = junit, .json = cli_given(cli, &option_json), .markdown = markdown};
+    if (has_scenarios(cli))
+        return run_scenarios(cli, request, &to);
+    for (unsigned side = 0; side < SIDE_COUNT; side++)
+        if (is_scenario(request.paths[side]) && strchr(request.paths[side], '.') != NULL)
+            return cli_fail(
+                EXIT_USAGE,
+                "--against needs two scenarios or two databases, but only `%s` is a scenario",
+                request.paths[side]);
     return compare_against(&request, &to);
 }
 
@@ -71,6 +108,14 @@ static enum exit_status run(struct cli *cli)
     enum table_form form;
     if (!form_of(cli, &form))
         return EXIT_USAGE;
+    static const struct cli_option *const of_runs[]
+        = {&option_runs, &option_seeds,      &option_set,
+           &option_jobs, &option_max_events, &option_max_memory};
+    for (size_t i = 0; !has_scenarios(cli) && i < sizeof of_runs / sizeof *of_runs; i++)
+        if (cli_given(cli, of_runs[i]))
+            return cli_fail(EXIT_USAGE,
+                            "%s needs two scenarios: compare NEW.yaml --against OLD.yaml",
+                            of_runs[i]->spelling);
     if (cli_given(cli, &option_against))
         return form > TABLE_AS_MARKDOWN ? cli_fail(
                    EXIT_USAGE,
@@ -112,12 +157,12 @@ const struct command compare_command = {
       "  no data   runs with nothing to measure\n"
       "  open      outages or elections still in progress at the end of their run; a value that\n"
       "            they could increase is marked ≥\n"
-      "  mean      mean over the runs, with its 95 % confidence interval (Student's t)\n"
+      "  mean      mean of all samples or runs, with its 95 % confidence interval\n"
       "  p50, p99  quantiles over all elections of all runs, with 95 % confidence intervals;\n"
       "            `or more` means that there are too few elections for an upper bound\n"
       "  p1        replaces p99 if higher is better, as for availability\n"
       "  worst     the worst value, and its seed\n"
-      "  above 0   runs with a value above 0, and the interval of their share (Wilson)\n"
+      "  above 0   runs with a value above 0, and the interval of their share\n"
       "  change    paired difference to --baseline: runs with the same seed have the same\n"
       "            network and the same faults\n"
       "The runs of a row differ only in their seed, and a duplicate run counts once. --variant "
@@ -125,26 +170,22 @@ const struct command compare_command = {
       "and is repeatable. See `conclave describe statistics` for the methods.\n\n"
       "--format latex prints one `tabular` that needs no package, with the estimate and the "
       "interval of each --metric.\n\n"
-      "--against is a regression test. It compares each variant with the one of the same name in "
-      "an older "
-      "database, and exits with status 1 if a metric is worse by more than --tolerance and the "
-      "difference is "
-      "statistically significant. Without --metric, it tests the metrics of safety, outages and "
-      "elections. A "
-      "variant always fails if it now violates an invariant, ends early or elects no leader. It "
-      "also fails if "
-      "significantly more runs have a fault without effect, a failed expectation, an outage at the "
-      "end, or a problem "
-      "such as split brain. With --strict, the answer `Cannot tell` also gives status 1. A variant "
-      "that only the old database has is an error.",
+      "`compare NEW.yaml --against OLD.yaml` is a regression test. It runs both files with --runs "
+      "auto; --set changes only the new one. The status is 1 if a metric is worse, or if a sweep "
+      "of the new file would fail; with --strict, also if the runs cannot tell. It also takes two "
+      "databases. See `conclave describe compare_rules`.",
     .example
     = "conclave compare storm.db --baseline plain --metric elections --metric availability",
-    .options
-    = OPTIONS(TAKES(option_variant), TAKES(option_json), TAKES(option_junit), TAKES(option_metric),
-              TAKES_AS(option_format, "FORMAT", "text, markdown, csv or latex; default text"),
-              TAKES(option_baseline), TAKES(option_against), TAKES(option_tolerance),
-              TAKES(option_prefer), TAKES(option_strict),
-              TAKES_AS(option_all, NULL, "also print a table for each metric")),
+    .options = OPTIONS(
+        TAKES(option_variant), TAKES(option_json), TAKES(option_junit), TAKES(option_metric),
+        TAKES_AS(option_format, "FORMAT", "text, markdown, csv or latex; default text"),
+        TAKES(option_baseline), TAKES(option_against), TAKES(option_tolerance),
+        TAKES(option_prefer), TAKES(option_strict),
+        TAKES_AS(option_all, NULL, "also print a table for each metric"),
+        TAKES_AS(option_runs, "N", "with two scenarios: run the seeds 1..N; default auto"),
+        TAKES_AS(option_seeds, "A..B", "with two scenarios: run these seeds"), TAKES(option_set),
+        TAKES(option_jobs), TAKES(option_max_events), TAKES(option_max_memory), TAKES_PLUGINS),
+    .chooses_runs = true,
     .many_variants = true,
     .run = run,
 };

@@ -5,6 +5,7 @@
 #include "analysis/base/array.h"
 #include "analysis/base/phrase.h"
 #include "analysis/cli/command.h"
+#include "analysis/statistics/decision.h"
 #include "scenarios/language/diagnostic.h"
 #include "scenarios/language/text/units.h"
 
@@ -230,7 +231,9 @@ static bool read_value(struct cli *cli, const struct cli_option *option, const c
     value->text = text;
     switch (option->type) {
     case VALUE_NUMBER:
-        good = number_of(text, strlen(text), &value->number);
+        value->number = SEQUENCE_RUNS_MAX;
+        good = (option == &option_runs && cli_runs_are_auto(cli))
+               || number_of(text, strlen(text), &value->number);
         break;
     case VALUE_SEEDS:
         good = seeds_of(text, value);
@@ -339,6 +342,12 @@ const struct command *command_named(const char *name)
     arena_free(&arena);
     cli_fail(EXIT_USAGE, "unknown command `%s`%s `conclave help`", name, phrase_see(near).text);
     return NULL;
+}
+
+bool cli_runs_are_auto(const struct cli *cli)
+{
+    const char *text = cli_text(cli, &option_runs);
+    return cli->command->chooses_runs && text != NULL && strcmp(text, "auto") == 0;
 }
 
 /* --runs N is short for --seeds 1..N, so commands read only --seeds. */

@@ -56,6 +56,7 @@ static enum exit_status run(struct cli *cli)
         .trace = cli_text(cli, &option_trace),
         .json = cli_given(cli, &option_json),
         .all = cli_given(cli, &option_all),
+        .is_sequential = cli_runs_are_auto(cli),
         .strict = cli_given(cli, &option_strict),
         .quiet = cli_given(cli, &option_quiet),
     };
@@ -88,10 +89,13 @@ const struct command run_command = {
     .options
     = OPTIONS(TAKES(option_seed),
               TAKES_AS(option_seeds, "A..B", "run each scenario with each of these seeds"),
-              TAKES(option_runs), TAKES(option_jobs), TAKES(option_set), TAKES(option_variant),
-              TAKES(option_db), TAKES(option_max_events), TAKES(option_max_memory),
-              TAKES(option_json), TAKES(option_quiet), TAKES(option_all), TAKES(option_junit),
-              TAKES(option_strict), TAKES(option_trace), TAKES_PLUGINS),
+              TAKES_AS(option_runs, "N",
+                       "run the seeds 1..N; `auto` adds seeds until the answer is decided"),
+              TAKES(option_jobs), TAKES(option_set), TAKES(option_variant), TAKES(option_db),
+              TAKES(option_max_events), TAKES(option_max_memory), TAKES(option_json),
+              TAKES(option_quiet), TAKES(option_all), TAKES(option_junit), TAKES(option_strict),
+              TAKES(option_trace), TAKES_PLUGINS),
+    .chooses_runs = true,
     .has_verdicts = true,
     .run = run,
 };

@@ -35,6 +35,7 @@ static enum exit_status run(struct cli *cli)
         .causes = cli_given(cli, &option_causes),
         .json = cli_given(cli, &option_json),
         .quiet = cli_given(cli, &option_quiet),
+        .is_sequential = cli_runs_are_auto(cli),
         .strict = cli_given(cli, &option_strict),
     };
     return sweep_run(&request);
@@ -70,15 +71,18 @@ const struct command sweep_command = {
       "because the sweep stops as soon as they meet the target.",
     .example = "conclave sweep mongodb-micro-partitions --seeds 1..200 --vary network.loss=0%,2% "
                "--db storm.db",
-    .options = OPTIONS(
-        TAKES_AS(option_seed, "N", "run only this seed; default: --seeds"),
-        TAKES_AS(option_seeds, "A..B", "seeds from A to B, both included; default 1..100"),
-        TAKES(option_runs), TAKES(option_set), TAKES(option_vary), TAKES(option_variant),
-        TAKES(option_db), TAKES(option_jobs), TAKES(option_shard), TAKES(option_resume),
-        TAKES(option_replace), TAKES(option_fail_fast), TAKES(option_max_events),
-        TAKES(option_max_memory), TAKES(option_json), TAKES(option_quiet), TAKES(option_junit),
-        TAKES(option_until), TAKES(option_causes), TAKES(option_strict), TAKES_PLUGINS),
+    .options
+    = OPTIONS(TAKES_AS(option_seed, "N", "run only this seed; default: --seeds"),
+              TAKES_AS(option_seeds, "A..B", "seeds from A to B, both included; default 1..100"),
+              TAKES_AS(option_runs, "N",
+                       "run the seeds 1..N; `auto` adds seeds until the answer is decided"),
+              TAKES(option_set), TAKES(option_vary), TAKES(option_variant), TAKES(option_db),
+              TAKES(option_jobs), TAKES(option_shard), TAKES(option_resume), TAKES(option_replace),
+              TAKES(option_fail_fast), TAKES(option_max_events), TAKES(option_max_memory),
+              TAKES(option_json), TAKES(option_quiet), TAKES(option_junit), TAKES(option_until),
+              TAKES(option_causes), TAKES(option_strict), TAKES_PLUGINS),
     .many_variants = true,
+    .chooses_runs = true,
     .has_verdicts = true,
     .run = run,
 };

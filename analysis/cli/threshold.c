@@ -46,7 +46,7 @@ const struct command threshold_command = {
       "the upper end\n"
       "keeps its ratio to it. All values run with the same seeds, which meet the "
       "same network\n"
-      "and faults. The output shows the tried values with 95 % intervals (Wilson), and "
+      "and faults. The output shows the tried values with 95 % intervals, and "
       "the range in\n"
       "which the threshold lies.\n"
       "The shares exclude runs that tested less than others: a fault had no effect, no leader was "

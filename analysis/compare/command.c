@@ -6,12 +6,12 @@
 #include "analysis/base/output.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
-#include "analysis/compare/curve_table.h"
-#include "analysis/compare/election_causes.h"
-#include "analysis/compare/gaps.h"
-#include "analysis/compare/latex.h"
-#include "analysis/compare/overview.h"
+#include "analysis/compare/figures/election_causes.h"
+#include "analysis/compare/layout/curve_table.h"
+#include "analysis/compare/layout/latex.h"
+#include "analysis/compare/layout/overview.h"
 #include "analysis/compare/test_cases.h"
+#include "analysis/compare/variants/gaps.h"
 #include "analysis/compare/verdict.h"
 #include "analysis/store/sweep_plan.h"
 
@@ -313,9 +313,10 @@ static enum exit_status judge_runs(struct comparison *c)
         return cli_fail_with(&failure);
     if (r->strict)
         return test_cases_status(&tests);
-    if (!checks_objectives_fail(c->objectives, c->groups.count, false))
-        return EXIT_WELL;
-    return c->request->form >= TABLE_AS_CSV ? cli_fail(EXIT_FAILED, OBJECTIVES_UNMET) : EXIT_FAILED;
+    const char *reason = checks_objective_failure(&c->arena, c->objectives, c->groups.count, false);
+    (void) fflush(text_out());
+    (void) fflush(stdout);
+    return reason == NULL ? EXIT_WELL : cli_fail(EXIT_FAILED, "%s", reason);
 }
 
 static bool has_objectives(const struct comparison *c)

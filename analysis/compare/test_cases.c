@@ -2,7 +2,8 @@
 
 #include <inttypes.h>
 
-#include "analysis/compare/checks.h"
+#include "analysis/base/text.h"
+#include "analysis/compare/objectives/checks.h"
 #include "analysis/store/sweep_plan.h"
 
 static void add_expectation(struct junit *tests, struct junit_case c,
@@ -65,13 +66,21 @@ bool test_cases_read(struct database *database, const struct run_groups *groups,
     return good && arena_check(tests->arena, failure);
 }
 
+const struct junit_case *test_cases_failure(const struct junit *tests)
+{
+    for (size_t i = 0; i < tests->count; i++)
+        if (tests->cases[i].failure != NULL)
+            return &tests->cases[i];
+    return NULL;
+}
+
 enum exit_status test_cases_status(const struct junit *tests)
 {
-    for (size_t i = 0; i < tests->count; i++) {
-        const struct junit_case *c = &tests->cases[i];
-        if (c->failure != NULL)
-            return cli_fail(EXIT_FAILED, "--strict: %s fails the check `%s`: %s", c->classname,
-                            c->name, c->failure);
-    }
-    return EXIT_WELL;
+    const struct junit_case *c = test_cases_failure(tests);
+    (void) fflush(text_out());
+    (void) fflush(stdout);
+    return c == NULL
+               ? EXIT_WELL
+               : cli_fail(EXIT_FAILED, "%s%s fails the check `%s`: %s",
+                          tests->strict ? "--strict: " : "", c->classname, c->name, c->failure);
 }

@@ -5,13 +5,15 @@
 
 #include "analysis/base/junit.h"
 #include "analysis/base/status.h"
-#include "analysis/compare/groups.h"
+#include "analysis/compare/variants/groups.h"
 
 /* Adds the invariants, expectations and objectives of each group, what it left untested, and the
  * runs that the sweep lacks. The cases borrow from the groups. False with *failure. */
 bool test_cases_read(struct database *database, const struct run_groups *groups,
                      struct junit *tests, struct failure *failure);
-/* EXIT_FAILED if a case has failed. Then it names the first one on standard error. */
+/* The first case that has failed; or NULL. */
+const struct junit_case *test_cases_failure(const struct junit *tests);
+/* EXIT_FAILED if a case has failed. Then it names that one on standard error. */
 enum exit_status test_cases_status(const struct junit *tests);
 
 #endif

@@ -6,12 +6,12 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/text.h"
-#include "analysis/compare/captions.h"
-#include "analysis/compare/conditions.h"
-#include "analysis/compare/flaws.h"
-#include "analysis/compare/gaps.h"
-#include "analysis/compare/metric_answer.h"
-#include "analysis/compare/short_names.h"
+#include "analysis/compare/variants/captions.h"
+#include "analysis/compare/variants/conditions.h"
+#include "analysis/compare/variants/gaps.h"
+#include "analysis/compare/variants/short_names.h"
+#include "analysis/compare/winner/flaws.h"
+#include "analysis/compare/winner/metric_answer.h"
 #include "analysis/store/stored_advice.h"
 #include "analysis/store/sweep_plan.h"
 
@@ -71,7 +71,7 @@ static const char *find_obstacle(const struct run_groups *groups, const struct c
         const struct contender *own = &c->all[i];
         const bool had_no_outage
             = metric_is_outage(c->preferred)
-              || (own->traits.writes && strncmp(c->preferred->name, "write_outage.", 13) == 0);
+              && (own->traits.writes || strstr(c->preferred->name, "write") == NULL);
         if (had_no_outage ? own->preferred.is_unknown : own->preferred.is_missing)
             return builder_format(arena, "%s has no value for %s", own->name, c->preferred->name);
     }
@@ -119,7 +119,13 @@ struct wins {
     unsigned conditions, decided, trade_offs;
     const char *winner; /* the last one */
     bool winners_differ, is_fragile, price_decides;
+    bool *needs_runs; /* by group */
 };
+
+static bool may_yet_win(const struct judgement *j, size_t contender)
+{
+    return j->decision == DECISION_UNDECIDED && j->standings[contender].out_at == STEP_COUNT;
+}
 
 static uint32_t judge_slice(struct arena *arena, const struct contenders *grid,
                             const struct slice *s, struct wins *wins)
@@ -135,6 +141,8 @@ static uint32_t judge_slice(struct arena *arena, const struct contenders *grid,
         wins->is_fragile |= is_only_faster(&s->contenders[best], &s->contenders[j.rival]);
         wins->price_decides |= j.price_decides;
     }
+    for (uint32_t i = 0; !arena->failed && i < s->count; i++)
+        wins->needs_runs[s->groups[i]] |= may_yet_win(&j, i);
     wins->trade_offs += j.decision == DECISION_PRICE || j.decision == DECISION_TRADE;
     judgement_free(&j);
     return best;
@@ -166,17 +174,17 @@ static bool meet_the_same(const struct contender *a, const struct contender *b, 
 }
 
 /* With `curves`, each of their values is a condition. With a `metric`, that decides alone. Marks
- * the winners in `is_best`, which has a place for each contender. */
+ * the winners in the verdict. */
 static struct answer leaders_answer(struct arena *arena, const struct contenders *grid,
-                                    const struct curves *curves, const struct checks *checks,
-                                    const struct table *metric, bool *is_best)
+                                    const struct table *metric, struct verdict *v)
 {
+    const struct curves *curves = &v->curves;
     const bool by_size = curves->count > 0 && strcmp(curves->key, "cluster.nodes") == 0;
     bool *taken = arena_array(arena, grid->count, sizeof *taken);
     struct slice s = {.contenders = arena_array(arena, grid->count, sizeof *s.contenders),
                       .groups = arena_array(arena, grid->count, sizeof *s.groups),
                       .names = (const char **) arena_array(arena, grid->count, sizeof *s.names)};
-    struct wins w = {0};
+    struct wins w = {.needs_runs = v->needs_runs};
     for (uint32_t first = 0; !arena->failed && first < grid->count; first++) {
         if (taken[first])
             continue;
@@ -193,14 +201,14 @@ static struct answer leaders_answer(struct arena *arena, const struct contenders
         w.conditions++;
         const uint32_t best = metric != NULL ? metric_winner(metric, s.groups, s.count)
                                              : judge_slice(arena, grid, &s, &w);
-        if (best == GROUP_NONE || !checks_admit(checks, s.groups[best]))
+        if (best == GROUP_NONE || !checks_admit(&v->checks, s.groups[best]))
             continue;
         (void) names_take_common(arena, s.names, s.count);
         const char *name = caption_variant(arena, s.names[best]);
         w.winners_differ |= w.winner != NULL && strcmp(w.winner, name) != 0;
         w.winner = name;
         w.decided++;
-        is_best[s.groups[best]] = true;
+        v->is_best[s.groups[best]] = true;
     }
     struct answer a = {.headline = headline_of(arena, &w, by_size ? "cluster sizes" : "conditions",
                                                metric != NULL ? metric->metric : grid->preferred)};
@@ -270,6 +278,8 @@ static struct answer choose(const struct deciding *d, const struct candidates *s
     for (size_t i = 0;
          (j->decision == DECISION_TIE || j->decision == DECISION_UNDECIDED) && i < c->count; i++)
         v->is_top[some->groups[i]] = j->standings[i].out_at == STEP_COUNT;
+    for (size_t i = 0; i < c->count; i++)
+        v->needs_runs[some->groups[i]] |= may_yet_win(j, i);
     if (j->decision == DECISION_PRICE)
         v->is_top[some->groups[j->price_trade.available]]
             = v->is_top[some->groups[j->price_trade.stable]] = true;
@@ -345,8 +355,9 @@ static struct answer answer_of(const struct deciding *d)
     if (!is_grid || (d->metric != NULL && !table_is_stored(d->metric)))
         return overall;
     memset(v->is_top, 0, d->groups->count * sizeof *v->is_top);
+    memset(v->needs_runs, 0, d->groups->count * sizeof *v->needs_runs);
     v->decision = v->decision == VERDICT_CHOOSE ? VERDICT_RESERVED : v->decision;
-    return leaders_answer(d->arena, d->all, &v->curves, &v->checks, d->metric, v->is_best);
+    return leaders_answer(d->arena, d->all, d->metric, v);
 }
 
 /* ---- Its sentence and caveats ---------------------------------------------------------------- */
@@ -484,8 +495,11 @@ static void copy_facts(const struct deciding *d)
     struct variant_facts *facts = arena_array(d->arena, count, sizeof *facts);
     v->is_best = arena_array(d->arena, count, sizeof *v->is_best);
     v->is_top = arena_array(d->arena, count, sizeof *v->is_top);
+    v->needs_runs = arena_array(d->arena, count, sizeof *v->needs_runs);
     for (size_t i = 0; !d->arena->failed && i < count; i++) {
         const struct contender *c = &d->all->all[i];
+        v->needs_runs[i] = v->checks.results[i] != CHECK_FAILED
+                           && objectives_need_runs(&v->checks.objectives[i]);
         problems[i] = c->problems;
         sums[i] = c->sums;
         facts[i] = (struct variant_facts){
@@ -543,13 +557,14 @@ bool verdict_table(struct database *database, const struct verdict *v,
     const bool read = table_read(database, metric, &v->ends.complete, t, failure);
     const bool of_writes = strncmp(metric->name, "write_outage.", 13) == 0
                            && strcmp(metric->name, "write_outage.total") != 0;
-    for (size_t i = 0; read && of_writes && !t->of_elections && i < t->count; i++) {
+    for (size_t i = 0; read && of_writes && i < t->count; i++) {
         /* Earlier versions did not store that a write outage was open. It begins a little before
          * or after the outage of the leader. */
         const struct problems *h = &v->problems[i];
         const double remaining = fmax(flaws_stay_down(h) ? h->of[PROBLEM_STAYS_DOWN].remaining : 0,
                                       h->of[PROBLEM_OUTAGE].remaining);
-        if (!t->rows[i].worst.open && remaining > h->of[PROBLEM_OUTAGE].longest
+        const bool may_be_open = t->rows[i].sample_count == 0 && !t->rows[i].worst.open;
+        if (may_be_open && remaining > h->of[PROBLEM_OUTAGE].longest
             && 2 * t->rows[i].worst.value > remaining)
             table_leave_open(&t->rows[i]);
     }

@@ -2,10 +2,10 @@
 #ifndef CONCLAVE_COMPARE_VERDICT_H
 #define CONCLAVE_COMPARE_VERDICT_H
 
-#include "analysis/compare/checks.h"
-#include "analysis/compare/curves.h"
-#include "analysis/compare/early_ends.h"
-#include "analysis/compare/sentences.h"
+#include "analysis/compare/objectives/checks.h"
+#include "analysis/compare/variants/curves.h"
+#include "analysis/compare/variants/early_ends.h"
+#include "analysis/compare/winner/sentences.h"
 #include "scenarios/language/text/arena.h"
 
 enum verdict_decision {
@@ -44,8 +44,9 @@ struct verdict {
     const struct problems *problems;
     const struct problem_sums *sums;
     const struct variant_facts *facts;
-    bool *is_best; /* in a grid: under its conditions */
-    bool *is_top;  /* without a winner: no other variant clearly beats it */
+    bool *is_best;    /* in a grid: under its conditions */
+    bool *is_top;     /* without a winner: no other variant clearly beats it */
+    bool *needs_runs; /* to decide one of its objectives, or whether it wins */
 };
 
 /* The result lives in the arena, and borrows from the groups. False with *failure. */

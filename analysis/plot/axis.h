@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_PLOT_AXIS_H
 #define CONCLAVE_PLOT_AXIS_H
 
-#include "analysis/compare/setting_values.h"
+#include "analysis/compare/variants/setting_values.h"
 #include "analysis/plot/chart.h"
 #include "analysis/plot/runs.h"
 

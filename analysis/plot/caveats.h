@@ -3,7 +3,7 @@
 #ifndef CONCLAVE_PLOT_CAVEATS_H
 #define CONCLAVE_PLOT_CAVEATS_H
 
-#include "analysis/compare/table.h"
+#include "analysis/compare/figures/table.h"
 #include "analysis/plot/chart.h"
 #include "analysis/plot/runs.h"
 

@@ -5,8 +5,8 @@
 #include "analysis/base/array.h"
 #include "analysis/base/output.h"
 #include "analysis/base/phrase.h"
-#include "analysis/compare/captions.h"
-#include "analysis/compare/groups.h"
+#include "analysis/compare/variants/captions.h"
+#include "analysis/compare/variants/groups.h"
 #include "analysis/store/query.h"
 
 /* Resolves the names of --variant. A legend leaves out the settings that are on an axis, so its

@@ -37,16 +37,17 @@ struct subject {
 struct lengths {
     struct run_value *all;
     size_t count, open; /* `count` includes the open ones */
-    struct ranking ranking;
+    struct ranks ranking;
+    double z;
 };
 
-static struct quantile lengths_at(const struct lengths *l, double share)
+static struct estimate lengths_at(const struct lengths *l, double share)
 {
     if (l->count == 0)
-        return (struct quantile){.value = NAN};
+        return (struct estimate){.value = NAN};
     if (share >= 1)
-        return (struct quantile){l->ranking.sorted[l->count - 1].value, .at_least = l->open > 0};
-    return estimate_quantile(&l->ranking, share);
+        return (struct estimate){l->ranking.sorted[l->count - 1].value, .at_least = l->open > 0};
+    return estimate_percentile(&l->ranking, share, l->z);
 }
 
 static bool read_samples(struct database *database, const struct plot_runs *runs,
@@ -72,10 +73,13 @@ static bool read_samples(struct database *database, const struct plot_runs *runs
         samples[run->series].open += v.open;
         good = ARRAY_APPEND(NULL, samples[run->series].all, samples[run->series].count, v);
     }
-    if (!selection_close(&rows))
+    double z;
+    if (!selection_close(&rows) || !table_z_read(database, &z, failure))
         return false;
-    for (struct lengths *s = samples; good && s < samples + runs->series_count; s++)
-        good = s->count == 0 || ranking_make(&s->ranking, s->all, s->count);
+    for (struct lengths *s = samples; good && s < samples + runs->series_count; s++) {
+        s->z = z;
+        good = s->count == 0 || ranks_make(&s->ranking, s->all, NULL, s->count);
+    }
     return good || failure_set(failure, "out of memory");
 }
 
@@ -156,8 +160,21 @@ struct sample_plot {
 
 static struct phrase text_at(const struct sample_plot *d, const struct lengths *s, double share)
 {
-    const struct quantile q = lengths_at(s, share);
+    const struct estimate q = lengths_at(s, share);
     return figure_text(d->x.axis.unit, q.value, q.at_least);
+}
+
+/* A higher percentile of too few runs is only their longest time. The median is always shown. */
+static bool is_shown(const struct lengths *s, double share)
+{
+    return share == 0.5 || isfinite(lengths_at(s, share).high);
+}
+
+static const char *later_text(const struct sample_plot *d, const struct lengths *s, double share)
+{
+    return is_shown(s, share)
+               ? chart_words(d->chart, ", p%.0f %s", 100 * share, text_at(d, s, share).text)
+               : "";
 }
 
 /* "p50 183 ms, p90 250 ms, p99 ≥ 40 s; 3 did not end", or "none in 60 h" */
@@ -173,8 +190,8 @@ static const char *summary(const struct sample_plot *d, unsigned series, bool is
         = s->open > 0 ? chart_words(d->chart, "; %zu\u00a0did\u00a0not\u00a0end", s->open) : "";
     if (is_brief)
         return chart_words(d->chart, "p50 %s%s", text_at(d, s, 0.5).text, open);
-    return chart_words(d->chart, "p50 %s, p90 %s, p99 %s%s", text_at(d, s, 0.5).text,
-                       text_at(d, s, 0.9).text, text_at(d, s, 0.99).text, open);
+    return chart_words(d->chart, "p50 %s%s%s%s", text_at(d, s, 0.5).text, later_text(d, s, 0.9),
+                       later_text(d, s, 0.99), open);
 }
 
 static void write_rows(const struct sample_plot *d)
@@ -233,7 +250,8 @@ static void write_marks(const struct sample_plot *d, struct chart_panel *panel, 
     const double ended = (double) (s->count - s->open) / (double) s->count;
     for (size_t k = 0; k < sizeof marked / sizeof *marked; k++)
         CHART_ROW(d->chart, series + 1, scale_value(&d->x, lengths_at(s, marked[k]).value),
-                  marked[k] <= ended ? height_of(d, 100 * marked[k]) : (double) NAN);
+                  marked[k] <= ended && is_shown(s, marked[k]) ? height_of(d, 100 * marked[k])
+                                                               : (double) NAN);
     if (s->open > 0)
         chart_tag(d->chart, panel, scale_value(&d->x, lengths_at(s, 1).value),
                   height_of(d, 100 * ended), text_at(d, s, 1).text);
@@ -272,7 +290,7 @@ static void write_curves(const struct sample_plot *d)
         if (d->samples[i].count > 0)
             write_marks(d, panel, i);
     chart_block_end(chart);
-    chart_note(chart, "Marks: p50, p90, p99.");
+    chart_note(chart, "Marks: p50; with enough runs, p90 and p99.");
 }
 
 static const char *metric_name(const struct plot_request *request)
@@ -344,7 +362,7 @@ static bool build(struct database *database, struct plot_runs *runs, const struc
         write_csv(chart, runs, in_csv, subject->kind == PERIOD_OUTAGE ? NULL : samples);
     for (unsigned i = 0; i < 2 * runs->series_count; i++) {
         free(samples[i].all);
-        free(samples[i].ranking.sorted);
+        ranks_free(&samples[i].ranking);
     }
     return good;
 }

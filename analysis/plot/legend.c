@@ -3,8 +3,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "analysis/compare/captions.h"
-#include "analysis/compare/short_names.h"
+#include "analysis/compare/variants/captions.h"
+#include "analysis/compare/variants/short_names.h"
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/sheet.h"
 #include "scenarios/language/diagnostic.h"

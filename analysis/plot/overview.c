@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/compare/flaws.h"
+#include "analysis/compare/winner/flaws.h"
 #include "analysis/plot/series.h"
 #include "analysis/plot/spread.h"
 

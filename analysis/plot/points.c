@@ -3,8 +3,8 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/compare/captions.h"
-#include "analysis/compare/table.h"
+#include "analysis/compare/figures/table.h"
+#include "analysis/compare/variants/captions.h"
 #include "analysis/store/read/figures.h"
 
 bool metric_choose(struct database *database, const struct plot_runs *runs, const char *name,
@@ -82,7 +82,8 @@ bool points_lack_leader(const struct points *p, size_t at)
 {
     const struct table_row *row = &p->table.rows[at];
     return caveats_never_led(p->caveats[at])
-           && (row->count == 0 || row->estimate == 0 || metric_is_flattered(p->table.metric));
+           && (row->count == 0 || row->estimate == 0
+               || metric_gains_from_split_brain(p->table.metric));
 }
 
 bool points_have_value(const struct points *p, size_t at)

@@ -4,7 +4,7 @@
 #define CONCLAVE_PLOT_POINTS_H
 
 #include "analysis/base/failure.h"
-#include "analysis/compare/objectives.h"
+#include "analysis/compare/objectives/objectives.h"
 #include "analysis/plot/axis.h"
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/runs.h"

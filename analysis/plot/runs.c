@@ -6,7 +6,7 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
-#include "analysis/compare/contenders.h"
+#include "analysis/compare/variants/contenders.h"
 #include "analysis/plot/colours.h"
 #include "analysis/store/read/figures.h"
 #include "analysis/store/read/runs.h"

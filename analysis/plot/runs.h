@@ -7,7 +7,7 @@
 #include <stdint.h>
 
 #include "analysis/base/phrase.h"
-#include "analysis/compare/groups.h"
+#include "analysis/compare/variants/groups.h"
 #include "analysis/problems/untested.h"
 #include "analysis/store/query.h"
 #include "scenarios/language/text/arena.h"

@@ -3,7 +3,7 @@
 #define CONCLAVE_PLOT_SCALE_H
 
 #include "analysis/base/phrase.h"
-#include "analysis/compare/captions.h"
+#include "analysis/compare/variants/captions.h"
 #include "analysis/plot/chart.h"
 
 /* Values that are all positive and span more than this factor get a logarithmic axis. */

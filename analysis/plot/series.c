@@ -133,7 +133,7 @@ static void write_point(const struct curves_panel *c, size_t at, double x, doubl
     /* In an overview, the same marks in every panel would only hide the curves. */
     const bool is_first = c->p->table.metric == &metric_infos[c->plot->metrics[0]];
     const bool has_marks
-        = !c->plot->is_overview || is_first || metric_is_flattered(c->p->table.metric);
+        = !c->plot->is_overview || is_first || metric_gains_from_split_brain(c->p->table.metric);
     if (has_marks)
         caveats_ring(c->chart, c->panel, c->p->caveats[at], x, y);
     if (points_limit(c->p, at).result == OBJECTIVE_FAIL)

@@ -14,7 +14,7 @@
 
 struct point {
     const struct table_row *x, *y;
-    bool competes; /* it has both figures, and nothing flatters them */
+    bool competes; /* it has both figures, and nothing biases them */
     struct caveats caveats;
     bool best; /* no other variant is better in one metric and at least as good in the other */
 };
@@ -172,7 +172,7 @@ static struct scale scale_of(const struct table *t, const struct extent *e, enum
 static bool find_points(struct trade *t, struct chart *chart, struct failure *failure)
 {
     const struct metric_info *x = t->xs->metric, *y = t->ys->metric;
-    const bool flattered = metric_is_flattered(x) || metric_is_flattered(y);
+    const bool is_biased = metric_gains_from_split_brain(x) || metric_gains_from_split_brain(y);
     t->points = arena_array(&chart->arena, t->count, sizeof *t->points);
     if (!arena_check(&chart->arena, failure))
         return false;
@@ -182,7 +182,7 @@ static bool find_points(struct trade *t, struct chart *chart, struct failure *fa
         p->y = &t->ys->rows[i];
         p->caveats = caveats_of_series(t->runs, i);
         const bool may_be_worse
-            = is_bound(p) || p->caveats.untested > 0 || (flattered && p->caveats.split_brain);
+            = is_bound(p) || p->caveats.untested > 0 || (is_biased && p->caveats.split_brain);
         p->competes = is_drawn(p) && !may_be_worse;
     }
     mark_front(t->points, t->count, (uint32_t) (x - metric_infos), (uint32_t) (y - metric_infos));

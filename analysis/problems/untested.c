@@ -6,7 +6,9 @@
 
 #include "analysis/base/builder.h"
 #include "scenarios/language/advice/unmeasured.h"
+#include "sim/metrics.h"
 
+#define METRICS_MAX 256u
 #define SENTENCES_MAX 6u /* about misses */
 
 /* ---- The facts ------------------------------------------------------------------------------- */
@@ -23,13 +25,13 @@ static bool is_of_chance(enum fault_miss reason)
 
 static bool misses_by_nature(const struct missed_entry *e)
 {
-    return is_background(e->entry) || is_of_chance(e->reason);
+    return is_background(e->entry) || is_of_chance(e->reason) || e->is_idle;
 }
 
 static bool is_same(const struct missed_entry *a, const struct missed_entry *b)
 {
     const bool same_entry = a->entry.list == b->entry.list && a->entry.index == b->entry.index;
-    return same_entry && a->kind == b->kind && a->timed == b->timed
+    return same_entry && a->is_idle == b->is_idle && a->kind == b->kind && a->timed == b->timed
            && (a->reason == b->reason || (misses_by_nature(a) && misses_by_nature(b)));
 }
 
@@ -71,10 +73,11 @@ void untested_note(struct untested *one, const struct miss_row *row)
     sim_assert(one->runs == 1);
     if (row->hit > 0)
         return;
+    const bool is_idle = row->reason == MISS_NO_WRITE && row->missed == 0;
     const struct missed_entry e
-        = {row->entry, row->kind, row->timed, row->reason, row->at, row->at, .runs = 1};
+        = {row->entry, row->kind, row->timed, row->reason, is_idle, row->at, row->at, .runs = 1};
     add_entry(one, &e);
-    if (!is_background(row->entry))
+    if (!is_background(row->entry) && !is_idle)
         one->missed = 1;
     /* Without room for an entry, other runs cannot show that it hit. */
     if (!misses_by_nature(&e) || one->has_more_entries)
@@ -155,6 +158,32 @@ bool untested_skips(const struct untested *one)
 
 /* ---- The words ------------------------------------------------------------------------------- */
 
+/* Whether the expression would hold if the write outages of the run were so long. */
+static enum truth with_write_outages(const struct run_record *record, const struct expression *e,
+                                     sim_ns length)
+{
+    struct metric_value values[METRICS_MAX];
+    const double seconds = (double) length / 1e9;
+    sim_assert(metric_count() <= METRICS_MAX);
+    for (uint32_t i = 0; i < metric_count(); i++)
+        values[i] = strncmp(metric_infos[i].name, "write_outage.", 13) == 0
+                        ? (struct metric_value){.defined = true, .lo = seconds, .hi = seconds}
+                        : record->result.metrics[i];
+    return expression_evaluate(e, values);
+}
+
+const char *untested_cannot_fail(const struct run_record *record, uint32_t expectation)
+{
+    const struct scenario *s = record->scenario;
+    const struct expectation *e = &s->expectations[expectation];
+    const bool limits_write_outage
+        = s->workload.interval > 0 && !e->sometimes && strstr(e->text, "write_outage.") != NULL;
+    if (limits_write_outage && with_write_outages(record, e->expression, 1) == TRUTH_TRUE
+        && with_write_outages(record, e->expression, s->workload.interval - 1) == TRUTH_FALSE)
+        return UNTESTED_RARE_WRITES;
+    return expectation_cannot_fail(s, expectation);
+}
+
 const char *untested_expectation(const struct run_record *record, uint32_t expectation)
 {
     const struct expectation_outcome *o = &record->expectations[expectation];
@@ -165,7 +194,7 @@ const char *untested_expectation(const struct run_record *record, uint32_t expec
         return NULL;
     if (record->result.status == WORLD_BROKEN_RULE)
         return "the run ended early";
-    const char *reason = expectation_cannot_fail(record->scenario, expectation);
+    const char *reason = untested_cannot_fail(record, expectation);
     return reason != NULL ? reason : "the run had nothing to measure";
 }
 
@@ -220,7 +249,7 @@ static void write_subject(FILE *out, const struct missed_entry *e)
         return;
     }
     const struct fault_kind *kind = fault_kinds[e->kind];
-    const bool recurs = !e->timed && e->entry.list != ENTRY_STEPS;
+    const bool recurs = !e->timed && e->entry.list != ENTRY_STEPS && !e->is_idle;
     fprintf(out, "The %s%s ", recurs ? "recurring " : "",
             kind->noun != NULL ? kind->noun : kind->name);
     if (!e->timed || e->earliest == TIME_NONE)
@@ -254,6 +283,10 @@ static void write_later(FILE *out, const struct missed_entry *e)
 static void write_miss(FILE *out, const struct untested *u, const struct missed_entry *e)
 {
     write_subject(out, e);
+    if (e->is_idle) {
+        fputs(" met no write. Add a `workload` with a shorter `interval` than the fault.\n", out);
+        return;
+    }
     fprintf(out, " %s", reasons[e->reason].what);
     write_share(out, e->runs, u->runs_told);
     fprintf(out, ", because %s. ", reasons[e->reason].because);

@@ -19,6 +19,7 @@ struct missed_entry {
     uint32_t kind; /* index into fault_kinds[], or FAULT_KIND_ANY */
     bool timed;    /* the fault has `at` */
     enum fault_miss reason;
+    bool is_idle; /* the fault took effect, but met no write; its miss_row counts no miss */
     sim_ns earliest, latest; /* of the first miss in these runs; or TIME_NONE */
     uint64_t runs;
 };
@@ -55,6 +56,9 @@ bool untested_any(const struct untested *u);
  * is a result. */
 bool untested_skips(const struct untested *one);
 
+#define UNTESTED_RARE_WRITES "`workload.interval` exceeds the limit, so no write may see an outage"
+/* Why this expectation, which held in the run, could not have failed; or NULL. */
+const char *untested_cannot_fail(const struct run_record *record, uint32_t expectation);
 /* Why this expectation of a run is skipped, as a clause; or NULL. */
 const char *untested_expectation(const struct run_record *record, uint32_t expectation);
 

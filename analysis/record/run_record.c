@@ -9,6 +9,8 @@ void run_record_free(struct run_record *record)
 {
     free(record->block);
     free(record->server_notes);
+    free(record->losses);
+    free(record->misses);
     scenario_free(record->drawn);
     *record = (struct run_record){0};
 }

@@ -20,6 +20,21 @@ enum prognosis {
     PROGNOSIS_UNSTABLE, /* it serves again and again, but never for long */
 };
 
+enum loss_end {
+    LOSS_SUCCEEDED, /* a node won an election, if only the same one after a restart */
+    LOSS_RETURNED,  /* the leader could lead again, even if an election went on */
+    LOSS_OPEN       /* the run ended first */
+};
+
+/* A time in which the newest leader could not lead. */
+struct leader_loss {
+    sim_ns begin, end;
+    node_id leader;
+    enum loss_end outcome;
+    struct fault_entry entry; /* of the fault that began it */
+    bool has_entry;
+};
+
 /* A finished run. It owns its memory except for `scenario`, so it can outlive the world and move to
  * another thread. Free it with run_record_free(). */
 struct run_record {
@@ -37,6 +52,9 @@ struct run_record {
     struct scenario *drawn;            /* the scenario, if the seed has drawn it; owned; or NULL */
     double took;                       /* seconds of real time; only for JUnit files and progress */
     struct server_notes *server_notes; /* owned; NULL: real servers left nothing to note */
+    struct leader_loss *losses;        /* owned; only of runs with objectives, or for a database */
+    size_t loss_count;
+    struct miss_row *misses; /* owned; if not NULL, those of `result` */
 };
 
 void run_record_free(struct run_record *record);

@@ -6,7 +6,7 @@
 
 #include "analysis/base/json.h"
 #include "analysis/base/shell.h"
-#include "analysis/compare/contenders.h"
+#include "analysis/compare/variants/contenders.h"
 #include "analysis/plot/colours.h"
 #include "analysis/record/origins.h"
 #include "analysis/store/read/events.h"

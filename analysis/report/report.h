@@ -9,8 +9,8 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/failure.h"
 #include "analysis/base/grid.h"
-#include "analysis/compare/election_causes.h"
-#include "analysis/compare/overview.h"
+#include "analysis/compare/figures/election_causes.h"
+#include "analysis/compare/layout/overview.h"
 #include "analysis/problems/problem_table.h"
 #include "analysis/store/read/runs.h"
 

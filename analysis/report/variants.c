@@ -3,11 +3,11 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/compare/checks.h"
-#include "analysis/compare/flaws.h"
-#include "analysis/compare/sample.h"
+#include "analysis/compare/objectives/checks.h"
+#include "analysis/compare/winner/flaws.h"
 #include "analysis/record/labels.h"
 #include "analysis/report/report.h"
+#include "analysis/statistics/estimate.h"
 #include "analysis/store/stored_untested.h"
 
 /* The figures by which the report compares variants. */
@@ -31,7 +31,7 @@ struct column_tables {
 };
 
 /* Why a variant's figure looks better than the truth. */
-enum flattery { FLATTERY_NONE, FLATTERY_SPLIT_BRAIN, FLATTERY_OPEN_OUTAGE, FLATTERY_UNTESTED };
+enum bias { BIAS_NONE, BIAS_SPLIT_BRAIN, BIAS_OPEN_OUTAGE, BIAS_UNTESTED };
 
 #define UNTESTED_SLACK 0.05 /* a variant with a few more untested runs is still comparable */
 
@@ -62,15 +62,13 @@ static bool leave_out_handovers(struct report *r, struct table *t)
 {
     for (size_t i = 0; i < t->count; i++) {
         struct table_row *row = &t->rows[i];
-        double *times = arena_array(&r->arena, row->count + 1, sizeof *times);
-        if (times == NULL)
-            return false;
         for (size_t k = 0; k < row->count; k++)
-            times[k] = report_writer_time(r, row->values[k].run);
-        const double margin = sample_mean_margin(times, row->count);
-        row->estimate = sample_mean(times, row->count);
-        row->low = figure_clip(UNIT_SECONDS, row->estimate - margin);
-        row->high = row->estimate + margin;
+            row->values[k].value = report_writer_time(r, row->values[k].run);
+        if (!table_row_measure(row, t->metric, t->z))
+            return false;
+        row->estimate = row->figure.estimate.value;
+        row->low = row->figure.estimate.low;
+        row->high = row->figure.estimate.high;
     }
     return true;
 }
@@ -149,19 +147,18 @@ static bool has_open_outage(const struct column_tables *tables, size_t figure, s
     return row->at_least || (columns[figure].part == PART_DOWNTIME && row->censored > 0);
 }
 
-static enum flattery columns_flattery(const struct column_tables *tables, size_t figure,
-                                      size_t variant)
+static enum bias columns_bias(const struct column_tables *tables, size_t figure, size_t variant)
 {
     if (problems_have(&tables->problems[variant], PROBLEM_SPLIT_BRAIN)
-        && metric_is_flattered(tables->of[figure].metric))
-        return FLATTERY_SPLIT_BRAIN;
+        && metric_gains_from_split_brain(tables->of[figure].metric))
+        return BIAS_SPLIT_BRAIN;
     const double runs = (double) tables->of[figure].rows[variant].runs;
     if ((double) tables->untested[variant] > (tables->usual_untested + UNTESTED_SLACK) * runs)
-        return FLATTERY_UNTESTED;
+        return BIAS_UNTESTED;
     /* A cluster that stays down loses more time after its run, and holds no elections. */
     const bool down
         = flaws_stay_down(&tables->problems[variant]) && columns[figure].part != PART_PROBLEMS;
-    return down || has_open_outage(tables, figure, variant) ? FLATTERY_OPEN_OUTAGE : FLATTERY_NONE;
+    return down || has_open_outage(tables, figure, variant) ? BIAS_OPEN_OUTAGE : BIAS_NONE;
 }
 
 /* Whether the variant has a value. It can be a lower bound. */
@@ -170,27 +167,17 @@ static bool columns_known(const struct column_tables *tables, size_t figure, siz
     return !tables->replaced[figure] && tables->of[figure].rows[variant].count > 0;
 }
 
-/* The p99 of a few times is their longest one, which one unlucky run decides. If the intervals
- * leave the order open, the medians must confirm it. */
-static bool may_be_one_run(const struct table *t, size_t a, size_t b)
-{
-    const struct table_row *x = &t->rows[a], *y = &t->rows[b];
-    const bool medians_agree
-        = x->p50.value < y->p50.value && !figures_alike(x->p50.value, y->p50.value);
-    return t->kind == ESTIMATE_QUANTILE && x->high >= y->low && !y->at_least && !medians_agree;
-}
-
 /* Whether `a` is better than `b` by more than chance. Both must have a value. */
 static bool columns_better(const struct column_tables *tables, size_t figure, size_t a, size_t b)
 {
     const struct table *t = &tables->of[figure];
-    return columns[figure].is_ranked && table_row_is_better(t, a, b) && !may_be_one_run(t, a, b);
+    return columns[figure].is_ranked && table_row_is_better(t, a, b);
 }
 
 /* ---- The tables ------------------------------------------------------------------------------ */
 
 /* Returns "best" or "worst" if the row is as good or as bad as any row of the table; else NULL. A
- * difference that may be chance gets no mark. A flattered figure is no yardstick for the others,
+ * difference that may be chance gets no mark. A biased figure is no yardstick for the others,
  * and can only be the worst. But no figure is called the best beside a better one. */
 static const char *mark_of(const struct column_tables *tables, size_t figure, size_t row)
 {
@@ -205,16 +192,17 @@ static const char *mark_of(const struct column_tables *tables, size_t figure, si
         if (sign * t->rows[i].estimate > sign * t->rows[worst].estimate)
             worst = i;
         if (sign * t->rows[i].estimate < sign * t->rows[best].estimate
-            && columns_flattery(tables, figure, i) == FLATTERY_NONE)
+            && columns_bias(tables, figure, i) == BIAS_NONE)
             best = i;
     }
-    const bool is_best = table_rows_equal(t, row, best), is_worst = table_rows_equal(t, row, worst);
+    const bool is_best = !table_row_is_better(t, best, row),
+               is_worst = !table_row_is_better(t, row, worst);
     if (is_best == is_worst || !columns_better(tables, figure, best, worst))
         return NULL;
     if (is_worst)
         return "worst";
     const bool competes = checks_admit(tables->checks, (uint32_t) row)
-                          && columns_flattery(tables, figure, row) == FLATTERY_NONE;
+                          && columns_bias(tables, figure, row) == BIAS_NONE;
     return competes && !beaten ? "best" : NULL;
 }
 
@@ -240,7 +228,7 @@ static const char *note_of(struct arena *arena, const struct column_tables *tabl
     const struct table_row *row = &t->rows[index];
     const bool bounded = *figure_interval(t->metric->unit, row->low, row->high).text != '\0';
     const bool open = t->of_elections && row->censored > 0;
-    const bool two = columns_flattery(tables, figure, index) == FLATTERY_SPLIT_BRAIN;
+    const bool two = columns_bias(tables, figure, index) == BIAS_SPLIT_BRAIN;
     const struct problems *h = &tables->problems[index];
     /* The price of many changes can exceed the length of a run. */
     const char *parts = "";
@@ -261,7 +249,7 @@ static void add_figure(struct grid *g, const struct column_tables *tables, size_
 {
     const struct table *t = &tables->of[figure];
     const struct table_row *row = &t->rows[index];
-    const enum flattery flattery = columns_flattery(tables, figure, index);
+    const enum bias bias = columns_bias(tables, figure, index);
     if (!columns_known(tables, figure, index)) {
         const bool of_outages
             = t->of_elections && row->runs > 0 && columns[figure].part == PART_DOWNTIME;
@@ -270,7 +258,7 @@ static void add_figure(struct grid *g, const struct column_tables *tables, size_
                           : row->censored > 0                    ? "did not end"
                           : tables->untested[index] >= row->runs ? "not tested"
                                                                  : "no outage",
-                  .note = flattery == FLATTERY_SPLIT_BRAIN ? "(with split brain)" : NULL);
+                  .note = bias == BIAS_SPLIT_BRAIN ? "(with split brain)" : NULL);
         return;
     }
     GRID_CELL(g, .text = builder_format(g->arena, "%s", table_figure_text(t, row).text),

@@ -7,7 +7,8 @@
 #include "analysis/base/output.h"
 #include "analysis/base/progress.h"
 #include "analysis/base/text.h"
-#include "analysis/compare/objective_runs.h"
+#include "analysis/compare/objectives/checks.h"
+#include "analysis/compare/objectives/objective_runs.h"
 #include "analysis/problems/untested.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/fault_loop.h"
@@ -147,7 +148,7 @@ static bool write_all(const struct run_request *request, const struct judged_run
     return output_close(&junit, written, failure) && written;
 }
 
-static bool judge(struct judged_run *run, struct failure *failure)
+static bool judge_objectives(struct judged_run *run, struct failure *failure)
 {
     struct objective_runs runs
         = {.objectives = scenario_objectives(run->arena, run->record->scenario)};
@@ -177,7 +178,8 @@ static enum exit_status finish(const struct run_request *request, struct judged_
     const bool shows_problems = request->json || request->db != NULL || !request->quiet;
     const bool needs_prognosis
         = shows_problems || scenario_objectives(run->arena, record->scenario).count > 0;
-    if ((needs_prognosis && !run_find_prognosis(record, &failure)) || !judge(run, &failure))
+    if ((needs_prognosis && !run_find_prognosis(record, &failure))
+        || !judge_objectives(run, &failure))
         return cli_fail_with(&failure);
     if (!write_all(request, run, trace, &id, &failure)) {
         if (!failure.user)
@@ -189,6 +191,11 @@ static enum exit_status finish(const struct run_request *request, struct judged_
         return cli_fail(EXIT_MACHINE, "out of memory");
     if (!summary_passes(record, request->strict) && !run_record_failed(record))
         tell_strictly(request, record);
+    const char *unmet = checks_objective_failure(run->arena, &run->verdicts, 1, request->strict);
+    (void) fflush(text_out());
+    (void) fflush(stdout);
+    if (unmet != NULL && !request->json && !request->quiet)
+        return cli_fail(EXIT_FAILED, "%s", unmet);
     return passes(request, run) ? EXIT_WELL : EXIT_FAILED;
 }
 

@@ -12,7 +12,8 @@ struct run_request {
     unsigned jobs;                  /* threads for the seeds of a suite */
     const char *db, *junit, *trace; /* files to write, or NULL */
     bool json, quiet, all;
-    bool strict; /* EXIT_FAILED also if the run left something untested */
+    bool is_sequential; /* --runs auto, for a suite */
+    bool strict;        /* EXIT_FAILED also if the run left something untested */
 };
 
 /* EXIT_FAILED: see run_record_failed(). */

@@ -9,8 +9,11 @@
 #include "analysis/base/output.h"
 #include "analysis/base/progress.h"
 #include "analysis/base/text.h"
-#include "analysis/compare/objective_runs.h"
+#include "analysis/compare/objectives/objective_runs.h"
+#include "analysis/compare/variants/gaps.h"
 #include "analysis/problems/untested.h"
+#include "analysis/run/seed_lines.h"
+#include "analysis/run/sequence.h"
 #include "analysis/run/suite_files.h"
 #include "analysis/run/suite_report.h"
 #include "analysis/runner/advise.h"
@@ -118,6 +121,7 @@ struct sums {
     struct tally *tallies; /* by expectation */
     uint32_t tally_count;
     struct objective_runs objectives;
+    uint64_t events;
 };
 
 static void add_to_summary(const struct run_record *record, struct sums *sums)
@@ -129,58 +133,6 @@ static void add_to_summary(const struct run_record *record, struct sums *sums)
     objective_runs_add(&sums->objectives, record);
     for (uint32_t i = 0; i < record->scenario->expectation_count && i < sums->tally_count; i++)
         tally_add_expectation(&sums->tallies[i], record, i);
-}
-
-/* As in a sweep, one run that measures or shows an expectation is enough. */
-static bool is_skipped(const struct tally *tally)
-{
-    return tally->shown <= tally->unmeasured;
-}
-
-static bool skips_expectation(const struct scenario *scenario, const struct tally *tallies)
-{
-    for (uint32_t i = 0; i < scenario_expect_count(scenario); i++)
-        if (is_skipped(&tallies[i]))
-            return true;
-    return false;
-}
-
-static const char *verdict_of(const struct expectation *e, const struct tally *tally)
-{
-    if (tally->failures > 0 && !e->sometimes)
-        return "FAIL";
-    return is_skipped(tally) ? "SKIP" : "PASS";
-}
-
-static const char *expectation_lines(struct suite *s, const struct scenario *scenario,
-                                     const struct tally *tallies)
-{
-    struct builder b;
-    FILE *out = builder_open(&b, &s->arena);
-    const struct palette p = palette_for(report_stream(s));
-    for (uint32_t i = 0; i < scenario->expectation_count; i++) {
-        const struct expectation *e = &scenario->expectations[i];
-        const bool has_failed = tallies[i].failures > 0 && !e->sometimes;
-        if (has_failed || (s->report.is_single && e->step == 0))
-            tally_print(out, p, verdict_of(e, &tallies[i]), e->sometimes, e->text, tallies[i]);
-    }
-    return builder_close(&b);
-}
-
-/* A single seed rarely shows a `sometimes`, so that is no news. */
-static const char *untested_lines(struct suite *s, const struct scenario *scenario,
-                                  const struct sums *sums)
-{
-    const char *lines = untested_words(&s->arena, &sums->untested,
-                                       UNTESTED_MISSES | UNTESTED_ENDED_EARLY | UNTESTED_CLIENT);
-    for (uint32_t i = 0; s->seed_count > 1 && i < scenario_expect_count(scenario); i++)
-        if (scenario->expectations[i].sometimes && sums->tallies[i].shown == 0)
-            lines
-                = builder_format(&s->arena,
-                                 "%s%sNo run showed `sometimes: %s`. `sweep` fails for that; "
-                                 "`run` does so only with --strict.",
-                                 lines, *lines == '\0' ? "" : "\n", scenario->expectations[i].text);
-    return lines;
 }
 
 static const char *repeat_all(struct suite *s, const struct scenario *scenario)
@@ -203,25 +155,6 @@ static void fail_together(struct suite *s, const struct scenario *scenario, cons
     c->outcome = SUITE_FAILED;
     c->detail = reason;
     c->command = repeat_all(s, scenario);
-}
-
-static const char *untested_by_all(struct suite *s, const struct run_record *last,
-                                   const struct sums *sums)
-{
-    struct builder b;
-    FILE *out = builder_open(&b, &s->arena);
-    const struct phrase runs = phrase_counted(s->seed_count, "run");
-    if (untested_never_hit(&sums->untested))
-        fprintf(out, "--strict: %s\n", untested_words(&s->arena, &sums->untested, UNTESTED_MISSES));
-    for (uint32_t i = 0; i < scenario_expect_count(last->scenario); i++) {
-        const struct expectation *e = &last->scenario->expectations[i];
-        const char *reason = untested_expectation(last, i);
-        if (is_skipped(&sums->tallies[i]) && e->sometimes)
-            fprintf(out, "--strict: `sometimes: %s` held in none of %s.\n", e->text, runs.text);
-        else if (is_skipped(&sums->tallies[i]) && reason != NULL)
-            fprintf(out, "--strict: none of %s tested `%s`: %s.\n", runs.text, e->text, reason);
-    }
-    return builder_close(&b);
 }
 
 static void judge_objectives(struct suite *s, const struct scenario *scenario,
@@ -252,8 +185,9 @@ static void sum_up(struct suite *s, const struct scenario *scenario, const struc
     heading_print(builder_open(&b, &s->arena), scenario, c->runs, seed, seed + c->runs - 1);
     c->heading = builder_close(&b);
     c->summary = problem_table_of(&s->arena, &scenario->wording, &sums->problems, &sums->summary);
-    c->expectations = expectation_lines(s, scenario, sums->tallies);
-    c->untested = untested_lines(s, scenario, sums);
+    c->expectations = seeds_expectation_lines(&s->arena, palette_for(report_stream(s)),
+                                              s->report.is_single, scenario, sums->tallies);
+    c->untested = seeds_untested_lines(&s->arena, scenario, &sums->untested, sums->tallies);
     judge_objectives(s, scenario, sums, c);
     if (c->outcome == SUITE_PASSED)
         c->detail = c->untested;
@@ -269,19 +203,50 @@ static const struct untested *gaps_of_run(const struct untested *one, const stru
     return one->incomplete > 0 ? one : &none;
 }
 
+/* With `--runs auto`, `seed_count` is that of the present step. This doubles it if necessary. */
+static void plan_next_step(struct suite *s, const struct run_record *record, struct sums *sums,
+                           const struct suite_case *c)
+{
+    sums->events += record->result.events;
+    if (s->run->is_sequential && c->runs == s->seed_count)
+        s->seed_count *= sequence_goes_on(&sums->objectives, record->scenario, sums->events,
+                                          c->failed_runs > 0)
+                             ? 2
+                             : 1;
+}
+
+/* With `--runs auto`, only all runs together show whether a gap is too frequent. */
+static void judge_gaps_together(struct suite *s, const struct scenario *scenario, struct sums *sums,
+                                struct suite_case *c)
+{
+    gaps_excuse(&sums->untested, &sums->problems);
+    if (s->strict && sums->untested.incomplete > 0)
+        fail_together(s, scenario,
+                      builder_format(&s->arena, "--strict: %s\n",
+                                     untested_words(&s->arena, &sums->untested, UNTESTED_ALL)),
+                      c);
+}
+
 static bool take_run(struct suite *s, const struct scenario *scenario,
                      const struct run_record *record, struct sums *sums, struct suite_case *c)
 {
     if (record->result.status == WORLD_OUT_OF_MEMORY)
         return failure_set(&s->failure, "%s: the run needs more memory than --max-memory allows",
                            c->file);
-    const struct untested untested = untested_of(record);
+    struct untested untested = untested_of(record);
     untested_add(&sums->untested, &untested);
     c->runs++;
     add_to_summary(record, sums);
+    plan_next_step(s, record, sums, c);
     const bool is_last = c->runs == s->seed_count;
-    const bool skips = is_last && skips_expectation(scenario, sums->tallies);
-    const struct untested *gaps = gaps_of_run(&untested, &sums->untested, is_last);
+    if (s->run->is_sequential)
+        untested.incomplete = 0;
+    if (s->run->is_sequential && is_last)
+        judge_gaps_together(s, scenario, sums, c);
+    const bool skips = is_last && seeds_skip_expectation(scenario, sums->tallies);
+    const struct untested *gaps = s->run->is_sequential && is_last
+                                      ? &sums->untested
+                                      : gaps_of_run(&untested, &sums->untested, is_last);
     const bool strict = s->strict && (untested_any(gaps) || skips);
     if (s->junit != NULL)
         note_tests(s, record, gaps, strict, c);
@@ -289,7 +254,8 @@ static bool take_run(struct suite *s, const struct scenario *scenario,
     if (!summary_passes(record, strict && is_own_gap))
         count_failure(s, record, c);
     else if (strict && !is_own_gap)
-        fail_together(s, scenario, untested_by_all(s, record, sums), c);
+        fail_together(s, scenario,
+                      seeds_strict_lines(&s->arena, record, &sums->untested, sums->tallies), c);
     return true;
 }
 
@@ -339,7 +305,9 @@ static bool consume(void *context, uint64_t number, struct run_record *record)
     if (!take_run(s, w->scenario, record, &w->sums, w->result))
         return false;
     progress_count_runs(&w->progress, number + 1, s->seed_count, w->result->failed_runs);
-    return !is_storing(s) || store_queue_add(&w->queue, record, 0) || go_on_without_db(w);
+    const bool is_kept
+        = !is_storing(s) || store_queue_add(&w->queue, record, 0) || go_on_without_db(w);
+    return is_kept && (!s->run->is_sequential || number + 1 < s->seed_count);
 }
 
 static void run_seeds(struct seed_work *w)
@@ -348,8 +316,9 @@ static void run_seeds(struct seed_work *w)
     /* What follows a scripted test is no part of it. */
     const bool has_objectives = scenario_objectives(&s->arena, w->scenario).count > 0;
     const bool shows_prognosis = (s->json || !s->quiet) && w->scenario->step_count == 0;
-    const bool is_one_run = s->seed_count == 1;
-    const unsigned jobs = s->seed_count < s->run->jobs ? (unsigned) s->seed_count : s->run->jobs;
+    const uint64_t most = s->run->is_sequential ? SEQUENCE_RUNS_MAX : s->seed_count;
+    const bool is_one_run = most == 1;
+    const unsigned jobs = most < s->run->jobs ? (unsigned) most : s->run->jobs;
     w->options = (struct pool_options){
         .events_max = s->run->events_max,
         .memory_max = s->run->memory_max,
@@ -359,12 +328,14 @@ static void run_seeds(struct seed_work *w)
     const struct pool_work work = {run_seed,
                                    consume,
                                    w,
-                                   .end = s->seed_count,
+                                   .end = most,
                                    .threads = is_one_run ? 0 : jobs,
                                    .tells_of_pauses = true};
     (void) pool_work(&work, &s->failure);
     progress_end(&w->progress);
-    if (is_storing(s) && !store_queue_flush(&w->queue))
+    if (is_storing(s)
+        && !(store_queue_flush(&w->queue)
+             && sequence_record(s->run, w->queue.store, &w->db_failure)))
         (void) go_on_without_db(w);
 }
 
@@ -400,6 +371,8 @@ static bool run_and_store(struct suite *s, const struct scenario *scenario, stru
                           .progress = progress_begin(s->quiet)};
     w.queue = (struct store_queue){.path = s->run->db, .failure = &w.db_failure};
     w.sums.objectives.objectives = scenario_objectives(&s->arena, scenario);
+    w.sums.objectives.is_sequential = s->run->is_sequential;
+    s->seed_count = s->run->is_sequential ? 1 : s->seed_count;
     w.sums.tally_count = scenario->expectation_count;
     w.sums.tallies = arena_array(&s->arena, w.sums.tally_count + 1, sizeof *w.sums.tallies);
     if (!arena_check(&s->arena, &s->failure) || !fits_in_memory(s, scenario, c->file))

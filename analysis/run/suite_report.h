@@ -6,7 +6,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "analysis/compare/objectives.h"
+#include "analysis/compare/objectives/objectives.h"
 #include "analysis/problems/problem_table.h"
 #include "scenarios/language/text/arena.h"
 

@@ -9,16 +9,18 @@
 #include "analysis/base/interrupt.h"
 #include "analysis/base/progress.h"
 #include "analysis/problems/problems.h"
+#include "analysis/problems/untested.h"
 #include "analysis/record/origins.h"
 #include "analysis/runner/assertion.h"
+#include "analysis/runner/exposure.h"
 #include "analysis/runner/fault_loop.h"
 #include "analysis/runner/runtime.h"
 #include "analysis/runner/summary/trace_text.h"
 #include "analysis/runner/waiting.h"
-#include "scenarios/language/advice/unmeasured.h"
 #include "sim/metrics.h"
 #include "sim/steps/step.h"
 
+#define CALLERS_OBSERVERS_MAX 7u
 #define SLICE 100u /* events between two checks for signals; one event can send many messages */
 
 struct worker {
@@ -35,6 +37,7 @@ struct worker {
     FILE *trace; /* or NULL */
     struct world_options options;
     struct waiting waiting; /* counts if the options have overtime */
+    struct exposure exposure;
 };
 
 static void *resize(void *context, void *old, size_t old_size, size_t new_size)
@@ -63,7 +66,13 @@ static bool make_world(struct worker *w, const struct scenario *scenario, uint64
     w->trace = trace_text_file(observers, observer_count);
     const struct sim_memory memory = {.context = w, .resize = resize};
     w->options.reports_broken_rules = plugin_file_of_scenario(scenario) != NULL;
-    w->world = world_create(&memory, scenario, observers, observer_count, &w->options);
+    struct observer all[CALLERS_OBSERVERS_MAX + 1];
+    sim_assert(observer_count <= CALLERS_OBSERVERS_MAX);
+    for (uint32_t i = 0; i < observer_count; i++)
+        all[i] = observers[i];
+    all[observer_count] = exposure_open(&w->exposure, scenario, w->options.with_candidacies);
+    observer_count += all[observer_count].interest != 0;
+    w->world = world_create(&memory, scenario, all, observer_count, &w->options);
     return w->world != NULL;
 }
 
@@ -113,6 +122,7 @@ void worker_free(struct worker *w)
     if (w == NULL)
         return;
     world_destroy(w->world);
+    exposure_reset(&w->exposure);
     if (w->finder != NULL)
         w->finder->close(w->finder_state);
     free(w);
@@ -243,7 +253,7 @@ static void evaluate(struct run_record *record)
         *outcome
             = (struct expectation_outcome){.truth = expression_judge(e, &record->result),
                                            .measured = expression_is_measured(e, &record->result)};
-        if (outcome->truth == TRUTH_TRUE && expectation_cannot_fail(s, i) != NULL)
+        if (outcome->truth == TRUTH_TRUE && untested_cannot_fail(record, i) != NULL)
             outcome->measured = false;
         outcome->has_value = expression_value(e, record->result.metrics, &outcome->value);
         if (s->expectations[i].step != 0)
@@ -337,6 +347,7 @@ bool worker_run(struct worker *w, uint64_t seed, uint64_t events_max, struct run
     if (w->finder != NULL)
         w->finder->reset(w->finder_state);
     waiting_reset(&w->waiting);
+    exposure_reset(&w->exposure);
     world_reset(w->world, seed);
     assertion_watch(w->world);
     const bool ran = run_events(w, events_max, &record->server_notes);
@@ -351,6 +362,8 @@ bool worker_run(struct worker *w, uint64_t seed, uint64_t events_max, struct run
         keep_freed_memory();
     w->copied = !w->lends;
     if (!(w->lends ? share_result(result, record) : copy_result(result, record)))
+        return false;
+    if (!exposure_finish(&w->exposure, record))
         return false;
     evaluate(record);
     record->prognosis = waiting_prognosis(&w->waiting, record);

@@ -9,10 +9,10 @@
 #include "analysis/base/json.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
-#include "analysis/compare/share.h"
 #include "analysis/problems/untested.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/batch.h"
+#include "analysis/statistics/estimate.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/text/units.h"
 
@@ -314,16 +314,16 @@ static enum exit_status bisect(struct search *s, unsigned *low)
 
 /* ---- The result ------------------------------------------------------------------------------ */
 
-static struct share_interval interval_of(const struct search *s, const struct point *p)
+static struct estimate interval_of(const struct search *s, const struct point *p)
 {
     const struct tally t = tested(s, p);
-    return t.runs > 0 ? share_wilson_95(t.shown, t.runs) : (struct share_interval){.high = 1};
+    return t.runs > 0 ? estimate_share(t.shown, t.runs, Z_FIXED) : (struct estimate){.high = 1};
 }
 
 /* The side of the whole confidence interval. */
 static enum side sure_side_of(const struct search *s, const struct point *p)
 {
-    const struct share_interval i = interval_of(s, p);
+    const struct estimate i = interval_of(s, p);
     const bool is_sure = s->any || i.low > s->level || i.high < s->level;
     return is_sure ? side_of(s, p) : SIDE_UNKNOWN;
 }
@@ -374,7 +374,7 @@ static void print_points(const struct search *s)
     for (unsigned i = 0; i < s->count; i++) {
         const struct point *p = &s->points[i];
         const struct tally t = tested(s, p);
-        const struct share_interval w = interval_of(s, p);
+        const struct estimate w = interval_of(s, p);
         text_printf("  %-24s", setting_of(&s->range, p->value).text);
         if (apart)
             text_printf("  %10" PRIu64, p->all.runs - t.runs);
@@ -391,23 +391,20 @@ static void print_text(const struct search *s, unsigned low, const char *express
     unsigned from, to;
     const struct point *p = &s->points[low];
     const bool stops = side_of(s, p) == SIDE_REACHED;
-    text_printf("\n`%s` %s%s between %s = %s and %s\n", expression,
+    find_confidence(s, low, &from, &to);
+    text_printf("\n`%s` %s%s between %s = %s and %s%s\n", expression,
                 stops ? "stops holding" : "begins to hold",
                 s->any ? ""
                        : phrase_format(" for %.4g %% of the %s", 100 * s->level,
                                        leaves_runs_out(s) ? "tested runs" : "seeds")
                              .text,
-                s->range.key, setting_of(&s->range, p[0].value).text,
-                setting_of(&s->range, p[1].value).text);
-    find_confidence(s, low, &from, &to);
+                s->range.key, setting_of(&s->range, s->points[from].value).text,
+                setting_of(&s->range, s->points[to].value).text,
+                s->any ? "" : " (95 % confidence)");
     if (s->any)
         text_printf(
             "Where it held for no seed, its probability is below %.2g %% (95 %% confidence).\n",
             100 * interval_of(s, stops ? p + 1 : p).high);
-    else
-        text_printf("With 95 %% confidence, the threshold lies between %s and %s.\n",
-                    setting_of(&s->range, s->points[from].value).text,
-                    setting_of(&s->range, s->points[to].value).text);
     text_printf("%u values with the same %" PRIu64 " seeds: %" PRIu64 " runs\n", s->count,
                 s->request->seed_count, total_runs(s));
 }
@@ -431,7 +428,7 @@ static void print_json(const struct search *s, unsigned low, const char *express
     json_unsigned(&j, "runs", total_runs(s));
     json_begin(&j, "points", '[');
     for (unsigned i = 0; i < s->count; i++) {
-        const struct share_interval w = interval_of(s, &s->points[i]);
+        const struct estimate w = interval_of(s, &s->points[i]);
         s->range.kind->write(text, s->points[i].value);
         json_begin(&j, NULL, '{');
         json_text(&j, "value", text);

@@ -248,6 +248,26 @@ static void write_client_outages(struct rows *rows, const struct run_result *r)
     }
 }
 
+static void write_leader_losses(struct rows *rows, const struct run_record *record)
+{
+    static const char *const outcomes[]
+        = {[LOSS_SUCCEEDED] = "successor", [LOSS_RETURNED] = "returned", [LOSS_OPEN] = "open"};
+    for (size_t i = 0; i < record->loss_count; i++) {
+        const struct leader_loss *l = &record->losses[i];
+        struct row row = row_begin(rows, TABLE_LEADER_LOSS);
+        row_integer(&row, (int64_t) i + 1);
+        node(&row, record, l->leader);
+        row_integer(&row, l->begin);
+        row_integer(&row, l->end);
+        row_fixed_text(&row, outcomes[l->outcome]);
+        if (l->has_entry)
+            row_copied_text(&row, untested_entry_name(l->entry).text);
+        else
+            row_null(&row);
+        row_end(&row);
+    }
+}
+
 static void write_run_end(struct rows *rows, const struct run_result *r)
 {
     struct row row = row_begin(rows, TABLE_RUN_END);
@@ -331,6 +351,7 @@ bool result_rows_write(struct rows *rows, const struct run_record *record)
     write_outages(rows, record);
     write_client_outages(rows, &record->result);
     write_run_end(rows, &record->result);
+    write_leader_losses(rows, record);
     write_violations(rows, record);
     write_expectations(rows, record);
     write_metrics(rows, record);

@@ -2,9 +2,11 @@
 
 #include <sqlite3.h>
 #include <stddef.h>
+#include <string.h>
 
 #include "analysis/store/names.h"
 #include "analysis/store/parameter_view.h"
+#include "sim/observe/metric_aliases.h"
 
 /* ---- The declaration ------------------------------------------------------------------------- */
 
@@ -294,6 +296,17 @@ static const struct schema_column run_end_columns[] = {
      .about = "when the last leader was lost, if no election is open for it; else NULL"},
 };
 
+static const struct schema_column leader_loss_columns[] = {
+    RUN_ID,
+    {"number", COLUMN_INTEGER, .about = "from 1", .required = true},
+    {"leader", COLUMN_TEXT, .about = "the node that was lost"},
+    {"begin_ns", COLUMN_INTEGER, .about = "when it crashed, was cut off, or gave up"},
+    {"end_ns", COLUMN_INTEGER, .about = "time of the outcome"},
+    {"outcome", COLUMN_TEXT,
+     .about = "successor; returned, even if an election went on; or open if the run ended first"},
+    {"entry", COLUMN_TEXT, .about = "of the fault behind the loss, as in `fault`; or NULL"},
+};
+
 #define COLUMNS(columns) columns, sizeof(columns) / sizeof *(columns)
 const struct schema_table schema_tables[TABLE_COUNT] = {
     [TABLE_RUN] = {"run", "a row for each run", COLUMNS(run_columns), .since = 1, .key = "id"},
@@ -344,6 +357,9 @@ const struct schema_table schema_tables[TABLE_COUNT] = {
        COLUMNS(write_outage_columns), .since = 7, .key = "run_id, number", .without_rowid = true},
     [TABLE_RUN_END] = {"conclave_run_end", "a row for each run, with the state at its end",
                        COLUMNS(run_end_columns), .since = 7, .key = "run_id"},
+    [TABLE_LEADER_LOSS]
+    = {"conclave_leader_loss", "a row for each loss of the leader", COLUMNS(leader_loss_columns),
+       .since = 8, .key = "run_id, number", .without_rowid = true},
 };
 
 unsigned schema_base_column_count(enum table_id id)
@@ -413,6 +429,18 @@ static void write_table(sqlite3_str *sql, enum table_id id, const char *name, un
     sqlite3_str_appendall(sql, table->without_rowid ? ") WITHOUT ROWID;" : ");");
 }
 
+/* A conversion adds a column to `metric` after this, and may choose another name for it. */
+static void write_metric_view(sqlite3_str *sql)
+{
+    const char *alias;
+    sqlite3_str_appendall(sql, "CREATE VIEW IF NOT EXISTS " METRIC_VIEW
+                               " AS SELECT run_id, name, value FROM metric");
+    for (uint32_t i = metric_count(); (alias = metric_typed_name(i)) != NULL; i++)
+        sqlite3_str_appendf(sql, " UNION ALL SELECT run_id, %Q, value FROM metric WHERE name = %Q",
+                            alias, metric_infos[metric_find(alias, strlen(alias))].name);
+    sqlite3_str_appendall(sql, ";");
+}
+
 /* Ends `sql` and returns its text. */
 static char *finish(sqlite3_str *sql, int version, const struct names *names)
 {
@@ -427,6 +455,7 @@ static char *finish(sqlite3_str *sql, int version, const struct names *names)
                                 names->table[i]);
     if (!names->is_parameter_view_taken)
         sqlite3_str_appendf(sql, "%s;", view);
+    write_metric_view(sql);
     /* Most clients, the sqlite3 shell too, ignore foreign keys unless the user turns them on. */
     sqlite3_str_appendall(sql, "CREATE TRIGGER run_delete AFTER DELETE ON run BEGIN");
     for (unsigned i = TABLE_RUN + 1; i < TABLE_COUNT; i++)

@@ -16,7 +16,7 @@
 
 #include <stdbool.h>
 
-#define STORE_VERSION 7                 /* PRAGMA user_version */
+#define STORE_VERSION 8                 /* PRAGMA user_version */
 #define STORE_VERSION_OLDEST 1          /* the first version that this program reads */
 #define STORE_APPLICATION_ID 0x436e636c /* PRAGMA application_id: "Cncl" */
 
@@ -61,6 +61,7 @@ enum table_id {
     TABLE_SPLIT_BRAIN,
     TABLE_WRITE_OUTAGE,
     TABLE_RUN_END,
+    TABLE_LEADER_LOSS,
     TABLE_COUNT
 };
 
@@ -76,6 +77,8 @@ extern const struct schema_table schema_tables[TABLE_COUNT];
 
 /* The number of a table's columns that a conversion does not append. */
 unsigned schema_base_column_count(enum table_id id);
+
+#define METRIC_VIEW "conclave_metric" /* `metric`, with a row under each name of a metric */
 
 struct names; /* names.h */
 

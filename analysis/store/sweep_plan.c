@@ -19,8 +19,10 @@ bool sweep_plan_write(struct sqlite3 *db, const struct sweep_plan *plan)
     static const char sql[]
         = "INSERT OR REPLACE INTO sweep SELECT 1, ?1, ?2, ?3, ?4 WHERE NOT EXISTS (SELECT 1 FROM"
           " sweep WHERE variants = ?1 AND seed_first = ?2 AND seeds = ?3 AND shards = ?4)";
-    const uint64_t values[]
-        = {plan->variant_count, plan->seed_first, plan->seed_count, plan->shard_count};
+    /* `--runs auto` has no shards, so that column holds its state: 0, or -1 until it has ended. */
+    const uint64_t shards
+        = plan->seeds == SEEDS_FIXED ? plan->shard_count : (uint64_t) SEEDS_CHOSEN - plan->seeds;
+    const uint64_t values[] = {plan->variant_count, plan->seed_first, plan->seed_count, shards};
     sqlite3_stmt *statement;
     if (sqlite3_prepare_v2(db, sql, -1, &statement, NULL) != SQLITE_OK)
         return false;
@@ -42,8 +44,21 @@ bool sweep_plan_read(struct sqlite3 *db, struct sweep_plan *plan)
         *plan = (struct sweep_plan){(uint64_t) sqlite3_column_int64(statement, 0),
                                     (uint64_t) sqlite3_column_int64(statement, 1),
                                     (uint64_t) sqlite3_column_int64(statement, 2),
-                                    (uint64_t) sqlite3_column_int64(statement, 3)};
+                                    (uint64_t) sqlite3_column_int64(statement, 3), SEEDS_FIXED};
+    if (plan->variant_count > 0 && (int64_t) plan->shard_count <= 0) {
+        plan->seeds = plan->shard_count == 0 ? SEEDS_CHOSEN : SEEDS_GROWING;
+        plan->shard_count = 1;
+    }
     return sqlite3_finalize(statement) == SQLITE_OK;
+}
+
+bool sweep_plan_of(struct database *database, struct sweep_plan *plan, struct failure *failure)
+{
+    int version;
+    struct sqlite3 *db = database_connection(database, &version);
+    *plan = (struct sweep_plan){0};
+    return version == 1 || database_is_observed(database) || sweep_plan_read(db, plan)
+           || failure_set(failure, "cannot read the plan of the sweep");
 }
 
 /* ---- Missing runs ---------------------------------------------------------------------------- */
@@ -129,7 +144,7 @@ char *missing_text(const struct missing *m)
 {
     char *text;
     size_t length;
-    if (m->unknown || m->count == 0)
+    if (m->unknown || m->count == 0 || m->plan.seeds != SEEDS_FIXED)
         return NULL;
     FILE *out = text_stream(&text, &length);
     if (out == NULL)
@@ -159,6 +174,10 @@ bool missing_runs_read(struct database *database, struct arena *arena, const cha
         return true;
     if (!sweep_plan_read(db, &plan) || !numbering_read(db, &offset))
         return failure_set(failure, "cannot read the plan of the sweep");
+    if (plan.seeds == SEEDS_GROWING)
+        *clause = "`--runs auto` has not ended; repeat the sweep with --resume";
+    if (plan.seeds != SEEDS_FIXED)
+        return true;
     const uint64_t planned = plan.variant_count * plan.seed_count;
     uint64_t stored = 0;
     struct listed_run run;

@@ -18,6 +18,8 @@ struct sqlite3;
 struct sweep_plan {
     uint64_t variant_count, seed_first, seed_count;
     uint64_t shard_count; /* 1 after all shards were merged */
+    /* With `--runs auto`, each variant has only as many of its first seeds as it needed. */
+    enum seed_choice { SEEDS_FIXED, SEEDS_CHOSEN, SEEDS_GROWING } seeds;
 };
 
 /* Stores the plan instead of the one before. Changes nothing if the database has the same plan.
@@ -25,6 +27,9 @@ struct sweep_plan {
 bool sweep_plan_write(struct sqlite3 *db, const struct sweep_plan *plan);
 /* All fields become 0 if the database has no plan, because its runs are not from a whole sweep. */
 bool sweep_plan_read(struct sqlite3 *db, struct sweep_plan *plan);
+
+/* The same for a database of any version. False with *failure. */
+bool sweep_plan_of(struct database *database, struct sweep_plan *plan, struct failure *failure);
 
 /* ---- Missing runs ---------------------------------------------------------------------------- */
 

@@ -23,7 +23,7 @@ chain_limits=(
 )
 # The folders of analysis/. Each includes only itself and the folders of the lines above it.
 layers=(
-    'base'
+    'base statistics'
     'record'
     'problems'
     'store plugin'

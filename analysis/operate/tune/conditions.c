@@ -2,8 +2,10 @@
 
 #include "analysis/operate/tune/answer.h"
 
+#define FEW_RUNS 30u /* fewer runs can miss a kind of run that decides an objective */
+
 /* Each look at the verdicts can err, so there are only a few: after so many runs. */
-static const uint64_t looks[] = {10, ESTIMATE_FEW_RUNS, 100, 400, 2000};
+static const uint64_t looks[] = {10, FEW_RUNS, 100, 400, 2000};
 
 void tune_watch_requirement(const struct tune *t, struct tune_candidate *c, unsigned requirement,
                             const struct run_record *record)
@@ -62,7 +64,7 @@ static bool evades_objective(const struct tune *t, const struct tune_candidate *
         const struct objective_verdict *now = &t->now->objectives.all[i];
         const bool had_enough_runs
             = own->runs >= now->runs
-              || (own->result == OBJECTIVE_NOT_TESTED && own->runs >= ESTIMATE_FEW_RUNS);
+              || (own->result == OBJECTIVE_NOT_TESTED && own->runs >= FEW_RUNS);
         const bool shows_less = own->result != OBJECTIVE_PASS && own->samples < now->samples;
         if (now->result == OBJECTIVE_FAIL && had_enough_runs && shows_less)
             return true;
@@ -73,8 +75,7 @@ static bool evades_objective(const struct tune *t, const struct tune_candidate *
 static bool needs_more_runs(const struct objective_verdicts *verdicts)
 {
     for (size_t i = 0; i < verdicts->count; i++)
-        if (verdicts->all[i].result == OBJECTIVE_TOO_FEW_RUNS
-            || verdicts->all[i].runs < ESTIMATE_FEW_RUNS)
+        if (verdicts->all[i].result == OBJECTIVE_TOO_FEW_RUNS || verdicts->all[i].runs < FEW_RUNS)
             return true;
     return false;
 }

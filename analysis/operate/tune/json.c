@@ -43,7 +43,7 @@ static void put_no_values(struct json *j)
 static void put_values(struct json *j, const struct tune *t, const struct tune_candidate *c)
 {
     const struct year *y = &c->year;
-    const struct quantile p99 = lengths_quantile(&y->outages, 0.99);
+    const struct estimate p99 = lengths_quantile(&y->outages, 0.99);
     put_finite(j, "rides_out", tolerance_shortest(&c->tolerance));
     json_begin(j, "hiccups", '[');
     for (unsigned i = 0; i < STALL_TYPE_COUNT; i++) {

@@ -5,7 +5,7 @@
 #ifndef CONCLAVE_TUNE_SEARCH_H
 #define CONCLAVE_TUNE_SEARCH_H
 
-#include "analysis/compare/objective_runs.h"
+#include "analysis/compare/objectives/objective_runs.h"
 #include "analysis/explain/changes/table.h"
 #include "analysis/operate/advice/findings/retest.h"
 #include "analysis/operate/advice/fix/rollout.h"

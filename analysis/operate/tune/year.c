@@ -122,10 +122,10 @@ void year_free(struct year *year)
     *year = (struct year){0};
 }
 
-struct quantile lengths_quantile(const struct lengths *lengths, double share)
+struct estimate lengths_quantile(const struct lengths *lengths, double share)
 {
-    return lengths->count > 0 ? quantile_95(lengths->seconds, lengths->count, share)
-                              : (struct quantile){0};
+    return lengths->count > 0 ? estimate_percentile_of(lengths->seconds, lengths->count, share)
+                              : (struct estimate){0};
 }
 
 /* The mean of a Poisson distribution for which as few events as `count` have a chance of 5 %. */

@@ -3,8 +3,8 @@
 #ifndef CONCLAVE_TUNE_YEAR_H
 #define CONCLAVE_TUNE_YEAR_H
 
-#include "analysis/compare/quantile.h"
 #include "analysis/operate/advice/fix/stall_year.h"
+#include "analysis/statistics/estimate.h"
 
 struct year_request {
     double failures;  /* of the leader in a year; half are kills, and half crashes */
@@ -39,7 +39,7 @@ bool year_measure(struct year *year, struct testbed *testbed, const struct year_
 void year_free(struct year *year);
 
 /* All zero if there are no lengths. */
-struct quantile lengths_quantile(const struct lengths *lengths, double share);
+struct estimate lengths_quantile(const struct lengths *lengths, double share);
 /* Healthy leaders that lose leadership in a month, at most, with 95 % confidence. */
 double year_deposed_per_month(const struct year *year);
 

@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "analysis/compare/judgement.h"
+#include "analysis/compare/winner/judgement.h"
 #include "analysis/explain/ranking.h"
 #include "analysis/explain/reasons.h"
 

@@ -22,7 +22,7 @@ static uint64_t number_of(const struct sweep *s, uint64_t index)
     return plan_variant(s->round, index) * s->plan->seed_count + seed;
 }
 
-static bool consume(void *context, uint64_t round_index, struct run_record *record)
+bool sweep_consume(void *context, uint64_t round_index, struct run_record *record)
 {
     struct sweep *s = context;
     if (record == NULL)
@@ -34,7 +34,9 @@ static bool consume(void *context, uint64_t round_index, struct run_record *reco
     bool broken = run_record_broken(record) > 0;
     if (!store_queue_add(&s->queue, record, s->offset + (int64_t) index + 1))
         return false;
-    progress_count_runs(&s->progress, s->done, s->until != NULL ? 0 : s->wanted, s->failed_runs);
+    progress_count_runs(&s->progress, s->done,
+                        s->until != NULL || s->request->is_sequential ? 0 : s->wanted,
+                        s->failed_runs);
     return !(s->request->fail_fast && broken);
 }
 
@@ -59,7 +61,7 @@ static enum pool_end run_rounds(struct sweep *s, const struct pool_options *opti
         uint64_t left = s->plan->seed_count - done;
         round.seed_first = s->plan->seed_first + done;
         round.seed_count = left < ROUND ? left : ROUND;
-        end = pool_run(&round, options, consume, s);
+        end = pool_run(&round, options, sweep_consume, s);
         if (s->until->out_of_memory)
             end = POOL_OUT_OF_MEMORY;
         if (end == POOL_DONE && until_reached(s->until))
@@ -72,14 +74,17 @@ static enum pool_end run_rounds(struct sweep *s, const struct pool_options *opti
 static enum exit_status sweep_into(struct sweep *s, const struct pool_options *options)
 {
     s->wanted = count_mine(s->plan, options->first);
-    s->queue = (struct store_queue){s->store, s->db, .failure = &s->failure};
+
     interrupt_catch();
     enum pool_end end = sweep_recall_causes(s, options);
-    if (!sweep_store_plan(s))
+    if (!sweep_store_plan(s, s->request->is_sequential ? SEEDS_GROWING : SEEDS_FIXED))
         return cli_fail_with(&s->failure);
     s->progress = progress_begin(s->request->quiet);
-    if (end == POOL_DONE)
-        end = s->until != NULL ? run_rounds(s, options) : pool_run(s->plan, options, consume, s);
+    if (end == POOL_DONE && s->request->is_sequential)
+        end = sweep_run_sequence(s);
+    else if (end == POOL_DONE)
+        end = s->until != NULL ? run_rounds(s, options)
+                               : pool_run(s->plan, options, sweep_consume, s);
     progress_end(&s->progress);
     if (!s->failure.set)
         (void) store_queue_flush(&s->queue);
@@ -116,49 +121,68 @@ static const char *default_db(struct arena *arena, const char *scenario, const s
                                                 : "");
 }
 
+bool sweep_begin(struct sweep *s, const struct sweep_request *request, const struct plan *plan,
+                 const char *db)
+{
+    const unsigned count = plan->variant_count;
+    sim_assert(count > 0);
+    s->request = request;
+    s->plan = s->round = plan;
+    s->db = db;
+    s->options = request->pool;
+    s->options.causes = request->causes ? &root_cause_finder : NULL;
+    s->options.tells_of_pauses = s->options.finds_prognoses = s->options.with_candidacies = true;
+    for (unsigned v = 0; v < count; v++)
+        if (plan->scenarios[v]->expectation_count > s->width)
+            s->width = plan->scenarios[v]->expectation_count;
+    s->tallies = arena_array(&s->arena, count * ((size_t) s->width + 1), sizeof *s->tallies);
+    s->invariants = arena_array(&s->arena, count, sizeof *s->invariants);
+    s->gaps = arena_array(&s->arena, count, sizeof *s->gaps);
+    for (unsigned v = 0; s->gaps != NULL && v < count; v++)
+        s->gaps[v].variant = plan->names[v];
+    s->took = arena_array(&s->arena, count, sizeof *s->took);
+    s->shares = arena_array(&s->arena, count, sizeof *s->shares);
+    s->causes = request->causes ? arena_array(&s->arena, count, sizeof *s->causes) : NULL;
+    const bool is_ready
+        = !s->failure.set && arena_check(&s->arena, &s->failure)
+          && (request->db != NULL || claims_add(CLAIM_DATABASE, s->db, "--db", &s->failure))
+          && sweep_open(s, &s->options.first);
+    s->queue = (struct store_queue){s->store, s->db, .failure = &s->failure};
+    return is_ready;
+}
+
+void sweep_end(struct sweep *s, bool has_begun)
+{
+    store_queue_close(&s->queue);
+    sweep_close(s, has_begun);
+    arena_free(&s->arena);
+}
+
 static enum exit_status sweep_plan(const struct sweep_request *request, const struct plan *plan,
                                    const char *scenario)
 {
-    struct sweep s = {.request = request, .plan = plan, .round = plan};
-    s.db = request->db != NULL ? request->db : default_db(&s.arena, scenario, plan);
-    struct pool_options options = request->pool;
-    options.causes = request->causes ? &root_cause_finder : NULL;
-    options.tells_of_pauses = true;
-    options.finds_prognoses = true;
-    options.with_candidacies = true;
-    for (unsigned v = 0; v < plan->variant_count; v++)
-        if (plan->scenarios[v]->expectation_count > s.width)
-            s.width = plan->scenarios[v]->expectation_count;
-    sim_assert(plan->variant_count > 0);
-    s.tallies
-        = arena_array(&s.arena, plan->variant_count * ((size_t) s.width + 1), sizeof *s.tallies);
-    s.invariants = arena_array(&s.arena, plan->variant_count, sizeof *s.invariants);
-    s.gaps = arena_array(&s.arena, plan->variant_count, sizeof *s.gaps);
-    for (unsigned v = 0; s.gaps != NULL && v < plan->variant_count; v++)
-        s.gaps[v].variant = plan->names[v];
-    s.took = arena_array(&s.arena, plan->variant_count, sizeof *s.took);
-    s.causes
-        = request->causes ? arena_array(&s.arena, plan->variant_count, sizeof *s.causes) : NULL;
+    struct sweep s = {0};
     struct until until = {0};
     if (request->until != NULL) {
         (void) until_open(&until, request->until, plan->variant_count, &s.failure);
         s.until = &until;
     }
-    const bool ready
-        = !s.failure.set && arena_check(&s.arena, &s.failure)
-          && (request->db != NULL || claims_add(CLAIM_DATABASE, s.db, "--db", &s.failure))
-          && sweep_open(&s, &options.first);
-    const enum exit_status status = ready ? sweep_into(&s, &options) : cli_fail_with(&s.failure);
-    store_queue_close(&s.queue);
-    sweep_close(&s, ready);
+    const bool is_ready
+        = sweep_begin(&s, request, plan,
+                      request->db != NULL ? request->db : default_db(&s.arena, scenario, plan));
+    const enum exit_status status
+        = is_ready ? sweep_into(&s, &s.options) : cli_fail_with(&s.failure);
+    sweep_end(&s, is_ready);
     until_close(&until);
-    arena_free(&s.arena);
     return status;
 }
 
-/* --until needs all runs in one process, because its decision depends on all earlier runs. */
+/* --until and --runs auto need all runs in one process, because their decisions depend on all earlier runs. */
 static enum exit_status until_goes(const struct sweep_request *request, bool sharded)
 {
+    if (request->is_sequential && (sharded || request->until != NULL))
+        return cli_fail(EXIT_USAGE, "--runs auto decides from all runs when to stop, so it takes "
+                                    "neither --shard nor --until");
     if (request->until == NULL || (!sharded && !request->resume))
         return EXIT_WELL;
     return cli_fail(EXIT_USAGE,

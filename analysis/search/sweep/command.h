@@ -11,7 +11,8 @@ struct sweep_request {
     const char *junit; /* a file, or NULL */
     const char *until; /* METRIC ± SHARE; NULL: run all seeds */
     bool resume, replace, fail_fast, causes, json, quiet;
-    bool strict; /* what was not tested fails */
+    bool is_sequential; /* --runs auto; the plan has the most seeds that it may need */
+    bool strict;        /* what was not tested fails */
 };
 
 /* Prints the result. EXIT_FAILED: the runs did not pass, or a signal interrupted them. */

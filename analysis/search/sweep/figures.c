@@ -70,9 +70,8 @@ static bool find_variants(struct figures *figures)
     return good;
 }
 
-/* The result speaks only of the sweep's own variants, not of those that --replace has kept. */
-static bool read_groups(struct sweep *s, struct database *d, struct run_groups *groups,
-                        struct failure *failure)
+bool sweep_read_groups(struct sweep *s, struct database *d, struct run_groups *groups,
+                       struct failure *failure)
 {
     if (s->kept == 0)
         return groups_read(d, NULL, groups, failure);
@@ -109,6 +108,8 @@ static bool read_answer(const struct sweep *s, struct database *d, struct figure
             continue;
         problems_add(&figures->problems[variant], &v->problems[i]);
         problem_sums_add(&figures->sums[variant], &v->sums[i]);
+        if (s->request->is_sequential)
+            gaps_excuse(&s->gaps[variant].untested, &v->problems[i]);
         struct objective_verdicts *own = &figures->objectives[variant];
         if (objectives_worst(&v->checks.objectives[i]) >= objectives_worst(own))
             *own = v->checks.objectives[i];
@@ -137,7 +138,7 @@ bool figures_init(struct sweep *s, struct figures *f)
 bool figures_read(struct sweep *s, struct figures *figures, struct failure *failure)
 {
     struct database *d = database_open(s->db, failure);
-    bool read = d != NULL && read_groups(s, d, &figures->groups, failure)
+    bool read = d != NULL && sweep_read_groups(s, d, &figures->groups, failure)
                 && (find_variants(figures) || failure_set(failure, "out of memory"));
     read = read && read_answer(s, d, figures, failure);
     database_close(d);

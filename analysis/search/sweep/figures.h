@@ -4,7 +4,7 @@
 #define CONCLAVE_SEARCH_SWEEP_FIGURES_H
 
 #include "analysis/base/json.h"
-#include "analysis/compare/overview.h"
+#include "analysis/compare/layout/overview.h"
 #include "analysis/problems/problem_table.h"
 #include "analysis/search/sweep/sweep.h"
 

@@ -115,11 +115,11 @@ bool sweep_open(struct sweep *s, uint64_t *first)
     return !s->failure.set && start_anew(s, path, runs_wait, first);
 }
 
-bool sweep_store_plan(struct sweep *s)
+bool sweep_store_plan(struct sweep *s, enum seed_choice seeds)
 {
     const struct plan *plan = s->plan;
     const struct sweep_plan stored
-        = {plan->variant_count, plan->seed_first, plan->seed_count, plan->shard_count};
+        = {plan->variant_count, plan->seed_first, plan->seed_count, plan->shard_count, seeds};
     while (!store_plan(s->store, s->until == NULL ? &stored : NULL, &s->failure))
         if (interrupt_came() || !store_queue_can_wait(&s->queue, s->store, s->db))
             return false;

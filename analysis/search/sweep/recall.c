@@ -37,6 +37,11 @@ static bool recall_run(struct sweep *s, const struct named_run *row, struct stor
     if (row->id <= s->offset)
         return recall_kept_run(s, row);
     uint64_t index = plan_mine(s->plan, s->before++);
+    /* With `--runs auto`, a variant can end after any seed. */
+    const uint64_t own = (uint64_t) (row->id - s->offset - 1);
+    if (s->request->is_sequential)
+        index = own % s->plan->seed_count == 0 ? own : s->recalled + 1;
+    s->recalled = index;
     s->limited_runs += row->limited;
     if (index >= plan_run_count(s->plan) || row->id - s->offset != (int64_t) index + 1)
         return refuse(s, row);
@@ -118,7 +123,14 @@ bool sweep_recall(struct sweep *s)
     if (d == NULL)
         return false;
     struct stored_untested untested = {0};
-    bool good = stored_untested_open(&untested, d, &s->failure);
+    struct sweep_plan plan;
+    bool good
+        = sweep_plan_of(d, &plan, &s->failure) && stored_untested_open(&untested, d, &s->failure);
+    if (good && plan.variant_count > 0 && (plan.seeds != SEEDS_FIXED) != s->request->is_sequential)
+        good = failure_set_user(
+            &s->failure,
+            "%s: its sweep ran %s --runs auto, and --resume needs the same; nothing was written",
+            s->db, s->request->is_sequential ? "without" : "with");
     struct named_run run;
     struct selection runs = select_named_runs(d, &run, &s->failure);
     while (good && selection_next(&runs))
@@ -170,5 +182,13 @@ enum pool_end sweep_recall_causes(struct sweep *s, const struct pool_options *op
         return POOL_DONE;
     if (!s->request->quiet)
         fprintf(stderr, "repeating %" PRIu64 " stored runs to find their root causes\n", s->before);
-    return pool_run(s->plan, &again, add_causes, s);
+    if (!s->request->is_sequential)
+        return pool_run(s->plan, &again, add_causes, s);
+    enum pool_end end = POOL_DONE;
+    for (unsigned v = 0; end == POOL_DONE && v < s->plan->variant_count; v++) {
+        again.first = v * s->plan->seed_count;
+        again.end = again.first + s->invariants[v].shown + s->invariants[v].failures;
+        end = again.first < again.end ? pool_run(s->plan, &again, add_causes, s) : POOL_DONE;
+    }
+    return end;
 }

@@ -292,23 +292,33 @@ static bool needs_figures(struct sweep *s)
     for (unsigned v = 0; v < s->plan->variant_count; v++)
         if (scenario_objectives(&s->arena, s->plan->scenarios[v]).count > 0)
             return true;
-    return !s->request->quiet || s->request->json;
+    return !s->request->quiet || s->request->json || s->request->is_sequential;
 }
 
-static bool has_passed(const struct sweep *s, const struct figures *figures)
+/* Why the sweep fails; or NULL. */
+static const char *failure_of(struct sweep *s, const struct figures *figures)
 {
-    if (checks_objectives_fail(figures->objectives, s->plan->variant_count,
-                               needs_decided_objectives(s)))
-        return false;
+    if (s->broken_runs > 0)
+        return "an invariant was violated";
+    if (s->limited_runs > 0)
+        return "runs ended early";
     for (unsigned v = 0; v < s->plan->variant_count; v++)
         for (uint32_t i = 0; i < s->plan->scenarios[v]->expectation_count; i++) {
+            const struct expectation *e = &s->plan->scenarios[v]->expectations[i];
             const struct judged *judged = sweep_judge(s, v, i);
             if (judged != NULL && !judged->good && !judged->open)
-                return false;
+                return builder_format(&s->arena, "`%s` did not hold in %s run", e->text,
+                                      e->sometimes ? "any" : "every");
         }
-    return s->broken_runs == 0 && s->limited_runs == 0
-           && !(s->request->strict && sweep_is_untested(s))
-           && (s->until == NULL || until_reached(s->until));
+    const char *objective = checks_objective_failure(
+        &s->arena, figures->objectives, s->plan->variant_count, needs_decided_objectives(s));
+    if (objective != NULL)
+        return objective;
+    if (s->request->strict && sweep_is_untested(s))
+        return "--strict: not everything was tested";
+    return s->until == NULL || until_reached(s->until)
+               ? NULL
+               : "the interval of --until is still too wide";
 }
 
 /* Reports its own failure. `error` is as for sweep_write_junit(). */
@@ -352,6 +362,11 @@ static void tell_running(const struct sweep *s)
 enum exit_status sweep_verdict(struct sweep *s, enum pool_end end)
 {
     tell_running(s);
+    if (end == POOL_INTERRUPTED && s->request->is_sequential)
+        return cli_fail(EXIT_FAILED,
+                        "interrupted: %" PRIu64
+                        " runs are stored; repeat the command with --resume to continue",
+                        s->before + s->done);
     if (end == POOL_INTERRUPTED) {
         fprintf(text_err(),
                 "interrupted: %" PRIu64 " of %" PRIu64 " runs are stored; repeat the command with "
@@ -364,13 +379,17 @@ enum exit_status sweep_verdict(struct sweep *s, enum pool_end end)
     if (!sweep_add_up(s) || !figures_init(s, &figures))
         return cli_fail(EXIT_MACHINE, "out of memory");
     const bool read = !needs_figures(s) || figures_read(s, &figures, &failure);
-    const bool passed = has_passed(s, &figures);
+    const char *reason = failure_of(s, &figures);
+    const bool passed = reason == NULL;
     const enum exit_status written
         = write_junit(s, &figures, read ? NULL : "the stored runs could not be read");
     if (!s->request->json)
         print_text(s, &figures, read);
     else if (read)
         sweep_print_json(s, &figures, passed, stdout);
+    if (!passed && !s->request->json)
+        text_printf("%sFAIL%s: %s\n", palette_for(text_out()).bad, palette_for(text_out()).plain,
+                    reason);
     figures_free(&figures);
     if (!read || !arena_check(&s->arena, &failure))
         return cli_fail_with(&failure);

@@ -1,4 +1,4 @@
-/* The state of `conclave sweep`, and its parts: command.c runs the plan; files.c opens the database
+/* The state of `conclave sweep`, and its parts: command.c runs the plan, and sequence.c that of `--runs auto`; files.c opens the database
  * and replaces its runs; recall.c reads the runs that are already in the database; tally.c counts
  * each finished run; expectations.c judges the expectations; result.c
  * prints the result, json.c prints it as JSON, and junit.c as JUnit XML. */
@@ -6,14 +6,19 @@
 #define CONCLAVE_SEARCH_SWEEP_SWEEP_H
 
 #include "analysis/base/progress.h"
-#include "analysis/compare/gaps.h"
-#include "analysis/compare/until.h"
+#include "analysis/compare/figures/until.h"
+#include "analysis/compare/variants/gaps.h"
 #include "analysis/explain/tally.h"
 #include "analysis/runner/pool.h"
 #include "analysis/runner/summary/tally.h"
 #include "analysis/search/sweep/command.h"
 #include "analysis/store/queue.h"
 #include "scenarios/language/text/arena.h"
+
+struct seed_share {          /* of a variant, if the seeds run in steps */
+    uint64_t wanted, events; /* its first seeds that the steps have asked for, and their events */
+    bool is_decided;         /* it gets no more */
+};
 
 struct sweep {
     const struct sweep_request *request;
@@ -22,6 +27,8 @@ struct sweep {
                                * round of seeds */
     const char *db;           /* the file of `store`, which takes the runs */
     struct arena arena;       /* holds the arrays below */
+    struct pool_options options;
+    struct seed_share *shares; /* for each variant */
     struct store *store;
     struct sweep_scope scope;
     int64_t offset; /* is added to the number of each run */
@@ -31,7 +38,8 @@ struct sweep {
     struct replacement replacement;
     uint64_t replaced, kept; /* runs that --replace has deleted; runs of other variants in `db` */
     struct failure failure;
-    uint64_t before; /* runs that were in the database before --resume */
+    uint64_t before;   /* runs that were in the database before --resume */
+    uint64_t recalled; /* the index of the last of them */
     uint64_t done, wanted, events, failed_runs, broken_runs, limited_runs;
     struct progress progress;
     struct store_queue queue;
@@ -45,6 +53,22 @@ struct sweep {
     struct cause_tally *causes; /* for each variant; or NULL */
     struct until *until;        /* or NULL */
 };
+
+/* Opens the database `db`. False with s->failure. Call sweep_end() in any case; see sweep_close(). */
+bool sweep_begin(struct sweep *s, const struct sweep_request *request, const struct plan *plan,
+                 const char *db);
+void sweep_end(struct sweep *s, bool has_begun);
+pool_consumer sweep_consume;
+
+/* Runs and stores the first `seeds` of each variant that is not decided. */
+enum pool_end sweep_extend(struct sweep *s, uint64_t seeds);
+/* The events of all runs after the step that would follow that one, and their limit. */
+uint64_t sweep_next_events(const struct sweep *s, uint64_t seeds);
+uint64_t sweep_events_max(const struct sweep *s);
+enum pool_end sweep_run_sequence(struct sweep *s);
+/* The sweep's own variants, without those that --replace has kept. False with *failure. */
+bool sweep_read_groups(struct sweep *s, struct database *d, struct run_groups *groups,
+                       struct failure *failure);
 
 struct tally *sweep_tally_of(const struct sweep *s, size_t variant, uint32_t i);
 /* Counts a run that has just ended. */
@@ -62,7 +86,7 @@ bool sweep_replace(struct sweep *s);
 void sweep_close(struct sweep *s, bool has_begun);
 
 /* Stores what the sweep is going to run. Call it before the first run. False with s->failure. */
-bool sweep_store_plan(struct sweep *s);
+bool sweep_store_plan(struct sweep *s, enum seed_choice seeds);
 
 /* With --resume, counts the stored runs, too. False with s->failure, also if the stored runs are
  * not the first runs of this plan. */

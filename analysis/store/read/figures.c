@@ -6,8 +6,9 @@
 struct selection select_values(struct database *d, const char *metric, struct stored_value *row,
                                struct failure *failure)
 {
-    selected_columns columns = {INTO(&row->run, "run_id"), INTO(&row->seed, "seed"),
-                                INTO(&row->value, "value"), INTO(&row->open, "at_least")};
+    selected_columns columns
+        = {INTO(&row->run, "run_id"), INTO(&row->seed, "seed"), INTO(&row->value, "value"),
+           INTO(&row->open, "at_least"), INTO(&row->duration, "duration_ns / 1e9")};
     return selection_open(
         d, columns, ALL_RUNS, failure,
         "run CROSS JOIN metric ON run.id = run_id WHERE metric.name = %Q ORDER BY run.id", metric);
@@ -22,6 +23,10 @@ struct selection select_values(struct database *d, const char *metric, struct st
     " WHERE id NOT IN (SELECT run_id FROM conclave_run_end)"                                       \
     " AND number > 0 AND end_ns = duration_ns AND NOT EXISTS (SELECT 1 FROM election e"            \
     " WHERE e.run_id = o.run_id AND (" unless "))"
+
+#define WRITE_OUTAGES                                                                              \
+    "SELECT run_id, begin_ns AS since, CASE WHEN NOT open THEN end_ns END AS till"                 \
+    " FROM conclave_write_outage"
 
 /* Each query has the columns run_id, since and till. A time that has not ended has no `till`.
  * metric_visit_samples() defines the times, and the test `stored_samples` compares them. */
@@ -41,9 +46,9 @@ static const struct sampled {
     {"failover_time.", "SELECT run_id, vacant_ns AS since, decided_ns AS till FROM election"
                        " WHERE vacant_ns IS NOT NULL AND outcome <> 'failed'" OR_VACANCY(
                            "outcome = 'open' AND vacant_ns IS NOT NULL")},
-    /* The mean and the maximum need no samples, so runs before 0.8.0 have them, too. */
-    {"write_outage.p", "SELECT run_id, begin_ns AS since, CASE WHEN NOT open THEN end_ns END"
-                       " AS till FROM conclave_write_outage"},
+    /* The maximum needs no samples, so runs before 0.8.0 have it, too. */
+    {"write_outage.p", WRITE_OUTAGES},
+    {"write_outage.mean", WRITE_OUTAGES},
 };
 
 static const struct sampled *sampled_of(const char *metric)
@@ -74,6 +79,51 @@ bool select_samples(struct database *d, const char *metric, struct stored_value 
     *samples = selection_open(d, columns, ALL_RUNS, failure,
                               "(%s) CROSS JOIN run ON id = run_id ORDER BY run_id", kind->times);
     return true;
+}
+
+struct selection select_losses(struct database *d, struct stored_loss *row, struct failure *failure)
+{
+    selected_columns columns = {INTO(&row->time.run, "run_id"),
+                                INTO(&row->time.seed, "seed"),
+                                INTO(&row->time.value, "max(end_ns - begin_ns, 0) / 1e9"),
+                                INTO(&row->time.open, "loss.outcome IS NOT 'successor'"),
+                                INTO(&row->has_returned, "loss.outcome IS 'returned'"),
+                                INTO(&row->entry, "entry")};
+    return selection_open(d, columns, ALL_RUNS, failure,
+                          "conclave_leader_loss AS loss CROSS JOIN run ON id = run_id"
+                          " WHERE end_ns - begin_ns IS NOT NULL");
+}
+
+#define WINS(condition)                                                                            \
+    "SELECT run_id, ifnull(vacant_ns, started_ns) AS since, 1 AS amount FROM election"             \
+    " WHERE outcome = 'won' AND " condition
+#define TIMES_OF(table)                                                                            \
+    "SELECT run_id, begin_ns AS since, (end_ns - begin_ns) / 1e9 AS amount FROM " table            \
+    " WHERE number > 0"
+
+bool select_parts(struct database *d, const char *metric, struct stored_part *row,
+                  struct selection *parts, struct failure *failure)
+{
+    static const struct {
+        const char *metric, *parts;
+    } sums[] = {
+        {"elections", WINS("trigger <> 'startup'")},
+        {"leader_moves", WINS("trigger <> 'startup' AND winner IS NOT previous_leader")},
+        {"needless_elections", WINS("trigger = 'timeout'")},
+        {"elections_without_crash", WINS("trigger IN ('timeout', 'pause', 'partition')")},
+        {"downtime.total", TIMES_OF("outage")},
+        {"write_outage.total", TIMES_OF("conclave_write_outage")},
+    };
+    selected_columns columns
+        = {INTO(&row->run, "run_id"), INTO(&row->seed, "seed"), INTO(&row->amount, "amount"),
+           INTO(&row->left_ns, "duration_ns - since")};
+    for (size_t i = 0; i < sizeof sums / sizeof *sums; i++)
+        if (strcmp(metric, sums[i].metric) == 0) {
+            *parts = selection_open(d, columns, ALL_RUNS, failure,
+                                    "(%s) CROSS JOIN run ON id = run_id", sums[i].parts);
+            return true;
+        }
+    return false;
 }
 
 struct selection select_believers(struct database *d, struct stored_value *row,

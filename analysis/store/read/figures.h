@@ -7,7 +7,8 @@
 struct stored_value {
     int64_t run, seed;
     double value;
-    bool open; /* the run ended first, so the value is only a lower bound */
+    bool open;       /* the run ended first, so the value is only a lower bound */
+    double duration; /* of the run; only from select_values() */
 };
 /* A row for each run that has the metric, by run. */
 struct selection select_values(struct database *d, const char *metric, struct stored_value *row,
@@ -19,6 +20,26 @@ bool metric_is_sampled(const char *metric);
  * times, and *samples was not opened. */
 bool select_samples(struct database *d, const char *metric, struct stored_value *row,
                     struct selection *samples, struct failure *failure);
+
+struct stored_loss {
+    struct stored_value time; /* open unless a successor ended it */
+    bool has_returned;
+    const char *entry;
+};
+/* The losses of the leader. Runs before 0.9.0 have none. */
+struct selection select_losses(struct database *d, struct stored_loss *row,
+                               struct failure *failure);
+
+struct stored_part {
+    int64_t run, seed;
+    double amount;
+    int64_t left_ns; /* from its begin to the end of the run */
+};
+/* The parts of a count or of a sum of times, as settling_part() defines them. False: the rows do
+ * not show them, and *parts was not opened. */
+bool select_parts(struct database *d, const char *metric, struct stored_part *row,
+                  struct selection *parts, struct failure *failure);
+
 /* For each run, the time in which an old leader only believed that it led. */
 struct selection select_believers(struct database *d, struct stored_value *row,
                                   struct failure *failure);

@@ -2,10 +2,12 @@
 
 struct selection select_runs(struct database *d, struct listed_run *row, struct failure *failure)
 {
-    selected_columns columns
-        = {INTO(&row->id, "id"), INTO(&row->seed, "seed"),
-           INTO(&row->configuration, database_configuration(d)),
-           INTO(&row->duration, "duration_ns / 1e9"), INTO(&row->trace_hash, "trace_hash")};
+    selected_columns columns = {INTO(&row->id, "id"),
+                                INTO(&row->seed, "seed"),
+                                INTO(&row->configuration, database_configuration(d)),
+                                INTO(&row->duration, "duration_ns / 1e9"),
+                                INTO(&row->trace_hash, "trace_hash"),
+                                INTO(&row->events, "events")};
     return selection_open(d, columns, ALL_RUNS, failure, "run ORDER BY id");
 }
 

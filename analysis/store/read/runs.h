@@ -9,6 +9,7 @@ struct listed_run {
     int64_t configuration; /* equal for runs that differ only in their seed; or NO_NUMBER */
     double duration;
     const char *trace_hash;
+    int64_t events;
 };
 /* All runs, by id. */
 struct selection select_runs(struct database *d, struct listed_run *row, struct failure *failure);

@@ -10,7 +10,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "analysis/compare/groups.h"
+#include "analysis/compare/variants/groups.h"
 #include "analysis/store/query.h"
 #include "analysis/store/writer.h"
 #include "tests/checks/sample.h"

@@ -2,8 +2,8 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "analysis/compare/earlier_problems.h"
-#include "analysis/compare/sentences.h"
+#include "analysis/compare/variants/earlier_problems.h"
+#include "analysis/compare/winner/sentences.h"
 
 #define VARIANTS_MAX 6
 #define RUNS 100
@@ -41,8 +41,9 @@ static struct contender *set(struct contender *c, enum score score, double value
 static struct judgement judged(void)
 {
     struct judgement j;
-    cr_assert(
-        judge(&(struct judgement_request){.contenders = field.all, .count = field.count}, &j));
+    cr_assert(judge(
+        &(struct judgement_request){.contenders = field.all, .count = field.count, .z = Z_FIXED},
+        &j));
     return j;
 }
 
@@ -56,7 +57,7 @@ static void says(const char *beginning)
     struct judgement j = judged();
     struct arena arena = {0};
     const struct answer a = sentences_answer(
-        &arena, &(struct contenders){field.all, failed, .count = field.count}, &j, 0);
+        &arena, &(struct contenders){field.all, failed, .count = field.count, .z = Z_FIXED}, &j, 0);
     const char *text
         = builder_format(&arena, a.reason == NULL ? "%s." : "%s: %s.", a.headline, a.reason);
     cr_expect(strncmp(text, beginning, strlen(beginning)) == 0, "%s", text);
@@ -146,7 +147,7 @@ Test(verdict, a_price_that_the_user_has_set_decides)
     add("calm", 2, 1);
     struct judgement j;
     const struct judgement_request request
-        = {.contenders = field.all, .count = field.count, .has_own_price = true};
+        = {.contenders = field.all, .count = field.count, .has_own_price = true, .z = Z_FIXED};
     cr_assert(judge(&request, &j));
     cr_expect_eq(j.decision, DECISION_WINNER);
     cr_expect_eq(j.best, 1);

@@ -4,7 +4,7 @@
 #ifndef CONCLAVE_ADVICE_FIX_STALL_YEAR_H
 #define CONCLAVE_ADVICE_FIX_STALL_YEAR_H
 
-#include "analysis/compare/evidence.h"
+#include "analysis/compare/variants/evidence.h"
 #include "analysis/operate/advice/fix/stalls.h"
 
 #define YEARS_MAX 16u

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/compare/evidence.h"
+#include "analysis/compare/variants/evidence.h"
 #include "analysis/explain/changes/probes.h"
 #include "analysis/operate/advice/testbed/cases.h"
 #include "scenarios/language/language.h"

@@ -1,0 +1,159 @@
+/* The one estimator of each metric. */
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/base/array.h"
+#include "analysis/compare/figures/table.h"
+#include "analysis/problems/untested.h"
+#include "analysis/store/read/figures.h"
+#include "scenarios/language/expression/objective.h"
+#include "sim/observe/metric_samples.h"
+
+#define RETURNED_MAX 0.95 /* a fault after which the leader returns more often tests no failover */
+
+/* ---- Runs that have just finished ------------------------------------------------------------ */
+
+struct sampling {
+    struct table_row *row;
+    struct run_value of_run;
+    bool good;
+};
+
+static void take_sample(void *context, sim_ns time, bool open)
+{
+    struct sampling *s = context;
+    const struct run_value sample = {(double) time / 1e9, s->of_run.seed, s->of_run.run, open};
+    s->good &= ARRAY_APPEND(NULL, s->row->samples, s->row->sample_count, sample);
+}
+
+bool table_row_add(struct table_row *row, const struct metric_info *metric,
+                   const struct run_record *record, int64_t id)
+{
+    const struct run_result *r = &record->result;
+    const struct metric_value *value = &r->metrics[metric - metric_infos];
+    struct sampling s = {row, {value->lo, r->seed, id, metric_is_open(value)}, true};
+    row->duration = fmax(row->duration, (double) r->ended_at / 1e9);
+    if (value->defined)
+        s.good = ARRAY_APPEND(NULL, row->values, row->count, s.of_run);
+    if (metric_is_sampled(metric->name))
+        metric_visit_samples(metric, r, take_sample, &s);
+    for (size_t i = 0; metric_is_failover(metric) && i < record->loss_count; i++) {
+        const struct leader_loss *l = &record->losses[i];
+        struct loss_sample loss
+            = {{(double) (l->end - l->begin) / 1e9, r->seed, id, l->outcome != LOSS_SUCCEEDED},
+               .has_returned = l->outcome == LOSS_RETURNED};
+        if (l->has_entry)
+            (void) snprintf(loss.entry, sizeof loss.entry, "%.23s",
+                            untested_entry_name(l->entry).text);
+        s.good &= ARRAY_APPEND(NULL, row->losses, row->loss_count, loss);
+    }
+    return s.good;
+}
+
+/* ---- The figure ------------------------------------------------------------------------------ */
+
+static int by_entry(const void *a, const void *b)
+{
+    const struct loss_sample *x = a, *y = b;
+    const int order = strcmp(x->entry, y->entry);
+    return order != 0 ? order : run_value_by_seed(&x->time, &y->time);
+}
+
+/* Copies the losses of the faults that test a failover, and notes the longest one that was cut. */
+static size_t take_losses(struct table_row *row, struct run_value *into)
+{
+    size_t count = 0;
+    row->longest_cut = (struct loss_sample){0};
+    qsort(row->losses, row->loss_count, sizeof *row->losses, by_entry);
+    for (size_t first = 0, end = 0; first < row->loss_count; first = end) {
+        const char *entry = row->losses[first].entry;
+        double returned = 0;
+        for (; end < row->loss_count && strcmp(row->losses[end].entry, entry) == 0; end++)
+            returned += row->losses[end].has_returned;
+        for (size_t i = first; i < end && returned <= RETURNED_MAX * (double) (end - first); i++) {
+            const struct loss_sample *l = &row->losses[i];
+            into[count++] = l->time;
+            if (l->time.open && l->time.value > row->longest_cut.time.value)
+                row->longest_cut = *l;
+        }
+    }
+    qsort(into, count, sizeof *into, run_value_by_seed);
+    return count;
+}
+
+static struct unseen unseen_of(const struct metric_info *metric, double duration)
+{
+    const double per_second = 1 / fmax(duration, 1e-9);
+    const double after_zeros[] = {[UNIT_SECONDS] = duration,
+                                  [UNIT_COUNT] = 1,
+                                  [UNIT_RATIO] = 1,
+                                  [UNIT_PER_HOUR] = 3600 * per_second,
+                                  [UNIT_PER_SECOND] = per_second};
+    return (struct unseen){after_zeros[metric->unit], metric->unit == UNIT_RATIO};
+}
+
+static bool is_availability(const struct metric_info *metric)
+{
+    return metric->unit == UNIT_RATIO && !metric->less_is_better;
+}
+
+struct estimate table_row_estimate(const struct table_row *row, const struct metric_info *metric)
+{
+    const struct estimate e = row->figure.estimate;
+    return is_availability(metric)
+               ? (struct estimate){1 - e.value, 1 - e.high, 1 - e.low, e.at_least}
+               : e;
+}
+
+/* Left out, the runs without an outage would hide that outages have become more frequent. */
+static size_t take_values(const struct table_row *row, const struct metric_info *metric,
+                          struct run_value *into)
+{
+    const bool is_max = metric_estimate(metric) == ESTIMATE_MAX;
+    const bool is_pooled = row->sample_count > 0 && !is_max;
+    const struct run_value *from = is_pooled ? row->samples : row->values;
+    size_t count = is_pooled ? row->sample_count : row->count;
+    for (size_t i = 0; i < count; i++) {
+        into[i] = from[i];
+        into[i].value = is_availability(metric) ? fmax(1 - from[i].value, 0) : from[i].value;
+    }
+    if (metric_is_outage(metric) && (is_max || count == 0))
+        for (size_t i = 0; i < row->without; i++)
+            into[count++] = row->empty[i];
+    qsort(into, count, sizeof *into, run_value_by_seed);
+    return count;
+}
+
+bool table_row_measure(struct table_row *row, const struct metric_info *metric, double z)
+{
+    const enum estimate_kind kind = metric_estimate(metric);
+    const size_t room = row->sample_count + row->count + row->without;
+    struct run_value *values = calloc(room + row->loss_count + 1, sizeof *values);
+    figure_free(&row->figure);
+    if (values == NULL)
+        return false;
+    struct figure_request r = {{values, take_values(row, metric, values)},
+                               .share = kind == ESTIMATE_QUANTILE ? metric_share(metric) : 0,
+                               .unseen = unseen_of(metric, row->duration),
+                               .z = z};
+    if (row->loss_count > 0 && kind != ESTIMATE_MAX)
+        r.censored = (struct samples){values + room, take_losses(row, values + room)};
+    /* Other metrics add up what happened within a run, so the run's end cuts nothing off. */
+    const bool can_be_cut = metric->unit == UNIT_SECONDS && !metric_is_total_time(metric);
+    if (r.censored.count == 0 && can_be_cut && kind != ESTIMATE_MAX)
+        r.censored = r.samples;
+    const bool good = r.samples.count == 0 || figure_make(&row->figure, &r);
+    row->figure.more_is_better = !metric->less_is_better && !is_availability(metric);
+    free(values);
+    return good;
+}
+
+void table_row_free(struct table_row *row)
+{
+    free(row->values);
+    free(row->samples);
+    free(row->empty);
+    free(row->losses);
+    figure_free(&row->figure);
+}

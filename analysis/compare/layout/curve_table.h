@@ -1,0 +1,12 @@
+/* The table of curves that `compare --all` prints. */
+#ifndef CONCLAVE_COMPARE_CURVE_TABLE_H
+#define CONCLAVE_COMPARE_CURVE_TABLE_H
+
+#include "analysis/compare/layout/noted_grid.h"
+
+/* Writes one metric, with a row for each curve and a column for each value. `table` has a row for
+ * each group. The text is incomplete if the arena fails. */
+void curve_table_write(FILE *out, struct arena *arena, enum grid_form form,
+                       const struct verdict *verdict, const struct table *table);
+
+#endif

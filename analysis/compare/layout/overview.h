@@ -1,0 +1,73 @@
+/* The table with which `sweep`, `compare` and the report answer: a row for each variant, and a line
+ * for each kind of caveat. overview.c builds it; overview_write.c lays it out. */
+#ifndef CONCLAVE_COMPARE_OVERVIEW_H
+#define CONCLAVE_COMPARE_OVERVIEW_H
+
+#include "analysis/base/text_list.h"
+#include "analysis/compare/layout/noted_grid.h"
+
+enum cell_remark { /* why a cell needs a line below the table */
+                   REMARK_SPLIT_BRAIN,
+                   REMARK_START,
+                   REMARK_OPEN,
+                   REMARK_FEW_SAMPLES,
+
+                   REMARK_UNDECIDED,
+                   REMARK_NOT_TESTED,
+                   REMARK_OBSTACLE,
+                   REMARK_MIXED,
+                   REMARK_NO_LOG,
+                   REMARK_NOT_STORED,
+                   REMARK_BEST,
+                   REMARK_TOP,
+                   REMARK_PER_RUN,
+                   REMARK_COUNT
+};
+#define REMARK(name) (1u << REMARK_##name)
+
+struct overview_cell {
+    const char *value;   /* or NULL */
+    const char *verdict; /* "PASS", "FAIL" and so on; or NULL */
+    const char *detail;  /* only HTML has room for it; or NULL */
+    double order;        /* NAN: no value */
+    unsigned remarks;
+    bool is_problem;
+};
+
+/* Text that is too wide leaves out the columns of the last need, then of the one before it. */
+enum column_need { NEED_ALWAYS, NEED_CONTEXT, NEED_MEDIAN, NEED_INTERVAL, NEED_ALL_CLEAR };
+
+struct overview_column {
+    const char *heading;
+    enum column_need need;
+    struct overview_cell *cells; /* by group */
+};
+
+struct overview {
+    struct arena *arena;
+    const struct run_groups *groups;
+    const struct verdict *verdict;
+    const char *heading, **names; /* of the first column; the names are by group */
+    /* Groups: those that pass, the undecided, and those that fail, each in their own order. */
+    uint32_t *rows;
+    uint32_t row_count;
+    struct overview_column *columns;
+    size_t column_count;
+};
+
+/* For at least one group. `metrics` are known names; they replace the usual columns, as objectives
+ * do. `prefer` adds a column, or is NULL. The result lives in the arena, and borrows from the
+ * groups and their verdict. False with *failure. */
+bool overview_read(struct database *database, const struct run_groups *groups,
+                   const struct verdict *verdict, struct text_list metrics, const char *prefer,
+                   struct arena *arena, struct overview *overview, struct failure *failure);
+
+/* Writes the sentence, the table and the caveats, as text or Markdown. */
+void overview_write(FILE *out, const struct overview *whole, enum grid_form form);
+/* Writes only the table. */
+void overview_write_html(FILE *out, const struct overview *overview);
+/* The lines below the table, with code in backquotes. Returns their number. */
+unsigned overview_caveats(const struct overview *overview,
+                          const char *lines[CAVEAT_COUNT + REMARK_COUNT]);
+
+#endif

@@ -1,0 +1,261 @@
+/* Lays the overview out as text, Markdown or HTML. */
+#include <limits.h>
+#include <math.h>
+#include <string.h>
+
+#include "analysis/base/markdown.h"
+#include "analysis/base/palette.h"
+#include "analysis/base/text.h"
+#include "analysis/compare/layout/overview.h"
+
+#define GAP 2            /* between two columns of text */
+#define PIPE_COLUMNS 100 /* the width to aim at if the output has none */
+#define PART_COLUMNS (GRID_COLUMNS_MAX - 1u)
+
+static const char *const remarks[REMARK_COUNT] = {
+    [REMARK_SPLIT_BRAIN] = "Split brain hides outages, so such a variant looks better than it is.",
+    [REMARK_START] = "Availability includes the start.",
+    [REMARK_OPEN] = "≥ is a lower bound: a run ended first.",
+    [REMARK_FEW_SAMPLES] = "With fewer than 100 samples, p99 is the longest one.",
+    [REMARK_UNDECIDED] = "too few runs: the limit lies within the 95 % interval; use --runs auto.",
+    [REMARK_NOT_TESTED] = "not tested: no run had anything to measure.",
+    [REMARK_OBSTACLE] = "not tested: more runs do not help; `run` tells why.",
+    [REMARK_MIXED]
+    = "This mixes failovers with takeovers or transfers; `compare --all` splits them.",
+    [REMARK_NO_LOG] = "n/a: lost writes need a replicated log to be measured.",
+    [REMARK_NOT_STORED] = "n/a: the version that made these runs did not measure this.",
+    [REMARK_BEST] = "best: beats the other variants under the same conditions.",
+    [REMARK_TOP] = "top: no other variant is clearly better.",
+    [REMARK_PER_RUN] = "k/n: in k of n runs. Counts are means per run.",
+};
+
+unsigned overview_caveats(const struct overview *o, const char *lines[CAVEAT_COUNT + REMARK_COUNT])
+{
+    unsigned count = 0, needed = 0;
+    for (unsigned i = 0; i < CAVEAT_COUNT; i++)
+        if (o->verdict->answer.caveats[i] != NULL)
+            lines[count++] = o->verdict->answer.caveats[i];
+    for (size_t c = 0; c < o->column_count; c++)
+        for (uint32_t i = 0; i < o->row_count; i++)
+            needed |= o->columns[c].cells[o->rows[i]].remarks;
+    for (unsigned i = 0; i < REMARK_COUNT; i++)
+        if ((needed >> i & 1) != 0)
+            lines[count++] = remarks[i];
+    return count;
+}
+
+/* ---- Cells ----------------------------------------------------------------------------------- */
+
+static int larger(int a, int b)
+{
+    return a > b ? a : b;
+}
+
+static const char *or_empty(const char *text)
+{
+    return text == NULL ? "" : text;
+}
+
+struct cell_widths {
+    int value, verdict, both;
+};
+
+static struct cell_widths measure(const struct overview *o, const struct overview_column *column)
+{
+    struct cell_widths w = {0};
+    for (uint32_t i = 0; i < o->row_count; i++) {
+        const struct overview_cell *cell = &column->cells[o->rows[i]];
+        w.value = larger(w.value, text_width(or_empty(cell->value)));
+        w.verdict = larger(w.verdict, text_width(or_empty(cell->verdict)));
+    }
+    w.both = w.value + w.verdict + (w.value > 0 && w.verdict > 0 ? GAP : 0);
+    return w;
+}
+
+static void add_cell(struct grid *g, const struct overview_cell *cell, int value_width,
+                     struct palette p)
+{
+    const char *text = cell->verdict != NULL ? cell->verdict : or_empty(cell->value);
+    if (cell->value != NULL && cell->verdict != NULL)
+        text = builder_format(g->arena, "%s%*s%s", cell->value,
+                              larger(value_width + GAP - text_width(cell->value), 1), "",
+                              cell->verdict);
+    const char *colour = cell->is_problem ? p.bad : "";
+    if (!cell->is_problem && cell->verdict != NULL)
+        colour = strcmp(cell->verdict, "PASS") == 0 ? p.good : p.doubt;
+    if (*colour != '\0')
+        text = builder_format(g->arena, "%s%s%s", colour, text, p.plain);
+    /* Cells hold no text of users. HTML has no gap to keep "0" apart from "too few runs". */
+    const char *markup
+        = cell->is_problem ? builder_format(g->arena, "<mark>%s</mark>", text) : NULL;
+    if (markup == NULL && cell->value != NULL && cell->verdict != NULL)
+        markup = builder_format(g->arena, "%s · %s", cell->value, cell->verdict);
+    GRID_CELL(g, .text = text, .note = cell->detail, .markup = markup,
+              .order = isnan(cell->order) ? "" : builder_format(g->arena, "%.12g", cell->order));
+}
+
+/* ---- Headings of text ------------------------------------------------------------------------ */
+
+/* An operator stays with its limit. */
+static int word_length(const char *text)
+{
+    size_t length = strspn(text, "<>=!");
+    length += strspn(text + length, " ");
+    return (int) (length + strcspn(text + length, " "));
+}
+
+static int longest_word(const char *text)
+{
+    int longest = 0;
+    for (; *text != '\0'; text += strspn(text, " ")) {
+        longest = larger(longest, word_length(text));
+        text += word_length(text);
+    }
+    return longest;
+}
+
+/* Returns the length of the first line, and moves *text to the next one. */
+static int take_line(const char **text, int width)
+{
+    const char *begin = *text;
+    int length = 0;
+    while (**text != '\0' && (length == 0 || *text - begin + word_length(*text) <= width)) {
+        *text += word_length(*text);
+        length = (int) (*text - begin);
+        *text += strspn(*text, " ");
+    }
+    return length;
+}
+
+static size_t line_count(const char *text, int width)
+{
+    size_t count = 0;
+    for (; *text != '\0'; count++)
+        (void) take_line(&text, width);
+    return count;
+}
+
+/* All headings end on the last line. */
+static void add_headings(struct grid *g, const char **headings, const int *widths, size_t count)
+{
+    for (size_t c = 0; c < count; c++)
+        if (line_count(headings[c], widths[c]) > g->heading_count)
+            g->heading_count = line_count(headings[c], widths[c]);
+    for (size_t left = g->heading_count; left > 0; left--)
+        for (size_t c = 0; c < count; c++) {
+            const char *line = headings[c];
+            const int length
+                = line_count(line, widths[c]) == left ? take_line(&headings[c], widths[c]) : 0;
+            grid_add(g, "%.*s", length, line);
+        }
+}
+
+static int column_width(const char *heading, int cells, bool wraps)
+{
+    return larger(cells, wraps ? longest_word(heading) : (int) strlen(heading));
+}
+
+static int names_width(const struct overview *o, bool wraps)
+{
+    int widest = 0;
+    for (uint32_t i = 0; i < o->row_count; i++)
+        widest = larger(widest, text_width(o->names[o->rows[i]]));
+    return column_width(o->heading, widest, wraps);
+}
+
+static int table_width(const struct overview *o, bool wraps)
+{
+    int width = GAP + names_width(o, wraps);
+    for (size_t c = 0; c < o->column_count; c++)
+        width += GAP + column_width(o->columns[c].heading, measure(o, &o->columns[c]).both, wraps);
+    return width;
+}
+
+/* ---- Tables ---------------------------------------------------------------------------------- */
+
+/* A grid has room for PART_COLUMNS columns, from `first` on. */
+static void write_part(FILE *out, const struct overview *o, size_t first, enum grid_form form,
+                       bool wraps)
+{
+    const struct overview_column *columns = o->columns + first;
+    const size_t left = o->column_count - first, count = left < PART_COLUMNS ? left : PART_COLUMNS;
+    char alignment[GRID_COLUMNS_MAX + 1] = "l";
+    const char *headings[GRID_COLUMNS_MAX] = {o->heading};
+    int widths[GRID_COLUMNS_MAX] = {names_width(o, wraps)}, value_widths[PART_COLUMNS] = {0};
+    struct grid g = {o->arena, alignment, .heading_count = 1, .sortable = true, .labelled = true};
+    for (size_t c = 0; c < count; c++) {
+        const struct cell_widths w = measure(o, &columns[c]);
+        alignment[c + 1] = w.verdict > 0 || columns[c].need == NEED_INTERVAL ? 'l' : 'r';
+        headings[c + 1] = columns[c].heading;
+        widths[c + 1] = column_width(columns[c].heading, w.both, wraps);
+        value_widths[c] = form == GRID_AS_TEXT ? w.value : 0;
+    }
+    add_headings(&g, headings, widths, count + 1);
+    for (uint32_t i = 0; i < o->row_count; i++) {
+        GRID_CELL(&g, .text = o->names[o->rows[i]]);
+        for (size_t c = 0; c < count; c++)
+            add_cell(&g, &columns[c].cells[o->rows[i]], value_widths[c],
+                     form == GRID_AS_TEXT ? palette_for(out) : palette(false));
+    }
+    if (form == GRID_AS_HTML)
+        grid_write_html(out, &g, "Variants", "sortable values");
+    else if (form == GRID_AS_MARKDOWN)
+        grid_write_markdown(out, &g);
+    else
+        grid_write_text(out, &g, text_columns());
+}
+
+void overview_write_html(FILE *out, const struct overview *o)
+{
+    for (size_t first = 0; first < o->column_count; first += PART_COLUMNS)
+        write_part(out, o, first, GRID_AS_HTML, false);
+}
+
+/* Context goes column by column, from the right. Intervals go together: one alone would mislead. */
+static struct overview fitted(const struct overview *whole, int width)
+{
+    struct overview o = *whole;
+    o.columns = arena_array(o.arena, o.column_count, sizeof *o.columns);
+    if (o.columns == NULL)
+        return *whole;
+    memcpy(o.columns, whole->columns, o.column_count * sizeof *o.columns);
+    for (enum column_need need = NEED_ALL_CLEAR;
+         need > NEED_ALWAYS && table_width(&o, true) > width; need--)
+        for (size_t c = o.column_count; c-- > 0;)
+            if (o.columns[c].need == need
+                && (need != NEED_CONTEXT || table_width(&o, true) > width))
+                memmove(o.columns + c, o.columns + c + 1,
+                        (--o.column_count - c) * sizeof *o.columns);
+    return o;
+}
+
+static void write_line(FILE *out, enum grid_form form, const char *before, const char *text,
+                       const char *after)
+{
+    if (form == GRID_AS_MARKDOWN) {
+        fputs(before, out);
+        markdown_escape(out, text);
+        fputs(after, out);
+    } else {
+        text_fit(out, text, text_columns_up_to(PIPE_COLUMNS));
+    }
+    fputc('\n', out);
+}
+
+void overview_write(FILE *out, const struct overview *whole, enum grid_form form)
+{
+    const int width = text_columns() == INT_MAX ? PIPE_COLUMNS : text_columns();
+    const struct overview o = form == GRID_AS_TEXT ? fitted(whole, width) : *whole;
+    const bool wraps
+        = form == GRID_AS_TEXT && table_width(&o, false) > text_columns_up_to(NOTED_COLUMNS);
+    write_line(out, form, "**", o.verdict->sentence, "**");
+    for (size_t first = 0; first < o.column_count; first += PART_COLUMNS) {
+        fputc('\n', out);
+        write_part(out, &o, first, form, wraps);
+    }
+    const char *lines[CAVEAT_COUNT + REMARK_COUNT];
+    const unsigned count = overview_caveats(&o, lines);
+    fputs(count > 0 ? "\n" : "", out);
+    for (unsigned i = 0; i < count; i++)
+        write_line(out, form, "- ", lines[i], "");
+}

@@ -1,0 +1,42 @@
+/* What the judge of objectives knows about the runs of a variant. It comes from a database
+ * (objectives_read()), or from runs as they finish:
+ *
+ *     struct objective_runs runs = {.objectives = scenario_objectives(arena, scenario)};
+ *     objective_runs_add(&runs, record); …
+ *     const struct objective_verdicts verdicts = objectives_judge(arena, &runs);
+ *     objective_runs_free(&runs);
+ */
+#ifndef CONCLAVE_COMPARE_OBJECTIVE_RUNS_H
+#define CONCLAVE_COMPARE_OBJECTIVE_RUNS_H
+
+#include "analysis/compare/objectives/objectives.h"
+#include "analysis/record/run_record.h"
+#include "scenarios/language/read/objectives.h"
+
+struct objective_runs {
+    struct objectives objectives;
+    struct objective_row {
+        struct table_row whole;
+        struct table_row before_settle; /* only values; none if the runs do not show them */
+    } * rows;                           /* by metric */
+    bool is_sequential, is_shard;
+    sim_ns settle, write_interval; /* 0 if the scenario is unknown */
+    uint64_t count, never_led, ended_early;
+    double seconds;     /* simulated by all runs */
+    unsigned constants; /* scenario_constants() of all runs */
+    int64_t *down;      /* the runs in which the cluster stays down, ascending */
+    size_t down_count;
+    bool out_of_memory;
+};
+
+/* The record needs its prognosis: see run_find_prognosis(). */
+void objective_runs_add(struct objective_runs *runs, const struct run_record *record);
+void objective_runs_free(struct objective_runs *runs);
+
+/* For an objective on write outages: the runs in which all writes failed. Otherwise 0. */
+uint64_t objective_runs_never_wrote(const struct objective_runs *runs, uint32_t metric);
+
+/* The verdicts borrow the texts of the objectives. If memory ran out, the arena fails. */
+struct objective_verdicts objectives_judge(struct arena *arena, const struct objective_runs *runs);
+
+#endif

@@ -1,0 +1,171 @@
+/* The verdicts on objectives as text, JSON and JUnit's test cases. */
+#include <inttypes.h>
+#include <math.h>
+#include <string.h>
+
+#include "analysis/compare/objectives/objectives.h"
+#include "scenarios/language/advice/unmeasured.h"
+#include "scenarios/language/text/ascii.h"
+#include "scenarios/language/text/periods.h"
+#include "scenarios/language/text/units.h"
+
+static const struct {
+    const char *word, *key;
+} results[] = {
+    [OBJECTIVE_PASS] = {"PASS", "passed"},
+    [OBJECTIVE_TOO_FEW_RUNS] = {"too few runs", "too_few_runs"},
+    [OBJECTIVE_NOT_TESTED] = {"not tested", "not_tested"},
+    [OBJECTIVE_FAIL] = {"FAIL", "failed"},
+};
+
+const char *objective_result_word(enum objective_result result)
+{
+    return results[result].word;
+}
+
+const char *objective_result_key(enum objective_result result)
+{
+    return results[result].key;
+}
+
+/* "d", "min", "30d" */
+static struct phrase period_text(double seconds)
+{
+    const sim_ns period = llround(fmin(seconds * (double) SECOND, 0x1p63 - 1024)); /* must fit */
+    char text[UNIT_TEXT_MAX];
+    write_duration(text, period);
+    const bool is_unit = text[0] == '1' && is_letter(text[1]);
+    return phrase_format("%s", period == TIME_YEAR ? "year"
+                               : period == MINUTE  ? "min"
+                                                   : text + is_unit);
+}
+
+/* "1.1/d", or "12 min/30d" for an error budget. */
+static struct phrase rate_text(const struct objective_verdict *v, double amount)
+{
+    if (amount == 0)
+        return phrase_format("0");
+    const struct phrase period = period_text(v->per);
+    if (v->metric->unit == UNIT_SECONDS)
+        return phrase_format("%s/%s", phrase_seconds(amount).text, period.text);
+    return phrase_format(amount < 10 ? "%.2g/%s" : "%.0f/%s", amount, period.text);
+}
+
+struct phrase objective_value(const struct objective_verdict *v)
+{
+    if (v->samples == 0)
+        return phrase_format("-");
+    if (v->per == 0)
+        return figure_text(v->metric->unit, v->figure.value, v->figure.at_least);
+    return phrase_format("%s%s", v->figure.at_least ? "≥ " : "",
+                         rate_text(v, v->figure.value).text);
+}
+
+/* "" if there is none. */
+static struct phrase interval_text(const struct objective_verdict *v)
+{
+    if (v->per == 0)
+        return figure_interval(v->metric->unit, v->figure.low, v->figure.high);
+    if (isinf(v->figure.high))
+        return (struct phrase){""};
+    return phrase_format("%s .. %s", rate_text(v, v->figure.low).text,
+                         rate_text(v, v->figure.high).text);
+}
+
+/* What limits the interval, and what helps; or "". */
+static struct phrase caveat_of(const struct objective_verdict *v)
+{
+    if (v->endless > 0)
+        return phrase_format("; %" PRIu64 " did not recover", v->endless);
+    if (v->result != OBJECTIVE_TOO_FEW_RUNS)
+        return (struct phrase){""};
+    if (v->runs_needed > v->runs)
+        return phrase_format("; needs up to %" PRIu64 " runs: use --runs auto", v->runs_needed);
+    return phrase_format("; use --runs auto");
+}
+
+const char *objective_evidence(struct arena *arena, const struct objective_verdict *v)
+{
+    const struct phrase runs = phrase_counted(v->runs, "run");
+    if (v->never_led > 0)
+        return builder_format(arena, "%" PRIu64 " of %s never had a leader", v->never_led,
+                              runs.text);
+    if (v->never_wrote > 0)
+        return builder_format(arena, "%" PRIu64 " of %s had no successful write", v->never_wrote,
+                              runs.text);
+    if (v->ended_early > 0)
+        return builder_format(arena, "%" PRIu64 " of %s ended early", v->ended_early, runs.text);
+    if (v->obstacle != NULL)
+        return v->obstacle;
+    /* These counts have a value in every run in which they can vary. */
+    const char *constant = constant_reason(CONSTANTS_ALL, v->metric->name);
+    if (v->samples == 0 && constant != NULL)
+        return constant;
+
+    if (v->samples == 0)
+        return builder_format(arena, "no sample of %s in %s", v->metric->name, runs.text);
+    const struct phrase interval = interval_text(v);
+    const char *noun = metric_estimate(v->metric) == ESTIMATE_QUANTILE ? "sample" : "run";
+    return builder_format(arena, "%s%s%s%s%s, %s%s", v->is_joined ? v->metric->name : "",
+                          v->is_joined ? " is " : "", objective_value(v).text,
+                          *interval.text == '\0' ? "" : ", 95 % interval ", interval.text,
+                          phrase_counted(v->samples, noun).text, caveat_of(v).text);
+}
+
+void objectives_print(FILE *out, struct palette p, struct arena *arena,
+                      const struct objective_verdicts *verdicts, enum objective_result from)
+{
+    size_t width = 0;
+    for (size_t i = 0; i < verdicts->count; i++) {
+        const size_t length = strlen(results[verdicts->all[i].result].word);
+        width = verdicts->all[i].result >= from && length > width ? length : width;
+    }
+    for (size_t i = 0; i < verdicts->count; i++) {
+        const struct objective_verdict *v = &verdicts->all[i];
+        if (v->result < from)
+            continue;
+        fputs("  ", out);
+        palette_put_verdict(out, p, results[v->result].word, (int) width);
+        fprintf(out, "  %s   (%s)\n", v->text, objective_evidence(arena, v));
+    }
+}
+
+void objectives_put(struct json *j, const struct objective_verdicts *verdicts)
+{
+    json_begin(j, "objectives", '[');
+    for (size_t i = 0; i < verdicts->count; i++) {
+        const struct objective_verdict *v = &verdicts->all[i];
+        json_begin(j, NULL, '{');
+        json_text(j, "text", v->text);
+        json_text(j, "verdict", results[v->result].key);
+        json_text(j, "metric", v->metric->name);
+        json_real(j, "limit", true, v->limit);
+        json_real(j, "per_seconds", v->per > 0, v->per);
+        json_real(j, "estimate", v->samples > 0, v->figure.value);
+        json_real(j, "low", v->samples > 0 && isfinite(v->figure.low), v->figure.low);
+        json_real(j, "high", v->samples > 0 && isfinite(v->figure.high), v->figure.high);
+        json_bool(j, "at_least", v->figure.at_least);
+        json_unsigned(j, "samples", v->samples);
+        json_end(j, '}');
+    }
+    json_end(j, ']');
+}
+
+void objectives_add_cases(struct junit *tests, const struct objective_verdicts *verdicts,
+                          const char *classname, const char *command)
+{
+    for (size_t i = 0; i < verdicts->count; i++) {
+        const struct objective_verdict *v = &verdicts->all[i];
+        const char *message = builder_format(tests->arena, "%s: %s", results[v->result].word,
+                                             objective_evidence(tests->arena, v));
+        /* An expectation can have the same text, and CI servers keep only one case of a name. */
+        struct junit_case c = {.classname = classname,
+                               .name = builder_format(tests->arena, "objective: %s", v->text),
+                               .command = command};
+        if (v->result == OBJECTIVE_FAIL)
+            c.failure = message;
+        else if (v->result != OBJECTIVE_PASS)
+            c.skipped = message;
+        junit_add(tests, c);
+    }
+}

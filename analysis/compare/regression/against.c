@@ -1,0 +1,61 @@
+#include "analysis/compare/regression/against.h"
+
+#include <sys/stat.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/base/output.h"
+#include "analysis/base/text.h"
+#include "analysis/compare/test_cases.h"
+
+static bool is_same_file(const char *a, const char *b)
+{
+    struct stat x, y;
+    return stat(a, &x) == 0 && stat(b, &y) == 0 && x.st_dev == y.st_dev && x.st_ino == y.st_ino;
+}
+
+static bool write_junit(const struct regression *r, const char *path, const struct junit *tests,
+                        struct failure *failure)
+{
+    struct output output = {0};
+    if (is_same_file(path, r->request.paths[SIDE_OLD])
+        || is_same_file(path, r->request.paths[SIDE_NEW]))
+        return failure_set_user(failure, "--junit %s would overwrite the database", path);
+    if (!output_open(&output, path, failure))
+        return false;
+    junit_write(tests, "regressions", output.file);
+    return output_close(&output, true, failure);
+}
+
+/* The cases of the JUnit file decide, so the status always agrees with it. */
+static enum exit_status answer(struct regression *r, const struct against_outputs *to,
+                               struct arena *arena, struct failure *failure)
+{
+    struct junit tests = {.arena = arena, .strict = r->request.strict};
+    if (r->request.files[SIDE_NEW] != NULL
+        && !test_cases_read(r->databases[SIDE_NEW], &r->groups[SIDE_NEW], &tests, failure))
+        return cli_fail_with(failure);
+    regression_add_cases(r, &tests);
+    if (!arena_check(arena, failure))
+        return cli_fail_with(failure);
+    const bool is_written = to->junit == NULL || write_junit(r, to->junit, &tests, failure);
+    if (to->json)
+        regression_write_json(r, test_cases_failure(&tests) == NULL, arena, stdout);
+    else
+        regression_write_text(r, to->markdown, arena, to->markdown ? stdout : text_out());
+    return is_written && arena_check(arena, failure) ? test_cases_status(&tests)
+                                                     : cli_fail_with(failure);
+}
+
+enum exit_status compare_against(const struct regression_request *request,
+                                 const struct against_outputs *to)
+{
+    struct failure failure = {0};
+    struct arena arena = {0};
+    struct regression r;
+    const enum exit_status status = regression_read(&r, request, &failure)
+                                        ? answer(&r, to, &arena, &failure)
+                                        : cli_fail_with(&failure);
+    arena_free(&arena);
+    regression_close(&r);
+    return status;
+}

@@ -1,0 +1,366 @@
+/* Judges the figures of each variant against those of the old database. */
+#include "analysis/compare/regression/regression.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "analysis/base/array.h"
+#include "analysis/compare/figures/table.h"
+#include "analysis/compare/objectives/objectives.h"
+#include "analysis/compare/variants/gaps.h"
+#include "analysis/compare/winner/flaws.h"
+#include "analysis/runner/version_changes.h"
+#include "analysis/statistics/decision.h"
+#include "analysis/store/stored_overlap.h"
+
+/* `downtime.mean` is not among them: it grows if a change removes the short outages. */
+static const char *const usual[] = {"safety_violations",   "effective_split_brain_time",
+                                    "stale_writes",        "lost_writes",
+                                    "double_grants",       "lost_time",
+                                    "availability",        "downtime.max",
+                                    "client_availability", "write_outage.max",
+                                    "elections",           "needless_elections"};
+#define USUAL_COUNT ((unsigned) (sizeof usual / sizeof *usual))
+
+/* ---- Reading --------------------------------------------------------------------------------- */
+
+struct side {
+    struct regression *regression;
+    enum regression_side side;
+};
+
+static uint32_t variant_of(const void *context, int64_t run)
+{
+    const struct side *s = context;
+    const uint32_t group = groups_of(&s->regression->groups[s->side], run);
+    return group == GROUP_NONE || s->side == SIDE_NEW ? group : s->regression->successors[group];
+}
+
+/* One metric of one variant in both databases. */
+struct pairing {
+    struct regression *regression;
+    struct regression_variant *variant;
+    const struct metric_info *metric;
+    struct table_row *rows[SIDE_COUNT];
+};
+
+typedef bool pairing_visitor(const struct pairing *p, struct failure *failure);
+
+static bool each_variant(struct regression *r, const char *name, pairing_visitor *visit,
+                         struct failure *failure)
+{
+    struct table tables[SIDE_COUNT] = {0};
+    uint32_t index;
+    for (unsigned side = 0; side < SIDE_COUNT; side++)
+        name = database_usual_metric(r->databases[side], name);
+    bool good = metric_named(name, strlen(name), &index, failure);
+    for (unsigned side = 0; good && side < SIDE_COUNT; side++)
+        good = table_read_by(r->databases[side], &metric_infos[index], r->variant_count, variant_of,
+                             &(struct side){r, side}, &tables[side], failure);
+    for (uint32_t i = 0; good && i < r->variant_count; i++) {
+        const struct pairing p = {r,
+                                  &r->variants[i],
+                                  &metric_infos[index],
+                                  {&tables[SIDE_OLD].rows[i], &tables[SIDE_NEW].rows[i]}};
+        good = visit(&p, failure);
+    }
+    for (unsigned side = 0; side < SIDE_COUNT; side++)
+        table_free(&tables[side]);
+    return good;
+}
+
+static bool note_clients(const struct pairing *p, struct failure *failure)
+{
+    (void) failure;
+    for (unsigned side = 0; side < SIDE_COUNT; side++)
+        p->variant->runs[side].has_clients = p->rows[side]->count > 0;
+    return true;
+}
+
+/* ---- Figures --------------------------------------------------------------------------------- */
+
+static double open_share(const struct table_row *row)
+{
+    size_t open = 0;
+    for (size_t i = 0; i < row->count; i++)
+        open += row->values[i].open;
+    return open == 0 ? 0 : (double) open / (double) row->count;
+}
+
+/* A run without an outage has an outage of 0, unless it never had a leader, or no client wrote. */
+static bool has_figure(const struct pairing *p, unsigned side)
+{
+    const struct regression_runs *runs = &p->variant->runs[side];
+    const bool is_observed = runs->has_clients || strstr(p->metric->name, "write") == NULL;
+    const bool has_zeros = p->rows[side]->figure.runs.count > 0 && runs->leaderless < runs->count;
+    return p->rows[side]->count > 0 || (has_zeros && is_observed);
+}
+
+void regression_test(const struct regression *r, struct regression_figure *f,
+                     const struct figure *new, const struct figure *old)
+{
+    static const enum shift shifts[] = {[RULING_PASS] = SHIFT_SAME,
+                                        [RULING_UNDECIDED] = SHIFT_UNCLEAR,
+                                        [RULING_FAIL] = SHIFT_WORSE};
+    const double z = fmax(r->contenders[SIDE_OLD].z, r->contenders[SIDE_NEW].z);
+    f->change = change_of(new, old, r->request.tolerance, z);
+    f->shift = f->change.is_better ? SHIFT_BETTER : shifts[f->change.ruling];
+}
+
+static struct regression_figure figure_of(const struct pairing *p)
+{
+    const struct table_row *old = p->rows[SIDE_OLD], *new = p->rows[SIDE_NEW];
+    struct regression_figure f
+        = {.name = p->metric->name, .unit = p->metric->unit, .worst_run = new->worst.run};
+    for (unsigned side = 0; side < SIDE_COUNT; side++) {
+        const struct table_row *row = p->rows[side];
+        f.values[side]
+            = has_figure(p, side) ? table_row_estimate(row, p->metric).value : (double) NAN;
+        f.open[side] = row->figure.is_percentile ? row->at_least : open_share(row);
+        f.is_absent[side] = row->count == 0;
+    }
+    regression_test(p->regression, &f, &new->figure, &old->figure);
+    if (old->lacks_samples || new->lacks_samples)
+        regression_decide(&f, SHIFT_UNCLEAR, "runs before 0.8.0 lack the samples; repeat them");
+    else if (!has_figure(p, SIDE_NEW))
+        regression_decide(&f, SHIFT_NOT_COMPARED, "no new run has a value");
+    else if (!has_figure(p, SIDE_OLD))
+        regression_decide(&f, SHIFT_NOT_COMPARED, "no old run has a value");
+    else if (f.shift == SHIFT_UNCLEAR && (old->figure.is_cut_off || new->figure.is_cut_off))
+        regression_decide(&f, SHIFT_NOT_COMPARED, "long times were cut off");
+    return f;
+}
+
+const struct contender *regression_contender(const struct regression *r,
+                                             const struct regression_variant *v, unsigned side)
+{
+    return v->runs[side].group == GROUP_NONE ? NULL : &r->contenders[side].all[v->runs[side].group];
+}
+
+void regression_add(struct regression *r, struct regression_variant *v,
+                    struct regression_figure figure)
+{
+    for (unsigned i = 0; i < v->figure_count; i++)
+        if (strcmp(v->figures[i].name, figure.name) == 0)
+            return;
+    (void) ARRAY_APPEND(&r->arena, v->figures, v->figure_count, figure);
+}
+
+void regression_decide(struct regression_figure *f, enum shift shift, const char *reason)
+{
+    f->shift = shift;
+    f->change.p_value = (double) NAN;
+    f->reason = reason;
+}
+
+static bool judge_metric(const struct pairing *p, struct failure *failure)
+{
+    const struct regression *r = p->regression;
+    const bool named = r->request.metric_count > 0;
+    if (p->variant->runs[SIDE_OLD].group == GROUP_NONE)
+        return true;
+    for (unsigned side = 0; side < SIDE_COUNT; side++) {
+        if (named && p->rows[side]->runs == 0 && !p->rows[side]->lacks_samples)
+            return failure_set_user(failure,
+                                    "%s: the version that made these runs did not measure `%s`; "
+                                    "repeat the runs, or name another metric",
+                                    r->request.paths[side], p->metric->name);
+    }
+    if (named || has_figure(p, SIDE_OLD))
+        regression_add(p->regression, p->variant, figure_of(p));
+    return true;
+}
+
+/* One run proves that an invariant can be violated. */
+static bool judge_invariants(const struct pairing *p, struct failure *failure)
+{
+    (void) failure;
+    if (p->rows[SIDE_NEW]->above_zero > 0 && p->rows[SIDE_OLD]->above_zero == 0) {
+        struct regression_figure f = figure_of(p);
+        regression_decide(&f, SHIFT_WORSE, "an invariant is violated, and was not before");
+        regression_add(p->regression, p->variant, f);
+    }
+    return true;
+}
+
+static bool has_failed(const struct objective_verdicts *verdicts, const char *text, double *value)
+{
+    for (size_t i = 0; i < verdicts->count; i++)
+        if (strcmp(verdicts->all[i].text, text) == 0) {
+            *value = verdicts->all[i].samples > 0 ? verdicts->all[i].figure.value : (double) NAN;
+            return verdicts->all[i].result == OBJECTIVE_FAIL;
+        }
+    *value = (double) NAN;
+    return false;
+}
+
+/* An objective that newly fails is a regression, whatever the tolerance. */
+static bool judge_objectives(struct regression *r, struct failure *failure)
+{
+    const struct objective_verdicts *sides[SIDE_COUNT];
+    for (unsigned side = 0; side < SIDE_COUNT; side++) {
+        sides[side] = objectives_read(r->databases[side], &r->groups[side], &r->arena, failure);
+        if (sides[side] == NULL)
+            return false;
+    }
+    for (uint32_t old = 0; old < r->groups[SIDE_OLD].count; old++) {
+        const struct objective_verdicts *now = &sides[SIDE_NEW][r->successors[old]];
+        for (size_t i = 0; i < now->count; i++) {
+            const char *text = now->all[i].text;
+            struct regression_figure f = {builder_format(&r->arena, "objective: %s", text),
+                                          .unit = now->all[i].metric->unit};
+            regression_decide(&f, SHIFT_WORSE, "it fails, and did not before");
+            if (has_failed(now, text, &f.values[SIDE_NEW])
+                && !has_failed(&sides[SIDE_OLD][old], text, &f.values[SIDE_OLD]))
+                regression_add(r, &r->variants[r->successors[old]], f);
+        }
+    }
+    return true;
+}
+
+/* ---- The result ------------------------------------------------------------------------------ */
+
+/* Whether the figure of the old runs may be too high only because of their version. */
+static bool was_corrected(const struct regression *r, const struct regression_variant *v,
+                          const char *metric)
+{
+    const bool of_writers = strcmp(metric, "effective_split_brain_time") == 0
+                            || strcmp(metric, "runs_with_two_writers") == 0;
+    bool overstates[SIDE_COUNT];
+    const struct version_change *next[SIDE_COUNT];
+    for (unsigned side = 0; side < SIDE_COUNT; side++) {
+        const char *const *texts = r->groups[side].groups[v->runs[side].group].texts;
+        overstates[side] = of_writers && version_overstates_writers(texts[GROUP_VERSION]);
+        next[side] = version_change_find(version_changes, texts[GROUP_VERSION], metric,
+                                         texts[GROUP_ALGORITHM]);
+    }
+    return (overstates[SIDE_OLD] && !overstates[SIDE_NEW])
+           || (next[SIDE_OLD] != NULL && next[SIDE_NEW] == NULL);
+}
+
+/* Whether the time with split brain grew enough to explain a gain in the time down. */
+static bool has_more_writers(const struct regression *r, const struct regression_variant *v)
+{
+    const struct contender *old = regression_contender(r, v, SIDE_OLD),
+                           *new = regression_contender(r, v, SIDE_NEW);
+    return contender_mean(new, SCORE_SPLIT_BRAIN) - contender_mean(old, SCORE_SPLIT_BRAIN)
+           > REGRESSION_TOLERANCE * contender_mean(old, SCORE_OUTAGES);
+}
+
+/* Why the figure may only seem better; or NULL. */
+static const char *doubt_of_gain(const struct regression *r, const struct regression_variant *v,
+                                 const struct regression_figure *f)
+{
+    if (v->difference != NULL)
+        return "the test conditions differ";
+    if (v->is_biased)
+        return "more runs did not test everything";
+    if (has_more_writers(r, v))
+        return "split brain lasts longer";
+    if (f->open[SIDE_NEW] > 0)
+        return "the new value is only a lower bound";
+    return was_corrected(r, v, f->name) ? "the versions measure it differently" : NULL;
+}
+
+/* Why it may only seem worse; or NULL. */
+static const char *doubt_of_loss(const struct regression *r, const struct regression_variant *v,
+                                 const struct regression_figure *f)
+{
+    const struct regression_runs *old = &v->runs[SIDE_OLD];
+    if (old->leaderless == old->count)
+        return "no old run had a usable leader";
+    const bool hits_at_last = flaws_lack_failover(regression_contender(r, v, SIDE_OLD))
+                              && regression_contender(r, v, SIDE_NEW)->untested.missed == 0;
+    if (hits_at_last && f->values[SIDE_OLD] == 0 && !f->is_share)
+        return "the old runs had no failover to measure";
+    const bool has_recovered = f->open[SIDE_OLD] > 0.5 && f->open[SIDE_NEW] == 0;
+    return has_recovered ? "the old value is only a lower bound" : NULL;
+}
+
+static void conclude(const struct regression *r, const struct regression_variant *v,
+                     struct regression_figure *f)
+{
+    const bool is_equal = f->shift == SHIFT_SAME && f->change.low == 0 && f->change.high == 0;
+    if (f->reason != NULL || is_equal)
+        return;
+    if (!f->is_share && regression_contender(r, v, SIDE_OLD)->untested.ended_early > 0)
+        f->reason = "old runs ended early";
+    else if (f->shift != SHIFT_SAME)
+        f->reason = f->shift == SHIFT_BETTER ? doubt_of_gain(r, v, f) : doubt_of_loss(r, v, f);
+    f->shift = f->reason != NULL ? SHIFT_NOT_COMPARED : f->shift;
+}
+
+static void conclude_all(struct regression *r)
+{
+    for (uint32_t i = 0; i < r->variant_count; i++)
+        for (unsigned k = 0; k < r->variants[i].figure_count; k++) {
+            conclude(r, &r->variants[i], &r->variants[i].figures[k]);
+            r->shifts[r->variants[i].figures[k].shift]++;
+        }
+}
+
+static bool note_runs(struct regression *r, struct regression_variant *v, struct failure *failure)
+{
+    for (unsigned side = 0; side < SIDE_COUNT; side++)
+        if (v->runs[side].group != GROUP_NONE)
+            v->runs[side].leaderless
+                = contender_runs_with(regression_contender(r, v, side), SCORE_NO_LEADER);
+    const struct gap gap = {v->label, regression_contender(r, v, SIDE_NEW)->untested};
+    v->untested = untested_any(&gap.untested) ? gaps_words(&r->arena, &gap, 1, UNTESTED_ALL) : "";
+    return regression_compare_trials(r, v, failure);
+}
+
+static bool judge_all(struct regression *r, struct failure *failure)
+{
+    const bool named = r->request.metric_count > 0;
+    const unsigned count = named ? r->request.metric_count : USUAL_COUNT;
+    bool good = true;
+    for (unsigned side = 0; good && side < SIDE_COUNT; side++)
+        good = contenders_read(r->databases[side], &r->groups[side], NULL, &r->contenders[side],
+                               failure);
+    for (uint32_t i = 0; good && i < r->variant_count; i++)
+        good = note_runs(r, &r->variants[i], failure);
+    good = good && judge_objectives(r, failure) && regression_judge_shares(r, failure)
+           && each_variant(r, "client_availability", note_clients, failure)
+           && each_variant(r, "safety_violations", judge_invariants, failure);
+    for (unsigned i = 0; good && i < count; i++)
+        good = each_variant(r, named ? r->request.metrics[i] : usual[i], judge_metric, failure);
+    return good && arena_check(&r->arena, failure);
+}
+
+bool regression_read(struct regression *r, const struct regression_request *request,
+                     struct failure *failure)
+{
+    *r = (struct regression){.request = *request};
+    for (unsigned side = 0; side < SIDE_COUNT; side++) {
+        r->databases[side] = database_open(request->paths[side], failure);
+        if (r->databases[side] == NULL
+            || !groups_read(r->databases[side], request->variants, &r->groups[side], failure))
+            return false;
+        if (r->groups[side].count == 0)
+            return failure_set_user(failure, "%s: the database has no runs", request->paths[side]);
+    }
+    if (!regression_match(r, failure) || !judge_all(r, failure))
+        return false;
+    conclude_all(r);
+    return true;
+}
+
+bool regression_is_undecided(const struct regression *r)
+{
+    for (uint32_t i = 0; i < r->variant_count; i++)
+        if (*r->variants[i].untested != '\0')
+            return true;
+    return r->shifts[SHIFT_UNCLEAR] + r->shifts[SHIFT_NOT_COMPARED] > 0;
+}
+
+void regression_close(struct regression *r)
+{
+    arena_free(&r->arena);
+    for (unsigned side = 0; side < SIDE_COUNT; side++) {
+        contenders_free(&r->contenders[side]);
+        groups_free(&r->groups[side]);
+        database_close(r->databases[side]);
+    }
+    *r = (struct regression){0};
+}

@@ -1,0 +1,123 @@
+/* Compares the runs of a new database with those of an old one: what got better, and what got
+ * worse? regression_match.c finds the pairs of variants, regression_trial.c checks that they met
+ * the same trial, regression.c and regression_shares.c judge them, and regression_write.c writes
+ * the result. */
+#ifndef CONCLAVE_COMPARE_REGRESSION_H
+#define CONCLAVE_COMPARE_REGRESSION_H
+
+#include "analysis/base/junit.h"
+#include "analysis/base/text_list.h"
+#include "analysis/compare/variants/contenders.h"
+#include "scenarios/language/text/arena.h"
+#include "sim/metrics.h"
+
+#define REGRESSION_TOLERANCE 0.1
+
+enum regression_side { SIDE_OLD, SIDE_NEW, SIDE_COUNT };
+
+struct regression_request {
+    const char *paths[SIDE_COUNT];
+    const char *const *variants; /* ends with NULL; NULL: all variants */
+    const char *const *metrics;
+    unsigned metric_count; /* 0: safety, outages and elections */
+    double tolerance;      /* a share of the old figure */
+    bool strict;           /* what was not tested, or cannot be told, fails */
+    /* If the databases hold fresh runs of two files: these, and the settings of the new one. */
+    const char *files[SIDE_COUNT];
+    struct text_list set;
+};
+
+enum shift {
+    SHIFT_WORSE,
+    SHIFT_UNCLEAR, /* neither worse nor shown to be no worse */
+    SHIFT_BETTER,
+    SHIFT_SAME,
+    SHIFT_NOT_COMPARED,
+    SHIFT_COUNT
+};
+
+/* One figure of one variant. */
+struct regression_figure {
+    const char *name;
+    enum metric_unit unit;
+    double values[SIDE_COUNT];  /* NAN: no run has a value */
+    double open[SIDE_COUNT];    /* share of the runs whose value is only a lower bound */
+    bool is_absent[SIDE_COUNT]; /* no run had such an outage, and the test took that for 0 */
+    bool is_share;              /* of the runs, and no metric */
+
+    struct figure_change change;
+    enum shift shift;
+    const char *reason; /* of the shift, if the figures do not show it; or NULL */
+    int64_t worst_run;  /* of the new database; or 0 */
+};
+
+/* A variant's runs in one database. */
+struct regression_runs {
+    uint32_t group; /* GROUP_NONE: the old database lacks the variant */
+    uint64_t count, leaderless;
+    bool has_clients;
+};
+
+struct regression_variant {
+    const char *label; /* scenario and variant, without control characters */
+    struct regression_runs runs[SIDE_COUNT];
+    struct regression_figure *figures;
+    unsigned figure_count;
+    const char *untested;   /* by the new runs, in sentences; or "" */
+    const char *difference; /* between the trials, as "`faults` and `workload`"; or NULL */
+    bool is_biased;         /* more of the new runs than before did not test everything */
+};
+
+struct regression {
+    struct regression_request request; /* its texts are borrowed */
+    struct database *databases[SIDE_COUNT];
+    struct run_groups groups[SIDE_COUNT];
+    struct contenders contenders[SIDE_COUNT];
+    struct arena arena;                  /* for the variants and their successors */
+    struct regression_variant *variants; /* one for each group of the new database */
+    uint32_t variant_count;
+    uint32_t *successors; /* the variant of each group of the old database */
+
+    unsigned shifts[SHIFT_COUNT]; /* number of figures with each result */
+};
+
+/* Reads both databases and judges all figures. False: *failure says why. A variant that only the
+ * old database has is the user's mistake. Call regression_close() in any case. */
+bool regression_read(struct regression *r, const struct regression_request *request,
+                     struct failure *failure);
+void regression_close(struct regression *r);
+
+/* Whether a figure is unclear or not compared, or the new runs did not test everything. */
+bool regression_is_undecided(const struct regression *r);
+
+/* ---- For regression_read() ------------------------------------------------------------------- */
+
+/* Makes `variants` and `successors` from the groups. */
+bool regression_match(struct regression *r, struct failure *failure);
+/* Sets the variant's `difference`. */
+bool regression_compare_trials(struct regression *r, struct regression_variant *v,
+                               struct failure *failure);
+/* Sets the figure's change and shift. */
+void regression_test(const struct regression *r, struct regression_figure *f,
+                     const struct figure *new, const struct figure *old);
+/* Adds the shares of runs to the figures of all variants, and sets `is_biased`. */
+bool regression_judge_shares(struct regression *r, struct failure *failure);
+/* The variant's runs on one side; NULL if that database lacks the variant. */
+const struct contender *regression_contender(const struct regression *r,
+                                             const struct regression_variant *v, unsigned side);
+/* The first figure of a name stays. */
+void regression_add(struct regression *r, struct regression_variant *v,
+                    struct regression_figure figure);
+/* Lets a rule decide instead of the test. */
+void regression_decide(struct regression_figure *f, enum shift shift, const char *reason);
+
+/* ---- The result ------------------------------------------------------------------------------ */
+
+/* The writers keep their texts in the arena. If it fails, their output is incomplete. */
+void regression_write_text(const struct regression *r, bool markdown, struct arena *arena,
+                           FILE *out);
+void regression_write_json(const struct regression *r, bool passed, struct arena *arena, FILE *out);
+/* Adds a test case for each figure. */
+void regression_add_cases(const struct regression *r, struct junit *tests);
+
+#endif

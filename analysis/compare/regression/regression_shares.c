@@ -1,0 +1,187 @@
+/* Judges the shares of runs in which something rare went wrong. A mean hides such runs, so they
+ * count whatever metrics the user has named. */
+#include <inttypes.h>
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/base/array.h"
+#include "analysis/compare/regression/regression.h"
+#include "analysis/statistics/decision.h"
+#include "analysis/store/read/figures.h"
+
+#define SEEDS_NAMED 7u /* a new problem in more runs is significant */
+
+static const struct share_kind {
+    const char *name;
+    enum score score;
+    bool biases; /* such runs look good in other figures */
+} kinds[] = {
+    {"runs_ended_early", SCORE_ENDED_EARLY, true},
+    {"runs_without_leader", SCORE_NO_LEADER, true},
+    {"runs_with_missed_fault", SCORE_MISSED_ENTRY, true},
+    {"runs_with_open_outage", SCORE_OPEN, true},
+    {"runs_with_broken_promise", SCORE_BROKEN, false},
+    {"runs_that_stay_down", SCORE_STAYS_DOWN, true},
+    {"runs_with_two_writers", SCORE_OVERLAP, false},
+    {"runs_with_stale_writes", SCORE_STALE_WRITES, false},
+    {"runs_with_lost_writes", SCORE_LOST_WRITES, false},
+    {"runs_with_double_grants", SCORE_DOUBLE_GRANTS, false},
+};
+
+/* The runs of a variant in one database, and which of them count. */
+struct marked {
+    const struct contender *contender; /* NULL: the database lacks the variant */
+    enum score score;
+    const bool *marks; /* one for each run, instead of the score; or NULL */
+};
+
+static struct observation marked_at(const void *context, size_t i)
+{
+    const struct marked *m = context;
+    const struct scores *run = &m->contender->runs[i];
+    return (struct observation){run->seed, m->marks != NULL ? m->marks[i] : run->of[m->score] > 0,
+                                1};
+}
+
+static struct regression_figure figure_of(struct regression *r, const char *name,
+                                          const struct marked *sides)
+{
+    struct regression_figure f = {.name = name, .unit = UNIT_RATIO, .is_share = true};
+    struct figure shares[SIDE_COUNT];
+    const char *seeds = "";
+    size_t some = 0;
+    for (unsigned side = 0; side < SIDE_COUNT; side++) {
+        const struct contender *c = sides[side].contender;
+        shares[side]
+            = (struct figure){.runs = {marked_at, &sides[side], c == NULL ? 0 : c->run_count}};
+        some = 0;
+        for (size_t i = 0; i < shares[side].runs.count; i++) {
+            if (marked_at(&sides[side], i).value == 0 || ++some > SEEDS_NAMED || side == SIDE_OLD)
+                continue;
+            f.worst_run = some == 1 ? c->runs[i].run : f.worst_run;
+            seeds = builder_format(&r->arena, "%s%s%" PRIu64, seeds, some > 1 ? ", " : "",
+                                   c->runs[i].seed);
+        }
+        f.values[side] = c == NULL ? (double) NAN : (double) some / (double) c->run_count;
+    }
+    regression_test(r, &f, &shares[SIDE_NEW], &shares[SIDE_OLD]);
+    if (f.shift == SHIFT_UNCLEAR && f.values[SIDE_OLD] == 0 && some > 0)
+        f.reason = builder_format(&r->arena, "new, with %s %s%s", plural(some, "seed", "seeds"),
+                                  seeds, some > SEEDS_NAMED ? ", …" : "");
+    return f;
+}
+
+static bool occurs(const struct regression_figure *f)
+{
+    return f->values[SIDE_OLD] > 0 || f->values[SIDE_NEW] > 0;
+}
+
+/* Why the share needs no test to be worse; or NULL. */
+static const char *proof_of(enum score score, const struct regression_figure *f)
+{
+    const double old = f->values[SIDE_OLD], new = f->values[SIDE_NEW];
+    if (score == SCORE_ENDED_EARLY && new > 0 && !(old > 0))
+        return "runs end early, and did not before";
+    return score == SCORE_NO_LEADER && new == 1 && old < 1 ? "no run has a usable leader" : NULL;
+}
+
+static void add_kind(struct regression *r, struct regression_variant *v, const struct share_kind *k)
+{
+    const struct marked sides[] = {{regression_contender(r, v, SIDE_OLD), k->score, NULL},
+                                   {regression_contender(r, v, SIDE_NEW), k->score, NULL}};
+    const struct contender *old = sides[SIDE_OLD].contender, *new = sides[SIDE_NEW].contender;
+    struct regression_figure f = figure_of(r, k->name, sides);
+    const char *proof = proof_of(k->score, &f);
+    if (!occurs(&f) || (old == NULL && proof == NULL))
+        return;
+    const bool needs_version = k->score == SCORE_MISSED_ENTRY && old != NULL;
+    v->is_biased
+        |= k->biases && f.values[SIDE_NEW] > (1 + REGRESSION_TOLERANCE) * f.values[SIDE_OLD];
+    if (proof != NULL)
+        regression_decide(&f, SHIFT_WORSE, proof);
+    else if (needs_version && (old->untested.runs_told == 0 || new->untested.runs_told == 0))
+        regression_decide(&f, SHIFT_NOT_COMPARED, "earlier versions did not store this");
+    regression_add(r, v, f);
+}
+
+/* ---- Expectations ---------------------------------------------------------------------------- */
+
+/* The runs of a variant that failed one expectation, or left it undecided. */
+struct unmet {
+    uint32_t variant;
+    const char *text;
+    bool *marks[SIDE_COUNT];
+};
+
+struct unmet_list {
+    struct distinct places; /* a variant and a text; the number is the place in `all` */
+    struct unmet *all;
+    size_t count;
+};
+
+static struct unmet *find_unmet(struct regression *r, struct unmet_list *list, uint32_t variant,
+                                const char *text)
+{
+    struct arena scratch = {0};
+    const char *key = builder_format(&scratch, "%u %s", variant, text);
+    const struct distinct_text *place = distinct_entry(&list->places, key, strlen(key));
+    r->arena.failed |= scratch.failed || place == NULL;
+    arena_free(&scratch);
+    if (!r->arena.failed && place->number == list->count) {
+        struct unmet new = {.variant = variant, .text = builder_format(&r->arena, "%s", text)};
+        for (unsigned side = 0; side < SIDE_COUNT; side++)
+            new.marks[side]
+                = arena_array(&r->arena, r->variants[variant].runs[side].count + 1, sizeof(bool));
+        (void) ARRAY_APPEND(&r->arena, list->all, list->count, new);
+    }
+    return r->arena.failed ? NULL : &list->all[place->number];
+}
+
+static bool read_unmet(struct regression *r, enum regression_side side, struct unmet_list *list,
+                       struct failure *failure)
+{
+    struct stored_expectation row;
+    struct selection rows = select_expectations(r->databases[side], &row, failure);
+    while (!r->arena.failed && selection_next(&rows)) {
+        const uint32_t group = row.passed ? GROUP_NONE : groups_of(&r->groups[side], row.run);
+        if (group == GROUP_NONE
+            || !contenders_is_binding(&r->contenders[side], &r->groups[side], group, row.text))
+            continue;
+        const struct contender *c = &r->contenders[side].all[group];
+        const struct scores *run = bsearch(&(struct scores){.seed = (uint64_t) row.seed}, c->runs,
+                                           c->run_count, sizeof *run, scores_by_seed);
+        struct unmet *unmet
+            = find_unmet(r, list, side == SIDE_NEW ? group : r->successors[group], row.text);
+        if (unmet != NULL && run != NULL)
+            unmet->marks[side][run - c->runs] = true;
+    }
+    return selection_close(&rows);
+}
+
+static void add_unmet(struct regression *r, const struct unmet *unmet)
+{
+    struct regression_variant *v = &r->variants[unmet->variant];
+    const struct marked sides[]
+        = {{.contender = regression_contender(r, v, SIDE_OLD), .marks = unmet->marks[SIDE_OLD]},
+           {.contender = regression_contender(r, v, SIDE_NEW), .marks = unmet->marks[SIDE_NEW]}};
+    const bool still_expected = contenders_is_binding(
+        &r->contenders[SIDE_NEW], &r->groups[SIDE_NEW], unmet->variant, unmet->text);
+    if (sides[SIDE_OLD].contender != NULL && still_expected)
+        regression_add(
+            r, v, figure_of(r, builder_format(&r->arena, "runs_failing %s", unmet->text), sides));
+}
+
+bool regression_judge_shares(struct regression *r, struct failure *failure)
+{
+    struct unmet_list list = {0};
+    for (uint32_t i = 0; i < r->variant_count; i++)
+        for (size_t k = 0; k < sizeof kinds / sizeof *kinds; k++)
+            add_kind(r, &r->variants[i], &kinds[k]);
+    const bool read
+        = read_unmet(r, SIDE_NEW, &list, failure) && read_unmet(r, SIDE_OLD, &list, failure);
+    for (size_t i = 0; read && !r->arena.failed && i < list.count; i++)
+        add_unmet(r, &list.all[i]);
+    distinct_free(&list.places);
+    return read && arena_check(&r->arena, failure);
+}

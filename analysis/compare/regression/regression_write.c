@@ -1,0 +1,366 @@
+/* Writes the comparison of two databases as text, Markdown, JSON and JUnit XML. */
+#include <inttypes.h>
+#include <limits.h>
+#include <math.h>
+#include <string.h>
+
+#include "analysis/base/array.h"
+#include "analysis/base/builder.h"
+#include "analysis/base/grid.h"
+#include "analysis/base/json.h"
+#include "analysis/base/junit.h"
+#include "analysis/base/markdown.h"
+#include "analysis/base/phrase.h"
+#include "analysis/base/shell.h"
+#include "analysis/compare/regression/regression.h"
+#include "analysis/compare/variants/gaps.h"
+#include "analysis/record/origins.h"
+
+#define VARIANTS_MAX 3u /* that get a note about their trial */
+
+static const struct {
+    const char *key, *words;
+} shifts[SHIFT_COUNT] = {
+    [SHIFT_WORSE] = {"worse", "WORSE"},
+    [SHIFT_UNCLEAR] = {"unclear", "cannot tell"},
+    [SHIFT_BETTER] = {"better", "better"},
+    [SHIFT_SAME] = {"same", "same"},
+    [SHIFT_NOT_COMPARED] = {"not_compared", "not compared"},
+};
+
+/* ---- Sentences ------------------------------------------------------------------------------- */
+
+struct answer {
+    const char *sentence;
+    struct arena *arena;
+    const char **notes; /* limits of the comparison */
+    unsigned note_count;
+};
+
+static unsigned compared_count(const struct regression *r)
+{
+    return r->shifts[SHIFT_WORSE] + r->shifts[SHIFT_UNCLEAR] + r->shifts[SHIFT_BETTER]
+           + r->shifts[SHIFT_SAME];
+}
+
+/* The digest of the build, behind a plus sign, does not count. */
+static bool versions_differ(const struct regression *r, const struct regression_variant *v)
+{
+    const char *old = r->groups[SIDE_OLD].groups[v->runs[SIDE_OLD].group].texts[GROUP_VERSION];
+    const char *new = r->groups[SIDE_NEW].groups[v->runs[SIDE_NEW].group].texts[GROUP_VERSION];
+    const size_t length = strcspn(old, "+");
+    return length != strcspn(new, "+") || strncmp(old, new, length) != 0;
+}
+
+static void add_note(struct answer *a, const char *note)
+{
+    if (*note != '\0')
+        (void) ARRAY_APPEND(a->arena, a->notes, a->note_count, note);
+}
+
+static void note_untested(const struct regression *r, struct answer *a)
+{
+    struct gap *gaps = arena_array(a->arena, r->variant_count, sizeof *gaps);
+    if (gaps == NULL)
+        return;
+    for (uint32_t i = 0; i < r->variant_count; i++)
+        gaps[i] = (struct gap){r->contenders[SIDE_NEW].all[i].name,
+                               r->contenders[SIDE_NEW].all[i].untested};
+    add_note(a, gaps_words(a->arena, gaps, r->variant_count, UNTESTED_ALL));
+}
+
+static void note_differences(const struct regression *r, struct answer *a)
+{
+    const char *told[VARIANTS_MAX];
+    unsigned count = 0;
+    for (uint32_t i = 0; i < r->variant_count && count < VARIANTS_MAX; i++) {
+        const char *difference = r->variants[i].difference;
+        uint32_t alike = 0;
+        bool is_new = difference != NULL;
+        for (unsigned k = 0; is_new && k < count; k++)
+            is_new = strcmp(told[k], difference) != 0;
+        if (!is_new)
+            continue;
+        told[count++] = difference;
+        for (const struct regression_variant *v = r->variants; v < r->variants + r->variant_count;
+             v++)
+            alike += v->difference != NULL && strcmp(v->difference, difference) == 0;
+        const char *whose
+            = alike == r->variant_count ? ""
+              : alike == 1 ? builder_format(a->arena, " of %s", r->contenders[SIDE_NEW].all[i].name)
+                           : builder_format(a->arena, " of %u variants", alike);
+        add_note(a, builder_format(a->arena,
+                                   "The old and the new runs%s differ in %s, so no metric counts "
+                                   "as better.",
+                                   whose, difference));
+    }
+}
+
+static void note_ruled_out(const struct regression *r, struct answer *a)
+{
+    double most = 0;
+    for (uint32_t i = 0; i < r->variant_count; i++)
+        for (unsigned k = 0; k < r->variants[i].figure_count; k++) {
+            const struct regression_figure *f = &r->variants[i].figures[k];
+            if (f->shift == SHIFT_SAME && f->change.base > 0)
+                most = fmax(most, f->change.high / f->change.base);
+        }
+    if (most > 0)
+        add_note(a, builder_format(
+                        a->arena,
+                        "The runs rule out that a compared metric got worse by more than %.0f %%.",
+                        ceil(100 * most)));
+}
+
+static void add_notes(const struct regression *r, struct answer *a)
+{
+    bool versions = false;
+    for (uint32_t i = 0; i < r->variant_count; i++) {
+        if (r->variants[i].runs[SIDE_OLD].group != GROUP_NONE)
+            versions |= versions_differ(r, &r->variants[i]);
+    }
+    note_untested(r, a);
+    note_differences(r, a);
+    if (r->shifts[SHIFT_UNCLEAR] > 0)
+        add_note(a, "The runs cannot tell some changes; `compare NEW.yaml --against OLD.yaml "
+                    "--runs auto` adds seeds until they can.");
+    else if (r->shifts[SHIFT_WORSE] == 0 && compared_count(r) > 0)
+        note_ruled_out(r, a);
+    if (versions)
+        add_note(a, "Different versions of Conclave made the runs, so a corrected model can cause "
+                    "a difference.");
+    if (r->variant_count > r->groups[SIDE_OLD].count)
+        add_note(
+            a,
+            "A variant without old runs is worse only if it violates an invariant or ends early.");
+}
+
+static struct answer answer_of(const struct regression *r, struct arena *arena)
+{
+    struct answer a = {.arena = arena};
+    const unsigned worse = r->shifts[SHIFT_WORSE], unclear = r->shifts[SHIFT_UNCLEAR],
+                   left_out = r->shifts[SHIFT_NOT_COMPARED], all = compared_count(r);
+    a.sentence = builder_format(
+        arena, "%s: of %u %s, %u got worse%s and %u got better%s (tolerance %g %%).",
+        worse > 0                                ? "Regression"
+        : regression_is_undecided(r) || all == 0 ? "Cannot tell"
+                                                 : "No regression found",
+        all, plural(all, "metric", "metrics"), worse,
+        unclear > 0 ? phrase_format(", %u may be worse", unclear).text : "",
+        r->shifts[SHIFT_BETTER],
+        left_out > 0 ? phrase_format("; %u more cannot be compared", left_out).text : "",
+        100 * r->request.tolerance);
+    add_notes(r, &a);
+    return a;
+}
+
+/* ---- Text and Markdown ----------------------------------------------------------------------- */
+
+static struct phrase value_of(const struct regression_figure *f, enum regression_side side)
+{
+    if (f->is_absent[side] && !isnan(f->values[side]))
+        return phrase_format("none");
+    if (f->unit == UNIT_COUNT && f->values[side] < 0.01) /* one in 1000 runs is not "0.00" */
+        return phrase_format("%.2g", f->values[side]);
+    return isnan(f->values[side]) ? phrase_format("-")
+                                  : figure_text(f->unit, f->values[side], f->open[side] > 0);
+}
+
+static const char *name_of(const struct regression_figure *f, struct arena *arena)
+{
+    const char *dot = strrchr(f->name, '.');
+    const bool is_max = !f->is_share && dot != NULL && strcmp(dot, ".max") == 0;
+    return is_max ? builder_format(arena, "%s, longest per run", f->name) : f->name;
+}
+
+static const char *change_text(const struct regression_figure *f, struct arena *arena)
+{
+    const double old = f->values[SIDE_OLD], new = f->values[SIDE_NEW];
+    if (f->reason != NULL)
+        return f->reason;
+    if (f->unit == UNIT_RATIO)
+        return builder_format(arena, "%+.3g points", 100 * (new - old));
+    if (old != 0)
+        return builder_format(arena, "%+.1f %%", 100 * (new - old) / old);
+    return new == 0 ? "none" : "from zero";
+}
+
+/* Of the usual figures, people see only those that changed or have a remark. */
+static bool is_shown(const struct regression *r, const struct regression_figure *f)
+{
+    const bool is_named = r->request.metric_count > 0 && !f->is_share;
+    return f->shift != SHIFT_SAME || f->reason != NULL || is_named;
+}
+
+/* Ends the line with a variant's label. Returns whether a table must follow. */
+static bool write_runs(const struct regression *r, const struct regression_variant *v, FILE *out)
+{
+    bool any = false;
+    for (unsigned i = 0; i < v->figure_count; i++)
+        any |= is_shown(r, &v->figures[i]);
+    fprintf(out, " (runs: %" PRIu64 " old, %" PRIu64 " new)%s\n", v->runs[SIDE_OLD].count,
+            v->runs[SIDE_NEW].count, any || v->figure_count == 0 ? "" : ": no change found");
+    return any;
+}
+
+static void write_figures(const struct regression *r, const struct regression_variant *v,
+                          bool markdown, struct arena *arena, FILE *out)
+{
+    static const int widths[] = {12, 26, 9, 9, 0};
+    struct grid g = {.arena = arena,
+                     .alignment = "llrrl",
+                     .heading_count = 1,
+                     .least_widths = widths,
+                     .aligns_markdown = true};
+    GRID_ROW(&g, "result", "metric", "old", "new", "change");
+    for (unsigned shift = 0; shift < SHIFT_COUNT; shift++)
+        for (unsigned i = 0; i < v->figure_count; i++) {
+            const struct regression_figure *f = &v->figures[i];
+            if (f->shift == shift && is_shown(r, f))
+                GRID_ROW(&g, shifts[shift].words, name_of(f, arena), value_of(f, SIDE_OLD).text,
+                         value_of(f, SIDE_NEW).text, change_text(f, arena));
+        }
+    fputs(markdown ? "\n" : "", out);
+    if (markdown)
+        grid_write_markdown(out, &g);
+    else
+        grid_write_text(out, &g, INT_MAX);
+}
+
+void regression_write_text(const struct regression *r, bool markdown, struct arena *arena,
+                           FILE *out)
+{
+    const struct answer a = answer_of(r, arena);
+    fprintf(out, markdown ? "**%s**\n" : "%s\n", a.sentence);
+    for (unsigned i = 0; i < a.note_count; i++) {
+        fputs(markdown ? "\n" : "", out);
+        if (markdown)
+            markdown_escape(out, a.notes[i]);
+        else
+            fputs(a.notes[i], out);
+        fputc('\n', out);
+    }
+    for (uint32_t i = 0; i < r->variant_count; i++) {
+        fputs(markdown ? "\n#### " : "\n", out);
+        if (markdown)
+            markdown_escape(out, r->variants[i].label);
+        else
+            fputs(r->variants[i].label, out);
+        if (write_runs(r, &r->variants[i], out))
+            write_figures(r, &r->variants[i], markdown, arena, out);
+    }
+}
+
+/* ---- JSON ------------------------------------------------------------------------------------ */
+
+static void write_json_figure(struct json *j, const struct regression_figure *f)
+{
+    json_begin(j, NULL, '{');
+    json_text(j, "metric", f->name);
+    json_text(j, "result", shifts[f->shift].key);
+    json_real(j, "old", isfinite(f->values[SIDE_OLD]), f->values[SIDE_OLD]);
+    json_real(j, "new", isfinite(f->values[SIDE_NEW]), f->values[SIDE_NEW]);
+    json_real(j, "p_value", isfinite(f->change.p_value), f->change.p_value);
+    json_text(j, "reason", f->reason);
+    json_end(j, '}');
+}
+
+void regression_write_json(const struct regression *r, bool passed, struct arena *arena, FILE *out)
+{
+    const struct answer a = answer_of(r, arena);
+    struct json j = {.out = out};
+    json_begin(&j, NULL, '{');
+    json_bool(&j, "passed", passed);
+    json_text(&j, "verdict", a.sentence);
+    json_begin(&j, "notes", '[');
+    for (unsigned i = 0; i < a.note_count; i++)
+        json_text(&j, NULL, a.notes[i]);
+    json_end(&j, ']');
+    json_real(&j, "tolerance", true, r->request.tolerance);
+    unsigned tests = 0;
+    for (uint32_t i = 0; i < r->variant_count; i++)
+        for (unsigned k = 0; k < r->variants[i].figure_count; k++)
+            tests += isfinite(r->variants[i].figures[k].change.p_value) != 0;
+    json_unsigned(&j, "tests", tests);
+    json_begin(&j, "variants", '[');
+    for (uint32_t i = 0; i < r->variant_count; i++) {
+        const struct regression_variant *v = &r->variants[i];
+        json_begin(&j, NULL, '{');
+        json_text(&j, "scenario", r->groups[SIDE_NEW].groups[i].texts[GROUP_SCENARIO]);
+        json_text(&j, "variant", r->groups[SIDE_NEW].groups[i].texts[GROUP_VARIANT]);
+        json_unsigned(&j, "old_runs", v->runs[SIDE_OLD].count);
+        json_unsigned(&j, "new_runs", v->runs[SIDE_NEW].count);
+        json_text(&j, "difference", v->difference);
+        untested_put(&j, &r->contenders[SIDE_NEW].all[i].untested);
+        json_begin(&j, "figures", '[');
+        for (unsigned k = 0; k < v->figure_count; k++)
+            write_json_figure(&j, &v->figures[k]);
+        json_end(&j, ']');
+        json_end(&j, '}');
+    }
+    json_end(&j, ']');
+    json_end(&j, '}');
+}
+
+/* ---- JUnit ----------------------------------------------------------------------------------- */
+
+static void put_option(FILE *out, const char *option, const char *value)
+{
+    fprintf(out, " %s", option);
+    shell_put_word(out, value);
+}
+
+/* The databases of two files are gone when the user reads this. */
+static const char *repeat_of(const struct regression *r, const struct regression_variant *v,
+                             int64_t run, struct arena *arena)
+{
+    const char *file = r->request.files[SIDE_NEW];
+    const struct contender *c = regression_contender(r, v, SIDE_NEW);
+    const char *variant = r->groups[SIDE_NEW].groups[v->runs[SIDE_NEW].group].texts[GROUP_VARIANT];
+    struct builder command;
+    FILE *words = builder_open(&command, arena);
+    fputs(file != NULL ? "conclave run" : "conclave replay", words);
+    shell_put_path(words, file != NULL ? file : r->request.paths[SIDE_NEW]);
+    if (file == NULL)
+        fprintf(words, " %" PRId64, run);
+    for (size_t i = 0; file != NULL && i < c->run_count; i++)
+        if (c->runs[i].run == run)
+            fprintf(words, " --seed %" PRIu64, c->runs[i].seed);
+    if (file != NULL && *variant != '\0')
+        put_option(words, "--variant", variant);
+    for (unsigned i = 0; i < r->request.set.count; i++)
+        put_option(words, "--set", r->request.set.texts[i]);
+    plugin_put_options(words, NULL);
+    return builder_close(&command);
+}
+
+static void add_case(const struct regression *r, const struct regression_variant *v,
+                     const struct regression_figure *f, struct junit *tests)
+{
+    struct arena *arena = tests->arena;
+    const char *message = builder_format(
+        arena, "%s: %s was %s, and is %s (%s)", shifts[f->shift].words, f->name,
+        value_of(f, SIDE_OLD).text, value_of(f, SIDE_NEW).text, change_text(f, arena));
+    const bool undecided = f->shift == SHIFT_UNCLEAR || f->shift == SHIFT_NOT_COMPARED;
+
+    junit_add(tests,
+              (struct junit_case){.classname = v->label,
+                                  .name = f->name,
+                                  .failure = f->shift == SHIFT_WORSE ? message : NULL,
+                                  .skipped = undecided ? message : NULL,
+                                  .command = f->worst_run > 0 ? repeat_of(r, v, f->worst_run, arena)
+                                                              : NULL});
+}
+
+void regression_add_cases(const struct regression *r, struct junit *tests)
+{
+    const struct regression_variant *end = r->variants + r->variant_count;
+    for (unsigned shift = 0; shift < SHIFT_COUNT; shift++)
+        for (const struct regression_variant *v = r->variants; v < end; v++)
+            for (unsigned k = 0; k < v->figure_count; k++)
+                if (v->figures[k].shift == shift)
+                    add_case(r, v, &v->figures[k], tests);
+    for (const struct regression_variant *v = r->variants; v < end; v++)
+        if (*v->untested != '\0' && r->request.files[SIDE_NEW] == NULL)
+            junit_add(tests, (struct junit_case){v->label, JUNIT_UNTESTED, .skipped = v->untested});
+}

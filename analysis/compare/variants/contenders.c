@@ -1,0 +1,412 @@
+#include "analysis/compare/variants/contenders.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/base/array.h"
+#include "analysis/compare/variants/conditions.h"
+#include "analysis/compare/variants/earlier_problems.h"
+#include "analysis/compare/variants/gaps.h"
+#include "analysis/store/stored_problems.h"
+#include "analysis/store/stored_run.h"
+#include "analysis/store/stored_sums.h"
+#include "analysis/store/stored_untested.h"
+#include "scenarios/language/language.h"
+#include "scenarios/language/read/failure_timeout.h"
+#include "scenarios/language/systems/translation.h"
+#include "scenarios/language/text/yaml.h"
+
+/* A database travels without the files of samples that its scenario names. They hardly matter for
+ * the traits. */
+static const struct override without_samples[] = {
+    {"network.latency", "1ms"}, {"network.links", "[]"}, {"disk.sync", "1ms"}, {"hiccups", "[]"}};
+#define WITHOUT_SAMPLES (sizeof without_samples / sizeof *without_samples)
+
+enum {
+    ROWS_RUN = READING_COUNT,
+    ROWS_FAULTS,
+    ROWS_FAILED,
+
+    ROWS_PROBLEMS,
+    ROWS_SUMMARY,
+    ROWS_OUTAGES,
+    ROWS_COUNT
+};
+
+/* What the scenario of a group says, if this program can read it. */
+struct group_facts {
+    bool known;
+    bool guarded;         /* it names no guard, and gets the quorum by nature */
+    bool priced;          /* it sets leader_change_cost, and not through its system */
+    const char **binding; /* its expectations that must hold in every run */
+    size_t binding_count;
+};
+
+struct gathering {
+    struct database *database;
+    const struct run_groups *groups;
+    struct contenders *into;
+    struct failure *failure;
+    struct run_rows rows[ROWS_COUNT];
+    struct stored_untested untested;
+    struct source source;
+    bool several_algorithms;
+    bool any_fault;
+    uint32_t effects;          /* of the faults that hit */
+    struct document *document; /* of `source`; variants share it */
+};
+
+/* ---- The scenario of a group ----------------------------------------------------------------- */
+
+/* NULL if this program cannot read it, for example without its plug-in. */
+static struct scenario *rebuild(struct gathering *g, uint32_t group, const struct stored_run *run,
+                                struct fingerprint *print, struct diagnostics *d)
+{
+    const char *text = g->groups->groups[group].texts[GROUP_SCENARIO_TEXT];
+    if (g->source.text != text) {
+        document_free(g->document);
+        g->source = (struct source){"-", text, strlen(text)};
+        g->document = document_open(&g->source, d);
+    }
+    const unsigned own = run->override_count;
+    struct override *all = calloc(own + WITHOUT_SAMPLES, sizeof *all);
+    struct scenario *s = NULL;
+    bool complete = false;
+    d->out_of_memory = d->out_of_memory || all == NULL;
+    if (all != NULL && g->document != NULL) {
+        for (unsigned i = 0; i < own; i++)
+            all[i] = run->overrides[i];
+        memcpy(all + own, without_samples, sizeof without_samples);
+        s = document_scenario(g->document, NULL, all, own, &run->seed, d);
+        complete = s != NULL;
+        if (s == NULL && !d->out_of_memory) {
+            diagnostics_clear(d);
+            s = document_scenario(g->document, NULL, all, own + (unsigned) WITHOUT_SAMPLES,
+                                  &run->seed, d);
+        }
+    }
+    free(all);
+    if (complete && g->several_algorithms
+        && !handicaps_add(&g->into->handicaps, g->groups, group, s))
+        d->out_of_memory = true;
+    if (complete && !handicaps_note_transport(&g->into->handicaps, s))
+        d->out_of_memory = true;
+    struct fingerprint changes = {0};
+    for (unsigned i = 0; !complete && i < own; i++)
+        fingerprint_add(&changes, run->overrides[i].key, run->overrides[i].value);
+    *print = s != NULL ? fingerprint_of(s)
+                       : (struct fingerprint){evidence_mix(changes.setup, text), 0};
+    print->conditions += changes.conditions;
+    return s;
+}
+
+static void note_facts(struct gathering *g, const struct scenario *s, const struct traits *traits,
+                       struct group_facts *facts)
+{
+    const struct yaml *key, *price = yaml_find(scenario_tree(s), "leader_change_cost", &key);
+    facts->known = true;
+    facts->priced = price != NULL && !is_system_default(scenario_translation(s), key);
+    facts->guarded = !s->workload.guard_written && !traits->guard_left_out
+                     && scenario_natural_guard(s) == GUARD_QUORUM;
+    for (uint32_t i = 0; i < s->expectation_count; i++)
+        if (!s->expectations[i].sometimes) {
+            const char *text = builder_format(&g->into->arena, "%s", s->expectations[i].text);
+            (void) ARRAY_APPEND(&g->into->arena, facts->binding, facts->binding_count, text);
+        }
+}
+
+/* Groups begin in their order. `s` is NULL if the group has no single known scenario. */
+static void note_failure_timeout(struct contenders *c, uint32_t group, const struct scenario *s)
+{
+    const bool applies = s != NULL && s->failure_timeout > 0
+                         && failure_timeout_conflict(scenario_tree(s), s->algorithm) == NULL;
+    const sim_ns timeout = applies ? s->failure_timeout : 0;
+    c->failure_timeout = group == 0 || timeout == c->failure_timeout ? timeout : 0;
+}
+
+/* Begins a contender with its first run, whose row is `row`. */
+static bool begin_contender(struct gathering *g, const struct grouped_run *first,
+                            const struct database_row *row)
+{
+    const struct run_group *group = &g->groups->groups[first->group];
+    struct contender *c = &g->into->all[first->group];
+    const uint32_t nodes = (uint32_t) row_number(row, RUN_ROWS_NODES);
+    *c = (struct contender){.name = *group->name == '\0' ? "the cluster" : group->name,
+                            .short_name = *group->name == '\0' ? NULL : group->spoken_name,
+                            .runs = arena_array(&g->into->arena, group->runs, sizeof *c->runs),
+                            .traits = {.nodes = nodes,
+                                       .tolerates = nodes == 1 ? 0 : TOLERATES_UNKNOWN,
+                                       .duration = row_real(row, RUN_ROWS_DURATION_NS) / 1e9,
+                                       .change_cost = 1}};
+    struct stored_run run;
+    struct diagnostics d = {0};
+    const bool read = stored_run_read(g->database, first->id, &run, g->failure);
+    struct scenario *s = read ? rebuild(g, first->group, &run, &c->fingerprint, &d) : NULL;
+    if (s != NULL) {
+        c->traits = traits_of(s);
+        note_facts(g, s, &c->traits, &g->into->facts[first->group]);
+    }
+    note_failure_timeout(g->into, first->group, group->drawn ? NULL : s);
+    if (group->drawn) { /* other seeds have other clusters */
+        c->traits.tolerates = TOLERATES_UNKNOWN;
+        c->traits.election_timeout = 0;
+        if (first->seed != g->groups->runs[0].seed) /* its draw does not compare with the first */
+            c->fingerprint.conditions = g->into->all[0].fingerprint.conditions;
+        struct group_facts *facts = &g->into->facts[first->group];
+        *facts = (struct group_facts){.priced = facts->priced};
+    }
+    const bool has_memory = !d.out_of_memory && !g->into->arena.failed;
+    scenario_free(s);
+    diagnostics_clear(&d);
+    stored_run_free(&run);
+    return read && (has_memory || failure_set(g->failure, "out of memory"));
+}
+
+/* ---- Runs ------------------------------------------------------------------------------------ */
+
+static bool says_sometimes(const char *yaml, const char *expectation)
+{
+    static const char key[] = "sometimes";
+    const size_t length = strlen(expectation);
+    for (const char *at = strstr(yaml, key); at != NULL; at = strstr(at, key)) {
+        at += strlen(key);
+        at += strspn(at, ": \"'");
+        if (strncmp(at, expectation, length) == 0 && strchr(" \"',]}\r\n", at[length]) != NULL)
+            return true;
+    }
+    return false;
+}
+
+/* The table does not say which expectations need to hold only in one run. Without the scenario's
+ * plug-in, only its text is left to ask. */
+bool contenders_is_binding(const struct contenders *c, const struct run_groups *groups,
+                           uint32_t group, const char *expectation)
+{
+    const char *const *texts = groups->groups[group].texts;
+    const struct group_facts *facts = &c->facts[group];
+    for (size_t i = 0; i < facts->binding_count; i++)
+        if (strcmp(facts->binding[i], expectation) == 0)
+            return true;
+    return !facts->known && !says_sometimes(texts[GROUP_SCENARIO_TEXT], expectation)
+           && !says_sometimes(texts[GROUP_SETTINGS], expectation);
+}
+
+static bool count_failed(struct gathering *g, const struct grouped_run *run, struct readings *r)
+{
+    struct failed_expectation *failed = &g->into->failed[run->group];
+    const struct database_row *row;
+    bool fails_first = false;
+    while ((row = run_rows_next(&g->rows[ROWS_FAILED], run->id)) != NULL) {
+        const char *text = row_text(row, RUN_ROWS_TEXT);
+        if (text == NULL)
+            return false;
+        if (!contenders_is_binding(g->into, g->groups, run->group, text))
+            continue;
+        if (failed->text == NULL)
+            failed->text = arena_text(&g->into->arena, text, strlen(text));
+        if (failed->text == NULL)
+            return false;
+        fails_first = fails_first || strcmp(failed->text, text) == 0;
+        r->failed_expectations++;
+    }
+    failed->runs += fails_first;
+    return true;
+}
+
+static double next_value(struct run_rows *rows, int64_t run)
+{
+    const struct database_row *row = run_rows_next(rows, run);
+    return row == NULL || row_is_null(row, RUN_ROWS_VALUE) ? (double) NAN
+                                                           : row_real(row, RUN_ROWS_VALUE);
+}
+
+static bool open_rows(struct gathering *g, unsigned at, enum run_rows_kind kind, const char *metric)
+{
+    return run_rows_open(&g->rows[at], g->database, kind, metric, g->failure);
+}
+
+/* `end` is that of the run. False with a failure. */
+static bool find_problems(struct gathering *g, const struct grouped_run *run,
+                          const struct readings *r, sim_ns end, struct problems *problems)
+{
+    const struct traits *traits = &g->into->all[run->group].traits;
+    struct run_rows *rows = &g->rows[ROWS_OUTAGES];
+    if (!stored_problems_next(&g->rows[ROWS_PROBLEMS], run->id, run->seed, problems)) {
+        struct problem outages = {0};
+        if (rows->cursor == NULL && !open_rows(g, ROWS_OUTAGES, RUN_ROWS_OUTAGES, NULL))
+            return false;
+        /* Logs have rows only for outages that a new leader ended. */
+        for (const struct database_row *row; (row = run_rows_next(rows, run->id)) != NULL;)
+            earlier_add_outage(
+                &outages, row_number(row, RUN_ROWS_BEGIN_NS), row_number(row, RUN_ROWS_END_NS),
+                row_number(row, RUN_ROWS_END_NS) == end && !database_is_observed(g->database));
+        *problems = earlier_problems(r, &outages, traits);
+    }
+    problems->of_writes = traits->writes || !isnan(r->of[READING_CLIENTS]);
+    return true;
+}
+
+static void add_fault(struct gathering *g, const struct database_row *row, struct readings *r)
+{
+    const char *kind = row_text(row, RUN_ROWS_KIND);
+    readings_add_fault(r, row_number(row, RUN_ROWS_BEGIN_NS));
+    if (kind == NULL || row_number(row, RUN_ROWS_HIT) == 0)
+        return;
+    g->any_fault = true;
+    for (uint32_t i = 0; fault_kinds[i] != NULL; i++)
+        if (strcmp(fault_kinds[i]->name, kind) == 0)
+            g->effects |= fault_kinds[i]->effects;
+}
+
+/* Every algorithm claims to survive crashes, and partitions tell them apart. */
+static const char *trial_of(const struct gathering *g)
+{
+    const bool crashes = (g->effects & FAULT_CRASHES) != 0;
+    bool partitions = (g->effects & (FAULT_CUTS | FAULT_HOLDS)) != 0;
+    for (size_t i = 0; g->any_fault && i < g->into->count; i++)
+        partitions |= g->into->all[i].traits.silences;
+    if (crashes)
+        return partitions ? NULL : "No partition was tested.";
+    return partitions ? "No crash was tested." : "No crash or partition was tested.";
+}
+
+static bool add_run(struct gathering *g, const struct grouped_run *run)
+{
+    struct contender *c = &g->into->all[run->group];
+    const struct database_row *row = run_rows_next(&g->rows[ROWS_RUN], run->id);
+    if (row == NULL)
+        return run_rows_close(&g->rows[ROWS_RUN], g->failure)
+               && failure_set(g->failure, "another program has deleted runs meanwhile");
+    if (c->runs == NULL && !begin_contender(g, run, row))
+        return false;
+    const sim_ns end = row_number(row, RUN_ROWS_DURATION_NS);
+    struct readings r = {.seed = run->seed, .duration = (double) end / 1e9};
+    g->into->limited += row_number(row, RUN_ROWS_LIMITED) != 0;
+    for (unsigned i = 0; i < READING_COUNT; i++)
+        r.of[i] = next_value(&g->rows[i], run->id);
+    while ((row = run_rows_next(&g->rows[ROWS_FAULTS], run->id)) != NULL)
+        add_fault(g, row, &r);
+    if (c->runs == NULL || !count_failed(g, run, &r))
+        return failure_set(g->failure, "out of memory");
+    /* Versions without lost_time knew no natural guards: they let a cut-off Raft leader write. */
+    if (isnan(r.of[READING_LOST_TIME]) && g->into->facts[run->group].guarded)
+        r.of[READING_SPLIT_BRAIN] = r.of[READING_STALE_WRITES] = r.of[READING_LOST_WRITES] = 0;
+    struct problems problems;
+    if (!find_problems(g, run, &r, end, &problems))
+        return false;
+    problems_add(&c->problems, &problems);
+    const struct problem_sums sums = stored_sums_next(&g->rows[ROWS_SUMMARY], run->id, run->seed);
+    problem_sums_add(&c->sums, &sums);
+    c->sums.lacks_guard = c->traits.guard_left_out;
+    struct scores *scores = &c->runs[c->run_count++];
+    *scores = scores_from(&r, &problems, &c->traits);
+    const struct untested untested = stored_untested_next(&g->untested, run->id);
+    untested_add(&c->untested, &untested);
+    scores->run = run->id;
+    scores->of[SCORE_MISSED_ENTRY] = (double) untested.missed;
+    scores->of[SCORE_OPEN] = (double) untested.open;
+    scores->of[SCORE_ENDED_EARLY] = (double) untested.ended_early;
+    return true;
+}
+
+static bool read_runs(struct gathering *g)
+{
+    bool good = open_rows(g, ROWS_RUN, RUN_ROWS_RUN, NULL)
+                && open_rows(g, ROWS_FAULTS, RUN_ROWS_FAULTS, NULL)
+                && open_rows(g, ROWS_PROBLEMS, RUN_ROWS_PROBLEMS, NULL)
+                && open_rows(g, ROWS_SUMMARY, RUN_ROWS_SUMMARY, NULL)
+                && open_rows(g, ROWS_FAILED, RUN_ROWS_FAILED, NULL)
+                && stored_untested_open(&g->untested, g->database, g->failure);
+    for (unsigned i = 0; good && i < READING_COUNT; i++)
+        good = open_rows(g, i, RUN_ROWS_METRIC, reading_metrics[i]);
+    for (size_t i = 0; good && i < g->groups->run_count; i++)
+        good = add_run(g, &g->groups->runs[i]);
+    for (unsigned i = 0; i < ROWS_COUNT; i++)
+        good = run_rows_close(&g->rows[i], g->failure) && good;
+    return stored_untested_close(&g->untested, g->failure) && good;
+}
+
+static bool read_preferred(struct gathering *g)
+{
+    struct table *table = &g->into->preferred_table;
+    const bool read = table_read(g->database, g->into->preferred, g->groups, table, g->failure);
+    for (size_t i = 0; read && i < table->count; i++) {
+        const struct table_row *row = &table->rows[i];
+        struct contender *c = &g->into->all[i];
+        c->preferred.figure = row->figure;
+        c->preferred.value = table->metric->less_is_better ? row->estimate : -row->estimate;
+        c->preferred.is_missing = row->count == 0;
+        c->preferred.is_unknown = row->runs == 0;
+        c->preferred.at_least = row->at_least;
+    }
+    return read;
+}
+
+int scores_by_seed(const void *a, const void *b)
+{
+    const struct scores *x = a, *y = b;
+    return (x->seed > y->seed) - (x->seed < y->seed);
+}
+
+bool contenders_read(struct database *database, const struct run_groups *groups, const char *prefer,
+                     struct contenders *into, struct failure *failure)
+{
+    *into
+        = (struct contenders){.wording = groups->wording, .have_heading = *groups->shared != '\0'};
+    uint32_t metric = 0;
+    if (prefer != NULL && !metric_named(prefer, strlen(prefer), &metric, failure))
+        return false;
+    struct gathering g = {.database = database, .groups = groups, .into = into, .failure = failure};
+    const size_t room = (size_t) groups->count + 1;
+    g.several_algorithms = groups_differ_in_algorithm(groups);
+    into->preferred = prefer == NULL ? NULL : &metric_infos[metric];
+    into->all = arena_array(&into->arena, room, sizeof *into->all);
+    into->failed = arena_array(&into->arena, room, sizeof *into->failed);
+    into->facts = arena_array(&into->arena, room, sizeof *into->facts);
+    if (!arena_check(&into->arena, failure))
+        return false;
+    into->count = groups->count;
+    const bool good = table_z_read(database, &into->z, failure) && read_runs(&g)
+                      && (prefer == NULL || read_preferred(&g));
+    for (size_t i = 0; good && i < into->count; i++)
+        if (into->all[i].runs != NULL)
+            qsort(into->all[i].runs, into->all[i].run_count, sizeof(struct scores), scores_by_seed);
+    for (size_t i = 0; good && into->z == Z_SEQUENTIAL && i < into->count; i++)
+        gaps_excuse(&into->all[i].untested, &into->all[i].problems);
+    into->has_own_price = good;
+    for (size_t i = 0; good && i < into->count; i++)
+        into->has_own_price &= into->facts[i].priced;
+    into->trial = trial_of(&g);
+    document_free(g.document);
+    return good;
+}
+
+struct judgement_request contenders_request(const struct contenders *c,
+                                            const struct contender *some, size_t count)
+{
+    return (struct judgement_request){.contenders = some,
+                                      .count = count,
+                                      .z = c->z,
+                                      .prefers = c->preferred != NULL,
+                                      .has_own_price = c->has_own_price};
+}
+
+bool contenders_read_problems(struct database *database, const struct run_groups *groups,
+                              struct problems *problems, struct failure *failure)
+{
+    struct contenders c;
+    const bool good = contenders_read(database, groups, NULL, &c, failure);
+    for (size_t i = 0; good && i < c.count; i++)
+        problems[i] = c.all[i].problems;
+    contenders_free(&c);
+    return good;
+}
+
+void contenders_free(struct contenders *c)
+{
+    table_free(&c->preferred_table);
+    arena_free(&c->handicaps.arena);
+    arena_free(&c->arena);
+    *c = (struct contenders){0};
+}

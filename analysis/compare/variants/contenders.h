@@ -1,0 +1,59 @@
+/* Reads the evidence about all variants from a database of any version. */
+#ifndef CONCLAVE_COMPARE_CONTENDERS_H
+#define CONCLAVE_COMPARE_CONTENDERS_H
+
+#include "analysis/compare/figures/table.h"
+#include "analysis/compare/variants/evidence.h"
+#include "analysis/compare/variants/fairness.h"
+#include "analysis/compare/winner/judgement.h"
+
+/* The first expectation that a variant failed. */
+struct failed_expectation {
+    char *text; /* or NULL */
+    size_t runs;
+};
+
+struct group_facts;
+
+struct contenders {
+    struct contender *all;             /* one for each group; they borrow its name */
+    struct failed_expectation *failed; /* one for each group */
+    size_t count;
+    const struct metric_info *preferred; /* or NULL */
+    struct table preferred_table;
+    double z;         /* of all intervals */
+    uint64_t limited; /* runs that a limit of events or memory ended */
+    struct wording wording;
+    struct handicaps handicaps; /* none if all groups have the same algorithm */
+    /* "No partition was tested." NULL if the runs had crashes and partitions. */
+    const char *trial;
+    bool have_heading;         /* their short names leave out a key or a setting */
+    bool has_own_price;        /* every scenario sets leader_change_cost */
+    sim_ns failure_timeout;    /* if this one value sets the times of all groups; else 0 */
+    struct group_facts *facts; /* one for each group */
+    struct arena arena;
+};
+
+/* `prefer` is the name of a metric, or NULL. False with *failure. Call contenders_free() in any
+ * case. */
+bool contenders_read(struct database *database, const struct run_groups *groups, const char *prefer,
+                     struct contenders *contenders, struct failure *failure);
+void contenders_free(struct contenders *contenders);
+
+/* The request to judge `count` of these contenders. */
+struct judgement_request contenders_request(const struct contenders *contenders,
+                                            const struct contender *some, size_t count);
+
+/* Whether each run of the group must meet an expectation with this text. */
+bool contenders_is_binding(const struct contenders *contenders, const struct run_groups *groups,
+                           uint32_t group, const char *expectation);
+
+/* What went wrong in the runs of each group, in a database of any version, or from logs. `problems`
+ * has a place for each group. False with *failure. */
+bool contenders_read_problems(struct database *database, const struct run_groups *groups,
+                              struct problems *problems, struct failure *failure);
+
+/* The order of a contender's runs, for qsort() and bsearch(). */
+int scores_by_seed(const void *a, const void *b);
+
+#endif

@@ -1,0 +1,27 @@
+/* A sweep of several algorithms over the values of one condition, or over cluster sizes: a curve
+ * for each algorithm. */
+#ifndef CONCLAVE_COMPARE_CURVES_H
+#define CONCLAVE_COMPARE_CURVES_H
+
+#include "analysis/compare/variants/contenders.h"
+
+#define CURVE_VALUES_MAX 200u
+#define CURVES_MAX 32u
+
+struct curves { /* all zero: the variants form no such grid */
+    const char *key;
+    const char **values; /* ascending, as the user wrote them */
+    unsigned value_count;
+    const char **names; /* for people */
+    unsigned count;
+    uint32_t *groups; /* see curves_group() */
+};
+
+/* Every curve must have every value, and the curves must meet the same conditions there. The result
+ * lives in the arena. */
+struct curves curves_find(const struct run_groups *groups, const struct contenders *contenders,
+                          struct arena *arena);
+/* The group, and the contender, of a curve at one of the values. */
+uint32_t curves_group(const struct curves *curves, unsigned curve, unsigned at);
+
+#endif

@@ -1,0 +1,29 @@
+/* What the runs of several variants did not test, in words. */
+#ifndef CONCLAVE_COMPARE_GAPS_H
+#define CONCLAVE_COMPARE_GAPS_H
+
+#include "analysis/compare/variants/groups.h"
+#include "analysis/problems/problems.h"
+#include "analysis/problems/untested.h"
+
+/* What an answer says first. It tells of open outages and of missing leaders in its own words. */
+#define GAPS_FIRST (UNTESTED_MISSES | UNTESTED_ENDED_EARLY)
+
+struct gap {
+    const char *variant;
+    struct untested untested;
+};
+
+/* Sentences without line breaks, or "". What all variants share stands once. `topics` is as for
+ * untested_words(). */
+const char *gaps_words(struct arena *arena, const struct gap *gaps, size_t count, unsigned topics);
+
+/* Among the many runs of `--runs auto`, some have a fault without a target, or end during an
+ * ordinary outage. If there is no other gap, these remain notes, but fail no --strict. */
+void gaps_excuse(struct untested *untested, const struct problems *problems);
+
+/* gaps_words() for the groups of a database. False with *failure. */
+bool gaps_read(struct database *database, const struct run_groups *groups, struct arena *arena,
+               const char **words, struct failure *failure);
+
+#endif

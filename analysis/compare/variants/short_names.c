@@ -1,0 +1,184 @@
+#include "analysis/compare/variants/short_names.h"
+
+#include <ctype.h>
+#include <string.h>
+
+#include "analysis/base/distinct.h"
+#include "analysis/compare/variants/captions.h"
+
+static size_t part_length(const char *name)
+{
+    size_t length = 0;
+    for (int depth = 0; name[length] != '\0' && (depth > 0 || name[length] != ','); length++)
+        depth += (strchr("([{", name[length]) != NULL) - (strchr(")]}", name[length]) != NULL);
+    return length;
+}
+
+static const char *next_part(const char *name)
+{
+    name += part_length(name);
+    return name + strspn(name, ", ");
+}
+
+static const char *joined(struct arena *arena, const char *text, const char *part, size_t length)
+{
+    return builder_format(arena, "%s%s%.*s", text, *text == '\0' ? "" : ", ", (int) length, part);
+}
+
+static bool has_part(const char *name, const char *part, size_t length)
+{
+    while (*name != '\0' && (part_length(name) != length || strncmp(name, part, length) != 0))
+        name = next_part(name);
+    return *name != '\0';
+}
+
+const char *names_take_common(struct arena *arena, const char **names, size_t count)
+{
+    const char *common = "";
+    for (const char *part = names[0]; *part != '\0'; part = next_part(part)) {
+        size_t i = 1;
+        while (i < count && has_part(names[i], part, part_length(part)))
+            i++;
+        if (i == count)
+            common = joined(arena, common, part, part_length(part));
+    }
+    for (size_t i = 0; *common != '\0' && i < count; i++) {
+        const char *own = "";
+        for (const char *part = names[i]; *part != '\0'; part = next_part(part))
+            if (!has_part(common, part, part_length(part)))
+                own = joined(arena, own, part, part_length(part));
+        names[i] = *own == '\0' ? names[i] : own;
+    }
+    return common;
+}
+
+/* ---- Keys ------------------------------------------------------------------------------------ */
+
+/* The length of a part's key with its equals sign; 0 if the part is no setting. */
+static size_t key_length(const char *part)
+{
+    const size_t length = strspn(part, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
+                                       "0123456789_.-");
+    return length > 0 && part[length] == '=' ? length + 1 : 0;
+}
+
+/* What all keys begin with, up to a dot or the equals sign. "" if a name has no key. */
+static const char *common_beginning(struct arena *arena, const char *const *names, size_t count)
+{
+    const char *first = NULL;
+    size_t length = 0;
+    for (size_t i = 0; i < count; i++) {
+        bool has_key = false;
+        for (const char *part = names[i]; *part != '\0'; part = next_part(part)) {
+            if (key_length(part) == 0)
+                continue;
+            has_key = true;
+            length = first == NULL ? key_length(part) : length;
+            first = first == NULL ? part : first;
+            while (
+                length > 0
+                && (strncmp(first, part, length) != 0 || strchr(".=", first[length - 1]) == NULL))
+                length--;
+        }
+        if (!has_key)
+            return "";
+    }
+    return builder_format(arena, "%.*s", (int) length, first);
+}
+
+static const char *without(struct arena *arena, const char *name, const char *beginning)
+{
+    const char *text = "";
+    for (const char *part = name; *part != '\0'; part = next_part(part)) {
+        const size_t skipped = key_length(part) > 0 ? strlen(beginning) : 0;
+        text = joined(arena, text, part + skipped, part_length(part) - skipped);
+    }
+    return text;
+}
+
+static bool are_different(struct arena *arena, const char *const *names, size_t count)
+{
+    struct distinct seen = {0};
+    bool all_named = true;
+    for (size_t i = 0; i < count; i++) {
+        arena->failed |= distinct_entry(&seen, names[i], strlen(names[i])) == NULL;
+        all_named = all_named && *names[i] != '\0';
+    }
+    const bool different = all_named && seen.count == count;
+    distinct_free(&seen);
+    return different;
+}
+
+const char *names_shorten(struct arena *arena, const char **names, size_t count)
+{
+    const char **brief
+        = count < 2 ? NULL : (const char **) arena_array(arena, count, sizeof *brief);
+    if (brief == NULL)
+        return "";
+    for (size_t i = 0; i < count; i++)
+        brief[i] = caption_variant(arena, names[i]);
+    const char *heading = names_take_common(arena, brief, count);
+    const char *beginning = common_beginning(arena, brief, count);
+    if (*beginning != '\0') {
+        heading = joined(arena, heading, beginning, strlen(beginning) - 1);
+        for (size_t i = 0; i < count; i++)
+            brief[i] = without(arena, brief[i], beginning);
+    }
+    if (!are_different(arena, brief, count))
+        return "";
+    memcpy((void *) names, (const void *) brief, count * sizeof *names);
+    return heading;
+}
+
+static const char *keys_of(struct arena *arena, const char *name)
+{
+    const char *keys = "";
+    for (const char *part = name; *part != '\0'; part = next_part(part)) {
+        const size_t length = key_length(part);
+        const size_t number = strcspn(part, " ") + 1; /* "5 nodes" has its key at the end */
+        if (length > 0)
+            keys = joined(arena, keys, part, length - 1);
+        else if (isdigit((unsigned char) *part) && number < part_length(part))
+            keys = joined(arena, keys, part + number, part_length(part) - number);
+        else
+            keys = joined(arena, keys, "variant", strlen("variant"));
+    }
+    return keys;
+}
+
+const char *names_take_keys(struct arena *arena, const char **names, size_t count)
+{
+    const char *keys = keys_of(arena, names[0]);
+    for (size_t i = 1; i < count; i++)
+        if (strcmp(keys_of(arena, names[i]), keys) != 0)
+            return NULL;
+    for (size_t i = 0; i < count; i++) {
+        const char *values = "";
+        for (const char *part = names[i]; *part != '\0'; part = next_part(part))
+            values = joined(arena, values, part + key_length(part),
+                            part_length(part) - key_length(part));
+        names[i] = values;
+    }
+    return keys;
+}
+
+bool name_stands_alone(const char *name)
+{
+    static const char *const empty[] = {"true", "false", "auto", "none", "on", "off", "[]"};
+    for (const char *part = name; *part != '\0'; part = next_part(part)) {
+        if (strspn(part, "0123456789.-") >= part_length(part))
+            return false;
+        for (size_t i = 0; i < sizeof empty / sizeof *empty; i++)
+            if (part_length(part) == strlen(empty[i]) && has_part(empty[i], part, strlen(empty[i])))
+                return false;
+    }
+    return *name != '\0';
+}
+
+bool name_takes_verb(const char *name)
+{
+    for (const char *part = name; *part != '\0'; part = next_part(part))
+        if (isdigit((unsigned char) *part) && strcspn(part, " ") < part_length(part))
+            return false;
+    return true;
+}

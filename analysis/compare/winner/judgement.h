@@ -1,0 +1,86 @@
+/* Decides which of several variants is better, for `sweep`, `compare` and `report`; `conclave
+ * describe verdict` tells users its rules. The advice has a judge of its own. */
+#ifndef CONCLAVE_COMPARE_JUDGEMENT_H
+#define CONCLAVE_COMPARE_JUDGEMENT_H
+
+#include "analysis/compare/variants/evidence.h"
+#include "analysis/statistics/decision.h"
+
+#define JUDGEMENT_TIE 0.10           /* figures that differ by a smaller share are equally good */
+#define JUDGEMENT_PREFERRED_TIE 0.05 /* the same for a metric that the user has named */
+#define CONTENDER_NONE SIZE_MAX
+
+/* The steps in their order. A contender beats another one if it is better at a step, and no worse at
+ * that step and all before it. */
+enum judgement_step {
+    STEP_WORKS,
+    STEP_PREFERRED,
+    STEP_INVARIANTS,
+    STEP_EXPECTATIONS,
+    STEP_WRITES, /* split brain, stale writes and lost writes */
+    STEP_LOST_TIME,
+    STEP_MESSAGES,
+    STEP_COUNT
+};
+
+/* Why a contender does not work, the worst reason last. */
+enum defect {
+    DEFECT_NONE,
+    DEFECT_NO_FAILOVER,      /* an outage takes far longer than a failover would */
+    DEFECT_STAYS_DOWN,       /* some runs have this problem */
+    DEFECT_TIMEOUT_TOO_LONG, /* it waits for a lost leader longer than a run lasts */
+    DEFECT_LATE,             /* its first leader comes too late to meet the faults */
+    DEFECT_NO_SPARE,         /* it tolerates no failure, like a single server */
+    DEFECT_NO_LEADER
+};
+
+struct standing {
+    enum judgement_step out_at; /* STEP_COUNT: no step struck it out */
+    enum defect defect;
+    uint32_t rank; /* 0 is the best */
+};
+
+enum decision {
+    DECISION_WINNER,    /* `best` beats all others, or is the only contender */
+    DECISION_TIE,       /* `best` and `rival` are as good as each other */
+    DECISION_UNDECIDED, /* `best` and `rival` may differ at `step`: the runs are too few */
+    DECISION_TRADE,     /* `best` protects the writes better, and `rival` loses far less time */
+    DECISION_PRICE,     /* only the assumed price of an election would decide: see `price_trade` */
+    DECISION_ASK_GUARD, /* the guard that the scenario of `rival` leaves out would decide */
+    DECISION_UNFIT      /* even `best` does not work, or violates an invariant */
+};
+
+struct judgement_request {
+    const struct contender *contenders; /* at least one */
+    size_t count;
+    bool prefers;       /* the contenders have a preferred metric */
+    bool has_own_price; /* the user has set leader_change_cost, so it may decide */
+    double z;
+};
+
+/* `stable` has the least lost time, or ties for it; but `available` has clearly less downtime. */
+struct price_trade {
+    size_t available, stable;
+};
+
+struct judgement {
+    enum decision decision;
+    size_t best;                    /* of equally good contenders, the first */
+    size_t rival;                   /* the best of the others; CONTENDER_NONE if there are none */
+    enum judgement_step step;       /* that separates these two, or might; else STEP_COUNT */
+    size_t favourite;               /* `best`, or `rival` if it seems better at an undecided step */
+    bool price_decides;             /* `best` would not win if a change of leader cost nothing */
+    struct price_trade price_trade; /* with DECISION_PRICE */
+    struct standing *standings;     /* one for each contender; owned */
+};
+
+/* False: out of memory. Call judgement_free() in any case. */
+bool judge(const struct judgement_request *request, struct judgement *judgement);
+void judgement_free(struct judgement *judgement);
+
+/* Whether the figure `a` is less than `b` by more than a tie. */
+bool is_noticeably_less(double a, double b);
+/* Whether `a` differs from `b` only by shorter timeouts. */
+bool is_only_faster(const struct contender *a, const struct contender *b);
+
+#endif

@@ -1,0 +1,46 @@
+/* Puts a judgement into one sentence, and what qualifies it into a line for each kind. */
+#ifndef CONCLAVE_COMPARE_SENTENCES_H
+#define CONCLAVE_COMPARE_SENTENCES_H
+
+#include "analysis/compare/variants/contenders.h"
+#include "analysis/compare/winner/judgement.h"
+
+enum caveat { /* in the order of their lines */
+              CAVEAT_ENDED_EARLY,
+              CAVEAT_MISSED,
+              CAVEAT_UNFAIR,
+              CAVEAT_TRANSPORT,
+              CAVEAT_OWN_FLAW, /* of the variant that the answer favours */
+              CAVEAT_DEFECT,
+              CAVEAT_GUARD,
+              CAVEAT_VOID_INVARIANTS,
+              CAVEAT_LATE_START,
+              CAVEAT_SIZES,
+              CAVEAT_DURATIONS,
+              CAVEAT_TIMEOUTS,
+              CAVEAT_CONDITIONS,
+              CAVEAT_PRICE,
+              CAVEAT_SIGNIFICANCE,
+              CAVEAT_FAULTS,
+              CAVEAT_COUNT
+};
+
+#define SHORTER_TIMEOUTS                                                                           \
+    "The best variant only has shorter timeouts, so shorter stalls depose its leader."
+
+struct answer {
+    const char *headline;              /* without a full stop */
+    const char *reason;                /* can follow it after a colon; or NULL */
+    bool recommends;                   /* it advises the best contender without a reservation */
+    const char *caveats[CAVEAT_COUNT]; /* sentences; NULL: does not apply */
+};
+
+/* `baseline` is the contender in use today. The texts live in the arena, and are incomplete if it
+ * fails. */
+struct answer sentences_answer(struct arena *arena, const struct contenders *contenders,
+                               const struct judgement *judgement, size_t baseline);
+/* Adds the caveats that hold whatever the question is. */
+void sentences_qualify(struct arena *arena, const struct contenders *contenders,
+                       const struct judgement *judgement, struct answer *answer);
+
+#endif

@@ -1,0 +1,166 @@
+#include "analysis/runner/exposure.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/base/array.h"
+#include "scenarios/language/language.h"
+#include "scenarios/language/text/yaml.h"
+#include "sim/engine/vacancy.h"
+#include "sim/faults/fault.h"
+
+#define LOOKED_BACK_MAX 64u /* rows of faults; more would take quadratic time in a long run */
+
+static const struct fault_row *row_named(const struct world *w, uint32_t fault)
+{
+    uint32_t count;
+    const struct fault_row *rows = world_fault_rows(w, &count);
+    for (uint32_t i = count; fault != 0 && i > 0 && count - i < LOOKED_BACK_MAX; i--)
+        if (rows[i - 1].occurrence + 1 == fault)
+            return &rows[i - 1];
+    return NULL;
+}
+
+static void end_loss(struct exposure *e, enum loss_end outcome, sim_ns at)
+{
+    struct leader_loss *loss = &e->losses[e->loss_count - 1];
+    loss->end = at;
+    loss->outcome = outcome;
+    e->loss_count -= outcome == LOSS_RETURNED && loss->begin == at;
+    e->is_lost = false;
+}
+
+static void look_at_leader(struct exposure *e, const struct world *w, const struct record *r)
+{
+    const struct vacancy now = world_vacancy(w);
+    if (e->is_lost && now.election != e->election)
+        end_loss(e, LOSS_SUCCEEDED, r->at);
+    else if (e->is_lost && now.since == TIME_NONE)
+        end_loss(e, LOSS_RETURNED, r->at);
+    if (e->is_lost || now.since == TIME_NONE || e->out_of_memory)
+        return;
+    const struct fault_row *fault = row_named(w, r->fault);
+    struct leader_loss loss = {now.since, .leader = now.leader, .has_entry = fault != NULL};
+    if (fault != NULL)
+        loss.entry = fault_entry_of(e->scenario, fault->spec);
+    e->election = now.election;
+    e->is_lost = ARRAY_APPEND(NULL, e->losses, e->loss_count, loss);
+    e->out_of_memory = !e->is_lost;
+}
+
+static void look_at_write(struct exposure *e, const struct world *w, sim_ns begun)
+{
+    uint32_t count;
+    const struct fault_row *rows = world_fault_rows(w, &count);
+    for (uint32_t i = count; !e->write_met_fault && i > 0 && count - i < LOOKED_BACK_MAX; i--) {
+        const struct fault_row *f = &rows[i - 1];
+        const bool goes_on = !f->lasts || f->end <= f->begin || begun <= f->end;
+        e->write_met_fault = f->begin <= begun && goes_on;
+    }
+}
+
+static void on_record(void *context, const struct world *w, const struct record *r)
+{
+    struct exposure *e = context;
+    if (r->kind == RECORD_OPERATION)
+        look_at_write(e, w, r->value);
+    else if (r->kind == RECORD_SYNCED)
+        e->write_waited |= r->fault != 0;
+    else
+        look_at_leader(e, w, r);
+}
+
+static bool stalls_disk(uint32_t kind)
+{
+    return (fault_kinds[kind]->effects & FAULT_STALLS) != 0;
+}
+
+static bool names_write_metric(const char *text)
+{
+    static const char *const metrics[]
+        = {"lost_writes", "stale_writes", "write_outage", "client_availability"};
+    for (size_t i = 0; i < sizeof metrics / sizeof *metrics; i++)
+        if (strstr(text, metrics[i]) != NULL)
+            return true;
+    return false;
+}
+
+static bool tests_writes(const struct scenario *s, const struct yaml *objectives)
+{
+    bool tests = false;
+    for (uint32_t i = 0; i < s->expectation_count; i++)
+        tests |= names_write_metric(s->expectations[i].text);
+    for (uint32_t i = 0; objectives != NULL && i < objectives->count; i++) {
+        const struct yaml *one = objectives->entries[i].value;
+        tests |= one->kind == YAML_SCALAR && names_write_metric(one->text);
+    }
+    return tests && s->workload.interval > 0 && s->workload.kind != WORKLOAD_LOCK;
+}
+
+struct observer exposure_open(struct exposure *e, const struct scenario *s, bool is_stored)
+{
+    const struct yaml *tree = scenario_tree(s);
+    const struct yaml *objectives = tree == NULL ? NULL : yaml_find(tree, "objectives", NULL);
+    *e = (struct exposure){s, is_stored || objectives != NULL,
+                           .watches_writes = tests_writes(s, objectives)};
+    for (uint32_t i = 0; i < s->fault_count; i++)
+        e->watches_stalls |= stalls_disk(s->faults[i].kind);
+    struct observer o = {.context = e, .on_record = on_record};
+    if (e->keeps_losses)
+        o.interest = INTEREST(LED) | INTEREST(FOLLOWED) | INTEREST(STEPPED_DOWN) | INTEREST(STARTED)
+                     | INTEREST(CRASHED) | INTEREST(PAUSED) | INTEREST(RESUMED)
+                     | INTEREST(CONNECTIVITY) | INTEREST(MEMBER) | INTEREST_SILENCE;
+    o.interest |= e->watches_writes ? INTEREST(OPERATION) : 0;
+    o.interest |= e->watches_stalls ? INTEREST(SYNCED) : 0;
+    return o;
+}
+
+void exposure_reset(struct exposure *e)
+{
+    free(e->losses);
+    *e = (struct exposure){e->scenario, e->keeps_losses, e->watches_writes,
+                           .watches_stalls = e->watches_stalls};
+}
+
+static bool has_miss(const struct miss_row *rows, uint32_t count, struct fault_entry entry)
+{
+    for (uint32_t i = 0; i < count; i++)
+        if (rows[i].entry.list == entry.list && rows[i].entry.index == entry.index)
+            return true;
+    return false;
+}
+
+static bool add_idle_faults(const struct exposure *e, struct run_record *record)
+{
+    struct run_result *r = &record->result;
+    const bool all_idle = e->watches_writes && !e->write_met_fault;
+    const bool stalls_idle = e->watches_stalls && !e->write_waited;
+    if ((!all_idle && !stalls_idle) || r->status != WORLD_ENDED)
+        return true;
+    struct miss_row *rows
+        = calloc((size_t) r->miss_count + e->scenario->fault_count + 1, sizeof *rows);
+    if (rows == NULL)
+        return false;
+    for (uint32_t i = 0; i < r->miss_count; i++)
+        rows[i] = r->misses[i];
+    r->misses = record->misses = rows;
+    for (uint32_t i = 0; i < r->fault_count; i++) {
+        const struct fault_row *f = &r->faults[i];
+        const struct fault_entry entry = fault_entry_of(e->scenario, f->spec);
+        const bool is_idle = all_idle || stalls_disk(f->kind);
+        if (is_idle && entry.list == ENTRY_FAULTS && !has_miss(rows, r->miss_count, entry))
+            rows[r->miss_count++]
+                = (struct miss_row){entry, f->kind, .reason = MISS_NO_WRITE, .at = f->begin};
+    }
+    return true;
+}
+
+bool exposure_finish(struct exposure *e, struct run_record *record)
+{
+    if (e->is_lost)
+        end_loss(e, LOSS_OPEN, record->result.ended_at);
+    record->losses = e->losses;
+    record->loss_count = e->loss_count;
+    e->losses = NULL;
+    return !e->out_of_memory && add_idle_faults(e, record);
+}

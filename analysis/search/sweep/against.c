@@ -1,0 +1,148 @@
+#include "analysis/search/sweep/against.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "analysis/base/interrupt.h"
+#include "analysis/compare/objectives/checks.h"
+#include "analysis/runner/advise.h"
+#include "analysis/runner/sequence.h"
+#include "analysis/search/sweep/sweep.h"
+
+struct side_sweep {
+    struct sweep_request request;
+    struct loaded loaded;
+    struct plan plan;
+    struct sweep sweep;
+    bool has_plan;
+};
+
+static enum exit_status open_side(struct side_sweep *side)
+{
+    const struct plan_request *wanted = &side->request.plan;
+    enum exit_status status = load_document(wanted->load.path, &side->loaded);
+    if (status == EXIT_WELL)
+        status = plan_make(wanted, &side->loaded, &side->plan);
+    if (status != EXIT_WELL)
+        return status;
+    side->has_plan = true;
+    struct sweep *s = &side->sweep;
+    const bool is_ready
+        = sweep_begin(s, &side->request, &side->plan, side->request.db)
+          && sweep_store_plan(s, side->request.is_sequential ? SEEDS_CHOSEN : SEEDS_FIXED);
+    return is_ready ? EXIT_WELL : cli_fail_with(&s->failure);
+}
+
+static enum exit_status extend(struct sweep *s, uint64_t seeds)
+{
+    s->progress = progress_begin(false);
+    const enum pool_end end = sweep_extend(s, seeds);
+    progress_end(&s->progress);
+    if (s->failure.set)
+        return cli_fail_with(&s->failure);
+    if (end == POOL_INTERRUPTED)
+        return cli_fail(EXIT_FAILED, "interrupted");
+    if (end == POOL_NO_SCENARIO)
+        return EXIT_USAGE;
+    return end == POOL_DONE ? EXIT_WELL : cli_fail(EXIT_MACHINE, "out of memory");
+}
+
+/* More runs are needed if something is undecided, and nothing has failed. */
+static bool look(const struct regression_request *request, bool *needs_runs,
+                 struct failure *failure)
+{
+    struct regression r;
+    struct checks checks;
+    const bool good = regression_read(&r, request, failure)
+                      && checks_read(r.databases[SIDE_NEW], &r.groups[SIDE_NEW],
+                                     &r.contenders[SIDE_NEW], true, &r.arena, &checks, failure);
+    *needs_runs = r.shifts[SHIFT_UNCLEAR] > 0;
+    for (uint32_t i = 0; good && i < r.variant_count; i++)
+        *needs_runs |= objectives_need_runs(&checks.objectives[i]);
+    *needs_runs &= good && r.shifts[SHIFT_WORSE] == 0 && checks.variants_with[CHECK_FAILED] == 0;
+    regression_close(&r);
+    return good;
+}
+
+static enum exit_status run_both(struct sweep *old, struct sweep *new,
+                                 const struct regression_request *request)
+{
+    const bool is_sequential = new->request->is_sequential;
+    const uint64_t most = sweep_events_max(new);
+    for (uint64_t seeds = is_sequential ? 1 : new->plan->seed_count;; seeds *= 2) {
+        enum exit_status status = extend(old, seeds);
+        if (status == EXIT_WELL)
+            status = extend(new, seeds);
+        if (status != EXIT_WELL || !is_sequential)
+            return status;
+        const enum sequence_limit limit = sequence_limit_of(
+            seeds, sweep_next_events(old, seeds) + sweep_next_events(new, seeds), most);
+        bool needs_runs = true;
+        const bool looks = seeds >= SEQUENCE_FIRST_LOOK || limit != SEQUENCE_GOES_ON;
+        if (looks && !look(request, &needs_runs, &new->failure))
+            return cli_fail_with(&new->failure);
+        if (needs_runs && limit != SEQUENCE_GOES_ON)
+            sequence_tell_limit(limit, seeds, most);
+        if (!needs_runs || limit != SEQUENCE_GOES_ON)
+            return EXIT_WELL;
+    }
+}
+
+static enum exit_status compare_in(const struct sweep_request *sweep,
+                                   const struct regression_request *request,
+                                   const struct against_outputs *to)
+{
+    struct side_sweep sides[SIDE_COUNT] = {{.request = *sweep}, {.request = *sweep}};
+    struct side_sweep *new = &sides[SIDE_NEW];
+    enum exit_status status = EXIT_WELL;
+    sides[SIDE_OLD].request.plan.load.set = (struct text_list){0};
+    for (unsigned i = 0; status == EXIT_WELL && i < SIDE_COUNT; i++) {
+        sides[i].request.db = request->paths[i];
+        sides[i].request.plan.load.path = request->files[i];
+        sides[i].request.plan.shard_count = 1; /* also in an array job */
+        status = open_side(&sides[i]);
+    }
+    if (status == EXIT_WELL) {
+        advise(&new->request.plan.load, &new->loaded, new->plan.scenarios, new->plan.variant_count,
+               (struct advise_options){0});
+        status = run_both(&sides[SIDE_OLD].sweep, &new->sweep, request);
+    }
+    for (unsigned i = 0; i < SIDE_COUNT; i++) {
+        if (sides[i].has_plan) {
+            sweep_end(&sides[i].sweep, false);
+            plan_free(&sides[i].plan);
+        }
+        load_free(&sides[i].loaded);
+    }
+    return status == EXIT_WELL ? compare_against(request, to) : status;
+}
+
+enum exit_status sweep_against(const struct sweep_request *sweep, struct regression_request request,
+                               const struct against_outputs *to)
+{
+    static const char *const endings[] = {"", "-wal", "-shm", "-journal"};
+    struct arena arena = {0};
+    const char *root = getenv("TMPDIR");
+    root = root == NULL || *root == '\0' ? "/tmp" : root;
+    char *folder = arena_format(&arena, "%s/conclave-XXXXXX", root);
+    interrupt_catch();
+    if (folder == NULL || mkdtemp(folder) == NULL) {
+        const int error = folder == NULL ? ENOMEM : errno;
+        arena_free(&arena);
+        return cli_fail(EXIT_MACHINE, "%s: cannot make a folder for the runs: %s; set TMPDIR", root,
+                        strerror(error));
+    }
+    request.paths[SIDE_OLD] = builder_format(&arena, "%s/old.db", folder);
+    request.paths[SIDE_NEW] = builder_format(&arena, "%s/new.db", folder);
+    const enum exit_status status
+        = arena.failed ? cli_fail(EXIT_MACHINE, "out of memory") : compare_in(sweep, &request, to);
+    for (size_t i = 0; i < SIDE_COUNT * (sizeof endings / sizeof *endings); i++)
+        (void) unlink(builder_format(&arena, "%s/%s.db%s", folder,
+                                     i % SIDE_COUNT == SIDE_OLD ? "old" : "new",
+                                     endings[i / SIDE_COUNT]));
+    (void) rmdir(folder);
+    arena_free(&arena);
+    return status;
+}

@@ -1,0 +1,145 @@
+#include "analysis/statistics/decision.h"
+
+#include <math.h>
+
+#define RARE_SHARE 0.1 /* the tolerance treats a rarer event as if it hit this share of the runs */
+#define ROUNDING 1e-12 /* of a figure */
+
+bool limit_holds(struct limit_of_values limit, double value)
+{
+    return value == limit.value ? limit.is_inclusive : (value < limit.value) == limit.is_upper;
+}
+
+enum ruling ruling_of_limit(struct limit_of_values limit, struct estimate e)
+{
+    const bool at_low = limit_holds(limit, e.low), at_high = limit_holds(limit, e.high);
+    if (at_low != at_high)
+        return RULING_UNDECIDED;
+    return at_low ? RULING_PASS : RULING_FAIL;
+}
+
+/* ---- Changes --------------------------------------------------------------------------------- */
+
+struct side {
+    const struct observations *runs;
+    double value, weight, base;
+};
+
+static struct side side_of(const struct figure *f)
+{
+    struct side s = {.runs = &f->runs};
+    double sum = 0, affected = 0;
+    for (size_t i = 0; i < f->runs.count; i++) {
+        const struct observation o = f->runs.at(f->runs.context, i);
+        sum += o.value;
+        s.weight += o.weight;
+        affected += o.value > 0 ? o.weight : 0;
+    }
+    s.base = s.value = f->is_percentile ? f->estimate.value : sum / s.weight;
+    if (!f->is_percentile && sum > 0)
+        s.base = fmax(s.value, RARE_SHARE * sum / affected);
+    return s;
+}
+
+/* What the seeds add to the error of a difference. The additions sum to 0. */
+struct errors {
+    double seeds, squares, least, most;
+    bool are_equal; /* the runs of both sides */
+};
+
+/* A seed that only one side has adds the error of that side, so unequal seeds are unpaired. */
+static struct errors errors_of(const struct side *a, const struct side *b)
+{
+    static const struct observation none = {UINT64_MAX, 0, 0};
+    struct errors e = {.are_equal = true};
+    for (size_t i = 0, k = 0; i < a->runs->count || k < b->runs->count; e.seeds++) {
+        const bool has_a = i < a->runs->count, has_b = k < b->runs->count;
+        struct observation x = has_a ? a->runs->at(a->runs->context, i) : none;
+        struct observation y = has_b ? b->runs->at(b->runs->context, k) : none;
+        const bool takes_a = has_a && x.seed <= y.seed, takes_b = has_b && y.seed <= x.seed;
+        x = takes_a ? x : none;
+        y = takes_b ? y : none;
+        i += takes_a;
+        k += takes_b;
+        const double error = (x.value - a->value * x.weight) / a->weight
+                             - (y.value - b->value * y.weight) / b->weight;
+        e.squares += error * error;
+        e.least = fmin(e.least, error);
+        e.most = fmax(e.most, error);
+        e.are_equal &= x.value == y.value && x.weight == y.weight;
+    }
+    return e;
+}
+
+struct spread {
+    double mean, deviation;
+};
+
+/* Of the mean difference of the seeds, with one more seed: the largest one, in this direction. */
+static struct spread spread_of(const struct errors *e, double rise, double direction)
+{
+    const double n = e->seeds, largest = fmax(fabs(rise + n * e->least), fabs(rise + n * e->most));
+    const double excess = direction * largest - rise;
+    const double squares = n * n * e->squares + excess * excess * n / (n + 1);
+    return (struct spread){rise + excess / (n + 1), sqrt(squares / n / (n + 1))};
+}
+
+static void bound_ratios(struct figure_change *c, const struct errors *e, double z)
+{
+    const struct spread low = spread_of(e, c->rise, -1), high = spread_of(e, c->rise, 1);
+    c->low = low.mean - z * low.deviation;
+    c->high = high.mean + z * high.deviation;
+    c->p_value = 1;
+    if (low.mean > 0)
+        c->p_value = erfc(low.mean / low.deviation / sqrt(2));
+    if (high.mean < 0)
+        c->p_value = erfc(-high.mean / high.deviation / sqrt(2));
+}
+
+/* Newcombe, Statistics in Medicine 17(8), 1998. */
+static void bound_percentiles(struct figure_change *c, struct estimate new, struct estimate old)
+{
+    c->low = c->rise - hypot(new.value - new.low, old.high - old.value);
+    c->high = c->rise + hypot(new.high - new.value, old.value - old.low);
+}
+
+struct figure_change change_of(const struct figure *new, const struct figure *old, double tolerance,
+                               double z)
+{
+    const double endless = (double) INFINITY;
+    struct figure_change c = {0, -endless, endless, 0, (double) NAN, RULING_UNDECIDED, false};
+    if (new->runs.count == 0 || old->runs.count == 0)
+        return c;
+    const struct side now = side_of(new), before = side_of(old);
+    const struct errors e = errors_of(&now, &before);
+    c.base = before.base;
+    c.rise = now.value - before.value;
+    if (e.are_equal && c.rise == 0)
+        return (struct figure_change){.base = c.base,
+                                      .p_value = new->is_percentile ? (double) NAN : 1,
+                                      .ruling = RULING_PASS};
+    const bool has_enough
+        = new->runs.count >= CHANGE_RUNS_MIN && old->runs.count >= CHANGE_RUNS_MIN;
+    if (has_enough && new->is_percentile)
+        bound_percentiles(&c, new->estimate, old->estimate);
+    else if (has_enough)
+        bound_ratios(&c, &e, z);
+    c.low = old->is_cut_off ? -endless : c.low;
+    c.high = new->is_cut_off ? endless : c.high;
+    if (new->more_is_better)
+        c = (struct figure_change){-c.rise, -c.high, -c.low, c.base, c.p_value, c.ruling, false};
+    const double margin = (tolerance + ROUNDING) * c.base;
+    if (c.rise > margin && c.low > 0)
+        c.ruling = RULING_FAIL;
+    if (c.rise <= margin && c.high <= 2 * margin)
+        c.ruling = RULING_PASS;
+    c.is_better = c.rise < -margin && c.high < 0;
+    return c;
+}
+
+enum sequence_limit sequence_limit_of(uint64_t runs, uint64_t events, uint64_t events_max)
+{
+    if (runs >= SEQUENCE_RUNS_MAX)
+        return SEQUENCE_OUT_OF_RUNS;
+    return events > events_max ? SEQUENCE_OUT_OF_EVENTS : SEQUENCE_GOES_ON;
+}

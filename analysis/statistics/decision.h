@@ -1,0 +1,43 @@
+/* The verdicts on a limit and on a change, and when to add runs to reach them. */
+#ifndef CONCLAVE_STATISTICS_DECISION_H
+#define CONCLAVE_STATISTICS_DECISION_H
+
+#include "analysis/statistics/figure.h"
+
+enum ruling { RULING_PASS, RULING_UNDECIDED, RULING_FAIL };
+
+struct limit_of_values {
+    double value;
+    bool is_upper, is_inclusive;
+};
+bool limit_holds(struct limit_of_values limit, double value);
+/* Passes if the limit holds on the whole interval, and fails if it holds nowhere. */
+enum ruling ruling_of_limit(struct limit_of_values limit, struct estimate estimate);
+
+#define CHANGE_RUNS_MIN 5u /* fewer runs show no change, and rule none out */
+
+struct figure_change {
+    double rise, low, high; /* by how much the new figure is worse, with its interval */
+    double base;            /* the tolerance is a share of this */
+    double p_value;         /* NAN for percentiles, and for too few runs */
+    /* FAIL: worse by more than the tolerance, and significantly. PASS: not worse by more than the
+     * tolerance, and twice that is ruled out. Equal runs pass. */
+    enum ruling ruling;
+    bool is_better; /* by more than the tolerance, and significantly */
+};
+/* Runs with the same seed are pairs. Of a ratio, only `runs` and the flags are read. */
+struct figure_change change_of(const struct figure *new, const struct figure *old, double tolerance,
+                               double z);
+
+/* `--runs auto` doubles the runs, beginning with one. It looks at the rulings, with Z_SEQUENTIAL,
+ * from the first look on, and when a limit ends it. */
+#define SEQUENCE_FIRST_LOOK 256u
+#define SEQUENCE_RUNS_MAX 65536u
+#define SEQUENCE_EVENTS_MAX UINT64_C(200000000)
+#define SEQUENCE_PROGRAM_EVENTS_MAX UINT64_C(2000000)
+
+enum sequence_limit { SEQUENCE_GOES_ON, SEQUENCE_OUT_OF_RUNS, SEQUENCE_OUT_OF_EVENTS };
+/* What forbids doubling `runs`. `events` is what all runs together would then have needed. */
+enum sequence_limit sequence_limit_of(uint64_t runs, uint64_t events, uint64_t events_max);
+
+#endif

@@ -1,0 +1,186 @@
+#include "analysis/statistics/estimate.h"
+
+#include <math.h>
+#include <stdlib.h>
+
+#define QUARTER_RUNS 100u /* from here on, only a quarter of a p99's unseen run is slow */
+
+/* Over the runs, each with the value y and the weight m. */
+struct sums {
+    double y, m, yy, ym, mm;
+};
+
+/* One end of the interval of y / m, with one more run. It is a quantile of the gamma distribution
+ * (Wilson and Hilferty 1931), because the errors of such sums are skewed. */
+static double end_of(struct sums s, double more_y, double more_m, double z)
+{
+    const double y = s.y + more_y, ratio = y / (s.m + more_m);
+    if (y == 0)
+        return 0;
+    const double squares = s.yy + more_y * more_y - 2 * ratio * (s.ym + more_y * more_m)
+                           + ratio * ratio * (s.mm + more_m * more_m);
+    const double c = sqrt(fmax(squares, 0)) / (3 * y), root = fmax(1 - c * c + z * c, 0);
+    return ratio * root * root * root;
+}
+
+struct observation observation_in_array(const void *context, size_t i)
+{
+    return ((const struct observation *) context)[i];
+}
+
+struct estimate estimate_ratio(const struct observations *runs, struct unseen unseen, double z)
+{
+    struct sums s = {0};
+    double largest = 0, weighed = 0;
+    for (size_t i = 0; i < runs->count; i++) {
+        const struct observation o = runs->at(runs->context, i);
+        s = (struct sums){s.y + o.value, s.m + o.weight, s.yy + o.value * o.value,
+                          s.ym + o.value * o.weight, s.mm + o.weight * o.weight};
+        largest = fmax(largest, o.value);
+        weighed += o.weight > 0;
+    }
+    const double most = unseen.is_share ? 1 : (double) INFINITY, usual = s.m / weighed;
+    const double bad = largest > 0 ? fmin(UNSEEN_FACTOR * largest, most) : unseen.after_zeros;
+    return (struct estimate){s.y / s.m, end_of(s, 0, usual, -z),
+                             .high = fmin(end_of(s, bad, usual, z), most)};
+}
+
+static struct sums sums_of_share(double hits, double runs)
+{
+    return (struct sums){hits, runs, hits, hits, runs};
+}
+
+struct estimate estimate_share(uint64_t hits, uint64_t runs, double z)
+{
+    const struct sums s = sums_of_share((double) hits, (double) runs);
+    return (struct estimate){s.y / s.m, end_of(s, 0, 1, -z), .high = fmin(end_of(s, 1, 1, z), 1)};
+}
+
+/* ---- Percentiles ----------------------------------------------------------------------------- */
+
+int run_value_by_seed(const void *a, const void *b)
+{
+    const struct run_value *x = a, *y = b;
+    if (x->seed != y->seed)
+        return x->seed < y->seed ? -1 : 1;
+    if (x->run != y->run)
+        return x->run < y->run ? -1 : 1;
+    return (x->value > y->value) - (x->value < y->value);
+}
+
+struct ranked {
+    struct run_value sample;
+    double weight;
+    size_t run; /* its place among the runs */
+};
+
+static int by_value(const void *a, const void *b)
+{
+    const struct run_value *x = a, *y = b;
+    if (x->value != y->value)
+        return x->value < y->value ? -1 : 1;
+    if (x->open != y->open)
+        return x->open ? 1 : -1;
+    return (x->run > y->run) - (x->run < y->run);
+}
+
+/* `runs` has the weight of each run, and collects that of its values in the tail. */
+static void sum_tails(struct ranks *r, const struct ranked *all, struct observation *runs)
+{
+    struct sums s = {0};
+    for (size_t i = 0; i < r->count; i++) {
+        s.m += runs[i].weight;
+        s.mm += runs[i].weight * runs[i].weight;
+        r->runs += runs[i].weight > 0;
+    }
+    r->tails[0] = s;
+    for (size_t j = 1; j <= r->count; j++) {
+        const struct ranked *one = &all[r->count - j];
+        struct observation *run = &runs[one->run];
+        s.y += one->weight;
+        s.yy += one->weight * (2 * run->value + one->weight);
+        s.ym += one->weight * run->weight;
+        run->value += one->weight;
+        r->tails[j] = s;
+        r->sorted[r->count - j] = one->sample;
+    }
+}
+
+bool ranks_make(struct ranks *r, const struct run_value *by_run, const double *weights,
+                size_t count)
+{
+    *r = (struct ranks){calloc(count, sizeof *r->sorted), count,
+                        .tails = calloc(count + 1, sizeof *r->tails)};
+    struct ranked *all = calloc(count, sizeof *all);
+    struct observation *runs = calloc(count, sizeof *runs);
+    const bool good = r->sorted != NULL && r->tails != NULL && all != NULL && runs != NULL;
+    for (size_t i = 0, run = 0; good && i < count; i++) {
+        run += i > 0 && by_run[i].run != by_run[i - 1].run;
+        all[i] = (struct ranked){by_run[i], weights != NULL ? weights[i] : 1, run};
+        runs[run].weight += all[i].weight;
+    }
+    if (good) {
+        qsort(all, count, sizeof *all, by_value);
+        sum_tails(r, all, runs);
+    }
+    free(all);
+    free(runs);
+    return good;
+}
+
+void ranks_free(struct ranks *r)
+{
+    free(r->sorted);
+    free(r->tails);
+    *r = (struct ranks){0};
+}
+
+static size_t nearest_rank(size_t count, double share)
+{
+    return (size_t) fmax(ceil(share * (double) count - 1e-9), 1);
+}
+
+/* The shortest tail for which this end of the interval of its share exceeds 1 - share; or 0. */
+static size_t first_tail(const struct ranks *r, double share, double z)
+{
+    const double usual = r->tails == NULL ? 1 : r->tails[0].m / (double) r->runs;
+    const bool takes_quarter = share >= 0.99 && r->runs >= QUARTER_RUNS && z == Z_FIXED;
+    const double slow = takes_quarter ? fmax(usual / 4, 1) : usual;
+    for (size_t j = 0; j <= r->count; j++) {
+        const struct sums s
+            = r->tails == NULL ? sums_of_share((double) j, (double) r->count) : r->tails[j];
+        if (end_of(s, z > 0 ? slow : 0, usual, z) > 1 - share)
+            return j;
+    }
+    return 0;
+}
+
+struct estimate estimate_percentile(const struct ranks *r, double share, double z)
+{
+    const size_t rank = nearest_rank(r->count, share);
+    const size_t low = first_tail(r, share, -z), high = first_tail(r, share, z);
+    struct estimate e = {r->sorted[rank - 1].value, low > 0 ? r->sorted[r->count - low].value : 0,
+                         .high = high > 0 ? r->sorted[r->count - high].value : (double) INFINITY};
+    size_t ended = 0;
+    for (size_t i = 0; i < r->count && r->sorted[i].value <= e.value; i++)
+        ended += !r->sorted[i].open;
+    e.at_least = ended < rank;
+    return e;
+}
+
+struct estimate estimate_percentile_of(const double *sorted, size_t count, double share)
+{
+    const struct ranks r = {.count = count, .runs = count};
+    const size_t low = first_tail(&r, share, -Z_FIXED), high = first_tail(&r, share, Z_FIXED);
+    return (struct estimate){sorted[nearest_rank(count, share) - 1],
+                             low > 0 ? sorted[count - low] : 0,
+                             .high = high > 0 ? sorted[count - high] : (double) INFINITY};
+}
+
+size_t percentile_runs_needed(double share, double z)
+{
+    size_t runs = 1;
+    while (estimate_share(0, runs, z).high > 1 - share)
+        runs++;
+    return runs;
+}

@@ -1,0 +1,75 @@
+/* Estimates with 95 % confidence intervals. Runs count, not samples, and each interval allows for
+ * one bad run that was not drawn. This folder is pure: numbers in, intervals and verdicts out.
+ * `./bootstrap calibration` measures its errors. */
+#ifndef CONCLAVE_STATISTICS_ESTIMATE_H
+#define CONCLAVE_STATISTICS_ESTIMATE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+/* Each end of an interval lies so many deviations from the estimate. */
+#define Z_FIXED 1.96     /* for one look at the runs */
+#define Z_SEQUENTIAL 2.8 /* for all looks of decision.h together */
+#define UNSEEN_FACTOR 2  /* what was not seen is so many times the worst that was */
+
+struct estimate {
+    double value, low, high; /* `high` is infinite if the runs do not limit it */
+    bool at_least;           /* values that had not ended could make it larger */
+};
+
+/* What a run adds to a ratio of sums: a value and 1, a count and a time, or the sum and the number
+ * of its samples. Neither is negative. */
+struct observation {
+    uint64_t seed;
+    double value, weight;
+};
+
+struct observations { /* by ascending seed */
+    struct observation (*at)(const void *context, size_t i);
+    const void *context;
+    size_t count;
+};
+/* For an array of struct observation. */
+struct observation observation_in_array(const void *context, size_t i);
+
+/* The value of the run that was not drawn. */
+struct unseen {
+    double after_zeros; /* if all values are 0 */
+    bool is_share;      /* no value exceeds 1 */
+};
+
+/* The sum of the values over that of the weights, which must not be 0. */
+struct estimate estimate_ratio(const struct observations *runs, struct unseen unseen, double z);
+/* The share of `runs` >= 1 that are hits. */
+struct estimate estimate_share(uint64_t hits, uint64_t runs, double z);
+
+/* The value of a run, or of one of its elections or outages. */
+struct run_value {
+    double value;
+    uint64_t seed;
+    int64_t run; /* its id */
+    bool open;   /* it was cut off, so the true value is at least `value` */
+};
+/* For qsort(): by seed, run and value. */
+int run_value_by_seed(const void *a, const void *b);
+
+struct ranks {
+    struct run_value *sorted; /* ascending */
+    size_t count, runs;       /* `runs` have values */
+    struct sums *tails;       /* [j]: of the j largest values */
+};
+/* For at least one value; those of a run stand together. `weights` NULL: each is 1. False: out of
+ * memory. Call ranks_free() in any case. */
+bool ranks_make(struct ranks *r, const struct run_value *by_run, const double *weights,
+                size_t count);
+void ranks_free(struct ranks *r);
+
+/* By nearest rank; 0 < share < 1. An open value counts with its length so far. */
+struct estimate estimate_percentile(const struct ranks *r, double share, double z);
+/* The same for at least one ascending value, if each is a run of its own. */
+struct estimate estimate_percentile_of(const double *sorted, size_t count, double share);
+/* With fewer runs of one sample each, the percentile has no upper end. */
+size_t percentile_runs_needed(double share, double z);
+
+#endif
