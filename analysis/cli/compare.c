@@ -12,7 +12,7 @@
 static const struct cli_option option_baseline
     = {"--baseline", VALUE_TEXT, FILE_NONE, "VARIANT", "compare the other variants with this one"};
 static const struct cli_option option_against
-    = {"--against", VALUE_TEXT, FILE_READ, "OLD",
+    = {"--against", VALUE_TEXT, FILE_READ, "FILE",
        "exit with status 1 if a metric is worse than with this earlier scenario or database"};
 static const struct cli_option option_tolerance
     = {"--tolerance", VALUE_TEXT, FILE_NONE, "SHARE",

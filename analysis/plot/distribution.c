@@ -290,7 +290,7 @@ static void write_curves(const struct sample_plot *d)
         if (d->samples[i].count > 0)
             write_marks(d, panel, i);
     chart_block_end(chart);
-    chart_note(chart, "Marks: p50; with enough runs, p90 and p99.");
+    chart_note(chart, "Marks: percentiles.");
 }
 
 static const char *metric_name(const struct plot_request *request)

@@ -172,7 +172,7 @@ static const struct json_key {
     {NULL, "[].variants[].worst_run", "number of that run in the database"},
     {NULL, "[].variants[].worst_seed", "its seed"},
     {NULL, "[].variants[].change", "with --baseline: difference to the baseline"},
-    {NULL, "[].variants[].change_margin", "half the width of the 95 % interval of that difference"},
+    {NULL, "[].variants[].change_margin", "the 95 % interval of that difference lies within this"},
     {NULL, "[].variants[].at_least", "1 if open times could make `estimate` larger, else 0"},
     {NULL, "[].variants[].p50_at_least", "the same for `p50`"},
     {NULL, "[].variants[].p99_at_least", "the same for `p99`"},

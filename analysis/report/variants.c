@@ -188,7 +188,9 @@ static const char *mark_of(const struct column_tables *tables, size_t figure, si
     for (size_t i = 0; i < t->count; i++) {
         if (!columns_known(tables, figure, i))
             continue;
-        beaten = beaten || columns_better(tables, figure, i, row);
+        const bool looks_better = sign * t->rows[i].estimate < sign * t->rows[row].estimate;
+        beaten |= columns_better(tables, figure, i, row)
+                  || (looks_better && columns_bias(tables, figure, i) != BIAS_NONE);
         if (sign * t->rows[i].estimate > sign * t->rows[worst].estimate)
             worst = i;
         if (sign * t->rows[i].estimate < sign * t->rows[best].estimate

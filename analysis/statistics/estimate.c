@@ -39,6 +39,8 @@ struct estimate estimate_ratio(const struct observations *runs, struct unseen un
         largest = fmax(largest, o.value);
         weighed += o.weight > 0;
     }
+    if (weighed < 2) /* one run says nothing about the others */
+        return (struct estimate){s.y / s.m, -(double) INFINITY, .high = (double) INFINITY};
     const double most = unseen.is_share ? 1 : (double) INFINITY, usual = s.m / weighed;
     const double bad = largest > 0 ? fmin(UNSEEN_FACTOR * largest, most) : unseen.after_zeros;
     return (struct estimate){s.y / s.m, end_of(s, 0, usual, -z),
@@ -52,6 +54,11 @@ static struct sums sums_of_share(double hits, double runs)
 
 struct estimate estimate_share(uint64_t hits, uint64_t runs, double z)
 {
+    if (hits > runs - hits) { /* the rule suits the rarer outcome */
+        const struct estimate misses = estimate_share(runs - hits, runs, z);
+        return (struct estimate){(double) hits / (double) runs, 1 - misses.high,
+                                 .high = 1 - misses.low};
+    }
     const struct sums s = sums_of_share((double) hits, (double) runs);
     return (struct estimate){s.y / s.m, end_of(s, 0, 1, -z), .high = fmin(end_of(s, 1, 1, z), 1)};
 }

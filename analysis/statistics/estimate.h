@@ -14,7 +14,7 @@
 #define UNSEEN_FACTOR 2  /* what was not seen is so many times the worst that was */
 
 struct estimate {
-    double value, low, high; /* `high` is infinite if the runs do not limit it */
+    double value, low, high; /* an end is infinite if the runs do not limit it */
     bool at_least;           /* values that had not ended could make it larger */
 };
 

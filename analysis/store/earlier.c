@@ -169,6 +169,8 @@ char *earlier_additions_sql(int version, const struct names *names)
         sqlite3_str_appendall(sql,
                               ", 'table origin_text', 'table origin_of_run', 'trigger "
                               "origin_insert', 'table recording_text', 'table conclave_host_file'");
+    if (version >= 8)
+        sqlite3_str_appendall(sql, ", 'view " METRIC_VIEW "'");
     if (version >= 4)
         sqlite3_str_appendall(sql, ", 'table " NUMBERING_TABLE "'");
     for (unsigned i = 0; version == STORE_VERSION_COMPACT && i < COMPACT_TABLE_COUNT; i++)

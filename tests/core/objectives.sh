@@ -25,17 +25,17 @@ judges() { # VERDICT OBJECTIVE RUNS [OPTION…]
     scenario "$2"
     ends_with $status run s.yaml --runs "${@:3}" --json && is 'scenarios[0].objectives[0].verdict' "$1"
 }
-judges too_few_runs 'failover_time.p99 < 1.9s' 380
-ends_with 1 run s.yaml --runs 380 --strict --junit r.xml && says '380 samples; needs at least 381' '--seeds 1..380 --strict'
+judges too_few_runs 'failover_time.p99 < 1.9s' 365
+ends_with 1 run s.yaml --runs 365 --strict --junit r.xml && says '365 samples; needs up to 366 runs: use --runs auto' '--seeds 1..365 --strict'
 inside r.xml says 'objective: failover_time.p99 &lt; 1.9s' '<failure'
-judges passed 'failover_time.p99 < 1.9s' 381 --strict
+judges passed 'failover_time.p99 < 1.9s' 366 --strict
 judges failed 'failover_time.p50 < 100ms' 30 && is 'scenarios[0].failed_runs' 0
 ends_with 1 run s.yaml quickstart --runs 30 --quiet && matches 'FAIL +failover_time.p50'
 judges passed 'not (100ms > failover_time.p50 or availability < 50%)' 30
 judges failed 'availability > 50% and downtime.total < 10ms' 30 && is 'scenarios[0].objectives[0].metric' downtime.total
 
 # A rate is a count in the simulated time. A count of 0 has an upper bound, too.
-judges failed 'elections < 1000/h' 10 && is 'scenarios[0].objectives[0].estimate' 1200
+judges failed 'elections < 1000/h' 30 && is 'scenarios[0].objectives[0].estimate' 1200
 judges too_few_runs 'elections_without_crash < 100/h' 40
 judges passed 'elections_without_crash < 2400/d' 50
 judges passed 'elections_per_hour < 100 and downtime.total < 250ms' 50 --set 'faults=[]'
@@ -88,7 +88,8 @@ p99=$(json '[0].variants[0].estimate')
 ends_with 1 compare new.db --against old.db --metric failover_time.p99 --json
 is 'variants[0].figures[#-1].result' worse && is 'variants[0].figures[#-1].new' "$p99"
 ends_with 0 compare old.db --against old.db --metric failover_time.p99 && matches '^  same'
-ends_with 0 compare few.db --against few.db --metric failover_time.p99 && matches 'cannot tell .* no upper end'
+ends_with 0 compare few.db --against few.db --metric failover_time.p99 && matches '^  same'
+ends_with 0 compare few.db --against old.db --metric failover_time.p99 && matches '^  cannot tell'
 
 # ---- `tune` leaves settings that fail an objective ----
 scenario 'failover_time.p50 < 150ms'

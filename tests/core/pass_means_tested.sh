@@ -22,7 +22,7 @@ sweep 1 gate missed "${late[@]}"; cases missed 1 1
 ends_with 0 compare missed.db; matches '^The crash at 1 s had no target'; omits 'has 0 s'
 ends_with 0 compare missed.db --json; inside err says 'had no target'
 ends_with 1 run gate.yaml "${late[@]}" --junit run.xml; matches 'UNDECIDED'; cases run 1 1
-compare 1 missed good --metric downtime.max; matches 'WORSE +runs_with_missed_fault' 'downtime.max .* none '; omits '^  better'
+compare 1 missed good --metric downtime.max; matches 'WORSE +runs_with_missed_fault' 'downtime.max, .* none '; omits '^  better'
 # The repair of such a scenario is no regression.
 compare 0 good missed; says 'the old runs had no failover to measure'
 # Without an expectation, only --strict fails; also after --resume, and if the old runs missed, too.
@@ -67,22 +67,22 @@ cp good.db rare.db
 sqlite3 rare.db "INSERT INTO harm (run_id, kind, count, time_ns) SELECT id, 'two_writers', 1, 1000 * id * id * id FROM run WHERE id <= 10"
 compare 1 rare good --metric elections --tolerance 1000%; matches 'WORSE +runs_with_two_writers'
 
-# A harm that both sides have in some runs must rise suspiciously to fail --strict. A new one need not.
+# A rise of a rare harm is green only if the runs rule out a large one.
 harm() { # NAME CONDITION
     cp many.db "$1.db"
     sqlite3 "$1.db" "INSERT INTO harm (run_id, kind, count, time_ns) SELECT id, 'two_writers', 1, 1000 FROM run WHERE $2"
 }
 ends_with 0 sweep gate.yaml --db many.db --seeds 1..40 --jobs 1
 harm two 'id <= 2'; harm four 'id BETWEEN 3 AND 6'; harm seven 'id <= 7'
-compare 0 four two --strict; matches 'same +runs_with_two_writers .* not statistically significant'
+compare 1 four two --strict; matches 'cannot tell +runs_with_two_writers'
 compare 1 seven two --strict; matches 'cannot tell +runs_with_two_writers'
-compare 1 two many --strict
+compare 1 two many --strict; says 'new, with seeds 1, 2'
 
-# One needless election in 20 runs is noise, unless the user asks for that figure.
+# One needless election in 20 runs shows no regression, and rules none out.
 cp good.db noise.db
 sqlite3 noise.db "UPDATE metric SET value = 1 WHERE run_id = 1 AND name = 'needless_elections'"
-compare 0 noise good --strict
-compare 1 noise good --strict --metric needless_elections
+compare 0 noise good
+compare 1 noise good --strict
 
 # An open outage is a bound, and never the better tail.
 sweep 0 gate down --set 'expect=[]' --set 'faults=[{at: 1s, for: 1s, crash: leader}, {at: 3s, crash: all}]'

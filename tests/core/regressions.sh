@@ -42,7 +42,7 @@ done
 # One run shows nothing, and the answer says so.
 sweep one 1
 sweep one-slow 1 "${slow[@]}"
-compare 0 one-slow one --junit result.xml; matches '^Cannot tell'; matches 'so few runs'
+compare 0 one-slow one --junit result.xml; matches '^Cannot tell'; says '--runs auto'
 grep -q '<skipped' result.xml || fail "JUnit takes an unclear figure for a pass"
 
 # Outages are worse than none.
@@ -86,7 +86,7 @@ ends_with 0,1 "${quickstart[@]}" --db now-slow.db --set raft.election_timeout=2s
 for version in 0.1.0 0.2.0; do
     cp "$released/$version/sweep.db" "$version.db"
     compare 0 now "$version"; matches 'Different versions'
-    compare 1 now-slow "$version" --metric downtime.max
+    compare 1 now-slow "$version" --metric downtime.max --strict; matches 'cannot tell .* 182 ms'
     compare 2 now "$version" --metric lost_time; matches 'did not measure'
     ends_with 0 compare "$version.db" --all; omits '^lost_time'
 done

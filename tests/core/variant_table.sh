@@ -16,7 +16,7 @@ matches '^2 of 4 variants meet all objectives \(20 runs each\)' '^  raft.electio
     '^  300ms..400ms +3[0-9]+ ms +PASS$' '^  700ms..1s +[78][0-9]+ ms +FAIL$'
 rows_are '300ms..400ms 150ms..300ms 2s..3s 700ms..1s'
 failures_are sweep.xml 2
-head -n -2 out >of_sweep
+head -n -3 out >of_sweep
 ends_with 1 sweep "${four[@]}" "${median[@]}" --resume --quiet && says FAIL && omits PASS
 ends_with 1 sweep "${four[@]}" "${median[@]}" --resume --json && is passed 0
 of_sweep=$(json 'variants[0].objectives')
@@ -27,7 +27,7 @@ ends_with 1 report s.db -o page.html
 inside page.html matches '<p class="lead">2 of 4 variants meet all objectives' '>700ms..1s</th>.* ms FAIL</mark>'
 
 # ---- Merged shards get the same answer ----
-for shard in 0 1; do ends_with 1 sweep "${four[@]}" "${median[@]}" --shard $shard/2 --quiet; done
+for shard in 0 1; do ends_with 0 sweep "${four[@]}" "${median[@]}" --shard $shard/2 --quiet; done
 ends_with 0 merge merged.db s.shard0.db s.shard1.db
 ends_with 1 compare merged.db --junit merged.xml && failures_are merged.xml 2
 cmp -s out of_sweep || fail "sweep has another answer" out of_sweep
@@ -69,16 +69,16 @@ strictly 1 --set faults.0.at=1ms
 ends_with 1 report strict.db --strict -o page.html && says 'had no target'
 
 # ---- An incomplete sweep has no winner ----
-ends_with 0 sweep "${four[@]}" --db cut.db && says 'fails over faster' 'Availability includes the start.'
+ends_with 0 sweep "${four[@]}" --db cut.db && says 'cannot tell which' 'Availability includes the start.'
 ends_with 0 compare cut.db --strict --metric downtime.total && omits 'includes the start'
 sqlite3 cut.db 'UPDATE sweep SET variants = 5'
-ends_with 0 compare cut.db && says 'The sweep is incomplete' 'lacks 20 of 100' && omits faster
+ends_with 0 compare cut.db && says 'The sweep is incomplete' 'lacks 20 of 100' && omits 'cannot tell which'
 ends_with 1 compare cut.db --strict --format csv && says 'The sweep is incomplete'
 ends_with 1 report cut.db --strict -o page.html && inside page.html says '<p class="lead">The sweep is incomplete'
 
 # ---- Any number of metrics fits ----
 ends_with 0 compare slow.db --metric={failover_time,downtime,election_time}.{mean,p50,p99} --metric leader_changes
-says 'leader' 'With fewer than 30 runs'
+says 'leader' 'failover_time.mean is lowest'
 
 # ---- A variant that failed is best in nothing ----
 ends_with 1 sweep s.yaml --runs 10 --vary raft.election_timeout=150ms..300ms,2s..3s --set 'expect=[downtime.max > 1s]' --db failed.db

@@ -61,12 +61,12 @@ elections() { sed -n '/<h2>Elections over time/{n;s/.*base64,\([^"]*\)".*/\1/p}'
 # Only a difference that the runs show is marked.
 marks() { # LATENCIES
     rm -f "$work/marks.db"
-    "$conclave" sweep scenarios/quickstart.yaml --seeds 1..5 --set 'expect=[]' --vary "network.latency=$1" --quiet --db "$work/marks.db" 2> "$work/log"
-    "$conclave" report "$work/marks.db" | grep -o 'data-label="re-election time p99"[^/]*/b> <i>[a-z]*' | sed 's/.*>//' | paste -sd ' '
+    "$conclave" sweep scenarios/quickstart.yaml --seeds 1..20 --set 'expect=[]' --vary "network.latency=$1" --quiet --db "$work/marks.db" 2> "$work/log"
+    "$conclave" report "$work/marks.db" | grep -o 'data-label="availability"[^/]*/b> <i>[a-z]*' | sed 's/.*>//' | paste -sd ' '
 }
 [ "$(marks 1ms,60ms)" = "best worst" ] || fail "60 ms of latency are not marked as worse than 1 ms"
 [ "$(marks 5ms,5100us)" = "" ] || fail "a difference by chance is marked"
-"$conclave" sweep scenarios/quickstart.yaml --seeds 1..5 --vary raft.election_timeout=150ms..200ms,400ms..450ms --quiet --db "$work/share.db"
+"$conclave" sweep scenarios/quickstart.yaml --seeds 1..20 --vary raft.election_timeout=150ms..200ms,400ms..450ms --quiet --db "$work/share.db"
 [ "$("$conclave" report "$work/share.db" | grep -o 'data-label="availability"[^/]*/b> <i>[a-z]*' | sed 's/.*>//' | paste -sd ' ')" = "best worst" ] \
     || fail "twice as much time without a leader counts as the same availability"
 

@@ -144,6 +144,8 @@ bool table_row_measure(struct table_row *row, const struct metric_info *metric, 
     if (r.censored.count == 0 && can_be_cut && kind != ESTIMATE_MAX)
         r.censored = r.samples;
     const bool good = r.samples.count == 0 || figure_make(&row->figure, &r);
+    if (row->count == 0 && row->figure.is_percentile) /* of no outage at all */
+        row->figure.estimate.high = 0;
     row->figure.more_is_better = !metric->less_is_better && !is_availability(metric);
     free(values);
     return good;

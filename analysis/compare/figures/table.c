@@ -118,7 +118,7 @@ struct phrase figure_interval(enum metric_unit unit, double low, double high)
     if (!has_high)
         return has_low ? phrase_format("%s or more", phrase_metric(unit, low).text)
                        : (struct phrase){""};
-    if (low == 0 && unit == UNIT_SECONDS)
+    if (low == 0 && unit != UNIT_COUNT)
         return phrase_format("up to %s", phrase_metric(unit, high).text);
     return phrase_format("%s .. %s", phrase_metric(unit, low).text, phrase_metric(unit, high).text);
 }

@@ -25,6 +25,8 @@ static const char *estimate_word(const struct table *t)
 static struct phrase change_text(enum metric_unit unit, struct difference d)
 {
     const char *doubt = d.open ? " (so far)" : fabs(d.mean) > d.margin ? "" : " (not significant)";
+    if (isinf(d.margin) && unit == UNIT_RATIO)
+        return phrase_format("%.3g points%s", 100 * d.mean, doubt);
     if (isinf(d.margin))
         return phrase_format("%s%s", phrase_metric(unit, d.mean).text, doubt);
     if (unit == UNIT_RATIO) /* "7 %" could mean 7 % of the old value: say percentage points */

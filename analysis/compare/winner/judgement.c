@@ -137,13 +137,17 @@ static bool seems_better(const struct entry *a, const struct entry *b, enum scor
 static enum ruling ruling_of(const struct contest *c, const struct entry *a, const struct entry *b,
                              enum score f)
 {
-    const bool breaks_tie = f == SCORE_TIME_DOWN || f == SCORE_MESSAGES;
+    const bool sizes_differ = a->contender->traits.nodes != b->contender->traits.nodes;
+    /* Only a price that the user has set can excuse more downtime. */
+    const bool is_weighed = sizes_differ || c->request->has_own_price || c->request->prefers;
+    const bool breaks_tie = f == SCORE_MESSAGES || (f == SCORE_TIME_DOWN && is_weighed);
     const bool is_uncounted = f == SCORE_LOST_WRITES && !b->contender->traits.replicates;
     const bool is_unasked = f == SCORE_PREFERRED && !c->request->prefers;
     if (is_uncounted || is_unasked || (breaks_tie && !seems_better(b, a, f)))
         return RULING_PASS;
     const struct figure_change worse = change(c, a, b, f);
-    const bool sizes_differ = a->contender->traits.nodes != b->contender->traits.nodes;
+    if (f == SCORE_TIME_DOWN && worse.high <= SLIGHT * a->mean[SCORE_OUTAGES])
+        return RULING_PASS;
     const bool is_slight
         = sizes_differ && f == SCORE_OUTAGES && worse.high <= ordinary_failovers(a);
     return is_slight ? RULING_PASS : worse.ruling;

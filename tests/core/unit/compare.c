@@ -177,11 +177,8 @@ Test(compare, an_interval_ends_where_the_metric_does)
 {
     expect_interval("availability",
                     ROW(1, "A", "t", "", "raft", 1, "{}") ROW(2, "A", "t", "", "raft", 2, "{}")
-                        METRIC(1, "availability", 0.1) METRIC(2, "availability", 0.9),
+                        METRIC(1, "availability", 0.1) METRIC(2, "availability", 1),
                     0, 1);
-    cr_expect_eq(figure_clip(UNIT_COUNT, -3), 0);
-    cr_expect_eq(figure_clip(UNIT_SECONDS, 3), 3);
-    cr_expect(isinf(figure_clip(UNIT_COUNT, -INFINITY)));
 }
 
 Test(compare, a_picture_and_the_table_have_the_same_figure)

@@ -188,7 +188,8 @@ static void draw_run(struct scores *run, struct rng *stream, unsigned percent, d
     for (unsigned fault = 0; fault < 20; fault++)
         if (rng_below(stream, 100) < percent)
             run->of[SCORE_OUTAGES] += scale * (1 + (double) rng_below(stream, 1000) / 1000);
-    run->of[SCORE_FAILED] = rng_below(stream, 5) == 0;
+    /* A rare failure that differs between variants would leave no winner at a later step. */
+    run->of[SCORE_FAILED] = rng_below(stream, 5) == 0 && percent < 10;
     run->of[SCORE_MESSAGES] = 20 + (double) rng_below(stream, 40);
 }
 

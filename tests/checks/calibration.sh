@@ -1,0 +1,7 @@
+#!/usr/bin/env bash
+# calibration: measure how often the verdicts err, and plant bugs in the statistics
+# It prints the percentage of the trials that end with each verdict; tests/calibration/resample.c defines the columns.
+source tests/checks/library
+
+need_program
+CONCLAVE_SAMPLE=large bash tests/core/calibration.sh build/conclave

@@ -1,0 +1,97 @@
+#!/usr/bin/env bash
+# sound_verdicts.sh CONCLAVE: no verdict is green for what the runs did not show, and `--runs auto` runs until it can tell.
+source "$(dirname "$0")/../library"
+cd "$work"
+
+scenario() { printf '%s\n' 'algorithm: raft' 'cluster: {nodes: 3}' "$@" >s.yaml; }
+slow='raft: {election_timeout: 2s..12s, heartbeat_interval: 1s}'
+# Finished runs and stored ones get the same verdict.
+judges() { # VERDICT RUNS
+    rm -f s.db
+    ends_with 0,1 run s.yaml --runs "$2" --json --db s.db && is 'scenarios[0].objectives[0].verdict' "$1"
+    local objective
+    objective=$(json 'scenarios[0].objectives[0]')
+    ends_with 0,1 compare s.db --metric elections --json && is '[0].variants[0].objectives[0]' "$objective"
+}
+rows() { [ "$(sqlite3 "$1" "$2")" = "$3" ] || fail "$2 gives $(sqlite3 "$1" "$2"), not $3"; }
+
+# ---- A failover that was cut off proves nothing ----
+scenario "$slow" 'duration: 5m' 'settle: 30s' 'faults: [{every: 30s, for: 4s, isolate: leader}]' 'objectives: [failover_time.p90 < 5s]'
+judges not_tested 50
+rows s.db 'SELECT DISTINCT outcome, entry FROM conclave_leader_loss ORDER BY 1' $'returned|faults.0\nsuccessor|faults.0'
+ends_with 1 compare s.db --strict && says 'slow failovers were cut off by the end of faults.0'
+# The leader always returns after these pauses, so they test no failover. A restarted leader does not return.
+scenario 'raft: {election_timeout: 1s..2s, heartbeat_interval: 300ms}' 'duration: 30s' 'objectives: [failover_time.p90 < 6s]' \
+    'faults: [{at: 10s, for: 10ms, crash: leader}, {at: 20s, for: 100ms, pause: leader}]'
+judges passed 50
+rows s.db 'SELECT DISTINCT entry, outcome FROM conclave_leader_loss ORDER BY 1' $'faults.0|successor\nfaults.1|returned'
+rows s.db "SELECT count(*) FROM conclave_metric WHERE name IN ('leader_changes', 'spurious_elections', 'leader_moves')" 150
+
+# ---- `settle` dilutes no rate, and inflates none ----
+scenario 'duration: 10s' 'settle: 10s' 'faults: [{at: 3s, for: 3s, pause: leader}]' 'objectives: [elections_without_crash < 300/h]'
+judges failed 40 && is '[0].variants[0].objectives[0].estimate' 360
+scenario 'duration: 10s' 'settle: 10s' 'network: {latency: "lognormal(20ms, 1.5)"}' 'objectives: [elections < 1800/h]'
+judges passed 60
+scenario 'duration: 6s' 'settle: 6s' 'faults: [{at: 2s, for: 1s, pause: majority}]' 'objectives: [availability > 85%]'
+judges not_tested 50
+
+# Without an outage, a budget needs four of its periods.
+scenario "$slow" 'duration: 10m' 'objectives: [downtime.total < 1m/1h]'
+judges too_few_runs 20
+judges passed 25
+
+# ---- Faults that meet no write ----
+scenario 'duration: 10s' 'faults: [{at: 3s, for: 3s, disk_stall: leader}]'
+ends_with 0 run s.yaml && ends_with 1 sweep s.yaml --runs 3 --db idle.db --strict && says 'met no write'
+[[ $(tail -1 out) == FAIL:* ]] || fail 'the reason is not the last line'
+ends_with 0 run s.yaml --strict --set workload.interval=100ms
+scenario 'duration: 20s' 'workload: {interval: 5s, guard: auto}' 'faults: [{at: 11s, for: 1s, isolate: leader}]'
+ends_with 0 run s.yaml --strict
+ends_with 1 run s.yaml --strict --set 'expect=[lost_writes == 0]' && says 'met no write'
+ends_with 1 run s.yaml --strict --set 'expect=[write_outage.max < 1s]' --set 'faults=[]'
+ends_with 0 run s.yaml --strict --set 'expect=[write_outage.max < 6s]' --set 'faults=[]'
+
+# ---- --runs auto ----
+scenario 'duration: 2s' 'faults: [{at: 1s, crash: leader}]' 'objectives: [failover_time.p50 < 200ms]'
+ends_with 0 run s.yaml --runs auto --jobs 1 --json --db auto.db && is 'scenarios[0].objectives[0].verdict' passed
+holds "j ->> '\$.scenarios[0].runs' IN (256, 512, 1024)"
+mv out one.json
+ends_with 0 run s.yaml --runs auto --jobs 3 --json && cmp out one.json
+objective=$(json 'scenarios[0].objectives[0]')
+ends_with 0 compare auto.db --metric elections --json && is '[0].variants[0].objectives[0]' "$objective"
+for wrong in '--shard 0/2' '--seeds 1..9' '--until lost_time±5%'; do
+    # shellcheck disable=SC2086
+    refuses '--runs' sweep s.yaml --runs auto $wrong
+done
+ends_with 0 sweep s.yaml --runs 100 --shard 1/2 --db part.db --set 'objectives.0=failover_time.p50 < 1ms' && says 'a shard judges no objective'
+
+# A variant that has failed gets no more seeds, and --resume reaches the same result.
+auto=(sweep s.yaml --runs auto --vary 'raft.election_timeout=300ms..600ms,150ms..300ms' --set 'objectives.0=failover_time.p50 < 195ms')
+ends_with 1 "${auto[@]}" --db two.db --json && is 'variants[0].runs' 256 && holds "j ->> '\$.variants[1].runs' > 256"
+mv out whole.json
+sqlite3 two.db 'DELETE FROM run WHERE seed > 300; UPDATE sweep SET shards = -1'
+ends_with 1 compare two.db && says '--resume'
+refuses 'with --runs auto' sweep s.yaml --runs 65536 "${auto[@]:4}" --db two.db --resume
+ends_with 1 "${auto[@]}" --db two.db --json --resume --jobs 1 && cmp out whole.json
+
+# ---- The winner never has more split brain ----
+printf '%s\n' 'duration: 100s' 'algorithm: lease' 'cluster: {nodes: 2}' 'settle: 40s' \
+    'faults: [{at: 20s..30s, for: "lognormal(6s, 0.9)", pause: leader}]' >lease.yaml
+ends_with 0 sweep lease.yaml --runs 400 --vary lease.lease_duration=30s,15s && says 'trade-off between safety and availability'
+
+# ---- A regression test is one command ----
+scenario 'duration: 5s' 'faults: [{at: 2s..3s, for: "lognormal(200ms, 0.6)", pause: leader}]'
+{ echo 'scenario: renamed'; cat s.yaml; } >new.yaml
+mkdir temporary
+export TMPDIR=$work/temporary
+ends_with 0 compare new.yaml --against s.yaml --strict && says 'No regression found' '256 old, 256 new'
+# Failovers become rarer, but each takes twice as long.
+ends_with 1 compare new.yaml --against s.yaml --set raft.election_timeout=300ms..600ms --metric failover_time.mean --junit r.xml
+matches 'WORSE +failover_time.mean' && inside r.xml says 'conclave run new.yaml --seed'
+ends_with 1 compare new.yaml --against s.yaml --runs 20 --set 'expect=[elections > 5]' && says 'fails the check `elections > 5`'
+ends_with 1 compare new.yaml --against s.yaml --runs 50 --tolerance 1000% --set 'objectives=[downtime.total < 1ms]'
+matches 'WORSE +objective'
+refuses 'two scenarios or two databases' compare new.yaml --against auto.db
+refuses 'needs two scenarios' compare auto.db --against auto.db --runs 5
+refuses missing.yaml compare new.yaml --against missing.yaml
+rmdir temporary

@@ -1,0 +1,212 @@
+/* The rules of analysis/statistics. The expected numbers come from a second implementation.
+ * `./bootstrap calibration` plants bugs in the module, and these tests must find them. */
+#include <criterion/criterion.h>
+#include <math.h>
+
+#include "analysis/statistics/decision.h"
+
+#define MOST 1000
+#define NEAR(actual, expected) cr_expect_float_eq(actual, expected, 1e-4, "%.5f", actual)
+
+struct series {
+    struct run_value all[MOST];
+    size_t count;
+    struct figure figure;
+};
+static struct series one, other;
+
+static void clear(void)
+{
+    figure_free(&one.figure);
+    figure_free(&other.figure);
+    one.count = other.count = 0;
+}
+TestSuite(statistics, .fini = clear);
+
+static void add_to(struct series *s, uint64_t seed, double value, bool open)
+{
+    s->all[s->count++] = (struct run_value){value, seed, (int64_t) seed, open};
+}
+
+/* Each value is a run of its own. */
+static void add(struct series *s, size_t count, double first, double step, bool open)
+{
+    for (size_t i = 0; i < count; i++)
+        add_to(s, s->count, first + step * (double) i, open);
+}
+
+static struct estimate measured(struct series *s, double share, double z)
+{
+    const struct samples all = {s->all, s->count};
+    figure_free(&s->figure);
+    cr_assert(figure_make(&s->figure, &(struct figure_request){all, all, share, {7, false}, z}));
+    return s->figure.estimate;
+}
+
+static struct figure_change changed(double share)
+{
+    (void) measured(&one, share, Z_FIXED);
+    (void) measured(&other, share, Z_FIXED);
+    return change_of(&one.figure, &other.figure, 0.1, Z_FIXED);
+}
+
+Test(statistics, a_mean_allows_for_one_run_that_was_not_drawn)
+{
+    add(&one, 3, 1, 1, false);
+    add(&one, 1, 6, 0, false);
+    const struct estimate e = measured(&one, 0, Z_FIXED);
+    NEAR(e.value, 3);
+    NEAR(e.low, 0.94505);
+    NEAR(e.high, 8.85503);
+}
+
+Test(statistics, zeros_do_not_prove_a_mean_or_a_share_of_zero)
+{
+    add(&one, 100, 0, 0, false);
+    NEAR(measured(&one, 0, Z_FIXED).high, 0.25317);
+    NEAR(estimate_share(0, 100, Z_FIXED).high, 0.03617);
+    cr_expect_eq(estimate_share(9, 9, Z_FIXED).high, 1);
+}
+
+Test(statistics, a_mean_of_samples_weighs_each_run_by_their_number)
+{
+    for (uint64_t run = 1; run <= 4; run++)
+        for (uint64_t i = 0; i < run; i++)
+            add_to(&one, run, (double) run, false);
+    const struct estimate e = measured(&one, 0, Z_FIXED);
+    NEAR(e.value, 3);
+    NEAR(e.low, 1.19055);
+    NEAR(e.high, 8.95977);
+}
+
+Test(statistics, a_percentile_needs_enough_runs_for_an_upper_end)
+{
+    cr_expect_eq(percentile_runs_needed(0.9, Z_FIXED), 36);
+    cr_expect_eq(percentile_runs_needed(0.95, Z_FIXED), 72);
+    cr_expect_eq(percentile_runs_needed(0.99, Z_FIXED), 366);
+    add(&one, 35, 1, 1, false);
+    cr_expect(isinf(measured(&one, 0.9, Z_FIXED).high));
+    add(&one, 1, 36, 0, false);
+    cr_expect_eq(measured(&one, 0.9, Z_FIXED).high, 36);
+}
+
+Test(statistics, runs_count_for_a_percentile_and_not_samples)
+{
+    for (uint64_t run = 0; run < 50; run++)
+        for (uint64_t i = 0; i < 20; i++)
+            add_to(&one, run, (double) (20 * run + i), false);
+    const struct estimate e = measured(&one, 0.5, Z_FIXED);
+    cr_expect(e.value == 499 && e.low == 362 && e.high == 654, "%g..%g", e.low, e.high);
+}
+
+Test(statistics, a_p99_of_a_hundred_runs_has_an_upper_end_only_for_one_look)
+{
+    for (uint64_t i = 0; i < 800; i++)
+        add_to(&one, i / 8, (double) i, false);
+    cr_expect(isfinite(measured(&one, 0.99, Z_FIXED).high));
+    cr_expect(isinf(measured(&one, 0.99, 2).high));
+    one.count -= 8;
+    cr_expect(isinf(measured(&one, 0.99, Z_FIXED).high));
+}
+
+Test(statistics, a_sample_that_was_cut_off_gives_its_weight_to_the_longer_ones)
+{
+    add(&one, 200, 1, 1, false);
+    add(&one, 100, 100.5, 0, true);
+    const struct estimate median = measured(&one, 0.5, Z_FIXED);
+    cr_expect(median.value == 100.5 && median.at_least && !one.figure.is_cut_off);
+    NEAR(median.high, 137);
+    NEAR(measured(&one, 0, Z_FIXED).high, 127.77237);
+}
+
+Test(statistics, too_many_unknown_samples_leave_no_upper_end)
+{
+    add(&one, 96, 1, 0.01, false);
+    add(&one, 4, 3, 0, true);
+    NEAR(measured(&one, 0, Z_FIXED).high, 2.03727);
+    cr_expect(isfinite(measured(&one, 0.5, Z_FIXED).high));
+    cr_expect(isinf(measured(&one, 0.99, Z_FIXED).high) && one.figure.is_cut_off);
+    add(&one, 2, 3, 0, true);
+    cr_expect(isinf(measured(&one, 0, Z_FIXED).high) && one.figure.is_cut_off);
+}
+
+Test(statistics, a_limit_must_hold_on_the_whole_interval_or_nowhere)
+{
+    const struct estimate e = {2, 1, 3, false};
+    cr_expect_eq(ruling_of_limit((struct limit_of_values){3, true, true}, e), RULING_PASS);
+    cr_expect_eq(ruling_of_limit((struct limit_of_values){3, true, false}, e), RULING_UNDECIDED);
+    cr_expect_eq(ruling_of_limit((struct limit_of_values){1, true, false}, e), RULING_FAIL);
+    cr_expect_eq(ruling_of_limit((struct limit_of_values){0.5, false, false}, e), RULING_PASS);
+}
+
+Test(statistics, runs_with_the_same_seeds_are_pairs)
+{
+    add(&other, 20, 1, 1, false);
+    add(&one, 20, 1.3, 1.3, false);
+    const struct figure_change c = changed(0);
+    NEAR(c.low, 1.58435);
+    NEAR(c.high, 4.07196);
+    cr_expect(c.ruling == RULING_FAIL && c.p_value < 0.001 && !c.is_better);
+    cr_expect(change_of(&other.figure, &one.figure, 0.1, Z_FIXED).is_better);
+    one.figure.more_is_better = true;
+    cr_expect(change_of(&one.figure, &other.figure, 0.1, Z_FIXED).is_better);
+    for (size_t i = 0; i < one.count; i++)
+        one.all[i].seed += 100;
+    cr_expect_eq(changed(0).ruling, RULING_UNDECIDED);
+}
+
+Test(statistics, no_worse_means_that_twice_the_tolerance_is_ruled_out)
+{
+    for (unsigned runs = 10; runs <= 100; runs *= 10) {
+        clear();
+        add(&other, runs, 1, 0, false);
+        for (unsigned i = 0; i < runs; i++)
+            add(&one, 1, i % 2 == 0 ? 0.75 : 1.35, 0, false);
+        cr_expect_eq(changed(0).ruling, runs == 10 ? RULING_UNDECIDED : RULING_PASS);
+    }
+}
+
+Test(statistics, equal_runs_pass_and_fewer_than_five_others_cannot_tell)
+{
+    add(&other, 4, 1, 1, false);
+    add(&one, 4, 1, 1, false);
+    cr_expect(changed(0).ruling == RULING_PASS && changed(0.99).ruling == RULING_PASS);
+    one.count = 0;
+    add(&one, 4, 1.001, 1, false);
+    cr_expect_eq(changed(0).ruling, RULING_UNDECIDED);
+}
+
+Test(statistics, a_rare_event_has_the_tolerance_of_one_in_ten_runs)
+{
+    add(&other, 2, 1, 0, false);
+    add(&other, 998, 0, 0, false);
+    add(&one, 5, 1, 0, false);
+    add(&one, 995, 0, 0, false);
+    cr_expect_eq(changed(0).ruling, RULING_PASS);
+    other.all[0].value = other.all[1].value = 0;
+    cr_expect_eq(changed(0).ruling, RULING_UNDECIDED);
+}
+
+Test(statistics, a_change_of_a_percentile_has_the_errors_of_both_sides)
+{
+    add(&other, 200, 1, 1, false);
+    add(&one, 200, 2, 2, false);
+    const struct figure_change c = changed(0.5);
+    NEAR(c.low, 69.98334);
+    NEAR(c.high, 132.69557);
+}
+
+Test(statistics, a_new_figure_that_was_cut_off_is_never_shown_to_be_no_worse)
+{
+    add(&other, 100, 1, 0, false);
+    add(&one, 90, 0.9, 0, false);
+    add(&one, 10, 1, 0, true);
+    cr_expect_eq(changed(0).ruling, RULING_UNDECIDED);
+}
+
+Test(statistics, a_sequence_ends_at_its_limits)
+{
+    cr_expect_eq(sequence_limit_of(256, 100, 100), SEQUENCE_GOES_ON);
+    cr_expect_eq(sequence_limit_of(256, 101, 100), SEQUENCE_OUT_OF_EVENTS);
+    cr_expect_eq(sequence_limit_of(65536, 1, 100), SEQUENCE_OUT_OF_RUNS);
+}
