@@ -69,9 +69,12 @@ same election-time 6-7 2-3 --metric reelection_time
 ends_with 0 plot paper.db --kind sensitivity -o - --format gp
 omits 'head filled' Arrows
 ends_with 0 sweep paper.yaml --set 'faults=[{at: 1s..19s, crash: leader}]' --set raft.election_timeout=1s..9s --set settle=0s \
-    --vary algorithm=raft,bully --vary cluster.nodes=3,5 --vary network.loss=0%,1% --vary faults.0.crash=leader,follower --seeds 1..2 --db few.db
+    --vary algorithm=raft,bully --vary cluster.nodes=3,5 --vary network.loss=0%,1% --seeds 1..2 --db few.db
+# Two runs without an outage leave room for a long one.
+ends_with 0 sweep paper.yaml --set 'faults=[{at: 1s..19s, crash: leader}]' --set settle=0s \
+    --vary cluster.nodes=3,5 --vary faults.0.crash=leader,follower --seeds 1..2 --db wide.db
 for kind in sensitivity trade-off; do
-    ends_with 0 plot few.db --kind $kind -o - --format gp --no-notes
+    ends_with 0 plot wide.db --kind $kind -o - --format gp --no-notes
     says 'head filled' 'Arrows: the interval continues beyond the axis.'
 done
 

@@ -3,7 +3,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/compare/layout/latex_text.h"
+#include "analysis/base/latex_text.h"
 #include "analysis/compare/variants/captions.h"
 #include "analysis/compare/winner/flaws.h"
 

@@ -10,7 +10,6 @@
 #include "analysis/compare/variants/gaps.h"
 #include "analysis/compare/winner/flaws.h"
 #include "analysis/runner/version_changes.h"
-#include "analysis/statistics/decision.h"
 #include "analysis/store/stored_overlap.h"
 
 /* `downtime.mean` is not among them: it grows if a change removes the short outages. */

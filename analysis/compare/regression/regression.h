@@ -1,7 +1,5 @@
-/* Compares the runs of a new database with those of an old one: what got better, and what got
- * worse? regression_match.c finds the pairs of variants, regression_trial.c checks that they met
- * the same trial, regression.c and regression_shares.c judge them, and regression_write.c writes
- * the result. */
+/* Compares new runs with old ones: what got better, and what got worse? match.c pairs the variants,
+ * trial.c checks that they met the same trial, and regression.c and shares.c judge them. */
 #ifndef CONCLAVE_COMPARE_REGRESSION_H
 #define CONCLAVE_COMPARE_REGRESSION_H
 

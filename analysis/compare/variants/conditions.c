@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "analysis/compare/winner/judgement.h"
-#include "analysis/statistics/decision.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/text/yaml.h"
 

@@ -381,20 +381,25 @@ static const struct entry *find_trade(const struct contest *c)
     return NULL;
 }
 
-/* Looks among those that are left for a difference that the runs have not ruled out. */
-static void find_doubt(const struct contest *c, struct judgement *j)
+/* Looks among those that are left for a difference that the runs have not ruled out. With
+ * `only_seen`, their means must show it. */
+static bool find_doubt(const struct contest *c, bool only_seen, struct judgement *j)
 {
     const struct entry *best = c->entries;
     for (const struct criterion *k = criteria; k < CRITERIA_END; k++)
-        for (const struct entry *e = best + 1; e < c->end && is_left(e); e++)
-            if (ruling_of(c, best, e, k->score) != RULING_PASS
-                || ruling_of(c, e, best, k->score) != RULING_PASS) {
-                j->decision = DECISION_UNDECIDED;
-                j->rival = place_of(c, e);
-                j->step = k->step;
-                j->favourite = seems_better(e, best, k->score) ? j->rival : j->best;
-                return;
-            }
+        for (const struct entry *e = best + 1; e < c->end && is_left(e); e++) {
+            const enum score f = k->score;
+            if (only_seen && !seems_better(e, best, f) && !seems_better(best, e, f))
+                continue;
+            if (ruling_of(c, best, e, f) == RULING_PASS && ruling_of(c, e, best, f) == RULING_PASS)
+                continue;
+            j->decision = DECISION_UNDECIDED;
+            j->rival = place_of(c, e);
+            j->step = k->step;
+            j->favourite = seems_better(e, best, f) ? j->rival : j->best;
+            return true;
+        }
+    return false;
 }
 
 /* A winner must itself beat each other one, and not only the one that struck it out. */
@@ -442,7 +447,8 @@ static struct judgement decide(struct contest *c, enum premise premise)
         j.decision = DECISION_TRADE;
     } else if (rival != NULL && is_left(rival)) {
         j.decision = DECISION_TIE;
-        find_doubt(c, &j);
+        if (!find_doubt(c, true, &j))
+            (void) find_doubt(c, false, &j);
     }
     return j;
 }

@@ -4,14 +4,13 @@
 #define CONCLAVE_COMPARE_JUDGEMENT_H
 
 #include "analysis/compare/variants/evidence.h"
-#include "analysis/statistics/decision.h"
 
 #define JUDGEMENT_TIE 0.10           /* figures that differ by a smaller share are equally good */
 #define JUDGEMENT_PREFERRED_TIE 0.05 /* the same for a metric that the user has named */
 #define CONTENDER_NONE SIZE_MAX
 
-/* The steps in their order. A contender beats another one if it is better at a step, and no worse at
- * that step and all before it. */
+/* The steps in their order. A contender beats another one if it is better at a step, and no worse
+ * at that step and all before it. */
 enum judgement_step {
     STEP_WORKS,
     STEP_PREFERRED,

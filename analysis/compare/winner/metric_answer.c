@@ -1,7 +1,6 @@
 #include "analysis/compare/winner/metric_answer.h"
 
 #include "analysis/compare/winner/flaws.h"
-#include "analysis/statistics/decision.h"
 
 /* The rows that are compared. */
 struct lineup {

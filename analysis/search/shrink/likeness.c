@@ -129,7 +129,7 @@ static bool effect_of(const struct run_record *before, const struct run_record *
         scores[i].of[SCORE_FAILED] = 0;
     }
     struct judgement j;
-    if (!judge(&(struct judgement_request){.contenders = both, .count = 2}, &j))
+    if (!judge(&(struct judgement_request){.contenders = both, .count = 2, .z = Z_FIXED}, &j))
         return false;
     if (j.standings[1].out_at == STEP_WORKS || j.standings[1].defect > j.standings[0].defect
         || j.standings[1].defect == DEFECT_NO_LEADER)

@@ -177,7 +177,8 @@ static enum exit_status sweep_plan(const struct sweep_request *request, const st
     return status;
 }
 
-/* --until and --runs auto need all runs in one process, because their decisions depend on all earlier runs. */
+/* --until and --runs auto need all runs in one process, because their decisions depend on all
+ * earlier runs. */
 static enum exit_status until_goes(const struct sweep_request *request, bool sharded)
 {
     if (request->is_sequential && (sharded || request->until != NULL))

@@ -1,17 +1,17 @@
-/* The state of `conclave sweep`, and its parts: command.c runs the plan, and sequence.c that of `--runs auto`; files.c opens the database
- * and replaces its runs; recall.c reads the runs that are already in the database; tally.c counts
- * each finished run; expectations.c judges the expectations; result.c
- * prints the result, json.c prints it as JSON, and junit.c as JUnit XML. */
+/* The state of `conclave sweep`, and its parts: command.c runs the plan, and sequence.c that of
+ * `--runs auto`; files.c opens the database and replaces its runs; recall.c reads the runs that are
+ * already in the database; tally.c counts each finished run; expectations.c judges the
+ * expectations; result.c prints the result, json.c prints it as JSON, and junit.c as JUnit XML. */
 #ifndef CONCLAVE_SEARCH_SWEEP_SWEEP_H
 #define CONCLAVE_SEARCH_SWEEP_SWEEP_H
 
 #include "analysis/base/progress.h"
-#include "analysis/compare/figures/until.h"
 #include "analysis/compare/variants/gaps.h"
 #include "analysis/explain/tally.h"
 #include "analysis/runner/pool.h"
 #include "analysis/runner/summary/tally.h"
 #include "analysis/search/sweep/command.h"
+#include "analysis/search/sweep/until.h"
 #include "analysis/store/queue.h"
 #include "scenarios/language/text/arena.h"
 
@@ -54,7 +54,8 @@ struct sweep {
     struct until *until;        /* or NULL */
 };
 
-/* Opens the database `db`. False with s->failure. Call sweep_end() in any case; see sweep_close(). */
+/* Opens the database `db`. False with s->failure. Call sweep_end() in any case; see
+ * sweep_close(). */
 bool sweep_begin(struct sweep *s, const struct sweep_request *request, const struct plan *plan,
                  const char *db);
 void sweep_end(struct sweep *s, bool has_begun);

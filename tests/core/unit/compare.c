@@ -177,7 +177,7 @@ Test(compare, an_interval_ends_where_the_metric_does)
 {
     expect_interval("availability",
                     ROW(1, "A", "t", "", "raft", 1, "{}") ROW(2, "A", "t", "", "raft", 2, "{}")
-                        METRIC(1, "availability", 0.1) METRIC(2, "availability", 1),
+                        METRIC(1, "availability", 1) METRIC(2, "availability", 1),
                     0, 1);
 }
 

@@ -7,7 +7,6 @@
 
 #include "analysis/base/array.h"
 #include "analysis/compare/regression/regression.h"
-#include "analysis/statistics/decision.h"
 #include "analysis/store/read/figures.h"
 
 #define SEEDS_NAMED 7u /* a new problem in more runs is significant */

@@ -1,6 +1,6 @@
 /* `sweep --until`: stops when the confidence interval of a metric is narrow enough. */
-#ifndef CONCLAVE_COMPARE_UNTIL_H
-#define CONCLAVE_COMPARE_UNTIL_H
+#ifndef CONCLAVE_SEARCH_SWEEP_UNTIL_H
+#define CONCLAVE_SEARCH_SWEEP_UNTIL_H
 
 #include <stdio.h>
 

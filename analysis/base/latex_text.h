@@ -1,6 +1,6 @@
 /* Users' text as LaTeX that pdflatex compiles without any package. */
-#ifndef CONCLAVE_COMPARE_LATEX_TEXT_H
-#define CONCLAVE_COMPARE_LATEX_TEXT_H
+#ifndef CONCLAVE_BASE_LATEX_TEXT_H
+#define CONCLAVE_BASE_LATEX_TEXT_H
 
 #include <stdio.h>
 

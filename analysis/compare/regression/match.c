@@ -11,7 +11,8 @@ static const enum group_text keys[]
 #define NAME_KEYS 2u
 #define KEY_COUNT (sizeof keys / sizeof *keys)
 
-/* Counts the groups that agree with `wanted` in the keys from `from` to before `depth`. *last is one of them. */
+/* Counts the groups that agree with `wanted` in the keys from `from` to before `depth`. *last is
+ * one of them. */
 static uint32_t count_alike(const struct run_groups *groups, const struct run_group *wanted,
                             unsigned from, unsigned depth, uint32_t *last)
 {

@@ -1,4 +1,4 @@
-#include "analysis/compare/figures/until.h"
+#include "analysis/search/sweep/until.h"
 
 #include <math.h>
 #include <stdlib.h>

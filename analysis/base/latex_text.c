@@ -1,4 +1,4 @@
-#include "analysis/compare/layout/latex_text.h"
+#include "analysis/base/latex_text.h"
 
 #include <stdbool.h>
 #include <stdint.h>
