@@ -7,7 +7,6 @@
 #include "analysis/compare/variants/groups.h"
 #include "analysis/record/run_record.h"
 #include "analysis/statistics/decision.h"
-#include "analysis/store/query.h"
 #include "sim/metrics.h"
 
 /* Finds the metric whose name is the first `length` bytes of `name`. False: *failure suggests the

@@ -71,11 +71,6 @@ static struct regression_figure figure_of(struct regression *r, const char *name
     return f;
 }
 
-static bool occurs(const struct regression_figure *f)
-{
-    return f->values[SIDE_OLD] > 0 || f->values[SIDE_NEW] > 0;
-}
-
 /* Why the share needs no test to be worse; or NULL. */
 static const char *proof_of(enum score score, const struct regression_figure *f)
 {
@@ -92,7 +87,8 @@ static void add_kind(struct regression *r, struct regression_variant *v, const s
     const struct contender *old = sides[SIDE_OLD].contender, *new = sides[SIDE_NEW].contender;
     struct regression_figure f = figure_of(r, k->name, sides);
     const char *proof = proof_of(k->score, &f);
-    if (!occurs(&f) || (old == NULL && proof == NULL))
+    const bool occurs = f.values[SIDE_OLD] > 0 || f.values[SIDE_NEW] > 0;
+    if (!occurs || (old == NULL && proof == NULL))
         return;
     const bool needs_version = k->score == SCORE_MISSED_ENTRY && old != NULL;
     v->is_biased

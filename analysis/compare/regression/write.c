@@ -304,12 +304,6 @@ void regression_write_json(const struct regression *r, bool passed, struct arena
 
 /* ---- JUnit ----------------------------------------------------------------------------------- */
 
-static void put_option(FILE *out, const char *option, const char *value)
-{
-    fprintf(out, " %s", option);
-    shell_put_word(out, value);
-}
-
 /* The databases of two files are gone when the user reads this. */
 static const char *repeat_of(const struct regression *r, const struct regression_variant *v,
                              int64_t run, struct arena *arena)
@@ -326,10 +320,14 @@ static const char *repeat_of(const struct regression *r, const struct regression
     for (size_t i = 0; file != NULL && i < c->run_count; i++)
         if (c->runs[i].run == run)
             fprintf(words, " --seed %" PRIu64, c->runs[i].seed);
-    if (file != NULL && *variant != '\0')
-        put_option(words, "--variant", variant);
-    for (unsigned i = 0; i < r->request.set.count; i++)
-        put_option(words, "--set", r->request.set.texts[i]);
+    if (file != NULL && *variant != '\0') {
+        fputs(" --variant", words);
+        shell_put_word(words, variant);
+    }
+    for (unsigned i = 0; i < r->request.set.count; i++) {
+        fputs(" --set", words);
+        shell_put_word(words, r->request.set.texts[i]);
+    }
     plugin_put_options(words, NULL);
     return builder_close(&command);
 }

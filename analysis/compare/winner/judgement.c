@@ -160,6 +160,11 @@ static bool is_suspect(const struct contest *c, const struct entry *a, const str
     if (now->step >= STEP_LOST_TIME && a->mean[SCORE_STAYS_DOWN] > 0
         && b->mean[SCORE_STAYS_DOWN] == 0)
         return true;
+    /* More runs may show that only the assumed price speaks for `a`. */
+    if (now->score == SCORE_OUTAGES
+        && is_noticeably_less(b->mean[SCORE_TIME_DOWN], a->mean[SCORE_TIME_DOWN])
+        && ruling_of(c, a, b, SCORE_TIME_DOWN) == RULING_UNDECIDED)
+        return true;
     for (const struct criterion *k = criteria; k < CRITERIA_END; k++) {
         const bool counts = k < now || (k->step == STEP_WRITES && now->step == STEP_WRITES);
         if (counts && ruling_of(c, a, b, k->score) != RULING_PASS)
@@ -475,11 +480,6 @@ static void question_guard(struct contest *c, struct judgement *j)
     j->step = STEP_WRITES;
 }
 
-static double price_paid(const struct entry *e)
-{
-    return e->contender->traits.change_cost * e->mean[SCORE_CHANGES];
-}
-
 /* Whether `a` has clearly less downtime than `b`, and only the price of its elections is higher. */
 static bool pays_in_elections(const struct contest *c, const struct entry *a, const struct entry *b)
 {
@@ -491,9 +491,9 @@ static bool pays_in_elections(const struct contest *c, const struct entry *a, co
     const double slight = sizes_differ ? ordinary_failovers(b) : SLIGHT * b->mean[SCORE_OUTAGES];
     if (a->standing.out_at < STEP_LOST_TIME || is_suspect(c, a, b, k))
         return false;
-    if (more - less <= slight || !is_noticeably_less(price_paid(b), price_paid(a)))
-        return false;
-    return is_clearly_less(c, a, b, SCORE_TIME_DOWN);
+    const bool pays_more
+        = is_noticeably_less(b->mean[SCORE_OUTAGES] - more, a->mean[SCORE_OUTAGES] - less);
+    return more - less > slight && pays_more && is_clearly_less(c, a, b, SCORE_TIME_DOWN);
 }
 
 /* The entries must be in the order of their ranks. False: there is no such trade-off. */
