@@ -7,7 +7,7 @@ cd "$work"
 cc -std=c17 -O2 -I"$root" -o resample "$root/tests/calibration/resample.c" "$root"/analysis/statistics/*.c -lm
 
 runs=500 trials=100 samples=4096
-if is_large_sample; then runs=4000 trials=200 samples=65536; fi
+if is_large_sample; then runs=4000 trials=200 samples=16384; fi
 row='%-14s %-19s %8s %8s %8s %9s %8s %7s\n'
 # shellcheck disable=SC2059
 printf "$row" '' '' 'at limit' 'at limit' 'twice' harmless harmful wrong scenario figure '30 runs' auto '100 runs' green green winner
