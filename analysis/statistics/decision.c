@@ -52,7 +52,7 @@ static struct errors errors_of(const struct side *a, const struct side *b)
 {
     static const struct observation none = {UINT64_MAX, 0, 0};
     struct errors e = {.are_equal = true};
-    for (size_t i = 0, k = 0; i < a->runs->count || k < b->runs->count; e.seeds++) {
+    for (size_t i = 0, k = 0; i < a->runs->count || k < b->runs->count;) {
         const bool has_a = i < a->runs->count, has_b = k < b->runs->count;
         struct observation x = has_a ? a->runs->at(a->runs->context, i) : none;
         struct observation y = has_b ? b->runs->at(b->runs->context, k) : none;
@@ -61,6 +61,7 @@ static struct errors errors_of(const struct side *a, const struct side *b)
         y = takes_b ? y : none;
         i += takes_a;
         k += takes_b;
+        e.seeds++;
         const double error = (x.value - a->value * x.weight) / a->weight
                              - (y.value - b->value * y.weight) / b->weight;
         e.squares += error * error;
