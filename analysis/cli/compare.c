@@ -109,12 +109,14 @@ static enum exit_status run(struct cli *cli)
     if (!form_of(cli, &form))
         return EXIT_USAGE;
     static const struct cli_option *const of_runs[]
-        = {&option_runs, &option_seeds,      &option_set,
-           &option_jobs, &option_max_events, &option_max_memory};
+        = {&option_runs,   &option_seeds,      &option_set,
+           &option_jobs,   &option_max_events, &option_max_memory,
+           &option_plugin, &option_program,    &option_program_timeout};
     for (size_t i = 0; !has_scenarios(cli) && i < sizeof of_runs / sizeof *of_runs; i++)
         if (cli_given(cli, of_runs[i]))
             return cli_fail(EXIT_USAGE,
-                            "%s needs two scenarios: compare NEW.yaml --against OLD.yaml",
+                            "for a database, `compare` has no option %s; that needs two scenarios: "
+                            "compare NEW.yaml --against OLD.yaml",
                             of_runs[i]->spelling);
     if (cli_given(cli, &option_against))
         return form > TABLE_AS_MARKDOWN ? cli_fail(
