@@ -222,8 +222,8 @@ const struct topic language_topics[] = {
      "\n"
      "Each comparison has one metric and one number; a count needs a rate. An objective passes if "
      "it holds on the metric's whole 95 % interval. If it holds nowhere, it fails, with status 1. "
-     "Otherwise there are too few runs, which fails only with --strict. A p99 needs at least 381 "
-     "samples to pass, and `< 1/day` four simulated days.\n",
+     "Otherwise there are too few runs, which fails only with --strict; use --runs auto. A p99 "
+     "needs up to 366 runs, and `< 1/day` four simulated days.\n",
      NULL},
     {"variants", "named overrides in one file, to compare them",
      "Each variant has a name. `set` contains the keys that it changes, as dotted paths:\n"
