@@ -99,7 +99,8 @@ static const char *installer(void)
         if (installers[i].needs_environment && getenv("CONDA_PREFIX") == NULL)
             continue;
         const bool omits_sudo = installers[i].needs_root && geteuid() == 0;
-        if (is_on_path(installers[i].program))
+        const bool is_allowed = !installers[i].needs_root || omits_sudo || is_on_path("sudo");
+        if (is_allowed && is_on_path(installers[i].program))
             return installers[i].command + (omits_sudo ? strlen(SUDO) : 0);
     }
     return NULL;
@@ -109,10 +110,10 @@ static bool not_started(int error, struct failure *failure)
 {
     const char *command = error == ENOENT ? installer() : NULL;
     if (command != NULL)
-        return failure_set(failure, "gnuplot is not installed, and plots need it: %s", command);
+        return failure_set(failure, "gnuplot is not on the PATH, and plots need it: %s", command);
     if (error == ENOENT)
-        return failure_set(failure, "gnuplot is not installed, and plots need it: install the "
-                                    "package gnuplot (on Debian and Ubuntu, gnuplot-nox)");
+        return failure_set(failure, "gnuplot is not on the PATH, and plots need it: install the "
+                                    "package gnuplot; without root, take it from conda-forge");
     return failure_set(failure, "gnuplot could not be started: %s", strerror(error));
 }
 

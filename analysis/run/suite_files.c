@@ -12,6 +12,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/claims.h"
 #include "analysis/runner/shipped.h"
+#include "scenarios/language/text/ascii.h"
 
 static bool is_folder(const char *path)
 {
@@ -86,12 +87,6 @@ static bool is_scenario(const char *path)
 static bool add_folder(struct arena *arena, const char *folder, struct suite_files *files,
                        struct failure *failure)
 {
-    const char *inside;
-    size_t count = 0;
-    for (; (inside = shipped_member(arena, folder, count)) != NULL; count++)
-        (void) ARRAY_APPEND(arena, files->paths, files->count, inside);
-    if (count > 0)
-        return true;
     struct suite_files entries = {0};
     bool good = list_folder(arena, folder, &entries, failure);
     for (size_t i = 0; good && i < entries.count; i++)
@@ -106,6 +101,32 @@ static bool add_folder(struct arena *arena, const char *folder, struct suite_fil
     return good;
 }
 
+/* A user's folder replaces the shipped scenarios of its group only name by name. */
+static bool add_group(struct arena *arena, const char *group, const char *folder,
+                      struct suite_files *files, struct failure *failure)
+{
+    const bool is_on_disk = is_folder(folder);
+    if (is_on_disk && !add_folder(arena, folder, files, failure))
+        return false;
+    const char *name;
+    for (size_t i = 0; (name = shipped_member(group, i)) != NULL; i++) {
+        const char *path = shipped_find(arena, name);
+        const bool is_listed = is_on_disk && path != NULL && starts_with(path, folder);
+        if (path != NULL && !is_listed)
+            (void) ARRAY_APPEND(arena, files->paths, files->count, path);
+    }
+    return true;
+}
+
+static bool add_argument(struct arena *arena, const char *argument, const char *folder,
+                         struct suite_files *files, struct failure *failure)
+{
+    if (folder == NULL)
+        return ARRAY_APPEND(arena, files->paths, files->count, argument);
+    return folder == argument ? add_folder(arena, folder, files, failure)
+                              : add_group(arena, argument, folder, files, failure);
+}
+
 bool suite_find_files(struct arena *arena, struct text_list arguments, struct suite_files *files,
                       struct failure *failure)
 {
@@ -113,9 +134,7 @@ bool suite_find_files(struct arena *arena, struct text_list arguments, struct su
     for (unsigned i = 0; i < arguments.count; i++) {
         const char *folder = folder_of(arena, arguments.texts[i]);
         const size_t before = files->count;
-        const bool good = folder != NULL
-                              ? add_folder(arena, folder, files, failure)
-                              : ARRAY_APPEND(arena, files->paths, files->count, arguments.texts[i]);
+        const bool good = add_argument(arena, arguments.texts[i], folder, files, failure);
         if (!arena_check(arena, failure) || !good)
             return false;
         if (files->count == before)

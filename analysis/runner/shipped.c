@@ -87,12 +87,14 @@ const char *shipped_text(const char *path)
     return text_inside(below(INSIDE, path));
 }
 
-const char *shipped_member(struct arena *arena, const char *group, size_t n)
+const char *shipped_member(const char *group, size_t n)
 {
-    const char *name = below(INSIDE, group);
-    for (const char *const *row = shipped_scenario_files; name != NULL && *row != NULL; row += 2)
-        if (below(name, *row) != NULL && n-- == 0)
-            return arena_format(arena, INSIDE "/%s" ENDING, *row);
+    size_t length = strlen(group);
+    while (length > 0 && group[length - 1] == '/')
+        length--;
+    for (const char *const *row = shipped_scenario_files; *row != NULL; row += 2)
+        if (strncmp(*row, group, length) == 0 && (*row)[length] == '/' && n-- == 0)
+            return *row;
     return NULL;
 }
 
@@ -125,11 +127,7 @@ const char *shipped_find_group(struct arena *arena, const char *name)
     }
     if (text_inside(builder_format(arena, "%s" ENDING, name)) != NULL)
         return NULL;
-    size_t length = strlen(name);
-    while (length > 0 && name[length - 1] == '/')
-        length--;
-    const char *path = builder_format(arena, INSIDE "/%.*s", (int) length, name);
-    return shipped_member(arena, path, 0) != NULL ? path : NULL;
+    return shipped_member(name, 0) != NULL ? builder_format(arena, INSIDE "/%s", name) : NULL;
 }
 
 const char *shipped_relative_path(const char *path)

@@ -37,9 +37,8 @@ const char *shipped_find(struct arena *arena, const char *name);
 const char *shipped_find_group(struct arena *arena, const char *name);
 /* The text of a path inside the program. NULL for all other paths. */
 const char *shipped_text(const char *path);
-/* The n-th path (from 0) below a group inside the program, in the order of the names. NULL after
- * the last one, and for a real folder. */
-const char *shipped_member(struct arena *arena, const char *group, size_t n);
+/* The name of the n-th scenario of a group inside the program, from 0; NULL after the last. */
+const char *shipped_member(const char *group, size_t n);
 /* The part of the path after its place, or else the whole path. */
 const char *shipped_relative_path(const char *path);
 /* Whether the path leads to a scenario that comes with Conclave, and not to a user's own. */

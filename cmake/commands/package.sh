@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # package [--no-playground] [KIND…]: build wheels, archives and a Debian package
 # The result is in build/packages. The same commit gives the same bytes. Without a KIND, it builds all that this machine can.
-#   `native'   a wheel and an archive for this machine; built on Debian 12 or Ubuntu 22.04, they need only glibc 2.34
+#   `native'   a wheel and an archive for this machine; built on Debian 12, they need only glibc 2.34
 #   `aarch64'  the same for Linux on Arm, by cross-compiling on Debian
 #   `deb'      the Debian package, which uses the system's libraries
 # --no-playground leaves out the page of `conclave playground', which needs clang and npm.

@@ -45,7 +45,10 @@ cp scenarios/mine.yaml scenarios/stories
 ends_with 0 run stories/bully/ --junit inside.xml
 (cd "$root" && ends_with 0 run stories/bully --junit "$work/home/files.xml")
 diff <(grep -o ' \(class\)\?name="[^"]*"' inside.xml) <(grep -o ' \(class\)\?name="[^"]*"' files.xml)
-ends_with 0 run stories && says scenarios/mine && omits bully
+mkdir scenarios/stories/bully
+cp scenarios/mine.yaml scenarios/stories/bully
+ends_with 0 run stories/bully --junit both.xml && says scenarios/mine
+[ "$(grep -c '<testcase' both.xml)" -gt "$(grep -c '<testcase' inside.xml)" ] || fail "a user's folder hides the shipped group"
 
 # ---- Other files are named ----
 ends_with 3 playground quickstart -o page.html && says "$work/alone/bin/../share/conclave/playground.html"
@@ -59,8 +62,8 @@ advises() { # command, then the programs on the PATH
     PATH=$work/path ends_with 3 plot runs.db -o plot.svg
     says "$1"
 }
-advises 'apt-get install gnuplot-nox' apt-get conda
-advises 'dnf install gnuplot' dnf
+advises 'apt-get install gnuplot-nox' apt-get sudo conda
+advises 'dnf install gnuplot' dnf sudo
 advises ': brew install gnuplot' brew
 CONDA_PREFIX=$work advises ': conda install -c conda-forge gnuplot' apt-get conda
 advises 'install the package gnuplot'

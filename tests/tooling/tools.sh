@@ -48,6 +48,7 @@ stand_in cc 'exit 1' && advises 'xcode-select --install; brew install ninja libf
 machine Linux 1000 apt-get conda && lacks_two && advises 'conda install -c conda-forge ninja libfyaml'
 machine Linux 0 apt-get micromamba && lacks_two && conda=$work advises 'micromamba install -c conda-forge ninja libfyaml'
 machine Linux 1000 apt-get && stand_in sudo 'exit 1' && lacks_two && advises 'sudo apt-get install ninja-build libfyaml-dev'
+stand_in conda && advises 'conda install -c conda-forge ninja libfyaml'
 
 # apt repairs, but it cannot make a tool newer.
 machine Linux 0 && rm "$bin/ninja"

@@ -17,7 +17,7 @@ static enum catalog_status register_libraft(void)
     return catalog_add_absent(
         &(struct absent_algorithm){.name = "libraft",
                                    .title = "C Raft library",
-                                   .why = "not built in: install Debian's libraft-dev"});
+                                   .why = "not built in: build from source, with libraft-dev"});
 }
 #endif
 
