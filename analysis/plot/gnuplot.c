@@ -113,7 +113,8 @@ static bool not_started(int error, struct failure *failure)
         return failure_set(failure, "gnuplot is not on the PATH, and plots need it: %s", command);
     if (error == ENOENT)
         return failure_set(failure, "gnuplot is not on the PATH, and plots need it: install the "
-                                    "package gnuplot; without root, take it from conda-forge");
+                                    "package gnuplot (gnuplot-nox on Debian); conda-forge has one "
+                                    "that needs no root");
     return failure_set(failure, "gnuplot could not be started: %s", strerror(error));
 }
 
