@@ -340,8 +340,7 @@ bool report_variants(struct report *r)
               "many short outages lower it. Split brain hides outages, so such a variant is never "
               "best in downtime.</p>\n"
               "<p class=\"note\">Click a heading to sort the table. The small numbers are 95 % "
-              "confidence intervals: from order statistics for p99, and otherwise of the mean over "
-              "all runs (Student’s t). "
+              "confidence intervals, which allow for one bad run that was not drawn. "
               "≥ marks a lower bound: a run ended first.</p>\n</details>\n",
               r->out);
     }

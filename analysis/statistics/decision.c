@@ -22,7 +22,7 @@ enum ruling ruling_of_limit(struct limit_of_values limit, struct estimate e)
 
 struct side {
     const struct observations *runs;
-    double value, weight, base;
+    double value, weight, base, largest;
 };
 
 static struct side side_of(const struct figure *f)
@@ -33,6 +33,7 @@ static struct side side_of(const struct figure *f)
         const struct observation o = f->runs.at(f->runs.context, i);
         sum += o.value;
         s.weight += o.weight;
+        s.largest = fmax(s.largest, o.value);
         affected += o.value > 0 ? o.weight : 0;
     }
     s.base = s.value = f->is_percentile ? f->estimate.value : sum / s.weight;
@@ -43,7 +44,7 @@ static struct side side_of(const struct figure *f)
 
 /* What the seeds add to the error of a difference. The additions sum to 0. */
 struct errors {
-    double seeds, squares, least, most;
+    double seeds, pairs, squares, least, most;
     bool are_equal; /* the runs of both sides */
 };
 
@@ -62,6 +63,7 @@ static struct errors errors_of(const struct side *a, const struct side *b)
         i += takes_a;
         k += takes_b;
         e.seeds++;
+        e.pairs += takes_a && takes_b;
         const double error = (x.value - a->value * x.weight) / a->weight
                              - (y.value - b->value * y.weight) / b->weight;
         e.squares += error * error;
@@ -98,10 +100,21 @@ static void bound_ratios(struct figure_change *c, const struct errors *e, double
 }
 
 /* Newcombe, Statistics in Medicine 17(8), 1998. */
-static void bound_percentiles(struct figure_change *c, struct estimate new, struct estimate old)
+static void bound_unpaired(struct figure_change *c, struct estimate new, struct estimate old)
 {
     c->low = c->rise - hypot(new.value - new.low, old.high - old.value);
     c->high = c->rise + hypot(new.high - new.value, old.value - old.low);
+}
+
+/* Among all seeds, the unseen run weighs too little for a side that has few of them. */
+static void widen_unpaired(struct figure_change *c, const struct side *new, const struct side *old,
+                           double z)
+{
+    const struct unseen unseen = {.after_zeros = UNSEEN_FACTOR * fmax(new->largest, old->largest)};
+    const struct figure_change paired = *c;
+    bound_unpaired(c, estimate_ratio(new->runs, unseen, z), estimate_ratio(old->runs, unseen, z));
+    c->low = fmin(c->low, paired.low);
+    c->high = fmax(c->high, paired.high);
 }
 
 struct figure_change change_of(const struct figure *new, const struct figure *old, double tolerance,
@@ -122,9 +135,11 @@ struct figure_change change_of(const struct figure *new, const struct figure *ol
     const bool has_enough
         = new->runs.count >= CHANGE_RUNS_MIN && old->runs.count >= CHANGE_RUNS_MIN;
     if (has_enough && new->is_percentile)
-        bound_percentiles(&c, new->estimate, old->estimate);
+        bound_unpaired(&c, new->estimate, old->estimate);
     else if (has_enough)
         bound_ratios(&c, &e, z);
+    if (has_enough && !new->is_percentile && 2 * e.pairs < e.seeds)
+        widen_unpaired(&c, &now, &before, z);
     c.low = old->is_cut_off ? -endless : c.low;
     c.high = new->is_cut_off ? endless : c.high;
     if (new->more_is_better)

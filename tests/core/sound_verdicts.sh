@@ -35,10 +35,13 @@ judges passed 60
 scenario 'duration: 6s' 'settle: 6s' 'faults: [{at: 2s, for: 1s, pause: majority}]' 'objectives: [availability > 85%]'
 judges not_tested 50
 
-# Without an outage, a budget needs four of its periods.
-scenario "$slow" 'duration: 10m' 'objectives: [downtime.total < 1m/1h]'
-judges too_few_runs 20
-judges passed 25
+# The outage that was not drawn can fill a run, however small the budget is.
+scenario "$slow" 'duration: 1m' 'objectives: [downtime.total < 1m/1h]'
+judges too_few_runs 200
+judges passed 250
+# If the leader nearly always returns, the few failovers that ended are the fastest ones.
+scenario "$slow" 'duration: 5m' 'settle: 20s' 'faults: [{every: 20s, for: 1500ms, isolate: leader}]' 'objectives: [failover_time.mean < 3s]'
+judges not_tested 100
 
 # ---- Faults that meet no write ----
 scenario 'duration: 10s' 'faults: [{at: 3s, for: 3s, disk_stall: leader}]'
@@ -89,7 +92,13 @@ ends_with 0 compare new.yaml --against s.yaml --strict && says 'No regression fo
 ends_with 1 compare new.yaml --against s.yaml --set raft.election_timeout=300ms..600ms --metric failover_time.mean --junit r.xml
 matches 'WORSE +failover_time.mean' && inside r.xml says 'conclave run new.yaml --seed'
 ends_with 1 compare new.yaml --against s.yaml --runs 20 --set 'expect=[elections > 5]' && says 'fails the check `elections > 5`'
-ends_with 1 compare new.yaml --against s.yaml --runs 50 --tolerance 1000% --set 'objectives=[downtime.total < 1ms]'
+{ cat s.yaml; echo 'expect: [elections > 5]'; } >failing.yaml
+ends_with 1 compare failing.yaml --against failing.yaml --runs 20 && matches '^A check fails'
+# Equal runs are not worse, although only the new ones have this objective.
+ends_with 1 compare new.yaml --against s.yaml --runs 50 --set 'objectives=[downtime.total < 1ms]' && omits 'WORSE|Regression'
+{ cat s.yaml; echo 'objectives: [downtime.total < 1s]'; } >limited.yaml
+ends_with 0 compare new.yaml --against limited.yaml --runs 50 && says 'Only the old runs have the objective'
+ends_with 1 compare limited.yaml --against limited.yaml --runs 50 --tolerance 10000% --set 'faults.0={at: 2s, crash: all}'
 matches 'WORSE +objective'
 refuses 'two scenarios or two databases' compare new.yaml --against auto.db
 refuses 'needs two scenarios' compare auto.db --against auto.db --runs 5

@@ -155,6 +155,17 @@ Test(statistics, runs_with_the_same_seeds_are_pairs)
     cr_expect_eq(changed(0).ruling, RULING_UNDECIDED);
 }
 
+Test(statistics, a_few_other_seeds_without_a_rare_event_show_no_gain)
+{
+    add(&other, 700, 0, 0, false);
+    add(&other, 300, 1, 0, false);
+    for (uint64_t seed = 3001; seed <= 3006; seed++)
+        add_to(&one, seed, 0, false);
+    const struct figure_change c = changed(0);
+    cr_expect(!c.is_better);
+    cr_expect_eq(c.ruling, RULING_UNDECIDED);
+}
+
 Test(statistics, no_worse_means_that_twice_the_tolerance_is_ruled_out)
 {
     for (unsigned runs = 10; runs <= 100; runs *= 10) {

@@ -139,11 +139,19 @@ bool table_row_measure(struct table_row *row, const struct metric_info *metric, 
                                .z = z};
     if (row->loss_count > 0 && kind != ESTIMATE_MAX)
         r.censored = (struct samples){values + room, take_losses(row, values + room)};
+    const bool tests_no_failover
+        = row->loss_count > 0 && kind != ESTIMATE_MAX && r.censored.count == 0;
     /* Other metrics add up what happened within a run, so the run's end cuts nothing off. */
     const bool can_be_cut = metric->unit == UNIT_SECONDS && !metric_is_total_time(metric);
     if (r.censored.count == 0 && can_be_cut && kind != ESTIMATE_MAX)
         r.censored = r.samples;
     const bool good = r.samples.count == 0 || figure_make(&row->figure, &r);
+    if (tests_no_failover && r.samples.count > 0) { /* only the fastest ones could end */
+        row->figure.is_cut_off = true;
+        row->figure.estimate.high = (double) INFINITY;
+        row->longest_cut = row->losses[0];
+        row->longest_cut.has_returned = true;
+    }
     if (row->count == 0 && row->figure.is_percentile) /* of no outage at all */
         row->figure.estimate.high = 0;
     row->figure.more_is_better = !metric->less_is_better && !is_availability(metric);

@@ -163,7 +163,13 @@ const char *checks_objective_failure(struct arena *arena,
                 worst = &objectives[i].all[k];
     if (worst == NULL || !objective_fails(worst->result, strict))
         return NULL;
-    if (worst->result == OBJECTIVE_FAIL)
+    uint32_t failed = 0;
+    for (uint32_t i = 0; i < count; i++)
+        failed += objectives_worst(&objectives[i]) == OBJECTIVE_FAIL;
+    if (failed > 0 && failed < count)
+        return builder_format(arena, "in %u of %u variants, an objective is not met, such as `%s`",
+                              failed, count, worst->text);
+    if (failed > 0)
         return builder_format(arena, "the objective `%s` is not met", worst->text);
     return builder_format(arena, "--strict: the objective `%s` is undecided (%s)", worst->text,
                           objective_result_word(worst->result));

@@ -71,10 +71,7 @@ static struct estimate measure(struct arena *arena, const struct objective_runs 
                  active = whole > settle ? whole - settle : whole;
     const bool is_split = v->per > 0 && rows->before_settle.count > 0;
     struct table_row *row = is_split ? &rows->before_settle : &rows->whole;
-    /* Without any outage, the runs only limit how often one comes. A budget is met if that is less
-     * than once in its period, so the outage that was not drawn takes at most the whole budget. */
-    const bool is_budget = v->per > 0 && v->metric->unit == UNIT_SECONDS && v->limit > 0;
-    row->duration = is_budget ? fmin(whole, v->limit) : whole;
+    row->duration = whole;
     arena->failed |= !table_row_measure(row, v->metric, z_of(runs));
     const bool is_percentile = metric_estimate(v->metric) == ESTIMATE_QUANTILE;
     v->samples = is_percentile && row->sample_count > 0 ? row->sample_count : row->count;
@@ -150,6 +147,8 @@ static struct objective_verdict judge_bound(struct arena *arena, const struct ob
                                   .metric = metric,
                                   .limit = bound->limit,
                                   .per = bound->per,
+                                  .is_upper = bound->is_upper,
+                                  .is_sequential = runs->is_sequential,
                                   .runs = runs->count};
     if (runs->is_shard) {
         v.obstacle = "a shard judges no objective; `merge` all shards, and `compare` them";

@@ -26,6 +26,8 @@ struct objective_verdict {
     struct estimate figure; /* only with samples */
     uint64_t samples;       /* single times for a percentile, and otherwise runs */
     bool is_joined;         /* it has `and` or `or` */
+    bool is_upper;          /* the figure must stay below the limit */
+    bool is_sequential;     /* `--runs auto` made the runs */
     uint64_t runs, ended_early;
     uint64_t never_led;   /* of a time: runs without any leader, which fail it */
     uint64_t never_wrote; /* of a write outage: runs without a successful write, likewise */

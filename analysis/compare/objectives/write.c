@@ -79,6 +79,8 @@ static struct phrase caveat_of(const struct objective_verdict *v)
         return phrase_format("; %" PRIu64 " did not recover", v->endless);
     if (v->result != OBJECTIVE_TOO_FEW_RUNS)
         return (struct phrase){""};
+    if (v->is_sequential)
+        return phrase_format("; --runs auto ended at a failure, or at its limit");
     if (v->runs_needed > v->runs)
         return phrase_format("; needs up to %" PRIu64 " runs: use --runs auto", v->runs_needed);
     return phrase_format("; use --runs auto");
@@ -105,11 +107,14 @@ const char *objective_evidence(struct arena *arena, const struct objective_verdi
     if (v->samples == 0)
         return builder_format(arena, "no sample of %s in %s", v->metric->name, runs.text);
     const struct phrase interval = interval_text(v);
-    const char *noun = metric_estimate(v->metric) == ESTIMATE_QUANTILE ? "sample" : "run";
+    const struct phrase counted
+        = metric_estimate(v->metric) == ESTIMATE_QUANTILE ? phrase_counted(v->samples, "sample")
+          : v->samples < v->runs ? phrase_format("%" PRIu64 " of %s", v->samples, runs.text)
+                                 : runs;
     return builder_format(arena, "%s%s%s%s%s, %s%s", v->is_joined ? v->metric->name : "",
                           v->is_joined ? " is " : "", objective_value(v).text,
                           *interval.text == '\0' ? "" : ", 95 % interval ", interval.text,
-                          phrase_counted(v->samples, noun).text, caveat_of(v).text);
+                          counted.text, caveat_of(v).text);
 }
 
 void objectives_print(FILE *out, struct palette p, struct arena *arena,

@@ -34,6 +34,8 @@ static enum exit_status answer(struct regression *r, const struct against_output
     if (r->request.files[SIDE_NEW] != NULL
         && !test_cases_read(r->databases[SIDE_NEW], &r->groups[SIDE_NEW], &tests, failure))
         return cli_fail_with(failure);
+    const struct junit_case *failed = test_cases_failure(&tests);
+    r->failed_check = failed != NULL ? failed->name : NULL;
     regression_add_cases(r, &tests);
     if (!arena_check(arena, failure))
         return cli_fail_with(failure);

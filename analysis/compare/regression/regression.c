@@ -182,18 +182,47 @@ static bool judge_invariants(const struct pairing *p, struct failure *failure)
     return true;
 }
 
-static bool has_failed(const struct objective_verdicts *verdicts, const char *text, double *value)
+static const struct objective_verdict *find_objective(const struct objective_verdicts *verdicts,
+                                                      const char *text)
 {
     for (size_t i = 0; i < verdicts->count; i++)
-        if (strcmp(verdicts->all[i].text, text) == 0) {
-            *value = verdicts->all[i].samples > 0 ? verdicts->all[i].figure.value : (double) NAN;
-            return verdicts->all[i].result == OBJECTIVE_FAIL;
-        }
-    *value = (double) NAN;
-    return false;
+        if (strcmp(verdicts->all[i].text, text) == 0)
+            return &verdicts->all[i];
+    return NULL;
+}
+
+static double value_of(const struct objective_verdict *v)
+{
+    return v != NULL && v->samples > 0 ? v->figure.value : (double) NAN;
+}
+
+/* More runs can decide an objective that was missed all along. */
+static bool was_as_bad(const struct objective_verdict *old, const struct objective_verdict *new)
+{
+    const bool is_measured = new->endless + new->never_led + new->never_wrote == 0;
+    const double rise = value_of(new) - value_of(old);
+    const bool is_no_worse = new->is_upper ? rise <= 0 : rise >= 0;
+    return old->result == OBJECTIVE_FAIL
+           || (is_measured && is_no_worse && old->metric == new->metric);
 }
 
 /* An objective that newly fails is a regression, whatever the tolerance. */
+static void judge_objective(struct regression *r, struct regression_variant *v,
+                            const struct objective_verdict *old,
+                            const struct objective_verdict *new)
+{
+    if (new->result != OBJECTIVE_FAIL || (old != NULL && was_as_bad(old, new)))
+        return;
+    struct regression_figure f
+        = {builder_format(&r->arena, "objective: %s", new->text), .unit = new->metric->unit,
+           .values = {value_of(old), value_of(new)}};
+    if (old == NULL)
+        regression_decide(&f, SHIFT_NOT_COMPARED, "it fails, but the old runs did not have it");
+    else
+        regression_decide(&f, SHIFT_WORSE, "it fails, and did not before");
+    regression_add(r, v, f);
+}
+
 static bool judge_objectives(struct regression *r, struct failure *failure)
 {
     const struct objective_verdicts *sides[SIDE_COUNT];
@@ -204,15 +233,13 @@ static bool judge_objectives(struct regression *r, struct failure *failure)
     }
     for (uint32_t old = 0; old < r->groups[SIDE_OLD].count; old++) {
         const struct objective_verdicts *now = &sides[SIDE_NEW][r->successors[old]];
-        for (size_t i = 0; i < now->count; i++) {
-            const char *text = now->all[i].text;
-            struct regression_figure f = {builder_format(&r->arena, "objective: %s", text),
-                                          .unit = now->all[i].metric->unit};
-            regression_decide(&f, SHIFT_WORSE, "it fails, and did not before");
-            if (has_failed(now, text, &f.values[SIDE_NEW])
-                && !has_failed(&sides[SIDE_OLD][old], text, &f.values[SIDE_OLD]))
-                regression_add(r, &r->variants[r->successors[old]], f);
-        }
+        const struct objective_verdicts *before = &sides[SIDE_OLD][old];
+        for (size_t i = 0; i < now->count; i++)
+            judge_objective(r, &r->variants[r->successors[old]],
+                            find_objective(before, now->all[i].text), &now->all[i]);
+        for (size_t i = 0; i < before->count; i++)
+            if (find_objective(now, before->all[i].text) == NULL)
+                r->dropped_objective = before->all[i].text;
     }
     return true;
 }

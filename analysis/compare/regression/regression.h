@@ -76,7 +76,9 @@ struct regression {
     uint32_t variant_count;
     uint32_t *successors; /* the variant of each group of the old database */
 
-    unsigned shifts[SHIFT_COUNT]; /* number of figures with each result */
+    unsigned shifts[SHIFT_COUNT];  /* number of figures with each result */
+    const char *dropped_objective; /* one that only the old runs have; or NULL */
+    const char *failed_check;      /* one that a sweep of the new file fails; or NULL */
 };
 
 /* Reads both databases and judges all figures. False: *failure says why. A variant that only the

@@ -119,6 +119,12 @@ static void add_notes(const struct regression *r, struct answer *a)
         if (r->variants[i].runs[SIDE_OLD].group != GROUP_NONE)
             versions |= versions_differ(r, &r->variants[i]);
     }
+    if (r->failed_check != NULL)
+        add_note(
+            a, builder_format(a->arena, "The new scenario fails the check `%s`.", r->failed_check));
+    if (r->dropped_objective != NULL)
+        add_note(a, builder_format(a->arena, "Only the old runs have the objective `%s`.",
+                                   r->dropped_objective));
     note_untested(r, a);
     note_differences(r, a);
     if (r->shifts[SHIFT_UNCLEAR] > 0)
@@ -135,6 +141,17 @@ static void add_notes(const struct regression *r, struct answer *a)
             "A variant without old runs is worse only if it violates an invariant or ends early.");
 }
 
+static const char *headline_of(const struct regression *r)
+{
+    if (r->shifts[SHIFT_WORSE] > 0)
+        return "Regression";
+    if (r->failed_check != NULL)
+        return "A check fails";
+    if (r->shifts[SHIFT_UNCLEAR] + r->shifts[SHIFT_NOT_COMPARED] > 0 || compared_count(r) == 0)
+        return "Cannot tell";
+    return regression_is_undecided(r) ? "Not everything was tested" : "No regression found";
+}
+
 static struct answer answer_of(const struct regression *r, struct arena *arena)
 {
     struct answer a = {.arena = arena};
@@ -142,10 +159,7 @@ static struct answer answer_of(const struct regression *r, struct arena *arena)
                    left_out = r->shifts[SHIFT_NOT_COMPARED], all = compared_count(r);
     a.sentence = builder_format(
         arena, "%s: of %u %s, %u got worse%s and %u got better%s (tolerance %g %%).",
-        worse > 0                                ? "Regression"
-        : regression_is_undecided(r) || all == 0 ? "Cannot tell"
-                                                 : "No regression found",
-        all, plural(all, "metric", "metrics"), worse,
+        headline_of(r), all, plural(all, "metric", "metrics"), worse,
         unclear > 0 ? phrase_format(", %u may be worse", unclear).text : "",
         r->shifts[SHIFT_BETTER],
         left_out > 0 ? phrase_format("; %u more cannot be compared", left_out).text : "",

@@ -113,8 +113,11 @@ static struct answer words_of(struct arena *arena, const struct lineup *f, struc
     else
         a.headline = builder_format(arena, "The runs cannot tell whether %s is %s with %s or %s",
                                     metric, less ? "lower" : "higher", best, rival);
+    const bool is_cut_off = row->figure.is_cut_off || row_at(f, r.rival)->figure.is_cut_off;
     if (r.finding == FOUND_UNCLEAR)
-        a.caveats[CAVEAT_SIGNIFICANCE] = TRY_MORE_RUNS;
+        a.caveats[CAVEAT_SIGNIFICANCE]
+            = is_cut_off ? "Long times were cut off: let the faults or the runs last longer."
+                         : TRY_MORE_RUNS;
     if (r.finding == FOUND_BOUND)
         a.caveats[CAVEAT_SIGNIFICANCE]
             = "The runs are too short: increase `duration`, or set `settle`.";
