@@ -1,7 +1,7 @@
 scenario: Raft, Bully and a lease in three regions, at equal timeouts
 about: |
   Five nodes in three regions meet the same faults with each algorithm: the leader pauses every one
-  to two minutes, Europe is cut off, the leader crashes, and the network loses 40 % of its packets.
+  to two minutes, Europe is isolated, the leader crashes, and the network loses 40 % of its packets.
   Look at `downtime` and at `split_brain`:
 
       conclave sweep three-regions --runs 30

@@ -103,7 +103,7 @@ unsigned advise(const struct load_request *request, const struct loaded *loaded,
         add_variants(&list, request, loaded);
     if (!quiet) {
         advise_of_mistakes(text_err(), scenarios[0]);
-        advice_print(&list, text_err());
+        (options.is_brief ? advice_print_briefly : advice_print)(&list, text_err());
         if (options.names_variants && *scenarios[0]->variant == '\0'
             && document_variant_count(loaded->document) > 0)
             (void) cli_say("note: these runs use none of the file's variants; --variant NAME runs "

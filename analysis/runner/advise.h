@@ -14,9 +14,10 @@ struct advise_options {
     bool quiet;          /* print nothing */
     bool strict;         /* count the warnings even if `quiet` */
     bool tries;          /* short runs show whether the simulation agrees with a system's makers */
-    bool is_single_run;  /* so there are no notes about figures over several seeds */
+    bool is_single_run;  /* so there are no notes about metrics over several seeds */
     bool names_variants; /* a note says if the runs leave out the variants of the file */
     struct advise_counts *counts; /* or NULL */
+    bool is_brief;                /* each warning takes one line */
 };
 
 /* Names the mistakes of the real cluster (`observed.mistakes`), because no simulated run has them.

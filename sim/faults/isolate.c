@@ -66,8 +66,9 @@ const struct fault_kind isolate_fault = {
     .name = "isolate",
     .about = "drops all messages between each target and all other nodes, in one direction or both",
     .example = "{at: 12s, for: 3s, isolate: leader, direction: both}",
-    .words = "{isolate} [is|are each] {direction:cut off from|unable to receive from|unable to "
-             "send to} all other nodes",
+    .words = "{isolate} [is isolated|are isolated from all nodes and each other]{direction:"
+             "| (incoming messages are dropped, outgoing ones arrive)"
+             "| (outgoing messages are dropped, incoming ones arrive)}",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_LASTING,

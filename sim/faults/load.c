@@ -25,5 +25,5 @@ const struct fault_kind load_fault = {
     .technique = "load_aware",
     .unanswered = "ignores the load",
     .instead = "for a blocked thread write `pause`, and for starved requests "
-               "`hold: {from: all, to: it}`",
+               "`hold: {from: all, to: leader}`",
 };

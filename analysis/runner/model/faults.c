@@ -15,28 +15,42 @@
 
 /* ---- What happens ---------------------------------------------------------------------------- */
 
-static bool is_fixed(const struct selector_item *item)
+/* Takes the nodes that the group names out of `is_left`. Adds to `drawn` how many more nodes of
+ * each class its words select. */
+static void take_group(const struct model *m, const struct selector *group, bool *is_left,
+                       unsigned drawn[CLASS_COUNT])
 {
-    return item->kind == SELECTOR_NODE || item->kind == SELECTOR_REGION
-           || item->kind == SELECTOR_STORE;
-}
-
-/* Takes the nodes of the group out of `is_left`. Returns how many more members its words select,
- * at least. */
-static unsigned take_group(const struct scenario *s, const struct selector *group, bool *is_left)
-{
-    unsigned roles = 0;
+    const struct scenario *s = m->s;
     for (const struct selector_item *item = group->items; item < group->items + group->count;
          item++) {
-        roles += !is_fixed(item);
-        const node_id first = item->kind == SELECTOR_STORE ? s->nodes : 0;
+        const struct selector one = {item, 1};
         if (item->kind == SELECTOR_NODE)
             is_left[item->index] = false;
+        else if (is_fixed_item(item))
+            for (node_id id = 0; id < s->nodes + s->services; id++)
+                is_left[id] = is_left[id] && !names_node(s, &one, id);
+        else if (item->kind == SELECTOR_STORE_LEADER)
+            drawn[CLASS_SERVICE]++;
         else
-            for (node_id id = first; is_fixed(item) && id < s->nodes + s->services; id++)
-                is_left[id] = is_left[id] && !names_node(s, &(struct selector){item, 1}, id);
+            drawn[item->kind == SELECTOR_SPARE ? CLASS_SPARE : CLASS_MEMBER]
+                += selector_size(s, &one);
     }
-    return roles;
+}
+
+/* The nodes that no group selects; "" if there are none. */
+static const char *rest_of(const struct model *m, bool *is_left, const unsigned drawn[CLASS_COUNT])
+{
+    const node_id end = m->s->nodes + m->s->services;
+    unsigned left[CLASS_COUNT] = {0};
+    bool is_exact = true;
+    for (node_id id = 0; id < end; id++)
+        left[model_class(m, id)] += is_left[id];
+    for (node_id id = 0; id < end; id++) {
+        const enum node_class own = model_class(m, id);
+        is_left[id] = is_left[id] && left[own] > drawn[own];
+        is_exact &= !is_left[id] || drawn[own] == 0;
+    }
+    return TEXT(m, "%s%s", is_exact ? "" : "the rest of ", model_nodes(m, is_left));
 }
 
 static const char *listed_groups(const struct model *m, const struct groups *g, const char *length)
@@ -44,25 +58,22 @@ static const char *listed_groups(const struct model *m, const struct groups *g, 
     const struct scenario *s = m->s;
     bool *is_left = arena_array(m->arena, s->nodes + s->services, sizeof *is_left);
     const char *text = "";
-    unsigned count = 0, roles = 0, left = 0;
+    unsigned count = 0, drawn[CLASS_COUNT] = {0};
     if (is_left == NULL)
         return "";
     for (node_id id = 0; id < s->nodes + s->services; id++)
         is_left[id] = true;
     for (const struct selector *group = g->listed; group < g->listed + g->count; group++) {
-        const bool is_empty = group->count == 1 && group->items->kind == SELECTOR_REGION
-                              && s->regions[group->items->index].count == 0;
-        roles += take_group(s, group, is_left);
-        if (!is_empty && count++ <= GROUPS_MAX)
+        take_group(m, group, is_left, drawn);
+        if (selector_size(s, group) > 0 && count++ <= GROUPS_MAX)
             text = model_join(m, text, " | ",
                               count > GROUPS_MAX ? "…" : model_selector(m, group, NULL));
     }
-    for (node_id id = 0; id < s->nodes + s->services; id++)
-        left += is_left[id];
-    const char *rest = model_nodes(m, is_left);
-    if (left > roles)
-        text = model_join(m, text, " | ", roles == 0 ? rest : TEXT(m, "the rest of %s", rest));
-    return TEXT(m, "%s%s: %s", phrase_counted(count + (left > roles), "group").text, length, text);
+    const char *rest = rest_of(m, is_left, drawn);
+    count += *rest != '\0';
+    if (count < 2)
+        return "nothing is partitioned: all nodes are in one group";
+    return TEXT(m, "%u groups%s: %s", count, length, model_join(m, text, " | ", rest));
 }
 
 static const char *groups_text(const struct model *m, const struct groups *g, const char *length)
@@ -173,11 +184,19 @@ static const char *other_fields(const struct sentence *t)
     return text;
 }
 
+static bool selects_no_node(const struct scenario *s, const struct selector *selector)
+{
+    return selector->count > 0 && selector_size(s, selector) == 0;
+}
+
 static const char *what_happens(const struct model *m, const struct fault_spec *f,
                                 const char *length)
 {
     struct sentence t = {m, fault_kinds[f->kind], &f->arguments, .length = length};
     const char *text = "";
+    if (selects_no_node(m->s, &f->arguments.target) || selects_no_node(m->s, &f->arguments.from)
+        || selects_no_node(m->s, &f->arguments.to))
+        return TEXT(m, "`%s` has no target", t.kind->name);
     if (t.kind->words == NULL)
         return TEXT(m, "%s (%s)%s", t.kind->name, other_fields(&t), length);
     for (const char *at = t.kind->words; *at != '\0';) {
@@ -194,9 +213,18 @@ static const char *what_happens(const struct model *m, const struct fault_spec *
 
 /* ---- When, and for how long ------------------------------------------------------------------ */
 
-static struct phrase time_of(sim_ns time)
+/* What can end a fault that has no `for`. */
+static const char *open_length(const struct model *m, enum fault_duration duration)
 {
-    return model_range((struct sim_range){time, time});
+    const struct scenario *s = m->s;
+    const char *settle = s->settle > 0 ? "`settle`" : "";
+    if (duration != FAULT_EITHER)
+        return TEXT(m, " until %s (no `for`)", s->settle > 0 ? settle : "the end");
+    bool restarts = false;
+    for (uint32_t i = 0; i < s->fault_count; i++)
+        restarts |= fault_kinds[s->faults[i].kind]->effects == FAULT_STARTS;
+    const char *ends = model_join(m, restarts ? "a `restart`" : "", " or ", settle);
+    return TEXT(m, " (no `for`: down until %s)", *ends != '\0' ? ends : "the end");
 }
 
 static const char *length_of(const struct model *m, const struct fault_spec *f)
@@ -206,15 +234,16 @@ static const char *length_of(const struct model *m, const struct fault_spec *f)
     if (duration == FAULT_INSTANT)
         return "";
     if (!f->has_for)
-        return duration == FAULT_EITHER ? " (no `for`, so no restart)"
-                                        : " until the end (no `for`)";
-    const char *whole = f->lengths != NULL ? model_distribution(m, f->lengths)
-                                           : TEXT(m, "%s", model_range(f->lasting).text);
-    if (fault_is_cut_short(s, f)) {
-        const struct sim_range left = {s->duration - f->at.max, s->duration - f->at.min};
-        return TEXT(m, " for %s, not %s", model_range(left).text, whole);
-    }
-    return TEXT(m, duration == FAULT_ONE_BY_ONE ? ", each down for %s" : " for %s", whole);
+        return open_length(m, duration);
+    const char *each = f->lengths != NULL ? model_distribution(m, f->lengths)
+                                          : TEXT(m, "%s", model_range(f->lasting).text);
+    if (!fault_is_cut_short(s, f))
+        return TEXT(m, duration == FAULT_ONE_BY_ONE ? ", each down for %s" : " for %s", each);
+    const struct sim_range left = {s->duration - f->at.max, s->duration - f->at.min};
+    if (duration != FAULT_ONE_BY_ONE)
+        return TEXT(m, " for %s, not %s", model_range(left).text, each);
+    return TEXT(m, ", each down for %s; cut short after %s of %s", each, model_range(left).text,
+                model_range(fault_whole_length(s, f)).text);
 }
 
 static double middle(struct sim_range range)
@@ -222,11 +251,17 @@ static double middle(struct sim_range range)
     return ((double) range.min + (double) range.max) / 2;
 }
 
+/* No occurrence of a recurring fault begins after this time. */
+static sim_ns end_of(const struct scenario *s, const struct fault_spec *f)
+{
+    return f->until > 0 && f->until < s->duration ? f->until : s->duration;
+}
+
 static const char *how_often(const struct model *m, const struct fault_spec *f)
 {
     const struct scenario *s = m->s;
-    const sim_ns end = f->until > 0 && f->until < s->duration ? f->until : s->duration;
-    const struct sim_range first = f->has_first ? f->first : f->at;
+    const sim_ns end = end_of(s, f);
+    const struct sim_range first = fault_first_time(f);
     const bool is_exact = f->gaps == NULL && f->at.min == f->at.max && first.min == first.max;
     const double gaps = ((double) end - middle(first)) / middle(f->at);
     const double count = fmax(is_exact ? ceil(gaps) : round(gaps + 0.5), 0);
@@ -254,7 +289,8 @@ static const char *when_it_begins(const struct model *m, const struct fault_spec
         text = TEXT(m, "%s, with a chance of %s", text, model_rate(f->chance).text);
     if (f->has_first)
         text = TEXT(m, "%s from %s", text, model_range(f->first).text);
-    return f->until > 0 ? TEXT(m, "%s until %s", text, time_of(f->until).text) : text;
+    const bool has_end = f->until > 0 || !m->s->ends_with_steps;
+    return has_end ? TEXT(m, "%s until %s", text, model_time(end_of(m->s, f)).text) : text;
 }
 
 /* ---- The rows -------------------------------------------------------------------------------- */

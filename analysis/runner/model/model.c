@@ -12,11 +12,6 @@
 #define VARIANTS_MAX 6u
 #define ROW_COLUMNS (MODEL_COLUMNS - MODEL_INDENT)
 
-static struct phrase time_of(sim_ns time)
-{
-    return model_range((struct sim_range){time, time});
-}
-
 static void write_heading(const struct model *m)
 {
     const struct scenario *s = m->s;
@@ -26,21 +21,21 @@ static void write_heading(const struct model *m)
             phrase_counted(scenario_first_members(s), "node").text);
     if (s->spares > 0)
         fprintf(m->out, " and %s", phrase_counted(s->spares, "spare").text);
-    fprintf(m->out, ", %s", s->ends_with_steps ? "until the last step" : time_of(s->duration).text);
+    fprintf(m->out, ", %s",
+            s->ends_with_steps ? "until the last step" : model_time(s->duration).text);
     if (s->settle > 0)
-        fprintf(m->out, ", then %s %s", time_of(s->settle).text,
+        fprintf(m->out, ", then %s %s", model_time(s->settle).text,
                 s->heal == HEAL_ALL ? "without faults" : "in which only a majority is healed");
     fputs("\n\n", m->out);
 }
 
 /* ---- The cluster ----------------------------------------------------------------------------- */
 
-/* The nodes from `first` to before `end` that are in this group, which can be NODE_NONE. */
-static const char *nodes_in(const struct model *m, const uint32_t *group_of, uint32_t group,
-                            node_id first, node_id end)
+/* The nodes that are in this group, which can be NODE_NONE. */
+static const char *nodes_in(const struct model *m, const uint32_t *group_of, uint32_t group)
 {
     bool *is_in = arena_array(m->arena, m->s->nodes + m->s->services, sizeof *is_in);
-    for (node_id id = first; is_in != NULL && id < end; id++)
+    for (node_id id = 0; is_in != NULL && id < m->s->nodes + m->s->services; id++)
         is_in[id] = group_of[id] == group;
     return model_nodes(m, is_in);
 }
@@ -56,7 +51,7 @@ static void write_groups(struct model *m, const struct region *groups, uint32_t 
             part = TEXT(m, "and %u more", count - i);
             i = count - 1;
         } else if (i < count) {
-            const char *nodes = nodes_in(m, group_of, i, 0, m->s->nodes + m->s->services);
+            const char *nodes = nodes_in(m, group_of, i);
             part = TEXT(m, "%s: %s", groups[i].name, *nodes != '\0' ? nodes : "no node");
         }
         if (text_width(line) + 3 + text_width(part) > ROW_COLUMNS) {
@@ -71,10 +66,7 @@ static void write_groups(struct model *m, const struct region *groups, uint32_t 
 static void write_nodes(struct model *m)
 {
     const struct scenario *s = m->s;
-    const char *services = nodes_in(m, s->region_of, NODE_NONE, s->nodes, s->nodes + s->services);
-    const char *rest
-        = model_join(m, nodes_in(m, s->region_of, NODE_NONE, 0, s->nodes), ", and ",
-                     *services != '\0' ? TEXT(m, "%s %s", model_services(m), services) : "");
+    const char *rest = nodes_in(m, s->region_of, NODE_NONE);
     m->label = "nodes";
     write_groups(m, s->regions, s->region_count, s->region_of,
                  s->region_count > 0 && *rest != '\0' ? TEXT(m, "in no region: %s", rest) : rest);
@@ -134,11 +126,11 @@ static void write_writes(struct model *m)
         model_line(m, "none; %s would reject those of a stale leader", unused[load->guard]);
     else if (load->kind == WORKLOAD_LOCK)
         model_line(m, "every %s, under a lock with %s; %s those of a stale holder",
-                   time_of(load->interval).text, phrase_counted(load->clients, "client").text,
+                   model_time(load->interval).text, phrase_counted(load->clients, "client").text,
                    guards[load->guard]);
     else
         model_line(m, "every %s, acknowledged by %s; %s those of a stale leader",
-                   time_of(load->interval).text,
+                   model_time(load->interval).text,
                    workload_asks_majority(load) ? "a majority" : model_worded(m, "the leader"),
                    guards[load->guard]);
 }

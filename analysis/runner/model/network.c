@@ -149,7 +149,7 @@ static void add_trip(const struct scenario *s, struct trips *all, const struct p
 static const char *where_usual(const struct model *m, const struct trips *all)
 {
     if (m->s->region_count == 0)
-        return all->is_usual_elsewhere || all->is_usual_to_services ? "usually" : "";
+        return all->is_usual_elsewhere || all->is_usual_to_services ? "other links" : "";
     const char *text = all->is_usual_inside ? "inside a region" : "";
     if (all->is_usual_elsewhere)
         return model_join(m, text, ", and ", "to nodes in no region");
@@ -169,8 +169,9 @@ static void write_round_trips(struct model *m)
             add_trip(s, &all, &places.all[a], &places.all[b]);
     const char *usual
         = time_of(m, (struct trip){.there = &s->network.latency, .back = &s->network.latency});
-    struct model_pair pairs[TRIPS_MAX + 1] = {{where_usual(m, &all), usual}};
-    unsigned count = *pairs[0].left != '\0';
+    const struct model_pair others = {where_usual(m, &all), usual};
+    struct model_pair pairs[TRIPS_MAX + 1] = {others};
+    unsigned count = *others.left != '\0' && s->region_count > 0;
     m->label = "round trips";
     if (all.count == 0 && !places.is_cut) {
         model_line(m, "%s", usual);
@@ -182,6 +183,8 @@ static void write_round_trips(struct model *m)
         pairs[count++] = pair_of(m, all.shortest, TEXT(m, "shortest of %u: ", all.count));
         pairs[count++] = pair_of(m, all.longest, "longest: ");
     }
+    if (*others.left != '\0' && s->region_count == 0)
+        pairs[count++] = others;
     model_pairs(m, pairs, count);
     if (places.is_cut)
         model_line(m, "(only the first %u regions and nodes were compared)", PLACES_MAX);
@@ -215,11 +218,14 @@ static void write_messages(struct model *m)
     const bool has_tcp = s->transport == TRANSPORT_TCP;
     unsigned count = 0;
     m->label = "messages";
-    model_line(m, "%s; %s",
-               has_tcp   ? "TCP, which repeats lost packets"
-               : s->fifo ? "datagrams, in order"
-                         : "datagrams",
-               luck_of(m, &s->network, true));
+    if (!has_tcp)
+        model_line(m, "datagrams%s; %s", s->fifo ? ", in order" : "",
+                   luck_of(m, &s->network, true));
+    else if (s->network.has_burst || s->network.loss > 0)
+        model_line(m, "TCP; of its packets, %s and then retransmitted",
+                   luck_of(m, &s->network, true));
+    else
+        model_line(m, "TCP; no packet loss");
     for (uint32_t i = 0; i < s->link_count; i++) {
         const struct link_rule *rule = &s->links[i], *next = rule + 1;
         const char *luck = luck_of(m, &rule->conditions, false);
@@ -228,9 +234,9 @@ static void write_messages(struct model *m)
                                && strcmp(luck, luck_of(m, &next->conditions, false)) == 0;
         i += is_mutual;
         if (*luck != '\0' && count++ < LOSSES_MAX)
-            model_line(m, is_mutual ? "between %s and %s, %s" : "only from %s to %s, %s",
-                       model_selector(m, &rule->from, NULL), model_selector(m, &rule->to, NULL),
-                       luck);
+            model_line(
+                m, is_mutual ? "between %s and %s, %s" : "in the direction from %s to %s, %s",
+                model_selector(m, &rule->from, NULL), model_selector(m, &rule->to, NULL), luck);
     }
     if (count > LOSSES_MAX)
         model_line(m, "and %u more", count - LOSSES_MAX);

@@ -10,8 +10,10 @@
 #include "sim/cluster/needs.h"
 
 #define LEFT_MAX 44      /* columns; a longer left column is not aligned with the others */
+#define LEFT_MIN 28      /* the same, if the right column needs the room */
 #define SPELT_OUT_MAX 5u /* a longer series of nodes is written as a range */
 #define SERIES_MAX 12u
+#define FACTOR_ONE 1000u /* see FIELD_FACTOR */
 
 void model_line(struct model *m, const char *format, ...)
 {
@@ -29,9 +31,14 @@ void model_line(struct model *m, const char *format, ...)
 
 void model_pairs(struct model *m, const struct model_pair *pairs, unsigned count)
 {
-    int width = 0;
+    int width = 0, room = LEFT_MAX;
+    for (unsigned i = 0; i < count; i++) {
+        const int beside = MODEL_COLUMNS - MODEL_INDENT - 3 - text_width(pairs[i].right);
+        room = beside < room ? beside : room;
+    }
+    room = room > LEFT_MIN ? room : LEFT_MIN;
     for (unsigned i = 0; i < count; i++)
-        if (text_width(pairs[i].left) > width && text_width(pairs[i].left) <= LEFT_MAX)
+        if (text_width(pairs[i].left) > width && text_width(pairs[i].left) <= room)
             width = text_width(pairs[i].left);
     for (unsigned i = 0; i < count; i++) {
         const int gap = width - text_width(pairs[i].left);
@@ -79,6 +86,11 @@ struct phrase model_range(struct sim_range range)
     return phrase_format("%.6g s", (double) range.min / (double) SECOND);
 }
 
+struct phrase model_time(sim_ns time)
+{
+    return model_range((struct sim_range){time, time});
+}
+
 struct phrase model_rate(uint64_t rate)
 {
     return phrase_format("%.4g %%", (double) rate * 100 / 4294967296.0);
@@ -104,9 +116,14 @@ const char *model_value(const struct model *m, const struct field *field, const 
     const void *value = (const char *) base + field->offset;
     switch (field->type) {
     case FIELD_DURATION:
-        return TEXT(
-            m, "%s",
-            model_range((struct sim_range){*(const sim_ns *) value, *(const sim_ns *) value}).text);
+    case FIELD_SIGNED: {
+        const sim_ns time = *(const sim_ns *) value;
+        return TEXT(m, "%s%s", time < 0 ? "-" : "", model_time(time < 0 ? -time : time).text);
+    }
+    case FIELD_FACTOR:
+        return *(const uint32_t *) value <= FACTOR_ONE
+                   ? TEXT(m, "%.4g %%", *(const uint32_t *) value * 100.0 / FACTOR_ONE)
+                   : as_written(m, field, base);
     case FIELD_RANGE:
         return TEXT(m, "%s", model_range(*(const struct sim_range *) value).text);
     case FIELD_RATE:
@@ -131,38 +148,66 @@ const char *model_yaml(const struct model *m, const struct yaml *value)
 
 /* ---- Nodes ----------------------------------------------------------------------------------- */
 
-const char *model_nodes(const struct model *m, const bool *is_in)
+enum node_class model_class(const struct model *m, node_id id)
 {
-    const struct scenario *s = m->s;
+    if (id >= m->s->nodes)
+        return CLASS_SERVICE;
+    return id < scenario_first_members(m->s) ? CLASS_MEMBER : CLASS_SPARE;
+}
+
+/* The nodes from `first` to before `end`. A `noun`, unless it is NULL, stands before them. */
+static const char *series_of(const struct model *m, const bool *is_in, node_id first, node_id end,
+                             const char *noun)
+{
     const char *text = "";
     unsigned written = 0, omitted = 0;
-    for (node_id id = 0; is_in != NULL && id < s->nodes + s->services; id++) {
+    bool has_range = false;
+    for (node_id id = first; id < end; id++) {
         if (!is_in[id])
             continue;
         if (written++ >= SERIES_MAX) {
             omitted++;
             continue;
         }
-        const node_id end = id < s->nodes ? s->nodes : s->nodes + s->services;
         node_id last = id;
         while (last + 1 < end && is_in[last + 1])
             last++;
-        text = model_join(m, text, " ", phrase_node(s, id).text);
+        text = model_join(m, text, " ", phrase_node(m->s, id).text);
         if (last - id >= SPELT_OUT_MAX) {
-            text = model_join(m, text, "..", phrase_node(s, last).text);
+            text = model_join(m, text, "..", phrase_node(m->s, last).text);
             id = last;
+            has_range = true;
         }
     }
+    if (noun != NULL && written > 0)
+        text = TEXT(m, "the %s%s %s", noun, written > 1 || has_range ? "s" : "", text);
     return omitted > 0 ? TEXT(m, "%s and %u more", text, omitted) : text;
+}
+
+static const char *service_noun(const struct scenario *s)
+{
+    if (needs_of(s).what == NEEDS_STORE)
+        return s->services > 1 ? "store node" : "store";
+    return s->algorithm->service_title != NULL ? s->algorithm->service_title : "service";
+}
+
+const char *model_nodes(const struct model *m, const bool *is_in)
+{
+    const struct scenario *s = m->s;
+    const node_id spares = scenario_first_members(s);
+    if (is_in == NULL)
+        return "";
+    const char *text = model_join(m, series_of(m, is_in, 0, spares, NULL), " and ",
+                                  series_of(m, is_in, spares, s->nodes, "spare"));
+    return model_join(m, text, " and ",
+                      series_of(m, is_in, s->nodes, s->nodes + s->services, service_noun(s)));
 }
 
 const char *model_services(const struct model *m)
 {
-    const struct algorithm *a = m->s->algorithm;
     if (needs_of(m->s).what == NEEDS_STORE)
         return "the store";
-    return TEXT(m, "the %s%s", a->service_title != NULL ? a->service_title : "service",
-                m->s->services > 1 ? "s" : "");
+    return TEXT(m, "the %s%s", service_noun(m->s), m->s->services > 1 ? "s" : "");
 }
 
 const char *model_selector(const struct model *m, const struct selector *selector, bool *is_plural)
@@ -196,7 +241,7 @@ const char *model_selector(const struct model *m, const struct selector *selecto
             continue;
         }
         const bool is_node = item->kind == SELECTOR_NODE;
-        const node_id first = is_node ? item->index : item->kind == SELECTOR_STORE ? s->nodes : 0;
+        const node_id first = is_node ? item->index : 0;
         for (node_id id = first; id < (is_node ? first + 1 : s->nodes + s->services); id++)
             if (!is_in[id] && names_node(s, &(struct selector){item, 1}, id)) {
                 is_in[id] = true;

@@ -37,13 +37,17 @@ const char *model_join(const struct model *m, const char *first, const char *bet
 const char *model_worded(const struct model *m, const char *text);
 /* "80..120 ms" */
 struct phrase model_range(struct sim_range range);
+struct phrase model_time(sim_ns time);
 /* "2 %" for parts of 2^32. */
 struct phrase model_rate(uint64_t rate);
 const char *model_distribution(const struct model *m, const struct distribution *d);
 /* The value at base + field->offset. */
 const char *model_value(const struct model *m, const struct field *field, const void *base);
-/* "n1 n2 s1", or "n1..n100"; "" for none. `is_in` has an entry for each member and service. */
+/* "n1 n2 and the store s1", or "n1..n100"; "" for none. `is_in` has an entry for each member and
+ * service. */
 const char *model_nodes(const struct model *m, const bool *is_in);
+enum node_class { CLASS_MEMBER, CLASS_SPARE, CLASS_SERVICE, CLASS_COUNT };
+enum node_class model_class(const struct model *m, node_id id);
 /* "the leader", "n1 n2". *is_plural can be NULL. */
 const char *model_selector(const struct model *m, const struct selector *selector, bool *is_plural);
 /* "the store", "the sentinels" */

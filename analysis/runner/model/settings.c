@@ -51,17 +51,16 @@ static bool is_placeholder(const char *value)
     return strcmp(value, "0 s") == 0 || strcmp(value, "0") == 0 || strcmp(value, "auto") == 0;
 }
 
-/* The first of the scaled times is the algorithm's patience, also where it follows from others. */
+/* The first of the scaled times is the algorithm's timeout, also where it follows from others. */
 static const char *effective_value(const struct model *m, const struct algorithm *a,
                                    const struct field *f, const void *config)
 {
     const char *value = model_value(m, f, config);
-    const bool is_patience = a->scaled_times != NULL && a->patience != NULL
-                             && strcmp(a->scaled_times->option, f->name) == 0;
-    if (!is_patience || !is_placeholder(value))
+    const bool is_timeout = a->scaled_times != NULL && a->patience != NULL
+                            && strcmp(a->scaled_times->option, f->name) == 0;
+    if (!is_timeout || !is_placeholder(value))
         return value;
-    const sim_ns time = a->patience(config, m->s->nodes);
-    return TEXT(m, "%s", model_range((struct sim_range){time, time}).text);
+    return TEXT(m, "%s", model_time(a->patience(config, m->s->nodes)).text);
 }
 
 static void add_options(const struct model *m, struct lists *l, const struct algorithm *a,
@@ -93,11 +92,9 @@ static void add_settings(const struct model *m, struct lists *l, const struct tr
 {
     for (const struct setting *s = t->settings; s < t->settings + t->setting_count; s++) {
         const struct formula_value v = s->value;
-        const char *value
-            = v.kind == FORMULA_WORD ? v.text
-              : v.kind == FORMULA_TIME
-                  ? TEXT(m, "%s", model_range((struct sim_range){v.number, v.number}).text)
-                  : TEXT(m, "%lld", (long long) v.number);
+        const char *value = v.kind == FORMULA_WORD   ? v.text
+                            : v.kind == FORMULA_TIME ? TEXT(m, "%s", model_time(v.number).text)
+                                                     : TEXT(m, "%lld", (long long) v.number);
         const bool matters = sets_main_option(m->s, s)
                              || (s < t->settings + MAIN_SETTINGS && v.kind == FORMULA_TIME);
         if (s->given != NULL || (matters && !is_placeholder(value)))
@@ -147,7 +144,10 @@ void model_settings(struct model *m)
     const bool is_scaled
         = scaled != NULL && failure_timeout_behind(m->root, s->algorithm, scaled->option) != NULL;
     m->label = "times";
-    model_line(m, "%s%s", l.times, is_scaled ? " (from " FAILURE_TIMEOUT_KEY ")" : "");
+    model_line(m, "%s%s", l.times,
+               is_scaled ? TEXT(m, " (from " FAILURE_TIMEOUT_KEY " %s)",
+                                model_time(s->failure_timeout).text)
+                         : "");
     if (scaled == NULL && s->algorithm->patience != NULL)
         model_line(m, "a node waits up to %s for a silent leader",
                    phrase_time(s->algorithm->patience(s->config, s->nodes)).text);

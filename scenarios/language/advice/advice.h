@@ -85,6 +85,8 @@ bool advice_warning(const struct advice_list *list, size_t index, struct warning
 void advice_collect(const struct advice_list *list, struct diagnostics *all);
 /* Prints `file:line:column: warning: …`, then the line and a caret. */
 void advice_print(const struct advice_list *list, FILE *out);
+/* Prints one line for each, in its short form if it has one. A text appears only once. */
+void advice_print_briefly(const struct advice_list *list, FILE *out);
 void advice_clear(struct advice_list *list);
 
 #endif

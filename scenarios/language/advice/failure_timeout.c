@@ -21,11 +21,16 @@ void look_at_failure_timeout(struct look *l)
              a->name, a->name, own);
         return;
     }
-    for (const struct scaled_time *t = a->scaled_times; t->option != NULL; t++)
-        if (t->in_whole_seconds
-            && failure_timeout_share(timeout, t->percent) < WHOLE_SECONDS_MIN * SECOND)
-            tell(l, warn_about(l, p, t->option, NULL),
-                 "`failure_timeout` sets `%s.%s` below %ds. It is measured in whole seconds, so it "
-                 "can end up to 1s early, while the leader still acts",
-                 a->name, t->option, WHOLE_SECONDS_MIN);
+    for (const struct scaled_time *t = a->scaled_times; t->option != NULL; t++) {
+        if (!t->in_whole_seconds
+            || failure_timeout_share(timeout, t->percent) >= WHOLE_SECONDS_MIN * SECOND)
+            continue;
+        const struct yaml *at = warn_about(l, p, t->option, NULL);
+        tell(l, at,
+             "`failure_timeout` sets `%s.%s` below %ds. It is measured in whole seconds, so it "
+             "can end up to 1s early, while the leader still acts",
+             a->name, t->option, WHOLE_SECONDS_MIN);
+        tell_briefly(l, at, "`%s.%s` can end 1s early; make it %ds or more", a->name, t->option,
+                     WHOLE_SECONDS_MIN);
+    }
 }

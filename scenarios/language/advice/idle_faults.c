@@ -1,6 +1,7 @@
 /* Advice about faults that can do nothing, whatever happens in a run. What depends on the run, such
  * as a crash of the leader before the first election, is for sim/faults/schedule/misses.c. */
 #include "scenarios/language/advice/look.h"
+#include "scenarios/language/read/reader.h"
 #include "sim/steps/step.h"
 
 /* Each of these functions returns the reason why a fault does nothing, or NULL. */
@@ -9,7 +10,7 @@ static const char *idle_by_time(const struct scenario *s, const struct fault_spe
 {
     const bool is_undone = fault_kinds[f->kind]->duration == FAULT_LASTING;
     const bool is_drawn = f->gaps != NULL && !f->has_first;
-    const struct sim_range first = f->has_first ? f->first : f->at;
+    const struct sim_range first = fault_first_time(f);
     if (is_drawn && first.min > s->duration)
         return "does not occur in many runs: on average, `every` is longer than `duration`";
     if (!is_drawn && f->until > 0 && first.min >= f->until)

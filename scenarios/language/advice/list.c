@@ -14,6 +14,7 @@ struct advice {
     char *file; /* where the setting is */
     unsigned line, column;
     char *line_text, *words;
+    char brief[160]; /* or "" */
     char setting[ADVICE_SETTING_MAX];
     enum warning_basis basis;
 };
@@ -77,6 +78,19 @@ void tell_idle(struct look *l, const struct yaml *at, const char *format, ...)
     va_list arguments;
     va_start(arguments, format);
     note(l, at, true, format, arguments);
+    va_end(arguments);
+}
+
+void tell_briefly(struct look *l, const struct yaml *at, const char *format, ...)
+{
+    struct advice *a = at == NULL || !l->tells ? NULL : advice_at(l, at);
+    char own[WORDING_TEXT_MAX];
+    if (a == NULL || *a->brief != '\0')
+        return;
+    va_list arguments;
+    va_start(arguments, format);
+    (void) vsnprintf(a->brief, sizeof a->brief, wording_text(own, &l->scenario->wording, format),
+                     arguments);
     va_end(arguments);
 }
 
@@ -153,6 +167,34 @@ void advice_print(const struct advice_list *list, FILE *out)
 {
     struct diagnostics all = {0};
     advice_collect(list, &all);
+    diagnostics_print(&all, out);
+    diagnostics_clear(&all);
+}
+
+static const char *brief_of(const struct advice *a)
+{
+    return *a->brief != '\0' ? a->brief : a->words;
+}
+
+/* Each value of --vary is a place of its own, but the user has written it only once. */
+static bool repeats(const struct advice *a, const struct advice *earlier)
+{
+    return is_said(earlier) && a->line == earlier->line && strcmp(a->file, earlier->file) == 0
+           && strcmp(brief_of(a), brief_of(earlier)) == 0;
+}
+
+void advice_print_briefly(const struct advice_list *list, FILE *out)
+{
+    struct diagnostics all = {0};
+    for (size_t i = 0; i < list->count; i++) {
+        const struct advice *a = &list->items[i];
+        bool is_new = is_said(a);
+        for (size_t k = 0; is_new && k < i; k++)
+            is_new = !repeats(a, &list->items[k]);
+        if (is_new)
+            diagnostics_add(&all, a->file, a->line, a->column, NULL, 0, NULL, "%s: %s",
+                            is_warning(a) ? "warning" : "note", brief_of(a));
+    }
     diagnostics_print(&all, out);
     diagnostics_clear(&all);
 }

@@ -32,6 +32,9 @@ void tell(struct look *l, const struct yaml *at, const char *format, ...)
 /* Adds a warning about a setting that has no effect in this scenario. */
 void tell_idle(struct look *l, const struct yaml *at, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
+/* Gives the warning that was just added a short form, for advice_print_briefly(). */
+void tell_briefly(struct look *l, const struct yaml *at, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
 /* Records that this scenario uses the setting, so no warning about it appears. */
 void is_used(struct look *l, const struct yaml *at);
 

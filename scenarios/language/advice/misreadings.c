@@ -94,11 +94,14 @@ void look_at_single_groups(struct look *l)
             (void) snprintf(names + strlen(names), sizeof names - strlen(names), "%s%s",
                             bare > 0 ? ", " : "", list->entries[bare].value->text);
         }
-        if (bare == g->count && members < scenario_first_members(s))
-            tell(l, list,
-                 "each of these nodes is alone, so there are %u groups; to keep them together, "
-                 "write `%s: [[%s]]`",
-                 g->count + 1, value->name, names);
+        if (bare < g->count || members >= scenario_first_members(s))
+            continue;
+        const bool is_whole = strlen(names) + 1 < sizeof names;
+        tell(l, list,
+             "each of these nodes is alone, so there are %u groups; to keep them together, "
+             "%s `%s: [[%s]]`",
+             g->count + 1, is_whole ? "write" : "double the brackets:", value->name,
+             is_whole ? names : "…");
     }
 }
 
@@ -111,7 +114,7 @@ void look_at_cut_faults(struct look *l)
         if (!fault_is_cut_short(s, f) || f->at.min == s->duration)
             continue; /* look_at_idle_faults() tells of a fault that has no time at all */
         write_duration(left, s->duration - f->at.min);
-        write_duration(needed, sim_add(f->at.max, f->lasting.max));
+        write_duration(needed, sim_add(f->at.max, fault_whole_length(s, f).max));
         tell(l, yaml_find(entry_of(l, i), "for", NULL),
              "`duration` ends this fault after %s%s; for its whole length, write `duration: %s`",
              f->at.min < f->at.max ? "at most " : "", left, needed);
@@ -135,11 +138,6 @@ static bool aims_at(const struct fault_spec *f, enum selector_kind kind)
     return has_word_of(&f->arguments.target, kind) || has_word_of(&f->arguments.from, kind);
 }
 
-static struct sim_range first_time(const struct fault_spec *f)
-{
-    return f->has_first ? f->first : f->at;
-}
-
 /* The earliest timed fault after which followers wait for a silent leader; or UINT32_MAX. */
 static uint32_t first_leader_fault(const struct scenario *s)
 {
@@ -149,7 +147,8 @@ static uint32_t first_leader_fault(const struct scenario *s)
         const uint32_t silences = FAULT_CRASHES | FAULT_PAUSES | FAULT_CUTS | FAULT_HOLDS;
         const bool is_timed = f->step == 0 && f->when == NULL;
         const bool is_earlier
-            = first == UINT32_MAX || first_time(f).min < first_time(&s->faults[first]).min;
+            = first == UINT32_MAX
+              || fault_first_time(f).min < fault_first_time(&s->faults[first]).min;
         if (is_timed && is_earlier && (fault_kinds[f->kind]->effects & silences) != 0
             && aims_at(f, SELECTOR_LEADER))
             first = i;
@@ -169,23 +168,28 @@ void look_at_phase(struct look *l)
     if (!l->list->sums_seeds || !a->has_fixed_phase || first == UINT32_MAX || is_reviewed)
         return;
     const struct fault_spec *f = &s->faults[first];
-    const sim_ns at = first_time(f).min;
-    const bool is_drawn = at < first_time(f).max || (f->gaps != NULL && !f->has_first);
-    if (is_drawn || at >= s->duration)
+    const sim_ns at = fault_first_time(f).min;
+    const bool is_drawn = at < fault_first_time(f).max || (f->gaps != NULL && !f->has_first);
+    if (is_drawn || at >= s->duration || (f->until > 0 && at >= f->until))
         return;
     /* A timeout covers several heartbeats, so each moment between two is about equally likely. */
     const sim_ns width = (times_timeout(s) + SECOND - 1) / SECOND * SECOND;
-    const sim_ns end = at + width < s->duration ? at + width : s->duration;
+    sim_ns end = at + width < s->duration ? at + width : s->duration;
+    if (f->until > 0 && end >= f->until)
+        end = at + (f->until - at) / 2;
     char range[UNIT_TEXT_MAX];
     if (at % SECOND == 0 && end % SECOND == 0) /* not `10m..603s` */
         (void) snprintf(range, sizeof range, "%llds..%llds", (long long) (at / SECOND),
                         (long long) (end / SECOND));
     else
         write_range(range, (struct sim_range){at, end});
+    const char *verb = f->recurring && !f->has_first ? "add" : "write";
     tell(l, entry_of(l, first),
          "with every seed, this fault meets the timers of `%s` at the same point, which biases the "
          "failover time; %s `at: %s`",
-         a->name, f->recurring && !f->has_first ? "add" : "write", range);
+         a->name, verb, range);
+    tell_briefly(l, entry_of(l, first), "a fixed time biases the failover of `%s`; %s `at: %s`",
+                 a->name, verb, range);
 }
 
 /* ---- Tests ----------------------------------------------------------------------------------- */
@@ -211,9 +215,10 @@ void look_at_spurious(struct look *l)
         const struct fault_spec *f
             = i < s->fault_count ? &s->faults[i] : &s->hiccups[i - s->fault_count].fault;
         if (can_depose(f, timeout))
-            tell(l, test,
-                 "`spurious_elections` leaves out the elections that `%s` causes; to count them, "
-                 "test `elections_without_crash`",
-                 fault_kinds[f->kind]->name);
+            tell(
+                l, test,
+                "`spurious_elections` leaves out any elections that `%s` may cause; to count them, "
+                "test `elections_without_crash`",
+                fault_kinds[f->kind]->name);
     }
 }

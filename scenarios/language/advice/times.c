@@ -199,10 +199,13 @@ void look_at_leases(struct look *l)
             continue;
         write_duration(stops, acts);
         write_duration(ends, lasts);
-        tell(l, warn_about(l, p, a->time.option, a->limit.option),
+        const struct yaml *at = warn_about(l, p, a->time.option, a->limit.option);
+        tell(l, at,
              "a holder that loses the store acts for up to %s after its last renewal (%s), "
              "but others may take the lease after %s: two leaders may act",
              stops, name_of(name, &a->time), ends);
+        tell_briefly(l, at, "two leaders may act: a holder acts for %s on a lease of %s", stops,
+                     ends);
         return; /* later rules only add further delays */
     }
 }

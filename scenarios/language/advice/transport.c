@@ -2,6 +2,8 @@
 #include "scenarios/language/advice/look.h"
 #include "sim/words.h"
 
+#define USE_TCP "real clients of `%s` use TCP; set `network.transport: tcp`"
+
 static bool is_lossy(const struct link_conditions *c)
 {
     return c->has_burst || (c->has_loss && c->loss > 0);
@@ -21,9 +23,10 @@ void look_at_transport(struct look *l)
 {
     const struct scenario *s = l->scenario;
     const bool needs_tcp = s->algorithm->words != NULL && s->algorithm->words->needs_tcp;
-    if (needs_tcp && s->transport == TRANSPORT_DATAGRAM && loses_messages(s))
-        tell(l, yaml_find(l->root, "algorithm", NULL),
-             "with datagrams, each lost message costs a request timeout, but real clients of `%s` "
-             "use TCP; set `network.transport: tcp`",
-             s->algorithm->name);
+    if (!needs_tcp || s->transport != TRANSPORT_DATAGRAM || !loses_messages(s))
+        return;
+    const struct yaml *at = yaml_find(l->root, "algorithm", NULL);
+    tell(l, at, "with datagrams, each lost message costs a request timeout, but " USE_TCP,
+         s->algorithm->name);
+    tell_briefly(l, at, USE_TCP, s->algorithm->name);
 }

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "scenarios/language/read/condition.h"
+#include "scenarios/language/read/links.h"
 #include "scenarios/language/text/units.h"
 #include "scenarios/language/text/words.h"
 #include "sim/machine/clock.h"
@@ -247,12 +248,29 @@ static sim_ns span_of(const struct scenario *s, const struct fault_spec *spec)
     return end > spec->first.min ? end - spec->first.min : 0;
 }
 
+struct sim_range fault_first_time(const struct fault_spec *spec)
+{
+    return spec->has_first ? spec->first : spec->at;
+}
+
+struct sim_range fault_whole_length(const struct scenario *s, const struct fault_spec *spec)
+{
+    const bool takes_turns = fault_kinds[spec->kind]->duration == FAULT_ONE_BY_ONE;
+    struct sim_range whole = spec->lasting;
+    for (uint32_t turns = takes_turns ? selector_size(s, &spec->arguments.target) : 1; turns > 1;
+         turns--) {
+        whole.min = sim_add(whole.min, sim_add(spec->arguments.pause_between, spec->lasting.min));
+        whole.max = sim_add(whole.max, sim_add(spec->arguments.pause_between, spec->lasting.max));
+    }
+    return whole;
+}
+
 bool fault_is_cut_short(const struct scenario *s, const struct fault_spec *spec)
 {
     const bool is_timed = !spec->recurring && spec->step == 0 && !s->ends_with_steps;
     const bool all_end = s->heal == HEAL_ALL || s->settle == 0;
     return is_timed && all_end && spec->has_for
-           && sim_add(spec->at.min, spec->lasting.min) > s->duration;
+           && sim_add(spec->at.min, fault_whole_length(s, spec).min) > s->duration;
 }
 
 static void check_times(struct reader *r, const struct yaml *entry, const struct fault_kind *kind,

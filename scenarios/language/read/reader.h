@@ -90,6 +90,10 @@ bool read_distribution(struct reader *r, const struct yaml *value, struct distri
 sim_ns distribution_mean(const struct distribution *d);
 /* Whether `duration` ends the fault before its `for` has passed, with every seed. */
 bool fault_is_cut_short(const struct scenario *s, const struct fault_spec *spec);
+/* When a timed fault first begins. */
+struct sim_range fault_first_time(const struct fault_spec *spec);
+/* The length of one occurrence of a fault with `for`; of a rolling restart, that of all turns. */
+struct sim_range fault_whole_length(const struct scenario *s, const struct fault_spec *spec);
 /* The word `store` in the value of an entry of `cluster.regions`; or NULL. */
 const struct yaml *store_in_region(const struct yaml *value);
 
