@@ -246,7 +246,10 @@ static enum exit_status print_verdict(struct comparison *c)
     if (!overview_read(c->database, &c->groups, &c->verdict, r->metrics, r->prefer, &c->arena, &o,
                        &failure))
         return cli_fail_with(&failure);
-    overview_write(stream_of(c), &o, form_of(c));
+    if (is_short(c))
+        overview_write_short(stream_of(c), &o, false);
+    else
+        overview_write(stream_of(c), &o, form_of(c));
     const bool good = (!r->all || print_details(c, &failure)) && arena_check(&c->arena, &failure);
     return good ? EXIT_WELL : cli_fail_with(&failure);
 }

@@ -116,7 +116,7 @@ struct slice { /* the variants under one condition */
 };
 
 struct wins {
-    unsigned conditions, decided, trade_offs;
+    unsigned conditions, decided, trade_offs, unsafe;
     const char *winner; /* the last one */
     bool winners_differ, is_fragile, price_decides;
     bool *needs_runs; /* by group */
@@ -167,6 +167,15 @@ static const char *headline_of(struct arena *arena, const struct wins *w, const 
                           w->decided < w->conditions ? ", and the rest has no clear winner" : "");
 }
 
+bool verdict_is_less_safe(const struct verdict *v, uint32_t group, const uint32_t *others,
+                          uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++)
+        if (!problems_have(&v->problems[others[i]], PROBLEM_SPLIT_BRAIN))
+            return problems_have(&v->problems[group], PROBLEM_SPLIT_BRAIN);
+    return false;
+}
+
 static bool meet_the_same(const struct contender *a, const struct contender *b, bool by_size)
 {
     return a->fingerprint.conditions == b->fingerprint.conditions
@@ -203,6 +212,10 @@ static struct answer leaders_answer(struct arena *arena, const struct contenders
                                              : judge_slice(arena, grid, &s, &w);
         if (best == GROUP_NONE || !checks_admit(&v->checks, s.groups[best]))
             continue;
+        if (verdict_is_less_safe(v, s.groups[best], s.groups, s.count)) {
+            w.unsafe++;
+            continue;
+        }
         (void) names_take_common(arena, s.names, s.count);
         const char *name = caption_variant(arena, s.names[best]);
         w.winners_differ |= w.winner != NULL && strcmp(w.winner, name) != 0;
@@ -216,6 +229,11 @@ static struct answer leaders_answer(struct arena *arena, const struct contenders
         a.caveats[CAVEAT_CONDITIONS] = builder_format(
             arena, "There is a trade-off in %u of %u cases; `compare --prefer METRIC` decides it.",
             w.trade_offs, w.conditions);
+    if (w.unsafe > 0)
+        a.caveats[CAVEAT_NO_STAR] = builder_format(
+            arena,
+            "In %u of %u cases, the best value comes with split brain, so it does not count.",
+            w.unsafe, w.conditions);
     if (w.is_fragile)
         a.caveats[CAVEAT_TIMEOUTS] = SHORTER_TIMEOUTS;
     if (w.price_decides)
@@ -290,7 +308,8 @@ static struct answer rank(const struct deciding *d, const struct candidates *som
 {
     const struct contenders *c = &some->contenders;
     if (d->metric != NULL)
-        return metric_answer(d->arena, d->metric, d->groups, some->groups, (uint32_t) c->count);
+        return metric_answer(d->arena, d->metric, d->groups, d->verdict->problems, some->groups,
+                             (uint32_t) c->count);
     if (c->count == d->all->count)
         return choose(d, some, d->judgement);
     struct judgement j;
@@ -342,6 +361,7 @@ static struct answer answer_of(const struct deciding *d)
     const char *obstacle = find_obstacle(d->groups, d->all, d->arena);
     if (obstacle == NULL) {
         v->curves = curves_find(d->groups, d->all, d->arena);
+        v->grid = curves_find_grid(d->groups, d->all, d->arena);
         v->decision = variation == VARIES_SETUP ? VERDICT_OPEN : VERDICT_EFFECT;
     }
     const bool can_rank = obstacle == NULL || (d->metric != NULL && d->all->limited == 0);
@@ -435,6 +455,7 @@ static void decide(const struct deciding *d, const char *missing)
     if (d->groups->count == 1)
         return;
     caveats[CAVEAT_UNFAIR] = handicaps_sentence(&d->all->handicaps, d->groups, d->arena);
+    v->handicapped = handicaps_subject(&d->all->handicaps, d->groups, d->arena);
     if (d->all->handicaps.transport_note != NULL)
         caveats[CAVEAT_TRANSPORT]
             = builder_format(d->arena, "%s", d->all->handicaps.transport_note);

@@ -39,7 +39,8 @@ struct verdict {
     bool is_advice;       /* `sentence` is the whole answer that `tune` has stored */
     struct checks checks;
     struct early_ends ends;
-    struct curves curves;
+    struct curves curves, grid; /* see curves_find() and curves_find_grid() */
+    const char *handicapped;    /* see handicaps_subject() */
     /* These have a place for each group. */
     const struct problems *problems;
     const struct problem_sums *sums;
@@ -53,6 +54,10 @@ struct verdict {
 bool verdict_read(struct database *database, const struct run_groups *groups,
                   const struct verdict_question *question, struct arena *arena,
                   struct verdict *verdict, struct failure *failure);
+
+/* Whether the group had split brain, and one of `others` had none. It then gets no star. */
+bool verdict_is_less_safe(const struct verdict *verdict, uint32_t group, const uint32_t *others,
+                          uint32_t count);
 
 /* As table_read(), for people: without the runs that ended early. */
 bool verdict_table(struct database *database, const struct verdict *verdict,

@@ -334,9 +334,9 @@ static void say_outages(const struct row_writer *w)
             is_single(w) ? "" : " per run", p->never_led > 0 ? " with a leader" : "");
     if (is_single(w) && p->outages.count > 0)
         SAY(w, " in %s", phrase_counted(p->outages.count, "outage").text);
-    if (is_single(w) && p->stalls > 0)
+    if (is_single(w) && p->has_stalls)
         SAY(w, " %s %s", p->outages.count > 0 ? "and" : "in",
-            phrase_counted(p->stalls, "stall").text);
+            p->stalls > 0 ? phrase_counted(p->stalls, "stall").text : "some stalls");
     if (p->outages.runs > 0 && (p->outages.worst < p->downtime || !is_single(w)))
         SAY(w, ", longest %s%s%s", bound_of(w, p->outages.worst),
             phrase_seconds(p->outages.worst).text, seed_of(w, p->outages.seed).text);

@@ -62,6 +62,7 @@ static void find_outages(struct problem_sums *p, const struct run_result *r)
         p->outages = (struct incidence){1, r->outage_count - 1,
                                         metric_of_run(r, "downtime.max")->lo, r->seed};
     p->stalls = r->harmless.outages;
+    p->has_stalls = p->stalls > 0;
     p->availability = metric_of_run(r, "availability")->lo;
     p->never_led = result_never_led(r);
     p->startup_time = seconds(r->outages[0].end);
@@ -238,6 +239,7 @@ void problem_sums_add(struct problem_sums *all, const struct problem_sums *more)
     all->lacks_guard |= more->lacks_guard;
     all->stale_leader_time += more->stale_leader_time;
     all->stalls += more->stalls;
+    all->has_stalls |= more->has_stalls;
     all->handover_time += more->handover_time;
     all->runs_checking_writes += more->runs_checking_writes;
     all->runs_with_safety += more->runs_with_safety;

@@ -32,7 +32,7 @@ static const struct {
     {"split_votes", "failed rounds"},
     {"split_brain_events", "overlaps of leaders"},
     {"split_brain_time", "overlap time of leaders"},
-    {"effective_split_brain_time", "split-brain time"},
+    {"effective_split_brain_time", "split brain and handover overlaps"},
     {"needless_candidacies", "candidacies in vain"},
     {"double_grant_time", "time with two lock holders"},
 };

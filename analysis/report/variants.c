@@ -137,8 +137,8 @@ static bool columns_read(struct report *r, struct column_tables *tables)
 static struct phrase columns_label(const struct column_tables *tables, size_t figure)
 {
     const bool omits_handovers = strcmp(columns[figure].metric, "effective_split_brain_time") == 0;
-    return phrase_format("%s%s", label_of_metric(tables->of[figure].metric).text,
-                         omits_handovers ? " without handovers" : "");
+    return omits_handovers ? phrase_format("split-brain time")
+                           : label_of_metric(tables->of[figure].metric);
 }
 
 static bool has_open_outage(const struct column_tables *tables, size_t figure, size_t variant)

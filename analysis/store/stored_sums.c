@@ -31,12 +31,15 @@ enum {
     LONGEST_WRITE_OUTAGE,
     EARLY_END,
     FAULT_KINDS,
+    OUTAGE_TIME, /* from the first leader on; NULL if no hiccup was harmless */
     STORMS,
     STORM_BEGIN,
     STORM_END,
     STORM_ROUNDS,
     STORM_WON
 };
+
+#define ROUNDING 1e-6 /* s */
 
 static void row_seconds(struct row *row, double seconds)
 {
@@ -135,6 +138,8 @@ struct problem_sums stored_sums_next(struct run_rows *rows, int64_t run, uint64_
         .marked_changes = counted(row, MARKED_CHANGES, seed),
         .spurious = counted(row, SPURIOUS, seed),
         .without_crash = counted(row, WITHOUT_CRASH, seed),
+        .has_stalls = !row_is_null(row, OUTAGE_TIME)
+                      && seconds_at(row, DOWNTIME) > seconds_at(row, OUTAGE_TIME) + ROUNDING,
         .never_led = !has_outage && row_real(row, AVAILABILITY) == 0,
         .startup_time = row_real(row, STARTUP_TIME),
         .runs_timing_writes = !row_is_null(row, WRITE_OUTAGE),

@@ -1,6 +1,7 @@
 #include "analysis/compare/layout/curve_table.h"
 
 #include "analysis/base/text.h"
+#include "analysis/compare/layout/overview.h"
 #include "analysis/compare/variants/captions.h"
 
 #define VALUES_MAX (GRID_COLUMNS_MAX - 1) /* in one table */
@@ -9,8 +10,8 @@ static const struct {
     enum problem_kind problem;
     const char *sign, *note;
 } signs[] = {
-    {PROBLEM_SPLIT_BRAIN, "*", "marks split brain."},
-    {PROBLEM_STAYS_DOWN, "!", "marks runs that never recover."},
+    {PROBLEM_SPLIT_BRAIN, SIGN_SPLIT_BRAIN, "marks split brain."},
+    {PROBLEM_STAYS_DOWN, SIGN_STAYS_DOWN, "marks runs that never recover."},
 };
 #define SIGN_COUNT (sizeof signs / sizeof *signs)
 

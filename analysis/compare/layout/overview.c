@@ -6,6 +6,7 @@
 
 #include "analysis/base/array.h"
 #include "analysis/compare/figures/election_causes.h"
+#include "analysis/compare/variants/captions.h"
 #include "analysis/compare/variants/short_names.h"
 #include "analysis/compare/winner/flaws.h"
 #include "analysis/problems/problem_table.h"
@@ -33,7 +34,7 @@ static struct overview_cell *overview_add(struct overview *o, const char *headin
                                           enum column_need need)
 {
     const struct overview_column new
-        = {heading, need, arena_array(o->arena, o->groups->count, sizeof *new.cells)};
+        = {heading, need, .cells = arena_array(o->arena, o->groups->count, sizeof *new.cells)};
     return new.cells != NULL &&ARRAY_APPEND(o->arena, o->columns, o->column_count, new) ? new.cells
                                                                                         : NULL;
 }
@@ -87,8 +88,9 @@ static void add_timeouts(struct overview *o)
         differ |= facts[i].timeout != facts[0].timeout;
         are_named &= strstr(o->groups->groups[i].name, "timeout=") != NULL;
     }
+    o->has_timeouts = differ && !are_named;
     struct overview_cell *cells
-        = differ && !are_named ? overview_add(o, "longest timeout", NEED_ALWAYS) : NULL;
+        = o->has_timeouts ? overview_add(o, "longest timeout", NEED_ALWAYS) : NULL;
     for (uint32_t i = 0; cells != NULL && i < o->row_count; i++)
         cells[i] = facts[i].timeout == 0
                        ? no_value
@@ -107,6 +109,21 @@ static void add_marks(struct overview *o, const char *heading, const bool *marke
     for (uint32_t i = 0; cells != NULL && i < o->row_count; i++)
         cells[i]
             = (struct overview_cell){marked[i] ? "*" : "", .order = !marked[i], .remarks = remark};
+    if (cells != NULL)
+        o->columns[o->column_count - 1].sign = "*";
+}
+
+static void add_top(struct overview *o)
+{
+    const struct verdict *v = o->verdict;
+    bool *marked = arena_array(o->arena, o->row_count, sizeof *marked);
+    uint32_t count = 0;
+    for (uint32_t i = 0; marked != NULL && i < o->row_count; i++) {
+        marked[i] = v->is_top[i] && !verdict_is_less_safe(v, i, o->rows, o->row_count);
+        count += v->is_top[i];
+    }
+    if (marked != NULL && count < o->row_count)
+        add_marks(o, "top", marked, REMARK(TOP));
 }
 
 /* ---- Metrics --------------------------------------------------------------------------------- */
@@ -209,6 +226,26 @@ static bool add_usual(struct database *d, struct overview *o, struct failure *fa
             return false;
     return !writes_suffer_more(o)
            || add_metric(d, o, (struct metric_column){"write_outage.total", need, false}, failure);
+}
+
+/* A grid has room for one metric. A run that never had a leader has no downtime. */
+static bool add_grid(struct database *d, struct overview *o, const char *prefer,
+                     struct failure *failure)
+{
+    const char *name = writes_suffer_more(o) ? "write_outage.total" : "downtime.total";
+    for (uint32_t i = 0; i < o->row_count; i++)
+        if (o->verdict->sums[i].never_led > 0 || o->verdict->sums[i].runs == 0)
+            name = "availability";
+    name = prefer != NULL ? prefer : name;
+    const size_t added = o->column_count;
+    if (!add_metric(d, o, (struct metric_column){name, NEED_ALWAYS, false}, failure))
+        return false;
+    if (o->column_count > added) {
+        o->grid = o->columns[--o->column_count];
+        o->grid.heading
+            = own_heading(o, caption_metric(&metric_infos[metric_find(name, strlen(name))]).text);
+    }
+    return true;
 }
 
 /* ---- Objectives and expectations ------------------------------------------------------------- */
@@ -381,14 +418,15 @@ static void add_problems(struct overview *o, bool has_usual)
         const char *heading;
         struct overview_cell (*cell)(const struct overview *o, uint32_t group);
         bool is_usual; /* shown even if no variant has the problem */
+        const char *sign;
     } kinds[] = {
-        {LABEL_STORMS, storms, true},
-        {LABEL_SPLIT_BRAIN, split_brain, true},
-        {"invariant violated", violations, false},
-        {LABEL_LOST_WRITES, lost_writes, false},
-        {"stays down", stays_down, false},
-        {"missed faults", missed, false},
-        {"ended early", ended_early, false},
+        {LABEL_STORMS, storms, true, "~"},
+        {LABEL_SPLIT_BRAIN, split_brain, true, SIGN_SPLIT_BRAIN},
+        {"invariant violated", violations, false, "#"},
+        {LABEL_LOST_WRITES, lost_writes, false, "&"},
+        {"stays down", stays_down, false, SIGN_STAYS_DOWN},
+        {"missed faults", missed, false, "?"},
+        {"ended early", ended_early, false, NULL},
     };
     for (size_t k = 0; k < sizeof kinds / sizeof *kinds; k++) {
         bool occurs = false;
@@ -402,6 +440,8 @@ static void add_problems(struct overview *o, bool has_usual)
             = overview_add(o, kinds[k].heading, occurs ? need : NEED_ALL_CLEAR);
         for (uint32_t i = 0; cells != NULL && i < o->row_count; i++)
             cells[i] = kinds[k].cell(o, i);
+        if (cells != NULL && occurs)
+            o->columns[o->column_count - 1].sign = kinds[k].sign;
     }
 }
 
@@ -427,7 +467,7 @@ bool overview_read(struct database *d, const struct run_groups *groups,
         return false;
     make_rows(o);
     add_marks(o, "best", verdict->is_best, REMARK(BEST));
-    add_marks(o, "top", verdict->is_top, REMARK(TOP));
+    add_top(o);
     add_runs(o);
     add_timeouts(o);
     add_objectives(o);
@@ -443,5 +483,8 @@ bool overview_read(struct database *d, const struct run_groups *groups,
         drop_repeated_metric(o, added);
     }
     add_problems(o, has_usual);
-    return arena_check(arena, failure);
+    /* Expectations and objectives need a verdict for each variant. */
+    const bool is_grid = verdict->grid.count > 0 && has_usual && !verdict->is_advice
+                         && verdict->checks.expectation_count == 0;
+    return (!is_grid || add_grid(d, o, prefer, failure)) && arena_check(arena, failure);
 }

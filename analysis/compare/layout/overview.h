@@ -1,5 +1,6 @@
 /* The table with which `sweep`, `compare` and the report answer: a row for each variant, and a line
- * for each kind of caveat. overview.c builds it; overview_write.c lays it out. */
+ * for each kind of caveat. overview.c builds it; overview_write.c lays it out, and
+ * overview_grid.c its short form for variants by conditions. */
 #ifndef CONCLAVE_COMPARE_OVERVIEW_H
 #define CONCLAVE_COMPARE_OVERVIEW_H
 
@@ -25,6 +26,10 @@ enum cell_remark { /* why a cell needs a line below the table */
 };
 #define REMARK(name) (1u << REMARK_##name)
 
+#define PIPE_COLUMNS 100 /* the width to aim at if the output has none */
+#define SIGN_SPLIT_BRAIN "!"
+#define SIGN_STAYS_DOWN "^"
+
 struct overview_cell {
     const char *value;   /* or NULL */
     const char *verdict; /* "PASS", "FAIL" and so on; or NULL */
@@ -41,6 +46,7 @@ struct overview_column {
     const char *heading;
     enum column_need need;
     struct overview_cell *cells; /* by group */
+    const char *sign; /* stands for a star or a problem of this column in a grid; or NULL */
 };
 
 struct overview {
@@ -53,6 +59,8 @@ struct overview {
     uint32_t row_count;
     struct overview_column *columns;
     size_t column_count;
+    struct overview_column grid; /* the values of a grid; without cells if the variants form none */
+    bool has_timeouts;           /* they differ, and the names do not show it */
 };
 
 /* For at least one group. `metrics` are known names; they replace the usual columns, as objectives
@@ -64,6 +72,11 @@ bool overview_read(struct database *database, const struct run_groups *groups,
 
 /* Writes the sentence, the table and the caveats, as text or Markdown. */
 void overview_write(FILE *out, const struct overview *whole, enum grid_form form);
+/* The same text without the usual footnotes, and with a grid in place of the table if there is one.
+ * `has_warned`: the warnings about the scenario stand above it, so it does not repeat them. */
+void overview_write_short(FILE *out, const struct overview *whole, bool has_warned);
+/* Writes only the grid, its title and its legend. */
+void overview_write_grid(FILE *out, const struct overview *overview);
 /* Writes only the table. */
 void overview_write_html(FILE *out, const struct overview *overview);
 /* The lines below the table, with code in backquotes. Returns their number. */

@@ -8,8 +8,7 @@
 #include "analysis/base/text.h"
 #include "analysis/compare/layout/overview.h"
 
-#define GAP 2            /* between two columns of text */
-#define PIPE_COLUMNS 100 /* the width to aim at if the output has none */
+#define GAP 2 /* between two columns of text */
 #define PART_COLUMNS (GRID_COLUMNS_MAX - 1u)
 
 static const char *const remarks[REMARK_COUNT] = {
@@ -29,19 +28,35 @@ static const char *const remarks[REMARK_COUNT] = {
     [REMARK_PER_RUN] = "k/n: in k of n runs. Counts are means per run.",
 };
 
-unsigned overview_caveats(const struct overview *o, const char *lines[CAVEAT_COUNT + REMARK_COUNT])
+/* `describe verdict` has these, too. */
+#define USUAL_REMARKS (REMARK(SPLIT_BRAIN) | REMARK(START) | REMARK(BEST) | REMARK(PER_RUN))
+
+static unsigned remarks_of(const struct overview *o, const struct overview_column *columns,
+                           size_t count)
 {
-    unsigned count = 0, needed = 0;
-    for (unsigned i = 0; i < CAVEAT_COUNT; i++)
-        if (o->verdict->answer.caveats[i] != NULL)
-            lines[count++] = o->verdict->answer.caveats[i];
-    for (size_t c = 0; c < o->column_count; c++)
+    unsigned needed = 0;
+    for (size_t c = 0; c < count; c++)
         for (uint32_t i = 0; i < o->row_count; i++)
-            needed |= o->columns[c].cells[o->rows[i]].remarks;
+            needed |= columns[c].cells[o->rows[i]].remarks;
+    return needed;
+}
+
+static unsigned lines_of(const struct answer *answer, unsigned needed,
+                         const char *lines[CAVEAT_COUNT + REMARK_COUNT])
+{
+    unsigned count = 0;
+    for (unsigned i = 0; i < CAVEAT_COUNT; i++)
+        if (answer->caveats[i] != NULL)
+            lines[count++] = answer->caveats[i];
     for (unsigned i = 0; i < REMARK_COUNT; i++)
         if ((needed >> i & 1) != 0)
             lines[count++] = remarks[i];
     return count;
+}
+
+unsigned overview_caveats(const struct overview *o, const char *lines[CAVEAT_COUNT + REMARK_COUNT])
+{
+    return lines_of(&o->verdict->answer, remarks_of(o, o->columns, o->column_count), lines);
 }
 
 /* ---- Cells ----------------------------------------------------------------------------------- */
@@ -242,20 +257,54 @@ static void write_line(FILE *out, enum grid_form form, const char *before, const
     fputc('\n', out);
 }
 
-void overview_write(FILE *out, const struct overview *whole, enum grid_form form)
+/* Returns the remarks of the columns that it has room for. */
+static unsigned write_table(FILE *out, const struct overview *whole, enum grid_form form)
 {
     const int width = text_columns() == INT_MAX ? PIPE_COLUMNS : text_columns();
     const struct overview o = form == GRID_AS_TEXT ? fitted(whole, width) : *whole;
     const bool wraps
         = form == GRID_AS_TEXT && table_width(&o, false) > text_columns_up_to(NOTED_COLUMNS);
-    write_line(out, form, "**", o.verdict->sentence, "**");
     for (size_t first = 0; first < o.column_count; first += PART_COLUMNS) {
         fputc('\n', out);
         write_part(out, &o, first, form, wraps);
     }
+    return remarks_of(&o, o.columns, o.column_count);
+}
+
+static void write_caveats(FILE *out, enum grid_form form, const struct answer *answer,
+                          unsigned needed)
+{
     const char *lines[CAVEAT_COUNT + REMARK_COUNT];
-    const unsigned count = overview_caveats(&o, lines);
+    const unsigned count = lines_of(answer, needed, lines);
     fputs(count > 0 ? "\n" : "", out);
     for (unsigned i = 0; i < count; i++)
         write_line(out, form, "- ", lines[i], "");
+}
+
+void overview_write(FILE *out, const struct overview *whole, enum grid_form form)
+{
+    write_line(out, form, "**", whole->verdict->sentence, "**");
+    write_caveats(out, form, &whole->verdict->answer, write_table(out, whole, form));
+}
+
+void overview_write_short(FILE *out, const struct overview *whole, bool has_warned)
+{
+    const struct verdict *v = whole->verdict;
+    struct answer answer = v->answer;
+    unsigned needed;
+    write_line(out, GRID_AS_TEXT, "", v->sentence, "");
+    if (whole->grid.cells != NULL) {
+        fputc('\n', out);
+        overview_write_grid(out, whole);
+        needed = remarks_of(whole, &whole->grid, 1);
+        answer.caveats[CAVEAT_MISSED] = NULL; /* the grid has a sign for it */
+    } else {
+        needed = write_table(out, whole, GRID_AS_TEXT);
+    }
+    if (has_warned)
+        answer.caveats[CAVEAT_TRANSPORT] = NULL;
+    if (has_warned && v->handicapped != NULL)
+        answer.caveats[CAVEAT_UNFAIR]
+            = builder_format(whole->arena, UNFAIR_TO "%s: see the warnings.", v->handicapped);
+    write_caveats(out, GRID_AS_TEXT, &answer, needed & ~USUAL_REMARKS);
 }

@@ -296,7 +296,9 @@ static bool add_run(struct gathering *g, const struct grouped_run *run)
     if (!find_problems(g, run, &r, end, &problems))
         return false;
     problems_add(&c->problems, &problems);
-    const struct problem_sums sums = stored_sums_next(&g->rows[ROWS_SUMMARY], run->id, run->seed);
+    struct problem_sums sums = stored_sums_next(&g->rows[ROWS_SUMMARY], run->id, run->seed);
+    if (sums.runs > 0 && !problems_have(&problems, PROBLEM_SPLIT_BRAIN))
+        sums.handover_time = fmax(r.of[READING_SPLIT_BRAIN], 0);
     problem_sums_add(&c->sums, &sums);
     c->sums.lacks_guard = c->traits.guard_left_out;
     struct scores *scores = &c->runs[c->run_count++];

@@ -98,17 +98,23 @@ static bool fill(const struct run_groups *g, const struct contenders *all, struc
     return !arena->failed;
 }
 
-struct curves curves_find(const struct run_groups *groups, const struct contenders *contenders,
-                          struct arena *arena)
+struct curves curves_find_grid(const struct run_groups *groups, const struct contenders *contenders,
+                               struct arena *arena)
 {
-    if (!groups_differ_in_algorithm(groups))
-        return (struct curves){0};
+    const bool sizes_count = groups_differ_in_algorithm(groups);
     for (const char *line = groups->groups[0].texts[GROUP_SETTINGS]; *line != '\0';
          line = next_line(line)) {
         struct curves c = {.key = builder_format(arena, "%.*s", (int) strcspn(line, "=\n"), line)};
-        if ((is_condition(c.key) || strcmp(c.key, "cluster.nodes") == 0)
+        if ((is_condition(c.key) || (sizes_count && strcmp(c.key, "cluster.nodes") == 0))
             && fill(groups, contenders, arena, &c))
             return c;
     }
     return (struct curves){0};
+}
+
+struct curves curves_find(const struct run_groups *groups, const struct contenders *contenders,
+                          struct arena *arena)
+{
+    return groups_differ_in_algorithm(groups) ? curves_find_grid(groups, contenders, arena)
+                                              : (struct curves){0};
 }

@@ -21,6 +21,10 @@ struct curves { /* all zero: the variants form no such grid */
  * lives in the arena. */
 struct curves curves_find(const struct run_groups *groups, const struct contenders *contenders,
                           struct arena *arena);
+/* The same, but the curves can also be settings of one algorithm. For those, the size of the
+ * cluster is a choice, and no condition. */
+struct curves curves_find_grid(const struct run_groups *groups, const struct contenders *contenders,
+                               struct arena *arena);
 /* The group, and the contender, of a curve at one of the values. */
 uint32_t curves_group(const struct curves *curves, unsigned curve, unsigned at);
 

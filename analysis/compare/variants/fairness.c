@@ -76,19 +76,35 @@ static const char *subject_of(const struct handicap *h, const struct run_groups 
                           phrase_counted(h->variants - 1, "more variant").text, h->algorithm);
 }
 
+/* The first handicap, or NULL; *count becomes their number. */
+static const struct handicap *first_of(const struct handicaps *list,
+                                       const struct run_groups *groups, unsigned *count)
+{
+    const struct handicap *first = NULL;
+    *count = 0;
+    for (unsigned i = 0; i < list->count; i++)
+        if (!is_shared(list, &list->all[i], groups->count) && (*count)++ == 0)
+            first = &list->all[i];
+    return first;
+}
+
+const char *handicaps_subject(const struct handicaps *list, const struct run_groups *groups,
+                              struct arena *arena)
+{
+    unsigned count;
+    const struct handicap *first = first_of(list, groups, &count);
+    return first == NULL ? NULL : builder_format(arena, "%s", subject_of(first, groups, arena));
+}
+
 const char *handicaps_sentence(const struct handicaps *list, const struct run_groups *groups,
                                struct arena *arena)
 {
-    const struct handicap *first = NULL;
-    unsigned count = 0;
-    for (unsigned i = 0; i < list->count; i++)
-        if (!is_shared(list, &list->all[i], groups->count) && count++ == 0)
-            first = &list->all[i];
+    unsigned count;
+    const struct handicap *first = first_of(list, groups, &count);
     if (first == NULL)
         return NULL;
     const struct phrase more
         = phrase_format(" (and %s)", phrase_counted(count - 1, "more warning").text);
-    return builder_format(arena, "The comparison may be unfair to %s: %s%s.",
-                          subject_of(first, groups, arena), first->words,
-                          count > 1 ? more.text : "");
+    return builder_format(arena, UNFAIR_TO "%s: %s%s.", subject_of(first, groups, arena),
+                          first->words, count > 1 ? more.text : "");
 }

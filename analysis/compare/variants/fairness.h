@@ -6,6 +6,8 @@
 #include "analysis/compare/variants/groups.h"
 #include "sim/scenario.h"
 
+#define UNFAIR_TO "The comparison may be unfair to "
+
 struct handicap { /* one kind of warning about the variants of one algorithm */
     const void *kind;
     const char *algorithm;
@@ -33,5 +35,8 @@ bool handicaps_note_transport(struct handicaps *list, const struct scenario *sce
  * variants have is no handicap. */
 const char *handicaps_sentence(const struct handicaps *list, const struct run_groups *groups,
                                struct arena *arena);
+/* Only the variants that this sentence names: "lease". */
+const char *handicaps_subject(const struct handicaps *list, const struct run_groups *groups,
+                              struct arena *arena);
 
 #endif

@@ -131,7 +131,7 @@ static void say_flaw(FILE *out, const struct contenders *all, const struct conte
         say_down(out, all, c);
     else if (flaw == PROBLEM_SPLIT_BRAIN)
         SAY("had split brain %s (%s per run)", how_often(c, SCORE_SPLIT_BRAIN).text,
-            phrase_seconds(contender_mean(c, SCORE_OVERLAP)).text);
+            phrase_seconds(contender_mean(c, SCORE_SPLIT_BRAIN)).text);
     else if (flaw == PROBLEM_LOST_WRITES)
         SAY("lost up to %s of acknowledged writes %s",
             phrase_seconds(c->problems.of[PROBLEM_LOST_WRITES].longest).text,

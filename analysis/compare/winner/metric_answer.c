@@ -125,7 +125,8 @@ static struct answer words_of(struct arena *arena, const struct lineup *f, struc
 }
 
 struct answer metric_answer(struct arena *arena, const struct table *t,
-                            const struct run_groups *groups, const uint32_t *rows, uint32_t count)
+                            const struct run_groups *groups, const struct problems *problems,
+                            const uint32_t *rows, uint32_t count)
 {
     const struct lineup f = {t, rows, count};
     const struct placing r = rank(&f);
@@ -137,6 +138,9 @@ struct answer metric_answer(struct arena *arena, const struct table *t,
                                            : "The version that made these runs did not measure %s",
                                        t->metric->name)};
     struct answer a = words_of(arena, &f, r, groups);
+    if (r.finding == FOUND_BEST && metric_gains_from_split_brain(t->metric)
+        && problems_have(&problems[rows[r.best]], PROBLEM_SPLIT_BRAIN))
+        a.reason = "it had split brain, which hides outages";
     uint32_t missing = 0;
     for (uint32_t i = 0; i < count; i++)
         missing += row_at(&f, i)->count == 0;

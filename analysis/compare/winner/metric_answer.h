@@ -4,9 +4,11 @@
 
 #include "analysis/compare/winner/sentences.h"
 
-/* Compares `count` rows of a table that has a row for each group. The texts live in the arena. */
+/* Compares `count` rows of a table that has a row for each group, as `problems` has. The texts live
+ * in the arena. */
 struct answer metric_answer(struct arena *arena, const struct table *table,
-                            const struct run_groups *groups, const uint32_t *rows, uint32_t count);
+                            const struct run_groups *groups, const struct problems *problems,
+                            const uint32_t *rows, uint32_t count);
 /* The place in `rows` of the one that is significantly better than all others; or GROUP_NONE. */
 uint32_t metric_winner(const struct table *table, const uint32_t *rows, uint32_t count);
 

@@ -19,6 +19,7 @@ enum caveat { /* in the order of their lines */
               CAVEAT_DURATIONS,
               CAVEAT_TIMEOUTS,
               CAVEAT_CONDITIONS,
+              CAVEAT_NO_STAR,
               CAVEAT_PRICE,
               CAVEAT_SIGNIFICANCE,
               CAVEAT_FAULTS,

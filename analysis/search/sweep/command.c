@@ -201,7 +201,7 @@ static enum exit_status sweep_loaded(const struct sweep_request *request,
     status = plan.shard_count > 1 ? until_goes(request, true) : EXIT_WELL;
     if (status == EXIT_WELL) {
         advise(&request->plan.load, loaded, plan.scenarios, plan.variant_count,
-               (struct advise_options){.quiet = request->quiet});
+               (struct advise_options){.quiet = request->quiet, .is_brief = true});
         status = sweep_plan(request, &plan, loaded->source.name);
     }
     plan_free(&plan);

@@ -192,7 +192,8 @@ static void print_scripted_test(struct sweep *s, const struct figures *figures)
     problem_table_print_hints(text_out(), &with_hints, 0);
 }
 
-static void print_next_step(const struct sweep *s)
+/* `has_grid`: only --all has the other metrics. */
+static void print_next_step(const struct sweep *s, bool has_grid)
 {
     if (s->plan->shard_count > 1) {
         text_printf("\nNext: conclave merge OUT DB... joins the %" PRIu64 " shards\n",
@@ -201,7 +202,7 @@ static void print_next_step(const struct sweep *s)
     }
     fputs("\nNext: conclave compare", text_out());
     shell_put_path(text_out(), s->db);
-    fputc('\n', text_out());
+    fputs(has_grid ? " --all\n" : "\n", text_out());
 }
 
 static bool has_expectation_lines(const struct sweep *s)
@@ -255,7 +256,7 @@ static void print_variants(struct sweep *s, const struct figures *figures)
         text_line(figures->verdict.sentence);
         return;
     }
-    overview_write(text_out(), &figures->overview, GRID_AS_TEXT);
+    overview_write_short(text_out(), &figures->overview, true);
     if (rows < s->plan->variant_count)
         text_printf("No runs of %s.\n",
                     phrase_counted(s->plan->variant_count - rows, "more variant").text);
@@ -284,7 +285,7 @@ static void print_text(struct sweep *s, const struct figures *figures, bool has_
     if (s->until != NULL)
         until_tell(s->until, s->plan->names, text_out());
     if (!quiet && (!is_scripted || s->plan->shard_count > 1))
-        print_next_step(s);
+        print_next_step(s, figures->overview.grid.cells != NULL);
 }
 
 static bool needs_figures(struct sweep *s)
@@ -388,8 +389,7 @@ enum exit_status sweep_verdict(struct sweep *s, enum pool_end end)
     else if (read)
         sweep_print_json(s, &figures, passed, stdout);
     if (!passed && !s->request->json)
-        text_printf("%sFAIL%s: %s\n", palette_for(text_out()).bad, palette_for(text_out()).plain,
-                    reason);
+        summary_print_reason(text_out(), reason);
     figures_free(&figures);
     if (!read || !arena_check(&s->arena, &failure))
         return cli_fail_with(&failure);
