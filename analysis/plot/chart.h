@@ -98,6 +98,7 @@ struct chart_entry { /* of the legend */
     /* Its sample: gnuplot's words for the style of a line, a point or a box. Each can be NULL. */
     const char *line, *point, *box;
     const char *letter; /* its sample in a terminal; or NULL */
+    bool is_note;       /* see chart_caution() */
 };
 
 struct chart_label {
@@ -159,6 +160,10 @@ void chart_note(struct chart *chart, const char *format, ...) __attribute__((for
  * chart. */
 void chart_entry(struct chart *chart, struct chart_entry entry);
 void chart_remark(struct chart *chart, const char *text); /* an entry without a sample */
+/* A note that must not fall off the line of notes, and so stands in the legend. */
+void chart_caution(struct chart *chart, const char *text);
+/* Makes ordinary notes of these entries. */
+void chart_move_cautions(struct chart *chart);
 
 /* Begins a panel of the usual height, before its numbers and blocks are written. */
 struct chart_panel *chart_panel(struct chart *chart);

@@ -138,6 +138,9 @@ bool plot_build(const struct plot_kind *kind, struct database *database,
         good = kind->build(database, &runs, request, chart, failure);
     if (good)
         note_untested(kind, chart, &runs);
+    if (good && runs.handicapped != NULL && !kind->over_time && chart->empty == NULL)
+        chart_caution(chart, chart_words(chart, "May be unfair to %s: see conclave compare",
+                                         runs.handicapped));
     if (good && chart->empty != NULL && !request->one_run)
         explain_emptiness(chart, &runs);
     if (chart->title == NULL && runs.count > 0)

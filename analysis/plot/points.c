@@ -5,7 +5,10 @@
 
 #include "analysis/compare/figures/table.h"
 #include "analysis/compare/variants/captions.h"
+#include "analysis/plot/legend.h"
 #include "analysis/store/read/figures.h"
+
+#define MIXED_SHARE 0.1 /* fewer failovers of another kind hardly move a median */
 
 bool metric_choose(struct database *database, const struct plot_runs *runs, const char *name,
                    uint32_t *metric, struct failure *failure)
@@ -144,4 +147,31 @@ void points_write_estimate(struct chart *chart, const struct table_row *row)
     chart_cell(chart, row->count > 0 ? row->low : (double) NAN);
     chart_cell(chart, row->count > 0 ? row->high : (double) NAN);
     chart_cell(chart, (double) row->count);
+}
+
+static bool mixes_failovers(const struct table_row *row)
+{
+    size_t without_fault = 0;
+    for (size_t i = 0; i < row->loss_count; i++)
+        without_fault += *row->losses[i].entry == '\0';
+    const size_t fewer
+        = 2 * without_fault < row->loss_count ? without_fault : row->loss_count - without_fault;
+    return (double) fewer > MIXED_SHARE * (double) row->loss_count;
+}
+
+void points_remark_on_failovers(struct chart *chart, const struct points *p)
+{
+    const char *names = "";
+    for (unsigned series = 0; series < p->runs->series_count; series++) {
+        bool mixes = false;
+        for (uint32_t i = points_index(p, series, 0, 0); i < points_index(p, series + 1, 0, 0); i++)
+            mixes |= mixes_failovers(&p->table.rows[i]);
+        if (mixes)
+            names = chart_words(chart, "%s%s %s", names, *names == '\0' ? ":" : ";",
+                                names_of_series(chart, p->runs, series));
+    }
+    if (*names != '\0')
+        chart_caution(chart,
+                      chart_words(chart, "Failover time mixes faults with spurious timeouts%s",
+                                  p->runs->series_count > 1 ? names : ""));
 }

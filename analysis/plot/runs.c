@@ -139,19 +139,21 @@ bool runs_load(struct database *database, const struct run_groups *groups, bool 
 
 bool runs_find_writers(struct database *database, struct plot_runs *runs, struct failure *failure)
 {
-    struct problems *problems
-        = arena_array(&runs->arena, (size_t) runs->groups->count + 1, sizeof *problems);
-    if (!arena_check(&runs->arena, failure)
-        || (runs->count > 0
-            && !contenders_read_problems(database, runs->groups, problems, failure)))
-        return false;
-    for (unsigned i = 0; i < runs->count; i++) {
+    struct contenders all = {0};
+    const bool good
+        = runs->count == 0 || contenders_read(database, runs->groups, NULL, &all, failure);
+    for (unsigned i = 0; good && i < runs->count; i++) {
         struct plot_run *run = &runs->runs[i];
-        run->split_brain
-            = run->group != GROUP_NONE && problems_have(&problems[run->group], PROBLEM_SPLIT_BRAIN);
-        run->stays_down
-            = run->group != GROUP_NONE && problems_have(&problems[run->group], PROBLEM_STAYS_DOWN);
+        if (run->group == GROUP_NONE)
+            continue;
+        run->split_brain = problems_have(&all.all[run->group].problems, PROBLEM_SPLIT_BRAIN);
+        run->stays_down = problems_have(&all.all[run->group].problems, PROBLEM_STAYS_DOWN);
     }
+    if (good)
+        runs->handicapped = handicaps_subject(&all.handicaps, runs->groups, &runs->arena);
+    contenders_free(&all);
+    if (!good || !arena_check(&runs->arena, failure))
+        return false;
     struct stored_value value;
     struct selection values = select_values(database, "storms", &value, failure);
     while (selection_next(&values)) {

@@ -49,6 +49,7 @@ struct plot_runs {
     const struct plot_run **firsts; /* the first run of each series */
     unsigned last_rank;
     bool several_algorithms, several_scenarios;
+    const char *handicapped;         /* see handicaps_subject() */
     struct untested untested;        /* of all runs */
     const struct run_groups *groups; /* borrowed */
     struct plot_runs *whole;         /* all runs of the database if these are only some; or NULL */
@@ -60,7 +61,8 @@ struct plot_runs {
 bool runs_load(struct database *database, const struct run_groups *groups, bool all,
                struct plot_runs *runs, struct failure *failure);
 void runs_free(struct plot_runs *runs);
-/* Sets `split_brain`, `stays_down` and `storms` of each run. False: *failure says why. */
+/* Sets `split_brain`, `stays_down` and `storms` of each run, and `handicapped`. False: *failure
+ * says why. */
 bool runs_find_writers(struct database *database, struct plot_runs *runs, struct failure *failure);
 
 /* Sets what the runs did not test. False: *failure says why. */

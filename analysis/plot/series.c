@@ -277,6 +277,8 @@ bool series_draw(struct database *database, const struct series_plot *plot, stru
                && are_few(&all[m], failure);
         if (good)
             points_note_runs(chart, &all[m].table, "point", true);
+        if (good)
+            points_remark_on_failovers(chart, &all[m]);
     }
     for (size_t i = 0; good && i < all->table.count; i++)
         without -= all->caveats[i].runs;
