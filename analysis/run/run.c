@@ -28,6 +28,7 @@ struct judged_run {
     struct objective_verdicts verdicts;
     struct arena *arena;
     struct loaded_run *stored; /* that it repeats; or NULL */
+    unsigned other_variants;   /* of the file, if the run uses none */
 };
 
 /* Refuses a wrong file before a long run. A missing or empty file is not touched yet. */
@@ -124,6 +125,10 @@ static bool tell(const struct run_request *request, const struct judged_run *run
         print_objectives(request, run);
     if (id != 0 && !json && !quiet)
         text_printf("\nStored as run %lld in %s\n", (long long) id, request->db);
+    if (run->other_variants > 1 && !json && !quiet)
+        text_printf("\nThis run uses none of the %u variants. --variant NAME runs one, and "
+                    "`conclave sweep` compares them.\n",
+                    run->other_variants);
     return whole && !run->arena->failed;
 }
 
@@ -191,10 +196,15 @@ static enum exit_status finish(const struct run_request *request, struct judged_
         return cli_fail(EXIT_MACHINE, "out of memory");
     if (!summary_passes(record, request->strict) && !run_record_failed(record))
         tell_strictly(request, record);
+    const char *reason = summary_failure(run->arena, record);
+    if (reason != NULL && !request->json && !request->quiet) {
+        text_line("");
+        summary_print_reason(text_out(), reason);
+    }
     const char *unmet = checks_objective_failure(run->arena, &run->verdicts, 1, request->strict);
     (void) fflush(text_out());
     (void) fflush(stdout);
-    if (unmet != NULL && !request->json && !request->quiet)
+    if (unmet != NULL && reason == NULL && !request->json && !request->quiet)
         return cli_fail(EXIT_FAILED, "%s", unmet);
     return passes(request, run) ? EXIT_WELL : EXIT_FAILED;
 }
@@ -213,7 +223,7 @@ static bool run_watched(const struct run_request *request, struct worker *worker
 }
 
 static enum exit_status simulate(const struct run_request *request, const struct scenario *scenario,
-                                 struct loaded_run *stored)
+                                 struct loaded_run *stored, unsigned other_variants)
 {
     struct failure failure = {0};
     struct output trace_file = {0};
@@ -239,7 +249,8 @@ static enum exit_status simulate(const struct run_request *request, const struct
                                 : "out of memory");
     else
         status = finish(request,
-                        &(struct judged_run){&record, &endings, .arena = &arena, .stored = stored},
+                        &(struct judged_run){&record, &endings, .arena = &arena, .stored = stored,
+                                             .other_variants = other_variants},
                         &trace_file);
     if (traced && !output_close(&trace_file, status <= EXIT_FAILED, &failure))
         status = cli_fail_with(&failure);
@@ -247,15 +258,6 @@ static enum exit_status simulate(const struct run_request *request, const struct
     run_record_free(&record);
     worker_free(worker);
     return status;
-}
-
-static void tell_of_variants(const struct document *document)
-{
-    const unsigned count = document_variant_count(document);
-    if (count > 1)
-        text_printf("\nThis run uses none of the %u variants. --variant NAME runs one, and "
-                    "`conclave sweep` compares them.\n",
-                    count);
 }
 
 static enum exit_status run_loaded(const struct run_request *request, const struct loaded *file,
@@ -266,7 +268,9 @@ static enum exit_status run_loaded(const struct run_request *request, const stru
         return cli_fail_with(&failure);
     advise(&request->load, file, &scenario, 1,
            (struct advise_options){.quiet = request->quiet, .is_single_run = true});
-    return simulate(request, scenario, stored);
+    const bool is_base = stored == NULL && *scenario->variant == '\0';
+    return simulate(request, scenario, stored,
+                    is_base ? document_variant_count(file->document) : 0);
 }
 
 /* The run needs its own observers and limits, so this simulates it in place of stored_repeat(). */
@@ -295,9 +299,6 @@ enum exit_status run_scenario(const struct run_request *request)
     struct scenario *scenario = load_asked(&request->load, &loaded, &status);
     if (scenario != NULL)
         status = run_loaded(request, &loaded, scenario, NULL);
-    const bool has_summary = !request->json && !request->quiet && status <= EXIT_FAILED;
-    if (scenario != NULL && has_summary && *scenario->variant == '\0')
-        tell_of_variants(loaded.document);
     scenario_free(scenario);
     load_free(&loaded);
     return status;

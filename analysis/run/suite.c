@@ -9,6 +9,7 @@
 #include "analysis/base/output.h"
 #include "analysis/base/progress.h"
 #include "analysis/base/text.h"
+#include "analysis/compare/objectives/checks.h"
 #include "analysis/compare/objectives/objective_runs.h"
 #include "analysis/compare/variants/gaps.h"
 #include "analysis/problems/untested.h"
@@ -26,6 +27,8 @@
 #include "analysis/store/queue.h"
 #include "scenarios/language/read/variants.h"
 #include "sim/steps/step.h"
+
+#define STRICT_REASON "--strict: not everything was tested"
 
 struct suite {
     const struct run_request *run; /* one of these two is NULL */
@@ -87,6 +90,7 @@ static void note_failure(struct suite *s, const struct run_record *record, struc
                              &s->arena, out);
     c->outcome = SUITE_FAILED;
     c->detail = builder_close(&b);
+    c->reason = run_record_failed(record) ? summary_failure(&s->arena, record) : STRICT_REASON;
     c->command = run_repeat_command(&s->arena, s->run, record);
 }
 
@@ -147,13 +151,14 @@ static const char *repeat_all(struct suite *s, const struct scenario *scenario)
 }
 
 /* No single run is to blame, so the command repeats all of them. */
-static void fail_together(struct suite *s, const struct scenario *scenario, const char *reason,
+static void fail_together(struct suite *s, const struct scenario *scenario, const char *detail,
                           struct suite_case *c)
 {
     if (c->outcome == SUITE_FAILED)
         return;
     c->outcome = SUITE_FAILED;
-    c->detail = reason;
+    c->detail = detail;
+    c->reason = STRICT_REASON;
     c->command = repeat_all(s, scenario);
 }
 
@@ -170,11 +175,13 @@ static void judge_objectives(struct suite *s, const struct scenario *scenario,
         objectives_add_cases(&c->tests, &c->objectives, c->tests.cases[0].classname,
                              repeat_all(s, scenario));
     const enum objective_result worst = objectives_worst(&c->objectives);
-    if (objective_fails(worst, s->strict))
-        fail_together(s, scenario,
-                      worst == OBJECTIVE_FAIL ? "An objective is not met.\n"
-                                              : "--strict: an objective is undecided.\n",
-                      c);
+    if (!objective_fails(worst, s->strict) || c->outcome == SUITE_FAILED)
+        return;
+    fail_together(s, scenario,
+                  worst == OBJECTIVE_FAIL ? "An objective is not met.\n"
+                                          : "--strict: an objective is undecided.\n",
+                  c);
+    c->reason = checks_objective_failure(&s->arena, &c->objectives, 1, s->strict);
 }
 
 static void sum_up(struct suite *s, const struct scenario *scenario, const struct sums *sums,
@@ -438,7 +445,7 @@ static enum exit_status run_stored(struct suite *s, struct suite_case *c)
         const struct loaded file = load_stored_file(&stored);
         c->title = builder_format(&s->arena, "%s", stored.scenario->title);
         advise(&s->run->load, &file, &stored.scenario, 1,
-               (struct advise_options){.quiet = s->quiet});
+               (struct advise_options){.quiet = s->quiet, .is_single_run = s->seed_count == 1});
         status = run_and_store(s, stored.scenario, c) ? EXIT_WELL : EXIT_MACHINE;
     }
     load_stored_free(&stored);
@@ -454,8 +461,10 @@ static enum exit_status check_file(struct suite *s, const struct loaded *loaded,
     const enum exit_status status = check_loaded(s->check, loaded, wrong, &warnings);
     if (warnings > 0)
         c->detail = builder_format(&s->arena, "%s", phrase_counted(warnings, "warning").text);
-    if (warnings > 0 && s->strict)
+    if (warnings > 0 && s->strict) {
         c->outcome = SUITE_FAILED;
+        c->reason = "--strict: it has warnings";
+    }
     return status;
 }
 
@@ -507,7 +516,7 @@ static bool write_junit(struct suite *s)
     return output_close(&junit, good, &s->failure) && good;
 }
 
-static enum exit_status conclude(const struct suite *s)
+static enum exit_status conclude(struct suite *s)
 {
     const size_t *counts = s->report.counts;
     const bool is_only_error = s->is_one_file && counts[SUITE_WRONG] > 0;
@@ -515,6 +524,8 @@ static enum exit_status conclude(const struct suite *s)
         suite_print_json(&s->report, stdout);
     else if (!s->quiet && !is_only_error)
         suite_print_total(&s->report, text_out());
+    if (!s->json && !s->quiet && counts[SUITE_WRONG] == 0)
+        suite_print_reason(&s->report, &s->arena, text_out());
     (void) fflush(text_out());
     if (counts[SUITE_WRONG] > 0)
         return EXIT_USAGE;

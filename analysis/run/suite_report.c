@@ -7,6 +7,7 @@
 #include "analysis/base/json.h"
 #include "analysis/base/palette.h"
 #include "analysis/base/phrase.h"
+#include "analysis/runner/summary/summary.h"
 
 static const struct {
     const char *mark, *key, *counted;
@@ -132,6 +133,19 @@ void suite_print_total(const struct suite_report *r, FILE *out)
     if (not_set_up > 0)
         fprintf(out, "%s %zu could not set up", between, not_set_up);
     fprintf(out, runs > 0 ? " (%s).\n" : ".\n", phrase_counted(runs, "run").text);
+}
+
+void suite_print_reason(const struct suite_report *r, struct arena *arena, FILE *out)
+{
+    const struct suite_case *c = r->cases;
+    const size_t failed = r->counts[SUITE_FAILED];
+    if (has_whole_summary(r) || failed == 0)
+        return;
+    while (c->outcome != SUITE_FAILED)
+        c++;
+    const struct phrase more = phrase_format(" (and %zu more)", failed - 1);
+    summary_print_reason(
+        out, builder_format(arena, "%s: %s%s", c->file, c->reason, failed > 1 ? more.text : ""));
 }
 
 static const char *or_null(const char *text)

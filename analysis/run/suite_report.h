@@ -19,6 +19,7 @@ struct suite_case {
     enum suite_outcome outcome;
     /* Lines that say why it did not pass, or what a passed one left untested. */
     const char *detail;
+    const char *reason;         /* why it failed, as one clause; else NULL */
     const char *command;        /* repeats the first failure */
     uint64_t runs, failed_runs; /* the runs can also fail together, although none has failed */
     uint64_t setup_failures;    /* failed runs that say nothing about the test's rule */
@@ -39,6 +40,8 @@ struct suite_report {
 /* Prints the newest case, under the name of its folder. */
 void suite_print_case(const struct suite_report *r, FILE *out);
 void suite_print_total(const struct suite_report *r, FILE *out);
+/* Why the first failed scenario has failed, if there is one. */
+void suite_print_reason(const struct suite_report *r, struct arena *arena, FILE *out);
 void suite_print_json(const struct suite_report *r, FILE *out);
 /* Each scenario is one test suite. With `strict`, a skipped one fails. */
 void suite_print_junit(const struct suite_report *r, struct arena *arena, bool strict, FILE *out);

@@ -31,7 +31,7 @@ ends_with 0 compare old.db --metric leader_moves; begins 'The version that made 
 sweep cut 1..10 --vary algorithm=raft,bully --set 'workload={interval: 50ms, guard: none}' --set 'faults=[{at: 1s, for: 2s, isolate: leader}]'
 matches '^  bully .* n/a$'; says 'lost writes need a replicated log'
 ends_with 0 compare cut.db --metric availability
-begins 'availability is highest with bully'; matches '^  bully .* 10/10 ' '^Split brain hides outages'
+begins 'availability is highest with bully'; matches '^  bully .* 10/10 '; says 'it had split brain, which hides outages'
 ends_with 0 compare cut.db --prefer lost_writes; says 'bully has no value for lost_writes'
 
 # Total loss and a huge delay are partitions, too. If all variants are down, the first sentence names more than one.

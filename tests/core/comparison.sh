@@ -18,13 +18,15 @@ fits() { # DB ROWS: in 80 columns, a sentence of three lines, one table, and the
 ends_with 0 sweep "${short[@]}" --vary algorithm=raft,bully,lease --vary network.loss=0%,5%,10%,20% --runs 8
 says '4 conditions (8 runs each)' 'There is a trade-off in'
 omits 'lease does best' 'lost_time'
-matches ' timeout +availability +time p50 +time p99 +changes +storms +brain$' '^  raft, 20% loss +300 ms +9[0-9.]+ % .* 8/8 +none$' \
-    '^  bully, 20% loss .* 8/8$' '^  lease, 0% loss +15 s '
+matches '^  Packet loss +0% +5% +10% +20% +longest timeout$' '^  raft .*~ +300 ms$' '^  bully .*! ' '^  lease .* 15 s$'
 first_table >of_sweep
-fits loss.db 12
+fits loss.db 4
 ends_with 0 compare loss.db
 first_table | cmp -s - of_sweep || fail "sweep has another first table" of_sweep out
 omits 'is better\):'
+ends_with 0 compare loss.db --all
+matches ' timeout +availability +time p50 +time p99 +changes +storms +brain$' '^  raft, 20% loss +300 ms +9[0-9.]+ % .* 8/8 +none$' \
+    '^  bully, 20% loss .* 8/8$' '^  lease, 0% loss +15 s '
 row=$(grep -m1 '^  bully, 0% loss' out | tr -s ' ')
 ends_with 0 compare loss.db --metric failover_time.p50 --variant 'algorithm=bully, network.loss=0%'
 [[ $row == *" % $(sed -n '1s/.* is \([0-9.]* ms\).*/\1/p' out) "* ]] || fail "another p50 than in: $row"

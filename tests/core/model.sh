@@ -21,10 +21,10 @@ printf 'duration: 1m\ncluster: {nodes: 3}\nalgorithm: raft\n' >calm.yaml
 # The model has the effective values, both directions of a link, every group, and what the end cuts short.
 ends_with 0 check wan.yaml
 says 'wan.yaml: Lease, 5 nodes, 10 min, then 30 s without faults' 'in no region: the store s1' 'renew_deadline 3 s' \
-    '(from failure_timeout)' '91..93 ms (90 ms there, 1..3 ms back)' '3 groups for 45 s: n1 n2 | n3 n4 n5 | s1' \
-    'n1 n2 are each unable to receive from all other nodes for 5 s, not 60 s'
+    '(from failure_timeout 5 s)' '91..93 ms (90 ms there, 1..3 ms back)' '3 groups for 45 s: n1 n2 | n3 n4 n5 | the store s1' \
+    'n1 n2 are isolated from all nodes and each other (incoming messages are dropped, outgoing ones arrive) for 5 s, not 60 s'
 matches 'inside a region, and to the store +2\.\.6 ms' 'eu - us +80\.\.120 ms' 'us - ap +2\.\.6 ms' \
-    'about 6 times, every 60\.\.120 s +the leader pauses for 1\.\.6 s'
+    'about 6 times, every 60\.\.120 s until 10 min:? +the leader pauses for 1\.\.6 s'
 inside out omits '^.{101}'
 ends_with 0 check wan.yaml --quiet
 omits .
@@ -49,14 +49,14 @@ done
 # The report has the same text.
 ends_with 0 run wan.yaml --db wan.db --quiet
 ends_with 0 report wan.db -o wan.html
-inside wan.html says '3 groups for 45 s: n1 n2 | n3 n4 n5 | s1'
+inside wan.html says '3 groups for 45 s: n1 n2 | n3 n4 n5 | the store s1'
 
 # `store` gives the services a place, and selects nothing for an algorithm without them.
 placed=(wan.yaml --set 'cluster.regions={eu: [n1, n2], us: [n3, n4, store], ap: [n5], witness: [store]}')
 ends_with 0 check "${placed[@]}"
-says 'us: n3 n4 s1' '2 groups for 45 s: n1 n2 | n3 n4 n5 s1' 'warning: `store` selects no node in `witness`'
+says 'us: n3 n4 and the store s1' '2 groups for 45 s: n1 n2 | n3 n4 n5 and the store s1' 'warning: `store` selects no node in `witness`'
 ends_with 0 check "${placed[@]}" --set lease.store=replicated
-says 'us: n3 n4 s1 s3' 'witness: s2'
+says 'us: n3 n4 and the store nodes s1 s3' 'witness: the store node s2'
 ends_with 0 run "${placed[@]}" --set algorithm=raft
 omits warning
 for algorithm in raft lease; do
@@ -100,14 +100,46 @@ noted 'write `duration: 65s`' 'faults=[{at: 55s, for: 10s, pause: n1}]' 'faults=
 noted 'test `elections_without_crash`' 'faults=[{at: 5s, for: 1s, pause: leader}]' \
     'faults=[{at: 5s, for: 1s, isolate: follower}]' --set 'expect=[spurious_elections == 0]'
 ends_with 0 check calm.yaml --set 'faults=[{at: 5s, load: leader, to: 90%}]'
-says 'for a blocked thread write `pause`' '`hold: {from: all, to: it}`'
+says 'for a blocked thread write `pause`' '`hold: {from: all, to: leader}`' 'becomes 90 %'
+
+# The lines that the notes propose are valid.
+ends_with 0 check calm.yaml --set 'faults=[{at: 5s, for: 1s, hold: {from: all, to: leader}}]'
+noted 'write `at: 10s..10.5s`' 'faults=[{at: 10s, every: 100ms, until: 11s, for: 50ms, pause: leader}]' \
+    'faults=[{at: 10s..10.5s, every: 100ms, until: 11s, for: 50ms, pause: leader}]' --set algorithm=bully
+noted 'write `duration: 130s`' 'faults=[{at: 50s, for: 20s, rolling_restart: all}]' 'faults=[{at: 5s, for: 5s, rolling_restart: all}]'
+ends_with 0 check calm.yaml --set cluster.nodes=200 --set "faults=[{at: 5s, partition: [$(printf 'n%d,' {101..126})]}]"
+says 'double the brackets'
+
+# The model says only what will happen.
+modelled() { # FAULTS TEXT OPTION…
+    ends_with 0 check calm.yaml --set cluster.nodes=5 "${@:3}" --set "faults=[$1]"
+    inside out says "$2"
+}
+modelled '{at: 5s, for: 1s, partition: [majority, minority]}' '2 groups for 1 s'
+modelled '{at: 5s, for: 1s, partition: [all, store]}' '2 groups for 1 s: all members | the store s1' --set algorithm=lease
+modelled '{at: 5s, for: 1s, partition: [[leader, store], follower]}' 'No errors.'
+modelled '{at: 5s, for: 1s, partition: [n1, [n2, n3]]}' 'n1 | n2 n3 | the spares n4 n5' --set 'cluster={nodes: 3, spares: 2}'
+modelled '{at: 30s, for: 10s, rolling_restart: all}' 'each down for 10 s; cut short after 30 s of 90 s'
+modelled '{at: 5s, crash: n1}' 'down until the end'
+modelled '{at: 5s, crash: n1}, {at: 9s, restart: n1}' 'down until a `restart` or `settle`' --set settle=9s
+modelled '{at: 5s, for: 1s, crash: c}' '`crash` has no target' --set 'cluster.regions={a: [n1, n2, n3, n4, n5], c: store}'
+modelled '{at: 5s, clock_jump: n1, by: -2s}' 'jumps by -2 s'
+modelled '' 'TCP; no packet loss' --set network.transport=tcp
+modelled '' 'in the direction from n1 to n2, 5 % are lost' --set 'network.links=[{from: n1, to: n2, loss: 5%}]'
 
 # The summary names what its figures include.
 ends_with 0 run calm.yaml --set raft.election_timeout=1s..2s --set 'hiccups=[{pause: all, every: 10s, for: 100ms}]' \
-    --set 'faults=[{at: 30s, for: 5s, crash: leader}]'
+    --set 'faults=[{at: 30s, for: 5s, crash: leader}]' --db stalls.db
 matches 'downtime .* in 1 outage and [0-9]+ stalls'
+ends_with 0 report stalls.db -o stalls.html
+inside stalls.html says 'in 1 outage and some stalls'
 ends_with 0 run calm.yaml --set algorithm=bully --set 'faults=[{at: 30s, for: 5s, crash: leader}]'
 matches 'split brain +none; handover overlaps took [0-9.]+ ms'
+overlaps=$(grep -o 'handover overlaps took [0-9.]* ms' out)
+ends_with 0 sweep calm.yaml --set algorithm=bully --set 'faults=[{at: 30s, for: 5s, crash: leader}]' --seed 1 --db handover.db
+says "$overlaps"
+ends_with 0 compare handover.db --metric effective_split_brain_time
+says 'handover' && omits 'split-brain time'
 
 # The page of an algorithm fits on a screen, and --all has the rest.
 for algorithm in $("$conclave" list algorithms --json | grep -oP '"name": ?"\K[a-z_]+'); do

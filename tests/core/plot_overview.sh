@@ -23,7 +23,7 @@ failover() { of_raft '(decided_ns - vacant_ns) / 1e6' "election ON election.outc
 # ---- Rows ----
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8
 draws s.db
-says '"Median failover time"' '"Split-brain time per run"'
+says '"Median failover time"' '"Split brain and' 'handover overlaps per'
 omits Storms
 has 1 '"(split brain)"'
 draws s.db --metric downtime.total --variant raft --csv s.csv
@@ -55,9 +55,10 @@ says '"too few runs to judge' 'without a bar have too few values'
 refuses 'have different units; choose panels with --metric' plot s.db --x-range 10ms..1s --terminal
 refuses 'have different units; choose panels with --metric' plot s.db --x-range 1..60 --terminal
 
-# The sentence of `compare` has the figure of the plot, which includes handovers.
+# The plot has the value of `compare --metric`, which includes handover overlaps.
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully --set network.latency=20ms --seeds 1..8 --db slow.db
-figure=$(paste -sd ' ' out | sed -n 's/.*split brain[^(]*(\([^)]*\) per run).*/\1/p')
+ends_with 0 compare slow.db --metric effective_split_brain_time
+figure=$(awk '$1 == "bully" { print $4, $5 }' out)
 draws slow.db --metric effective_split_brain_time
 says "\"${figure:?}\""
 

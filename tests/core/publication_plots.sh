@@ -115,8 +115,8 @@ refuses 'one --y-label for each --metric' plot paper.db --kind sensitivity --met
 # ---- A grid gets curves ----
 ends_with 0 sweep paper.yaml --vary algorithm=raft,ring,viewstamped_replication --vary network.loss=20%,0%,5% --seeds 1..10 --db loss.db \
     --set leader_change_cost=1s
-matches '^  viewstamped_replication, 5% loss +\* '
-omits '20% loss +\* '
+matches '^  viewstamped_replication +[0-9]+ ms +[0-9]+ ms\* '
+omits 's\*[~!]* +[0-9]+ ms$' # no star in the last column
 omits 'algorithm=' unfair
 ends_with 0 compare loss.db --metric lost_time --all
 matches '^  Packet loss +0% +5% +20%$' '^  raft( +[0-9.]+ s){3}$'
@@ -159,6 +159,8 @@ variants:
   - {name: lease, set: {algorithm: lease}}
 END
 ends_with 0 sweep homework.yaml --seeds 1..5
+says 'The comparison may be unfair to' 'is shorter than the latency'
+ends_with 0 compare homework.db
 inside out says 'The comparison may be unfair to' 'is shorter than the latency' '(and 1 more warning)'
 ends_with 0 report homework.db -o page.html
 inside page.html says 'but the comparison may be unfair.</p>' '<dt>Set</dt><dd><code>algorithm=raft' 'data-topic="split_brain" class="problem"' 'without a leader or writes, plus the assumed cost of'

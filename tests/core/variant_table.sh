@@ -69,8 +69,9 @@ strictly 1 --set faults.0.at=1ms
 ends_with 1 report strict.db --strict -o page.html && says 'had no target'
 
 # ---- An incomplete sweep has no winner ----
-ends_with 0 sweep "${four[@]}" --db cut.db && says 'cannot tell which' 'Availability includes the start.'
-ends_with 0 compare cut.db --strict --metric downtime.total && omits 'includes the start'
+ends_with 0 sweep "${four[@]}" --db cut.db && says 'cannot tell which' && omits 'includes the start'
+ends_with 0 compare cut.db --format markdown && says 'Availability includes the start.'
+ends_with 0 compare cut.db --strict --format markdown --metric downtime.total && omits 'includes the start'
 sqlite3 cut.db 'UPDATE sweep SET variants = 5'
 ends_with 0 compare cut.db && says 'The sweep is incomplete' 'lacks 20 of 100' && omits 'cannot tell which'
 ends_with 1 compare cut.db --strict --format csv && says 'The sweep is incomplete'
@@ -106,5 +107,6 @@ inside page.html omits '>2ms, 3 nodes</th>.*data-label="availability" data-value
 
 # ---- A lease that loses datagrams gets a note ----
 lossy=(s.yaml --runs 2 --vary 'algorithm=raft,lease' --set network.loss=5% --db lossy.db --replace)
-ends_with 0 sweep "${lossy[@]}" && inside out says 'set `network.transport: tcp`'
-ends_with 0 sweep "${lossy[@]}" --set network.transport=tcp && omits datagrams
+ends_with 0 sweep "${lossy[@]}" && says 'set `network.transport: tcp`'
+ends_with 0 compare lossy.db && says 'set `network.transport: tcp`'
+ends_with 0 sweep "${lossy[@]}" --set network.transport=tcp && omits 'use TCP'

@@ -83,7 +83,7 @@ flattered=$(grep -m1 '>bully</th>.*data-label="lost time".*data-label="availabil
 [[ $flattered == *"split brain"* && $flattered != *best* ]] || fail "two writers look good: $flattered"
 # The page begins with the worst problem, shows its run, and has one figure for it.
 said=$(grep -m1 '>bully</th>' "$work/writers.html" | sed -n 's/.*data-label="split brain"[^>]*><mark>5.5<.mark><small>\([0-9.]* s\).*/\1/p')
-grep -q "data-label=\"split-brain time without handovers\"[^/]*<b>${said:-nothing}</b>" "$work/writers.html" || fail "the table does not have the ${said:-figure} of the first harm"
+grep -q "data-label=\"split-brain time\"[^/]*<b>${said:-nothing}</b>" "$work/writers.html" || fail "the table does not have the ${said:-figure} of the first harm"
 grep -q '<details open><summary>Details: <b>bully' "$work/writers.html" || fail "an outage counts as worse than two writers"
 [[ $(sed -n '/<header>/,/<\/header>/p' "$work/writers.html") == *'data-label="availability"'* ]] || fail "the first table leaves out the availability"
 [[ $(grep -m1 '<object' "$work/writers.html" | sed 's/.* data="[^,]*,\([^"]*\)".*/\1/' | base64 -d) == *">split brain for 30 s"* ]] || fail "the diagram misses the split brain"

@@ -79,7 +79,7 @@ void fault_words_short(char *text, size_t size, const char *kind, const char *ta
     for (const char *at = target; *(at += strspn(at, " ")) != '\0'; at += strcspn(at, " "))
         take_target(&hit, at, strcspn(at, " "));
     if (hits_no_node(kind_named(kind), &hit))
-        (void) snprintf(text, size, "%s: no node", kind);
+        (void) snprintf(text, size, "%s had no target", kind);
     else
         (void) snprintf(text, size, "%s%s%s", kind, *target == '\0' ? "" : " ", target);
 }

@@ -13,8 +13,8 @@
 /* Whether faults of this kind have one of these effects (enum fault_effect). `name` is a column of
  * the database. False for a kind that only a newer version knows. */
 bool fault_named_does(const char *name, uint32_t effects);
-/* Writes "crash n1", "loss" or "crash: no node" into a text of `size` bytes. `kind` and `target`
- * are columns of the database. */
+/* Writes "crash n1", "loss" or "crash had no target" into a text of `size` bytes. `kind` and
+ * `target` are columns of the database. */
 void fault_words_short(char *text, size_t size, const char *kind, const char *target);
 /* The same for a fault of a run. If the fault hit no node, adds the reason: "crash: no node (there
  * was no leader)". A cut in one direction says so: "isolate n3 (cannot receive)". False: the fault

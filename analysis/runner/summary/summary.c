@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "analysis/base/builder.h"
 #include "analysis/base/grid.h"
 #include "analysis/base/palette.h"
 #include "analysis/base/phrase.h"
@@ -56,6 +57,29 @@ bool summary_passes(const struct run_record *record, bool strict)
     for (uint32_t i = 0; i < record->scenario->expectation_count; i++)
         skips |= untested_expectation(record, i) != NULL;
     return !run_record_failed(record) && !(strict && skips);
+}
+
+const char *summary_failure(struct arena *arena, const struct run_record *record)
+{
+    if (run_record_broken(record) > 0)
+        return "an invariant was violated";
+    if (steps_failed(&record->result) != NULL)
+        return "a step failed";
+    if (!run_record_is_complete(record))
+        return "the run ended early";
+    for (uint32_t i = 0; i < record->scenario->expectation_count; i++) {
+        const struct expectation *e = &record->scenario->expectations[i];
+        const enum truth truth = record->expectations[i].truth;
+        if (!e->sometimes && truth != TRUTH_TRUE)
+            return builder_format(arena, "`%s` %s", e->text,
+                                  truth == TRUTH_FALSE ? "did not hold" : "is undecided");
+    }
+    return NULL;
+}
+
+void summary_print_reason(FILE *out, const char *reason)
+{
+    fprintf(out, "%sFAIL%s: %s\n", palette_for(out).bad, palette_for(out).plain, reason);
 }
 
 void summary_print_strict(const struct run_record *record, unsigned topics, struct arena *arena,
@@ -383,11 +407,13 @@ static void print_expectation(const struct run_record *record, uint32_t i, struc
     }
     fprintf(out, "  %s%-9s%s  %s%s", colour, word, p.plain, e->sometimes ? "sometimes: " : "",
             e->text);
-    if (o->truth == TRUTH_TRUE && !o->measured && undefined == NULL)
+    const bool has_reason = o->truth == TRUTH_TRUE && !o->measured
+                            && (undefined == NULL || untested_cannot_fail(record, i) != NULL);
+    if (has_reason)
         fprintf(out, "   (%s)", untested_expectation(record, i));
     else if (o->has_value)
         fprintf(out, "   (is %s)", phrase_value(e->expression, o->value).text);
-    if (undefined != NULL)
+    if (undefined != NULL && !has_reason)
         fprintf(out, "   (%s: no %s)",
                 o->truth == TRUTH_UNDECIDED ? "not measured" : "nothing to measure", undefined);
     fputc('\n', out);

@@ -28,6 +28,10 @@ bool summary_put_json(struct json *j, const struct run_record *record,
 
 /* Whether the run passes. With `strict`, it must also have tested everything. */
 bool summary_passes(const struct run_record *record, bool strict);
+/* Why the run has failed, as a clause; NULL unless run_record_failed(). */
+const char *summary_failure(struct arena *arena, const struct run_record *record);
+/* Prints the last line of a command that fails. */
+void summary_print_reason(FILE *out, const char *reason);
 /* Says why a run that has not failed does not pass with --strict. `topics` are those of untested.h
  * that the user has not seen yet. */
 void summary_print_strict(const struct run_record *record, unsigned topics, struct arena *arena,
