@@ -65,9 +65,9 @@ ends_with 1 run suite/a.yaml
 ends_in 'FAIL: `availability < 1%` did not hold'
 ends_with 1 run suite/b.yaml --set objectives=[] --max-events 10
 ends_in 'FAIL: the run ended early'
-ends_with 1 run suite
+ends_with 1 run suite --strict
 ends_in 'FAIL: suite/a.yaml: `availability < 1%` did not hold (and 1 more)'
-ends_with 1 run suite/b.yaml suite/a.yaml
+ends_with 1 run suite/b.yaml suite/a.yaml --strict
 matches '^FAIL: suite/b.yaml: .*availability < 1%'
 
 # A skipped expectation has the reason that the user can act on.
