@@ -249,7 +249,10 @@ struct blame blame_election(struct counterfactuals *x, const struct election_row
     if (*fault == NO_FAULT && (by_random_loss || row->trigger == TRIGGER_STARTUP))
         return (struct blame){.symptom = symptom, .fault = NO_FAULT, .second = NO_FAULT};
     struct blame b = blame_find(x, symptom, *fault);
-    if (b.fault != *fault && b.fault != NO_FAULT && *cause != ROOT_TAKEOVER)
+    /* A wipe also counts as a crash, but its node may have been down already. */
+    const bool only_started
+        = *cause == ROOT_RESTART && fault_does(&x->record->result, b.fault, FAULT_STARTS);
+    if (b.fault != *fault && b.fault != NO_FAULT && *cause != ROOT_TAKEOVER && !only_started)
         *cause = cause_of_fault(&x->record->result, b.fault);
     else if (b.outcome == BLAME_SEVERAL && (*cause == ROOT_TIMEOUT || *cause == ROOT_STARTUP))
         *cause = ROOT_FAULT;

@@ -1,5 +1,6 @@
 #include "analysis/explain/candidacy.h"
 
+#include "algorithms/shared/waits.h"
 #include "analysis/runner/summary/own_words.h"
 
 #define STEPS_MAX 100000u /* a longer chain of causes comes from endless failed rounds */
@@ -93,7 +94,7 @@ void candidacy_skip_ignored(const struct history *h, const struct scenario *s,
             || (r->kind == RECORD_FOLLOWED && r->peer != NODE_NONE))
             break;
         heard |= r->kind == RECORD_DELIVERED && r->peer == e->election->previous_leader
-                 && !s->algorithm->messages[r->detail].for_election;
+                 && waits_restart_with(s->algorithm, r->detail);
         if (r->kind == RECORD_CAMPAIGNED) {
             ignored |= heard;
             first = r;
@@ -107,6 +108,19 @@ void candidacy_skip_ignored(const struct history *h, const struct scenario *s,
     e->earlier += earlier;
 }
 
+/* Whether a message of the leader arrived that begins the wait anew. What the same node sends after
+ * its leadership, for example when it has restarted, does not. */
+static bool is_contact(const struct history *h, const struct scenario *s,
+                       const struct explanation *e, const struct record *r)
+{
+    if (r->kind != RECORD_DELIVERED || r->peer != e->leader
+        || !waits_restart_with(s->algorithm, r->detail))
+        return false;
+    const struct record *sent = history_cause(h, r);
+    return !history_is_from_kernel(h, sent)
+           && (sent == NULL || message_made_at(h, sent) <= e->leadership->end);
+}
+
 void candidacy_find_last_contact(const struct history *h, const struct scenario *s,
                                  struct explanation *e)
 {
@@ -117,15 +131,28 @@ void candidacy_find_last_contact(const struct history *h, const struct scenario 
         const struct record *r = &h->records[i];
         if (r->at < e->leadership->begin)
             return;
-        bool heard = r->kind == RECORD_DELIVERED && r->peer == e->leader
-                     && !s->algorithm->messages[r->detail].for_election
-                     && !history_is_from_kernel(h, history_cause(h, r));
-        if (r->node == e->candidate && (heard || r->kind == RECORD_STARTED)) {
+        if (r->node == e->candidate && (is_contact(h, s, e, r) || r->kind == RECORD_STARTED)) {
             e->armed = r;
             return;
         }
     }
     e->incomplete |= h->skipped;
+}
+
+const struct record *candidacy_deposal(const struct history *h, const struct run_result *result,
+                                       const struct explanation *e)
+{
+    const struct election_row *row = e->election;
+    const struct leadership_row *l = leadership_before(result, row);
+    const bool was_challenged = row->outcome == ELECTION_WON && e->role == ROLE_CHALLENGER;
+    if (l == NULL || !was_challenged || l->end < e->first_candidacy->at || l->end > row->decided)
+        return NULL;
+    for (size_t i = history_since(h, l->end); i < h->count && h->records[i].at == l->end; i++) {
+        const struct record *r = &h->records[i];
+        if (r->kind == RECORD_STEPPED_DOWN && r->node == l->node && r->number < row->decided_record)
+            return r;
+    }
+    return NULL;
 }
 
 static bool led_across(const struct run_result *result, node_id node, sim_ns at)

@@ -2,6 +2,7 @@
 
 #include "analysis/explain/candidacy.h"
 #include "analysis/explain/delivery.h"
+#include "analysis/explain/outcomes.h"
 
 #define ROOT_NAME(name, text, about) text,
 const char *const root_cause_names[ROOT_CAUSE_COUNT] = {ROOT_CAUSES(ROOT_NAME)};
@@ -90,66 +91,6 @@ candidacy_that_raised_term(const struct history *h, struct explanation *e, const
     }
     e->incomplete |= h->skipped;
     return NULL;
-}
-
-/* ---- The leader's messages ------------------------------------------------------------------- */
-
-/* Messages prevent an election if they reach the candidate or the store that keeps the lease. */
-static bool listens(const struct scenario *s, const struct explanation *e, node_id node)
-{
-    return node == e->candidate || node >= s->nodes;
-}
-
-static void note_outcome(const struct past *p, struct message_outcomes *f,
-                         const struct record *sent, const struct record *end, sim_ns until)
-{
-    const bool late = end == NULL || end->at > until;
-    f->sent++;
-    if (!late && end->kind == RECORD_DELIVERED) {
-        f->arrived++;
-        return;
-    }
-    if (late) {
-        const struct record *hold = message_hold(p->history, sent);
-        const bool repeated = hold != NULL && hold->flags != 0;
-        f->late++;
-        f->repeated += repeated;
-        end = repeated ? hold : end;
-    } else {
-        const enum loss_reason reason = message_loss(p->history, p->result, sent, end).reason;
-        f->lost_at_random += reason == LOSS_CHANCE;
-        f->partitioned += reason == LOSS_CUT;
-        f->not_running += reason == LOSS_NOT_RUNNING;
-        f->closed += reason == LOSS_CLOSED;
-    }
-    if (f->bad_count < BAD_MESSAGES_MAX)
-        f->bad[f->bad_count++] = (struct missed_message){sent, end};
-}
-
-static void gather_outcomes(const struct past *p, struct explanation *e)
-{
-    const struct history *h = p->history;
-    const struct scenario *s = p->scenario;
-    node_id leader = e->leader;
-    if (leader == NODE_NONE || e->timer == NULL || e->armed == NULL)
-        return;
-    bool heard = e->armed->kind == RECORD_DELIVERED && e->armed->peer == leader;
-    uint64_t after = heard ? e->armed->cause : e->armed->number;
-    const struct record *first = history_find(h, after);
-    size_t from = first == NULL ? history_since(h, e->armed->at) : (size_t) (first - h->records);
-    sim_ns latest = e->timer->at - usual_latency(s); /* a later message could not arrive in time */
-    for (size_t i = from; i < h->count && h->records[i].at <= e->timer->at; i++) {
-        const struct record *r = &h->records[i];
-        if (r->kind != RECORD_SENT || r->node != leader || r->number <= after
-            || !listens(s, e, r->peer))
-            continue;
-        if (s->algorithm->sends_bytes && history_is_from_kernel(h, r))
-            continue;
-        const struct record *end = message_end(h, r, e->timer->at);
-        bool in_time = end != NULL && end->at <= e->timer->at;
-        if (r->at <= latest || in_time)
-            note_outcome(p, &e->outcomes, r, end, e->timer->at);
-    }
 }
 
 /* ---- What happened to the nodes -------------------------------------------------------------- */
@@ -290,7 +231,8 @@ static bool leader_fell_silent(const struct history *h, const struct explanation
 {
     const struct record *armed = e->armed;
     uint32_t others = 0, own = 0;
-    if (armed->kind != RECORD_DELIVERED || armed->peer != e->leader || e->outcomes.sent > 0)
+    if (armed->kind != RECORD_DELIVERED || armed->peer != e->leader
+        || e->outcomes.sent > e->outcomes.recent)
         return false;
     for (size_t i = history_since(h, from + 1); i < h->count && h->records[i].at <= to; i++) {
         const struct record *r = &h->records[i];
@@ -319,6 +261,11 @@ static enum root_cause cause_of_silence(const struct past *p, struct explanation
     if (stall != NO_FAULT && e->outcomes.arrived == 0) {
         e->fault = stall;
         return ROOT_DISK;
+    }
+    const struct missed_message overdue = e->outcomes.overdue;
+    if (overdue.sent != NULL && e->outcomes.arrived == 0 && p->scenario->services == 0) {
+        t = (struct delivery_error){DELIVERY_SLOW, fault_of(overdue.sent), overdue};
+        return cause_of_error(e, &t, ROOT_TIMEOUT);
     }
     if (e->unnoticed == NULL && leader_fell_silent(p->history, e, from, to))
         return ROOT_TIMEOUT;
@@ -352,7 +299,7 @@ static enum root_cause cause_of_yielding(const struct past *p, struct explanatio
         return ROOT_TAKEOVER;
     e->leader = input->peer;
     e->outcomes = (struct message_outcomes){0};
-    gather_outcomes(p, e);
+    outcomes_gather(p, e);
     enum root_cause cause = cause_of_silence(p, e);
     return cause == ROOT_TIMEOUT ? ROOT_TAKEOVER : cause;
 }
@@ -426,7 +373,7 @@ static void find_circumstances(const struct past *p, struct explanation *e)
 {
     find_leadership(p, e);
     candidacy_find_last_contact(p->history, p->scenario, e);
-    gather_outcomes(p, e);
+    outcomes_gather(p, e);
     if (e->timer != NULL && e->armed != NULL)
         find_events(p, e);
 }
@@ -593,5 +540,6 @@ struct explanation explain_election(const struct history *h, const struct scenar
     if (fault_does(result, e.fault, FAULT_SICKENS))
         e.cause = ROOT_UNHEALTHY;
     trace_removal(result, &e);
+    e.deposal = candidacy_deposal(h, result, &e);
     return e;
 }

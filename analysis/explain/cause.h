@@ -12,7 +12,7 @@
     X(STOP, "stop", "the leader was shut down, or nodes that it needs were shut down")             \
     X(PAUSE, "pause", "the leader, the candidate or nodes that the leader needs were paused")      \
     X(PARTITION, "partition",                                                                      \
-      "a partition separated the leader from nodes that it needs, or from the candidate")          \
+      "a partition cut off the leader, or a node that then began an election")                     \
     X(LOSS, "loss", "heartbeats or other messages that prevent an election were lost at random")   \
     X(DELAY, "delay", "heartbeats or other messages that prevent an election arrived too late")    \
     X(RESTART, "restart", "the candidate had just started and knew no leader yet")                 \
@@ -20,8 +20,7 @@
     X(RESIGNED, "resigned", "the leader stepped down by itself")                                   \
     X(TRANSFER, "transfer", "an operator asked the leader to transfer its leadership")             \
     X(TAKEOVER, "takeover", "a better candidate took over from a healthy leader")                  \
-    X(TIMEOUT, "timeout",                                                                          \
-      "the timeout is shorter than the usual time between messages; none was lost or late")        \
+    X(TIMEOUT, "timeout", "the timeout is shorter than the usual time between messages")           \
     X(DISK, "disk", "the leader, or a node that it needs, waited for a stalled disk")              \
     X(UNHEALTHY, "unhealthy", "a health check failed")                                             \
     X(FAULT, "fault", "a fault disturbed the cluster")                                             \
@@ -55,6 +54,10 @@ extern const char *const candidate_role_abouts[CANDIDATE_ROLE_COUNT];
 struct message_outcomes {
     uint32_t sent, arrived, lost_at_random, partitioned, not_running, closed, late;
     uint32_t repeated; /* of `late`: TCP had to repeat them, or a message before them */
+    uint32_t recent;   /* of `sent`: under way at the timeout, for less than the longest latency */
+    /* The first that left within a timeout after the last one that arrived; or NULLs. It would have
+     * been in time with the latency of that one. */
+    struct missed_message overdue;
     struct missed_message bad[BAD_MESSAGES_MAX]; /* the first that did not arrive in time */
     uint32_t bad_count;
 };
@@ -67,8 +70,9 @@ struct explanation {
     uint32_t fault;  /* the fault behind the cause: its row in the result, or NO_FAULT */
     bool incomplete; /* the history begins too late to hold the whole cause */
 
-    const struct record *candidacy;       /* the first candidacy of the election */
-    const struct record *deposed;         /* the leader's step-down for a higher term; or NULL */
+    const struct record *candidacy; /* the first candidacy of the election */
+    const struct record *deposed;   /* the leader's step-down for a higher term; or NULL */
+    const struct record *deposal;   /* the same after `first_candidacy`, if the election was won */
     const struct record *first_candidacy; /* the candidacy that raised that term; or the candidate's
                                              earliest failed attempt; or `candidacy` */
     uint32_t earlier;                     /* how many candidacies of the candidate had failed */

@@ -524,22 +524,13 @@ static void add_members(struct writer *t)
     }
 }
 
-/* The candidates have deposed a leader that still led when they began. */
+/* The candidates have deposed a leader that still led at their first candidacy. */
 static void add_deposal(struct writer *t)
 {
     const struct explanation *e = t->e;
-    const struct history *h = t->history;
-    const struct leadership_row *l = leadership_before(&t->record->result, e->election);
-    if (l == NULL || e->election->outcome != ELECTION_WON || e->role != ROLE_CHALLENGER
-        || l->end < e->election->started || l->end > e->election->decided)
-        return;
-    for (size_t i = history_since(h, l->end); i < h->count && h->records[i].at == l->end; i++) {
-        const struct record *r = &h->records[i];
-        if (r->kind == RECORD_STEPPED_DOWN && r->node == l->node && r != e->deposed
-            && r != e->leader_event && r != e->lost && r != e->gave_up
-            && r->number < e->election->decided_record)
-            add_event(t, r, ", the leader,");
-    }
+    const struct record *r = e->deposal;
+    if (r != e->deposed && r != e->leader_event && r != e->lost && r != e->gave_up)
+        add_event(t, r, ", the leader,");
 }
 
 void chain_add_election(struct chain *chain, const struct history *h,

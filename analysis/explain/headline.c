@@ -32,7 +32,8 @@ static bool hit_leader(const struct run_record *record, uint32_t fault)
     const sim_ns at = result->faults[fault].begin;
     for (uint32_t i = result->leadership_count; i-- > 0;) {
         const struct leadership_row *l = &result->leaderships[i];
-        if (l->begin > at)
+        /* A node that the fault restarts can lead at once. */
+        if (l->begin > at || (l->begin == at && fault_does(result, fault, FAULT_STARTS)))
             continue;
         const bool is_hit = l->end >= at && fault_hits(result, fault, l->node);
         if (is_hit || !counts_earlier)
@@ -116,6 +117,18 @@ static const char *isolation_words(const struct run_result *result, enum root_ca
                : "latency above the timeout separated the leader from ";
 }
 
+/* A fault whose only target did not lead. False: it is no such crash. */
+static bool put_earlier_crash(FILE *out, const struct run_record *record, uint32_t fault)
+{
+    const struct run_result *result = &record->result;
+    if (!fault_does(result, fault, FAULT_CRASHES) || result->faults[fault].target_count != 1)
+        return false;
+    const node_id node = result->fault_targets[result->faults[fault].target_begin];
+    fprintf(out, "%s %s", phrase_node(record->scenario, node).text,
+            fault_does(result, fault, FAULT_ERASES) ? "started without its data" : "had crashed");
+    return true;
+}
+
 void headline_cause(FILE *out, const struct run_record *record, enum root_cause cause,
                     uint32_t fault, sim_ns lost_at, const char *otherwise)
 {
@@ -135,6 +148,8 @@ void headline_cause(FILE *out, const struct run_record *record, enum root_cause 
         fprintf(out, " %s", several ? process_effects[i].several : process_effects[i].one);
         return;
     }
+    if (cause == ROOT_CRASH && put_earlier_crash(out, record, fault))
+        return;
     if (cause == ROOT_PARTITION && headline_one_way(out, record, fault))
         return;
     if (cause == ROOT_TRANSFER && fault_does(result, fault, FAULT_SHUTS_DOWN)
@@ -200,6 +215,26 @@ void headline_split_brain(FILE *out, const char *before, const struct run_record
                       "{node} stayed leader, too. This split brain lasted until ");
         fprintf(out, "%s.", o->open ? "the run ended" : phrase_instant(o->end).text);
     }
+}
+
+void headline_return(FILE *out, const char *before, const struct history *h,
+                     const struct run_record *record, const struct explanation *e)
+{
+    const struct run_result *result = &record->result;
+    const struct record *end = e->deposed != NULL ? e->deposed : e->deposal;
+    const bool was_deposed = end != NULL && end->detail == STEP_DOWN_HIGHER_TERM;
+    if (!was_deposed || isolated_by(result, e->fault) != e->candidate
+        || !own_words_have_terms(record->scenario) || e->first_candidacy->kind != RECORD_CAMPAIGNED)
+        return;
+    const struct fault_row *f = &result->faults[e->fault];
+    const struct record *told = history_cause(h, end);
+    const bool was_isolated = f->begin <= e->first_candidacy->at && e->first_candidacy->at < f->end;
+    if (!was_isolated || end->at < f->end || told == NULL || told->kind != RECORD_DELIVERED)
+        return;
+    fputs(before, out);
+    own_words_put(out, record->scenario, e->candidate,
+                  "{node} raised its term while it was isolated, and deposed the leader when it "
+                  "returned.");
 }
 
 void headline_settings(FILE *out, const char *before, const struct history *h,

@@ -23,4 +23,9 @@ void headline_settings(FILE *out, const char *before, const struct history *h,
 void headline_split_brain(FILE *out, const char *before, const struct run_record *record,
                           const struct election_row *row);
 
+/* Writes `before` and a sentence if the candidate came back from an isolation with a higher term,
+ * and thereby deposed the leader. */
+void headline_return(FILE *out, const char *before, const struct history *h,
+                     const struct run_record *record, const struct explanation *e);
+
 #endif

@@ -63,11 +63,16 @@ static bool begin_cause(struct search *s, uint32_t traced)
     if (b->fault == traced || s->outage->number == 0)
         return true;
     enum root_cause cause = cause_of_fault(&s->record->result, b->fault);
-    put_words(s, b->fault == NO_FAULT      ? "unknown"
-                 : cause == ROOT_LOSS      ? "the network lost messages"
-                 : cause == ROOT_DELAY     ? LATE_MESSAGES
-                 : cause == ROOT_PARTITION ? "the network was partitioned"
-                                           : root_cause_about(s->record->scenario, cause));
+    const char *words = b->fault == NO_FAULT      ? "unknown"
+                        : cause == ROOT_LOSS      ? "the network lost messages"
+                        : cause == ROOT_DELAY     ? LATE_MESSAGES
+                        : cause == ROOT_PARTITION ? "the network was partitioned"
+                                                  : NULL;
+    if (words != NULL)
+        put_words(s, words);
+    else
+        headline_cause(s->out, s->record, cause, b->fault, s->outage->begin,
+                       root_cause_about(s->record->scenario, cause));
     return false;
 }
 
@@ -103,6 +108,7 @@ static bool explain_by_election(struct search *s, const struct outage *outage,
                     is_known_delay ? LATE_MESSAGES : root_cause_about(s->record->scenario, e.cause),
                     e.fault, row->vacant);
     headline_settings(s->out, " ", &s->history, s->record, &e);
+    headline_return(s->out, " ", &s->history, s->record, &e);
     headline_split_brain(s->out, " ", s->record, row);
     const sim_ns before = row->started - outage->begin;
     if (before > (outage->end - outage->begin) / 2
@@ -301,7 +307,8 @@ static bool put_disk(struct search *s, node_id node, const struct outage *outage
 static void put_delivery_error(struct search *s, node_id leader, const struct outage *outage)
 {
     static const char *const words[DELIVERY_KIND_COUNT] = {
-        [DELIVERY_OK] = "no message was lost or late, but the guard refused the operations",
+        [DELIVERY_OK]
+        = "no message was lost or unusually slow, but the guard refused the operations",
         [DELIVERY_PARTITIONED] = "a partition separated the leader from other nodes",
         [DELIVERY_HELD] = "the network held back the leader's messages or their answers",
         [DELIVERY_DOWN] = "nodes that the leader needs had crashed",
@@ -481,11 +488,15 @@ bool outage_explain(const struct run_record *record, uint64_t events_max,
     good = counterfactuals_close(&s.runs, failure) && good;
     explained->summary = builder_close(&summary);
     history_clear(&s.history);
+    good = good
+           && account_find(record, events_max, outage, &explained->blame, &explained->account,
+                           failure);
     return good && arena_check(&explained->chain.arena, failure);
 }
 
 void outage_explained_clear(struct outage_explained *explained)
 {
     chain_clear(&explained->chain);
+    account_clear(&explained->account);
     *explained = (struct outage_explained){.fault = NO_FAULT};
 }

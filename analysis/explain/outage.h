@@ -3,6 +3,7 @@
 #define CONCLAVE_EXPLAIN_OUTAGE_H
 
 #include "analysis/base/failure.h"
+#include "analysis/explain/account.h"
 #include "analysis/explain/blame.h"
 #include "analysis/explain/chain.h"
 #include "analysis/runner/run_one.h"
@@ -52,7 +53,8 @@ struct outage_explained {
     const char *summary; /* what happened and why, in a few sentences; in the arena of `chain` */
     uint32_t fault;      /* row of the fault behind the outage, or NO_FAULT */
     struct blame blame;  /* the counterfactual test of that fault, and of a second one */
-    struct chain chain;  /* the events, latest first */
+    struct account account;
+    struct chain chain; /* the events, latest first */
 };
 
 /* Repeats the run to explain one outage. Free the result with outage_explained_clear(), also after

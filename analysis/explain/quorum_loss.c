@@ -32,6 +32,20 @@ static uint32_t most_together(const struct world *w, node_id first, node_id end)
     return most;
 }
 
+static uint32_t isolated_voters(const struct world *w, uint32_t voters)
+{
+    uint32_t alone = 0;
+    bool others_meet = false;
+    for (node_id id = 0; id < world_scenario(w)->nodes; id++) {
+        if (!member_is_in(voters, id) || !is_up(w, id))
+            continue;
+        const bool meets = (membership_passing(w, id, reaches) & voters & ~member_bit(id)) != 0;
+        alone |= meets ? 0 : member_bit(id);
+        others_meet |= meets;
+    }
+    return others_meet ? alone : 0;
+}
+
 /* False if enough voters of this set have the data and reach each other. */
 static bool lacks_voters(struct quorum_loss *q, const struct world *w, struct member_set set)
 {
@@ -49,6 +63,7 @@ static bool lacks_voters(struct quorum_loss *q, const struct world *w, struct me
         return false;
     q->nodes = "voters";
     q->set = set;
+    q->isolated = isolated_voters(w, set.voters);
     return true;
 }
 
@@ -170,6 +185,13 @@ bool quorum_loss_find(const struct run_record *record, uint64_t events_max, sim_
     return replay_inspect(record, events_max, at, count, q, failure);
 }
 
+struct quorum_loss quorum_loss_now(const struct world *w)
+{
+    struct quorum_loss q = {.nodes = NULL};
+    count(&q, w);
+    return q;
+}
+
 static struct phrase requirement_of(const struct quorum_loss *q)
 {
     switch (q->lack) {
@@ -189,7 +211,7 @@ static struct phrase requirement_of(const struct quorum_loss *q)
 struct phrase quorum_loss_reason(const struct quorum_loss *q)
 {
     sim_assert(q->nodes != NULL);
-    const bool some_lack_data = (q->set.voters & ~q->dead & q->behind) != 0;
+    const bool some_lack_data = (q->set.voters & ~q->dead & ~q->isolated & q->behind) != 0;
     if (q->together == 0 && q->lack != LACK_OF_WEIGHT && !some_lack_data)
         return q->is_store ? phrase_format("the store is unavailable")
                            : phrase_format("none of the %s is up", q->nodes);
@@ -217,10 +239,12 @@ static void print_voters(FILE *out, const struct quorum_loss *q)
             plural(member_count(alive), "is", "are"));
     print_nodes(out, ": ", q->set.voters & q->dead, "is dead, but was never removed",
                 "are dead, but were never removed");
-    print_nodes(out, ". ", alive & q->behind, "has not caught up", "have not caught up");
+    print_nodes(out, ". ", q->isolated, "is isolated", "are isolated");
+    print_nodes(out, ". ", alive & ~q->isolated & q->behind, "has not caught up",
+                "have not caught up");
     print_nodes(out, ". ", q->set.learners & ~q->dead, "runs, but has no vote yet",
                 "run, but have no vote yet");
-    if (q->together < member_count(alive & ~q->behind))
+    if (q->together < member_count(alive & ~q->isolated & ~q->behind))
         fprintf(out, ". Because of partitions or pauses, at most %" PRIu32 " can reach each other",
                 q->together);
     fprintf(out, ". A quorum needs %" PRIu32 ".", q->all / 2 + 1);

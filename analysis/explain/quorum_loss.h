@@ -29,6 +29,7 @@ struct quorum_loss {
     /* If the members have changed; else `set` is empty. */
     struct member_set set;
     uint32_t dead, behind; /* of all nodes, with member_bit() */
+    uint32_t isolated;     /* running voters that reach no other one, although others do */
     bool is_uncommitted;   /* servers act on `set` all the same */
     /* The nodes that the cluster has removed by itself, and when it removed the last of them. */
     uint32_t pruned;
@@ -38,6 +39,8 @@ struct quorum_loss {
 /* Repeats the run, and counts just after `at`. False: *failure says why. */
 bool quorum_loss_find(const struct run_record *record, uint64_t events_max, sim_ns at,
                       struct quorum_loss *q, struct failure *failure);
+/* The same for the present instant of a run, without `at` and the pruned nodes. */
+struct quorum_loss quorum_loss_now(const struct world *w);
 /* A short clause: "quorum lost (1 of 3 members available)". `nodes` must not be NULL. */
 struct phrase quorum_loss_reason(const struct quorum_loss *q);
 /* Writes `before` and a sentence, or nothing if there were enough nodes. */

@@ -2,6 +2,7 @@
 #ifndef CONCLAVE_EXPLAIN_WHY_ELECTION_H
 #define CONCLAVE_EXPLAIN_WHY_ELECTION_H
 
+#include "analysis/explain/account.h"
 #include "analysis/explain/blame.h"
 #include "analysis/explain/breakdown.h"
 #include "analysis/explain/chain.h"
@@ -15,6 +16,7 @@ struct why_election {
     struct history history;
     struct explanation explanation;
     struct blame blame;
+    struct account account; /* of the outage that the election ended; can be empty */
     struct chain chain;
     /* Only after why_election_find_details(). */
     struct quorum_loss quorum;

@@ -27,6 +27,7 @@ static void print_heading(const struct run_record *record, const struct history 
     fault_print_aside(text_out(), record, e->fault, known);
     fputc('.', text_out());
     headline_settings(text_out(), "\n", h, record, e);
+    headline_return(text_out(), "\n", h, record, e);
     headline_split_brain(text_out(), "\n", record, row);
 }
 
@@ -39,6 +40,7 @@ void why_print_election(const struct run_record *record, const struct why_electi
     quorum_print_margin(text_out(), "\n", &found->quorum, &record->result, found->blame.fault);
     blame_print(text_out(), "\n", record, &found->blame, known);
     fputc('\n', text_out());
+    account_print(text_out(), record->scenario, &found->account);
     chain_print(text_out(), &found->chain);
     if (found->explanation.incomplete)
         fputs("  earlier causes are beyond the history that `why` keeps\n", text_out());

@@ -1,0 +1,45 @@
+/* The setting behind each wait of Conclave's own algorithms. Only explanations read this.
+ *
+ * One timer can serve several settings, and a tick only counts another timeout. So a rule says in
+ * which situation it holds. The first rule that holds names the wait. If none holds, the wait has
+ * no setting: that is better than a wrong one. */
+#ifndef CONCLAVE_ALGORITHMS_SHARED_WAITS_H
+#define CONCLAVE_ALGORITHMS_SHARED_WAITS_H
+
+#include "sim/algorithm.h"
+
+/* What is true of a wait. */
+enum wait_fact {
+    /* The node, just before the timer fires: */
+    WAIT_FOLLOWS = 1u << 0, /* it knows a leader */
+    WAIT_CAMPAIGNS = 1u << 1,
+    WAIT_LEADS = 1u << 2,
+    /* The event that set the timer: */
+    WAIT_SET_BY_MESSAGE = 1u << 3,
+    WAIT_SET_BY_CANDIDACY = 1u << 4,
+    /* The outage: */
+    WAIT_AFTER_CANDIDACY = 1u << 5, /* its first candidacy is over */
+    WAIT_AFTER_HANDOVER = 1u << 6,  /* it began when the leader was stopped, or handed over */
+    WAIT_AFTER_BLOCKAGE = 1u << 7   /* nobody could win at first, while timeouts may have run out */
+};
+
+struct wait_rule {
+    const char *timer; /* its name in the algorithm's `timers`; NULL ends a list */
+    /* A text as in sim/words.h, without a full stop. Its first option is the setting to change. The
+     * rule does not hold if one of its options is 0. */
+    const char *text;
+    uint32_t with, without; /* sets of enum wait_fact: all of these, and none of those */
+    const char *only_if;    /* a switch that must be on; or NULL */
+    /* The rule does not hold if the wait is shorter or longer than this percentage of the product
+     * of the options. 0: no limit. */
+    uint32_t least, most;
+    bool repeats; /* the limits apply to the sum of the timer's periods, and not to each */
+};
+
+/* The rules of an algorithm; NULL for others' code. */
+const struct wait_rule *waits_of(const struct algorithm *algorithm);
+
+/* Whether a message of this kind from the leader begins a follower's wait anew. */
+bool waits_restart_with(const struct algorithm *algorithm, uint32_t kind);
+
+#endif
