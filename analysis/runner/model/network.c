@@ -15,6 +15,7 @@ struct place {
     const char *name;
     node_id first, second; /* `second` is NODE_NONE if the place has one node */
     uint32_t region;
+    const struct distribution *latency_to[PLACES_MAX]; /* each other place */
 };
 
 struct places {
@@ -67,9 +68,26 @@ static void find_places(const struct model *m, struct places *p)
         } else {
             const char *name = is_named[id] ? TEXT(m, "%s", phrase_node(s, id).text)
                                             : name_of_place(m, id, has_named[key]);
-            p->all[p->count++] = (struct place){name, id, NODE_NONE, region};
+            p->all[p->count++] = (struct place){name, id, NODE_NONE, .region = region};
             if (!is_named[id])
                 shared[key] = &p->all[p->count - 1];
+        }
+    }
+}
+
+/* As latency_between(), but in one pass, because a file can have a rule for each pair of nodes. */
+static void find_latencies(const struct scenario *s, struct places *p)
+{
+    for (struct place *a = p->all; a < p->all + p->count; a++) {
+        for (unsigned b = 0; b < p->count; b++)
+            a->latency_to[b] = &s->network.latency;
+        for (uint32_t i = 0; i < s->link_count; i++) {
+            const struct link_rule *rule = &s->links[i];
+            if (!rule->conditions.has_latency || !names_node(s, &rule->from, a->first))
+                continue;
+            for (unsigned b = 0; b < p->count; b++)
+                if (names_node(s, &rule->to, p->all[b].first))
+                    a->latency_to[b] = &rule->conditions.latency;
         }
     }
 }
@@ -121,14 +139,17 @@ struct trips {
     bool is_usual_inside, is_usual_to_services, is_usual_elsewhere;
 };
 
-static void add_trip(const struct scenario *s, struct trips *all, const struct place *a,
-                     const struct place *b)
+static void add_trip(const struct scenario *s, struct trips *all, const struct places *p,
+                     unsigned from, unsigned to)
 {
-    const node_id other = a == b ? a->second : b->first;
-    if (other == NODE_NONE)
+    const struct place *a = &p->all[from], *b = &p->all[to];
+    struct trip t = {a, b, a->latency_to[to], b->latency_to[from]};
+    if (a == b && a->second == NODE_NONE)
         return;
-    const struct trip t
-        = {a, b, latency_between(s, a->first, other), latency_between(s, other, a->first)};
+    if (a == b) {
+        t.there = latency_between(s, a->first, a->second);
+        t.back = latency_between(s, a->second, a->first);
+    }
     const bool has_regions = a->region != NODE_NONE && b->region != NODE_NONE;
     const bool is_usual = t.there == &s->network.latency && t.back == t.there;
     if (is_usual && has_regions && a->region == b->region) {
@@ -164,9 +185,10 @@ static void write_round_trips(struct model *m)
     struct places places = {0};
     struct trips all = {0};
     find_places(m, &places);
+    find_latencies(s, &places);
     for (unsigned a = 0; a < places.count; a++)
         for (unsigned b = a; b < places.count; b++)
-            add_trip(s, &all, &places.all[a], &places.all[b]);
+            add_trip(s, &all, &places, a, b);
     const char *usual
         = time_of(m, (struct trip){.there = &s->network.latency, .back = &s->network.latency});
     const struct model_pair others = {where_usual(m, &all), usual};
@@ -192,7 +214,8 @@ static void write_round_trips(struct model *m)
 
 /* ---- Messages -------------------------------------------------------------------------------- */
 
-static const char *luck_of(const struct model *m, const struct link_conditions *c, bool tells_zero)
+static const char *loss_words(const struct model *m, const struct link_conditions *c,
+                              bool tells_zero)
 {
     const char *text = "";
     if (c->has_burst)
@@ -220,23 +243,23 @@ static void write_messages(struct model *m)
     m->label = "messages";
     if (!has_tcp)
         model_line(m, "datagrams%s; %s", s->fifo ? ", in order" : "",
-                   luck_of(m, &s->network, true));
+                   loss_words(m, &s->network, true));
     else if (s->network.has_burst || s->network.loss > 0)
         model_line(m, "TCP; of its packets, %s and then retransmitted",
-                   luck_of(m, &s->network, true));
+                   loss_words(m, &s->network, true));
     else
         model_line(m, "TCP; no packet loss");
     for (uint32_t i = 0; i < s->link_count; i++) {
         const struct link_rule *rule = &s->links[i], *next = rule + 1;
-        const char *luck = luck_of(m, &rule->conditions, false);
+        const char *loss = loss_words(m, &rule->conditions, false);
         const bool is_mutual = i + 1 < s->link_count && are_same(&rule->from, &next->to)
                                && are_same(&rule->to, &next->from)
-                               && strcmp(luck, luck_of(m, &next->conditions, false)) == 0;
+                               && strcmp(loss, loss_words(m, &next->conditions, false)) == 0;
         i += is_mutual;
-        if (*luck != '\0' && count++ < LOSSES_MAX)
+        if (*loss != '\0' && count++ < LOSSES_MAX)
             model_line(
                 m, is_mutual ? "between %s and %s, %s" : "in the direction from %s to %s, %s",
-                model_selector(m, &rule->from, NULL), model_selector(m, &rule->to, NULL), luck);
+                model_selector(m, &rule->from, NULL), model_selector(m, &rule->to, NULL), loss);
     }
     if (count > LOSSES_MAX)
         model_line(m, "and %u more", count - LOSSES_MAX);
