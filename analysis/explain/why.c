@@ -88,7 +88,7 @@ static bool compare_with(const struct answer *a)
 }
 
 /* Scripts find a long outage in the JSON even if another fault has cost more. */
-static bool explain_main_outage(const struct answer *a)
+static bool explain_main_outage(const struct answer *a, const struct why_election *found)
 {
     const struct ranked_entry *cause = a->overview->focus;
     uint32_t outage;
@@ -97,6 +97,8 @@ static bool explain_main_outage(const struct answer *a)
     const bool takes_any = outage == NO_OUTAGE && cause != NULL && a->json != NULL;
     if (takes_any && !why_main_outage(a->record, NULL, &outage, a->failure))
         return false;
+    if (outage == NO_OUTAGE && a->json != NULL)
+        account_json(a->json, &found->account);
     return outage == NO_OUTAGE
            || why_outage_before_more(a->record, a->events_max, outage, a->json, a->failure);
 }
@@ -158,7 +160,9 @@ static bool election_as_json(const struct answer *a, struct steps steps,
     print_steps(a, steps);
     if (!print_fix(a, &prevention)) /* the breakdown needs it */
         return false;
-    if (a->request->election == NULL && !explain_main_outage(a))
+    if (a->request->election != NULL)
+        account_json(a->json, &found->account);
+    else if (!explain_main_outage(a, found))
         return false;
     if (found->breakdown.main != NULL
         && !why_breakdown_json(a->json, a->record, &found->breakdown, &prevention, a->failure))
@@ -177,7 +181,7 @@ static bool election_as_text(const struct answer *a, struct steps steps,
     print_steps(a, steps);
     if (steps.violation != NULL || steps.safety != NULL)
         text_line("");
-    if (a->request->election == NULL && !explain_main_outage(a))
+    if (a->request->election == NULL && !explain_main_outage(a, found))
         return false;
     if (shows_breakdown(a->overview, &found->breakdown))
         why_breakdown_print(a->record, &found->breakdown);

@@ -143,7 +143,8 @@ bool why_election_find(const struct run_record *record, uint64_t events_max, con
                              &found->blame, failure))
         return false;
     chain_add_election(&found->chain, &found->history, record, &found->explanation);
-    return chain_add_refusals(&found->chain, record, events_max, row, failure);
+    return chain_add_refusals(&found->chain, record, events_max, row, failure)
+           && account_of_election(record, events_max, row, &found->blame, &found->account, failure);
 }
 
 bool why_election_find_details(const struct run_record *record, uint64_t events_max,
@@ -157,6 +158,7 @@ bool why_election_find_details(const struct run_record *record, uint64_t events_
 void why_election_clear(struct why_election *found)
 {
     breakdown_clear(&found->breakdown);
+    account_clear(&found->account);
     chain_clear(&found->chain);
     history_clear(&found->history);
 }

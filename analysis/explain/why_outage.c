@@ -41,9 +41,10 @@ static bool list_all(const struct wording *wording, const struct outages_found *
                                number, list);
 }
 
-static void print_text(const struct outage_explained *e)
+static void print_text(const struct run_record *record, const struct outage_explained *e)
 {
     text_line(e->summary);
+    account_print(text_out(), record->scenario, &e->account);
     chain_print(text_out(), &e->chain);
 }
 
@@ -60,6 +61,7 @@ static void print_json(struct json *j, const struct outage *outage,
     blame_json(j, &e->blame);
     json_number(j, "second_share_ns", e->blame.share);
     json_end(j, '}');
+    account_json(j, &e->account);
 }
 
 /* `is_whole`: the outage is the whole answer, and no part of a longer one. */
@@ -78,12 +80,12 @@ static bool explain(const struct run_record *record, uint64_t events_max, uint64
     if (good && !is_whole && j != NULL) {
         print_json(j, &found.all[number], &explained);
     } else if (good && !is_whole) {
-        print_text(&explained);
+        print_text(record, &explained);
         text_line("");
     } else if (good && j == NULL) {
         const struct outage *outage = &found.all[number];
         struct printed printed;
-        print_text(&explained);
+        print_text(record, &explained);
         good = printed_find(record, events_max, outage->begin, outage->end, &printed, failure);
         printed_print(text_out(), record, &printed);
     } else if (good) {

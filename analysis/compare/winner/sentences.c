@@ -207,7 +207,7 @@ static void say_winner(struct telling *t, const struct contender *baseline)
     SAY(t,
         t->answer->recommends
             ? "Choose %s"
-            : "%s fails over faster in this scenario, but shorter stalls depose its leader",
+            : "%s fails over faster in this scenario, but shorter stalls would depose its leader",
         t->best->name);
     end_headline(t);
     say_difference(t, step, "it");

@@ -27,7 +27,7 @@ enum caveat { /* in the order of their lines */
 };
 
 #define SHORTER_TIMEOUTS                                                                           \
-    "The best variant only has shorter timeouts, so shorter stalls depose its leader."
+    "The best variant only has shorter timeouts, so shorter stalls would depose its leader."
 
 struct answer {
     const char *headline;              /* without a full stop */
