@@ -48,6 +48,8 @@ VARIANT=decodes-snapshot runs 0 --trace snapshots
 inside snapshots matches 'snapshot 9 begins with 10[0-9]{2}' # a command
 VARIANT=skips-entry runs 1 && says 'applied index 4 before index 3'
 VARIANT=forgets-snapshot runs 1 && says 'wrong snapshot applied'
+VARIANT=votes-twice runs 0,1 --set network.latency=100ms..300ms && says 'voted for two candidates in term'
+runs 0,1 --set network.latency=100ms..300ms && omits 'voted for two'
 
 # An edit of another package leads to a new build, whose error has the user's line and column.
 echo 'func f() { for { missing() } }' >>"$lab/../timing/timing.go"
@@ -89,6 +91,11 @@ VARIANT=forgets-vote ends_with 1 fuzz --program "$lab" -o bug.yaml && says 'two 
 VARIANT=forgets-vote ends_with 1 run bug.yaml --program "$lab"
 ends_with 0 run bug.yaml --program "$lab"
 VARIANT=panics-twice ends_with 1 fuzz --program "$lab" --runs 1 -o two.yaml && says 'bug in the runs before the search' '(two.yaml), legal_calls (two-2.yaml)'
+
+# Before 2021, students named the fields of a snapshot.
+copy renamed 6.824/
+sed -i -E 's/\bSnapshot(:| +\[\]byte)/Data\1/' "$lab"/{message,raft}.go
+runs 0 && says 'snapshots are not tested, because ApplyMsg has no field Snapshot'
 
 # GOPATH, no snapshots, and test files that do not compile.
 copy 2018 ''

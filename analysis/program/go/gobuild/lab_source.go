@@ -9,6 +9,7 @@ import (
 	"go/token"
 	"os"
 	"path/filepath"
+	"slices"
 	"sort"
 	"strconv"
 	"strings"
@@ -97,6 +98,7 @@ func readLab(folder string) ([]*source, error) {
 	if !declares(sources, "Make") || !declares(sources, "Raft") {
 		return nil, errors.New("a lab of 6.824 or 6.5840 has a function Make and a type Raft, and this folder does not" + suggestLab(folder))
 	}
+	noteSnapshotFields(sources)
 	for _, path := range goFiles(folder) {
 		if !isTestFile(path) {
 			continue
@@ -107,6 +109,30 @@ func readLab(folder string) ([]*source, error) {
 	}
 	removeTester(sources)
 	return sources, nil
+}
+
+// noteSnapshotFields tells the author of a lab with snapshots why it takes none: see lab/apply.go.
+func noteSnapshotFields(sources []*source) {
+	missing := []string{"SnapshotValid", "SnapshotIndex", "Snapshot"}
+	hasMessage, hasSnapshots := false, false
+	inspect(sources, func(_ *source, node ast.Node) {
+		switch node := node.(type) {
+		case *ast.FuncDecl:
+			hasSnapshots = hasSnapshots || strings.Contains(strings.ToLower(node.Name.Name), "snap")
+		case *ast.TypeSpec:
+			if message, ok := node.Type.(*ast.StructType); ok && node.Name.Name == "ApplyMsg" {
+				hasMessage = true
+				for _, field := range message.Fields.List {
+					for _, name := range field.Names {
+						missing = slices.DeleteFunc(missing, func(other string) bool { return other == name.Name })
+					}
+				}
+			}
+		}
+	})
+	if hasMessage && hasSnapshots && len(missing) > 0 {
+		fmt.Fprintf(os.Stderr, "conclave: note: snapshots are not tested, because ApplyMsg has no field %s\n", strings.Join(missing, " or "))
+	}
 }
 
 func suggestLab(folder string) string {

@@ -95,11 +95,21 @@ func commandIndex(message reflect.Value) int {
 	return member[int](message, "CommandIndex")
 }
 
+// hasSnapshotFields looks for the names of 2021 and later. Before, students chose their own.
+func hasSnapshotFields(message reflect.Type) bool {
+	for _, name := range []string{"SnapshotValid", "SnapshotIndex", "Snapshot"} {
+		if _, exists := message.FieldByName(name); !exists {
+			return false
+		}
+	}
+	return true
+}
+
 // apply is the service on top of Raft.
 func (p *peer) apply(applyCh reflect.Value) {
 	defer Recover()
 	highest, every := 0, p.Count("snapshot_every")
-	_, canApplySnapshot := applyCh.Type().Elem().FieldByName("SnapshotValid")
+	canApplySnapshot := hasSnapshotFields(applyCh.Type().Elem())
 	takesSnapshots := hasSnapshots && canApplySnapshot && every > 0
 	for message := range applyCh.Seq() {
 		if len(p.Peers) == 0 {
@@ -109,7 +119,7 @@ func (p *peer) apply(applyCh reflect.Value) {
 		}
 		switch index := commandIndex(message); {
 		case p.history.isVoid:
-		case member[bool](message, "SnapshotValid"):
+		case canApplySnapshot && member[bool](message, "SnapshotValid"):
 			highest = max(highest, p.installSnapshot(message))
 		case index > 0:
 			p.history.addCommand(p.ID, index, member[any](message, "Command"))

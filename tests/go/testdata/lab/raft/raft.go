@@ -130,7 +130,7 @@ func (r *Raft) RequestVote(args *Args, reply *Reply) {
 	defer r.saveAndUnlock()
 	own := r.termAt(r.last())
 	isRecent := args.LogTerm > own || args.LogTerm == own && args.Index >= r.last()
-	if r.isCurrent(args.Term) && r.vote < 0 && isRecent {
+	if r.isCurrent(args.Term) && (r.vote < 0 || variant == "votes-twice") && isRecent {
 		r.vote, reply.Success = args.From, true
 		r.postpone()
 	}
