@@ -2,6 +2,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "analysis/program/native/calls/beneath.h"
 #include "analysis/program/native/calls/changes.h"
 #include "analysis/program/native/calls/clocks.h"
 #include "analysis/program/native/calls/disk.h"
@@ -37,8 +38,9 @@ static long sys_faccessat2(int folder, const char *path, int mode, int flags)
     long result = path_resolve(folder, path, flags, &place);
     if (result < 0 || place.kind == PLACE_DESCRIPTOR)
         return result;
-    result = real(access, place.real, mode);
-    return result == 0 && (mode & W_OK) != 0 && place.kind == PLACE_READ_ONLY ? -EROFS : result;
+    result = real(access, place.real, place.is_beneath ? mode & ~W_OK : mode);
+    const bool is_fixed = place.kind == PLACE_READ_ONLY && !place.is_beneath;
+    return result == 0 && (mode & W_OK) != 0 && is_fixed ? -EROFS : result;
 }
 
 static long sys_readlinkat(int folder, const char *path, char *into, int size)
@@ -92,6 +94,8 @@ static bool exists(const struct place *p)
 static long resolve_entry(int folder, const char *path, struct place *p, int if_exists)
 {
     const long result = path_resolve(folder, path, AT_SYMLINK_NOFOLLOW, p);
+    if (result == 0)
+        beneath_copy(p);
     if (result < 0 || p->kind == PLACE_OWN)
         return result;
     return exists(p) ? -if_exists : -EROFS;
@@ -147,6 +151,8 @@ static long sys_symlinkat(const char *target, int folder, const char *path)
 static long sys_unlinkat(int folder, const char *path, int flags)
 {
     const long result = resolve_entry(folder, path, &place, EROFS);
+    if (result == 0)
+        beneath_release(&place);
     return result < 0 ? result : entry_changed(&place, real(unlinkat, AT_FDCWD, place.real, flags));
 }
 
@@ -156,6 +162,8 @@ static long sys_renameat2(int folder, const char *path, int new_folder, const ch
     long result = resolve_entry(folder, path, &place, EROFS);
     if (result < 0 || (result = resolve_entry(new_folder, new_path, &other_place, EROFS)) < 0)
         return result;
+    beneath_release(&place);
+    beneath_release(&other_place);
     const bool replaces = exists(&other_place);
     result = real(renameat2, AT_FDCWD, place.real, AT_FDCWD, other_place.real, flags);
     if (result == 0 && replaces)
@@ -171,6 +179,7 @@ static long sys_linkat(int folder, const char *path, int new_folder, const char 
         = path_resolve(folder, path, flags & AT_SYMLINK_FOLLOW ? 0 : AT_SYMLINK_NOFOLLOW, &place);
     if (result < 0 || (result = resolve_entry(new_folder, new_path, &other_place, EEXIST)) < 0)
         return result;
+    beneath_copy(&place);
     if (!place_is_own(&place))
         return -EXDEV;
     return entry_changed(&other_place, real(link, place.real, other_place.real));
@@ -194,6 +203,8 @@ static long open_real(int flags, int mode)
     const int not_for_linux = O_CLOEXEC | O_SYNC | O_DIRECT | O_NOATIME | O_ASYNC;
     const bool writes = (flags & O_PATH) == 0 && (flags & (O_ACCMODE | O_TRUNC)) != 0;
     struct stat facts;
+    if (writes)
+        beneath_copy(&place);
     const long found = real(lstat, place.real, &facts);
     if (!place_is_own(&place) && (found == 0 ? writes : (flags & O_CREAT) != 0))
         return found == 0 && (flags & O_EXCL) != 0 ? -EEXIST : -EROFS;
@@ -261,6 +272,7 @@ static long resolve_own(int folder, const char *path, int flags)
         return gap_refuse(EINVAL, "a change of the mode, owner or dates of a special file");
     if (place.kind == PLACE_DESCRIPTOR)
         return disk_check_own(place.number);
+    beneath_copy(&place);
     return place_is_own(&place) ? 0 : exists(&place) ? -EROFS : -ENOENT;
 }
 

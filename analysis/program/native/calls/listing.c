@@ -3,6 +3,7 @@
 #include <stddef.h>
 #include <string.h>
 
+#include "analysis/program/native/calls/beneath.h"
 #include "analysis/program/native/calls/disk.h"
 #include "analysis/program/native/calls/facts.h"
 #include "analysis/program/native/calls/paths.h"
@@ -40,12 +41,13 @@ static void add_entry(struct disk_file *d, const char *name, long inode, int typ
     strcpy(e->d_name, name);
 }
 
-static long list_real(int fd, struct disk_file *d)
+static long list_real(int fd, struct disk_file *d, const char *name)
 {
     struct buffer all = {0}, entries = {0};
     long got = real(lseek, fd, 0, SEEK_SET);
     while (got >= 0 && (got = real(getdents64, fd, buffer_room(&all, PIECE), PIECE)) > 0)
         all.length += got;
+    beneath_list(name, &all);
     for (long at = 0; at < all.length; at += ((struct dirent64 *) (all.at + at))->d_reclen)
         buffer_add(&entries, &(struct entry){(struct dirent64 *) (all.at + at)},
                    sizeof(struct entry));
@@ -100,7 +102,7 @@ static long list(int fd, struct disk_file *d)
     else if (result == 0 && d->is_in_root && !d->is_own)
         list_facts(d, name);
     else if (result == 0 && strcmp(name, "/dev") != 0)
-        return list_real(fd, d);
+        return list_real(fd, d, name);
     return result;
 }
 

@@ -31,6 +31,7 @@ static const struct {
     /* These tune what the simulated network lacks: windows, Nagle's algorithm, routers. */
     [OPTION_FIRST_REMEMBERED] = {SOL_SOCKET, SO_SNDBUF, 212992, false},
     {SOL_SOCKET, SO_RCVBUF, 212992, false},
+    {SOL_SOCKET, SO_RCVLOWAT, 1, false}, /* a reader wakes at the first byte all the same */
     {SOL_SOCKET, SO_PRIORITY, 0, false},
     {SOL_SOCKET, SO_OOBINLINE, 0, true},
     {IPPROTO_TCP, TCP_NODELAY, 0, true},

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/program/disk/folder.h"
+#include "analysis/program/native/calls/beneath.h"
 #include "analysis/program/native/calls/facts.h"
 #include "analysis/program/native/calls/installed.h"
 #include "analysis/program/native/core/gaps.h"
@@ -12,7 +13,7 @@
 #define LINKS_MAX 40
 #define ENOT_SIMULATED 513 /* path_resolve() turns it into ENOENT and a note */
 
-static const char *const own_folders[] = {"/conclave", "/tmp", "/dev/shm", "/run"};
+static const char *const own_folders[] = {PATH_HOME, "/tmp", "/dev/shm", "/run"};
 /* The launcher writes these into the node's root. */
 static const char *const own_settings[]
     = {"/etc/hosts", "/etc/hostname", "/etc/nsswitch.conf", "/etc/resolv.conf"};
@@ -55,6 +56,12 @@ static bool is_any(const char *name, const char *const *names, int count)
         if (strcmp(name, names[i]) == 0)
             return true;
     return false;
+}
+
+const char *path_in_home(const char *name)
+{
+    const char *rest = inside(name, machine->beneath);
+    return rest != NULL ? rest : inside(name, PATH_HOME);
 }
 
 void path_open_window(int which, const char *real_path)
@@ -128,8 +135,15 @@ static long classify(struct place *p)
     const char *rest = inside_any(name, own_folders, COUNT_OF(own_folders));
     p->kind = PLACE_READ_ONLY;
     p->is_program = strcmp(name, "/proc/self/exe") == 0;
+    p->is_beneath = false;
     bool is_fact = false;
-    if (is_in_window(name)) {
+    const char *home = "";
+    if (inside(name, machine->beneath) != NULL) {
+        name += strlen(machine->beneath);
+        p->kind = *name == '\0' ? PLACE_OWN_TOP : PLACE_OWN;
+        root = machine->root;
+        home = PATH_HOME;
+    } else if (is_in_window(name)) {
         root = "";
     } else if (rest != NULL) {
         p->kind = *rest == '\0' ? PLACE_OWN_TOP : PLACE_OWN;
@@ -140,9 +154,11 @@ static long classify(struct place *p)
         is_fact = !is_special(p) && !is_any(name, exceptions, COUNT_OF(exceptions));
         root = is_fact ? machine->root : "";
     }
-    if (strlen(root) + strlen(name) + 2 > sizeof p->real)
+    if (strlen(root) + strlen(home) + strlen(name) + 2 > sizeof p->real)
         return -ENAMETOOLONG;
-    strcpy(stpcpy(p->real, root), name);
+    strcpy(stpcpy(stpcpy(p->real, root), home), name);
+    if (p->kind == PLACE_OWN)
+        beneath_show(p);
     return is_fact ? write_fact(p) : 0;
 }
 
@@ -162,8 +178,16 @@ long path_of_descriptor(int fd, char name[PATH_MAX])
         return -ENOENT;
     name[length] = '\0';
     const char *rest = inside(name, machine->root);
-    if (rest != NULL)
-        memmove(name, rest, strlen(rest) + 1);
+    const char *in_home
+        = rest != NULL && *machine->beneath != '\0' ? inside(rest, PATH_HOME) : NULL;
+    const size_t before = in_home != NULL ? strlen(machine->beneath) : 0;
+    rest = in_home != NULL ? in_home : rest;
+    if (rest == NULL)
+        return 0;
+    if (before + strlen(rest) >= PATH_MAX)
+        return -ENAMETOOLONG;
+    memmove(name + before, rest, strlen(rest) + 1);
+    memcpy(name, machine->beneath, before);
     return 0;
 }
 
@@ -256,7 +280,7 @@ long path_resolve(int folder, const char *path, int flags, struct place *p)
     if (length == 0 && folder != AT_FDCWD) {
         p->kind = PLACE_DESCRIPTOR;
         p->number = folder;
-        p->is_program = false;
+        p->is_program = p->is_beneath = false;
         return descriptor_file(folder) != NULL ? 0 : -EBADF;
     }
     *p->name = '\0';

@@ -8,6 +8,8 @@
 
 #include "analysis/program/native/calls/devices.h"
 
+#define PATH_HOME "/conclave"
+
 enum place_kind {
     PLACE_OWN,     /* inside the node's own folders */
     PLACE_OWN_TOP, /* one of these folders; it cannot be removed */
@@ -20,6 +22,7 @@ struct place {
     enum place_kind kind;
     int number;
     bool is_program;     /* the link /proc/self/exe */
+    bool is_beneath;     /* read-only until beneath_copy() */
     char name[PATH_MAX]; /* as the node sees it */
     char real[PATH_MAX];
 };
@@ -35,6 +38,8 @@ bool place_is_in_root(const struct place *p);
 bool path_is_installed(const char *real_path);
 /* The name under which the node sees a descriptor of the disk, or its working folder. */
 long path_of_descriptor(int fd, char name[PATH_MAX]);
+/* The rest of a name in PATH_HOME, or in the real folder beneath it; else NULL. */
+const char *path_in_home(const char *name);
 /* Keeps a real folder visible although it is in /tmp or the like. */
 void path_open_window(int which, const char *real_path);
 

@@ -126,7 +126,8 @@ struct machine {
     bool pretends_user;
     int user;                       /* the pretended one, and its group */
     char root[PATH_MAX];            /* the real folder in which the node's own folders are */
-    char windows[3][NAME_MAX + 16]; /* real folders that these would hide: see paths.c */
+    char windows[4][NAME_MAX + 16]; /* real folders that these would hide: see paths.c */
+    char beneath[PATH_MAX];         /* see beneath.h; or "" */
 
     /* A life lasts from an event `start` until its first process ends, or is killed. */
     bool is_alive;

@@ -16,6 +16,7 @@
 
 #include "analysis/program/disk/file_changes.h"
 #include "analysis/program/disk/folder.h"
+#include "analysis/program/native/calls/beneath.h"
 #include "analysis/program/native/calls/clocks.h"
 #include "analysis/program/native/calls/paths.h"
 #include "analysis/program/native/calls/processes.h"
@@ -161,6 +162,8 @@ static void make_folders(struct json_span start)
     if (json_span_is_null(events_field(start, "stored"))) {
         empty_folder("conclave", 0755);
         empty_folder("tmp", 0777);
+        if (events_field(events_field(start, "server"), "beneath").at != NULL)
+            empty_folder(BENEATH_REMOVED, 0700);
         machine->wants_sync = true;
     }
     empty_folder("dev/shm", 0777);
@@ -176,6 +179,10 @@ static void open_windows(struct json_span server)
     path_open_window(1, text_of(events_field(server, "program")));
     if (setup.at != NULL)
         path_open_window(2, text_of(events_field(setup, "program")));
+    const struct json_span beneath = events_field(server, "beneath");
+    if (beneath.at != NULL)
+        (void) snprintf(machine->beneath, sizeof machine->beneath, "%s", text_of(beneath));
+    path_open_window(3, machine->beneath);
 }
 
 static void make_first_process(void)
