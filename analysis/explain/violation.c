@@ -303,7 +303,10 @@ bool violation_explain(const struct run_record *record, uint64_t events_max, uin
                        .failure = failure};
     const struct sim_range window = {0, explained->row->at > 0 ? explained->row->at : 1};
     bool good = replay_history(record, events_max, window, &s.history, failure)
+                && (!record->scenario->algorithm->sends_bytes
+                    || packets_find(&s.packets, record, events_max, window.max, failure))
                 && add_steps(&s, explained->row) && steps_complete(&s);
     history_clear(&s.history);
+    packets_free(&s.packets);
     return good;
 }

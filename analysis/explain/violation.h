@@ -17,6 +17,7 @@ struct violation_explained {
     const struct violation_row *row;                  /* borrowed from the run */
     struct violation_step steps[VIOLATION_STEPS_MAX]; /* earliest first */
     uint32_t step_count;
+    uint64_t nodes;  /* a bit for each node of the steps, as for printed_find() */
     uint32_t fault;  /* the fault that the steps point at, or NO_FAULT */
     char cause[512]; /* sentences about the node that voted twice; or empty */
 };

@@ -29,6 +29,7 @@ void steps_add(struct search *s, const struct record *r, const char *format, ...
     struct violation_step *at = &explained->steps[explained->step_count++];
     for (; at > explained->steps && at[-1].record > r->number; at--)
         *at = at[-1];
+    explained->nodes |= r->node != NODE_NONE ? UINT64_C(1) << r->node % 64 : 0;
     at->at = r->at;
     at->record = r->number;
     va_list list;
@@ -98,8 +99,27 @@ static const struct record *question_of(const struct search *s, const struct rec
                : NULL;
 }
 
+bool steps_is_arrival(const struct search *s, const struct record *r)
+{
+    return r->kind == RECORD_DELIVERED
+           && (!s->record->scenario->algorithm->sends_bytes
+               || packets_text(&s->packets, r) != NULL);
+}
+
+/* A server's timers and handshakes mean nothing to its author. */
+static void add_data(struct search *s, const struct record *r)
+{
+    if (steps_is_arrival(s, r) && !has_step(s, r))
+        steps_add(s, r, "%s → %s %s", steps_name(s, r->peer).text, steps_name(s, r->node).text,
+                  packets_text(&s->packets, r));
+}
+
 void steps_add_input(struct search *s, const struct record *r, const char *then)
 {
+    if (s->record->scenario->algorithm->sends_bytes) {
+        add_data(s, r);
+        return;
+    }
     const struct scenario *scenario = s->record->scenario;
     const char *what = trace_detail_text(scenario, r);
     const struct phrase node = steps_name(s, r->node);
@@ -120,6 +140,10 @@ void steps_add_input(struct search *s, const struct record *r, const char *then)
 
 void steps_add_request(struct search *s, const struct record *r)
 {
+    if (s->record->scenario->algorithm->sends_bytes) {
+        add_data(s, r);
+        return;
+    }
     steps_add(s, r, "%s%s received %s%s from the candidate %s, and answered.",
               steps_name(s, r->node).text, s->is_program ? ROLE_GAP : "",
               trace_detail_text(s->record->scenario, r), s->is_program ? FIELDS_GAP : "",
@@ -140,7 +164,7 @@ struct phrase steps_add_news(struct search *s, const struct record *first,
         return phrase_format("became leader, and did not restart");
     for (const struct record *r = first;
          led != NULL && (r = steps_between(RECORD_DELIVERED, r, second)) != NULL;)
-        if (r->peer == led->node && r->cause > led->cause) {
+        if (r->peer == led->node && r->cause > led->cause && steps_is_arrival(s, r)) {
             steps_add_input(s, r, "");
             return phrase_format("heard from the new leader %s, and did not restart",
                                  steps_name(s, r->peer).text);
@@ -160,7 +184,9 @@ void steps_add_leading(struct search *s, const struct record *led)
               ? phrase_format("%s", "")
               : phrase_format(" of %s %" PRIu64, wording_text(format, &scenario->wording, "term"),
                               led->term);
-    if (s->is_program && is_input(cause))
+    if (scenario->algorithm->sends_bytes && cause != NULL)
+        add_data(s, cause);
+    if (s->is_program && is_input(cause) && !scenario->algorithm->sends_bytes)
         steps_add_input(s, cause, phrase_format(", and became leader%s", term.text).text);
     else
         steps_add(s, led, "%s became leader%s.", steps_name(s, led->node).text, term.text);
@@ -215,5 +241,6 @@ bool steps_complete(struct search *s)
         = {.context = s->explained,
            .interest = INTEREST(SENT) | INTEREST(DELIVERED) | INTEREST(TIMER_FIRED),
            .on_record = fill_gaps};
-    return !s->is_program || run_observed(s->record, s->events_max, &observer, s->failure);
+    const bool has_gaps = s->is_program && !s->record->scenario->algorithm->sends_bytes;
+    return !has_gaps || run_observed(s->record, s->events_max, &observer, s->failure);
 }

@@ -3,6 +3,7 @@
 #define CONCLAVE_EXPLAIN_VIOLATION_STEPS_H
 
 #include "analysis/base/phrase.h"
+#include "analysis/explain/packets.h"
 #include "analysis/explain/violation.h"
 
 struct search {
@@ -10,6 +11,7 @@ struct search {
     uint64_t events_max;
     struct history history; /* ends with the violation's instant */
     bool is_program;        /* of --program: its steps show the fields of messages */
+    struct packets packets; /* of a server: its steps show only data */
     struct violation_explained *explained;
     struct failure *failure;
 };
@@ -24,6 +26,9 @@ const struct record *steps_last(const struct search *s, enum record_kind kind, n
 /* The first record of this kind at the node of `from`, between two records; or NULL. */
 const struct record *steps_between(enum record_kind kind, const struct record *from,
                                    const struct record *to);
+
+/* Whether a message has arrived; of a server, a packet with data. */
+bool steps_is_arrival(const struct search *s, const struct record *r);
 
 /* Adds a step at the place of a record. */
 __attribute__((format(printf, 3, 4))) void steps_add(struct search *s, const struct record *r,

@@ -40,14 +40,14 @@ static bool may_ask_for_vote(const struct algorithm *a, uint32_t kind)
 }
 
 /* The arrival of the request that this message answers, or NULL. A server can answer after its
- * disk or another thread has woken it, so there any earlier packet of the asker counts. */
+ * disk or another thread has woken it, so there any earlier data of the asker count. */
 static const struct record *request_of(const struct search *s, const struct record *answer)
 {
     const struct history *h = &s->history;
     const struct algorithm *a = s->record->scenario->algorithm;
     const struct record *r = history_cause(h, answer);
     while (r != NULL && r > h->records && (a->sends_bytes || r->node == answer->peer)) {
-        if (r->kind == RECORD_DELIVERED && r->node == answer->peer && r->peer == answer->node)
+        if (r->node == answer->peer && r->peer == answer->node && steps_is_arrival(s, r))
             return may_ask_for_vote(a, r->detail) ? r : NULL;
         r = a->sends_bytes ? r - 1 : history_cause(h, r);
     }
@@ -64,8 +64,9 @@ static void find_support(const struct search *s, struct win *win)
         begin = NULL;
     win->decisive = NODE_NONE;
     for (const struct record *r = win->led; r > (begin != NULL ? begin : s->history.records); r--) {
-        const bool is_from_member = r->kind == RECORD_DELIVERED && r->node == winner
-                                    && r->peer != winner && r->peer < s->record->scenario->nodes;
+        const bool is_from_member = r->node == winner && r->peer != winner
+                                    && r->peer < s->record->scenario->nodes
+                                    && steps_is_arrival(s, r);
         if (r->kind == RECORD_STARTED && r->node == winner)
             break;
         if (!is_from_member || win->of[r->peer].given != NULL)

@@ -40,7 +40,8 @@ bool why_violation_find(const struct run_record *record, uint64_t events_max, ui
         return find_lost_write(record, events_max, v, failure);
     const sim_ns at = v->explained.row->at;
     const sim_ns from = v->explained.step_count > 0 ? v->explained.steps[0].at : at;
-    if (!printed_find(record, events_max, from, at, &v->printed, failure))
+    if (!printed_find_of(record, events_max, (struct sim_range){from, at}, v->explained.nodes,
+                         &v->printed, failure))
         return false;
     if (v->explained.fault != NO_FAULT)
         v->blame = blame_find(&x, (struct symptom){SYMPTOM_VIOLATION, at, at, at, NULL},

@@ -42,6 +42,21 @@ void message_copy(void *into, const struct message_kind *kind, const void *body)
     memcpy(into, &m, sizeof m);
 }
 
+struct json_span message_packet_field(const void *body, const char *name)
+{
+    const struct json_span all = json_of(body).body;
+    for (struct json_span key = {0}, item = {0}; json_span_next(all, &key, &item);)
+        if (json_span_is(key, name))
+            return item;
+    return (struct json_span){0};
+}
+
+bool message_has_data(const struct message_kind *kind, const void *body)
+{
+    return body != NULL && kind->fields == json_message_fields
+           && json_span_begins(message_packet_field(body, "bytes"), '"');
+}
+
 static bool show(struct message_fields *f, struct json_span name, struct json_span value)
 {
     (void) json_span_write(f->name, sizeof f->name, name);

@@ -18,6 +18,11 @@ extern const struct field json_message_fields[1];
 size_t message_copy_size(const struct message_kind *kind, const void *body);
 void message_copy(void *into, const struct message_kind *kind, const void *body);
 
+/* The value of a key of a server's packet, such as "bytes"; or no value. */
+struct json_span message_packet_field(const void *body, const char *name);
+/* Whether the body is a packet with data, and so no mere handshake or acknowledgement. */
+bool message_has_data(const struct message_kind *kind, const void *body);
+
 /* Set the first four members and zero the others. Remarks are left out. */
 struct message_fields {
     const struct scenario *scenario;

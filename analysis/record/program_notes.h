@@ -7,7 +7,7 @@
 
 enum program_note_kind {
     NOTE_STATE_STORED, /* by a member; `value` is the state */
-    NOTE_LINE_PRINTED, /* `value` is the line, and no JSON; of a server, only lines about a role */
+    NOTE_LINE_PRINTED, /* `value` is the line, and no JSON */
     NOTE_KEY_SET,      /* by a node of the store, like the next two */
     NOTE_KEY_DELETED,
     NOTE_KEY_EXPIRED, /* the store notices that at its next request or heartbeat */
@@ -23,6 +23,7 @@ struct program_note {
     node_id client;              /* the member that set or deleted the key */
     struct json_span key, value; /* of a key that is gone, the last value */
     sim_ns at;                   /* when a line was printed */
+    bool is_incidental;          /* a line of a server that is not about its role */
     sim_ns expired_at;           /* in true time */
 };
 

@@ -11,7 +11,7 @@ explains() {
 
 explains forgets 3 '{at: 0s, for: 2s, isolate: n3}, {at: 2s, isolate: n1}'
 says 'Cause: n2 answered n1 and then answered n3' 'In between, it heard from the new leader n1, and did not restart' \
-    'either n2 voted twice, or' 'bytes=beat 0 from n1'
+    'either n2 voted twice, or' 'n1 → n2 beat 0'
 matches ' n1  I lead term 1$'
 omits '31m' '\[0m'
 

@@ -91,7 +91,7 @@ static sim_ns end_of(const struct node *self, sim_ns ttl)
 static void note(const struct hosting *h, const struct node *self, enum program_note_kind kind,
                  node_id client, const struct entry *e)
 {
-    struct program_note n = {kind, node_self(self), client, e->key, e->value, 0, 0};
+    struct program_note n = {kind, node_self(self), client, e->key, e->value, .at = 0};
     if (kind == NOTE_KEY_EXPIRED)
         n.expired_at = world_true_time(h->run->world, n.node, e->expires);
     hosting_note(h, &n);
