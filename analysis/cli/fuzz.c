@@ -1,9 +1,18 @@
 /* conclave fuzz: searches for election bugs, and writes a regression test for each. */
 #include <string.h>
 
+#include "analysis/cli/hooks.h"
 #include "analysis/cli/requests.h"
 #include "analysis/search/fuzz/command.h"
 #include "scenarios/language/text/limits.h"
+
+const struct cli_option option_node
+    = {"--node", VALUE_LIST, FILE_COMMAND, "COMMAND",
+       "the command that starts a node of an ordinary program; repeatable; {0..4} in it stands for "
+       "five commands"};
+const struct cli_option option_server_file
+    = {"--server-file", VALUE_TEXT, FILE_READ, "FILE",
+       "the server file that --node writes, or uses if it exists; default my_PROGRAM.yaml"};
 
 static enum exit_status run(struct cli *cli)
 {
@@ -24,7 +33,13 @@ static enum exit_status run(struct cli *cli)
         return cli_fail(EXIT_USAGE, "%s", limit_write(limit, LIMIT_RUNS));
     if (request.output != NULL && strcmp(request.output, "-") == 0)
         return cli_fail(EXIT_USAGE, "-o needs a file, because `fuzz` writes it more than once");
-    return fuzz_code(&request);
+    if (program_hooks == NULL
+        && (cli_given(cli, &option_node) || cli_given(cli, &option_server_file)))
+        return cli_fail(EXIT_USAGE, "--node is " WITHOUT_REAL_CODE);
+    const enum exit_status status = fuzz_code(&request);
+    if (status == EXIT_FAILED && program_hooks != NULL)
+        program_hooks->forget_unsupported();
+    return status;
 }
 
 const struct command fuzz_command = {
@@ -35,15 +50,17 @@ const struct command fuzz_command = {
     .first_argument = FILE_SCENARIO,
     .about = "search for election bugs, and write a regression test",
     .details
-    = "Tests the code of --program or --plugin, or a model. A check-up of eight short tests comes\n"
+    = "Tests the code of --node, --program or --plugin, or a model. With --node, it learns which\n"
+      "log lines show the roles, and writes a server file. A check-up of eight short tests comes\n"
       "first. Then it draws clusters, networks, disks and faults until a run fails. It uses only\n"
       "faults that the code obeys and claims to survive. Of a SCENARIO, it keeps the algorithm,\n"
       "its options, the cluster, the workload, and the expectations about safety.\n"
       "For each different failure, it writes a scenario on which `conclave run` fails, and it\n"
       "exits with status 1. Otherwise it lists what it tried and checked.\n"
       "The number of jobs does not change the result. Ctrl-C keeps what it has found.",
-    .example = "conclave fuzz --program my-server.yaml",
+    .example = "conclave fuzz --node 'python3 server.py {1..3}'",
     .options = OPTIONS(
+        TAKES(option_node), TAKES(option_server_file),
         TAKES_AS(
             option_runs, "N",
             "stop after N random runs; default 50000 for a model or a plug-in, 300 for a program, "

@@ -14,7 +14,9 @@ void command_register(const struct command *command);
  * clearly a result or a scenario. False after *failure. */
 bool cli_may_replace(const char *path, struct failure *failure);
 
-/* The code behind --program. */
+extern const struct cli_option option_node, option_server_file; /* of `fuzz` */
+
+/* The code behind --program and --node. */
 struct program_hooks {
     /* Adds the programs of the command line to the catalog. */
     enum exit_status (*load)(const struct cli *cli);
@@ -22,6 +24,8 @@ struct program_hooks {
     const char *(*only_name)(void);
     /* Ends all processes. Returns the status of the command, or a worse one. */
     enum exit_status (*end)(enum exit_status status);
+    /* The command has told of the runs that could not be simulated, and keeps its status. */
+    void (*forget_unsupported)(void);
     bool (*print_go_module)(struct failure *failure);
 };
 extern const struct program_hooks *program_hooks; /* NULL: not built in */

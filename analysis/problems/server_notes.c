@@ -6,11 +6,11 @@
 #include "analysis/base/phrase.h"
 
 const char *const server_note_names[SERVER_NOTE_KINDS + 1]
-    = {[SERVER_EXITED] = "exited",          [SERVER_STUCK] = "stuck",
-       [SERVER_UNMATCHED] = "unmatched",    [SERVER_UNSUPPORTED] = "unsupported",
-       [SERVER_POLLED] = "polled",          [SERVER_MISSPELLED] = "misspelled",
-       [SERVER_GARBLED] = "garbled",        [SERVER_SETUP_FAILED] = "setup",
-       [SERVER_NOT_STARTED] = "not_started"};
+    = {[SERVER_EXITED] = "exited",           [SERVER_STUCK] = "stuck",
+       [SERVER_UNMATCHED] = "unmatched",     [SERVER_UNSUPPORTED] = "unsupported",
+       [SERVER_POLLED] = "polled",           [SERVER_MISSPELLED] = "misspelled",
+       [SERVER_GARBLED] = "garbled",         [SERVER_SETUP_FAILED] = "setup",
+       [SERVER_NOT_STARTED] = "not_started", [SERVER_SILENT] = "silent"};
 
 static const struct {
     const char *fact, *advice;
@@ -44,6 +44,9 @@ static const struct {
                            "a pattern `ignore` for that line."},
     [SERVER_GARBLED] = {"Conclave could not read a line of the client",
                         "The form is `found NUMBER`, so `lost_writes` has no value."},
+    [SERVER_SILENT] = {"The log seems to hide a step-down",
+                       "So split brain is not measured. Log every step-down, and add a pattern "
+                       "`steps_down` for the line."},
 };
 
 static bool has_named_unused; /* only the main thread prints */
@@ -141,6 +144,8 @@ bool server_notes_write(FILE *out, const struct server_notes *notes)
             fprintf(out, " %s followed.", phrase_counted(n->count - 1, "more exit").text);
         if (*n->lines == '\0')
             fputc(' ', out);
+        else if (kind == SERVER_UNMATCHED && notes->lists_own_lines)
+            fputs(" Only one node printed each of these lines:\n", out);
         else
             fputs(kind == SERVER_UNMATCHED ? " The last lines of n1 were:\n"
                                            : " Its last lines were:\n",

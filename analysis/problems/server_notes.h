@@ -18,6 +18,7 @@ enum server_note_kind {
     SERVER_POLLED,       /* the kernel added a notable time for a thread that never waited */
     SERVER_MISSPELLED,   /* a pattern matched no line, but resembles one that no pattern matched */
     SERVER_GARBLED,      /* the client printed a value that it found in the wrong form */
+    SERVER_SILENT, /* a leader behaved as a follower of another one, without a line about it */
     SERVER_NOTE_KINDS
 };
 extern const char *const server_note_names[SERVER_NOTE_KINDS + 1];
@@ -44,7 +45,11 @@ struct server_notes {
         const char *event, *pattern;
     } unused[SERVER_UNUSED_MAX];
     uint32_t unused_count;
-    bool hides_step_downs;       /* the file has no pattern for them */
+    bool hides_split_brain; /* the log does not show each step-down */
+    /* Why the roles at the end of the run may not be the true ones, as clauses; or "". */
+    char hidden_leader[SERVER_LINE_SIZE], hidden_follower[SERVER_LINE_SIZE];
+    bool lists_own_lines;        /* SERVER_UNMATCHED has lines that only one node printed */
+    bool has_unmatched_claim;    /* one of these says that its node leads */
     bool has_doubtful_step_down; /* a leader followed an unknown {peer}, which may be itself */
     uint32_t exited_node;        /* these two are of SERVER_EXITED */
     int64_t exited_at;

@@ -147,6 +147,8 @@ static void explain(const struct program *p, const struct child *c, const struct
                          : "  A program begins with one line of JSON on file descriptor 3; "
                            "conclave.run() writes it.",
           out);
+    if (p->lab == NULL)
+        fputs("\n  Or, " SERVER_NODE_HINT, out);
     if (p->lab == NULL && lab_is_meant_by(p->command))
         fputs("\n  For a lab of 6.824 or 6.5840, name the folder that has its raft.go.", out);
     if (has_printed_first_line(c))
@@ -183,13 +185,14 @@ static bool meet(struct program *p, struct failure *failure)
     return !p->first_line.out_of_memory || failure_set(failure, "out of memory");
 }
 
-static bool read_server(struct program *p, struct failure *failure)
+static bool read_server(struct program *p, const char *draft, struct failure *failure)
 {
     p->server = calloc(1, sizeof *p->server);
+    p->first_line.length = 0;
     bytes_add_text(&p->first_line, SERVER_FIRST_LINE);
     if (p->server == NULL || p->first_line.out_of_memory)
         return failure_set(failure, "out of memory");
-    return server_read(p->server, p->command, &p->hello, failure);
+    return server_read(p->server, p->command, draft, &p->hello, failure);
 }
 
 static bool build_lab(struct program *p, struct lab *lab, struct failure *failure)
@@ -217,7 +220,40 @@ static bool runs_java(const struct server_part *part)
     return strcmp(slash != NULL ? slash + 1 : part->path, "java") == 0;
 }
 
-bool program_load(const char *command, double timeout, struct failure *failure)
+static struct plugin_origin origin_of(struct program *p, const struct lab *lab)
+{
+    adapter_complete(&p->hello);
+    if (p->lab != NULL)
+        p->hello.algorithm.check = check_lab;
+    struct plugin_origin origin
+        = {.algorithm = p->hello.algorithm, .file = p->command, .program = p, .host = hosting_run};
+    origin.is_lab = p->lab != NULL;
+    origin.is_server = p->server != NULL;
+    for (uint32_t i = 0; origin.is_server && i < p->server->patterns.count; i++)
+        origin.logs_quorum |= line_pattern_at(&p->server->patterns, i).kind == LINE_LOST_QUORUM;
+    origin.starts_slowly = origin.is_server && runs_java(&p->server->members);
+    origin.lists_members = origin.is_server
+                           && (strstr(p->server->source.text, "${nodes") != NULL
+                               || strstr(p->server->source.text, "${peers") != NULL);
+    origin.hides_step_downs
+        = origin.is_server && !line_patterns_show_step_down(&p->server->patterns);
+    origin.fixed_nodes = origin.is_server ? p->server->nodes : 0;
+    digest_program(p, lab, origin.digest);
+    return origin;
+}
+
+static void fix_size(struct plugin_origin *origin)
+{
+    struct program *p = origin->program;
+    if (p->server == NULL)
+        return;
+    addressing_fix_size(p->server, &p->hello);
+    origin->algorithm = p->hello.algorithm;
+    plugin_origin_replace(origin);
+}
+
+bool program_load_draft(const char *command, const char *draft, double timeout,
+                        struct failure *failure)
 {
     struct program *p = programs != NULL || set_environment() ? calloc(1, sizeof *p) : NULL;
     if (p == NULL)
@@ -231,20 +267,35 @@ bool program_load(const char *command, double timeout, struct failure *failure)
     struct lab lab = {0};
     if (lab_is_named_by(command) && !build_lab(p, &lab, failure))
         return false;
-    if (!(server_is_named_by(command) ? read_server(p, failure) : meet(p, failure)))
+    if (!(server_is_named_by(command) ? read_server(p, draft, failure) : meet(p, failure)))
         return false;
-    adapter_complete(&p->hello);
-    if (p->lab != NULL)
-        p->hello.algorithm.check = check_lab;
-    struct plugin_origin origin
-        = {.algorithm = p->hello.algorithm, .file = command, .program = p, .host = hosting_run};
-    origin.is_lab = p->lab != NULL;
-    origin.is_server = p->server != NULL;
-    for (uint32_t i = 0; origin.is_server && i < p->server->patterns.count; i++)
-        origin.logs_quorum |= line_pattern_at(&p->server->patterns, i).kind == LINE_LOST_QUORUM;
-    origin.starts_slowly = origin.is_server && runs_java(&p->server->members);
-    digest_program(p, &lab, origin.digest);
-    return plugin_add(&origin, failure);
+    struct plugin_origin origin = origin_of(p, &lab);
+    if (!plugin_add(&origin, failure))
+        return false;
+    fix_size(&origin); /* not earlier, because plugin_add() tries three nodes */
+    return true;
+}
+
+bool program_load(const char *command, double timeout, struct failure *failure)
+{
+    return program_load_draft(command, NULL, timeout, failure);
+}
+
+bool program_reload(struct failure *failure)
+{
+    struct program *p = programs;
+    p->draft = p->server;
+    if (!read_server(p, NULL, failure))
+        return false;
+    struct plugin_origin origin = origin_of(p, &(struct lab){0});
+    fix_size(&origin);
+    return true;
+}
+
+void programs_forget_unsupported(void)
+{
+    for (struct program *p = programs; p != NULL; p = p->next)
+        p->unsupported_runs = 0;
 }
 
 const char *program_only_name(void)
@@ -268,6 +319,13 @@ enum exit_status programs_end(enum exit_status status)
         else if (p->failed_runs > 1)
             (void) cli_say("%" PRIu64 " runs ended early, because `%s` failed", p->failed_runs,
                            p->command);
+        if (p->second_vote.exists)
+            (void) cli_say("warning: n%u voted for two candidates in term %" PRIu64
+                           ", at %s of a run with seed %" PRIu64
+                           ". That can elect two leaders; a vote must be persisted, and kept until "
+                           "the term ends",
+                           p->second_vote.node + 1u, p->second_vote.term,
+                           phrase_time(p->second_vote.at).text, p->second_vote.seed);
         if (p->excused_runs > 0)
             (void) cli_say("`%s` crashed in %s after a broken assumption, such as a wiped disk; "
                            "that is no violation",

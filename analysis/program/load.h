@@ -11,6 +11,11 @@
  * catalog. An answer may take `timeout` seconds. `command` must stay valid. Call it only before the
  * first scenario is read. */
 bool program_load(const char *command, double timeout, struct failure *failure);
+/* The same for a server file that is not written yet, and has the text `draft`. */
+bool program_load_draft(const char *command, const char *draft, double timeout,
+                        struct failure *failure);
+/* Replaces that draft by its file, which must have the same `name`. No scenario may exist. */
+bool program_reload(struct failure *failure);
 
 /* Prints the folder of the Go module. False: *failure says where Conclave has looked. */
 bool program_print_go_module(struct failure *failure);
@@ -21,6 +26,8 @@ const char *program_only_name(void);
 /* Ends all processes, after the last run. Takes the status of the command so far, and returns a
  * worse one if a program was not deterministic, or a run was unsupported. */
 enum exit_status programs_end(enum exit_status status);
+/* For a command that has told of its unsupported runs, and whose own status matters more. */
+void programs_forget_unsupported(void);
 
 struct arena;
 /* The installed folder of the library for a language, or that of the `servers`; or NULL. */

@@ -5,6 +5,7 @@
 #include "analysis/cli/hooks.h"
 #include "analysis/patterns/topic.h"
 #include "analysis/program/foreign/register.h"
+#include "analysis/program/learn/learn.h"
 #include "analysis/program/load.h"
 #include "analysis/program/server_file/shipped.h"
 #include "scenarios/language/text/units.h"
@@ -16,13 +17,26 @@ static enum exit_status load_programs(const struct cli *cli)
     struct failure failure = {0};
     sim_ns timeout = (sim_ns) PROGRAM_TIMEOUT_DEFAULT * SECOND;
     const char *why = NULL;
-    if (limit->given && !programs->given)
+    const struct option_value *nodes = cli_get(cli, &option_node);
+    if (nodes->given && (programs->given || cli_given(cli, &option_plugin)))
+        return cli_fail(EXIT_USAGE, "--node cannot be combined with --program or --plugin");
+    if (!nodes->given && cli_given(cli, &option_server_file))
+        return cli_fail(EXIT_USAGE,
+                        "--server-file needs --node; to test a server file, give it to --program");
+    if (limit->given && !programs->given && !nodes->given)
         return cli_fail(EXIT_USAGE, "--program-timeout needs --program");
     if (limit->given
         && (!read_duration(limit->text, strlen(limit->text), &timeout, &why) || timeout <= 0))
         return cli_fail(EXIT_USAGE,
                         "--program-timeout needs a duration above 0, such as 30s, not `%s`",
                         limit->text);
+    if (nodes->given)
+        return learn_server(&(struct learn_request){.commands = nodes->texts,
+                                                    .command_count = nodes->count,
+                                                    .file = cli_text(cli, &option_server_file),
+                                                    .timeout = (double) timeout / 1e9,
+                                                    .json = cli_given(cli, &option_json),
+                                                    .quiet = cli_given(cli, &option_quiet)});
     for (unsigned i = 0; i < programs->count; i++)
         if (!program_load(programs->texts[i], (double) timeout / 1e9, &failure))
             return cli_fail_with(&failure);
@@ -35,6 +49,7 @@ void program_register(void)
         .load = load_programs,
         .only_name = program_only_name,
         .end = programs_end,
+        .forget_unsupported = programs_forget_unsupported,
         .print_go_module = program_print_go_module,
     };
     program_hooks = &hooks;

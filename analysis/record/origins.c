@@ -5,7 +5,7 @@
 #include "analysis/base/shell.h"
 #include "sim/guest.h"
 
-static const struct plugin_origin *origins;
+static struct plugin_origin *origins;
 
 void plugin_origin_add(struct plugin_origin *origin)
 {
@@ -13,12 +13,28 @@ void plugin_origin_add(struct plugin_origin *origin)
     origins = origin;
 }
 
-const char *plugin_file_of(const struct algorithm *algorithm)
+void plugin_origin_replace(const struct plugin_origin *origin)
+{
+    for (struct plugin_origin *o = origins; o != NULL; o = o->next)
+        if (o->program == origin->program) {
+            struct plugin_origin *next = o->next;
+            *o = *origin;
+            o->next = next;
+        }
+}
+
+const struct plugin_origin *plugin_origin_of_algorithm(const struct algorithm *algorithm)
 {
     for (const struct plugin_origin *o = origins; o != NULL; o = o->next)
         if (algorithm != NULL && o->algorithm.name == algorithm->name) /* or an adapted copy */
-            return o->file;
+            return o;
     return NULL;
+}
+
+const char *plugin_file_of(const struct algorithm *algorithm)
+{
+    const struct plugin_origin *origin = plugin_origin_of_algorithm(algorithm);
+    return origin == NULL ? NULL : origin->file;
 }
 
 const struct plugin_origin *plugin_origin_of(const struct scenario *scenario)

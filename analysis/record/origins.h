@@ -31,12 +31,20 @@ struct plugin_origin {
     bool is_server;     /* a program with the sockets of a simulated kernel */
     bool logs_quorum;   /* a server whose file has a pattern for `lost_quorum` */
     bool starts_slowly; /* a server whose start costs as much as minutes of its run */
-    const struct plugin_origin *next;
+    bool hides_step_downs; /* a server whose file has no pattern for them */
+    bool lists_members;    /* a server whose file has ${nodes} or ${peers} */
+    uint32_t fixed_nodes;  /* the key `nodes` of a server file; or 0 */
+    struct plugin_origin *next;
 };
 
 /* Call it only at the start of the program. *origin must live until its end. */
 void plugin_origin_add(struct plugin_origin *origin);
+/* Gives a program that was added its new declarations, under the same name. No scenario of it may
+ * exist. */
+void plugin_origin_replace(const struct plugin_origin *origin);
 
+/* NULL: the algorithm is Conclave's own. */
+const struct plugin_origin *plugin_origin_of_algorithm(const struct algorithm *algorithm);
 /* The file that the algorithm comes from. NULL: it is Conclave's own. */
 const char *plugin_file_of(const struct algorithm *algorithm);
 /* The file that the scenario's algorithm comes from, or the algorithm inside it; as the user wrote

@@ -80,6 +80,7 @@ reads review --stalls n1=in.yaml etcd.yaml --alerts
 reads logs --config in.yaml p.log -o
 reads plot --overlay in.yaml r.db --kind downtime --csv
 reads compare --against in.yaml r.db --junit
+reads fuzz --server-file in.yaml --node 'true {1..3}' -o
 refused run --plugin in.yaml s.yaml --trace in.yaml
 refused run --program 'cat "in.yaml"' s.yaml --trace in.yaml
 

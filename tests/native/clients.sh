@@ -64,7 +64,7 @@ says 'The crash of `steps.1` tested no loss'
 # A leader without a majority commits nothing. So the logs of two leaders alone prove no second writer.
 has_client "$writes" 'echo found 1; echo found 3; echo found 4; echo done'
 promises
-sed -i '/^needs:/d' trial.yaml
+sed -i '/^needs:/d; s/^logs: ./&steps_down: resigns, /' trial.yaml
 apart=(--set settle=0s --set cluster.nodes=3 --set 'faults=[{at: 0s, partition: [[n1], [n2], [n3]]}]' --set 'expect=[effective_split_brain_time < 1s]')
 checks 0 run "${apart[@]}"
 echo 'needs: nobody' >>trial.yaml

@@ -55,7 +55,7 @@ refuses 'consul, ' run "${trial[@]}"
 # ---- A leader has the last term that it logged, and needs a majority for split brain ----
 elects() { # TERM [SED_SCRIPT]
     runs_script "sleep \${number}; echo term $1; echo I lead; sleep 99"
-    sed -i "s/^logs: ./&stands: 'term {term}', /; s/^promises.*/invariants: [election_safety]/; ${2:-}" trial.yaml
+    sed -i "s/^logs: ./&stands: 'term {term}', steps_down: resigns, /; s/^promises.*/invariants: [election_safety]/; ${2:-}" trial.yaml
 }
 apart=(run "${trial[@]}" --set cluster.nodes=3 --set 'faults=[{at: 0s, isolate: all}]' --set 'expect=[split_brain == 0]')
 elects '7${number}' /^needs/d && ends_with 0 "${apart[@]}" && says 'n2 leads, term 72'
@@ -146,7 +146,7 @@ alone=(fuzz --program trial.yaml --set cluster.nodes=1 --program-timeout 120s)
 panics 'echo panic && exit 3'
 ends_with 1 "${alone[@]}" --runs 1 -o scripted.yaml --junit exit.xml
 says 'test `restart all`' 'n1 exited with status 3' '| panic' && inside exit.xml says '<failure'
-ends_with 1 "${alone[@]}" --shard 1/2 -o drawn.yaml --json && is bug.check unexpected_exit
+ends_with 1 "${alone[@]}" --runs 100 --shard 1/2 -o drawn.yaml --json && is bug.check unexpected_exit
 for file in scripted drawn; do ends_with 1 run $file.yaml "${trial[@]:1}"; done
 panics 'echo panic && exit 3' 'expected_exits: [panic]'
 ends_with 0 "${alone[@]}" --runs 2 && says 'exits on purpose'

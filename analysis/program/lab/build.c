@@ -4,10 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "analysis/base/interrupt.h"
 #include "analysis/base/program_path.h"
 #include "analysis/base/shell.h"
+#include "analysis/program/server_file/server.h"
 
 #define INSTALL_GO "install Go 1.26 or 1.27 from https://go.dev/dl, and put it first on the PATH"
 #define DIGEST_LENGTH 64
@@ -42,9 +44,10 @@ static bool read_answer(struct lab *lab, struct arena *arena, const char *folder
                         const char *answer, struct failure *failure)
 {
     static const char built[] = "built ", error[] = "error ";
+    const bool is_lab = access(builder_format(arena, "%s/raft.go", folder), F_OK) == 0;
     if (strncmp(answer, error, strlen(error)) == 0)
-        return failure_set_user(failure, "cannot build the lab `%s`: %s", folder,
-                                answer + strlen(error));
+        return failure_set_user(failure, "cannot build the lab `%s`: %s%s", folder,
+                                answer + strlen(error), is_lab ? "" : "\n  Or, " SERVER_NODE_HINT);
     if (strncmp(answer, built, strlen(built)) != 0
         || strlen(answer) <= sizeof built + DIGEST_LENGTH)
         return failure_set_user(

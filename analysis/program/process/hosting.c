@@ -108,11 +108,12 @@ static void trace(const struct hosting *h, node_id node, const char *words, cons
     quote_lines(h->run->trace, prefix, text, length);
 }
 
-void hosting_note_line(const struct hosting *h, const struct span *line)
+void hosting_note_line(const struct hosting *h, const struct span *line, bool is_incidental)
 {
     program_notes_add(&(struct program_note){.kind = NOTE_LINE_PRINTED,
                                              .node = h->turn.node,
                                              .at = h->turn.at,
+                                             .is_incidental = is_incidental,
                                              .value = {line->text, line->length}});
 }
 
@@ -133,7 +134,7 @@ static const struct bytes *ask_node(struct hosting *h, node_id node, bool is_sta
         return NULL;
     trace(h, node, "prints", h->asked->printed.at, h->asked->printed.length);
     for (struct span line = {0}; h->program->server == NULL && child_next_line(h->asked, &line);)
-        hosting_note_line(h, &line);
+        hosting_note_line(h, &line, false);
     if (answered)
         repetition_record(h);
     return answered ? &h->asked->answer : NULL;
@@ -412,6 +413,22 @@ static const struct guest_groups *groups_of(const struct scenario *s)
     return option->groups;
 }
 
+/* A lab's votes are inferred from the names of its fields, so they support only a warning. */
+static void note_second_vote(struct program *p, const struct world *w)
+{
+    uint32_t count;
+    const struct violation_row *row = world_violations(w, &count);
+    for (; count > 0 && row->property != VOTE_ONCE; count--)
+        row++;
+    if (count == 0)
+        return;
+    pthread_mutex_lock(&p->lock);
+    struct second_vote *v = &p->second_vote;
+    if (!v->exists || world_seed(w) < v->seed || (world_seed(w) == v->seed && row->at < v->at))
+        *v = (struct second_vote){true, world_seed(w), row->term, row->node, row->at};
+    pthread_mutex_unlock(&p->lock);
+}
+
 bool hosting_run(struct program *program, const struct hosted_run *run)
 {
     const uint32_t nodes = scenario_node_total(world_scenario(run->world));
@@ -429,6 +446,8 @@ bool hosting_run(struct program *program, const struct hosted_run *run)
     present = NULL;
     if (program->server != NULL && !run_folder_note_host_files(&h.folder))
         (void) failure_set(&h.failure, "out of memory");
+    if (program->lab != NULL)
+        note_second_vote(program, run->world);
     repetition_check(&h);
     const bool good
         = mishaps_end(&h) && (!h.failure.set || h.failure.user) && !h.transcript.out_of_memory;

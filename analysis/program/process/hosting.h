@@ -10,6 +10,7 @@
 #include "analysis/program/process/transcript.h"
 #include "analysis/program/protocol/hello.h"
 #include "analysis/program/server_file/addressing.h"
+#include "analysis/program/server_file/conduct.h"
 #include "analysis/program/server_file/mishaps.h"
 #include "analysis/program/server_file/ports.h"
 #include "analysis/record/message_fields.h"
@@ -25,6 +26,7 @@ struct program {
     struct bytes first_line;
     struct hello hello;
     struct server *server; /* if `command` is a server file; else NULL */
+    struct server *draft;  /* what `server` was before program_reload(); or NULL */
     struct program *next;
 
     pthread_mutex_t lock;    /* for the members below */
@@ -35,6 +37,12 @@ struct program {
     unsigned told_count;   /* different reasons of failed runs */
     unsigned checked;      /* the kinds of runs of which one was repeated */
     bool has_differed, has_named_busy_loop;
+    struct second_vote { /* of a lab, in the run with the lowest seed */
+        bool exists;
+        uint64_t seed, term;
+        node_id node;
+        sim_ns at;
+    } second_vote;
     const struct confirmed_run *confirmed; /* see repetition.h */
 };
 
@@ -80,6 +88,7 @@ struct hosting {
     size_t model_offset;
     struct child recalled; /* holds only the answer and the output of the model's node */
     struct mishaps mishaps;
+    struct conduct conduct;
     struct ports ports;
     struct json_span first_answer; /* if the repetition gave another one */
     bool repeats;                  /* the run is over, and new processes get its events */
@@ -132,7 +141,7 @@ void hosting_note(const struct hosting *h, const struct program_note *note);
 /* The same for NOTE_FILE_LOST, which the transcript keeps, too. */
 void hosting_note_loss(struct hosting *h, const struct program_note *note);
 /* Shows a line that the present node has printed to `why`. */
-void hosting_note_line(const struct hosting *h, const struct span *line);
+void hosting_note_line(const struct hosting *h, const struct span *line, bool is_incidental);
 /* Ends the run because of h->failure. */
 void hosting_fail(struct hosting *h);
 

@@ -360,6 +360,8 @@ static void on_message(void *state, struct node *self, const struct message *mes
     m->was_prompted = true;
     struct json_span body = ((const struct json_message *) message->body)->body;
     if (message->kind >= hello->first_own_message) {
+        if (hello->is_server && message_has_data(&hello->messages[message->kind], message->body))
+            conduct_note_data(h, message->from, m->node);
         begin_event(h, self, "message");
         hosting_add_name(h, &h->event, ",\"from\":\"", message->from);
         bytes_add_text(&h->event, "\",\"type\":\"");

@@ -1,6 +1,7 @@
 #include "analysis/program/protocol/hello.h"
 
 #include <ctype.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "algorithms/shared/guard.h"
@@ -83,6 +84,13 @@ static const char *check(const void *config, unsigned nodes, const char **option
 {
     static _Thread_local char text[LIMIT_TEXT_MAX];
     const struct program_config *c = config;
+    if (c->fixed_nodes != 0 && nodes != c->fixed_nodes) {
+        (void) snprintf(text, sizeof text,
+                        "the server file has `nodes: %u`, but the cluster has %u; add --set "
+                        "cluster.nodes=%u",
+                        c->fixed_nodes, nodes, c->fixed_nodes);
+        return text;
+    }
     if (!c->fresh_process || nodes + c->services <= limit_infos[LIMIT_PROGRAM_PROCESSES].most)
         return NULL;
     *option = "fresh_process";

@@ -22,6 +22,7 @@ struct program_config {
     bool fresh_process;
     union program_option election_timeout, others[PROGRAM_NAMES_MAX];
     int64_t drift_bound;
+    uint32_t fixed_nodes;        /* `nodes` of a server file; or 0 */
     uint32_t services;           /* that run the program's own code */
     uint32_t store, store_nodes; /* these four are zero without a store */
     struct sim_range store_election_timeout;

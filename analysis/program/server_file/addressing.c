@@ -1,10 +1,13 @@
 #include "analysis/program/server_file/addressing.h"
 
 #include <ctype.h>
+#include <errno.h>
 #include <string.h>
 
+#include "analysis/base/builder.h"
 #include "analysis/program/server_file/placeholders.h"
-#include "analysis/program/server_file/server.h"
+#include "analysis/program/server_file/source.h"
+#include "scenarios/language/text/units.h"
 
 static bool is_hostname(const struct bytes *name)
 {
@@ -71,6 +74,43 @@ static bool read_localhost(struct reader *r, const struct yaml *value, struct se
     return false;
 }
 
+bool addressing_read_folder(struct reader *r, const struct yaml *root, struct server *s)
+{
+    const struct yaml *value = yaml_find(root, "folder", NULL);
+    if (value == NULL)
+        return true;
+    if (!need_scalar(r, value, "the path of a folder"))
+        return false;
+    const char *base = *value->text == '/' ? "" : s->folder;
+    s->beneath = source_real_path(r->arena, builder_format(r->arena, "%s/%s/.", base, value->text));
+    if (s->beneath == NULL)
+        complain(r, value, "the path is relative to this file",
+                 "cannot find the folder `%.80s`: %s", value->text, strerror(errno));
+    else if (strcmp(s->beneath, "/") == 0 || strcmp(s->beneath, "/tmp") == 0)
+        complain(r, value, "move the program into a folder of its own",
+                 "the nodes cannot start in %s", s->beneath);
+    return !r->arena->failed && !diagnostics_any(r->diagnostics);
+}
+
+static bool read_fixed_nodes(struct reader *r, const struct yaml *value, struct server *s)
+{
+    const uint64_t most = limit_infos[LIMIT_PROGRAM_PROCESSES].most;
+    uint64_t count = 0;
+    const char *why;
+    if (value == NULL)
+        return true;
+    if (!need_scalar(r, value, "the number of nodes"))
+        return false;
+    if (!read_count(value->text, value->length, &count, &why) || count == 0 || count > most) {
+        complain(r, value, NULL, "expected a number of nodes from 1 to %u, but found `%.80s`",
+                 (unsigned) most, value->text);
+        return false;
+    }
+    s->nodes = (uint32_t) count;
+    s->nodes_text = value->text;
+    return true;
+}
+
 bool addressing_read(struct reader *r, const struct yaml *root, const struct hello *hello,
                      struct server *s)
 {
@@ -83,6 +123,18 @@ bool addressing_read(struct reader *r, const struct yaml *root, const struct hel
             complain(r, s->id, "write a line such as `id: ${index}`",
                      "all nodes would have the id `%.80s`", s->id->text);
     }
+    if (s->beneath != NULL)
+        (void) need_native(r, yaml_find(root, "folder", NULL), s->members.is_native);
     return !diagnostics_any(r->diagnostics)
+           && read_fixed_nodes(r, yaml_find(root, "nodes", NULL), s)
            && read_localhost(r, yaml_find(root, "localhost", NULL), s);
+}
+
+/* An algorithm's check of the cluster sees only options, so the number becomes one. */
+void addressing_fix_size(const struct server *s, struct hello *hello)
+{
+    if (s->nodes != 0)
+        hello->options[hello->algorithm.option_count++]
+            = (struct field) FIELD(struct program_config, fixed_nodes, FIELD_COUNT, s->nodes_text,
+                                   "the only size of the cluster that the commands allow", NULL);
 }

@@ -12,6 +12,7 @@
 #include "analysis/program/protocol/reading.h"
 #include "analysis/program/server_file/causes.h"
 #include "analysis/program/server_file/resemblance.h"
+#include "analysis/program/server_file/role_words.h"
 #include "analysis/program/server_file/server.h"
 #include "analysis/record/phrase_node.h"
 #include "sim/observer.h"
@@ -116,6 +117,24 @@ static bool is_stack_frame(struct span line)
     return take_prefix(&line, "\tat ") || take_prefix(&line, "\t... ");
 }
 
+/* Of the stacks of a Go panic, only the place of the top frame stays. */
+static void shorten_go_stack(struct ending *e, struct span *rest)
+{
+    for (struct span before = *rest, line, top = {0}, later = {0};
+         (line = take_last_line(&before)).length > 0; later = line) {
+        struct span after = line;
+        if (*line.text == '\t') {
+            top = line;
+        } else if (top.length > 0 && take_prefix(&after, "goroutine ")) {
+            e->lines[1] = top;
+            e->count = 2;
+            *rest = before;
+        } else if (later.length == 0 || *later.text != '\t') {
+            return;
+        }
+    }
+}
+
 static struct ending ending_of(const struct bytes *tail, bool skips_frames)
 {
     struct ending e = {.count = 1, .status = "an unknown status"};
@@ -127,6 +146,8 @@ static struct ending ending_of(const struct bytes *tail, bool skips_frames)
             e.status = rest.text + at + strlen(KERNEL_LINE_EXIT);
             rest.length = at;
         }
+    if (skips_frames)
+        shorten_go_stack(&e, &rest);
     for (struct span line;
          e.count <= SERVER_LAST_LINES && (line = take_last_line(&rest)).length > 0;)
         if (!skips_frames || !is_stack_frame(line))
@@ -381,8 +402,12 @@ bool mishaps_watch_line(struct hosting *h, struct span line, const struct line_e
 {
     const struct line_patterns *patterns = &h->program->server->patterns;
     struct mishaps *m = &h->mishaps;
+    if (!m->has_seen_leader && !own_lines_add(&m->own_lines, h->turn.node, line))
+        return false;
     if (patterns->system != NULL)
         return true;
+    if (count == 0 && role_words_claim(line) && !line_patterns_ignore(patterns, line))
+        (void) put_cut(conduct_note_claim(h), line, CONDUCT_LINE_SIZE - sizeof "…");
     if (m->uses == NULL && (m->uses = calloc(patterns->count, sizeof *m->uses)) == NULL)
         return false;
     for (int i = 0; i < count; i++)
@@ -420,13 +445,30 @@ static void note_all_unused(struct hosting *h)
     }
 }
 
+/* The line of a leader is among those that only one node has printed. */
+static void quote_own_lines(struct hosting *h, struct server_note *note)
+{
+    struct span lines[SERVER_LAST_LINES];
+    const bool has_peers = world_scenario(h->run->world)->nodes > 1;
+    const unsigned count
+        = has_peers ? own_lines_choose(&h->mishaps.own_lines, lines, SERVER_LAST_LINES) : 0;
+    char *at = note->lines;
+    for (unsigned i = 0; i < count; i++)
+        at = put_line(at, lines[i]);
+    h->mishaps.notes->lists_own_lines = count > 0;
+    h->mishaps.notes->has_unmatched_claim
+        = count > 0 && role_words_read(lines[0]).leads >= LEADS_SCORE_CLEAR;
+    if (count == 0)
+        quote_ending(note, &h->lives[0].tail);
+}
+
 static void note_unmatched(struct hosting *h)
 {
     const struct line_patterns *patterns = &h->program->server->patterns;
     struct server_note *note = count_note(h, SERVER_UNMATCHED);
     uint32_t first = 0;
     if (note != NULL)
-        quote_ending(note, &h->lives[0].tail);
+        quote_own_lines(h, note);
     while (line_pattern_at(patterns, first).kind != LINE_LEADS)
         first++;
     if (note != NULL && patterns->system != NULL)
@@ -452,10 +494,24 @@ static void note_step_downs(struct hosting *h)
     const struct line_patterns *patterns = &h->program->server->patterns;
     const bool are_hidden = !line_patterns_show_step_down(patterns);
     const bool is_doubtful = h->mishaps.has_doubtful_step_down && patterns->system == NULL;
-    if ((are_hidden || is_doubtful) && open_notes(h) != NULL) {
-        h->mishaps.notes->hides_step_downs = are_hidden;
-        h->mishaps.notes->has_doubtful_step_down = is_doubtful;
-    }
+    const struct conduct *c = &h->conduct;
+    if (patterns->system == NULL && !h->failure.set)
+        conduct_judge(h);
+    const bool has_doubt
+        = *c->silent_leader != '\0' || *c->hidden_leader != '\0' || *c->hidden_follower != '\0';
+    if (!(are_hidden || is_doubtful || has_doubt) || open_notes(h) == NULL)
+        return;
+    struct server_notes *notes = h->mishaps.notes;
+    struct server_note *note
+        = *c->silent_leader != '\0' && !are_hidden ? count_note(h, SERVER_SILENT) : NULL;
+    if (note != NULL)
+        memcpy(note->text, c->silent_leader, sizeof note->text);
+    /* Who declares one_leader without such a pattern has a leader that exits instead. */
+    const bool ends_by_exit = (h->program->hello.algorithm.promises & ONE_LEADER) != 0;
+    notes->hides_split_brain = note != NULL || (are_hidden && !ends_by_exit);
+    notes->has_doubtful_step_down = is_doubtful;
+    memcpy(notes->hidden_leader, c->hidden_leader, sizeof notes->hidden_leader);
+    memcpy(notes->hidden_follower, c->hidden_follower, sizeof notes->hidden_follower);
 }
 
 bool mishaps_end(struct hosting *h)
@@ -479,6 +535,7 @@ bool mishaps_end(struct hosting *h)
     if (h->mishaps.notes != NULL)
         note_causes(h, h->mishaps.notes);
     free(h->mishaps.uses);
+    own_lines_free(&h->mishaps.own_lines);
     bytes_free(&h->mishaps.refusals);
     bytes_free(&h->mishaps.setup.lines);
     bytes_free(&h->mishaps.setup.previous);

@@ -6,6 +6,7 @@
 #include "analysis/base/json_span.h"
 #include "analysis/problems/server_notes.h"
 #include "analysis/program/protocol/bytes.h"
+#include "analysis/program/server_file/own_lines.h"
 #include "sim/time.h"
 
 struct hosting;
@@ -19,6 +20,7 @@ struct mishaps {
     bool is_unsupported;            /* that has ended the run */
     sim_ns added_time;              /* the most that one thread has got for polling */
     bool has_seen_leader;           /* a pattern `leads` or `serves` has matched */
+    struct own_lines own_lines;     /* until then */
     struct pattern_use *uses;       /* by pattern of the server file; NULL until the first line */
     char garbled[SERVER_LINE_SIZE]; /* the client's first `found` line of the wrong form; or "" */
     bool has_doubtful_step_down;    /* see struct server_notes */

@@ -109,6 +109,7 @@ bool output_show_role(struct hosting *h, struct announcer *a, struct node *self)
         s.view
             = (struct node_view){.term = life->term, .leader = NODE_NONE, .voted_for = NODE_NONE};
         life->transfers = false;
+        conduct_note_role(h, false);
     }
     for (struct span line = {0}; child_next_line(h->asked, &line);) {
         struct line_event events[PATTERNS_PER_LINE_MAX];
@@ -118,10 +119,13 @@ bool output_show_role(struct hosting *h, struct announcer *a, struct node *self)
         if (count < 0 || !mishaps_watch_line(h, line, events, count))
             return failure_set(&h->failure, "out of memory");
         bool concerns_role = false;
-        for (int i = 0; i < count; i++)
+        for (int i = 0; i < count; i++) {
+            const enum role before = s.view.role;
             concerns_role |= follow(h, self, &events[i], &s);
-        if (concerns_role)
-            hosting_note_line(h, &line);
+            if (s.view.role != before || events[i].kind == LINE_STANDS)
+                conduct_note_role(h, before == ROLE_LEADER);
+        }
+        hosting_note_line(h, &line, !concerns_role);
         has_changed |= concerns_role;
     }
     s.is_transfer = life->transfers;

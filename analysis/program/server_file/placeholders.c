@@ -279,6 +279,11 @@ static void add_part(const struct placeholders *of_node, const struct server_par
         bytes_add_text(out, ",\"here\":");
         bytes_add_string(out, p->here, strlen(p->here));
     }
+    const char *beneath = p->hosting->program->server->beneath;
+    if (beneath != NULL) {
+        bytes_add_text(out, ",\"beneath\":");
+        bytes_add_string(out, beneath, strlen(beneath));
+    }
     if (part->user != NULL) {
         bytes_add_text(out, ",\"user\":");
         bytes_add_string(out, part->user, strlen(part->user));

@@ -1,13 +1,8 @@
-#define _XOPEN_SOURCE 700 /* for realpath() */
 #include "analysis/program/server_file/server.h"
 
 #include <errno.h>
-#include <libgen.h>
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 #include "algorithms/shared/guard.h"
 #include "analysis/base/builder.h"
@@ -17,10 +12,9 @@
 #include "analysis/program/server_file/addressing.h"
 #include "analysis/program/server_file/launcher.h"
 #include "analysis/program/server_file/placeholders.h"
-#include "analysis/program/server_file/shipped.h"
+#include "analysis/program/server_file/source.h"
 #include "scenarios/language/text/units.h"
 
-#define FILE_MAX ((size_t) 1 << 20)
 #define USER_NAME_MAX 32u
 #define MARK " conclave-server-1 " /* gobuild puts it into each server */
 /* Servers that start together tick together. Most tick at least ten times in a second. */
@@ -34,8 +28,9 @@ static const char *const part_keys[]
     = {"command",  "environment", "files",    "first_files", "start_spread",
        "start_at", "user",        "hostname", NULL};
 static const char *const setup_keys[] = {"command", "environment", "files", NULL};
-static const char *const file_keys[] = {"logs",      "expected_exits", "service", "client", "setup",
-                                        "overrides", "localhost",      "id",      NULL};
+static const char *const file_keys[]
+    = {"logs", "expected_exits", "service", "client", "setup", "overrides", "localhost",
+       "id",   "nodes",          "folder",  NULL};
 static const char *const service_keys[] = {"count", NULL};
 
 bool server_is_named_by(const char *command)
@@ -48,22 +43,6 @@ bool server_is_named_by(const char *command)
         return true;
     file = fopen(command, "r"); /* else it is a command with a file as its last argument */
     return file != NULL && fclose(file) == 0;
-}
-
-/* Returns 0, or the number of the error. It stops a little after `most` bytes. */
-static int read_whole(const char *path, size_t most, struct bytes *into)
-{
-    char piece[64 * 1024];
-    FILE *file = fopen(path, "rb");
-    if (file == NULL)
-        return errno;
-    for (size_t got; into->length <= most && (got = fread(piece, 1, sizeof piece, file)) > 0;)
-        bytes_add(into, piece, got);
-    const int error = ferror(file) ? errno : 0;
-    (void) fclose(file);
-    if (into->length > most)
-        return EFBIG;
-    return into->out_of_memory ? ENOMEM : error;
 }
 
 static bool has_only_keys(struct reader *r, const struct yaml *map, const char *const *const *lists)
@@ -200,29 +179,6 @@ static bool has_mark(const struct bytes *text)
     return false;
 }
 
-static bool is_runnable(const char *path)
-{
-    struct stat facts;
-    return stat(path, &facts) == 0 && S_ISREG(facts.st_mode) && access(path, X_OK) == 0;
-}
-
-/* A name without a slash that is not beside the server file comes from the PATH. NULL: it is in
- * neither. */
-static const char *find_program(const struct server *s, struct arena *arena, const char *name)
-{
-    const char *beside = builder_format(arena, "%s/%s", s->folder, name);
-    if (strchr(name, '/') != NULL || is_runnable(beside))
-        return *name == '/' ? name : beside;
-    for (const char *at = getenv("PATH"); at != NULL && *at != '\0'; at += strspn(at, ":")) {
-        const size_t length = strcspn(at, ":");
-        const char *path = builder_format(arena, "%.*s/%s", (int) length, at, name);
-        if (*path == '/' && length > 0 && is_runnable(path))
-            return path;
-        at += length;
-    }
-    return NULL;
-}
-
 static void warn(struct reader r, const struct yaml *at, const char *help, const char *text)
 {
     struct diagnostics warning = {0};
@@ -242,7 +198,7 @@ static void choose_native(const struct server *s, struct reader *r, const struct
     if (executable_obstacle(file.kind) != NULL)
         complain(r, at, "name a program such as python3", "%s %s", part->path,
                  executable_obstacle(file.kind));
-    else if (strcmp(s->folder, "/tmp") == 0)
+    else if (s->beneath == NULL && strcmp(s->folder, "/tmp") == 0)
         complain(r, at, "move this file and the program into a folder of their own",
                  "each node has its own /tmp, so it would not see the files beside this one");
     else if ((part->launcher = launcher_find(r->arena, file.is_go, &missing)) == NULL)
@@ -272,8 +228,8 @@ static bool read_program(struct server *s, struct reader *r, const struct yaml *
                          const char *name, struct server_part *part)
 {
     struct bytes text = {0};
-    part->path = find_program(s, r->arena, name);
-    const int error = part->path != NULL ? read_whole(part->path, SIZE_MAX, &text) : 0;
+    part->path = source_find_program(s, r->arena, name);
+    const int error = part->path != NULL ? source_read_whole(part->path, SIZE_MAX, &text) : 0;
     r->arena->failed |= error == ENOMEM;
     const char *install
         = s->install != NULL ? builder_format(r->arena, "install it: %s", s->install) : NULL;
@@ -281,7 +237,9 @@ static bool read_program(struct server *s, struct reader *r, const struct yaml *
         complain(r, at, install, "the program `%.80s` is neither beside this file nor in the PATH",
                  name);
     else if (error != 0)
-        complain(r, at, install != NULL ? install : "the path is relative to this file",
+        complain(r, at,
+                 install != NULL ? install
+                                 : "the path is relative to `folder`, or else to this file",
                  "cannot read the program %s: %s", part->path, strerror(error));
     else if (has_mark(&text))
         choose_frozen(s, r, at, part);
@@ -426,7 +384,7 @@ static bool has_service_shape(struct reader *r, const struct yaml *service)
 }
 
 static bool read_node_name(struct reader *r, const struct yaml *name, bool has_services,
-                           struct server_override *o)
+                           uint32_t nodes, struct server_override *o)
 {
     uint64_t number = 0;
     const char *why;
@@ -435,6 +393,8 @@ static bool read_node_name(struct reader *r, const struct yaml *name, bool has_s
                          && read_count(name->text + 1, name->length - 1, &number, &why);
     if (!is_name || number > NODES_MAX)
         complain(r, name, NULL, "expected a node such as n1, but found `%.80s`", name->text);
+    else if (!o->is_service && nodes != 0 && number > nodes)
+        complain(r, name, NULL, "unknown node %.80s; this file has `nodes: %u`", name->text, nodes);
     else if (o->is_service && !has_services)
         complain(r, name, NULL, "unknown service %.80s; this file has no `service`", name->text);
     o->number = (uint32_t) number;
@@ -454,7 +414,7 @@ static bool read_own_parts(struct server *s, struct reader *r, const struct yaml
     for (; !r->arena->failed && s->override_count < all->count; s->override_count++) {
         struct server_override *o = &s->overrides[s->override_count];
         const struct yaml *own = all->entries[s->override_count].value;
-        if (!read_node_name(r, all->entries[s->override_count].key, service != NULL, o)
+        if (!read_node_name(r, all->entries[s->override_count].key, service != NULL, s->nodes, o)
             || !has_only_keys(r, own, (const char *const *[]){part_keys, NULL})
             || !read_part(s, r, o->is_service ? service : root, own, hello, &o->part))
             return false;
@@ -499,6 +459,12 @@ static bool read_setup(struct server *s, struct reader *r, const struct yaml *se
 static bool read_tree(struct server *s, struct reader *r, struct hello *hello)
 {
     const struct yaml *root = yaml_read(r->arena, &s->source, 0, r->diagnostics);
+    if (root != NULL && root->kind == YAML_MAP && yaml_find(root, "services", NULL) != NULL
+        && yaml_find(root, "command", NULL) == NULL) {
+        complain(r, root, SERVER_NODE_HINT,
+                 "this seems to be a Compose file, which Conclave cannot run");
+        return false;
+    }
     if (root == NULL
         || !has_only_keys(r, root,
                           (const char *const *[]){declarations, part_keys, file_keys, NULL}))
@@ -513,66 +479,20 @@ static bool read_tree(struct server *s, struct reader *r, struct hello *hello)
     if ((hello->algorithm.promises & INVARIANTS_OF_TERMS) != 0
         && !line_patterns_need_terms(&s->patterns, r, yaml_find(root, invariants_key(root), NULL)))
         return false;
-    if (!read_part(s, r, root, NULL, hello, &s->members) || !addressing_read(r, root, hello, s)
+    if (!addressing_read_folder(r, root, s) || !read_part(s, r, root, NULL, hello, &s->members)
+        || !addressing_read(r, root, hello, s)
         || (service != NULL && !read_part(s, r, service, NULL, hello, &s->services)))
         return false;
     return read_own_parts(s, r, root, hello) && read_client(s, r, root, hello)
            && read_setup(s, r, yaml_find(root, "setup", NULL), hello);
 }
 
-/* A plain name that is not in the working folder can be that of a shipped file. NULL: it is
- * neither, and *failure says so. */
-static const char *find_file(struct arena *arena, const char *name, struct failure *failure)
-{
-    struct shipped_server *all;
-    struct stat facts;
-    struct names names = {0};
-    if (strchr(name, '/') != NULL || lstat(name, &facts) == 0)
-        return name;
-    const size_t count = shipped_servers(arena, &all);
-    for (size_t i = 0; i < count; i++) {
-        if (strcmp(all[i].name, name) == 0)
-            return all[i].path;
-        names_add(&names, all[i].name);
-    }
-    const char *near = nearest_name(name, strlen(name), names.items, names.count);
-    const char *guess = near != NULL ? builder_format(arena, "did you mean `%s`? ", near) : "";
-    if (arena_check(arena, failure))
-        (void) failure_set_user(failure,
-                                "cannot read the server file %s: %s; %s`conclave list servers` "
-                                "shows the shipped ones",
-                                name, strerror(ENOENT), guess);
-    return NULL;
-}
-
-static bool read_source(struct server *s, const char *path, struct failure *failure)
-{
-    struct bytes text = {0};
-    int error = read_whole(path, FILE_MAX, &text);
-    char *absolute = error == 0 ? realpath(path, NULL) : NULL;
-    if (error == 0 && absolute == NULL)
-        error = errno;
-    if (absolute != NULL) {
-        s->folder = builder_format(&s->arena, "%s", dirname(absolute));
-        s->source = (struct source){
-            path, arena_text(&s->arena, text.length > 0 ? text.at : "", text.length), text.length};
-        s->install = shipped_install_line(&s->arena, text.length > 0 ? text.at : "");
-    }
-    free(absolute);
-    bytes_free(&text);
-    if (error == ENOMEM)
-        return failure_set(failure, "out of memory");
-    return error == 0 ? arena_check(&s->arena, failure)
-                      : failure_set_user(failure, "cannot read the server file %s: %s", path,
-                                         strerror(error));
-}
-
-bool server_read(struct server *s, const char *path, struct hello *hello, struct failure *failure)
+bool server_read(struct server *s, const char *path, const char *draft, struct hello *hello,
+                 struct failure *failure)
 {
     struct diagnostics wrong = {0};
     struct reader reader = {.arena = &s->arena, .diagnostics = &wrong};
-    path = find_file(&s->arena, path, failure);
-    if (path == NULL || !read_source(s, path, failure))
+    if (!source_load(s, path, draft, failure))
         return false;
     const bool good = read_tree(s, &reader, hello);
     if (!good && arena_check(&s->arena, failure)) {

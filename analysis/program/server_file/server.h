@@ -11,6 +11,11 @@
 /* What each process of a server writes first. */
 #define SERVER_FIRST_LINE "{\"protocol\":1,\"server\":true}"
 
+/* For those who give --program something else than it takes. */
+#define SERVER_NODE_HINT                                                                           \
+    "for ordinary programs, give each node's command: conclave fuzz --node 'python3 server.py "    \
+    "{1..3}'"
+
 /* The members, the services, the client, the command `setup`, or one node of `overrides`. */
 struct server_part {
     const char *path;      /* of the executable file; NULL: no such part */
@@ -33,7 +38,10 @@ struct server_override {
 struct server {
     struct arena arena;
     struct source source;
-    const char *folder; /* of the file, as an absolute path */
+    const char *folder;  /* of the file, as an absolute path */
+    const char *beneath; /* the key `folder`, as an absolute path; or NULL */
+    uint32_t nodes;      /* the key `nodes`; or 0 */
+    const char *nodes_text;
     struct server_part members, services, client, setup;
     const char *install; /* what the file needs: see shipped.h; or NULL */
     struct server_override *overrides;
@@ -46,8 +54,10 @@ struct server {
 
 /* Whether the value of --program names a server file. */
 bool server_is_named_by(const char *command);
-/* Reads the file into zeroed memory, and fills *hello as hello_read() does. */
-bool server_read(struct server *s, const char *path, struct hello *hello, struct failure *failure);
+/* Reads the file into zeroed memory, and fills *hello as hello_read() does. With `draft`, it reads
+ * that text as if it were a file in the working folder. */
+bool server_read(struct server *s, const char *path, const char *draft, struct hello *hello,
+                 struct failure *failure);
 /* What runs on this node. */
 const struct server_part *server_part_of(const struct server *s, const struct scenario *scenario,
                                          node_id node);

@@ -5,6 +5,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/problems/server_notes.h"
+#include "analysis/record/origins.h"
 #include "analysis/runner/assertion.h"
 #include "analysis/runner/run_one.h"
 #include "analysis/search/fuzz/draft.h"
@@ -16,30 +17,39 @@
 #define BURSTS_MIN 4u
 #define BURSTS_MAX 16u
 #define BURST_LENGTH (5 * MILLISECOND)
+#define SLOW_FAILOVER (30 * SECOND)
+#define SLOW_FACTOR 10
 #define PROBE_LIMIT "5m"
+#define PROBE_LIMIT_FIRST "30s" /* most servers have a leader by then */
 
-enum { STEP_FIRST_LEADER = 0, STEP_NEXT_LEADER = 4 }; /* in FAILOVER */
+enum { STEP_FIRST_LEADER = 0, STEP_NEXT_LEADER = 4 }; /* in failover() */
 
-/* Some servers can fail over only after they have discovered each other. */
-#define FAILOVER(victims)                                                                          \
-    "steps:\n"                                                                                     \
-    "  - {wait: usable_leaders >= 1, within: " PROBE_LIMIT "}\n"                                   \
-    "  - {wait: 15s..20s}\n"                                                                       \
-    "  - {wait: leaders >= 1, within: " PROBE_LIMIT "}\n"                                          \
-    "  - {crash: " victims "}\n"                                                                   \
-    "  - {wait: usable_leaders >= 1, within: " PROBE_LIMIT "}\n"
+static const char *failover(struct target *t, const char *start_limit, const char *fault)
+{
+    const bool is_ready = t->kind >= TARGET_SERVER && !target_discovers(t);
+    return builder_format(&t->arena,
+                          "steps:\n"
+                          "  - {wait: usable_leaders >= 1, within: %s}\n"
+                          "  - {wait: %s}\n"
+                          "  - {wait: leaders >= 1, within: " PROBE_LIMIT "}\n"
+                          "  - {%s}\n"
+                          "  - {wait: usable_leaders >= 1, within: " PROBE_LIMIT "}\n",
+                          start_limit, is_ready ? "3s..4s" : "15s..20s", fault);
+}
 
 struct probe {
     sim_ns startup, failover; /* TIME_NONE: no leader came */
-    uint64_t leaders;         /* the first 64 nodes that have led */
-    uint64_t sent;            /* bit i: a message of the kind i, or of i + 64 and so on */
+    sim_ns length;
+    uint64_t leaders; /* the first 64 nodes that have led */
+    uint64_t sent;    /* bit i: a message of the kind i, or of i + 64 and so on */
     struct progress *progress;
     struct bursts {
         sim_ns at[BURSTS_MAX];
         uint32_t count;
     } bursts[TARGET_NODES_MIN]; /* when the first nodes have campaigned, or sent in vain */
     bool has_failed_start;
-    bool has_exit; /* a server ended by itself */
+    bool has_exit;  /* a server ended by itself */
+    bool has_claim; /* a node seems to lead, but no pattern matches its line */
 };
 
 static sim_ns time_of_step(const struct run_result *r, uint32_t step)
@@ -97,13 +107,18 @@ static bool probe(struct target *t, uint32_t nodes, const char *rest, uint64_t s
                                             .remark = builder_format(&t->arena, "%s", v->detail),
                                             .signature = suspect_signature(&record),
                                             .strategy = "calibration"};
+    p->length = record.result.ended_at;
     p->startup = time_of_step(&record.result, STEP_FIRST_LEADER);
     p->failover = time_of_step(&record.result, STEP_NEXT_LEADER);
     p->has_failed_start = suspect_failed_start(&record) != NULL;
     for (uint32_t i = 0; i < record.result.traffic_count; i++)
         p->sent |= (uint64_t) (record.result.traffic[i].sent > 0) << i % 64;
     p->has_exit = record.server_notes != NULL && record.server_notes->of[SERVER_EXITED].count > 0;
-    if (good && p->leaders == 0 && record.result.step_count > 0 && nodes == t->sizes[0])
+    p->has_claim = record.server_notes != NULL && record.server_notes->has_unmatched_claim;
+    const bool is_last_try
+        = p->has_claim || p->has_failed_start || record.result.ended_at >= MINUTE;
+    if (good && p->leaders == 0 && record.result.step_count > STEP_NEXT_LEADER
+        && nodes == t->sizes[0] && is_last_try)
         (void) server_notes_write(stderr, record.server_notes);
     run_record_free(&record);
     reading_close(&reading);
@@ -142,22 +157,61 @@ static bool may_spread_clocks(const struct target *t)
 
 /* Nodes that seed their timeouts from the time in seconds split many votes, because they start
  * together. Other code compares timestamps, so clocks are far apart only where that helps. */
-static bool check_seeding(struct target *t, struct failure *failure)
+static bool check_seeding(struct target *t, struct probe *apart, struct failure *failure)
 {
     struct probe p;
     const sim_ns timeout = t->timeout > 0 ? t->timeout : 3 * SECOND;
-    const char *rest
-        = builder_format(&t->arena, "duration: %s\nsettle: 0s\nfaults: [{at: 0s, isolate: all}]\n",
-                         draft_duration(2 * timeout * BURSTS_MIN).text);
-    if (!probe(t, t->sizes[0], rest, 1, &p, failure))
+    const struct phrase length = draft_duration(2 * timeout * BURSTS_MIN);
+    const bool counts_terms = (t->base->algorithm->view_lacks & VIEW_TERM) == 0;
+    const char *end = counts_terms
+                          ? builder_format(&t->arena, "steps: [{wait: all.term > %u, within: %s}]",
+                                           BURSTS_MIN, length.text)
+                          : builder_format(&t->arena, "duration: %s\nsettle: 0s", length.text);
+    const char *rest = builder_format(&t->arena, "faults: [{at: 0s, isolate: all}]\n%s\n", end);
+    if (!probe(t, t->sizes[0], rest, 1, apart, failure))
         return false;
-    if (!has_equal_timeouts(&p))
+    if (!has_equal_timeouts(apart))
         return true;
     t->pins[t->pin_count++] = (struct override){"clock.offset", "0s..24h"};
     const bool good = probe(t, t->sizes[0], rest, 1, &p, failure);
     t->spreads_clocks = !has_equal_timeouts(&p);
     t->pin_count -= !t->spreads_clocks;
     return good;
+}
+
+/* A wrong pattern shows long before the time that the slowest servers need. */
+static bool probe_failover(struct target *t, uint64_t seed, struct probe *p,
+                           struct failure *failure)
+{
+    if (t->kind == TARGET_SERVER && t->startup == 0) {
+        if (!probe(t, t->sizes[0], failover(t, PROBE_LIMIT_FIRST, "crash: leader"), seed, p,
+                   failure))
+            return false;
+        if (p->startup != TIME_NONE || p->has_claim || p->has_failed_start)
+            return true;
+    }
+    return probe(t, t->sizes[0], failover(t, PROBE_LIMIT, "crash: leader"), seed, p, failure);
+}
+
+/* Code that calls a crashed peer without a timeout fails over only when TCP gives up. Faults of
+ * that scale would take long, and miss the election. A killed peer refuses at once, which shows the
+ * code's own timeout. */
+static bool look_past_dead_peer(struct target *t, uint64_t seed, sim_ns *failover_time,
+                                struct failure *failure)
+{
+    struct probe p;
+    const bool is_slow
+        = *failover_time >= SLOW_FAILOVER && *failover_time >= SLOW_FACTOR * t->startup;
+    if (t->kind != TARGET_SERVER || t->timeout > 0 || t->base->services > 0 || !is_slow)
+        return true;
+    if (!probe(t, t->sizes[0], failover(t, PROBE_LIMIT, "kill: leader"), seed, &p, failure))
+        return false;
+    const sim_ns own = p.failover > t->startup ? p.failover : t->startup;
+    if ((p.failover != TIME_NONE || p.has_exit) && SLOW_FACTOR * own <= *failover_time) {
+        t->slow_failover = *failover_time;
+        *failover_time = own;
+    }
+    return true;
 }
 
 static bool measure_failover(struct target *t, struct failure *failure)
@@ -167,8 +221,11 @@ static bool measure_failover(struct target *t, struct failure *failure)
     sim_ns longest = TIME_NONE;
     for (uint64_t seed = 1; seed <= seeds; seed++) {
         struct probe p;
-        if (!probe(t, t->sizes[0], FAILOVER("leader"), seed, &p, failure))
+        if (!probe_failover(t, seed, &p, failure))
             return false;
+        if (p.has_claim)
+            return failure_set_user(
+                failure, "no pattern of `%s` shows its leader, so `fuzz` cannot test it", name);
         if (p.has_failed_start && p.startup == TIME_NONE)
             return failure_set_user(failure, "`%s` did not start, so `fuzz` cannot test it", name);
         if (p.startup == TIME_NONE)
@@ -179,6 +236,10 @@ static bool measure_failover(struct target *t, struct failure *failure)
                                     name);
         t->startup = rounded_up(p.startup > t->startup ? p.startup : t->startup);
         longest = p.failover > longest ? p.failover : longest;
+        if (!look_past_dead_peer(t, seed, &longest, failure))
+            return false;
+        if (t->slow_failover > 0)
+            break;
     }
     t->is_measured = t->timeout == 0;
     t->lacks_failover = longest == TIME_NONE;
@@ -194,7 +255,7 @@ static bool measure_failover(struct target *t, struct failure *failure)
 static bool check_sizes(struct target *t, struct failure *failure)
 {
     struct probe p;
-    if (!probe(t, 5, FAILOVER("[n1, n2]"), 1, &p, failure))
+    if (!probe(t, 5, failover(t, PROBE_LIMIT, "crash: [n1, n2]"), 1, &p, failure))
         return false;
     const bool has_new_leader = p.failover != TIME_NONE && p.leaders >> 2 != 0;
     if (p.has_exit || !has_new_leader)
@@ -206,14 +267,14 @@ static bool check_sizes(struct target *t, struct failure *failure)
 
 /* If every isolated node leads, that is a bug. If only some do, they found the cluster, and the
  * others join it later. Then the members are not what the metrics take them for. */
-static bool check_bootstrap(struct target *t, struct failure *failure)
+static bool check_bootstrap(struct target *t, struct probe *apart, struct failure *failure)
 {
-    struct probe p;
+    const sim_ns length = t->startup + 2 * t->timeout;
     const char *rest = builder_format(&t->arena, "duration: %s\nfaults: [{at: 0s, isolate: all}]\n",
-                                      draft_duration(t->startup + 2 * t->timeout).text);
-    if (!probe(t, t->sizes[0], rest, 1, &p, failure))
+                                      draft_duration(length).text);
+    if (apart->length < length && !probe(t, t->sizes[0], rest, 1, apart, failure))
         return false;
-    t->bootstraps = __builtin_popcountll(p.leaders) == 1;
+    t->bootstraps = __builtin_popcountll(apart->leaders) == 1;
     if (t->bootstraps)
         t->can &= ~(uint32_t) (NEEDS_VOTES | CAN_RECOVER | CAN_SETTLE);
     return true;
@@ -258,20 +319,30 @@ static bool find_messages(struct target *t, struct failure *failure)
     return arena_check(&t->arena, failure);
 }
 
+static bool check_cluster(struct target *t, struct probe *apart, struct failure *failure)
+{
+    const bool needs_votes = target_can(t, NEEDS_VOTES);
+    if (needs_votes && !check_bootstrap(t, apart, failure))
+        return false;
+    /* Nodes that are not told the members, and join nobody, count on a majority of three. */
+    const bool knows_size
+        = !needs_votes || t->bootstraps || plugin_origin_of(t->base)->lists_members;
+    if (t->lacks_failover || !knows_size)
+        t->size_count = 1;
+    if (t->size_count > 1 && !check_sizes(t, failure))
+        return false;
+    return t->size_count == 1 || !needs_votes || check_alone(t, failure);
+}
+
 bool target_calibrate(struct target *t, struct failure *failure)
 {
     const bool is_server = t->kind >= TARGET_SERVER;
-    if (may_spread_clocks(t) && !check_seeding(t, failure))
+    struct probe apart = {0}; /* all nodes are isolated from the start */
+    if (may_spread_clocks(t) && !check_seeding(t, &apart, failure))
         return false;
     if ((is_server || t->timeout == 0) && !measure_failover(t, failure))
         return false;
     if (target_can(t, CAN_FILTER) && !find_messages(t, failure))
         return false;
-    if (is_server && t->lacks_failover)
-        t->size_count = 1;
-    if (is_server && t->size_count > 1 && !check_sizes(t, failure))
-        return false;
-    if (is_server && t->size_count > 1 && target_can(t, NEEDS_VOTES) && !check_alone(t, failure))
-        return false;
-    return !is_server || !target_can(t, NEEDS_VOTES) || check_bootstrap(t, failure);
+    return !is_server || check_cluster(t, &apart, failure);
 }

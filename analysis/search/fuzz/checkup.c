@@ -56,6 +56,11 @@ static bool must_agree(const struct checkup *c)
     return must_elect(t) && (is_implied || (t->promises & EVENTUAL_AGREEMENT) != 0);
 }
 
+static bool hides_step_downs(const struct target *t)
+{
+    return t->kind >= TARGET_SERVER && plugin_origin_of(t->base)->hides_step_downs;
+}
+
 static void decide(struct trial *trial, enum checkup_result result, const char *check,
                    const char *remark)
 {
@@ -134,6 +139,14 @@ static void judge_step(struct trial *trial, const struct checkup *c, struct chec
         trial->row.is_open = false;
         return;
     }
+    const char *doubt = is_of_leader ? suspect_hidden_leader(record) : suspect_hidden_role(record);
+    if (doubt != NULL) {
+        decide(trial, CHECKUP_NOTE, NULL, doubt);
+        trial->row.is_open = true;
+        if (!is_of_leader) /* later tests need not wait for the same answer */
+            trial->agreement = step.demand - 1;
+        return;
+    }
     const bool is_required = is_of_leader ? must_elect(t) : must_agree(c);
     trial->missed = step.demand;
     decide(trial, is_required ? CHECKUP_FAIL : CHECKUP_NOTE,
@@ -156,8 +169,6 @@ static void judge(struct trial *trial, const struct checkup *c, const struct che
         = failed != NULL ? &script->steps[failed - record->result.steps] : NULL;
     const char *check = suspect_check(record);
     const struct violation_row *v = goal_violation(record, 0);
-    const bool hides_step_downs
-        = record->server_notes != NULL && record->server_notes->hides_step_downs;
     trial->row.longest_outage = longest_outage(test, &record->result);
     if (suspect_unsupported(record) != NULL) {
         decide(trial, CHECKUP_SKIPPED, NULL, suspect_unsupported(record));
@@ -181,17 +192,14 @@ static void judge(struct trial *trial, const struct checkup *c, const struct che
         trial->row.failed.signature = suspect_signature(record);
     } else if (!run_record_is_complete(record)) {
         decide(trial, CHECKUP_SKIPPED, NULL, "a limit of events or memory ended a run");
-    } else if (test == TEST_START && hides_step_downs
-               && (step == NULL || step->demand > DEMAND_LEADER)) {
+    } else if (test == TEST_START && hides_step_downs(c->target) && step == NULL) {
         decide(trial, CHECKUP_NOTE, NULL,
                "without a pattern `steps_down`, no test checks agreement");
     } else if (step != NULL) {
         judge_step(trial, c, *step, record);
-    } else if (!hides_step_downs && availability_note(test, record) != NULL) {
+    } else if (!hides_step_downs(c->target) && availability_note(test, record) != NULL) {
         decide(trial, CHECKUP_NOTE, NULL, availability_note(test, record));
     }
-    if (hides_step_downs)
-        trial->agreement = DEMAND_LEADER;
 }
 
 /* ---- Runs ------------------------------------------------------------------------------------ */
@@ -340,7 +348,7 @@ bool checkup_run_next(struct checkup *c, struct failure *failure)
     const enum checkup_test test = c->row_count;
     const char *skip_reason = checkup_test_skip_reason(test, c->target);
     if (test == TEST_START)
-        c->agreement = DEMAND_NAMED_LEADER;
+        c->agreement = hides_step_downs(c->target) ? DEMAND_LEADER : DEMAND_NAMED_LEADER;
     struct test_runs runs = {.checkup = c, .agreement = c->agreement};
     const struct batch_tasks tasks
         = {run_trial, &runs, checkup_test_runs(test, c->target), c->jobs, .finish = count_trial};

@@ -46,6 +46,8 @@ sim_ns checkup_limit(const struct target *t)
     const struct algorithm *a = t->base->algorithm;
     const sim_ns usual = LIMIT_TIMEOUTS * t->timeout + (t->kind >= TARGET_SERVER ? t->startup : 0);
     sim_ns least = t->kind >= TARGET_SERVER || t->lacks_failover ? SERVER_LIMIT_MIN : 0;
+    if (target_least_wait(t) > least)
+        least = target_least_wait(t);
     if (t->kind == TARGET_MODEL && a->liveness_bound != NULL)
         least = a->liveness_bound(t->base->config, t->sizes[0]);
     return least > usual && least < DAY ? least : usual;
@@ -100,13 +102,11 @@ static void await_agreement(struct writer *w)
     await(w, DEMAND_NAMED_LEADER, "all.leader == leader");
 }
 
-/* Some servers can fail over only after they have discovered each other. */
 static void warm_up(struct writer *w)
 {
     const struct target *t = w->target;
-    const bool discovers = t->kind >= TARGET_SERVER && !target_can(t, NEEDS_VOTES);
     await_leader(w);
-    if (discovers && 4 * t->timeout < DISCOVERY)
+    if (target_discovers(t) && 4 * t->timeout < DISCOVERY)
         step(w, DEMAND_NOTHING, "wait: %s", draft_duration(DISCOVERY).text);
     else
         sleep_for(w, 4);
@@ -234,6 +234,10 @@ static const struct {
     [TEST_RESTART_ALL] = {"restart all", restart_all, RESTARTS},
 };
 
+const enum checkup_test checkup_simplest[TEST_COUNT]
+    = {TEST_START,       TEST_CRASH_LEADER, TEST_ISOLATE_LEADER, TEST_ISOLATE_FOLLOWER,
+       TEST_ONE_MISSING, TEST_RESTART_ALL,  TEST_RESTART_EACH,   TEST_SLOW_START};
+
 const char *checkup_test_name(enum checkup_test test)
 {
     return tests[test].name;
@@ -264,10 +268,17 @@ const char *checkup_test_skip_reason(enum checkup_test test, const struct target
 
 uint32_t checkup_test_runs(enum checkup_test test, const struct target *t)
 {
-    const bool is_costly = t->kind == TARGET_SLOW_STARTER;
+    static const uint32_t races[] = {[TARGET_MODEL] = CHECKUP_RUNS_MAX,
+                                     [TARGET_PROGRAM] = CHECKUP_RUNS_MAX,
+                                     [TARGET_SERVER] = 6,
+                                     [TARGET_SLOW_STARTER] = 3};
+    /* Most of a server's time goes into its starts, so only its failovers get a second seed. */
+    const bool is_failover = test == TEST_CRASH_LEADER || test == TEST_ISOLATE_LEADER;
+    const bool is_costly
+        = t->kind == TARGET_SLOW_STARTER || (t->kind == TARGET_SERVER && !is_failover);
     /* Its many seeds are for races that only an invariant reveals. */
     if (test == TEST_SLOW_START && (t->promises & ~NOT_OF_SAFETY) != 0)
-        return is_costly ? 3 : CHECKUP_RUNS_MAX;
+        return races[t->kind];
     return (is_costly ? 1 : 2) * (test == TEST_ONE_MISSING ? turns_of(t) : 1);
 }
 

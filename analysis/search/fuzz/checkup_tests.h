@@ -16,6 +16,9 @@ enum checkup_test {
     TEST_COUNT
 };
 
+/* All tests, from the one whose failure is the easiest to understand. */
+extern const enum checkup_test checkup_simplest[TEST_COUNT];
+
 /* What a step demands. Up to DEMAND_NAMED_LEADER, these are rising levels of agreement. */
 enum demand {
     DEMAND_LEADER,

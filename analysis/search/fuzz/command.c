@@ -25,15 +25,16 @@ static bool sets(const struct load_request *load, const char *key)
 }
 
 /* The algorithm of --program or --plugin; NULL if there is none, or more than one. */
-static const char *only_added_algorithm(void)
+static const struct plugin_origin *only_added_algorithm(void)
 {
-    const char *name = NULL;
+    const struct plugin_origin *only = NULL;
     for (const struct algorithm *const *a = catalog(); *a != NULL; a++) {
-        if (plugin_file_of(*a) != NULL && name != NULL)
+        const struct plugin_origin *origin = plugin_origin_of_algorithm(*a);
+        if (origin != NULL && only != NULL)
             return NULL;
-        name = plugin_file_of(*a) != NULL ? (*a)->name : name;
+        only = origin != NULL ? origin : only;
     }
-    return name;
+    return only;
 }
 
 /* The document that stands for a missing SCENARIO. */
@@ -41,14 +42,16 @@ static enum exit_status load_default(const struct load_request *load, struct are
                                      struct loaded *loaded)
 {
     const bool is_chosen = sets(load, "algorithm") || sets(load, "system");
-    const char *name = only_added_algorithm();
-    if (!is_chosen && name == NULL)
+    const struct plugin_origin *only = only_added_algorithm();
+    if (!is_chosen && only == NULL)
         return cli_fail(EXIT_USAGE,
-                        "say what to test: one --program or --plugin, a SCENARIO, --set "
+                        "say what to test: --node, one --program or --plugin, a SCENARIO, --set "
                         "algorithm=NAME, or --set system=NAME");
+    const uint32_t nodes
+        = only != NULL && only->fixed_nodes != 0 ? only->fixed_nodes : TARGET_NODES_MIN;
     const char *text
-        = builder_format(arena, "duration: 1s\ncluster: {nodes: %u}\n%s%s\n", TARGET_NODES_MIN,
-                         is_chosen ? "" : "algorithm: ", is_chosen ? "" : name);
+        = builder_format(arena, "duration: 1s\ncluster: {nodes: %u}\n%s%s\n", nodes,
+                         is_chosen ? "" : "algorithm: ", is_chosen ? "" : only->algorithm.name);
     if (arena->failed)
         return cli_fail(EXIT_MACHINE, "out of memory");
     loaded->source = (struct source){"fuzz", text, strlen(text)};
@@ -125,6 +128,7 @@ static enum exit_status report(const struct fuzz_request *request, const struct 
     else
         fuzz_tell(result, request->quiet);
     enum exit_status unsaved = print_unsaved(request, &result->failed_start, EXIT_WELL);
+    unsaved = print_unsaved(request, &result->unsupported, unsaved);
     for (uint32_t i = 0; i < result->bug_count; i++)
         unsaved = print_unsaved(request, &result->bugs[i], unsaved);
     if (!write_junit(request->junit, result, &failure))
@@ -142,8 +146,9 @@ static enum exit_status report(const struct fuzz_request *request, const struct 
     const struct target *t = result->search.target;
     if (t->lacks_failover && t->is_measured && !result->interrupted)
         return cli_fail(EXIT_USAGE,
-                        "no node replaced a crashed leader within 5 min; if that is "
-                        "right with these settings, declare the election timeout as `patience`");
+                        "%sno node replaced a crashed leader within 5 min; if that is "
+                        "right with these settings, declare the election timeout as `patience`",
+                        t->kind >= TARGET_SERVER ? "according to the log, " : "");
     return EXIT_WELL;
 }
 
@@ -154,11 +159,12 @@ struct fuzzing {
     struct fuzz_result result;
     struct failure failure;
     uint64_t signatures[TEST_COUNT + 2];
+    uint32_t file_count;
     bool is_verbose;
 };
 
-/* Makes a finding of the suspect, unless an earlier one is the same failure. */
-static bool add_finding(struct fuzzing *z, struct suspect suspect)
+/* Makes *f a finding of the suspect, unless an earlier one is the same failure. */
+static bool make_finding(struct fuzzing *z, struct suspect suspect, struct finding *f)
 {
     struct fuzz_result *r = &z->result;
     bool is_new = suspect.text != NULL && !(suspect.is_warning && interrupt_came());
@@ -166,15 +172,15 @@ static bool add_finding(struct fuzzing *z, struct suspect suspect)
         is_new &= !suspect_equals(&suspect, &r->bugs[i].suspect);
     if (!is_new)
         return true;
-    struct finding *f = suspect.is_warning ? &r->failed_start : &r->bugs[r->bug_count];
     bool good;
     /* Other searches in the same folder, such as shards, can take a name at any time. */
     do {
         failure_clear(&f->unsaved);
-        *f = (struct finding){suspect, .may_replace = uses_output(z->request, r->bug_count)};
+        *f = (struct finding){suspect, .may_replace = uses_output(z->request, z->file_count)};
         good = finding_make(f, z->arena, &r->search, &z->failure);
-        z->target.file = next_output(z->arena, z->request, z->target.base, r->bug_count + 1);
+        z->target.file = next_output(z->arena, z->request, z->target.base, z->file_count + 1);
     } while (f->is_name_taken);
+    z->file_count++;
     if (good && !suspect.is_warning)
         z->signatures[r->bug_count++] = suspect.signature;
     if (!good)
@@ -184,6 +190,11 @@ static bool add_finding(struct fuzzing *z, struct suspect suspect)
     if (good && !suspect.is_warning && !z->request->json)
         fuzz_tell_bug(f, z->request->quiet);
     return good;
+}
+
+static bool add_finding(struct fuzzing *z, struct suspect suspect)
+{
+    return make_finding(z, suspect, &z->result.bugs[z->result.bug_count]);
 }
 
 static bool check_up(struct fuzzing *z)
@@ -197,8 +208,9 @@ static bool check_up(struct fuzzing *z)
             fuzz_tell_row(c);
     }
     checkup_conclude(c);
-    for (uint32_t i = 0; i < c->row_count; i++)
-        if (!add_finding(z, c->rows[i].failed))
+    for (uint32_t i = 0; i < TEST_COUNT; i++)
+        if (checkup_simplest[i] < c->row_count
+            && !add_finding(z, c->rows[checkup_simplest[i]].failed))
             return false;
     /* The calibration restarts nodes, which code that stores nothing need not survive. */
     return !target_can(&z->target, CAN_RESTART) || add_finding(z, z->target.illegal_probe);
@@ -219,9 +231,16 @@ static bool find_bugs(struct fuzzing *z)
         fuzz_tell_plan(&z->target);
     if (s->shard == 0 && !check_up(z))
         return false;
+    s->runs = s->has_budget ? search_default_runs(&z->target) : s->runs;
     if (z->is_verbose && !interrupt_came())
         fuzz_tell_search(s);
-    return search_run(s, &z->failure) && add_finding(z, search_suspect(z->arena, s));
+    const struct coverage_of_runs *done = &s->done;
+    struct fuzz_result *r = &z->result;
+    return search_run(s, &z->failure) && add_finding(z, search_suspect(z->arena, s, &done->failed))
+           && (done->failed.exists
+               || make_finding(z, search_suspect(z->arena, s, &done->failed_start),
+                               &r->failed_start))
+           && make_finding(z, search_suspect(z->arena, s, &done->unsupported), &r->unsupported);
 }
 
 static enum exit_status fuzz_scenario(const struct fuzz_request *request, const struct plan *plan,
@@ -255,6 +274,7 @@ static enum exit_status fuzz_scenario(const struct fuzz_request *request, const 
     for (uint32_t i = 0; i < r->bug_count; i++)
         failure_clear(&r->bugs[i].unsaved);
     failure_clear(&r->failed_start.unsaved);
+    failure_clear(&r->unsupported.unsaved);
     target_close(&z.target);
     return status;
 }

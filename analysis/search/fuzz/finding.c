@@ -6,6 +6,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/interrupt.h"
 #include "analysis/base/output.h"
+#include "analysis/explain/printed.h"
 #include "analysis/explain/violation.h"
 #include "analysis/problems/server_notes.h"
 #include "analysis/record/phrase_node.h"
@@ -127,8 +128,7 @@ static const char *command_for(struct arena *arena, const struct target *t, cons
 static void describe(struct finding *f, struct arena *arena, const struct target *t,
                      const struct goal *goal, const struct run_record *record)
 {
-    const char *ending
-        = f->suspect.is_warning ? suspect_failed_start(record) : suspect_exit(record);
+    const char *ending = f->suspect.is_warning ? suspect_early_end(record) : suspect_exit(record);
     struct builder b;
     FILE *out = builder_open(&b, arena);
     if (f->suspect.problem != NULL)
@@ -167,6 +167,29 @@ static uint64_t violation_number(const struct goal *goal, const struct run_resul
     return number;
 }
 
+/* What the nodes of a server printed during the steps, or since the last event of a test. */
+static bool write_log(FILE *out, const struct violation_explained *explained,
+                      const struct run_record *record, struct failure *failure)
+{
+    const struct run_result *r = &record->result;
+    struct sim_range times = {0, r->ended_at};
+    struct printed printed;
+    if (!record->scenario->algorithm->sends_bytes)
+        return true;
+    if (explained->step_count > 0)
+        times = (struct sim_range){explained->steps[0].at, explained->row->at};
+    else if (steps_failed(r) == NULL || suspect_exit(record) != NULL)
+        return true;
+    else if (r->fault_count > 0)
+        times.min = r->faults[r->fault_count - 1].begin;
+    const uint64_t nodes = explained->step_count > 0 ? explained->nodes : PRINTED_ALL_NODES;
+    if (!printed_find_of(record, DRAFT_EVENTS_MAX, times, nodes, &printed, failure))
+        return false;
+    printed_print(out, record, &printed);
+    fputs(printed.count > 0 ? "\n" : "", out);
+    return true;
+}
+
 static bool find_cause(struct finding *f, struct arena *arena, const struct goal *goal,
                        const struct run_record *record, struct failure *failure)
 {
@@ -189,8 +212,9 @@ static bool find_cause(struct finding *f, struct arena *arena, const struct goal
     } else if (goal->kind == GOAL_NONE && steps_failed(&record->result) != NULL) {
         steps_write_nodes(out, record, "    ");
     }
+    const bool good = write_log(out, &explained, record, failure);
     f->cause = builder_close(&b);
-    return true;
+    return good;
 }
 
 /* ---- The test of an exit --------------------------------------------------------------------- */

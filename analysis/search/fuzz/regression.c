@@ -9,6 +9,7 @@
 #include "scenarios/language/read/reader.h"
 
 #define FAILURES_ENOUGH 5u
+#define FAILURES_IN_A_ROW 3u /* of a server, whose runs take seconds */
 /* Of the range. At half the measured rate, all its seeds pass with a probability below 1 %. */
 #define FAILURES_EXPECTED 10u
 
@@ -19,6 +20,12 @@ static const struct {
                [TARGET_SERVER] = {6, 30, 300000},
                [TARGET_SLOW_STARTER] = {2, 3, 300000}};
 
+static bool is_known(const struct regression *r, const struct target *t)
+{
+    const bool always_fails = r->failed == r->tried && r->failed >= FAILURES_IN_A_ROW;
+    return r->failed >= FAILURES_ENOUGH || (t->kind >= TARGET_SERVER && always_fails);
+}
+
 /* One run after the other, because an assertion is caught only in the thread that failed it. */
 static bool count_failures(struct regression *r, const struct target *t,
                            const struct scenario *scenario, uint64_t most, struct failure *failure)
@@ -27,8 +34,7 @@ static bool count_failures(struct regression *r, const struct target *t,
     struct worker *worker = worker_create_with(scenario, &options);
     bool good = worker != NULL;
     uint64_t events = 0;
-    while (good && r->tried < most && r->failed < FAILURES_ENOUGH
-           && events < samples[t->kind].events) {
+    while (good && r->tried < most && !is_known(r, t) && events < samples[t->kind].events) {
         struct run_record record = {0};
         good = worker_run(worker, scenario->seed + ++r->tried, DRAFT_EVENTS_MAX, &record);
         r->failed += good && run_record_is_complete(&record) && run_record_failed(&record);

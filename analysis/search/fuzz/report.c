@@ -11,7 +11,6 @@
 #include "sim/observe/properties.h"
 
 #define FAULTS_SHOWN 8u
-#define TCP_CONNECT_TIMEOUT (127 * SECOND)
 #define FEW_INVARIANTS 2 /* or less */
 
 static const char *name_of(const struct target *t)
@@ -49,26 +48,29 @@ static void visit_checks(const struct search *s, check_visitor *visit, void *con
 
 /* ---- Text ------------------------------------------------------------------------------------ */
 
-static bool has_checks(const struct target *t)
-{
-    const bool has_metric = target_can(t, NEEDS_VOTES) || target_can(t, CAN_RECOVER);
-    const bool has_property = (t->promises & ~(uint32_t) (LEGAL_CALLS | FENCING_MONOTONIC)) != 0;
-    return has_metric || has_property || t->expectation_count > 0;
-}
-
 void fuzz_tell_plan(const struct target *t)
 {
     const char *measured = t->lacks_failover ? "the measured start" : "the measured failover";
     text_printf("Fuzzing %s, with faults scaled to %s of %s.\n", name_of(t),
                 t->is_measured ? measured : "the election timeout", phrase_time(t->timeout).text);
     if (t->size_count == 1 && !t->keeps_cluster && t->kind >= TARGET_SERVER && !t->lacks_failover)
-        text_line("Larger clusters are left out, because a trial with five nodes failed; the file "
-                  "seems to list three members. Errors of that trial are no bugs.");
+        text_line(plugin_origin_of(t->base)->lists_members
+                      ? "Larger clusters are left out, because a trial with five nodes failed; the "
+                        "file seems to list three members. Errors of that trial are no bugs."
+                      : "Larger clusters are left out, because the file has neither ${nodes} nor "
+                        "${peers}; it seems to list three members.");
     if (t->kind >= TARGET_SERVER && t->is_measured && t->timeout >= TCP_CONNECT_TIMEOUT)
         text_line("Warning: the failover is as slow as TCP's own timeouts, so the code may wait "
                   "for a crashed peer without a timeout. If its election timeout is shorter, "
                   "add lines such as `options: {timeout: 2s}` and `patience: timeout`; else the "
                   "faults are too slow for it.");
+    if (t->slow_failover > 0)
+        text_printf("Warning: after the leader's machine crashed, the failover took %s%s. The code "
+                    "seems to wait for a peer without a timeout, so faults are scaled to a killed "
+                    "leader or to the start instead.\n",
+                    phrase_time(t->slow_failover).text,
+                    t->slow_failover >= TCP_CONNECT_TIMEOUT ? ", as slow as TCP's own timeouts"
+                                                            : "");
     if (t->spreads_clocks)
         text_line("Wall clocks differ by hours, because nodes that start in the same second draw "
                   "equal timeouts. The code seems to seed its generator from the time.");
@@ -96,6 +98,11 @@ void fuzz_tell_row(const struct checkup *c)
 void fuzz_tell_search(const struct search *s)
 {
     const struct target *t = s->target;
+    if (s->runs == 0) {
+        text_line("\nNo random search: no invariant and no liveness property is left to check. "
+                  "--runs N searches for crashes.");
+        return;
+    }
     text_printf("\nRandom search: up to %s", phrase_counted(s->runs, "run").text);
     if (s->shard_count > 1)
         text_printf(", of which this is shard %" PRIu64 "/%" PRIu64, s->shard, s->shard_count);
@@ -106,7 +113,7 @@ void fuzz_tell_search(const struct search *s)
         text_printf(", %s", phrase_counted(t->sizes[0], "node").text);
     text_line(target_can(t, CAN_RESTART) ? "."
                                          : ", without restarts, because the code stores nothing.");
-    if (!has_checks(t)) /* before the user waits for minutes */
+    if (!target_has_checks(t)) /* before the user waits for minutes */
         text_line("Warning: no invariant and no liveness property applies, so this "
                   "search can only find crashes.");
     (void) fflush(stdout);
@@ -211,7 +218,8 @@ static bool has_open_test(const struct checkup *c)
 static void tell_coverage(const struct fuzz_result *r)
 {
     const struct search *s = &r->search;
-    const bool is_partial = s->target->lacks_failover || has_open_test(&r->checkup);
+    const bool is_partial
+        = s->target->lacks_failover || has_open_test(&r->checkup) || s->done.doubted > 0;
     const char *verdict = r->bug_count > 0 ? "No further bug found"
                           : is_partial     ? "Inconclusive, with no failure"
                                            : "No bug found";
@@ -249,6 +257,9 @@ static void tell_warnings(const struct fuzz_result *r)
     if (s->done.repeats > 0)
         text_printf("Warning: %s failed as the check-up did, which can hide other bugs.\n",
                     phrase_counted(s->done.repeats, "run").text);
+    if (s->done.doubted > 0)
+        text_printf("Warning: %s failed, but the log may only have hidden a change of role.\n",
+                    phrase_counted(s->done.doubted, "run").text);
     if (s->done.unfinished > 0)
         text_printf("Warning: %s did not finish: a limit ended them, or a server needed what "
                     "Conclave cannot simulate.\n",
@@ -286,8 +297,16 @@ void fuzz_tell(const struct fuzz_result *r, bool quiet)
     if (!has_new_bug && !done->failed.exists) {
         if (!quiet && done->runs > 0)
             tell_coverage(r);
+        else if (!quiet && r->bug_count == 0 && r->checkup.row_count == TEST_COUNT)
+            text_line(has_open_test(&r->checkup)
+                          ? "Inconclusive, with no failure in the check-up."
+                          : "No bug found in the check-up. This is no proof.");
         tell_warnings(r);
     }
+    if (r->unsupported.text != NULL)
+        text_printf("Warning: Conclave could not simulate run %s: %s. Repeat it: %s\n",
+                    phrase_count(r->unsupported.suspect.run).text, r->unsupported.problem,
+                    r->unsupported.command);
     if (quiet || r->bug_count == (has_new_bug ? 1u : 0u))
         return;
     if (!has_new_bug && done->failed.exists)
@@ -406,6 +425,8 @@ bool fuzz_write_junit(const struct fuzz_result *r, FILE *out, struct failure *fa
         c.failure = f->problem;
         c.detail = f->text;
         c.command = f->command;
+    } else if (!r->interrupted && r->search.runs == 0) {
+        c.skipped = "the search could only have found crashes";
     } else if (r->interrupted || r->search.done.led == 0) {
         c.skipped = r->interrupted ? "the search was interrupted" : "no run had a leader";
     } else if (!has_checked(&r->search)) {

@@ -10,7 +10,7 @@ struct fuzz_result {
     struct search search;
     struct finding bugs[TEST_COUNT + 2]; /* different failures */
     uint32_t bug_count;
-    struct finding failed_start; /* its `text` is NULL if there is none */
+    struct finding failed_start, unsupported; /* `text` is NULL if there is none */
     bool interrupted;
     double seconds; /* of real time */
 };

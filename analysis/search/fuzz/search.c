@@ -6,6 +6,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/interrupt.h"
 #include "analysis/runner/batch.h"
+#include "analysis/search/shrink/goal.h"
 
 #define ROUND 1024u /* scenarios whose results are in memory at once */
 /* Some models need a hundred times as many events for a run as Raft does. */
@@ -22,7 +23,7 @@ static const struct {
 
 uint64_t search_default_runs(const struct target *t)
 {
-    return budgets[t->kind].runs;
+    return t->kind >= TARGET_SERVER && !target_has_checks(t) ? 0 : budgets[t->kind].runs;
 }
 
 static const char *search_text(struct arena *arena, const struct search *s, struct sample sample)
@@ -31,21 +32,23 @@ static const char *search_text(struct arena *arena, const struct search *s, stru
     return draft_scenario(arena, s->target, strategy, s->seed, sample.scenario);
 }
 
-struct suspect search_suspect(struct arena *arena, const struct search *s)
+struct suspect search_suspect(struct arena *arena, const struct search *s,
+                              const struct sample *which)
 {
     const struct coverage_of_runs *c = &s->done;
-    const struct sample sample = c->failed.exists ? c->failed : c->failed_start;
+    const struct sample sample = *which;
+    const bool is_bug = which == &c->failed;
     if (!sample.exists)
         return (struct suspect){0};
     return (struct suspect){.text = search_text(arena, s, sample),
                             .seed = sample.seed,
-                            .check = c->check,
+                            .check = is_bug ? c->check : NULL,
                             .remark = "the search was interrupted before it could shrink this run",
                             .signature = c->signature,
-                            .problem = c->assertion[0] != '\0' ? c->assertion : NULL,
+                            .problem = is_bug && c->assertion[0] != '\0' ? c->assertion : NULL,
                             .strategy = strategies[strategy_of(s->target, sample.scenario)]->name,
                             .run = sample.run,
-                            .is_warning = !c->failed.exists};
+                            .is_warning = !is_bug};
 }
 
 const struct expectation *search_failed_expectation(const struct run_record *record)
@@ -89,6 +92,17 @@ static bool expects(const struct scenario *s, const char *metric)
     return false;
 }
 
+/* Whether a failed run may only have a gap in its log. A line that names a term is no such gap. */
+static bool rests_on_hidden_role(const struct run_record *record)
+{
+    const struct violation_row *v = goal_violation(record, 0);
+    const struct expectation *e = search_failed_expectation(record);
+    if (v != NULL)
+        return (v->property & OF_LIVENESS) != 0 && suspect_hidden_role(record) != NULL;
+    return suspect_exit(record) == NULL && suspect_hidden_leader(record) != NULL
+           && expression_has_metric(e->expression, "stuck_without_leader");
+}
+
 static void count_run(struct coverage_of_runs *c, const struct search *s,
                       const struct run_record *record, struct sample sample)
 {
@@ -112,8 +126,15 @@ static void count_run(struct coverage_of_runs *c, const struct search *s,
      * partition while the server joins. */
     if (!has_started && !c->failed_start.exists)
         c->failed_start = sample;
-    if (is_faithful && !is_known
-        && (search_failed_expectation(record) != NULL || suspect_exit(record) != NULL)) {
+    if (!is_faithful && !c->unsupported.exists)
+        c->unsupported = sample;
+    const bool has_failed
+        = search_failed_expectation(record) != NULL || suspect_exit(record) != NULL;
+    if (!is_faithful || is_known || !has_failed)
+        return;
+    if (rests_on_hidden_role(record)) {
+        c->doubted++;
+    } else {
         c->failed = sample;
         c->check = suspect_check(record);
         c->signature = suspect_signature(record);
@@ -212,6 +233,9 @@ static bool count_scenario(void *context, size_t task)
     sum->signature = c->signature;
     sum->repeats += c->repeats;
     memcpy(sum->assertion, c->assertion, sizeof sum->assertion);
+    sum->doubted += c->doubted;
+    if (!sum->unsupported.exists)
+        sum->unsupported = c->unsupported;
     if (!sum->failed_start.exists)
         sum->failed_start = c->failed_start;
     if (progress_is_due(s->target->progress))

@@ -25,7 +25,8 @@ struct coverage_of_runs {
     double seconds;      /* simulated */
     uint32_t properties; /* set of enum property: promised and checked in some run */
     bool checked_quorum, checked_stuck;
-    struct sample failed, failed_start;
+    uint64_t doubted; /* runs that failed only by roles that their log may have hidden */
+    struct sample failed, failed_start, unsupported;
     const char *check; /* of `failed`, as in struct suspect */
     uint64_t signature;
     char assertion[ASSERTION_TEXT_SIZE]; /* that ended the run `failed`; or "" */
@@ -43,14 +44,15 @@ struct search {
     uint64_t runs_of[STRATEGY_COUNT];
 };
 
-/* The number of runs that suits the cost of the target. */
+/* The number of runs that suits the cost of the target; 0 for a server that could only crash. */
 uint64_t search_default_runs(const struct target *t);
 /* False: *failure says why. After Ctrl-C, it is true, and `done` has the finished runs. */
 bool search_run(struct search *s, struct failure *failure);
 
 bool search_knows(const struct search *s, const struct run_record *record);
-/* The run that failed, or else the first one in which a server did not start. */
-struct suspect search_suspect(struct arena *arena, const struct search *s);
+/* Of one of the samples of `s->done`. Any other than `failed` is a warning. */
+struct suspect search_suspect(struct arena *arena, const struct search *s,
+                              const struct sample *which);
 /* The first expectation that the run shows to be false, or NULL. */
 const struct expectation *search_failed_expectation(const struct run_record *record);
 

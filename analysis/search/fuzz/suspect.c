@@ -35,6 +35,25 @@ const char *suspect_failed_start(const struct run_record *record)
     return note_of(record, SERVER_NOT_STARTED);
 }
 
+const char *suspect_early_end(const struct run_record *record)
+{
+    const char *unsupported = suspect_unsupported(record);
+    return unsupported != NULL ? unsupported : suspect_failed_start(record);
+}
+
+const char *suspect_hidden_leader(const struct run_record *record)
+{
+    const struct server_notes *notes = record->server_notes;
+    return notes != NULL && *notes->hidden_leader != '\0' ? notes->hidden_leader : NULL;
+}
+
+const char *suspect_hidden_role(const struct run_record *record)
+{
+    const struct server_notes *notes = record->server_notes;
+    return notes != NULL && *notes->hidden_follower != '\0' ? notes->hidden_follower
+                                                            : suspect_hidden_leader(record);
+}
+
 const char *suspect_exit(const struct run_record *record)
 {
     return suspect_failed_start(record) == NULL ? note_of(record, SERVER_EXITED) : NULL;

@@ -19,7 +19,7 @@ struct suspect {
     const char *strategy;
     const char *test; /* of the check-up; or NULL */
     uint64_t run;     /* of the search, from 1; or 0 */
-    bool is_warning;  /* a server did not start because of a fault, which is no bug */
+    bool is_warning;  /* it has a suspect_early_end(), which is no bug */
 };
 
 bool suspect_is(const struct suspect *s, const char *check);
@@ -31,6 +31,12 @@ bool suspect_equals(const struct suspect *a, const struct suspect *b);
 const char *suspect_unsupported(const struct run_record *record);
 /* Which server has failed at its first start, as a clause; or NULL. */
 const char *suspect_failed_start(const struct run_record *record);
+/* Either of these two. */
+const char *suspect_early_end(const struct run_record *record);
+/* Why the log of a server may hide a leader at the end of the run, as a clause; or NULL. */
+const char *suspect_hidden_leader(const struct run_record *record);
+/* The same for any role. */
+const char *suspect_hidden_role(const struct run_record *record);
 /* Which server has exited later, although its file does not expect that; or NULL. */
 const char *suspect_exit(const struct run_record *record);
 /* The first violated property, or else CHECK_EXIT, or else NULL. The text is constant. */

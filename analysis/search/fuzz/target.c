@@ -15,6 +15,8 @@
 #include "sim/observe/minority_wins.h"
 #include "sim/observe/stuck.h"
 
+#define SLOW_FAILOVERS 10
+
 /* Each list has NULL at the end. --set can pin the keys of the first one. */
 static const char *const drawn_sections[] = {"network", "disk", "clock", "workload", NULL};
 static const char *const fault_sections[]
@@ -183,6 +185,19 @@ bool target_trusts_clocks(const struct target *t)
            || (t->base->algorithm->assumptions & ASSUMES_BOUNDED_DRIFT) != 0;
 }
 
+bool target_has_checks(const struct target *t)
+{
+    const bool has_metric = target_can(t, NEEDS_VOTES) || target_can(t, CAN_RECOVER);
+    const bool has_property = (t->promises & ~(uint32_t) (LEGAL_CALLS | FENCING_MONOTONIC)) != 0;
+    return has_metric || has_property || t->expectation_count > 0;
+}
+
+bool target_discovers(const struct target *t)
+{
+    const bool knows_peers = t->has_fixed_size && t->base->services == 0;
+    return t->kind >= TARGET_SERVER && !target_can(t, NEEDS_VOTES) && !knows_peers;
+}
+
 static uint32_t provided(bool condition, enum ability ability)
 {
     return condition ? (uint32_t) ability : 0;
@@ -261,6 +276,8 @@ bool target_open(struct target *t, const struct scenario *base, const char *file
                          .kind = kind_of(base),
                          .promises = invariants_of(base),
                          .keeps_cluster = keeps_cluster};
+    t->has_fixed_size = t->kind != TARGET_MODEL && plugin_origin_of(base)->fixed_nodes != 0;
+    t->keeps_cluster |= t->has_fixed_size;
     if (!keep_pins(t, failure))
         return false;
     keep_sections(t);
@@ -282,11 +299,17 @@ void target_close(struct target *t)
     arena_free(&t->arena);
 }
 
+/* A failover that waits until TCP gives up is no design. Any shorter one may be. */
+sim_ns target_least_wait(const struct target *t)
+{
+    return t->slow_failover < TCP_CONNECT_TIMEOUT ? SLOW_FAILOVERS * t->slow_failover : 0;
+}
+
 sim_ns target_outage_limit(const struct target *t, uint32_t nodes)
 {
     const struct algorithm *a = t->base->algorithm;
-    const sim_ns promised
-        = a->liveness_bound != NULL ? a->liveness_bound(t->base->config, nodes) : 0;
+    const sim_ns promised = a->liveness_bound != NULL ? a->liveness_bound(t->base->config, nodes)
+                                                      : target_least_wait(t);
     const sim_ns timeout = t->is_measured && t->timeout < times_timeout(t->base)
                                ? times_timeout(t->base) /* the metric knows no better */
                                : t->timeout;

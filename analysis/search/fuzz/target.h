@@ -11,6 +11,7 @@
 
 #define TARGET_NODES_MIN 3u
 #define TARGET_NODES_MAX 6u
+#define TCP_CONNECT_TIMEOUT (127 * SECOND)
 #define OF_LIVENESS ((uint32_t) (EVENTUAL_LEADER | EVENTUAL_AGREEMENT | HIGHEST_LEADS))
 /* These hold for nearly any code, or are about liveness. */
 #define NOT_OF_SAFETY ((uint32_t) (LEGAL_CALLS | FENCING_MONOTONIC) | OF_LIVENESS)
@@ -56,6 +57,7 @@ struct target {
     const char *sections; /* YAML: the algorithm and its options */
     const char *cluster;  /* YAML: ", key: value" for each kept key but `nodes` and `spares` */
     bool keeps_cluster;
+    bool has_fixed_size;              /* by its server file */
     uint32_t sizes[TARGET_NODES_MAX]; /* the possible numbers of members, in ascending order */
     uint32_t size_count;
     struct override *pins; /* changes of --set that replace drawn values */
@@ -67,6 +69,7 @@ struct target {
     sim_ns timeout; /* 0: not known until target_calibrate() */
     bool is_measured;
     bool lacks_failover;   /* then a measured `timeout` is the longest start */
+    sim_ns slow_failover;  /* after a crash, if `timeout` is a much shorter time; else 0 */
     const char **messages; /* with CAN_FILTER: the kinds that the code sends with its options */
     uint32_t message_count;
     sim_ns startup;               /* of a server: until the first leader, without faults */
@@ -89,8 +92,14 @@ static inline bool target_can(const struct target *t, uint32_t abilities)
     return (t->can & abilities) == abilities;
 }
 
+/* Whether a random run can fail in another way than by a crash. */
+bool target_has_checks(const struct target *t);
+/* Whether it may fail over only after its nodes have had time to discover each other. */
+bool target_discovers(const struct target *t);
 /* Whether its safety may depend on clocks, as that of a lease does. */
 bool target_trusts_clocks(const struct target *t);
+/* No wait for a leader may be shorter, because of `slow_failover`. */
+sim_ns target_least_wait(const struct target *t);
 /* An outage with a healthy quorum is a bug if it lasts so long. */
 sim_ns target_outage_limit(const struct target *t, uint32_t nodes);
 

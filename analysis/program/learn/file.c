@@ -1,0 +1,294 @@
+#include "analysis/program/learn/file.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "analysis/base/colour_code.h"
+#include "analysis/base/shell.h"
+#include "analysis/program/server_file/source.h"
+#include "scenarios/language/text/yaml.h"
+
+#define STEM_MAX 30
+#define EXAMPLE_MAX 160u
+
+/* `asks_path` makes an interpreter print its own path. */
+static const struct interpreter {
+    const char *name, *asks_path;
+} interpreters[] = {{"python", "-c 'import sys; print(sys.executable)'"},
+                    {"node", "-p process.execPath"},
+                    {"ruby", "-e 'puts RbConfig.ruby'"},
+                    {"java", NULL},
+                    {"perl", NULL},
+                    {"php", NULL},
+                    {"bash", NULL},
+                    {"sh", NULL}};
+
+/* These would build the program at each start of a node, without a network or a cache. */
+static const struct {
+    const char *name, *instead;
+} builders[] = {
+    {"go", "run `go build -o node` with the same files or package, and start ./node"},
+    {"cargo", "run `cargo build`, and start the program in target/debug"},
+    {"mvn", "run `mvn package`, and start `java -jar` with its result"},
+    {"gradle", "run `gradle installDist`, and start the script in build/install"},
+    {"gradlew", "run `./gradlew installDist`, and start the script in build/install"},
+    {"docker", "give the command that the container runs"},
+    {"docker-compose", "give the commands that the containers run"},
+};
+
+/* A program may need these to find its libraries. */
+static const char *const inherited[]
+    = {"PATH", "PYTHONPATH", "NODE_PATH", "CLASSPATH", "JAVA_HOME", "LD_LIBRARY_PATH", "GEM_PATH"};
+
+static const char *base_name(const char *path)
+{
+    return strrchr(path, '/') != NULL ? strrchr(path, '/') + 1 : path;
+}
+
+/* NULL: the program is none. Its name can end in a version. */
+static const struct interpreter *interpreter_of(const char *program)
+{
+    const char *name = base_name(program);
+    for (size_t i = 0; i < sizeof interpreters / sizeof *interpreters; i++) {
+        const size_t length = strlen(interpreters[i].name);
+        if (strncmp(name, interpreters[i].name, length) == 0
+            && name[length + strspn(name + length, "0123456789.")] == '\0')
+            return &interpreters[i];
+    }
+    return NULL;
+}
+
+/* The script or class that an interpreter runs, or else the program. */
+static const char *main_word(const struct node_command *c)
+{
+    const char *program = c->words[c->variable_count];
+    const bool is_own = strncmp(program, "./", 2) == 0 && strchr(program + 2, '/') == NULL;
+    for (unsigned i = c->variable_count + 1;
+         !is_own && interpreter_of(program) != NULL && i < c->count; i++)
+        if (*c->words[i] != '-' && strncmp(c->words[i - 1], "-c", 2) != 0) /* or -cp */
+            return c->words[i];
+    return program;
+}
+
+const char *file_name_algorithm(struct arena *arena, const struct commands *c)
+{
+    const char *stem = base_name(main_word(&c->of[0]));
+    stem += strncmp(stem, "my_", 3) == 0 ? 3 : 0;
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    fputs("my_", out);
+    for (int i = 0; i < STEM_MAX && stem[i] != '\0' && stem[i] != '.'; i++)
+        fputc(isalnum((unsigned char) stem[i]) ? tolower((unsigned char) stem[i]) : '_', out);
+    return builder_close(&b);
+}
+
+const char *file_write_heading(struct arena *arena, const struct commands *c)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    fputs("# `conclave fuzz --node` wrote this file, and uses it again for these commands:\n", out);
+    for (const struct node_command *one = c->of; one < c->of + c->count; one++) {
+        fputs("#  ", out);
+        for (unsigned i = 0; i < one->count; i++)
+            shell_put_word(out, one->words[i]);
+        fputc('\n', out);
+    }
+    fputs("# You can correct all that follows.\n", out);
+    return builder_close(&b);
+}
+
+/* ---- The nodes ------------------------------------------------------------------------------- */
+
+/* The wrapper of a version manager would take most of each start, and a node lacks its settings. */
+static const char *unwrapped(struct arena *arena, const char *name, const char *path)
+{
+    const struct interpreter *known = interpreter_of(path);
+    char line[4096] = "";
+    struct builder b;
+    if (known == NULL || known->asks_path == NULL || strstr(path, "/shims/") == NULL)
+        return name;
+    FILE *out = builder_open(&b, arena);
+    shell_put_word(out, path);
+    fprintf(out, " %s </dev/null", known->asks_path);
+    FILE *in = popen(builder_close(&b), "r"); /* NOLINT(cert-env33-c): the path is quoted */
+    if (in == NULL)
+        return name;
+    const bool has_line = fgets(line, sizeof line, in) != NULL;
+    line[strcspn(line, "\n")] = '\0';
+    return pclose(in) == 0 && has_line && *line == '/' ? builder_format(arena, "%s", line) : name;
+}
+
+/* The first word for the file. NULL: *failure says why the program cannot run. */
+static const char *find_program(struct arena *arena, const char *name, struct failure *failure)
+{
+    const char *path = strchr(name, '/') != NULL ? name : source_find_in_path(arena, name);
+    const bool is_here = access(name, F_OK) == 0;
+    for (size_t i = 0; i < sizeof builders / sizeof *builders; i++)
+        if (strcmp(base_name(name), builders[i].name) == 0) {
+            (void) failure_set_user(failure, "--node cannot start `%s`: %s", name,
+                                    builders[i].instead);
+            return NULL;
+        }
+    if (path == NULL)
+        (void) failure_set_user(failure, "--node: the program `%s` is not in the PATH%s", name,
+                                is_here ? builder_format(arena, "; did you mean ./%s?", name) : "");
+    else if (access(path, X_OK) != 0)
+        (void) failure_set_user(failure, "--node: the program `%s` %s", name,
+                                is_here ? "is not executable" : "does not exist");
+    return failure->set ? NULL : unwrapped(arena, name, path);
+}
+
+/* A user's `${` is no placeholder. */
+static void write_text(FILE *out, struct arena *arena, const char *text)
+{
+    struct builder b;
+    FILE *escaped = builder_open(&b, arena);
+    for (; *text != '\0'; text++)
+        fprintf(escaped, strncmp(text, "${", 2) == 0 ? "$%c" : "%c", *text);
+    yaml_write_text(out, builder_close(&b));
+}
+
+static bool sets_variable(const struct node_command *c, unsigned from, const char *name)
+{
+    const size_t length = strcspn(name, "=");
+    for (unsigned i = from; i < c->variable_count; i++)
+        if (strncmp(c->words[i], name, length) == 0 && c->words[i][length] == '=')
+            return true;
+    return false;
+}
+
+static void write_variable(FILE *out, struct arena *arena, const char *indent, const char *name,
+                           const char *value)
+{
+    fprintf(out, "\n%s%.*s: ", indent, (int) strcspn(name, "="), name);
+    write_text(out, arena, value);
+}
+
+/* The value of the key `environment`. */
+static const char *environment_of(struct arena *arena, const char *indent,
+                                  const struct node_command *c)
+{
+    const char *home = getenv("HOME") != NULL ? getenv("HOME") : "";
+    const char *packages = builder_format(arena, "%s/.local", home);
+    const bool is_python = interpreter_of(c->words[c->variable_count]) == interpreters;
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    for (size_t i = 0; i < sizeof inherited / sizeof *inherited; i++)
+        if (getenv(inherited[i]) != NULL && !sets_variable(c, 0, inherited[i]))
+            write_variable(out, arena, indent, inherited[i], getenv(inherited[i]));
+    /* A node has another HOME, so it would miss what `pip install --user` has installed. */
+    if (is_python && access(builder_format(arena, "%s/lib", packages), F_OK) == 0
+        && !sets_variable(c, 0, "PYTHONUSERBASE"))
+        write_variable(out, arena, indent, "PYTHONUSERBASE", packages);
+    for (unsigned i = 0; i < c->variable_count; i++)
+        if (!sets_variable(c, i + 1, c->words[i]))
+            write_variable(out, arena, indent, c->words[i], strchr(c->words[i], '=') + 1);
+    const char *text = builder_close(&b);
+    return *text != '\0' ? text : " {}";
+}
+
+static void write_command(FILE *out, struct arena *arena, const char *program,
+                          const struct node_command *c)
+{
+    fputs("command: [", out);
+    write_text(out, arena, program);
+    for (unsigned i = c->variable_count + 1; i < c->count; i++) {
+        fputs(", ", out);
+        write_text(out, arena, c->words[i]);
+    }
+    fputs("]\n", out);
+}
+
+const char *file_write_nodes(struct arena *arena, const struct commands *c, const char *folder,
+                             struct failure *failure)
+{
+    const char *common = environment_of(arena, "  ", &c->of[0]), *name = "", *program = "";
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    fprintf(out, "nodes: %u\nfolder: ", c->count);
+    yaml_write_text(out, folder);
+    fputs("\nhostname: localhost\nlocalhost: shared\n", out);
+    for (unsigned i = 0; i < c->count; i++) {
+        const struct node_command *one = &c->of[i];
+        if (i == 0 || strcmp(name, one->words[one->variable_count]) != 0)
+            program = find_program(arena, name = one->words[one->variable_count], failure);
+        if (program == NULL)
+            break;
+        if (i > 0)
+            fprintf(out, "%s  n%u:\n    ", i == 1 ? "overrides:\n" : "", i + 1);
+        write_command(out, arena, program, one);
+        if (i == 0)
+            fprintf(out, "environment:%s\n", common);
+        else if (strcmp(environment_of(arena, "  ", one), common) != 0)
+            fprintf(out, "    environment:%s\n", environment_of(arena, "      ", one));
+    }
+    fputs("expected_exits: [exits with status 0]\n", out);
+    const char *text = builder_close(&b);
+    return program != NULL ? text : NULL;
+}
+
+/* ---- The roles ------------------------------------------------------------------------------- */
+
+/* A comment gets only ASCII, because the line need not be valid UTF-8. */
+static void write_example(FILE *out, struct span line, bool is_comment)
+{
+    for (size_t i = 0; i < line.length && i < EXAMPLE_MAX; i++) {
+        const size_t colour = colour_code_length(line.text + i, line.length - i);
+        if (colour > 0)
+            i += colour - 1;
+        else if (!is_comment && (line.text[i] & 0x80) != 0)
+            fputc(line.text[i], out);
+        else if ((line.text[i] & 0xc0) != 0x80)
+            fputc(isprint((unsigned char) line.text[i]) ? line.text[i] : '?', out);
+    }
+    fputs(line.length > EXAMPLE_MAX ? "...\n" : "\n", out);
+}
+
+/* A term that the probes have not confirmed is only a number. */
+static void write_pattern(FILE *out, const char *pattern, bool keeps_term)
+{
+    fputc('\'', out);
+    for (const char *at = pattern; *at != '\0'; at++)
+        if (!keeps_term && strncmp(at, "{term}", strlen("{term}")) == 0) {
+            fputs("\\d+", out);
+            at += strlen("{term}") - 1;
+        } else {
+            fprintf(out, *at == '\'' ? "'%c" : "%c", *at);
+        }
+    fputc('\'', out);
+}
+
+static void write_statements(FILE *out, const struct probes *p, const struct choice *c,
+                             bool is_file)
+{
+    const struct {
+        enum line_kind kind;
+        const struct statements *set;
+    } events[]
+        = {{LINE_STANDS, &c->stands}, {LINE_LEADS, &c->leads}, {LINE_STEPS_DOWN, &c->steps_down}};
+    for (size_t k = 0; k < sizeof events / sizeof *events; k++)
+        for (unsigned i = 0; i < p->patterns.count; i++)
+            if (statements_have(events[k].set, i)) {
+                fprintf(out, "  %s%s: ", is_file ? "- " : "", line_kinds[events[k].kind].key);
+                write_pattern(out, p->patterns.texts[i].text, c->has_terms);
+                fputs(is_file ? "\n    # " : "\n    | ", out);
+                write_example(out, p->examples[i]->text, is_file);
+            }
+}
+
+const char *file_write_roles(const struct probes *p, const struct choice *c)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, p->arena);
+    fprintf(out, "%sinvariants: [%s]\nlogs:\n", c->needs_nobody ? "needs: nobody\n" : "",
+            c->has_terms ? "election_safety" : "");
+    write_statements(out, p, c, true);
+    return builder_close(&b);
+}
+
+void file_tell_roles(FILE *out, const struct probes *p, const struct choice *c)
+{
+    write_statements(out, p, c, false);
+}
