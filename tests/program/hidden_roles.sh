@@ -18,8 +18,8 @@ ends_with 1 run isolate.yaml --program trial.yaml --strict && says 'The log seem
 
 # This leader ignores its successor, and goes on with its heartbeats.
 builds 's/^static void receive(struct message m)/static void accept_(struct message m);\n& { if (role != LEADER) accept_(m); }\nstatic void accept_(struct message m)/' \
-    'leads: "leader {term}"' "$steps_down"
-fuzzes 1 && says 'bug in the test `isolate leader`' 'more than one leader' && omits 'no line says'
+    'leads: "leader {term}"' 'stands: "candidate {term}"' "$steps_down"
+fuzzes 1 && says 'bug in the test `isolate leader`' 'more than one leader' && omits 'isolate leader.*no line says'
 
 # From its second term on, a leader has another line.
 builds 's/"candidate", "leader"}/"candidate", term > 1 ? "I became the boss and leader," : "is leader"}/' 'leads: "is leader {term}"' "$steps_down"

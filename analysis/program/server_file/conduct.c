@@ -90,10 +90,11 @@ static void find_silent_leader(const struct hosting *h, char text[SERVER_LINE_SI
             silent = id;
     }
     if (silent != NODE_NONE && others <= 1 && world_now(h->run->world) - since >= OVERLAP_MIN)
-        (void) snprintf(text, SERVER_LINE_SIZE,
-                        "n%u has heard from the leader n%u and sends no traffic of a leader, but "
-                        "no line says that it stepped down",
-                        silent + 1u, leader_heard_by(h, silent) + 1u);
+        (void) snprintf(
+            text, SERVER_LINE_SIZE,
+            "n%u has heard from the leader n%u, and its traffic is not clearly a leader's, but "
+            "no line says that it stepped down",
+            silent + 1u, leader_heard_by(h, silent) + 1u);
 }
 
 void conduct_note_role(struct hosting *h, bool has_led)

@@ -143,8 +143,6 @@ static void judge_step(struct trial *trial, const struct checkup *c, struct chec
     if (doubt != NULL) {
         decide(trial, CHECKUP_NOTE, NULL, doubt);
         trial->row.is_open = true;
-        if (!is_of_leader) /* later tests need not wait for the same answer */
-            trial->agreement = step.demand - 1;
         return;
     }
     const bool is_required = is_of_leader ? must_elect(t) : must_agree(c);

@@ -135,7 +135,7 @@ static void slow_start(struct writer *w)
 {
     step(w, DEMAND_NOTHING, "latency: exponential(%s), as: delay",
          draft_duration(w->target->timeout / 2).text);
-    sleep_for(w, 15);
+    sleep_for(w, w->target->kind == TARGET_SERVER ? 30 : 15); /* a server gets fewer seeds */
     act(w, "end: delay", "the end of the delays");
     start(w);
 }
