@@ -42,7 +42,8 @@ static const struct hint hints_without_leader[] = {
      "ports of localhost."},
     {{"can't open file", "Cannot find module", "Unable to access jarfile", "FileNotFound",
       "no such file or directory"},
-     "A file is missing. A node starts in an empty folder. Write `${here}/NAME` for a file beside "
+     "A file is missing. Without the key `folder`, a node starts in an empty folder, and most of "
+     "/tmp is hidden. Write `${here}/NAME` for a file beside "
      "the server file, or create it with `files: {NAME: TEXT}`. A fixed path for data must be "
      "changed to one in ${folder} or /tmp."},
 };
