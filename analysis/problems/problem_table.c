@@ -211,6 +211,8 @@ static void write_split_brain(struct row_writer *w)
         say_guard(w, h);
     } else if (locks->runs > 0) {
         mark(w, locks->runs, locks->seed);
+    } else if (w->sums->hides_split_brain) {
+        SAY(w, "not measured, because the log does not show every step-down");
     } else if (w->sums->stale_leader_time > 0) {
         SAY(w, "none; a stale leader acted for %s, but could not commit",
             time_per_run(w, w->sums->stale_leader_time).text);

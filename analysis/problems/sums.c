@@ -187,6 +187,7 @@ struct problem_sums problem_sums_with_timeout(const struct run_record *record,
         mark_downtime(&p, record, problems, timeout);
         mark_changes(&p, record);
     }
+    p.hides_split_brain = !metric_of_run(r, "split_brain")->defined;
     p.stale_leader_time = metric_of_run(r, "split_brain_time")->lo
                           - metric_of_run(r, "effective_split_brain_time")->lo;
     if (!problems_have(problems, PROBLEM_SPLIT_BRAIN))
@@ -236,6 +237,7 @@ void problem_sums_add(struct problem_sums *all, const struct problem_sums *more)
     all->longest_write_outage = fmax(all->longest_write_outage, more->longest_write_outage);
     all->write_outage_is_open |= more->write_outage_is_open;
     all->has_degradation |= more->has_degradation;
+    all->hides_split_brain |= more->hides_split_brain;
     all->lacks_guard |= more->lacks_guard;
     all->stale_leader_time += more->stale_leader_time;
     all->stalls += more->stalls;

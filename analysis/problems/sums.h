@@ -38,9 +38,10 @@ struct problem_sums {
     sim_ns liveness_time[LIVENESS_STATE_COUNT]; /* their largest invariant_coverage.time */
     /* A run had this problem, and nothing in the scenario made it fail for that. */
     bool allows_split_brain, allows_lost_writes;
-    bool lacks_guard; /* see scenario_leaves_guard_out() */
-    uint64_t stalls;  /* of a leader that stayed the leader; they are downtime, but no outages */
-    bool has_stalls;  /* a database does not have their number */
+    bool hides_split_brain; /* `split_brain` has no value in some run */
+    bool lacks_guard;       /* see scenario_leaves_guard_out() */
+    uint64_t stalls; /* of a leader that stayed the leader; they are downtime, but no outages */
+    bool has_stalls; /* a database does not have their number */
     double handover_time; /* two leaders could commit, but too briefly for split brain */
 };
 

@@ -205,7 +205,8 @@ static const struct schema_column server_note_columns[] = {
     RUN_ID,
     {"kind", COLUMN_TEXT,
      .about
-     = "not_started, setup, exited, stuck, unmatched, unsupported, polled, misspelled or garbled",
+     = "not_started, setup, exited, stuck, unmatched, unsupported, polled, misspelled, garbled or "
+       "silent",
      .required = true},
     {"count", COLUMN_INTEGER, .about = "how often it happened"},
     {"text", COLUMN_TEXT, .about = "the first time, in words"},

@@ -32,6 +32,7 @@ enum {
     EARLY_END,
     FAULT_KINDS,
     OUTAGE_TIME, /* from the first leader on; NULL if no hiccup was harmless */
+    HIDES_SPLIT_BRAIN,
     STORMS,
     STORM_BEGIN,
     STORM_END,
@@ -148,6 +149,7 @@ struct problem_sums stored_sums_next(struct run_rows *rows, int64_t run, uint64_
         .longest_write_outage = row_real(row, LONGEST_WRITE_OUTAGE),
         .has_degradation = names_degradation(row_text(row, FAULT_KINDS)),
         .ended_early = incidence_of(!row_is_null(row, EARLY_END), seconds_at(row, EARLY_END), seed),
+        .hides_split_brain = row_number(row, HIDES_SPLIT_BRAIN) != 0,
         .stale_leader_time = seconds_at(row, STALE_LEADER),
         .double_grants = counted(row, DOUBLE_GRANTS, seed),
         .runs_checking_writes = !row_is_null(row, LOST_WRITES),

@@ -135,7 +135,7 @@ static void slow_start(struct writer *w)
 {
     step(w, DEMAND_NOTHING, "latency: exponential(%s), as: delay",
          draft_duration(w->target->timeout / 2).text);
-    sleep_for(w, w->target->kind == TARGET_SERVER ? 30 : 15); /* a server gets fewer seeds */
+    sleep_for(w, 15);
     act(w, "end: delay", "the end of the delays");
     start(w);
 }
@@ -268,17 +268,13 @@ const char *checkup_test_skip_reason(enum checkup_test test, const struct target
 
 uint32_t checkup_test_runs(enum checkup_test test, const struct target *t)
 {
-    static const uint32_t races[] = {[TARGET_MODEL] = CHECKUP_RUNS_MAX,
-                                     [TARGET_PROGRAM] = CHECKUP_RUNS_MAX,
-                                     [TARGET_SERVER] = 6,
-                                     [TARGET_SLOW_STARTER] = 3};
     /* Most of a server's time goes into its starts, so only its failovers get a second seed. */
     const bool is_failover = test == TEST_CRASH_LEADER || test == TEST_ISOLATE_LEADER;
     const bool is_costly
         = t->kind == TARGET_SLOW_STARTER || (t->kind == TARGET_SERVER && !is_failover);
     /* Its many seeds are for races that only an invariant reveals. */
     if (test == TEST_SLOW_START && (t->promises & ~NOT_OF_SAFETY) != 0)
-        return races[t->kind];
+        return t->kind == TARGET_SLOW_STARTER ? 3 : CHECKUP_RUNS_MAX;
     return (is_costly ? 1 : 2) * (test == TEST_ONE_MISSING ? turns_of(t) : 1);
 }
 

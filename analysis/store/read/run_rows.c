@@ -30,6 +30,8 @@ static const char *const queries[] = {
        " CASE WHEN (SELECT value FROM metric WHERE run_id = s.run_id AND name = 'harmless_hiccups')"
        " > 0 THEN (SELECT total(max(0, end_ns - max(begin_ns, (SELECT min(begin_ns) FROM leadership"
        " WHERE run_id = s.run_id)))) FROM outage WHERE run_id = s.run_id) END,"
+       " (SELECT outcome <> 'observed' FROM run WHERE id = s.run_id) AND"
+       " (SELECT value FROM metric WHERE run_id = s.run_id AND name = 'split_brain_time') IS NULL,"
        " storm.*"
        " FROM conclave_summary AS s LEFT JOIN (SELECT count(*), begin_ns, end_ns,"
        " max(rounds), won, run_id FROM conclave_storm GROUP BY run_id) AS storm USING (run_id)"
