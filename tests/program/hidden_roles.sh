@@ -23,6 +23,10 @@ ends_with 0 report hidden.db --program trial.yaml -o hidden.html && inside hidde
 builds 's/^static void receive(struct message m)/static void accept_(struct message m);\n& { if (role != LEADER) accept_(m); }\nstatic void accept_(struct message m)/' \
     'leads: "leader {term}"' 'stands: "candidate {term}"' "$steps_down"
 fuzzes 1 && says 'bug in the test `isolate leader`' 'more than one leader' && omits 'isolate leader.*no line says'
+# The follower answers both leaders, so it also talks to two members.
+builds 's/^static void receive(struct message m)/static void accept_(struct message m);\n& { if (role != LEADER) { if (m.kind == BEAT) tell(m.sender, GRANT); accept_(m); } }\nstatic void accept_(struct message m)/' \
+    'leads: "leader {term}"' 'stands: "candidate {term}"' "$steps_down"
+ends_with 1 run isolate.yaml --program trial.yaml --set 'expect=[split_brain == 0]' && omits 'seems to hide'
 
 # From its second term on, a leader has another line.
 builds 's/"candidate", "leader"}/"candidate", term > 1 ? "I became the boss and leader," : "is leader"}/' 'leads: "is leader {term}"' "$steps_down"

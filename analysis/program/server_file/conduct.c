@@ -21,10 +21,27 @@ static bool is(const struct hosting *h, node_id id, enum role role)
     return world_is_running(w, id) && !world_is_paused(w, id) && world_view(w, id).role == role;
 }
 
+/* Whether there is one leader, and no member has changed its role lately. */
+static bool is_steady(const struct hosting *h)
+{
+    unsigned leaders = 0;
+    for (node_id id = 0; id < count_members(h); id++) {
+        if (world_now(h->run->world) - h->conduct.members[id].role_since < OVERLAP_MIN)
+            return false;
+        leaders += is(h, id, ROLE_LEADER);
+    }
+    return leaders == 1;
+}
+
 void conduct_note_data(struct hosting *h, node_id from, node_id to)
 {
-    if (from != to && from < count_members(h) && to < count_members(h))
-        h->conduct.members[to].heard_at[from] = world_now(h->run->world);
+    struct conduct *c = &h->conduct;
+    if (from == to || from >= count_members(h) || to >= count_members(h))
+        return;
+    c->members[to].heard_at[from] = world_now(h->run->world);
+    c->has_traffic = true;
+    if (!c->followers_talk && is(h, from, ROLE_FOLLOWER) && is(h, to, ROLE_FOLLOWER))
+        c->followers_talk = is_steady(h);
 }
 
 char *conduct_note_claim(struct hosting *h)
@@ -49,12 +66,21 @@ static unsigned count_listeners(const struct hosting *h, node_id id, sim_ns sinc
     return count;
 }
 
+/* A follower that answers two leaders has two listeners, too. */
+static bool talks_to_followers(const struct hosting *h, node_id id, sim_ns since)
+{
+    bool does = h->conduct.followers_talk;
+    for (node_id other = 0; other < count_members(h); other++)
+        does |= !is(h, other, ROLE_LEADER) && h->conduct.members[other].heard_at[id] > since;
+    return does && count_listeners(h, id, since) > 1;
+}
+
 /* A leader talks to several members, and a follower only to its leader. If followers talk to each
  * other, the traffic shows no role. */
 static bool talks_like_leader(const struct hosting *h, node_id id, sim_ns since)
 {
     for (node_id other = 0; other < count_members(h); other++)
-        if (other != id && is(h, other, ROLE_FOLLOWER) && count_listeners(h, other, since) > 1)
+        if (other != id && is(h, other, ROLE_FOLLOWER) && talks_to_followers(h, other, since))
             return false;
     return count_listeners(h, id, since) > 1;
 }
@@ -92,7 +118,7 @@ static void find_silent_leader(const struct hosting *h, char text[SERVER_LINE_SI
     if (silent != NODE_NONE && others <= 1 && world_now(h->run->world) - since >= OVERLAP_MIN)
         (void) snprintf(
             text, SERVER_LINE_SIZE,
-            "n%u has heard from the leader n%u, and its traffic is not clearly a leader's, but "
+            "n%u has heard from the leader n%u, and shows no heartbeats of its own, but "
             "no line says that it stepped down",
             silent + 1u, leader_heard_by(h, silent) + 1u);
 }
@@ -122,8 +148,8 @@ static void judge_member(struct hosting *h, node_id id)
                         id + 1u);
     else if (is_settled && !is(h, id, ROLE_FOLLOWER) && leader_heard_by(h, id) != NODE_NONE)
         (void) snprintf(c->hidden_follower, SERVER_LINE_SIZE,
-                        "the candidate n%u has heard from the leader n%u and campaigns no more, "
-                        "but no line says that it follows",
+                        "the candidate n%u has heard from the leader n%u and started no further "
+                        "election, but no line says that it follows",
                         id + 1u, leader_heard_by(h, id) + 1u);
 }
 

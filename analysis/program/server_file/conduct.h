@@ -18,6 +18,8 @@ struct conduct {
         sim_ns heard_at[CONDUCT_NODES_MAX]; /* the last data from each member; or 0 */
         char claim[CONDUCT_LINE_SIZE];      /* since then: an unmatched line that says it leads */
     } members[CONDUCT_NODES_MAX];
+    bool has_traffic;    /* a member has sent data to another one */
+    bool followers_talk; /* to each other, while one leader was undisputed */
     /* Clauses; or "". The first is about any time of the run, the others about its end. */
     char silent_leader[SERVER_LINE_SIZE];
     char hidden_leader[SERVER_LINE_SIZE], hidden_follower[SERVER_LINE_SIZE];

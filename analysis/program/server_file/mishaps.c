@@ -456,8 +456,9 @@ static void quote_own_lines(struct hosting *h, struct server_note *note)
     for (unsigned i = 0; i < count; i++)
         at = put_line(at, lines[i]);
     h->mishaps.notes->lists_own_lines = count > 0;
-    h->mishaps.notes->has_unmatched_claim
-        = count > 0 && role_words_read(lines[0]).leads >= LEADS_SCORE_CLEAR;
+    /* Before the members have talked, such a line belongs to the start, and not to an election. */
+    h->mishaps.notes->has_unmatched_claim = count > 0 && h->conduct.has_traffic
+                                            && role_words_read(lines[0]).leads >= LEADS_SCORE_CLEAR;
     if (count == 0)
         quote_ending(note, &h->lives[0].tail);
 }
