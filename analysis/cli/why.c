@@ -17,11 +17,17 @@ static enum exit_status run(struct cli *cli)
         return cli_fail(
             EXIT_USAGE,
             "--violation explains one violation; remove --election, --outage and --twin");
+    const bool is_narrowed = cli_given(cli, &option_election) || cli_given(cli, &option_outage)
+                             || cli_given(cli, &option_violation);
+    if (cli_given(cli, &option_condition) && is_narrowed)
+        return cli_fail(EXIT_USAGE,
+                        "--for names the problem; remove --election, --outage and --violation");
     const struct why_request request = {
         .load = cli_load_request(cli),
         .election = cli_number(cli, &option_election),
         .outage = cli_number(cli, &option_outage),
         .violation = cli_number(cli, &option_violation),
+        .unwanted = cli_text(cli, &option_condition),
         .json = cli_given(cli, &option_json),
     };
     return why_explain(&request);
@@ -35,7 +41,8 @@ const struct command why_command = {
     .first_argument = FILE_SCENARIO,
     .about = "find the root cause of a run's worst problem",
     .details
-    = "Begins with the problems that the summary of `run` marks, the worst first: a violation,\n"
+    = "Begins with a failed expectation or objective, or with the problem that --for names. Then\n"
+      "come the problems that the summary of `run` marks, the worst first: a violation,\n"
       "split brain, lost writes, election storms, downtime and leader changes. It repeats the run\n"
       "without each entry of the scenario's faults, and ranks the entries by the downtime that\n"
       "their removal saves. Then it traces one election or outage back through the messages and\n"
@@ -50,6 +57,8 @@ const struct command why_command = {
     .options = OPTIONS(
         TAKES(option_seed), TAKES(option_set), TAKES(option_variant), TAKES(option_json),
         TAKES_AS(option_run, "ID", "explain this run of the database; short form: DB ID"),
+        TAKES_AS(option_condition, "EXPRESSION",
+                 "the problem to explain, for example 'downtime.max > 1s'"),
         TAKES(option_twin), TAKES(option_outage), TAKES(option_violation),
         TAKES_AS(option_election, "N", "explain the N-th election of the run"), TAKES_PLUGINS),
     .run = run,

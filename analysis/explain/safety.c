@@ -350,3 +350,42 @@ bool safety_explain(const struct run_record *record, uint64_t events_max, enum p
     history_clear(&s.history);
     return good && arena_check(&explained->chain.arena, failure);
 }
+
+static bool add_stale_leader(struct search *s, const struct leadership_row *old,
+                             const struct leadership_row *next)
+{
+    const struct run_result *r = &s->record->result;
+    const sim_ns end = old->end < next->end ? old->end : next->end;
+    const char *ended = ". Then only one node acted as leader.";
+    if (!add_leader(s, leadership_of(r, old->node, old->begin), false) || !add_leader(s, next, true)
+        || !record_window(s, end, end))
+        return false;
+    step(s, next->begin, old->node, "{node} had not stepped down.");
+    if (!add_state_change(s, old->node, end, ended) && !add_state_change(s, next->node, end, ended))
+        step(s, end, old->node, end < r->ended_at ? "The overlap ended." : "The run ended.");
+    add_fault_times(s, s->takeover_fault, end);
+    return true;
+}
+
+bool safety_explain_stale_leader(const struct run_record *record, uint64_t events_max,
+                                 struct chain *chain, struct failure *failure)
+{
+    const struct leadership_row *all = record->result.leaderships, *old = NULL, *next = NULL;
+    const uint32_t count = record->result.leadership_count;
+    struct safety_explained explained = {.problem = PROBLEM_SPLIT_BRAIN};
+    struct search s = {record, events_max, failure, &explained, .takeover_fault = NO_FAULT};
+    sim_ns longest = 0;
+    for (uint32_t i = 0; i < count; i++)
+        for (uint32_t k = i + 1; k < count && all[k].begin < all[i].end; k++) {
+            const sim_ns both = (all[i].end < all[k].end ? all[i].end : all[k].end) - all[k].begin;
+            if (both > longest) {
+                longest = both;
+                old = &all[i];
+                next = &all[k];
+            }
+        }
+    const bool good = old == NULL || add_stale_leader(&s, old, next);
+    history_clear(&s.history);
+    *chain = explained.chain;
+    return good && arena_check(&chain->arena, failure);
+}

@@ -16,5 +16,9 @@ struct safety_explained {
  * Call chain_clear(&explained->chain) afterwards in any case. False: *failure says why. */
 bool safety_explain(const struct run_record *record, uint64_t events_max, enum problem_kind problem,
                     struct safety_explained *explained, struct failure *failure);
+/* The steps of the longest time in which an old leader acted beside a newer one, earliest first.
+ * Call chain_clear() afterwards in any case. False: *failure says why. */
+bool safety_explain_stale_leader(const struct run_record *record, uint64_t events_max,
+                                 struct chain *chain, struct failure *failure);
 
 #endif

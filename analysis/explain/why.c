@@ -6,6 +6,8 @@
 #include "analysis/base/progress.h"
 #include "analysis/base/text.h"
 #include "analysis/explain/changes/print.h"
+#include "analysis/explain/changes/steps.h"
+#include "analysis/explain/outage.h"
 #include "analysis/explain/why_election.h"
 #include "analysis/explain/why_logs.h"
 #include "analysis/explain/why_outage.h"
@@ -19,6 +21,8 @@
 #include "analysis/runner/stored_repeat.h"
 #include "sim/steps/step.h"
 
+#define GOAL_EVENTS_FACTOR 2 /* a table for goals has more rows, and needs new seeds */
+
 /* ---- The topic ------------------------------------------------------------------------------- */
 
 enum why_topic {
@@ -29,11 +33,25 @@ enum why_topic {
     WHY_AVAILABILITY /* the main outage or election */
 };
 
+/* Whether the failed goal reads a metric whose name contains this text. */
+static bool reads(const struct why_overview *o, const char *part)
+{
+    return o->failed != NULL && user_goal_reads(&o->goals, o->failed, part);
+}
+
 /* What WHY_SAFETY explains: PROBLEM_SPLIT_BRAIN, PROBLEM_LOST_WRITES, or PROBLEM_COUNT for neither.
  * A real client's lost writes have happened, whereas split brain only allows them. */
-static enum problem_kind safety_problem(const struct run_record *record)
+static enum problem_kind safety_problem(const struct run_record *record,
+                                        const struct why_overview *o)
 {
     const struct problems problems = problems_of(record, 0);
+    if (o->failed != NULL) {
+        const bool is_of_two = reads(o, "split_brain") || reads(o, "stale_") || reads(o, "double_");
+        if (reads(o, "lost_writes") && problems_have(&problems, PROBLEM_LOST_WRITES))
+            return PROBLEM_LOST_WRITES;
+        return is_of_two && problems_have(&problems, PROBLEM_SPLIT_BRAIN) ? PROBLEM_SPLIT_BRAIN
+                                                                          : PROBLEM_COUNT;
+    }
     if (scenario_has_client(record->scenario) && record->result.lost_writes > 0
         && problems_have(&problems, PROBLEM_LOST_WRITES))
         return PROBLEM_LOST_WRITES;
@@ -43,17 +61,19 @@ static enum problem_kind safety_problem(const struct run_record *record)
 }
 
 /* The first rule that applies decides. Problems have the order of the summary. */
-static enum why_topic topic_of(const struct why_request *request, const struct run_record *record)
+static enum why_topic topic_of(const struct why_request *request, const struct run_record *record,
+                               const struct why_overview *o)
 {
     if (request->outage != NULL || request->election != NULL)
         return WHY_ASKED_PART;
     if (request->violation != NULL)
         return WHY_VIOLATION;
-    if (steps_failed(&record->result) != NULL)
+    if (steps_failed(&record->result) != NULL
+        && (request->unwanted == NULL || reads(o, "failed_steps")))
         return WHY_FAILED_STEP;
-    if (run_record_broken(record) > 0)
+    if (run_record_broken(record) > 0 && (request->unwanted == NULL || reads(o, "violations")))
         return WHY_VIOLATION;
-    return safety_problem(record) != PROBLEM_COUNT ? WHY_SAFETY : WHY_AVAILABILITY;
+    return safety_problem(record, o) != PROBLEM_COUNT ? WHY_SAFETY : WHY_AVAILABILITY;
 }
 
 /* Whether the user gave --election, --outage or --violation. */
@@ -69,6 +89,7 @@ struct answer {
     const struct run_record *record;
     const struct scenario *counterfactual; /* the changed scenario of --twin, or NULL */
     uint64_t events_max;
+    const struct goal_options *options;
     struct why_overview *overview;
     struct json *json; /* NULL: the answer is text */
     struct failure *failure;
@@ -87,12 +108,40 @@ static bool compare_with(const struct answer *a)
     return true;
 }
 
+/* A goal about outages asks for the longest one, however ordinary it is. */
+static bool find_outage(const struct answer *a, const struct ranked_entry *cause, uint32_t *number)
+{
+    const struct why_overview *o = a->overview;
+    const bool of_writes = reads(o, "write_outage") || reads(o, "client_availability");
+    const bool of_leader = reads(o, "downtime") || reads(o, "availability") || reads(o, "failover");
+    struct outages_found found;
+    sim_ns longest = 0;
+    *number = NO_OUTAGE;
+    if (reads(o, "elections") && !of_writes && !of_leader)
+        return true;
+    if (!why_main_outage(a->record, cause, number, a->failure))
+        return false;
+    if (*number != NO_OUTAGE || (!of_writes && !of_leader))
+        return true;
+    if (!outages_find(a->record, &found))
+        return failure_set(a->failure, "out of memory");
+    for (uint32_t i = 1; i < found.count; i++) {
+        const struct outage *one = &found.all[i];
+        if ((one->kind == OUTAGE_OF_WRITES) == of_writes && one->end - one->begin > longest) {
+            longest = one->end - one->begin;
+            *number = i;
+        }
+    }
+    outages_found_clear(&found);
+    return true;
+}
+
 /* Scripts find a long outage in the JSON even if another fault has cost more. */
 static bool explain_main_outage(const struct answer *a, const struct why_election *found)
 {
     const struct ranked_entry *cause = a->overview->focus;
     uint32_t outage;
-    if (!why_main_outage(a->record, cause, &outage, a->failure))
+    if (!find_outage(a, cause, &outage))
         return false;
     const bool takes_any = outage == NO_OUTAGE && cause != NULL && a->json != NULL;
     if (takes_any && !why_main_outage(a->record, NULL, &outage, a->failure))
@@ -110,6 +159,31 @@ static bool shows_breakdown(const struct why_overview *overview, const struct br
     return breakdown->main != NULL && (overview->focus == NULL || has_several_effects);
 }
 
+/* If the goals hold over many runs, as an objective can, the marks judge the changes. */
+static bool make_table(const struct answer *a, struct change_table *table)
+{
+    const struct run_result *result = &a->record->result;
+    const struct scenario *s = a->record->scenario;
+    const bool is_scripted = s->step_count > 0 || s->campaigns == CAMPAIGNS_MANUAL;
+    const bool can_search = !is_scripted && !change_has_one_seed(s, result->seed)
+                            && result->status == WORLD_ENDED && run_record_broken(a->record) == 0;
+    if (a->overview->failed == NULL || !can_search)
+        return change_table_of_run(table, a->record, a->failure);
+    const struct goal_search search
+        = {s, a->overview->goals, result->seed,
+           GOAL_EVENTS_FACTOR * (CHANGE_EVENTS + CHANGE_RUNS * result->events), .steps = 1};
+    if (!change_table_for_goals(table, &search, a->failure))
+        return false;
+    if (table->outcome != CHANGES_NOT_TRIED)
+        return true;
+    if (a->json == NULL) {
+        text_line("");
+        change_print_goals(text_out(), &table->goals, &table->written.goals, NULL, NULL, 0);
+    }
+    change_table_close(table);
+    return change_table_of_run(table, a->record, a->failure);
+}
+
 /* Only the explanation of the worst problem ends with a fix. */
 static bool print_fix(const struct answer *a, struct prevention *prevention)
 {
@@ -117,16 +191,17 @@ static bool print_fix(const struct answer *a, struct prevention *prevention)
     *prevention = (struct prevention){.prevented = 0};
     if (is_narrowed(a->request))
         return true;
-    bool good = change_table_of_run(&table, a->record, a->failure);
+    bool good = make_table(a, &table);
     if (good && a->json != NULL) {
         change_table_write_json(a->json, &table);
-        good = table.row_count == 0
+        good = table.row_count == 0 || table.rows[0]->verdict == CHANGE_NEAREST
                || prevention_find(a->record, table.rows[0]->scenario, prevention, a->failure);
     } else if (good) {
         change_table_print(text_out(), "\n", &table,
                            a->request->load.run == NULL ? a->request->load.path : NULL);
     }
-    good = good && arena_check(&table.arena, a->failure);
+    good = good && arena_check(&table.arena, a->failure)
+           && arena_check(&a->overview->arena, a->failure);
     change_table_close(&table);
     return good;
 }
@@ -204,6 +279,19 @@ static bool explain_one_election(const struct answer *a, struct steps steps)
     return good;
 }
 
+static bool explain_stale_leader(const struct answer *a)
+{
+    struct chain chain;
+    const bool good = safety_explain_stale_leader(a->record, a->events_max, &chain, a->failure);
+    if (good) {
+        text_line("The old leader could not commit, so this is no split brain.\n\n"
+                  "Steps, earliest first");
+        chain_print_steps(text_out(), &chain);
+    }
+    chain_clear(&chain);
+    return good;
+}
+
 /* A run without a safety problem. The text of an outage includes its election, so the text needs
  * only one of them. The JSON always has the released keys of an election. */
 static bool explain_by_default(const struct answer *a)
@@ -212,13 +300,16 @@ static bool explain_by_default(const struct answer *a)
     if (a->json != NULL)
         return explain_one_election(a, (struct steps){0});
     why_overview_print(a->record, a->overview);
+    const bool has_stale_leader = metric_of_run(&a->record->result, "split_brain_time")->lo > 0
+                                  && a->record->result.overlap_count == 0;
+    if (reads(a->overview, "split_brain") && has_stale_leader && a->counterfactual == NULL)
+        return explain_stale_leader(a);
     /* A run without any election has the released exit status 2. Explain its start first. */
     if (a->record->result.election_count == 0) {
         if (!why_outage(a->record, a->events_max, 0, NO_FAULT, NULL, a->failure))
             return false;
         (void) fflush(text_out());
-    } else if (a->counterfactual == NULL
-               && !why_main_outage(a->record, a->overview->focus, &outage, a->failure)) {
+    } else if (a->counterfactual == NULL && !find_outage(a, a->overview->focus, &outage)) {
         return false;
     }
     return outage != NO_OUTAGE
@@ -288,16 +379,16 @@ static bool explain_violation(const struct answer *a)
 static bool explain_safety(const struct answer *a)
 {
     struct safety_explained safety;
-    const bool good
-        = safety_explain(a->record, a->events_max, safety_problem(a->record), &safety, a->failure)
-          && explain_steps(a, (struct steps){.safety = &safety});
+    const bool good = safety_explain(a->record, a->events_max,
+                                     safety_problem(a->record, a->overview), &safety, a->failure)
+                      && explain_steps(a, (struct steps){.safety = &safety});
     chain_clear(&safety.chain);
     return good;
 }
 
 static bool explain_run(const struct answer *a)
 {
-    switch (topic_of(a->request, a->record)) {
+    switch (topic_of(a->request, a->record, a->overview)) {
     case WHY_ASKED_PART:
         return explain_part(a);
     case WHY_FAILED_STEP:
@@ -317,6 +408,9 @@ static bool explain_all(const struct answer *a)
 {
     const struct problems problems = problems_of(a->record, 0);
     const bool is_uneventful = problems_worst(&problems) == PROBLEM_COUNT;
+    const enum why_topic topic = topic_of(a->request, a->record, a->overview);
+    if (topic == WHY_SAFETY || topic == WHY_AVAILABILITY)
+        why_overview_print_goals(a->record, a->overview);
     if (is_uneventful)
         why_print_hidden_stall(a->record, "", "\n");
     if (!explain_run(a))
@@ -328,12 +422,15 @@ static bool explain_all(const struct answer *a)
 
 static bool find_overview(const struct answer *a)
 {
-    const enum why_topic topic = topic_of(a->request, a->record);
+    if (!why_overview_find(a->record, a->options, a->overview, a->failure))
+        return false;
+    if (is_narrowed(a->request))
+        a->overview->failed = NULL;
+    const enum why_topic topic = topic_of(a->request, a->record, a->overview);
     const bool needs_ranking = topic == WHY_SAFETY || topic == WHY_AVAILABILITY;
-    return why_overview_find(a->record, a->overview, a->failure)
-           && (!needs_ranking
-               || why_overview_rank(a->record, a->events_max, topic == WHY_SAFETY, a->overview,
-                                    a->failure));
+    return !needs_ranking
+           || why_overview_rank(a->record, a->events_max, topic == WHY_SAFETY, a->overview,
+                                a->failure);
 }
 
 static enum exit_status explain(const struct why_request *request, struct run_record *record,
@@ -342,7 +439,14 @@ static enum exit_status explain(const struct why_request *request, struct run_re
     struct failure failure = {0};
     struct why_overview overview = {.focus = NULL};
     struct json json = {.out = stdout}, *j = request->json ? &json : NULL;
-    const struct answer a = {request, record, counterfactual, events_max, &overview, j, &failure};
+    enum exit_status status = EXIT_WELL;
+    struct expression *unwanted
+        = request->unwanted != NULL ? load_expression("--for", request->unwanted, &status) : NULL;
+    if (status != EXIT_WELL)
+        return status;
+    const struct goal_options options = {.unwanted = unwanted, .unwanted_text = request->unwanted};
+    const struct answer a
+        = {request, record, counterfactual, events_max, &options, &overview, j, &failure};
     const bool is_plain = !request->json && !is_narrowed(request);
     bool good = run_find_prognosis(record, &failure) && find_overview(&a);
     const bool explains
@@ -352,6 +456,7 @@ static enum exit_status explain(const struct why_request *request, struct run_re
     if (explains)
         good = is_plain ? explain_all(&a) : explain_run(&a);
     why_overview_clear(&overview);
+    expression_free(unwanted);
     return good ? EXIT_WELL : cli_fail_with(&failure);
 }
 

@@ -1,5 +1,8 @@
 #include "analysis/explain/why_overview.h"
 
+#include <inttypes.h>
+#include <string.h>
+
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
@@ -12,12 +15,24 @@ static bool is_of_safety(enum problem_topic topic)
     return topic < TOPIC_STORMS;
 }
 
-bool why_overview_find(const struct run_record *record, struct why_overview *o,
-                       struct failure *failure)
+bool why_overview_find(const struct run_record *record, const struct goal_options *options,
+                       struct why_overview *o, struct failure *failure)
 {
     *o = (struct why_overview){.known = NO_FAULT};
     o->table = problem_table_of_run(&o->arena, record);
-    return arena_check(&o->arena, failure);
+    o->goals = user_goals_of(record->scenario, options, &o->arena);
+    for (unsigned i = o->goals.count; i-- > 0;)
+        if (user_goal_fails(&o->goals, &o->goals.all[i], record))
+            o->failed = &o->goals.all[i];
+    if (!arena_check(&o->arena, failure))
+        return false;
+    if (options->unwanted == NULL || o->failed == o->goals.all)
+        return true;
+    return failure_set_user(failure,
+                            "--for: the run with seed %" PRIu64 " does not show `%s` (value: %s); "
+                            "`conclave hunt` looks for a seed that does",
+                            record->result.seed, options->unwanted_text,
+                            user_goal_value(&o->goals, o->goals.all, record).text);
 }
 
 void why_overview_clear(struct why_overview *o)
@@ -36,6 +51,12 @@ static bool has_problem(const void *context, const struct run_record *record)
     const struct problem_row *row = summary_row_of(&table, original->topic);
     arena_free(&arena); /* only the texts are in it */
     return row != NULL && row->runs > 0;
+}
+
+static bool fails_goal(const void *context, const struct run_record *record)
+{
+    const struct why_overview *o = context;
+    return user_goal_fails(&o->goals, o->failed, record);
 }
 
 /* The worst problem that is not one of safety, or TOPIC_COUNT. */
@@ -59,8 +80,11 @@ bool why_overview_rank(const struct run_record *record, uint64_t events_max, boo
                        struct why_overview *o, struct failure *failure)
 {
     const enum problem_topic topic = worst_of_availability(&o->table);
-    const bool needs_condition = !is_traced && is_of_safety(summary_worst_topic(&o->table));
-    const struct ranking_condition condition = {has_problem, &o->table.rows[0]};
+    const bool needs_condition
+        = !is_traced && (o->failed != NULL || is_of_safety(summary_worst_topic(&o->table)));
+    const struct ranking_condition condition
+        = o->failed != NULL ? (struct ranking_condition){fails_goal, o}
+                            : (struct ranking_condition){has_problem, &o->table.rows[0]};
     if (is_traced && topic == TOPIC_COUNT)
         return true;
     if (!ranking_find(record, needs_condition ? &condition : NULL, &o->ranking, failure))
@@ -106,9 +130,28 @@ static void print_without_problem(const struct run_record *record, const struct 
         problem_print(text_out(), summary_row_of(&o->table, TOPIC_LEADER_CHANGES), result);
 }
 
+void why_overview_print_goals(const struct run_record *record, const struct why_overview *o)
+{
+    static const char *const openings[] = {[USER_REJECTS] = "The run fails the goal",
+                                           [USER_EXPECTS] = "The run fails the expectation",
+                                           [USER_REQUIRES] = "The run fails the requirement",
+                                           [USER_OBJECTIVE] = "The run is beyond the objective"};
+    for (const struct user_goal *g = o->goals.all; g < o->goals.all + o->goals.count; g++) {
+        if (!user_goal_fails(&o->goals, g, record))
+            continue;
+        const struct phrase value = user_goal_value(&o->goals, g, record);
+        if (g->kind == USER_EXPECTS && record->expectations[g->index].truth == TRUTH_UNDECIDED)
+            text_printf("The run leaves the expectation `%s` undecided.\n", g->text);
+        else if (strcmp(value.text, "-") == 0)
+            text_printf("%s `%s`.\n", openings[g->kind], g->text);
+        else
+            text_printf("%s `%s`: the value is %s.\n", openings[g->kind], g->text, value.text);
+    }
+}
+
 void why_overview_print(const struct run_record *record, const struct why_overview *o)
 {
-    if (o->table.problem_count == 0)
+    if (o->table.problem_count == 0 && o->failed == NULL)
         print_without_problem(record, o);
     summary_print_marked(text_out(), &o->table, &record->result);
     ranking_print(text_out(), record, &o->ranking, o->measures, false);
@@ -142,6 +185,7 @@ void why_overview_json(struct json *j, const struct run_record *record,
 {
     const enum problem_topic worst = summary_worst_topic(&o->table);
     json_text(j, "problem", worst == TOPIC_COUNT ? NULL : problem_keys[worst]);
+    json_text(j, "failed_goal", o->failed != NULL ? o->failed->text : NULL);
     ranking_json(j, record, &o->ranking);
     mechanism_json(j, &o->mechanism);
 }

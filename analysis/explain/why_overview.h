@@ -3,6 +3,7 @@
 #ifndef CONCLAVE_EXPLAIN_WHY_OVERVIEW_H
 #define CONCLAVE_EXPLAIN_WHY_OVERVIEW_H
 
+#include "analysis/explain/changes/goals.h"
 #include "analysis/explain/mechanism.h"
 #include "analysis/explain/problem_text.h"
 #include "analysis/explain/ranking.h"
@@ -10,6 +11,8 @@
 struct why_overview {
     struct arena arena;
     struct problem_table table;
+    struct user_goals goals;
+    const struct user_goal *failed; /* the first goal that the run fails; or NULL */
     /* Only after why_overview_rank(). */
     struct ranking ranking;
     unsigned measures;                /* whose causes the text names, with MEASURE_BIT() */
@@ -20,14 +23,16 @@ struct why_overview {
 
 /* Finds the problems; it runs nothing. The record must have its prognosis. End with
  * why_overview_clear(), also after a failure. False: *failure says why. */
-bool why_overview_find(const struct run_record *record, struct why_overview *overview,
-                       struct failure *failure);
+bool why_overview_find(const struct run_record *record, const struct goal_options *options,
+                       struct why_overview *overview, struct failure *failure);
 /* Makes the counterfactual runs. `is_traced`: the worst problem is one of safety, and has its own
  * explanation; then only further problems need a ranking. False: *failure says why. */
 bool why_overview_rank(const struct run_record *record, uint64_t events_max, bool is_traced,
                        struct why_overview *overview, struct failure *failure);
 void why_overview_clear(struct why_overview *overview);
 
+/* Prints a line for each goal that the run fails. */
+void why_overview_print_goals(const struct run_record *record, const struct why_overview *overview);
 /* Prints the problems, their causes and mechanism, and an empty line. */
 void why_overview_print(const struct run_record *record, const struct why_overview *overview);
 /* Prints an empty line and the causes of the further problems, after a traced one; or nothing. */
@@ -37,7 +42,7 @@ void why_overview_print_further(const struct run_record *record,
  * `shows_final_outage`: the text has already said that the cluster stays down. */
 void why_overview_print_worse(const struct run_record *record, const struct why_overview *overview,
                               bool shows_final_outage);
-/* Writes the member `problem`, and those of ranking_json() and mechanism_json(). */
+/* Writes the members `problem` and `failed_goal`, and those of ranking_json() and mechanism_json(). */
 void why_overview_json(struct json *j, const struct run_record *record,
                        const struct why_overview *overview);
 

@@ -97,7 +97,7 @@ ends_with 0 tune s.yaml --budget 1h --require 'failover_time.max < 5s' --json
 is ruling choose && is 'objectives[0].verdict' passed && is 'requirements[0].verdict' passed
 # With a long timeout, the crash finds no leader, and there is no failover to measure.
 scenario 'failover_time.p50 < 10ms'
-ends_with 0 tune s.yaml --budget 1h --json && is 'objectives[0].verdict' failed
+ends_with 1 tune s.yaml --budget 1h --json && is ruling no_cure && is 'objectives[0].verdict' failed
 verdicts() { query "SELECT value FROM answer, json_tree(j) WHERE key = 'objectives' AND type = 'array' LIMIT 1"; }
 
 # ---- The same runs get the same verdicts and intervals everywhere, also if they end in an outage ----

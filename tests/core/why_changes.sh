@@ -72,8 +72,8 @@ ends_with 0 why bully-takeover.yaml --set duration=20s --set 'workload={interval
 matches '^Fix +workload.guard=fencing +none '
 
 # A timeout that delays the first leader until after its crash has fixed nothing.
-ends_with 0 why raft-two-faults.yaml --set 'faults=[{at: 1s, crash: leader}]'
-matches '^None of [0-9]+ changes helps \(seeds 1\.\.[0-9]+\)'
+why raft-two-faults.yaml --set 'faults=[{at: 1s, crash: leader}]'
+no_rows judged
 
 # Any change avoids a rare problem.
 rare=(raft-two-faults.yaml --set duration=5s --set 'faults=[{when: any leads, chance: 0.5%, for: 2s, isolate: n1}]')

@@ -63,14 +63,15 @@ void change_find_problems(struct change_table *t, const struct run_record *recor
         add_if(t, s->marks[topic] > 0, (struct change_problem){topic, figure_of(s, topic), true});
     /* A member with a higher priority may take over once after the start. */
     const bool is_start = record->result.fault_count == 0 && s->sums[FIGURE_LEADER_CHANGES] <= 1;
-    if (t->problem_count > 0 || is_start)
+    const bool needs_figure = t->goals.count > 0; /* for the columns */
+    if (t->problem_count > 0 || (is_start && !needs_figure))
         return;
     const double timeout = (double) times_timeout(t->scenario) / 1e9;
     add_if(t, s->sums[FIGURE_LEADER_CHANGES] >= MANY_LEADER_CHANGES,
            (struct change_problem){TOPIC_LEADER_CHANGES, FIGURE_LEADER_CHANGES, false});
     add_if(t, s->sums[FIGURE_STALE_LEADER] >= STALE_TIMEOUTS * timeout,
            (struct change_problem){TOPIC_SPLIT_BRAIN, FIGURE_STALE_LEADER, false});
-    add_if(t, s->sums[figure_of_downtime(s)] > 0,
+    add_if(t, s->sums[figure_of_downtime(s)] > 0 || needs_figure,
            (struct change_problem){TOPIC_DOWNTIME, figure_of_downtime(s), false});
 }
 
@@ -148,6 +149,17 @@ static bool is_comparable(const struct change_table *t, const struct change_row 
            && is->summary.never_led <= was->summary.never_led;
 }
 
+bool change_may_meet_goals(const struct change_table *t, const struct change_row *row)
+{
+    const struct change_sample *was = &t->written.sample, *is = &row->sample;
+    bool is_as_safe = row->goals.violations == 0;
+    for (unsigned topic = 0; topic < TOPIC_STORMS; topic++)
+        is_as_safe &= was->marks[topic] > 0 || is->marks[topic] == 0;
+    const bool misses_faults = was->missed_faults == 0 && is->missed_faults > 0;
+    return is_as_safe && !row->goals.is_cut && is_comparable(t, row) && !misses_faults
+           && !is_more_frequent(t, was->ends_down, is->ends_down);
+}
+
 static void find_worse(const struct change_table *t, struct change_row *row)
 {
     const struct change_sample *was = &t->written.sample, *is = &row->sample;
@@ -208,15 +220,25 @@ void change_compare(const struct change_table *t, struct change_row *row)
     find_worse(t, row);
 }
 
-uint32_t change_leaves(const struct change_table *t, const struct change_row *row)
+/* Bits of the figures of the marks that most runs of the row still have. */
+static uint32_t lasting_marks(const struct change_table *t, const struct change_row *row)
 {
-    uint32_t figures = (row->helped & 1) == 0 ? 1u << t->problems[0].figure : 0;
-    for (unsigned i = 1; i < t->problem_count && row->verdict == CHANGE_FIX; i++) {
+    uint32_t figures = 0;
+    for (unsigned i = 0; i < t->problem_count; i++) {
         const enum problem_topic topic = t->problems[i].topic;
         if (t->problems[i].is_marked && 2 * row->sample.marks[topic] > row->sample.runs)
             figures |= 1u << figure_of(&row->sample, topic);
     }
     return figures;
+}
+
+uint32_t change_leaves(const struct change_table *t, const struct change_row *row)
+{
+    if (t->goals.count > 0)
+        return row->meets_goals ? lasting_marks(t, row) : 0;
+    if ((row->helped & 1) == 0)
+        return 1u << t->problems[0].figure;
+    return (row->gone & 1) != 0 && row->verdict != CHANGE_TRADE_OFF ? lasting_marks(t, row) : 0;
 }
 
 bool change_leaves_write_outage(const struct change_table *t, const struct change_row *row)
@@ -302,13 +324,20 @@ bool change_is_rejected(const struct change_table *t, const struct change_row *r
 
 enum change_verdict change_verdict_of(const struct change_table *t, const struct change_row *row)
 {
+    const bool has_cost = row->worse != 0 || is_risky(t, row) || change_slows_failover(t, row);
+    if (t->goals.count > 0)
+        return !row->meets_goals ? CHANGE_NEAREST : has_cost ? CHANGE_TRADE_OFF : CHANGE_FIX;
     if (row->helped == 0)
         return CHANGE_USELESS;
-    if (row->worse != 0 || is_risky(t, row) || change_slows_failover(t, row))
+    if (has_cost)
         return CHANGE_TRADE_OFF;
-    return (row->gone & 1) != 0 && has_probe_runs(row) && has_probe_runs(&t->written)
-               ? CHANGE_FIX
-               : CHANGE_HELPS;
+    /* Fewer elections are worth little to a cluster that is still down. */
+    const bool stays_marked
+        = t->problems[0].topic >= TOPIC_STORMS
+          && (lasting_marks(t, row) >> figure_of_downtime(&row->sample) & 1) != 0;
+    const bool is_whole = (row->gone & 1) != 0 && !stays_marked;
+    return is_whole && has_probe_runs(row) && has_probe_runs(&t->written) ? CHANGE_FIX
+                                                                          : CHANGE_HELPS;
 }
 
 unsigned change_rank(const struct change_table *t, const struct change_row *row)

@@ -4,14 +4,16 @@
 #include <math.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/base/grid.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/shell.h"
 #include "analysis/base/text.h"
 #include "analysis/explain/changes/guards.h"
 #include "analysis/explain/changes/judge.h"
-#include "analysis/explain/changes/table.h"
+#include "analysis/explain/changes/steps.h"
 #include "analysis/runner/repeat.h"
 #include "scenarios/language/text/wording.h"
+#include "sim/cluster/times.h"
 
 #define WIDTH 100
 #define VERDICT_WIDTH 11
@@ -56,7 +58,8 @@ static struct columns columns_of(const struct change_table *t)
     for (unsigned i = 0; i < t->row_count; i++) {
         const struct change_row *row = t->rows[i];
         shown |= row->worse | change_leaves(t, row);
-        shown |= 1u << t->problems[__builtin_ctz(row->helped)].figure;
+        if (row->helped != 0)
+            shown |= 1u << t->problems[__builtin_ctz(row->helped)].figure;
         shown |= (uint32_t) change_leaves_write_outage(t, row) << FIGURE_WRITE_OUTAGE;
     }
     for (unsigned i = 0; i < t->problem_count; i++)
@@ -120,6 +123,7 @@ static struct phrase column_text(const struct column *c, const struct change_row
 /* ---- Sentences ------------------------------------------------------------------------------- */
 
 static const char *const verdicts[] = {[CHANGE_USELESS] = "",
+                                       [CHANGE_NEAREST] = "Nearest",
                                        [CHANGE_HELPS] = "Helps",
                                        [CHANGE_TRADE_OFF] = "Trade-off",
                                        [CHANGE_FIX] = "Fix"};
@@ -132,7 +136,7 @@ static struct phrase seeds_of(const struct change_table *t)
                      : phrase_format("seeds %" PRIu64 "..%" PRIu64, t->seed, t->seed + runs - 1);
 }
 
-static void write_settings(FILE *out, const struct change_row *row)
+void change_write_settings(FILE *out, const struct change_row *row)
 {
     const struct fix_changes *set = &row->remedy.changes;
     for (unsigned i = 0; i < set->count; i++)
@@ -177,11 +181,18 @@ static bool write_remaining(FILE *out, const char *before, const struct change_t
     return figures != 0;
 }
 
+/* The first expectation that holds as written, and fails with the row; or NULL. */
+static const char *broken_expectation(const struct change_table *t, const struct change_row *row)
+{
+    const uint64_t broken = row->sample.failed & ~t->written.sample.failed;
+    return broken != 0 ? t->scenario->expectations[__builtin_ctzll(broken)].text : NULL;
+}
+
 void change_write_row(FILE *out, const struct change_table *t, const struct change_row *row)
 {
     const struct columns all = columns_of(t);
     fprintf(out, "%s: ", verdicts[row->verdict]);
-    write_settings(out, row);
+    change_write_settings(out, row);
     fputs(" (", out);
     for (const struct column *c = all.list; c->probe == PROBE_COUNT; c++) {
         const bool differs = row->sample.sums[c->figure] != t->written.sample.sums[c->figure];
@@ -193,6 +204,8 @@ void change_write_row(FILE *out, const struct change_table *t, const struct chan
     fprintf(out, "%s)", seeds_of(t).text);
     change_write_cost(out, ". Cost: ", t, row);
     (void) write_remaining(out, ". Not fixed: ", t, row);
+    if (broken_expectation(t, row) != NULL)
+        fprintf(out, ". It fails the expectation `%s`", broken_expectation(t, row));
     fputc('.', out);
 }
 
@@ -212,7 +225,7 @@ static void write_rare(FILE *out, const struct change_table *t)
         if (count++ == 0)
             fprintf(out, " These untested changes avoid it with seed %" PRIu64, t->seed);
         fputs(count == 1 ? ": " : "; ", out);
-        write_settings(out, row);
+        change_write_settings(out, row);
     }
     fputs(count > 0 ? "." : "", out);
 }
@@ -237,7 +250,7 @@ static void write_none(FILE *out, const struct change_table *t)
         fputs("The only change tried does not help (", out);
         for (const struct change_row *row = t->candidates; row != NULL; row = row->next)
             if (!row->sample.is_cut && row->helped == 0)
-                write_settings(out, row);
+                change_write_settings(out, row);
         fprintf(out, ", %s).", seeds_of(t).text);
     } else {
         fprintf(out, "None of %u changes helps (%s).", t->tried, seeds_of(t).text);
@@ -368,6 +381,11 @@ static void put_row(FILE *out, struct change_table *t, const struct layout *l,
                              "in part because the faults hit the leader less often"));
     if (row->remedy.cost != NULL)
         fprintf(out, "%*s  but %s\n", VERDICT_WIDTH, "", row->remedy.cost);
+    if (row != &t->written && t->goals.count > 0
+        && times_timeout(row->scenario) < times_timeout(t->scenario))
+        fprintf(out, "%*s  but the timeout is %s instead of %s, so it tolerates shorter stalls\n",
+                VERDICT_WIDTH, "", phrase_time(times_timeout(row->scenario)).text,
+                phrase_time(times_timeout(t->scenario)).text);
     const struct phrase before = phrase_format("%*s  not fixed: ", VERDICT_WIDTH, "");
     if (row != &t->written && write_remaining(out, before.text, t, row))
         fputc('\n', out);
@@ -384,6 +402,56 @@ static void put_command(FILE *out, const struct change_table *t, const char *pat
         shell_put_setting(out, set->list[i].key, set->list[i].value);
     }
     fputc('\n', out);
+    const char *broken = t->goals.count == 0 ? broken_expectation(t, t->rows[0]) : NULL;
+    if (broken != NULL)
+        fprintf(out,
+                "That command fails the expectation `%s`, which holds as written. If it describes "
+                "the problem, remove it.\n",
+                broken);
+}
+
+void change_write_lack(FILE *out, const struct change_table *t)
+{
+    fprintf(out, "%s %s.",
+            t->is_spent ? "The budget ended before new seeds confirmed any of"
+                        : "No change that meets all goals was found among",
+            phrase_counted(t->tried, "change").text);
+}
+
+void change_print_goals(FILE *out, const struct user_goals *goals, const struct goal_sample *now,
+                        const struct goal_sample *const *changed, const char *const *headings,
+                        unsigned count)
+{
+    struct grid g = {.arena = goals->arena, .alignment = "lrlrlrl", .heading_count = 1};
+    for (unsigned line = 0; line <= goals->count; line++) {
+        grid_add(&g, "%s", line == 0 ? "goal" : goals->all[line - 1].text);
+        for (unsigned k = 0; k < 3; k++) {
+            const struct goal_sample *s = k == 0 ? now : k <= count ? changed[k - 1] : NULL;
+            const bool has_values = s != NULL && line > 0;
+            const char *heading = k == 0 ? "now" : s != NULL ? headings[k - 1] : "";
+            grid_add(&g, "%s", has_values ? goal_sample_value(s, goals, line - 1).text : "");
+            grid_add(&g, "%s",
+                     has_values  ? goal_sample_outcome(s, goals, line - 1).text
+                     : line == 0 ? heading
+                                 : "");
+        }
+    }
+    grid_write_text(out, &g, text_columns());
+}
+
+static void put_goals(FILE *out, const struct change_table *t)
+{
+    static const char *const headings[] = {"with the change", "first row", "second row"};
+    const struct goal_sample *changed[CHANGE_ROWS_MAX] = {NULL};
+    for (unsigned i = 0; i < t->row_count; i++)
+        changed[i] = change_row_goals(t->rows[i]);
+    change_print_goals(out, &t->goals, &t->written.goals, changed, headings + (t->row_count > 1),
+                       t->row_count);
+    fputc('\n', out);
+    if (t->row_count > 0 && t->rows[0]->meets_goals)
+        return;
+    change_write_lack(out, t);
+    fputs(" `conclave tune` has a larger budget, and combines changes.\n", out);
 }
 
 void change_table_print(FILE *out, const char *before, struct change_table *t, const char *path)
@@ -391,10 +459,18 @@ void change_table_print(FILE *out, const char *before, struct change_table *t, c
     if (t->outcome == CHANGES_NOT_TRIED)
         return;
     fputs(before, out);
+    if (t->outcome == CHANGES_JUDGED && t->goals.count > 0) {
+        put_goals(out, t);
+        if (t->row_count == 0)
+            return;
+    }
     if (t->row_count == 0) {
-        change_table_write_best(out, t);
         if (t->outcome == CHANGES_JUDGED && !t->problems[0].is_marked && !t->stays_down)
-            fputs(" `run` marks no problem in this run.", out);
+            fputs("`run` marks no problem in this run. To look for better settings, name one: "
+                  "--for 'downtime.max > LIMIT'.",
+                  out);
+        else
+            change_table_write_best(out, t);
         fputc('\n', out);
         return;
     }
@@ -414,8 +490,10 @@ void change_table_print(FILE *out, const char *before, struct change_table *t, c
 
 /* ---- JSON ------------------------------------------------------------------------------------ */
 
-static const char *const verdict_keys[]
-    = {[CHANGE_HELPS] = "helps", [CHANGE_TRADE_OFF] = "trade_off", [CHANGE_FIX] = "fix"};
+static const char *const verdict_keys[] = {[CHANGE_NEAREST] = "nearest",
+                                           [CHANGE_HELPS] = "helps",
+                                           [CHANGE_TRADE_OFF] = "trade_off",
+                                           [CHANGE_FIX] = "fix"};
 static const char *const outcomes[] = {[CHANGES_NOT_TRIED] = "not_tried",
                                        [CHANGES_OTHER_INCIDENT] = "other_incident",
                                        [CHANGES_RARE] = "rare",
@@ -424,11 +502,10 @@ static const char *const outcomes[] = {[CHANGES_NOT_TRIED] = "not_tried",
 static const char *const probe_keys[PROBE_COUNT + 1]
     = {[PROBE_CRASH] = "crash", [PROBE_ISOLATION] = "isolation"};
 
-static void put_set(struct json *j, struct change_table *t, const struct fix_changes *set)
+void change_write_set(struct json *j, const struct fix_changes *set, struct arena *arena)
 {
     for (unsigned i = 0; i < set->count; i++)
-        json_text(j, NULL,
-                  builder_format(&t->arena, "%s=%s", set->list[i].key, set->list[i].value));
+        json_text(j, NULL, builder_format(arena, "%s=%s", set->list[i].key, set->list[i].value));
 }
 
 static void put_seeds(struct json *j, const struct change_table *t, unsigned runs)
@@ -451,9 +528,9 @@ static void put_figures(struct json *j, const char *key, struct change_table *t,
         json_text(j, "probe", probe_keys[c->probe]);
         put_seeds(j, t, probe != NULL ? probe->sample.runs : row->sample.runs);
         json_begin(j, "set", '[');
-        put_set(j, t, &row->remedy.changes);
+        change_write_set(j, &row->remedy.changes, &t->arena);
         if (probe != NULL)
-            put_set(j, t, &probe->set);
+            change_write_set(j, &probe->set, &t->arena);
         json_end(j, ']');
         json_end(j, '}');
     }
@@ -496,16 +573,17 @@ void change_table_write_json(struct json *j, struct change_table *t)
     for (unsigned i = 0; i < t->row_count; i++) {
         json_begin(j, NULL, '{');
         json_begin(j, "set", '[');
-        put_set(j, t, &t->rows[i]->remedy.changes);
+        change_write_set(j, &t->rows[i]->remedy.changes, &t->arena);
         json_end(j, ']');
         json_text(j, "verdict", verdict_keys[t->rows[i]->verdict]);
         put_figures(j, "figures", t, t->rows[i]);
+        goal_sample_write_json(j, change_row_goals(t->rows[i]), &t->goals);
         json_end(j, '}');
     }
     json_end(j, ']');
     put_tried(j, t);
     json_begin(j, "cures", '[');
-    for (unsigned i = 0; i < t->row_count; i++) {
+    for (unsigned i = 0; i < t->row_count && t->rows[i]->verdict != CHANGE_NEAREST; i++) {
         json_begin(j, NULL, '{');
         change_write_fix(j, t, t->rows[i], &t->arena);
         json_end(j, '}');

@@ -3,9 +3,9 @@
 #include <math.h>
 
 #include "analysis/base/builder.h"
+#include "sim/steps/step.h"
 
-#define SETUP_EVENTS 500 /* a run takes as long to begin and to evaluate */
-#define HITS_PER_MISS 4  /* a recurring fault may sometimes come between two leaders */
+#define HITS_PER_MISS 4 /* a recurring fault may sometimes come between two leaders */
 
 #define FIGURE_ROW(name, metric, unit, top, bottom) {metric, unit, {top, bottom}},
 const struct change_metric change_metrics[FIGURE_COUNT] = {FIGURES(FIGURE_ROW)};
@@ -49,6 +49,9 @@ bool change_sample_add(struct change_sample *sample, const struct run_record *re
         sample->lower_bounds |= 1u << FIGURE_WRITE_OUTAGE;
     sample->leader = named_leader_before(&run.result, setup->named.at);
     sample->named_leads += sample->leader == setup->named.node;
+    for (uint32_t i = 0; i < scenario_expect_count(run.scenario) && i < 64; i++)
+        if (!run.scenario->expectations[i].sometimes && run.expectations[i].truth != TRUTH_TRUE)
+            sample->failed |= UINT64_C(1) << i;
     sample->runs++;
     sample->events += run.result.events + SETUP_EVENTS;
     sample->missed_faults += count_missed_faults(&run.result);

@@ -6,6 +6,8 @@
 #include "analysis/problems/problem_table.h"
 #include "analysis/runner/batch.h"
 
+#define SETUP_EVENTS 500 /* a run takes as long to begin and to evaluate */
+
 /* X(NAME, metric, unit, the two lines of its heading), in the order of the columns. */
 #define FIGURES(X)                                                                                 \
     X(VIOLATIONS, "safety_violations", UNIT_COUNT, "", "violations")                               \
@@ -45,6 +47,7 @@ struct change_sample {
     unsigned missed_faults; /* entries that often had no target, in all runs together */
     unsigned ends_down;     /* runs that end during an outage */
     uint32_t lower_bounds;  /* bits of the figures that the end of a run has cut short */
+    uint64_t failed;        /* bit i: expectation i has failed in a run */
     node_id leader;         /* of the latest run, at the time of change_setup.named */
     unsigned named_leads;   /* runs in which that is the named node */
     bool is_cut;            /* a further run did not reach its end */

@@ -1,227 +1,11 @@
 #include "analysis/explain/changes/table.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #include "analysis/base/builder.h"
 #include "analysis/explain/changes/guards.h"
 #include "analysis/explain/changes/judge.h"
-#include "analysis/explain/changes/layouts.h"
-#include "analysis/explain/changes/suspects.h"
+#include "analysis/explain/changes/moves.h"
 #include "analysis/record/origins.h"
-#include "scenarios/language/systems/translation.h"
 #include "sim/cluster/times.h"
-
-#define SEEDS_MAX 40u
-
-/* ---- The candidates -------------------------------------------------------------------------- */
-
-/* The changes that a table tries. Each is one thing that a user can set. */
-
-#define FACTOR_MAX 8
-#define MEMBERS_MAX 5u
-
-/* The names that algorithms and systems have for the interval of their heartbeats. */
-static const char *const heartbeats[]
-    = {"heartbeat_interval", "heartbeat-interval",          "heartbeatIntervalMillis",
-       "commit_interval",    "regional_heartbeat_interval", NULL};
-/* These options say which implementation is modelled, so its users cannot change them. */
-static const char *const model_options[] = {"rules", "replication", "tick_interval", NULL};
-/* These protect against split brain or lost writes, also under faults that no probe has. */
-static const char *const protections[] = {"require_majority", "synchronous_mode",
-                                          "synchronous_mode_strict", "min-replicas-to-write", NULL};
-
-static bool is_among(const char *name, const char *const *names)
-{
-    while (*names != NULL && strcmp(*names, name) != 0)
-        names++;
-    return *names != NULL;
-}
-
-static uint32_t next_odd_size(const struct scenario *s)
-{
-    return (scenario_first_members(s) + 1) | 1;
-}
-
-static bool is_relevant(const struct change_table *t, const struct remedy *r)
-{
-    const char *dot = r->kind == REMEDY_WEAKENS ? strchr(r->changes.list[0].key, '.') : NULL;
-    if (dot != NULL && is_among(dot + 1, protections))
-        return false;
-    const char *members = fix_changes_value(&r->changes, "cluster.nodes");
-    const uint32_t size = next_odd_size(t->scenario);
-    if (members != NULL && (size > MEMBERS_MAX || strtoul(members, NULL, 10) != size))
-        return false;
-    const struct plugin_origin *origin = plugin_origin_of(t->scenario);
-    if (origin != NULL && origin->is_server
-        && fix_changes_value(&r->changes, "workload.guard") != NULL)
-        return false; /* no workload reaches a real server */
-    uint32_t problems = 0;
-    for (unsigned i = 0; i < t->problem_count; i++) {
-        const bool is_unsafe = t->problems[i].is_marked && t->problems[i].topic < TOPIC_STORMS;
-        problems |= is_unsafe ? SAFETY_PROBLEMS : AVAILABILITY_PROBLEMS;
-    }
-    const bool is_switch = r->changes.count == 1 && strcmp(r->changes.list[0].value, "true") == 0;
-    return is_switch || (r->changes.count > 0 && (r->meant_for & problems) != 0);
-}
-
-static enum change_kind kind_of(const struct remedy *r, bool changes_timeout)
-{
-    if (fix_changes_value(&r->changes, "system") != NULL)
-        return CHANGE_VERSION;
-    if (r->kind >= REMEDY_GROWS || fix_changes_value(&r->changes, "workload.guard") != NULL)
-        return CHANGE_COSTLY;
-    return changes_timeout ? CHANGE_TIMEOUT : CHANGE_SETTING;
-}
-
-static void add_candidate(struct change_table *t, const struct remedy *r)
-{
-    struct change_row **end = &t->candidates;
-    for (; *end != NULL; end = &(*end)->next)
-        if (fix_changes_are_equal(&(*end)->remedy.changes, &r->changes))
-            return;
-    struct scenario *s
-        = is_relevant(t, r) ? change_apply(t->scenario, &r->changes, &t->arena) : NULL;
-    if (s == NULL)
-        return;
-    const sim_ns longer = times_timeout(s) - times_timeout(t->scenario);
-    const enum change_kind kind = kind_of(r, longer != 0);
-    const bool raises = kind == CHANGE_TIMEOUT && longer > 0;
-    /* A longer timeout or a larger cluster would only hide a violation under these faults. */
-    const bool hides
-        = t->problems[0].topic == TOPIC_INVARIANTS && (raises || r->kind == REMEDY_GROWS);
-    *end = hides ? NULL : arena_take(&t->arena, sizeof **end);
-    if (*end == NULL)
-        scenario_free(s);
-    else
-        **end = (struct change_row){*r,
-                                    kind,
-                                    s,
-                                    .raises_timeout = raises,
-                                    .helped_if_named = UINT32_MAX,
-                                    .gone_if_named = UINT32_MAX};
-}
-
-static void set(struct change_table *t, struct remedy *r, const char *key, const char *value)
-{
-    (void) fix_changes_add(&r->changes, (struct override){builder_format(&t->arena, "%s", key),
-                                                          builder_format(&t->arena, "%s", value)});
-}
-
-static void add_setting(struct change_table *t, const char *key, const char *value)
-{
-    struct remedy r = {.meant_for = UINT32_MAX, .kind = REMEDY_ADDS};
-    set(t, &r, key, value);
-    add_candidate(t, &r);
-}
-
-/* False also if `failure_timeout` stands for the setting. */
-static bool read_setting(const struct change_table *t, const char *name, struct tune_setting *into)
-{
-    return strlen(name) < TUNE_NAME_MAX && tune_setting_read(into, t->scenario, name, strlen(name))
-           && strcmp(into->name, name) == 0;
-}
-
-static void add_defaults(struct change_table *t)
-{
-    struct remedies list = {.arena = &t->arena};
-    struct suspects suspects;
-    suspects_find(&suspects, &list, t->scenario);
-    for (const struct remedy *r = list.first; r != NULL; r = r->next) {
-        const char *dot = strchr(r->changes.list[0].key, '.');
-        const bool is_settable = dot == NULL || !is_among(dot + 1, model_options);
-        const bool equalizes = fix_changes_value(&r->changes, "cluster.overrides") != NULL;
-        if (r->changes.count == 1 && is_settable && (r->is_default || equalizes))
-            add_candidate(t, r);
-    }
-}
-
-static void add_system_switches(struct change_table *t)
-{
-    const struct translation *system = scenario_translation(t->scenario);
-    for (uint32_t i = 0; system != NULL && i < system->setting_count; i++) {
-        struct tune_setting now;
-        if (!read_setting(t, system->settings[i].name, &now))
-            continue;
-        struct remedy r = {.meant_for = UINT32_MAX, .kind = REMEDY_ADDS};
-        if (strcmp(now.written, "false") == 0) {
-            set(t, &r, now.key, "true");
-        } else if (strcmp(now.written, "true") == 0) {
-            set(t, &r, now.key, "false");
-            r.cost = yaml_text_of(system->settings[i].spec, "weakened");
-            r.kind = r.cost != NULL ? REMEDY_WEAKENS : REMEDY_ADDS;
-        }
-        add_candidate(t, &r);
-    }
-}
-
-static void add_longer_timeouts(struct change_table *t, unsigned factor)
-{
-    struct remedy r = {.meant_for = UINT32_MAX, .kind = REMEDY_ADDS};
-    struct tune_setting derived;
-    char value[TUNE_VALUE_MAX];
-    if (read_setting(t, "detection_timeout", &derived) && derived.present.min == 0) {
-        /* So far, it follows from the heartbeat, which stays. */
-        write_duration(value, sim_times(times_timeout(t->scenario), factor));
-        set(t, &r, derived.key, value);
-    }
-    for (unsigned i = 0; i < t->space.setting_count; i++) {
-        const struct tune_setting *now = &t->space.settings[i];
-        const bool is_timeout
-            = (t->space.dimensions[0].settings >> i & 1) != 0 && !is_among(now->name, heartbeats);
-        if (is_timeout && tune_value_multiple(now, factor, value))
-            set(t, &r, now->key, value);
-    }
-    add_candidate(t, &r);
-}
-
-static void add_times(struct change_table *t)
-{
-    const struct tune_setting *timeout = tune_timeout(&t->space);
-    struct tune_setting heartbeat;
-    char value[TUNE_VALUE_MAX];
-    if (timeout == NULL || t->problems[0].topic == TOPIC_INVARIANTS)
-        return;
-    const struct sim_range wide = {timeout->present.min, sim_times(timeout->present.min, 2)};
-    if (timeout->kind == TUNE_RANGE && timeout->present.max < wide.max) {
-        write_range(value, wide);
-        add_setting(t, timeout->key, value);
-    }
-    for (const char *const *name = heartbeats; *name != NULL; name++)
-        if (read_setting(t, *name, &heartbeat) && tune_value_times(&heartbeat, 0.5, value))
-            add_setting(t, heartbeat.key, value);
-    for (unsigned factor = 2; factor <= FACTOR_MAX; factor *= 2)
-        add_longer_timeouts(t, factor);
-}
-
-/* Fills `space` and `candidates` of a table that has its problems. False: *failure says why. */
-static bool list_candidates(struct change_table *t, struct failure *failure)
-{
-    const struct scenario *s = t->scenario;
-    struct remedies list = {.arena = &t->arena};
-    if (tune_has_space(s) && !tune_space_open(&t->space, s, NULL, 0, failure))
-        return false;
-    if (!remedies_read(&list, s, &t->space, failure))
-        return false;
-    if (!plugin_is_program(s->algorithm->name)) { /* its own files may list the members */
-        struct remedy larger = {.meant_for = AVAILABILITY_PROBLEMS};
-        layouts_grow(s, next_odd_size(s), &t->arena, &larger);
-        (void) remedies_add(&list, &larger);
-        layouts_list(&list, s);
-    }
-    for (const struct remedy *r = list.first; r != NULL; r = r->next)
-        if (r->kind != REMEDY_GROWS)
-            add_candidate(t, r);
-    add_defaults(t);
-    add_times(t);
-    add_system_switches(t);
-    for (const struct remedy *r = list.first; r != NULL; r = r->next)
-        if (r->kind == REMEDY_GROWS)
-            add_candidate(t, r);
-    return arena_check(&t->arena, failure);
-}
-
-/* ---- The runs -------------------------------------------------------------------------------- */
 
 /* No further seed is needed once so many runs have the problem, and all rows take these events. */
 #define ENOUGH_RUNS 5u
@@ -229,12 +13,15 @@ static bool list_candidates(struct change_table *t, struct failure *failure)
 #define PROBE_EVENTS (CHANGE_EVENTS / 4)
 #define FIRST_SEEDS 5u
 
-/* A program is slow, and with `draw:` another seed is another scenario. */
+bool change_has_one_seed(const struct scenario *scenario, uint64_t seed)
+{
+    return plugin_is_program(scenario->algorithm->name) || scenario_draws(scenario)
+           || seed > UINT64_MAX - UINT32_MAX;
+}
+
 static unsigned seeds_max(const struct change_table *t)
 {
-    const bool has_one
-        = plugin_is_program(t->scenario->algorithm->name) || scenario_draws(t->scenario);
-    return has_one || t->seed > UINT64_MAX - SEEDS_MAX ? 1 : SEEDS_MAX;
+    return change_has_one_seed(t->scenario, t->seed) ? 1 : CHANGE_SEEDS_MAX;
 }
 
 static bool try_named_leader(struct change_table *t, struct change_row *row,
@@ -340,7 +127,8 @@ static bool is_redundant(const struct change_table *t, const struct change_row *
         const struct change_row *shown = t->rows[i];
         if (shown == row || (is_shown_once && shown->kind == row->kind))
             return true;
-        const bool adds_nothing = shown->verdict == CHANGE_FIX && (row->helped & ~shown->gone) == 0;
+        const bool adds_nothing = (shown->gone & 1) != 0 && shown->verdict != CHANGE_TRADE_OFF
+                                  && (row->helped & ~shown->gone) == 0;
         if ((row->helped & 1) == 0 && adds_nothing)
             return true;
     }
@@ -371,6 +159,13 @@ static bool probe(struct change_table *t, struct change_row *row, struct change_
     return true;
 }
 
+bool change_probe(struct change_table *t, struct change_row *row, struct change_setup setup)
+{
+    setup.events = PROBE_EVENTS;
+    change_compare(t, row);
+    return probe(t, row, &setup);
+}
+
 bool change_row_rests_on_guess(const struct change_table *t, const struct change_row *row)
 {
     const struct fix_changes *changed
@@ -399,14 +194,19 @@ static bool choose_rows(struct change_table *t, struct change_setup *setup)
     return true;
 }
 
-static enum change_outcome outcome_of(const struct change_table *t)
+bool change_is_other_incident(const struct change_table *t)
 {
     const struct change_sample *s = &t->written.sample;
     const struct simulated_problems runs
         = {(double) s->problems.of[PROBLEM_LEADER_CHANGES].count / s->runs,
            problems_time_down(&s->problems) / s->runs,
            s->problems.of[PROBLEM_SPLIT_BRAIN].seconds / s->runs, s->ends_down > 0};
-    if (fidelity_of_runs(t->scenario, &runs) != FIDELITY_FULL)
+    return fidelity_of_runs(t->scenario, &runs) != FIDELITY_FULL;
+}
+
+static enum change_outcome outcome_of(const struct change_table *t)
+{
+    if (change_is_other_incident(t))
         return CHANGES_OTHER_INCIDENT;
     return change_problem_is_rare(t) ? CHANGES_RARE : CHANGES_JUDGED;
 }
@@ -449,7 +249,7 @@ bool change_table_of_run(struct change_table *t, const struct run_record *record
     change_find_problems(t, record);
     if (t->problem_count == 0)
         return true;
-    if (list_candidates(t, failure))
+    if (change_list_moves(t, failure))
         return t->candidates == NULL || try_candidates(t, &setup);
     if (!failure->user)
         return false;
@@ -474,10 +274,19 @@ bool change_table_of_scenario(struct change_table *t, const struct scenario *sce
     return good;
 }
 
+void change_rows_free(struct change_row *first)
+{
+    for (struct change_row *row = first; row != NULL; row = row->next) {
+        scenario_free(row->scenario);
+        goal_sample_free(&row->goals);
+        goal_sample_free(&row->fresh);
+    }
+}
+
 void change_table_close(struct change_table *t)
 {
-    for (struct change_row *row = t->candidates; row != NULL; row = row->next)
-        scenario_free(row->scenario);
+    change_rows_free(&t->written);
+    change_rows_free(t->candidates);
     arena_free(&t->arena);
     *t = (struct change_table){0};
 }

@@ -9,9 +9,11 @@
 #ifndef CONCLAVE_EXPLAIN_CHANGES_TABLE_H
 #define CONCLAVE_EXPLAIN_CHANGES_TABLE_H
 
+#include "analysis/explain/changes/goals.h"
 #include "analysis/explain/changes/probes.h"
 
 #define CHANGE_ROWS_MAX 4u
+#define CHANGE_SEEDS_MAX 40u
 /* A table takes at most these events, and those of so many runs like the explained one. */
 #define CHANGE_EVENTS UINT64_C(6000000)
 #define CHANGE_RUNS 12u
@@ -29,7 +31,13 @@ enum change_kind {
     CHANGE_COSTLY /* more machines, fencing, or less protection */
 };
 
-enum change_verdict { CHANGE_USELESS, CHANGE_HELPS, CHANGE_TRADE_OFF, CHANGE_FIX };
+enum change_verdict {
+    CHANGE_USELESS,
+    CHANGE_NEAREST, /* to the goals, but it does not meet them */
+    CHANGE_HELPS,
+    CHANGE_TRADE_OFF,
+    CHANGE_FIX
+};
 
 struct change_row {
     struct remedy remedy;
@@ -47,6 +55,12 @@ struct change_row {
     bool is_unsafe; /* its runs have a new safety problem */
     bool is_probed;
     enum change_verdict verdict;
+
+    /* Only in a table for goals; see steps.h. */
+    struct goal_sample goals, fresh; /* with the table's seeds, and with new ones */
+    unsigned step;                   /* that has made the row, from 1 */
+    double size;                     /* of the change; a switch is the smallest */
+    bool is_dropped, is_verified, meets_goals;
     struct change_row *next;
 };
 
@@ -65,6 +79,8 @@ struct change_table {
     bool stays_down;                             /* the explained run does */
     struct change_problem problems[TOPIC_COUNT]; /* of the explained run, the worst first */
     unsigned problem_count;
+    struct user_goals goals; /* they judge the rows; if there are none, the problems do */
+    bool is_spent;           /* more events might have shown that a row meets the goals */
     struct change_row written;
     struct change_row *candidates; /* a list, the smaller changes first */
     unsigned tried, untried;       /* the runs of an untried change did not reach their end */
@@ -85,6 +101,15 @@ bool change_table_of_run(struct change_table *table, const struct run_record *re
 bool change_table_of_scenario(struct change_table *table, const struct scenario *scenario,
                               uint64_t events_max, struct failure *failure);
 void change_table_close(struct change_table *table);
+
+/* A program is slow, and with `draw:` another seed is another scenario. */
+bool change_has_one_seed(const struct scenario *scenario, uint64_t seed);
+/* Whether the runs as written lack the `observed` incident. */
+bool change_is_other_incident(const struct change_table *table);
+/* Compares a row that has all its runs, and runs its probes with events of their own. */
+bool change_probe(struct change_table *table, struct change_row *row, struct change_setup setup);
+/* Frees what the rows of a list own. */
+void change_rows_free(struct change_row *first);
 
 /* See change_rests_on_guess(). */
 bool change_row_rests_on_guess(const struct change_table *table, const struct change_row *row);

@@ -38,6 +38,7 @@ static enum exit_status read_search(const struct cli *cli, struct tune_request *
     *r = (struct tune_request){
         .limits = cli_get(cli, &option_vary)->texts,
         .limit_count = cli_get(cli, &option_vary)->count,
+        .unwanted_text = cli_text(cli, &option_condition),
         .preferred = usual ? UINT32_MAX : metric_find(prefer, strlen(prefer)),
         .jobs = cli_pool_options(cli).jobs,
     };
@@ -77,14 +78,17 @@ const struct command tune_command = {
     .first_argument = FILE_SCENARIO,
     .about = "recommend timeouts and settings, with their trade-offs",
     .details
-    = "Runs the scenario, identifies its worst problem, and tries longer timeouts and the fixes in "
+    = "If an expectation, an objective, --require or --for fails, looks for the smallest change "
+      "that "
+      "meets them all. Otherwise it identifies the scenario's worst problem, and tries longer "
+      "timeouts and the fixes in "
       "the system's documentation. The result is one of: apply a fix, decide a trade-off, no fix "
       "exists, keep your settings, or the scenario is inconclusive. --ride-out, --prefer and "
       "--require decide a trade-off. Yearly estimates count --failures of the leader and the "
       "scenario's `hiccups:`.\n"
       "A simulation cannot show that your machines allow shorter timeouts. So `tune` recommends\n"
       "them only if you state the longest stall (--ride-out), if you ask for speed (--prefer,\n"
-      "--require, --vary), or if the system's documentation recommends them instead of the "
+      "--require, --vary, a goal), or if the system's documentation recommends them instead of the "
       "defaults.\n"
       "It keeps the expectations that your settings pass, and never chooses timeouts that the\n"
       "system refuses, that its documentation advises against, or that give a warning in `conclave "
@@ -104,6 +108,8 @@ const struct command tune_command = {
                  "trade-off (.svg, .png, .pdf)"),
         TAKES_AS(option_prefer, "METRIC",
                  "look for the best value of this metric; default: the lost time"),
+        TAKES_AS(option_condition, "EXPRESSION",
+                 "the problem to remove, for example 'downtime.max > 1s'"),
         TAKES(option_require), TAKES(option_ride_out), TAKES(option_budget), TAKES(option_failures),
         TAKES_PLUGINS),
     .run = run,

@@ -277,7 +277,7 @@ static void write_nothing(const struct tune *t, FILE *out)
             "without "
             "any fault.",
             t->request.required.count > 0 ? "violates --require, " : "",
-            t->objectives.count > 0 ? "fails an objective, " : "",
+            t->goals.objectives.count > 0 ? "fails an objective, " : "",
             t->request.min_tolerance > 0 ? "tolerates less than --ride-out, " : "");
 }
 
@@ -320,6 +320,13 @@ static void write_recording(const struct tune *t, FILE *out)
             TIME((double) worst->sources->recording->period / 1e9));
 }
 
+static bool lacks_solution(const struct tune *t)
+{
+    const bool has_other_options = t->request.min_tolerance > 0 || t->request.required.count > 0;
+    return t->rule == TUNE_RULE_GOALS_NEED_EVENTS || t->rule == TUNE_RULE_GOAL_FAILS
+           || (t->best == NULL && !has_other_options && tune_failed_goal(t, t->now) != NULL);
+}
+
 static void write_decision(const struct tune *t, FILE *out)
 {
     if (tune_is_other_incident(t)) {
@@ -331,6 +338,8 @@ static void write_decision(const struct tune *t, FILE *out)
                     scenario_provenance(t->request.scenario)->observed.has_changes
                         ? "your configuration and all logs to `conclave logs --config`"
                         : "the present values to `conclave import`");
+    } else if (lacks_solution(t)) {
+        tune_write_no_solution(t, out);
     } else if (t->best == NULL) {
         write_nothing(t, out);
     } else if (t->verdict == FIX_CHOOSE && t->reason == REASON_SCENARIO) {
@@ -362,6 +371,9 @@ static const char *headline_of(const struct tune *t)
     const struct tune_candidate *named = t->verdict == FIX_CHOOSE      ? t->best
                                          : t->verdict == FIX_TRADE_OFF ? t->other
                                                                        : NULL;
+    if (lacks_solution(t))
+        return builder_format(t->request.arena, "The settings fail `%s`",
+                              tune_failed_goal(t, t->now)->text);
     if (t->best == NULL)
         return "No settings meet all requirements";
     if (t->marks.problem_count > 0)
@@ -387,7 +399,8 @@ static void write_expectations(const struct tune *t, FILE *out)
         fputs(".\n", out);
     }
     for (uint32_t i = 0; i < s->expectation_count && i < 64; i++)
-        if (((c->failed[0] | c->failed[1]) >> i & 1) != 0)
+        if (((c->failed[0] | c->failed[1]) >> i & 1) != 0 && c != t->solution
+            && tune_failed_goal(t, c) == NULL)
             fprintf(out, "%s settings fail the expectation `%s` in some runs.\n",
                     c == t->now ? capital_your(t) : "The recommended", s->expectations[i].text);
 }
@@ -444,6 +457,10 @@ static void write_best(const struct tune *t, FILE *out)
             "These timeouts have a margin: they also tolerate faults that last %g times as long.\n",
             named->fix->margin);
     write_ceiling(t, out);
+    const enum range_place place = range_place_of(&t->search->range, best->fix->scenario);
+    if (best == t->solution && place != RANGE_INSIDE && best->timeout != t->now->timeout)
+        fprintf(out, "Your goals demand a timeout %s the sensible range.\n",
+                place == RANGE_BELOW ? "below" : "above");
     write_recording(t, out);
     if (best != t->now && best->year.deposed > 0)
         SAY(t, out,
@@ -517,8 +534,9 @@ bool tune_answer_make(const struct tune *t, struct tune_answer *answer, struct f
     if (!tune_is_other_incident(t) && observed_write_doubt(out, t->request.scenario))
         fputc(' ', out);
     tune_write_problem(t, out);
+    tune_write_failed_goals(t, out);
     fputs(answer->decision, out);
-    tune_write_open_objective(t, out);
+    tune_write_open_goal(t, out);
     tune_write_other_problems(t, out);
     answer->sentences = builder_close(&b);
     write_notes(t, builder_open(&b, t->request.arena));

@@ -325,7 +325,7 @@ bool tune_check(struct tune *t, struct tune_candidate *c, enum depth depth, stru
     if (depth != DEPTH_FULL || (c->unmet & fatal) != 0)
         return true;
     return try_scenario(t, c, failure)
-           && ((c->unmet & fatal) != 0 || tune_judge_objectives(t, c, failure));
+           && ((c->unmet & fatal) != 0 || tune_judge_goals(t, c, failure));
 }
 
 bool tune_retest(struct tune *t, struct tune_candidate *c, struct failure *failure)

@@ -314,16 +314,21 @@ enum exit_status tune_scenario(const struct tune_command_request *request)
     enum exit_status status = t == NULL || findings == NULL
                                   ? cli_fail(EXIT_MACHINE, "out of memory")
                                   : requirements_read(&required, &request->require, &arena);
+    const char *text = request->search.unwanted_text;
+    struct expression *unwanted
+        = status == EXIT_WELL && text != NULL ? load_expression("--for", text, &status) : NULL;
     if (status == EXIT_WELL && request->output != NULL)
         status = check_file(request->output);
     if (status == EXIT_WELL) {
         t->request = request->search;
         t->request.findings = findings;
         t->request.required = required;
+        t->request.unwanted = unwanted;
         t->request.progress = &progress;
         t->request.arena = &arena;
         status = load_and_search(t, request);
     }
+    expression_free(unwanted);
     requirements_close(&required);
     arena_free(&arena);
     return status;

@@ -1,11 +1,11 @@
 #include "analysis/operate/tune/conditions.h"
 
+#include "analysis/explain/changes/print.h"
+#include "analysis/explain/changes/steps.h"
 #include "analysis/operate/tune/answer.h"
+#include "analysis/operate/tune/candidate.h"
 
-#define FEW_RUNS 30u /* fewer runs can miss a kind of run that decides an objective */
-
-/* Each look at the verdicts can err, so there are only a few: after so many runs. */
-static const uint64_t looks[] = {10, FEW_RUNS, 100, 400, 2000};
+#define CHECK_EVENTS UINT64_C(1000000) /* for goals that the present settings meet */
 
 void tune_watch_requirement(const struct tune *t, struct tune_candidate *c, unsigned requirement,
                             const struct run_record *record)
@@ -29,110 +29,107 @@ void tune_watch_requirement(const struct tune *t, struct tune_candidate *c, unsi
     }
 }
 
-static bool take_run(void *context, const struct run_record *record)
+/* ---- Goals ----------------------------------------------------------------------------------- */
+
+const struct goal_sample *tune_goals_of(const struct tune *t, const struct tune_candidate *c)
 {
-    objective_runs_add(context, record);
-    return true;
+    if (c == t->now)
+        return &t->for_goals.written.goals;
+    return c->row != NULL ? change_row_goals(c->row) : &c->goals;
 }
 
-static bool is_rejected(const struct tune_candidate *c)
+static void note_failures(const struct tune *t, struct tune_candidate *c)
 {
-    return objectives_worst(&c->objectives) == OBJECTIVE_FAIL;
-}
-
-bool tune_seeks_objective(const struct tune *t)
-{
-    return is_rejected(t->now);
-}
-
-/* Settings are no better than the present ones only because they had fewer runs. */
-static bool proves_gain(const struct tune *t, const struct tune_candidate *c)
-{
-    for (size_t i = 0; i < c->objectives.count && i < t->now->objectives.count; i++)
-        if (t->now->objectives.all[i].result == OBJECTIVE_FAIL
-            && c->objectives.all[i].result != OBJECTIVE_PASS
-            && c->objectives.all[i].runs < t->now->objectives.all[i].runs)
-            return false;
-    return true;
-}
-
-/* Nor are they better if they leave less to measure, as when a crash finds no leader yet. */
-static bool evades_objective(const struct tune *t, const struct tune_candidate *c)
-{
-    for (size_t i = 0; i < c->objectives.count && i < t->now->objectives.count; i++) {
-        const struct objective_verdict *own = &c->objectives.all[i];
-        const struct objective_verdict *now = &t->now->objectives.all[i];
-        const bool had_enough_runs
-            = own->runs >= now->runs
-              || (own->result == OBJECTIVE_NOT_TESTED && own->runs >= FEW_RUNS);
-        const bool shows_less = own->result != OBJECTIVE_PASS && own->samples < now->samples;
-        if (now->result == OBJECTIVE_FAIL && had_enough_runs && shows_less)
-            return true;
+    for (unsigned i = 0; i < t->goals.count; i++) {
+        const struct user_goal *goal = &t->goals.all[i];
+        if (goal_sample_state(tune_goals_of(t, c), i) != GOAL_FAILS)
+            continue;
+        if (goal->kind != USER_EXPECTS)
+            c->unmet |= UNMET_REQUIRE;
+        else if (goal->index < 64)
+            c->failed[0] |= UINT64_C(1) << goal->index;
     }
-    return false;
 }
 
-static bool needs_more_runs(const struct objective_verdicts *verdicts)
+bool tune_judge_goals(struct tune *t, struct tune_candidate *c, struct failure *failure)
 {
-    for (size_t i = 0; i < verdicts->count; i++)
-        if (verdicts->all[i].result == OBJECTIVE_TOO_FEW_RUNS || verdicts->all[i].runs < FEW_RUNS)
-            return true;
-    return false;
-}
-
-/* Each candidate leaves half of the budget to the later ones. */
-static bool run_until_decided(struct tune *t, struct tune_candidate *c, const struct scenario *s,
-                              struct failure *failure)
-{
-    struct objective_runs runs = {.objectives = t->objectives};
-    struct budget *budget = &t->objective_budget;
-    bool good = true, goes_on = true;
-    budget->kept = budget->left / 2;
-    for (size_t i = 0; goes_on && i < sizeof looks / sizeof *looks; i++) {
-        struct batch batch = {s,
-                              {s->seed + runs.count, looks[i] - runs.count},
-                              .jobs = t->request.jobs,
-                              .events_max = budget->total / 2,
-                              .finds_prognoses = true};
-        good = budget_run(budget, &batch, take_run, &runs, failure);
-        c->objectives = objectives_judge(t->request.arena, &runs);
-        goes_on = good && !is_rejected(c) && needs_more_runs(&c->objectives);
-    }
-    t->search->runs += runs.count;
-    objective_runs_free(&runs);
-    return budget_optional(budget, PART_TIMEOUTS, good, failure);
-}
-
-static bool judge(struct tune *t, struct tune_candidate *c, struct failure *failure)
-{
-    if (c->objectives.count == t->objectives.count)
+    const struct goal_sample *now = tune_goals_of(t, t->now);
+    if (now->runs == 0 || tune_goals_of(t, c)->runs > 0)
         return true;
-    struct diagnostics wrong = {0};
-    const struct fix_changes *changes = &c->fix->changes;
-    struct scenario *s
-        = scenario_changed(t->request.scenario, changes->list, changes->count, &wrong);
-    const bool good = s != NULL
-                          ? run_until_decided(t, c, s, failure)
-                          : failure_set(failure, "%s",
-                                        wrong.count > 0 ? wrong.items[0].message : "out of memory");
-    c->unmet |= is_rejected(c) ? UNMET_REQUIRE : 0;
-    diagnostics_clear(&wrong);
+    struct scenario *s = change_apply(t->request.scenario, &c->fix->changes, t->request.arena);
+    if (s == NULL)
+        return failure_set(failure, "out of memory");
+    /* Each candidate leaves half of the events to the later ones. */
+    const uint64_t allowed = t->goal_events / 2, cheap = CHECK_EVENTS * now->runs / now->events + 1;
+    uint64_t left = allowed;
+    const struct goal_runs runs = {s, s->seed, cheap < now->runs ? cheap : now->runs,
+                                   .events = &left, .jobs = t->request.jobs};
+    const bool good = goal_sample_decide(&c->goals, &t->goals, runs, failure);
+    t->goal_events -= allowed - left;
+    t->search->runs += c->goals.runs;
     scenario_free(s);
+    note_failures(t, c);
+    c->unmet |= tune_lost_expectation(t, c) != NULL ? UNMET_EXPECTATION : 0;
     return good;
 }
 
-bool tune_judge_objectives(struct tune *t, struct tune_candidate *c, struct failure *failure)
+static bool adopt_row(struct tune *t, const struct change_row *row, struct tune_candidate **c,
+                      struct failure *failure)
 {
-    if (!judge(t, c, failure))
+    struct fix *fix;
+    if (!fix_with_changes(t->search, &row->remedy.changes, &fix, failure))
         return false;
-    if (evades_objective(t, c)) {
-        c->unmet |= UNMET_REQUIRE;
-        return true;
-    }
-    if (is_rejected(c) || proves_gain(t, c))
-        return true;
-    c->unmet |= UNMET_REQUIRE;
-    return budget_spend(&t->objective_budget, 0, failure);
+    *c = tune_candidate_of(t, fix);
+    if (*c != NULL && row->step == 1 && fix->remedies[0] == NULL && row->remedy.paste != NULL)
+        fix->remedies[0] = &row->remedy;
+    return arena_check(t->request.arena, failure);
+}
+
+/* The row has passed the expectations in the scenario for which they are meant. */
+static bool admits(void *context, const struct change_row *row, bool *is_admitted,
+                   struct failure *failure)
+{
+    struct tune *t = context;
+    struct tune_candidate *c = NULL;
+    *is_admitted = false;
+    note_failures(t, t->now);
+    if (!adopt_row(t, row, &c, failure) || c == NULL)
+        return !failure->set;
+    c->row = row;
+    if (!tune_check(t, c, DEPTH_FULL, failure))
+        return false;
+    c->unmet &= ~(uint32_t) UNMET_EXPECTATION;
+    *is_admitted = c->unmet == 0;
+    t->solution = *is_admitted ? c : t->solution;
+    return true;
+}
+
+bool tune_seek_goals(struct tune *t, unsigned steps, struct failure *failure)
+{
+    const struct tune_request *r = &t->request;
+    /* Without faults, --require is about the failures that `tune` adds. */
+    const struct goal_options options
+        = {r->unwanted, r->unwanted_text, r->required.list, r->required.texts,
+           t->kills.count > 0 ? 0 : r->required.count};
+    t->goals = user_goals_of(r->scenario, &options, r->arena);
+    t->goal_events = budget_of(r->scenario, r->budget).total;
+    const struct goal_search search
+        = {r->scenario,    t->goals, r->scenario->seed, t->goal_events, steps, r->limits,
+           r->limit_count, r->jobs,  r->progress,       admits,         t};
+    const bool good = change_table_for_goals(&t->for_goals, &search, failure);
+    t->goal_events -= t->for_goals.events;
+    t->search->runs += t->for_goals.written.goals.runs;
+    for (const struct change_row *row = t->for_goals.candidates; row != NULL; row = row->next)
+        t->search->runs += row->goals.runs + row->fresh.runs;
+    if (t->for_goals.row_count == 0 || !t->for_goals.rows[0]->meets_goals)
+        t->solution = NULL;
+    note_failures(t, t->now);
+    return good;
+}
+
+const struct user_goal *tune_failed_goal(const struct tune *t, const struct tune_candidate *c)
+{
+    return goal_sample_failure(tune_goals_of(t, c), &t->goals);
 }
 
 /* ---- The answer ------------------------------------------------------------------------------ */
@@ -142,30 +139,73 @@ static struct tune_candidate *choice_of(const struct tune *t)
     return t->best != NULL ? t->best : t->now;
 }
 
-bool tune_judge_choice(struct tune *t, struct failure *failure)
+static const struct objective_verdicts *objectives_of_choice(const struct tune *t)
 {
-    return judge(t, choice_of(t), failure);
+    return &tune_goals_of(t, choice_of(t))->verdicts;
 }
 
-void tune_write_open_objective(const struct tune *t, FILE *out)
+void tune_write_failed_goals(const struct tune *t, FILE *out)
 {
-    static const char *const states[]
-        = {[OBJECTIVE_TOO_FEW_RUNS]
-           = "is undecided: give a longer --budget, or compare nearby settings with `sweep`",
-           [OBJECTIVE_NOT_TESTED] = "was not tested",
-           [OBJECTIVE_FAIL] = "is not met"};
-    for (size_t i = 0; t->best != NULL && i < t->best->objectives.count; i++) {
-        const struct objective_verdict *v = &t->best->objectives.all[i];
-        if (v->result != OBJECTIVE_PASS) {
-            fprintf(out, " The objective `%s` %s.", v->text, states[v->result]);
-            return;
-        }
+    const struct goal_sample *now = tune_goals_of(t, t->now);
+    for (unsigned i = 0; i < t->goals.count; i++)
+        if (goal_sample_state(now, i) == GOAL_FAILS)
+            fprintf(out, "With %s settings, `%s` %s. ", tune_your(t), t->goals.all[i].text,
+                    goal_sample_outcome(now, &t->goals, i).text);
+    if (t->request.unwanted != NULL && goal_sample_state(now, 0) == GOAL_HOLDS)
+        fprintf(out, "None of %s shows `%s`. ", phrase_counted(now->runs, "run").text,
+                t->request.unwanted_text);
+}
+
+void tune_write_no_solution(const struct tune *t, FILE *out)
+{
+    if (t->for_goals.outcome != CHANGES_JUDGED) {
+        change_table_write_best(out, &t->for_goals);
+        fputs(t->for_goals.outcome == CHANGES_NOT_TRIED ? "`conclave why` looks for the cause."
+                                                        : "",
+              out);
+        return;
+    }
+    change_write_lack(out, &t->for_goals);
+    fputs(t->for_goals.is_spent ? " Give a longer --budget." : "", out);
+}
+
+void tune_write_open_goal(const struct tune *t, FILE *out)
+{
+    const struct goal_sample *s = tune_goals_of(t, choice_of(t));
+    if (t->best != NULL && t->best == t->solution)
+        fprintf(out, " With this change, %s in %s with new seeds.",
+                plural(t->goals.count, "the goal holds", "all goals hold"),
+                phrase_counted(s->runs, "run").text);
+    if (t->verdict == FIX_CHOOSE && t->solution == NULL && tune_failed_goal(t, t->best) != NULL
+        && t->for_goals.outcome == CHANGES_JUDGED) {
+        fputc(' ', out);
+        change_write_lack(out, &t->for_goals);
+    }
+    for (unsigned i = 0; t->best != NULL && i < t->goals.count; i++) {
+        const enum goal_state state = goal_sample_state(s, i);
+        if (state == GOAL_HOLDS || (state == GOAL_FAILS && t->best == t->now))
+            continue;
+        fprintf(out, " The %s `%s` %s%s.",
+                t->goals.all[i].kind == USER_OBJECTIVE ? "objective" : "goal", t->goals.all[i].text,
+                goal_sample_outcome(s, &t->goals, i).text,
+                state == GOAL_OPEN ? ": give a longer --budget" : "");
+        return;
     }
 }
 
 static struct requirement_tally tally_of(const struct tune *t, unsigned requirement)
 {
     const struct requirement_tally *all = choice_of(t)->required;
+    const struct goal_sample *s = tune_goals_of(t, choice_of(t));
+    for (unsigned i = 0; i < t->goals.count; i++) {
+        const bool is_it
+            = t->goals.all[i].kind == USER_REQUIRES && t->goals.all[i].index == requirement;
+        if (is_it && goal_sample_state(s, i) == GOAL_FAILS) {
+            const struct goal_result *r = &s->results[i];
+            return (struct requirement_tally){s->runs, r->failed, r->has_value, r->worst,
+                                              r->margin};
+        }
+    }
     return all != NULL ? all[requirement] : (struct requirement_tally){0};
 }
 
@@ -189,18 +229,63 @@ static void print_requirement(const struct tune *t, unsigned i, FILE *out)
             tally.runs > 0 ? phrase_counted(tally.runs, "run").text : "no run measured it");
 }
 
+/* Without a solution, the nearest rows show what stands against one. */
+static void print_goals(const struct tune *t, FILE *out)
+{
+    static const char *const names[] = {"A", "B"}, *const chosen[] = {"recommended"};
+    const struct change_table *table = &t->for_goals;
+    const struct goal_sample *changed[CHANGE_ROWS_MAX] = {tune_goals_of(t, choice_of(t))};
+    const bool has_choice = choice_of(t) != t->now;
+    for (unsigned i = 0; i < table->row_count && !has_choice; i++)
+        changed[i] = change_row_goals(table->rows[i]);
+    fputc('\n', out);
+    change_print_goals(out, &t->goals, &table->written.goals, changed, has_choice ? chosen : names,
+                       has_choice ? 1 : table->row_count);
+    for (unsigned i = 0; i < table->row_count && i < 2 && !has_choice; i++) {
+        fprintf(out, "  %s: ", names[i]);
+        change_write_settings(out, table->rows[i]);
+        fputc('\n', out);
+    }
+}
+
 void tune_print_conditions(const struct tune *t, FILE *out)
 {
     const struct tune_candidate *c = choice_of(t);
     const char *whose = c == t->now ? tune_your(t) : "the recommended";
+    const struct objective_verdicts *objectives = objectives_of_choice(t);
+    if (tune_failed_goal(t, t->now) != NULL)
+        print_goals(t, out);
     if (t->request.required.count > 0)
         fprintf(out, "\nRequirements for each run, with %s settings\n", whose);
     for (unsigned i = 0; i < t->request.required.count; i++)
         print_requirement(t, i, out);
-    if (c->objectives.count > 0)
+    if (objectives->count > 0)
         fprintf(out, "\nObjectives over %s, with %s settings\n",
-                phrase_counted(c->objectives.all[0].runs, "run").text, whose);
-    objectives_print(out, palette_for(out), t->request.arena, &c->objectives, OBJECTIVE_PASS);
+                phrase_counted(objectives->all[0].runs, "run").text, whose);
+    objectives_print(out, palette_for(out), t->request.arena, objectives, OBJECTIVE_PASS);
+}
+
+static void put_goal(struct json *j, const char *text, bool is_met, uint64_t runs)
+{
+    json_begin(j, NULL, '{');
+    json_text(j, "goal", text);
+    json_bool(j, "met", is_met);
+    json_unsigned(j, "runs", runs);
+    json_end(j, '}');
+}
+
+/* Requirements also have the runs around single failures. */
+static void put_goals(struct json *j, const struct tune *t)
+{
+    const struct goal_sample *s = tune_goals_of(t, choice_of(t));
+    json_begin(j, "goals", '[');
+    for (unsigned i = 0; i < t->goals.count; i++)
+        if (t->goals.all[i].kind != USER_REQUIRES)
+            put_goal(j, t->goals.all[i].text, goal_sample_state(s, i) == GOAL_HOLDS, s->runs);
+    for (unsigned i = 0; i < t->request.required.count; i++)
+        put_goal(j, t->request.required.texts[i], result_of(tally_of(t, i)) == OBJECTIVE_PASS,
+                 tally_of(t, i).runs);
+    json_end(j, ']');
 }
 
 void tune_put_conditions(struct json *j, const struct tune *t)
@@ -216,5 +301,9 @@ void tune_put_conditions(struct json *j, const struct tune *t)
         json_end(j, '}');
     }
     json_end(j, ']');
-    objectives_put(j, &choice_of(t)->objectives);
+    objectives_put(j, objectives_of_choice(t));
+    put_goals(j, t);
+    json_begin(j, "set", '[');
+    change_write_set(j, &choice_of(t)->fix->changes, t->request.arena);
+    json_end(j, ']');
 }

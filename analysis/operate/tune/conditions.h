@@ -1,5 +1,6 @@
-/* The values and verdicts of --require and of the scenario's objectives. Settings that fail one of
- * them get UNMET_REQUIRE. */
+/* The user's goals, and the values and verdicts of --require. Settings that fail --require, --for
+ * or an objective get UNMET_REQUIRE. A function with a `failure` returns false if *failure says
+ * why. */
 #ifndef CONCLAVE_TUNE_CONDITIONS_H
 #define CONCLAVE_TUNE_CONDITIONS_H
 
@@ -14,16 +15,23 @@ struct requirement_tally {
 
 void tune_watch_requirement(const struct tune *t, struct tune_candidate *c, unsigned requirement,
                             const struct run_record *record);
-/* Runs the scenario as `run --runs N` does, until the objectives are decided or their budget ends.
- * False: *failure says why; it is over budget if the search cannot go on. */
-bool tune_judge_objectives(struct tune *t, struct tune_candidate *c, struct failure *failure);
-/* Whether the present settings fail an objective. */
-bool tune_seeks_objective(const struct tune *t);
+
+/* Judges the present settings. If they fail a goal, so many steps of the search of `why` look for
+ * t->solution. */
+bool tune_seek_goals(struct tune *t, unsigned steps, struct failure *failure);
+/* Judges other settings, once. */
+bool tune_judge_goals(struct tune *t, struct tune_candidate *c, struct failure *failure);
+const struct goal_sample *tune_goals_of(const struct tune *t, const struct tune_candidate *c);
+/* The first one, or NULL. */
+const struct user_goal *tune_failed_goal(const struct tune *t, const struct tune_candidate *c);
+
+/* A sentence for each goal that the present settings fail; each ends with a space. */
+void tune_write_failed_goals(const struct tune *t, FILE *out);
+void tune_write_no_solution(const struct tune *t, FILE *out);
 
 /* These are about the choice; without one, about the present settings. */
-bool tune_judge_choice(struct tune *t, struct failure *failure);
-/* A sentence about the first objective that has not passed; it begins with a space. */
-void tune_write_open_objective(const struct tune *t, FILE *out);
+/* A sentence about the first goal that has not passed; it begins with a space. */
+void tune_write_open_goal(const struct tune *t, FILE *out);
 void tune_print_conditions(const struct tune *t, FILE *out);
 void tune_put_conditions(struct json *j, const struct tune *t);
 

@@ -3,6 +3,7 @@
 #include <math.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/explain/changes/steps.h"
 #include "analysis/operate/advice/fix/fidelity.h"
 #include "analysis/operate/tune/answer.h"
 #include "analysis/operate/tune/candidate.h"
@@ -52,20 +53,6 @@ static bool is_spent(const struct tune *t)
     return t->search->events >= 2 * t->search->request.budget;
 }
 
-/* Objectives need many runs, so only the smallest change for each timeout goes first. */
-static bool offer_each_timeout(struct tune *t, const struct tune_grid *grid,
-                               struct failure *failure)
-{
-    for (unsigned i = 0; i < grid->count && t->best == NULL && !is_spent(t); i++) {
-        bool is_first = grid->all[i]->timeout != t->now->timeout;
-        for (unsigned k = 0; is_first && k < i; k++)
-            is_first = grid->all[k]->timeout != grid->all[i]->timeout;
-        if (is_first && !offer(t, grid->all[i], &t->best, failure))
-            return false;
-    }
-    return true;
-}
-
 /* The smallest change from `base` that meets the options. */
 static bool meet_options(struct tune *t, struct tune_candidate *base, struct tune_grid *grid,
                          struct failure *failure)
@@ -74,8 +61,6 @@ static bool meet_options(struct tune *t, struct tune_candidate *base, struct tun
     if (((t->now->unmet & UNMET_REQUIRE) != 0
          && !offer_fixes(t, RATING_TRADE_OFF, &t->best, failure))
         || (t->best == NULL && !tune_list_grid(t, base, grid, failure)))
-        return false;
-    if (tune_seeks_objective(t) && !offer_each_timeout(t, grid, failure))
         return false;
     for (unsigned i = 0; i < grid->count && t->best == NULL && !is_spent(t); i++) {
         struct tune_candidate *c = grid->all[i];
@@ -270,6 +255,12 @@ static bool find_other_side(struct tune *t, struct failure *failure)
     return arena_check(t->request.arena, failure);
 }
 
+/* The search for goals runs only the scenario. These options are also about other runs. */
+static bool needs_grid(const struct tune *t)
+{
+    return t->request.required.count > 0 || (t->now->unmet & (UNMET_TOLERANCE | UNMET_RANGE)) != 0;
+}
+
 static bool choose_settings(struct tune *t, struct failure *failure)
 {
     struct tune_grid *grid = arena_take(t->request.arena, sizeof *grid);
@@ -277,14 +268,19 @@ static bool choose_settings(struct tune *t, struct failure *failure)
     struct tune_candidate *base = fixed ? tune_candidate_of(t, t->search->list[0]) : t->now;
     if (grid == NULL || base == NULL)
         return failure_set(failure, "out of memory");
-    if ((fixed && !offer_fixes(t, RATING_FIX, &t->best, failure))
-        || (tune_is_searched_apart(t, t->finding) && !offer_separate_fix(t, &base, failure)))
+    if (t->solution != NULL) {
+        t->best = t->solution;
+        t->reason = REASON_OPTIONS;
+    } else if ((fixed && !offer_fixes(t, RATING_FIX, &t->best, failure))
+               || (tune_is_searched_apart(t, t->finding)
+                   && !offer_separate_fix(t, &base, failure))) {
         return false;
+    }
     if (t->best == NULL && (t->now->unmet & UNMET_OPTIONS) == 0)
         t->best = t->now;
     if (t->best == NULL) {
         t->reason = REASON_OPTIONS;
-        if (!meet_options(t, base, grid, failure))
+        if (needs_grid(t) && !meet_options(t, base, grid, failure))
             return false;
     }
     if (t->best != NULL && t->request.preferred != UINT32_MAX) {
@@ -302,7 +298,7 @@ static bool choose_without_trials(struct tune *t, struct failure *failure)
 {
     t->is_over_budget = true;
     t->best = t->now;
-    t->other = t->relaxed = t->shorter = t->longer = NULL;
+    t->solution = t->other = t->relaxed = t->shorter = t->longer = NULL;
     t->row_count = 0;
     t->reason = REASON_FINDING;
     if (t->finding == NULL || tune_has_options(&t->request))
@@ -462,7 +458,8 @@ bool tune_fits(const struct tune_request *request, struct failure *failure)
 static bool try_settings(struct tune *t, struct failure *failure)
 {
     if (!tune_is_other_incident(t))
-        return open_present(t, failure) && choose_settings(t, failure) && add_rows(t, failure);
+        return open_present(t, failure) && tune_seek_goals(t, GOAL_STEPS_MAX, failure)
+               && choose_settings(t, failure) && add_rows(t, failure);
     t->best = t->now;
     return open_present(t, failure);
 }
@@ -504,8 +501,6 @@ bool tune_search(struct tune *t, struct failure *failure)
     const struct scenario *s = r->scenario;
 
     struct budget *budget = &r->findings->budget;
-    t->objectives = scenario_objectives(r->arena, s);
-    t->objective_budget = budget_of(s, r->budget);
     choose_finding(t);
     if (tune_candidate_of(t, t->search->present) == NULL)
         return failure_set(failure, "out of memory");
@@ -521,15 +516,20 @@ bool tune_search(struct tune *t, struct failure *failure)
         return false;
     if (budget_left_out(budget, PART_TIMEOUTS) && !choose_without_trials(t, failure))
         return false;
+    if (t->goals.arena == NULL && !tune_seek_goals(t, 0, failure))
+        return false;
     t->rule = tune_rule_of(t);
     t->verdict = tune_verdict_of(t->rule);
     if (t->rule == TUNE_RULE_DEPOSES_LEADERS)
         t->finding
             = findings_add(r->findings, &(struct finding){FINDING_CALM, PROBLEM_LEADER_CHANGES,
                                                           .text = tune_deposals_text(t)});
+    if (t->rule == TUNE_RULE_GOAL_FAILS || t->rule == TUNE_RULE_GOALS_NEED_EVENTS)
+        t->other = NULL;
     update_finding(t);
     if (!findings_fix(r->findings, failure) || !retest_rest(t, failure)
-        || !tune_try_other_faults(t, failure) || !tune_judge_choice(t, failure))
+        || !tune_try_other_faults(t, failure)
+        || (t->best != NULL && !tune_judge_goals(t, t->best, failure)))
         return false;
     if (t->best != NULL)
         t->rollout = rollout_of(t->search, t->best->fix, r->arena);
@@ -540,9 +540,11 @@ void tune_close(struct tune *t)
 {
     for (struct tune_candidate *c = t->now; c != NULL; c = c->next) {
         year_free(&c->year);
+        goal_sample_free(&c->goals);
         scenario_free(c->stored);
     }
 
     change_table_close(&t->table);
+    change_table_close(&t->for_goals);
     fix_search_close(&t->examples);
 }

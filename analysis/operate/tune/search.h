@@ -21,7 +21,7 @@
 /* The conditions that a candidate does not meet. */
 enum unmet {
     UNMET_TOLERANCE = 1 << 0,
-    UNMET_REQUIRE = 1 << 1,     /* --require, or an objective */
+    UNMET_REQUIRE = 1 << 1,     /* --require, --for, or an objective */
     UNMET_RANGE = 1 << 2,       /* --vary excludes it; only of the present settings */
     UNMET_EXPECTATION = 1 << 3, /* it fails one that the present settings pass */
     UNMET_SAFETY = 1 << 4,      /* it makes the scenario worse, or deposes healthy leaders */
@@ -42,9 +42,10 @@ struct tune_candidate {
     enum depth depth, checked; /* by tune_run(), and by tune_check() */
     uint32_t unmet;
     uint64_t failed[2]; /* expectations, in the whole scenario and around a failure */
-    struct requirement_tally *required;   /* by --require; NULL before the first run */
-    struct objective_verdicts objectives; /* empty until they are judged */
-    double preferred_sum;                 /* the metric of --prefer */
+    struct requirement_tally *required; /* by --require; NULL before the first run */
+    struct goal_sample goals;           /* see tune_goals_of() */
+    const struct change_row *row;       /* of the search for goals; or NULL */
+    double preferred_sum;               /* the metric of --prefer */
     unsigned preferred_count;
     struct year year;
     struct tolerance tolerance; /* only of the rows */
@@ -59,6 +60,8 @@ struct tune_request {
     const char *const *limits;       /* --vary */
     unsigned limit_count;
     struct requirements required;
+    const struct expression *unwanted; /* --for; or NULL */
+    const char *unwanted_text;
     uint32_t preferred;   /* metric of --prefer, or UINT32_MAX */
     double failures;      /* a year; 0: FIX_FAILURES */
     double min_tolerance; /* in seconds; or 0 */
@@ -73,7 +76,7 @@ struct tune_request {
 enum tune_reason {
     REASON_SCENARIO, /* its problems, or that it has none */
     REASON_FINDING,  /* another finding, such as a warning */
-    REASON_OPTIONS,  /* --ride-out, --require, --vary or --prefer */
+    REASON_OPTIONS,  /* a goal, --ride-out, --vary or --prefer */
     REASON_VENDOR    /* the user has the defaults, and the vendor advises others for production */
 };
 
@@ -99,8 +102,10 @@ struct tune {
     struct tune_candidate *rows[TUNE_ROWS_MAX]; /* the shortest timeouts first */
     unsigned row_count;
 
-    struct objectives objectives;   /* of the scenario */
-    struct budget objective_budget; /* for their runs, besides that of the findings */
+    struct user_goals goals;
+    struct change_table for_goals;   /* the search for them */
+    struct tune_candidate *solution; /* that it has found; or NULL */
+    uint64_t goal_events; /* that are left for their runs, besides those of the findings */
     struct assumptions assumptions;
     /* A scenario without faults gets a killed and a crashed leader wherever it runs as a whole. */
     struct fix_changes kills;

@@ -2,6 +2,7 @@
 
 #include "analysis/operate/advice/fix/fidelity.h"
 #include "analysis/operate/tune/candidate.h"
+#include "analysis/operate/tune/conditions.h"
 #include "analysis/operate/tune/search.h"
 #include "scenarios/language/read/assumed.h"
 
@@ -12,7 +13,7 @@ static bool has_preference(const struct tune_request *r)
 
 bool tune_has_options(const struct tune_request *request)
 {
-    return has_preference(request) || request->limit_count > 0;
+    return has_preference(request) || request->limit_count > 0 || request->unwanted != NULL;
 }
 
 bool tune_is_searched_apart(const struct tune *t, const struct finding *finding)
@@ -46,6 +47,16 @@ static bool was_unfixable_before_end(const struct tune *t)
 {
     return t->is_over_budget && t->finding != NULL && !tune_has_options(&t->request)
            && finding_is_settled(t->finding);
+}
+
+static bool goals_need_events(const struct tune *t)
+{
+    return t->for_goals.is_spent && (t->best == NULL || t->best == t->now);
+}
+
+static bool goal_fails(const struct tune *t)
+{
+    return tune_failed_goal(t, t->now) != NULL;
 }
 
 static bool nothing_meets_options(const struct tune *t)
@@ -112,7 +123,7 @@ static bool logs_are_unexplained(const struct tune *t)
 
 static bool objective_is_open(const struct tune *t)
 {
-    return t->now->objectives.count > 0 && objectives_worst(&t->now->objectives) != OBJECTIVE_PASS;
+    return objectives_worst(&tune_goals_of(t, t->now)->verdicts) != OBJECTIVE_PASS;
 }
 
 static bool always(const struct tune *t)

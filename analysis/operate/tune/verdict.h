@@ -17,8 +17,10 @@ struct tune_request;
     X(UNFIXABLE_BEFORE_END, was_unfixable_before_end, FIX_NO_FIX)                                  \
     X(BUDGET_ENDED, budget_has_ended, FIX_CANNOT_TELL)                                             \
     X(OTHER_INCIDENT, tune_is_other_incident, FIX_CANNOT_TELL)                                     \
+    X(GOALS_NEED_EVENTS, goals_need_events, FIX_CANNOT_TELL)                                       \
     X(NOTHING_MEETS_OPTIONS, nothing_meets_options, FIX_NO_FIX)                                    \
     X(BETTER_SETTINGS, has_better_settings, FIX_CHOOSE)                                            \
+    X(GOAL_FAILS, goal_fails, FIX_NO_FIX)                                                          \
     X(FINDING_HAS_TRADE_OFF, finding_has_trade_off, FIX_TRADE_OFF)                                 \
     X(FINDING_IS_UNFIXABLE, finding_is_unfixable, FIX_NO_FIX)                                      \
     X(FINDING_IS_OPEN, finding_is_apart, FIX_CANNOT_TELL)                                          \
@@ -40,7 +42,7 @@ enum fix_verdict tune_verdict_of(enum tune_rule rule);
 
 /* Whether the answer keeps the settings only if the machines never stall, and names `longer`. */
 bool tune_is_conditional(const struct tune *t);
-/* Whether the user gave --ride-out, --require, --prefer or --vary. */
+/* Whether the user gave --ride-out, --require, --for, --prefer or --vary. */
 bool tune_has_options(const struct tune_request *request);
 /* Whether the finding has another search than the one that has the candidates. False for NULL. */
 bool tune_is_searched_apart(const struct tune *t, const struct finding *finding);

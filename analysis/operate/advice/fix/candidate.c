@@ -3,33 +3,10 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/explain/changes/probes.h"
+#include "analysis/explain/changes/moves.h"
 #include "analysis/operate/advice/fix/measure.h"
-#include "scenarios/language/advice/advice.h"
 #include "scenarios/language/advice/intervals.h"
-#include "scenarios/language/systems/translation.h"
 #include "sim/cluster/needs.h"
-
-static void count_advice(void *context, const struct yaml *at, const char *say, bool about_trip)
-{
-    (void) at;
-    (void) say;
-    (void) about_trip;
-    ++*(unsigned *) context;
-}
-
-static bool has_more_warnings(const struct scenario *s, const struct scenario *present)
-{
-    unsigned vendor[2] = {0}, others[2];
-    for (unsigned i = 0; i < 2; i++) {
-        struct advice_list list = {.skipped = ADVICE_ON_FAULTS | ADVICE_ON_FILE};
-        advice_add(&list, i == 0 ? s : present, true);
-        others[i] = advice_count_without(&list, "vendor");
-        advice_clear(&list);
-        (void) advice_of_vendor(i == 0 ? s : present, "if", count_advice, &vendor[i]);
-    }
-    return others[0] > others[1] || vendor[0] > vendor[1];
-}
 
 static bool have_same_layout(const struct scenario *a, const struct scenario *b)
 {
@@ -114,7 +91,7 @@ bool fix_make(struct fix_search *search, const struct fix *base, const struct re
     /* Only new timeouts are refused for a warning. Remedies are documented, and get trials. */
     const bool is_new_point = *last == NULL && point != NULL && c.changes.count > 0;
     const bool warned
-        = is_new_point && has_more_warnings(c.scenario, base != NULL ? base->scenario : present);
+        = is_new_point && change_adds_warning(c.scenario, base != NULL ? base->scenario : present);
     if (*last == NULL && !warned && (*last = arena_take(&search->arena, sizeof c)) != NULL) {
         **last = c;
         crashes_add(search->request.crashes, &(*last)->changes, &(*last)->crash);
@@ -166,7 +143,7 @@ void fix_close_list(struct fix *first)
 bool fix_is_sensible(const struct fix_search *search, const struct fix *c)
 {
     const struct scenario *present = search->request.scenario;
-    if (fix_causes(c) != NULL && has_more_warnings(c->scenario, present))
+    if (fix_causes(c) != NULL && change_adds_warning(c->scenario, present))
         return false;
     return search->request.limit_count > 0 || times_timeout(c->scenario) == times_timeout(present)
            || range_place_of(&search->range, c->scenario) == RANGE_INSIDE;

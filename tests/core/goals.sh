@@ -1,0 +1,50 @@
+#!/usr/bin/env bash
+# goals.sh CONCLAVE: `why` and `tune` start from the user's own goal.
+source "$(dirname "$0")/../library"
+cd "$work"
+
+write() { printf '%s\n' "${@:2}" >"$1"; }
+crash=('duration: 2m' 'cluster: {nodes: 3}' 'system: kubernetes' 'faults: [{at: 1m, crash: leader}]')
+write plain.yaml "${crash[@]}"
+write slow.yaml "${crash[@]}" 'expect: [downtime.max < 10s]'
+
+# A failed expectation is the problem, and the printed command passes, also with other seeds.
+ends_with 0 why slow.yaml
+matches '^The run fails the expectation `downtime.max < 10s`: the value is ' '^Outage 1' '^Fix +kubernetes.leader-elect-lease-duration=' 'tolerates shorter stalls'
+read -ra command < <(sed -n 's/^Repeat: conclave //; T; s/--seeds [0-9.]*/--seeds 5001..5100/p' "$work/out")
+ends_with 0 "${command[@]}"
+
+# A plain crash is no problem, until --for says so.
+ends_with 0 why plain.yaml && omits 'None of'
+ends_with 0 why plain.yaml --for 'downtime.max > 10s' --json
+is failed_goal 'not (downtime.max > 10s)' && is 'changes[0].verdict' fix && is 'changes[0].goals[0].met' 1
+refuses 'does not show `downtime.max > 1m`' why plain.yaml --for 'downtime.max > 1m'
+refuses 'unknown metric' why plain.yaml --for 'downtim > 1m'
+refuses '--for names the problem' why plain.yaml --for 'elections > 0' --outage 1
+
+# A stored run that is beyond an objective.
+ends_with 0,1 run plain.yaml --set 'objectives=[downtime.p50 < 10s]' --db runs.db
+ends_with 0 why runs.db 1
+matches '^The run is beyond the objective `downtime.p50 < 10s`'
+
+# The explanation is of what failed, and not of the outage.
+write stale.yaml 'cluster: {nodes: 3}' 'algorithm: raft' 'duration: 3s' 'faults: [{at: 1s, isolate: leader}]' 'expect: [split_brain_time == 0s]'
+ends_with 0 why stale.yaml
+matches 'had not stepped down' && omits 'Outage 1'
+
+# A scenario can expect its problem.
+write wants.yaml 'cluster: {nodes: 3}' 'algorithm: raft' 'duration: 6s' 'faults: [{at: 1s, for: 2s, isolate: follower}]' 'expect: [elections > 0]'
+ends_with 0 why wants.yaml
+matches '^That command fails the expectation `elections > 0`'
+
+# A change that passes a few seeds by luck is no fix for a rare failure.
+write rare.yaml 'duration: 4s' 'algorithm: raft' 'cluster: {nodes: 3}' 'faults: [{at: 2s..3s, crash: leader}]' 'expect: [downtime.max < 600ms]'
+ends_with 0 why rare.yaml --seed 107 --json
+is failed_goal 'downtime.max < 600ms' && omits 'pre_vote=true'
+
+# `tune` combines changes, and keeps no settings that fail a goal.
+write two.yaml 'algorithm: lease' 'duration: 2m' 'cluster: {nodes: 3}' 'faults: [{at: 20s..30s, stop: leader}, {at: 70s..80s, crash: leader}]'
+ends_with 0 tune two.yaml --for 'downtime.total > 12s' --json
+is ruling choose && is 'goals[0].met' 1 && holds "j ->> 'set' LIKE '%release_on_cancel=true%'"
+ends_with 0 tune slow.yaml --set 'expect=[downtime.max < 1ms]' --json
+is ruling no_cure && is 'goals[0].met' 0 && is set '[]'
