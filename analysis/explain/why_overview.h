@@ -42,7 +42,7 @@ void why_overview_print_further(const struct run_record *record,
  * `shows_final_outage`: the text has already said that the cluster stays down. */
 void why_overview_print_worse(const struct run_record *record, const struct why_overview *overview,
                               bool shows_final_outage);
-/* Writes the members `problem` and `failed_goal`, and those of ranking_json() and mechanism_json(). */
+/* Writes `problem`, `failed_goal`, and the members of ranking_json() and mechanism_json(). */
 void why_overview_json(struct json *j, const struct run_record *record,
                        const struct why_overview *overview);
 

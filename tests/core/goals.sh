@@ -48,3 +48,14 @@ ends_with 0 tune two.yaml --for 'downtime.total > 12s' --json
 is ruling choose && is 'goals[0].met' 1 && holds "j ->> 'set' LIKE '%release_on_cancel=true%'"
 ends_with 0 tune slow.yaml --set 'expect=[downtime.max < 1ms]' --json
 is ruling no_cure && is 'goals[0].met' 0 && is set '[]'
+ends_with 0 tune slow.yaml --prefer messages --json
+is ruling choose && is 'goals[0].met' 1
+
+# `tune` and `why` give one answer.
+write storm.yaml 'algorithm: raft' 'raft: {election_timeout: 150ms..160ms, heartbeat_interval: 50ms}' 'cluster: {nodes: 3}' 'duration: 16s' 'seed: 531055' \
+    'faults: [{at: 3352ms, for: 6351ms, loss: 40%}, {at: 4314ms, for: 2920ms, crash: [n1, n2]}]'
+write old.yaml 'system: kafka 3.6' 'cluster: {nodes: 3}' 'duration: 1m' 'faults: [{at: 10s, for: 40s, isolate: leader}]'
+for case in 'storm.yaml:raft.pre_vote=true' 'old.yaml:system=kafka 4.0'; do
+    ends_with 0 why "${case%:*}" --json && is 'changes[0].set[0]' "${case#*:}"
+    ends_with 0 tune "${case%:*}" --json && is 'set[0]' "${case#*:}"
+done

@@ -114,4 +114,4 @@ tune raft-two-faults.yaml --set 'faults=[]' --set duration=2s --set 'objectives=
 is ruling cannot_tell
 omits Keep
 
-if installed python3; then python3 -B ../changes.py "$conclave" 1..4; fi
+if installed python3; then python3 -B ../changes.py "$conclave" 9..12; fi

@@ -70,7 +70,7 @@ holds "json_type(j, '\$.crash') = 'null' AND j ->> '\$.harms[0].harm' = 'stays_d
 known etcd-slow-disk --set duration=5m --set leader_change_cost=30s
 rules choose '*election-timeout=5000'
 known etcd-slow-disk --set duration=5m --require 'elections < 2'
-rules choose '*election-timeout=5000'
+rules choose '*election-timeout=3000'
 tune "system: kubernetes, $pauses, expect: [downtime.max < 45s]"
 finds "j ->> 'ruling' = 'choose' AND best ->> 'outage_p99' < 45"
 # The makers' advice does not replace a value that the user chose.

@@ -311,9 +311,10 @@ static void add_group(struct durations *d, struct duration_group group)
 static void add_other(struct durations *d, const struct scenario *s, const char *name)
 {
     struct tune_setting *t = &d->others[d->other_count];
-    if (d->other_count == OTHER_DURATIONS_MAX || strlen(name) >= TUNE_NAME_MAX
-        || is_among(name, model_options) || is_among(name, environment_times)
-        || is_among(name, protections) || !tune_setting_read(t, s, name, strlen(name))
+    const bool is_fixed = is_among(name, model_options) || is_among(name, environment_times)
+                          || is_among(name, protections);
+    const bool fits = d->other_count < OTHER_DURATIONS_MAX && strlen(name) < TUNE_NAME_MAX;
+    if (is_fixed || !fits || !tune_setting_read(t, s, name, strlen(name))
         || strcmp(t->name, name) != 0)
         return;
     bool is_other_time = t->kind == TUNE_UNITS ? t->unit > 1 && !t->is_size && t->present.min > 0

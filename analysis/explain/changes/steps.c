@@ -233,7 +233,7 @@ static bool bisect(struct search *s, const struct line *line, const struct chang
         struct change_row *row;
         if (!try_factor(s, line, middle, &row))
             return false;
-        *(row != NULL && meets_more(s, near, row) ? &to : &from) = middle;
+        *(row == NULL || meets_more(s, near, row) ? &to : &from) = middle;
     }
     return true;
 }
@@ -247,17 +247,22 @@ static bool try_line(struct search *s, const struct line *line, double ratio)
     const long count = lround(log(reach) / fabs(log(ratio)));
     const struct change_row *near = line->base;
     double factor = 1, near_factor = 1;
+    bool was_taken = true;
     for (long i = 0; i < count; i++) {
         struct change_row *row;
         factor *= ratio;
         if (!try_factor(s, line, factor, &row))
             return false;
-        if (row == NULL)
-            continue;
-        if (meets_more(s, near, row) && !bisect(s, line, near, near_factor, factor))
+        /* The last value that a system takes seldom has a round factor. */
+        const bool is_edge = row == NULL && was_taken && score_of(s, near).misses;
+        const bool has_border = is_edge || (row != NULL && meets_more(s, near, row));
+        if (has_border && !bisect(s, line, near, near_factor, factor))
             return false;
-        near = row;
-        near_factor = factor;
+        was_taken = row != NULL;
+        if (was_taken) {
+            near = row;
+            near_factor = factor;
+        }
     }
     return true;
 }
@@ -349,11 +354,12 @@ static bool find_best(struct search *s, struct change_row **best)
     return arena_check(&s->table->arena, s->setup.failure);
 }
 
-/* A later step can make an earlier one needless. */
+/* A group can have settings that do not matter, and a later step can replace an earlier one. */
 static bool drop_needless(struct search *s, struct change_row **best)
 {
     for (unsigned i = (*best)->remedy.changes.count; i-- > 0 && can_go_on(s);) {
-        struct remedy less = (*best)->remedy;
+        const struct remedy *all = &(*best)->remedy;
+        struct remedy less = {all->changes, .cost = all->cost, .kind = all->kind};
         struct change_row *row;
         less.changes.count--;
         memmove(&less.changes.list[i], &less.changes.list[i + 1],
@@ -385,7 +391,7 @@ static bool take_steps(struct search *s, struct change_row **best)
             return true;
         *best = next;
         if (next->meets_goals)
-            return s->step == 1 || drop_needless(s, best);
+            return next->remedy.source != NULL || drop_needless(s, best);
         if (!score_of(s, next).misses)
             return true; /* only the events for a verdict are lacking */
     }

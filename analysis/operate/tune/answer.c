@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/explain/changes/print.h"
 #include "analysis/operate/advice/fix/fidelity.h"
 #include "analysis/operate/tune/candidate.h"
 #include "analysis/operate/tune/conditions.h"
@@ -214,8 +215,11 @@ static void write_choice(const struct tune *t, FILE *out)
     fputc('.', out);
     if (t->request.preferred != UINT32_MAX)
         write_preferred(t, out);
-    if (best->fix->evaluation.rating >= RATING_TRADE_OFF
-        || best->fix->evaluation.rating == RATING_HARMFUL) {
+    if (t->taken != NULL) {
+        fputs(" It removes a problem of the scenario. ", out);
+        change_write_row(out, &t->of_why, t->taken);
+    } else if (best->fix->evaluation.rating >= RATING_TRADE_OFF
+               || best->fix->evaluation.rating == RATING_HARMFUL) {
         fputs(" In this scenario: ", out);
         fix_write_effect(out, t->search, best->fix);
         struct fix rest = *best->fix;
@@ -323,8 +327,10 @@ static void write_recording(const struct tune *t, FILE *out)
 static bool lacks_solution(const struct tune *t)
 {
     const bool has_other_options = t->request.min_tolerance > 0 || t->request.required.count > 0;
+    if (t->best == NULL && !has_other_options && tune_failed_goal(t, t->now) != NULL)
+        return true;
     return t->rule == TUNE_RULE_GOALS_NEED_EVENTS || t->rule == TUNE_RULE_GOAL_FAILS
-           || (t->best == NULL && !has_other_options && tune_failed_goal(t, t->now) != NULL);
+           || t->rule == TUNE_RULE_GOALS_HAVE_NO_SOLUTION;
 }
 
 static void write_decision(const struct tune *t, FILE *out)

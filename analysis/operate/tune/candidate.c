@@ -66,6 +66,18 @@ struct tune_candidate *tune_candidate_of(struct tune *t, struct fix *fix)
     return *last;
 }
 
+bool tune_adopt_row(struct tune *t, const struct change_row *row, struct tune_candidate **c,
+                    struct failure *failure)
+{
+    struct fix *fix;
+    if (!fix_with_changes(t->search, &row->remedy.changes, &fix, failure))
+        return false;
+    *c = tune_candidate_of(t, fix);
+    if (*c != NULL && row->step <= 1 && fix->remedies[0] == NULL && row->remedy.paste != NULL)
+        fix->remedies[0] = &row->remedy;
+    return arena_check(t->request.arena, failure);
+}
+
 /* ---- Values ---------------------------------------------------------------------------------- */
 
 const char *tune_value_of(const struct tune_candidate *c, const struct tune_setting *setting)

@@ -27,6 +27,10 @@ bool tune_find_step(struct tune *t, int step, struct tune_candidate **found,
 
 /* The candidate for this fix, created on first use. NULL for NULL, or without memory. */
 struct tune_candidate *tune_candidate_of(struct tune *t, struct fix *fix);
+/* The same for a row of a table of changes, which must outlive it. *c is NULL if the search refuses
+ * its settings. */
+bool tune_adopt_row(struct tune *t, const struct change_row *row, struct tune_candidate **c,
+                    struct failure *failure);
 /* Fills in c->unmet. It stops at the first condition that rules the candidate out. */
 bool tune_check(struct tune *t, struct tune_candidate *c, enum depth depth,
                 struct failure *failure);

@@ -140,7 +140,7 @@ static void write_variants(const struct tune *t, const struct tune_command_reque
     static const char *const names[] = {"present", "recommended", "trade"};
     const struct tune_candidate *all[] = {t->now, t->best != NULL ? t->best : t->now, t->other};
     fputs("variants: # conclave sweep compares them\n", out);
-    if (t->verdict == FIX_CHOOSE && t->reason == REASON_OPTIONS)
+    if (t->verdict == FIX_CHOOSE && t->reason == REASON_OPTIONS && tune_has_options(&t->request))
         fputs("  # It does not know the options of `tune`, so it can choose otherwise.\n", out);
     for (unsigned i = 0; i < 3 && all[i] != NULL; i++) {
         const struct fix_changes changes = tune_changes_of(t, all[i]);

@@ -62,27 +62,19 @@ bool tune_judge_goals(struct tune *t, struct tune_candidate *c, struct failure *
     /* Each candidate leaves half of the events to the later ones. */
     const uint64_t allowed = t->goal_events / 2, cheap = CHECK_EVENTS * now->runs / now->events + 1;
     uint64_t left = allowed;
-    const struct goal_runs runs = {s, s->seed, cheap < now->runs ? cheap : now->runs,
-                                   .events = &left, .jobs = t->request.jobs};
+    const uint64_t usual = cheap < now->runs ? cheap : now->runs;
+    const struct goal_runs runs
+        = {s, s->seed, t->solution != NULL ? t->solution->row->fresh.runs : usual, .events = &left,
+           .jobs = t->request.jobs};
     const bool good = goal_sample_decide(&c->goals, &t->goals, runs, failure);
     t->goal_events -= allowed - left;
     t->search->runs += c->goals.runs;
     scenario_free(s);
     note_failures(t, c);
+    for (unsigned i = 0; i < t->goals.count && t->solution != NULL; i++)
+        c->unmet |= goal_sample_state(&c->goals, i) != GOAL_HOLDS ? UNMET_REQUIRE : 0;
     c->unmet |= tune_lost_expectation(t, c) != NULL ? UNMET_EXPECTATION : 0;
     return good;
-}
-
-static bool adopt_row(struct tune *t, const struct change_row *row, struct tune_candidate **c,
-                      struct failure *failure)
-{
-    struct fix *fix;
-    if (!fix_with_changes(t->search, &row->remedy.changes, &fix, failure))
-        return false;
-    *c = tune_candidate_of(t, fix);
-    if (*c != NULL && row->step == 1 && fix->remedies[0] == NULL && row->remedy.paste != NULL)
-        fix->remedies[0] = &row->remedy;
-    return arena_check(t->request.arena, failure);
 }
 
 /* The row has passed the expectations in the scenario for which they are meant. */
@@ -93,7 +85,7 @@ static bool admits(void *context, const struct change_row *row, bool *is_admitte
     struct tune_candidate *c = NULL;
     *is_admitted = false;
     note_failures(t, t->now);
-    if (!adopt_row(t, row, &c, failure) || c == NULL)
+    if (!tune_adopt_row(t, row, &c, failure) || c == NULL)
         return !failure->set;
     c->row = row;
     if (!tune_check(t, c, DEPTH_FULL, failure))
@@ -124,6 +116,7 @@ bool tune_seek_goals(struct tune *t, unsigned steps, struct failure *failure)
     if (t->for_goals.row_count == 0 || !t->for_goals.rows[0]->meets_goals)
         t->solution = NULL;
     note_failures(t, t->now);
+    t->now->unmet |= t->solution != NULL ? UNMET_REQUIRE : 0; /* --prefer must not return to them */
     return good;
 }
 
@@ -282,9 +275,12 @@ static void put_goals(struct json *j, const struct tune *t)
     for (unsigned i = 0; i < t->goals.count; i++)
         if (t->goals.all[i].kind != USER_REQUIRES)
             put_goal(j, t->goals.all[i].text, goal_sample_state(s, i) == GOAL_HOLDS, s->runs);
-    for (unsigned i = 0; i < t->request.required.count; i++)
-        put_goal(j, t->request.required.texts[i], result_of(tally_of(t, i)) == OBJECTIVE_PASS,
-                 tally_of(t, i).runs);
+    for (unsigned i = 0; i < t->request.required.count; i++) {
+        const struct requirement_tally tally = tally_of(t, i);
+        const bool has_more = t->kills.count == 0 && s->runs > tally.runs;
+        put_goal(j, t->request.required.texts[i], result_of(tally) == OBJECTIVE_PASS,
+                 has_more ? s->runs : tally.runs);
+    }
     json_end(j, ']');
 }
 

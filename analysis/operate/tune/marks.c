@@ -6,6 +6,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/explain/changes/judge.h"
 #include "analysis/explain/changes/print.h"
+#include "analysis/operate/tune/candidate.h"
 #include "analysis/runner/run_one.h"
 
 #define RUNS_MAX 5u
@@ -76,6 +77,30 @@ bool tune_find_marks(struct tune *t, struct failure *failure)
     const bool needs_fix = t->marks.problem_count > 0 || t->storm.runs > 0 || lacks_fix_for_runs(t);
     return !needs_fix || t->request.limit_count > 0
            || change_table_of_scenario(&t->table, s, TABLE_RUN_EVENTS, failure);
+}
+
+bool tune_take_fix_of_why(struct tune *t, struct failure *failure)
+{
+    const struct tune_request *r = &t->request;
+    const bool is_plain = !r->shows_trade_off && !tune_has_options(r) && r->findings->real == NULL;
+    if (!is_plain || r->scenario->fault_count == 0 || tune_rule_of(t) != TUNE_RULE_NO_OBJECTION)
+        return true;
+    if (!change_table_of_scenario(&t->of_why, r->scenario, TABLE_RUN_EVENTS, failure))
+        return false;
+    const struct change_row *row = t->of_why.rows[0];
+    struct tune_candidate *c = NULL;
+    if (t->of_why.row_count == 0 || row->verdict != CHANGE_FIX || row->kind == CHANGE_COSTLY)
+        return true;
+    if (!tune_adopt_row(t, row, &c, failure)
+        || (c != NULL && !tune_check(t, c, DEPTH_FULL, failure)))
+        return false;
+    if (c != NULL && c->unmet == 0) {
+        t->best = c;
+        t->other = NULL;
+        t->taken = row;
+        t->reason = REASON_OPTIONS;
+    }
+    return true;
 }
 
 const struct change_row *tune_row_for_finding(const struct tune *t)

@@ -9,6 +9,9 @@
 /* Fills in t->marks, t->storm and t->table as far as the verdict needs them. False: *failure says
  * why. */
 bool tune_find_marks(struct tune *t, struct failure *failure);
+/* If nothing else speaks against the present settings, but `why` calls a change a fix, that becomes
+ * t->best. False: *failure says why. */
+bool tune_take_fix_of_why(struct tune *t, struct failure *failure);
 /* The sentences of the decision, after those about the marks. */
 const char *tune_with_marks(const struct tune *t, const char *decision);
 /* Sentences about t->storm and its fix, between `before` and `after`; or nothing. */

@@ -255,6 +255,29 @@ static bool find_other_side(struct tune *t, struct failure *failure)
     return arena_check(t->request.arena, failure);
 }
 
+static bool is_no_worse(const struct fix *a, const struct fix *b)
+{
+    bool is = a->crash.median <= b->crash.median;
+    for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++)
+        is &= a->impact.of[kind] <= b->impact.of[kind];
+    return is;
+}
+
+/* Longer timeouts have a cost, so they must beat each fix that does without them in some figure. */
+static bool avoid_waiting(struct tune *t, struct failure *failure)
+{
+    struct tune_candidate *pick = NULL;
+    for (unsigned i = 0; t->best != NULL && t->best->fix->waits && i < t->search->count; i++) {
+        struct fix *other = t->search->list[i];
+        const bool is_simple = !other->waits && !fix_grows(other) && !fix_weakens(other);
+        if (is_simple && other->evaluation.rating == RATING_FIX && is_no_worse(other, t->best->fix)
+            && !offer(t, tune_candidate_of(t, other), &pick, failure))
+            return false;
+    }
+    t->best = pick != NULL ? pick : t->best;
+    return true;
+}
+
 /* The search for goals runs only the scenario. These options are also about other runs. */
 static bool needs_grid(const struct tune *t)
 {
@@ -271,9 +294,10 @@ static bool choose_settings(struct tune *t, struct failure *failure)
     if (t->solution != NULL) {
         t->best = t->solution;
         t->reason = REASON_OPTIONS;
-    } else if ((fixed && !offer_fixes(t, RATING_FIX, &t->best, failure))
-               || (tune_is_searched_apart(t, t->finding)
-                   && !offer_separate_fix(t, &base, failure))) {
+    } else if (fixed) {
+        if (!offer_fixes(t, RATING_FIX, &t->best, failure) || !avoid_waiting(t, failure))
+            return false;
+    } else if (tune_is_searched_apart(t, t->finding) && !offer_separate_fix(t, &base, failure)) {
         return false;
     }
     if (t->best == NULL && (t->now->unmet & UNMET_OPTIONS) == 0)
@@ -289,7 +313,7 @@ static bool choose_settings(struct tune *t, struct failure *failure)
     } else if (may_shorten(t) && !shorten(t, grid, failure)) {
         return false;
     }
-    return find_other_side(t, failure);
+    return find_other_side(t, failure) && tune_take_fix_of_why(t, failure);
 }
 
 /* Without the budget for its own trials, `tune` can only pass on the finding's fix. It cannot tell
@@ -524,12 +548,13 @@ bool tune_search(struct tune *t, struct failure *failure)
         t->finding
             = findings_add(r->findings, &(struct finding){FINDING_CALM, PROBLEM_LEADER_CHANGES,
                                                           .text = tune_deposals_text(t)});
-    if (t->rule == TUNE_RULE_GOAL_FAILS || t->rule == TUNE_RULE_GOALS_NEED_EVENTS)
+    if (t->rule == TUNE_RULE_GOALS_HAVE_NO_SOLUTION || t->rule == TUNE_RULE_GOALS_NEED_EVENTS)
         t->other = NULL;
     update_finding(t);
     if (!findings_fix(r->findings, failure) || !retest_rest(t, failure)
-        || !tune_try_other_faults(t, failure)
-        || (t->best != NULL && !tune_judge_goals(t, t->best, failure)))
+        || !tune_try_other_faults(t, failure))
+        return false;
+    if (t->best != NULL && !tune_judge_goals(t, t->best, failure))
         return false;
     if (t->best != NULL)
         t->rollout = rollout_of(t->search, t->best->fix, r->arena);
@@ -545,6 +570,7 @@ void tune_close(struct tune *t)
     }
 
     change_table_close(&t->table);
+    change_table_close(&t->of_why);
     change_table_close(&t->for_goals);
     fix_search_close(&t->examples);
 }

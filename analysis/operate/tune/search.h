@@ -116,9 +116,11 @@ struct tune {
     struct other_faults other_faults;
 
     /* See marks.h. */
-    struct problem_table marks; /* of settings that the answer keeps */
-    struct problem_row storm;   /* that remains with `best`, beside another problem */
-    struct change_table table;  /* of the scenario with `best` */
+    struct problem_table marks;     /* of settings that the answer keeps */
+    struct problem_row storm;       /* that remains with `best`, beside another problem */
+    struct change_table of_why;     /* of the scenario as written */
+    const struct change_row *taken; /* its row that has become `best`; or NULL */
+    struct change_table table;      /* of the scenario with `best` */
 };
 
 /* Whether `tune` can answer for this scenario. False: *failure says why. */

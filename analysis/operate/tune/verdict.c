@@ -54,6 +54,12 @@ static bool goals_need_events(const struct tune *t)
     return t->for_goals.is_spent && (t->best == NULL || t->best == t->now);
 }
 
+static bool goals_have_no_solution(const struct tune *t)
+{
+    return t->for_goals.outcome == CHANGES_JUDGED;
+}
+
+/* No search for it was possible, as after a violation. */
 static bool goal_fails(const struct tune *t)
 {
     return tune_failed_goal(t, t->now) != NULL;

@@ -20,13 +20,14 @@ struct tune_request;
     X(GOALS_NEED_EVENTS, goals_need_events, FIX_CANNOT_TELL)                                       \
     X(NOTHING_MEETS_OPTIONS, nothing_meets_options, FIX_NO_FIX)                                    \
     X(BETTER_SETTINGS, has_better_settings, FIX_CHOOSE)                                            \
-    X(GOAL_FAILS, goal_fails, FIX_NO_FIX)                                                          \
+    X(GOALS_HAVE_NO_SOLUTION, goals_have_no_solution, FIX_NO_FIX)                                  \
     X(FINDING_HAS_TRADE_OFF, finding_has_trade_off, FIX_TRADE_OFF)                                 \
     X(FINDING_IS_UNFIXABLE, finding_is_unfixable, FIX_NO_FIX)                                      \
     X(FINDING_IS_OPEN, finding_is_apart, FIX_CANNOT_TELL)                                          \
     X(SEARCH_FOUND_NO_FIX, search_found_no_fix, FIX_NO_FIX)                                        \
     X(SEARCH_CANNOT_TELL, search_cannot_tell, FIX_CANNOT_TELL)                                     \
     X(FIX_HAS_DRAWBACK, fix_has_drawback, FIX_TRADE_OFF)                                           \
+    X(GOAL_FAILS, goal_fails, FIX_CANNOT_TELL)                                                     \
     X(DEPOSES_LEADERS, deposes_leaders, FIX_CANNOT_TELL)                                           \
     X(TRIALS_LEFT_OUT, trials_were_left_out, FIX_CANNOT_TELL)                                      \
     X(LOGS_UNEXPLAINED, logs_are_unexplained, FIX_CANNOT_TELL)                                     \
