@@ -59,3 +59,7 @@ for case in 'storm.yaml:raft.pre_vote=true' 'old.yaml:system=kafka 4.0'; do
     ends_with 0 why "${case%:*}" --json && is 'changes[0].set[0]' "${case#*:}"
     ends_with 0 tune "${case%:*}" --json && is 'set[0]' "${case#*:}"
 done
+
+# `review` does not call settings good that fail a goal.
+ends_with 0 review slow.yaml
+says 'the settings fail `downtime.max < 10s`' && omits 'nothing to change'

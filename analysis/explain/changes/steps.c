@@ -114,7 +114,7 @@ static bool run_written(struct search *s)
     if (!extend(s, written, 1) || written->goals.runs == 0)
         return !s->setup.failure->set;
     const uint64_t cost = events_per_run(written), cheap = CHEAP_EVENTS / cost;
-    s->final = clamp(s->setup.events / cost / (4 * FINALISTS), 1, CHANGE_SEEDS_MAX * scale_of(s));
+    s->final = clamp(s->setup.events / cost / FINALISTS / 4, 1, CHANGE_SEEDS_MAX * scale_of(s));
     if (!extend(s, written, clamp(cheap, 1, clamp(s->final, 1, CHANGE_SEEDS_MAX))))
         return false;
     struct goal_runs runs = runs_of(s, written, clamp(cheap, 1, CHEAP_RUNS_MAX));

@@ -3,6 +3,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/operate/review/answer.h"
+#include "analysis/operate/tune/conditions.h"
 #include "analysis/operate/tune/marks.h"
 #include "analysis/record/observed.h"
 #include "scenarios/language/text/wording.h"
@@ -174,7 +175,10 @@ static unsigned changes_named(const struct review *r, const struct named_finding
 
 static void write_no_problem(FILE *out, const struct review *r, const struct review_input *input)
 {
-    if (r->verdict == REVIEW_CANNOT_TELL)
+    const struct user_goal *failed = r->is_tuned ? tune_failed_goal(&r->tune, r->tune.now) : NULL;
+    if (failed != NULL)
+        fprintf(out, "the settings fail `%s`; `conclave tune` looks for a fix", failed->text);
+    else if (r->verdict == REVIEW_CANNOT_TELL)
         fputs("cannot tell", out);
     else if (input->warning_count > 0)
         fprintf(out, "read the %s about the settings",
