@@ -12,6 +12,7 @@
 #include "analysis/compare/objectives/checks.h"
 #include "analysis/compare/objectives/objective_runs.h"
 #include "analysis/compare/variants/gaps.h"
+#include "analysis/explain/changes/goals.h"
 #include "analysis/problems/untested.h"
 #include "analysis/run/seed_lines.h"
 #include "analysis/run/sequence.h"
@@ -162,6 +163,17 @@ static void fail_together(struct suite *s, const struct scenario *scenario, cons
     c->command = repeat_all(s, scenario);
 }
 
+/* `why` explains one run, so this names the worst one. */
+static const char *unmet_words(struct suite *s, const struct scenario *scenario,
+                               const struct sums *sums, const struct suite_case *c)
+{
+    uint64_t seed;
+    if (!objectives_worst_seed(&sums->objectives, &c->objectives, &seed))
+        return "An objective is not met.\n";
+    return builder_format(&s->arena, "An objective is not met.\nExplain its worst run: %s\n",
+                          repeat_why(&s->arena, scenario, seed));
+}
+
 static void judge_objectives(struct suite *s, const struct scenario *scenario,
                              const struct sums *sums, struct suite_case *c)
 {
@@ -178,7 +190,7 @@ static void judge_objectives(struct suite *s, const struct scenario *scenario,
     if (!objective_fails(worst, s->strict) || c->outcome == SUITE_FAILED)
         return;
     fail_together(s, scenario,
-                  worst == OBJECTIVE_FAIL ? "An objective is not met.\n"
+                  worst == OBJECTIVE_FAIL ? unmet_words(s, scenario, sums, c)
                                           : "--strict: an objective is undecided.\n",
                   c);
     c->reason = checks_objective_failure(&s->arena, &c->objectives, 1, s->strict);

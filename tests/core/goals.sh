@@ -63,3 +63,7 @@ done
 # `review` does not call settings good that fail a goal.
 ends_with 0 review slow.yaml
 says 'the settings fail `downtime.max < 10s`' && omits 'nothing to change'
+
+# For a failed objective, `run` names the seed to ask about.
+ends_with 1 run plain.yaml --set 'objectives=[downtime.p50 < 10s]' --runs 30
+matches '^Explain its worst run: conclave why plain.yaml --seed [0-9]+ '
