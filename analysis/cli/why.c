@@ -1,6 +1,6 @@
 /* conclave why: finds the root cause of a problem or of an election. */
-#include "analysis/explain/why.h"
 #include "analysis/cli/requests.h"
+#include "analysis/explain/why/command.h"
 
 static const struct cli_option option_outage
     = {"--outage", VALUE_NUMBER, FILE_NONE, "N",

@@ -4,9 +4,9 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/json.h"
-#include "analysis/explain/election_diff.h"
-#include "analysis/explain/explain.h"
-#include "analysis/explain/refusals.h"
+#include "analysis/explain/election/diff.h"
+#include "analysis/explain/election/explain.h"
+#include "analysis/explain/rounds/refusals.h"
 #include "analysis/plot/timeline.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/happenings.h"

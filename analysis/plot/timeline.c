@@ -6,7 +6,7 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/phrase.h"
-#include "analysis/explain/explain.h"
+#include "analysis/explain/election/explain.h"
 #include "analysis/problems/failed_rounds.h"
 #include "analysis/record/message_fields.h"
 #include "analysis/runner/summary/steps.h"

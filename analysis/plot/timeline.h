@@ -6,7 +6,7 @@
 #include <stdio.h>
 
 #include "analysis/base/failure.h"
-#include "analysis/explain/cause.h"
+#include "analysis/explain/election/cause.h"
 #include "analysis/plot/painter.h"
 #include "analysis/runner/run_one.h"
 

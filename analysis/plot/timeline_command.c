@@ -7,7 +7,7 @@
 #include "analysis/base/output.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
-#include "analysis/explain/violation.h"
+#include "analysis/explain/violation/explain.h"
 #include "analysis/plot/gnuplot.h"
 #include "analysis/plot/timeline.h"
 #include "analysis/runner/load.h"

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/text.h"
-#include "analysis/explain/cause.h"
+#include "analysis/explain/election/cause.h"
 #include "analysis/problems/problems.h"
 #include "analysis/reference/database_tables.h"
 #include "analysis/reference/json_keys.h"

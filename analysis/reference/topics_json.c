@@ -2,7 +2,7 @@
  * tables. */
 #include <string.h>
 
-#include "analysis/explain/cause.h"
+#include "analysis/explain/election/cause.h"
 #include "analysis/reference/database_tables.h"
 #include "analysis/reference/json_keys.h"
 #include "analysis/reference/topics.h"

@@ -6,8 +6,8 @@
 #include <unistd.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/explain/chain.h"
-#include "analysis/explain/explain.h"
+#include "analysis/explain/election/chain.h"
+#include "analysis/explain/election/explain.h"
 #include "analysis/plot/plot.h"
 #include "analysis/search/shrink/shrink.h"
 #include "analysis/store/query.h"

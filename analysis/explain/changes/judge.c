@@ -1,6 +1,6 @@
 #include "analysis/explain/changes/judge.h"
 
-#include "analysis/explain/mechanism.h"
+#include "analysis/explain/rounds/mechanism.h"
 #include "sim/cluster/times.h"
 
 #define OCCURRENCES_MIN 3

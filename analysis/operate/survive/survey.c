@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/explain/quorum_loss.h"
+#include "analysis/explain/outage/quorum_loss.h"
 #include "analysis/operate/advice/fix/retest.h"
 #include "analysis/operate/survive/answer.h"
 #include "scenarios/language/language.h"

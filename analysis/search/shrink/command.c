@@ -7,7 +7,7 @@
 #include "analysis/base/output.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
-#include "analysis/explain/problem_text.h"
+#include "analysis/explain/blame/problem_text.h"
 #include "analysis/record/origins.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/load.h"

@@ -4,10 +4,10 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/explain/breakdown.h"
+#include "analysis/explain/blame/problem_text.h"
+#include "analysis/explain/blame/ranking_text.h"
 #include "analysis/explain/changes/print.h"
-#include "analysis/explain/problem_text.h"
-#include "analysis/explain/ranking_text.h"
+#include "analysis/explain/tally/breakdown.h"
 
 /* ---- The worst problem ----------------------------------------------------------------------- */
 

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 
 #include "analysis/compare/winner/judgement.h"
-#include "analysis/explain/ranking.h"
-#include "analysis/explain/reasons.h"
+#include "analysis/explain/blame/ranking.h"
+#include "analysis/explain/tally/reasons.h"
 
 #define EVENTS_MAX UINT64_C(1000000000)
 #define FURTHER_SEEDS 3u /* with one seed alone, a change may seem to be a fix by chance */

@@ -3,8 +3,8 @@
 #ifndef CONCLAVE_SEARCH_SHRINK_LIKENESS_H
 #define CONCLAVE_SEARCH_SHRINK_LIKENESS_H
 
-#include "analysis/explain/cause.h"
-#include "analysis/explain/switches.h"
+#include "analysis/explain/blame/switches.h"
+#include "analysis/explain/election/cause.h"
 #include "analysis/search/shrink/goal.h"
 #include "scenarios/language/language.h"
 

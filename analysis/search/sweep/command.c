@@ -8,7 +8,7 @@
 #include "analysis/base/interrupt.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/progress.h"
-#include "analysis/explain/finder.h"
+#include "analysis/explain/tally/finder.h"
 #include "analysis/runner/advise.h"
 #include "analysis/search/sweep/sweep.h"
 #include "sim/assert.h"

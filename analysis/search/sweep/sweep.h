@@ -7,7 +7,7 @@
 
 #include "analysis/base/progress.h"
 #include "analysis/compare/variants/gaps.h"
-#include "analysis/explain/tally.h"
+#include "analysis/explain/tally/causes.h"
 #include "analysis/runner/pool.h"
 #include "analysis/runner/summary/tally.h"
 #include "analysis/search/sweep/command.h"

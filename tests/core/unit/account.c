@@ -1,12 +1,12 @@
 /* The account of an outage: its parts add up, and they name the settings that matter. */
-#include "analysis/explain/account.h"
+#include "analysis/explain/outage/account.h"
 
 #include <criterion/criterion.h>
 #include <inttypes.h>
 #include <string.h>
 
 #include "algorithms/shared/waits.h"
-#include "analysis/explain/outage.h"
+#include "analysis/explain/outage/explain.h"
 #include "scenarios/language/systems/translation.h"
 #include "tests/core/unit/watched.h"
 

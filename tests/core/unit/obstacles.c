@@ -1,4 +1,4 @@
-#include "analysis/explain/obstacles.h"
+#include "analysis/explain/outage/obstacles.h"
 
 #include <criterion/criterion.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* What `conclave why --outage N` says about times without a usable leader or without writes. */
-#include "analysis/explain/outage.h"
+#include "analysis/explain/outage/explain.h"
 
 #include <criterion/criterion.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-#include "analysis/explain/quorum_loss.h"
+#include "analysis/explain/outage/quorum_loss.h"
 
 #include <criterion/criterion.h>
 

@@ -1,5 +1,5 @@
 /* Which refused votes `why` reports, and with which reasons. */
-#include "analysis/explain/refusals.h"
+#include "analysis/explain/rounds/refusals.h"
 
 #include <criterion/criterion.h>
 #include <string.h>

@@ -1,9 +1,9 @@
 /* The steps that `why` tells for split brain and for lost writes. */
-#include "analysis/explain/safety.h"
+#include "analysis/explain/safety/explain.h"
 
 #include <criterion/criterion.h>
 
-#include "analysis/explain/lost_writes.h"
+#include "analysis/explain/safety/lost_writes.h"
 #include "tests/core/unit/finished.h"
 
 /* The caller clears the steps. */

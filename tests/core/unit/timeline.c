@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/explain/explain.h"
+#include "analysis/explain/election/explain.h"
 #include "scenarios/language/language.h"
 
 static const char crash[] = "scenario: '<script>&\"x\"'\nduration: 8s\ncluster: {nodes: 3}\n"

@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_TESTS_WATCHED_H
 #define CONCLAVE_TESTS_WATCHED_H
 
-#include "analysis/explain/cause.h"
+#include "analysis/explain/election/cause.h"
 #include "analysis/runner/run_one.h"
 #include "scenarios/language/language.h"
 

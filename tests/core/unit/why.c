@@ -1,13 +1,13 @@
-#include "analysis/explain/cause.h"
+#include "analysis/explain/election/cause.h"
 
 #include <criterion/criterion.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/explain/chain.h"
-#include "analysis/explain/election_diff.h"
-#include "analysis/explain/explain.h"
-#include "analysis/explain/finder.h"
+#include "analysis/explain/election/chain.h"
+#include "analysis/explain/election/diff.h"
+#include "analysis/explain/election/explain.h"
+#include "analysis/explain/tally/finder.h"
 #include "tests/core/unit/watched.h"
 
 /* Checks the root cause of the second election, which follows the scenario's fault. */

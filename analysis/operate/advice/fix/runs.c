@@ -2,7 +2,7 @@
 
 #include <math.h>
 
-#include "analysis/explain/cause.h"
+#include "analysis/explain/election/cause.h"
 #include "analysis/operate/advice/fix/measure.h"
 #include "sim/cluster/times.h"
 

@@ -1,0 +1,432 @@
+/* Omitting a fault also changes who leads later, and which messages are lost at random. So a
+ * symptom can disappear with a fault that has nothing to do with it. For this reason a fault to
+ * which no event points is blamed only if the run without any fault has no such symptom. */
+#include "analysis/explain/blame/blame.h"
+
+#include <inttypes.h>
+
+#include "analysis/base/phrase.h"
+#include "analysis/explain/election/chain.h"
+#include "analysis/problems/problems.h"
+#include "analysis/record/observed.h"
+
+#define SUSPECTS_MAX 8u
+#define NEAR_TIMEOUTS 4
+
+sim_ns blame_timeout(const struct scenario *s)
+{
+    return s->algorithm->patience == NULL ? SECOND : s->algorithm->patience(s->config, s->nodes);
+}
+
+sim_ns blame_reach(const struct scenario *scenario)
+{
+    return sim_times(blame_timeout(scenario), NEAR_TIMEOUTS);
+}
+
+/* ---- Symptoms -------------------------------------------------------------------------------- */
+
+static struct symptom symptom_of_election(const struct election_row *row)
+{
+    bool lost = row->vacant != TIME_NONE && row->vacant < row->started;
+    return (struct symptom){.kind = SYMPTOM_ELECTION,
+                            .begin = lost ? row->vacant : row->started,
+                            .end = row->decided > row->started ? row->decided : row->started,
+                            .caused_by = row->vacant > row->started ? row->vacant : row->started};
+}
+
+static uint32_t count_of(const struct run_result *r, enum symptom_kind kind)
+{
+    const uint32_t counts[] = {
+        [SYMPTOM_ELECTION] = r->election_count,       [SYMPTOM_NO_LEADER] = r->outage_count,
+        [SYMPTOM_NO_WRITES] = r->write_outage_count,  [SYMPTOM_VIOLATION] = r->violation_count,
+        [SYMPTOM_SPLIT_BRAIN] = r->overlap_count,     [SYMPTOM_LOST_WRITES] = r->write_loss_count,
+        [SYMPTOM_STALE_WRITES] = r->stale_write_count};
+    return counts[kind];
+}
+
+static struct sim_range time_of(const struct run_result *r, const struct symptom *of, uint32_t i)
+{
+    switch (of->kind) {
+    case SYMPTOM_ELECTION: {
+        struct symptom s = symptom_of_election(&r->elections[i]);
+        return (struct sim_range){s.begin, s.end};
+    }
+    case SYMPTOM_NO_LEADER:
+        return (struct sim_range){r->outages[i].begin, r->outages[i].end};
+    case SYMPTOM_NO_WRITES:
+        return (struct sim_range){r->write_outages[i].begin, r->write_outages[i].end};
+    case SYMPTOM_VIOLATION: {
+        sim_ns at = r->violations[i].promised ? r->violations[i].at : TIME_NONE;
+        return (struct sim_range){at, at};
+    }
+    case SYMPTOM_SPLIT_BRAIN:
+        return split_brain_is_overlap(of->scenario, &r->overlaps[i])
+                   ? (struct sim_range){r->overlaps[i].begin, r->overlaps[i].end}
+                   : (struct sim_range){TIME_NONE, TIME_NONE};
+    case SYMPTOM_STALE_WRITES:
+        return split_brain_is_stale_write(of->scenario, r, &r->stale_writes[i])
+                   ? (struct sim_range){r->stale_writes[i].begin, r->stale_writes[i].end}
+                   : (struct sim_range){TIME_NONE, TIME_NONE};
+    case SYMPTOM_LOST_WRITES:
+        return (struct sim_range){r->write_losses[i].at,
+                                  r->write_losses[i].at + r->write_losses[i].span};
+    }
+    sim_unreachable();
+}
+
+static bool shows(const struct run_result *r, const struct symptom *s)
+{
+    /* If the leader was not lost, another first candidate may begin the same election later. */
+    const bool may_move = (s->kind == SYMPTOM_ELECTION && s->begin == s->caused_by)
+                          || s->kind == SYMPTOM_SPLIT_BRAIN || s->kind == SYMPTOM_STALE_WRITES
+                          || s->kind == SYMPTOM_LOST_WRITES;
+    const sim_ns last = may_move ? s->end : s->caused_by;
+    for (uint32_t i = 0; i < count_of(r, s->kind); i++) {
+        struct sim_range t = time_of(r, s, i);
+        /* Some systems start with a leader. Their startup has length 0, and is no symptom. */
+        const bool is_start = i == 0 && t.max == 0 && s->kind != SYMPTOM_VIOLATION;
+        if (!is_start && t.min <= last && (t.max > s->begin || t.min == s->begin))
+            return true;
+    }
+    return false;
+}
+
+static sim_ns overlap(const struct run_result *r, const struct symptom *s)
+{
+    sim_ns sum = 0;
+    for (uint32_t i = 0; i < count_of(r, s->kind); i++) {
+        struct sim_range t = time_of(r, s, i);
+        sim_ns from = t.min > s->begin ? t.min : s->begin, to = t.max < s->end ? t.max : s->end;
+        sum += to > from ? to - from : 0;
+    }
+    return sum;
+}
+
+/* Whether a run has neither the symptom, nor another of its kind once the cluster has started. */
+static bool is_symptom_free(const struct scenario *scenario, const struct run_result *r,
+                            const struct symptom *s)
+{
+    sim_ns started = sim_add(r->outages[0].end, blame_reach(scenario));
+    for (uint32_t i = 0; i < count_of(r, s->kind); i++)
+        if (time_of(r, s, i).min > started)
+            return false;
+    return !shows(r, s);
+}
+
+/* ---- Suspects -------------------------------------------------------------------------------- */
+
+/* For how long the fault had been over at this time; 0: it still lasted. */
+static sim_ns age_of(const struct run_result *r, uint32_t fault, sim_ns at)
+{
+    sim_ns end = fault_end(r, fault);
+    return end < at ? at - end : 0;
+}
+
+struct suspects {
+    uint32_t faults[SUSPECTS_MAX + 1], count;
+    sim_ns ages[SUSPECTS_MAX + 1];
+};
+
+/* The other faults that began no later than `last`, ordered by how recently they were active. Ties
+ * go to the later fault. */
+static struct suspects suspects_of(const struct run_result *r, const struct blame *b, sim_ns last)
+{
+    struct suspects s = {.count = 0};
+    for (uint32_t fault = 0; fault < r->fault_count && r->faults[fault].begin <= last; fault++) {
+        if (fault == b->fault)
+            continue;
+        sim_ns age = age_of(r, fault, b->symptom.begin);
+        uint32_t at = s.count;
+        for (; at > 0 && s.ages[at - 1] >= age; at--) {
+            s.faults[at] = s.faults[at - 1];
+            s.ages[at] = s.ages[at - 1];
+        }
+        s.faults[at] = fault;
+        s.ages[at] = age;
+        s.count += s.count < SUSPECTS_MAX;
+    }
+    return s;
+}
+
+/* ---- The search ------------------------------------------------------------------------------ */
+
+static const struct run_result *without(struct counterfactuals *x, uint32_t fault, uint32_t second)
+{
+    return counterfactual_result(x, (struct omission){OMIT_ROWS, fault, second});
+}
+
+static bool confirm(struct counterfactuals *x, struct blame *b, uint32_t fault)
+{
+    const struct run_result *r = without(x, fault, NO_FAULT);
+    if (r == NULL || shows(r, &b->symptom))
+        return false;
+    b->outcome = BLAME_CONFIRMED;
+    b->fault = fault;
+    b->left = overlap(r, &b->symptom);
+    return true;
+}
+
+bool blame_confirms(struct counterfactuals *x, struct symptom symptom, uint32_t fault)
+{
+    return confirm(x, &(struct blame){.symptom = symptom}, fault);
+}
+
+static bool confirm_pair(struct counterfactuals *x, struct blame *b, uint32_t fault,
+                         uint32_t second)
+{
+    const struct run_result *r = without(x, fault, second);
+    if (r == NULL || shows(r, &b->symptom))
+        return false;
+    b->outcome = BLAME_EITHER;
+    b->fault = fault;
+    b->second = second;
+    return true;
+}
+
+/* The symptom remains without the traced fault, so look for another sufficient cause. */
+static void find_other_cause(struct counterfactuals *x, struct blame *b)
+{
+    const struct run_result *r = &x->record->result;
+    const struct suspects s = suspects_of(r, b, b->symptom.end);
+    const bool began_with_it = r->faults[b->fault].begin == b->symptom.begin;
+    for (uint32_t i = 0; i < s.count && s.ages[i] <= blame_reach(x->record->scenario); i++) {
+        sim_ns begin = r->faults[s.faults[i]].begin;
+        bool may_replace
+            = began_with_it ? begin == b->symptom.begin : begin <= b->symptom.caused_by;
+        if ((may_replace && confirm(x, b, s.faults[i]))
+            || confirm_pair(x, b, b->fault, s.faults[i]))
+            return;
+    }
+}
+
+static void find_untraced(struct counterfactuals *x, struct blame *b)
+{
+    const struct suspects s = suspects_of(&x->record->result, b, b->symptom.caused_by);
+    b->outcome = BLAME_SEVERAL;
+    for (uint32_t i = 0; i < s.count; i++) {
+        if (without(x, s.faults[i], NO_FAULT) == NULL || confirm(x, b, s.faults[i]))
+            return;
+        if (i == 1 && confirm_pair(x, b, s.faults[1], s.faults[0]))
+            return;
+    }
+}
+
+struct blame blame_find(struct counterfactuals *x, struct symptom symptom, uint32_t traced)
+{
+    const struct run_result *r = &x->record->result;
+    struct blame b = {.symptom = symptom, .fault = traced, .second = NO_FAULT};
+    if (traced == NO_FAULT && (r->fault_count == 0 || r->faults[0].begin > symptom.caused_by))
+        return b;
+    b.outcome = BLAME_UNTESTED;
+    if (traced != NO_FAULT) {
+        if (without(x, traced, NO_FAULT) == NULL || confirm(x, &b, traced))
+            return b;
+        b.outcome = BLAME_UNCONFIRMED;
+        if (r->faults[traced].begin > symptom.caused_by) { /* it came too late to be the cause */
+            b.fault = traced = NO_FAULT;
+            b.outcome = BLAME_UNTESTED;
+        }
+    }
+    const struct run_result *control
+        = counterfactual_result(x, (struct omission){.kind = OMIT_ALL});
+    if (control == NULL)
+        return b;
+    if (!is_symptom_free(x->record->scenario, control, &symptom))
+        b.outcome = traced == NO_FAULT ? BLAME_USUAL : BLAME_UNCONFIRMED;
+    else if (traced == NO_FAULT)
+        find_untraced(x, &b);
+    else
+        find_other_cause(x, &b);
+    return b;
+}
+
+struct blame blame_election(struct counterfactuals *x, const struct election_row *row,
+                            enum root_cause *cause, uint32_t *fault)
+{
+    const struct symptom symptom = symptom_of_election(row);
+    /* Random loss disappears with any change, so a counterfactual run would mislead. */
+    bool by_random_loss = *cause == ROOT_LOSS;
+    if (*fault == NO_FAULT && (by_random_loss || row->trigger == TRIGGER_STARTUP))
+        return (struct blame){.symptom = symptom, .fault = NO_FAULT, .second = NO_FAULT};
+    struct blame b = blame_find(x, symptom, *fault);
+    /* A wipe also counts as a crash, but its node may have been down already. */
+    const bool only_started
+        = *cause == ROOT_RESTART && fault_does(&x->record->result, b.fault, FAULT_STARTS);
+    if (b.fault != *fault && b.fault != NO_FAULT && *cause != ROOT_TAKEOVER && !only_started)
+        *cause = cause_of_fault(&x->record->result, b.fault);
+    else if (b.outcome == BLAME_SEVERAL && (*cause == ROOT_TIMEOUT || *cause == ROOT_STARTUP))
+        *cause = ROOT_FAULT;
+    *fault = b.fault;
+    return b;
+}
+
+void blame_length(struct counterfactuals *x, struct blame *b)
+{
+    if (b->outcome == BLAME_EITHER)
+        return;
+    const struct suspects s = suspects_of(&x->record->result, b, b->symptom.end - 1);
+    const sim_ns length = b->symptom.end - b->symptom.begin;
+    const sim_ns timeout = blame_timeout(x->record->scenario);
+    for (uint32_t i = 0; i < s.count; i++) {
+        const struct run_result *r = without(x, s.faults[i], NO_FAULT);
+        sim_ns share = r == NULL ? 0 : length - overlap(r, &b->symptom);
+        /* A past fault that removes the whole outage has only changed which node led. */
+        if (share == length && (s.ages[i] > 0 || b->fault == NO_FAULT))
+            continue;
+        bool ended_it = x->record->result.faults[s.faults[i]].end == b->symptom.end;
+        /* Random timeouts alone make outages differ by up to one timeout. */
+        bool much = share >= length / 3
+                    && (share == length || (ended_it && b->symptom.end < x->record->result.ended_at)
+                        || share > (s.ages[i] > 0 ? timeout : timeout / 2));
+        if (much && share > b->share + (b->second == NO_FAULT ? 0 : timeout)) {
+            b->second = s.faults[i];
+            b->share = share;
+        }
+    }
+}
+
+struct blame blame_start(struct counterfactuals *x, struct symptom symptom)
+{
+    struct blame b = {.symptom = symptom, .fault = NO_FAULT, .second = NO_FAULT};
+    const struct suspects s = suspects_of(&x->record->result, &b, symptom.end - 1);
+    const struct run_result *control
+        = s.count == 0 ? NULL : counterfactual_result(x, (struct omission){.kind = OMIT_ALL});
+    if (control == NULL || overlap(control, &symptom) > symptom.end / 2) {
+        b.outcome = s.count > 0 && control == NULL ? BLAME_UNTESTED : BLAME_NO_FAULTS;
+        return b;
+    }
+    b.outcome = BLAME_SEVERAL;
+    for (uint32_t i = 0; i < s.count; i++) {
+        const struct run_result *r = without(x, s.faults[i], NO_FAULT);
+        const sim_ns left = r == NULL ? symptom.end : overlap(r, &symptom);
+        if (left > symptom.end / 2)
+            continue;
+        if (b.fault == NO_FAULT) {
+            b.outcome = BLAME_CONFIRMED;
+            b.fault = s.faults[i];
+            b.left = left;
+        } else if (symptom.end - left > b.share) {
+            b.second = s.faults[i];
+            b.share = symptom.end - left;
+        }
+    }
+    return b;
+}
+
+/* ---- Output ---------------------------------------------------------------------------------- */
+
+static void print_outcome(FILE *out, const struct run_record *record, const struct blame *b)
+{
+    static const struct {
+        const char *one, *many;
+    } nouns[] = {[SYMPTOM_ELECTION] = {"election", "elections"},
+                 [SYMPTOM_NO_LEADER] = {"outage", "outages"},
+                 [SYMPTOM_NO_WRITES] = {"outage", "outages"},
+                 [SYMPTOM_VIOLATION] = {"violation", "violations"},
+                 [SYMPTOM_SPLIT_BRAIN] = {"split brain", "split brain"},
+                 [SYMPTOM_STALE_WRITES] = {"stale write", "stale writes"},
+                 [SYMPTOM_LOST_WRITES] = {"loss", "such losses"}};
+    const char *noun = nouns[b->symptom.kind].one;
+    const struct phrase left = phrase_time(b->left);
+    switch (b->outcome) {
+    case BLAME_NO_FAULTS:
+        return;
+    case BLAME_CONFIRMED:
+        fprintf(out, "%s: without %s, ", counterfactual_verdict(record->scenario),
+                fault_occurrence_name(record, b->fault).text);
+        if (b->left > 0 && b->symptom.begin == 0 && b->symptom.kind == SYMPTOM_NO_LEADER)
+            fprintf(out, "the start takes %s.", left.text);
+        else if (b->left > 0)
+            fprintf(out, "the %s begins later, and only %s of this period remain.", noun,
+                    left.text);
+        else
+            fprintf(out, "this %s does not happen.", noun);
+        return;
+    case BLAME_EITHER:
+        fprintf(
+            out,
+            "Without %s, the %s still happens. It disappears if a second fault is omitted, too (",
+            fault_occurrence_name(record, b->fault).text, noun);
+        fault_print(out, record, b->second);
+        fputs(").", out);
+        return;
+    case BLAME_UNCONFIRMED:
+        fprintf(
+            out,
+            "A counterfactual run does not confirm the cause: without %s, the %s still happens.",
+            fault_occurrence_name(record, b->fault).text, noun);
+        return;
+    case BLAME_SEVERAL:
+        fprintf(out,
+                "Without faults, this %s does not happen, but counterfactual runs found no single "
+                "fault that causes it.",
+                noun);
+        return;
+    case BLAME_USUAL:
+        fprintf(out,
+                "The run has %s without its faults, too, so counterfactual runs cannot tell "
+                "whether a fault contributed.",
+                nouns[b->symptom.kind].many);
+        return;
+    case BLAME_UNTESTED:
+        fputs("The cause is not confirmed: the counterfactual run did not finish.", out);
+        return;
+    }
+    sim_unreachable();
+}
+
+static void print_share(FILE *out, const struct run_record *record, const struct blame *b)
+{
+    const sim_ns length = b->symptom.end - b->symptom.begin;
+    if (b->share == length)
+        fputs(" The outage also needed a second fault, and does not happen without it (", out);
+    else if (b->symptom.end == record->result.ended_at) /* such an outage has no length */
+        fprintf(out, " A %sfault prolonged the outage (", b->fault == NO_FAULT ? "" : "second ");
+    else
+        fprintf(out, " A %sfault added %s, or %.0f %% of the outage (",
+                b->fault == NO_FAULT ? "" : "second ", phrase_time(b->share).text,
+                100.0 * (double) b->share / (double) length);
+    fault_print(out, record, b->second);
+    fputs(").", out);
+    if (b->share < length)
+        fprintf(out, " Without it, %s remain.", phrase_time(length - b->share).text);
+    if (age_of(&record->result, b->second, b->symptom.begin) > 0
+        && fault_kinds[record->result.faults[b->second].kind]->duration != FAULT_INSTANT)
+        fputs(" That fault had ended before the outage began.", out);
+    if (!b->stuck && b->share < length && record->result.faults[b->second].begin < b->symptom.begin
+        && b->share < blame_reach(record->scenario))
+        fputs(" A fault also changes later random timeouts, so this share can be random variation.",
+              out);
+}
+
+bool blame_is_known(const struct blame *b, uint32_t known)
+{
+    return b->outcome == BLAME_CONFIRMED && b->fault == known;
+}
+
+void blame_print(FILE *out, const char *before, const struct run_record *record,
+                 const struct blame *b, uint32_t known)
+{
+    if (b->outcome != BLAME_NO_FAULTS && !blame_is_known(b, known)) {
+        fputs(before, out);
+        print_outcome(out, record, b);
+    }
+    if (b->share > 0)
+        print_share(out, record, b);
+}
+
+void fault_json(struct json *j, const char *key, uint32_t fault)
+{
+    json_real(j, key, fault != NO_FAULT, (double) fault + 1);
+}
+
+void blame_json(struct json *j, const struct blame *b)
+{
+    static const char *const names[]
+        = {[BLAME_NO_FAULTS] = NULL,     [BLAME_CONFIRMED] = "confirmed",
+           [BLAME_EITHER] = "either",    [BLAME_UNCONFIRMED] = "unconfirmed",
+           [BLAME_SEVERAL] = "several",  [BLAME_USUAL] = "usual",
+           [BLAME_UNTESTED] = "untested"};
+    json_text(j, "experiment", names[b->outcome]);
+    fault_json(j, "second_fault", b->second);
+}

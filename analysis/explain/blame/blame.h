@@ -1,0 +1,81 @@
+/* Uses counterfactual runs to decide which faults caused a symptom: one election, outage,
+ * violation, split brain or loss of writes. */
+#ifndef CONCLAVE_EXPLAIN_BLAME_BLAME_H
+#define CONCLAVE_EXPLAIN_BLAME_BLAME_H
+
+#include <stdio.h>
+
+#include "analysis/base/json.h"
+#include "analysis/explain/blame/counterfactual.h"
+#include "analysis/explain/election/cause.h"
+
+enum symptom_kind {
+    SYMPTOM_ELECTION,
+    SYMPTOM_NO_LEADER,
+    SYMPTOM_NO_WRITES,
+    SYMPTOM_VIOLATION,
+    SYMPTOM_SPLIT_BRAIN,
+    SYMPTOM_STALE_WRITES,
+    SYMPTOM_LOST_WRITES
+};
+
+struct symptom {
+    enum symptom_kind kind;
+    sim_ns begin, end;
+    sim_ns caused_by;                /* a fault that begins later is no cause */
+    const struct scenario *scenario; /* only for SYMPTOM_SPLIT_BRAIN and SYMPTOM_STALE_WRITES */
+};
+
+enum blame_outcome {
+    BLAME_NO_FAULTS,   /* no fault had begun, so there is nothing to omit */
+    BLAME_CONFIRMED,   /* the symptom disappears without `fault` */
+    BLAME_EITHER,      /* it disappears only without both `fault` and `second` */
+    BLAME_UNCONFIRMED, /* it stays without `fault` */
+    BLAME_SEVERAL,     /* it disappears without all faults, but no single one was found */
+    BLAME_USUAL,       /* the run has such symptoms without any fault, too */
+    BLAME_UNTESTED     /* the limit of counterfactual runs was reached */
+};
+
+struct blame {
+    struct symptom symptom;
+    enum blame_outcome outcome;
+    uint32_t fault;  /* a row of the result, or NO_FAULT */
+    uint32_t second; /* see BLAME_EITHER; else a fault that made an outage longer; or NO_FAULT */
+    sim_ns left;     /* the part of an outage that stays without `fault` */
+    sim_ns share;    /* the part that disappears without `second` */
+    bool stuck; /* no timeout could have ended the outage, so `share` is not random variation */
+};
+
+/* Tests the fault that the causal chain points at. If that is NO_FAULT, or if the symptom remains
+ * without it, tries the faults that are nearest in time. */
+struct blame blame_find(struct counterfactuals *x, struct symptom symptom, uint32_t traced);
+/* Whether the symptom disappears without this fault. */
+bool blame_confirms(struct counterfactuals *x, struct symptom symptom, uint32_t fault);
+/* As blame_find(), for an election. Corrects *cause and *fault. */
+struct blame blame_election(struct counterfactuals *x, const struct election_row *row,
+                            enum root_cause *cause, uint32_t *fault);
+/* Looks for a second fault without which at least a third of an outage disappears. Random timeouts
+ * alone make outages differ, so that part must also exceed half a timeout, or a whole one if the
+ * fault had ended before. It needs no minimum if the outage ends when the fault ends. */
+void blame_length(struct counterfactuals *x, struct blame *b);
+/* Looks for the fault without which the first leader comes at least twice as soon. */
+struct blame blame_start(struct counterfactuals *x, struct symptom symptom);
+
+/* Whether it only confirms `known`: the fault that the text has already described and tested, or
+ * NO_FAULT. */
+bool blame_is_known(const struct blame *b, uint32_t known);
+/* Writes `before` and the result of the counterfactual runs, in whole sentences; or nothing if
+ * there were no faults. It omits what blame_is_known(). */
+void blame_print(FILE *out, const char *before, const struct run_record *record,
+                 const struct blame *b, uint32_t known);
+/* Writes the number of a fault, from 1; null for NO_FAULT. */
+void fault_json(struct json *j, const char *key, uint32_t fault);
+/* Writes the members `experiment` and `second_fault`. */
+void blame_json(struct json *j, const struct blame *b);
+
+/* The longest election timeout of the scenario; 1 s if the algorithm declares none. */
+sim_ns blame_timeout(const struct scenario *scenario);
+/* How long the effect of a fault, or a series of split votes, usually lasts. */
+sim_ns blame_reach(const struct scenario *scenario);
+
+#endif

@@ -1,0 +1,342 @@
+#include "analysis/explain/blame/ranking.h"
+
+#include <math.h>
+#include <stdlib.h>
+
+#include "analysis/explain/outage/explain.h"
+#include "analysis/problems/sums.h"
+#include "analysis/record/origins.h"
+
+#define RANKED_OF_PROGRAM_MAX 6u /* each costs a run of real processes */
+_Static_assert(RANKED_MAX <= 32, "an attribution has a bit for each entry");
+
+struct search {
+    struct counterfactuals runs;
+    const struct ranking_condition *condition;
+    struct ranking *ranking;
+    bool has_control;
+    struct cost control; /* of the run without any fault */
+};
+
+/* ---- Costs ----------------------------------------------------------------------------------- */
+
+static struct cost cost_of(const struct search *s, const struct run_record *record)
+{
+    const struct run_result *r = &record->result;
+    const struct problems problems = problems_of(record, 0);
+    struct cost cost = {0};
+    cost.of[MEASURE_CONDITION]
+        = s->condition != NULL && s->condition->holds(s->condition->context, record);
+    cost.of[MEASURE_DOWNTIME] = llround(problems_time_down(&problems) * 1e9);
+    if (s->ranking->includes_start && !r->outages[0].open) /* else `problems` includes it */
+        cost.of[MEASURE_DOWNTIME] += r->outages[0].end;
+    for (uint32_t i = 0; i < r->storm_count; i++)
+        cost.of[MEASURE_STORM_ROUNDS] += r->storms[i].rounds;
+    cost.of[MEASURE_ELECTIONS] = elections_counted(r, false);
+    return cost;
+}
+
+static bool is_zero(const struct cost *cost)
+{
+    for (unsigned m = 0; m < MEASURE_COUNT; m++)
+        if (cost->of[m] != 0)
+            return false;
+    return true;
+}
+
+/* False: the counterfactual run has no result. */
+static bool cost_without(struct search *s, struct omission omission, struct cost *cost)
+{
+    const struct run_record *record = counterfactual_record(&s->runs, omission);
+    if (record != NULL)
+        *cost = cost_of(s, record);
+    return record != NULL;
+}
+
+/* ---- Entries --------------------------------------------------------------------------------- */
+
+bool ranked_entry_has(const struct ranked_entry *entry, const struct run_record *record,
+                      uint32_t fault)
+{
+    return fault != NO_FAULT && record->result.faults[fault].miss == MISS_NONE
+           && fault_entry(record->scenario, record->result.faults[fault].spec) == entry->spec;
+}
+
+static sim_ns overlap_of(struct sim_range a, struct sim_range b)
+{
+    const sim_ns from = a.min > b.min ? a.min : b.min, to = a.max < b.max ? a.max : b.max;
+    return to > from ? to - from : 0;
+}
+
+static struct sim_range influence_of(const struct run_record *record, uint32_t fault)
+{
+    return (struct sim_range){
+        record->result.faults[fault].begin,
+        sim_add(fault_end(&record->result, fault), blame_reach(record->scenario))};
+}
+
+sim_ns ranked_entry_overlap(const struct ranked_entry *entry, const struct run_record *record,
+                            struct sim_range period)
+{
+    const struct run_result *r = &record->result;
+    sim_ns sum = 0;
+    for (uint32_t i = 0; i < r->fault_count && r->faults[i].begin < period.max; i++) {
+        if (!ranked_entry_has(entry, record, i))
+            continue;
+        const struct sim_range influence = influence_of(record, i);
+        sum += overlap_of(influence, period);
+        period.min = influence.max > period.min ? influence.max : period.min; /* count it once */
+    }
+    return sum;
+}
+
+static int by_exposure(const void *a, const void *b)
+{
+    const struct ranked_entry *x = a, *y = b;
+    if (x->exposure != y->exposure)
+        return x->exposure < y->exposure ? 1 : -1;
+    return x->spec < y->spec ? -1 : 1;
+}
+
+static int by_cost(const void *a, const void *b)
+{
+    const struct ranked_entry *x = a, *y = b;
+    for (unsigned m = 0; m < MEASURE_COUNT; m++)
+        if (x->saved.of[m] != y->saved.of[m])
+            return x->saved.of[m] < y->saved.of[m] ? 1 : -1;
+    return by_exposure(a, b);
+}
+
+/* The outages of one kind that have not ended yet, in the order of time. */
+struct outage_cursor {
+    const struct outage *next, *end;
+};
+
+/* Successive periods must not begin earlier. */
+static sim_ns downtime_within(struct outage_cursor *c, struct sim_range period)
+{
+    sim_ns sum = 0;
+    while (c->next < c->end && c->next->end <= period.min)
+        c->next++;
+    for (const struct outage *o = c->next; o < c->end && o->begin < period.max; o++)
+        sum = sim_add(sum, overlap_of(period, (struct sim_range){o->begin, o->end}));
+    return sum;
+}
+
+/* `entries` has a place for each spec. Returns the number of entries that took effect, which come
+ * first, in the order in which to test them. */
+static uint32_t list_entries(const struct search *s, const struct outages_found *outages,
+                             struct ranked_entry *entries)
+{
+    const struct run_record *record = s->runs.record;
+    const struct run_result *r = &record->result;
+    const uint32_t first_outage = s->ranking->includes_start ? 0 : 1;
+    struct outage_cursor of_leader = {outages->all + first_outage, outages->all + r->outage_count};
+    struct outage_cursor of_writes = {of_leader.end, outages->all + outages->count};
+    for (uint32_t i = 0; i < r->fault_count; i++) {
+        struct ranked_entry *e = &entries[fault_entry(record->scenario, r->faults[i].spec)];
+        if (r->faults[i].miss != MISS_NONE)
+            continue;
+        if (e->fault_count++ == 0)
+            e->first_fault = i;
+        const struct sim_range influence = influence_of(record, i);
+        e->exposure = sim_add(e->exposure, downtime_within(&of_leader, influence));
+        e->exposure = sim_add(e->exposure, downtime_within(&of_writes, influence));
+    }
+    uint32_t count = 0;
+    for (uint32_t spec = 0; spec < fault_spec_count(record->scenario); spec++) {
+        struct ranked_entry e = entries[spec];
+        const bool has_harmless_stalls = r->harmless.time > 0
+                                         && scenario_hiccup(record->scenario, spec) != NULL
+                                         && fault_entry(record->scenario, spec) == spec;
+        e.spec = spec;
+        e.first_fault = e.fault_count > 0 ? e.first_fault : NO_FAULT;
+        e.is_remote = !has_harmless_stalls && e.exposure == 0 && outages->count > first_outage;
+        if (e.fault_count > 0 || has_harmless_stalls)
+            entries[count++] = e;
+    }
+    qsort(entries, count, sizeof *entries, by_exposure);
+    return count;
+}
+
+static void test_entry(struct search *s, struct ranked_entry entry)
+{
+    struct ranking *r = s->ranking;
+    const struct plugin_origin *origin = plugin_origin_of(s->runs.record->scenario);
+    const uint32_t most
+        = origin != NULL && origin->program != NULL ? RANKED_OF_PROGRAM_MAX : RANKED_MAX;
+    struct cost left;
+    if (r->count + r->untested >= most
+        || !cost_without(s, (struct omission){OMIT_ENTRIES, entry.spec, NO_FAULT}, &left)) {
+        r->untested++;
+        return;
+    }
+    for (unsigned m = 0; m < MEASURE_COUNT; m++)
+        entry.saved.of[m] = r->whole.of[m] - left.of[m];
+    r->entries[r->count++] = entry;
+}
+
+/* Long runs soon exhaust the budget, so test the likeliest entry and the control first. */
+static void test_entries(struct search *s, const struct ranked_entry *entries, uint32_t count)
+{
+    struct ranking *r = s->ranking;
+    s->control = r->whole;
+    s->has_control = true;
+    if (count == 0)
+        return;
+    test_entry(s, entries[0]);
+    const struct omission all = count == 1
+                                    ? (struct omission){OMIT_ENTRIES, entries[0].spec, NO_FAULT}
+                                    : (struct omission){.kind = OMIT_ALL};
+    s->has_control = cost_without(s, all, &s->control);
+    for (uint32_t i = 1; i < count; i++)
+        test_entry(s, entries[i]);
+    qsort(r->entries, r->count, sizeof *r->entries, by_cost);
+}
+
+/* ---- Attribution ----------------------------------------------------------------------------- */
+
+static bool is_most(int64_t part, int64_t whole)
+{
+    return part > whole / 2;
+}
+
+/* The entries without which two thirds disappear. Omitting a fault also changes who leads later, so
+ * a remote entry counts only if there is no other. */
+static struct attribution find_needed(const struct ranking *r, enum measure m)
+{
+    struct attribution found[2] = {{.entries = 0}, {.entries = 0}};
+    for (uint32_t i = 0; i < r->count; i++) {
+        struct attribution *a = &found[r->entries[i].is_remote];
+        const int64_t left = r->whole.of[m] - r->entries[i].saved.of[m];
+        if (left > r->whole.of[m] / 3)
+            continue;
+        a->kind = a->entries == 0 ? ATTRIBUTION_ONE : ATTRIBUTION_TOGETHER;
+        a->entries |= 1u << i;
+        a->left = left > a->left ? left : a->left;
+    }
+    return found[found[0].entries == 0];
+}
+
+static bool are_near(const struct run_record *record, const struct ranked_entry *a,
+                     const struct ranked_entry *b)
+{
+    for (uint32_t i = 0; i < record->result.fault_count; i++)
+        if (ranked_entry_has(b, record, i)
+            && ranked_entry_overlap(a, record, influence_of(record, i)) > 0)
+            return true;
+    return false;
+}
+
+static bool are_apart(const struct search *s, uint32_t entries)
+{
+    const struct ranked_entry *first = NULL;
+    for (uint32_t i = 0; i < s->ranking->count; i++) {
+        const struct ranked_entry *e = &s->ranking->entries[i];
+        if ((entries >> i & 1) == 0)
+            continue;
+        if (first != NULL && !are_near(s->runs.record, first, e))
+            return true;
+        first = first != NULL ? first : e;
+    }
+    return false;
+}
+
+/* The entry that saves the most; or no entry and the control, if none saves anything. */
+static struct attribution find_costliest(const struct search *s, enum measure m)
+{
+    const struct ranking *r = s->ranking;
+    struct attribution a = {ATTRIBUTION_SEVERAL, .left = s->control.of[m]};
+    int64_t most = 0;
+    for (uint32_t i = 0; i < r->count; i++)
+        if (r->entries[i].saved.of[m] > most) {
+            most = r->entries[i].saved.of[m];
+            a = (struct attribution){is_most(most, r->whole.of[m]) ? ATTRIBUTION_ONE
+                                                                   : ATTRIBUTION_SEVERAL,
+                                     1u << i, .left = r->whole.of[m] - most};
+        }
+    return a;
+}
+
+/* Two faults at the same time can hide each other's cost. Tests the two entries with the largest
+ * exposure among those that save less than a quarter. */
+static bool find_either(struct search *s, enum measure m, struct attribution *a)
+{
+    const struct ranking *r = s->ranking;
+    const struct ranked_entry *first = NULL, *second = NULL;
+    for (const struct ranked_entry *e = r->entries; e < r->entries + r->count; e++) {
+        if (e->saved.of[m] > r->whole.of[m] / 4)
+            continue;
+        if (first == NULL || by_exposure(e, first) < 0) {
+            second = first;
+            first = e;
+        } else if (second == NULL || by_exposure(e, second) < 0) {
+            second = e;
+        }
+    }
+    struct cost left;
+    if (second == NULL
+        || !cost_without(s, (struct omission){OMIT_ENTRIES, first->spec, second->spec}, &left)
+        || !is_most(r->whole.of[m] - left.of[m], r->whole.of[m]))
+        return false;
+    *a = (struct attribution){ATTRIBUTION_EITHER,
+                              1u << (first - r->entries) | 1u << (second - r->entries),
+                              .left = left.of[m]};
+    return true;
+}
+
+static struct attribution attribute(struct search *s, enum measure m)
+{
+    const int64_t whole = s->ranking->whole.of[m];
+    if (whole == 0)
+        return (struct attribution){.kind = ATTRIBUTION_NONE};
+    if (s->has_control && !is_most(whole - s->control.of[m], whole))
+        return (struct attribution){ATTRIBUTION_NO_FAULT, .left = s->control.of[m]};
+    struct attribution a = find_needed(s->ranking, m);
+    a.are_apart = are_apart(s, a.entries);
+    if (a.entries != 0)
+        return a;
+    a = find_costliest(s, m);
+    if (a.kind == ATTRIBUTION_ONE || find_either(s, m, &a) || s->has_control)
+        return a;
+    return (struct attribution){.kind = ATTRIBUTION_UNTESTED};
+}
+
+bool ranking_find(const struct run_record *record, const struct ranking_condition *condition,
+                  struct ranking *ranking, struct failure *failure)
+{
+    *ranking = (struct ranking){.count = 0};
+    if (record->scenario->step_count > 0 || !run_record_is_complete(record))
+        return true;
+    struct search s = {{.record = record}, condition, ranking, .has_control = false};
+    const struct problems problems = problems_of(record, 0);
+    ranking->includes_start
+        = record->result.outages[0].open || problem_sums_of(record, &problems).slow_starts.runs > 0;
+    ranking->whole = cost_of(&s, record);
+    if (is_zero(&ranking->whole))
+        return true;
+    struct outages_found outages;
+    struct ranked_entry *entries = calloc(fault_spec_count(record->scenario) + 1, sizeof *entries);
+    const bool good = outages_find(record, &outages) && entries != NULL;
+    if (good)
+        test_entries(&s, entries, list_entries(&s, &outages, entries));
+    for (unsigned m = 0; good && m < MEASURE_COUNT; m++)
+        ranking->of[m] = attribute(&s, m);
+    free(entries);
+    outages_found_clear(&outages);
+    return counterfactuals_close(&s.runs, failure)
+           && (good || failure_set(failure, "out of memory"));
+}
+
+const struct ranked_entry *ranking_cause(const struct ranking *ranking, enum measure measure)
+{
+    const struct ranked_entry *found = NULL;
+    const struct attribution *a = &ranking->of[measure];
+    for (uint32_t i = 0; i < ranking->count; i++) {
+        const struct ranked_entry *e = &ranking->entries[i];
+        const bool is_better = found == NULL || (a->are_apart && e->exposure > found->exposure);
+        if ((a->entries >> i & 1) != 0 && is_better)
+            found = e;
+    }
+    return found;
+}

@@ -1,0 +1,87 @@
+/* Ranks the entries of a scenario's faults by their cost in one run, with a counterfactual run for
+ * each. `why` and `shrink` name causes from this; ranking_text.h has the output. */
+#ifndef CONCLAVE_EXPLAIN_BLAME_RANKING_H
+#define CONCLAVE_EXPLAIN_BLAME_RANKING_H
+
+#include "analysis/explain/blame/counterfactual.h"
+
+/* The remaining counterfactual runs omit all faults, or pairs of entries. */
+#define RANKED_MAX (COUNTERFACTUALS_MAX - 4)
+
+/* X(NAME, key in JSON), in the order in which they decide the rank. */
+#define MEASURES(X)                                                                                \
+    X(CONDITION, "condition") /* 1 if the caller's condition holds, else 0 */                      \
+    X(DOWNTIME, "downtime")   /* nanoseconds without a usable leader, or without writes */         \
+    X(STORM_ROUNDS, "storms") /* rounds in all storms */                                           \
+    X(ELECTIONS, "elections") /* as the metric: won, after the start */
+
+#define MEASURE_ENUM(name, key) MEASURE_##name,
+enum measure { MEASURES(MEASURE_ENUM) MEASURE_COUNT };
+#undef MEASURE_ENUM
+
+struct cost {
+    int64_t of[MEASURE_COUNT];
+};
+
+/* An entry of `faults` or `hiccups` with all its occurrences, or one fault that `chaos` drew. */
+struct ranked_entry {
+    uint32_t spec;        /* see fault_entry() */
+    uint32_t first_fault; /* a row of the result; NO_FAULT if it has only harmless stalls */
+    uint32_t fault_count; /* rows that had a target */
+    sim_ns exposure;   /* the downtime during these faults, and within blame_reach() after them */
+    bool is_remote;    /* there were outages, but none near its faults */
+    struct cost saved; /* by the run without it; negative if that run is worse */
+};
+
+enum attribution_kind {
+    ATTRIBUTION_NONE,     /* the measure is 0, or the run has no ranking */
+    ATTRIBUTION_ONE,      /* more than half disappears without one entry */
+    ATTRIBUTION_TOGETHER, /* two thirds disappear without any one of several entries */
+    ATTRIBUTION_EITHER,  /* more than half disappears without two entries, but little without one */
+    ATTRIBUTION_SEVERAL, /* more than half disappears only without several entries */
+    ATTRIBUTION_NO_FAULT, /* at least half remains without any fault */
+    ATTRIBUTION_UNTESTED  /* the counterfactual runs reached their limit */
+};
+
+/* The cause of one measure. */
+struct attribution {
+    enum attribution_kind kind;
+    /* Bit i is entries[i]. ATTRIBUTION_SEVERAL has the costliest one, if any has a cost. */
+    uint32_t entries;
+    /* The measure in the run without these entries. For ATTRIBUTION_TOGETHER, its maximum over the
+     * runs that omit one of them. If `entries` is 0, its value in the run without any fault. */
+    int64_t left;
+    bool are_apart; /* of ATTRIBUTION_TOGETHER: an entry has no fault near one of the first entry */
+};
+
+/* All zero: the run has no ranking. */
+struct ranking {
+    struct cost whole;
+    bool includes_start;                     /* the start was slow, so it counts as downtime */
+    struct ranked_entry entries[RANKED_MAX]; /* the costliest first */
+    uint32_t count;
+    uint32_t untested; /* further entries, whose cost is unknown */
+    struct attribution of[MEASURE_COUNT];
+};
+
+struct ranking_condition {
+    bool (*holds)(const void *context, const struct run_record *record);
+    const void *context;
+};
+
+/* `condition` can be NULL. A scripted test, and a run that a limit has ended, have no ranking.
+ * False: *failure says why. */
+bool ranking_find(const struct run_record *record, const struct ranking_condition *condition,
+                  struct ranking *ranking, struct failure *failure);
+/* The costliest entry that this measure is attributed to, or NULL. If the entries are far apart in
+ * time, the one nearest to the outages, because the others acted only indirectly. */
+const struct ranked_entry *ranking_cause(const struct ranking *ranking, enum measure measure);
+
+/* Whether this row of the result, which can be NO_FAULT, belongs to the entry. */
+bool ranked_entry_has(const struct ranked_entry *entry, const struct run_record *record,
+                      uint32_t fault);
+/* How much of this period lies during a fault of the entry, or within blame_reach() after one. */
+sim_ns ranked_entry_overlap(const struct ranked_entry *entry, const struct run_record *record,
+                            struct sim_range period);
+
+#endif

@@ -1,0 +1,369 @@
+#include "analysis/explain/blame/ranking_text.h"
+
+#include <inttypes.h>
+
+#include "analysis/base/phrase.h"
+#include "analysis/explain/blame/blame.h"
+#include "analysis/explain/election/chain.h"
+#include "analysis/problems/untested.h"
+#include "analysis/record/labels.h"
+#include "analysis/runner/summary/fault_words.h"
+#include "scenarios/language/read/describe.h"
+#include "scenarios/language/text/wording.h"
+
+#define NAMED_MAX 3u  /* entries in one cause */
+#define OTHERS_MAX 4u /* further entries with a line of their own */
+
+struct writer {
+    FILE *out;
+    const struct run_record *record;
+    const struct ranking *ranking;
+};
+
+static bool has(uint32_t set, uint32_t member)
+{
+    return (set >> member & 1) != 0;
+}
+
+static uint32_t size_of(uint32_t set)
+{
+    return (uint32_t) __builtin_popcount(set);
+}
+
+/* ---- Entries --------------------------------------------------------------------------------- */
+
+static const struct fault_kind *kind_of(const struct run_record *record,
+                                        const struct ranked_entry *e)
+{
+    return fault_kinds[e->first_fault != NO_FAULT
+                           ? record->result.faults[e->first_fault].kind
+                           : scenario_hiccup(record->scenario, e->spec)->fault.kind];
+}
+
+/* The longest round trip during the entry's faults; 0 unless it sets a latency. */
+static sim_ns round_trip_of(const struct run_record *record, const struct ranked_entry *e)
+{
+    const struct scenario *s = record->scenario;
+    const struct fault_kind *kind = kind_of(record, e);
+    const bool sets_latency
+        = kind->field_count > 0
+          && kind->fields[0].offset == offsetof(struct fault_arguments, latency);
+    if (!sets_latency || e->spec >= s->fault_count)
+        return 0;
+    return sim_times(distribution_upper(&s->faults[e->spec].arguments.latency), 2);
+}
+
+static bool has_same_targets(const struct run_result *r, const struct fault_row *a,
+                             const struct fault_row *b)
+{
+    bool same = a->target_count == b->target_count;
+    for (uint32_t i = 0; same && i < a->target_count; i++)
+        same = r->fault_targets[a->target_begin + i] == r->fault_targets[b->target_begin + i];
+    return same;
+}
+
+static bool keeps_its_targets(const struct run_record *record, const struct ranked_entry *e)
+{
+    const struct run_result *r = &record->result;
+    for (uint32_t i = e->first_fault; i < r->fault_count; i++)
+        if (ranked_entry_has(e, record, i)
+            && !has_same_targets(r, &r->faults[e->first_fault], &r->faults[i]))
+            return false;
+    return true;
+}
+
+/* Names the nodes if they never change; else writes the entry's own value: "isolate n3", "isolate
+ * follower", "loss 55%". */
+static void put_fault(const struct writer *t, const struct ranked_entry *e)
+{
+    const struct scenario *s = t->record->scenario;
+    const struct fault_kind *kind = kind_of(t->record, e);
+    const struct fault_row *first = &t->record->result.faults[e->first_fault];
+    const bool has_targets = first->target_count > 0 && keeps_its_targets(t->record, e);
+    const bool has_value = e->spec < s->fault_count && kind->field_count > 0 && !kind->value_is_map;
+    if (has_targets) {
+        (void) fault_words_write(t->out, t->record, first);
+    } else if (has_value) {
+        char value[96];
+        field_write(value, sizeof value, &kind->fields[0], &s->faults[e->spec].arguments, s);
+        fprintf(t->out, "%s %s", kind->name, value);
+    } else {
+        fputs(kind->name, t->out);
+    }
+}
+
+static void put_entry(const struct writer *t, const struct ranked_entry *e)
+{
+    const struct fault_entry entry = fault_entry_of(t->record->scenario, e->spec);
+    const struct phrase name = untested_entry_name(entry);
+    if (entry.list == ENTRY_HICCUPS) {
+        fprintf(t->out, "recurring %s (`%s`)", kind_of(t->record, e)->name, name.text);
+        return;
+    }
+    put_fault(t, e);
+    if (e->fault_count > 1) {
+        fprintf(t->out, " (%s times, `%s`)", phrase_count(e->fault_count).text, name.text);
+        return;
+    }
+    fault_print_time(t->out, &t->record->result.faults[e->first_fault]);
+    fault_print_aside(t->out, t->record, e->first_fault, e->first_fault);
+}
+
+static void put_entries(const struct writer *t, uint32_t entries, const char *between)
+{
+    uint32_t named = 0;
+    for (uint32_t i = 0; i < t->ranking->count && named < NAMED_MAX; i++)
+        if (has(entries, i)) {
+            fputs(named++ > 0 ? between : "", t->out);
+            put_entry(t, &t->ranking->entries[i]);
+        }
+    if (named < size_of(entries))
+        fprintf(t->out, "%s%" PRIu32 " more", between, size_of(entries) - named);
+    fputc('.', t->out);
+}
+
+/* Adds caveats about the entries of a cause. */
+static void put_remarks(const struct writer *t, const struct attribution *a)
+{
+    const uint32_t entries = a->entries;
+    const struct scenario *s = t->record->scenario;
+    bool is_remote = entries != 0;
+    sim_ns round_trip = 0;
+    for (uint32_t i = 0; i < t->ranking->count; i++) {
+        const struct ranked_entry *e = &t->ranking->entries[i];
+        if (!has(entries, i))
+            continue;
+        is_remote &= e->is_remote;
+        if (round_trip_of(t->record, e) > round_trip)
+            round_trip = round_trip_of(t->record, e);
+    }
+    if (s->algorithm->patience != NULL && round_trip > blame_timeout(s))
+        fprintf(t->out,
+                " With that latency, a round trip takes up to %s, but the timeout is at most %s.",
+                phrase_time(round_trip).text, phrase_time(blame_timeout(s)).text);
+    if (a->are_apart)
+        wording_put(t->out, &s->wording,
+                    " They are far apart, so an earlier one may only have changed the leader or "
+                    "the random timing.");
+    else if (is_remote)
+        wording_put(t->out, &s->wording,
+                    " No outage followed soon, so the effect may be indirect: another leader, or "
+                    "other random timing.");
+}
+
+/* ---- Causes ---------------------------------------------------------------------------------- */
+
+static const char *downtime_noun(const struct writer *t)
+{
+    if (scenario_has_load(t->record->scenario))
+        return "time without writes";
+    const bool has_start = t->ranking->includes_start || result_never_led(&t->record->result);
+    return has_start ? "time without a leader" : LABEL_DOWNTIME;
+}
+
+/* `bound` is a prefix of the remaining amount, such as "at most ". */
+static void put_effect(const struct writer *t, enum measure m, const char *bound)
+{
+    const int64_t whole = t->ranking->whole.of[m], left = t->ranking->of[m].left;
+    static const char *const gone[] = {[MEASURE_CONDITION] = "the problem does not occur",
+                                       [MEASURE_DOWNTIME] = "there is no outage",
+                                       [MEASURE_STORM_ROUNDS] = "there is no storm",
+                                       [MEASURE_ELECTIONS] = "no election follows the start"};
+    if (left == 0)
+        fputs(gone[m], t->out);
+    else if (m == MEASURE_CONDITION)
+        fputs("the problem still occurs", t->out);
+    else if (m == MEASURE_DOWNTIME)
+        fprintf(t->out, "the %s%s is %s%s instead of %s", downtime_noun(t),
+                t->ranking->includes_start ? ", including the start," : "", bound,
+                phrase_time(left).text, phrase_time(whole).text);
+    else
+        fprintf(t->out, "%s %s%s instead of %s",
+                m == MEASURE_ELECTIONS ? "the run has" : "storms have", bound,
+                phrase_counted((uint64_t) left, m == MEASURE_ELECTIONS ? "election" : "round").text,
+                phrase_count((uint64_t) whole).text);
+}
+
+/* `a` is the attribution of all these measures. */
+static void put_cause(const struct writer *t, const struct attribution *a, unsigned measures)
+{
+    const char *without = " Without it, ";
+    switch (a->kind) {
+    case ATTRIBUTION_NONE:
+        sim_unreachable();
+    case ATTRIBUTION_UNTESTED:
+        fputs("unknown, because the counterfactual runs reached their limit.\n", t->out);
+        return;
+    case ATTRIBUTION_NO_FAULT:
+        fputs("the settings, the network or the disks.", t->out);
+        without = " Without any fault, ";
+        break;
+    case ATTRIBUTION_ONE:
+        put_entries(t, a->entries, "");
+        break;
+    case ATTRIBUTION_TOGETHER:
+        fprintf(t->out, "a combination of %" PRIu32 " faults: ", size_of(a->entries));
+        put_entries(t, a->entries, ", and ");
+        without = " Without any one of them, ";
+        break;
+    case ATTRIBUTION_EITHER:
+        put_entries(t, a->entries, ", or ");
+        without = " Removing only one of them is not enough. Without both, ";
+        break;
+    case ATTRIBUTION_SEVERAL:
+        fputs(a->entries != 0 ? "several faults. The costliest is " : "several faults", t->out);
+        put_entries(t, a->entries, "");
+        without = a->entries != 0 ? without : " Without all of them, ";
+        break;
+    }
+    put_remarks(t, a);
+    if (t->ranking->count + t->ranking->untested == 0)
+        measures = 0; /* there was nothing to omit */
+    for (unsigned m = 0, shown = 0; m < MEASURE_COUNT; m++)
+        if (has(measures, m)) {
+            fputs(shown++ == 0 ? without : ", and ", t->out);
+            put_effect(t, m, a->kind == ATTRIBUTION_TOGETHER ? "at most " : "");
+        }
+    fputs(measures != 0 ? ".\n" : "\n", t->out);
+}
+
+void ranking_print_cause(FILE *out, const struct run_record *record, const struct ranking *ranking,
+                         enum measure measure)
+{
+    put_cause(&(struct writer){out, record, ranking}, &ranking->of[measure], MEASURE_BIT(measure));
+}
+
+static void put_label(const struct writer *t, unsigned measures)
+{
+    const char *const nouns[]
+        = {[MEASURE_CONDITION] = "first problem",
+           [MEASURE_DOWNTIME] = downtime_noun(t),
+           [MEASURE_STORM_ROUNDS] = plural(t->record->result.storm_count, "storm", "storms"),
+           [MEASURE_ELECTIONS] = "elections"};
+    fputs("Cause", t->out);
+    for (unsigned m = 0, shown = 0; m < MEASURE_COUNT; m++)
+        if (has(measures, m))
+            fprintf(t->out, " %s the %s", shown++ == 0 ? "of" : "and", nouns[m]);
+    fputs(": ", t->out);
+}
+
+/* ---- The other entries ----------------------------------------------------------------------- */
+
+/* Random timeouts alone change the downtime of a run by a small share. */
+static bool adds_downtime(const struct writer *t, const struct ranked_entry *e)
+{
+    const int64_t saved = e->saved.of[MEASURE_DOWNTIME];
+    return saved > blame_timeout(t->record->scenario)
+           || saved > t->ranking->whole.of[MEASURE_DOWNTIME] / 20;
+}
+
+static void put_other(const struct writer *t, const struct ranked_entry *e)
+{
+    const int64_t *saved = e->saved.of;
+    fputs("Also: ", t->out);
+    put_entry(t, e);
+    fputs(" adds ", t->out);
+    if (saved[MEASURE_DOWNTIME] > 0)
+        fprintf(t->out, "%s %s%s", phrase_time(saved[MEASURE_DOWNTIME]).text,
+                scenario_has_load(t->record->scenario) ? "without writes" : "of " LABEL_DOWNTIME,
+                saved[MEASURE_ELECTIONS] > 0 ? " and " : "");
+    if (saved[MEASURE_ELECTIONS] > 0)
+        fputs(phrase_counted((uint64_t) saved[MEASURE_ELECTIONS], "election").text, t->out);
+    fputs(e->is_remote ? ", perhaps only indirectly.\n" : ".\n", t->out);
+}
+
+static void put_others(const struct writer *t, uint32_t named)
+{
+    const struct ranking *r = t->ranking;
+    uint32_t shown = 0, rest = 0;
+    for (uint32_t i = 0; i < r->count; i++) {
+        const struct ranked_entry *e = &r->entries[i];
+        const bool has_cost = adds_downtime(t, e) || e->saved.of[MEASURE_ELECTIONS] > 0;
+        if (has(named, i) || !has_cost)
+            continue;
+        if (shown++ < OTHERS_MAX)
+            put_other(t, e);
+        else
+            rest++;
+    }
+    if (rest > 0)
+        fprintf(t->out, "--json lists %s with a smaller cost.\n",
+                phrase_counted(rest, "more fault").text);
+    if (r->untested > 0)
+        fprintf(t->out, "The cost of %s is unknown, because the number of runs is limited.\n",
+                phrase_counted(r->untested, r->count > 0 ? "more fault" : "fault").text);
+}
+
+void ranking_print(FILE *out, const struct run_record *record, const struct ranking *ranking,
+                   unsigned measures, bool names_measures)
+{
+    const struct writer t = {out, record, ranking};
+    uint32_t named = 0;
+    if (ranking->count + ranking->untested == 0)
+        return;
+    for (unsigned m = 0; m < MEASURE_COUNT; m++)
+        if (ranking->of[m].kind == ATTRIBUTION_NONE)
+            measures &= ~MEASURE_BIT(m);
+    for (unsigned m = 0, rest = measures; m < MEASURE_COUNT; m++) {
+        const struct attribution *a = &ranking->of[m];
+        unsigned alike = 0;
+        if (!has(rest, m))
+            continue;
+        for (unsigned k = m; k < MEASURE_COUNT; k++)
+            if (has(rest, k) && ranking->of[k].kind == a->kind
+                && ranking->of[k].entries == a->entries)
+                alike |= MEASURE_BIT(k);
+        put_label(&t, names_measures || alike != measures ? alike : 0);
+        put_cause(&t, a, alike);
+        rest &= ~alike;
+        named |= a->entries;
+    }
+    put_others(&t, named);
+}
+
+/* ---- JSON ------------------------------------------------------------------------------------ */
+
+static void put_entry_json(struct json *j, const struct run_record *record,
+                           const struct ranked_entry *e)
+{
+    json_begin(j, NULL, '{');
+    json_text(j, "entry", untested_entry_name(fault_entry_of(record->scenario, e->spec)).text);
+    json_text(j, "kind", kind_of(record, e)->name);
+    fault_json(j, "fault", e->first_fault);
+    json_number(j, "faults", e->fault_count);
+    json_number(j, "downtime_ns", e->saved.of[MEASURE_DOWNTIME]);
+    json_number(j, "storm_rounds", e->saved.of[MEASURE_STORM_ROUNDS]);
+    json_number(j, "elections", e->saved.of[MEASURE_ELECTIONS]);
+    json_end(j, '}');
+}
+
+void ranking_json(struct json *j, const struct run_record *record, const struct ranking *ranking)
+{
+#define MEASURE_KEY(name, key) key,
+    static const char *const measures[] = {MEASURES(MEASURE_KEY)};
+    static const char *const kinds[]
+        = {[ATTRIBUTION_ONE] = "one",           [ATTRIBUTION_TOGETHER] = "together",
+           [ATTRIBUTION_EITHER] = "either",     [ATTRIBUTION_SEVERAL] = "several",
+           [ATTRIBUTION_NO_FAULT] = "no_fault", [ATTRIBUTION_UNTESTED] = "untested"};
+    json_begin(j, "causes", '[');
+    for (uint32_t i = 0; i < ranking->count; i++)
+        put_entry_json(j, record, &ranking->entries[i]);
+    json_end(j, ']');
+    json_number(j, "untested_causes", ranking->untested);
+    json_begin(j, "attributions", '[');
+    for (unsigned m = 0; m < MEASURE_COUNT; m++) {
+        const struct attribution *a = &ranking->of[m];
+        if (a->kind == ATTRIBUTION_NONE)
+            continue;
+        json_begin(j, NULL, '{');
+        json_text(j, "of", measures[m]);
+        json_text(j, "kind", kinds[a->kind]);
+        json_begin(j, "causes", '[');
+        for (uint32_t i = 0; i < ranking->count; i++)
+            if (has(a->entries, i))
+                json_number(j, NULL, i);
+        json_end(j, ']');
+        json_end(j, '}');
+    }
+    json_end(j, ']');
+}

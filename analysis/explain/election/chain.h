@@ -1,0 +1,60 @@
+/* A causal chain: the events that led to a symptom, as sentences with their times. The chain of an
+ * election is ordered latest first, so each step is followed by its cause. */
+#ifndef CONCLAVE_EXPLAIN_ELECTION_CHAIN_H
+#define CONCLAVE_EXPLAIN_ELECTION_CHAIN_H
+
+#include <stdio.h>
+
+#include "analysis/base/json.h"
+#include "analysis/base/phrase.h"
+#include "analysis/explain/election/cause.h"
+#include "analysis/runner/run_one.h"
+#include "scenarios/language/text/arena.h"
+
+struct chain_step {
+    sim_ns at;
+    const char *text;
+};
+
+/* All zero is empty. If memory runs out, `arena.failed` is set. Free it with chain_clear(). */
+struct chain {
+    struct arena arena;
+    struct chain_step *steps;
+    size_t count;
+};
+
+/* Inserts a step into a chain that is ordered earliest first. It comes after the steps with the
+ * same time, or before them if it `is_first`. The text must be in the chain's arena. */
+void chain_insert(struct chain *chain, struct chain_step step, bool is_first);
+/* Appends the steps that led to an election. */
+void chain_add_election(struct chain *chain, const struct history *h,
+                        const struct run_record *record, const struct explanation *e);
+/* Continues "n2 stepped down" with a blank and the reason. */
+void step_down_print(FILE *out, const struct history *h, const struct run_record *record,
+                     const struct record *r);
+/* Writes what happened to a message that was lost or late, without a full stop. */
+void missed_message_print(FILE *out, const struct history *h, const struct run_record *record,
+                          struct missed_message message);
+/* Writes the steps with their times. Equal steps in a row share a line. */
+void chain_print_steps(FILE *out, const struct chain *chain);
+void chain_steps_json(struct json *j, const char *key, const struct chain *chain);
+/* Writes the steps below a heading. */
+void chain_print(FILE *out, const struct chain *chain);
+/* Writes the steps as the JSON array `backwards`. */
+void chain_json(struct json *j, const struct chain *chain);
+void chain_clear(struct chain *chain);
+
+/* The one name of a row of the run's faults: its entry in the scenario, such as "`faults.1`". */
+struct phrase fault_name(const struct run_record *record, uint32_t row);
+/* The same with its time, if the entry recurs. */
+struct phrase fault_occurrence_name(const struct run_record *record, uint32_t row);
+/* Writes its name and what it did: "`faults.1`: isolate n3 from 4 s to 6 s". */
+void fault_print(FILE *out, const struct run_record *record, uint32_t row);
+/* The same in parentheses, after a blank; nothing for NO_FAULT, and only the name for `known`. */
+void fault_print_aside(FILE *out, const struct run_record *record, uint32_t row, uint32_t known);
+/* Only the part after the colon. */
+void fault_print_itself(FILE *out, const struct run_record *record, uint32_t row);
+/* Only its time, after a blank: " from 4 s to 6 s". */
+void fault_print_time(FILE *out, const struct fault_row *f);
+
+#endif

@@ -1,0 +1,68 @@
+#include "analysis/explain/election/explain.h"
+
+#include "analysis/explain/past/replay.h"
+
+/* An election can fail round after round for hours. Of the time after its horizon, the causal chain
+ * shows only the winning votes and the old leader's step-down. */
+struct election_filter {
+    const struct election_row *row;
+    const struct leadership_row *previous; /* or NULL */
+    sim_ns horizon;
+    bool has_votes; /* for the winning term */
+};
+
+static bool is_needed(void *context, const struct record *r)
+{
+    struct election_filter *f = context;
+    const bool is_vote = r->kind == RECORD_VOTED && r->term == f->row->term;
+    f->has_votes |= is_vote;
+    const bool may_carry_vote
+        = f->has_votes && r->kind == RECORD_DELIVERED && r->node == f->row->winner;
+    const bool precedes_step_down = f->previous != NULL && r->at <= f->previous->end
+                                    && r->at >= f->previous->end - LATEST_ARRIVAL;
+    return r->at <= f->horizon || is_vote || may_carry_vote || precedes_step_down;
+}
+
+static bool replay_election(const struct run_record *record, uint64_t events_max,
+                            const struct election_row *row, struct sim_range window,
+                            struct history *h, struct failure *failure)
+{
+    struct election_filter filter = {.row = row,
+                                     .previous = leadership_before(&record->result, row),
+                                     .horizon = election_horizon(&record->result, row)};
+    h->filter = is_needed;
+    h->filter_context = &filter;
+    const bool good = replay_history(record, events_max, window, h, failure);
+    h->filter = NULL;
+    h->filter_context = NULL;
+    return good;
+}
+
+bool explain_again(const struct run_record *record, uint64_t events_max,
+                   const struct election_row *row, struct history *h, struct explanation *e,
+                   struct failure *failure)
+{
+    sim_ns end = row->decided == TIME_NONE ? row->started : row->decided;
+    sim_ns begin
+        = row->vacant != TIME_NONE && row->vacant < row->started ? row->vacant : row->started;
+    for (sim_ns back = SECOND;; back *= 4) {
+        const struct sim_range window
+            = {begin > back ? begin - back : 0, sim_add(end, LATEST_ARRIVAL)};
+        if (!replay_election(record, events_max, row, window, h, failure))
+            return false;
+        *e = explain_election(h, record->scenario, &record->result, row);
+        if (!e->incomplete || h->from == 0 || h->too_many)
+            return true;
+    }
+}
+
+bool explain_and_test(const struct run_record *record, uint64_t events_max,
+                      const struct election_row *row, struct history *h, struct explanation *e,
+                      struct blame *blame, struct failure *failure)
+{
+    struct counterfactuals x = {.record = record};
+    if (!explain_again(record, events_max, row, h, e, failure))
+        return false;
+    *blame = blame_election(&x, row, &e->cause, &e->fault);
+    return counterfactuals_close(&x, failure);
+}

@@ -1,0 +1,257 @@
+#include "analysis/explain/election/headline.h"
+
+#include "analysis/base/phrase.h"
+#include "analysis/explain/election/chain.h"
+#include "analysis/problems/problems.h"
+#include "analysis/record/phrase_node.h"
+#include "analysis/runner/summary/fault_words.h"
+#include "analysis/runner/summary/own_words.h"
+#include "scenarios/language/text/wording.h"
+#include "sim/cluster/needs.h"
+
+/* What a fault does to processes. The words follow a subject. */
+static const struct process_effect {
+    enum root_cause cause;
+    enum fault_effect effect;
+    const char *one, *several;
+} process_effects[] = {
+    {ROOT_CRASH, FAULT_CRASHES, "crashed", "crashed"},
+    {ROOT_STOP, FAULT_SHUTS_DOWN, "was shut down", "were shut down"},
+    {ROOT_PAUSE, FAULT_PAUSES, "was paused", "were paused"},
+    {ROOT_DISK, FAULT_STALLS, "waited for a stalled disk", "waited for stalled disks"},
+};
+
+/* ---- The cause ------------------------------------------------------------------------------- */
+
+/* Whether the fault hit the node that became leader last before it, and that still led. If leaders
+ * need nobody, an earlier one counts, too. */
+static bool hit_leader(const struct run_record *record, uint32_t fault)
+{
+    const struct run_result *result = &record->result;
+    const bool counts_earlier = needs_of(record->scenario).what == NEEDS_NOBODY;
+    const sim_ns at = result->faults[fault].begin;
+    for (uint32_t i = result->leadership_count; i-- > 0;) {
+        const struct leadership_row *l = &result->leaderships[i];
+        /* A node that the fault restarts can lead at once. */
+        if (l->begin > at || (l->begin == at && fault_does(result, fault, FAULT_STARTS)))
+            continue;
+        const bool is_hit = l->end >= at && fault_hits(result, fault, l->node);
+        if (is_hit || !counts_earlier)
+            return is_hit;
+    }
+    return false;
+}
+
+static uint32_t hit_count(const struct run_result *result, uint32_t fault, node_id first,
+                          node_id end)
+{
+    uint32_t count = 0;
+    for (node_id id = first; id < end; id++)
+        count += fault_hits(result, fault, id);
+    return count;
+}
+
+/* Names the fault's targets by their role, and sets *several. NULL: the role is unclear. */
+static const char *subject_of(const struct run_record *record, uint32_t fault, sim_ns lost_at,
+                              bool *several)
+{
+    const struct scenario *s = record->scenario;
+    const struct run_result *result = &record->result;
+    const uint32_t members = hit_count(result, fault, 0, s->nodes);
+    const uint32_t services = hit_count(result, fault, s->nodes, s->nodes + s->services);
+    *several = false;
+    if (hit_leader(record, fault))
+        return "the leader";
+    if (needs_of(s).what == NEEDS_STORE && members == 0 && services > 0) {
+        *several = services > 1 && services < s->services;
+        return services == s->services ? "the store"
+               : *several              ? "servers of the store"
+                                       : "a server of the store";
+    }
+    *several = members + services > 1;
+    if (lost_at != result->faults[fault].begin)
+        return NULL;
+    return *several ? "nodes that the leader needs" : "a node that the leader needs";
+}
+
+/* The only target of a partition, or NODE_NONE. */
+static node_id isolated_by(const struct run_result *result, uint32_t fault)
+{
+    if (!fault_does(result, fault, FAULT_CUTS))
+        return NODE_NONE;
+    const struct fault_row *f = &result->faults[fault];
+    return f->target_count == 1 ? result->fault_targets[f->target_begin] : NODE_NONE;
+}
+
+bool headline_one_way(FILE *out, const struct run_record *record, uint32_t fault)
+{
+    const node_id node = isolated_by(&record->result, fault);
+    const enum fault_direction direction
+        = node == NODE_NONE ? DIRECTION_BOTH
+                            : fault_direction_of(record, &record->result.faults[fault]);
+    if (direction == DIRECTION_BOTH)
+        return false;
+    if (hit_leader(record, fault))
+        wording_put(out, &record->scenario->wording, "the leader ");
+    fprintf(out, "%s could %s", phrase_node(record->scenario, node).text,
+            direction == DIRECTION_IN ? "send but not receive" : "receive but not send");
+    return true;
+}
+
+/* How the fault isolated the leader when it began at `lost_at`; the nodes that the leader needs
+ * follow. NULL: it did not. */
+static const char *isolation_words(const struct run_result *result, enum root_cause cause,
+                                   uint32_t fault, sim_ns lost_at)
+{
+    if (fault == NO_FAULT || result->faults[fault].begin != lost_at
+        || cause != cause_of_isolation(result, fault))
+        return NULL;
+    if (cause == ROOT_PARTITION)
+        return "a partition separated the leader from ";
+    if (cause == ROOT_LOSS)
+        return "total packet loss separated the leader from ";
+    if (cause != ROOT_DELAY)
+        return NULL;
+    return fault_does(result, fault, FAULT_HOLDS)
+               ? "held messages separated the leader from "
+               : "latency above the timeout separated the leader from ";
+}
+
+/* A fault whose only target did not lead. False: it is no such crash. */
+static bool put_earlier_crash(FILE *out, const struct run_record *record, uint32_t fault)
+{
+    const struct run_result *result = &record->result;
+    if (!fault_does(result, fault, FAULT_CRASHES) || result->faults[fault].target_count != 1)
+        return false;
+    const node_id node = result->fault_targets[result->faults[fault].target_begin];
+    fprintf(out, "%s %s", phrase_node(record->scenario, node).text,
+            fault_does(result, fault, FAULT_ERASES) ? "started without its data" : "had crashed");
+    return true;
+}
+
+void headline_cause(FILE *out, const struct run_record *record, enum root_cause cause,
+                    uint32_t fault, sim_ns lost_at, const char *otherwise)
+{
+    const struct run_result *result = &record->result;
+    const struct wording *wording = &record->scenario->wording;
+    const enum leader_need need = needs_of(record->scenario).what;
+    const char *partition = isolation_words(result, cause, fault, lost_at);
+    for (size_t i = 0; i < sizeof process_effects / sizeof *process_effects; i++) {
+        bool several = false;
+        const char *subject = cause == process_effects[i].cause
+                                      && fault_does(result, fault, process_effects[i].effect)
+                                  ? subject_of(record, fault, lost_at, &several)
+                                  : NULL;
+        if (subject == NULL)
+            continue;
+        wording_put(out, wording, subject);
+        fprintf(out, " %s", several ? process_effects[i].several : process_effects[i].one);
+        return;
+    }
+    if (cause == ROOT_CRASH && put_earlier_crash(out, record, fault))
+        return;
+    if (cause == ROOT_PARTITION && headline_one_way(out, record, fault))
+        return;
+    if (cause == ROOT_TRANSFER && fault_does(result, fault, FAULT_SHUTS_DOWN)
+        && hit_leader(record, fault)) {
+        wording_put(out, wording, "the leader was shut down, and transferred its leadership");
+    } else if (partition != NULL) {
+        wording_put(out, wording, partition);
+        wording_put(out, wording, need == NEEDS_NOBODY ? "other nodes" : leader_need_texts[need]);
+    } else if (cause == ROOT_PARTITION && isolated_by(result, fault) != NODE_NONE) {
+        fprintf(out, "%s was isolated",
+                phrase_node(record->scenario, isolated_by(result, fault)).text);
+    } else {
+        wording_put(out, wording, otherwise);
+    }
+}
+
+/* ---- The settings ---------------------------------------------------------------------------- */
+
+/* Whether the candidate waited for a silent leader for about as long as `silence` says. */
+static bool waited_for_silence(const struct scenario *s, const struct explanation *e)
+{
+    const unsigned of_silence = 1u << ROOT_CRASH | 1u << ROOT_PAUSE | 1u << ROOT_PARTITION
+                                | 1u << ROOT_LOSS | 1u << ROOT_DELAY | 1u << ROOT_TIMEOUT
+                                | 1u << ROOT_DISK;
+    const char *text = own_words(s)->silence;
+    if (text == NULL || e->timer == NULL || e->armed == NULL || e->leader == NODE_NONE
+        || e->leader == e->candidate || !own_words_of_timer(s, e->timer->detail).detects)
+        return false;
+    const sim_ns timeout = own_words_time(s, e->candidate, text), lost = e->election->vacant;
+    if (timeout == 0)
+        return false;
+    /* The first tick can come at once. A store counts from the last renewal before the loss. */
+    return s->services == 0 ? e->armed->kind == RECORD_DELIVERED
+                                  && e->timer->at - e->armed->at >= timeout - timeout / 5
+                            : (of_silence >> e->cause & 1) != 0
+                                  && (lost == TIME_NONE || e->timer->at - lost >= timeout / 3);
+}
+
+/* The node measured its wait with its own clock, so the real wait can differ from the setting. */
+static void put_drift(FILE *out, const char *before, const struct history *h,
+                      const struct run_record *record, const struct record *timer)
+{
+    const struct record *drift
+        = history_last_change(h, timer->node, INTEREST(CLOCK_DRIFTED), timer->at);
+    if (drift == NULL || fault_of(drift) == NO_FAULT)
+        return;
+    fputs(before, out);
+    own_words_put(out, record->scenario, timer->node,
+                  "{node} measured that time with a clock whose rate had changed (");
+    fault_print(out, record, fault_of(drift));
+    fputs(").", out);
+}
+
+void headline_split_brain(FILE *out, const char *before, const struct run_record *record,
+                          const struct election_row *row)
+{
+    for (uint32_t i = 0; i < record->result.overlap_count && row->outcome == ELECTION_WON; i++) {
+        const struct overlap_row *o = &record->result.overlaps[i];
+        if (o->begin != row->decided || !split_brain_is_overlap(record->scenario, o))
+            continue;
+        fputs(before, out);
+        own_words_put(out, record->scenario, o->older == row->winner ? o->newer : o->older,
+                      "{node} stayed leader, too. This split brain lasted until ");
+        fprintf(out, "%s.", o->open ? "the run ended" : phrase_instant(o->end).text);
+    }
+}
+
+void headline_return(FILE *out, const char *before, const struct history *h,
+                     const struct run_record *record, const struct explanation *e)
+{
+    const struct run_result *result = &record->result;
+    const struct record *end = e->deposed != NULL ? e->deposed : e->deposal;
+    const bool was_deposed = end != NULL && end->detail == STEP_DOWN_HIGHER_TERM;
+    if (!was_deposed || isolated_by(result, e->fault) != e->candidate
+        || !own_words_have_terms(record->scenario) || e->first_candidacy->kind != RECORD_CAMPAIGNED)
+        return;
+    const struct fault_row *f = &result->faults[e->fault];
+    const struct record *told = history_cause(h, end);
+    const bool was_isolated = f->begin <= e->first_candidacy->at && e->first_candidacy->at < f->end;
+    if (!was_isolated || end->at < f->end || told == NULL || told->kind != RECORD_DELIVERED)
+        return;
+    fputs(before, out);
+    own_words_put(out, record->scenario, e->candidate,
+                  "{node} raised its term while it was isolated, and deposed the leader when it "
+                  "returned.");
+}
+
+void headline_settings(FILE *out, const char *before, const struct history *h,
+                       const struct run_record *record, const struct explanation *e)
+{
+    const struct scenario *s = record->scenario;
+    const bool waited = waited_for_silence(s, e);
+    /* Followers that time out by themselves do not wait for the leader to give up. */
+    if (e->gave_up != NULL && (s->services > 0 || !waited)) {
+        fputs(before, out);
+        own_words_put(out, s, e->gave_up->node, "{node} stepped down");
+        step_down_print(out, h, record, e->gave_up);
+        fputc('.', out);
+    }
+    if (waited) {
+        fputs(before, out);
+        own_words_put(out, s, e->candidate, own_words(s)->silence);
+        put_drift(out, before, h, record, e->timer);
+    }
+}

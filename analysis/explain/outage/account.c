@@ -1,0 +1,455 @@
+#include "analysis/explain/outage/account.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/base/array.h"
+#include "analysis/base/builder.h"
+#include "analysis/explain/outage/explain.h"
+#include "analysis/explain/outage/history.h"
+#include "analysis/explain/outage/wait_words.h"
+
+#define SMALL_SHARE 50 /* a part below 1/50 of the outage belongs to "the rest" */
+
+#define CANDIDACIES (INTEREST(CAMPAIGNED) | INTEREST(PRE_CAMPAIGNED))
+#define FAULT_EVENTS (INTEREST(FAULT_BEGAN) | INTEREST(FAULT_ENDED))
+
+struct accountant {
+    const struct run_record *record;
+    struct account *account;
+    uint32_t blamed, second; /* faults, as in struct blame */
+    const struct history *history;
+    uint32_t facts; /* the enum wait_fact about the outage */
+    /* Of the period that walk() accounts for: */
+    struct sim_range period;
+    sim_ns first_candidacy; /* or SIM_FOREVER */
+};
+
+static bool is_one_of(const struct record *r, uint64_t kinds)
+{
+    return (kinds >> r->kind & 1) != 0;
+}
+
+/* ---- Parts ----------------------------------------------------------------------------------- */
+
+static void add_node(struct outage_part *part, node_id node)
+{
+    uint32_t place = 0;
+    if (node == NODE_NONE || part->node_count > PART_NODES_MAX)
+        return;
+    while (place < part->node_count && part->nodes[place] < node)
+        place++;
+    if (place < part->node_count && part->nodes[place] == node)
+        return;
+    if (part->node_count++ == PART_NODES_MAX)
+        return;
+    memmove(part->nodes + place + 1, part->nodes + place,
+            (part->node_count - 1 - place) * sizeof *part->nodes);
+    part->nodes[place] = node;
+}
+
+/* Nodes with different options wait for different times, so they share no part. */
+static bool have_one_name(const struct scenario *s, const struct outage_part *part,
+                          const struct outage_part *piece, node_id node)
+{
+    if (part->kind != piece->kind || part->fault != piece->fault)
+        return false;
+    if (part->kind != PART_WAIT)
+        return true;
+    const bool is_same_wait = part->words == piece->words && part->timer == piece->timer
+                              && part->is_after_candidacy == piece->is_after_candidacy;
+    return is_same_wait
+           && memcmp(s->configs[part->nodes[0]], s->configs[node], s->algorithm->config_size) == 0;
+}
+
+/* Adds the time to the part with the name of `piece`. Nodes can be NODE_NONE. */
+static void book(struct accountant *a, struct outage_part piece, struct sim_range time,
+                 node_id node, node_id peer)
+{
+    struct account *account = a->account;
+    size_t i = 0;
+    if (time.max <= time.min)
+        return;
+    while (i < account->count
+           && !have_one_name(a->record->scenario, &account->parts[i], &piece, node))
+        i++;
+    piece.begin = time.min;
+    if (i == account->count
+        && !ARRAY_APPEND(&account->arena, account->parts, account->count, piece))
+        return;
+    struct outage_part *part = &account->parts[i];
+    part->begin = time.min < part->begin ? time.min : part->begin;
+    part->duration += time.max - time.min;
+    part->pieces++;
+    add_node(part, node);
+    add_node(part, peer);
+}
+
+static struct outage_part piece_of(enum part_kind kind, uint32_t fault)
+{
+    return (struct outage_part){.kind = kind, .fault = fault};
+}
+
+static void book_time(struct accountant *a, enum part_kind kind, uint32_t fault, sim_ns from,
+                      sim_ns to)
+{
+    book(a, piece_of(kind, fault), (struct sim_range){from, to}, NODE_NONE, NODE_NONE);
+}
+
+static int by_begin(const void *first, const void *second)
+{
+    const struct outage_part *a = first, *b = second;
+    return (a->begin > b->begin) - (a->begin < b->begin);
+}
+
+static void gather_rest(struct accountant *a, sim_ns length)
+{
+    struct account *account = a->account;
+    size_t kept = 0;
+    sim_ns rest = 0, sum = 0;
+    for (size_t i = 0; i < account->count; i++) {
+        const struct outage_part part = account->parts[i];
+        sum += part.duration;
+        if (part.kind == PART_REST || part.duration < length / SMALL_SHARE)
+            rest += part.duration;
+        else
+            account->parts[kept++] = part;
+    }
+    sim_assert(sum == length || account->arena.failed);
+    if (kept > 1)
+        qsort(account->parts, kept, sizeof *account->parts, by_begin);
+    account->count = kept;
+    if (rest > 0)
+        account->parts[account->count++]
+            = (struct outage_part){.kind = PART_REST, .duration = rest, .fault = NO_FAULT};
+}
+
+/* ---- The walk along the causes --------------------------------------------------------------- */
+
+/* The cause; for a record without one, the previous record of that instant. Nothing causes a fault.
+ */
+static const struct record *step_back(const struct history *h, const struct record *r)
+{
+    if (r->cause != r->number)
+        return history_cause(h, r);
+    return !is_one_of(r, FAULT_EVENTS) && r > h->records && r[-1].at == r->at ? r - 1 : NULL;
+}
+
+/* The part of the period from `earlier`, which can be NULL, to `later`. */
+static struct sim_range time_between(const struct accountant *a, const struct record *earlier,
+                                     const struct record *later)
+{
+    const bool is_inside = earlier != NULL && earlier->at > a->period.min;
+    return (struct sim_range){is_inside ? earlier->at : a->period.min, later->at};
+}
+
+static bool began_candidacy(const struct history *h, const struct record *event)
+{
+    for (const struct record *r = event + 1; r < h->records + h->count && r->at == event->at; r++)
+        if (is_one_of(r, CANDIDACIES) && r->cause == event->number)
+            return true;
+    return false;
+}
+
+/* `totals` says how long each timer ran on the way, before the first candidacy and after it. */
+static sim_ns *total_of(const struct accountant *a, sim_ns *totals, const struct record *r)
+{
+    return &totals[2 * (size_t) r->detail + (r->at > a->first_candidacy)];
+}
+
+static struct outage_part name_wait(const struct accountant *a, sim_ns *totals,
+                                    const struct record *set, const struct record *fired)
+{
+    const bool is_after = fired->at > a->first_candidacy;
+    struct wait wait = {.node = fired->node,
+                        .timer = fired->detail,
+                        .facts = a->facts | fired->flags,
+                        .length = fired->at - set->at,
+                        .total = *total_of(a, totals, fired)};
+    /* The timer may also have run in the part of the period that the history has lost. */
+    wait.total += a->history->from > a->period.min ? a->history->from - a->period.min : 0;
+    wait.facts |= is_after ? WAIT_AFTER_CANDIDACY : 0;
+    wait.facts |= set->kind == RECORD_DELIVERED ? WAIT_SET_BY_MESSAGE : 0;
+    wait.facts |= began_candidacy(a->history, set) ? WAIT_SET_BY_CANDIDACY : 0;
+    return (struct outage_part){.kind = PART_WAIT,
+                                .fault = NO_FAULT,
+                                .words = wait_text(a->record->scenario, &wait),
+                                .timer = wait.timer,
+                                .is_after_candidacy = is_after};
+}
+
+static uint32_t if_blamed(const struct accountant *a, const struct record *r)
+{
+    const uint32_t fault = fault_of(r);
+    return fault == a->blamed || fault == a->second ? fault : NO_FAULT;
+}
+
+static struct outage_part name_message(const struct accountant *a, const struct record *sent)
+{
+    const struct record *hold = sent->kind == RECORD_SENT ? message_hold(a->history, sent) : NULL;
+    if (hold == NULL)
+        return piece_of(PART_MESSAGES, sent->kind == RECORD_SENT ? if_blamed(a, sent) : NO_FAULT);
+    return piece_of(hold->flags != 0 ? PART_RETRANSMISSIONS : PART_HOLD, if_blamed(a, hold));
+}
+
+/* What was due during a pause happens at its end. Returns the time before the pause. */
+static struct sim_range book_pause(struct accountant *a, const struct record *r,
+                                   struct sim_range time)
+{
+    const struct record *resumed
+        = history_last_change(a->history, r->node, INTEREST(RESUMED), r->at);
+    if (resumed == NULL || resumed->at != r->at)
+        return time;
+    const struct record *paused
+        = history_last_change(a->history, r->node, INTEREST(PAUSED), r->at - 1);
+    if (paused == NULL)
+        return time;
+    const sim_ns from = paused->at > time.min ? paused->at : time.min;
+    book(a, piece_of(PART_PAUSE, fault_of(paused)), (struct sim_range){from, time.max}, r->node,
+         NODE_NONE);
+    return (struct sim_range){time.min, from};
+}
+
+/* The later record names the time between the two. */
+static void book_step(struct accountant *a, sim_ns *totals, const struct record *earlier,
+                      const struct record *r)
+{
+    const struct sim_range time = book_pause(a, r, time_between(a, earlier, r));
+    switch (r->kind) {
+    case RECORD_TIMER_FIRED:
+        book(a, name_wait(a, totals, earlier, r), time, r->node, NODE_NONE);
+        return;
+    case RECORD_DELIVERED:
+    case RECORD_LOST:
+        book(a, name_message(a, earlier), time, r->node, r->peer);
+        return;
+    case RECORD_DISCONNECTED:
+        book(a,
+             r->detail == DISCONNECT_SILENT ? piece_of(PART_RETRANSMISSIONS, if_blamed(a, r))
+                                            : name_message(a, earlier),
+             time, r->node, r->peer);
+        return;
+    case RECORD_RETRANSMITTED:
+        book(a, piece_of(PART_RETRANSMISSIONS, if_blamed(a, r)), time, r->node, r->peer);
+        return;
+    case RECORD_SENT:
+    case RECORD_SYNCED:
+        book(a, piece_of(PART_DISK, NO_FAULT), time, r->node, NODE_NONE);
+        return;
+    case RECORD_STARTED:
+    case RECORD_CRASHED:
+        book(a, piece_of(PART_PROCESS, NO_FAULT), time, r->node, NODE_NONE);
+        return;
+    default:
+        book_time(a, PART_REST, NO_FAULT, time.min, time.max);
+    }
+}
+
+/* The record without a cause takes the remaining time. */
+static void book_origin(struct accountant *a, const struct record *r)
+{
+    const uint32_t fault = is_one_of(r, FAULT_EVENTS) ? fault_of(r) : NO_FAULT;
+    struct outage_part piece = piece_of(fault == NO_FAULT ? PART_REST : PART_UNTIL_FAULT, fault);
+    book(a, piece, (struct sim_range){a->period.min, r->at}, NODE_NONE, NODE_NONE);
+}
+
+static void walk(struct accountant *a, const struct record *last)
+{
+    const struct history *h = a->history;
+    sim_ns *totals
+        = calloc(2 * (size_t) a->record->scenario->algorithm->timer_count + 1, sizeof(sim_ns));
+    a->account->arena.failed |= totals == NULL;
+    if (totals == NULL)
+        return;
+    for (const struct record *r = last; r != NULL && r->at > a->period.min; r = step_back(h, r))
+        if (r->kind == RECORD_TIMER_FIRED)
+            *total_of(a, totals, r) += r->at - time_between(a, step_back(h, r), r).min;
+    for (const struct record *r = last, *earlier; r != NULL && r->at > a->period.min; r = earlier) {
+        earlier = step_back(h, r);
+        if (earlier == NULL)
+            book_origin(a, r);
+        else if (earlier->at < r->at)
+            book_step(a, totals, earlier, r);
+    }
+    free(totals);
+}
+
+/* ---- The periods of an outage ---------------------------------------------------------------- */
+
+static const struct record *first_of(const struct history *h, uint64_t kinds, struct sim_range time)
+{
+    for (size_t i = history_since(h, time.min); i < h->count && h->records[i].at <= time.max; i++)
+        if (is_one_of(&h->records[i], kinds))
+            return &h->records[i];
+    return NULL;
+}
+
+static const struct record *last_of(const struct history *h, uint64_t kinds, struct sim_range time)
+{
+    for (size_t i = history_since(h, sim_add(time.max, 1));
+         i-- > 0 && h->records[i].at >= time.min;)
+        if (is_one_of(&h->records[i], kinds))
+            return &h->records[i];
+    return NULL;
+}
+
+/* The event that made a leader usable. The likeliest kinds come first. */
+static const struct record *recovery_at(const struct history *h, sim_ns at)
+{
+    static const uint64_t kinds[]
+        = {INTEREST(LED), FAULT_EVENTS, INTEREST(FOLLOWED) | INTEREST(MEMBER), INTEREST_ALL};
+    const struct record *r = NULL;
+    for (size_t i = 0; r == NULL && i < sizeof kinds / sizeof *kinds; i++)
+        r = last_of(h, kinds[i], (struct sim_range){at, at});
+    return r;
+}
+
+/* A period in which an election was possible. Without a recovery, its last candidacy ends the walk.
+ */
+static void book_period(struct accountant *a, struct sim_range period, bool recovers)
+{
+    if (period.max <= period.min)
+        return;
+    const struct record *first = first_of(a->history, CANDIDACIES, period);
+    const struct record *last
+        = recovers ? recovery_at(a->history, period.max) : last_of(a->history, CANDIDACIES, period);
+    a->period = period;
+    a->first_candidacy = first == NULL ? SIM_FOREVER : first->at;
+    book_time(a, recovers ? PART_REST : PART_UNDECIDED, NO_FAULT,
+              last == NULL ? period.min : last->at, period.max);
+    if (last != NULL)
+        walk(a, last);
+}
+
+/* The time after `from` in which a fault let no election succeed, although there were enough nodes.
+ * It is far longer than an election. If the fault only removes nodes or links, the others should
+ * elect a leader without them, so the outage must also end with the fault. */
+static struct sim_range hindered_time(const struct accountant *a, const struct outage *outage,
+                                      sim_ns from, uint32_t fault)
+{
+    const struct run_result *result = &a->record->result;
+    const struct sim_range none = {0, 0};
+    if (fault == NO_FAULT)
+        return none;
+    const sim_ns reach = blame_reach(a->record->scenario), healed = fault_end(result, fault);
+    const struct record *first
+        = first_of(a->history, CANDIDACIES, (struct sim_range){from, outage->end});
+    if (first == NULL)
+        return none;
+    const sim_ns since = a->history->from > from ? from : first->at;
+    const sim_ns begun = result->faults[fault].begin;
+    const struct sim_range time
+        = {begun > since ? begun : since, healed < outage->end ? healed : outage->end};
+    const enum root_cause effect = cause_of_isolation(result, fault);
+    const bool disturbs = effect == ROOT_LOSS || effect == ROOT_DELAY || effect == ROOT_DISK;
+    const bool ends_with_it = healed <= outage->end ? outage->end - healed <= reach : outage->open;
+    return time.max - time.min > reach && (disturbs || ends_with_it) ? time : none;
+}
+
+/* If the outage began without a quorum, the counterfactual runs know its fault best. */
+static uint32_t fault_of_blockage(const struct accountant *a, const struct outage *outage,
+                                  const struct blockage *b)
+{
+    const bool is_blamed = a->blamed != NO_FAULT && b->begin <= outage->begin
+                           && a->record->result.faults[a->blamed].begin <= outage->begin
+                           && fault_end(&a->record->result, a->blamed) > outage->begin;
+    return is_blamed ? a->blamed : b->fault;
+}
+
+static void book_periods(struct accountant *a, const struct outage *outage,
+                         const struct outage_history *past)
+{
+    sim_ns at = outage->begin;
+    for (size_t i = 0; i < past->blockage_count; i++) {
+        const struct blockage *b = &past->blockages[i];
+        const struct sim_range time
+            = {b->begin > at ? b->begin : at, b->end < outage->end ? b->end : outage->end};
+        if (time.max <= time.min)
+            continue;
+        struct outage_part piece = piece_of(PART_NO_QUORUM, fault_of_blockage(a, outage, b));
+        piece.words = builder_format(&a->account->arena, "%s", quorum_loss_reason(&b->first).text);
+        book_period(a, (struct sim_range){at, time.min}, false);
+        book(a, piece, time, NODE_NONE, NODE_NONE);
+        a->facts |= WAIT_AFTER_BLOCKAGE;
+        at = time.max;
+    }
+    const uint32_t faults[] = {a->second, a->blamed};
+    for (size_t i = 0; i < sizeof faults / sizeof *faults; i++) {
+        const struct sim_range hindered = hindered_time(a, outage, at, faults[i]);
+        if (hindered.max <= hindered.min)
+            continue;
+        book_period(a, (struct sim_range){at, hindered.min}, false);
+        book_time(a, PART_HINDERED, faults[i], hindered.min, hindered.max);
+        a->facts |= WAIT_AFTER_BLOCKAGE;
+        at = hindered.max;
+    }
+    book_period(a, (struct sim_range){at, outage->end}, !outage->open);
+}
+
+/* Books the time of a row of the result's outages from `begin` to `end`. */
+static bool book_outage(struct accountant *a, uint64_t events_max, const struct outage_row *row,
+                        struct sim_range time, struct failure *failure)
+{
+    const struct outage outage
+        = {.begin = time.min, .end = time.max, .open = row->open || time.max < row->end};
+    struct outage_history past;
+    const bool good = outage_history_find(a->record, events_max, time, &past, failure);
+    a->history = &past.history;
+    a->facts = row->cause == OUTAGE_STOP || row->cause == OUTAGE_TRANSFER ? WAIT_AFTER_HANDOVER : 0;
+    if (good)
+        book_periods(a, &outage, &past);
+    a->history = NULL;
+    outage_history_clear(&past);
+    return good;
+}
+
+#define REPLAYS_MAX 4u /* further times without a leader in one outage of writes are "the rest" */
+
+bool account_find(const struct run_record *record, uint64_t events_max, const struct outage *outage,
+                  const struct blame *blame, struct account *account, struct failure *failure)
+{
+    const struct run_result *result = &record->result;
+    struct accountant a
+        = {.record = record, .account = account, .blamed = blame->fault, .second = blame->second};
+    *account = (struct account){.is_of_writes = outage->kind == OUTAGE_OF_WRITES};
+    sim_ns at = outage->begin;
+    for (uint32_t i = 0, replays = 0; i < result->outage_count; i++) {
+        const struct outage_row *row = &result->outages[i];
+        const struct sim_range time
+            = {row->begin > at ? row->begin : at, row->end < outage->end ? row->end : outage->end};
+        if (time.max <= time.min)
+            continue;
+        book_time(&a, PART_WITH_LEADER, NO_FAULT, at, time.min);
+        if (replays++ >= REPLAYS_MAX)
+            book_time(&a, PART_REST, NO_FAULT, time.min, time.max);
+        else if (!book_outage(&a, events_max, row, time, failure))
+            return false;
+        at = time.max;
+    }
+    book_time(&a, PART_WITH_LEADER, at == outage->begin ? a.blamed : NO_FAULT, at, outage->end);
+    gather_rest(&a, outage->end - outage->begin);
+    account_put_into_words(account, record);
+    return arena_check(&account->arena, failure);
+}
+
+bool account_of_election(const struct run_record *record, uint64_t events_max,
+                         const struct election_row *row, const struct blame *blame,
+                         struct account *account, struct failure *failure)
+{
+    const struct run_result *result = &record->result;
+    const sim_ns end = row->outcome == ELECTION_OPEN ? result->ended_at : row->decided;
+    *account = (struct account){.count = 0};
+    for (uint32_t i = 0; i < result->outage_count && row->outcome != ELECTION_FAILED; i++) {
+        const struct outage_row *o = &result->outages[i];
+        const struct outage outage = {i, OUTAGE_OF_LEADER, o->begin, o->end, o->open};
+        if (o->begin < end && end <= o->end)
+            return account_find(record, events_max, &outage, blame, account, failure);
+    }
+    return true;
+}
+
+void account_clear(struct account *account)
+{
+    arena_free(&account->arena);
+    *account = (struct account){.count = 0};
+}

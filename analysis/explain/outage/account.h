@@ -1,0 +1,73 @@
+/* The account of an outage: a few parts that add up to its length, with the setting behind each
+ * wait. It follows the causes of the outage's last event back to its begin. */
+#ifndef CONCLAVE_EXPLAIN_OUTAGE_ACCOUNT_H
+#define CONCLAVE_EXPLAIN_OUTAGE_ACCOUNT_H
+
+#include <stdio.h>
+
+#include "analysis/base/json.h"
+#include "analysis/runner/run_one.h"
+#include "scenarios/language/text/arena.h"
+
+enum part_kind {
+    PART_WAIT, /* for a timer */
+    PART_MESSAGES,
+    PART_RETRANSMISSIONS,
+    PART_HOLD,
+    PART_DISK,
+    PART_PAUSE,
+    PART_PROCESS,     /* it was starting, or shutting down */
+    PART_NO_QUORUM,   /* too few nodes for any leader */
+    PART_HINDERED,    /* elections failed for as long as a fault lasted */
+    PART_UNTIL_FAULT, /* the recovery began with a fault, or with its end */
+    PART_UNDECIDED,   /* the run ended, or the quorum was lost, before anybody won */
+    PART_WITH_LEADER, /* of an outage of writes */
+    PART_REST         /* small parts, and time without a recorded cause */
+};
+
+#define PART_NODES_MAX 5u
+
+struct outage_part {
+    enum part_kind kind;
+    sim_ns begin; /* of its first piece */
+    sim_ns duration;
+    uint32_t pieces;
+    node_id nodes[PART_NODES_MAX]; /* in order */
+    uint32_t node_count;           /* above PART_NODES_MAX: there are more */
+    uint32_t fault;                /* a row of the result, or NO_FAULT */
+    const char *words;             /* of wait_text() or quorum_loss_reason(); or NULL */
+    uint32_t timer;                /* of PART_WAIT */
+    bool is_after_candidacy;       /* of PART_WAIT */
+    const char *what;              /* the part in words */
+    const char *setting;           /* that decides its length, or NULL */
+};
+
+/* All zero is an empty account. Its texts live as long as it and the scenario. */
+struct account {
+    struct outage_part *parts; /* in the order of their begin; "the rest" is last */
+    size_t count;
+    bool is_of_writes;
+    struct arena arena;
+};
+
+struct blame;
+struct outage;
+
+/* Repeats the run. `blame` has the faults behind the outage. False: *failure says why. Call
+ * account_clear() in any case. */
+bool account_find(const struct run_record *record, uint64_t events_max, const struct outage *outage,
+                  const struct blame *blame, struct account *account, struct failure *failure);
+/* The same for the outage that an election ended. The account is empty if there was none. */
+bool account_of_election(const struct run_record *record, uint64_t events_max,
+                         const struct election_row *row, const struct blame *blame,
+                         struct account *account, struct failure *failure);
+void account_clear(struct account *account);
+
+/* For account_find(): sets `what` and `setting` of each part. */
+void account_put_into_words(struct account *account, const struct run_record *record);
+/* Writes whole lines, which follow a paragraph; nothing if no part has a cause. */
+void account_print(FILE *out, const struct scenario *scenario, const struct account *account);
+/* Writes the member `outage_parts`. */
+void account_json(struct json *j, const struct account *account);
+
+#endif

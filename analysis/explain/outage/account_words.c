@@ -1,0 +1,157 @@
+/* Puts the account of an outage into words, and prints it. */
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/explain/election/chain.h"
+#include "analysis/explain/outage/account.h"
+#include "analysis/explain/outage/wait_words.h"
+#include "analysis/record/phrase_node.h"
+#include "scenarios/language/text/wording.h"
+
+#define SUBJECT "{node} "
+
+static void put_nodes(FILE *out, const struct scenario *s, const struct outage_part *part)
+{
+    if (part->node_count > PART_NODES_MAX) {
+        fputs("several nodes", out);
+        return;
+    }
+    for (uint32_t i = 0; i < part->node_count; i++) {
+        const char *before = i == 0 ? "" : i + 1 < part->node_count ? ", " : " and ";
+        fprintf(out, "%s%s", before, phrase_node(s, part->nodes[i]).text);
+    }
+}
+
+/* Whether the same wait also has a part before the first candidacy. */
+static bool is_repeated(const struct account *account, const struct outage_part *part)
+{
+    if (!part->is_after_candidacy)
+        return false;
+    for (const struct outage_part *other = account->parts; other < part; other++)
+        if (other->kind == PART_WAIT && other->timer == part->timer && other->words == part->words
+            && !other->is_after_candidacy)
+            return true;
+    return false;
+}
+
+static void put_wait(FILE *out, const struct scenario *s, const struct outage_part *part)
+{
+    if (part->words == NULL) {
+        put_nodes(out, s, part);
+        fprintf(out, " waited for the timer `%s`", s->algorithm->timers[part->timer]);
+        return;
+    }
+    const bool has_subject = strncmp(part->words, SUBJECT, strlen(SUBJECT)) == 0;
+    if (has_subject) {
+        put_nodes(out, s, part);
+        fputc(' ', out);
+    }
+    wait_put(out, s, part->nodes[0], part->words + (has_subject ? strlen(SUBJECT) : 0));
+}
+
+/* The words before a part's nodes, and after them. */
+static const struct {
+    const char *before, *after;
+} words_of_kinds[] = {
+    [PART_RETRANSMISSIONS] = {"TCP retransmitted messages between ", ""},
+    [PART_HOLD] = {"the network held back messages between ", ""},
+    [PART_DISK] = {"", " waited for the disk"},
+    [PART_PAUSE] = {"the pause of ", ""},
+    [PART_PROCESS] = {"the start or the shutdown of ", ""},
+    [PART_HINDERED] = {"no election succeeded while the fault lasted", ""},
+    [PART_UNDECIDED] = {"no election was decided", ""},
+    [PART_WITH_LEADER] = {"there was a usable leader, but no write succeeded", ""},
+    [PART_REST] = {"the rest", ""},
+};
+
+static void put_part(FILE *out, const struct run_record *record, const struct outage_part *part)
+{
+    const struct scenario *s = record->scenario;
+    switch (part->kind) {
+    case PART_WAIT:
+        put_wait(out, s, part);
+        return;
+    case PART_UNTIL_FAULT: {
+        const bool began = record->result.faults[part->fault].begin >= part->begin + part->duration;
+        fprintf(out, "until %s %s", fault_occurrence_name(record, part->fault).text,
+                began ? "began" : "ended");
+        return;
+    }
+    case PART_MESSAGES:
+        fprintf(out, "%s between ", phrase_counted(part->pieces, "message").text);
+        put_nodes(out, s, part);
+        break;
+    case PART_NO_QUORUM:
+        wording_put(out, &s->wording, "no usable leader was possible: ");
+        wording_put(out, &s->wording, part->words);
+        if (part->fault != NO_FAULT)
+            fprintf(out, ", after %s", fault_occurrence_name(record, part->fault).text);
+        return;
+    default:
+        wording_put(out, &s->wording, words_of_kinds[part->kind].before);
+        put_nodes(out, s, part);
+        fputs(words_of_kinds[part->kind].after, out);
+    }
+    if (part->fault != NO_FAULT)
+        fprintf(out, " (%s)", fault_occurrence_name(record, part->fault).text);
+}
+
+void account_put_into_words(struct account *account, const struct run_record *record)
+{
+    for (size_t i = 0; i < account->count; i++) {
+        struct outage_part *part = &account->parts[i];
+        struct builder b;
+        put_part(builder_open(&b, &account->arena), record, part);
+        const char *text = builder_close(&b);
+        /* A plug-in's `silence` is a whole sentence. */
+        const size_t length = strlen(text) - (*text != '\0' && text[strlen(text) - 1] == '.');
+        part->what
+            = builder_format(&account->arena, "%.*s%s", (int) length, text,
+                             is_repeated(account, part) ? ", after the first candidacy" : "");
+        if (part->kind == PART_WAIT && part->words != NULL)
+            part->setting = wait_setting(record->scenario, part->words);
+    }
+}
+
+/* Whether one fault takes all but "the rest". That needs no heading. */
+static bool is_one_fault(const struct account *account)
+{
+    const size_t named = account->count - (account->parts[account->count - 1].kind == PART_REST);
+    return named == 1 && account->parts[0].fault != NO_FAULT;
+}
+
+void account_print(FILE *out, const struct scenario *scenario, const struct account *account)
+{
+    const bool says_nothing
+        = account->count == 1
+          && (account->parts[0].kind == PART_REST || account->parts[0].kind == PART_UNDECIDED);
+    if (account->count == 0 || says_nothing)
+        return;
+    sim_ns length = 0;
+    int width = 0;
+    for (size_t i = 0; i < account->count; i++) {
+        const int own = (int) strlen(phrase_time(account->parts[i].duration).text);
+        width = own > width ? own : width;
+        length += account->parts[i].duration;
+    }
+    if (!is_one_fault(account))
+        wording_print(out, &scenario->wording,
+                      account->is_of_writes ? "\n%s without writes\n" : "\n%s without a leader\n",
+                      phrase_time(length).text);
+    for (size_t i = 0; i < account->count; i++)
+        fprintf(out, "  %*s  %s\n", width, phrase_time(account->parts[i].duration).text,
+                account->parts[i].what);
+}
+
+void account_json(struct json *j, const struct account *account)
+{
+    json_begin(j, "outage_parts", '[');
+    for (size_t i = 0; i < account->count; i++) {
+        json_begin(j, NULL, '{');
+        json_number(j, "duration_ns", account->parts[i].duration);
+        json_text(j, "what", account->parts[i].what);
+        json_text(j, "setting", account->parts[i].setting);
+        json_end(j, '}');
+    }
+    json_end(j, ']');
+}

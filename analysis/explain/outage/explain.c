@@ -1,0 +1,502 @@
+#include "analysis/explain/outage/explain.h"
+
+#include <inttypes.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/base/phrase.h"
+#include "analysis/explain/election/explain.h"
+#include "analysis/explain/election/headline.h"
+#include "analysis/explain/outage/obstacles.h"
+#include "analysis/explain/outage/quorum_loss.h"
+#include "analysis/explain/past/replay.h"
+#include "analysis/explain/rounds/refusals.h"
+#include "analysis/problems/server_notes.h"
+#include "analysis/record/origins.h"
+#include "analysis/record/phrase_node.h"
+#include "analysis/runner/summary/own_words.h"
+#include "scenarios/language/language.h"
+#include "scenarios/language/text/wording.h"
+#include "sim/cluster/times.h"
+
+#define LATE_MESSAGES "messages arrived late"
+
+struct search {
+    const struct run_record *record;
+    uint64_t events_max;
+    struct history history;
+    struct counterfactuals runs;
+    const struct outage *outage;         /* the one to explain */
+    const struct election_row *election; /* during it, or NULL */
+    bool by_random_loss;                 /* the election has no fault; see blame_election() */
+    uint32_t known;                      /* see blame_is_known() */
+    struct outage_explained *into;
+    struct failure *failure;
+    FILE *out; /* of the summary */
+};
+
+/* Writes a text that is about leaders, followers or terms. */
+static void put_words(struct search *s, const char *text)
+{
+    wording_put(s->out, &s->record->scenario->wording, text);
+}
+
+/* Repeats the run and keeps its records from a while before `from` until `to`. */
+static bool record_window(struct search *s, sim_ns from, sim_ns to)
+{
+    const struct sim_range window
+        = {from > 10 * SECOND ? from - 10 * SECOND : 0, sim_add(to, 10 * SECOND)};
+    return replay_history(s->record, s->events_max, window, &s->history, s->failure);
+}
+
+/* Tests the traced fault. True: it remains the cause, which the caller writes. False: the
+ * counterfactual runs blame another fault, and this function has written the cause. */
+static bool begin_cause(struct search *s, uint32_t traced)
+{
+    struct blame *b = &s->into->blame;
+    *b = (struct blame){
+        .symptom = outage_symptom(s->record, s->outage), .fault = NO_FAULT, .second = NO_FAULT};
+    if (s->outage->number > 0 && !s->by_random_loss)
+        *b = blame_find(&s->runs, b->symptom, traced);
+    blame_length(&s->runs, b);
+    s->into->fault = b->fault;
+    fputs(" Cause: ", s->out);
+    if (b->fault == traced || s->outage->number == 0)
+        return true;
+    enum root_cause cause = cause_of_fault(&s->record->result, b->fault);
+    const char *words = b->fault == NO_FAULT      ? "unknown"
+                        : cause == ROOT_LOSS      ? "the network lost messages"
+                        : cause == ROOT_DELAY     ? LATE_MESSAGES
+                        : cause == ROOT_PARTITION ? "the network was partitioned"
+                                                  : NULL;
+    if (words != NULL)
+        put_words(s, words);
+    else
+        headline_cause(s->out, s->record, cause, b->fault, s->outage->begin,
+                       root_cause_about(s->record->scenario, cause));
+    return false;
+}
+
+static void end_cause(struct search *s)
+{
+    fault_print_aside(s->out, s->record, s->into->fault, s->known);
+    fputc('.', s->out);
+}
+
+/* Writes the cause for a leader that was lost at `lost_at`. */
+static void put_exact_cause(struct search *s, enum root_cause cause, const char *words,
+                            uint32_t traced, sim_ns lost_at)
+{
+    if (begin_cause(s, traced))
+        headline_cause(s->out, s->record, cause, traced, lost_at, words);
+    end_cause(s);
+}
+
+/* ---- Without a usable leader ----------------------------------------------------------------- */
+
+static bool explain_by_election(struct search *s, const struct outage *outage,
+                                const struct election_row *row)
+{
+    struct explanation e;
+    if (!explain_again(s->record, s->events_max, row, &s->history, &e, s->failure))
+        return false;
+    if (e.fault == NO_FAULT)
+        (void) blame_election(&s->runs, row, &e.cause, &e.fault);
+    s->election = row;
+    s->by_random_loss = e.cause == ROOT_LOSS && e.fault == NO_FAULT;
+    const bool is_known_delay = e.cause == ROOT_DELAY && e.fault != NO_FAULT && e.fault == s->known;
+    put_exact_cause(s, e.cause,
+                    is_known_delay ? LATE_MESSAGES : root_cause_about(s->record->scenario, e.cause),
+                    e.fault, row->vacant);
+    headline_settings(s->out, " ", &s->history, s->record, &e);
+    headline_return(s->out, " ", &s->history, s->record, &e);
+    headline_split_brain(s->out, " ", s->record, row);
+    const sim_ns before = row->started - outage->begin;
+    if (before > (outage->end - outage->begin) / 2
+        && before > blame_timeout(s->record->scenario) / 2) {
+        fprintf(s->out, " The election began only after %s.", phrase_time(before).text);
+    }
+    chain_add_election(&s->into->chain, &s->history, s->record, &e);
+    return true;
+}
+
+static void put_round_trip(struct search *s)
+{
+    const struct scenario *scenario = s->record->scenario;
+    const sim_ns round_trip = sim_times(usual_latency(scenario), 2);
+    if (scenario->algorithm->patience == NULL || round_trip <= blame_timeout(scenario))
+        return;
+    fprintf(s->out, " A round trip takes up to %s, but the timeout is at most %s.",
+            phrase_time(round_trip).text, phrase_time(blame_timeout(scenario)).text);
+}
+
+/* Repeats the run with disks that take no time. Sets *start to the time until its first leader if
+ * the start has then not failed; else to TIME_NONE. */
+static bool try_fast_disks(struct search *s, sim_ns *start)
+{
+    *start = TIME_NONE;
+    if (scenario_disk_upper(s->record->scenario) == 0)
+        return true;
+    struct diagnostics ignored = {0};
+    struct scenario *fast
+        = scenario_changed(s->record->scenario, &(struct override){"disk.sync", "0s"}, 1, &ignored);
+    struct run_record there = {0};
+    const bool good = fast == NULL
+                      || run_once(fast, s->record->result.seed,
+                                  s->record->result.events + COUNTERFACTUAL_EVENTS_MAX / 4, NULL,
+                                  &there, s->failure);
+    /* Changing the disks also shifts a program's random timeouts. If a sync is far shorter than an
+     * election, a faster start is only random variation. */
+    const sim_ns noticeable = sim_times(scenario_disk_upper(s->record->scenario), 20);
+    if (good && there.result.outage_count > 0 && !outage_start_failed(&there)
+        && there.result.outages[0].end <= noticeable
+        && there.result.outages[0].end <= s->record->result.outages[0].end / 2)
+        *start = there.result.outages[0].end;
+    run_record_free(&there);
+    scenario_free(fast);
+    diagnostics_clear(&ignored);
+    return good;
+}
+
+static void put_slow_disks(struct search *s, sim_ns start)
+{
+    const struct scenario *scenario = s->record->scenario;
+    fprintf(s->out,
+            " Cause: the disks are too slow for the timeout. A write to the disk takes up to %s",
+            phrase_time(scenario_disk_upper(scenario)).text);
+    if (scenario->algorithm->patience != NULL)
+        fprintf(s->out, ", and the timeout is at most %s",
+                phrase_time(blame_timeout(scenario)).text);
+    fprintf(
+        s->out,
+        ". A counterfactual run confirms the cause: with instant disk writes, the start takes %s.",
+        phrase_time(start).text);
+}
+
+static bool is_unmatched(const struct run_record *record)
+{
+    return record->server_notes != NULL && record->server_notes->of[SERVER_UNMATCHED].count > 0;
+}
+
+static bool explain_failed_start(struct search *s, const struct outage *outage)
+{
+    const struct run_result *result = &s->record->result;
+    const struct blame b = blame_start(&s->runs, outage_symptom(s->record, outage));
+    s->into->blame = b;
+    s->into->fault = b.fault;
+    const bool too_short
+        = outage->open && outage->end < blame_reach(s->record->scenario) && b.fault == NO_FAULT;
+    sim_ns fast_start = TIME_NONE;
+    if (!too_short && b.outcome == BLAME_NO_FAULTS && !try_fast_disks(s, &fast_start))
+        return false;
+    if (too_short)
+        fputs(" The run may be too short for an election.", s->out);
+    else if (fast_start != TIME_NONE)
+        put_slow_disks(s, fast_start);
+    else if (b.outcome == BLAME_NO_FAULTS && is_unmatched(s->record))
+        fputs(" Cause: unknown, because the pattern for a leader has never matched.", s->out);
+    else if (b.outcome == BLAME_NO_FAULTS)
+        fprintf(s->out, " Cause: not a fault, but %sthe settings, the network or the disks.",
+                plugin_origin_of(s->record->scenario) != NULL ? "the code under test, or " : "");
+    else if (b.fault == NO_FAULT)
+        fputs(" Cause: unknown.", s->out);
+    if (b.fault != NO_FAULT) {
+        put_words(s, " Cause: a fault kept the cluster from getting its first leader");
+        end_cause(s);
+    } else {
+        put_round_trip(s);
+    }
+    if (result->election_count == 0)
+        fputs(" No node became a candidate.", s->out);
+    if (b.outcome == BLAME_NO_FAULTS && fast_start == TIME_NONE && !is_unmatched(s->record))
+        fputs(" `conclave check` warns of settings that do not fit.", s->out);
+    s->election = outage_election(result, outage);
+    if (s->election == NULL)
+        return true;
+    struct explanation e;
+    if (!explain_again(s->record, s->events_max, s->election, &s->history, &e, s->failure))
+        return false;
+    chain_add_election(&s->into->chain, &s->history, s->record, &e);
+    return chain_add_refusals(&s->into->chain, s->record, s->events_max, s->election, s->failure);
+}
+
+static bool explain_leader(struct search *s, const struct outage *outage)
+{
+    static const char *const causes[] = {
+        [OUTAGE_STARTUP] = "the cluster had just started",
+        [OUTAGE_CRASH] = "the leader, or nodes that it needs, crashed",
+        [OUTAGE_STOP] = "the leader, or nodes that it needs, were shut down",
+        [OUTAGE_PAUSE] = "the leader, or nodes that it needs, were paused",
+        [OUTAGE_PARTITION] = "a partition separated the leader from nodes that it needs",
+        [OUTAGE_TIMEOUT] = "a healthy leader stepped down or was deposed",
+        [OUTAGE_TRANSFER] = "the leader transferred its leadership",
+        [OUTAGE_TAKEOVER] = "a better candidate deposed the leader",
+        [OUTAGE_STORE] = "the shared store was unavailable",
+        [OUTAGE_LEASE] = "a healthy leader did not renew its lease in time",
+        [OUTAGE_UNHEALTHY] = "the health check of the leader failed",
+        [OUTAGE_MEMBERS] = "the membership changed",
+    };
+    const struct run_result *result = &s->record->result;
+    const struct election_row *row = outage_election(result, outage);
+    sim_assert(outage->number < result->outage_count);
+    if (outage->number == 0 && outage_start_failed(s->record))
+        return explain_failed_start(s, outage);
+    if (row != NULL && !outage_is_resumption(s->record, row))
+        return explain_by_election(s, outage, row);
+    if (!record_window(s, outage->begin, outage->begin))
+        return false;
+    const uint32_t fault = outage_first_fault(&s->history, outage);
+    const enum outage_cause cause = result->outages[outage->number].cause;
+    put_exact_cause(s,
+                    cause == OUTAGE_PARTITION ? cause_of_isolation(result, fault)
+                                              : cause_of_fault(result, fault),
+                    causes[cause], fault, outage->begin);
+    put_words(s, outage->open ? " No node won an election before the run ended."
+                              : " There was no election: the leader became usable again.");
+    return true;
+}
+
+/* ---- Without writes -------------------------------------------------------------------------- */
+
+static node_id leader_at(const struct run_result *result, sim_ns at)
+{
+    node_id leader = NODE_NONE;
+    for (uint32_t i = 0; i < result->leadership_count && result->leaderships[i].begin <= at; i++)
+        if (result->leaderships[i].end > at)
+            leader = result->leaderships[i].node;
+    return leader;
+}
+
+/* The longest period in which a fault kept a node's writes from becoming durable. The start of a
+ * client's write is not recorded, so the period begins at the previous sync. */
+struct stall {
+    const struct record *before, *after; /* `after` is NULL if there is no stall */
+};
+
+static struct stall longest_stall(const struct history *h, node_id node,
+                                  const struct outage *outage)
+{
+    struct stall longest = {.after = NULL};
+    const struct record *before = NULL;
+    for (size_t i = 0; i < h->count; i++) {
+        const struct record *r = &h->records[i];
+        if (r->kind != RECORD_SYNCED || r->node != node)
+            continue;
+        bool in_time = before != NULL && r->at > outage->begin && before->at < outage->end;
+        if (in_time && fault_of(r) != NO_FAULT
+            && (longest.after == NULL
+                || r->at - before->at > longest.after->at - longest.before->at))
+            longest = (struct stall){before, r};
+        before = r;
+    }
+    return longest;
+}
+
+static bool put_disk(struct search *s, node_id node, const struct outage *outage)
+{
+    struct stall stall = longest_stall(&s->history, node, outage);
+    if (stall.after == NULL)
+        return false;
+    if (begin_cause(s, fault_of(stall.after)))
+        fprintf(s->out, "the disk of %s stalled, and finished no write from %s to %s",
+                phrase_node(s->record->scenario, node).text, phrase_instant(stall.before->at).text,
+                phrase_instant(stall.after->at).text);
+    end_cause(s);
+    return true;
+}
+
+static void put_delivery_error(struct search *s, node_id leader, const struct outage *outage)
+{
+    static const char *const words[DELIVERY_KIND_COUNT] = {
+        [DELIVERY_OK]
+        = "no message was lost or unusually slow, but the guard refused the operations",
+        [DELIVERY_PARTITIONED] = "a partition separated the leader from other nodes",
+        [DELIVERY_HELD] = "the network held back the leader's messages or their answers",
+        [DELIVERY_DOWN] = "nodes that the leader needs had crashed",
+        [DELIVERY_STOPPED] = "nodes that the leader needs were shut down",
+        [DELIVERY_PAUSED] = "the leader or nodes that it needs were paused",
+        [DELIVERY_SLOW] = "the leader's messages or their answers arrived late",
+        [DELIVERY_LOST] = "the network lost the leader's messages or their answers",
+    };
+    const struct past past = {&s->history, s->record->scenario, &s->record->result, &(bool){false}};
+    struct delivery_error t
+        = delivery_between(&past, leader, NODE_NONE, outage->begin, outage->end);
+    if (begin_cause(s, t.kind == DELIVERY_OK ? NO_FAULT : t.fault))
+        put_words(s, words[t.kind]);
+    end_cause(s);
+}
+
+static bool explain_writes(struct search *s, const struct outages_found *found,
+                           const struct outage *outage)
+{
+    const struct outage *without_leader = outage_behind_writes(s->record, found, outage);
+    if (without_leader != NULL) {
+        put_words(s, " For at least a part of this time, the cluster had no usable leader");
+        fprintf(s->out, " (outage %" PRIu32 ").", without_leader->number);
+        return explain_leader(s, without_leader);
+    }
+    node_id leader = leader_at(&s->record->result, outage->begin);
+    if (!record_window(s, outage->begin, outage->end))
+        return false;
+    if (leader != NODE_NONE && leader == leader_at(&s->record->result, outage->end - 1)) {
+        fprintf(s->out, " %s", phrase_node(s->record->scenario, leader).text);
+        put_words(s, " was the leader throughout.");
+    }
+    if (leader != NODE_NONE && put_disk(s, leader, outage))
+        return true;
+    for (node_id id = 0; id < s->record->scenario->nodes; id++)
+        if (id != leader && put_disk(s, id, outage))
+            return true;
+    put_delivery_error(s, leader, outage);
+    return true;
+}
+
+/* ---- Both ------------------------------------------------------------------------------------ */
+
+static void put_heading(struct search *s, const struct outage *outage)
+{
+    static const char *const later[]
+        = {[PROGNOSIS_UNKNOWN] = "",
+           [PROGNOSIS_SERVES] = " In a longer run, it does.",
+           [PROGNOSIS_STAYS_DOWN] = "",
+           [PROGNOSIS_UNSTABLE] = " In a longer run, it does, but never for long."};
+    fprintf(s->out, "Outage %" PRIu32 ": ", outage->number);
+    put_words(s, outage->kind == OUTAGE_OF_LEADER ? "the cluster had no usable leader"
+                                                  : "no write succeeded");
+    fprintf(s->out, " from %s", phrase_instant(outage->begin).text);
+    const struct phrase time = phrase_time(outage->end - outage->begin);
+    if (!outage->open)
+        fprintf(s->out, " to %s (%s).", phrase_instant(outage->end).text, time.text);
+    else if (s->record->prognosis == PROGNOSIS_STAYS_DOWN)
+        fputs(" on, and the cluster stays down.", s->out);
+    else
+        fprintf(s->out, " on, and %sdid not recover in the remaining %s.%s",
+                outage->kind == OUTAGE_OF_LEADER ? "" : "the cluster ", time.text,
+                later[s->record->prognosis]);
+}
+
+/* Of the blamed faults, the one that ended last during the outage, after `since`; or NO_FAULT. */
+static uint32_t last_healed(const struct search *s, sim_ns since)
+{
+    const uint32_t blamed[] = {s->into->blame.fault, s->into->blame.second};
+    uint32_t found = NO_FAULT;
+    for (size_t i = 0; i < 2; i++) {
+        sim_ns end = blamed[i] == NO_FAULT ? TIME_NONE : fault_end(&s->record->result, blamed[i]);
+        if (end > since && end <= s->outage->end) {
+            found = blamed[i];
+            since = end;
+        }
+    }
+    return found;
+}
+
+static void put_healing(struct search *s, uint32_t fault)
+{
+    const struct run_result *result = &s->record->result;
+    const struct fault_row *f = &result->faults[fault];
+    const sim_ns end = fault_end(result, fault), delay = s->outage->end - end;
+    fputs(s->outage->kind == OUTAGE_OF_WRITES ? " Writes resumed " : " The outage ended ", s->out);
+    if (delay > (end - s->outage->begin) / 20) {
+        fprintf(s->out, "%s after ", phrase_time(delay).text);
+    } else {
+        fputs("when ", s->out);
+    }
+    if (f->target_count == 1
+        && (fault_kinds[f->kind]->effects & (FAULT_CRASHES | FAULT_SHUTS_DOWN | FAULT_CUTS)) != 0) {
+        fprintf(s->out, "%s returned",
+                phrase_node(s->record->scenario, result->fault_targets[f->target_begin]).text);
+    } else {
+        fprintf(s->out, "%s ended", fault_name(s->record, fault).text);
+    }
+    fprintf(s->out, " at %s.", phrase_instant(end).text);
+}
+
+/* Names the setting that asks for more replicas than there are. */
+static void put_refusal(struct search *s, const struct quorum_loss *quorum)
+{
+    const struct scenario *scenario = s->record->scenario;
+    if (quorum->nodes == NULL || quorum->lack != LACK_OF_COUNT || quorum->together == 0
+        || !outage_can_be_refusal(scenario))
+        return;
+    put_words(s, " The leader refused writes because ");
+    own_words_put(s->out, scenario, 0, own_words(scenario)->gave_up);
+    fputc('.', s->out);
+}
+
+/* Writes what prolonged the outage, and what ended it. */
+static bool put_end(struct search *s)
+{
+    const struct outage *outage = s->outage;
+    const sim_ns length = outage->end - outage->begin;
+    struct quorum_loss quorum;
+    if (!quorum_loss_find(s->record, s->events_max, outage->begin + length / 2, &quorum,
+                          s->failure))
+        return false;
+    quorum_loss_print(s->out, " ", &quorum);
+    quorum_print_margin(s->out, " ", &quorum, &s->record->result, s->into->fault);
+    put_refusal(s, &quorum);
+    const bool blocked = quorum.nodes == NULL && length > times_timeout(s->record->scenario);
+    s->into->blame.stuck = quorum.nodes != NULL;
+    const bool won = s->election != NULL && s->election->outcome == ELECTION_WON;
+    const sim_ns decided = won ? s->election->decided : outage->begin;
+    const uint32_t healed
+        = outage->open ? NO_FAULT : last_healed(s, quorum.nodes != NULL ? quorum.at : decided);
+    const bool blocked_later = won && decided < quorum.at;
+    if (blocked && !blocked_later
+        && !obstacles_print(s->out, s->record, s->events_max, quorum.at, s->failure))
+        return false;
+    const bool ended
+        = !outage->open && healed == NO_FAULT
+          && outage->end - decided <= sim_add(length / 4, s->record->scenario->workload.interval);
+    /* In the short answer, the first step of the chain says that. */
+    if (won && !(ended && s->known != NO_FAULT)) {
+        fputs(ended ? " The outage ended when " : " ", s->out);
+        fprintf(s->out, "%s won election %" PRIu32,
+                phrase_node(s->record->scenario, s->election->winner).text, s->election->number);
+        if (!ended)
+            fprintf(s->out, " at %s", phrase_instant(decided).text);
+        fputc('.', s->out);
+    }
+    if (blocked && blocked_later
+        && !obstacles_print(s->out, s->record, s->events_max, quorum.at, s->failure))
+        return false;
+    if (healed != NO_FAULT)
+        put_healing(s, healed);
+    blame_print(s->out, " ", s->record, &s->into->blame, s->known);
+    return true;
+}
+
+bool outage_explain(const struct run_record *record, uint64_t events_max,
+                    const struct outages_found *found, uint32_t number, uint32_t known,
+                    struct outage_explained *explained, struct failure *failure)
+{
+    struct builder summary;
+    sim_assert(number < found->count);
+    *explained = (struct outage_explained){.fault = NO_FAULT};
+    const struct outage *outage = &found->all[number];
+    struct search s = {.record = record,
+                       .events_max = events_max,
+                       .runs = {.record = record},
+                       .outage = outage,
+                       .known = known,
+                       .into = explained,
+                       .failure = failure};
+    s.out = builder_open(&summary, &explained->chain.arena);
+    put_heading(&s, outage);
+    bool good = outage->kind == OUTAGE_OF_LEADER ? explain_leader(&s, outage)
+                                                 : explain_writes(&s, found, outage);
+    good = good && put_end(&s);
+    good = counterfactuals_close(&s.runs, failure) && good;
+    explained->summary = builder_close(&summary);
+    history_clear(&s.history);
+    good = good
+           && account_find(record, events_max, outage, &explained->blame, &explained->account,
+                           failure);
+    return good && arena_check(&explained->chain.arena, failure);
+}
+
+void outage_explained_clear(struct outage_explained *explained)
+{
+    chain_clear(&explained->chain);
+    account_clear(&explained->account);
+    *explained = (struct outage_explained){.fault = NO_FAULT};
+}

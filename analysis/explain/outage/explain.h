@@ -1,0 +1,67 @@
+/* Explains a period without a usable leader or without writes, also if there was no election. */
+#ifndef CONCLAVE_EXPLAIN_OUTAGE_EXPLAIN_H
+#define CONCLAVE_EXPLAIN_OUTAGE_EXPLAIN_H
+
+#include "analysis/base/failure.h"
+#include "analysis/explain/blame/blame.h"
+#include "analysis/explain/election/chain.h"
+#include "analysis/explain/outage/account.h"
+#include "analysis/runner/run_one.h"
+
+enum outage_kind {
+    OUTAGE_OF_LEADER, /* no usable leader: a row of the result's outages */
+    OUTAGE_OF_WRITES  /* no client could write: a row of the result's write_outages */
+};
+extern const char *const outage_kind_names[]; /* "leader", "writes" */
+
+struct outage {
+    uint32_t number; /* first the rows of the result, from 0; then the periods without writes */
+    enum outage_kind kind;
+    sim_ns begin, end;
+    bool open; /* the run ended first: `end` is the run's end */
+};
+
+struct outages_found {
+    struct outage *all; /* owned */
+    uint32_t count;
+};
+
+/* Lists all outages of a run. Free them with outages_found_clear(). False: out of memory. */
+bool outages_find(const struct run_record *record, struct outages_found *found);
+void outages_found_clear(struct outages_found *found);
+
+/* Whether the first leader never came, or took far longer than an election. */
+bool outage_start_failed(const struct run_record *record);
+
+/* Whether a leader that lacks replicas only refuses writes, and keeps its role. */
+bool outage_can_be_refusal(const struct scenario *scenario);
+/* Whether this row is no real election: such a leader has only begun to accept writes again. */
+bool outage_is_resumption(const struct run_record *record, const struct election_row *row);
+
+/* The election that ended an outage, or that was held during it; or NULL. */
+const struct election_row *outage_election(const struct run_result *result,
+                                           const struct outage *outage);
+/* The first time without a leader during an outage of writes; or NULL. */
+const struct outage *outage_behind_writes(const struct run_record *record,
+                                          const struct outages_found *found,
+                                          const struct outage *writes);
+/* The fault of the event with which an outage of the leader began, or NO_FAULT. */
+uint32_t outage_first_fault(const struct history *h, const struct outage *outage);
+struct symptom outage_symptom(const struct run_record *record, const struct outage *outage);
+
+struct outage_explained {
+    const char *summary; /* what happened and why, in a few sentences; in the arena of `chain` */
+    uint32_t fault;      /* row of the fault behind the outage, or NO_FAULT */
+    struct blame blame;  /* the counterfactual test of that fault, and of a second one */
+    struct account account;
+    struct chain chain; /* the events, latest first */
+};
+
+/* Repeats the run to explain one outage. Free the result with outage_explained_clear(), also after
+ * a failure. `known`: see blame_is_known(). False: *failure says why. */
+bool outage_explain(const struct run_record *record, uint64_t events_max,
+                    const struct outages_found *found, uint32_t number, uint32_t known,
+                    struct outage_explained *explained, struct failure *failure);
+void outage_explained_clear(struct outage_explained *explained);
+
+#endif

@@ -1,0 +1,119 @@
+#include "analysis/explain/outage/history.h"
+
+#include "algorithms/shared/waits.h"
+#include "analysis/base/array.h"
+#include "analysis/base/builder.h"
+#include "analysis/explain/blame/blame.h"
+#include "sim/faults/schedule/hiccups.h"
+
+#define RECORDS_MAX 130000u /* 10 MB */
+
+/* The events that can make or break a quorum. */
+#define CHANGES (PROCESS_CHANGES | INTEREST(CONNECTIVITY) | INTEREST(MEMBER))
+
+struct watcher {
+    struct outage_history *found;
+    struct observer history;
+    struct sim_range outage;
+    sim_ns changed_at; /* the last change that count_nodes() has not seen in full; or TIME_NONE */
+    uint32_t fault;    /* as in a record: the last one behind a change */
+};
+
+static struct blockage *open_blockage(const struct outage_history *found)
+{
+    struct blockage *last
+        = found->blockage_count == 0 ? NULL : &found->blockages[found->blockage_count - 1];
+    return last != NULL && last->end == SIM_FOREVER ? last : NULL;
+}
+
+static void count_nodes(struct watcher *t, const struct world *w, sim_ns at)
+{
+    struct outage_history *found = t->found;
+    struct blockage *open = open_blockage(found);
+    const struct blockage now
+        = {.begin = at, .end = SIM_FOREVER, .fault = t->fault, .first = quorum_loss_now(w)};
+    if (open == NULL && now.first.nodes != NULL)
+        (void) ARRAY_APPEND(&found->arena, found->blockages, found->blockage_count, now);
+    else if (open != NULL && now.first.nodes == NULL)
+        open->end = at;
+    else if (open != NULL && open->begin == at)
+        open->first = now.first; /* one fault can crash several nodes */
+}
+
+/* The first record after a change sees all of its effects, unless it is a change itself. Members
+ * also catch up, which has no record. */
+static void watch_quorum(struct watcher *t, const struct world *w, const struct record *r)
+{
+    const bool is_change = (CHANGES >> r->kind & 1) != 0;
+    if (is_change) {
+        t->fault = r->fault != 0 || r->at > t->changed_at ? r->fault : t->fault;
+        t->changed_at = r->at;
+    }
+    if (r->at < t->outage.min || r->at > t->outage.max)
+        return;
+    const bool may_catch_up = world_scenario(w)->members_change && r->kind == RECORD_DELIVERED
+                              && open_blockage(t->found) != NULL;
+    if (t->changed_at != TIME_NONE)
+        count_nodes(t, w, t->changed_at);
+    else if (may_catch_up)
+        count_nodes(t, w, r->at);
+    if (r->at > t->changed_at)
+        t->changed_at = TIME_NONE;
+}
+
+static uint32_t facts_of(struct node_view view)
+{
+    if (view.role == ROLE_FOLLOWER)
+        return view.leader != NODE_NONE ? WAIT_FOLLOWS : 0;
+    return view.role == ROLE_LEADER ? WAIT_LEADS : WAIT_CAMPAIGNS;
+}
+
+static void on_record(void *context, const struct world *w, const struct record *r)
+{
+    struct watcher *t = context;
+    struct record kept = *r;
+    watch_quorum(t, w, r);
+    if (r->kind == RECORD_TIMER_FIRED && r->at >= t->outage.min && r->at <= t->outage.max)
+        kept.flags = facts_of(world_view(w, r->node));
+    t->history.on_record(t->history.context, w, &kept);
+}
+
+static void on_end(void *context, const struct world *w, sim_ns at)
+{
+    struct watcher *t = context;
+    if (t->changed_at != TIME_NONE && at <= t->outage.max)
+        count_nodes(t, w, t->changed_at);
+    for (size_t i = 0; i < t->found->blockage_count; i++) {
+        struct record named = {.fault = t->found->blockages[i].fault};
+        if (world_scenario(w)->hiccup_count > 0)
+            named.fault = world_fault_row_number(w, named.fault);
+        t->found->blockages[i].fault = fault_of(&named);
+    }
+    t->history.on_end(t->history.context, w, at);
+}
+
+bool outage_history_find(const struct run_record *record, uint64_t events_max,
+                         struct sim_range outage, struct outage_history *found,
+                         struct failure *failure)
+{
+    /* The first wait has begun before the outage. */
+    const sim_ns reach = blame_reach(record->scenario);
+    *found
+        = (struct outage_history){.history = {.from = outage.min > reach ? outage.min - reach : 0,
+                                              .to = sim_add(outage.max, 1),
+                                              .recent_max = RECORDS_MAX}};
+    struct watcher t = {.found = found,
+                        .history = history_observer(&found->history),
+                        .outage = outage,
+                        .changed_at = TIME_NONE};
+    const struct observer observer = {&t, t.history.interest, on_record, on_end};
+    return run_observed(record, events_max, &observer, failure)
+           && (!found->history.out_of_memory || failure_set(failure, "out of memory"))
+           && arena_check(&found->arena, failure);
+}
+
+void outage_history_clear(struct outage_history *found)
+{
+    history_clear(&found->history);
+    arena_free(&found->arena);
+}

@@ -1,0 +1,31 @@
+/* Repeats a run, and keeps what the account of one outage needs: its records, and the periods in
+ * which too few nodes were up and connected for any leader. */
+#ifndef CONCLAVE_EXPLAIN_OUTAGE_HISTORY_H
+#define CONCLAVE_EXPLAIN_OUTAGE_HISTORY_H
+
+#include "analysis/explain/outage/quorum_loss.h"
+#include "analysis/explain/past/faults.h"
+#include "scenarios/language/text/arena.h"
+
+struct blockage {
+    sim_ns begin, end;        /* they can be outside the outage */
+    uint32_t fault;           /* the one with which it began, or NO_FAULT */
+    struct quorum_loss first; /* at its begin, or at the outage's */
+};
+
+struct outage_history {
+    /* `flags` of a fired timer has the enum wait_fact about its node. A very long outage keeps only
+     * its latest records. */
+    struct history history;
+    struct blockage *blockages; /* in order, in `arena` */
+    size_t blockage_count;
+    struct arena arena;
+};
+
+/* False: *failure says why. Call outage_history_clear() in any case. */
+bool outage_history_find(const struct run_record *record, uint64_t events_max,
+                         struct sim_range outage, struct outage_history *found,
+                         struct failure *failure);
+void outage_history_clear(struct outage_history *found);
+
+#endif

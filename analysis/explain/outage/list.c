@@ -1,0 +1,105 @@
+/* Lists the periods without a usable leader and without writes. */
+#include <stdlib.h>
+
+#include "analysis/explain/outage/explain.h"
+#include "analysis/runner/summary/own_words.h"
+#include "sim/cluster/needs.h"
+
+const char *const outage_kind_names[] = {"leader", "writes"};
+
+bool outages_find(const struct run_record *record, struct outages_found *found)
+{
+    const struct run_result *r = &record->result;
+    *found = (struct outages_found){.count = r->outage_count + r->write_outage_count};
+    found->all = calloc((size_t) found->count + 1, sizeof *found->all);
+    if (found->all == NULL)
+        return false;
+    for (uint32_t i = 0; i < r->outage_count; i++)
+        found->all[i] = (struct outage){.number = i,
+                                        .kind = OUTAGE_OF_LEADER,
+                                        .begin = r->outages[i].begin,
+                                        .end = r->outages[i].end,
+                                        .open = r->outages[i].open};
+    for (uint32_t i = 0; i < r->write_outage_count; i++)
+        found->all[r->outage_count + i]
+            = (struct outage){.number = r->outage_count + i,
+                              .kind = OUTAGE_OF_WRITES,
+                              .begin = r->write_outages[i].begin,
+                              .end = r->write_outages[i].end,
+                              .open = r->clients->outage_is_open && i + 1 == r->write_outage_count};
+    return true;
+}
+
+void outages_found_clear(struct outages_found *found)
+{
+    free(found->all);
+    *found = (struct outages_found){.all = NULL};
+}
+
+bool outage_start_failed(const struct run_record *record)
+{
+    const struct outage_row *start = &record->result.outages[0];
+    return start->open || start->end > blame_reach(record->scenario);
+}
+
+/* If services elect the leader, the members that it needs are not voters, but replicas. */
+bool outage_can_be_refusal(const struct scenario *scenario)
+{
+    const struct algorithm_words *words = own_words(scenario);
+    return needs_of(scenario).what == NEEDS_COUNT && words->voting_services != NULL
+           && words->gave_up != NULL;
+}
+
+bool outage_is_resumption(const struct run_record *record, const struct election_row *row)
+{
+    const struct leadership_row *before = leadership_before(&record->result, row);
+    return outage_can_be_refusal(record->scenario) && row->outcome == ELECTION_WON && before != NULL
+           && before->node == row->winner && before->term == row->term
+           && before->end_reason == LEADERSHIP_LOST_QUORUM;
+}
+
+const struct election_row *outage_election(const struct run_result *result,
+                                           const struct outage *outage)
+{
+    const struct election_row *found = NULL;
+    for (uint32_t i = 0; i < result->election_count; i++) {
+        const struct election_row *row = &result->elections[i];
+        sim_ns last = row->decided == TIME_NONE ? row->started : row->decided;
+        if (row->started <= outage->end && last >= outage->begin && last <= outage->end)
+            found = row;
+    }
+    return found;
+}
+
+struct symptom outage_symptom(const struct run_record *record, const struct outage *outage)
+{
+    if (outage->kind == OUTAGE_OF_LEADER)
+        return (struct symptom){SYMPTOM_NO_LEADER, outage->begin, outage->end, outage->begin, NULL};
+    /* The first write that failed may have been under way when the fault began. */
+    const struct scenario *s = record->scenario;
+    sim_ns done
+        = sim_add(outage->begin, sim_times(sim_add(usual_latency(s), scenario_disk_upper(s)), 4));
+    return (struct symptom){SYMPTOM_NO_WRITES, outage->begin, outage->end,
+                            done < outage->end ? done : outage->end, NULL};
+}
+
+const struct outage *outage_behind_writes(const struct run_record *record,
+                                          const struct outages_found *found,
+                                          const struct outage *writes)
+{
+    for (uint32_t i = 1; i < record->result.outage_count; i++)
+        if (found->all[i].begin < writes->end && found->all[i].end > writes->begin)
+            return &found->all[i];
+    return NULL;
+}
+
+uint32_t outage_first_fault(const struct history *h, const struct outage *outage)
+{
+    const uint64_t kinds
+        = INTEREST(CRASHED) | INTEREST(PAUSED) | INTEREST(STEPPED_DOWN) | INTEREST(CONNECTIVITY);
+    for (size_t i = history_since(h, outage->begin);
+         i < h->count && h->records[i].at == outage->begin; i++)
+        if ((kinds >> h->records[i].kind & 1) != 0)
+            return fault_behind(h, &h->records[i]);
+    return NO_FAULT;
+}

@@ -1,0 +1,172 @@
+#include "analysis/explain/outage/wait_words.h"
+
+#include <string.h>
+
+#include "analysis/base/phrase.h"
+#include "analysis/runner/summary/own_words.h"
+#include "scenarios/language/systems/translation.h"
+
+static const struct field *option_named(const struct algorithm *a, const char *name, size_t length)
+{
+    for (uint32_t i = 0; i < a->option_count; i++)
+        if (strncmp(a->options[i].name, name, length) == 0 && a->options[i].name[length] == '\0')
+            return &a->options[i];
+    return NULL;
+}
+
+/* The next option in braces, or NULL. *text then points behind its opening brace. */
+static const struct field *next_option(const struct algorithm *a, const char **text)
+{
+    while ((*text = strchr(*text, '{')) != NULL) {
+        ++*text;
+        const struct field *option = option_named(a, *text, strcspn(*text, "}"));
+        if (option != NULL)
+            return option;
+    }
+    return NULL;
+}
+
+/* The upper end of a range; 1 for what is no number. */
+static double most_of(const struct field *option, const void *config)
+{
+    const void *at = (const char *) config + option->offset;
+    switch (option->type) {
+    case FIELD_RANGE:
+        return (double) ((const struct sim_range *) at)->max;
+    case FIELD_DURATION:
+        return (double) *(const sim_ns *) at;
+    case FIELD_COUNT:
+    case FIELD_CHOICE:
+        return *(const uint32_t *) at;
+    case FIELD_BOOL:
+        return *(const bool *) at;
+    default:
+        return 1;
+    }
+}
+
+/* Whether the node estimates its timeouts. The setting is then only a limit or a first value. */
+static bool estimates(const struct scenario *s, node_id node)
+{
+    const struct field *option = option_named(s->algorithm, "timeouts", strlen("timeouts"));
+    if (option == NULL || option->type != FIELD_CHOICE)
+        return false;
+    const char *choice = option->choices[(size_t) most_of(option, s->configs[node])];
+    return strcmp(choice, "fixed") != 0 && strcmp(choice, "randomized") != 0;
+}
+
+static bool length_fits(const struct scenario *s, const struct wait_rule *rule,
+                        const struct wait *wait)
+{
+    const char *text = rule->text;
+    double most = 1;
+    for (const struct field *option; (option = next_option(s->algorithm, &text)) != NULL;)
+        most *= most_of(option, s->configs[wait->node]);
+    if (most == 0 || (rule->least == 0 && rule->most == 0))
+        return most != 0;
+    const sim_ns length = rule->repeats ? wait->total : wait->length;
+    const double least = (double) own_words_time(s, wait->node, rule->text);
+    return (double) length * 100 >= least * rule->least
+           && (rule->most == 0 || (double) length * 100 <= most * rule->most);
+}
+
+static bool holds(const struct scenario *s, const struct wait_rule *rule, const struct wait *wait)
+{
+    if (strcmp(rule->timer, s->algorithm->timers[wait->timer]) != 0
+        || (wait->facts & rule->with) != rule->with || (wait->facts & rule->without) != 0)
+        return false;
+    if (rule->only_if != NULL) {
+        const struct field *option
+            = option_named(s->algorithm, rule->only_if, strlen(rule->only_if));
+        sim_assert(option != NULL);
+        if (most_of(option, s->configs[wait->node]) == 0)
+            return false;
+    }
+    return length_fits(s, rule, wait);
+}
+
+static const char *text_of_silence(const struct scenario *s, const struct wait *wait)
+{
+    const struct timer_words timer = own_words_of_timer(s, wait->timer);
+    const struct wait_rule rule = {.timer = timer.timer,
+                                   .text = own_words(s)->silence,
+                                   .with = WAIT_FOLLOWS,
+                                   .least = timer.polls ? 50 : 80,
+                                   .most = 250,
+                                   .repeats = timer.polls};
+    return timer.detects && rule.text != NULL && holds(s, &rule, wait) ? rule.text : NULL;
+}
+
+const char *wait_text(const struct scenario *s, const struct wait *wait)
+{
+    const struct wait_rule *rule = waits_of(s->algorithm);
+    if (rule == NULL)
+        return text_of_silence(s, wait);
+    if ((wait->facts & WAIT_FOLLOWS) != 0 && estimates(s, wait->node))
+        return "{node} waited for the timeout that it had estimated";
+    while (rule->timer != NULL && !holds(s, rule, wait))
+        rule++;
+    return rule->text;
+}
+
+/* ---- Settings -------------------------------------------------------------------------------- */
+
+/* The setting that decides an option. If the system limits a time, as ZooKeeper limits a session to
+ * 20 ticks, it is the other time in the formula. NULL: there is none. */
+static const struct setting *deciding(const struct scenario *s, const struct field *option)
+{
+    const struct setting *own = own_words_setting(s, option->name);
+    if (own == NULL || own->value.kind != FORMULA_TIME || option->type != FIELD_DURATION)
+        return own;
+    const struct translation *t = scenario_translation(s);
+    const struct yaml *options = yaml_find(t->system->file, "options", NULL);
+    const char *formula = system_value_of(t->system, yaml_find(options, option->name, NULL))->text;
+    const double ratio = (double) own->value.number / most_of(option, s->config);
+    const bool has_limits = strstr(formula, "min(") != NULL || strstr(formula, "max(") != NULL;
+    if (!has_limits || (ratio > 0.9 && ratio < 1.1))
+        return own;
+    for (const struct setting *other = t->settings; other < t->settings + t->setting_count; other++)
+        if (other != own && other->value.kind == FORMULA_TIME
+            && strstr(formula, other->name) != NULL)
+            return other;
+    return NULL;
+}
+
+const char *wait_setting(const struct scenario *s, const char *text)
+{
+    const struct field *option = next_option(s->algorithm, &text);
+    if (option == NULL || scenario_translation(s) == NULL)
+        return option == NULL ? NULL : option->name;
+    const struct setting *setting = deciding(s, option);
+    return setting == NULL ? NULL : setting->name;
+}
+
+static void put_option(FILE *out, const struct scenario *s, node_id node,
+                       const struct field *option)
+{
+    const struct phrase braced = phrase_format("{%s}", option->name);
+    const struct setting *own = own_words_setting(s, option->name), *setting = deciding(s, option);
+    if (setting != own) {
+        fputs(phrase_time((sim_ns) most_of(option, s->configs[node])).text, out);
+        if (setting != NULL)
+            fprintf(out, " (limited by %s)", setting->name);
+    } else if (own == NULL && scenario_translation(s) != NULL) {
+        fprintf(out, "the model's %s (", option->name);
+        own_words_put(out, s, node, braced.text);
+        fputc(')', out);
+    } else {
+        own_words_put(out, s, node, braced.text);
+    }
+}
+
+void wait_put(FILE *out, const struct scenario *s, node_id node, const char *text)
+{
+    const char *inside = text;
+    for (const struct field *option; (option = next_option(s->algorithm, &inside)) != NULL;) {
+        own_words_put(out, s, node, phrase_format("%.*s", (int) (inside - 1 - text), text).text);
+        put_option(out, s, node, option);
+        inside += strcspn(inside, "}");
+        text = inside += *inside == '}';
+    }
+    own_words_put(out, s, node, text);
+}

@@ -1,0 +1,56 @@
+/* Keeps the records of one run, so that causes can be followed: every record names its cause. */
+#ifndef CONCLAVE_EXPLAIN_PAST_HISTORY_H
+#define CONCLAVE_EXPLAIN_PAST_HISTORY_H
+
+#include <stddef.h>
+
+#include "sim/observer.h"
+#include "sim/world.h"
+
+/* A longer history is truncated, and `too_many` is set. */
+#define HISTORY_RECORDS_MAX ((size_t) 8000000)
+
+/* Records of what happens to a node's process. */
+#define PROCESS_CHANGES                                                                            \
+    (INTEREST(STARTED) | INTEREST(CRASHED) | INTEREST(PAUSED) | INTEREST(RESUMED) | INTEREST(ADMIN))
+
+/* Records whose effect can last for any time. */
+#define LASTING_CHANGES (PROCESS_CHANGES | INTEREST(CLOCK_DRIFTED))
+
+/* All zero is an empty history of the whole run. */
+struct history {
+    struct record *records; /* in order; bodies are NULL */
+    size_t count, capacity;
+    struct record *changes; /* LASTING_CHANGES, also those before `from`, which may still last */
+    size_t change_count, change_capacity;
+    uint64_t change_kinds; /* the set of kinds in `changes` */
+    sim_ns from, to;       /* keep records from..to, both included; `to` 0: to the end of the run */
+    size_t recent_max;     /* at this number of records, drop the older half; 0: keep all */
+    /* Selects the records to keep within that time; NULL: all. */
+    bool (*filter)(void *context, const struct record *r);
+    void *filter_context;
+    bool out_of_memory, too_many;
+    bool skipped; /* there were records before `from` */
+};
+
+/* Returns an observer that fills *h. *h must live as long as the observer. When the run has
+ * ended, `fault` of each record is the index of a row of the result, plus 1. */
+struct observer history_observer(struct history *h);
+/* Removes the records, but keeps the memory for the next run. */
+void history_reset(struct history *h);
+void history_clear(struct history *h);
+
+/* The record with this number, or NULL if it was not kept. */
+const struct record *history_find(const struct history *h, uint64_t number);
+/* The cause of a record. NULL: it has none, or the cause was not kept. */
+const struct record *history_cause(const struct history *h, const struct record *r);
+/* The node's last change of these `kinds` of LASTING_CHANGES, no later than `at`; or NULL. */
+const struct record *history_last_change(const struct history *h, node_id node, uint64_t kinds,
+                                         sim_ns at);
+/* Whether the sender's process was paused, or had ended. Only the kernel of a real server sends
+ * then. `sent` can be NULL. */
+bool history_is_from_kernel(const struct history *h, const struct record *sent);
+/* Index of the first record at or after time `at`; `count` if there is none. */
+size_t history_since(const struct history *h, sim_ns at);
+
+#endif

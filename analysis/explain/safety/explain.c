@@ -1,0 +1,391 @@
+#include "analysis/explain/safety/explain.h"
+
+#include <inttypes.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/base/phrase.h"
+#include "analysis/explain/election/explain.h"
+#include "analysis/explain/election/headline.h"
+#include "analysis/explain/past/replay.h"
+#include "analysis/explain/safety/client_loss.h"
+#include "analysis/explain/safety/lost_writes.h"
+#include "analysis/runner/summary/own_words.h"
+
+struct search {
+    const struct run_record *record;
+    uint64_t events_max;
+    struct failure *failure;
+    struct safety_explained *explained;
+    struct history history;
+    struct builder line;
+    uint32_t takeover_fault; /* behind the election of the new leader, or NO_FAULT */
+};
+
+/* ---- Steps ----------------------------------------------------------------------------------- */
+
+/* Begins a step with a text of sim/words.h about this node. */
+static FILE *begin_step(struct search *s, node_id node, const char *text)
+{
+    FILE *out = builder_open(&s->line, &s->explained->chain.arena);
+    own_words_put(out, s->record->scenario, node, text);
+    return out;
+}
+
+static void end_step(struct search *s, sim_ns at, bool first)
+{
+    chain_insert(&s->explained->chain, (struct chain_step){at, builder_close(&s->line)}, first);
+}
+
+static void step(struct search *s, sim_ns at, node_id node, const char *text)
+{
+    (void) begin_step(s, node, text);
+    end_step(s, at, false);
+}
+
+/* Repeats the run, and keeps its records of this time. */
+static bool record_window(struct search *s, sim_ns from, sim_ns to)
+{
+    const struct sim_range window = {from, to > 0 ? to : 1};
+    return replay_history(s->record, s->events_max, window, &s->history, s->failure);
+}
+
+/* ---- Leaders --------------------------------------------------------------------------------- */
+
+/* The node's last leadership until this time, or NULL. A leader that only changes its term begins a
+ * new row: the result is the row with which it took over. */
+static const struct leadership_row *leadership_of(const struct run_result *r, node_id node,
+                                                  sim_ns at)
+{
+    const struct leadership_row *found = NULL;
+    sim_ns end = TIME_NONE;
+    for (uint32_t i = 0; i < r->leadership_count && r->leaderships[i].begin <= at; i++) {
+        const struct leadership_row *row = &r->leaderships[i];
+        if (row->node != node)
+            continue;
+        found = row->begin == end ? found : row;
+        end = row->end;
+    }
+    return found;
+}
+
+static const struct election_row *election_of(const struct run_result *r,
+                                              const struct leadership_row *leadership)
+{
+    for (uint32_t i = 0; i < r->election_count; i++)
+        if (r->elections[i].winner == leadership->node
+            && r->elections[i].decided == leadership->begin)
+            return &r->elections[i];
+    return NULL;
+}
+
+/* `with_reason` explains the election, too. */
+static bool add_leader(struct search *s, const struct leadership_row *leadership, bool with_reason)
+{
+    if (leadership == NULL)
+        return true;
+    const struct election_row *row = election_of(&s->record->result, leadership);
+    struct explanation e;
+    with_reason = with_reason && row != NULL;
+    if (with_reason && !explain_again(s->record, s->events_max, row, &s->history, &e, s->failure))
+        return false;
+    FILE *out = begin_step(s, leadership->node, "{node} became leader");
+    own_words_put_term(out, s->record->scenario, " of", leadership->term);
+    if (row != NULL)
+        fprintf(out, " (election %" PRIu32 ")", row->number);
+    fputc('.', out);
+    if (with_reason) {
+        e.gave_up = NULL; /* that has its own step, at its own time */
+        headline_settings(out, " ", &s->history, s->record, &e);
+        s->takeover_fault = e.fault;
+    }
+    end_step(s, leadership->begin, false);
+    return true;
+}
+
+/* Adds a step if the node crashed, paused or stepped down at this instant, which must be in the
+ * history. False: it did not. */
+static bool add_state_change(struct search *s, node_id node, sim_ns at, const char *then)
+{
+    const uint64_t kinds = INTEREST(STEPPED_DOWN) | INTEREST(CRASHED) | INTEREST(PAUSED);
+    const struct history *h = &s->history;
+    for (size_t i = history_since(h, at); i < h->count && h->records[i].at == at; i++) {
+        const struct record *r = &h->records[i];
+        if (r->node != node || (kinds >> r->kind & 1) == 0)
+            continue;
+        FILE *out = begin_step(s, node,
+                               r->kind == RECORD_STEPPED_DOWN ? "{node} stepped down"
+                               : r->kind == RECORD_PAUSED     ? "{node} was paused"
+                               : r->detail == CRASH_STOP      ? "The process of {node} ended"
+                                                              : "{node} crashed");
+        if (r->kind == RECORD_STEPPED_DOWN)
+            step_down_print(out, h, s->record, r);
+        own_words_put(out, s->record->scenario, node, then);
+        end_step(s, at, false);
+        return true;
+    }
+    return false;
+}
+
+/* ---- Faults ---------------------------------------------------------------------------------- */
+
+/* delivery_between() also finds messages between services, and the network's usual delays. */
+static bool concerns(const struct delivery_error *t, node_id node, sim_ns until)
+{
+    if (t->kind == DELIVERY_OK || (t->kind == DELIVERY_SLOW && t->fault == NO_FAULT))
+        return false;
+    const struct record *sent = t->message.sent;
+    return sent != NULL && sent->at <= until && (sent->node == node || sent->peer == node);
+}
+
+/* Adds the first lost or late message between the old and the new leader in this period. Failing
+ * that, adds one between the old leader and any node, if its fault also caused the takeover. Sets
+ * *fault to the message's fault, if it has one. */
+static bool add_missed_message(struct search *s, node_id old, node_id next, struct sim_range time,
+                               uint32_t *fault)
+{
+    const sim_ns enough = sim_add(time.min, blame_reach(s->record->scenario));
+    const sim_ns to = time.max < enough ? time.max : enough;
+    if (!record_window(s, time.min, sim_add(to, 10 * SECOND)))
+        return false;
+    const struct past past = {&s->history, s->record->scenario, &s->record->result, &(bool){false}};
+    struct delivery_error t = delivery_between(&past, old, next, time.min, to);
+    if (!concerns(&t, old, to)) {
+        t = delivery_between(&past, old, NODE_NONE, time.min, to);
+        if (!concerns(&t, old, to) || t.fault == NO_FAULT || t.fault != s->takeover_fault)
+            return true;
+    }
+    FILE *out = builder_open(&s->line, &s->explained->chain.arena);
+    missed_message_print(out, &s->history, s->record, t.message);
+    fputc('.', out);
+    end_step(s, t.message.sent->at, false);
+    *fault = t.fault != NO_FAULT ? t.fault : *fault;
+    return true;
+}
+
+static void add_fault_times(struct search *s, uint32_t fault, sim_ns until)
+{
+    const struct run_result *result = &s->record->result;
+    if (fault == NO_FAULT || result->faults[fault].begin > until)
+        return;
+    const struct fault_row *f = &result->faults[fault];
+    FILE *out = begin_step(s, 0, "");
+    fprintf(out, "%s %s: ", fault_name(s->record, fault).text,
+            f->end > f->begin ? "began" : "occurred");
+    fault_print_itself(out, s->record, fault);
+    fputc('.', out);
+    end_step(s, f->begin, true);
+    if (f->end == f->begin || f->end > until || f->end >= result->ended_at)
+        return;
+    out = begin_step(s, 0, "");
+    fprintf(out, "%s ended", fault_name(s->record, fault).text);
+    if (f->target_count == 1 && fault_does(result, fault, FAULT_PAUSES))
+        own_words_put(out, s->record->scenario, result->fault_targets[f->target_begin],
+                      ", and {node} resumed");
+    fputc('.', out);
+    end_step(s, f->end, true);
+}
+
+/* Tests the traced fault, and adds a step for each fault that is involved. */
+static bool add_faults(struct search *s, struct symptom symptom, uint32_t traced)
+{
+    struct counterfactuals x = {.record = s->record};
+    const struct chain *chain = &s->explained->chain;
+    const struct blame b = s->explained->blame = blame_find(&x, symptom, traced);
+    const sim_ns until = chain->count == 0 ? 0 : chain->steps[chain->count - 1].at;
+    add_fault_times(s, b.fault, until);
+    add_fault_times(s, b.second, until);
+    if (s->takeover_fault != b.fault && s->takeover_fault != b.second)
+        add_fault_times(s, s->takeover_fault, until);
+    return counterfactuals_close(&x, s->failure);
+}
+
+/* ---- Split brain ----------------------------------------------------------------------------- */
+
+static bool add_overlap_times(struct search *s, const struct overlap_row *row, node_id old,
+                              node_id next)
+{
+    const char *one = ". This ended the split brain.";
+    if (!record_window(s, row->begin, row->begin))
+        return false;
+    const struct record *pause
+        = history_last_change(&s->history, old, INTEREST(PAUSED) | INTEREST(RESUMED), row->begin);
+    const bool is_paused = pause != NULL && pause->kind == RECORD_PAUSED;
+    if (is_paused)
+        step(s, pause->at, old, "{node} was paused.");
+    step(s, row->begin, old,
+         is_paused
+             ? "{node} was still paused, but served clients. The split brain began: both could "
+               "commit."
+             : "{node} still acted as leader. The split brain began: both could commit.");
+    if (row->open) {
+        step(s, row->end, old, "The run ended during the split brain.");
+        return true;
+    }
+    if (!record_window(s, row->end, row->end))
+        return false;
+    if (!add_state_change(s, old, row->end, one) && !add_state_change(s, next, row->end, one))
+        step(s, row->end, old, "The split brain ended.");
+    return true;
+}
+
+static bool add_overlap(struct search *s, const struct overlap_row *row)
+{
+    const struct run_result *r = &s->record->result;
+    const struct leadership_row *a = leadership_of(r, row->older, row->begin);
+    const struct leadership_row *b = leadership_of(r, row->newer, row->begin);
+    sim_assert(a != NULL);
+    sim_assert(b != NULL);
+    const struct leadership_row *old = a < b ? a : b, *next = a < b ? b : a;
+    const struct symptom symptom
+        = {SYMPTOM_SPLIT_BRAIN, row->begin, row->end, row->begin, s->record->scenario};
+    uint32_t of_message = NO_FAULT;
+    return add_leader(s, old, false) && add_leader(s, next, true)
+           && add_overlap_times(s, row, old->node, next->node)
+           && add_missed_message(s, old->node, next->node,
+                                 (struct sim_range){row->begin, row->end - 1}, &of_message)
+           && add_faults(s, symptom,
+                         s->takeover_fault != NO_FAULT ? s->takeover_fault : of_message);
+}
+
+static bool add_stale_writes(struct search *s, const struct stale_write_row *row)
+{
+    const struct run_result *r = &s->record->result;
+    if (!add_leader(s, leadership_of(r, row->older, row->begin), false)
+        || !add_leader(s, leadership_of(r, row->newer, row->begin), true))
+        return false;
+    FILE *out = begin_step(s, row->older, "The old leader {node} made ");
+    if (row->count == 1)
+        fputs("a stale write", out);
+    else
+        fprintf(out, "the last of %s", phrase_counted(row->count, "stale write").text);
+    fprintf(out, ", %s after ", phrase_time(row->end - row->begin).text);
+    own_words_put(out, s->record->scenario, row->newer,
+                  "{node} had taken over. Fencing would have refused a write with an old token.");
+    end_step(s, row->end, false);
+    const struct symptom symptom
+        = {SYMPTOM_STALE_WRITES, row->begin, row->end, row->begin, s->record->scenario};
+    return add_faults(s, symptom, s->takeover_fault);
+}
+
+/* `at` is the begin of an incident of PROBLEM_SPLIT_BRAIN. */
+static bool add_split_brain_at(struct search *s, sim_ns at)
+{
+    const struct run_result *r = &s->record->result;
+    for (uint32_t i = 0; i < r->overlap_count; i++)
+        if (r->overlaps[i].begin == at
+            && split_brain_is_overlap(s->record->scenario, &r->overlaps[i]))
+            return add_overlap(s, &r->overlaps[i]);
+    for (uint32_t i = 0; i < r->stale_write_count; i++)
+        if (r->stale_writes[i].begin == at
+            && split_brain_is_stale_write(s->record->scenario, r, &r->stale_writes[i]))
+            return add_stale_writes(s, &r->stale_writes[i]);
+    sim_unreachable();
+}
+
+/* ---- Lost writes ----------------------------------------------------------------------------- */
+
+static bool add_acknowledged(struct search *s, const struct write_loss_row *row,
+                             const struct lost_writes *lost, uint32_t *fault)
+{
+    const struct leadership_row *old = leadership_of(&s->record->result, lost->node, lost->first);
+    if (!add_leader(s, old, false))
+        return false;
+    step(s, lost->first, lost->node,
+         row->count == 1 ? "{node} acknowledged the write that was lost."
+                         : "{node} acknowledged the first of the writes that were lost.");
+    if (row->count > 1) {
+        fprintf(begin_step(s, lost->node, "{node} acknowledged the last of these "), "%s writes.",
+                phrase_count(row->count).text);
+        end_step(s, lost->last, false);
+    }
+    if (old != NULL && old->end >= lost->last && old->end_reason != LEADERSHIP_RUN_ENDED) {
+        if (!record_window(s, old->end, old->end))
+            return false;
+        (void) add_state_change(s, old->node, old->end, ".");
+    }
+    /* A leader can send a write before it answers its client. */
+    const sim_ns before = usual_latency(s->record->scenario);
+    const struct sim_range time = {lost->first > before ? lost->first - before : 0, lost->last};
+    return lost->node == row->leader || add_missed_message(s, lost->node, row->leader, time, fault);
+}
+
+static bool add_lost_writes(struct search *s, const struct write_loss_row *row)
+{
+    struct lost_writes lost;
+    if (scenario_has_client(s->record->scenario))
+        return client_loss_explain(s->record, s->events_max, row, s->explained, s->failure);
+    if (!lost_writes_find(s->record, s->events_max, row, &lost, s->failure)
+        || !add_leader(s, leadership_of(&s->record->result, row->leader, row->at), true))
+        return false;
+    uint32_t traced = s->takeover_fault;
+    if (lost.node != NODE_NONE && !add_acknowledged(s, row, &lost, &traced))
+        return false;
+    step(s, row->at, row->leader, "The log of the leader {node} lacked acknowledged writes.");
+    /* Without a fault, the same failover can come a little earlier or later. */
+    const sim_ns reach = blame_reach(s->record->scenario);
+    const struct symptom symptom = {SYMPTOM_LOST_WRITES, row->at > reach ? row->at - reach : 0,
+                                    sim_add(row->at, reach), row->at, NULL};
+    return add_faults(s, symptom, traced);
+}
+
+static bool add_loss_at(struct search *s, sim_ns at)
+{
+    const struct run_result *r = &s->record->result;
+    for (uint32_t i = 0; i < r->write_loss_count; i++)
+        if (r->write_losses[i].at == at)
+            return add_lost_writes(s, &r->write_losses[i]);
+    sim_unreachable();
+}
+
+bool safety_explain(const struct run_record *record, uint64_t events_max, enum problem_kind problem,
+                    struct safety_explained *explained, struct failure *failure)
+{
+    const struct problems problems = problems_of(record, 0);
+    struct search s = {record, events_max, failure, explained, .takeover_fault = NO_FAULT};
+    sim_assert(problems_have(&problems, problem));
+    *explained = (struct safety_explained){.problem = problem};
+    const sim_ns at = problems.of[problem].at;
+    const bool good
+        = problem == PROBLEM_SPLIT_BRAIN ? add_split_brain_at(&s, at) : add_loss_at(&s, at);
+    history_clear(&s.history);
+    return good && arena_check(&explained->chain.arena, failure);
+}
+
+static bool add_stale_leader(struct search *s, const struct leadership_row *old,
+                             const struct leadership_row *next)
+{
+    const struct run_result *r = &s->record->result;
+    const sim_ns end = old->end < next->end ? old->end : next->end;
+    const char *ended = ". Then only one node acted as leader.";
+    if (!add_leader(s, leadership_of(r, old->node, old->begin), false) || !add_leader(s, next, true)
+        || !record_window(s, end, end))
+        return false;
+    step(s, next->begin, old->node, "{node} had not stepped down.");
+    if (!add_state_change(s, old->node, end, ended) && !add_state_change(s, next->node, end, ended))
+        step(s, end, old->node, end < r->ended_at ? "The overlap ended." : "The run ended.");
+    add_fault_times(s, s->takeover_fault, end);
+    return true;
+}
+
+bool safety_explain_stale_leader(const struct run_record *record, uint64_t events_max,
+                                 struct chain *chain, struct failure *failure)
+{
+    const struct leadership_row *all = record->result.leaderships, *old = NULL, *next = NULL;
+    const uint32_t count = record->result.leadership_count;
+    struct safety_explained explained = {.problem = PROBLEM_SPLIT_BRAIN};
+    struct search s = {record, events_max, failure, &explained, .takeover_fault = NO_FAULT};
+    sim_ns longest = 0;
+    for (uint32_t i = 0; i < count; i++)
+        for (uint32_t k = i + 1; k < count && all[k].begin < all[i].end; k++) {
+            const sim_ns both = (all[i].end < all[k].end ? all[i].end : all[k].end) - all[k].begin;
+            if (both > longest) {
+                longest = both;
+                old = &all[i];
+                next = &all[k];
+            }
+        }
+    const bool good = old == NULL || add_stale_leader(&s, old, next);
+    history_clear(&s.history);
+    *chain = explained.chain;
+    return good && arena_check(&chain->arena, failure);
+}

@@ -1,0 +1,542 @@
+/* Loads the run, chooses the problem to explain, tests its causes, and prints text or JSON. */
+#include "analysis/explain/why/command.h"
+
+#include "analysis/base/builder.h"
+#include "analysis/base/json.h"
+#include "analysis/base/progress.h"
+#include "analysis/base/text.h"
+#include "analysis/explain/changes/print.h"
+#include "analysis/explain/changes/steps.h"
+#include "analysis/explain/outage/explain.h"
+#include "analysis/explain/why/election.h"
+#include "analysis/explain/why/logs.h"
+#include "analysis/explain/why/outage.h"
+#include "analysis/explain/why/overview.h"
+#include "analysis/explain/why/print.h"
+#include "analysis/explain/why/step.h"
+#include "analysis/explain/why/violation.h"
+#include "analysis/problems/problems.h"
+#include "analysis/runner/advise.h"
+#include "analysis/runner/load.h"
+#include "analysis/runner/stored_repeat.h"
+#include "sim/steps/step.h"
+
+#define GOAL_EVENTS_FACTOR 2 /* a table for goals has more rows, and needs new seeds */
+
+/* ---- The topic ------------------------------------------------------------------------------- */
+
+enum why_topic {
+    WHY_ASKED_PART,  /* --election or --outage */
+    WHY_FAILED_STEP, /* of the scenario's `steps:` */
+    WHY_VIOLATION,   /* --violation, or the first violation */
+    WHY_SAFETY,      /* split brain or lost writes, step by step */
+    WHY_AVAILABILITY /* the main outage or election */
+};
+
+/* Whether the failed goal reads a metric whose name contains this text. */
+static bool reads(const struct why_overview *o, const char *part)
+{
+    return o->failed != NULL && user_goal_reads(&o->goals, o->failed, part);
+}
+
+/* What WHY_SAFETY explains: PROBLEM_SPLIT_BRAIN, PROBLEM_LOST_WRITES, or PROBLEM_COUNT for neither.
+ * A real client's lost writes have happened, whereas split brain only allows them. */
+static enum problem_kind safety_problem(const struct run_record *record,
+                                        const struct why_overview *o)
+{
+    const struct problems problems = problems_of(record, 0);
+    if (o->failed != NULL) {
+        const bool is_of_two = reads(o, "split_brain") || reads(o, "stale_") || reads(o, "double_");
+        if (reads(o, "lost_writes") && problems_have(&problems, PROBLEM_LOST_WRITES))
+            return PROBLEM_LOST_WRITES;
+        return is_of_two && problems_have(&problems, PROBLEM_SPLIT_BRAIN) ? PROBLEM_SPLIT_BRAIN
+                                                                          : PROBLEM_COUNT;
+    }
+    if (scenario_has_client(record->scenario) && record->result.lost_writes > 0
+        && problems_have(&problems, PROBLEM_LOST_WRITES))
+        return PROBLEM_LOST_WRITES;
+    if (problems_have(&problems, PROBLEM_SPLIT_BRAIN))
+        return PROBLEM_SPLIT_BRAIN;
+    return problems_have(&problems, PROBLEM_LOST_WRITES) ? PROBLEM_LOST_WRITES : PROBLEM_COUNT;
+}
+
+/* The first rule that applies decides. Problems have the order of the summary. */
+static enum why_topic topic_of(const struct why_request *request, const struct run_record *record,
+                               const struct why_overview *o)
+{
+    if (request->outage != NULL || request->election != NULL)
+        return WHY_ASKED_PART;
+    if (request->violation != NULL)
+        return WHY_VIOLATION;
+    if (steps_failed(&record->result) != NULL
+        && (request->unwanted == NULL || reads(o, "failed_steps")))
+        return WHY_FAILED_STEP;
+    if (run_record_broken(record) > 0 && (request->unwanted == NULL || reads(o, "violations")))
+        return WHY_VIOLATION;
+    return safety_problem(record, o) != PROBLEM_COUNT ? WHY_SAFETY : WHY_AVAILABILITY;
+}
+
+/* Whether the user gave --election, --outage or --violation. */
+static bool is_narrowed(const struct why_request *request)
+{
+    return request->election != NULL || request->outage != NULL || request->violation != NULL;
+}
+
+/* ---- The answer ------------------------------------------------------------------------------ */
+
+struct answer {
+    const struct why_request *request;
+    const struct run_record *record;
+    const struct scenario *counterfactual; /* the changed scenario of --twin, or NULL */
+    uint64_t events_max;
+    const struct goal_options *options;
+    struct why_overview *overview;
+    struct json *json; /* NULL: the answer is text */
+    struct failure *failure;
+};
+
+static bool compare_with(const struct answer *a)
+{
+    struct election_diff diff;
+    if (!election_diff_find(a->record, a->counterfactual, a->events_max, &diff, a->failure))
+        return false;
+    if (a->json != NULL)
+        why_json_counterfactual(a->json, &diff);
+    else
+        why_print_counterfactual(a->record, &diff, &a->request->load.counterfactual);
+    election_diff_clear(&diff);
+    return true;
+}
+
+/* A goal about outages asks for the longest one, however ordinary it is. */
+static bool find_outage(const struct answer *a, const struct ranked_entry *cause, uint32_t *number)
+{
+    const struct why_overview *o = a->overview;
+    const bool of_writes = reads(o, "write_outage") || reads(o, "client_availability");
+    const bool of_leader = reads(o, "downtime") || reads(o, "availability") || reads(o, "failover");
+    struct outages_found found;
+    sim_ns longest = 0;
+    *number = NO_OUTAGE;
+    if (reads(o, "elections") && !of_writes && !of_leader)
+        return true;
+    if (!why_main_outage(a->record, cause, number, a->failure))
+        return false;
+    if (*number != NO_OUTAGE || (!of_writes && !of_leader))
+        return true;
+    if (!outages_find(a->record, &found))
+        return failure_set(a->failure, "out of memory");
+    for (uint32_t i = 1; i < found.count; i++) {
+        const struct outage *one = &found.all[i];
+        if ((one->kind == OUTAGE_OF_WRITES) == of_writes && one->end - one->begin > longest) {
+            longest = one->end - one->begin;
+            *number = i;
+        }
+    }
+    outages_found_clear(&found);
+    return true;
+}
+
+/* Scripts find a long outage in the JSON even if another fault has cost more. */
+static bool explain_main_outage(const struct answer *a, const struct why_election *found)
+{
+    const struct ranked_entry *cause = a->overview->focus;
+    uint32_t outage;
+    if (!find_outage(a, cause, &outage))
+        return false;
+    const bool takes_any = outage == NO_OUTAGE && cause != NULL && a->json != NULL;
+    if (takes_any && !why_main_outage(a->record, NULL, &outage, a->failure))
+        return false;
+    if (outage == NO_OUTAGE && a->json != NULL)
+        account_json(a->json, &found->account);
+    return outage == NO_OUTAGE
+           || why_outage_before_more(a->record, a->events_max, outage, a->json, a->failure);
+}
+
+/* The breakdown matters only if the overview blames no fault, or one with several effects. */
+static bool shows_breakdown(const struct why_overview *overview, const struct breakdown *breakdown)
+{
+    const bool has_several_effects = overview->ranking.count == 1 && breakdown->group_count > 1;
+    return breakdown->main != NULL && (overview->focus == NULL || has_several_effects);
+}
+
+/* If the goals hold over many runs, as an objective can, the marks judge the changes. */
+static bool make_table(const struct answer *a, struct change_table *table)
+{
+    const struct run_result *result = &a->record->result;
+    const struct scenario *s = a->record->scenario;
+    const bool is_scripted = s->step_count > 0 || s->campaigns == CAMPAIGNS_MANUAL;
+    const bool can_search = !is_scripted && !change_has_one_seed(s, result->seed)
+                            && result->status == WORLD_ENDED && run_record_broken(a->record) == 0;
+    if (a->overview->failed == NULL || !can_search)
+        return change_table_of_run(table, a->record, a->failure);
+    const struct goal_search search
+        = {s, a->overview->goals, result->seed,
+           GOAL_EVENTS_FACTOR * (CHANGE_EVENTS + CHANGE_RUNS * result->events), .steps = 1};
+    if (!change_table_for_goals(table, &search, a->failure))
+        return false;
+    if (table->outcome != CHANGES_NOT_TRIED)
+        return true;
+    if (a->json == NULL) {
+        text_line("");
+        change_print_goals(text_out(), &table->goals, &table->written.goals, NULL, NULL, 0);
+    }
+    change_table_close(table);
+    return change_table_of_run(table, a->record, a->failure);
+}
+
+/* Only the explanation of the worst problem ends with a fix. */
+static bool print_fix(const struct answer *a, struct prevention *prevention)
+{
+    struct change_table table;
+    *prevention = (struct prevention){.prevented = 0};
+    if (is_narrowed(a->request))
+        return true;
+    bool good = make_table(a, &table);
+    if (good && a->json != NULL) {
+        change_table_write_json(a->json, &table);
+        good = table.row_count == 0 || table.rows[0]->verdict == CHANGE_NEAREST
+               || prevention_find(a->record, table.rows[0]->scenario, prevention, a->failure);
+    } else if (good) {
+        change_table_print(text_out(), "\n", &table,
+                           a->request->load.run == NULL ? a->request->load.path : NULL);
+    }
+    good = good && arena_check(&table.arena, a->failure)
+           && arena_check(&a->overview->arena, a->failure);
+    change_table_close(&table);
+    return good;
+}
+
+/* A safety problem, which is explained step by step. At most one member is not NULL. */
+struct steps {
+    const struct why_violation *violation;
+    const struct safety_explained *safety;
+};
+
+static void print_steps(const struct answer *a, struct steps steps)
+{
+    const struct why_overview *overview = a->overview;
+    if (a->json != NULL && !is_narrowed(a->request))
+        why_overview_json(a->json, a->record, overview);
+    if (steps.violation != NULL)
+        why_violation_print(a->record, &overview->table, steps.violation, a->json);
+    if (steps.safety != NULL && a->json == NULL)
+        summary_print_marked(text_out(), &overview->table, &a->record->result);
+    if (steps.safety != NULL)
+        why_safety_print(a->record, steps.safety, a->json);
+    if (steps.safety != NULL && a->json == NULL)
+        why_overview_print_further(a->record, overview);
+}
+
+static bool election_as_json(const struct answer *a, struct steps steps,
+                             const struct why_election *found)
+{
+    struct prevention prevention;
+    json_begin(a->json, NULL, '{');
+    print_steps(a, steps);
+    if (!print_fix(a, &prevention)) /* the breakdown needs it */
+        return false;
+    if (a->request->election != NULL)
+        account_json(a->json, &found->account);
+    else if (!explain_main_outage(a, found))
+        return false;
+    if (found->breakdown.main != NULL
+        && !why_breakdown_json(a->json, a->record, &found->breakdown, &prevention, a->failure))
+        return false;
+    why_json_election(a->json, found);
+    why_common_json(a->record, a->json);
+    if (a->counterfactual != NULL && !compare_with(a))
+        return false;
+    json_end(a->json, '}');
+    return true;
+}
+
+static bool election_as_text(const struct answer *a, struct steps steps,
+                             const struct why_election *found)
+{
+    print_steps(a, steps);
+    if (steps.violation != NULL || steps.safety != NULL)
+        text_line("");
+    if (a->request->election == NULL && !explain_main_outage(a, found))
+        return false;
+    if (shows_breakdown(a->overview, &found->breakdown))
+        why_breakdown_print(a->record, &found->breakdown);
+    why_print_election(a->record, found, a->overview->known);
+    return a->counterfactual == NULL || compare_with(a);
+}
+
+/* `steps` come first. */
+static bool explain_one_election(const struct answer *a, struct steps steps)
+{
+    struct why_election found;
+    bool good = why_election_find(a->record, a->events_max, a->request->election,
+                                  a->overview->focus, &found, a->failure);
+    if (good && a->json != NULL)
+        good = election_as_json(a, steps, &found);
+    else if (good)
+        good = why_election_find_details(a->record, a->events_max, &found, a->failure)
+               && election_as_text(a, steps, &found);
+    why_election_clear(&found);
+    return good;
+}
+
+static bool explain_stale_leader(const struct answer *a)
+{
+    struct chain chain;
+    const bool good = safety_explain_stale_leader(a->record, a->events_max, &chain, a->failure);
+    if (good) {
+        text_line("The old leader could not commit, so this is no split brain.\n\n"
+                  "Steps, earliest first");
+        chain_print_steps(text_out(), &chain);
+    }
+    chain_clear(&chain);
+    return good;
+}
+
+/* A run without a safety problem. The text of an outage includes its election, so the text needs
+ * only one of them. The JSON always has the released keys of an election. */
+static bool explain_by_default(const struct answer *a)
+{
+    uint32_t outage = NO_OUTAGE;
+    if (a->json != NULL)
+        return explain_one_election(a, (struct steps){0});
+    why_overview_print(a->record, a->overview);
+    const bool has_stale_leader = metric_of_run(&a->record->result, "split_brain_time")->lo > 0
+                                  && a->record->result.overlap_count == 0;
+    if (reads(a->overview, "split_brain") && has_stale_leader && a->counterfactual == NULL)
+        return explain_stale_leader(a);
+    /* A run without any election has the released exit status 2. Explain its start first. */
+    if (a->record->result.election_count == 0) {
+        if (!why_outage(a->record, a->events_max, 0, NO_FAULT, NULL, a->failure))
+            return false;
+        (void) fflush(text_out());
+    } else if (a->counterfactual == NULL && !find_outage(a, a->overview->focus, &outage)) {
+        return false;
+    }
+    return outage != NO_OUTAGE
+               ? why_outage(a->record, a->events_max, outage, a->overview->known, NULL, a->failure)
+               : explain_one_election(a, (struct steps){0});
+}
+
+static bool explain_steps(const struct answer *a, struct steps steps)
+{
+    const bool asked = a->request->violation != NULL;
+    /* An unrelated election would distract a reader, but scripts rely on its keys. */
+    if (!asked && a->record->result.election_count > 0
+        && (a->json != NULL || a->counterfactual != NULL))
+        return explain_one_election(a, steps);
+    if (a->json != NULL)
+        json_begin(a->json, NULL, '{');
+    print_steps(a, steps);
+    if (a->json != NULL) {
+        why_common_json(a->record, a->json);
+        if (!print_fix(a, &(struct prevention){0}))
+            return false;
+        json_end(a->json, '}');
+    } else if (!asked) {
+        text_printf("\n%s--election N and --outage N explain other parts of the run.\n",
+                    steps.violation != NULL ? "--violation N, " : "");
+    }
+    return true;
+}
+
+/* --election or --outage */
+static bool explain_part(const struct answer *a)
+{
+    const uint64_t *outage = a->request->outage;
+    if (outage != NULL
+            ? !why_outage(a->record, a->events_max, *outage, NO_FAULT, a->json, a->failure)
+            : !explain_one_election(a, (struct steps){0}))
+        return false;
+    const bool is_final = outage != NULL && why_outage_is_final(a->record, *outage);
+    if (a->json == NULL)
+        why_overview_print_worse(a->record, a->overview, is_final);
+    return true;
+}
+
+/* A violation is often the cause of the failed step, so its explanation follows. */
+static bool explain_failed_step(const struct answer *a)
+{
+    struct why_violation violation;
+    const bool is_broken = run_record_broken(a->record) > 0;
+    if ((is_broken && !why_violation_find(a->record, a->events_max, 1, &violation, a->failure))
+        || !why_step(a->record, a->events_max, &a->overview->table, is_broken ? &violation : NULL,
+                     a->json, a->failure)
+        || (a->counterfactual != NULL && !compare_with(a)))
+        return false;
+    if (a->json != NULL)
+        json_end(a->json, '}');
+    return true;
+}
+
+static bool explain_violation(const struct answer *a)
+{
+    struct why_violation violation;
+    const uint64_t number = a->request->violation != NULL ? *a->request->violation : 1;
+    return why_violation_find(a->record, a->events_max, number, &violation, a->failure)
+           && explain_steps(a, (struct steps){.violation = &violation});
+}
+
+static bool explain_safety(const struct answer *a)
+{
+    struct safety_explained safety;
+    const bool good = safety_explain(a->record, a->events_max,
+                                     safety_problem(a->record, a->overview), &safety, a->failure)
+                      && explain_steps(a, (struct steps){.safety = &safety});
+    chain_clear(&safety.chain);
+    return good;
+}
+
+static bool explain_run(const struct answer *a)
+{
+    switch (topic_of(a->request, a->record, a->overview)) {
+    case WHY_ASKED_PART:
+        return explain_part(a);
+    case WHY_FAILED_STEP:
+        return explain_failed_step(a);
+    case WHY_VIOLATION:
+        return explain_violation(a);
+    case WHY_SAFETY:
+        return explain_safety(a);
+    case WHY_AVAILABILITY:
+        return explain_by_default(a);
+    }
+    sim_unreachable();
+}
+
+/* The answer without an option, as text. */
+static bool explain_all(const struct answer *a)
+{
+    const struct problems problems = problems_of(a->record, 0);
+    const bool is_uneventful = problems_worst(&problems) == PROBLEM_COUNT;
+    const enum why_topic topic = topic_of(a->request, a->record, a->overview);
+    if (topic == WHY_SAFETY || topic == WHY_AVAILABILITY)
+        why_overview_print_goals(a->record, a->overview);
+    if (is_uneventful)
+        why_print_hidden_stall(a->record, "", "\n");
+    if (!explain_run(a))
+        return false;
+    if (!is_uneventful)
+        why_print_hidden_stall(a->record, "\n", "");
+    return print_fix(a, &(struct prevention){0});
+}
+
+static bool find_overview(const struct answer *a)
+{
+    if (!why_overview_find(a->record, a->options, a->overview, a->failure))
+        return false;
+    if (is_narrowed(a->request))
+        a->overview->failed = NULL;
+    const enum why_topic topic = topic_of(a->request, a->record, a->overview);
+    const bool needs_ranking = topic == WHY_SAFETY || topic == WHY_AVAILABILITY;
+    return !needs_ranking
+           || why_overview_rank(a->record, a->events_max, topic == WHY_SAFETY, a->overview,
+                                a->failure);
+}
+
+static enum exit_status explain(const struct why_request *request, struct run_record *record,
+                                const struct scenario *counterfactual, uint64_t events_max)
+{
+    struct failure failure = {0};
+    struct why_overview overview = {.focus = NULL};
+    struct json json = {.out = stdout}, *j = request->json ? &json : NULL;
+    enum exit_status status = EXIT_WELL;
+    struct expression *unwanted
+        = request->unwanted != NULL ? load_expression("--for", request->unwanted, &status) : NULL;
+    if (status != EXIT_WELL)
+        return status;
+    const struct goal_options options = {.unwanted = unwanted, .unwanted_text = request->unwanted};
+    const struct answer a
+        = {request, record, counterfactual, events_max, &options, &overview, j, &failure};
+    const bool is_plain = !request->json && !is_narrowed(request);
+    bool good = run_find_prognosis(record, &failure) && find_overview(&a);
+    const bool explains
+        = good && (request->json || why_logs_print(text_out(), record) || !is_plain);
+    if (explains && !request->json)
+        why_print_untested(record);
+    if (explains)
+        good = is_plain ? explain_all(&a) : explain_run(&a);
+    why_overview_clear(&overview);
+    expression_free(unwanted);
+    return good ? EXIT_WELL : cli_fail_with(&failure);
+}
+
+static enum exit_status why_scenario(const struct why_request *request,
+                                     const struct override *changes, unsigned count)
+{
+    struct loaded loaded;
+    enum exit_status status;
+    struct scenario *scenario = load_asked(&request->load, &loaded, &status);
+    struct scenario *counterfactual
+        = scenario == NULL || count == 0
+              ? NULL
+              : load_scenario(&request->load, &loaded, request->load.variant, changes, count,
+                              &status);
+    if (status == EXIT_WELL) {
+        struct failure failure = {0};
+        struct run_record record = {0};
+        const uint64_t seed = load_seed(&request->load, scenario);
+        advise_of_mistakes(text_err(), scenario);
+        status = run_once(scenario, seed, EVENTS_MAX_DEFAULT, NULL, &record, &failure)
+                     ? explain(request, &record, counterfactual, EVENTS_MAX_DEFAULT)
+                     : cli_fail_with(&failure);
+        run_record_free(&record);
+    }
+    scenario_free(counterfactual);
+    scenario_free(scenario);
+    load_free(&loaded);
+    return status;
+}
+
+static enum exit_status why_stored(const struct why_request *request,
+                                   const struct override *changes, unsigned count)
+{
+    struct loaded_run stored;
+    struct run_record record;
+    enum exit_status status
+        = stored_repeat(&request->load, (struct stored_repeat){0}, &stored, &record);
+    struct scenario *counterfactual = NULL;
+    if (status == EXIT_WELL && count > 0) {
+        counterfactual = load_stored_changed(&stored, changes, count);
+        status = counterfactual == NULL ? EXIT_USAGE : EXIT_WELL;
+    }
+    if (status == EXIT_WELL) {
+        stored_repeat_warn(request->json ? text_err() : text_out(), &stored, "\n");
+        advise_of_mistakes(text_err(), stored.scenario);
+        status = explain(request, &record, counterfactual, load_stored_events_max(&stored));
+    }
+    run_record_free(&record);
+    scenario_free(counterfactual);
+    load_stored_free(&stored);
+    return status;
+}
+
+struct run_counter {
+    struct progress progress;
+    unsigned runs;
+};
+
+/* Parts of the answer are printed between the series of runs, so each series erases its line. */
+static void show_progress(void *context, bool is_running)
+{
+    struct run_counter *c = context;
+    if (is_running)
+        progress_say(&c->progress, "counterfactual run %u", ++c->runs);
+    else
+        progress_end(&c->progress);
+}
+
+enum exit_status why_explain(const struct why_request *request)
+{
+    struct run_counter counter = {progress_begin(false), 0};
+    struct override *changes;
+    unsigned count;
+    enum exit_status status
+        = load_changes("--twin", &request->load.counterfactual, &changes, &count);
+    counterfactuals_watch(show_progress, &counter);
+    if (status == EXIT_WELL)
+        status = request->load.run != NULL ? why_stored(request, changes, count)
+                                           : why_scenario(request, changes, count);
+    counterfactuals_watch(NULL, NULL);
+    load_changes_free(changes, count);
+    return status;
+}

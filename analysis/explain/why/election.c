@@ -1,0 +1,164 @@
+#include "analysis/explain/why/election.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/base/phrase.h"
+#include "analysis/explain/outage/obstacles.h"
+#include "analysis/explain/rounds/refusals.h"
+#include "analysis/record/origins.h"
+
+/* A preferred member may take over soon after the start. The faults matter more. */
+static bool is_early_takeover(const struct run_result *result, uint32_t index)
+{
+    const struct election_row *row = &result->elections[index];
+    return row->trigger == TRIGGER_TAKEOVER && index + 1 < result->election_count
+           && result->fault_count > 0 && row->decided < result->faults[0].begin;
+}
+
+/* A planned leadership transfer matters less than a later loss of the leader. */
+static bool is_transfer_before_failover(const struct run_result *result, uint32_t index)
+{
+    if (result->elections[index].trigger != TRIGGER_TRANSFER)
+        return false;
+    for (uint32_t i = index + 1; i < result->election_count; i++) {
+        const struct election_row *row = &result->elections[i];
+        if (row->outcome == ELECTION_WON && row->trigger != TRIGGER_TRANSFER
+            && row->trigger != TRIGGER_TAKEOVER)
+            return true;
+    }
+    return false;
+}
+
+/* The first election after the start that has a winner; else one without; else the start itself. */
+static const struct election_row *first_change(const struct run_result *result)
+{
+    const uint32_t start = elections_of_start(result);
+    for (uint32_t i = start; i < result->election_count; i++)
+        if (result->elections[i].outcome == ELECTION_WON && !is_early_takeover(result, i)
+            && !is_transfer_before_failover(result, i))
+            return &result->elections[i];
+    return &result->elections[start % result->election_count];
+}
+
+static const struct election_row *choose(const uint64_t *asked, const struct run_result *result,
+                                         const struct breakdown *breakdown, struct failure *failure)
+{
+    uint64_t number = asked != NULL ? *asked : 0;
+    if (asked != NULL && (number == 0 || number > result->election_count))
+        failure_set_user(failure, "the run has %s, but no election %" PRIu64,
+                         phrase_counted(result->election_count, "election").text, number);
+    else if (result->election_count == 0)
+        failure_set_user(failure, "the run has no election");
+    else if (number == 0)
+        return breakdown->main != NULL ? &result->elections[breakdown->example]
+                                       : first_change(result);
+    else
+        return &result->elections[number - 1];
+    return NULL;
+}
+
+/* Replaces *row by the first election that `cause` led to, if there is one; a won election is
+ * preferred. *row stays if it is such an election itself. */
+static bool prefer_cause(const struct run_record *record, uint64_t events_max,
+                         const struct ranked_entry *cause, const struct election_row **row,
+                         struct failure *failure)
+{
+    const struct run_result *result = &record->result;
+    const struct election_row *found = NULL;
+    struct reason *reasons = calloc(result->election_count, sizeof *reasons);
+    if (reasons == NULL)
+        return failure_set(failure, "out of memory");
+    const bool good = reasons_find(record, events_max, reasons, failure);
+    for (uint32_t i = elections_of_start(result); good && i < result->election_count; i++) {
+        const struct election_row *next = &result->elections[i];
+        const bool is_better = found == NULL || next == *row
+                               || (found->outcome != ELECTION_WON && next->outcome == ELECTION_WON);
+        if (is_better && ranked_entry_has(cause, record, reasons[i].fault))
+            found = next;
+    }
+    *row = found != NULL ? found : *row;
+    free(reasons);
+    return good;
+}
+
+/* A paused leader steps down only when it resumes, so the outage can have begun earlier. */
+static sim_ns outage_begin(const struct run_result *result, sim_ns vacant)
+{
+    for (uint32_t i = 0; i < result->outage_count; i++)
+        if (result->outages[i].begin < vacant && vacant < result->outages[i].end)
+            return result->outages[i].begin;
+    return vacant;
+}
+
+/* Looks at the nodes in the middle of an outage that took longer than a timeout. */
+static bool find_blockage(const struct run_record *record, uint64_t events_max,
+                          struct why_election *found, struct failure *failure)
+{
+    const struct election_row *row = found->explanation.election;
+    const sim_ns end = row->outcome == ELECTION_OPEN ? record->result.ended_at : row->decided;
+    found->obstacles = "";
+    if (row->vacant == TIME_NONE || end == TIME_NONE)
+        return true;
+    const sim_ns begin = outage_begin(&record->result, row->vacant),
+                 middle = begin + (end - begin) / 2;
+    if (end - begin <= blame_timeout(record->scenario))
+        return true;
+    if (!quorum_loss_find(record, events_max, middle, &found->quorum, failure))
+        return false;
+    if (found->quorum.nodes != NULL || plugin_file_of_scenario(record->scenario) != NULL)
+        return true;
+    struct builder b;
+    const bool good = obstacles_print(builder_open(&b, &found->chain.arena), record, events_max,
+                                      middle, failure);
+    found->obstacles = builder_close(&b);
+    return good && arena_check(&found->chain.arena, failure);
+}
+
+static bool find_printed(const struct run_record *record, uint64_t events_max,
+                         const struct election_row *row, struct printed *printed,
+                         struct failure *failure)
+{
+    const sim_ns from
+        = row->vacant != TIME_NONE && row->vacant < row->started ? row->vacant : row->started;
+    const sim_ns to = row->decided != TIME_NONE ? row->decided : record->result.ended_at;
+    return printed_find(record, events_max, from, to, printed, failure);
+}
+
+bool why_election_find(const struct run_record *record, uint64_t events_max, const uint64_t *number,
+                       const struct ranked_entry *cause, struct why_election *found,
+                       struct failure *failure)
+{
+    *found = (struct why_election){0};
+    const bool has_many = number == NULL && breakdown_applies(&record->result);
+    if (has_many && !breakdown_explain(record, events_max, &found->breakdown, failure))
+        return false;
+    const struct election_row *row = choose(number, &record->result, &found->breakdown, failure);
+    if (row == NULL)
+        return false;
+    const bool has_choice = cause != NULL && cause->fault_count < record->result.fault_count;
+    if ((has_choice && !prefer_cause(record, events_max, cause, &row, failure))
+        || !explain_and_test(record, events_max, row, &found->history, &found->explanation,
+                             &found->blame, failure))
+        return false;
+    chain_add_election(&found->chain, &found->history, record, &found->explanation);
+    return chain_add_refusals(&found->chain, record, events_max, row, failure)
+           && account_of_election(record, events_max, row, &found->blame, &found->account, failure);
+}
+
+bool why_election_find_details(const struct run_record *record, uint64_t events_max,
+                               struct why_election *found, struct failure *failure)
+{
+    const struct election_row *row = found->explanation.election;
+    return find_blockage(record, events_max, found, failure)
+           && find_printed(record, events_max, row, &found->printed, failure);
+}
+
+void why_election_clear(struct why_election *found)
+{
+    breakdown_clear(&found->breakdown);
+    account_clear(&found->account);
+    chain_clear(&found->chain);
+    history_clear(&found->history);
+}

@@ -1,0 +1,67 @@
+#include "analysis/explain/why/logs.h"
+
+#include "analysis/problems/problems.h"
+#include "analysis/record/observed.h"
+#include "analysis/runner/assumptions.h"
+#include "scenarios/language/text/wording.h"
+
+/* What the logs have, and the run lacks; or NULL. */
+static const char *find_lack(const struct run_record *record, const struct observed *logs)
+{
+    const struct problems problems = problems_of(record, 0);
+    const struct simulated_problems run
+        = {(double) problems.of[PROBLEM_LEADER_CHANGES].count, problems_time_down(&problems),
+           problems.of[PROBLEM_SPLIT_BRAIN].seconds, problems_end_in_outage(record)};
+    if (logs->failed_failover != NULL)
+        return "the scenario does not model why the failover failed";
+    if (logs->ends_without_leader && !run.stays_down)
+        return "the logs end without a known leader, but the run ends with a leader";
+    if (observed_problems_are_missing(logs, &run))
+        return "the run lacks the logged leader changes, outage or split brain";
+    return logs->unexplained != NULL && problems_worst(&problems) == PROBLEM_COUNT
+               ? "the logs are too short, or have warning signs that no fault models"
+               : NULL;
+}
+
+bool why_logs_print(FILE *out, const struct run_record *record)
+{
+    const struct scenario *s = record->scenario;
+    const struct observed *logs = &scenario_provenance(s)->observed;
+    const struct problems problems = problems_of(record, 0);
+    const char *lack = logs->mistakes.count == 0 ? find_lack(record, logs) : NULL;
+    const bool has_only_start
+        = lack != NULL
+          && (record->result.fault_count == 0 || problems_worst(&problems) == PROBLEM_COUNT);
+    if (lack != NULL) {
+        fputs("This run does not reproduce the incident in your logs: ", out);
+        wording_put(out, &s->wording, lack);
+        fputs(has_only_start
+                  ? ". So `why` cannot explain it; read the lines that `conclave logs` quotes.\n"
+                  : ". What follows explains only the simulation.\n",
+              out);
+    }
+    if (has_only_start)
+        return false;
+    if (observed_write_doubt(out, s)) {
+        fputc('\n', out);
+    } else if (has_guessed_fault(s)) {
+        fputs("The logs do not tell whether the faults had exactly these kinds, times and lengths; "
+              "this scenario assumes those under `assumed:`.\n",
+              out);
+    }
+    if (lack != NULL || has_guessed_fault(s))
+        fputc('\n', out);
+    return true;
+}
+
+void why_logs_json(struct json *j, const struct scenario *scenario)
+{
+    struct arena arena = {0};
+    struct assumptions list = {0};
+    assumptions_add(&list, &arena, scenario, COVERS_FAULTS | COVERS_TIMEOUTS);
+    if (arena.failed) /* an empty list would say that nothing is a guess */
+        json_text(j, "assumptions", NULL);
+    else
+        assumptions_json(j, &list);
+    arena_free(&arena);
+}

@@ -1,0 +1,49 @@
+/* What `why` says about the run as a whole: its problems as `run` marks them, and the cost of each
+ * entry of its faults. */
+#ifndef CONCLAVE_EXPLAIN_WHY_OVERVIEW_H
+#define CONCLAVE_EXPLAIN_WHY_OVERVIEW_H
+
+#include "analysis/explain/blame/problem_text.h"
+#include "analysis/explain/blame/ranking.h"
+#include "analysis/explain/changes/goals.h"
+#include "analysis/explain/rounds/mechanism.h"
+
+struct why_overview {
+    struct arena arena;
+    struct problem_table table;
+    struct user_goals goals;
+    const struct user_goal *failed; /* the first goal that the run fails; or NULL */
+    /* Only after why_overview_rank(). */
+    struct ranking ranking;
+    unsigned measures;                /* whose causes the text names, with MEASURE_BIT() */
+    const struct ranked_entry *focus; /* the cause of the worst problem, in `ranking`; or NULL */
+    uint32_t known;                   /* its only fault, which the text describes; or NO_FAULT */
+    struct mechanism mechanism;
+};
+
+/* Finds the problems; it runs nothing. The record must have its prognosis. End with
+ * why_overview_clear(), also after a failure. False: *failure says why. */
+bool why_overview_find(const struct run_record *record, const struct goal_options *options,
+                       struct why_overview *overview, struct failure *failure);
+/* Makes the counterfactual runs. `is_traced`: the worst problem is one of safety, and has its own
+ * explanation; then only further problems need a ranking. False: *failure says why. */
+bool why_overview_rank(const struct run_record *record, uint64_t events_max, bool is_traced,
+                       struct why_overview *overview, struct failure *failure);
+void why_overview_clear(struct why_overview *overview);
+
+/* Prints a line for each goal that the run fails. */
+void why_overview_print_goals(const struct run_record *record, const struct why_overview *overview);
+/* Prints the problems, their causes and mechanism, and an empty line. */
+void why_overview_print(const struct run_record *record, const struct why_overview *overview);
+/* Prints an empty line and the causes of the further problems, after a traced one; or nothing. */
+void why_overview_print_further(const struct run_record *record,
+                                const struct why_overview *overview);
+/* After --election or --outage: prints the worst problem if it is worse than an ordinary outage.
+ * `shows_final_outage`: the text has already said that the cluster stays down. */
+void why_overview_print_worse(const struct run_record *record, const struct why_overview *overview,
+                              bool shows_final_outage);
+/* Writes `problem`, `failed_goal`, and the members of ranking_json() and mechanism_json(). */
+void why_overview_json(struct json *j, const struct run_record *record,
+                       const struct why_overview *overview);
+
+#endif

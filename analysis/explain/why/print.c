@@ -1,0 +1,284 @@
+#include "analysis/explain/why/print.h"
+
+#include <inttypes.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/base/phrase.h"
+#include "analysis/base/text.h"
+#include "analysis/explain/blame/blame.h"
+#include "analysis/explain/election/headline.h"
+#include "analysis/explain/why/logs.h"
+#include "analysis/problems/client_words.h"
+#include "analysis/problems/problem_table.h"
+#include "analysis/problems/untested.h"
+#include "analysis/problems/words.h"
+#include "analysis/record/phrase_node.h"
+#include "analysis/runner/stored_repeat.h"
+
+/* ---- An election, and --twin ----------------------------------------------------------------- */
+
+static void print_heading(const struct run_record *record, const struct history *h,
+                          const struct explanation *e, uint32_t known)
+{
+    const struct election_row *row = e->election;
+    text_printf("Election %" PRIu32 " happened because ", row->number);
+    headline_cause(text_out(), record, e->cause, e->fault, row->vacant,
+                   root_cause_about(record->scenario, e->cause));
+    fault_print_aside(text_out(), record, e->fault, known);
+    fputc('.', text_out());
+    headline_settings(text_out(), "\n", h, record, e);
+    headline_return(text_out(), "\n", h, record, e);
+    headline_split_brain(text_out(), "\n", record, row);
+}
+
+void why_print_election(const struct run_record *record, const struct why_election *found,
+                        uint32_t known)
+{
+    print_heading(record, &found->history, &found->explanation, known);
+    fputs(found->obstacles, text_out());
+    quorum_loss_print(text_out(), "\n", &found->quorum);
+    quorum_print_margin(text_out(), "\n", &found->quorum, &record->result, found->blame.fault);
+    blame_print(text_out(), "\n", record, &found->blame, known);
+    fputc('\n', text_out());
+    account_print(text_out(), record->scenario, &found->account);
+    chain_print(text_out(), &found->chain);
+    if (found->explanation.incomplete)
+        fputs("  earlier causes are beyond the history that `why` keeps\n", text_out());
+    printed_print(text_out(), record, &found->printed);
+}
+
+static void put_row(const struct run_record *record, const struct election_row *row)
+{
+    text_printf("election %" PRIu32 " (%s, first candidacy at %s, ", row->number,
+                election_trigger_names[row->trigger], phrase_instant(row->started).text);
+    if (row->decided == TIME_NONE)
+        text_printf("%s)", election_outcome_names[row->outcome]);
+    else
+        text_printf("won by %s at %s)", phrase_node(record->scenario, row->winner).text,
+                    phrase_instant(row->decided).text);
+}
+
+static void print_pairs(const struct run_record *here, const struct run_record *there,
+                        const struct election_pair *pairs, size_t count)
+{
+    size_t counts[4] = {0};
+    for (size_t i = 0; i < count; i++) {
+        const struct election_pair *p = &pairs[i];
+        counts[p->change]++;
+        if (p->change == PAIR_SAME)
+            continue;
+        text_printf("  %-8s  ", election_change_names[p->change]);
+        if (p->here != NULL)
+            put_row(here, p->here);
+        if (p->change == PAIR_MOVED)
+            fputs(" becomes ", text_out());
+        if (p->there != NULL)
+            put_row(there, p->there);
+        fputc('\n', text_out());
+    }
+    text_printf("  %zu the same, %zu moved, %zu vanished, %zu appeared\n", counts[PAIR_SAME],
+                counts[PAIR_MOVED], counts[PAIR_VANISHED], counts[PAIR_APPEARED]);
+}
+
+void why_print_counterfactual(const struct run_record *here, const struct election_diff *diff,
+                              const struct text_list *changes)
+{
+    const uint32_t elections = elections_counted(&diff->record.result, false);
+    fputs("\nCounterfactual run with", text_out());
+    for (unsigned i = 0; i < changes->count; i++)
+        text_printf("%s %s", i == 0 ? "" : ",", changes->texts[i]);
+    text_printf(": %" PRIu32 " %s instead of %" PRIu32 "\n", elections,
+                plural(elections, "election", "elections"),
+                elections_counted(&here->result, false));
+    print_pairs(here, &diff->record, diff->pairs, diff->count);
+}
+
+void why_json_election(struct json *j, const struct why_election *found)
+{
+    const struct explanation *e = &found->explanation;
+    json_number(j, "election", e->election->number);
+    json_text(j, "trigger", election_trigger_names[e->election->trigger]);
+    json_text(j, "cause", root_cause_names[e->cause]);
+    json_text(j, "role", candidate_role_names[e->role]);
+    fault_json(j, "fault", e->fault);
+    chain_json(j, &found->chain);
+    blame_json(j, &found->blame);
+}
+
+void why_json_counterfactual(struct json *j, const struct election_diff *diff)
+{
+    const struct election_pair *pairs = diff->pairs;
+    json_begin(j, "twin", '[');
+    for (size_t i = 0; i < diff->count; i++) {
+        json_begin(j, NULL, '{');
+        json_text(j, "change", election_change_names[pairs[i].change]);
+        json_real(j, "election", pairs[i].here != NULL,
+                  pairs[i].here != NULL ? pairs[i].here->number : 0);
+        json_real(j, "twin_election", pairs[i].there != NULL,
+                  pairs[i].there != NULL ? pairs[i].there->number : 0);
+        json_end(j, '}');
+    }
+    json_end(j, ']');
+}
+
+/* ---- A run with many elections --------------------------------------------------------------- */
+
+#define GROUPS_SHOWN 6u
+
+void why_breakdown_print(const struct run_record *record, const struct breakdown *breakdown)
+{
+    text_printf("Root causes of the %s after the start\n",
+                phrase_counted(breakdown_size(breakdown),
+                               breakdown->elections > 0 ? "election" : "failed election")
+                    .text);
+    uint32_t rest = breakdown_size(breakdown);
+    for (uint32_t i = 0; i < breakdown->group_count && i < GROUPS_SHOWN; i++) {
+        const struct election_group *group = &breakdown->groups[i];
+        text_printf("  %6" PRIu32 "  %-10s ", group->elections, root_cause_names[group->cause]);
+        breakdown_print_group(text_out(), record, group);
+        text_line("");
+        rest -= group->elections;
+    }
+    if (rest > 0)
+        text_printf("  %6" PRIu32 "  other causes\n", rest);
+    text_line("");
+}
+
+/* A member with the text that breakdown_print() writes. */
+static bool put_summary(struct json *j, const struct run_record *record,
+                        const struct breakdown *breakdown, struct failure *failure)
+{
+    struct arena arena = {0};
+    struct builder b;
+    breakdown_print(builder_open(&b, &arena), record, breakdown);
+    json_text(j, "summary", builder_close(&b));
+    const bool whole = arena_check(&arena, failure);
+    arena_free(&arena);
+    return whole;
+}
+
+static void put_groups(struct json *j, const struct run_record *record,
+                       const struct breakdown *breakdown)
+{
+    json_begin(j, "groups", '[');
+    for (uint32_t i = 0; i < breakdown->group_count; i++) {
+        const struct election_group *group = &breakdown->groups[i];
+        json_begin(j, NULL, '{');
+        json_number(j, "elections", group->elections);
+        json_text(j, "cause", root_cause_names[group->cause]);
+        json_node(j, "node", record->scenario, group->node);
+        json_node(j, "peer", record->scenario, group->peer);
+        fault_json(j, "fault", group->fault);
+        json_number(j, "faults", group->faults);
+        json_end(j, '}');
+    }
+    json_end(j, ']');
+}
+
+static void put_prevention(struct json *j, const struct prevention *p)
+{
+    const bool found = p->prevented > 0;
+    json_text(j, "technique", found ? p->technique.name : NULL);
+    json_text(j, "key", found ? p->technique.key : NULL);
+    json_text(j, "value", found ? p->technique.value : NULL);
+    json_text(j, "upgrade", found ? p->technique.upgrade : NULL);
+    json_number(j, "prevented", p->prevented);
+}
+
+bool why_breakdown_json(struct json *j, const struct run_record *record,
+                        const struct breakdown *breakdown, const struct prevention *prevention,
+                        struct failure *failure)
+{
+    json_begin(j, "storm", '{');
+    const bool good = put_summary(j, record, breakdown, failure);
+    json_number(j, "elections", breakdown->elections);
+    json_number(j, "failed", breakdown->failed);
+    json_number(j, "attempts", record->result.election_count - elections_of_start(&record->result));
+    put_groups(j, record, breakdown);
+    put_prevention(j, prevention);
+    json_real(j, "remaining", breakdown->tested, breakdown->remaining);
+    json_end(j, '}');
+    return good;
+}
+
+/* ---- Split brain and lost writes ------------------------------------------------------------- */
+
+static void print_safety(const struct run_record *record, const struct safety_explained *explained)
+{
+    const uint64_t count = problems_of(record, 0).of[explained->problem].count;
+    const char *noun = explained->problem == PROBLEM_SPLIT_BRAIN ? "split brain" : "lost writes";
+    if (count > 1)
+        text_printf("\nSteps to the %s (the worst of %s), earliest first\n", noun,
+                    phrase_counted(count, "case").text);
+    else
+        text_printf("\nSteps to the %s, earliest first\n", noun);
+    chain_print_steps(text_out(), &explained->chain);
+    blame_print(text_out(), "\n", record, &explained->blame, NO_FAULT);
+    if (explained->blame.outcome != BLAME_NO_FAULTS)
+        text_line("");
+}
+
+void why_safety_print(const struct run_record *record, const struct safety_explained *explained,
+                      struct json *j)
+{
+    if (j == NULL) {
+        print_safety(record, explained);
+        return;
+    }
+    json_begin(j, "story", '{');
+    json_text(j, "harm", problem_kind_keys[explained->problem]);
+    fault_json(j, "fault", explained->blame.fault);
+    blame_json(j, &explained->blame);
+    chain_steps_json(j, "steps", &explained->chain);
+    json_end(j, '}');
+}
+
+/* ---- In every answer ------------------------------------------------------------------------- */
+
+/* An established leader uses its disk only for writes, so an idle cluster hides a stall. */
+void why_print_hidden_stall(const struct run_record *record, const char *before, const char *after)
+{
+    const struct scenario *s = record->scenario;
+    if (s->workload.interval > 0 || s->algorithm->on_operation == NULL)
+        return;
+    for (uint32_t fault = 0; fault < record->result.fault_count; fault++) {
+        if (!fault_does(&record->result, fault, FAULT_STALLS))
+            continue;
+        text_printf(
+            "%sThe scenario has no writes, so it cannot show whether a stalled disk stops them (",
+            before);
+        fault_print(text_out(), record, fault);
+        fputs("). Add writes with --set workload.interval=1s", text_out());
+        /* A `system` sets its own guard; with a plain algorithm, writes have none by default. */
+        if (s->system[0] == '\0' && s->workload.guard == GUARD_QUORUM)
+            fputs(" --set workload.guard=quorum", text_out());
+        text_printf(".\n%s", after);
+        return;
+    }
+}
+
+void why_print_untested(const struct run_record *record)
+{
+    const bool has_verdict = client_has_bad_news(&record->result);
+    if (has_verdict) {
+        client_write_verdict(text_out(), record);
+        text_line("");
+    }
+    const bool has_misses = untested_print_misses(text_out(), record);
+    const bool ended_early = !run_record_is_complete(record);
+    if (ended_early)
+        text_printf("The run ended early, at %s.\n", phrase_instant(record->result.ended_at).text);
+    if (has_verdict || has_misses || ended_early)
+        text_line("");
+}
+
+void why_common_json(const struct run_record *record, struct json *j)
+{
+    const struct problems problems = problems_of(record, 0);
+    const struct untested untested = untested_of(record);
+    problems_write_json(j, &problems);
+    problem_write_storms_json(j, &record->result);
+    why_logs_json(j, record->scenario);
+    untested_put(j, &untested);
+    stored_repeat_put_json(j, record->scenario);
+}

@@ -1,0 +1,41 @@
+/* Writes the results of `why` as text to text_out(), or as members of the open JSON object. Runs
+ * nothing. */
+#ifndef CONCLAVE_EXPLAIN_WHY_PRINT_H
+#define CONCLAVE_EXPLAIN_WHY_PRINT_H
+
+#include "analysis/base/json.h"
+#include "analysis/explain/election/diff.h"
+#include "analysis/explain/safety/explain.h"
+#include "analysis/explain/tally/breakdown.h"
+#include "analysis/explain/why/election.h"
+#include "analysis/runner/load.h"
+
+/* Needs why_election_find_details(). `known`: see blame_is_known(). */
+void why_print_election(const struct run_record *record, const struct why_election *found,
+                        uint32_t known);
+/* `changes` are the values of --twin. */
+void why_print_counterfactual(const struct run_record *here, const struct election_diff *diff,
+                              const struct text_list *changes);
+/* Warns if a disk stalls in a scenario without writes; else prints nothing. */
+void why_print_hidden_stall(const struct run_record *record, const char *before, const char *after);
+/* Names what a client has lost or could not check, the faults that did not happen, and a
+ * limit that ended the run. */
+void why_print_untested(const struct run_record *record);
+
+void why_json_election(struct json *j, const struct why_election *found);
+void why_json_counterfactual(struct json *j, const struct election_diff *diff);
+
+/* Prints the groups as a table, and an empty line. */
+void why_breakdown_print(const struct run_record *record, const struct breakdown *breakdown);
+/* Writes the member `storm`. False: *failure says why. */
+bool why_breakdown_json(struct json *j, const struct run_record *record,
+                        const struct breakdown *breakdown, const struct prevention *prevention,
+                        struct failure *failure);
+
+/* Prints the member `story` of a JSON object if `j` is not NULL, else text. */
+void why_safety_print(const struct run_record *record, const struct safety_explained *explained,
+                      struct json *j);
+/* Writes the members `harms`, `storms`, `assumptions` and `untested`. */
+void why_common_json(const struct run_record *record, struct json *j);
+
+#endif
