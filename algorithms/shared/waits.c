@@ -198,10 +198,15 @@ static const struct {
     {"zookeeper_recipe", zookeeper_clients},
 };
 
+static bool are_equal(const char *a, const char *b)
+{
+    return strlen(a) == strlen(b) && memcmp(a, b, strlen(a)) == 0;
+}
+
 const struct wait_rule *waits_of(const struct algorithm *algorithm)
 {
     for (size_t i = 0; i < sizeof waits / sizeof *waits; i++)
-        if (strcmp(waits[i].algorithm, algorithm->name) == 0)
+        if (are_equal(waits[i].algorithm, algorithm->name))
             return waits[i].rules;
     return NULL;
 }
@@ -210,7 +215,6 @@ bool waits_restart_with(const struct algorithm *algorithm, uint32_t kind)
 {
     const struct message_kind *message = &algorithm->messages[kind];
     /* etcd's streams belong to its transport: Raft never sees them. */
-    const bool is_of_transport
-        = strcmp(message->name, "Stream") == 0 && waits_of(algorithm) == raft;
+    const bool is_of_transport = are_equal(message->name, "Stream") && waits_of(algorithm) == raft;
     return !message->for_election && !is_of_transport;
 }

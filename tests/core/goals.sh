@@ -63,6 +63,11 @@ done
 # `review` does not call settings good that fail a goal.
 ends_with 0 review slow.yaml
 says 'the settings fail `downtime.max < 10s`' && omits 'nothing to change'
+ends_with 0 review slow.yaml --json && holds "j ->> '\$.verdicts[0].verdict' <> 'nothing_to_change'"
+# More members meet this goal, but the overlap of the restarts stays the cause.
+printf '%s\n' 'duration: 2m' 'system: etcd' 'cluster: {nodes: 3}' 'expect: [downtime.max < 5s]' \
+    'faults: [{at: 30s, for: 30s, crash: n1}, {at: 35s, for: 30s, crash: n2}]' >overlap.yaml
+ends_with 0 review overlap.yaml && says 'outages are too long. Restart one member at a time'
 
 # For a failed objective, `run` names the seed to ask about.
 ends_with 1 run plain.yaml --set 'objectives=[downtime.p50 < 10s]' --runs 30

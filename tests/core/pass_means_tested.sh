@@ -28,7 +28,7 @@ compare 0 good missed; says 'the old runs had no failover to measure'
 # Without an expectation, only --strict fails; also after --resume, and if the old runs missed, too.
 sweep 0 gate lax "${late[@]}" --set 'expect=[]'; cases lax 0 1
 sweep 1 gate lax "${late[@]}" --set 'expect=[]' --resume --strict --quiet; says 'had no target'; cases lax 1 0
-compare 0 lax lax; matches '^Cannot tell'
+compare 0 lax lax; matches '^Not everything was tested'
 compare 1 lax lax --strict
 sweep 0 gate both --set 'expect=[]' --vary raft.election_timeout=150ms..300ms,1100ms..2s
 says 'The crash at 1 s had no target in 20 of 40 runs'; omits 'Choose raft.election_timeout=1100'

@@ -12,9 +12,14 @@
 
 /* ---- One problem ----------------------------------------------------------------------------- */
 
+static bool restarts_overlap(const struct finding *one)
+{
+    return one->search != NULL && one->kind == FINDING_SCENARIO && one->search->overlap.at > 0;
+}
+
 static bool fix_stops_elections(const struct finding *one)
 {
-    if (one->fix == NULL || !one->has_search_result)
+    if (one->fix == NULL || !one->has_search_result || restarts_overlap(one))
         return false;
     const double before = one->search->present->impact.of[PROBLEM_LEADER_CHANGES];
     return (one->fix->evaluation.removes & PROBLEM_BIT(PROBLEM_LEADER_CHANGES)) != 0
@@ -90,7 +95,7 @@ static const char *lack_of_fix(const struct review *r, const struct finding *one
     if (one->fix != NULL)
         return one->is_trade_off ? "The fix is a trade-off"
                                  : "The fix conflicts with another change";
-    if (one->search != NULL && one->kind == FINDING_SCENARIO && one->search->overlap.at > 0)
+    if (restarts_overlap(one))
         return "Restart one member at a time";
     if (!finding_is_settled(one))
         return "No fix was found so far";
@@ -119,7 +124,9 @@ static void write_fix(FILE *out, const struct review *r, const struct finding *o
         blame_write_repairs(out, one->search);
         fputs(change != NULL ? ". " : "", out);
     }
-    if (change != NULL)
+    if (change != NULL && restarts_overlap(one))
+        fprintf(out, "Restart one member at a time, or choose %s", change_name(r, change));
+    else if (change != NULL)
         fprintf(out, "%s%s", finding_choice_opening(one), change_name(r, change));
     else if (!finding_needs_repair(one))
         fputs(lack_of_fix(r, one), out);
@@ -177,7 +184,8 @@ static void write_no_problem(FILE *out, const struct review *r, const struct rev
 {
     const struct user_goal *failed = r->is_tuned ? tune_failed_goal(&r->tune, r->tune.now) : NULL;
     if (failed != NULL)
-        fprintf(out, "the settings fail `%s`; `conclave tune` looks for a fix", failed->text);
+        fprintf(out, "the settings fail `%s`; %s", failed->text,
+                r->tune.solution != NULL ? "`conclave tune` has a fix" : "no fix was found");
     else if (r->verdict == REVIEW_CANNOT_TELL)
         fputs("cannot tell", out);
     else if (input->warning_count > 0)

@@ -1,6 +1,7 @@
 #include "analysis/operate/review/review.h"
 
 #include "analysis/base/builder.h"
+#include "analysis/operate/tune/conditions.h"
 
 #define KEY(name, key) key,
 const char *const review_verdict_keys[] = {REVIEW_VERDICTS(KEY)};
@@ -47,6 +48,8 @@ static enum review_verdict verdict_of(const struct review *r)
         return finding_is_fixed(problem) ? REVIEW_CHANGE : REVIEW_NO_FIX;
     if (changes_needed(&r->changes) > 0 && findings_are_complete(&r->survey->findings))
         return REVIEW_CHANGE;
+    if (r->is_tuned && tune_failed_goal(&r->tune, r->tune.now) != NULL)
+        return REVIEW_CANNOT_TELL; /* no finding explains it */
     return is_inconclusive(r) || r->question != NULL ? REVIEW_CANNOT_TELL : REVIEW_NOTHING;
 }
 

@@ -215,7 +215,9 @@ void tune_write_other_fixes(const struct tune *t, FILE *out)
         tune_write_fix(out, search, c);
         fputc('\n', out);
     }
-    if (search->note != NULL) {
+    const bool is_chosen = search->note != NULL && t->best != NULL && t->best->fix != NULL
+                           && fix_changes_are_equal(&search->note->changes, &t->best->fix->changes);
+    if (search->note != NULL && !is_chosen) {
         fputs("More members would help, ", out);
         tune_write_fix(out, search, search->note);
         fputc('\n', out);
