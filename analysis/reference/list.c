@@ -244,10 +244,11 @@ static void list_loaded(struct listing *l, const char *name, const struct scenar
         (void) snprintf(about, sizeof about, "has errors: see `conclave check %s`", name);
     else if (scenario == NULL)
         (void) snprintf(about, sizeof about, "needs %s, %s", missing->name, missing->why);
+    else if (missing != NULL) /* first, because a long line loses its end */
+        (void) snprintf(about, sizeof about, "(variants need %s) %s", missing->name,
+                        scenario->title);
     else
-        (void) snprintf(about, sizeof about, "%s%s%s%s", scenario->title,
-                        missing == NULL ? "" : " (has variants that need ",
-                        missing == NULL ? "" : missing->name, missing == NULL ? "" : ")");
+        (void) snprintf(about, sizeof about, "%s", scenario->title);
     entry(l, name, "", about);
 }
 

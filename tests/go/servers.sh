@@ -100,7 +100,7 @@ END
 ends_with 0 run two.yaml --program lock.yaml --set 'expect=[availability > 90%]' && says 'stopped leading (lease'
 forgets=(two.yaml --program lock.yaml --set 'faults=[{at: 1s, for: 100ms, crash: store}]')
 ends_with 1 run "${forgets[@]}" && says one_leader
-ends_with 0 why "${forgets[@]}" --violation 1 && says 'from s1' 'bytes=yours\n' 'I have the lock'
+ends_with 0 why "${forgets[@]}" --violation 1 && says 's1 → n2 yours' 'I have the lock'
 
 # ---- Starts can be spread, and other programs speak the same TCP ----
 sed 's/^service.*/&\nstart_spread: 3s/' lock.yaml >spread.yaml
