@@ -251,8 +251,10 @@ static bool read_value(struct cli *cli, const struct cli_option *option, const c
     case VALUE_TEXT:
         break;
     }
+    const bool takes_auto = option == &option_runs && cli->command->chooses_runs;
     if (!good)
-        cli_fail(EXIT_USAGE, "%s needs %s, not `%s`", option->spelling, wanted[option->type], text);
+        cli_fail(EXIT_USAGE, "%s needs %s%s, not `%s`", option->spelling, wanted[option->type],
+                 takes_auto ? " or `auto`" : "", text);
     return good;
 }
 

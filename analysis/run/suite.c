@@ -208,6 +208,7 @@ static void sum_up(struct suite *s, const struct scenario *scenario, const struc
                                               s->report.is_single, scenario, sums->tallies);
     c->untested = seeds_untested_lines(&s->arena, scenario, &sums->untested, sums->tallies);
     judge_objectives(s, scenario, sums, c);
+    c->has_goals = scenario->expectation_count > 0 || c->objectives.count > 0;
     if (c->outcome == SUITE_PASSED)
         c->detail = c->untested;
 }

@@ -55,6 +55,23 @@ static const char *verb_of(const struct suite_case *c)
     return could_not_set_up(c) ? "could not set up" : "failed";
 }
 
+/* "PASS" would reassure a reader who has no goal that covers a marked problem. */
+static void print_without_failure(const struct suite_case *c, FILE *out)
+{
+    const struct palette p = palette_for(out);
+    const struct phrase runs = phrase_counted(c->runs, "run");
+    if (objectives_worst(&c->objectives) != OBJECTIVE_PASS)
+        fprintf(out, "\n%sUNDECIDED%s: an objective, after %s; --strict fails for that\n", p.doubt,
+                p.plain, runs.text);
+    else if (!c->has_goals && c->summary.problem_count > 0)
+        fprintf(out,
+                "\n%sNOT JUDGED%s: %s with the problems above; only `expect:` or `objectives:` "
+                "can fail for them\n",
+                p.doubt, p.plain, runs.text);
+    else
+        fprintf(out, "\n%sPASS%s: %s\n", p.good, p.plain, runs.text);
+}
+
 static void print_single(const struct suite_case *c, FILE *out)
 {
     const struct palette p = palette_for(out);
@@ -65,9 +82,7 @@ static void print_single(const struct suite_case *c, FILE *out)
     fprintf(out, "%s%s", c->objectives.count == 0 ? "" : "\nObjectives\n", c->objective_lines);
     problem_table_print_hints(out, &c->summary, 0);
     if (c->outcome == SUITE_PASSED) {
-        const bool is_decided = objectives_worst(&c->objectives) == OBJECTIVE_PASS;
-        fprintf(out, "\n%sPASS%s: %s%s\n", p.good, p.plain, phrase_counted(c->runs, "run").text,
-                is_decided ? "" : ", but an objective is undecided; --strict fails for that");
+        print_without_failure(c, out);
         return;
     }
     fprintf(out, "\n%sFAIL%s: ", p.bad, p.plain);

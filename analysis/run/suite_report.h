@@ -23,6 +23,7 @@ struct suite_case {
     const char *command;        /* repeats the first failure */
     uint64_t runs, failed_runs; /* the runs can also fail together, although none has failed */
     uint64_t setup_failures;    /* failed runs that say nothing about the test's rule */
+    bool has_goals;             /* an expectation, a step or an objective */
     /* For the text, if it ran. Each is empty, or has whole lines. */
     const char *untested, *heading, *expectations, *objective_lines;
     struct objective_verdicts objectives;
