@@ -9,6 +9,7 @@
 
 static const char *const pre_vote_words[] = {"false", "true", "thesis", "etcd", "kafka", NULL};
 static const char *const auto_words[] = {"auto", "true", "false", NULL};
+static const char *const successor_words[] = {"longest_log", "longest_connected", NULL};
 static const char *const rules_words[] = {"paper", "etcd", NULL};
 
 #define ETCD_VERSIONS "etcd 3.4 to 3.7"
@@ -75,6 +76,12 @@ static const struct field options[] = {
           "Raft thesis, 6.4.1"),
     FIELD(struct raft_config, stop_transfers, FIELD_BOOL, "false",
           "a leader that is told to stop hands leadership over first", "Raft thesis, 3.10"),
+    FIELD_WORDS(struct raft_config, successor, FIELD_CHOICE, "longest_log", successor_words,
+                "whom a leader chooses with stop_transfers. longest_log: if that server does not "
+                "take over, the leader ends after one election timeout. longest_connected: the "
+                "voter with the oldest open connection, which needs `transport: tcp`; the leader "
+                "waits for 5 s and two election timeouts",
+                "Raft thesis, 3.10; TransferLeadership() in etcd's server.go"),
     QUORUM_OPTION(struct raft_config, "how many votes a candidate needs to become leader",
                   "Raft paper, 5.2"),
     FIELD(struct raft_config, replication, FIELD_BOOL, "true",
@@ -114,8 +121,9 @@ _Static_assert(sizeof timers / sizeof *timers == RAFT_TIMER_COUNT, "each timer h
 static size_t state_size(const void *config, unsigned nodes)
 {
     const struct raft_config *c = config;
-    (void) nodes;
-    return sizeof(struct raft) + raft_special_size(c);
+    const size_t streams = sizeof(struct raft_streams) + nodes * sizeof(uint64_t);
+    return sizeof(struct raft) + raft_special_size(c)
+           + (c->successor == SUCCESSOR_LONGEST_CONNECTED ? streams : 0);
 }
 
 static size_t workspace_size(const void *config, unsigned nodes)
@@ -311,6 +319,7 @@ const struct algorithm raft_algorithm = {
     .on_timer = raft_on_timer,
     .on_admin = raft_on_admin,
     .on_operation = raft_on_operation,
+    .on_disconnect = raft_on_disconnect,
     .view = view,
     .needs = needs,
     .tells_of_changes = true,

@@ -7,6 +7,8 @@
 #include "algorithms/raft/timing.h"
 #include "algorithms/shared/leader_lease.h"
 
+#define REQUEST_MARGIN (5 * SECOND) /* etcd's ReqTimeout(), without its two election timeouts */
+
 /* ---- Heartbeats ------------------------------------------------------------------------------ */
 
 static void broadcast(struct raft *r, struct node *self,
@@ -25,6 +27,11 @@ static void broadcast(struct raft *r, struct node *self,
 void raft_send_heartbeats(struct raft *r, struct node *self)
 {
     sim_assert(r->role == ROLE_LEADER);
+    if (r->stopping && raft_streams_of(r) != NULL
+        && node_monotonic(self) >= raft_streams_of(r)->stop_by) {
+        raft_step_down(r, self, STEP_DOWN_STOP);
+        return;
+    }
     if (r->config->detector.timeouts == DETECTOR_DYNATUNE) {
         raft_tuned_beat(r, self);
     } else {
@@ -140,6 +147,38 @@ void raft_begin_transfer(struct raft *r, struct node *self, node_id target)
     raft_finish_transfer(r, self);
 }
 
+/* longestConnected() in etcd's util.go. A machine that has fallen silent is still connected. */
+static node_id longest_connected(const struct raft *r)
+{
+    const uint64_t *since = raft_streams_of(r)->since;
+    node_id best = NODE_NONE;
+    for (node_id id = 0; id < r->count; id++)
+        if (id != r->self && raft_is_voter(r, id) && since[id] != 0
+            && (best == NODE_NONE || since[id] < since[best]))
+            best = id;
+    return best;
+}
+
+/* etcd tries one successor, and waits for it for ReqTimeout() (TransferLeadership() in server.go).
+ * Its Raft library gives the transfer up earlier, and leads on meanwhile. */
+void raft_begin_stop(struct raft *r, struct node *self)
+{
+    struct raft_streams *streams = raft_streams_of(r);
+    if (streams != NULL && r->stopping)
+        return;
+    r->stopping = true;
+    const node_id target = streams != NULL ? longest_connected(r) : NODE_NONE;
+    const bool is_alone = streams != NULL ? target == NODE_NONE : r->count == 1;
+    if (!r->config->stop_transfers || is_alone) {
+        raft_step_down(r, self, STEP_DOWN_STOP);
+        return;
+    }
+    if (streams != NULL)
+        streams->stop_by = sim_add(node_monotonic(self) + REQUEST_MARGIN,
+                                   sim_times(r->config->election_timeout.min, 2));
+    raft_begin_transfer(r, self, target);
+}
+
 /* The target may start its election as soon as it has the leader's whole log. Before that, the
  * other servers could refuse their votes. */
 void raft_finish_transfer(struct raft *r, struct node *self)
@@ -178,7 +217,7 @@ void raft_check_leadership(struct raft *r, struct node *self)
     sim_assert(r->role == ROLE_LEADER);
     sim_assert(r->leader == r->self);
     r->transfer_target = NODE_NONE;
-    if (r->stopping) {
+    if (r->stopping && raft_streams_of(r) == NULL) {
         raft_step_down(r, self, STEP_DOWN_STOP);
         return;
     }

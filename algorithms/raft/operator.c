@@ -152,6 +152,7 @@ static void on_disconnect(void *state, struct node *self, node_id peer)
 {
     struct raft *r = state;
     struct raft_contact *c = &raft_members_of(r)->contacts[peer];
+    raft_on_disconnect(state, self, peer);
     c->last = NEVER_HEARD;
     c->since = r->role == ROLE_LEADER ? SIM_FOREVER : node_monotonic(self);
 }

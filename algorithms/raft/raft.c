@@ -240,6 +240,9 @@ void raft_on_message(void *state, struct node *self, const struct message *m)
 {
     struct raft *r = state;
     uint64_t term = *(const uint64_t *) m->body; /* see TERM_COMES_FIRST in messages.c */
+    struct raft_streams *streams = raft_streams_of(r);
+    if (streams != NULL && streams->since[m->from] == 0)
+        streams->since[m->from] = ++streams->opened;
     if (term != r->durable.term)
         on_message_of_another_term(r, self, m, term);
     else if (m->kind == APPEND_ENTRIES) /* most messages are heartbeats, or answers to them */
@@ -248,6 +251,14 @@ void raft_on_message(void *state, struct node *self, const struct message *m)
         raft_on_append_response(r, self, m->from, m->body);
     else
         on_message(r, self, m);
+}
+
+void raft_on_disconnect(void *state, struct node *self, node_id peer)
+{
+    (void) self;
+    struct raft_streams *streams = raft_streams_of(state);
+    if (streams != NULL)
+        streams->since[peer] = 0;
 }
 
 /* ---- Start, timers, operators ---------------------------------------------------------------- */
@@ -321,16 +332,12 @@ void raft_on_timer(void *state, struct node *self, unsigned timer)
 
 static void stop(struct raft *r, struct node *self)
 {
-    if (r->role != ROLE_LEADER) {
-        sim_assert(!r->stopping); /* a stopping leader exits as soon as it is a follower */
-        node_exit(self);
+    if (r->role == ROLE_LEADER) {
+        raft_begin_stop(r, self);
         return;
     }
-    r->stopping = true;
-    if (r->config->stop_transfers && r->count > 1)
-        raft_begin_transfer(r, self, NODE_NONE);
-    else
-        raft_step_down(r, self, STEP_DOWN_STOP);
+    sim_assert(!r->stopping); /* a stopping leader exits as soon as it is a follower */
+    node_exit(self);
 }
 
 void raft_on_admin(void *state, struct node *self, enum admin_command command, node_id target)

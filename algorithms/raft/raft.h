@@ -24,12 +24,13 @@ enum raft_pre_vote {
 /* The paper leaves some decisions open, and etcd's raft.go decides them differently. */
 enum raft_rules { RULES_PAPER, RULES_ETCD };
 enum raft_choice { CHOICE_AUTO, CHOICE_TRUE, CHOICE_FALSE };
+enum raft_successor { SUCCESSOR_LONGEST_LOG, SUCCESSOR_LONGEST_CONNECTED };
 
 struct raft_config {
     struct sim_range election_timeout;
     sim_ns heartbeat_interval, tick_interval;
     struct sim_range candidate_timeout;
-    uint32_t rules, pre_vote, follower_lease, wait_for_disk, initial_tick_advance;
+    uint32_t rules, pre_vote, follower_lease, wait_for_disk, initial_tick_advance, successor;
     int64_t clock_drift_bound;
     struct quorum_option quorum;
     struct counts_option initial_log;
@@ -163,6 +164,13 @@ struct raft_loop {
     node_id connected;     /* the first server that it has a connection to, or NODE_NONE */
 };
 
+/* The order in which the connections to the other servers have opened (rafthttp/peer_status.go). */
+struct raft_streams {
+    sim_ns stop_by;   /* a stopping leader waits no longer for its successor */
+    uint64_t opened;  /* connections so far */
+    uint64_t since[]; /* by server: the value of `opened` for its connection; 0: it has none */
+};
+
 /* What only servers with rare options need. */
 struct raft_special {
     struct detector detector;
@@ -171,6 +179,7 @@ struct raft_special {
     /* For hashicorp/raft, with raft_bit_of() each server: an idle connection to it is in the pool;
      * that connection is closed, so the next request for a vote fails. */
     uint64_t pooled, unsent;
+    struct raft_streams *streams; /* only with `successor: longest_connected`; else NULL */
 };
 
 static inline uint64_t raft_bit_of(node_id id)
@@ -233,11 +242,17 @@ static inline struct raft_workspace *raft_work(const struct raft *r)
     return r->work;
 }
 
+static inline struct raft_streams *raft_streams_of(const struct raft *r)
+{
+    return r->special != NULL ? r->special->streams : NULL;
+}
+
 /* ---- raft.c: rules for all servers ----------------------------------------------------------- */
 
 void raft_on_start(void *state, struct node *self, const void *config, const void *durable);
 void raft_on_message(void *state, struct node *self, const struct message *m);
 void raft_on_timer(void *state, struct node *self, unsigned timer);
+void raft_on_disconnect(void *state, struct node *self, node_id peer);
 void raft_on_admin(void *state, struct node *self, enum admin_command command, node_id target);
 
 /* Changes the role. Figure 4 of the paper says which role may follow which. */
@@ -305,6 +320,8 @@ void raft_check_leadership(struct raft *r, struct node *self);
 void raft_extend_lease(struct raft *r, struct node *self);
 /* Hands leadership to `target`. NODE_NONE: to the follower with the longest log. */
 void raft_begin_transfer(struct raft *r, struct node *self, node_id target);
+/* The process of a leader was told to end. */
+void raft_begin_stop(struct raft *r, struct node *self);
 /* Asks the target of the transfer to start an election, if it has the leader's whole log. */
 void raft_finish_transfer(struct raft *r, struct node *self);
 

@@ -41,11 +41,13 @@ void raft_begin_advance(struct raft *r, struct node *self)
         advance(r, self, 1);
         return;
     }
-    if (!raft_advances_ticks(r->config))
-        return;
+    const bool advances = raft_advances_ticks(r->config);
     r->special->loop.connected = NODE_NONE;
+    if (advances || r->special->streams != NULL)
+        open_streams(r, self);
+    if (!advances)
+        return;
     r->special->loop.checks = CHECKS;
-    open_streams(r, self);
     node_set_timer(self, TIMER_STREAMS, CHECK_INTERVAL);
 }
 

@@ -14,7 +14,7 @@ static bool is_special(const struct raft_config *c)
     const struct detector_options *o = &c->detector;
     return o->timeouts != DETECTOR_RANDOMIZED || o->breaker.elections > 0 || o->priority_timeouts
            || o->load.aware || c->candidate_timeout.max > 0 || c->candidate_backoff
-           || raft_has_loop(c);
+           || raft_has_loop(c) || c->successor == SUCCESSOR_LONGEST_CONNECTED;
 }
 
 size_t raft_special_size(const struct raft_config *c)
@@ -34,6 +34,8 @@ void raft_timing_begin(struct raft *r, struct node *self)
                                                 + (r->members_change ? sizeof(struct raft_members)
                                                                      : 0));
     detector_begin(&r->special->detector, o, c->heartbeat_interval, r->special + 1);
+    if (c->successor == SUCCESSOR_LONGEST_CONNECTED)
+        r->special->streams = (void *) ((char *) r->special + raft_special_size(c));
     /* A leader's lease is safe only if all voters wait for at least the minimum timeout. */
     r->special->detector.least = c->leader_lease ? c->election_timeout.min : 0;
     for (node_id id = 0; o->priority_timeouts && id < r->count; id++)

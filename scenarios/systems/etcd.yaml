@@ -42,6 +42,7 @@ options:
   initial_tick_advance: "{initial-election-tick-advance}"
   check_quorum: true
   stop_transfers: true
+  successor: longest_connected
   strict_reconfig_check: "{strict-reconfig-check}"
   add_needs_all: {"3.4": true, "3.5.30": false, "3.6": true, "3.6.11": false}
   max_learners: "{max-learners}"
@@ -217,4 +218,5 @@ import:
 
 covers: elections, ticks, the initial election tick advance, pre-vote, CheckQuorum, servers that block on disk writes, membership
   changes with learners, and leadership transfer at shutdown
-leaves_out: snapshots, and client leases and watches
+leaves_out: snapshots, and client leases and watches. Also that etcd loses the vote requests that it sends before a broken stream
+  is open again, so after a healed partition, 3.4 can need one election timeout more
