@@ -43,6 +43,8 @@ static void send_heartbeat(struct mongodb *m, struct node *self, node_id to)
         member->failures = 0;
     }
     member->rests = false;
+    if (m->config->keep_sync_source)
+        member->pinged_at = node_monotonic(self);
     node_send(self, to, MONGODB_HEARTBEAT, &h);
 }
 
@@ -57,10 +59,14 @@ static void give_up(struct mongodb_member *member)
 static void give_up_late_ones(struct mongodb *m, struct node *self)
 {
     sim_ns now = node_monotonic(self);
-    for (node_id id = 0; id < m->count; id++)
-        if (m->members[id].asked_at != MONGODB_NEVER
-            && now - m->members[id].asked_at >= m->config->heartbeat_timeout)
-            give_up(&m->members[id]);
+    for (node_id id = 0; id < m->count; id++) {
+        const sim_ns asked_at = m->members[id].asked_at;
+        if (asked_at == MONGODB_NEVER || now - asked_at < m->config->heartbeat_timeout)
+            continue;
+        give_up(&m->members[id]);
+        if (m->config->close_on_timeout && !node_is_connecting(self, id))
+            node_disconnect(self, id);
+    }
 }
 
 /* What the members' answers, or their silence, may change. */
@@ -145,6 +151,7 @@ void mongodb_on_disconnect(void *state, struct node *self, node_id peer)
         send_heartbeat(m, self, peer);
     } else if (member->asked_at != MONGODB_NEVER) {
         give_up(member);
+        mongodb_end_report(m, self, peer);
         reconsider(m, self);
     }
     if (peer == m->sync_source)
@@ -167,6 +174,8 @@ void mongodb_on_heartbeat(struct mongodb *m, struct node *self, node_id from,
         .is_primary = m->role == ROLE_LEADER,
         .electable = mongodb_electable(m, self) && !load_is_high(&m->config->detector.load, self)};
     node_send(self, from, MONGODB_HEARTBEAT_RESPONSE, &answer);
+    if (m->reported_to != NODE_NONE && from == m->primary)
+        mongodb_answer_with_position(m, self, from);
     /* The sender is the new primary. Its answer to this heartbeat confirms that. */
     if (h->primary == from && m->primary != from && h->term == m->term)
         send_heartbeat(m, self, from);
@@ -180,6 +189,12 @@ void mongodb_on_heartbeat_response(struct mongodb *m, struct node *self, node_id
     mongodb_touch(m, self, from);
     struct mongodb_member *member = &m->members[from];
     bool copy = member->asked_at == MONGODB_NEVER;
+    if (m->config->keep_sync_source && !copy) { /* PingStats::hit() */
+        const sim_ns took = node_monotonic(self) - member->pinged_at;
+        member->ping = member->ping == 0 ? took : member->ping + (took - member->ping) / 5;
+    }
+    if (from == m->reported_to)
+        mongodb_end_report(m, self, from);
     member->asked_at = MONGODB_NEVER;
     member->up = member->updated = true;
     member->rests = false;

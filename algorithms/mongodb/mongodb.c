@@ -7,12 +7,13 @@
  *   answer after that time. The reason: without `transport: tcp`, nobody repeats a lost packet.
  * - A process that ends still serves its oplog to every member. MongoDB refuses new readers.
  * - Optimes contain no wall clock. So a member is recent enough for a priority takeover if it is at
- *   most 1000 operations behind; within one second, MongoDB has the same limit.
- * - A secondary reports its position to a new source at once. In MongoDB, a report to a silent
- *   source first times out after 30 s (SyncSourceFeedback), and until then only heartbeats carry
- *   the position.
+ *   most 1000 operations behind. MongoDB allows 2 s. Voters refuse such a member anyway, unless a
+ *   majority lags as much.
+ * - A report of the position has no answer. It counts as answered when its receiver answers
+ *   anything else. Heartbeats carry the position only while a report hangs.
  * - Only the end of the committed oplog is kept.
- * - A member syncs from the primary or from the member with the newest data, not from the nearest.
+ * - A member chooses the primary or the member with the newest data as its sync source, not the
+ *   nearest one. It leaves a source that works only for a nearer primary, however often.
  * - Additions, off by default: timeouts estimated by phi accrual; load-aware leadership; and a
  *   circuit breaker, which holds back elections and takeovers, but no handoff.
  *
@@ -52,6 +53,10 @@ static const struct field options[] = {
     FIELD(struct mongodb_config, heartbeat_timeout, FIELD_DURATION, "10s",
           "a member that does not answer a heartbeat within this time counts as down",
           "repl_set_config.cpp: heartbeatTimeoutSecs"),
+    FIELD(struct mongodb_config, close_on_timeout, FIELD_BOOL, "false",
+          "with `transport: tcp`, a heartbeat that times out closes its connection; an attempt to "
+          "connect goes on",
+          "executor/connection_pool.cpp: returnConnection()"),
     FIELD(struct mongodb_config, dry_run, FIELD_BOOL, "true",
           "before a member increments its term, it asks whether it would win; not after a handoff",
           "repl README, Candidate Perspective"),
@@ -82,6 +87,16 @@ static const struct field options[] = {
     FIELD(struct mongodb_config, chaining, FIELD_BOOL, "true",
           "a secondary that cannot reach the primary may sync from another secondary",
           "repl_set_config.cpp: chainingAllowed"),
+    FIELD(struct mongodb_config, keep_sync_source, FIELD_BOOL, "false",
+          "a secondary goes on syncing from another secondary, such as the former primary, unless "
+          "the primary's round trip is over 5 ms shorter; false: it returns to the primary at "
+          "once. Needs `transport: tcp`",
+          "topology_coordinator.cpp: shouldChangeSyncSource()"),
+    FIELD(struct mongodb_config, update_position_timeout, FIELD_DURATION, "0s",
+          "how long a secondary's report of its position waits for a silent sync source. Meanwhile "
+          "its new source gets no reports, so a majority write can wait for the primary's next "
+          "heartbeat. Needs `transport: tcp`",
+          "sync_source_feedback.cpp: syncSourceFeedbackNetworkTimeoutSecs"),
     FIELD(struct mongodb_config, noop_interval, FIELD_DURATION, "10s",
           "an idle primary writes an empty operation this often; so members that receive it have "
           "newer data than isolated members; 0s: never",
@@ -296,7 +311,7 @@ static void on_start(void *state, struct node *self, const void *config, const v
     sim_assert(m->count <= MONGODB_MEMBERS_MAX);
     sim_assert(m->config->arbiters < m->count);
     m->role = ROLE_FOLLOWER;
-    m->primary = m->sync_source = m->required = m->handoff_target = NODE_NONE;
+    m->primary = m->sync_source = m->required = m->handoff_target = m->reported_to = NODE_NONE;
     m->durable.voted_for = NODE_NONE;
     if (durable != NULL)
         m->durable = *(const struct mongodb_durable *) durable;
@@ -499,9 +514,9 @@ const struct algorithm mongodb_algorithm = {
       "longer, and the new primary is more likely to wait for a second heartbeat_timeout. Differs "
       "from MongoDB: `cluster.priorities` are one lower (0 is MongoDB's default of 1, and a member "
       "with a negative priority never leads); every member votes, not at most 7; and a secondary "
-      "syncs from the primary or the newest member, not from the nearest. Not modelled: initial "
-      "sync, membership changes, and that each majority write can wait for a heartbeat in the 30 s "
-      "after a primary fell silent",
+      "chooses the primary or the newest member as its sync source, not the nearest. Not modelled: "
+      "initial "
+      "sync and membership changes",
     .source = "MongoDB 5.0 to 8.0, protocol version 1: src/mongo/db/repl; Zhou and Mu, NSDI 2021",
     .tolerates = "crashes of a minority, loss, delay, partitions, most partial partitions, pauses",
     .tunable = "election_timeout heartbeat_timeout",

@@ -18,7 +18,8 @@ struct mongodb_config {
     sim_ns shutdown_timeout;
     uint32_t arbiters;
     struct detector_options detector;
-    bool dry_run, election_handoff, chaining;
+    sim_ns update_position_timeout;
+    bool dry_run, election_handoff, chaining, keep_sync_source, close_on_timeout;
 };
 
 enum mongodb_message {
@@ -112,6 +113,8 @@ struct mongodb_member {
     sim_ns asked_at; /* when the present attempt to reach it began; MONGODB_NEVER: there is none */
     sim_ns heard_at; /* latest sign that it is alive, from itself or from another member */
     sim_ns denied_until; /* this node does not sync from it before that time */
+    sim_ns pinged_at;    /* when the latest heartbeat to it left */
+    sim_ns ping;         /* mean round trip of the heartbeats; 0: not known */
     uint64_t term;
     struct mongodb_optime applied; /* from its last heartbeat or batch */
     struct mongodb_optime durable; /* from its last reported position */
@@ -147,6 +150,8 @@ struct mongodb {
     uint32_t closed; /* connections to the sync source that have closed since its last batch */
     sim_ns fetch_fails_at;   /* unless the sync source answers before */
     bool fetch_restarted;    /* since the last batch */
+    node_id reported_to;     /* has not answered the latest report of the position; or NODE_NONE */
+    sim_ns report_fails_at;  /* unless it answers before */
     uint32_t request, taken; /* numbers of the latest fetch, and of the latest answered one */
     uint8_t role, mode, reason;
     uint8_t takeover;             /* enum mongodb_reason of the scheduled takeover; 0: none */
@@ -258,6 +263,10 @@ void mongodb_check_catchup(struct mongodb *m, struct node *self);
 void mongodb_end_catchup(struct mongodb *m, struct node *self);
 void mongodb_choose_sync_source(struct mongodb *m, struct node *self);
 void mongodb_sync_timeout(struct mongodb *m, struct node *self);
+/* Member `id` answers, or its process has ended: no report of the position waits for it. */
+void mongodb_end_report(struct mongodb *m, struct node *self, node_id id);
+/* Adds the position to the answer to a heartbeat of `to`, if no report can carry it. */
+void mongodb_answer_with_position(struct mongodb *m, struct node *self, node_id to);
 void mongodb_source_closed(struct mongodb *m, struct node *self);
 void mongodb_write_noop(struct mongodb *m, struct node *self);
 void mongodb_fetch_again(struct mongodb *m, struct node *self);

@@ -9,6 +9,8 @@
 #define NETWORK_BUFFER (5 * SECOND) /* oplogNetworkTimeoutBufferSeconds */
 #define RETRIED_FIND (2 * SECOND)   /* oplogRetriedFindMaxSeconds */
 
+#define CLEARLY_NEARER (5 * MILLISECOND) /* changeSyncSourceThresholdMillis */
+
 uint32_t mongodb_write_majority(const struct mongodb *m)
 {
     sim_assert(m->config->arbiters < m->count);
@@ -34,13 +36,24 @@ static bool has_more(const struct mongodb *m, node_id id)
     return goes_on || mongodb_before(mongodb_last(m), member->applied);
 }
 
+/* A new primary is no reason to leave a sync source that works (shouldChangeSyncSource()). A nearer
+ * one is (shouldChangeSyncSourceDueToPingTime()). */
+static bool keeps_source(const struct mongodb *m, const struct node *self)
+{
+    const node_id source = m->sync_source;
+    if (!m->config->keep_sync_source || !m->config->chaining || source == NODE_NONE)
+        return false;
+    return usable(m, self, source) && has_more(m, source)
+           && m->members[source].ping - m->members[m->primary].ping <= CLEARLY_NEARER;
+}
+
 static node_id best_source(const struct mongodb *m, const struct node *self)
 {
     bool catching_up = m->mode == MONGODB_CATCHING_UP;
     if (mongodb_is_arbiter(m, m->self) || m->mode == MONGODB_WRITABLE)
         return NODE_NONE;
     if (!catching_up && m->primary != NODE_NONE && usable(m, self, m->primary))
-        return m->primary;
+        return m->sync_source == m->primary || keeps_source(m, self) ? m->sync_source : m->primary;
     if (!catching_up && !m->config->chaining)
         return NODE_NONE;
     node_id best = m->sync_source;
@@ -99,12 +112,14 @@ static void take_best_source(struct mongodb *m, struct node *self)
 }
 
 /* The fetcher of a secondary blocks on its socket, and looks for a better source only after a batch
- * or an error (_runQuery()). So a source that answers is left at once, and a frozen one is not. */
+ * or an error (_runQuery()). So it does not leave a frozen source. Without `keep_sync_source`, it
+ * asks for that batch at once. */
 void mongodb_choose_sync_source(struct mongodb *m, struct node *self)
 {
     if (m->sync_source == NODE_NONE || m->mode != MONGODB_SECONDARY)
         take_best_source(m, self);
-    else if (best_source(m, self) != m->sync_source)
+    else if (!(m->config->keep_sync_source && m->config->chaining)
+             && best_source(m, self) != m->sync_source)
         fetch(m, self, true);
 }
 
@@ -127,6 +142,14 @@ static uint64_t alive(const struct mongodb *m, const struct node *self)
     return bits;
 }
 
+/* A member has one report in flight, and turns to a new sync source only when that has ended
+ * (SyncSourceFeedback::run()). */
+static bool report_hangs(const struct mongodb *m, const struct node *self)
+{
+    return m->reported_to != NODE_NONE && m->reported_to != m->sync_source
+           && node_monotonic(self) < m->report_fails_at;
+}
+
 /* A position contains the sender's term. So a deposed primary learns of the new term before it
  * counts the position for its own operations (SERVER-22136). */
 static void report(struct mongodb *m, struct node *self, node_id to, node_id member,
@@ -134,9 +157,32 @@ static void report(struct mongodb *m, struct node *self, node_id to, node_id mem
 {
     sim_assert(to < m->count);
     sim_assert(member < m->count);
+    if (to != m->self && report_hangs(m, self))
+        return;
     struct mongodb_update_position u
         = {.term = m->term, .member = member, .durable = durable, .alive = alive(m, self)};
     node_send_after_sync(self, to, MONGODB_UPDATE_POSITION, &u);
+}
+
+void mongodb_end_report(struct mongodb *m, struct node *self, node_id id)
+{
+    if (id != m->reported_to)
+        return;
+    const bool hung = id != m->sync_source;
+    m->reported_to = NODE_NONE;
+    if (hung && m->sync_source != NODE_NONE)
+        report(m, self, m->sync_source, m->self, mongodb_last(m));
+}
+
+/* The primary also commits by the positions in heartbeats (_handleHeartbeatResponse()). */
+void mongodb_answer_with_position(struct mongodb *m, struct node *self, node_id to)
+{
+    const struct mongodb_update_position u
+        = {.term = m->term, .member = m->self, .durable = mongodb_last(m)};
+    if (report_hangs(m, self))
+        node_send_after_sync(self, to, MONGODB_UPDATE_POSITION, &u);
+    else if (m->reported_to != m->sync_source)
+        mongodb_end_report(m, self, m->reported_to);
 }
 
 static void leave_source(struct mongodb *m, struct node *self)
@@ -161,6 +207,11 @@ void mongodb_sync_timeout(struct mongodb *m, struct node *self)
         m->fetch_restarted = true;
         m->fetch_fails_at = sim_add(node_monotonic(self), RETRIED_FIND + NETWORK_BUFFER);
     }
+    const sim_ns now = node_monotonic(self), timeout = m->config->update_position_timeout;
+    if (timeout > 0 && (m->reported_to == NODE_NONE || now >= m->report_fails_at)) {
+        m->reported_to = m->sync_source;
+        m->report_fails_at = sim_add(now, timeout);
+    }
     report(m, self, m->sync_source, m->self, mongodb_last(m));
     fetch(m, self, true);
     arm_sync(m, self);
@@ -168,10 +219,14 @@ void mongodb_sync_timeout(struct mongodb *m, struct node *self)
 
 void mongodb_source_closed(struct mongodb *m, struct node *self)
 {
+    const node_id source = m->sync_source;
+    const bool was_silent = source == m->reported_to;
     if (++m->closed > 1)
         leave_source(m, self);
     else
         mongodb_sync_timeout(m, self);
+    if (!was_silent)
+        mongodb_end_report(m, self, source);
 }
 
 static void commit(struct mongodb *m, struct node *self, uint32_t index)
@@ -369,6 +424,12 @@ void mongodb_on_batch(struct mongodb *m, struct node *self, node_id from,
         return;
     m->taken = b->request; /* a duplicated answer must not cause another fetch */
     m->members[from].applied = b->last;
+    if (from == m->reported_to)
+        m->reported_to = NODE_NONE;
+    /* MongoDB's batch says whether its source has a sync source. Here new operations show that. */
+    if (m->config->keep_sync_source && b->operations > 0 && b->primary != from
+        && b->primary != NODE_NONE)
+        m->members[from].sync_source = b->primary;
     /* A new primary may sync from a member that still names the former primary. */
     if (m->role != ROLE_LEADER && b->primary != NODE_NONE && b->primary != m->self)
         mongodb_hear_primary(m, self, from, false);

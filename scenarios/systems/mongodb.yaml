@@ -47,7 +47,11 @@ options:
   catchup_timeout: "{catchUpTimeoutMillis}"
   catchup_takeover_delay: "{catchUpTakeoverDelayMillis}"
   chaining: "{chainingAllowed}"
-network: {transport: tcp}
+  keep_sync_source: true
+  update_position_timeout: 30s
+  close_on_timeout: true
+# The connection pool gives an attempt to connect up after 20 s (kDefaultRefreshTimeout).
+network: {transport: tcp, keep_alive: 20s}
 
 acknowledged_by: majority
 # With an arbiter, the default write concern is w: 1, unless the members with data are more than a majority of the votes.
@@ -253,5 +257,5 @@ import:
     inMemory: {if: ["*storage.engine=inMemory", storageEngine=inMemory], does: this member loses its data when it stops}
 
 covers: elections with a dry run, priorities as in rs.conf() (0 never becomes primary), catch-up, election handoff at a clean
-  shutdown, and arbiters
+  shutdown, chained replication, and arbiters
 leaves_out: hidden, delayed and non-voting members, and initial sync

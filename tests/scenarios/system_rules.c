@@ -93,10 +93,10 @@ Test(system_rules, an_isolated_kafka_controller_resigns_only_from_3_7_on)
     "mongodb: {electionTimeoutMillis: 2500}\n"                                                     \
     "workload: {interval: 250ms" workload "}\nfaults: [{at: 45s..55s, " fault ": leader}]\n"
 
-/* 1.25 s + 5 s, and 7 s for the second try */
+/* 1.25 s + 5 s, 7 s for the second try, and up to 2 s for a heartbeat */
 Test(system_rules, majority_writes_wait_for_a_secondary_that_fetches_from_a_frozen_primary)
 {
-    always(PRIMARY("pause", ""), "write_outage.max", 12.9, 13.6);
+    always(PRIMARY("pause", ""), "write_outage.max", 12.9, 15.6);
     always(PRIMARY("kill", ""), "write_outage.max", 2, 6);
 }
 
