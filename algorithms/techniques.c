@@ -50,7 +50,9 @@ const struct technique techniques[] = {
      .options = {{"breaker_elections", NULL, false, 0}}},
     {.name = "priorities",
      .about = "nodes with a higher priority (`cluster.priorities`) are preferred as leaders",
-     .options = {{"priority_timeouts", NULL, false, 0}, {"rank", "priority", false, 0}}},
+     .options = {{"priority_timeouts", NULL, false, 0},
+                 {"rank", "priority", false, 0},
+                 {"failover_priority", NULL, false, 0}}},
     {.name = "load_aware",
      .about = "a busy leader hands over, and busy nodes become candidates later",
      .options = {{"load_aware", NULL, false, 0}}},
@@ -273,8 +275,6 @@ const struct technique_note technique_notes[] = {
      "the node with the highest priority invites "
      "first"},
     {"priorities", BASELINES, TECHNIQUE_BUILT_IN, "they define the line of succession"},
-    {"priorities", "patroni", TECHNIQUE_UNFIT,
-     "all members are equal, except that one with a negative priority never leads (`nofailover`)"},
     {"priorities", "redis_sentinel", TECHNIQUE_BUILT_IN,
      "the replica with the highest priority is promoted, even if another one has more data; a "
      "negative priority is never promoted"},

@@ -37,6 +37,11 @@ static const struct field options[] = {
     FIELD(struct patroni_config, nofailover, FIELD_BOOL, "false",
           "the member never becomes leader; set it for single members in cluster.overrides",
           "tags: nofailover"),
+    FIELD(struct patroni_config, failover_priority, FIELD_BOOL, "true",
+          "among replicas with the same WAL position, the highest of `cluster.priorities` is "
+          "promoted. These are one lower than Patroni's tag: 0 is the default, and a member with a "
+          "negative priority never leads, even with false",
+          "tags: failover_priority, from Patroni 3.2 on"),
     FIELD(struct patroni_config, synchronous_mode, FIELD_BOOL, "false",
           "the leader chooses one synchronous standby, and only that one can be promoted. With "
           "`guard: quorum` or `acknowledged_by: majority`, a write waits for this replica instead "

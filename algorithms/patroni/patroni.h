@@ -15,7 +15,7 @@ extern const struct algorithm patroni_algorithm;
 struct patroni_config {
     sim_ns ttl, loop_wait, retry_timeout;
     uint32_t maximum_lag_on_failover;
-    bool failsafe_mode, compare_leader_key, nofailover;
+    bool failsafe_mode, compare_leader_key, nofailover, failover_priority;
     bool synchronous_mode, synchronous_mode_strict;
     uint32_t store, store_nodes;
     struct sim_range store_election_timeout;
@@ -175,11 +175,12 @@ struct patroni_member {
     node_id candidate; /* of a switchover: who shall lead next */
     bool exits;        /* the process ends when it has given the key back */
     bool refused;      /* a member is a primary, or has more data */
-    bool sees_newer, saw_newer; /* one has more data: in this race, and in the last complete one */
-    uint32_t server;            /* the node of the store that it asks, from 0 */
-    bool unanswered;            /* by that node, */
-    sim_ns asked_at;            /* since this time */
-    bool *tagged;               /* by member: it has told of its tag `nofailover` */
+    const char *rival,
+        *last_rival; /* why one is better: in this race, and in the last complete one */
+    uint32_t server; /* the node of the store that it asks, from 0 */
+    bool unanswered; /* by that node, */
+    sim_ns asked_at; /* since this time */
+    bool *tagged;    /* by member: it has told of its tag `nofailover` */
     struct patroni_retry retry;
     bool watch_closed;      /* and the store has sent nothing since */
     sim_ns failsafe_until;  /* a primary without the store has called less than ttl ago */

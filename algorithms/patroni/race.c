@@ -26,7 +26,8 @@ static void ask_members(struct patroni_member *m, struct node *self, enum patron
     sim_assert(step == PATRONI_ASKING || step == PATRONI_FAILSAFE);
     m->step = step;
     m->missing = 0;
-    m->refused = m->sees_newer = false;
+    m->refused = false;
+    m->rival = NULL;
     for (node_id id = 0; id < m->count; id++) {
         const bool asks
             = id != m->self && (step == PATRONI_FAILSAFE || patroni_may_lead(m, self, id));
@@ -60,9 +61,7 @@ const char *patroni_obstacle(const struct patroni_member *m, const struct node *
         return "only the synchronous standby may take over";
     if (lags(m))
         return "the lag exceeds {maximum_lag_on_failover}";
-    return m->saw_newer && m->cluster.leader == NODE_NONE
-               ? "another member still answers, and its WAL position is ahead"
-               : NULL;
+    return m->cluster.leader == NODE_NONE ? m->last_rival : NULL;
 }
 
 /* process_unhealthy_cluster(): there is no leader key. */
@@ -101,7 +100,7 @@ void patroni_end_questions(struct patroni_member *m, struct node *self)
         return;
     }
     sim_assert(step == PATRONI_ASKING);
-    m->saw_newer = m->sees_newer;
+    m->last_rival = m->rival;
     if (m->refused || m->cluster.leader != NODE_NONE)
         patroni_end_loop(m, self);
     else
@@ -120,6 +119,15 @@ void patroni_count_answer(struct patroni_member *m, struct node *self, node_id f
         patroni_end_questions(m, self);
 }
 
+/* The priority decides only between equal positions, and that of the former leader does not count
+ * (_is_healthiest_node()). */
+static bool is_preferred(const struct patroni_member *m, const struct node *self, node_id from,
+                         uint64_t index)
+{
+    return m->config->failover_priority && index == m->durable.position.index && from != m->primary
+           && node_priority(self, from) > node_priority(self, m->self);
+}
+
 /* A member that may not lead (`nofailover`) stops nobody. After a switchover, the former leader
  * leaves the key to the others, even if it has more data, and they leave it to the candidate
  * (manual_failover_process_no_leader()). A synchronous standby has all acknowledged writes, so
@@ -131,7 +139,8 @@ static bool goes_first(const struct patroni_member *m, const struct node *self, 
     sim_assert(m->step == PATRONI_ASKING);
     if (!patroni_may_lead(m, self, from) || from == c->released_by || from == c->sync_leader)
         return false;
-    return index > m->durable.position.index || from == c->candidate || m->self == c->released_by;
+    return index > m->durable.position.index || from == c->candidate || m->self == c->released_by
+           || is_preferred(m, self, from, index);
 }
 
 void patroni_on_status_reply(struct patroni_member *m, struct node *self, node_id from,
@@ -143,7 +152,10 @@ void patroni_on_status_reply(struct patroni_member *m, struct node *self, node_i
     if (reply->is_primary
         || (m->step == PATRONI_ASKING && goes_first(m, self, from, reply->index))) {
         m->refused = true;
-        m->sees_newer |= reply->index > m->durable.position.index;
+        if (reply->index > m->durable.position.index)
+            m->rival = "another member still answers, and its WAL position is ahead";
+        else if (m->rival == NULL && is_preferred(m, self, from, reply->index))
+            m->rival = "another member still answers, and its priority is higher";
     }
     patroni_count_answer(m, self, from);
 }

@@ -58,6 +58,7 @@ options:
   synchronous_mode_strict: "{synchronous_mode_strict}"
   maximum_lag_on_failover: "{maximum_lag_on_failover / 1024}"
   nofailover: "{nofailover}"
+  failover_priority: {"3.0.2": false, "3.2": true}
   compare_leader_key: {"3.0.2": false, "3.0.3": true}
 # A request to etcd gets a new connection after a third of retry_timeout, and one to a member ends after 2 s.
 network: {transport: tcp, keep_alive: "{max(2s, retry_timeout / 3)}"}
@@ -265,6 +266,10 @@ import:
     "*maximum_lag_on_failover", "postgresql.parameters.*"]
   own: [nofailover]
   mentions: [failover_priority]
+  # `nofailover: false` wins over a priority of 0.
+  priority_tag: {"3.0.2": "", "3.2": "*failover_priority & !*failover_priority=0 & !*failover_priority=-*"}
+  priority_if: {"*failover_priority=0 & !*nofailover=false": 0, "*failover_priority=-* & !*nofailover=false": 0}
+  priority_max: 2147483647
   named_by: [PATRONI_CITUS_GROUP, citus.group, PATRONI_SCOPE, scope, SCOPE, metadata.name]
   count: [spec.numberOfInstances, spec.instances.%.replicas, instances.%.replicas, replicaCount]
   own_name: [PATRONI_NAME, name]
@@ -320,13 +325,13 @@ import:
     master_start_timeout: {default: 300, does: "if only PostgreSQL crashes, the failover is delayed by this time"}
     primary_stop_timeout: {default: 0, does: Patroni kills a primary that stops slowly}
     check_timeline: {default: false, does: a replica on an older timeline is not promoted}
-    failover_priority: replicas with a higher priority are promoted first, and those with 0 never
     nosync: {default: false, does: this member never becomes the synchronous standby}
     watchdog: {if: [watchdog.mode=required, watchdog.mode=automatic], does: a watchdog resets a leader whose Patroni hangs}
     standby_cluster: {if: ["*standby_cluster.*", "spec.standby.* & !spec.standby.enabled=false"], does: the leader replicates from another cluster and accepts no writes}
 
-covers: the leader key and its lease, the leader race, replication lag, switchovers, failsafe_mode, nofailover, synchronous_mode
-  with one standby, a DCS of any number of etcd servers, and the bug of 3.0.2 in which a paused leader overwrites its successor's
-  key
+covers: the leader key and its lease, the leader race, replication lag, switchovers, failsafe_mode, nofailover, failover_priority
+  (`cluster.priorities` are one lower, so -1 never leads), synchronous_mode with one standby, a DCS of any number of etcd servers,
+  and the bug of 3.0.2 in which a paused leader overwrites its successor's key
 leaves_out: a crash of Patroni that leaves PostgreSQL running, crash recovery, several synchronous standbys, quorum commit, and
-  watchdogs
+  watchdogs. Also that a demoted primary waits up to 60 s for unreachable replicas before it has stopped. So after a partition of
+  all members, Patroni can promote a replica and lose writes, where the model returns to the old primary

@@ -162,6 +162,28 @@ Test(patroni, times_that_patroni_changes_are_named)
     imported_free(&i);
 }
 
+Test(patroni, failover_priority_becomes_a_priority_that_is_one_lower)
+{
+    static const struct {
+        const char *tags, *line; /* NULL: the default */
+    } cases[] = {{"failover_priority: 5", "n1: 4  "},
+                 {"failover_priority: 0", "n1: -1  "},
+                 {"failover_priority: -3", "n1: -1  "},
+                 {"failover_priority: 0, nofailover: false", NULL},
+                 {"failover_priority: high", NULL}};
+    for (size_t k = 0; k < sizeof cases / sizeof *cases; k++) {
+        char text[128];
+        (void) snprintf(text, sizeof text, "scope: a\nrestapi: {listen: b}\ntags: {%s}\n",
+                        cases[k].tags);
+        struct imported i = import_text("patroni.yml", text, (struct import_request){.nodes = 3});
+        if (cases[k].line != NULL)
+            expect_lines(&i, cases[k].line);
+        else
+            cr_expect_null(strstr(i.scenario, "priorities:"), "%s", cases[k].tags);
+        imported_free(&i);
+    }
+}
+
 Test(keepalived, the_others_are_listed_and_the_priority_is_its_own)
 {
     struct imported i = import_files(SAMPLE("keepalived.conf"));

@@ -98,8 +98,11 @@ static void fill_members(struct cluster *c, const struct member_list *all, const
 
 static void take_own_priority(struct cluster *c, const struct process *p, struct member *member)
 {
-    const struct item *item
-        = process_has(&c->profile, profile_text(&c->profile, "own_priority"), p);
+    const char *own = profile_text(&c->profile, "own_priority");
+    const char *path = *own != '\0' ? own : profile_text(&c->profile, "priority_tag");
+    if (*path == '\0')
+        return;
+    const struct item *item = process_has(&c->profile, path, p);
     const char *most = profile_text(&c->profile, "priority_max");
     const struct yaml *value = NULL;
     const struct item *cause = profile_finds(&c->profile, "priority_if", p, &value);

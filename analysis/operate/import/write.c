@@ -1,6 +1,7 @@
 #include "analysis/operate/import/write.h"
 
 #include <stdarg.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/base/builder.h"
@@ -88,6 +89,7 @@ static const char *value_of(const struct draft *d, const struct cluster *c, cons
 
 static void write_priorities(struct draft *d, const struct cluster *c)
 {
+    const bool is_tag = *profile_text(&c->profile, "priority_tag") != '\0';
     bool any = false;
     for (uint32_t i = 0; i < c->nodes.count; i++) {
         const struct member *m = &c->members[i];
@@ -96,8 +98,11 @@ static void write_priorities(struct draft *d, const struct cluster *c)
         if (!any)
             draft_line(d, NULL, NULL, "  priorities:");
         any = true;
-        draft_value(d, m->priority, NULL, "    ", phrase_format("n%u", i + 1).text,
-                    m->priority->value);
+        const char *value = m->priority->value;
+        if (is_tag)
+            value = builder_format(d->arena, "%lld", strtoll(value, NULL, 10) - 1);
+        draft_value(d, m->priority, is_tag ? "one less, because 0 is the default here" : NULL,
+                    "    ", phrase_format("n%u", i + 1).text, value);
     }
 }
 

@@ -193,6 +193,10 @@ const struct system_key system_import_keys[] = {
     {"own_priority", SHAPE_TEXT, "the path of a member's priority, in its own file", NULL},
     {"priority_if", SHAPE_VALUES, "conditions, each with the priority of a member that states none",
      NULL},
+    {"priority_tag", SHAPE_VALUE,
+     "the same as `own_priority`, for an optional priority whose default is 1. The scenario gets "
+     "one less",
+     NULL},
     {"priority_max", SHAPE_TEXT, "the greatest priority. The default replaces a greater one", NULL},
     {"store", SHAPE_TEXTS, "the systems that can be its store", NULL},
     {"store_at", SHAPE_TEXTS, "paths of the store's addresses", NULL},
@@ -452,7 +456,10 @@ const struct system_key system_file_keys[] = {
     {"settings", SHAPE_SETTINGS, "the system's settings, by their names", setting_keys},
     {"options", SHAPE_VALUES, "the options of the algorithm. {…} is a formula", NULL},
     {"always_on", SHAPE_TEXTS, "options of the algorithm that no scenario may set to false", NULL},
-    {"network", SHAPE_VALUES, "keys of `network:` that the system needs. {…} is a formula", NULL},
+    {"network", SHAPE_VALUES,
+     "keys of `network:` that the system needs. {…} is a formula, which also knows the options "
+     "that are whole numbers or choices; the first choice is 0",
+     NULL},
     {"priorities", SHAPE_TEXT,
      "with any text here, `cluster.priorities` counts as in MongoDB: from 0 to 1000, also "
      "fractions. A member without a priority has 1, and a member with 0 never leads",
