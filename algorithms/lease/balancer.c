@@ -1,6 +1,5 @@
 /* Differs from Kubernetes: each candidate keeps this state, because no node is the API server. */
 #include "algorithms/lease/balancer.h"
-#include "algorithms/lease/lease.h"
 
 #define SILENCE_MAX (40 * SECOND) /* factory/etcd3.go: keepaliveTime + keepaliveTimeout */
 
@@ -30,4 +29,17 @@ void balancer_answered(struct balancer *b, uint32_t server)
 void balancer_closed(struct balancer *b, uint32_t server)
 {
     b->closes_at[server] = INT64_MIN;
+}
+
+/* The connections to a replicated store are those of the API server, which outlives a candidate. */
+void balancer_close(const struct lease_config *c, struct node *self)
+{
+    if (c->redial && replica_is_alone(self))
+        node_disconnect(self, node_count(self));
+}
+
+void balancer_end_dial(const struct lease_config *c, struct node *self)
+{
+    if (c->redial && node_is_connecting(self, node_count(self)))
+        balancer_close(c, self);
 }

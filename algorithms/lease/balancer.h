@@ -3,6 +3,7 @@
 #ifndef CONCLAVE_ALGORITHMS_LEASE_BALANCER_H
 #define CONCLAVE_ALGORITHMS_LEASE_BALANCER_H
 
+#include "algorithms/lease/lease.h"
 #include "algorithms/shared/replica.h"
 
 /* Filled with zeros, all connections are open. Servers have the numbers of replica_number(). */
@@ -14,5 +15,9 @@ struct balancer {
 uint32_t balancer_choose(struct balancer *b, struct node *self);
 void balancer_answered(struct balancer *b, uint32_t server);
 void balancer_closed(struct balancer *b, uint32_t server);
+
+/* With `redial`: the candidate's process ends; or a new request replaces an unanswered dial. */
+void balancer_close(const struct lease_config *c, struct node *self);
+void balancer_end_dial(const struct lease_config *c, struct node *self);
 
 #endif

@@ -29,6 +29,7 @@ static void send_request(struct elector *e, struct node *self, enum elector_step
     e->step = step;
     if (e->config->round_robin && e->redirects == 0 && !replica_is_alone(self))
         e->server = balancer_choose(&e->balancer, self);
+    balancer_end_dial(e->config, self);
     node_send(self, node_count(self) + e->server, kind, body);
     if (e->redirects == 0)
         node_set_timer(self, TIMER_REQUEST, lease_request_timeout(e->config));
@@ -326,6 +327,7 @@ static void after_run(struct elector *e, struct node *self)
         return;
     }
     e->phase = ELECTOR_LOST;
+    balancer_close(e->config, self);
     sim_ns wait = e->config->retry_period;
     if (e->yields) /* by then each other candidate that is not busy has tried */
         wait = load_lengthened(&e->config->load, self, sim_add(wait, longest_jitter(e)));

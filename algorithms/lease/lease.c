@@ -352,6 +352,10 @@ static const struct field options[] = {
           "several --etcd-servers, so a frozen node drops its share of them for 40 s; false: a "
           "candidate stays with a node that answers",
           "etcd client/v3, resolver.go; Kubernetes apiserver, storagebackend/factory/etcd3.go"),
+    FIELD(struct lease_config, redial, FIELD_BOOL, "false",
+          "with `transport: tcp` and a single store: a request that finds no open connection dials "
+          "anew, and so does a restarted candidate; false: they wait for TCP's back-off",
+          "Go net/http, Transport.getConn()"),
     FIELD(struct lease_config, enforce_deadline, FIELD_BOOL, "true",
           "renew_deadline cancels a request in flight; false: the leader waits for the end of its "
           "attempt, which has up to three requests, and keeps leading meanwhile",

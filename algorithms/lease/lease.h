@@ -20,7 +20,7 @@ struct lease_config {
     sim_ns store_heartbeat_interval;
     bool release_on_cancel;
     struct load_options load;
-    bool round_robin, enforce_deadline, validate;
+    bool round_robin, redial, enforce_deadline, validate;
 };
 
 /* The spec of a coordination.k8s.io/v1 Lease, as LeaderElectionRecord in client-go. */

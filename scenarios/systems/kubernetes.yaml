@@ -38,9 +38,12 @@ options:
   retry_period: "{leader-elect-retry-period}"
   release_on_cancel: "{LeaderElectionReleaseOnCancel}"
   round_robin: true
+  redial: true
   validate: true
 always_on: [validate]
-network: {transport: tcp}
+# HTTP/2 pings the API server after 30 s of silence, and waits for 15 s (apimachinery, util/net/http.go). With a replicated store,
+# the connections are those to etcd, which gRPC closes after 10 s without an acknowledgement (TCP_USER_TIMEOUT).
+network: {transport: tcp, keep_alive: "{45s - 35s * store}"}
 
 # The kubelet starts a container again that has ended. Its back-off begins with 10 s.
 restarts_after: 10s

@@ -16,7 +16,7 @@
 /* What etcd does with its defaults. */
 #define AS_ETCD                                                                                    \
     "rules: etcd, initial_tick_advance: true, heartbeat_interval: 100ms, check_quorum: true, "     \
-    "stop_transfers: true, pre_vote: "
+    "stop_transfers: true, successor: longest_connected, pre_vote: "
 
 static void expect_same(const char *text, const char *variant, const struct override *overrides,
                         unsigned count, const char *plain)
@@ -34,10 +34,12 @@ Test(system, settings_of_etcd_are_counted_in_ticks)
 {
     expect_same(ETCD, NULL, NULL, 0,
                 RAFT "raft: {" AS_ETCD "true, election_timeout: 1000ms..1900ms}\n");
-    expect_same(ETCD "etcd: {heartbeat-interval: 150, election-timeout: 1000}\n", NULL, NULL, 0,
-                RAFT "raft: {rules: etcd, initial_tick_advance: true, heartbeat_interval: 150ms, "
-                     "check_quorum: true, stop_transfers: true, pre_vote: true, "
-                     "election_timeout: 900ms..1650ms}\n");
+    expect_same(
+        ETCD "etcd: {heartbeat-interval: 150, election-timeout: 1000}\n", NULL, NULL, 0,
+        RAFT
+        "raft: {rules: etcd, initial_tick_advance: true, heartbeat_interval: 150ms, "
+        "check_quorum: true, stop_transfers: true, successor: longest_connected, pre_vote: true, "
+        "election_timeout: 900ms..1650ms}\n");
     struct reading r = read_right(ETCD, NULL, NULL, 0);
     cr_expect_eq(r.scenario->transport, (uint32_t) TRANSPORT_TCP);
     cr_expect_str_eq(r.scenario->system, "etcd");
@@ -115,6 +117,17 @@ Test(system, etcd_keeps_a_silent_connection_for_minutes_since_3_5)
     cr_expect_eq(new.scenario->keep_alive, 300 * SECOND);
     reading_close(&old);
     reading_close(&new);
+}
+
+Test(system, a_formula_of_the_network_knows_the_choice_of_an_option)
+{
+    struct reading one = read_right(HEAD "system: kubernetes\n", NULL, NULL, 0);
+    struct reading three
+        = read_right(HEAD "system: kubernetes\nkubernetes: {store: replicated}\n", NULL, NULL, 0);
+    cr_expect_eq(one.scenario->keep_alive, 45 * SECOND);
+    cr_expect_eq(three.scenario->keep_alive, 10 * SECOND);
+    reading_close(&one);
+    reading_close(&three);
 }
 
 Test(system, only_an_exact_version_of_etcd_gets_the_repaired_timeout)
@@ -357,7 +370,8 @@ Test(system, priorities_of_mongodb_are_those_of_its_configuration)
         HEAD "system: mongodb\nmongodb: {electionTimeoutMillis: 5000, catchUpTimeoutMillis: "
              "-1, heartbeat_interval: 1s}\n",
         NULL, NULL, 0,
-        HEAD "algorithm: mongodb\nmongodb: {election_timeout: 5s, heartbeat_interval: 1s}\n");
+        HEAD "algorithm: mongodb\nmongodb: {election_timeout: 5s, heartbeat_interval: 1s, "
+             "keep_sync_source: true, update_position_timeout: 30s, close_on_timeout: true}\n");
 }
 
 Test(system, a_setting_can_have_the_name_of_the_configuration_file)
@@ -367,7 +381,7 @@ Test(system, a_setting_can_have_the_name_of_the_configuration_file)
         NULL, 0,
         HEAD
         "algorithm: lease\nlease: {lease_duration: 90s, renew_deadline: 60s, round_robin: true, "
-        "validate: true}\n");
+        "redial: true, validate: true}\n");
 }
 
 Test(system, a_file_with_values_of_the_wrong_kind_is_refused)

@@ -182,7 +182,8 @@ static bool find_count(const struct translation *t, const char *name, size_t len
     const struct algorithm *a = t->system->algorithm;
     for (uint32_t i = 0; i < a->option_count; i++) {
         const struct field *f = &a->options[i];
-        if (f->type != FIELD_COUNT || strlen(f->name) != length
+        const bool is_choice = f->type == FIELD_CHOICE;
+        if ((f->type != FIELD_COUNT && !is_choice) || strlen(f->name) != length
             || memcmp(f->name, name, length) != 0)
             continue;
         const struct yaml *given = yaml_find(t->section, f->name, NULL);
@@ -190,12 +191,20 @@ static bool find_count(const struct translation *t, const char *name, size_t len
             = given != NULL && given->kind == YAML_SCALAR ? given->text : f->default_text,
             *why;
         uint64_t count = 0; /* the reader of the options reports a wrong value */
-        if (text != NULL)
+        if (text != NULL && !is_choice)
             (void) read_count(text, strlen(text), &count, &why);
+        for (uint64_t k = 0; text != NULL && is_choice && f->choices[k] != NULL; k++)
+            count = strcmp(f->choices[k], text) == 0 ? k : count;
         *value = (struct formula_value){FORMULA_NUMBER, (uint32_t) count, NULL};
         return true;
     }
     return false;
+}
+
+bool find_setting_or_option(void *context, const char *name, size_t length,
+                            struct formula_value *value)
+{
+    return find_setting(context, name, length, value) || find_count(context, name, length, value);
 }
 
 static bool find_anything(void *context, const char *name, size_t length,

@@ -453,7 +453,7 @@ static const struct yaml *add_network(struct translation *t, const struct yaml *
         network = map_of(t->reader, place, arena_take(t->reader->arena, 1), 0);
     if (needs == NULL || network == NULL || network->kind != YAML_MAP)
         return root;
-    const struct formula_names names = {find_setting, t};
+    const struct formula_names names = {find_setting_or_option, t};
     for (uint32_t i = 0; network != NULL && i < needs->count; i++) {
         const char *key = needs->entries[i].key->text, *why;
         const struct yaml *value = system_value_of(t->system, needs->entries[i].value);

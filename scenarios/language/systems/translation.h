@@ -66,6 +66,9 @@ void system_judge(const struct translation *translation, const char *key,
                   struct surroundings surroundings, advice_visitor *visitor, void *context,
                   const char **why);
 
+/* For struct formula_names, with a translation as its context. */
+bool find_setting_or_option(void *context, const char *name, size_t length,
+                            struct formula_value *value);
 /* Whether a comparison in the form of an advice's `if` is true. *why says what is wrong with the
  * comparison, or is NULL. */
 bool system_finds_true(const struct translation *translation, const char *comparison,
