@@ -333,5 +333,5 @@ covers: the leader key and its lease, the leader race, replication lag, switchov
   (`cluster.priorities` are one lower, so -1 never leads), synchronous_mode with one standby, a DCS of any number of etcd servers,
   and the bug of 3.0.2 in which a paused leader overwrites its successor's key
 leaves_out: a crash of Patroni that leaves PostgreSQL running, crash recovery, several synchronous standbys, quorum commit, and
-  watchdogs. Also that a demoted primary waits up to 60 s for unreachable replicas before it has stopped. So after a partition of
+  watchdogs. Also that a demoted primary does not finish its shutdown while its replicas are unreachable. So after a partition of
   all members, Patroni can promote a replica and lose writes, where the model returns to the old primary
