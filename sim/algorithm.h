@@ -553,6 +553,13 @@ struct algorithm {
     /* Its heartbeats or checks come at the same instants with every seed. So a fault at a fixed
      * time always shows the same failover, and Conclave advises a range of times. */
     bool has_fixed_phase;
+
+    /* With `transport: tcp`: messages of `second_connection_kind` travel over a second connection.
+     * It has no keep-alive, so only TCP's limit of retransmissions closes it. on_disconnect() and
+     * node_disconnect() do not concern it. The function returns after how long a sender with these
+     * options gives up opening it; 0, or NULL: the sender has only one connection to each node. */
+    sim_ns (*second_connection_timeout)(const void *config);
+    uint32_t second_connection_kind;
 };
 
 extern const struct algorithm *const algorithms[]; /* algorithms/registry.c; NULL at the end */

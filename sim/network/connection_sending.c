@@ -87,7 +87,7 @@ static APART void carry_with_care(struct world *w, uint32_t end, uint32_t slot, 
 
 void connections_carry(struct world *w, const struct parcel *parcel, uint32_t slot, sim_ns takes)
 {
-    uint32_t end = connection_table_end(w, parcel->from, parcel->to);
+    uint32_t end = connection_table_carrier(w, parcel->from, parcel->to, parcel->kind);
     if (end == NO_SLOT)
         return;
     const struct connection_end *e = end_at(w, end);
@@ -103,7 +103,7 @@ void connections_send(struct world *w, struct node *n, node_id to, unsigned kind
                       uint64_t sent)
 {
     sim_assert(n->running);
-    uint32_t end = connection_table_end(w, n->id, to);
+    uint32_t end = connection_table_carrier(w, n->id, to, kind);
     uint32_t slot = end == NO_SLOT ? NO_SLOT : network_wrap(w, n, to, kind, body, sent);
     if (slot == NO_SLOT)
         return;

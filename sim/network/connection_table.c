@@ -26,6 +26,8 @@ bool connections_create(struct world *w)
     if (c == NULL)
         return false;
     w->connections = c;
+    const struct algorithm *a = w->scenario->algorithm;
+    c->second_kind = a->second_connection_timeout != NULL ? a->second_connection_kind : UINT32_MAX;
     pool_init(&c->pairs, sizeof(struct connection));
     if (w->total <= BY_LINK_NODES_MAX
         && (c->by_link = memory_zeroed(&w->memory, by_link_size(w))) == NULL)
@@ -61,7 +63,7 @@ void connections_destroy(struct world *w)
 }
 
 /* Where the pair is in the table, or where it belongs. */
-static uint32_t place_of(const struct connections *c, const node_id nodes[2])
+static uint32_t place_of(const struct connections *c, const node_id nodes[2], bool is_second)
 {
     sim_assert(c->pairs.used < c->capacity); /* a place is empty */
     sim_assert(nodes[0] < nodes[1]);
@@ -72,7 +74,8 @@ static uint32_t place_of(const struct connections *c, const node_id nodes[2])
         if (c->places[at] == NO_SLOT)
             return at;
         const struct connection *found = pool_at(&c->pairs, c->places[at]);
-        if (found->nodes[0] == nodes[0] && found->nodes[1] == nodes[1])
+        if (found->nodes[0] == nodes[0] && found->nodes[1] == nodes[1]
+            && found->is_second == is_second)
             return at;
     }
 }
@@ -92,8 +95,10 @@ static bool grow(struct world *w, struct connections *c)
     memset(places, 0xff, more * sizeof *places);
     c->places = places;
     c->capacity = more;
-    for (uint32_t i = 0; i < c->pairs.used; i++)
-        places[place_of(c, ((const struct connection *) pool_at(&c->pairs, i))->nodes)] = i;
+    for (uint32_t i = 0; i < c->pairs.used; i++) {
+        const struct connection *pair = pool_at(&c->pairs, i);
+        places[place_of(c, pair->nodes, pair->is_second)] = i;
+    }
     memory_release(&w->memory, before, size * sizeof *before);
     return true;
 }
@@ -109,7 +114,7 @@ static struct connection_end new_end(const struct world *w, node_id node)
     return e;
 }
 
-APART uint32_t connection_table_find(struct world *w, node_id from, node_id to)
+static uint32_t find(struct world *w, node_id from, node_id to, bool is_second)
 {
     struct connections *c = w->connections;
     sim_assert(from != to);
@@ -119,7 +124,7 @@ APART uint32_t connection_table_find(struct world *w, node_id from, node_id to)
         world_out_of_memory(w);
         return NO_SLOT;
     }
-    uint32_t place = place_of(c, nodes), number = c->places[place];
+    uint32_t place = place_of(c, nodes, is_second), number = c->places[place];
     if (number == NO_SLOT) {
         number = c->pairs.used < CONNECTIONS_MAX ? pool_take(&w->memory, &c->pairs) : NO_SLOT;
         if (number == NO_SLOT) {
@@ -129,12 +134,24 @@ APART uint32_t connection_table_find(struct world *w, node_id from, node_id to)
         c->places[place] = number;
         *(struct connection *) pool_at(&c->pairs, number)
             = (struct connection){.nodes = {nodes[0], nodes[1]},
+                                  .is_second = is_second,
                                   .next = {c->first[nodes[0]], c->first[nodes[1]]},
                                   .ends = {new_end(w, nodes[0]), new_end(w, nodes[1])}};
         c->first[nodes[0]] = c->first[nodes[1]] = number;
     }
     sim_assert(number < c->pairs.used);
-    if (c->by_link != NULL)
+    if (c->by_link != NULL && !is_second)
         c->by_link[from * w->total + to] = 2 * number + second;
     return 2 * number + second;
+}
+
+APART uint32_t connection_table_find(struct world *w, node_id from, node_id to)
+{
+    return find(w, from, to, false);
+}
+
+APART uint32_t connection_table_find_second(struct world *w, node_id from, node_id to)
+{
+    return find(w, from, to,
+                w->algorithm->second_connection_timeout(w->scenario->configs[from]) > 0);
 }

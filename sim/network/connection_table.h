@@ -39,16 +39,18 @@ struct connection_end {
 struct connection { /* one for each pair of nodes that have sent each other something */
     node_id nodes[2];
     uint16_t life;    /* grows each time when the connection opens */
+    bool is_second;   /* see `second_connection_kind` of struct algorithm */
     uint32_t next[2]; /* connection of this node, or NO_SLOT */
     struct connection_end ends[2];
 };
 
 struct connections {
-    struct pool pairs; /* of struct connection; none is given back before the run ends */
-    uint32_t *places;  /* hash table of their numbers; NO_SLOT: empty */
-    uint32_t capacity; /* a power of 2 */
-    uint32_t *first;   /* by node: its newest connection, or NO_SLOT */
-    uint32_t *by_link; /* the sender's end, or NO_SLOT; NULL in a large cluster */
+    struct pool pairs;    /* of struct connection; none is given back before the run ends */
+    uint32_t *places;     /* hash table of their numbers; NO_SLOT: empty */
+    uint32_t capacity;    /* a power of 2 */
+    uint32_t *first;      /* by node: its newest connection, or NO_SLOT */
+    uint32_t *by_link;    /* the sender's end, or NO_SLOT; NULL in a large cluster */
+    uint32_t second_kind; /* of the messages that may have a second connection; or UINT32_MAX */
 };
 
 /* An end has a number: twice the connection's, and 1 more for the second node. */
@@ -75,6 +77,14 @@ static inline uint32_t connection_table_end(struct world *w, node_id from, node_
     const uint32_t *by_link = w->connections->by_link;
     uint32_t end = by_link == NULL ? NO_SLOT : by_link[from * w->total + to];
     return end != NO_SLOT ? end : connection_table_find(w, from, to);
+}
+uint32_t connection_table_find_second(struct world *w, node_id from, node_id to);
+/* The end that carries messages of this kind. */
+static inline uint32_t connection_table_carrier(struct world *w, node_id from, node_id to,
+                                                unsigned kind)
+{
+    return kind == w->connections->second_kind ? connection_table_find_second(w, from, to)
+                                               : connection_table_end(w, from, to);
 }
 
 #endif

@@ -12,6 +12,21 @@
 
 /* ---- Packets --------------------------------------------------------------------------------- */
 
+static bool is_second(const struct world *w, uint32_t end)
+{
+    return connection_of(w->connections, end)->is_second;
+}
+
+/* After so long a silence the end gives up. */
+static sim_ns silence_limit(const struct world *w, uint32_t end)
+{
+    if (!is_second(w, end))
+        return w->scenario->keep_alive;
+    if (end_at(w, end)->state != END_OPENING)
+        return SIM_FOREVER;
+    return w->algorithm->second_connection_timeout(w->scenario->configs[node_of(w, end)->id]);
+}
+
 static void set_due(struct world *w, uint32_t end, sim_ns at, bool answered)
 {
     struct connection_end *e = end_at(w, end);
@@ -32,6 +47,7 @@ static struct packet send_packet(struct world *w, uint32_t end)
     node_id to = node_of(w, other_of(end))->id;
     sim_assert(from->id != to);
     uint64_t delayed = w->delayed, link = (uint64_t) from->id << 40 | (uint64_t) to << 16;
+    link |= is_second(w, end);
     struct rng stream = rng_stream(w->seed, RNG_CONNECTION, link, (uint64_t) w->now);
     struct packet p = network_packet(w, from, to, &stream);
     w->delayed = delayed; /* counts messages */
@@ -55,7 +71,7 @@ sim_ns connection_answer_to(struct world *w, uint32_t end, const struct packet *
 void connection_try_at(struct world *w, uint32_t end, sim_ns at)
 {
     const struct connection_end *e = end_at(w, end);
-    sim_ns last = sim_add(e->silent_since, w->scenario->keep_alive);
+    sim_ns last = sim_add(e->silent_since, silence_limit(w, end));
     sim_assert(e->silent_since <= w->now);
     last = last > w->now ? last : w->now;
     at = at < last ? at : last;
@@ -72,10 +88,11 @@ static void try_later(struct world *w, uint32_t end, sim_ns after)
     connection_try_at(w, end, retransmission_timer(&e->again, w->now, e->timeout));
 }
 
-static bool has_given_up(const struct world *w, const struct connection_end *e)
+static bool has_given_up(const struct world *w, uint32_t end)
 {
+    const struct connection_end *e = end_at(w, end);
     sim_assert(e->silent_since <= w->now);
-    return w->now - e->silent_since >= w->scenario->keep_alive || e->retries >= RETRANSMISSIONS;
+    return w->now - e->silent_since >= silence_limit(w, end) || e->retries >= RETRANSMISSIONS;
 }
 
 /* A packet will get no answer. Returns whether it is the first such packet. */
@@ -123,7 +140,7 @@ void connection_end_silence(struct world *w, uint32_t end)
         e->answered = false;
         return;
     }
-    e->tested_at = sim_add(w->now, w->scenario->keep_alive);
+    e->tested_at = sim_add(w->now, silence_limit(w, end));
     set_due(w, end, e->tested_at, false);
 }
 
@@ -132,7 +149,7 @@ void connection_end_silence(struct world *w, uint32_t end)
 sim_ns connections_in_order(struct world *w, uint32_t slot)
 {
     struct parcel *parcel = pool_at(&w->parcels, slot);
-    uint32_t end = connection_table_find(w, parcel->from, parcel->to);
+    uint32_t end = connection_table_carrier(w, parcel->from, parcel->to, parcel->kind);
     if (end == NO_SLOT)
         return w->now;
     struct connection_end *e = end_at(w, end);
@@ -186,7 +203,7 @@ static void tell(struct world *w, uint32_t end, enum disconnect_reason why)
     struct node *n = node_of(w, end);
     struct connection_end *e = end_at(w, end);
     e->untold = 0;
-    if (!n->running)
+    if (!n->running || is_second(w, end))
         return;
     if (!n->is_awake) {
         e->untold = (uint8_t) (1 + why);
@@ -461,7 +478,7 @@ void connections_due(struct world *w, uint32_t end)
     e->due = SIM_FOREVER;
     w->cause = e->cause;
     bool answered = e->answered,
-         gives_up = !answered && e->silent_since != SIM_FOREVER && has_given_up(w, e);
+         gives_up = !answered && e->silent_since != SIM_FOREVER && has_given_up(w, end);
     switch ((enum end_state) e->state) {
     case END_CLOSED:
         return;
@@ -536,7 +553,7 @@ bool connections_accept(struct world *w, uint32_t slot)
     if (!parcel->is_in_connection) /* it is to the node itself, or waited for a paused process */
         return true;
     parcel->is_in_connection = false;
-    uint32_t end = connection_table_end(w, parcel->from, parcel->to);
+    uint32_t end = connection_table_carrier(w, parcel->from, parcel->to, parcel->kind);
     if (end == NO_SLOT)
         return false;
     const struct connection *c = connection_of(w->connections, end);
@@ -550,6 +567,14 @@ void connections_arrive(struct world *w, uint32_t slot)
 {
     if (connections_accept(w, slot))
         process_deliver(w, slot);
+}
+
+void connections_note_pending(struct world *w)
+{
+    world_note_pending(w, sim_add(w->now, w->scenario->keep_alive));
+    for (uint32_t end = 0; end < 2 * w->connections->pairs.used; end++)
+        if (is_second(w, end) && end_at(w, end)->due != SIM_FOREVER)
+            world_note_pending(w, end_at(w, end)->due);
 }
 
 uint32_t connections_waiting(const struct world *w)

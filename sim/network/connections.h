@@ -31,6 +31,8 @@ bool connections_is_opening(struct world *w, node_id from, node_id to);
 void connections_process_ended(struct world *w, struct node *n);
 /* When a message that a fault has held arrives, if the hold ends now. */
 sim_ns connections_in_order(struct world *w, uint32_t slot);
+/* The faults have ended. Notes by when each connection will have noticed that. */
+void connections_note_pending(struct world *w);
 /* The number of messages that wait. It looks at all connections. */
 uint32_t connections_waiting(const struct world *w);
 

@@ -129,8 +129,9 @@ static const struct key network_array[] = {
         "which takes a round trip. If a process dies (`kill`, `stop`), its machine closes the "
         "connections at once and refuses new ones. If the machine disappears (`crash`), its peers "
         "notice only that it is silent: see `keep_alive`. Simplifications: two nodes share one "
-        "connection; a reply does not count as an acknowledgement; a message that is only late is "
-        "not retransmitted; the data in flight is limited only after a loss; no message arrives "
+        "connection, except for ZooKeeper's votes; a reply does not count as an acknowledgement; a "
+        "message that is only late is not retransmitted; the data in flight is limited only after "
+        "a loss; no message arrives "
         "twice, and `duplicate` and `order` have no effect. Every `system` except keepalived "
         "defaults to tcp",
         NULL, transport_words, false},

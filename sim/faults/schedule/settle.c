@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/engine/world_state.h"
+#include "sim/network/connections.h"
 
 /* A stream that no occurrence of a fault has. */
 #define CORE UINT64_MAX
@@ -133,8 +134,8 @@ void settle_begin(struct world *w)
     for (node_id id = 0; id < w->total; id++)
         if (world_in_core(w, id) && membership_is_in_use(w, id))
             process_restart(w, id);
-    if (w->connections != NULL) /* each will have noticed by then that it works again */
-        world_note_pending(w, sim_add(w->now, w->scenario->keep_alive));
+    if (w->connections != NULL)
+        connections_note_pending(w);
     sim_ns delivered = scheduler_latest(w->scheduler, EVENT_DELIVER);
     if (delivered > 0)
         world_note_pending(w, delivered);
