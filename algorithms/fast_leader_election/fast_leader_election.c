@@ -18,6 +18,8 @@
  *    lead refuses connections, and a process that gives up closes its own (CLOSED). Only with
  *    `transport: tcp`, the followers notice at once that a process was killed. When a host crashes
  *    nobody closes connections, so followers notice after syncLimit ticks.
+ *  - Either server opens an election connection. In ZooKeeper, the one with the lower id asks the
+ *    other one to do that.
  *  - Synchronization always sends the whole log, and takes `sync_time` whatever a follower lacks.
  *  - A follower may estimate the leader's silence by phi accrual (off by default).
  *  - Not modelled: observers, reconfiguration, sessions, a leader that gives up early because its
@@ -72,6 +74,11 @@ static const struct field options[] = {
           "how long a follower needs to sync with the leader, each time it joins. If that exceeds "
           "init_limit ticks, it never joins",
           "Learner.syncWithLeader; LearnerHandler waits initLimit for its acknowledgement"),
+    FIELD(struct fle_config, election_connect_timeout, FIELD_DURATION, "0s",
+          "with `transport: tcp`, votes have their own connections, and a server gives up opening "
+          "one after this time. An open one has no timeout, so after a partition, votes wait for "
+          "TCP's next retransmission: up to 2 minutes. 0s: two servers share one connection",
+          "zookeeper.cnxTimeout: 5s; QuorumCnxManager: setSockOpts(), RecvWorker"),
 };
 
 static const struct field vote_fields[] = {
@@ -136,6 +143,7 @@ static const struct message_kind messages[FLE_MESSAGE_COUNT] = {
     [FLE_PING] = MESSAGE("PING", struct fle_position, position_fields, false),
     [FLE_CLOSED] = MESSAGE("CLOSED", struct fle_closed, closed_fields, true),
     [FLE_FLUSHED] = MESSAGE("Flushed", struct fle_flushed, flushed_fields, false),
+    [FLE_CONNECT] = MESSAGE("Connect", struct fle_epoch, epoch_fields, false),
 };
 
 static const char *const timers[] = {"notification", "limit", "tick", "resend", "exit"};
@@ -276,6 +284,7 @@ static void on_leaders_packet(struct fle *f, struct node *self, const struct mes
     case FLE_ACK_NEW_LEADER:
     case FLE_ACK:
     case FLE_FLUSHED:
+    case FLE_CONNECT:
     case FLE_MESSAGE_COUNT:
         return;
     }
@@ -310,6 +319,7 @@ static void on_learners_packet(struct fle *f, struct node *self, const struct me
     case FLE_PROPOSAL:
     case FLE_COMMIT:
     case FLE_FLUSHED:
+    case FLE_CONNECT:
     case FLE_MESSAGE_COUNT:
         return;
     }
@@ -442,6 +452,12 @@ static struct leader_needs needs(const void *config, unsigned nodes)
     return (struct leader_needs){.what = NEEDS_WEIGHT};
 }
 
+/* QuorumCnxManager: RecvWorker reads without a timeout, and tcpKeepAlive is off by default. */
+static sim_ns election_connect_timeout(const void *config)
+{
+    return ((const struct fle_config *) config)->election_connect_timeout;
+}
+
 static sim_ns time_to_join(const void *config)
 {
     const struct fle_config *c = config;
@@ -516,4 +532,6 @@ const struct algorithm fast_leader_election_algorithm = {
     .natural_guard = guard_by_quorum,
     .timing = timing,
     .view_lacks = VIEW_VOTE,
+    .second_connection_timeout = election_connect_timeout,
+    .second_connection_kind = FLE_NOTIFICATION,
 };

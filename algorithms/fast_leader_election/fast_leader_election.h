@@ -17,7 +17,7 @@ struct fle_config {
     sim_ns leader_connect_delay, retransmission;
     struct counts_option initial_zxid;
     struct detector_options detector; /* only phi accrual's options */
-    sim_ns sync_time, exit_delay;
+    sim_ns sync_time, exit_delay, election_connect_timeout;
 };
 
 enum fle_message {
@@ -34,6 +34,7 @@ enum fle_message {
     FLE_PING,
     FLE_CLOSED,
     FLE_FLUSHED,
+    FLE_CONNECT,
     FLE_MESSAGE_COUNT
 };
 enum fle_timer {

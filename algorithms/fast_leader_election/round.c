@@ -115,10 +115,24 @@ static void campaign_with_others(struct fle *f, struct node *self)
         campaign(f, self);
 }
 
+/* Learner.connectToLeader() opens a new socket, which inherits no back-off from the last one.
+ *
+ * Differs from ZooKeeper: this happens before the decision. So FOLLOWERINFO arrives when the real
+ * SYN does, and is refused if the leader has not decided by then. */
+static void open_socket(const struct fle *f, struct node *self, node_id leader)
+{
+    if (f->config->election_connect_timeout == 0 || leader == f->self)
+        return;
+    node_disconnect(self, leader);
+    node_send(self, leader, FLE_CONNECT, &(struct fle_epoch){.epoch = f->durable.accepted_epoch});
+}
+
 static void decide(struct fle *f, struct node *self, const struct fle_vote *vote)
 {
     sim_assert(f->state == FLE_LOOKING);
     sim_assert(vote->leader < f->count);
+    if (!f->finalizing)
+        open_socket(f, self, vote->leader);
     f->decision = *vote;
     f->decision.round = f->round;
     f->finalizing = false;
@@ -136,6 +150,7 @@ static void finalize_on_quorum(struct fle *f, struct node *self)
     if (!has_quorum(f, self, &f->proposal, false))
         return;
     f->finalizing = true;
+    open_socket(f, self, f->proposal.leader);
     node_set_timer(self, FLE_TIMER_NOTIFICATION, f->config->finalize_wait);
 }
 

@@ -43,7 +43,9 @@ options:
   max_notification_interval: "{fastleader.maxNotificationInterval}"
   leader_connect_delay: "{leaderConnectDelayDuringRetryMs}"
   exit_delay: 310ms
+  election_connect_timeout: 5s
 # ZooKeeper does not use TCP's keep-alive. Leader and follower close a connection that is silent for syncLimit ticks.
+# The election connections have no such limit.
 network: {transport: tcp, keep_alive: "{max(1ms, syncLimit * tickTime)}"}
 
 outage_stops: reads and writes
@@ -195,5 +197,5 @@ import:
     electionAlg: {default: 3, does: "since 3.6, the server does not start; older versions use a different election algorithm"}
     forceSync: {default: "yes", does: "a crash can lose writes, and a slow disk does not stall the server"}
 
-covers: the election, discovery and synchronization, and the pings between leader and followers
-leaves_out: observers, hierarchical quorums (groups and weights), client sessions, and the 0.3 s that the JVM needs to exit
+covers: the election and its own connections, discovery and synchronization, and the pings between leader and followers
+leaves_out: observers, hierarchical quorums (groups and weights), and client sessions
