@@ -1,6 +1,8 @@
 /* Follows hashicorp/raft 1.7.3. Differs from it:
- * - The pool has one connection to each of at most 64 servers, not three.
+ * - The pool has one connection to each of at most 64 servers, not three. A request waits for that
+ *   connection, where the library would dial another one.
  * - An unanswered heartbeat is sent again after `retransmission`.
+ * - A request fails only when its connection does. A paused follower lets none time out.
  * - If the logs differ, the leader tries an earlier entry with each commit_timeout, not at once.
  *
  * hashicorp/raft is the Raft library of Consul, Nomad and Vault. Its messages, votes and logs are
@@ -20,17 +22,12 @@ _Static_assert(sizeof timers / sizeof *timers == HASHICORP_TIMER_COUNT, "each ti
 
 /* ---- Followers ------------------------------------------------------------------------------- */
 
-/* randomTimeout(): from `least` to twice that. */
-static struct sim_range random_timeout(sim_ns least)
-{
-    sim_assert(least > 0);
-    return (struct sim_range){least, sim_times(least, 2) - 1};
-}
-
 static void scale_timeouts(struct hashicorp_raft *h, uint32_t factor)
 {
-    h->settings.election_timeout = random_timeout(sim_times(h->config->heartbeat_timeout, factor));
-    h->settings.candidate_timeout = random_timeout(sim_times(h->config->election_timeout, factor));
+    h->settings.election_timeout
+        = hashicorp_random_timeout(sim_times(h->config->heartbeat_timeout, factor));
+    h->settings.candidate_timeout
+        = hashicorp_random_timeout(sim_times(h->config->election_timeout, factor));
 }
 
 /* ReloadConfig(). Returns false if the timeouts were the usual ones already. */
@@ -207,40 +204,6 @@ static void on_pre_vote_response(struct hashicorp_raft *h, struct node *self, no
 
 /* ---- Leaders --------------------------------------------------------------------------------- */
 
-struct hashicorp_peer *hashicorp_peers(const struct raft *r)
-{
-    sim_assert(!raft_has_paths(r->config)); /* their place is free */
-    char *work = (char *) raft_work(r);
-    return (struct hashicorp_peer *) (void *) (work + raft_paths_offset(r->count));
-}
-
-static void set_heartbeat_timer(const struct raft *r, struct node *self)
-{
-    const struct hashicorp_peer *peers = hashicorp_peers(r);
-    sim_ns next = SIM_FOREVER, now = node_monotonic(self);
-    for (node_id id = 0; id < r->count; id++) {
-        if (!raft_is_peer(r, id))
-            continue;
-        next = peers[id].heartbeat < next ? peers[id].heartbeat : next;
-        next = peers[id].append < next ? peers[id].append : next;
-    }
-    if (next != SIM_FOREVER)
-        node_set_timer(self, HASHICORP_TIMER_HEARTBEAT, next > now ? next - now : 0);
-}
-
-static sim_ns after_random(const struct hashicorp_raft *h, struct node *self, sim_ns least)
-{
-    sim_assert(h->raft.role == ROLE_LEADER);
-    return sim_add(node_monotonic(self), node_random_range(self, random_timeout(least)));
-}
-
-/* heartbeat(): the next heartbeat leaves a tenth to a fifth of heartbeat_timeout after the answer
- * to the last one. */
-static sim_ns next_heartbeat(const struct hashicorp_raft *h, struct node *self)
-{
-    return after_random(h, self, h->config->heartbeat_timeout / 10);
-}
-
 static void set_lease_timer(struct hashicorp_raft *h, struct node *self, sim_ns after)
 {
     h->lease_check = sim_add(node_monotonic(self), after);
@@ -250,17 +213,8 @@ static void set_lease_timer(struct hashicorp_raft *h, struct node *self, sim_ns 
 /* runLeader(). */
 static void begin_leading(struct hashicorp_raft *h, struct node *self)
 {
-    struct raft *r = &h->raft;
-    raft_become_leader(r, self);
-    struct hashicorp_peer *peers = hashicorp_peers(r);
-    for (node_id id = 0; id < r->count; id++) {
-        if (!raft_is_peer(r, id))
-            continue;
-        peers[id].contact = node_monotonic(self);
-        peers[id].heartbeat = next_heartbeat(h, self);
-        peers[id].append = after_random(h, self, h->config->commit_timeout);
-    }
-    set_heartbeat_timer(r, self);
+    raft_become_leader(&h->raft, self);
+    hashicorp_begin_replication(h, self);
     node_clear_timer(self, HASHICORP_TIMER_ELECTION);
     set_lease_timer(h, self, h->config->leader_lease_timeout);
 }
@@ -277,29 +231,6 @@ static void on_vote_response(struct hashicorp_raft *h, struct node *self, node_i
         begin_leading(h, self);
 }
 
-/* heartbeat() and replicate(), which are two threads for each follower. */
-static void on_heartbeat_timer(struct hashicorp_raft *h, struct node *self)
-{
-    struct raft *r = &h->raft;
-    struct hashicorp_peer *peers = hashicorp_peers(r);
-    sim_ns now = node_monotonic(self);
-    for (node_id id = 0; id < r->count; id++) {
-        if (!raft_is_peer(r, id))
-            continue;
-        if (peers[id].heartbeat <= now) {
-            struct append_entries heartbeat = {.term = r->durable.term};
-            node_send(self, id, APPEND_ENTRIES, &heartbeat);
-            peers[id].heartbeat = sim_add(now, h->config->retransmission);
-        }
-        if (peers[id].append <= now) {
-            raft_work(r)->round++;
-            raft_send_append(r, self, id);
-            peers[id].append = after_random(h, self, h->config->commit_timeout);
-        }
-    }
-    set_heartbeat_timer(r, self);
-}
-
 /* A heartbeat's answer only says that the follower is alive, even if it is in a later term. Other
  * answers with a later term depose the leader, which then stays in its own term
  * (handleStaleTerm()). */
@@ -313,14 +244,7 @@ static void on_append_response(struct hashicorp_raft *h, struct node *self, node
         follow(h, self, r->durable.term, NODE_NONE);
         return;
     }
-    if (from != r->self)
-        hashicorp_peers(r)[from].contact = node_monotonic(self);
-    if (m->round > 0) {
-        raft_on_append_response(r, self, from, m);
-        return;
-    }
-    hashicorp_peers(r)[from].heartbeat = next_heartbeat(h, self);
-    set_heartbeat_timer(r, self);
+    hashicorp_on_response(h, self, from, m);
 }
 
 /* checkLeaderLease(): the next check comes when the lease of the present quorum can end. */
@@ -437,9 +361,10 @@ static void on_message(void *state, struct node *self, const struct message *m)
 static void on_disconnect(void *state, struct node *self, node_id peer)
 {
     struct hashicorp_raft *h = state;
-    (void) self;
     if (h->raft.role != ROLE_LEADER)
         h->special.unsent |= h->special.pooled & raft_bit_of(peer);
+    else if (raft_is_peer(&h->raft, peer) && h->config->failure_wait > 0)
+        hashicorp_on_failure(h, self, peer);
     h->special.pooled &= ~raft_bit_of(peer);
 }
 
@@ -461,7 +386,7 @@ static void on_timer(void *state, struct node *self, unsigned timer)
     else if (timer == HASHICORP_TIMER_DRAIN)
         obey(h, self, ADMIN_STOP, NODE_NONE);
     else if (timer == HASHICORP_TIMER_HEARTBEAT)
-        on_heartbeat_timer(h, self);
+        hashicorp_on_heartbeat_timer(h, self);
     else if (waits_for_disk(self, (enum hashicorp_timer) timer))
         return;
     else if (timer == HASHICORP_TIMER_LEASE)
@@ -494,10 +419,15 @@ static void on_campaign(void *state, struct node *self)
 
 static void on_operation(void *state, struct node *self, uint64_t operation)
 {
-    if (((const struct hashicorp_raft *) state)->draining)
+    struct hashicorp_raft *h = state;
+    struct raft *r = &h->raft;
+    const bool accepts = r->role == ROLE_LEADER && r->transfer_target == NODE_NONE && !h->draining;
+    if (!accepts || !raft_append_own(r, self)) {
         node_operation_done(self, operation, false);
-    else
-        raft_on_operation(state, self, operation);
+        return;
+    }
+    node_operation_logged(self, operation, raft_log_last(&r->durable.log), r->durable.term);
+    hashicorp_replicate(h, self);
 }
 
 static struct node_view view(const void *state)
@@ -523,7 +453,8 @@ static size_t workspace_size(const void *config, unsigned nodes)
 static sim_ns patience(const void *config, unsigned nodes)
 {
     (void) nodes;
-    return random_timeout(((const struct hashicorp_config *) config)->heartbeat_timeout).max;
+    return hashicorp_random_timeout(((const struct hashicorp_config *) config)->heartbeat_timeout)
+        .max;
 }
 
 /* A follower's timer may fire just before it has heard nothing for heartbeat_timeout. Then the
@@ -531,7 +462,7 @@ static sim_ns patience(const void *config, unsigned nodes)
 static sim_ns liveness_bound(const void *config, unsigned nodes)
 {
     const struct hashicorp_config *c = config;
-    sim_ns round = random_timeout(c->election_timeout).max;
+    sim_ns round = hashicorp_random_timeout(c->election_timeout).max;
     return sim_add(sim_times(patience(config, nodes), 1 + c->restart_multiplier),
                    sim_times(round, 20));
 }

@@ -8,8 +8,8 @@ extern const struct algorithm hashicorp_raft_algorithm;
 
 struct hashicorp_config {
     sim_ns heartbeat_timeout, election_timeout, leader_lease_timeout, commit_timeout;
-    sim_ns retransmission;
-    bool pre_vote, stop_transfers;
+    sim_ns retransmission, failure_wait;
+    bool pre_vote, stop_transfers, cap_heartbeat_backoff;
     uint32_t restart_multiplier;
     sim_ns stop_drain;
     bool autopilot, cleanup_dead_servers, gossip;
@@ -18,7 +18,7 @@ struct hashicorp_config {
 };
 
 /* options.c */
-extern const struct field hashicorp_options[17];
+extern const struct field hashicorp_options[19];
 const char *hashicorp_check(const void *config, unsigned nodes, const char **option);
 
 /* The first two have the numbers that Raft's functions use. A leader's election timer limits a
@@ -47,9 +47,29 @@ struct hashicorp_peer {
     sim_ns contact;   /* the last answer */
     sim_ns heartbeat; /* when the next heartbeat leaves */
     sim_ns append;    /* when the next AppendEntries leaves, even without new entries */
+    uint32_t heartbeat_failures, append_failures; /* in a row */
+    bool awaits_heartbeat, awaits_append;         /* one has left, and has no answer yet */
+    bool backs_off;                               /* no AppendEntries leaves before `append` */
+    bool is_triggered;                            /* new entries came since the back-off began */
 };
 
+/* randomTimeout(): from `least` to twice that. */
+static inline struct sim_range hashicorp_random_timeout(sim_ns least)
+{
+    sim_assert(least > 0);
+    return (struct sim_range){least, sim_times(least, 2) - 1};
+}
+
+/* replication.c: only for a leader. */
 struct hashicorp_peer *hashicorp_peers(const struct raft *r);
+void hashicorp_begin_replication(struct hashicorp_raft *h, struct node *self);
+/* The log has a new entry. */
+void hashicorp_replicate(struct hashicorp_raft *h, struct node *self);
+void hashicorp_on_heartbeat_timer(struct hashicorp_raft *h, struct node *self);
+void hashicorp_on_response(struct hashicorp_raft *h, struct node *self, node_id from,
+                           const struct append_response *m);
+/* The connection to a follower has closed, or was refused. */
+void hashicorp_on_failure(struct hashicorp_raft *h, struct node *self, node_id id);
 
 extern const struct timing_advice hashicorp_timing[];    /* options.c */
 extern const struct member_rules hashicorp_member_rules; /* autopilot.c */

@@ -61,7 +61,15 @@ const struct field hashicorp_options[] = {
           "a server is alive while any server reaches it; and a server that autopilot has removed "
           "rejoins as a non-voter when it returns",
           "Serf in Consul and Nomad. Vault: false"),
-
+    FIELD(struct hashicorp_config, failure_wait, FIELD_DURATION, "10ms",
+          "with `transport: tcp`: a leader's back-off after a failed request to a follower. It "
+          "doubles up to 1024 times this, so a follower that returns may get no entries for 10 s. "
+          "0s: no back-off",
+          "failureWait, replicateTo(), heartbeat()"),
+    FIELD(struct hashicorp_config, cap_heartbeat_backoff, FIELD_BOOL, "true",
+          "the back-off of heartbeats is at most half of heartbeat_timeout; false: as before 2022, "
+          "when a follower that returned could time out first",
+          "heartbeat(), cappedExponentialBackoff()"),
 };
 
 /* ValidateConfig() in config.go. */

@@ -209,4 +209,5 @@ import:
     rpc_hold_timeout: {default: 7s, does: a request waits this long for a new leader before it fails}
 
 covers: autopilot, leader election among the servers, pre-vote and the leader lease
-leaves_out: the random timing of gossip, redundancy zones, and max_trailing_logs
+leaves_out: the random timing of gossip, redundancy zones, max_trailing_logs, and parallel connections, which speed up an election
+  after a partition

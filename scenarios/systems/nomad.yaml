@@ -182,4 +182,5 @@ import:
     max_trailing_logs: {default: 250, does: autopilot considers a lagging server unhealthy}
 
 covers: autopilot, leader election among the servers, pre-vote and the leader lease
-leaves_out: the random timing of gossip, redundancy zones, and max_trailing_logs
+leaves_out: the random timing of gossip, redundancy zones, max_trailing_logs, and parallel connections, which speed up an election
+  after a partition

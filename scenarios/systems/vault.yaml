@@ -205,4 +205,5 @@ import:
 
 covers: autopilot, the election of the active server, pre-vote, the leader lease, the longer timeouts after a restart, and
   leadership transfer when the active server shuts down
-leaves_out: unsealing after a restart, redundancy zones, and max_trailing_logs
+leaves_out: unsealing after a restart, redundancy zones, max_trailing_logs, and parallel connections, which speed up an election
+  after a partition
