@@ -3,7 +3,8 @@
  * - Copying all data takes no time, and a server that has restarted has all its data.
  * - Epochs begin with 1, and a master knows the epoch of its promotion. It is the fencing token of
  *   the master's writes. Redis has none.
- * - Each replica acknowledges each write at once. A replica of a replica gets no data.
+ * - Each replica acknowledges each write at once, but a shutdown does not count that. A replica of
+ *   a replica gets no data.
  * - Clients find a new master as soon as one sentinel names it. The message ClientsArrive stands
  *   for them.
  * - All priorities are turned round: a higher one is better, and a negative one is Redis's 0.
@@ -54,6 +55,11 @@ static const struct field options[] = {
           "length of TILT mode: after a clock jump or a pause of two seconds, a sentinel only "
           "monitors for this long",
           "sentinel.c: sentinel_tilt_period"),
+    FIELD(
+        struct redis_sentinel_config, clients_use_wait, FIELD_BOOL, "false",
+        "each write is followed by WAIT, so a master that shuts down knows that its replicas have "
+        "it; false: the master waits for their next acknowledgements, which come once a second",
+        "server.c: isReadyToShutdown(); replication.c: replicationCron()"),
 };
 
 static const struct field question_fields[] = {

@@ -12,6 +12,7 @@ struct redis_sentinel_config {
     sim_ns down_after, failover_timeout, election_timeout, min_replicas_max_lag;
     sim_ns info_period, publish_period, tilt_period;
     uint32_t sentinels, quorum, parallel_syncs, min_replicas_to_write;
+    bool clients_use_wait;
 };
 
 enum redis_sentinel_message {

@@ -102,8 +102,13 @@ static void on_psync(struct redis_server *s, struct node *self, node_id from,
     sim_assert(from != s->self);
     if (!is_master(s)) /* Differs from Redis: a replica of a replica gets nothing. */
         return;
-    lagging_on_ack(s->durable.server.position, self, s->durable.server.epoch, &kinds,
-                   node_workspace(self), from, m);
+    struct lagging_replica *replicas = node_workspace(self);
+    const uint64_t known = replicas[from].index;
+    lagging_on_ack(s->durable.server.position, self, s->durable.server.epoch, &kinds, replicas,
+                   from, m);
+    /* Without WAIT, only replicationCron() acknowledges, and a shutdown waits for that. */
+    if (replicas[from].index > known && !s->config->clients_use_wait)
+        s->sent_at = node_monotonic(self);
     consider_writes(s, self, CAMPAIGN_TIMEOUT);
 }
 
