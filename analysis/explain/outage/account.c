@@ -126,12 +126,28 @@ static void gather_rest(struct accountant *a, sim_ns length)
 
 /* ---- The walk along the causes --------------------------------------------------------------- */
 
+/* The sender may have repeated a message that TCP was still retransmitting. Then the time goes back
+ * to the first of them, not to the timer of the repetition. */
+static const struct record *cause_of_delivery(const struct history *h, const struct record *r)
+{
+    const struct record *sent = history_cause(h, r);
+    const struct record *hold = sent == NULL ? NULL : message_hold(h, sent);
+    if (hold == NULL || hold->flags == 0)
+        return sent;
+    for (const struct record *first = hold; first < r; first++) {
+        const bool is_on_link = first->node == r->node && first->peer == r->peer;
+        if (first->kind == RECORD_DELIVERED && is_on_link && first->detail == r->detail)
+            return first;
+    }
+    return sent;
+}
+
 /* The cause; for a record without one, the previous record of that instant. Nothing causes a fault.
  */
 static const struct record *step_back(const struct history *h, const struct record *r)
 {
     if (r->cause != r->number)
-        return history_cause(h, r);
+        return r->kind == RECORD_DELIVERED ? cause_of_delivery(h, r) : history_cause(h, r);
     return !is_one_of(r, FAULT_EVENTS) && r > h->records && r[-1].at == r->at ? r - 1 : NULL;
 }
 

@@ -203,7 +203,7 @@ Test(account, the_largest_part_names_the_wait_or_the_fault)
     } cases[] = {
         {"system: zookeeper\ncluster: {nodes: 5, overrides: {n5: {network.latency: 50ms..250ms}}}\n"
          "network: {latency: 1ms..60ms}\nfaults: [{at: 60s, kill: leader, for: 60s}]",
-         111, "n2 waited for initLimit (10) × tickTime (2 s)", "initLimit"},
+         111, "n3 waited for initLimit (10) × tickTime (2 s)", "initLimit"},
         {"system: kubernetes\ncluster: {nodes: 2}\nfaults: [{at: 1m, stop: leader}]", 1,
          "the lease had expired", "leader-elect-lease-duration"},
         {"algorithm: lease\nlease: {release_on_cancel: true}\ncluster: {nodes: 2}\n"
@@ -248,5 +248,18 @@ Test(account, a_fault_that_is_not_blamed_does_not_appear)
     cr_expect_gt(a.account.count, 1);
     for (size_t i = 0; i < a.account.count; i++)
         cr_expect_null(strstr(a.account.parts[i].what, "faults."), "%s", a.account.parts[i].what);
+    forget(&a);
+}
+
+Test(account, votes_that_are_repeated_behind_a_lost_one_wait_for_tcp)
+{
+    struct accounted a;
+    (void) largest_part(&a,
+                        "system: zookeeper\nduration: 2m\ncluster: {nodes: 3}\n"
+                        "faults: [{at: 20s, for: 40s, isolate: all}]\n",
+                        1);
+    cr_assert_gt(a.account.count, 1);
+    cr_expect_eq(a.account.parts[1].kind, PART_RETRANSMISSIONS, "%s", a.account.parts[1].what);
+    cr_expect_gt(a.account.parts[1].duration, 20 * SECOND);
     forget(&a);
 }
