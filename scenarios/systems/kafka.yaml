@@ -25,7 +25,7 @@ settings:
     unit: ms
     default: 2000
   controller.quorum.retry.backoff.ms:
-    about: backoff after a failed fetch
+    about: backoff after a failed request
     unit: ms
     default: 20
   metadata.max.idle.interval.ms:
@@ -42,16 +42,18 @@ options:
   max_idle_interval: "{metadata.max.idle.interval.ms}"
   stop_delay: 200ms
   connections: true
+  request_failures: true
+  update_voter: {"3.3": false, "4.1": true}
   millisecond_clock: true
+  handling_time: 0ms..10ms
   pre_vote: {"3.3": false, "4.0": true}
   check_quorum: {"3.3": false, "3.7": true}
   lost_election: {"3.3": kafka_4.0, "4.1": wait}
   early_high_watermark: {"3.3": false, "4.1": true}
-network: {transport: tcp}
+network: {transport: tcp, keep_alive: 35s} # Kafka's own timeouts, of up to 30 s, close a connection first
 
 outage_stops: metadata changes
-crash_error: "The p50 is uncertain, so plan with the p99: differences of about 1 ms decide whether the vote splits. For real Kafka 4.1,
-  Conclave predicted too many split votes, and its median was up to 67 % too long."
+crash_error: "The p50 is uncertain, so plan with the p99: differences of a few milliseconds decide whether the vote splits."
 leader_change_cost:
   time: 1s
   because: standby controllers have the metadata in memory, so brokers only have to find the new controller
@@ -174,4 +176,5 @@ import:
 
 covers: the election of the active controller, pre-vote, resignation, and the no-op records of an idle leader
 leaves_out: ZooKeeper, which Kafka up to 3.9 can use instead. If the section has the setting zookeeper.session.timeout.ms, it means
-  the system kafka_zookeeper. Also broker-only nodes, changes of the voter set, and snapshots
+  the system kafka_zookeeper. Also broker-only nodes, changes of the voter set, and snapshots. If freezes or partitions of the
+  leader follow each other within minutes, the model splits about half as many votes as real Kafka

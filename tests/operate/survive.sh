@@ -162,6 +162,6 @@ is 'variants[0].complete' 0
 
 # The known error of a model follows the figures to which it applies.
 survive 0 'cluster: {nodes: 3}, system: kafka' --json
-holds "j ->> '\$.variants[0].crash_error' LIKE '%too many split votes%'"
+holds "j ->> '\$.variants[0].crash_error' LIKE '%whether the vote splits%'"
 survive 0 'cluster: {nodes: 3}, system: kafka'
-grep -A1 'p50 ' out | grep -q 'too many split votes' || fail "the answer does not state the error for KRaft"
+grep -A1 'p50 ' out | grep -q 'p50 is uncertain' || fail "the answer does not state the error for KRaft"

@@ -141,3 +141,39 @@ Test(kafka, the_centre_of_a_star_leads_when_the_leaf_has_resigned_unless_its_log
     cr_expect(star.longest > 2.9 && star.longest < 3.2, "%g s", star.longest);
     cr_expect_gt(constrained.longest, 95);
 }
+
+/* ---- The system ------------------------------------------------------------------------------ */
+
+/* The mean of a metric over 40 seeds. */
+static double mean_of(const char *fault, const char *metric, const char *option, const char *value)
+{
+    const struct override set[] = {{"faults", fault}, {option, value}};
+    struct running r;
+    double sum = 0;
+    running_open(&r,
+                 "duration: 45s\nsettle: 0s\nsystem: kafka 4.0\ncluster: {nodes: 3}\n"
+                 "network: {latency: 800us}\n",
+                 set, option != NULL ? 2 : 1);
+    for (uint64_t seed = 1; seed <= 40; seed++) {
+        running_run(&r, seed);
+        running_assert_safe(&r);
+        sum += running_metric(&r, metric);
+    }
+    running_close(&r);
+    return sum / 40;
+}
+
+Test(kafka, the_handling_time_puts_the_candidates_out_of_step)
+{
+    static const char kill[] = "[{at: 10s..11s, kill: leader}]";
+    cr_expect_lt(mean_of(kill, "split_votes", NULL, NULL), 0.7);
+    cr_expect_gt(mean_of(kill, "split_votes", "kafka.handling_time", "0s"), 0.7);
+}
+
+/* The old connection would repeat its lost packet only 25 s after the partition began. */
+Test(kafka, after_a_timeout_a_new_connection_does_not_wait_for_the_old_one)
+{
+    static const char cut[] = "[{at: 10s..11s, for: 16s, isolate: all}]";
+    cr_expect_lt(mean_of(cut, "downtime.max", NULL, NULL), 19);
+    cr_expect_gt(mean_of(cut, "downtime.max", "kafka.request_failures", "false"), 24);
+}
