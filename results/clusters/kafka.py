@@ -4,6 +4,7 @@ import struct
 import subprocess
 from collections.abc import Callable
 
+from core import CUT
 from java import JavaCluster, exchange
 
 PORT = 9093
@@ -19,6 +20,7 @@ class Kafka(JavaCluster):
     ready = r"Kafka Server started"
     period = 1.0  # twice the time between the records of an idle leader
     rest = 2.0
+    settings = ""  # further lines of server.properties
 
     def prepare(self) -> None:
         super().prepare()
@@ -30,7 +32,7 @@ controller.quorum.voters={voters}
 controller.listener.names=CONTROLLER
 listeners=CONTROLLER://{self.addresses[server]}:{PORT}
 log.dirs={self.path(server)}
-""")
+{self.settings}""")
             subprocess.run(self.java(self.profiles[0], "kafka.tools.StorageTool", "format", "--config", settings,
                                      "--cluster-id", "Y29uY2xhdmUtY2x1c3Rlcg"), check=True, stdout=subprocess.DEVNULL)
 
@@ -63,3 +65,34 @@ log.dirs={self.path(server)}
     def connect(self) -> Callable[[], object]:
         connection = socket.create_connection((self.addresses["n1"], PORT), 2)
         return lambda: exchange(connection, API_VERSIONS)
+
+
+class Settled41(Kafka):
+    """As if each fault were the first after a long time: the connections between followers have closed, and
+    UpdateRaftVoter is over."""
+    settings = "connections.max.idle.ms=2500\n"  # longer than any silence within a failover
+    trials = dict.fromkeys(("kill", "freeze", CUT), 20)
+    rest = 3.0
+    period = 0.5
+    thaw_after = 0.2
+    heal_after = 0.2
+
+
+class Settled40(Settled41):
+    profiles = ("kafka_4_0",)
+
+
+class Memory41(Kafka):
+    trials = {"freeze": 25, CUT: 25}  # no kills: a Java machine that starts would disturb the other three clusters
+
+
+class Disk41(Memory41):
+    data_in = "/var/tmp"
+
+
+class Memory40(Memory41):
+    profiles = Settled40.profiles
+
+
+class Disk40(Memory40):
+    data_in = Disk41.data_in

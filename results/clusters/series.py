@@ -59,7 +59,8 @@ def steps_of(series: Series, actions: Sequence[str]) -> list[str]:
         if number == len(actions) - 1:
             break
         if action == CUT:
-            steps.append(f"{{wait: {1000 * cluster.heal_after:.0f}ms}}")
+            # nft needs some milliseconds to start. Without them, the repair coincides with a timer of Kafka's new leader.
+            steps.append(f"{{wait: {1000 * cluster.heal_after + 10:.0f}ms}}")
         elif action != "freeze":
             steps.append(f"{{wait: {old}.role == none, within: 120s}}")
         elif cluster.thaw_after is not None:

@@ -10,9 +10,8 @@ PREDICTED_FIRST = {"kafka": "kafka.Kafka", "kafka_zookeeper": "zookeeper_clients
 TESTS = {"redis_sentinel-at-once": "redis_sentinel.AtOnce", "zookeeper-at-once": "zookeeper.AtOnce",
          "etcd-writes": "etcd.Writes"}
 LOSS = {"etcd-loss": "etcd_loss.ShortTimes", "etcd-loss-defaults": "etcd_loss.DefaultTimes"}
-SYNCS = {"kafka-4.0-memory": "kafka_syncs.Memory40", "kafka-4.0-disk": "kafka_syncs.Disk40",
-         "kafka-4.1-memory": "kafka_syncs.Memory41", "kafka-4.1-disk": "kafka_syncs.Disk41"}
-EVERY = {**SYSTEMS, **PREDICTED_FIRST, **TESTS, **LOSS, **SYNCS}
+KRAFT = {f"kafka-4.{minor}-{kind.lower()}": f"kafka.{kind}4{minor}" for minor in (0, 1) for kind in ("Settled", "Memory", "Disk")}
+EVERY = {**SYSTEMS, **PREDICTED_FIRST, **TESTS, **LOSS, **KRAFT}
 
 
 def cluster_of(name):
