@@ -178,4 +178,5 @@ import:
 covers: the election of the active controller, pre-vote, resignation, and the no-op records of an idle leader
 leaves_out: ZooKeeper, which Kafka up to 3.9 can use instead. If the section has the setting zookeeper.session.timeout.ms, it means
   the system kafka_zookeeper. Also broker-only nodes, changes of the voter set, and snapshots. If freezes or partitions of the
-  leader follow each other within minutes, the model splits about half as many votes as real Kafka
+  leader follow each other within minutes, the model splits about half as many votes as real Kafka. One handshake connects both
+  directions, so after a long partition of all controllers, the model recovers about 1 s early
