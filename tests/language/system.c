@@ -312,7 +312,8 @@ Test(system, the_settings_of_kafka_have_dots)
     struct reading r = read_right(HEAD "system: kafka\n", NULL, &fetch, 1);
     struct reading plain = read_right(
         HEAD "algorithm: kraft\nkraft: {fetch_timeout: 3s, stop_delay: 200ms, connections: true, "
-             "millisecond_clock: true}\n",
+             "millisecond_clock: true, request_failures: true, update_voter: true, "
+             "handling_time: 0ms..10ms}\n",
         NULL, NULL, 0);
     cr_assert_eq(r.scenario->algorithm, plain.scenario->algorithm);
     cr_expect_eq(

@@ -184,7 +184,8 @@ Test(system_rules, patroni_needs_a_majority_of_a_replicated_store)
 #define FROZEN_AGAIN_AND_AGAIN(more)                                                               \
     "duration: 2m\nsettle: 0s\nnetwork: {latency: 600us..950us}\ncluster: {nodes: 3}\n"            \
     "system: kafka 4.1\nfaults: [{every: 9137ms, for: 3500ms, pause: leader},\n"                   \
-    "  {at: 5s, for: 7s, latency: exponential(5ms)}]\n" more
+    "  {at: 5s, for: 7s, latency: exponential(5ms)}]\n"                                            \
+    "kafka: {handling_time: 0s, update_voter: false" more "}\n"
 
 /* Uneven delays make most first elections quick. A follower has then closed its connection to the
  * frozen leader, and does not open it again. So at each of the next 12 failovers, the old leader is
@@ -192,19 +193,20 @@ Test(system_rules, patroni_needs_a_majority_of_a_replicated_store)
 Test(system_rules, kraft_seldom_splits_a_vote_if_one_follower_must_connect_first)
 {
     cr_expect_geq(runs_with(FROZEN_AGAIN_AND_AGAIN(""), "split_votes", 0, 0), SEEDS / 2);
-    always(FROZEN_AGAIN_AND_AGAIN("kafka: {connections: false, millisecond_clock: false}\n"),
-           "split_votes", 8, 26);
+    always(FROZEN_AGAIN_AND_AGAIN(", connections: false, millisecond_clock: false"), "split_votes",
+           8, 26);
 }
 
 #define FROZEN_IN_A_FAST_NETWORK(more)                                                             \
     "duration: 15s\nsettle: 0s\nnetwork: {latency: 100us}\ncluster: {nodes: 3}\n"                  \
-    "system: kafka 4.0\nfaults: [{at: 8s..9s, pause: leader}]\n" more
+    "system: kafka 4.0\nfaults: [{at: 8s..9s, pause: leader}]\n"                                   \
+    "kafka: {handling_time: 0s" more "}\n"
 
 /* A vote splits if both followers time out within one latency of each other. */
 Test(system_rules, kafkas_millisecond_clock_prevents_most_split_votes_in_a_fast_network)
 {
     cr_expect_geq(runs_with(FROZEN_IN_A_FAST_NETWORK(""), "split_votes", 0, 0), SEEDS / 2);
-    always(FROZEN_IN_A_FAST_NETWORK("kafka: {millisecond_clock: false, connections: false}\n"),
+    always(FROZEN_IN_A_FAST_NETWORK(", millisecond_clock: false, connections: false"),
            "split_votes", 1, 3);
 }
 

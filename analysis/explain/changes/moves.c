@@ -26,6 +26,7 @@ static const char *const environment_times[] = {"store_election_timeout",
                                                 "retransmission",
                                                 "exit_delay",
                                                 "stop_delay",
+                                                "handling_time",
                                                 "sync_time",
                                                 NULL};
 /* These protect against split brain or lost writes, also under faults that no probe has. */
