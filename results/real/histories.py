@@ -1,6 +1,7 @@
 """Six histories of faults, which run against the model and the real program of each system."""
 import csv
 import os
+import re
 import runpy
 import shutil
 import sys
@@ -11,7 +12,7 @@ from typing import NamedTuple
 HERE = Path(__file__).resolve().parent
 sys.path.append(str(HERE.parent / "clusters"))
 
-from series import network_of, sweep
+from series import network_of, scenario_of, sweep
 from systems import cluster_of
 
 NATIVE = runpy.run_path(str(HERE / "make-native"))
@@ -86,7 +87,8 @@ def head_of(name: str, is_model: bool) -> str:
         return "\n".join([*lines, f"algorithm: real_{NATIVE['PROGRAMS'][name].server}"])
     if SYSTEMS[name].has_client:
         lines.append(f"workload: {{interval: {INTERVAL}ms, timeout: {INTERVAL}ms}}")
-    return "\n".join([*lines, NATIVE["model_of"](name).replace("raft_multiplier: 1", "raft_multiplier: 1, cleanup_dead_servers: false")])
+    model = re.findall(r"(?ms)^system:.*?(?=\nnetwork:)", scenario_of(name))[0]  # with the system's settings
+    return "\n".join([*lines, model.replace("consul: {", "consul: {cleanup_dead_servers: false, ")])
 
 
 def command_of(name: str, folder: str) -> list[str]:
