@@ -40,7 +40,8 @@ SYSTEMS = {  # by their names in make-native
     "consul": System(10, 100, "consul version", edits=(("writes_survive", ""),)),
     "redis_sentinel": System(10, 1000, "redis-server --version", peer="store"),
     "mongodb": System(5, 2000, "mongod --version"),
-    "kube_scheduler": System(5, 2000, "kube-scheduler --version", has_client=False, peer="store", edits=(KUBELET,)),
+    "kube_scheduler": System(5, 2000, "kube-scheduler --version", has_client=False, peer="store",
+                             edits=(KUBELET, ("start_spread: 2s", ""))),  # the model restarts without a delay
     "patroni": System(5, 10000, "patroni --version", peer="store"),
     "kafka": System(5, 500, "ls servers/libs/kafka-raft-*", has_client=False),
 }
