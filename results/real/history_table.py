@@ -9,8 +9,18 @@ from distance import ratio_of_medians
 from systems import cluster_of
 
 MODEL_SEEDS = 100
-# Each difference, as "system history measure", has exactly one cause. The system's file names it under `leaves_out`, too.
+# The differences, as "system history measure", and their cause. A fault of a model also belongs under its `leaves_out`.
 CAUSES: dict[tuple[str, ...], str] = {
+    ("etcd partition outage",): "**etcd** loses vote requests until a broken stream is open again; the model delivers them late.",
+    ("redis_sentinel successor changes",): "**Sentinel:** both return to the old master, but the model does not count that.",
+    ("patroni partition changes",): "**Patroni, partition:** the old primary's shutdown hangs, so a replica is promoted.",
+    ("patroni pause changes",): "**Patroni, pause:** the old leader takes the key back in both, but the program does not log that.",
+    ("etcd rollouts changes",): "**etcd, rollouts:** it hands over to its oldest connection, and the model to the longest log.",
+    ("zookeeper partition outage", "zookeeper one-way outage"): "**ZooKeeper's** votes wait for TCP's back-off.",
+    ("consul follower outage",): "**Consul's** leader backs off from a follower that was down.",
+    ("redis_sentinel rollouts outage",): "**Redis** waits for its replicas' next acknowledgements when it stops.",
+    ("mongodb partition outage", "mongodb one-way outage", "mongodb pause outage"):
+        "**MongoDB** reconnects late, keeps a silent sync source, and waits 30 s for its reply.",
 }
 
 
@@ -83,4 +93,4 @@ def history_facts(conclave: str) -> dict[str, str]:
     close = sum(not any(one.is_large() for one in pair) for pair in pairs.values())
     return {"histories": "\n".join([f"| program (runs) | {' | '.join(HISTORIES)} |", "| --- " * (1 + len(HISTORIES)) + "|", *rows]),
             "history_causes": "\n".join(f"- {cause}" for cause in CAUSES.values()),
-            "histories_close": f"{close} of {len(pairs)}", "histories_differ": str(differing), "history_seeds": str(MODEL_SEEDS)}
+            "histories_close": f"{close} of {len(pairs)}", "histories_differ": str(differing)}
