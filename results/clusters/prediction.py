@@ -15,9 +15,6 @@ TIMES = """
 WRITES = """
     SELECT 1000 * coalesce((SELECT value FROM metric WHERE run_id = run.id AND name = 'write_outage.max'), 0)
     FROM run WHERE variant = ? ORDER BY seed"""
-NEW_LEADERS = """
-    SELECT (SELECT count(*) FROM leadership WHERE run_id = run.id AND begin_ns > fault.begin_ns)
-    FROM run JOIN fault ON run_id = run.id WHERE variant = ? ORDER BY seed"""
 
 
 def predicted_first() -> dict[tuple[str, str], tuple[float, float]]:

@@ -89,7 +89,7 @@ def head_of(name: str, is_model: bool) -> str:
     if SYSTEMS[name].has_client:
         lines.append(f"workload: {{interval: {INTERVAL}ms, timeout: {INTERVAL}ms}}")
     model = re.findall(r"(?ms)^system:.*?(?=\nnetwork:)", scenario_of(name))[0]  # with the system's settings
-    return "\n".join([*lines, model.replace("consul: {", "consul: {cleanup_dead_servers: false, ")])
+    return "\n".join([*lines, model.replace("consul: {", "consul: {cleanup_dead_servers: false, cap_heartbeat_backoff: false, ")])
 
 
 def command_of(name: str, folder: str) -> list[str]:

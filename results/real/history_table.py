@@ -15,12 +15,6 @@ CAUSES: dict[tuple[str, ...], str] = {
     ("redis_sentinel successor changes",): "**Sentinel:** both return to the old master, but the model does not count that.",
     ("patroni partition changes",): "**Patroni, partition:** the old primary's shutdown hangs, so a replica is promoted.",
     ("patroni pause changes",): "**Patroni, pause:** the old leader takes the key back in both, but the program does not log that.",
-    ("etcd rollouts changes",): "**etcd, rollouts:** it hands over to its oldest connection, and the model to the longest log.",
-    ("zookeeper partition outage", "zookeeper one-way outage"): "**ZooKeeper's** votes wait for TCP's back-off.",
-    ("consul follower outage",): "**Consul's** leader backs off from a follower that was down.",
-    ("redis_sentinel rollouts outage",): "**Redis** waits for its replicas' next acknowledgements when it stops.",
-    ("mongodb partition outage", "mongodb one-way outage", "mongodb pause outage"):
-        "**MongoDB** reconnects late, keeps a silent sync source, and waits 30 s for its reply.",
 }
 
 

@@ -208,7 +208,7 @@ class Readme(unittest.TestCase):
 
     def test_has_the_worst_errors_of_the_page(self) -> None:
         for figure in (r"Killed, frozen.* at most (\d+ % off)", r"Stopped.* (up to \d+ ms off)",
-                       r"(up to [\d.]+ times as many)"):
+                       r"elected (.*? times as many)", r"(agree within .* differ in \d+)"):
             self.assertIn(re.findall(figure, self.page)[0], self.readme)
 
     def test_and_kafkas_file_have_the_error_of_kraft(self) -> None:
