@@ -15,6 +15,11 @@ CAUSES: dict[tuple[str, ...], str] = {
     ("redis_sentinel successor changes",): "**Sentinel:** both return to the old master, but the model does not count that.",
     ("patroni partition changes",): "**Patroni, partition:** the old primary's shutdown hangs, so a replica is promoted.",
     ("patroni pause changes",): "**Patroni, pause:** the old leader takes the key back in both, but the program does not log that.",
+    ("consul partition outage",): "**Consul** dials a new connection for each vote request; the model waits for its only one.",
+    ("kafka partition outage",): "**Kafka, partition:** real controllers connect each direction on its own.",
+    ("kafka pause outage",): "**Kafka, pause:** the program computes in no time, so it splits more votes than the model and real clusters.",
+    ("kube_scheduler partition outage", "kube_scheduler rollouts changes", "zookeeper partition changes", "consul partition changes"):
+        "In the other italic cells, the program's runs scatter around the model's median.",
 }
 
 
@@ -65,7 +70,7 @@ def compare(systems: Sequence[str], command: Sequence[str]) -> list[Comparison]:
 def complaints(comparisons: list[Comparison], causes: dict[tuple[str, ...], str]) -> list[str]:
     """The differences without a cause, and the causes without a difference."""
     explained = [name for names in causes for name in names]
-    differing = [comparison.name() for comparison in comparisons if comparison.differs()]
+    differing = [comparison.name() for comparison in comparisons if comparison.is_large()]
     return ([f"{name}: the model differs, and CAUSES has no cause" for name in differing if name not in explained]
             + [f"{name}: CAUSES has a cause, but the model does not differ" for name in explained if name not in differing])
 

@@ -18,10 +18,10 @@ class Difference(unittest.TestCase):
         self.assertEqual(outages([6000], [4000]).text(), "**1.50 (1.50–1.50)**")
         self.assertEqual(outages([6000], [4000], "patroni").text(), "1.50 (1.50–1.50)")
 
-    def test_that_chance_explains_is_italic_and_needs_no_cause(self) -> None:
+    def test_that_chance_explains_is_italic_and_needs_a_cause_too(self) -> None:
         wide = outages([2000], [500, 900, 1000, 3000, 4000])
         self.assertEqual(wide.text(), "*2.00 (0.50–4.00)*")
-        self.assertEqual(complaints([wide], {}), [])
+        self.assertRegex(complaints([wide], {})[0], "no cause")
 
     def test_from_a_median_of_zero_shows_both_medians(self) -> None:
         self.assertEqual(outages([0], [2500]).text(), "**0/2.5 s**")
