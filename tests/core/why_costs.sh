@@ -81,6 +81,17 @@ is 'causes[2].kind' duplicate
 ask why s.yaml
 matches '^Cause: a combination of 2 faults: crash n.*, and crash n'
 omits 'duplicate|far apart'
+# A member stays removed, and each of two crashes causes its own election. So neither cause is in doubt.
+scenario 3 2m 'system: etcd' 'faults: [{at: 10s, remove_member: leader}, {at: 60s, crash: follower}]'
+ask why s.yaml
+says 'a combination of 2 faults' && omits 'far apart'
+scenario 3 2m 'algorithm: raft' 'faults: [{at: 10s, for: 1s, crash: leader}, {at: 60s, for: 1s, crash: leader}]' 'expect: [elections < 2]'
+ask why s.yaml
+says 'a combination of 2 faults' && omits 'far apart'
+# ZooKeeper limits a session, so both the headline and the account name the tick.
+scenario 3 2m 'system: curator' 'faults: [{at: 30s, crash: leader}]'
+ask why s.yaml
+says 'expired after 40 s (limited by tickTime)' && omits sessionTimeoutMs
 
 scenario 3 1m 'algorithm: raft' 'faults: [{at: 10s, for: 30s, pause: all}, {at: 10s, for: 30s, isolate: all}]'
 ask why s.yaml --json

@@ -70,9 +70,12 @@ static sim_ns overlap_of(struct sim_range a, struct sim_range b)
 
 static struct sim_range influence_of(const struct run_record *record, uint32_t fault)
 {
-    return (struct sim_range){
-        record->result.faults[fault].begin,
-        sim_add(fault_end(&record->result, fault), blame_reach(record->scenario))};
+    const struct fault_row *f = &record->result.faults[fault];
+    const uint32_t lasting = FAULT_ADDS | FAULT_PROMOTES | FAULT_REMOVES;
+    const sim_ns end = (fault_kinds[f->kind]->effects & lasting) != 0
+                           ? SIM_FOREVER
+                           : fault_end(&record->result, fault);
+    return (struct sim_range){f->begin, sim_add(end, blame_reach(record->scenario))};
 }
 
 sim_ns ranked_entry_overlap(const struct ranked_entry *entry, const struct run_record *record,
@@ -228,18 +231,26 @@ static bool are_near(const struct run_record *record, const struct ranked_entry 
     return false;
 }
 
+/* Whether the run without the entry lacks little more than the entry's own outages. */
+static bool acts_directly(const struct ranked_entry *e)
+{
+    return e->exposure > 0 && e->saved.of[MEASURE_ELECTIONS] <= e->fault_count
+           && e->saved.of[MEASURE_DOWNTIME] / 3 <= e->exposure;
+}
+
 static bool are_apart(const struct search *s, uint32_t entries)
 {
     const struct ranked_entry *first = NULL;
+    bool is_far = false, are_direct = true;
     for (uint32_t i = 0; i < s->ranking->count; i++) {
         const struct ranked_entry *e = &s->ranking->entries[i];
         if ((entries >> i & 1) == 0)
             continue;
-        if (first != NULL && !are_near(s->runs.record, first, e))
-            return true;
+        is_far |= first != NULL && !are_near(s->runs.record, first, e);
+        are_direct &= acts_directly(e);
         first = first != NULL ? first : e;
     }
-    return false;
+    return is_far && !are_direct;
 }
 
 /* The entry that saves the most; or no entry and the control, if none saves anything. */

@@ -2,6 +2,7 @@
 
 #include "analysis/base/phrase.h"
 #include "analysis/explain/election/chain.h"
+#include "analysis/explain/outage/wait_words.h"
 #include "analysis/problems/problems.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/fault_words.h"
@@ -251,7 +252,7 @@ void headline_settings(FILE *out, const char *before, const struct history *h,
     }
     if (waited) {
         fputs(before, out);
-        own_words_put(out, s, e->candidate, own_words(s)->silence);
+        wait_put(out, s, e->candidate, own_words(s)->silence);
         put_drift(out, before, h, record, e->timer);
     }
 }
