@@ -431,6 +431,8 @@ static const struct json_key {
     {NULL, "candidates[].lost_time_per_year",
      "outages and the cost of leader changes, in seconds; of --failures and hiccups only"},
     {NULL, "candidates[].leader_changes_per_year", "number of these changes"},
+    {NULL, "candidates[].year_is_lower_bound",
+     "only if lost messages can cause elections that were too rare to count"},
     {NULL, "candidates[].outages", "number of outages after a killed or crashed leader"},
     {NULL, "candidates[].outage_p50", "p50 of these outages, in seconds"},
     {NULL, "candidates[].outage_p99", "p99 of these outages, in seconds"},

@@ -55,15 +55,16 @@ is ruling choose && is 'goals[0].met' 1
 write storm.yaml 'algorithm: raft' 'raft: {election_timeout: 150ms..160ms, heartbeat_interval: 50ms}' 'cluster: {nodes: 3}' 'duration: 16s' 'seed: 531055' \
     'faults: [{at: 3352ms, for: 6351ms, loss: 40%}, {at: 4314ms, for: 2920ms, crash: [n1, n2]}]'
 write old.yaml 'system: kafka 3.6' 'cluster: {nodes: 3}' 'duration: 1m' 'faults: [{at: 10s, for: 40s, isolate: leader}]'
-for case in 'storm.yaml:raft.pre_vote=true' 'old.yaml:system=kafka 4.0'; do
+write stalled.yaml 'algorithm: lease' 'lease: {request_timeout: 10s}' 'cluster: {nodes: 1}' 'duration: 6h' 'network: {latency: 1ms..3ms, loss: 0.05%}'
+for case in 'stalled.yaml:lease.request_timeout=5s' 'storm.yaml:raft.pre_vote=true' 'old.yaml:system=kafka 4.0'; do
     ends_with 0 why "${case%:*}" --json && is 'changes[0].set[0]' "${case#*:}"
     ends_with 0 tune "${case%:*}" --json && is 'set[0]' "${case#*:}"
 done
 
-# `review` does not call settings good that fail a goal.
+# `review` gives the fix for a failed goal.
 ends_with 0 review slow.yaml
-says 'the settings fail `downtime.max < 10s`' && omits 'nothing to change'
-ends_with 0 review slow.yaml --json && holds "j ->> '\$.verdicts[0].verdict' <> 'nothing_to_change'"
+says 'the settings fail `downtime.max < 10s`. Choose leader-elect-lease-duration' 'Change 1:'
+ends_with 0 review slow.yaml --json && is 'verdicts[0].verdict' change
 # More members meet this goal, but the overlap of the restarts stays the cause.
 printf '%s\n' 'duration: 2m' 'system: etcd' 'cluster: {nodes: 3}' 'expect: [downtime.max < 5s]' \
     'faults: [{at: 30s, for: 30s, crash: n1}, {at: 35s, for: 30s, crash: n2}]' >overlap.yaml

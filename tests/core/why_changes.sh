@@ -106,9 +106,10 @@ is 'cures[0].settings[0].key' curator.on_disconnect
 tune raft-paused-leaders.yaml --set raft.election_timeout=1s..2s --set raft.heartbeat_interval=200ms --set faults.0.for=5s
 is ruling trade
 omits 'changes helps'
+# One problem does not hide the fix of another one.
 for asked in tune review; do
     ends_with 0,1 $asked raft-storm-and-crashes.yaml
-    says 'problem with election storms' raft.pre_vote=true
+    says '5 members instead of 3, pre_vote true'
 done
 tune raft-two-faults.yaml --set 'faults=[]' --set duration=2s --set 'objectives=[elections_without_crash < 1/d]'
 is ruling cannot_tell

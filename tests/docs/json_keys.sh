@@ -59,7 +59,7 @@ printed logs "$root/tests/logs/patroni-store.log.gz" -o night.yaml
 printed logs "$root/tests/logs/broken/etcd-disk-full.log.gz" -o broken.yaml
 # Some keys of the advice appear only for special clusters.
 printed tune quickstart --vary raft.election_timeout=100ms..200ms --budget 1h --failures 12/year \
-    --set 'objectives=[availability > 50%]' --require 'failover_time.max < 1m'
+    --set 'objectives=[availability > 50%]' --require 'failover_time.max < 1m' --set network.loss=0.1%
 printed tune "$root/tests/operate/broken/guessed-pause.yaml"
 printed tune "$root/tests/operate/broken/mongodb-day.yaml"
 printed survive "$root/tests/operate/broken/mongodb-day.yaml"

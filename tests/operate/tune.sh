@@ -33,6 +33,11 @@ tune 0 pair.yaml --budget 2h --failures 120/year
 holds "$(asked recommended now) AND round($(asked quiet_seconds now)) = 7200"
 holds "$(asked leader_changes_per_year now) = 120"
 
+# Lost messages cause elections that are too rare to count, so a year has only a lower bound.
+tune 0 pair.yaml --set network.loss=1%
+is 'candidates[0].year_is_lower_bound' 1
+says 'are lower bounds'
+
 # A length of --ride-out gets no margin. The files have failures although the scenario has none.
 tune 0 pair.yaml --ride-out 9s -o tuned.yaml
 chooses 'advert_int 5'
@@ -55,6 +60,7 @@ ends_with 0 compare runs.db
 
 refuses "does not say which of its settings" tune quickstart --set algorithm=manual_failover
 refuses "one of these settings: raft.election_timeout, raft.heartbeat_interval" tune quickstart --vary raft.pre_vote=1ms..2ms
+refuses "to compare a list, use \`conclave sweep\`" tune quickstart --vary raft.election_timeout=1s,2s,3s
 refuses "starts after its end" tune quickstart --vary raft.election_timeout=2s..1s
 refuses "one of these settings: etcd.heartbeat-interval, etcd.election-timeout" tune quickstart --set system=etcd \
     --vary raft.election_timeout=1s..2s

@@ -94,7 +94,7 @@ rules choose 'patroni.retry_timeout=[345][0-9]'
 tune "system: zookeeper" --ride-out 10s --set network.keep_alive=10s
 is found 0
 says network.keep_alive
-# The longest value that a system takes is tried, although it lies between two steps.
+# The values up to the longest that a system takes are tried, although they lie between two factors.
 tune "system: nomad" --ride-out 3s
-rules choose nomad.raft_multiplier=10
+rules choose nomad.raft_multiplier=9
 echo "tune does no harm"

@@ -4,10 +4,13 @@
 
 #include "scenarios/language/expression/tree.h"
 
-#define ABOUT_AS_NEAR 1.05
-#define GOOD_MARGIN 0.25
-#define GAIN 0.9
-#define EXCESS_MAX 1e9 /* a time that never ends must not make all rows equal */
+#define ABOUT_AS_NEAR 1.1
+#define LITTLE_DOUBT 0.25 /* of an interval; a few times the runs decide it */
+#define EXCESS_MAX 1e9    /* a time that never ends must not make all rows equal */
+/* Each outweighs those before it, and DISTANCE_NOT_GONE with any share. */
+#define DRAWBACK 2
+#define NOT_HALVED 4
+#define NO_HELP 8
 
 double distance_of_value(double value, double limit)
 {
@@ -15,9 +18,11 @@ double distance_of_value(double value, double limit)
     return DISTANCE_LEAST + log1p(fmin(excess, EXCESS_MAX));
 }
 
-double distance_of_doubt(double value, double limit)
+double distance_of_doubt(double value, double high, double limit)
 {
-    return limit > 0 ? DISTANCE_LEAST * fmax(1 - (limit - value) / (GOOD_MARGIN * limit), 0) : 0;
+    /* Without any incident, only the number of runs decides. */
+    const double beyond = value > 0 && high > limit ? 1 - (limit - value) / (high - value) : 0;
+    return beyond > LITTLE_DOUBT ? DISTANCE_LEAST * beyond : 0;
 }
 
 static double distance_of_comparison(struct term *t, bool wanted,
@@ -57,14 +62,10 @@ double distance_of_expression(const struct expression *expression, bool wanted,
     return distance_of_term(expression->root, wanted, metrics);
 }
 
-static bool evades(const struct goal_result *now, const struct goal_result *changed)
+void goal_score_add(struct goal_score *score, unsigned goal, double distance)
 {
-    return changed->state == GOAL_UNTESTED && now->state != GOAL_UNTESTED;
-}
-
-bool goal_is_missed(const struct goal_result *now, const struct goal_result *changed)
-{
-    return changed->distance > 0 || evades(now, changed);
+    score->distance += distance;
+    score->missed |= (uint64_t) (distance > 0) << (goal < 63 ? goal : 63);
 }
 
 struct goal_score goals_judge(const struct goal_result *now, const struct goal_result *changed,
@@ -72,32 +73,25 @@ struct goal_score goals_judge(const struct goal_result *now, const struct goal_r
 {
     struct goal_score score = {0};
     for (unsigned i = 0; i < count; i++) {
-        const bool is_open = changed[i].state == GOAL_OPEN;
-        if (evades(&now[i], &changed[i]))
-            score.distance += now[i].distance + DISTANCE_UNKNOWN;
-        else
-            score.distance += changed[i].doubt
-                              + fmax(changed[i].distance, is_open && is_final ? DISTANCE_LEAST : 0);
-        score.misses |= goal_is_missed(&now[i], &changed[i]);
+        const struct goal_result *r = &changed[i];
+        const bool evades = r->state == GOAL_UNTESTED && now[i].state != GOAL_UNTESTED;
+        const bool is_open = r->state == GOAL_OPEN;
+        goal_score_add(&score, i, evades ? now[i].distance + DISTANCE_UNKNOWN : r->distance);
+        score.distance += is_open && is_final && r->distance == 0 ? DISTANCE_LEAST : r->doubt;
         score.is_open |= is_open;
     }
     return score;
 }
 
-size_t goals_choose(const struct goal_row *rows, size_t count)
+struct goal_score goals_judge_problem(struct problem_effect e)
 {
-    double nearest = INFINITY;
-    size_t best = count;
-    for (size_t i = 0; i < count; i++)
-        nearest = fmin(nearest, rows[i].distance);
-    for (size_t i = 0; i < count && isfinite(nearest); i++)
-        if (rows[i].distance <= ABOUT_AS_NEAR * nearest
-            && (best == count || rows[i].size < rows[best].size))
-            best = i;
-    return best;
+    struct goal_score score = {.cost = e.has_drawback ? DRAWBACK : 0};
+    goal_score_add(&score, 0, e.is_gone ? 0 : DISTANCE_NOT_GONE + fmin(e.left, 1));
+    goal_score_add(&score, 0, (e.is_halved ? 0 : NOT_HALVED) + (e.helps ? 0 : NO_HELP));
+    return score;
 }
 
-bool goals_gain(double before, double after)
+bool goals_are_near(double distance, double nearest, double equal)
 {
-    return after <= GAIN * before;
+    return distance <= (equal > 0 && nearest > 0 ? nearest + equal : ABOUT_AS_NEAR * nearest);
 }

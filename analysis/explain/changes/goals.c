@@ -74,7 +74,7 @@ static struct goal_result result_of_verdict(const struct objective *objective,
     else if (r.state == GOAL_FAILS)
         r.distance = DISTANCE_UNKNOWN;
     else if (r.state == GOAL_OPEN && b != NULL && b->is_upper)
-        r.doubt = distance_of_doubt(v->figure.value, v->limit);
+        r.doubt = distance_of_doubt(v->figure.value, v->figure.high, v->limit);
     return r;
 }
 
@@ -148,10 +148,8 @@ bool objectives_worst_seed(const struct objective_runs *runs,
 
 /* ---- Runs ------------------------------------------------------------------------------------ */
 
-/* Returns whether the run fails the goal, which is no objective. */
-static bool add_to_result(struct goal_result *r, const struct user_goals *goals,
-                          const struct user_goal *goal, const struct run_record *record,
-                          uint64_t runs)
+bool goal_result_add(struct goal_result *r, const struct user_goals *goals,
+                     const struct user_goal *goal, const struct run_record *record)
 {
     const struct metric_value *metrics = record->result.metrics;
     const bool fails = user_goal_fails(goals, goal, record), wanted = goal->kind != USER_REJECTS;
@@ -160,7 +158,7 @@ static bool add_to_result(struct goal_result *r, const struct user_goals *goals,
         distance = distance_of_expression(goal->expression, wanted, metrics);
     if (fails && distance == 0)
         distance = DISTANCE_UNKNOWN;
-    r->distance += (distance - r->distance) / (double) runs;
+    r->distance += (distance - r->distance) / (double) ++r->runs;
     r->failed += fails;
     r->state = r->failed > 0 ? GOAL_FAILS : GOAL_HOLDS;
     if (goal->expression == NULL || !expression_margin(goal->expression, metrics, &margin))
@@ -197,7 +195,7 @@ static bool add_run(void *context, const struct run_record *record)
     s->events += cost;
     for (unsigned i = 0; i < x->goals->count; i++)
         if (x->goals->all[i].kind != USER_OBJECTIVE)
-            fails |= add_to_result(&s->results[i], x->goals, &x->goals->all[i], record, s->runs);
+            fails |= goal_result_add(&s->results[i], x->goals, &x->goals->all[i], record);
     s->failed_runs += fails;
     s->violations += run_record_broken(record) > 0;
     objective_runs_add(&s->objective_runs, record);
@@ -213,15 +211,20 @@ bool goal_sample_extend(struct goal_sample *s, const struct user_goals *goals,
     if (s->results == NULL)
         s->results = arena_array(goals->arena, goals->count + 1, sizeof *s->results);
     s->objective_runs.objectives = goals->objectives;
+    struct extension x = {s, goals, &runs};
+    if (!arena_check(goals->arena, failure))
+        return false;
+    if (runs.first != NULL && s->runs == 0)
+        (void) add_run(&x, runs.first);
     struct batch batch = {runs.scenario,
                           {runs.seed + s->runs, runs.runs - s->runs},
                           runs.jobs,
                           .events_max = *runs.events,
                           .without_hash = true,
+                          .keeps_draw = true,
                           .finds_prognoses = goals->objectives.count > 0};
-    struct extension x = {s, goals, &runs};
-    if (!arena_check(goals->arena, failure)
-        || (*runs.events > 0 && !batch_run(&batch, add_run, &x, failure)))
+    const bool needs_runs = *runs.events > 0 && !has_enough(s, &runs);
+    if (failure->set || (needs_runs && !batch_run(&batch, add_run, &x, failure)))
         return false;
     s->is_cut = !has_enough(s, &runs);
     if (s->runs == 0 || goals->objectives.count == 0)
@@ -294,16 +297,21 @@ struct phrase goal_sample_outcome(const struct goal_sample *s, const struct user
     return phrase_format("%s %s", words[state], runs.text);
 }
 
+void goal_write_json(struct json *j, const struct user_goal *goal, struct goal_result result)
+{
+    json_begin(j, NULL, '{');
+    json_text(j, "goal", goal->text);
+    json_bool(j, "met", result.state == GOAL_HOLDS);
+    json_unsigned(j, "runs", result.runs);
+    json_end(j, '}');
+}
+
 void goal_sample_write_json(struct json *j, const struct goal_sample *sample,
                             const struct user_goals *goals)
 {
     json_begin(j, "goals", '[');
-    for (unsigned i = 0; i < goals->count; i++) {
-        json_begin(j, NULL, '{');
-        json_text(j, "goal", goals->all[i].text);
-        json_bool(j, "met", goal_sample_state(sample, i) == GOAL_HOLDS);
-        json_unsigned(j, "runs", sample->runs);
-        json_end(j, '}');
-    }
+    for (unsigned i = 0; i < goals->count; i++)
+        goal_write_json(j, &goals->all[i],
+                        (struct goal_result){goal_sample_state(sample, i), .runs = sample->runs});
     json_end(j, ']');
 }

@@ -50,6 +50,10 @@ bool user_goal_reads(const struct user_goals *goals, const struct user_goal *goa
 struct phrase user_goal_value(const struct user_goals *goals, const struct user_goal *goal,
                               const struct run_record *record);
 
+/* Adds a run to the result of a goal that is no objective. Returns whether the run fails it. */
+bool goal_result_add(struct goal_result *result, const struct user_goals *goals,
+                     const struct user_goal *goal, const struct run_record *record);
+
 /* All zero: no runs. Free it with goal_sample_free(). */
 struct goal_sample {
     uint64_t runs, events;
@@ -68,7 +72,8 @@ struct goal_runs {
     uint64_t failures; /* above 0: so many failed runs end the sample sooner */
     uint64_t *events;  /* that are left */
     unsigned jobs;
-    run_visitor *watch; /* or NULL; false: it has set the failure */
+    const struct run_record *first; /* the run with `seed`, if the caller has it; or NULL */
+    run_visitor *watch;             /* or NULL; false: it has set the failure */
     void *context;
 };
 
@@ -91,7 +96,9 @@ struct phrase goal_sample_value(const struct goal_sample *sample, const struct u
 /* "holds in 200 runs", "fails in 3 of 40 runs", "is undecided after 512 runs" */
 struct phrase goal_sample_outcome(const struct goal_sample *sample, const struct user_goals *goals,
                                   unsigned goal);
-/* Writes the key "goals". */
+/* Adds an entry to the open list "goals". */
+void goal_write_json(struct json *j, const struct user_goal *goal, struct goal_result result);
+/* Writes that list. */
 void goal_sample_write_json(struct json *j, const struct goal_sample *sample,
                             const struct user_goals *goals);
 

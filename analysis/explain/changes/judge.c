@@ -8,10 +8,10 @@
 #define GONE 0.1
 #define HELPED 0.5
 #define REDUCED 0.75
-#define IMPROVED 0.9
 #define WORSE 1.2
 #define SLOWER_FAILOVER 1.5
 #define LONGER_IN_ISOLATION 4
+#define LESSER_FLAW 0.2      /* in a score; it decides between rows that are otherwise equal */
 #define MORE_RUNS 5          /* a fifth of the runs */
 #define DOWNTIME_SHARE 0.001 /* of the run; less is no rise */
 
@@ -106,17 +106,30 @@ bool change_problem_is_rare(const struct change_table *t)
 
 /* ---- A row beside the scenario as written ---------------------------------------------------- */
 
+/* The runs as written with the same seeds. */
+static const struct change_sample *written_beside(const struct change_table *t,
+                                                  const struct change_row *row)
+{
+    return row->sample.runs == 1 ? &t->first : &t->written.sample;
+}
+
+static double share_left(const struct change_table *t, const struct change_row *row,
+                         enum change_figure figure)
+{
+    const double was = change_sample_cost(written_beside(t, row), figure);
+    return was > 0 ? change_sample_cost(&row->sample, figure) / was : 1;
+}
+
 static bool fell_to(const struct change_table *t, const struct change_row *row,
                     enum change_figure figure, double ratio)
 {
-    const double was = change_sample_cost(&t->written.sample, figure);
-    return was > 0 && change_sample_cost(&row->sample, figure) <= ratio * was;
+    return share_left(t, row, figure) <= ratio;
 }
 
 static bool rose_to(const struct change_table *t, const struct change_row *row,
                     enum change_figure figure, double ratio)
 {
-    const struct change_sample *written = &t->written.sample;
+    const struct change_sample *written = written_beside(t, row);
     const double was = change_sample_cost(written, figure),
                  is = change_sample_cost(&row->sample, figure);
     double least = figure == FIGURE_AVAILABILITY ? DOWNTIME_SHARE : 0;
@@ -129,46 +142,46 @@ static bool rose_to(const struct change_table *t, const struct change_row *row,
 static uint32_t more_downtime(const struct change_table *t, const struct change_row *row,
                               double ratio)
 {
-    if (figure_of_downtime(&t->written.sample) == FIGURE_AVAILABILITY)
+    if (figure_of_downtime(written_beside(t, row)) == FIGURE_AVAILABILITY)
         return (uint32_t) rose_to(t, row, FIGURE_AVAILABILITY, ratio) << FIGURE_AVAILABILITY;
     if (rose_to(t, row, FIGURE_DOWNTIME, ratio))
         return 1u << FIGURE_DOWNTIME;
     return (uint32_t) rose_to(t, row, FIGURE_WRITE_OUTAGE, ratio) << FIGURE_WRITE_OUTAGE;
 }
 
-static bool is_more_frequent(const struct change_table *t, unsigned was, unsigned is)
+static bool is_more_frequent(const struct change_sample *written, unsigned was, unsigned is)
 {
-    return is > was && MORE_RUNS * (is - was) >= t->written.sample.runs;
+    return is > was && MORE_RUNS * (is - was) >= written->runs;
 }
 
 /* A fault without a target, or a cluster without a first leader, only looks like a fix. */
 static bool is_comparable(const struct change_table *t, const struct change_row *row)
 {
-    const struct change_sample *was = &t->written.sample, *is = &row->sample;
-    return !is->is_cut && !is_more_frequent(t, was->missed_faults, is->missed_faults)
+    const struct change_sample *was = written_beside(t, row), *is = &row->sample;
+    return !is->is_cut && !is_more_frequent(was, was->missed_faults, is->missed_faults)
            && is->summary.never_led <= was->summary.never_led;
 }
 
 bool change_may_meet_goals(const struct change_table *t, const struct change_row *row)
 {
-    const struct change_sample *was = &t->written.sample, *is = &row->sample;
+    const struct change_sample *was = written_beside(t, row), *is = &row->sample;
     bool is_as_safe = row->goals.violations == 0;
     for (unsigned topic = 0; topic < TOPIC_STORMS; topic++)
         is_as_safe &= was->marks[topic] > 0 || is->marks[topic] == 0;
     const bool misses_faults = was->missed_faults == 0 && is->missed_faults > 0;
     return is_as_safe && !row->goals.is_cut && is_comparable(t, row) && !misses_faults
-           && !is_more_frequent(t, was->ends_down, is->ends_down);
+           && !is_more_frequent(was, was->ends_down, is->ends_down);
 }
 
 static void find_worse(const struct change_table *t, struct change_row *row)
 {
-    const struct change_sample *was = &t->written.sample, *is = &row->sample;
+    const struct change_sample *was = written_beside(t, row), *is = &row->sample;
     row->worse = more_downtime(t, row, WORSE);
     row->is_unsafe = false;
     for (unsigned topic = 0; topic < TOPIC_COUNT; topic++) {
         const bool is_new_risk
             = topic < TOPIC_STORMS && was->marks[topic] == 0 && is->marks[topic] > 0;
-        if (!is_new_risk && !is_more_frequent(t, was->marks[topic], is->marks[topic]))
+        if (!is_new_risk && !is_more_frequent(was, was->marks[topic], is->marks[topic]))
             continue;
         const enum change_figure figure = figure_of(is, topic);
         const bool is_only_longer = figure == FIGURE_DOWNTIME && !rose_to(t, row, figure, WORSE);
@@ -183,14 +196,15 @@ static void find_worse(const struct change_table *t, struct change_row *row)
 /* Whether the elections are gone because the leader stays, and not because none is won. */
 static bool keeps_leader(const struct change_table *t, const struct change_row *row)
 {
-    const double was = (double) t->written.sample.problems.of[PROBLEM_LEADER_CHANGES].count,
+    const double was = (double) written_beside(t, row)->problems.of[PROBLEM_LEADER_CHANGES].count,
                  is = (double) row->sample.problems.of[PROBLEM_LEADER_CHANGES].count;
-    return was > 0 && is <= GONE * was && row->sample.ends_down <= t->written.sample.ends_down;
+    return was > 0 && is <= GONE * was
+           && row->sample.ends_down <= written_beside(t, row)->ends_down;
 }
 
 bool change_moves_leader(const struct change_table *t, const struct change_row *row)
 {
-    const struct change_sample *was = &t->written.sample, *is = &row->sample;
+    const struct change_sample *was = written_beside(t, row), *is = &row->sample;
     return is->named_leads + (was->runs - is->runs) <= REDUCED * was->named_leads;
 }
 
@@ -234,7 +248,7 @@ static uint32_t lasting_marks(const struct change_table *t, const struct change_
 
 uint32_t change_leaves(const struct change_table *t, const struct change_row *row)
 {
-    if (t->goals.count > 0)
+    if (t->is_for_goals)
         return row->meets_goals ? lasting_marks(t, row) : 0;
     if ((row->helped & 1) == 0)
         return 1u << t->problems[0].figure;
@@ -251,22 +265,13 @@ bool change_leaves_write_outage(const struct change_table *t, const struct chang
 bool change_halves(const struct change_table *t, const struct change_row *row,
                    enum problem_kind kind)
 {
-    const struct change_sample *was = &t->written.sample, *is = &row->sample;
+    const struct change_sample *was = written_beside(t, row), *is = &row->sample;
     if (kind == PROBLEM_STAYS_DOWN)
         return t->stays_down && was->ends_down > 0 && 2 * is->ends_down <= was->ends_down;
     const struct problem *before = &was->problems.of[kind], *after = &is->problems.of[kind];
     if (before->seconds > 0)
         return 2 * after->seconds <= before->seconds;
     return before->count > 0 && 2 * after->count <= before->count;
-}
-
-void change_screen(const struct change_table *t, struct change_row *row)
-{
-    change_compare(t, row);
-    row->avoids_problem = (row->gone & 1) != 0;
-    row->is_promising = row->helped != 0;
-    for (unsigned i = 0; i < t->problem_count && is_comparable(t, row); i++)
-        row->is_promising |= fell_to(t, row, t->problems[i].figure, IMPROVED);
 }
 
 /* ---- With the probes ------------------------------------------------------------------------- */
@@ -325,7 +330,7 @@ bool change_is_rejected(const struct change_table *t, const struct change_row *r
 enum change_verdict change_verdict_of(const struct change_table *t, const struct change_row *row)
 {
     const bool has_cost = row->worse != 0 || is_risky(t, row) || change_slows_failover(t, row);
-    if (t->goals.count > 0)
+    if (t->is_for_goals)
         return !row->meets_goals ? CHANGE_NEAREST : has_cost ? CHANGE_TRADE_OFF : CHANGE_FIX;
     if (row->helped == 0)
         return CHANGE_USELESS;
@@ -340,20 +345,16 @@ enum change_verdict change_verdict_of(const struct change_table *t, const struct
                                                                           : CHANGE_HELPS;
 }
 
-unsigned change_rank(const struct change_table *t, const struct change_row *row)
+struct goal_score change_score(const struct change_table *t, const struct change_row *row)
 {
-    const bool flaws[] = {
-        row->is_unsafe,
-        (row->helped & 1) == 0,
-        change_fails_isolation(t, row, TOPIC_SPLIT_BRAIN),
-        row->kind == CHANGE_COSTLY,
-        row->remedy.kind == REMEDY_WEAKENS,
-        (row->gone & 1) == 0,
-        row->verdict == CHANGE_TRADE_OFF,
-        row->gone != (1u << t->problem_count) - 1,
-    };
-    unsigned rank = 0;
-    for (size_t i = 0; i < sizeof flaws / sizeof *flaws; i++)
-        rank = 2 * rank + flaws[i];
-    return rank;
+    struct goal_score score = goals_judge_problem((struct problem_effect){
+        is_comparable(t, row) ? share_left(t, row, t->problems[0].figure) : 1, (row->gone & 1) != 0,
+        (row->helped & 1) != 0, row->helped != 0,
+        row->helped != 0 && change_verdict_of(t, row) == CHANGE_TRADE_OFF});
+    goal_score_add(&score, 1, row->gone != (1u << t->problem_count) - 1 ? LESSER_FLAW : 0);
+    score.cost += row->kind == CHANGE_COSTLY ? DISTANCE_UNKNOWN : 0;
+    score.cost += change_fails_isolation(t, row, TOPIC_SPLIT_BRAIN) ? 2 * DISTANCE_UNKNOWN : 0;
+    score.cost += row->is_unsafe ? score.cost + 4 * DISTANCE_UNKNOWN : 0;
+    score.is_out = row->sample.is_cut || change_is_rejected(t, row);
+    return score;
 }

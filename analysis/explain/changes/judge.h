@@ -1,5 +1,5 @@
-/* The rules of the table of changes, which manual/why.md states.
- * These functions run nothing, and write no text. */
+/* States the marks of the summary as goals, and gives a row its verdict; see manual/why.md. These
+ * functions run nothing, and write no text. */
 #ifndef CONCLAVE_EXPLAIN_CHANGES_JUDGE_H
 #define CONCLAVE_EXPLAIN_CHANGES_JUDGE_H
 
@@ -7,16 +7,14 @@
 
 #define MANY_LEADER_CHANGES 5 /* are a problem, even without a mark */
 
-/* For these two, each sample must have only the explained run. */
+/* The sample as written must have only the explained run. */
 void change_find_problems(struct change_table *table, const struct run_record *record);
-void change_screen(const struct change_table *table, struct change_row *row);
 
 /* The runs as written that have the worst problem. */
 unsigned change_runs_with_problem(const struct change_table *table);
 bool change_problem_is_rare(const struct change_table *table);
 
-/* Sets `helped`, `gone`, `worse` and `is_unsafe`. Runs that the row still lacks count as flawless.
- * A further run can only add to its costs and marks. So if it helps nothing, it needs none. */
+/* Sets `helped`, `gone`, `worse` and `is_unsafe`, for a row with one run or with all. */
 void change_compare(const struct change_table *table, struct change_row *row);
 bool change_halves(const struct change_table *table, const struct change_row *row,
                    enum problem_kind kind);
@@ -38,7 +36,7 @@ bool change_fails_isolation(const struct change_table *table, const struct chang
 bool change_is_rejected(const struct change_table *table, const struct change_row *row);
 enum change_verdict change_verdict_of(const struct change_table *table,
                                       const struct change_row *row);
-/* Less is better. */
-unsigned change_rank(const struct change_table *table, const struct change_row *row);
+/* For the problems of the table. Before the probes, it may lack a drawback. */
+struct goal_score change_score(const struct change_table *table, const struct change_row *row);
 
 #endif

@@ -1,14 +1,13 @@
-/* The changes that a table tries. Each is one thing that a user can set. */
+/* The changes that a search tries. Each is one thing that a user can set. */
 #ifndef CONCLAVE_EXPLAIN_CHANGES_MOVES_H
 #define CONCLAVE_EXPLAIN_CHANGES_MOVES_H
 
-#include "analysis/explain/changes/table.h"
+#include "analysis/explain/changes/remedies.h"
 
-/* Fills `space` and `candidates` of a table that has its problems. False: *failure says why. */
-bool change_list_moves(struct change_table *table, struct failure *failure);
-/* The candidate with the remedy's changes, which is added if it is new. NULL: the scenario refuses
- * them, they give a new warning, or memory is out. */
-struct change_row *change_row_for(struct change_table *table, const struct remedy *remedy);
+/* Adds the moves for a scenario as written: its remedies, defaults, switches, layouts and some
+ * other timeouts. They borrow from *space, which this opens. False: *failure says why. */
+bool change_list_moves(struct remedies *list, const struct scenario *scenario,
+                       struct tune_space *space, struct failure *failure);
 /* Whether `check` or the vendor has more objections to the changed settings. */
 bool change_adds_warning(const struct scenario *changed, const struct scenario *present);
 
@@ -29,8 +28,10 @@ struct durations {
 /* With `limits`, the texts of --vary, there are only their groups. False: *failure says why. */
 bool durations_find(struct durations *durations, const struct scenario *scenario,
                     const char *const *limits, unsigned limit_count, struct failure *failure);
-/* The remedy has no changes if a value would be outside its limits. */
-struct remedy durations_scale(struct durations *durations, unsigned group, double factor,
+/* The remedies of these two have no changes if a value would be outside its limits. */
+struct remedy tune_scale(const struct tune_space *space, uint32_t settings, double factor,
+                         struct arena *arena);
+struct remedy durations_scale(const struct durations *durations, unsigned group, double factor,
                               struct arena *arena);
 
 #endif

@@ -10,7 +10,6 @@
 #include "analysis/base/text.h"
 #include "analysis/explain/changes/guards.h"
 #include "analysis/explain/changes/judge.h"
-#include "analysis/explain/changes/steps.h"
 #include "analysis/runner/repeat.h"
 #include "scenarios/language/text/wording.h"
 #include "sim/cluster/times.h"
@@ -150,7 +149,8 @@ static void write_comparison(FILE *out, const struct change_table *t, const stru
             column_text(c, &t->written).text);
 }
 
-void change_write_cost(FILE *out, const char *before, const struct change_table *t,
+/* Writes `before` and the row's drawbacks; or nothing. */
+static void write_cost(FILE *out, const char *before, const struct change_table *t,
                        const struct change_row *row)
 {
     const struct columns all = columns_of(t);
@@ -202,7 +202,7 @@ void change_write_row(FILE *out, const struct change_table *t, const struct chan
         }
     }
     fprintf(out, "%s)", seeds_of(t).text);
-    change_write_cost(out, ". Cost: ", t, row);
+    write_cost(out, ". Cost: ", t, row);
     (void) write_remaining(out, ". Not fixed: ", t, row);
     if (broken_expectation(t, row) != NULL)
         fprintf(out, ". It fails the expectation `%s`", broken_expectation(t, row));
@@ -290,7 +290,7 @@ bool change_print_best_of_run(FILE *out, const char *before, const struct run_re
                               struct failure *failure)
 {
     struct change_table table;
-    const bool good = change_table_of_run(&table, record, failure);
+    const bool good = change_table_of_run(&table, record, NULL, failure);
     if (good && table.row_count > 0) {
         fputs(before, out);
         change_table_write_best(out, &table);
@@ -381,7 +381,7 @@ static void put_row(FILE *out, struct change_table *t, const struct layout *l,
                              "in part because the faults hit the leader less often"));
     if (row->remedy.cost != NULL)
         fprintf(out, "%*s  but %s\n", VERDICT_WIDTH, "", row->remedy.cost);
-    if (row != &t->written && t->goals.count > 0
+    if (row != &t->written && t->is_for_goals
         && times_timeout(row->scenario) < times_timeout(t->scenario))
         fprintf(out, "%*s  but the timeout is %s instead of %s, so it tolerates shorter stalls\n",
                 VERDICT_WIDTH, "", phrase_time(times_timeout(row->scenario)).text,
@@ -402,7 +402,7 @@ static void put_command(FILE *out, const struct change_table *t, const char *pat
         shell_put_setting(out, set->list[i].key, set->list[i].value);
     }
     fputc('\n', out);
-    const char *broken = t->goals.count == 0 ? broken_expectation(t, t->rows[0]) : NULL;
+    const char *broken = !t->is_for_goals ? broken_expectation(t, t->rows[0]) : NULL;
     if (broken != NULL)
         fprintf(out,
                 "That command fails the expectation `%s`, which holds as written. If it describes "
@@ -443,12 +443,13 @@ static void put_goals(FILE *out, const struct change_table *t)
 {
     static const char *const headings[] = {"with the change", "first row", "second row"};
     const struct goal_sample *changed[CHANGE_ROWS_MAX] = {NULL};
-    for (unsigned i = 0; i < t->row_count; i++)
+    const unsigned count = t->is_for_goals ? t->row_count : 0;
+    for (unsigned i = 0; i < count; i++)
         changed[i] = change_row_goals(t->rows[i]);
-    change_print_goals(out, &t->goals, &t->written.goals, changed, headings + (t->row_count > 1),
-                       t->row_count);
+    change_print_goals(out, &t->goals, &t->written.goals, changed, headings + (count > 1), count);
     fputc('\n', out);
-    if (t->row_count > 0 && t->rows[0]->meets_goals)
+    /* The goals can hold over many runs, as an objective does. */
+    if (!t->is_for_goals || (count > 0 && t->rows[0]->meets_goals))
         return;
     change_write_lack(out, t);
     fputs(" `conclave tune` has a larger budget, and combines changes.\n", out);
@@ -459,9 +460,9 @@ void change_table_print(FILE *out, const char *before, struct change_table *t, c
     if (t->outcome == CHANGES_NOT_TRIED)
         return;
     fputs(before, out);
-    if (t->outcome == CHANGES_JUDGED && t->goals.count > 0) {
+    if (t->goals.count > 0 && t->outcome == CHANGES_JUDGED) {
         put_goals(out, t);
-        if (t->row_count == 0)
+        if (t->row_count == 0 && t->is_for_goals)
             return;
     }
     if (t->row_count == 0) {
@@ -537,8 +538,7 @@ static void put_figures(struct json *j, const char *key, struct change_table *t,
     json_end(j, ']');
 }
 
-void change_write_fix(struct json *j, const struct change_table *t, const struct change_row *row,
-                      struct arena *arena)
+static void put_fix(struct json *j, struct change_table *t, const struct change_row *row)
 {
     struct builder b;
     fix_changes_write_json(j, &row->remedy.changes);
@@ -547,7 +547,7 @@ void change_write_fix(struct json *j, const struct change_table *t, const struct
         if (change_halves(t, row, kind))
             json_text(j, NULL, problem_kind_keys[kind]);
     json_end(j, ']');
-    change_write_cost(builder_open(&b, arena), "", t, row);
+    write_cost(builder_open(&b, &t->arena), "", t, row);
     json_text(j, "cost", builder_close(&b));
     json_text(j, "source", row->remedy.source);
 }
@@ -562,7 +562,7 @@ static void put_tried(struct json *j, struct change_table *t)
     json_text(j, "mark", worst != NULL && worst->is_marked ? problem_keys[worst->topic] : NULL);
     json_text(j, "metric", worst != NULL ? change_metrics[worst->figure].name : NULL);
     json_number(j, "problem_runs", worst != NULL ? change_runs_with_problem(t) : 0);
-    json_unsigned(j, "events", t->events);
+    json_unsigned(j, "events", t->request.events - t->setup.events);
     put_figures(j, "as_written", t, &t->written);
     json_end(j, '}');
 }
@@ -585,7 +585,7 @@ void change_table_write_json(struct json *j, struct change_table *t)
     json_begin(j, "cures", '[');
     for (unsigned i = 0; i < t->row_count && t->rows[i]->verdict != CHANGE_NEAREST; i++) {
         json_begin(j, NULL, '{');
-        change_write_fix(j, t, t->rows[i], &t->arena);
+        put_fix(j, t, t->rows[i]);
         json_end(j, '}');
     }
     json_end(j, ']');

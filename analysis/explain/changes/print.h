@@ -12,9 +12,6 @@ void change_table_print(FILE *out, const char *before, struct change_table *tabl
 void change_table_write_best(FILE *out, const struct change_table *table);
 void change_write_settings(FILE *out, const struct change_row *row);
 void change_write_row(FILE *out, const struct change_table *table, const struct change_row *row);
-/* Writes `before` and the row's drawbacks; or nothing. */
-void change_write_cost(FILE *out, const char *before, const struct change_table *table,
-                       const struct change_row *row);
 /* Makes the table of a run. If it has a row, writes `before` and a line with the best one. False:
  * *failure says why. */
 bool change_print_best_of_run(FILE *out, const char *before, const struct run_record *record,
@@ -31,8 +28,5 @@ void change_print_goals(FILE *out, const struct user_goals *goals, const struct 
 void change_table_write_json(struct json *j, struct change_table *table);
 /* Writes KEY=VALUE for each change into the open list. */
 void change_write_set(struct json *j, const struct fix_changes *set, struct arena *arena);
-/* The keys of one entry of "cures". */
-void change_write_fix(struct json *j, const struct change_table *table,
-                      const struct change_row *row, struct arena *arena);
 
 #endif

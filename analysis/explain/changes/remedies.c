@@ -1,5 +1,6 @@
 #include "analysis/explain/changes/remedies.h"
 
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -94,6 +95,50 @@ struct remedy *remedies_add(struct remedies *list, const struct remedy *remedy)
     *(list->first == NULL ? &list->first : &list->last->next) = kept;
     list->last = kept;
     return kept;
+}
+
+struct remedy remedies_join(const struct remedy *base, const struct remedy *move)
+{
+    struct remedy all = *move;
+    unsigned count = 0;
+    bool fits = true;
+    if (base->changes.count > 0)
+        all = (struct remedy){base->changes, .cost = base->cost != NULL ? base->cost : move->cost,
+                              .kind = base->kind > move->kind ? base->kind : move->kind,
+                              .factor = fmax(base->factor, move->factor)};
+    for (; base->parts[count] != NULL; count++)
+        all.parts[count] = base->parts[count];
+    all.parts[count] = move;
+    for (unsigned i = 0; i < move->changes.count; i++)
+        fits = fits && fix_changes_add(&all.changes, move->changes.list[i]);
+    return fits && count < REMEDY_PARTS_MAX ? all : (struct remedy){0};
+}
+
+static void remove_key(struct fix_changes *changes, const char *key)
+{
+    unsigned kept = 0;
+    for (unsigned i = 0; i < changes->count; i++)
+        if (strcmp(changes->list[i].key, key) != 0)
+            changes->list[kept++] = changes->list[i];
+    changes->count = kept;
+}
+
+struct remedy remedies_without(const struct remedy *all, const char *key, struct arena *arena)
+{
+    struct remedy rest = {0};
+    for (const struct remedy *const *part = all->parts; *part != NULL; part++) {
+        const struct remedy *kept = *part;
+        if (fix_changes_value(&kept->changes, key) != NULL) {
+            struct remedy less = *kept;
+            if (!less.is_loose && less.changes.count > 1)
+                return (struct remedy){0};
+            remove_key(&less.changes, key);
+            remove_key(&less.replaced, key);
+            kept = remedies_add(&(struct remedies){.arena = arena}, &less);
+        }
+        rest = kept != NULL ? remedies_join(&rest, kept) : rest;
+    }
+    return rest;
 }
 
 bool remedy_allows_split_brain(const struct remedy *remedy)

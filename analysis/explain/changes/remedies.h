@@ -19,6 +19,7 @@
      | PROBLEM_BIT(PROBLEM_LOST_WRITES))
 
 #define FIX_CHANGES_MAX 16u
+#define REMEDY_PARTS_MAX 4u
 
 /* Keys and values as for --set. */
 struct fix_changes {
@@ -45,8 +46,18 @@ struct remedy {
     enum remedy_kind kind;
     struct fix_changes replaced; /* the user's values that it suspects; else empty */
     bool is_default;             /* all its values are the defaults */
+    bool is_loose;               /* each of its settings also makes sense without the others */
+    double factor;               /* above 0: it multiplies durations */
+    const struct remedy *parts[REMEDY_PARTS_MAX + 1]; /* of remedies_join(); NULL ends them */
     struct remedy *next;
 };
+
+/* These two return a remedy without changes if there is no such one. */
+
+/* Borrows the move. `base` has no changes, or comes from this function. */
+struct remedy remedies_join(const struct remedy *base, const struct remedy *move);
+/* A joined remedy without this setting. */
+struct remedy remedies_without(const struct remedy *all, const char *key, struct arena *arena);
 
 /* A list that grows at its end. The arena owns it, and records a lack of memory. */
 struct remedies {

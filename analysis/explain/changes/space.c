@@ -154,6 +154,11 @@ static bool read_limit(struct tune_space *space, const char *limit, uint32_t *na
                        struct failure *failure)
 {
     const char *equals = strchr(limit, '='), *why;
+    if (strchr(limit, ',') != NULL)
+        return failure_set_user(failure,
+                                "--vary %s: `tune` chooses the values itself, so it takes one "
+                                "range, KEY=FROM..TO; to compare a list, use `conclave sweep`",
+                                limit);
     for (unsigned i = 0; equals != NULL && i < space->setting_count; i++) {
         struct tune_setting *t = &space->settings[i];
         size_t length = strlen(t->key);
@@ -263,29 +268,6 @@ static int64_t round_number(double number)
     return (int64_t) (number / (double) unit + 0.5) * unit;
 }
 
-double tune_factor(int steps)
-{
-    static const double roots[TUNE_STEPS] = {1, 1.189207115, 1.414213562, 1.681792831};
-    const int rest = (steps % TUNE_STEPS + TUNE_STEPS) % TUNE_STEPS;
-    return ldexp(roots[rest], (steps - rest) / TUNE_STEPS);
-}
-
-int tune_steps(const struct tune_space *space, const struct tune_point *point, unsigned setting)
-{
-    int steps = 0;
-    for (unsigned i = 0; i < space->dimension_count; i++)
-        if ((space->dimensions[i].settings >> setting & 1) != 0)
-            steps += point->steps[i];
-    return steps;
-}
-
-static double factor_of(const struct tune_space *space, const struct tune_point *point,
-                        unsigned setting)
-{
-    const bool stretched = point->stretch > 0 && is_in_first(space, setting);
-    return (stretched ? point->stretch : 1) * tune_factor(tune_steps(space, point, setting));
-}
-
 static bool is_within(const struct tune_setting *t, sim_ns value)
 {
     return value > 0 && (t->limits.max == 0 || (value >= t->limits.min && value <= t->limits.max));
@@ -303,18 +285,17 @@ static int64_t scale(const struct tune_setting *t, double factor)
     const int64_t value = t->unit > 0 && t->present.min % t->unit == 0
                               ? round_number(exact / (double) t->unit) * t->unit
                               : round_time(exact);
-    if (t->limits.max == 0 || exact * tune_factor(1) < (double) t->limits.min
-        || exact * tune_factor(-1) > (double) t->limits.max)
+    if (t->limits.max == 0 || exact * TUNE_FINE_FACTOR < (double) t->limits.min
+        || exact / TUNE_FINE_FACTOR > (double) t->limits.max)
         return value;
     return value < t->limits.min ? t->limits.min : value > t->limits.max ? t->limits.max : value;
 }
 
 /* The count that lasts at least as long as the present one. */
-static int64_t make_up(const struct tune_space *space, const struct tune_point *point,
-                       const struct tune_setting *t)
+static int64_t make_up(const struct tune_setting *t, double factor)
 {
     const struct tune_setting *unit = t->counted_in;
-    const int64_t size = scale(unit, factor_of(space, point, (unsigned) (unit - space->settings)));
+    const int64_t size = scale(unit, factor);
     if (size <= 0 || size >= unit->present.min)
         return t->present.min;
     const double count = (double) t->present.min * (double) unit->present.min / (double) size;
@@ -323,15 +304,11 @@ static int64_t make_up(const struct tune_space *space, const struct tune_point *
 
 /* Rounding must not bring a heartbeat nearer to its timeout: 230ms fits only once into 450ms, but
  * 75ms fitted twice into 150ms. */
-static int64_t keep_ratio(const struct tune_space *space, const struct tune_point *point,
-                          unsigned setting)
+static int64_t keep_ratio(const struct tune_setting *t, const struct tune_setting *timeout,
+                          double factor)
 {
-    const struct tune_setting *t = &space->settings[setting], *timeout = tune_timeout(space);
-    const double factor = factor_of(space, point, setting);
     const int64_t value = scale(t, factor);
-    const bool is_other_time = timeout != NULL && timeout != t && t->kind != TUNE_UNITS;
-    if (!is_other_time || factor == 1
-        || factor != factor_of(space, point, (unsigned) (timeout - space->settings)))
+    if (timeout == t || t->kind == TUNE_UNITS || factor == 1)
         return value;
     const double most
         = (double) t->present.min * (double) scale(timeout, factor) / (double) timeout->present.min;
@@ -341,8 +318,8 @@ static int64_t keep_ratio(const struct tune_space *space, const struct tune_poin
 
 static bool write_value(const struct tune_setting *t, int64_t value, char text[TUNE_VALUE_MAX])
 {
-    const sim_ns upper
-        = round_time((double) t->present.max / (double) t->present.min * (double) value);
+    const double spread = (double) t->present.max / fmax((double) t->present.min, 1);
+    const sim_ns upper = round_time(spread * (double) value);
     if (value == t->present.min)
         (void) snprintf(text, TUNE_VALUE_MAX, "%s", t->written);
     else if (t->is_size)
@@ -374,31 +351,19 @@ bool tune_value_multiple(const struct tune_setting *setting, unsigned factor,
     return true;
 }
 
-bool tune_value(const struct tune_space *space, const struct tune_point *point, unsigned setting,
-                char text[TUNE_VALUE_MAX])
+static bool is_among(const struct tune_space *space, uint32_t group, const struct tune_setting *t)
 {
-    const struct tune_setting *t = &space->settings[setting];
-    const int steps = tune_steps(space, point, setting);
-    if (t->kind == TUNE_SWITCH) {
-        (void) snprintf(text, TUNE_VALUE_MAX, "%s", steps == 0 ? t->written : t->other);
-        return true;
-    }
-    const int64_t value
-        = t->counted_in != NULL ? make_up(space, point, t) : keep_ratio(space, point, setting);
-    return write_value(t, value, text);
+    return t != NULL && (group >> (t - space->settings) & 1) != 0;
 }
 
-int tune_changes(const struct tune_space *space, const struct tune_point *point,
-                 char values[][TUNE_VALUE_MAX], struct override *changes)
+bool tune_value(const struct tune_space *space, uint32_t group, double factor, unsigned setting,
+                char text[TUNE_VALUE_MAX])
 {
-    int count = 0;
-    for (unsigned i = 0; i < space->setting_count; i++) {
-        if (!tune_value(space, point, i, values[count]))
-            return -1;
-        if (strcmp(values[count], space->settings[i].written) == 0)
-            continue;
-        changes[count] = (struct override){space->settings[i].key, values[count]};
-        count++;
-    }
-    return count;
+    const struct tune_setting *t = &space->settings[setting], *timeout = tune_timeout(space);
+    int64_t value = t->present.min;
+    if (is_among(space, group, t->counted_in))
+        value = make_up(t, factor);
+    else if (is_among(space, group, t))
+        value = keep_ratio(t, is_among(space, group, timeout) ? timeout : t, factor);
+    return write_value(t, value, text) || t->kind == TUNE_SWITCH;
 }

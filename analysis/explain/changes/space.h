@@ -1,6 +1,5 @@
-/* The settings that `conclave tune` varies, and the candidates: combinations of their values. An
- * algorithm declares these settings (`tunable` in sim/algorithm.h), or the file of a system does
- * (scenarios/systems/README.md). */
+/* The settings that a search varies, and their values. An algorithm declares these settings
+ * (`tunable` in sim/algorithm.h), or the file of a system does (scenarios/systems/README.md). */
 #ifndef CONCLAVE_EXPLAIN_CHANGES_SPACE_H
 #define CONCLAVE_EXPLAIN_CHANGES_SPACE_H
 
@@ -10,7 +9,7 @@
 
 #define TUNE_SETTINGS_MAX 8u
 #define TUNE_VALUE_MAX (2 * UNIT_TEXT_MAX + 2)
-#define TUNE_STEPS 4 /* this many steps double a value */
+#define TUNE_FINE_FACTOR 1.189207115 /* between the values of --vary; four double a value */
 #define TUNE_NAME_MAX 80u
 
 enum tune_kind {
@@ -50,13 +49,6 @@ struct tune_space {
     unsigned setting_count, dimension_count;
 };
 
-/* A combination of values. The zero candidate has the present values. */
-struct tune_point {
-    /* By dimension: see tune_factor(). A switch is 0 or 1, and 1 is the other position. */
-    int steps[TUNE_SETTINGS_MAX];
-    double stretch; /* one more factor for the first dimension; 0: none */
-};
-
 /* Finds the settings of the scenario's system or algorithm. `limits` are the texts of --vary, such
  * as raft.election_timeout=1s..5s: then only dimensions with one of these keys vary. False:
  * *failure says why. */
@@ -67,16 +59,12 @@ bool tune_space_open(struct tune_space *space, const struct scenario *scenario,
 bool tune_has_space(const struct scenario *scenario);
 /* The setting with the longest default in the first dimension; NULL if that has no numbers. */
 const struct tune_setting *tune_timeout(const struct tune_space *space);
-/* The greatest `stretch` that --vary allows; 0 if it does not limit the first dimension. */
+/* The greatest factor that --vary allows; 0 if it does not limit the first dimension. */
 double tune_stretch_limit(const struct tune_space *space);
 
-/* The steps of all dimensions that have this setting, and what they multiply its value with. */
-int tune_steps(const struct tune_space *space, const struct tune_point *point, unsigned setting);
-double tune_factor(int steps);
-
-/* Writes the value of a setting at this point. Times have two significant digits, except the
- * present ones. Returns false if the value is outside the limits. */
-bool tune_value(const struct tune_space *space, const struct tune_point *point, unsigned setting,
+/* Writes the value of a setting if those of `group` (bits) are multiplied. Times have two
+ * significant digits, except the present ones. Returns false if the value is outside the limits. */
+bool tune_value(const struct tune_space *space, uint32_t group, double factor, unsigned setting,
                 char text[TUNE_VALUE_MAX]);
 
 /* Writes the value of a number or a time, multiplied and rounded. False: there is none. */
@@ -84,12 +72,6 @@ bool tune_value_times(const struct tune_setting *setting, double factor, char te
 /* The same, but not rounded. */
 bool tune_value_multiple(const struct tune_setting *setting, unsigned factor,
                          char text[TUNE_VALUE_MAX]);
-
-/* Writes the changes from the present values into `changes`, which has room for every setting.
- * Their texts are in `values`. Returns the number of changes, or -1 if a value is outside its
- * limits. */
-int tune_changes(const struct tune_space *space, const struct tune_point *point,
-                 char values[][TUNE_VALUE_MAX], struct override *changes);
 
 /* settings.c: reads the present value of a setting, with the name `name` of this length, into
  * *setting. Returns false if there is no such setting. */

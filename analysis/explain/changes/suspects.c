@@ -63,6 +63,28 @@ static void restore(struct remedy *r, const struct tune_setting *t, const char *
     (void) fix_changes_add(&r->replaced, (struct override){t->key, t->written});
 }
 
+/* A default of 0 can stand for a time that follows from other options. Users need that time. */
+static void name_derived_time(const struct listing *l, struct remedy *r)
+{
+    struct override *change = &r->changes.list[0];
+    const char *dot = strchr(change->key, '.');
+    const struct timing_advice *advice = l->scenario->algorithm->timing;
+    if (dot == NULL || advice == NULL || strcmp(change->value, "0s") != 0)
+        return;
+    for (; advice->rule != TIMING_END; advice++) {
+        const bool is_its_time = advice->rule == TIMING_ROUND_TRIP && advice->time.derived != NULL
+                                 && strcmp(advice->time.option, dot + 1) == 0;
+        struct scenario *s = is_its_time ? change_apply(l->scenario, &r->changes, l->arena) : NULL;
+        char value[TUNE_VALUE_MAX];
+        if (s == NULL)
+            continue;
+        write_duration(value, advice->time.derived(s->config));
+        change->value = builder_format(l->arena, "%s", value);
+        scenario_free(s);
+        return;
+    }
+}
+
 static void add_value(const struct listing *l, const struct suspect *s, const char *value)
 {
     struct remedy r = {.meant_for = UINT32_MAX,
@@ -73,6 +95,7 @@ static void add_value(const struct listing *l, const struct suspect *s, const ch
     if (s->weakened != NULL && !r.is_default)
         r.cost = builder_format(l->arena, "this value protects less than %s", s->setting.written);
     restore(&r, &s->setting, builder_format(l->arena, "%s", value));
+    name_derived_time(l, &r);
     (void) remedies_add(l->remedies, &r);
 }
 
@@ -255,30 +278,12 @@ void suspects_find(struct suspects *suspects, struct remedies *list,
         all.name = NULL;
     else if (all.changes.count > 1)
         all.name = "the default settings on all members";
+    all.is_loose = true;
     suspects->defaults = remedies_add(list, &all);
     for (unsigned i = 0; i < suspects->count; i++)
         add_values_between(&l, &suspects->list[i]);
     (void) remedies_add(list, &untagged);
     add_warned(&l);
-}
-
-static void remove_key(struct fix_changes *changes, const char *key)
-{
-    unsigned kept = 0;
-    for (unsigned i = 0; i < changes->count; i++)
-        if (strcmp(changes->list[i].key, key) != 0)
-            changes->list[kept++] = changes->list[i];
-    changes->count = kept;
-}
-
-const struct remedy *suspects_without(const struct remedy *remedy, unsigned index,
-                                      struct arena *arena)
-{
-    struct remedy less = *remedy;
-    sim_assert(index < remedy->changes.count);
-    remove_key(&less.changes, remedy->changes.list[index].key);
-    remove_key(&less.replaced, remedy->changes.list[index].key);
-    return remedies_add(&(struct remedies){.arena = arena}, &less);
 }
 
 const struct tune_setting *suspects_extreme(const struct suspects *suspects)

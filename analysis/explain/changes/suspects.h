@@ -25,9 +25,6 @@ struct suspects {
 void suspects_find(struct suspects *suspects, struct remedies *list,
                    const struct scenario *scenario);
 
-/* The remedy without its change number `index`; NULL if nothing remains, or memory is out. */
-const struct remedy *suspects_without(const struct remedy *remedy, unsigned index,
-                                      struct arena *arena);
 /* The suspect that is farthest from its default, if that is ten times or more; else NULL. */
 const struct tune_setting *suspects_extreme(const struct suspects *suspects);
 

@@ -1,8 +1,9 @@
-/* The table of changes that ends `why`. Each row runs the scenario as written with one change, and
- * all rows have the same seeds. The result is data, and does not depend on the machine.
+/* The table of changes: the search (search.h) in the scenario as written. Its goals are the user's,
+ * or, if these hold, to remove the marks of the summary. All rows have the same seeds. The result
+ * is data, and does not depend on the machine or the number of jobs.
  *
  *     struct change_table table;
- *     if (change_table_of_run(&table, record, failure))
+ *     if (change_table_of_run(&table, record, NULL, failure))
  *         change_table_print(out, "", &table, NULL);      // print.h
  *     change_table_close(&table);
  */
@@ -11,10 +12,12 @@
 
 #include "analysis/explain/changes/goals.h"
 #include "analysis/explain/changes/probes.h"
+#include "analysis/explain/changes/search.h"
 
 #define CHANGE_ROWS_MAX 4u
 #define CHANGE_SEEDS_MAX 40u
-/* A table takes at most these events, and those of so many runs like the explained one. */
+#define CHANGE_STEPS_MAX 3u
+/* `why` takes at most these events, and those of so many runs like the explained one. */
 #define CHANGE_EVENTS UINT64_C(6000000)
 #define CHANGE_RUNS 12u
 
@@ -47,20 +50,16 @@ struct change_row {
     struct change_sample sample;
     struct change_probe probes[PROBE_COUNT];
 
-    bool is_promising, avoids_problem; /* with the explained seed */
-    uint32_t helped, gone;             /* bit i: problems[i] */
+    bool avoids_problem;   /* with the explained seed */
+    uint32_t helped, gone; /* bit i: problems[i] */
     /* The same with the explained seed, if the faults name this row's leader: named_leader.h. */
     uint32_t helped_if_named, gone_if_named;
     uint32_t worse; /* bits of enum change_figure */
     bool is_unsafe; /* its runs have a new safety problem */
-    bool is_probed;
     enum change_verdict verdict;
 
-    /* Only in a table for goals; see steps.h. */
     struct goal_sample goals, fresh; /* with the table's seeds, and with new ones */
-    unsigned step;                   /* that has made the row, from 1 */
-    double size;                     /* of the change; a switch is the smallest */
-    bool is_dropped, is_verified, meets_goals;
+    bool meets_goals;                /* new seeds have confirmed that */
     struct change_row *next;
 };
 
@@ -72,6 +71,19 @@ enum change_outcome {
     CHANGES_JUDGED
 };
 
+/* Only the first four are needed. All pointers must outlive the table. */
+struct change_request {
+    const struct scenario *scenario;
+    uint64_t seed, events;
+    unsigned steps;
+    const struct user_goals *goals;
+    const struct run_record *record; /* the run with this seed; only with it, marks are goals */
+    uint32_t topics;                 /* not 0: only if it has a mark with one of these bits */
+    const char *const *limits;       /* --vary */
+    unsigned limit_count, jobs;
+};
+
+/* It must not move. */
 struct change_table {
     enum change_outcome outcome;
     const struct scenario *scenario;
@@ -79,38 +91,49 @@ struct change_table {
     bool stays_down;                             /* the explained run does */
     struct change_problem problems[TOPIC_COUNT]; /* of the explained run, the worst first */
     unsigned problem_count;
-    struct user_goals goals; /* they judge the rows; if there are none, the problems do */
-    bool is_spent;           /* more events might have shown that a row meets the goals */
+    struct user_goals goals;
+    bool is_for_goals; /* one of them fails, so they judge the rows; else the problems do */
+    bool is_spent;     /* more events might have shown that a row meets the goals */
     struct change_row written;
-    struct change_row *candidates; /* a list, the smaller changes first */
+    struct change_sample first;    /* its first run alone */
+    struct change_row *candidates; /* a list, in the order of the search */
     unsigned tried, untried;       /* the runs of an untried change did not reach their end */
     unsigned tried_once;           /* of `tried`: further seeds could have shown that they help */
     /* The changes that help, the best first. Only CHANGES_JUDGED has any. */
     const struct change_row *rows[CHANGE_ROWS_MAX];
     unsigned row_count;
     const struct change_row *withheld;
-    uint64_t events;
+    struct change_request request;
+    struct change_setup setup;     /* has the events that are left */
+    uint64_t screen, final, fresh; /* the runs of each stage */
+    struct search search;
     struct tune_space space;
     struct arena arena;
 };
 
-/* The scenario must outlive the table. False: *failure says why. Close the table in any case. */
+/* These functions return false if *failure says why. Close the table in any case. */
+
+/* The first step of the search. `goals` are NULL unless the run fails one. */
 bool change_table_of_run(struct change_table *table, const struct run_record *record,
-                         struct failure *failure);
-/* The same for the first of a few seeds that has a problem within `events_max` events. */
+                         const struct user_goals *goals, struct failure *failure);
+/* For the marks of the first of a few seeds that has any, within `events_max` events. */
 bool change_table_of_scenario(struct change_table *table, const struct scenario *scenario,
-                              uint64_t events_max, struct failure *failure);
+                              uint64_t events_max, uint32_t topics, struct failure *failure);
 void change_table_close(struct change_table *table);
 
-/* A program is slow, and with `draw:` another seed is another scenario. */
-bool change_has_one_seed(const struct scenario *scenario, uint64_t seed);
-/* Whether the runs as written lack the `observed` incident. */
-bool change_is_other_incident(const struct change_table *table);
-/* Compares a row that has all its runs, and runs its probes with events of their own. */
-bool change_probe(struct change_table *table, struct change_row *row, struct change_setup setup);
-/* Frees what the rows of a list own. */
-void change_rows_free(struct change_row *first);
+/* A caller with further goals makes the table in parts, and runs table->search itself. */
 
+/* Runs the scenario as written, and prepares the search. */
+bool change_table_open(struct change_table *table, const struct change_request *request,
+                       struct failure *failure);
+/* Its `measure`. The `data` of a row is a struct change_row, or NULL. */
+bool change_table_measure(void *table, struct search_row *row, struct failure *failure);
+/* Fills in the rows, if the outcome is CHANGES_JUDGED. `best` is the result of the search. */
+bool change_table_fill(struct change_table *table, struct search_row *best,
+                       struct failure *failure);
+
+/* The runs that decide about the row's goals: the new seeds, if it has had any. */
+const struct goal_sample *change_row_goals(const struct change_row *row);
 /* See change_rests_on_guess(). */
 bool change_row_rests_on_guess(const struct change_table *table, const struct change_row *row);
 

@@ -6,7 +6,6 @@
 #include "analysis/base/progress.h"
 #include "analysis/base/text.h"
 #include "analysis/explain/changes/print.h"
-#include "analysis/explain/changes/steps.h"
 #include "analysis/explain/outage/explain.h"
 #include "analysis/explain/why/election.h"
 #include "analysis/explain/why/logs.h"
@@ -20,8 +19,6 @@
 #include "analysis/runner/load.h"
 #include "analysis/runner/stored_repeat.h"
 #include "sim/steps/step.h"
-
-#define GOAL_EVENTS_FACTOR 2 /* a table for goals has more rows, and needs new seeds */
 
 /* ---- The topic ------------------------------------------------------------------------------- */
 
@@ -159,31 +156,6 @@ static bool shows_breakdown(const struct why_overview *overview, const struct br
     return breakdown->main != NULL && (overview->focus == NULL || has_several_effects);
 }
 
-/* If the goals hold over many runs, as an objective can, the marks judge the changes. */
-static bool make_table(const struct answer *a, struct change_table *table)
-{
-    const struct run_result *result = &a->record->result;
-    const struct scenario *s = a->record->scenario;
-    const bool is_scripted = s->step_count > 0 || s->campaigns == CAMPAIGNS_MANUAL;
-    const bool can_search = !is_scripted && !change_has_one_seed(s, result->seed)
-                            && result->status == WORLD_ENDED && run_record_broken(a->record) == 0;
-    if (a->overview->failed == NULL || !can_search)
-        return change_table_of_run(table, a->record, a->failure);
-    const struct goal_search search
-        = {s, a->overview->goals, result->seed,
-           GOAL_EVENTS_FACTOR * (CHANGE_EVENTS + CHANGE_RUNS * result->events), .steps = 1};
-    if (!change_table_for_goals(table, &search, a->failure))
-        return false;
-    if (table->outcome != CHANGES_NOT_TRIED)
-        return true;
-    if (a->json == NULL) {
-        text_line("");
-        change_print_goals(text_out(), &table->goals, &table->written.goals, NULL, NULL, 0);
-    }
-    change_table_close(table);
-    return change_table_of_run(table, a->record, a->failure);
-}
-
 /* Only the explanation of the worst problem ends with a fix. */
 static bool print_fix(const struct answer *a, struct prevention *prevention)
 {
@@ -191,7 +163,8 @@ static bool print_fix(const struct answer *a, struct prevention *prevention)
     *prevention = (struct prevention){.prevented = 0};
     if (is_narrowed(a->request))
         return true;
-    bool good = make_table(a, &table);
+    const struct user_goals *goals = a->overview->failed != NULL ? &a->overview->goals : NULL;
+    bool good = change_table_of_run(&table, a->record, goals, a->failure);
     if (good && a->json != NULL) {
         change_table_write_json(a->json, &table);
         good = table.row_count == 0 || table.rows[0]->verdict == CHANGE_NEAREST

@@ -30,7 +30,8 @@ static bool has_tune_decision(const struct review *r, const struct finding *one)
         return false;
     const bool is_of_tune = one == r->tune.finding || one->kind == FINDING_CHECKLIST;
     const bool is_of_runs = one->kind == FINDING_SCENARIO || one->kind == FINDING_CALM;
-    const bool has_no_advice = r->tune.verdict == FIX_NO_FIX || r->tune.verdict == FIX_CANNOT_TELL;
+    const bool has_no_advice = r->tune.verdict == FIX_NO_FIX || r->tune.verdict == FIX_CANNOT_TELL
+                               || r->tune.taken != NULL;
     return is_of_tune && (is_of_runs || r->tune.best == NULL) && has_no_advice;
 }
 
@@ -52,8 +53,8 @@ const char *review_findings(const struct review *r, bool normal)
             fprintf(out, " %s", r->tune_answer.decision);
         fputc('\n', out);
     }
-    if (!normal && r->is_tuned)
-        tune_write_storm(&r->tune, out, "", "\n");
+    if (!normal && r->is_tuned && !tune_keeps_settings(&r->tune))
+        tune_write_marks(&r->tune, out, "", "\n");
     return builder_close(&b);
 }
 

@@ -65,13 +65,14 @@ static struct change change_of_finding(const struct review *r, const struct find
     return c;
 }
 
-/* The vendor's advice for production, or longer timeouts in place of very short ones. */
+/* The fix of a failed goal, the vendor's advice for production, or longer timeouts in place of very
+ * short ones. */
 static struct change change_of_tune(const struct review *r)
 {
     const struct tune *t = &r->tune;
     struct change c = {NULL, t->search, .problem = PROBLEM_OUTAGE,
                        .is_optional = t->verdict != FIX_CHOOSE, .is_of_tune = true};
-    if (r->has_rows && t->verdict == FIX_CHOOSE && t->reason == REASON_VENDOR)
+    if (r->has_rows && t->verdict == FIX_CHOOSE && (t->reason == REASON_VENDOR || t->is_solved))
         c.fix = t->best->fix;
     else if (r->has_rows && t->verdict == FIX_KEEP && t->other == NULL && tune_is_conditional(t))
         c.fix = retests_refute(&t->longer->fix->last) ? NULL : t->longer->fix;

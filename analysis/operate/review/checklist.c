@@ -107,7 +107,7 @@ static enum check_answer answer_stalls(const struct review *r)
     const struct tune *t = &r->tune;
     if (!r->checklist.knows_stalls || t->verdict == FIX_CANNOT_TELL)
         return ANSWER_NOT_CHECKED;
-    if ((t->now->unmet & UNMET_TOLERANCE) != 0 || !t->now->tolerates_recording)
+    if (t->now->fails_ride_out || !t->now->tolerates_recording)
         return ANSWER_NO;
     if (!has_stalls(r->scenario) || t->now->fix->impact.of[PROBLEM_LEADER_CHANGES] == 0)
         return ANSWER_YES;
@@ -273,7 +273,7 @@ bool checklist_answer(struct review *review, struct failure *failure)
                 is_short && !fails_when_calm ? worst_of(f, FINDING_WARNING, PROBLEM_COUNT) : calm);
     add_summary(review, CHECK_PARTITIONS, worst_of_cases(v, PARTITION_CASES));
     add_summary(review, CHECK_MAINTENANCE, worst_of_cases(v, 1u << CASE_MAINTENANCE));
-    if (c->knows_stalls && (t->now->unmet & UNMET_TOLERANCE) != 0)
+    if (c->knows_stalls && t->now->fails_ride_out)
         add_line(review, CHECK_STALLS,
                  (struct finding){.problem = PROBLEM_LEADER_CHANGES,
                                   .is_searched = true,

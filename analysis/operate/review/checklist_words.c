@@ -93,7 +93,7 @@ static void write_stalls(FILE *out, const struct review *r)
         fputs("The longest stall of your machines is unknown: measure it with `conclave probe`, or "
               "state it with `--ride-out`.",
               out);
-    else if (t->request.min_tolerance > 0 && (answer == ANSWER_YES || t->now->unmet != 0))
+    else if (t->request.min_tolerance > 0 && (answer == ANSWER_YES || t->now->fails_ride_out))
         fprintf(out, "You have asked for %s.", ABOUT(t->request.min_tolerance));
     else if (answer == ANSWER_NOT_CHECKED)
         fputs("The runs do not show whether the stalls cause elections.", out);

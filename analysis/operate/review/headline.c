@@ -184,8 +184,7 @@ static void write_no_problem(FILE *out, const struct review *r, const struct rev
 {
     const struct user_goal *failed = r->is_tuned ? tune_failed_goal(&r->tune, r->tune.now) : NULL;
     if (failed != NULL)
-        fprintf(out, "the settings fail `%s`; %s", failed->text,
-                r->tune.solution != NULL ? "`conclave tune` has a fix" : "no fix was found");
+        fprintf(out, "the settings fail `%s`; no fix was found", failed->text);
     else if (r->verdict == REVIEW_CANNOT_TELL)
         fputs("cannot tell", out);
     else if (input->warning_count > 0)
@@ -204,8 +203,11 @@ static unsigned write_problems(FILE *out, const struct review *r)
 {
     const struct named_findings all = named_findings_of(r);
     if (all.count == 0) { /* then only `tune` asks for a change */
-        fprintf(out, "the documentation recommends other timeouts for production. Choose %s",
-                change_name(r, r->changes.list));
+        if (r->tune.is_solved)
+            fprintf(out, "the settings fail `%s`", tune_failed_goal(&r->tune, r->tune.now)->text);
+        else
+            fputs("the documentation recommends other timeouts for production", out);
+        fprintf(out, ". Choose %s", change_name(r, r->changes.list));
         return 1;
     }
     for (unsigned i = 0; i < all.count; i++) {

@@ -1,10 +1,12 @@
 /* The answer of a search in words. */
 #include "analysis/operate/tune/answer.h"
 
+#include <ctype.h>
 #include <math.h>
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/explain/changes/moves.h"
 #include "analysis/explain/changes/print.h"
 #include "analysis/operate/advice/fix/fidelity.h"
 #include "analysis/operate/tune/candidate.h"
@@ -107,12 +109,12 @@ const char *tune_deposals_text(const struct tune *t)
 static void write_shorter(const struct tune *t, FILE *out)
 {
     const struct tune_candidate *c = t->shorter;
-    if (c == NULL || (c->unmet & UNMET_LEADER) != 0)
+    if (c == NULL || !c->fix->testbed.elects)
         return;
     const double gain = tune_lost_time(t, t->now) - tune_lost_time(t, c);
     const enum stall_type risk = tune_risk(t, c);
     fprintf(out, " Shorter timeouts (%s) would ", tune_name(t, c));
-    if ((c->unmet & UNMET_TOLERANCE) != 0)
+    if (c->fails_ride_out)
         fprintf(out, "not tolerate %s.", TIME(t->request.min_tolerance));
     else if (!c->tolerates_recording)
         fputs("not have tolerated the recording.", out);
@@ -126,6 +128,8 @@ static void write_shorter(const struct tune *t, FILE *out)
             noun_of_promotions(t->request.scenario),
             t->search->plan.as_year ? "a year with these stalls" : "with these faults",
             fix_number(t->now->fix->impact.of[PROBLEM_LEADER_CHANGES]).text);
+    else if (tune_misses_elections(c))
+        fputs("fail over faster, but lost messages would cause more elections.", out);
     else if (gain <= 0)
         fputs("gain nothing in this scenario.", out);
     else if (t->request.min_tolerance > 0 || risk == STALL_TYPE_COUNT)
@@ -217,7 +221,7 @@ static void write_choice(const struct tune *t, FILE *out)
         write_preferred(t, out);
     if (t->taken != NULL) {
         fputs(" It removes a problem of the scenario. ", out);
-        change_write_row(out, &t->of_why, t->taken);
+        change_write_row(out, &t->marks, t->taken);
     } else if (best->fix->evaluation.rating >= RATING_TRADE_OFF
                || best->fix->evaluation.rating == RATING_HARMFUL) {
         fputs(" In this scenario: ", out);
@@ -259,8 +263,20 @@ static void write_limit(const struct tune *t, const struct tune_candidate *longe
             TIME(t->request.min_tolerance), TIME(tolerance_shortest(&most->tolerance)),
             stall_type_words[tolerance_weakest(&most->tolerance)],
             most == t->now ? phrase_format("%s settings", tune_your(t)).text : tune_name(t, most));
-    if (t->limit != NULL && most == longest)
-        fprintf(out, " If you go further, %s.", t->limit);
+    const struct tune_space *space = &t->search->space;
+    const struct remedy further
+        = tune_scale(space, space->dimensions[0].settings, t->table.search.reach, t->request.arena);
+    struct diagnostics wrong = {0};
+    struct scenario *s = scenario_changed(t->request.scenario, further.changes.list,
+                                          further.changes.count, &wrong);
+    t->request.arena->failed |= wrong.out_of_memory;
+    if (wrong.count > 0 && most == longest)
+        fprintf(out, " If you go further, %s.", wrong.items[0].message);
+    else if (s != NULL && times_timeout(s) == most->timeout)
+        fprintf(out, " If you go further, nothing changes; `conclave describe %s` says why.",
+                system_name(t));
+    scenario_free(s);
+    diagnostics_clear(&wrong);
     write_keep_alive(longest, out);
 }
 
@@ -273,7 +289,7 @@ static void write_nothing(const struct tune *t, FILE *out)
                 tune_lost_expectation(t, t->relaxed));
     else if (!longest->fix->testbed.elects)
         SAY(t, out, "the cluster elects no leader.");
-    else if ((longest->unmet & UNMET_TOLERANCE) != 0)
+    else if (longest->fails_ride_out)
         write_limit(t, longest, out);
     else
         SAY(t, out,
@@ -327,10 +343,11 @@ static void write_recording(const struct tune *t, FILE *out)
 static bool lacks_solution(const struct tune *t)
 {
     const bool has_other_options = t->request.min_tolerance > 0 || t->request.required.count > 0;
-    if (t->best == NULL && !has_other_options && tune_failed_goal(t, t->now) != NULL)
-        return true;
-    return t->rule == TUNE_RULE_GOALS_NEED_EVENTS || t->rule == TUNE_RULE_GOAL_FAILS
-           || t->rule == TUNE_RULE_GOALS_HAVE_NO_SOLUTION;
+    if (tune_failed_goal(t, t->now) == NULL || t->is_over_budget)
+        return false;
+    if (t->best == NULL)
+        return !has_other_options || t->table.is_spent;
+    return t->best == t->now && (t->table.outcome == CHANGES_JUDGED || t->doubt == DOUBT_GOAL);
 }
 
 static void write_decision(const struct tune *t, FILE *out)
@@ -382,9 +399,10 @@ static const char *headline_of(const struct tune *t)
                               tune_failed_goal(t, t->now)->text);
     if (t->best == NULL)
         return "No settings meet all requirements";
-    if (t->marks.problem_count > 0)
+    const struct problem_table marks = tune_marks_of(t);
+    if (tune_keeps_settings(t) && marks.problem_count > 0)
         return builder_format(t->request.arena, "The scenario has a problem with %s",
-                              t->marks.rows[0].label);
+                              marks.rows[0].label);
     const char *condition = tune_fault_condition(t);
     return builder_format(t->request.arena, "%s%s%s%s",
                           t->verdict == FIX_NO_FIX ? tune_lack_of_fix(t) : headlines[t->verdict],
@@ -397,18 +415,16 @@ static const char *headline_of(const struct tune *t)
 static void write_expectations(const struct tune *t, FILE *out)
 {
     const struct tune_candidate *c = t->best != NULL ? t->best : t->now;
-    const struct scenario *s = t->request.scenario;
     if (t->relaxed != NULL && t->relaxed != t->other) {
         fprintf(out, "If you relax the expectation `%s`, you can have %s: ",
                 tune_lost_expectation(t, t->relaxed), tune_name(t, t->relaxed));
         write_crash(t, t->relaxed, out);
         fputs(".\n", out);
     }
-    for (uint32_t i = 0; i < s->expectation_count && i < 64; i++)
-        if (((c->failed[0] | c->failed[1]) >> i & 1) != 0 && c != t->solution
-            && tune_failed_goal(t, c) == NULL)
+    for (unsigned i = 0; c->trials != NULL && !t->table.is_for_goals && i < t->goals.count; i++)
+        if (t->goals.all[i].kind == USER_EXPECTS && c->trials[i].failed > 0)
             fprintf(out, "%s settings fail the expectation `%s` in some runs.\n",
-                    c == t->now ? capital_your(t) : "The recommended", s->expectations[i].text);
+                    c == t->now ? capital_your(t) : "The recommended", t->goals.all[i].text);
 }
 
 static void write_present(const struct tune *t, FILE *out)
@@ -431,29 +447,6 @@ static void write_present(const struct tune *t, FILE *out)
               out);
 }
 
-static void write_ceiling(const struct tune *t, FILE *out)
-{
-    const struct tune_space *space = &t->search->space;
-    const struct tune_setting *timeout = tune_timeout(space);
-    const struct timeout_range *range = &t->search->range;
-    const double ceiling = range->longest / range->present;
-    const struct tune_point *point = &t->best->fix->point;
-    char value[TUNE_VALUE_MAX];
-    if (timeout == NULL)
-        return;
-    const unsigned i = (unsigned) (timeout - space->settings);
-    const double factor = fmax(point->stretch, 1) * tune_factor(tune_steps(space, point, i));
-    const bool beyond = factor > 1.01 * fmax(ceiling, 1);
-    const bool limits = t->verdict == FIX_NO_FIX && t->search->verdict == FIX_NO_FIX
-                        && t->request.limit_count == 0 && t->table.outcome == CHANGES_NOT_TRIED;
-    if (!beyond && !limits)
-        return;
-    (void) tune_value(space, &(struct tune_point){.stretch = ceiling}, i, value);
-    fprintf(out, "%s %s %s, the longest sensible value (%s).\n",
-            beyond ? "Your options demand more than" : "The search does not go beyond",
-            timeout->name, value, range->reason);
-}
-
 static void write_best(const struct tune *t, FILE *out)
 {
     const struct tune_candidate *best = t->best, *named = t->other != NULL ? t->other : best;
@@ -462,11 +455,13 @@ static void write_best(const struct tune *t, FILE *out)
             out,
             "These timeouts have a margin: they also tolerate faults that last %g times as long.\n",
             named->fix->margin);
-    write_ceiling(t, out);
-    const enum range_place place = range_place_of(&t->search->range, best->fix->scenario);
-    if (best == t->solution && place != RANGE_INSIDE && best->timeout != t->now->timeout)
-        fprintf(out, "Your goals demand a timeout %s the sensible range.\n",
-                place == RANGE_BELOW ? "below" : "above");
+    const struct timeout_range *range = &t->search->range;
+    const double factor = range_factor_of(range, best->fix->scenario);
+    if (t->reason == REASON_OPTIONS && best->timeout > t->now->timeout && factor > range->longest)
+        fprintf(out, "This timeout is above the sensible range (%s).\n", range->reason);
+    if (best->timeout < t->now->timeout
+        && range_place_of(range, best->fix->scenario) == RANGE_BELOW)
+        fputs("This timeout is below the sensible range.\n", out);
     write_recording(t, out);
     if (best != t->now && best->year.deposed > 0)
         SAY(t, out,
@@ -498,6 +493,11 @@ static void write_assumptions(const struct tune *t, FILE *out)
         SAY(t, out, " A cluster that stays down is repaired in %s.", TIME(YEAR_REPAIR));
     if (t->kills.count == 0 && !tune_shows_runs(t))
         fputs(" The yearly estimates exclude the scenario's `faults:`.", out);
+    if (tune_misses_elections(t->now) && !tune_shows_runs(t))
+        fputs(" The yearly figures are lower bounds, because lost messages cause elections that "
+              "are too rare for "
+              "these runs.",
+              out);
     if (r->scenario->hiccup_count > 0)
         fputs(" Stalls come one at a time; if they often overlap, they cost more.", out);
     else if (r->min_tolerance == 0)
@@ -535,7 +535,13 @@ bool tune_answer_make(const struct tune *t, struct tune_answer *answer, struct f
     struct builder b;
     FILE *out = builder_open(&b, t->request.arena);
     write_decision(t, out);
-    answer->decision = tune_with_marks(t, tune_qualify(t, builder_close(&b)));
+    const char *decision = answer->decision = tune_qualify(t, builder_close(&b));
+    if (tune_keeps_settings(t) && tune_marks_of(t).problem_count > 0 && *decision != '\0') {
+        out = builder_open(&b, t->request.arena);
+        tune_write_marks(t, out, "", " Apart from that, ");
+        fprintf(out, "%c%s", tolower((unsigned char) *decision), decision + 1);
+        answer->decision = builder_close(&b);
+    }
     out = builder_open(&b, t->request.arena);
     if (!tune_is_other_incident(t) && observed_write_doubt(out, t->request.scenario))
         fputc(' ', out);

@@ -1,17 +1,18 @@
-/* Measures one candidate, and finds the user's conditions that it does not meet. */
+/* Measures one candidate, and states the user's options as goals. */
 #include "analysis/operate/tune/candidate.h"
 
 #include <math.h>
 #include <string.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/explain/changes/probes.h"
+#include "analysis/explain/changes/moves.h"
 #include "analysis/operate/advice/findings/words.h"
 #include "analysis/operate/advice/fix/retest.h"
-#include "analysis/operate/tune/conditions.h"
 #include "scenarios/language/systems/translation.h"
 
-#define GLANCE_PHASES 4u
+#define GLANCE_PHASES 16u
+#define PREFERENCE 0.001 /* in a score: it only chooses among settings that meet the goals */
+#define COUNTED_DEPOSALS 10u
 #define WRITTEN_RUNS 4u       /* of the whole scenario for each share, */
 #define WRITTEN_EVENTS 40000u /* unless they need more events */
 #define AS_LONG 0.95          /* two measurements of the same limit differ by less */
@@ -66,16 +67,38 @@ struct tune_candidate *tune_candidate_of(struct tune *t, struct fix *fix)
     return *last;
 }
 
-bool tune_adopt_row(struct tune *t, const struct change_row *row, struct tune_candidate **c,
-                    struct failure *failure)
+bool tune_make(struct tune *t, const struct remedy *moves, struct tune_candidate **c,
+               struct failure *failure)
 {
-    struct fix *fix;
-    if (!fix_with_changes(t->search, &row->remedy.changes, &fix, failure))
-        return false;
+    struct fix *fix = NULL;
+    const bool good = fix_make(t->search, moves, &fix, failure);
     *c = tune_candidate_of(t, fix);
-    if (*c != NULL && row->step <= 1 && fix->remedies[0] == NULL && row->remedy.paste != NULL)
-        fix->remedies[0] = &row->remedy;
-    return arena_check(t->request.arena, failure);
+    return good && arena_check(t->request.arena, failure);
+}
+
+bool tune_find_multiple(struct tune *t, double factor, struct tune_candidate **found,
+                        struct failure *failure)
+{
+    const struct tune_space *space = &t->search->space;
+    struct remedies kept = {.arena = t->request.arena};
+    uint32_t groups[2] = {0}; /* the timeouts, and all durations */
+    for (unsigned i = 0; i < space->dimension_count; i++)
+        groups[1] |= space->dimensions[i].is_switch ? 0 : space->dimensions[i].settings;
+    groups[0] = groups[1] & space->dimensions[0].settings;
+    *found = NULL;
+    for (int i = 0; i < (t->request.limit_count > 0 ? 320 : 18) && *found == NULL; i++) {
+        const int away = i / 2 % 2 == 0 ? i / 4 : -i / 4 - 1;
+        const double tried = factor * pow(TUNE_FINE_FACTOR, factor > 1 ? away : -away);
+        const struct remedy move = tune_scale(space, groups[i % 2], tried, kept.arena);
+        if ((tried > 1) != (factor > 1) || remedies_add(&kept, &move) == NULL)
+            continue;
+        const struct remedy joined = remedies_join(&(struct remedy){0}, kept.last);
+        if (remedies_add(&kept, &joined) != NULL && !tune_make(t, kept.last, found, failure))
+            return false;
+        if (*found != NULL && change_adds_warning((*found)->fix->scenario, t->now->fix->scenario))
+            *found = NULL;
+    }
+    return arena_check(kept.arena, failure);
 }
 
 /* ---- Values ---------------------------------------------------------------------------------- */
@@ -92,6 +115,14 @@ const struct tune_setting *tune_setting_of(const struct tune *t, const char *key
         if (strcmp(t->search->space.settings[i].key, key) == 0)
             return &t->search->space.settings[i];
     return NULL;
+}
+
+bool tune_has_other_changes(const struct tune *t, const struct tune_candidate *c)
+{
+    for (unsigned i = 0; i < c->fix->changes.count; i++)
+        if (tune_setting_of(t, c->fix->changes.list[i].key) == NULL)
+            return true;
+    return false;
 }
 
 double tune_time_down(const struct tune_candidate *c)
@@ -119,14 +150,49 @@ bool tune_has_bound(const struct tune *t, const struct tune_candidate *c)
     return (c == t->now || c == t->best) && crash_has_p99(&c->fix->crash);
 }
 
+const struct goal_sample *tune_goals_of(const struct tune_candidate *c)
+{
+    static const struct goal_sample none;
+    return c->row != NULL ? change_row_goals(c->row) : &none;
+}
+
+/* An expectation is meant for the scenario. The trials only must not lose it. */
+static double distance_in_trials(const struct tune *t, const struct tune_candidate *c, unsigned i)
+{
+    const bool was_met = t->now->trials != NULL && t->now->trials[i].distance == 0
+                         && t->now->fix->testbed.elects && !t->table.is_for_goals;
+    const bool counts = t->goals.all[i].kind == USER_REQUIRES || was_met;
+    return counts && c->trials != NULL ? c->trials[i].distance : 0;
+}
+
+static bool fails_goal(const struct tune *t, const struct tune_candidate *c, unsigned i)
+{
+    return goal_sample_state(tune_goals_of(c), i) == GOAL_FAILS || distance_in_trials(t, c, i) > 0;
+}
+
+static bool is_excluded(const struct tune *t, const struct tune_candidate *c)
+{
+    char value[TUNE_VALUE_MAX];
+    for (unsigned i = 0; !c->fix->is_scaled && i < t->search->space.setting_count; i++)
+        if (!tune_value(&t->search->space, 0, 1, i, value))
+            return true;
+    return false;
+}
+
+bool tune_fails_options(const struct tune *t, const struct tune_candidate *c)
+{
+    for (unsigned i = 0; i < t->goals.count; i++)
+        if (t->goals.all[i].kind != USER_EXPECTS && fails_goal(t, c, i))
+            return true;
+    return c->fails_ride_out || is_excluded(t, c);
+}
+
 const char *tune_lost_expectation(const struct tune *t, const struct tune_candidate *c)
 {
-    const uint64_t *now = t->now->failed;
-    const uint64_t lost = (c->failed[RUN_WRITTEN] | (c->failed[RUN_FAILURE] & ~now[RUN_FAILURE]))
-                          & ~now[RUN_WRITTEN];
-    for (uint32_t i = 0; i < 64 && t->now->fix->testbed.elects; i++)
-        if ((lost >> i & 1) != 0)
-            return c->fix->scenario->expectations[i].text;
+    for (unsigned i = 0; i < t->goals.count; i++)
+        if (t->goals.all[i].kind == USER_EXPECTS && fails_goal(t, c, i)
+            && !fails_goal(t, t->now, i))
+            return t->goals.all[i].text;
     return NULL;
 }
 
@@ -143,6 +209,20 @@ enum stall_type tune_risk(const struct tune *t, const struct tune_candidate *c)
 bool tune_knows_years(const struct tune *t)
 {
     return stalls_demanded(&t->search->stalls) == NULL;
+}
+
+static bool loses_messages(const struct link_conditions *link)
+{
+    return link->has_burst || (link->has_loss && link->loss > 0);
+}
+
+bool tune_misses_elections(const struct tune_candidate *c)
+{
+    const struct scenario *s = c->fix->scenario;
+    bool is_lossy = loses_messages(&s->network);
+    for (uint32_t i = 0; i < s->link_count; i++)
+        is_lossy |= loses_messages(&s->links[i].conditions);
+    return is_lossy && c->year.deposed < COUNTED_DEPOSALS;
 }
 
 bool tune_is_less_calm(const struct tune *t, const struct tune_candidate *c)
@@ -191,22 +271,24 @@ static bool applies(const struct expression *e, enum run_kind kind)
 }
 
 /* Undecided only says that a fault came just before the end of the run. */
-static bool fails(const struct expression *e, const struct run_record *record, enum run_kind kind)
+static bool decides(const struct expression *e, const struct run_record *record)
 {
-    return applies(e, kind) && expression_evaluate(e, record->result.metrics) == TRUTH_FALSE;
+    const enum truth truth = expression_evaluate(e, record->result.metrics);
+    return truth == TRUTH_FALSE
+           || (truth == TRUTH_TRUE && expression_is_measured(e, &record->result));
 }
 
 static void watch(const struct watching *w, const struct run_record *record, enum run_kind kind)
 {
     const struct tune_request *request = &w->tune->request;
-    const struct scenario *s = record->scenario;
+    const struct user_goals *goals = &w->tune->goals;
     struct tune_candidate *c = w->candidate;
-    for (unsigned i = 0; i < request->required.count; i++)
-        if (applies(request->required.list[i], kind))
-            tune_watch_requirement(w->tune, c, i, record);
-    for (uint32_t i = 0; i < s->expectation_count && i < 64; i++)
-        if (!s->expectations[i].sometimes && fails(s->expectations[i].expression, record, kind))
-            c->failed[kind] |= UINT64_C(1) << i;
+    for (unsigned i = 0; c->trials != NULL && i < goals->count; i++) {
+        const struct user_goal *g = &goals->all[i];
+        if (g->expression != NULL && g->kind != USER_REJECTS && applies(g->expression, kind)
+            && decides(g->expression, record))
+            (void) goal_result_add(&c->trials[i], goals, g, record);
+    }
     if (request->preferred == UINT32_MAX || !record->result.metrics[request->preferred].defined)
         return;
     if (kind == RUN_WRITTEN
@@ -231,7 +313,7 @@ static bool run_written(struct tune *t, struct watching *w, unsigned shares,
                         struct failure *failure)
 {
     const struct tune_request *r = &t->request;
-    if (r->required.count + r->scenario->expectation_count == 0 && r->preferred == UINT32_MAX)
+    if ((t->goals.count == 0 || t->kills.count == 0) && r->preferred == UINT32_MAX)
         return true;
     struct scenario *s = change_apply(w->candidate->fix->scenario, &t->kills, r->arena);
     if (s == NULL)
@@ -249,7 +331,7 @@ static bool run_written(struct tune *t, struct watching *w, unsigned shares,
     return good;
 }
 
-/* Runs the failures of a year, and the scenario if the user's conditions need it. */
+/* Runs the failures of a year, and the scenario with `kills` or for --prefer. */
 static bool tune_run(struct tune *t, struct tune_candidate *c, enum depth depth,
                      struct failure *failure)
 {
@@ -268,92 +350,107 @@ static bool tune_run(struct tune *t, struct tune_candidate *c, enum depth depth,
         return true;
     c->depth = depth;
     c->preferred_sum = c->preferred_count = 0;
-    if ((c->unmet & UNMET_REQUIRE) == 0) /* these runs repeat the earlier ones */
-        c->required = NULL;
-    if (!fix_open_testbed(t->search, c->fix, failure)
-        || !year_measure(&c->year, &c->fix->testbed, &request, failure)
-        || !run_written(t, &w, shares[depth], failure))
-        return false;
-    c->unmet |= tune_lost_expectation(t, c) != NULL ? UNMET_EXPECTATION : 0;
-    c->unmet |= !c->fix->testbed.elects ? UNMET_LEADER : 0;
-    return true;
+    c->trials = arena_array(t->request.arena, t->goals.count + 1, sizeof *c->trials);
+    return fix_open_testbed(t->search, c->fix, failure)
+           && year_measure(&c->year, &c->fix->testbed, &request, failure)
+           && run_written(t, &w, shares[depth], failure);
 }
 
-/* ---- Stalls ---------------------------------------------------------------------------------- */
+/* ---- The options as goals -------------------------------------------------------------------- */
 
-static bool try_min_tolerance(const struct tune *t, struct tune_candidate *c, unsigned phases,
-                              struct failure *failure)
+static bool try_ride_out(const struct tune *t, struct tune_candidate *c, unsigned phases,
+                         struct failure *failure)
 {
     struct testbed *testbed = &c->fix->testbed;
-    bool holds = true;
-    for (unsigned i = STALL_TYPE_COUNT; i-- > 0 && holds && t->request.min_tolerance > 0;)
+    bool holds = !c->fails_ride_out;
+    if (t->request.min_tolerance == 0 || c->phases >= phases)
+        return true;
+    for (unsigned i = STALL_TYPE_COUNT; i-- > 0 && holds;)
         if (testbed->stalls[i] != NULL
             && !tolerance_holds(testbed, testbed->stalls[i], t->request.min_tolerance, phases,
                                 &holds, failure))
             return false;
-    c->unmet |= holds ? 0 : UNMET_TOLERANCE;
+    c->phases = phases;
+    c->fails_ride_out = !holds;
     return true;
 }
 
-/* ---- All together ---------------------------------------------------------------------------- */
-
-/* Longer timeouts that the user demands may have any cost. Shorter ones must cause no problem. */
-static bool try_scenario(struct tune *t, struct tune_candidate *c, struct failure *failure)
+/* Less is better. Shares near 100 % would all be ties, so what is missing counts. */
+static double preferred_cost(const struct tune *t, const struct tune_candidate *c)
 {
-    const struct fix *fix = c->fix, *now = t->now->fix;
-    if (c == t->now || fix->evaluation.rating >= RATING_TRADE_OFF)
-        return true;
-    if (!fix_examine(t->search, c->fix, false, failure)
-        || !fix_tolerates_recordings(t->search, c->fix, &c->tolerates_recording, failure))
-        return false;
-    const bool is_shorter = c->timeout < t->now->timeout;
-    const bool is_too_short = is_shorter
-                              && (fix->evaluation.rating == RATING_HARMFUL
-                                  || tune_is_less_calm(t, c) || !c->tolerates_recording);
-    if (fix->impact.of[PROBLEM_VIOLATION] > now->impact.of[PROBLEM_VIOLATION]
-        || fix->evaluation.drawback == DRAWBACK_CRASH || is_too_short)
-        c->unmet |= UNMET_SAFETY;
-    return true;
+    const struct metric_info *metric = &metric_infos[t->request.preferred];
+    const double value = tune_preferred(c);
+    return metric->less_is_better ? value : metric->unit == UNIT_RATIO ? 1 - value : 1 / value;
 }
 
-bool tune_check(struct tune *t, struct tune_candidate *c, enum depth depth, struct failure *failure)
+/* A goal without a limit. Its distance is 1 where the search begins. */
+static double preference_of(const struct tune *t, const struct tune_candidate *c)
 {
-    const uint32_t fatal = c == t->now ? 0 : ~(uint32_t) UNMET_EXPECTATION;
-    if (fix_allows_split_brain(t->search, c->fix))
-        c->unmet |= UNMET_SAFETY;
-    if (c->checked >= depth || (c->unmet & fatal) != 0)
-        return true;
-    if (depth == DEPTH_FULL && c != t->now && !tune_check(t, c, DEPTH_GLANCE, failure))
-        return false;
-    c->checked = depth;
-    progress_say(t->request.progress, "trying a timeout of %s", phrase_time(c->timeout).text);
-    if (!fix_open_testbed(t->search, c->fix, failure)
-        || ((c->unmet & fatal) == 0
-            && !try_min_tolerance(t, c, depth == DEPTH_FULL ? t->phases : GLANCE_PHASES, failure))
-        || ((c->unmet & fatal) == 0 && !tune_run(t, c, depth, failure)))
-        return false;
-    if (c->timeout < t->now->timeout && c->year.deposed > 0)
-        c->unmet |= UNMET_SAFETY;
-    if (depth != DEPTH_FULL || (c->unmet & fatal) != 0)
-        return true;
-    return try_scenario(t, c, failure)
-           && ((c->unmet & fatal) != 0 || tune_judge_goals(t, c, failure));
+    if (t->shortens && t->request.min_tolerance == 0)
+        return c->differs != NULL;
+    if (t->shortens)
+        return (double) c->timeout / (double) t->base->timeout;
+    if (t->request.preferred == UINT32_MAX)
+        return 0;
+    const double cost = preferred_cost(t, c), now = preferred_cost(t, t->now);
+    const bool is_measured = c == t->now || c->preferred_count > 0;
+    return !is_measured ? SEARCH_REACH : cost == now ? 1 : fmin(cost / now, SEARCH_REACH);
 }
 
 bool tune_retest(struct tune *t, struct tune_candidate *c, struct failure *failure)
 {
     struct findings *f = t->request.findings;
     const struct finding of_search = {.problem = t->search->problem, .search = t->search};
-    const bool is_fix = c->fix->evaluation.rating >= RATING_TRADE_OFF;
-    const bool is_demanded = (t->now->unmet & UNMET_OPTIONS) != 0 && c->timeout >= t->now->timeout;
-    if (c == t->now)
-        return true;
-    if (is_fix ? !findings_retest_fix(f, &of_search, c->fix, failure)
-               : !findings_retest_choice(f, c->fix, PROBLEM_COUNT, failure))
+    return c->fix->evaluation.rating >= RATING_TRADE_OFF
+               ? findings_retest_fix(f, &of_search, c->fix, failure)
+               : findings_retest_choice(f, c->fix, PROBLEM_COUNT, failure);
+}
+
+/* Longer timeouts that the user demands may have any cost. Shorter ones must cause no problem. */
+static bool try_scenario(struct tune *t, struct tune_candidate *c, bool *is_unsafe,
+                         struct failure *failure)
+{
+    const struct fix *fix = c->fix, *now = t->now->fix;
+    if (!fix_examine(t->search, c->fix, false, failure)
+        || !fix_tolerates_recordings(t->search, c->fix, &c->tolerates_recording, failure))
         return false;
-    if (retests_refute(&c->fix->last) && !is_demanded)
-        c->unmet |= UNMET_SAFETY;
+    const bool is_shorter = c->timeout < t->now->timeout;
+    const bool causes_problem = fix->evaluation.rating == RATING_HARMFUL || tune_is_less_calm(t, c)
+                                || !c->tolerates_recording;
+    *is_unsafe = fix->impact.of[PROBLEM_VIOLATION] > now->impact.of[PROBLEM_VIOLATION]
+                 || fix->evaluation.drawback == DRAWBACK_CRASH || (is_shorter && causes_problem);
+    if (!*is_unsafe && !tune_retest(t, c, failure))
+        return false;
+    const bool is_demanded = t->table.search.present.score.missed != 0 && !is_shorter;
+    *is_unsafe |= retests_refute(&fix->last) && !is_demanded && !t->table.is_for_goals;
     return true;
+}
+
+bool tune_judge(struct tune *t, struct tune_candidate *c, enum search_stage stage,
+                struct goal_score *score, struct failure *failure)
+{
+    const bool is_first = stage == STAGE_SCREENED, is_now = c == t->now;
+    bool needs_trials = t->request.preferred != UINT32_MAX || stage == STAGE_VERIFIED;
+    progress_say(t->request.progress, "trying a timeout of %s", phrase_time(c->timeout).text);
+    if (!fix_open_testbed(t->search, c->fix, failure)
+        || !try_ride_out(t, c, is_first ? GLANCE_PHASES : t->phases, failure))
+        return false;
+    goal_score_add(score, GOAL_RIDE_OUT, c->fails_ride_out ? DISTANCE_UNKNOWN : 0);
+    goal_score_add(score, GOAL_LIMITS, is_excluded(t, c) ? DISTANCE_UNKNOWN : 0);
+    for (unsigned i = 0; i < t->goals.count; i++)
+        needs_trials |= distance_in_trials(t, t->now, i) > 0;
+    needs_trials &= is_now || score->missed == 0;
+    if (needs_trials && !tune_run(t, c, is_first ? DEPTH_GLANCE : DEPTH_FULL, failure))
+        return false;
+    for (unsigned i = 0; i < t->goals.count; i++)
+        goal_score_add(score, i, distance_in_trials(t, c, i));
+    score->distance += PREFERENCE * preference_of(t, c);
+    if (is_now || c->is_offered)
+        return true;
+    score->is_out = !c->fix->testbed.elects || fix_allows_split_brain(t->search, c->fix)
+                    || (c->timeout < t->now->timeout && c->year.deposed > 0);
+    return score->is_out || stage != STAGE_VERIFIED || score->missed != 0
+           || try_scenario(t, c, &score->is_out, failure);
 }
 
 bool tune_complete(struct tune *t, struct tune_candidate *c, struct failure *failure)
@@ -372,11 +469,10 @@ bool tune_complete(struct tune *t, struct tune_candidate *c, struct failure *fai
             && !crash_measure(testbed, is_full ? CRASHES_FULL : CRASHES_QUICK, &c->fix->crash,
                               failure))
         || !tolerance_measure(testbed, is_full ? t->phases : t->phases / 2, &c->tolerance, failure)
-        || (c->checked != DEPTH_FULL && (c->unmet & UNMET_TOLERANCE) == 0
-            && !try_min_tolerance(t, c, t->phases, failure)))
+        || !try_ride_out(t, c, t->phases, failure))
         return false;
     /* The measured lengths are rounded down, and the user's own length has had its own test. */
-    for (unsigned i = 0; i < STALL_TYPE_COUNT && (c->unmet & UNMET_TOLERANCE) == 0; i++)
+    for (unsigned i = 0; i < STALL_TYPE_COUNT && !c->fails_ride_out; i++)
         c->tolerance.seconds[i] = fmax(c->tolerance.seconds[i], asked);
     return true;
 }

@@ -1,7 +1,5 @@
 /* The answer of a search as JSON; analysis/reference/json_keys.c explains the keys. */
 #include "analysis/base/json.h"
-#include "analysis/explain/changes/print.h"
-#include "analysis/operate/tune/marks.h"
 
 #include <math.h>
 
@@ -62,6 +60,8 @@ static void put_values(struct json *j, const struct tune *t, const struct tune_c
         json_bool(j, "rides_out_recording", c->tolerates_recording);
     json_real(j, "lost_time_per_year", tune_knows_years(t), tune_lost_time(t, c));
     json_real(j, "leader_changes_per_year", tune_knows_years(t), tune_changes_a_year(c));
+    if (tune_misses_elections(c))
+        json_bool(j, "year_is_lower_bound", true);
     put_finite(j, "outage_p50", lengths_quantile(&y->outages, 0.5).value);
     put_finite(j, "outage_p99", p99.value);
     put_finite(j, "outage_p99_low", p99.low);
@@ -99,7 +99,8 @@ static void put_candidate(struct json *j, const struct tune *t, const struct tun
     json_bool(j, "now", c == t->now);
     json_bool(j, "recommended", c == t->best);
     json_bool(j, "allowed",
-              (c->unmet & (UNMET_OPTIONS | UNMET_LEADER)) == 0 && c->year.deposed == 0);
+              !tune_fails_options(t, c) && (c->fix->testbed.elects || t->is_over_budget)
+                  && c->year.deposed == 0);
     json_text(j, "ignored_advice", c->ignored);
     if (t->is_over_budget)
         put_no_values(j);
@@ -120,17 +121,6 @@ static void write_problems(struct json *j, const struct fix *now)
     json_end(j, ']');
 }
 
-static void write_row_of_table(struct json *j, struct tune *t, const struct change_row *row)
-{
-    uint32_t remains = problem_bits(&row->sample.problems);
-    if (row->sample.ends_down > 0 && t->table.stays_down)
-        remains |= PROBLEM_BIT(PROBLEM_STAYS_DOWN);
-    json_begin(j, NULL, '{');
-    change_write_fix(j, &t->table, row, t->request.arena);
-    fix_write_json_remains(j, remains, RETEST_NOT_ASKED);
-    json_end(j, '}');
-}
-
 /* What the user's options have chosen comes first. */
 static void write_fixes(struct json *j, struct tune *t)
 {
@@ -138,11 +128,10 @@ static void write_fixes(struct json *j, struct tune *t)
     const bool has_fix_of_finding
         = t->finding != NULL && (t->reason == REASON_FINDING || t->finding->search != t->search);
     const bool is_of_finding = named != NULL && has_fix_of_finding && t->reason != REASON_OPTIONS;
-    const struct fix *chosen = t->verdict == FIX_CHOOSE || is_of_finding ? named->fix : NULL;
+    const struct fix *chosen
+        = t->verdict == FIX_CHOOSE || is_of_finding || t->taken != NULL ? named->fix : NULL;
     json_begin(j, "cures", '[');
-    if (tune_row_for_finding(t) != NULL)
-        write_row_of_table(j, t, tune_row_for_finding(t));
-    else if (is_of_finding)
+    if (is_of_finding)
         fix_write_json(j, t->finding->search, t->finding->fix);
     else if (chosen != NULL)
         fix_write_json(j, t->search, chosen);
@@ -170,6 +159,9 @@ void tune_print_json(struct tune *t, const struct tune_answer *answer, FILE *out
     uint64_t runs = t->search->runs + t->examples.runs;
     for (const struct fix *c = t->search->present; c != NULL; c = c->next)
         runs += c->testbed.runs;
+    runs += t->table.written.goals.runs;
+    for (const struct change_row *row = t->table.candidates; row != NULL; row = row->next)
+        runs += row->goals.runs + row->fresh.runs;
     json_begin(&j, NULL, '{');
     json_text(&j, "answer", answer->sentences);
     json_text(&j, "notes", answer->notes);
@@ -177,8 +169,7 @@ void tune_print_json(struct tune *t, const struct tune_answer *answer, FILE *out
     json_bool(&j, "found", t->best != NULL);
     json_bool(&j, "kills_leaders", tune_adds_kills(t));
     json_unsigned(&j, "runs", runs);
-    json_text(&j, "ruling",
-              fix_verdict_keys[tune_row_for_finding(t) != NULL ? FIX_TRADE_OFF : t->verdict]);
+    json_text(&j, "ruling", fix_verdict_keys[t->verdict]);
     mistakes_json(&j, &scenario_provenance(t->request.scenario)->observed.mistakes);
     json_begin(&j, "findings", '[');
     findings_write_json(&j, t->request.findings, NULL);

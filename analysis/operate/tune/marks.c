@@ -1,37 +1,11 @@
 #include "analysis/operate/tune/marks.h"
 
-#include <ctype.h>
-#include <string.h>
-
 #include "analysis/base/builder.h"
 #include "analysis/explain/changes/judge.h"
 #include "analysis/explain/changes/print.h"
 #include "analysis/operate/tune/candidate.h"
-#include "analysis/runner/run_one.h"
 
-#define RUNS_MAX 5u
-#define EVENTS_ENOUGH 200000u     /* no further run begins after these */
-#define TABLE_RUN_EVENTS 1000000u /* a longer run gets no table */
-
-static bool find_marks(const struct tune *t, const struct scenario *s, struct problem_table *marks,
-                       struct failure *failure)
-{
-    struct problems problems = {0};
-    struct problem_sums sums = {0};
-    for (uint64_t events = 0; problems.runs < RUNS_MAX && events < EVENTS_ENOUGH;) {
-        struct run_record record;
-        if (!run_once(s, s->seed + problems.runs, FIX_BUDGET_QUICK, NULL, &record, failure))
-            return false;
-        const struct problems more = problems_of(&record, 0);
-        const struct problem_sums more_sums = problem_sums_of(&record, &more);
-        problems_add(&problems, &more);
-        problem_sums_add(&sums, &more_sums);
-        events += record.result.events;
-        run_record_free(&record);
-    }
-    *marks = problem_table_of(t->request.arena, &s->wording, &problems, &sums);
-    return true;
-}
+#define RUN_EVENTS 2000000u /* a longer run gets no table */
 
 /* The finding then says how to restart the members, which is cheaper than any row of the table. */
 static bool restarts_overlap(const struct tune *t)
@@ -48,75 +22,58 @@ static bool lacks_fix_for_runs(const struct tune *t)
            && !restarts_overlap(t);
 }
 
-/* A worse problem of one fault can hide the storm that another causes. */
-static bool find_storm(struct tune *t, const struct scenario *s, struct failure *failure)
+bool tune_keeps_settings(const struct tune *t)
 {
-    struct problem_table marks;
-    if (!find_marks(t, s, &marks, failure))
+    return t->verdict == FIX_KEEP || t->doubt == DOUBT_OBJECTIVE;
+}
+
+static bool take_fix(struct tune *t, const struct change_row *row, struct failure *failure)
+{
+    struct search_row *judged;
+    if (!search_try(&t->table.search, &row->remedy, STAGE_VERIFIED, &judged, failure))
         return false;
-    for (unsigned i = 0; i < marks.problem_count; i++)
-        if (marks.rows[i].topic == TOPIC_STORMS)
-            t->storm = marks.rows[i];
-    return true;
+    if (judged == NULL || judged->score.is_out || judged->score.missed != 0)
+        return true;
+    t->other = NULL;
+    t->taken = row;
+    t->reason = REASON_OPTIONS;
+    return tune_make(t, &row->remedy, &t->best, failure);
 }
 
 bool tune_find_marks(struct tune *t, struct failure *failure)
 {
-    const struct findings *f = t->request.findings;
-    const struct scenario *s = f->real != NULL ? f->real : t->request.scenario;
-    if (t->best == NULL || tune_is_other_incident(t))
-        return true;
-    if (t->verdict == FIX_KEEP || t->rule == TUNE_RULE_OBJECTIVE_IS_OPEN) {
-        if (!find_marks(t, s, &t->marks, failure))
-            return false;
-    } else if (s->fault_count > 1 && !t->is_over_budget) {
-        s = t->best != t->now ? t->best->fix->scenario : s;
-        if (!find_storm(t, s, failure))
-            return false;
-    }
-    const bool needs_fix = t->marks.problem_count > 0 || t->storm.runs > 0 || lacks_fix_for_runs(t);
-    return !needs_fix || t->request.limit_count > 0
-           || change_table_of_scenario(&t->table, s, TABLE_RUN_EVENTS, failure);
-}
-
-bool tune_take_fix_of_why(struct tune *t, struct failure *failure)
-{
     const struct tune_request *r = &t->request;
+    const struct change_table *marks = &t->marks;
     const bool is_plain = !r->shows_trade_off && !tune_has_options(r) && r->findings->real == NULL;
-    if (!is_plain || r->scenario->fault_count == 0 || tune_rule_of(t) != TUNE_RULE_NO_OBJECTION)
+    const bool takes_fix = is_plain && t->verdict == FIX_KEEP && r->scenario->fault_count > 0;
+    const bool takes_trade_off = lacks_fix_for_runs(t) && r->limit_count == 0;
+    /* A worse problem of one fault can hide the storm that another causes. */
+    const uint32_t topics = tune_keeps_settings(t) ? UINT32_MAX : 1u << TOPIC_STORMS;
+    if (t->best == NULL
+        || !(takes_trade_off || tune_keeps_settings(t) || t->best->fix->scenario->fault_count > 1))
         return true;
-    if (!change_table_of_scenario(&t->of_why, r->scenario, TABLE_RUN_EVENTS, failure))
+    if (!change_table_of_scenario(&t->marks, t->best->fix->scenario, RUN_EVENTS,
+                                  takes_fix || takes_trade_off ? 0 : topics, failure))
         return false;
-    const struct change_row *row = t->of_why.rows[0];
-    struct tune_candidate *c = NULL;
-    if (t->of_why.row_count == 0 || row->verdict != CHANGE_FIX || row->kind == CHANGE_COSTLY)
-        return true;
-    if (!tune_adopt_row(t, row, &c, failure)
-        || (c != NULL && !tune_check(t, c, DEPTH_FULL, failure)))
-        return false;
-    if (c != NULL && c->unmet == 0) {
-        t->best = c;
-        t->other = NULL;
-        t->taken = row;
-        t->reason = REASON_OPTIONS;
+    for (unsigned i = 0; i < marks->row_count && t->taken == NULL; i++) {
+        const struct change_row *row = marks->rows[i];
+        if (takes_fix && i == 0 && row->verdict == CHANGE_FIX && row->kind != CHANGE_COSTLY)
+            return take_fix(t, row, failure);
+        if (!takes_trade_off || t->finding->problem == PROBLEM_COUNT
+            || !change_halves(marks, row, t->finding->problem))
+            continue;
+        if (!tune_make(t, &row->remedy, &t->other, failure)
+            || (t->other != NULL && !fix_examine(t->search, t->other->fix, false, failure)))
+            return false;
+        t->taken = t->other != NULL ? row : NULL;
     }
     return true;
 }
 
-const struct change_row *tune_row_for_finding(const struct tune *t)
-{
-    if (!lacks_fix_for_runs(t) || t->finding->problem == PROBLEM_COUNT)
-        return NULL;
-    for (unsigned i = 0; i < t->table.row_count; i++)
-        if (change_halves(&t->table, t->table.rows[i], t->finding->problem))
-            return t->table.rows[i];
-    return NULL;
-}
-
 static bool table_agrees(const struct tune *t)
 {
-    const bool is_empty = t->table.outcome == CHANGES_JUDGED && t->table.row_count == 0;
-    return lacks_fix_for_runs(t) && is_empty && t->table.tried > 1;
+    const bool is_empty = t->marks.outcome == CHANGES_JUDGED && t->marks.row_count == 0;
+    return lacks_fix_for_runs(t) && is_empty && t->marks.tried > 1;
 }
 
 const char *tune_lack_of_fix(const struct tune *t)
@@ -124,72 +81,44 @@ const char *tune_lack_of_fix(const struct tune *t)
     if (restarts_overlap(t))
         return "Correct the restarts before you change a setting";
     if (table_agrees(t))
-        return builder_format(t->request.arena, "None of %u changes helps", t->table.tried);
-    return tune_row_for_finding(t) != NULL ? "A change helps in the scenario as written"
-                                           : "No fix was found for that";
+        return builder_format(t->request.arena, "None of %u changes helps", t->marks.tried);
+    return t->taken != NULL ? "A change helps in the scenario as written"
+                            : "No fix was found for that";
 }
 
-void tune_write_lack_of_fix(const struct tune *t, FILE *out)
+struct problem_table tune_marks_of(const struct tune *t)
 {
-    const struct change_row *row = tune_row_for_finding(t);
-    if (table_agrees(t))
-        change_table_write_best(out, &t->table);
-    else
-        fprintf(out, "%s.", tune_lack_of_fix(t));
-    if (row == NULL && t->storm.runs == 0 && t->table.row_count > 0) {
-        fputs(" A change helps with another problem.", out);
-        row = t->table.rows[0];
-    }
-    if (row != NULL) {
-        fputc(' ', out);
-        change_write_row(out, &t->table, row);
-    }
+    const struct change_sample *s = &t->marks.written.sample;
+    struct problem_table all = {0}, named = {0};
+    if (s->runs > 0 && t->taken == NULL)
+        all = problem_table_of(t->request.arena, &t->marks.scenario->wording, &s->problems,
+                               &s->summary);
+    for (unsigned i = 0; i < all.problem_count; i++)
+        if (tune_keeps_settings(t)
+            || (all.rows[i].topic == TOPIC_STORMS && t->marks.scenario->fault_count > 1))
+            named.rows[named.problem_count++] = all.rows[i];
+    return named;
 }
 
-static void write_best_change(const struct tune *t, FILE *out)
+void tune_write_marks(const struct tune *t, FILE *out, const char *before, const char *after)
 {
-    const bool is_in_decision
-        = t->table.row_count > 0 ? tune_row_for_finding(t) == t->table.rows[0] : table_agrees(t);
-    if (!is_in_decision && t->table.outcome != CHANGES_NOT_TRIED) {
-        change_table_write_best(out, &t->table);
-        fputc(' ', out);
-    }
-    fputs("`conclave why` looks for the cause.", out);
-}
-
-static void write_row(FILE *out, const char *opening, const struct problem_row *row)
-{
-    fprintf(out, "%s a problem with %s: ", opening, row->label);
-    for (const char *line = row->text; *line != '\0';) {
-        const int length = (int) strcspn(line, "\n");
-        fprintf(out, "%s%.*s", line == row->text ? "" : "; ", length, line);
-        line += length + (line[length] != '\0');
-    }
-    fputs(". ", out);
-}
-
-const char *tune_with_marks(const struct tune *t, const char *decision)
-{
-    if (t->marks.problem_count == 0 || decision[0] == '\0')
-        return decision;
-    struct builder b;
-    FILE *out = builder_open(&b, t->request.arena);
-    for (unsigned i = 0; i < t->marks.problem_count; i++)
-        write_row(out, "The scenario has", &t->marks.rows[i]);
-    write_best_change(t, out);
-    fprintf(out, " Apart from that, %c%s", tolower((unsigned char) decision[0]), decision + 1);
-    return builder_close(&b);
-}
-
-void tune_write_storm(const struct tune *t, FILE *out, const char *before, const char *after)
-{
-    if (t->storm.runs == 0)
+    const struct problem_table marks = tune_marks_of(t);
+    const char *opening = t->best != t->now ? "With the recommended settings, the scenario still"
+                          : tune_keeps_settings(t) ? "The scenario"
+                                                   : "The scenario also";
+    if (marks.problem_count == 0)
         return;
     fputs(before, out);
-    write_row(out,
-              t->best != t->now ? "With the recommended settings, the scenario still has"
-                                : "The scenario also has",
-              &t->storm);
-    write_best_change(t, out);
-    fputs(after, out);
+    for (const struct problem_row *row = marks.rows; row < marks.rows + marks.problem_count;
+         row++) {
+        fprintf(out, "%s has a problem with %s: ", opening, row->label);
+        for (const char *at = row->text; *at != '\0'; at++)
+            fprintf(out, *at == '\n' ? "; " : "%c", *at);
+        fputs(". ", out);
+    }
+    if (t->marks.outcome != CHANGES_NOT_TRIED && t->request.limit_count == 0 && !table_agrees(t)) {
+        change_table_write_best(out, &t->marks);
+        fputc(' ', out);
+    }
+    fprintf(out, "`conclave why` looks for the cause.%s", after);
 }

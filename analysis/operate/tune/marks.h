@@ -1,27 +1,19 @@
-/* A check of the search against the scenario as written. The search takes each ordinary failover as
- * normal, follows only the worst problem, and stays within the sensible range. So this module names
- * what the summary of `run` still marks, and asks the table of changes of `why` for a fix. */
+/* The findings take each ordinary failover as normal, follow only the worst problem, and keep to
+ * the sensible range. So what the summary of `run` still marks is a last goal, as for `why`. */
 #ifndef CONCLAVE_TUNE_MARKS_H
 #define CONCLAVE_TUNE_MARKS_H
 
 #include "analysis/operate/tune/search.h"
 
-/* Fills in t->marks, t->storm and t->table as far as the verdict needs them. False: *failure says
- * why. */
+/* Fills in t->marks as far as the verdict needs it. Its fix replaces settings that would be kept,
+ * and its row for a problem without a fix becomes a trade-off. False: *failure says why. */
 bool tune_find_marks(struct tune *t, struct failure *failure);
-/* If nothing else speaks against the present settings, but `why` calls a change a fix, that becomes
- * t->best. False: *failure says why. */
-bool tune_take_fix_of_why(struct tune *t, struct failure *failure);
-/* The sentences of the decision, after those about the marks. */
-const char *tune_with_marks(const struct tune *t, const char *decision);
-/* Sentences about t->storm and its fix, between `before` and `after`; or nothing. */
-void tune_write_storm(const struct tune *t, FILE *out, const char *before, const char *after);
-
-/* The row of the table that halves the problem for which the search has no fix; or NULL. */
-const struct change_row *tune_row_for_finding(const struct tune *t);
-/* "None of 9 changes helps", if the table agrees with the search. Else a weaker claim. */
+/* The marks that the answer names: all if it keeps the settings, and else only a storm. */
+struct problem_table tune_marks_of(const struct tune *t);
+/* Sentences about them and their fix, between `before` and `after`; or nothing. */
+void tune_write_marks(const struct tune *t, FILE *out, const char *before, const char *after);
+bool tune_keeps_settings(const struct tune *t);
+/* "None of 9 changes helps", if the table agrees with the findings. Else a weaker claim. */
 const char *tune_lack_of_fix(const struct tune *t);
-/* The same in sentences, with what the table shows. */
-void tune_write_lack_of_fix(const struct tune *t, FILE *out);
 
 #endif

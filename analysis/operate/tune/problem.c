@@ -1,5 +1,6 @@
 /* What the answer says about the scenario's problem, and about its fixes. */
 
+#include "analysis/explain/changes/print.h"
 #include "analysis/operate/tune/answer.h"
 #include "analysis/operate/tune/candidate.h"
 #include "analysis/operate/tune/marks.h"
@@ -47,7 +48,8 @@ void tune_write_problem(const struct tune *t, FILE *out)
 void tune_write_other_problems(const struct tune *t, FILE *out)
 {
     write_findings(t, true, out);
-    tune_write_storm(t, out, " ", "");
+    if (!tune_keeps_settings(t))
+        tune_write_marks(t, out, " ", "");
 }
 
 static bool is_about_faults(const struct tune *t)
@@ -89,6 +91,11 @@ void tune_write_finding_fix(const struct tune *t, FILE *out)
 
 void tune_write_trade_off(const struct tune *t, FILE *out)
 {
+    if (t->taken != NULL) {
+        fprintf(out, "%s. ", tune_lack_of_fix(t));
+        change_write_row(out, &t->marks, t->taken);
+        return;
+    }
     if (t->is_over_budget || t->finding->search != t->search) {
         fputs("A possible trade-off is ", out);
         tune_write_finding_fix(t, out);
@@ -120,7 +127,11 @@ void tune_write_no_fix(const struct tune *t, FILE *out)
     if (t->request.limit_count > 0)
         fputs("No value within --vary helps.", out);
     else
-        tune_write_lack_of_fix(t, out);
+        fprintf(out, "%s.", tune_lack_of_fix(t));
+    if (t->marks.row_count > 0 && tune_marks_of(t).problem_count == 0) {
+        fputs(" A change helps with another problem. ", out);
+        change_write_row(out, &t->marks, t->marks.rows[0]);
+    }
     if (repair_of(t) != NULL)
         fprintf(out, " To remove the cause, %s.", repair_of(t));
 }
@@ -128,12 +139,12 @@ void tune_write_no_fix(const struct tune *t, FILE *out)
 void tune_write_inconclusive(const struct tune *t, FILE *out)
 {
     const struct fix_search *search = t->finding != NULL ? t->finding->search : t->search;
-    if (t->rule == TUNE_RULE_LOGS_UNEXPLAINED)
+    if (t->doubt == DOUBT_LOGS)
         fprintf(out,
                 "Cannot tell whether the settings are good. %s When that is explained, delete "
                 "`observed.unexplained`, and rerun this command.",
                 scenario_provenance(t->request.scenario)->observed.unexplained);
-    else if (t->rule == TUNE_RULE_OBJECTIVE_IS_OPEN)
+    else if (t->doubt == DOUBT_OBJECTIVE)
         fputs("Cannot tell whether the settings are good.", out);
     else if (search != NULL && search->uncertainty == UNCERTAINTY_OBSERVED)
         fputs("The settings of the scenario meet your options.", out);

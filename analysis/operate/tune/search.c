@@ -3,175 +3,33 @@
 #include <math.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/explain/changes/steps.h"
+#include "analysis/explain/changes/moves.h"
 #include "analysis/operate/advice/fix/fidelity.h"
 #include "analysis/operate/tune/answer.h"
 #include "analysis/operate/tune/candidate.h"
 #include "analysis/operate/tune/conditions.h"
 #include "analysis/operate/tune/marks.h"
+#include "scenarios/language/read/assumed.h"
 
-#define CLEARLY_BETTER 0.05 /* of the metric of --prefer */
+#define REFUSALS_MAX 6u /* of rows that have had all trials, which are costly */
 
-/* ---- The user's conditions ------------------------------------------------------------------- */
-
-/* *pick becomes the candidate if it is still NULL and the candidate meets all conditions. */
-static bool offer(struct tune *t, struct tune_candidate *c, struct tune_candidate **pick,
-                  struct failure *failure)
+static bool has_preference(const struct tune_request *r)
 {
-    if (c == NULL || *pick != NULL)
-        return arena_check(t->request.arena, failure);
-    if (!tune_check(t, c, t->relaxed != NULL ? DEPTH_GLANCE : DEPTH_FULL, failure)
-        || (c->unmet == 0 && !tune_check(t, c, DEPTH_FULL, failure)))
-        return false;
-    if (c->unmet == 0 && !tune_retest(t, c, failure))
-        return false;
-    *pick = c->unmet == 0 ? c : NULL;
-    if (t->relaxed == NULL && c->unmet == UNMET_EXPECTATION)
-        t->relaxed = c;
-    return true;
+    return r->min_tolerance > 0 || r->required.count > 0 || r->preferred != UINT32_MAX;
 }
 
-/* The best fix first. Those with less margin follow, since they may keep an expectation. */
-static bool offer_fixes(struct tune *t, enum rating rating, struct tune_candidate **pick,
-                        struct failure *failure)
+bool tune_has_options(const struct tune_request *r)
 {
-    const struct fix_search *search = t->search;
-    for (unsigned i = 0; i < search->count; i++)
-        if (search->list[i]->evaluation.rating >= rating
-            && !offer(t, tune_candidate_of(t, search->list[i]), pick, failure))
-            return false;
-    for (struct fix *c = search->present->next; c != NULL && search->count > 0; c = c->next)
-        if (c->waits && c->evaluation.rating >= rating
-            && !fix_is_better(&search->list[0]->evaluation, &c->evaluation)
-            && !offer(t, tune_candidate_of(t, c), pick, failure))
-            return false;
-    return true;
+    return has_preference(r) || r->limit_count > 0 || r->unwanted != NULL;
 }
 
-static bool is_spent(const struct tune *t)
+/* ---- The finding ----------------------------------------------------------------------------- */
+
+/* Whether the finding has another search than the one that has the candidates. */
+static bool is_searched_apart(const struct tune *t, const struct finding *finding)
 {
-    return t->search->events >= 2 * t->search->request.budget;
+    return finding != NULL && (finding->search != t->search || finding->goal.kind != GOAL_NONE);
 }
-
-/* The smallest change from `base` that meets the options. */
-static bool meet_options(struct tune *t, struct tune_candidate *base, struct tune_grid *grid,
-                         struct failure *failure)
-{
-    const bool takes_shorter = (t->now->unmet & (UNMET_REQUIRE | UNMET_RANGE)) != 0;
-    if (((t->now->unmet & UNMET_REQUIRE) != 0
-         && !offer_fixes(t, RATING_TRADE_OFF, &t->best, failure))
-        || (t->best == NULL && !tune_list_grid(t, base, grid, failure)))
-        return false;
-    for (unsigned i = 0; i < grid->count && t->best == NULL && !is_spent(t); i++) {
-        struct tune_candidate *c = grid->all[i];
-        if ((takes_shorter || c->timeout >= base->timeout) && !offer(t, c, &t->best, failure))
-            return false;
-        if ((t->now->unmet & UNMET_TOLERANCE) != 0 && c->timeout > t->now->timeout
-            && (t->longer == NULL || c->timeout > t->longer->timeout))
-            t->longer = c;
-    }
-    return true;
-}
-
-/* Less is better. Shares near 100 % would all be ties, so what is missing counts. */
-static double preferred_cost(const struct tune *t, const struct tune_candidate *c)
-{
-    const struct metric_info *metric = &metric_infos[t->request.preferred];
-    const double value = tune_preferred(c);
-    return metric->less_is_better ? value : metric->unit == UNIT_RATIO ? 1 - value : -value;
-}
-
-static bool is_preferred(const struct tune *t, const struct tune_candidate *a,
-                         const struct tune_candidate *b)
-{
-    return preferred_cost(t, a)
-           < preferred_cost(t, b) - CLEARLY_BETTER * fabs(preferred_cost(t, b));
-}
-
-/* Screens the fixes and one candidate for each timeout with a few runs. The best of these must then
- * hold up in more runs. */
-static bool follow_preference(struct tune *t, struct tune_grid *grid, struct failure *failure)
-{
-    unsigned count = 0;
-    if (!tune_list_grid(t, t->best, grid, failure))
-        return false;
-    for (unsigned i = 0; i < grid->count; i++)
-        if ((tune_prefers_speed(t) || grid->all[i]->timeout >= t->now->timeout)
-            && (count == 0 || grid->all[i]->timeout != grid->all[count - 1]->timeout))
-            grid->all[count++] = grid->all[i];
-    for (unsigned i = 0; i < t->search->count && count < TUNE_GRID_MAX - 1; i++)
-        grid->all[count++] = tune_candidate_of(t, t->search->list[i]);
-    grid->all[count++ % TUNE_GRID_MAX] = t->now;
-    if (!arena_check(t->request.arena, failure))
-        return false;
-    for (unsigned i = 0; i < count && !is_spent(t); i++)
-        if (!tune_check(t, grid->all[i], DEPTH_GLANCE, failure))
-            return false;
-    for (;;) {
-        struct tune_candidate *leading = t->best;
-        for (unsigned i = 0; i < count; i++) {
-            struct tune_candidate *c = grid->all[i];
-            const bool is_eligible = c->unmet == 0 && c->preferred_count > 0;
-            const bool is_affordable = c->checked == DEPTH_FULL || !is_spent(t);
-            if (is_eligible && is_preferred(t, c, leading) && is_affordable)
-                leading = c;
-        }
-        if (leading->checked == DEPTH_FULL && !tune_retest(t, leading, failure))
-            return false;
-        if (leading->checked == DEPTH_FULL && (leading->unmet == 0 || leading == t->best)) {
-            if (leading != t->best)
-                t->reason = REASON_OPTIONS;
-            t->best = leading;
-            return true;
-        }
-        if (!tune_check(t, leading, DEPTH_FULL, failure))
-            return false;
-    }
-}
-
-/* ---- Reasons for shorter timeouts ------------------------------------------------------------ */
-
-static bool has_defaults(const struct tune_space *space)
-{
-    for (unsigned i = 0; i < space->setting_count; i++)
-        if (!space->settings[i].is_default)
-            return false;
-    return true;
-}
-
-/* With --ride-out, the shortest timeouts that tolerate it win, if they gain enough. */
-static bool shorten(struct tune *t, struct tune_grid *grid, struct failure *failure)
-{
-    const bool advised = t->now->differs != NULL && t->is_fast && has_defaults(&t->search->space);
-    const bool allowed = t->request.min_tolerance > 0 && t->now->year.time_down > FIX_GAIN_MIN;
-    struct tune_candidate *pick = NULL, *const relaxed = t->relaxed;
-    if (!advised && !allowed)
-        return true;
-    if (!tune_list_grid(t, t->now, grid, failure))
-        return false;
-    for (unsigned end = grid->count, begin; end > 0 && pick == NULL; end = begin) {
-        for (begin = end - 1;
-             begin > 0 && grid->all[begin - 1]->timeout == grid->all[begin]->timeout;)
-            begin--;
-        struct tune_candidate *c = grid->all[begin];
-        const bool has_reason = allowed || c->differs == NULL;
-        if (c->timeout < t->best->timeout && has_reason && !is_spent(t)
-            && !offer(t, c, &pick, failure))
-            return false;
-    }
-    t->relaxed = relaxed;
-    if (pick == NULL || !fix_weigh_year(t->search, pick->fix, failure))
-        return pick == NULL;
-    if (advised && pick->differs == NULL)
-        t->reason = REASON_VENDOR;
-    else if (tune_lost_time(t, t->now) - tune_lost_time(t, pick) >= FIX_GAIN_MIN)
-        t->reason = REASON_OPTIONS;
-    if (t->reason == REASON_VENDOR || t->reason == REASON_OPTIONS)
-        t->best = pick;
-    return true;
-}
-
-/* ---- The choice ------------------------------------------------------------------------------ */
 
 /* The answer is about the first problem. But a fix for the scenario itself comes before a problem
  * that has none, or needs more machines. */
@@ -188,7 +46,7 @@ static void choose_finding(struct tune *t)
     for (struct finding *one = f->first; one != NULL; one = one->next) {
         if (one->is_of_survey || one->follows != NULL)
             continue;
-        if (!tune_is_searched_apart(t, one))
+        if (!is_searched_apart(t, one))
             own = one;
         /* The answer reports only one of the two searches in runs. If another finding needs its
          * trade-off as a fix, the answer is about that finding. */
@@ -207,131 +65,257 @@ static void choose_finding(struct tune *t)
         t->finding = NULL;
 }
 
-/* *candidate is NULL if the finding has no fix. */
-static bool adopt_fix(struct tune *t, struct tune_candidate **candidate, struct failure *failure)
+/* ---- The search ------------------------------------------------------------------------------ */
+
+static bool may_shorten(const struct tune *t)
 {
-    struct fix *fix = NULL;
-    if (t->finding->fix != NULL && !fix_make(t->search, t->finding->fix, NULL, NULL, &fix, failure))
-        return false;
-    *candidate = tune_candidate_of(t, fix);
-    return arena_check(t->request.arena, failure);
+    const uint64_t missed = t->table.search.present.score.missed;
+    return (missed & ~(UINT64_C(1) << GOAL_RIDE_OUT)) != 0 || tune_prefers_speed(t) || t->shortens;
 }
 
-/* The fix from a separate search has passed its own trials. Only the user's options can refuse
- * it. */
-static bool offer_separate_fix(struct tune *t, struct tune_candidate **base,
-                               struct failure *failure)
+static bool measure(void *context, struct search_row *row, struct failure *failure)
 {
+    struct tune *t = context;
     struct tune_candidate *c;
-    if (!adopt_fix(t, &c, failure) || (c != NULL && !tune_check(t, c, DEPTH_FULL, failure)))
+    if (!change_table_measure(&t->table, row, failure))
         return false;
-    if (c != NULL && t->finding->is_trade_off) {
-        t->other = c;
-    } else if (c != NULL) {
-        *base = c;
-        t->reason = REASON_FINDING;
-        if ((c->unmet & UNMET_OPTIONS) == 0)
-            t->best = c;
+    if (row->score.is_out)
+        return true;
+    if (!tune_make(t, &row->remedy, &c, failure))
+        return false;
+    row->score.is_out = c == NULL;
+    if (c != NULL && !c->is_offered)
+        row->score.is_out = change_adds_warning(c->fix->scenario, t->now->fix->scenario)
+                            || (c->timeout < t->base->timeout ? !may_shorten(t) : t->shortens);
+    if (row->score.is_out)
+        return true;
+    c->row = row->data;
+    const bool is_final = row->stage == STAGE_VERIFIED && row->score.missed == 0;
+    const bool has_trials = tune_has_options(&t->request) || t->shortens || is_final;
+    if (has_trials && !tune_judge(t, c, row->stage, &row->score, failure))
+        return false;
+    if (c->fails_ride_out && !tune_has_other_changes(t, c)
+        && c->timeout > (t->longer != NULL ? t->longer : t->now)->timeout)
+        t->longer = c;
+    const bool meets_options = row->stage == STAGE_VERIFIED && !tune_fails_options(t, c);
+    if (meets_options && t->relaxed == NULL && tune_lost_expectation(t, c) != NULL)
+        t->relaxed = c;
+    t->refusals += is_final && (row->score.is_out || row->score.missed != 0);
+    t->table.search.is_spent |= t->refusals >= REFUSALS_MAX;
+    return true;
+}
+
+/* *base becomes the row of this fix, if it is the first that loses no goal. */
+static bool offer(struct tune *t, const struct fix *fix, struct search_row **base,
+                  struct failure *failure)
+{
+    struct search *search = &t->table.search;
+    struct tune_candidate *c;
+    struct search_row *row = NULL;
+    if (*base != &search->present)
+        return true;
+    if (!tune_make(t, fix->moves, &c, failure) || c == NULL)
+        return !failure->set;
+    c->is_offered = true;
+    if (!search_try(search, fix->moves, STAGE_VERIFIED, &row, failure)
+        || (fix == c->fix && !tune_retest(t, c, failure)))
+        return false;
+    if (row == NULL || row->score.is_out)
+        return true;
+    row->score.is_out = retests_refute(&fix->last);
+    if (!row->score.is_out && (row->score.missed & ~search->present.score.missed) == 0) {
+        *base = row;
+        t->best = c;
+        t->reason = is_searched_apart(t, t->finding) ? REASON_FINDING : REASON_SCENARIO;
     }
     return true;
 }
 
-/* The fix for a timeout above the range stops at its end. With --ride-out, it may go further. */
-static bool may_shorten(const struct tune *t)
+/* The best fix first. Those with less margin follow, since they may keep an expectation. */
+static bool offer_fixes(struct tune *t, struct search_row **base, struct failure *failure)
 {
-    if (t->best != NULL && t->reason == REASON_FINDING)
-        return t->finding->kind == FINDING_TIMEOUT && t->request.min_tolerance > 0;
-    return t->best == t->now && !tune_has_problem(t);
+    const struct fix_search *search = t->search;
+    if (is_searched_apart(t, t->finding))
+        return !finding_is_fixed(t->finding) || offer(t, t->finding->fix, base, failure);
+    for (unsigned i = 0; search->verdict == FIX_CHOOSE && i < search->count; i++)
+        if (search->list[i]->evaluation.rating == RATING_FIX
+            && !offer(t, search->list[i], base, failure))
+            return false;
+    for (const struct fix *c = search->present; search->verdict == FIX_CHOOSE && c != NULL;
+         c = c->next)
+        if (c->is_scaled && c->evaluation.rating == RATING_FIX
+            && c->evaluation.left <= search->list[0]->evaluation.left + FIX_EQUAL
+            && !offer(t, c, base, failure))
+            return false;
+    return true;
 }
 
-/* If the present settings stay, the best fix of the search is the other side of a trade-off. */
+static bool has_defaults(const struct tune_space *space)
+{
+    for (unsigned i = 0; i < space->setting_count; i++)
+        if (!space->settings[i].is_default)
+            return false;
+    return true;
+}
+
+static bool is_advised_against(const struct tune *t)
+{
+    return t->now->differs != NULL && t->is_fast && has_defaults(&t->search->space);
+}
+
+/* The fix for a timeout above the range stops at its end. With --ride-out, it may go further. */
+static bool wants_shorter(const struct tune *t)
+{
+    const bool is_allowed = t->request.min_tolerance > 0 && t->now->year.time_down > FIX_GAIN_MIN;
+    if (t->reason == REASON_FINDING)
+        return t->finding->kind == FINDING_TIMEOUT && is_allowed;
+    return t->best == t->now && !tune_has_problem(t) && (is_allowed || is_advised_against(t));
+}
+
+static bool take(struct tune *t, const struct search_row *row, struct failure *failure)
+{
+    struct tune_candidate *c;
+    if (!tune_make(t, &row->remedy, &c, failure)
+        || (t->shortens && !fix_weigh_year(t->search, c->fix, failure)))
+        return false;
+    const bool is_advised = t->shortens && is_advised_against(t) && c->differs == NULL;
+    const double gain = tune_lost_time(t, t->now) - tune_lost_time(t, c);
+    if (c != t->best && (!t->shortens || is_advised || gain >= FIX_GAIN_MIN)) {
+        t->reason = is_advised ? REASON_VENDOR : REASON_OPTIONS;
+        t->best = c;
+    }
+    t->is_solved = t->table.is_for_goals;
+    t->reason = t->is_solved ? REASON_OPTIONS : t->reason;
+    return true;
+}
+
+/* A goal that fails as written comes first. The options only add to the fix of the finding. */
+static bool choose_settings(struct tune *t, struct failure *failure)
+{
+    struct search *search = &t->table.search;
+    struct search_row *base = &search->present, *best = base;
+    search->measure = measure;
+    search->context = t;
+    /* Some systems tolerate only a tenth of their timeout. */
+    search->reach *= fmax(1, t->request.min_tolerance * 1e9 / (double) t->now->timeout);
+    if (!tune_judge(t, t->now, STAGE_VERIFIED, &base->score, failure)
+        || !offer_fixes(t, &base, failure))
+        return false;
+    const struct tune_candidate *fallback = t->best;
+    base = t->table.is_for_goals ? &search->present : base;
+    t->base = t->table.is_for_goals ? t->now : t->best;
+    search->present.score.is_out = base != &search->present && t->request.preferred == UINT32_MAX;
+    t->shortens = base->score.distance == 0 && wants_shorter(t);
+    if (t->shortens && !tune_judge(t, t->base, STAGE_VERIFIED, &base->score, failure))
+        return false;
+    if (base->score.distance == 0)
+        return true;
+    if (!search_steps(search, base, &best, failure))
+        return false;
+    search->is_spent &= t->refusals < REFUSALS_MAX;
+    if (!change_table_fill(&t->table, best, failure))
+        return false;
+    const bool is_confirmed = t->table.row_count > 0 && t->table.rows[0]->meets_goals;
+    if (best != NULL && best->score.missed == 0 && (is_confirmed || !t->table.is_for_goals))
+        return take(t, best, failure);
+    t->best = tune_fails_options(t, fallback) ? NULL : t->best;
+    return true;
+}
+
+/* If the present settings stay, the best fix is the other side of a trade-off. */
 static bool find_other_side(struct tune *t, struct failure *failure)
 {
     const struct fix_search *search = t->search;
     const bool has_fix
         = search->count > 0 && search->verdict != FIX_NO_FIX && search->verdict != FIX_CANNOT_TELL;
-    if (t->best == t->now && !tune_is_searched_apart(t, t->finding) && has_fix)
-        t->other = tune_candidate_of(t, search->list[0]);
-    return arena_check(t->request.arena, failure);
-}
-
-static bool is_no_worse(const struct fix *a, const struct fix *b)
-{
-    bool is = a->crash.median <= b->crash.median;
-    for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++)
-        is &= a->impact.of[kind] <= b->impact.of[kind];
-    return is;
-}
-
-/* Longer timeouts have a cost, so they must beat each fix that does without them in some figure. */
-static bool avoid_waiting(struct tune *t, struct failure *failure)
-{
-    struct tune_candidate *pick = NULL;
-    for (unsigned i = 0; t->best != NULL && t->best->fix->waits && i < t->search->count; i++) {
-        struct fix *other = t->search->list[i];
-        const bool is_simple = !other->waits && !fix_grows(other) && !fix_weakens(other);
-        if (is_simple && other->evaluation.rating == RATING_FIX && is_no_worse(other, t->best->fix)
-            && !offer(t, tune_candidate_of(t, other), &pick, failure))
-            return false;
-    }
-    t->best = pick != NULL ? pick : t->best;
-    return true;
-}
-
-/* The search for goals runs only the scenario. These options are also about other runs. */
-static bool needs_grid(const struct tune *t)
-{
-    return t->request.required.count > 0 || (t->now->unmet & (UNMET_TOLERANCE | UNMET_RANGE)) != 0;
-}
-
-static bool choose_settings(struct tune *t, struct failure *failure)
-{
-    struct tune_grid *grid = arena_take(t->request.arena, sizeof *grid);
-    const bool fixed = t->search->verdict == FIX_CHOOSE && !tune_is_searched_apart(t, t->finding);
-    struct tune_candidate *base = fixed ? tune_candidate_of(t, t->search->list[0]) : t->now;
-    if (grid == NULL || base == NULL)
-        return failure_set(failure, "out of memory");
-    if (t->solution != NULL) {
-        t->best = t->solution;
-        t->reason = REASON_OPTIONS;
-    } else if (fixed) {
-        if (!offer_fixes(t, RATING_FIX, &t->best, failure) || !avoid_waiting(t, failure))
-            return false;
-    } else if (tune_is_searched_apart(t, t->finding) && !offer_separate_fix(t, &base, failure)) {
-        return false;
-    }
-    if (t->best == NULL && (t->now->unmet & UNMET_OPTIONS) == 0)
-        t->best = t->now;
-    if (t->best == NULL) {
-        t->reason = REASON_OPTIONS;
-        if (needs_grid(t) && !meet_options(t, base, grid, failure))
-            return false;
-    }
-    if (t->best != NULL && t->request.preferred != UINT32_MAX) {
-        if (!follow_preference(t, grid, failure))
-            return false;
-    } else if (may_shorten(t) && !shorten(t, grid, failure)) {
-        return false;
-    }
-    return find_other_side(t, failure) && tune_take_fix_of_why(t, failure);
+    const struct fix *fix = has_fix ? search->list[0] : NULL;
+    if (is_searched_apart(t, t->finding))
+        fix = t->finding->fix;
+    return t->best != t->now || fix == NULL || t->table.outcome == CHANGES_JUDGED
+           || tune_make(t, fix->moves, &t->other, failure);
 }
 
 /* Without the budget for its own trials, `tune` can only pass on the finding's fix. It cannot tell
  * whether that meets the user's options. */
 static bool choose_without_trials(struct tune *t, struct failure *failure)
 {
+    const bool has_fix = t->finding != NULL && t->finding->fix != NULL;
     t->is_over_budget = true;
+    t->is_solved = false;
     t->best = t->now;
-    t->solution = t->other = t->relaxed = t->shorter = t->longer = NULL;
+    t->other = t->relaxed = t->shorter = t->longer = NULL;
+    t->taken = NULL;
     t->row_count = 0;
     t->reason = REASON_FINDING;
-    if (t->finding == NULL || tune_has_options(&t->request))
-        return true;
-    if (!adopt_fix(t, &t->unchecked, failure))
+    return !has_fix || tune_has_options(&t->request)
+           || tune_make(t, t->finding->fix->moves, t->finding->is_trade_off ? &t->other : &t->best,
+                        failure);
+}
+
+/* ---- The verdict ----------------------------------------------------------------------------- */
+
+static enum tune_doubt doubt_of(const struct tune *t)
+{
+    const struct findings *f = t->request.findings;
+    const bool knows_deposals
+        = f->calm.is_measured && f->calm.present->impact.of[PROBLEM_LEADER_CHANGES] > 0;
+    if (tune_failed_goal(t, t->now) != NULL)
+        return DOUBT_GOAL;
+    if (t->finding == NULL && t->now->year.deposed > 0 && !knows_deposals)
+        return DOUBT_DEPOSALS;
+    if (t->finding == NULL && !findings_are_complete(f))
+        return DOUBT_BUDGET;
+    if (scenario_provenance(t->request.scenario)->observed.unexplained != NULL)
+        return DOUBT_LOGS;
+    const bool is_open = objectives_worst(&tune_goals_of(t->now)->verdicts) != OBJECTIVE_PASS;
+    return is_open ? DOUBT_OBJECTIVE : DOUBT_NONE;
+}
+
+static enum fix_verdict verdict_of(const struct tune *t)
+{
+    const struct tune_request *r = &t->request;
+    const bool stays = t->best == NULL || t->best == t->now;
+    if (fidelity_of(&r->findings->written) == FIDELITY_MISCONFIGURED)
+        return FIX_NO_FIX;
+    if (!stays || t->taken != NULL)
+        return stays ? FIX_TRADE_OFF : FIX_CHOOSE;
+    if (t->is_over_budget && (t->finding == NULL || tune_has_options(r)))
+        return FIX_CANNOT_TELL;
+    if (tune_is_other_incident(t) || t->table.is_spent)
+        return FIX_CANNOT_TELL;
+    if (t->best == NULL || (t->table.outcome == CHANGES_JUDGED && !t->is_over_budget))
+        return FIX_NO_FIX;
+    if (t->is_over_budget || is_searched_apart(t, t->finding))
+        return t->other != NULL                 ? FIX_TRADE_OFF
+               : finding_is_settled(t->finding) ? FIX_NO_FIX
+                                                : FIX_CANNOT_TELL;
+    if (t->search->verdict != FIX_CHOOSE && t->search->verdict != FIX_TRADE_OFF)
+        return t->search->verdict;
+    /* The user accepts a problem that is not severe, if the present settings meet the options. */
+    return has_preference(r) && t->search->problem >= PROBLEM_OUTAGE ? FIX_KEEP : FIX_TRADE_OFF;
+}
+
+static void decide(struct tune *t)
+{
+    t->verdict = verdict_of(t);
+    t->doubt = t->verdict == FIX_KEEP ? doubt_of(t) : DOUBT_NONE;
+    t->verdict = t->doubt != DOUBT_NONE ? FIX_CANNOT_TELL : t->verdict;
+}
+
+/* Runs without stalls cannot show that timeouts below the sensible range are safe. The vendor's
+ * own advice for production is exempt. */
+bool tune_is_conditional(const struct tune *t)
+{
+    const struct scenario *s = t->request.scenario;
+    const struct tune_candidate *now = t->now, *longer = t->longer;
+    const bool knows_stalls = t->request.min_tolerance != 0 || s->hiccup_count > 0;
+    if (knows_stalls || !tune_knows_years(t) || longer == NULL)
         return false;
-    if (t->unchecked != NULL)
-        *(t->finding->is_trade_off ? &t->other : &t->best) = t->unchecked;
-    return true;
+    const bool vendor_prefers_present = now->differs == NULL && longer->differs != NULL;
+    const bool longer_is_safer
+        = tolerance_shortest(&longer->tolerance) > tolerance_shortest(&now->tolerance);
+    return !vendor_prefers_present && longer_is_safer && *s->system != '\0'
+           && range_place_of(&t->search->range, s) == RANGE_BELOW;
 }
 
 /* The finding must name the same fix. */
@@ -339,9 +323,9 @@ static void update_finding(struct tune *t)
 {
     const struct tune_candidate *named = t->verdict == FIX_CHOOSE ? t->best : t->other;
     struct finding *finding = t->finding;
-    if (finding == NULL || named == NULL || t->is_over_budget)
+    if (finding == NULL || named == NULL || t->is_over_budget || t->taken != NULL)
         return;
-    if (!tune_is_searched_apart(t, finding) && named->fix->evaluation.rating >= RATING_TRADE_OFF) {
+    if (!is_searched_apart(t, finding) && named->fix->evaluation.rating >= RATING_TRADE_OFF) {
         finding->fix = named->fix;
         finding->is_trade_off = named == t->other;
     }
@@ -374,20 +358,6 @@ static bool add_row(struct tune *t, struct tune_candidate *c, struct failure *fa
     return tune_complete(t, c, failure);
 }
 
-/* Timeouts below the sensible range stand beside the default ones. */
-static bool find_longer(struct tune *t, struct failure *failure)
-{
-    const struct timeout_range *range = &t->search->range;
-    struct fix *fix = NULL;
-    if (range_place_of(range, t->request.scenario) == RANGE_BELOW && t->request.limit_count == 0
-        && range->present < 1
-        && !fix_make(t->search, NULL, NULL, &(struct tune_point){.stretch = 1 / range->present},
-                     &fix, failure))
-        return false;
-    t->longer = fix != t->now->fix ? tune_candidate_of(t, fix) : NULL;
-    return t->longer != NULL || tune_find_step(t, TUNE_STEPS, &t->longer, failure);
-}
-
 /* Without a problem, the rows show what shorter and longer timeouts would do. */
 static bool add_rows(struct tune *t, struct failure *failure)
 {
@@ -399,8 +369,13 @@ static bool add_rows(struct tune *t, struct failure *failure)
         t->longer = NULL;
     if (tune_has_problem(t) && t->longer == NULL && !t->request.shows_trade_off)
         return true;
-    if (!tune_find_step(t, -TUNE_STEPS, &t->shorter, failure)
-        || (t->longer == NULL && !find_longer(t, failure)))
+    /* Timeouts below the sensible range stand beside the default ones. */
+    const struct timeout_range *range = &t->search->range;
+    const bool is_short = range_place_of(range, s) == RANGE_BELOW && t->request.limit_count == 0
+                          && range->present < 1;
+    if (!tune_find_multiple(t, 0.5, &t->shorter, failure)
+        || (t->longer == NULL
+            && !tune_find_multiple(t, is_short ? 1 / range->present : 2, &t->longer, failure)))
         return false;
     if (t->shorter != NULL && t->best == t->now && has_any_fault(s)
         && !fix_examine(t->search, t->shorter->fix, false, failure))
@@ -408,7 +383,7 @@ static bool add_rows(struct tune *t, struct failure *failure)
     return add_row(t, t->longer, failure) && add_row(t, t->shorter, failure);
 }
 
-/* ---- The search ------------------------------------------------------------------------------ */
+/* ---- All together ---------------------------------------------------------------------------- */
 
 static void plan_kills(struct tune *t, const struct scenario *s)
 {
@@ -453,20 +428,33 @@ static bool try_examples(struct tune *t, struct failure *failure)
 
 static bool open_present(struct tune *t, struct failure *failure)
 {
-    const struct tune_space *space = &t->search->space;
-    char value[TUNE_VALUE_MAX];
-    struct tune_candidate *shorter, *longer;
-
+    struct tune_candidate *shorter = t->now, *longer = NULL;
     t->phases = tolerance_phases(&t->now->fix->testbed);
-    for (unsigned i = 0; i < space->setting_count; i++)
-        t->now->unmet |= tune_value(space, &(struct tune_point){0}, i, value) ? 0 : UNMET_RANGE;
     if (t->request.limit_count > 0
-        && !(tune_find_step(t, -1, &shorter, failure) && tune_find_step(t, 1, &longer, failure)))
+        && !(tune_find_multiple(t, 0.5, &shorter, failure)
+             && tune_find_multiple(t, 2, &longer, failure)))
         return false;
-    if (t->request.limit_count > 0 && shorter == NULL && longer == NULL)
+    if (shorter == NULL && longer == NULL)
         return failure_set_user(failure, "no other settings can be tried: each one is beyond the "
                                          "limits of --vary, is refused, or gives a warning");
-    return tune_check(t, t->now, DEPTH_FULL, failure) && add_row(t, t->now, failure);
+    return add_row(t, t->now, failure);
+}
+
+static bool open_goals(struct tune *t, struct failure *failure)
+{
+    const struct tune_request *r = &t->request;
+    const struct goal_options options
+        = {r->unwanted, r->unwanted_text, r->required.list, r->required.texts, r->required.count};
+    t->goals = user_goals_of(r->scenario, &options, r->arena);
+    /* Goals have a second budget. Objectives need so many runs that they also share the first. */
+    struct budget *first = &r->findings->budget;
+    const uint64_t shared = t->goals.objectives.count > 0 ? first->left / 2 : 0;
+    first->left -= shared;
+    const struct change_request request
+        = {r->scenario, r->scenario->seed,   first->total + shared,         CHANGE_STEPS_MAX,
+           &t->goals,   .limits = r->limits, .limit_count = r->limit_count, .jobs = r->jobs};
+    t->now->row = &t->table.written;
+    return change_table_open(&t->table, &request, failure);
 }
 
 bool tune_fits(const struct tune_request *request, struct failure *failure)
@@ -481,11 +469,13 @@ bool tune_fits(const struct tune_request *request, struct failure *failure)
 
 static bool try_settings(struct tune *t, struct failure *failure)
 {
-    if (!tune_is_other_incident(t))
-        return open_present(t, failure) && tune_seek_goals(t, GOAL_STEPS_MAX, failure)
-               && choose_settings(t, failure) && add_rows(t, failure);
-    t->best = t->now;
-    return open_present(t, failure);
+    t->best = t->base = t->now;
+    if (!open_present(t, failure) || tune_is_other_incident(t))
+        return !failure->set;
+    if (!choose_settings(t, failure) || !find_other_side(t, failure))
+        return false;
+    decide(t);
+    return tune_find_marks(t, failure) && add_rows(t, failure);
 }
 
 /* The answer can name `relaxed` and `longer`, and the fixes of other problems. Users who make
@@ -493,7 +483,7 @@ static bool try_settings(struct tune *t, struct failure *failure)
 static bool retest_rest(struct tune *t, struct failure *failure)
 {
     struct findings *f = t->request.findings;
-    const bool is_apart = tune_is_searched_apart(t, t->finding) && t->reason != REASON_OPTIONS;
+    const bool is_apart = is_searched_apart(t, t->finding) && t->reason != REASON_OPTIONS;
     bool fits;
     if (t->verdict == FIX_KEEP && t->other == NULL && tune_is_conditional(t)
         && !tune_retest(t, t->longer, failure))
@@ -528,6 +518,8 @@ bool tune_search(struct tune *t, struct failure *failure)
     choose_finding(t);
     if (tune_candidate_of(t, t->search->present) == NULL)
         return failure_set(failure, "out of memory");
+    if (!open_goals(t, failure))
+        return false;
     plan_kills(t, t->search->request.scenario);
     assumptions_add(&t->assumptions, r->arena, s,
                     COVERS_MACHINES | COVERS_WRITES | COVERS_TIMEOUTS
@@ -540,37 +532,27 @@ bool tune_search(struct tune *t, struct failure *failure)
         return false;
     if (budget_left_out(budget, PART_TIMEOUTS) && !choose_without_trials(t, failure))
         return false;
-    if (t->goals.arena == NULL && !tune_seek_goals(t, 0, failure))
-        return false;
-    t->rule = tune_rule_of(t);
-    t->verdict = tune_verdict_of(t->rule);
-    if (t->rule == TUNE_RULE_DEPOSES_LEADERS)
+    decide(t);
+    if (t->doubt == DOUBT_DEPOSALS)
         t->finding
             = findings_add(r->findings, &(struct finding){FINDING_CALM, PROBLEM_LEADER_CHANGES,
                                                           .text = tune_deposals_text(t)});
-    if (t->rule == TUNE_RULE_GOALS_HAVE_NO_SOLUTION || t->rule == TUNE_RULE_GOALS_NEED_EVENTS)
-        t->other = NULL;
     update_finding(t);
     if (!findings_fix(r->findings, failure) || !retest_rest(t, failure)
         || !tune_try_other_faults(t, failure))
         return false;
-    if (t->best != NULL && !tune_judge_goals(t, t->best, failure))
-        return false;
     if (t->best != NULL)
         t->rollout = rollout_of(t->search, t->best->fix, r->arena);
-    return tune_find_marks(t, failure) && arena_check(r->arena, failure);
+    return arena_check(r->arena, failure);
 }
 
 void tune_close(struct tune *t)
 {
     for (struct tune_candidate *c = t->now; c != NULL; c = c->next) {
         year_free(&c->year);
-        goal_sample_free(&c->goals);
         scenario_free(c->stored);
     }
-
     change_table_close(&t->table);
-    change_table_close(&t->of_why);
-    change_table_close(&t->for_goals);
+    change_table_close(&t->marks);
     fix_search_close(&t->examples);
 }

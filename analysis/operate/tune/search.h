@@ -1,33 +1,23 @@
-/* The answer of `tune`: the fix for the first finding (findings/findings.h), under the user's
- * conditions. A simulation can show that timeouts are too short, but not that real machines allow
- * shorter ones. So shorter timeouts need a reason from the user or from the system's vendor. The
- * result does not depend on the number of jobs. */
+/* The answer of `tune`: the fix for the first finding (findings/findings.h), and from there the
+ * search (explain/changes/search.h) for the user's goals and options. A simulation can show that
+ * timeouts are too short, but not that real machines allow shorter ones. So shorter timeouts need a
+ * reason from the user or the system's vendor. The result does not depend on the number of jobs. */
 #ifndef CONCLAVE_TUNE_SEARCH_H
 #define CONCLAVE_TUNE_SEARCH_H
 
-#include "analysis/compare/objectives/objective_runs.h"
 #include "analysis/explain/changes/table.h"
 #include "analysis/operate/advice/findings/retest.h"
 #include "analysis/operate/advice/fix/rollout.h"
 #include "analysis/operate/advice/testbed/requirements.h"
 #include "analysis/operate/advice/testbed/tolerance.h"
 #include "analysis/operate/tune/other_faults.h"
-#include "analysis/operate/tune/verdict.h"
 #include "analysis/operate/tune/year.h"
 #include "analysis/runner/assumptions.h"
 
 #define TUNE_ROWS_MAX 5u
 
-/* The conditions that a candidate does not meet. */
-enum unmet {
-    UNMET_TOLERANCE = 1 << 0,
-    UNMET_REQUIRE = 1 << 1,     /* --require, --for, or an objective */
-    UNMET_RANGE = 1 << 2,       /* --vary excludes it; only of the present settings */
-    UNMET_EXPECTATION = 1 << 3, /* it fails one that the present settings pass */
-    UNMET_SAFETY = 1 << 4,      /* it makes the scenario worse, or deposes healthy leaders */
-    UNMET_LEADER = 1 << 5,      /* nobody ever leads */
-    UNMET_OPTIONS = UNMET_TOLERANCE | UNMET_REQUIRE | UNMET_RANGE
-};
+/* The options are goals, too; their numbers follow those of the user's goals. */
+enum { GOAL_RIDE_OUT = 61, GOAL_LIMITS /* of --vary */ };
 
 /* How many runs a candidate has had. */
 enum depth { DEPTH_NONE, DEPTH_GLANCE, DEPTH_ROW /* enough to show it */, DEPTH_FULL };
@@ -35,17 +25,17 @@ enum depth { DEPTH_NONE, DEPTH_GLANCE, DEPTH_ROW /* enough to show it */, DEPTH_
 /* What `tune` knows about settings, beyond their problems. */
 struct tune_candidate {
     struct fix *fix;
-    sim_ns timeout;            /* see times_timeout() */
-    const char *ignored;       /* vendor's advice that it does not follow; or NULL */
-    bool is_short;             /* that advice is about the round trip */
-    const char *differs;       /* their advice for production, if it has another value; or NULL */
-    enum depth depth, checked; /* by tune_run(), and by tune_check() */
-    uint32_t unmet;
-    uint64_t failed[2]; /* expectations, in the whole scenario and around a failure */
-    struct requirement_tally *required; /* by --require; NULL before the first run */
-    struct goal_sample goals;           /* see tune_goals_of() */
-    const struct change_row *row;       /* of the search for goals; or NULL */
-    double preferred_sum;               /* the metric of --prefer */
+    sim_ns timeout;      /* see times_timeout() */
+    const char *ignored; /* vendor's advice that it does not follow; or NULL */
+    bool is_short;       /* that advice is about the round trip */
+    const char *differs; /* their advice for production, if it has another value; or NULL */
+    bool is_offered;     /* it is the fix of a finding, and has had its retests */
+    enum depth depth;
+    unsigned phases; /* at which it has met the stalls of --ride-out */
+    bool fails_ride_out;
+    const struct change_row *row; /* in the scenario as written; or NULL */
+    struct goal_result *trials;   /* by goal, with failures that `tune` adds; or NULL */
+    double preferred_sum;         /* the metric of --prefer */
     unsigned preferred_count;
     struct year year;
     struct tolerance tolerance; /* only of the rows */
@@ -80,6 +70,16 @@ enum tune_reason {
     REASON_VENDOR    /* the user has the defaults, and the vendor advises others for production */
 };
 
+/* Why settings that no finding speaks against are still not kept. */
+enum tune_doubt {
+    DOUBT_NONE,
+    DOUBT_GOAL,     /* it fails, and no search was possible, as after a violation */
+    DOUBT_DEPOSALS, /* only the runs of `tune` are long enough to show rare elections */
+    DOUBT_BUDGET,
+    DOUBT_LOGS,
+    DOUBT_OBJECTIVE
+};
+
 struct tune {
     struct tune_request request;
     struct fix_search *search;  /* of the scenario or of its calm cluster; it has all candidates */
@@ -89,38 +89,35 @@ struct tune {
     unsigned phases;            /* see tolerance.h; the same for all candidates */
     bool is_fast;               /* the network is one for which advice for production is meant */
 
-    enum tune_rule rule; /* that has decided */
     enum fix_verdict verdict;
     enum tune_reason reason;
+    enum tune_doubt doubt;
     struct tune_candidate *now; /* the first of the list of all candidates */
     /* Each can be NULL. */
     struct tune_candidate *best;             /* the one to choose, perhaps `now` */
     struct tune_candidate *other;            /* the other side of a trade-off */
     struct tune_candidate *relaxed;          /* would be chosen but for an expectation */
-    struct tune_candidate *unchecked;        /* with `is_over_budget`: the fix of the finding */
     struct tune_candidate *shorter, *longer; /* show the trade-off; without `best`, the extremes */
     struct tune_candidate *rows[TUNE_ROWS_MAX]; /* the shortest timeouts first */
     unsigned row_count;
 
     struct user_goals goals;
-    struct change_table for_goals;   /* the search for them */
-    struct tune_candidate *solution; /* that it has found; or NULL */
-    uint64_t goal_events; /* that are left for their runs, besides those of the findings */
+    struct change_table table;   /* the search for them and for the options */
+    struct tune_candidate *base; /* to which it adds its moves */
+    bool is_solved;              /* `best` meets the goals that the present settings fail */
+    bool shortens;               /* it looks for the shortest timeouts that meet the goals */
+    unsigned refusals;
     struct assumptions assumptions;
     /* A scenario without faults gets a killed and a crashed leader wherever it runs as a whole. */
     struct fix_changes kills;
-    const char *limit; /* what is wrong with longer settings; or NULL */
 
     struct advice_set advice; /* `best`, and the fixes of the other problems */
     struct rollout rollout;   /* of `best` */
     struct other_faults other_faults;
 
     /* See marks.h. */
-    struct problem_table marks;     /* of settings that the answer keeps */
-    struct problem_row storm;       /* that remains with `best`, beside another problem */
-    struct change_table of_why;     /* of the scenario as written */
-    const struct change_row *taken; /* its row that has become `best`; or NULL */
-    struct change_table table;      /* of the scenario with `best` */
+    struct change_table marks;      /* of the scenario with `best` */
+    const struct change_row *taken; /* its row that has become `best` or `other`; or NULL */
 };
 
 /* Whether `tune` can answer for this scenario. False: *failure says why. */
@@ -134,6 +131,10 @@ bool tune_has_problem(const struct tune *t);
 /* Whether the runs lack the incident or the settings of the real cluster. Then the answer
  * recommends no value. */
 bool tune_is_other_incident(const struct tune *t);
+/* Whether the answer keeps the settings only if the machines never stall, and names `longer`. */
+bool tune_is_conditional(const struct tune *t);
+/* Whether the user gave --ride-out, --require, --for, --prefer or --vary. */
+bool tune_has_options(const struct tune_request *request);
 /* Whether files and databases get `kills`, because the scenario alone would show nothing. */
 bool tune_adds_kills(const struct tune *t);
 /* Writes what files and databases change in the user's scenario so that their runs show something,

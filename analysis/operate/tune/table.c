@@ -25,10 +25,7 @@ static const char *settings_cell(const struct tune *t, const struct tune_candida
         if (shown)
             fprintf(out, "%s%s", i == 0 ? "" : " / ", c != NULL ? tune_value_of(c, s) : s->name);
     }
-    bool has_more = false;
-    for (unsigned i = 0; c != NULL && i < c->fix->changes.count; i++)
-        has_more |= tune_setting_of(t, c->fix->changes.list[i].key) == NULL;
-    fputs(has_more ? ", and the fix" : "", out);
+    fputs(c != NULL && tune_has_other_changes(t, c) ? ", and the fix" : "", out);
     return builder_close(&b);
 }
 
@@ -47,6 +44,10 @@ static void add_row(struct grid *g, const struct tune *t, const struct tune_cand
     const char *weakest
         = isinf(shortest) ? "all kinds" : stall_type_words[tolerance_weakest(&c->tolerance)];
     const bool runs = tune_shows_runs(t), years = tune_knows_years(t);
+    const char *least = !runs && tune_misses_elections(c) ? "≥ " : "";
+    const struct phrase down = tune_time(runs ? impact[PROBLEM_OUTAGE] : tune_time_down(c), "");
+    const struct phrase changes
+        = fix_number(runs ? impact[PROBLEM_LEADER_CHANGES] : tune_changes_a_year(c));
     GRID_ROW(g, tune_row_mark(t, c),
              c->fix->testbed.elects
                  ? phrase_format("%s (%s)", tune_time(shortest, "any").text, weakest).text
@@ -56,10 +57,8 @@ static void add_row(struct grid *g, const struct tune *t, const struct tune_cand
                                       : "no",
              tune_time(c->fix->crash.median, "down").text,
              tune_has_bound(t, c) ? tune_bound(c).text : "-",
-             runs || years ? TIME(runs ? impact[PROBLEM_OUTAGE] : tune_time_down(c)) : "",
-             runs || years
-                 ? fix_number(runs ? impact[PROBLEM_LEADER_CHANGES] : tune_changes_a_year(c)).text
-                 : "",
+             runs || years ? phrase_format("%s%s", least, down.text).text : "",
+             runs || years ? phrase_format("%s%s", least, changes.text).text : "",
              fix_number(c->year.messages_per_second).text, settings_cell(t, c));
 }
 

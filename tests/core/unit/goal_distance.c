@@ -55,8 +55,8 @@ Test(goal_distance, leaving_nothing_to_measure_is_worse_than_failing)
 {
     const struct goal_result now = {.state = GOAL_FAILS, .distance = 2}, untested = {0};
     const struct goal_score score = goals_judge(&now, &untested, 1, true);
-    cr_expect(score.misses && score.distance > 2);
-    cr_expect_not(goals_judge(&untested, &untested, 1, true).misses);
+    cr_expect(score.missed == 1 && score.distance > 2);
+    cr_expect_eq(goals_judge(&untested, &untested, 1, true).missed, 0);
 }
 
 Test(goal_distance, an_undecided_objective_is_neither_met_nor_missed)
@@ -64,19 +64,38 @@ Test(goal_distance, an_undecided_objective_is_neither_met_nor_missed)
     const struct goal_result now = {.state = GOAL_FAILS, .distance = 2},
                              open = {.state = GOAL_OPEN};
     const struct goal_score score = goals_judge(&now, &open, 1, true);
-    cr_expect(score.is_open && !score.misses);
+    cr_expect(score.is_open && score.missed == 0);
     cr_expect_float_eq(score.distance, DISTANCE_LEAST, 1e-9);
     cr_expect_float_eq(goals_judge(&now, &open, 1, false).distance, 0, 1e-9);
-    cr_expect(distance_of_doubt(2, 3) <= 0
-              && distance_of_doubt(2.9, 3) > distance_of_doubt(2.5, 3));
+    cr_expect(distance_of_doubt(2, 2.9, 3) <= 0 && distance_of_doubt(0, 9, 3) <= 0);
+    cr_expect_float_eq(distance_of_doubt(2.5, 3.5, 3), DISTANCE_LEAST / 2, 1e-9);
+    cr_expect_float_eq(distance_of_doubt(2, INFINITY, 3), DISTANCE_LEAST, 1e-9);
 }
 
-Test(goal_distance, the_smallest_change_wins_only_among_the_nearest)
+Test(goal_distance, a_smaller_change_must_be_about_as_near)
 {
-    const struct goal_row rows[] = {{0.01, 0}, {0, 2}, {0, 1}, {0, 1}};
-    const struct goal_row near[] = {{1, 2}, {1.02, 1}, {1.2, 0}}, out = {INFINITY, 0};
-    cr_expect_eq(goals_choose(rows, 4), 2);
-    cr_expect_eq(goals_choose(near, 3), 1);
-    cr_expect_eq(goals_choose(&out, 1), 1);
-    cr_expect(goals_gain(1, 0.9) && !goals_gain(1, 0.95));
+    cr_expect(goals_are_near(1.05, 1, 0) && !goals_are_near(1.2, 1, 0));
+    cr_expect(goals_are_near(9.1, 9, FIX_EQUAL) && !goals_are_near(9.2, 9, FIX_EQUAL));
+    cr_expect_not(goals_are_near(0.01, 0, FIX_EQUAL), "only a solution is as good as a solution");
+}
+
+Test(goal_distance, a_fix_comes_before_a_partial_one_and_that_before_a_trade_off)
+{
+    static const struct problem_effect best_first[] = {
+        {0.1, .is_gone = true, .is_halved = true, .helps = true},
+        {0.2, .is_halved = true, .helps = true},
+        {0.5, .is_halved = true, .helps = true},
+        {0, .is_gone = true, .is_halved = true, .helps = true, .has_drawback = true},
+        {0.4, .is_halved = true, .helps = true, .has_drawback = true},
+        {1, .helps = true},
+        {.left = 0.7},
+        {.left = 1},
+    };
+    double last = -1;
+    for (size_t i = 0; i < sizeof best_first / sizeof *best_first; i++) {
+        const struct goal_score score = goals_judge_problem(best_first[i]);
+        cr_expect_gt(score.distance + score.cost, last + FIX_EQUAL, "effect %zu", i);
+        cr_expect_eq(score.missed == 0, best_first[i].is_gone);
+        last = score.distance + score.cost;
+    }
 }

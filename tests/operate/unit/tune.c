@@ -39,11 +39,12 @@ static void close_space(struct opened *o)
     document_free(o->document);
 }
 
-static const char *value(const struct opened *o, const struct tune_point *point, unsigned setting)
+/* The value of a setting if the first dimension is multiplied; NULL if it is beyond its limits. */
+static const char *value(const struct opened *o, double factor, unsigned setting)
 {
     static char text[TUNE_VALUE_MAX];
-    cr_assert(tune_value(&o->space, point, setting, text));
-    return text;
+    return tune_value(&o->space, o->space.dimensions[0].settings, factor, setting, text) ? text
+                                                                                         : NULL;
 }
 
 Test(tune, every_algorithm_that_names_settings_can_be_tuned)
@@ -81,13 +82,12 @@ Test(tune, the_values_of_a_system_are_whole_numbers_that_people_type)
     struct opened o;
     open_space_of(&o, "system", "etcd", NULL, 0);
     cr_expect_str_eq(o.space.settings[1].key, "etcd.election-timeout");
-    cr_expect_str_eq(value(&o, &(struct tune_point){.steps = {0}}, 1), "1000");
-    cr_expect_str_eq(value(&o, &(struct tune_point){.steps = {-2}}, 1), "700");
-    cr_expect_str_eq(value(&o, &(struct tune_point){.steps = {-2}}, 0), "70");
-    cr_expect_str_eq(value(&o, &(struct tune_point){.steps = {-2, -4}}, 0), "35");
+    cr_expect_str_eq(value(&o, 1, 1), "1000");
+    cr_expect_str_eq(value(&o, 0.71, 1), "700");
+    cr_expect_str_eq(value(&o, 0.71, 0), "70");
     close_space(&o);
     open_space_of(&o, "system", "consul", NULL, 0);
-    cr_expect_str_eq(value(&o, &(struct tune_point){.steps = {-5}}, 0), "2");
+    cr_expect_str_eq(value(&o, 0.42, 0), "2");
     close_space(&o);
 }
 
@@ -95,24 +95,20 @@ Test(tune, limits_of_a_system_can_do_without_units)
 {
     static const char *const limits[] = {"etcd.election-timeout=500..2s"};
     struct opened o;
-    char text[TUNE_VALUE_MAX];
     open_space_of(&o, "system", "etcd", limits, 1);
-    cr_expect(tune_value(&o.space, &(struct tune_point){.steps = {2}}, 1, text));
-    cr_expect_not(tune_value(&o.space, &(struct tune_point){.steps = {8}}, 1, text));
-    cr_expect_not(tune_value(&o.space, &(struct tune_point){.steps = {-8}}, 1, text));
+    cr_expect_not_null(value(&o, 1.4, 1));
+    cr_expect_null(value(&o, 4, 1));
+    cr_expect_null(value(&o, 0.25, 1));
     close_space(&o);
 }
 
-Test(tune, a_heartbeat_changes_with_its_timeout_and_alone)
+Test(tune, a_heartbeat_changes_with_its_timeout)
 {
     struct opened o;
     open_space(&o, "raft", NULL, 0);
-    cr_expect_str_eq(value(&o, &(struct tune_point){.steps = {0}}, 0), "150ms..300ms");
-    cr_expect_str_eq(value(&o, &(struct tune_point){.steps = {4}}, 0), "300ms..600ms");
-    cr_expect_str_eq(value(&o, &(struct tune_point){.steps = {4}}, 1), "150ms");
-    cr_expect_str_eq(value(&o, &(struct tune_point){.steps = {4, -8}}, 0), "300ms..600ms");
-    cr_expect_str_eq(value(&o, &(struct tune_point){.steps = {4, -8}}, 1), "38ms");
-    cr_expect_str_eq(value(&o, &(struct tune_point){.steps = {0, 0, 1}}, 2), "true");
+    cr_expect_str_eq(value(&o, 1, 0), "150ms..300ms");
+    cr_expect_str_eq(value(&o, 2, 0), "300ms..600ms");
+    cr_expect_str_eq(value(&o, 2, 1), "150ms");
     close_space(&o);
 }
 
@@ -120,12 +116,11 @@ Test(tune, limits_leave_out_what_is_beyond_them_and_every_other_setting)
 {
     static const char *const limits[] = {"raft.election_timeout=200ms..1s"};
     struct opened o;
-    char text[TUNE_VALUE_MAX];
     open_space(&o, "raft", limits, 1);
     cr_expect_eq(o.space.dimension_count, 1);
-    cr_expect(tune_value(&o.space, &(struct tune_point){.steps = {2}}, 0, text));
-    cr_expect_not(tune_value(&o.space, &(struct tune_point){.steps = {-2}}, 0, text));
-    cr_expect_not(tune_value(&o.space, &(struct tune_point){.steps = {16}}, 0, text));
+    cr_expect_not_null(value(&o, 1.4, 0));
+    cr_expect_null(value(&o, 0.71, 0));
+    cr_expect_null(value(&o, 16, 0));
     close_space(&o);
 }
 

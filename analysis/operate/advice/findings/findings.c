@@ -109,23 +109,10 @@ static bool search_trial(struct findings *f, struct finding *one, struct failure
                                         .limit_count = f->request.limit_count};
     if (one->search == NULL)
         return arena_check(f->request.arena, failure);
-    if (!fix_search_run(one->search, &request, failure) || !findings_retest_search(f, one, failure))
+    if (!fix_search_open(one->search, &request, failure) || !findings_search(f, one, failure))
         return false;
     take_result(one);
     return true;
-}
-
-/* A fix of another finding comes first, so that the user gets few changes. */
-static bool find_goal_fix(struct findings *f, struct finding *one, struct failure *failure)
-{
-    one->fix = NULL;
-    for (const struct finding *other = f->first; other != NULL; other = other->next)
-        if (other != one && other->fix != NULL && !other->is_normal
-            && !goal_try(f->home, &one->goal, other->fix, &one->fix, failure))
-            return false;
-    one->is_minor = one->fix != NULL;
-    return goal_search(f->home, &one->goal, &one->fix, failure)
-           && (one->fix == NULL || findings_retest_choice(f, one->fix, one->problem, failure));
 }
 
 static bool search_goal(struct findings *f, struct finding *one, struct failure *failure)
@@ -140,13 +127,7 @@ static bool search_goal(struct findings *f, struct finding *one, struct failure 
     one->is_goal_waived = one->acceptance != ACCEPT_NEVER
                           && (!is_the_users || budget_left_out(&f->budget, PART_DEFAULTS));
     one->is_normal = is_normal(one);
-    if (one->is_normal)
-        return true;
-    do {
-        if (!find_goal_fix(f, one, failure))
-            return false;
-    } while (one->fix != NULL && one->fix->last.result == RETEST_ADDS_PROBLEM);
-    return true;
+    return one->is_normal || findings_search_goal(f, one, failure);
 }
 
 static bool search_finding(struct findings *f, struct finding *one, struct failure *failure)
@@ -158,7 +139,7 @@ static bool search_finding(struct findings *f, struct finding *one, struct failu
         return search_goal(f, one, failure);
     if (one->follows != NULL || one->search == NULL)
         return true;
-    if (!fix_search_continue(one->search, failure) || !findings_retest_search(f, one, failure))
+    if (!findings_search(f, one, failure))
         return false;
     take_result(one);
     return true;

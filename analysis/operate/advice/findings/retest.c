@@ -4,7 +4,6 @@
 #include "analysis/operate/advice/fix/measure.h"
 #include "analysis/operate/advice/fix/retest.h"
 
-#define SEARCHES_MAX 5u /* for one finding */
 #define USUAL_SIZE 5u /* each further member mitigates some problem, so the advice needs a limit */
 
 /* ---- One fix --------------------------------------------------------------------------------- */
@@ -106,17 +105,32 @@ bool findings_retest_choice(struct findings *f, struct fix *c, enum problem_kind
 
 /* ---- The fixes of a search ------------------------------------------------------------------- */
 
-static bool drop_failing(struct findings *f, const struct finding *one, struct failure *failure)
+struct retesting {
+    struct findings *findings;
+    const struct finding *one;
+};
+
+static bool retest(void *context, struct fix *c, struct failure *failure)
+{
+    const struct retesting *r = context;
+    return r->one->goal.kind == GOAL_NONE
+               ? findings_retest_fix(r->findings, r->one, c, failure)
+               : findings_retest_choice(r->findings, c, r->one->problem, failure);
+}
+
+bool findings_search(struct findings *f, const struct finding *one, struct failure *failure)
 {
     struct fix_search *search = one->search;
-    unsigned kept = 0;
+    search->retest = retest;
+    search->context = &(struct retesting){f, one};
+    if (!fix_search_continue(search, failure))
+        return false;
+    /* Only now is it known whether a year of stalls is normal. */
     for (unsigned i = 0; i < search->count; i++) {
-        if (!findings_retest_fix(f, one, search->list[i], failure))
-            return false;
-        if (!retests_refute(&search->list[i]->last))
-            search->list[kept++] = search->list[i];
+        struct retests *all = &search->list[i]->last;
+        all->is_normal = search->is_normal;
+        all->result = retests_result(all);
     }
-    fix_search_truncate(search, kept);
     /* `survive` does not print the note. */
     if (search->note != NULL && f->request.runs_scenario
         && !findings_retest_fix(f, one, search->note, failure))
@@ -126,18 +140,22 @@ static bool drop_failing(struct findings *f, const struct finding *one, struct f
     return true;
 }
 
-bool findings_retest_search(struct findings *f, const struct finding *one, struct failure *failure)
+/* A fix of another finding comes first, so that the user gets few changes. */
+bool findings_search_goal(struct findings *f, struct finding *one, struct failure *failure)
 {
-    struct fix_search *search = one->search;
-    for (unsigned round = 1; round < SEARCHES_MAX && search->count > 0; round++) {
-        if (!findings_retest_fix(f, one, search->list[0], failure))
-            return false;
-        if (!retests_refute(&search->list[0]->last))
-            break;
-        if (!fix_search_repeat(search, failure))
-            return false;
-    }
-    return drop_failing(f, one, failure);
+    struct fix *others[ADVICE_FIXES_MAX];
+    size_t count = 0;
+    for (const struct finding *other = f->first; other != NULL; other = other->next)
+        if (other->fix != NULL && !other->is_normal && count < ADVICE_FIXES_MAX)
+            others[count++] = other->fix;
+    one->search->retest = retest;
+    one->search->context = &(struct retesting){f, one};
+    if (!goal_search(one->search, &one->goal, others, count, &one->fix, failure))
+        return false;
+    one->is_minor = false;
+    for (size_t i = 0; i < count && one->fix != NULL; i++)
+        one->is_minor |= fix_changes_are_equal(&others[i]->changes, &one->fix->changes);
+    return true;
 }
 
 /* ---- Together -------------------------------------------------------------------------------- */

@@ -13,9 +13,10 @@ bool findings_retest_fix(struct findings *f, const struct finding *one, struct f
  * for it. It only must add no problem to the scenario. */
 bool findings_retest_choice(struct findings *f, struct fix *c, enum problem_kind against,
                             struct failure *failure);
-/* Retests the fixes that the finding's search has listed, and drops those that fail. If the best
- * one fails, the search goes on without it. */
-bool findings_retest_search(struct findings *f, const struct finding *one, struct failure *failure);
+/* Lets the finding's open search look for fixes, each of which must pass its retests. */
+bool findings_search(struct findings *f, const struct finding *one, struct failure *failure);
+/* The same for the finding's goal. Sets one->fix, and one->is_minor if it is another finding's. */
+bool findings_search_goal(struct findings *f, struct finding *one, struct failure *failure);
 
 #define ADVICE_FIXES_MAX 16u
 

@@ -4,6 +4,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/explain/changes/moves.h"
+#include "analysis/explain/changes/probes.h"
 #include "analysis/operate/advice/fix/measure.h"
 #include "scenarios/language/advice/intervals.h"
 #include "sim/cluster/needs.h"
@@ -34,100 +35,96 @@ static bool have_same_effect(const struct scenario *a, const struct scenario *b)
     return true;
 }
 
-static bool add_remedy(struct fix *c, const struct remedy *remedy)
-{
-    if (c->remedies[1] != NULL || c->remedies[0] == remedy)
-        return false;
-    c->remedies[c->remedies[0] != NULL] = remedy;
-    for (unsigned i = 0; i < remedy->changes.count; i++)
-        if (!fix_changes_add(&c->changes, remedy->changes.list[i]))
-            return false;
-    return true;
-}
-
-static bool add_timeouts(struct fix_search *search, struct fix *c, const struct tune_point *point)
-{
-    char values[TUNE_SETTINGS_MAX][TUNE_VALUE_MAX];
-    struct override changes[TUNE_SETTINGS_MAX];
-    const int count = tune_changes(&search->space, point, values, changes);
-    c->point = *point;
-    for (int i = 0; i < count; i++) {
-        changes[i].value = builder_format(&search->arena, "%s", changes[i].value);
-        if (!fix_changes_add(&c->changes, changes[i]))
-            return false;
-    }
-    return count >= 0;
-}
-
-static bool is_moved(const struct tune_point *point)
-{
-    for (unsigned i = 0; i < TUNE_SETTINGS_MAX; i++)
-        if (point->steps[i] != 0)
-            return true;
-    return point->stretch > 0;
-}
-
-bool fix_make(struct fix_search *search, const struct fix *base, const struct remedy *remedy,
-              const struct tune_point *point, struct fix **made, struct failure *failure)
+bool fix_with_changes(struct fix_search *search, const struct fix_changes *changes,
+                      struct fix **made, struct failure *failure)
 {
     const struct scenario *present = search->request.scenario;
-    struct fix c = {0}, **last = &search->present;
-    bool fits = true;
-    *made = NULL;
-    for (unsigned i = 0; base != NULL && i < 2 && base->remedies[i] != NULL; i++)
-        fits = fits && add_remedy(&c, base->remedies[i]);
-    fits = fits && (remedy == NULL || add_remedy(&c, remedy));
-    if (point == NULL && base != NULL && is_moved(&base->point))
-        point = &base->point;
-    if (!fits || (point != NULL && !add_timeouts(search, &c, point)) || search->arena.failed)
-        return arena_check(&search->arena, failure);
-    c.scenario = change_apply(present, &c.changes, &search->arena);
-    if (c.scenario == NULL)
-        return c.changes.count > 0 ? arena_check(&search->arena, failure)
-                                   : failure_set(failure, "out of memory");
-    while (*last != NULL && !have_same_effect((*last)->scenario, c.scenario))
+    struct fix **last = &search->present;
+    while (*last != NULL && !fix_changes_are_equal(&(*last)->changes, changes))
         last = &(*last)->next;
-    c.waits = times_timeout(c.scenario) > times_timeout(present);
-    /* Only new timeouts are refused for a warning. Remedies are documented, and get trials. */
-    const bool is_new_point = *last == NULL && point != NULL && c.changes.count > 0;
-    const bool warned
-        = is_new_point && change_adds_warning(c.scenario, base != NULL ? base->scenario : present);
-    if (*last == NULL && !warned && (*last = arena_take(&search->arena, sizeof c)) != NULL) {
-        **last = c;
+    struct scenario *s = *last == NULL ? change_apply(present, changes, &search->arena) : NULL;
+    if (s != NULL && (*last = arena_take(&search->arena, sizeof **last)) != NULL) {
+        **last = (struct fix){*changes, .waits = times_timeout(s) > times_timeout(present),
+                              .scenario = s};
         crashes_add(search->request.crashes, &(*last)->changes, &(*last)->crash);
     } else {
-        scenario_free(c.scenario);
+        scenario_free(s);
     }
     *made = *last;
     return arena_check(&search->arena, failure);
 }
 
-static struct fix *find_changes(struct fix *c, const struct fix_changes *changes)
+bool fix_make(struct fix_search *search, const struct remedy *moves, struct fix **made,
+              struct failure *failure)
 {
-    while (c != NULL && !fix_changes_are_equal(&c->changes, changes))
-        c = c->next;
-    return c;
+    const struct remedy *remedies[REMEDY_PARTS_MAX] = {NULL};
+    unsigned count = 0;
+    for (const struct remedy *const *part = moves->parts; *part != NULL; part++)
+        if ((*part)->factor == 0)
+            remedies[count++] = *part;
+    *made = NULL;
+    if (count <= 2 && !fix_with_changes(search, &moves->changes, made, failure))
+        return false;
+    struct fix *c = *made;
+    if (c != NULL && c->moves == NULL) {
+        memcpy(c->remedies, remedies, sizeof c->remedies);
+        c->moves = moves;
+        c->is_scaled = moves->factor > 0;
+    }
+    return true;
 }
 
-bool fix_with_changes(struct fix_search *search, const struct fix_changes *changes,
-                      struct fix **made, struct failure *failure)
+bool fix_of_defaults(struct fix_search *search, struct fix **made, struct failure *failure)
+{
+    const struct remedy *defaults = search->suspects.defaults;
+    *made = NULL;
+    if (defaults != NULL && !fix_with_changes(search, &defaults->changes, made, failure))
+        return false;
+    if (*made != NULL && have_same_effect((*made)->scenario, search->present->scenario))
+        *made = NULL;
+    if (*made != NULL && (*made)->moves == NULL)
+        (*made)->remedies[0] = defaults;
+    return true;
+}
+
+static bool is_sensible(const struct fix_search *search, const struct fix *c)
 {
     const struct scenario *present = search->request.scenario;
-    *made = find_changes(search->present, changes);
-    if (*made == NULL)
-        *made = find_changes(search->others, changes);
-    if (*made != NULL)
-        return true;
-    struct scenario *s = change_apply(present, changes, &search->arena);
-    *made = s != NULL ? arena_take(&search->arena, sizeof **made) : NULL;
-    if (*made == NULL) {
-        scenario_free(s);
-        return arena_check(&search->arena, failure);
-    }
-    **made = (struct fix){*changes, .waits = times_timeout(s) > times_timeout(present),
-                          .scenario = s, .impact = search->present->impact, .next = search->others};
-    search->others = *made;
+    /* The system's remedies are documented, and get trials, so a warning does not count. */
+    if ((c->is_scaled || fix_causes(c) != NULL) && change_adds_warning(c->scenario, present))
+        return false;
+    return search->request.limit_count > 0 || times_timeout(c->scenario) == times_timeout(present)
+           || range_place_of(&search->range, c->scenario) == RANGE_INSIDE;
+}
+
+bool fix_of_row(struct fix_search *search, const struct search *rows, struct search_row *row,
+                struct failure *failure)
+{
+    struct fix *c;
+    if (!fix_make(search, &row->remedy, &c, failure))
+        return false;
+    row->score.is_out = c == NULL || c->is_too_costly || !is_sensible(search, c);
+    for (const struct search_row *other = &rows->present; !row->score.is_out && other != row;
+         other = other->next)
+        row->score.is_out
+            = other->data != NULL
+              && have_same_effect(((struct fix *) other->data)->scenario, c->scenario);
+    row->data = row->score.is_out ? NULL : c;
     return true;
+}
+
+struct search fix_rows_of(struct fix_search *search)
+{
+    return (struct search){search->request.scenario, .steps = 2, .equal = FIX_EQUAL,
+                           .arena = &search->arena, .present.data = search->present};
+}
+
+void fix_add_remedies(const struct fix_search *search, struct search *rows, enum remedy_kind kind,
+                      uint32_t problems)
+{
+    for (const struct remedy *r = search->remedies.first; r != NULL; r = r->next)
+        if (r->kind == kind && (r->meant_for & problems) != 0)
+            search_add_move(rows, r);
 }
 
 void fix_close_list(struct fix *first)
@@ -140,18 +137,9 @@ void fix_close_list(struct fix *first)
     }
 }
 
-bool fix_is_sensible(const struct fix_search *search, const struct fix *c)
-{
-    const struct scenario *present = search->request.scenario;
-    if (fix_causes(c) != NULL && change_adds_warning(c->scenario, present))
-        return false;
-    return search->request.limit_count > 0 || times_timeout(c->scenario) == times_timeout(present)
-           || range_place_of(&search->range, c->scenario) == RANGE_INSIDE;
-}
-
 bool fix_grows(const struct fix *fix)
 {
-    return fix->remedies[0] != NULL && fix->remedies[0]->kind == REMEDY_GROWS;
+    return fix->moves != NULL && fix->moves->kind == REMEDY_GROWS;
 }
 
 bool fix_compares_failovers(const struct fix_search *search)
@@ -172,7 +160,7 @@ bool fix_allows_split_brain(const struct fix_search *search, const struct fix *c
 
 bool fix_weakens(const struct fix *fix)
 {
-    return fix->remedies[0] != NULL && fix->remedies[0]->kind == REMEDY_WEAKENS;
+    return fix->moves != NULL && fix->moves->kind == REMEDY_WEAKENS;
 }
 
 const struct fix_changes *fix_causes(const struct fix *fix)
@@ -202,7 +190,7 @@ static bool is_at_upper_end(const struct fix_search *search)
            && 1.25 * range->present >= range->longest;
 }
 
-unsigned fix_list_steps(const struct fix_search *search, struct tune_point steps[FIX_STEPS_MAX])
+void fix_add_timeouts(struct fix_search *search, struct search *rows)
 {
     static const double factors[] = {1.5, 2, 3, 5, 7, 10};
     const size_t each = sizeof factors / sizeof *factors;
@@ -212,20 +200,17 @@ unsigned fix_list_steps(const struct fix_search *search, struct tune_point steps
     /* A vote needs two syncs, and a member can time out after half of its longest timeout. */
     const double vote = 4 * (double) times_usual_sync(search->request.scenario) / range->standard;
     const double bottom = limit > 0 ? 0 : fmax(range->shortest, vote) / range->present;
-    unsigned count = 0;
-    if (limit == 0 && is_at_upper_end(search))
-        return 0;
-    for (size_t i = 0; top > 1.05 && tune_timeout(&search->space) != NULL && count < FIX_STEPS_MAX;
-         i++) {
+    if ((limit == 0 && is_at_upper_end(search)) || tune_timeout(&search->space) == NULL)
+        return;
+    for (size_t i = 0, is_last = top <= 1.05; !is_last && i < 4 * each; i++) {
         const size_t decade = i / each;
         const double factor = factors[i % each] * pow(10, (double) decade);
-        const bool last = factor > top / 1.1;
-        if (last || factor >= bottom)
-            steps[count++] = (struct tune_point){.stretch = last ? top : factor};
-        if (last)
-            break;
+        is_last = factor > top / 1.1;
+        const struct remedy r = tune_scale(&search->space, search->space.dimensions[0].settings,
+                                           is_last ? top : factor, &search->arena);
+        if (is_last || factor >= bottom)
+            search_add_move(rows, remedies_add(&(struct remedies){.arena = &search->arena}, &r));
     }
-    return count;
 }
 
 /* ---- Failover samples of several searches ---------------------------------------------------- */

@@ -160,8 +160,8 @@ struct evaluation fix_evaluate(const struct impact *before, const struct impact 
     const double was = impact_lost_time(before, weights);
     const double slower
         = isinf(after->crash) || isinf(before->crash) ? 0 : after->crash - before->crash;
-    v.lost_time = impact_lost_time(after, weights);
-    v.gain = was - v.lost_time - (waits ? weights->crashes * slower : 0);
+    const double lost_time = impact_lost_time(after, weights);
+    v.gain = was - lost_time - (waits ? weights->crashes * slower : 0);
     /* A cluster that is still starting, or still waiting, has not met the faults. */
     if (after->late <= before->late + LATE_SHARE)
         measure_effect(&v, before, after, weights);
@@ -171,8 +171,8 @@ struct evaluation fix_evaluate(const struct impact *before, const struct impact 
     }
     /* Reject a partial fix that doubles the outages: the next `tune` would advise to undo it. */
     const bool doubles_outages = before->of[PROBLEM_OUTAGE] <= MOST * after->of[PROBLEM_OUTAGE];
-    if (!severe && v.left > FIX_EQUAL && doubles_outages && v.lost_time > was)
-        return (struct evaluation){RATING_NOTHING, .left = 1, .lost_time = v.lost_time};
+    if (!severe && v.left > FIX_EQUAL && doubles_outages && lost_time > was)
+        return (struct evaluation){RATING_NOTHING, .left = 1};
     if ((v.removes & to_fix) == 0) {
         v.rating = v.left < 1 - FIX_EQUAL ? RATING_LITTLE : RATING_NOTHING;
         return v;
@@ -199,30 +199,21 @@ struct evaluation fix_evaluate(const struct impact *before, const struct impact 
     return v;
 }
 
-bool fix_is_better(const struct evaluation *later, const struct evaluation *earlier)
+struct problem_effect fix_effect_of(const struct impact *before, const struct weights *weights,
+                                    const struct evaluation *v)
 {
-    const uint32_t a = worst_of(later->removes & SEVERE_PROBLEMS),
-                   b = worst_of(earlier->removes & SEVERE_PROBLEMS);
-    if (later->rating != earlier->rating)
-        return later->rating > earlier->rating;
-    if (a != b)
-        return b == 0 || (a != 0 && a < b);
-    /* Trade-offs against a safety problem are compared only by how much of it remains. */
-    if (later->rating == RATING_TRADE_OFF && (a & ~AVAILABILITY_PROBLEMS) != 0)
-        return later->left < earlier->left - FIX_EQUAL;
-    if (later->is_whole != earlier->is_whole)
-        return later->is_whole;
-    if (!later->is_whole && later->left <= earlier->left
-        && later->lost_time < MOST * earlier->lost_time)
-        return true;
-    return later->left < earlier->left - FIX_EQUAL;
+    const uint32_t severe = impact_abnormal_problems(before, weights) & SEVERE_PROBLEMS;
+    const bool helps = v->rating >= RATING_TRADE_OFF;
+    const bool is_halved = helps && (severe == 0 || (v->removes & worst_of(severe)) != 0);
+    return (struct problem_effect){v->left, helps && v->is_whole, is_halved, helps,
+                                   is_halved && v->rating == RATING_TRADE_OFF};
 }
 
 enum fix_verdict fix_verdict_of(const struct impact *before, const struct weights *weights,
                                 const struct evaluation *best)
 {
     const uint32_t severe = impact_abnormal_problems(before, weights) & SEVERE_PROBLEMS;
-    if (best == NULL || (severe != 0 && (best->removes & worst_of(severe)) == 0))
+    if (best == NULL || !fix_effect_of(before, weights, best).is_halved)
         return severe != 0 || weights->abnormal != 0 ? FIX_NO_FIX : FIX_KEEP;
     if (best->rating == RATING_FIX)
         return FIX_CHOOSE;

@@ -1,8 +1,10 @@
-/* Evaluates a candidate against the present settings, and derives the verdict. These functions only
- * compare numbers. Times are in seconds. */
+/* Finds the problems that are not normal, and what a candidate does to them. The judge
+ * (explain/changes/distance.h) compares the candidates. These functions only compare numbers. Times
+ * are in seconds. */
 #ifndef CONCLAVE_ADVICE_FIX_EVALUATION_H
 #define CONCLAVE_ADVICE_FIX_EVALUATION_H
 
+#include "analysis/explain/changes/distance.h"
 #include "analysis/explain/changes/remedies.h"
 #include "analysis/problems/problems.h"
 
@@ -18,9 +20,6 @@
 enum fix_verdict { FIX_VERDICTS(FIX_VERDICT_ENUM) FIX_VERDICT_COUNT };
 #undef FIX_VERDICT_ENUM
 extern const char *const fix_verdict_keys[FIX_VERDICT_COUNT];
-
-/* Two changes are equally good if they differ by at most this share of a problem. */
-#define FIX_EQUAL 0.15
 
 /* The measured problems of one set of settings. */
 struct impact {
@@ -82,7 +81,6 @@ struct evaluation {
     uint32_t removes; /* PROBLEM_BIT() of each problem that loses at least half of its size */
     double left;      /* the share of the problem that remains */
     bool is_whole;    /* so little remains that no other change needs to be tried */
-    double lost_time; /* that remains */
     double gain;      /* in lost time, including the failovers of `crashes` */
 };
 
@@ -97,8 +95,8 @@ double impact_lost_time(const struct impact *impact, const struct weights *weigh
 /* `waits`: the change makes timeouts longer. */
 struct evaluation fix_evaluate(const struct impact *before, const struct impact *after,
                                const struct weights *weights, bool waits);
-/* Whether a later candidate is clearly better than an earlier one. */
-bool fix_is_better(const struct evaluation *later, const struct evaluation *earlier);
+struct problem_effect fix_effect_of(const struct impact *before, const struct weights *weights,
+                                    const struct evaluation *v);
 /* `best` is NULL if no change is worth a trade-off. Never returns FIX_CANNOT_TELL. */
 enum fix_verdict fix_verdict_of(const struct impact *before, const struct weights *weights,
                                 const struct evaluation *best);

@@ -27,7 +27,7 @@ bool fidelity_lacks_settings(const struct fix_search *search, const struct fix *
         return false;
     return change_rests_on_guess(search->request.scenario, &search->space,
                                  c != NULL && !fix_grows(c) ? &c->changes : NULL,
-                                 c != NULL && c->point.stretch > 0);
+                                 c != NULL && c->is_scaled);
 }
 
 enum fidelity fidelity_of(const struct fix_search *search)
@@ -90,8 +90,8 @@ static void write_direction(FILE *out, const struct fix_search *search)
             fputs(before, out);
             change_write_direction(out, &c->remedies[i]->changes.list[k]);
         }
-    fprintf(out, "%s%s.", c->point.stretch > 0 ? before : "",
-            c->point.stretch > 0 ? "raise the timeouts, unless the real fault lasted longer" : "");
+    fprintf(out, "%s%s.", c->is_scaled ? before : "",
+            c->is_scaled ? "raise the timeouts, unless the real fault lasted longer" : "");
 }
 
 void fidelity_write(FILE *out, const struct fix_search *search)

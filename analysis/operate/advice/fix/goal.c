@@ -25,8 +25,7 @@ static const struct {
 struct attempt {
     struct fix_search *search;
     const struct fix_goal *goal;
-    struct fix **found;
-    struct failure *failure;
+    struct search rows;
 };
 
 /* ---- Goals ----------------------------------------------------------------------------------- */
@@ -89,12 +88,10 @@ static bool meets(struct fix_search *search, const struct fix_goal *goal, struct
 bool goal_is_met_by_defaults(struct fix_search *search, const struct fix_goal *goal, bool *met,
                              struct failure *failure)
 {
-    struct fix *c = NULL;
+    struct fix *c;
     *met = false;
-    if (search->suspects.defaults != NULL
-        && !fix_make(search, NULL, search->suspects.defaults, NULL, &c, failure))
-        return false;
-    return c == NULL || c == search->present || meets(search, goal, c, met, failure);
+    return fix_of_defaults(search, &c, failure)
+           && (c == NULL || meets(search, goal, c, met, failure));
 }
 
 bool goal_is_met_by(struct fix_search *search, const struct fix_goal *goal,
@@ -126,89 +123,83 @@ static bool is_harmless(struct fix_search *search, struct fix *c, bool *harmless
     return true;
 }
 
-static bool try(const struct attempt *a, const struct fix *base, const struct remedy *remedy,
-                const struct tune_point *point)
+static bool measure(void *context, struct search_row *row, struct failure *failure)
 {
+    struct attempt *a = context;
     struct fix_search *search = a->search;
-    struct fix *c = NULL;
     bool met = false, harmless = false;
-    if (*a->found == NULL && !fix_make(search, base, remedy, point, &c, a->failure))
+    if (row->stage == STAGE_SCREENED && !fix_of_row(search, &a->rows, row, failure))
         return false;
-    const bool is_new = c != NULL && c != search->present && !c->is_too_costly;
-    if (!is_new || !fix_is_sensible(search, c))
+    struct fix *c = row->data;
+    if (c == NULL)
         return true;
-    if (c->last.result == RETEST_ADDS_PROBLEM || fix_allows_split_brain(search, c))
-        return true;
-    const bool good = meets(search, a->goal, c, &met, a->failure)
-                      && (!met || is_harmless(search, c, &harmless, a->failure))
-                      && (!harmless || fix_measure_risk(search, c, a->failure));
+    if (row->stage == STAGE_VERIFIED) {
+        const bool good = search->retest(search->context, c, failure);
+        row->score.is_out = c->last.result == RETEST_ADDS_PROBLEM;
+        return good;
+    }
+    bool good = fix_allows_split_brain(search, c) || meets(search, a->goal, c, &met, failure);
+    good = good && (!met || is_harmless(search, c, &harmless, failure));
+    good = good && (!harmless || fix_measure_risk(search, c, failure));
     c->is_too_costly = !good;
-    if (good && harmless)
-        *a->found = c;
-    return budget_optional(search->budget, PART_FIXES, good, a->failure);
+    row->stage = STAGE_MEASURED;
+    row->score.is_out = !good || !harmless;
+    return budget_optional(search->budget, PART_FIXES, good, failure);
 }
 
-static bool try_remedies(const struct attempt *a, const struct fix *base, enum remedy_kind kind)
+static double distance_in_runs(const struct fix_search *search, const struct fix *c)
 {
-    for (const struct remedy *r = a->search->remedies.first; r != NULL; r = r->next)
-        if (r->kind == kind && !try(a, base, r, NULL))
-            return false;
-    return true;
-}
-
-static bool try_upper_end(const struct attempt *a, const struct tune_space *space)
-{
-    struct fix_search *search = a->search;
-    const struct remedy *end
-        = range_upper_end(&search->range, &search->suspects, space, &search->arena);
-    return end == NULL || search->request.limit_count > 0 || try(a, NULL, end, NULL);
+    const struct goal_score score = goals_judge_problem(
+        fix_effect_of(&search->present->impact, &search->weights, &c->evaluation));
+    return score.distance + score.cost;
 }
 
 /* The upper end stays closest to the user's values. But if the defaults do clearly better under the
  * scenario's faults, the next `tune` would only recommend those. */
-static bool try_range(const struct attempt *a)
+static bool prefer_defaults(struct attempt *a, struct search_row **best, struct failure *failure)
 {
-    struct fix *restored = NULL;
-    if (!try_upper_end(a, &a->search->space) || !try_upper_end(a, NULL))
+    struct fix_search *search = a->search;
+    const double distance = distance_in_runs(search, (*best)->data);
+    struct search_row *restored;
+    (*best)->score.is_out = true;
+    a->rows.move_count = 0;
+    fix_add_remedies(search, &a->rows, REMEDY_RESTORES, UINT32_MAX);
+    if (!search_steps(&a->rows, &a->rows.present, &restored, failure))
         return false;
-    if (*a->found == NULL || !a->search->is_measured || a->search->weights.faults < 1)
-        return true;
-    if (!try_remedies(&(struct attempt){a->search, a->goal, &restored, a->failure}, NULL,
-                      REMEDY_RESTORES))
-        return false;
-    if (restored != NULL && fix_is_better(&restored->evaluation, &(*a->found)->evaluation))
-        *a->found = restored;
+    if (restored != NULL && distance_in_runs(search, restored->data) < distance - FIX_EQUAL)
+        *best = restored;
     return true;
 }
 
-/* One misconfiguration can mask a second one, which makes each single fix look harmful. */
-static bool try_pairs(const struct attempt *a)
+bool goal_search(struct fix_search *search, const struct fix_goal *goal, struct fix *const *others,
+                 size_t count, struct fix **found, struct failure *failure)
 {
-    struct fix *base = NULL;
-    const struct remedy *defaults = a->search->suspects.defaults;
-    if (*a->found != NULL || defaults == NULL || a->search->request.limit_count > 0)
-        return true;
-    return fix_make(a->search, NULL, defaults, NULL, &base, a->failure)
-           && try_remedies(a, base, REMEDY_ADDS) && try_remedies(a, base, REMEDY_WEAKENS);
-}
-
-bool goal_try(struct fix_search *search, const struct fix_goal *goal, const struct fix *other,
-              struct fix **found, struct failure *failure)
-{
-    return try(&(struct attempt){search, goal, found, failure}, other, NULL, NULL);
-}
-
-bool goal_search(struct fix_search *search, const struct fix_goal *goal, struct fix **found,
-                 struct failure *failure)
-{
-    const struct attempt a = {search, goal, found, failure};
-    struct tune_point steps[FIX_STEPS_MAX];
-    if ((goal->kind == GOAL_RANGE && !try_range(&a)) || !try_remedies(&a, NULL, REMEDY_RESTORES)
-        || !try_remedies(&a, NULL, REMEDY_ADDS))
-        return false;
-    for (unsigned i = 0, count = fix_list_steps(search, steps); i < count; i++)
-        if (!try(&a, NULL, NULL, &steps[i]))
+    struct attempt a = {search, goal, fix_rows_of(search)};
+    struct search_row *best = NULL;
+    a.rows.measure = measure;
+    a.rows.context = &a;
+    a.rows.present.score.is_out = true;
+    for (size_t i = 0; i < count; i++) {
+        if (!search_try(&a.rows, others[i]->moves, STAGE_VERIFIED, &best, failure))
             return false;
-    return try_remedies(&a, NULL, REMEDY_WARNED) && try_remedies(&a, NULL, REMEDY_WEAKENS)
-           && try_pairs(&a) && arena_check(&search->arena, failure);
+        *found = best->data;
+        if (!best->score.is_out)
+            return true;
+    }
+    const bool is_range = goal->kind == GOAL_RANGE && search->request.limit_count == 0;
+    for (unsigned i = 0; is_range && i < 2; i++)
+        search_add_move(&a.rows, range_upper_end(&search->range, &search->suspects,
+                                                 i == 0 ? &search->space : NULL, &search->arena));
+    fix_add_remedies(search, &a.rows, REMEDY_RESTORES, UINT32_MAX);
+    fix_add_remedies(search, &a.rows, REMEDY_ADDS, UINT32_MAX);
+    fix_add_timeouts(search, &a.rows);
+    fix_add_remedies(search, &a.rows, REMEDY_WARNED, UINT32_MAX);
+    fix_add_remedies(search, &a.rows, REMEDY_WEAKENS, UINT32_MAX);
+    if (!search_steps(&a.rows, &a.rows.present, &best, failure))
+        return false;
+    const bool has_faults = search->is_measured && search->weights.faults >= 1;
+    if (best != NULL && is_range && has_faults && !prefer_defaults(&a, &best, failure))
+        return false;
+    *found = best != NULL ? best->data : NULL;
+    return true;
 }

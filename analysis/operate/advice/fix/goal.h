@@ -1,4 +1,4 @@
-/* Finds settings for a finding that no run shows, such as a warning. They must meet a goal, and add
+/* The goals of findings that no run shows, such as a warning. Settings must meet the goal, and add
  * no problem to the scenario. */
 #ifndef CONCLAVE_ADVICE_FIX_GOAL_H
 #define CONCLAVE_ADVICE_FIX_GOAL_H
@@ -33,13 +33,10 @@ bool goal_is_met_by_defaults(struct fix_search *search, const struct fix_goal *g
 /* The same for any changes. If the budget ends, they count as meeting it. */
 bool goal_is_met_by(struct fix_search *search, const struct fix_goal *goal,
                     const struct fix_changes *changes, bool *met, struct failure *failure);
-/* Tries the settings of a fix from any search of this cluster. If they meet the goal, *found
- * becomes their candidate. Does nothing if *found is already set. */
-bool goal_try(struct fix_search *search, const struct fix_goal *goal, const struct fix *other,
-              struct fix **found, struct failure *failure);
-/* The same for the upper end of the range, the suspects, the remedies, longer timeouts, and other
- * values of a setting that a warning names, in this order. */
-bool goal_search(struct fix_search *search, const struct fix_goal *goal, struct fix **found,
-                 struct failure *failure);
+/* Searches the fixes of other findings, the upper end of the range, the suspects, the remedies,
+ * longer timeouts, and other values of a setting that a warning names, in this order. The `count`
+ * others are from any search of this cluster. *found can become NULL. */
+bool goal_search(struct fix_search *search, const struct fix_goal *goal, struct fix *const *others,
+                 size_t count, struct fix **found, struct failure *failure);
 
 #endif

@@ -9,26 +9,29 @@
 
 /* ---- candidate.c */
 
-/* Adds the candidate that has the changes of `base`, then those of the remedy, and the timeouts of
- * the point. Each of the three can be NULL. *made is an earlier candidate if that has the same
- * effect. It is NULL if the system refuses the settings, if its vendor advises against them, or if
- * they give a new warning. */
-bool fix_make(struct fix_search *search, const struct fix *base, const struct remedy *remedy,
-              const struct tune_point *point, struct fix **made, struct failure *failure);
-/* The candidate with exactly these changes. If it is new, the search does not see it. *made is NULL
- * if the scenario refuses them. */
+/* The candidate with the changes of these joined moves, which must outlive it. *made is NULL if the
+ * scenario refuses them. */
+bool fix_make(struct fix_search *search, const struct remedy *moves, struct fix **made,
+              struct failure *failure);
+/* The same for changes of any origin. */
 bool fix_with_changes(struct fix_search *search, const struct fix_changes *changes,
                       struct fix **made, struct failure *failure);
+/* *made is NULL if the defaults are refused, or have the effect of the present settings. */
+bool fix_of_defaults(struct fix_search *search, struct fix **made, struct failure *failure);
+/* Makes the candidate the `data` of the row. It stays NULL, and the row is out, unless a search may
+ * offer it: its effect is new, it brings no warning, and its timeouts are the present ones or in
+ * the sensible range. */
+bool fix_of_row(struct fix_search *search, const struct search *rows, struct search_row *row,
+                struct failure *failure);
+/* A search of the scenario without moves. */
+struct search fix_rows_of(struct fix_search *search);
+/* Adds the remedies of this kind that are meant for one of the problems. */
+void fix_add_remedies(const struct fix_search *search, struct search *rows, enum remedy_kind kind,
+                      uint32_t problems);
+/* Adds ever longer timeouts, up to the end of the sensible range or of --vary. */
+void fix_add_timeouts(struct fix_search *search, struct search *rows);
 void fix_close_list(struct fix *first);
-/* Whether a search may offer the candidate: it brings no new warning, and its timeouts are the
- * present ones or in the sensible range. */
-bool fix_is_sensible(const struct fix_search *search, const struct fix *c);
 bool fix_open_testbed(struct fix_search *search, struct fix *c, struct failure *failure);
-
-#define FIX_STEPS_MAX 24u
-/* Lists ever longer timeouts, up to the end of the sensible range or of --vary. Returns their
- * number. */
-unsigned fix_list_steps(const struct fix_search *search, struct tune_point steps[FIX_STEPS_MAX]);
 
 /* ---- measure.c */
 

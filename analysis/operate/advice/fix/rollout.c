@@ -85,7 +85,8 @@ static void write_lines(const struct writing *w, FILE *out)
         char bytes[UNIT_TEXT_MAX];
         write_each(yaml_text_or(w->change, "each", ""), s->name,
                    for_system(s, new_value(w, s), bytes), out);
-        if (s->kind == TUNE_UNITS && tune_steps(w->space, &w->fix->point, i) < 0)
+        const bool shrinks = strtod(new_value(w, s), NULL) < strtod(s->written, NULL);
+        if (s->kind == TUNE_UNITS && w->fix->is_scaled && shrinks)
             write_kept(w->change, s, between, out);
         first = false;
     }

@@ -8,133 +8,97 @@
 #include "analysis/operate/advice/fix/measure.h"
 
 #define MARGIN 1.5      /* factor on fault lengths that a timeout should also tolerate */
+#define NO_MARGIN 0.2   /* in a score */
 #define STORM_CHANGES 4 /* in a run */
 #define SLOW_FAILOVER 5 /* times that of the defaults, beyond what a longer timeout explains */
 
 struct state {
     struct fix_search *search;
-    struct tune_point steps[FIX_STEPS_MAX]; /* ever longer timeouts */
-    unsigned step_count;
-    struct fix *best;   /* so far, also if it helps only a little; or NULL */
-    bool skips_waiting; /* candidates with longer timeouts come later */
+    struct search rows; /* of this round */
     struct failure *failure;
 };
 
-/* ---- Candidates ------------------------------------------------------------------------------ */
-
-static bool is_complete(const struct fix *c, enum rating rating)
+static void name_problem(struct fix_search *search)
 {
-    return c != NULL && c->evaluation.rating >= rating && c->evaluation.is_whole;
+    const uint32_t to_fix = impact_abnormal_problems(&search->present->impact, &search->weights);
+    for (search->problem = 0;
+         search->problem < PROBLEM_COUNT && (to_fix >> search->problem & 1) == 0;)
+        search->problem++;
+}
+
+/* ---- The goal -------------------------------------------------------------------------------- */
+
+/* A setting that only makes the problem smaller has not caused it, but it can be a known remedy. */
+static bool has_wrong_suspect(const struct fix_search *search, struct fix *c)
+{
+    if (search->is_normal || fix_causes(c) == NULL || c->evaluation.is_whole
+        || c->evaluation.left <= FIX_EQUAL)
+        return false;
+    for (const struct remedy *r = search->remedies.first; r != NULL; r = r->next)
+        if (r->kind == REMEDY_ADDS && fix_changes_are_equal(&r->changes, &c->changes))
+            c->remedies[0] = r;
+    return fix_causes(c) != NULL;
 }
 
 /* One candidate whose runs are too long must not end the search. */
 static bool examine(struct state *s, struct fix *c)
 {
     struct fix_search *search = s->search;
-    const bool good = (c->is_too_costly || fix_check_cost(search, c, s->failure))
+    progress_say(search->request.progress, "trying %.60s", c->changes.list[0].key);
+    const bool good = fix_check_cost(search, c, s->failure)
                       && (c->is_too_costly || fix_examine(search, c, true, s->failure));
-    if (!good) {
-        if (!budget_optional(search->budget, PART_FIXES, false, s->failure))
-            return false;
-        c->is_too_costly = search->spent = true;
-    }
-    /* A setting that only makes the problem smaller has not caused it. */
-    const bool only_mitigates = !search->is_normal && fix_causes(c) != NULL
-                                && !c->evaluation.is_whole && c->evaluation.left > FIX_EQUAL;
+    c->is_too_costly |= !good;
+    search->spent |= !good;
     /* A partial fix does not justify weaker safety: the next `tune` would advise to undo it. */
     const bool costs_safety = fix_weakens(c) && c->evaluation.left > FIX_EQUAL;
-    if (c->is_too_costly || retests_refute(&c->last))
-        c->evaluation = (struct evaluation){RATING_NOTHING, .left = 1};
-    else if ((only_mitigates || costs_safety) && c->evaluation.rating > RATING_NOTHING)
+    if (c->is_too_costly || has_wrong_suspect(search, c) || costs_safety)
         c->evaluation.rating = RATING_NOTHING;
-    return true;
+    return budget_optional(search->budget, PART_FIXES, good, s->failure);
 }
 
-/* *tried is NULL if the candidate is invalid or skipped. */
-static bool try(struct state *s, const struct fix *base, const struct remedy *remedy,
-                const struct tune_point *point, struct fix **tried)
+/* If faults cause split brain or lost writes, longer timeouts only tolerate these very faults. */
+static bool is_unsafe(const struct fix_search *search)
 {
-    struct fix_search *search = s->search;
-    struct fix *c = NULL;
-    const bool is_spent
-        = search->events >= search->request.budget || budget_is_spent(search->budget);
-    *tried = NULL;
-    search->spent |= is_spent;
-    if (!is_spent && !fix_make(search, base, remedy, point, &c, s->failure))
-        return false;
-    const bool is_candidate = c != NULL && c != search->present && fix_is_sensible(search, c);
-    if (!is_candidate || (s->skips_waiting && c->waits))
-        return true;
-    /* A default that only mitigates is not the cause, but it can still be a known remedy. */
-    const bool is_remedy = base == NULL && remedy != NULL && remedy->kind == REMEDY_ADDS;
-    const bool was_dismissed = c->evaluation.rating == RATING_NOTHING && c->evaluation.removes != 0;
-    if (is_remedy && was_dismissed && fix_changes_are_equal(&c->changes, &remedy->changes))
-        c->remedies[0] = remedy;
-    progress_say(search->request.progress, "trying %.60s", c->changes.list[0].key);
-    if (!examine(s, c))
-        return false;
-    if (fix_grows(c)) {
-        if (search->note == NULL && c->evaluation.rating == RATING_FIX)
-            search->note = c;
-    } else if (c->evaluation.rating >= RATING_LITTLE
-               && (s->best == NULL || fix_is_better(&c->evaluation, &s->best->evaluation))) {
-        s->best = c;
-    }
-    *tried = c;
-    return true;
+    return (PROBLEM_BIT(search->problem) & AVAILABILITY_PROBLEMS) == 0 && !search->weights.is_trial
+           && search->weights.faults > 0;
 }
 
-/* With `goes_on`, the other fixes are wanted, too. */
-static bool try_remedies(struct state *s, const struct fix *base, enum remedy_kind kind,
-                         bool goes_on)
+/* Longer timeouts slow each failover down. So they must clearly beat each fix without them in some
+ * figure. Against an unsafe problem, or if they are long already, they can only add to a fix. */
+static bool waits_needlessly(const struct state *s, const struct fix *c)
 {
     const struct fix_search *search = s->search;
-    const uint32_t to_fix = impact_abnormal_problems(&search->present->impact, &search->weights);
-    for (const struct remedy *r = search->remedies.first; r != NULL; r = r->next) {
-        const bool done
-            = kind == REMEDY_GROWS ? search->note != NULL : is_complete(s->best, RATING_FIX);
-        struct fix *c;
-        const bool applies = r->kind == kind && (r->meant_for & to_fix) != 0;
-        if (applies && (goes_on || !done) && !try(s, base, r, NULL, &c))
-            return false;
+    const bool is_alone = c->moves->parts[1] == NULL;
+    const bool is_last_resort = is_alone && (is_unsafe(search) || search->range.follows_user);
+    for (const struct search_row *row = s->rows.present.next; row != NULL; row = row->next) {
+        const struct fix *other = row->data;
+        if (row->score.is_out || other == c || other->waits
+            || other->evaluation.rating != RATING_FIX)
+            continue;
+        bool is_as_good = c->has_failovers && other->crash.median <= c->crash.median;
+        for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++)
+            is_as_good &= other->impact.of[kind]
+                          <= c->impact.of[kind] + FIX_EQUAL * search->present->impact.of[kind];
+        if (is_as_good || is_last_resort)
+            return true;
     }
-    return true;
+    return false;
 }
 
-/* If only all defaults together help, this drops each one that is not needed. */
-static bool narrow_suspects(struct state *s)
+/* No timeout replaces a dead member. It can only make the outages look normal. */
+static bool blames_death(const struct fault_groups *all)
 {
-    if (s->best == NULL || s->best->remedies[0] == NULL
-        || s->best->remedies[0] != s->search->suspects.defaults || s->best->remedies[1] != NULL)
-        return true;
-    for (unsigned i = s->best->changes.count; i-- > 0 && s->best->changes.count > 2;) {
-        struct fix *const all = s->best, *less = NULL;
-        const struct remedy *r = suspects_without(all->remedies[0], i, &s->search->arena);
-        if (r != NULL && !try(s, NULL, r, NULL, &less))
-            return false;
-        const bool suffices = less != NULL && less->remedies[0] == r
-                              && !fix_is_better(&all->evaluation, &less->evaluation);
-        s->best = suffices ? less : all;
-    }
-    return true;
+    for (unsigned i = 0; i < all->count; i++)
+        if ((all->blamed >> i & 1) != 0 && fault_group_is_death(&all->list[i]))
+            return true;
+    return false;
 }
 
-/* Stops at the first timeout that removes the problem: longer ones only slow down failovers. */
-static bool try_steps(struct state *s, const struct fix *base)
+/* A default that lengthens the timeouts is tried before the remedies that can make it needless. */
+static bool waits_for_remedies(const struct fix_search *search, const struct fix *c)
 {
-    struct fix *c = NULL;
-    const bool has_remedy = s->best != NULL && s->best->evaluation.rating == RATING_FIX;
-    if (has_remedy && s->search->range.follows_user && s->search->request.limit_count == 0)
-        return true; /* a timeout that is long already grows only if nothing else helps */
-    for (unsigned i = 0; i < s->step_count && !is_complete(s->best, RATING_FIX)
-                         && !is_complete(c, RATING_TRADE_OFF);
-         i++)
-        if (!try(s, base, NULL, &s->steps[i], &c))
-            return false;
-    return true;
+    return is_unsafe(search) && c->waits && fix_causes(c) != NULL;
 }
-
-/* ---- The margin ------------------------------------------------------------------------------ */
 
 static bool has_lengths(const struct scenario *s)
 {
@@ -147,170 +111,141 @@ static bool has_lengths(const struct scenario *s)
     return false;
 }
 
-/* The next fault may be longer than those that the user has seen. So this takes the shortest
- * timeouts that also tolerate longer faults, or else those that do best with them. */
-static bool add_margin(struct state *s)
+/* The next fault may be longer than those that the user has seen. Timeouts should tolerate it. */
+static bool judge_margin(struct state *s, struct fix *c, struct goal_score *score)
 {
     struct fix_search *search = s->search;
-    struct fix *const first = s->best;
-    const bool is_stretched_fix = first != NULL && first->point.stretch != 0
-                                  && first->evaluation.rating >= RATING_TRADE_OFF;
-    if (!is_stretched_fix || search->request.subject == SUBJECT_CALM
-        || !has_lengths(first->scenario))
+    struct evaluation longer = c->evaluation;
+    if (!c->is_scaled || longer.rating < RATING_TRADE_OFF || search->request.subject == SUBJECT_CALM
+        || !has_lengths(c->scenario))
         return true;
-    double least = INFINITY;
-    for (unsigned i = 0; i < s->step_count; i++) {
-        struct fix *c;
-        struct evaluation longer;
-        if (s->steps[i].stretch < first->point.stretch)
-            continue;
-        if (!fix_make(search, first, NULL, &s->steps[i], &c, s->failure))
+    const bool good = fix_try_altered(search, c, fix_plan_apply(search, &search->plan, c, MARGIN),
+                                      &longer, s->failure);
+    const double more = fmin(longer.left, 1) - c->evaluation.left;
+    const bool holds = good && more <= FIX_EQUAL;
+    score->distance += holds ? 0 : NO_MARGIN * (1 + more);
+    c->margin = holds && !search->plan.as_year && score->missed == 0 ? MARGIN : 0;
+    return budget_optional(search->budget, PART_FIXES, good, s->failure);
+}
+
+static bool judge(struct state *s, struct fix *c, struct goal_score *score)
+{
+    struct fix_search *search = s->search;
+    /* Overlapping restarts need no costly fix: restarting one member at a time is enough. */
+    const bool is_only_noted = fix_grows(c) && (search->is_normal || search->overlap.at > 0);
+    *score = (struct goal_score){.is_out = true};
+    if (is_only_noted && (search->note != NULL || c->remedies[1] != NULL))
+        return true;
+    if (c->is_scaled && waits_needlessly(s, c)) /* that can be clear without any run */
+        return true;
+    if (!examine(s, c))
+        return false;
+    if (fix_grows(c) && search->note == NULL && c->evaluation.rating == RATING_FIX)
+        search->note = c;
+    const enum rating least = fix_grows(c) ? RATING_FIX : RATING_LITTLE;
+    if (c->evaluation.rating < least || is_only_noted || (c->is_scaled && waits_needlessly(s, c)))
+        return true;
+    struct problem_effect effect
+        = fix_effect_of(&search->present->impact, &search->weights, &c->evaluation);
+    effect.is_gone &= effect.left <= FIX_EQUAL || fix_grows(c) || !blames_death(&search->faults);
+    *score = goals_judge_problem(effect);
+    score->distance += waits_for_remedies(search, c) ? NO_MARGIN : 0;
+    /* A setting that lets the cluster recover is enough, even if more machines are faster. */
+    const bool stays_down = search->problem == PROBLEM_STAYS_DOWN && !fix_search_has_storm(search);
+    score->cost += c->moves->kind >= REMEDY_GROWS && stays_down ? DISTANCE_NOT_GONE : 0;
+    return judge_margin(s, c, score);
+}
+
+static bool measure(void *context, struct search_row *row, struct failure *failure)
+{
+    struct state *s = context;
+    struct fix_search *search = s->search;
+    if (row->stage == STAGE_SCREENED) {
+        row->stage = STAGE_MEASURED; /* fix_examine() screens by itself */
+        row->score.is_out = s->rows.is_spent
+            = search->events >= search->request.budget || budget_is_spent(search->budget);
+        search->spent |= s->rows.is_spent;
+        if (!s->rows.is_spent && !fix_of_row(search, &s->rows, row, failure))
             return false;
-        if (c == NULL || c == search->present)
-            continue;
-        if (!fix_try_altered(search, c, fix_plan_apply(search, &search->plan, c, MARGIN), &longer,
-                             s->failure))
-            return false;
-        const bool holds = longer.left <= first->evaluation.left + FIX_EQUAL;
-        if (longer.left > least - FIX_EQUAL && !holds)
-            continue;
-        if (c != first && !examine(s, c))
-            return false;
-        if (fix_is_better(&first->evaluation, &c->evaluation))
-            return true;
-        s->best = c;
-        least = longer.left;
-        c->margin = holds && !search->plan.as_year && is_complete(c, RATING_TRADE_OFF) ? MARGIN : 0;
-        if (holds || search->events >= 2 * search->request.budget)
-            return true;
+        return row->data == NULL || judge(s, row->data, &row->score);
     }
+    struct fix *c = row->data;
+    const bool is_needless = waits_for_remedies(search, c) && waits_needlessly(s, c);
+    const bool is_advice = !is_needless && c->evaluation.rating >= RATING_TRADE_OFF;
+    if (is_advice && search->retest != NULL && !search->retest(search->context, c, failure))
+        return false;
+    row->score.is_out = is_needless || retests_refute(&c->last);
     return true;
 }
 
 /* ---- One round ------------------------------------------------------------------------------- */
 
-/* After the best one come the remedies that help alone, and one candidate with longer timeouts. */
-static void list_fixes(const struct state *s)
-{
-    struct fix_search *search = s->search;
-    struct fix *waiting = NULL;
-    search->count = 0;
-    if (s->best == NULL || s->best->evaluation.rating < RATING_TRADE_OFF)
-        return;
-    search->list[search->count++] = s->best;
-    for (struct fix *c = search->present->next; c != NULL; c = c->next) {
-        const struct remedy *r = c->remedies[0];
-        if (c == s->best || c->evaluation.rating < RATING_TRADE_OFF || fix_grows(c))
-            continue;
-        if (r == NULL && (waiting == NULL || fix_is_better(&c->evaluation, &waiting->evaluation)))
-            waiting = c;
-        const bool is_part = r == s->best->remedies[0] || r == s->best->remedies[1];
-        const bool helps_alone = r != NULL && r->kind > REMEDY_WARNED && c->remedies[1] == NULL
-                                 && c->point.stretch == 0;
-        if (helps_alone && !is_part && search->count < FIXES_MAX - 1)
-            search->list[search->count++] = c;
-    }
-    if (waiting != NULL && !s->best->waits)
-        search->list[search->count++] = waiting;
-}
-
-static void name_problem(struct fix_search *search)
-{
-    const uint32_t to_fix = impact_abnormal_problems(&search->present->impact, &search->weights);
-    for (search->problem = 0;
-         search->problem < PROBLEM_COUNT && (to_fix >> search->problem & 1) == 0;)
-        search->problem++;
-}
-
 /* Members that differ can make even a normal failover slow. Other settings of the user are suspects
  * only if something is not normal. */
-static bool try_suspects(struct state *s)
+static void list_moves(struct state *s)
 {
-    const struct fix_search *search = s->search;
-    const struct remedy *equal = search->request.limit_count == 0 ? search->suspects.equal : NULL;
-    struct fix *c;
-    if (search->is_normal)
-        return equal == NULL || try(s, NULL, equal, NULL, &c);
-    return try_remedies(s, NULL, REMEDY_RESTORES, false) && narrow_suspects(s);
+    struct fix_search *search = s->search;
+    const uint32_t to_fix = impact_abnormal_problems(&search->present->impact, &search->weights);
+    if (search->is_normal && search->request.limit_count == 0)
+        search_add_move(&s->rows, search->suspects.equal);
+    for (unsigned kind = search->is_normal ? REMEDY_ADDS : 0; kind <= REMEDY_GROWS; kind++)
+        fix_add_remedies(search, &s->rows, kind, to_fix);
+    if (!search->request.no_waiting)
+        fix_add_timeouts(search, &s->rows);
+    if (!search->is_normal && search->overlap.at == 0)
+        fix_add_remedies(search, &s->rows, REMEDY_WEAKENS, to_fix);
 }
 
-static bool try_settings(struct state *s)
+/* If a setting is the cause, other remedies only hide it. */
+static bool try_other_remedies(struct state *s, const struct search_row *best)
 {
-    const struct fix_search *search = s->search;
-    /* If faults cause split brain or lost writes, longer timeouts only tolerate these particular
-     * faults. So they can add to a remedy, but they cannot replace it. */
-    const bool is_unsafe = (PROBLEM_BIT(search->problem) & AVAILABILITY_PROBLEMS) == 0
-                           && !search->weights.is_trial && search->weights.faults > 0;
-    s->skips_waiting = is_unsafe;
-    if (!try_suspects(s))
-        return false;
-    s->skips_waiting = false;
-    if (!search->is_normal && !try_remedies(s, NULL, REMEDY_WARNED, false))
-        return false;
-    /* If a setting is the cause, other remedies only hide it. */
-    if (is_complete(s->best, RATING_FIX))
-        return true;
-    if (!try_remedies(s, NULL, REMEDY_ADDS, search->request.thorough))
-        return false;
-    /* A second change can complete a remedy, but it does not take a remedy's drawback away. */
-    const struct fix *part = is_complete(s->best, RATING_TRADE_OFF) ? NULL : s->best;
-    const bool has_remedy
-        = is_unsafe && s->best != NULL && s->best->evaluation.rating == RATING_FIX;
-    if (part != NULL && !try_remedies(s, part, REMEDY_ADDS, false))
-        return false;
-    if (!has_remedy && ((is_unsafe && !try_suspects(s)) || !try_steps(s, NULL)))
-        return false;
-    return (part == NULL || try_steps(s, part))
-           && budget_optional(search->budget, PART_FIXES, add_margin(s), s->failure);
-}
-
-/* A second misconfiguration can keep more machines from helping: two servers still share one, or a
- * setting that was harmless in a smaller cluster causes a storm. */
-static bool try_growth(struct state *s)
-{
-    const struct fix_search *search = s->search;
-    const struct remedy *defaults = search->suspects.defaults;
-    if (!try_remedies(s, NULL, REMEDY_GROWS, false))
-        return false;
-    for (const struct fix *c = search->present; c != NULL && !search->is_normal; c = c->next) {
-        struct fix *pair;
-        if (!fix_grows(c) || c->remedies[1] != NULL)
-            continue;
-        if (!try_remedies(s, c, REMEDY_GROWS, false))
-            return false;
-        if (search->note == NULL && defaults != NULL && !try(s, c, defaults, NULL, &pair))
+    const bool has_cause = best->score.missed == 0 && fix_causes(best->data) != NULL;
+    for (size_t i = 0; s->search->request.thorough && !has_cause && i < s->rows.move_count; i++) {
+        const struct remedy alone = remedies_join(&s->rows.present.remedy, s->rows.moves[i]);
+        struct search_row *row;
+        if (alone.kind == REMEDY_ADDS && alone.factor == 0
+            && !search_try(&s->rows, &alone, STAGE_SCREENED, &row, s->failure))
             return false;
     }
     return true;
 }
 
-/* No timeout replaces a dead member. It can only make the outages look normal. */
-static bool only_hides_death(const struct state *s)
+/* After the best one come the remedies that help alone, and one candidate with longer timeouts. */
+static bool is_alternative(const struct fix_search *search, const struct fix *c)
 {
-    const struct fault_groups *all = &s->search->faults;
-    for (unsigned i = 0; i < all->count; i++)
-        if ((all->blamed >> i & 1) != 0 && fault_group_is_death(&all->list[i]))
-            return s->best->evaluation.left > FIX_EQUAL;
-    return false;
+    const struct remedy *r = c->remedies[0];
+    bool is_new = c->evaluation.rating >= RATING_TRADE_OFF && !fix_grows(c);
+    for (unsigned i = 0; i < search->count; i++) {
+        const struct fix *listed = search->list[i];
+        is_new &= r == NULL ? !listed->waits : r != listed->remedies[0] && r != listed->remedies[1];
+    }
+    return is_new && (r == NULL || (r->kind > REMEDY_WARNED && c->moves->parts[1] == NULL));
 }
 
-/* More machines cost money, and a weaker setting reduces safety. So they come last, in order. */
-static bool try_last_resorts(struct state *s)
+static bool find_fixes(struct state *s)
 {
     struct fix_search *search = s->search;
-    if (is_complete(s->best, RATING_FIX) && !only_hides_death(s))
-        return true;
-    if (!try_growth(s))
+    struct search_row *best;
+    s->rows = fix_rows_of(search);
+    s->rows.measure = measure;
+    s->rows.context = s;
+    s->rows.present.score = goals_judge_problem((struct problem_effect){.left = 1});
+    list_moves(s);
+    if (!search_steps(&s->rows, &s->rows.present, &best, s->failure))
         return false;
-    /* Overlapping restarts need no costly fix: restarting one member at a time is enough. */
-    if (search->is_normal || search->overlap.at > 0)
-        return true;
-    if (search->note != NULL
-        && (s->best == NULL || fix_is_better(&search->note->evaluation, &s->best->evaluation))) {
-        s->best = search->note;
-        search->note = NULL;
+    while (best != NULL && search->count < FIXES_MAX
+           && ((struct fix *) best->data)->evaluation.rating >= RATING_TRADE_OFF) {
+        search->list[search->count++] = best->data;
+        search->note = search->note == best->data ? NULL : search->note;
+        if (search->count == 1 && !try_other_remedies(s, best))
+            return false;
+        for (struct search_row *row = &s->rows.present; row != NULL; row = row->next)
+            row->score.is_out
+                = row->score.is_out || row == best || !is_alternative(search, row->data);
+        if (!search_next(&s->rows, INFINITY, &best, s->failure))
+            return false;
     }
-    return try_remedies(s, NULL, REMEDY_WEAKENS, search->request.thorough);
+    return true;
 }
 
 /* A cluster's tolerance is below its timeout. So a stall can be shorter than the longest
@@ -327,13 +262,13 @@ static bool has_one_long_stall(const struct fix_search *search)
 static bool search_round(struct state *s)
 {
     struct fix_search *search = s->search;
-    s->best = search->note = NULL;
+    search->note = NULL;
+    search->count = 0;
     for (struct fix *c = search->present; c != NULL; c = c->next)
         c->evaluation = (struct evaluation){RATING_NOTHING, .left = 1};
     name_problem(search);
-    if (search->problem < PROBLEM_COUNT && !(try_settings(s) && try_last_resorts(s)))
+    if (search->problem < PROBLEM_COUNT && !find_fixes(s))
         return false;
-    list_fixes(s);
     if (search->count == 0 && !search->spent && has_one_long_stall(search)) {
         search->weights.abnormal = 0;
         search->evidence.is_one_long_stall = true;
@@ -402,15 +337,12 @@ static bool compare_with_defaults(struct fix_search *search, struct failure *fai
 {
     const struct impact *now = &search->present->impact;
     struct fix *c = NULL;
-    if (search->suspects.defaults == NULL || search->problem == PROBLEM_COUNT)
+    if (search->problem == PROBLEM_COUNT)
         return true;
-    if (!fix_make(search, NULL, search->suspects.defaults, NULL, &c, failure))
+    if (!fix_of_defaults(search, &c, failure)
+        || (c != NULL && !fix_examine(search, c, true, failure)))
         return false;
-    if (c == NULL || c == search->present)
-        return true;
-    if (!fix_examine(search, c, true, failure))
-        return false;
-    if (c->problems.runs == 0)
+    if (c == NULL || c->problems.runs == 0)
         return true;
     const double longer = fmax(now->timeout / c->impact.timeout, 1);
     const bool are_alike = search->problem < PROBLEM_OUTAGE
@@ -458,55 +390,26 @@ static bool search_all(struct state *s)
     return fix_turn_to_year(search, s->failure) && search_year(s, is_rare && !by_runs);
 }
 
-/* The runs of the candidates are still there, so only new candidates cost events. */
-static bool search_rest(struct state *s)
-{
-    struct fix_search *search = s->search;
-    search->events = 0;
-    search->spent = false;
-    search->lesser = 0;
-    return search->plan.as_year ? search_year(s, false) : search_round(s) && search_lesser(s);
-}
-
-static bool search_with(struct fix_search *search, bool (*step)(struct state *),
-                        struct failure *failure)
+bool fix_search_continue(struct fix_search *search, struct failure *failure)
 {
     struct state s = {search, .failure = failure};
     if (!search->is_measured)
         return true;
-    if (!search->request.no_waiting)
-        s.step_count = fix_list_steps(search, s.steps);
-    if (!step(&s)) {
+    if (!search_all(&s)) {
         if (!budget_optional(search->budget, PART_FIXES, false, failure))
             return false;
         search->uncertainty = UNCERTAINTY_BUDGET;
     }
-    fix_search_decide(search);
     if (search->count > 0 && fidelity_lacks_settings(search, search->list[0])) {
         search->withheld = search->list[0];
         search->uncertainty = UNCERTAINTY_OBSERVED;
-        fix_search_truncate(search, 0);
+        search->count = 0;
     }
+    fix_search_decide(search);
     if (fix_search_best(search) == NULL || fix_causes(search->list[0]) == NULL)
         return true;
     return budget_optional(search->budget, PART_FIXES,
                            fix_measure_risk(search, search->list[0], failure), failure);
-}
-
-bool fix_search_continue(struct fix_search *search, struct failure *failure)
-{
-    return search_with(search, search_all, failure);
-}
-
-bool fix_search_repeat(struct fix_search *search, struct failure *failure)
-{
-    return search_with(search, search_rest, failure);
-}
-
-void fix_search_truncate(struct fix_search *search, unsigned count)
-{
-    search->count = count;
-    fix_search_decide(search);
 }
 
 static bool list_remedies(struct fix_search *search, struct failure *failure)
@@ -560,8 +463,11 @@ bool fix_search_open(struct fix_search *search, const struct fix_request *reques
         return false;
     if (!stalls_open(&search->stalls, scenario))
         return failure_set(failure, "out of memory");
-    if (!list_remedies(search, failure) || !fix_make(search, NULL, NULL, NULL, &present, failure))
+    if (!list_remedies(search, failure)
+        || !fix_with_changes(search, &(struct fix_changes){0}, &present, failure))
         return false;
+    if (present == NULL)
+        return failure_set(failure, "out of memory");
     if (!fix_measure_present(search, failure)) {
         const bool lacks_comparison
             = request->acceptance != ACCEPT_NEVER && search->suspects.defaults != NULL;
@@ -591,8 +497,7 @@ bool fix_search_run(struct fix_search *search, const struct fix_request *request
 void fix_search_close(struct fix_search *search)
 {
     fix_close_list(search->present);
-    fix_close_list(search->others);
     stalls_close(&search->stalls);
     arena_free(&search->arena);
-    search->present = search->others = NULL;
+    search->present = NULL;
 }

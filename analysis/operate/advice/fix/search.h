@@ -1,7 +1,7 @@
-/* Finds what is wrong with a scenario, and what helps. The search runs the scenario. With the same
- * seeds, it then tries the user's settings at their defaults, the system's remedies, longer
- * timeouts and other layouts. Its result is data, and does not depend on the machine or the number
- * of jobs.
+/* States a finding as a scenario and a goal. It runs the scenario, and finds the problems that are
+ * not normal. To remove them is the goal of the search (explain/changes/search.h), whose moves are
+ * the user's settings at their defaults, the system's remedies, longer timeouts and other layouts.
+ * The result is data, and does not depend on the machine or the number of jobs.
  *
  *     struct fix_search search;
  *     const struct fix_request request = {scenario, .budget = FIX_BUDGET_QUICK};
@@ -12,6 +12,7 @@
 #ifndef CONCLAVE_ADVICE_FIX_SEARCH_H
 #define CONCLAVE_ADVICE_FIX_SEARCH_H
 
+#include "analysis/explain/changes/search.h"
 #include "analysis/operate/advice/faults/groups.h"
 #include "analysis/operate/advice/fix/range.h"
 #include "analysis/operate/advice/fix/retest_result.h"
@@ -90,8 +91,9 @@ struct fix_sample {
 struct fix {
     struct fix_changes changes;       /* from the present settings */
     const struct remedy *remedies[2]; /* that it contains; NULL where it has fewer */
-    struct tune_point point;          /* its timeouts; zero: the present ones */
-    bool waits;                       /* they are longer than the present ones */
+    const struct remedy *moves;       /* that have made it, joined; or NULL */
+    bool is_scaled;                   /* one of them multiplies durations */
+    bool waits;                       /* its timeouts are longer than the present ones */
     struct scenario *scenario;        /* with the changes; owned */
     struct problems problems;         /* of the scenario's runs */
     struct impact impact;
@@ -171,9 +173,11 @@ struct fix_search {
     struct fix *note;     /* more machines would help, but are not the choice; or NULL */
     struct fix *withheld; /* the best one, if it rests on assumed settings; see fidelity.h */
     uint32_t lesser;      /* not 0: the worst problem has no fix, and the list is about these */
-    struct fix *others;   /* changes that only retests run; a list */
 
     struct fix_request request;
+    /* Fills in c->last; see findings/retest.h. Can be NULL. */
+    bool (*retest)(void *context, struct fix *c, struct failure *failure);
+    void *context;
     struct fix_plan plan, other_plan; /* by load; the other one has no seeds if it does not run */
     struct budget *budget, own_budget;
     struct remedies remedies;
@@ -196,10 +200,6 @@ bool fix_search_run(struct fix_search *search, const struct fix_request *request
 bool fix_search_open(struct fix_search *search, const struct fix_request *request,
                      struct failure *failure);
 bool fix_search_continue(struct fix_search *search, struct failure *failure);
-/* Searches once more, without the candidates that their retests have refuted. */
-bool fix_search_repeat(struct fix_search *search, struct failure *failure);
-/* Shortens the list. */
-void fix_search_truncate(struct fix_search *search, unsigned count);
 void fix_search_close(struct fix_search *search);
 
 /* The failover sample that the output shows for these settings; see struct crashes. */

@@ -152,7 +152,7 @@ void fix_write_name(FILE *out, const struct fix *c)
         fputs(o->value, out);
     }
     if (c->remedies[0] != NULL && c->remedies[0]->is_default
-        && c->changes.count == c->remedies[0]->changes.count && c->point.stretch == 0)
+        && c->changes.count == c->remedies[0]->changes.count && !c->is_scaled)
         fputs(c->changes.count == 1 ? ", the default" : ", the defaults", out);
     if (needed_version(c) != NULL && *stated_version(c->scenario) != '\0')
         fprintf(out, ", after an upgrade to %s %s or later", owner, needed_version(c));
@@ -230,8 +230,7 @@ static uint32_t effects_of(const struct fix_search *search, const struct fix *c)
     const bool is_storm = fix_search_has_storm(search)
                           && (c->evaluation.removes & PROBLEM_BIT(PROBLEM_LEADER_CHANGES)) != 0
                           && !search->weights.is_trial;
-    const bool is_combined
-        = c->remedies[1] != NULL || (c->remedies[0] != NULL && c->point.stretch > 0);
+    const bool is_combined = c->remedies[1] != NULL || (c->remedies[0] != NULL && c->is_scaled);
     uint32_t reported = c->evaluation.removes & SEVERE_PROBLEMS;
     if (is_storm)
         reported = PROBLEM_BIT(PROBLEM_LEADER_CHANGES);

@@ -461,7 +461,7 @@ static bool find_fix(const struct writer *w, struct failure *failure)
 {
     struct change_table table;
     const bool good
-        = change_table_of_scenario(&table, w->cluster->scenario, CHANGE_EVENTS, failure);
+        = change_table_of_scenario(&table, w->cluster->scenario, CHANGE_EVENTS, 0, failure);
     if (good && table.outcome != CHANGES_NOT_TRIED) {
         struct builder b;
         change_table_write_best(builder_open(&b, w->arena), &table);
