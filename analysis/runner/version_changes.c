@@ -407,6 +407,8 @@ const struct version_change version_changes[] = {
     {"0.8.0", NULL, ENDS_WITH_STEPS,
      "steps without `duration` go on for a timeout if two leaders could commit after the last one",
      NULL},
+    {"0.9.0", NULL, "vrrp",
+     "writes to an `unhealthy` leader fail; earlier versions counted them as successful", NULL},
     {"0.9.0", NULL, "kraft",
      "with `system: kafka`, the messages of an election take up to 10 ms, so fewer votes split; "
      "`handling_time: 0s` is the old rule",

@@ -140,7 +140,8 @@ void workload_write(struct world *w, uint32_t slot)
     struct node *n = &w->nodes[o->node];
     sim_assert(!o->awaiting); /* it would be answered twice */
     bool by_machine = world_serves(w, o->node) && !world_acts(w, o->node);
-    if ((!n->running && !by_machine) || n->incarnation != o->incarnation || o->refused)
+    bool has_ended = (!n->running && !by_machine) || n->incarnation != o->incarnation;
+    if (has_ended || o->refused || !node_is_healthy(n))
         note(w, o, OPERATION_FAILED, false);
     else if (!by_machine && process_park(w, n, EVENT_WRITE, slot))
         return;

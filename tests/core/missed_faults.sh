@@ -71,3 +71,8 @@ ends_with 0 run s.yaml --db x.db
 gives "SELECT open FROM outage WHERE run_id = 3; SELECT at_least FROM metric WHERE run_id = 3 AND name = 'downtime.max'" $'0\n1\n1'
 ends_with 1 run s.yaml --strict
 says 'only a lower bound'
+
+# ---- An unhealthy leader that keeps its address accepts no write ----
+printf '%s\n' 'system: keepalived' 'duration: 1m' 'cluster: {nodes: 2}' 'workload: {interval: 100ms}' \
+    'faults: [{at: 20s, for: 20s, unhealthy: leader}]' 'expect: [write_outage.max > 19s, write_outage.max < 21s]' >unhealthy.yaml
+ends_with 0 run unhealthy.yaml --strict
