@@ -296,26 +296,21 @@ static bool describe_option(const char *name, bool json)
     const struct algorithm *a = algorithm_of(name);
     for (uint32_t i = 0; a != NULL && i < a->option_count; i++)
         if (strcmp(a->options[i].name, name + strlen(a->name) + 1) == 0) {
-            char type[256];
-            field_write_type(type, sizeof type, &a->options[i]);
-            if (json) {
-                describe_json_key(name, type, &a->options[i]);
-            } else {
-                text_printf("%s (option of %s)\n\n", name, a->title);
-                field_print(&a->options[i]);
-            }
+            field_describe_option(name, a->title, &a->options[i], json);
+            if (!json)
+                systems_print_values(a, &a->options[i]);
             return true;
         }
-    return false;
+    return system_describe_key(name, json);
 }
 
 static bool describe_from_tables(const char *name, bool json)
 {
     for (const struct algorithm *const *a = catalog(); *a != NULL; a++)
         if (strcmp((*a)->name, name) == 0) {
+            if (!json && system_describe(name, false)) /* a system can have its algorithm's name */
+                text_line("");
             (json ? describe_json_algorithm : describe_algorithm)(*a);
-            if (!json) /* a system can have the name of its algorithm */
-                (void) system_describe(name, false);
             return true;
         }
     if (system_describe(name, json))
@@ -379,7 +374,10 @@ static const char *nearest_of_all(const char *name)
 
 static enum exit_status unknown(const char *name)
 {
+    const struct phrase section = phrase_format("%.*s", (int) strcspn(name, "."), name);
     const struct algorithm *a = algorithm_of(name);
+    if (a == NULL && strchr(name, '.') != NULL)
+        a = system_algorithm(section.text);
     const char *ours = word_of_algorithm(name), *near = NULL, *options[64];
     uint32_t count = 0;
     for (const struct absent_algorithm *b = catalog_absent(); b->name != NULL; b++)
@@ -391,7 +389,7 @@ static enum exit_status unknown(const char *name)
     for (; a != NULL && count < a->option_count && count < 64; count++)
         options[count] = a->options[count].name;
     if (a != NULL) {
-        const char *option = name + strlen(a->name) + 1;
+        const char *option = strchr(name, '.') + 1;
         near = nearest_name(option, strlen(option), options, count);
     } else {
         near = nearest_of_all(name);
@@ -401,8 +399,9 @@ static enum exit_status unknown(const char *name)
         return cli_fail(EXIT_USAGE, "unknown name `%s`; %s", name,
                         metric_hint(hint, name, strlen(name)));
     const bool is_option = a != NULL && near != NULL;
-    const struct phrase see
-        = is_option ? phrase_see(phrase_format("%s.%s", a->name, near).text) : phrase_see(near);
+    const struct phrase see = is_option
+                                  ? phrase_see(phrase_format("%s.%s", section.text, near).text)
+                                  : phrase_see(near);
     return cli_fail(EXIT_USAGE, "unknown name `%s`%s `conclave list`", name, see.text);
 }
 

@@ -14,8 +14,7 @@ struct nature {
     double price; /* in seconds */
 };
 
-/* Options can change all of this, so this asks a scenario that has the defaults. */
-static bool find_nature(const char *key, const char *name, struct nature *into)
+struct defaults defaults_open(const char *key, const char *name)
 {
     char text[256];
     (void) snprintf(text, sizeof text, "{duration: 1s, cluster: {nodes: 5}, %s: %s}", key, name);
@@ -24,6 +23,21 @@ static bool find_nature(const char *key, const char *name, struct nature *into)
         &(struct source){.name = "-", .text = text, .length = strlen(text)}, &wrong);
     struct scenario *s
         = document == NULL ? NULL : document_scenario(document, NULL, NULL, 0, NULL, &wrong);
+    diagnostics_clear(&wrong);
+    return (struct defaults){document, s};
+}
+
+void defaults_close(struct defaults d)
+{
+    scenario_free(d.scenario);
+    document_free(d.document);
+}
+
+/* Options can change all of this, so this asks a scenario that has the defaults. */
+static bool find_nature(const char *key, const char *name, struct nature *into)
+{
+    const struct defaults d = defaults_open(key, name);
+    const struct scenario *s = d.scenario;
     const bool found = s != NULL;
     if (found)
         *into = (struct nature){.need = needs_of(s).what,
@@ -32,9 +46,7 @@ static bool find_nature(const char *key, const char *name, struct nature *into)
                                 .serves_without_store = s->algorithm->serves_without_store,
                                 .members = s->algorithm->members,
                                 .price = (double) s->leader_change_cost / 1e9};
-    scenario_free(s);
-    document_free(document);
-    diagnostics_clear(&wrong);
+    defaults_close(d);
     return found;
 }
 

@@ -10,4 +10,12 @@ void nature_print(const char *key, const char *name);
 /* Adds the members "natural_guard", "acknowledged_by" and "leader_change_cost" (seconds). */
 void nature_put(struct json *j, const char *key, const char *name);
 
+/* A scenario that has only `KEY: NAME` and defaults. `scenario` is NULL if there is none. */
+struct defaults {
+    struct document *document;
+    struct scenario *scenario;
+};
+struct defaults defaults_open(const char *key, const char *name);
+void defaults_close(struct defaults d);
+
 #endif

@@ -62,6 +62,10 @@ bool overview_of_algorithm(const char *name)
     struct measured m;
     if (a == NULL)
         return false;
+    if (system_overview(name)) { /* most users of this name mean the system */
+        text_printf("Everything, with advice and options: conclave describe %s --all\n", name);
+        return true;
+    }
     text_printf("%s (algorithm: %s)\n\n", a->title, a->name);
     text_print(a->about, 0, 98);
     text_line("");
@@ -77,7 +81,6 @@ bool overview_of_algorithm(const char *name)
     for (uint32_t i = 0; i < a->option_count; i++)
         print_key(a->options[i].name, &a->options[i]);
     text_line("");
-    system_print_settings(name);
     print_message_names(a);
     if (a->option_count > 0)
         text_printf("One option in full: conclave describe %s.%s\n", a->name, a->options[0].name);

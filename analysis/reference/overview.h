@@ -4,7 +4,8 @@
 
 #include <stdbool.h>
 
-/* The algorithm of this name in at most 60 lines. False: there is no such algorithm. */
+/* The algorithm of this name in at most 60 lines, or the system that has its name. False: there is
+ * no such algorithm. */
 bool overview_of_algorithm(const char *name);
 /* A line for each key inside a key of a scenario, such as `network`; nothing if it has none. */
 void overview_of_keys(const char *path);

@@ -6,7 +6,10 @@
 #include "analysis/base/json.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
+#include "analysis/reference/describe_json.h"
+#include "analysis/reference/fields.h"
 #include "analysis/reference/nature.h"
+#include "scenarios/language/read/describe.h"
 #include "scenarios/language/systems/size.h"
 #include "scenarios/language/systems/system.h"
 #include "scenarios/language/text/wording.h"
@@ -53,12 +56,42 @@ void systems_visit(void (*visit)(void *context, const char *name, const char *ab
     }
 }
 
-bool system_runs(const char *name, const char *algorithm)
+const struct algorithm *system_algorithm(const char *name)
 {
     struct opened o;
-    const bool runs = open_system(&o, name) && strcmp(o.system.algorithm->name, algorithm) == 0;
+    const struct algorithm *algorithm = open_system(&o, name) ? o.system.algorithm : NULL;
     close_system(&o);
-    return runs;
+    return algorithm;
+}
+
+bool system_runs(const char *name, const char *algorithm)
+{
+    const struct algorithm *a = system_algorithm(name);
+    return a != NULL && strcmp(a->name, algorithm) == 0;
+}
+
+static struct phrase value_in(struct defaults d, const struct field *option)
+{
+    struct phrase value = {0};
+    if (d.scenario != NULL)
+        field_write(value.text, sizeof value.text, option, d.scenario->config, d.scenario);
+    return value;
+}
+
+static struct phrase value_of_system(const char *name, const struct field *option)
+{
+    const struct defaults d = defaults_open("system", name);
+    const struct phrase value = value_in(d, option);
+    defaults_close(d);
+    return value;
+}
+
+void systems_print_values(const struct algorithm *algorithm, const struct field *option)
+{
+    for (const char *const *name = shipped_systems; *name != NULL; name += 2)
+        if (system_runs(*name, algorithm->name))
+            text_printf("      with `system: %s`: %s\n", *name,
+                        value_of_system(*name, option).text);
 }
 
 /* The unit of the default. */
@@ -141,12 +174,36 @@ static void print_words(const struct system *s)
     fputs(before[0] == ',' ? "\n" : "", text_out());
 }
 
-static void print_system(const struct system *s)
+static void print_setting(const struct yaml_entry *setting)
+{
+    char standard[128];
+    write_default(standard, sizeof standard, setting->value);
+    text_printf("  %s   default: %s\n", setting->key->text, standard);
+    text_print(text_of(setting->value, "about"), 6, 86);
+    print_units(setting->value);
+}
+
+static void print_changed_options(const struct system *s)
+{
+    const struct algorithm *a = s->algorithm;
+    const struct defaults own = defaults_open("system", s->name);
+    const struct defaults plain = defaults_open("algorithm", a->name);
+    const char *title = "\nOptions whose defaults differ from the algorithm's\n";
+    for (const struct field *f = a->options; f < a->options + a->option_count; f++) {
+        if (strcmp(value_in(own, f).text, value_in(plain, f).text) == 0)
+            continue;
+        text_printf("%s  %s: %s\n", title, f->name, value_in(own, f).text);
+        title = "";
+    }
+    defaults_close(own);
+    defaults_close(plain);
+}
+
+/* The short page omits what `check` says, and has the algorithm's own caveats. */
+static void print_system(const struct system *s, bool is_short)
 {
     const struct yaml *settings = yaml_find(s->file, "settings", NULL);
     const struct yaml *versions = yaml_find(s->file, "versions", NULL);
-    if (strcmp(s->name, s->algorithm->name) == 0)
-        text_line("");
     text_printf("%s (system: %s)\n\n", s->name, s->name);
     text_print(text_of(s->file, "about"), 0, 94);
     text_printf("\nAlgorithm: `%s`. The section `%s` accepts its options, too.\n",
@@ -163,20 +220,22 @@ static void print_system(const struct system *s)
     if (*because != '\0')
         text_print(because, 2, 92);
     text_printf("\nSettings, under `%s:`\n", s->name);
-    for (uint32_t i = 0; settings != NULL && i < settings->count; i++) {
-        char standard[128];
-        write_default(standard, sizeof standard, settings->entries[i].value);
-        text_printf("  %s   default: %s\n", settings->entries[i].key->text, standard);
-        text_print(text_of(settings->entries[i].value, "about"), 6, 86);
-        print_units(settings->entries[i].value);
+    for (uint32_t i = 0; settings != NULL && i < settings->count; i++)
+        print_setting(&settings->entries[i]);
+    print_changed_options(s);
+    if (!is_short) {
+        print_list("Constraints that the system enforces", yaml_find(s->file, "refuses", NULL),
+                   "because");
+        print_list("Advice of the vendor", yaml_find(s->file, "advice", NULL), "say");
     }
-    print_list("Constraints that the system enforces", yaml_find(s->file, "refuses", NULL),
-               "because");
-    print_list("Advice of the vendor", yaml_find(s->file, "advice", NULL), "say");
     text_line("");
     print_sentence("Covers", text_of(s->file, "covers"));
     print_sentence("Leaves out", text_of(s->file, "leaves_out"));
-    print_sentence("Source", text_of(s->file, "source"));
+    print_sentence("Accuracy", text_of(s->file, "crash_error"));
+    if (is_short)
+        print_sentence("Algorithm", s->algorithm->about);
+    else
+        print_sentence("Source", text_of(s->file, "source"));
 }
 
 /* ---- JSON ---------------------------------------------------------------------------------- */
@@ -226,26 +285,68 @@ static void put_system(const struct system *s)
     text_line("");
 }
 
-void system_print_settings(const char *name)
+static bool describe_key(const struct system *s, const char *path, bool json)
+{
+    const char *key = strchr(path, '.') + 1;
+    const struct yaml *settings = yaml_find(s->file, "settings", NULL);
+    for (uint32_t i = 0; settings != NULL && i < settings->count; i++) {
+        const struct yaml *setting = settings->entries[i].value;
+        if (strcmp(settings->entries[i].key->text, key) != 0)
+            continue;
+        const struct field f
+            = {.name = key,
+               .about = text_of(setting, "about"),
+               .default_text = system_value_of(s, yaml_find(setting, "default", NULL))->text};
+        if (json) {
+            describe_json_key(path, unit_of(setting), &f);
+        } else {
+            text_printf("%s (setting of %s)\n\n", path, s->name);
+            print_setting(&settings->entries[i]);
+        }
+        return true;
+    }
+    for (uint32_t i = 0; i < s->algorithm->option_count; i++) {
+        struct field f = s->algorithm->options[i];
+        if (strcmp(f.name, key) != 0)
+            continue;
+        const struct phrase value = value_of_system(s->name, &f);
+        f.default_text = value.text;
+        field_describe_option(path, s->algorithm->title, &f, json);
+        return true;
+    }
+    return false;
+}
+
+bool system_describe_key(const char *path, bool json)
 {
     struct opened o;
-    const struct yaml *settings
-        = open_system(&o, name) ? yaml_find(o.system.file, "settings", NULL) : NULL;
-    char names[1024] = "";
-    for (uint32_t i = 0; settings != NULL && i < settings->count; i++)
-        (void) snprintf(names + strlen(names), sizeof names - strlen(names), "%s%s",
-                        i > 0 ? ", " : "", settings->entries[i].key->text);
-    if (settings != NULL)
-        text_print_beside(phrase_format("Settings with `system: %s`:", name).text, names, 2, 96);
+    const int length = (int) strcspn(path, ".");
+    if (path[length] == '\0')
+        return false;
+    const bool found = open_system(&o, phrase_format("%.*s", length, path).text)
+                       && describe_key(&o.system, path, json);
     close_system(&o);
+    return found;
 }
 
 bool system_describe(const char *name, bool json)
 {
     struct opened o;
     const bool found = open_system(&o, name);
+    if (found && json)
+        put_system(&o.system);
+    else if (found)
+        print_system(&o.system, false);
+    close_system(&o);
+    return found;
+}
+
+bool system_overview(const char *name)
+{
+    struct opened o;
+    const bool found = open_system(&o, name);
     if (found)
-        (json ? put_system : print_system)(&o.system);
+        print_system(&o.system, true);
     close_system(&o);
     return found;
 }
