@@ -233,7 +233,7 @@ static const struct topic topics[] = {
      "longest one that a fault of the leader began. Write outages count as outages, and may be one "
      "`workload.interval` longer. Leader changes are marked if there is a spurious election, or if "
      "the leader flaps: ten or more elections without a crash, at ten or more an hour. A scenario "
-     "with `steps` gets neither mark, unless the cluster stays down.\n"
+     "with `steps` gets neither mark, unless it has a `duration` and the cluster stays down.\n"
      "\n"
      "The row of invariants says what was not checked. Liveness is checked at the end of `settle`, "
      "and needs enough time, a network and disks that are fast for the timeouts, and at most 2 % "

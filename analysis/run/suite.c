@@ -208,7 +208,7 @@ static void sum_up(struct suite *s, const struct scenario *scenario, const struc
                                               s->report.is_single, scenario, sums->tallies);
     c->untested = seeds_untested_lines(&s->arena, scenario, &sums->untested, sums->tallies);
     judge_objectives(s, scenario, sums, c);
-    c->has_goals = scenario->expectation_count > 0 || c->objectives.count > 0;
+    c->has_goals = suite_has_checks(scenario) || c->objectives.count > 0;
     if (c->outcome == SUITE_PASSED)
         c->detail = c->untested;
 }
@@ -333,9 +333,8 @@ static bool consume(void *context, uint64_t number, struct run_record *record)
 static void run_seeds(struct seed_work *w)
 {
     struct suite *s = w->suite;
-    /* What follows a scripted test is no part of it. */
     const bool has_objectives = scenario_objectives(&s->arena, w->scenario).count > 0;
-    const bool shows_prognosis = (s->json || !s->quiet) && w->scenario->step_count == 0;
+    const bool shows_prognosis = s->json || !s->quiet;
     const uint64_t most = s->run->is_sequential ? SEQUENCE_RUNS_MAX : s->seed_count;
     const bool is_one_run = most == 1;
     const unsigned jobs = most < s->run->jobs ? (unsigned) most : s->run->jobs;

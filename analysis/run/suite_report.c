@@ -8,6 +8,7 @@
 #include "analysis/base/palette.h"
 #include "analysis/base/phrase.h"
 #include "analysis/runner/summary/summary.h"
+#include "sim/steps/step.h"
 
 static const struct {
     const char *mark, *key, *counted;
@@ -53,6 +54,19 @@ static bool could_not_set_up(const struct suite_case *c)
 static const char *verb_of(const struct suite_case *c)
 {
     return could_not_set_up(c) ? "could not set up" : "failed";
+}
+
+bool suite_has_checks(const struct scenario *s)
+{
+    bool checks = false, has_fault = false;
+    for (uint32_t i = 0; i < s->step_count; i++) {
+        const struct scenario_step *step = &s->steps[i];
+        if (step->kind == STEP_FAULT && !has_fault)
+            checks = false;
+        has_fault |= step->kind == STEP_FAULT;
+        checks |= step->condition != NULL && !step->is_given;
+    }
+    return checks || scenario_expect_count(s) > 0;
 }
 
 /* "PASS" would reassure a reader who has no goal that covers a marked problem. */

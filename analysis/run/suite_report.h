@@ -23,13 +23,17 @@ struct suite_case {
     const char *command;        /* repeats the first failure */
     uint64_t runs, failed_runs; /* the runs can also fail together, although none has failed */
     uint64_t setup_failures;    /* failed runs that say nothing about the test's rule */
-    bool has_goals;             /* an expectation, a step or an objective */
+    bool has_goals;             /* an objective, or suite_has_checks() */
     /* For the text, if it ran. Each is empty, or has whole lines. */
     const char *untested, *heading, *expectations, *objective_lines;
     struct objective_verdicts objectives;
     struct problem_table summary;
     struct junit tests; /* of all its runs; empty without --junit, or if it did not run */
 };
+
+/* Whether it has an expectation, or a step with a condition. The steps before the first fault only
+ * set the scene. */
+bool suite_has_checks(const struct scenario *s);
 
 struct suite_report {
     struct suite_case *cases;

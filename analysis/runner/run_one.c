@@ -303,7 +303,7 @@ static void run_stretch(void *context)
     const struct stretch *s = context;
     struct worker *w = s->worker;
     uint64_t events = 0;
-    const bool has_overtime = w->options.overtime > 0 && w->scenario->step_count == 0;
+    const bool has_overtime = w->options.overtime > 0 && !w->scenario->ends_with_steps;
     sim_ns until = has_overtime ? scenario_end(w->scenario) : SIM_FOREVER;
     while (run_until(s, until, &events) == WORLD_RUNNING)
         if (!waiting_goes_on(&w->waiting, w->world, &until)) {
@@ -422,8 +422,9 @@ bool run_find_prognosis(struct run_record *record, struct failure *failure)
         record->prognosis = PROGNOSIS_SERVES;
         return true;
     }
-    if (record->scenario->step_count > 0 || record->scenario->campaigns == CAMPAIGNS_MANUAL)
-        return true; /* a scripted test ends where its author ends it */
+    if (record->scenario->ends_with_steps || steps_failed(&record->result) != NULL
+        || record->scenario->campaigns == CAMPAIGNS_MANUAL)
+        return true; /* such a test ends where its author ends it */
     if (record->server_notes != NULL && record->server_notes->has_unmatched_claim)
         return true; /* a node leads, and no pattern will ever say so */
     struct run_record longer = {0};

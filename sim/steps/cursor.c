@@ -46,7 +46,8 @@ void steps_reset(struct world *w)
     c->at = c->deeds.count = c->deeds_used = 0;
     c->due = 0;
     c->has_begun = c->has_waited = false;
-    w->end = sim_add(scenario_end(w->scenario), c->extension); /* a scripted test has no overtime */
+    w->end = sim_add(scenario_end(w->scenario),
+                     w->scenario->ends_with_steps ? c->extension : w->options.overtime);
 }
 
 void steps_put_result(const struct world *w, struct run_result *r)
@@ -151,7 +152,7 @@ static void finish_step(struct world *w, enum step_outcome outcome)
     if (s->ends_with_steps)
         end_run_after(w, sim_add(extension, s->settle));
     if (s->settle > 0)
-        world_push(w, w->end - s->settle, EVENT_SETTLE, 0);
+        world_push(w, s->ends_with_steps ? w->end - s->settle : s->duration, EVENT_SETTLE, 0);
 }
 
 /* ---- One step after the other ---------------------------------------------------------------- */
