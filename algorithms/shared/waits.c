@@ -53,6 +53,9 @@ static const struct wait_rule hashicorp_raft[] = {
     {"election", FOR("{heartbeat_timeout} × {restart_multiplier}"), DRAWN},
     {"lease", FOR("{leader_lease_timeout}"), EXPIRY},
     {"drain", FOR("{stop_drain}"), ABOUT},
+    {"heartbeat",
+     "{node} backed off from a follower after failed requests, for up to 1024 × {failure_wait}",
+     .with = WAIT_STALLS_WRITES | WAIT_ALONE_SENDS | WAIT_LEADS},
     END,
 };
 
@@ -119,6 +122,10 @@ static const struct wait_rule mongodb[] = {
     {"catchup", FOR("{catchup_timeout}"), ABOUT},
     {"step_down", FOR("{secondary_catchup_period}"), ABOUT},
     {"heartbeat", FOR("its next heartbeat, after {heartbeat_interval}"), ONE_PERIOD},
+    {"heartbeat", FOR("its next heartbeat, after {heartbeat_interval}"),
+     .with = WAIT_STALLS_WRITES | WAIT_LEADS, ONE_PERIOD},
+    {"sync", FOR("its sync source, which can be a secondary with {chaining}"),
+     .with = WAIT_STALLS_WRITES},
     END,
 };
 

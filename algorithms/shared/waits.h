@@ -20,7 +20,10 @@ enum wait_fact {
     /* The outage: */
     WAIT_AFTER_CANDIDACY = 1u << 5, /* its first candidacy is over */
     WAIT_AFTER_HANDOVER = 1u << 6,  /* it began when the leader was stopped, or handed over */
-    WAIT_AFTER_BLOCKAGE = 1u << 7   /* nobody could win at first, while timeouts may have run out */
+    WAIT_AFTER_BLOCKAGE = 1u << 7,  /* nobody could win at first, while timeouts may have run out */
+    /* Writes stalled under a usable leader. Only rules with this fact hold then. */
+    WAIT_STALLS_WRITES = 1u << 8,
+    WAIT_ALONE_SENDS = 1u << 9 /* meanwhile, only this timer made the node send to its peer */
 };
 
 struct wait_rule {

@@ -260,6 +260,21 @@ struct blame blame_election(struct counterfactuals *x, const struct election_row
     return b;
 }
 
+/* Whether the blamed fault meets the same leadership at the same time in the other run. */
+static bool meets_same_leader(const struct run_result *r, const struct run_result *other,
+                              const struct blame *b)
+{
+    if (b->fault >= other->fault_count || other->leadership_count == 0
+        || other->faults[b->fault].begin != r->faults[b->fault].begin)
+        return false;
+    for (uint32_t i = 0; i < r->leadership_count && i < other->leadership_count; i++) {
+        const struct leadership_row *own = &r->leaderships[i], *there = &other->leaderships[i];
+        if (own->begin <= b->symptom.begin && own->end >= b->symptom.end)
+            return own->node == there->node && own->begin == there->begin;
+    }
+    return false;
+}
+
 void blame_length(struct counterfactuals *x, struct blame *b)
 {
     if (b->outcome == BLAME_EITHER)
@@ -270,8 +285,11 @@ void blame_length(struct counterfactuals *x, struct blame *b)
     for (uint32_t i = 0; i < s.count; i++) {
         const struct run_result *r = without(x, s.faults[i], NO_FAULT);
         sim_ns share = r == NULL ? 0 : length - overlap(r, &b->symptom);
-        /* A past fault that removes the whole outage has only changed which node led. */
-        if (share == length && (s.ages[i] > 0 || b->fault == NO_FAULT))
+        /* A past fault that removes the whole outage may only have changed which node led. */
+        const bool counts = s.ages[i] == 0
+                            || (r != NULL && b->symptom.kind == SYMPTOM_NO_WRITES
+                                && meets_same_leader(&x->record->result, r, b));
+        if (share == length && (!counts || b->fault == NO_FAULT))
             continue;
         bool ended_it = x->record->result.faults[s.faults[i]].end == b->symptom.end;
         /* Random timeouts alone make outages differ by up to one timeout. */

@@ -419,6 +419,105 @@ static bool book_outage(struct accountant *a, uint64_t events_max, const struct 
     return good;
 }
 
+/* ---- Writes that stall under a usable leader ------------------------------------------------- */
+
+#define PEER_TIMERS_MAX 8u /* an earlier wait has not ended the stall */
+
+/* Whether, from `since` until it fired, only this timer made its node send to the peer. */
+static bool sends_alone(const struct history *h, const struct record *fired, node_id peer,
+                        sim_ns since)
+{
+    for (const struct record *r = h->records + history_since(h, since); r < fired; r++) {
+        if (r->kind != RECORD_SENT || r->node != fired->node || r->peer != peer)
+            continue;
+        const struct record *cause = history_cause(h, r);
+        if (cause == NULL || cause->kind != RECORD_TIMER_FIRED || cause->detail != fired->detail)
+            return false;
+    }
+    return h->from <= since;
+}
+
+/* The time in which the causes of `fired` pass through no other timer. */
+static sim_ns begin_of_repeats(const struct history *h, const struct record *fired, sim_ns since)
+{
+    sim_ns begin = fired->at;
+    for (const struct record *r = fired, *set; r != NULL && begin > since; r = set) {
+        set = step_back(h, r);
+        if (r->kind != RECORD_TIMER_FIRED)
+            continue;
+        if (r->node != fired->node || r->detail != fired->detail)
+            break;
+        begin = set == NULL ? h->from : set->at;
+    }
+    return begin > since ? begin : since;
+}
+
+/* Periodic timers are among the causes of almost anything, so only a wait with a rule is booked.
+ * Sets *time if it is. */
+static bool book_if_named(struct accountant *a, const struct history *h, const struct record *fired,
+                          bool is_alone, struct sim_range *time)
+{
+    const sim_ns begin = is_alone ? a->period.min : begin_of_repeats(h, fired, a->period.min);
+    const struct wait wait
+        = {.node = fired->node,
+           .timer = fired->detail,
+           .facts = fired->flags | WAIT_STALLS_WRITES | (is_alone ? WAIT_ALONE_SENDS : 0),
+           .total = fired->at - begin};
+    struct outage_part piece = {.kind = PART_WAIT, .fault = NO_FAULT, .timer = wait.timer};
+    piece.words = wait_text(a->record->scenario, &wait);
+    if (piece.words == NULL)
+        return false;
+    *time = (struct sim_range){begin, fired->at};
+    book(a, piece, *time, fired->node, NODE_NONE);
+    return true;
+}
+
+/* Books the last wait among the causes of the commit that ends the period. If that timer has only
+ * asked a peer, it books what this peer had waited for. Returns the time of the wait. */
+static struct sim_range book_stall(struct accountant *a, const struct history *h)
+{
+    struct sim_range time = {a->period.max, a->period.max};
+    const struct record *r = last_of(h, INTEREST(DELIVERED), time);
+    node_id peer = NODE_NONE;
+    for (; r != NULL && r->kind != RECORD_TIMER_FIRED; r = step_back(h, r))
+        peer = r->kind == RECORD_SENT ? r->peer : peer;
+    if (r == NULL || r->at <= a->period.min
+        || book_if_named(a, h, r, sends_alone(h, r, peer, a->period.min), &time))
+        return time;
+    for (unsigned tries = 0; r > h->records && r->at > a->period.min && tries < PEER_TIMERS_MAX;
+         r--) {
+        if (r->kind != RECORD_TIMER_FIRED || r->node != peer)
+            continue;
+        if (book_if_named(a, h, r, false, &time))
+            break;
+        tries++;
+    }
+    return time;
+}
+
+/* Books the end of an outage, from `at` on, in which there was a usable leader. */
+static bool book_with_leader(struct accountant *a, uint64_t events_max, const struct outage *outage,
+                             sim_ns at, struct failure *failure)
+{
+    const struct sim_range period = {at, outage->end};
+    const uint32_t fault = at == outage->begin ? a->blamed : NO_FAULT;
+    struct sim_range wait = {period.max, period.max};
+    bool good = true;
+    /* In a shorter time, the client may not have tried. */
+    if (!outage->open && period.max - at > 2 * a->record->scenario->workload.interval) {
+        struct outage_history past;
+        a->period = period;
+        good = outage_history_find(a->record, events_max, period, &past, failure);
+        wait = good ? book_stall(a, &past.history) : wait;
+        outage_history_clear(&past);
+    }
+    book_time(a, PART_WITH_LEADER, fault, at, wait.min);
+    book_time(a, PART_WITH_LEADER, fault, wait.max, period.max);
+    return good;
+}
+
+/* ---- The whole account ----------------------------------------------------------------------- */
+
 #define REPLAYS_MAX 4u /* further times without a leader in one outage of writes are "the rest" */
 
 bool account_find(const struct run_record *record, uint64_t events_max, const struct outage *outage,
@@ -442,7 +541,8 @@ bool account_find(const struct run_record *record, uint64_t events_max, const st
             return false;
         at = time.max;
     }
-    book_time(&a, PART_WITH_LEADER, at == outage->begin ? a.blamed : NO_FAULT, at, outage->end);
+    if (!book_with_leader(&a, events_max, outage, at, failure))
+        return false;
     gather_rest(&a, outage->end - outage->begin);
     account_put_into_words(account, record);
     return arena_check(&account->arena, failure);

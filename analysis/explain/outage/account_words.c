@@ -53,7 +53,7 @@ static void put_wait(FILE *out, const struct scenario *s, const struct outage_pa
 static const struct {
     const char *before, *after;
 } words_of_kinds[] = {
-    [PART_RETRANSMISSIONS] = {"TCP retransmitted messages between ", ""},
+    [PART_RETRANSMISSIONS] = {"TCP retransmitted messages between ", ", with exponential back-off"},
     [PART_HOLD] = {"the network held back messages between ", ""},
     [PART_DISK] = {"", " waited for the disk"},
     [PART_PAUSE] = {"the pause of ", ""},

@@ -75,6 +75,8 @@ static bool holds(const struct scenario *s, const struct wait_rule *rule, const 
     if (strcmp(rule->timer, s->algorithm->timers[wait->timer]) != 0
         || (wait->facts & rule->with) != rule->with || (wait->facts & rule->without) != 0)
         return false;
+    if ((wait->facts & ~rule->with & WAIT_STALLS_WRITES) != 0)
+        return false;
     if (rule->only_if != NULL) {
         const struct field *option
             = option_named(s->algorithm, rule->only_if, strlen(rule->only_if));
@@ -102,7 +104,8 @@ const char *wait_text(const struct scenario *s, const struct wait *wait)
     const struct wait_rule *rule = waits_of(s->algorithm);
     if (rule == NULL)
         return text_of_silence(s, wait);
-    if ((wait->facts & WAIT_FOLLOWS) != 0 && estimates(s, wait->node))
+    if ((wait->facts & (WAIT_FOLLOWS | WAIT_STALLS_WRITES)) == WAIT_FOLLOWS
+        && estimates(s, wait->node))
         return "{node} waited for the timeout that it had estimated";
     while (rule->timer != NULL && !holds(s, rule, wait))
         rule++;

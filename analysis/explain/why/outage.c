@@ -142,6 +142,15 @@ static bool is_near(const struct ranked_entry *cause, const struct run_record *r
                   > 0;
 }
 
+/* Up to this length, an election says more than the outage. None explains a stall of writes. */
+static sim_ns usual_length(const struct run_record *record, const struct outages_found *found,
+                           const struct outage *o)
+{
+    const bool is_stall
+        = o->kind == OUTAGE_OF_WRITES && outage_behind_writes(record, found, o) == NULL;
+    return is_stall ? blame_timeout(record->scenario) : blame_reach(record->scenario);
+}
+
 bool why_main_outage(const struct run_record *record, const struct ranked_entry *cause,
                      uint32_t *number, struct failure *failure)
 {
@@ -158,13 +167,17 @@ bool why_main_outage(const struct run_record *record, const struct ranked_entry 
     }
     if (!outages_find(record, &found))
         return failure_set(failure, "out of memory");
-    sim_ns longest = has_later_election(record) ? blame_reach(record->scenario) : -1;
-    for (uint32_t i = outage_start_failed(record) ? 0 : 1; i < found.count; i++)
-        if (found.all[i].end - found.all[i].begin > longest
-            && is_near(cause, record, &found.all[i])) {
-            longest = found.all[i].end - found.all[i].begin;
+    const bool has_election = has_later_election(record);
+    sim_ns longest = -1;
+    for (uint32_t i = outage_start_failed(record) ? 0 : 1; i < found.count; i++) {
+        const struct outage *o = &found.all[i];
+        const sim_ns length = o->end - o->begin;
+        const bool is_long = !has_election || length > usual_length(record, &found, o);
+        if (is_long && length > longest && is_near(cause, record, o)) {
+            longest = length;
             *number = i;
         }
+    }
     outages_found_clear(&found);
     return true;
 }
