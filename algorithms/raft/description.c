@@ -82,6 +82,10 @@ static const struct field options[] = {
                 "voter with the oldest open connection, which needs `transport: tcp`; the leader "
                 "waits for 5 s and two election timeouts",
                 "Raft thesis, 3.10; TransferLeadership() in etcd's server.go"),
+    FIELD(struct raft_config, stream_timeout, FIELD_DURATION, "0s",
+          "with `successor: longest_connected`: the connection to a server that is silent for this "
+          "long counts as closed, even if its machine still answers; 0s: never",
+          "ConnReadTimeout in etcd's rafthttp/peer.go"),
     QUORUM_OPTION(struct raft_config, "how many votes a candidate needs to become leader",
                   "Raft paper, 5.2"),
     FIELD(struct raft_config, replication, FIELD_BOOL, "true",
@@ -121,7 +125,7 @@ _Static_assert(sizeof timers / sizeof *timers == RAFT_TIMER_COUNT, "each timer h
 static size_t state_size(const void *config, unsigned nodes)
 {
     const struct raft_config *c = config;
-    const size_t streams = sizeof(struct raft_streams) + nodes * sizeof(uint64_t);
+    const size_t streams = sizeof(struct raft_streams) + nodes * sizeof(struct raft_stream);
     return sizeof(struct raft) + raft_special_size(c)
            + (c->successor == SUCCESSOR_LONGEST_CONNECTED ? streams : 0);
 }

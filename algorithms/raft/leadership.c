@@ -60,6 +60,8 @@ void raft_become_leader(struct raft *r, struct node *self)
         w->peers[id] = (struct raft_peer){.next_index = w->first_own, .probes = r->etcd};
     if (r->special != NULL)
         raft_begin_paths(r, self);
+    if (raft_streams_of(r) != NULL)
+        raft_streams_of(r)->elected = node_monotonic(self);
     node_lead(self, r->durable.term);
     /* Only an entry of the new term can commit the entries of earlier leaders (paper, section 8).
      * If the log has no room for that entry, it follows later: see make_room(). */
@@ -147,15 +149,41 @@ void raft_begin_transfer(struct raft *r, struct node *self, node_id target)
     raft_finish_transfer(r, self);
 }
 
-/* longestConnected() in etcd's util.go. A machine that has fallen silent is still connected. */
-static node_id longest_connected(const struct raft *r)
+/* Whether a stream has timed out that was last heard at that time.
+ *
+ * Differs from etcd: streams have no heartbeats of their own. So only a leader can judge a silence,
+ * and a server that waits for its disk is silent, too. */
+static bool has_timed_out(const struct raft *r, const struct node *self, sim_ns heard)
 {
-    const uint64_t *since = raft_streams_of(r)->since;
+    const sim_ns timeout = r->config->stream_timeout;
+    if (timeout == 0 || r->role != ROLE_LEADER)
+        return false;
+    const sim_ns silence = node_monotonic(self) - heard;
+    return silence > timeout && silence > sim_times(r->config->heartbeat_interval, 2);
+}
+
+void raft_hear_stream(struct raft *r, struct node *self, node_id from)
+{
+    struct raft_streams *streams = raft_streams_of(r);
+    struct raft_stream *s = &streams->to[from];
+    const sim_ns silent_since = s->heard > streams->elected ? s->heard : streams->elected;
+    if (s->since == 0 || has_timed_out(r, self, silent_since))
+        s->since = ++streams->opened;
+    if (r->config->stream_timeout > 0)
+        s->heard = node_monotonic(self);
+}
+
+/* longestConnected() in etcd's util.go. A silent server is connected until a timeout ends that. */
+static node_id longest_connected(const struct raft *r, const struct node *self)
+{
+    const struct raft_stream *to = raft_streams_of(r)->to;
     node_id best = NODE_NONE;
-    for (node_id id = 0; id < r->count; id++)
-        if (id != r->self && raft_is_voter(r, id) && since[id] != 0
-            && (best == NODE_NONE || since[id] < since[best]))
+    for (node_id id = 0; id < r->count; id++) {
+        const bool is_active = to[id].since != 0 && !has_timed_out(r, self, to[id].heard);
+        if (id != r->self && raft_is_voter(r, id) && is_active
+            && (best == NODE_NONE || to[id].since < to[best].since))
             best = id;
+    }
     return best;
 }
 
@@ -167,7 +195,7 @@ void raft_begin_stop(struct raft *r, struct node *self)
     if (streams != NULL && r->stopping)
         return;
     r->stopping = true;
-    const node_id target = streams != NULL ? longest_connected(r) : NODE_NONE;
+    const node_id target = streams != NULL ? longest_connected(r, self) : NODE_NONE;
     const bool is_alone = streams != NULL ? target == NODE_NONE : r->count == 1;
     if (!r->config->stop_transfers || is_alone) {
         raft_step_down(r, self, STEP_DOWN_STOP);

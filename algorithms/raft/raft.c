@@ -240,9 +240,8 @@ void raft_on_message(void *state, struct node *self, const struct message *m)
 {
     struct raft *r = state;
     uint64_t term = *(const uint64_t *) m->body; /* see TERM_COMES_FIRST in messages.c */
-    struct raft_streams *streams = raft_streams_of(r);
-    if (streams != NULL && streams->since[m->from] == 0)
-        streams->since[m->from] = ++streams->opened;
+    if (raft_streams_of(r) != NULL)
+        raft_hear_stream(r, self, m->from);
     if (term != r->durable.term)
         on_message_of_another_term(r, self, m, term);
     else if (m->kind == APPEND_ENTRIES) /* most messages are heartbeats, or answers to them */
@@ -258,7 +257,7 @@ void raft_on_disconnect(void *state, struct node *self, node_id peer)
     (void) self;
     struct raft_streams *streams = raft_streams_of(state);
     if (streams != NULL)
-        streams->since[peer] = 0;
+        streams->to[peer].since = 0;
 }
 
 /* ---- Start, timers, operators ---------------------------------------------------------------- */

@@ -28,7 +28,7 @@ enum raft_successor { SUCCESSOR_LONGEST_LOG, SUCCESSOR_LONGEST_CONNECTED };
 
 struct raft_config {
     struct sim_range election_timeout;
-    sim_ns heartbeat_interval, tick_interval;
+    sim_ns heartbeat_interval, tick_interval, stream_timeout;
     struct sim_range candidate_timeout;
     uint32_t rules, pre_vote, follower_lease, wait_for_disk, initial_tick_advance, successor;
     int64_t clock_drift_bound;
@@ -166,9 +166,13 @@ struct raft_loop {
 
 /* The order in which the connections to the other servers have opened (rafthttp/peer_status.go). */
 struct raft_streams {
-    sim_ns stop_by;   /* a stopping leader waits no longer for its successor */
-    uint64_t opened;  /* connections so far */
-    uint64_t since[]; /* by server: the value of `opened` for its connection; 0: it has none */
+    sim_ns stop_by;  /* a stopping leader waits no longer for its successor */
+    sim_ns elected;  /* when this server last became leader */
+    uint64_t opened; /* connections so far */
+    struct raft_stream {
+        uint64_t since; /* the value of `opened` for this connection; 0: there is none */
+        sim_ns heard;   /* the latest message */
+    } to[];             /* by server */
 };
 
 /* What only servers with rare options need. */
@@ -320,6 +324,8 @@ void raft_check_leadership(struct raft *r, struct node *self);
 void raft_extend_lease(struct raft *r, struct node *self);
 /* Hands leadership to `target`. NODE_NONE: to the follower with the longest log. */
 void raft_begin_transfer(struct raft *r, struct node *self, node_id target);
+/* With `successor: longest_connected`: a message of `from` has arrived. */
+void raft_hear_stream(struct raft *r, struct node *self, node_id from);
 /* The process of a leader was told to end. */
 void raft_begin_stop(struct raft *r, struct node *self);
 /* Asks the target of the transfer to start an election, if it has the leader's whole log. */

@@ -43,6 +43,7 @@ options:
   check_quorum: true
   stop_transfers: true
   successor: longest_connected
+  stream_timeout: {"3.4": 5s, "3.5": 0s, "3.5.37+": 5s, "3.6": 0s, "3.6.18+": 5s, "3.7": 0s, "3.7.5+": 5s} # see `network`
   strict_reconfig_check: "{strict-reconfig-check}"
   add_needs_all: {"3.4": true, "3.5.30": false, "3.6": true, "3.6.11": false}
   max_learners: "{max-learners}"
