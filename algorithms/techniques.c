@@ -1,5 +1,7 @@
 #include "algorithms/techniques.h"
 
+#include <string.h>
+
 const struct technique techniques[] = {
     {.name = "fixed_timeouts",
      .about = "all nodes wait equally long before they assume that the leader has failed",
@@ -365,4 +367,21 @@ struct technique_answer technique_of(const struct technique *t, const struct alg
             return (struct technique_answer){.state = n->state, .text = n->text};
         }
     return (struct technique_answer){.state = TECHNIQUE_UNSAID};
+}
+
+bool option_needs_tcp(const struct algorithm *a, const char *option)
+{
+    static const char *const options[][2] = {{"raft", "successor"},
+                                             {"raft", "stream_timeout"},
+                                             {"fast_leader_election", "election_connect_timeout"},
+                                             {"hashicorp_raft", "failure_wait"},
+                                             {"hashicorp_raft", "cap_heartbeat_backoff"},
+                                             {"lease", "redial"},
+                                             {"mongodb", "keep_sync_source"},
+                                             {"mongodb", "update_position_timeout"},
+                                             {"mongodb", "close_on_timeout"}};
+    for (size_t i = 0; i < sizeof options / sizeof *options; i++)
+        if (strcmp(options[i][0], a->name) == 0 && strcmp(options[i][1], option) == 0)
+            return true;
+    return false;
 }

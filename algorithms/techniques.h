@@ -59,4 +59,7 @@ extern const struct technique_note technique_notes[]; /* technique NULL at the e
 /* Whether the note is about that algorithm. */
 bool technique_note_names(const struct technique_note *note, const char *algorithm);
 
+/* Whether the option has an effect only with `transport: tcp`. */
+bool option_needs_tcp(const struct algorithm *a, const char *option);
+
 #endif

@@ -1,5 +1,7 @@
 /* A note for algorithms that get a transport which the real protocol does not use. */
+#include "algorithms/techniques.h"
 #include "scenarios/language/advice/look.h"
+#include "scenarios/language/systems/translation.h"
 #include "sim/words.h"
 
 #define USE_TCP "real clients of `%s` use TCP; set `network.transport: tcp`"
@@ -19,9 +21,25 @@ static bool loses_messages(const struct scenario *s)
     return loses;
 }
 
+static void look_at_options(struct look *l)
+{
+    const struct part *p = &l->parts[0];
+    for (uint32_t i = 0; p->section != NULL && i < p->section->count; i++) {
+        const struct yaml *key = p->section->entries[i].key;
+        if (!option_needs_tcp(p->algorithm, key->text)
+            || is_system_default(scenario_translation(l->scenario), key))
+            continue;
+        if (l->scenario->transport == TRANSPORT_TCP)
+            is_used(l, key);
+        else
+            tell_idle(l, key, "`%s` has no effect: it needs `transport: tcp`", key->text);
+    }
+}
+
 void look_at_transport(struct look *l)
 {
     const struct scenario *s = l->scenario;
+    look_at_options(l);
     const bool needs_tcp = s->algorithm->words != NULL && s->algorithm->words->needs_tcp;
     if (!needs_tcp || s->transport != TRANSPORT_DATAGRAM || !loses_messages(s))
         return;

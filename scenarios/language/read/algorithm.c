@@ -1,6 +1,7 @@
 /* Reads `algorithm:`, the options of the algorithm, and the options of single nodes. */
 #include <string.h>
 
+#include "algorithms/techniques.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/read/failure_timeout.h"
 #include "scenarios/language/read/renamed.h"
@@ -312,11 +313,30 @@ static void follow_network(struct reader *r)
         read_overrides(r, overrides, NULL);
 }
 
+/* An algorithm does not know its transport. So with datagrams, such options get their defaults. */
+static void follow_transport(struct reader *r)
+{
+    const struct scenario *s = r->scenario;
+    const struct algorithm *a = s->algorithm;
+    for (uint32_t k = 0; s->transport == TRANSPORT_DATAGRAM && k < a->option_count; k++) {
+        const struct field *f = &a->options[k];
+        const struct yaml *value = option_needs_tcp(a, f->name) ? default_value(r, f) : NULL;
+        if (value == NULL)
+            continue;
+        (void) read_field(r, f, value, (void *) s->config);
+        for (uint32_t i = 0; i < scenario_node_total(s); i++)
+            if (r->config_of[i] != NULL)
+                (void) read_field(r, f, value, (void *) r->config_of[i]);
+    }
+}
+
 bool finish_configs(struct reader *r)
 {
     const bool is_out_of_memory = r->arena->failed || r->diagnostics->out_of_memory;
-    if (error_count(r) == r->errors_before && !is_out_of_memory)
+    if (error_count(r) == r->errors_before && !is_out_of_memory) {
         follow_network(r);
+        follow_transport(r);
+    }
     uint32_t total = scenario_node_total(r->scenario);
     const void **configs = arena_array(r->arena, total, sizeof *configs);
     if (configs == NULL)
