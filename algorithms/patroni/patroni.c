@@ -40,8 +40,13 @@ static const struct field options[] = {
     FIELD(struct patroni_config, failover_priority, FIELD_BOOL, "true",
           "among replicas with the same WAL position, the highest of `cluster.priorities` is "
           "promoted. These are one lower than Patroni's tag: 0 is the default, and a member with a "
-          "negative priority never leads, even with false",
+          "negative priority never leads, even with false. For the former leader, see "
+          "ignore_former_leader",
           "tags: failover_priority, from Patroni 3.2 on"),
+    FIELD(struct patroni_config, ignore_former_leader, FIELD_BOOL, "true",
+          "the former leader's higher priority stops no replica; false: if it still answers but "
+          "cannot reach the store, nobody is promoted",
+          "_is_healthiest_node(), from Patroni 3.3.7 and 4.0.6 on"),
     FIELD(struct patroni_config, synchronous_mode, FIELD_BOOL, "false",
           "the leader chooses one synchronous standby, and only that one can be promoted. With "
           "`guard: quorum` or `acknowledged_by: majority`, a write waits for this replica instead "

@@ -15,7 +15,7 @@ extern const struct algorithm patroni_algorithm;
 struct patroni_config {
     sim_ns ttl, loop_wait, retry_timeout;
     uint32_t maximum_lag_on_failover;
-    bool failsafe_mode, compare_leader_key, nofailover, failover_priority;
+    bool failsafe_mode, compare_leader_key, nofailover, failover_priority, ignore_former_leader;
     bool synchronous_mode, synchronous_mode_strict;
     uint32_t store, store_nodes;
     struct sim_range store_election_timeout;

@@ -119,12 +119,12 @@ void patroni_count_answer(struct patroni_member *m, struct node *self, node_id f
         patroni_end_questions(m, self);
 }
 
-/* The priority decides only between equal positions, and that of the former leader does not count
- * (_is_healthiest_node()). */
+/* The priority decides only between equal positions (_is_healthiest_node()). */
 static bool is_preferred(const struct patroni_member *m, const struct node *self, node_id from,
                          uint64_t index)
 {
-    return m->config->failover_priority && index == m->durable.position.index && from != m->primary
+    const bool is_ignored = m->config->ignore_former_leader && from == m->primary;
+    return m->config->failover_priority && index == m->durable.position.index && !is_ignored
            && node_priority(self, from) > node_priority(self, m->self);
 }
 

@@ -59,6 +59,7 @@ options:
   maximum_lag_on_failover: "{maximum_lag_on_failover / 1024}"
   nofailover: "{nofailover}"
   failover_priority: {"3.0.2": false, "3.2": true}
+  ignore_former_leader: {"3.0.2": false, "3.3.7+": true, "4.0": false, "4.0.6+": true, "4.1": true}
   compare_leader_key: {"3.0.2": false, "3.0.3": true}
 # A request to etcd gets a new connection after a third of retry_timeout, and one to a member ends after 2 s.
 network: {transport: tcp, keep_alive: "{max(2s, retry_timeout / 3)}"}

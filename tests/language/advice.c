@@ -317,9 +317,21 @@ Test(advice, priorities_without_an_effect_get_a_warning_with_the_reason)
                   "`kraft` ignores priorities: the log decides who leads");
     expect_advice(RANKED "algorithm: raft\n", "set raft.priority_timeouts=true");
     expect_advice(RANKED "algorithm: bully\nbully: {rank: id}\n", "set bully.rank=priority");
+    expect_advice(RANKED "system: patroni 3.1\n", "they need patroni 3.2");
+    expect_advice(RANKED "system: patroni\npatroni: {failover_priority: false}\n",
+                  "set patroni.failover_priority=true");
     expect_no_advice(RANKED "algorithm: bully\n");
     expect_no_advice(RANKED "algorithm: mongodb\n");
     expect_no_advice(RANKED "algorithm: raft\nraft: {priority_timeouts: true}\n");
+}
+
+Test(advice, an_option_that_needs_tcp_gets_a_warning_with_datagrams)
+{
+    expect_advice(HEAD "raft: {successor: longest_connected}\n",
+                  "`successor` has no effect: it needs `transport: tcp`");
+    expect_no_advice(HEAD "raft: {successor: longest_connected}\nnetwork: {transport: tcp}\n");
+    expect_no_advice("duration: 30s\ncluster: {nodes: 3}\nsystem: etcd\n"
+                     "network: {transport: datagram}\n");
 }
 
 Test(advice, faults_that_an_algorithm_ignores_get_a_warning)

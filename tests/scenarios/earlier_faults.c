@@ -68,6 +68,49 @@ Test(earlier_faults, a_stopping_etcd_leader_waits_seven_seconds_for_a_frozen_ser
     running_close(&r);
 }
 
+/* n2 has the oldest connection until it freezes. */
+#define FROZEN(system, pause)                                                                      \
+    HEAD(system, "{nodes: 5}")                                                                     \
+    "faults: [{at: 2s, transfer: n1}, {at: 5s, for: 1s, kill: n3}, "                               \
+    "{at: 8s, for: 1s, kill: [n4, n5]}, {at: 15s, transfer: n1}, {at: 30s, stop: n1}, "            \
+    "{pause: n2, " pause "}]\n"
+
+Test(earlier_faults, etcd_closes_a_stream_that_is_silent_for_five_seconds_in_some_versions)
+{
+    ALWAYS(FROZEN("etcd 3.4", "at: 20s"), "winner", 3, 3);
+    ALWAYS(FROZEN("etcd 3.5.37", "at: 20s"), "downtime.max", 0, 0.01);
+    ALWAYS(FROZEN("etcd 3.4", "at: 20s, for: 7s"), "winner", 3, 3);
+    ALWAYS(FROZEN("etcd 3.4", "at: 20s, for: 300ms"), "winner", 2, 2);
+    ALWAYS(FROZEN("etcd 3.5.37", "at: 28s"), "downtime.max", 0.8, 4);
+    ALWAYS(FROZEN("etcd 3.5", "at: 20s"), "downtime.max", 0.8, 4);
+}
+
+static uint64_t hash_with_datagrams(const char *yaml, const char *option, const char *value)
+{
+    struct running r;
+    const struct override set[]
+        = {{.key = "network.transport", .value = "datagram"}, {.key = option, .value = value}};
+    running_open(&r, yaml, set, option != NULL ? 2 : 1);
+    const uint64_t hash = running_run(&r, 1)->trace_hash;
+    running_close(&r);
+    return hash;
+}
+
+Test(earlier_faults, options_that_need_tcp_have_no_effect_with_datagrams)
+{
+#define TWO_FAULTS(system)                                                                         \
+    HEAD(system, "{nodes: 5}")                                                                     \
+    "workload: {interval: 1s}\nfaults: [{at: 20s, stop: leader}, {at: 60s, pause: leader}]\n"
+    static const char *const cases[][3]
+        = {{TWO_FAULTS("etcd"), "etcd.successor", "longest_log"},
+           {TWO_FAULTS("zookeeper"), "zookeeper.election_connect_timeout", "0s"},
+           {TWO_FAULTS("mongodb"), "mongodb.keep_sync_source", "false"},
+           {TWO_FAULTS("mongodb"), "mongodb.update_position_timeout", "0s"}};
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+        cr_expect_eq(hash_with_datagrams(cases[i][0], NULL, NULL),
+                     hash_with_datagrams(cases[i][0], cases[i][1], cases[i][2]), "%s", cases[i][1]);
+}
+
 /* From 57 s on, n2 syncs from n3, which freezes at 92 s. */
 #define CHAIN                                                                                      \
     "duration: 140s\nsettle: 0s\nsystem: mongodb\ncluster: {nodes: 3, priorities: {n2: 0, n3: 0}}" \
@@ -141,9 +184,14 @@ Test(earlier_faults, a_patroni_replica_with_more_data_wins_against_a_higher_prio
 }
 
 /* n1 still answers, and has the same position, but it cannot take the key. */
-Test(earlier_faults, patroni_does_not_wait_for_a_former_leader_with_a_higher_priority)
+Test(earlier_faults, only_old_versions_of_patroni_wait_for_a_former_leader_with_a_higher_priority)
 {
-    ALWAYS(PATRONI("patroni", "n1: 1", "{at: 40s, block: {from: n1, to: store}}"), "winner", 2, 3);
+#define WITHOUT_STORE(system) PATRONI(system, "n1: 1", "{at: 40s, block: {from: n1, to: store}}")
+    ALWAYS(WITHOUT_STORE("patroni"), "winner", 2, 3);
+    ALWAYS(WITHOUT_STORE("patroni 4.0.6"), "winner", 2, 3);
+    ALWAYS(WITHOUT_STORE("patroni 4.0.5"), "winner", 1, 1);
+    ALWAYS(WITHOUT_STORE("patroni 3.3.7"), "winner", 2, 3);
+    ALWAYS(WITHOUT_STORE("patroni 3.2"), "winner", 1, 1);
 }
 
 #define CUT(time, network)                                                                         \

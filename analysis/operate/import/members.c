@@ -96,12 +96,30 @@ static void fill_members(struct cluster *c, const struct member_list *all, const
 
 /* ---- Configurations ------------------------------------------------------------------------ */
 
+/* The last version that `priority_tag` names has the tag. */
+static void note_early_tag(struct cluster *c, const struct process *p)
+{
+    const struct yaml *tag = profile_key(&c->profile, "priority_tag");
+    if (tag->kind != YAML_MAP || tag->count == 0)
+        return;
+    const struct yaml_entry *last = &tag->entries[tag->count - 1];
+    const struct item *item = process_has(&c->profile, or_empty(last->value->text), p);
+    item = item != NULL ? item : profile_finds(&c->profile, "priority_if", p, NULL);
+    if (item == NULL)
+        return;
+    item_use(item);
+    cluster_note(c, item, "this version ignores the priority; it needs %s %s",
+                 c->profile.system.name, last->key->text);
+}
+
 static void take_own_priority(struct cluster *c, const struct process *p, struct member *member)
 {
     const char *own = profile_text(&c->profile, "own_priority");
     const char *path = *own != '\0' ? own : profile_text(&c->profile, "priority_tag");
-    if (*path == '\0')
+    if (*path == '\0') {
+        note_early_tag(c, p);
         return;
+    }
     const struct item *item = process_has(&c->profile, path, p);
     const char *most = profile_text(&c->profile, "priority_max");
     const struct yaml *value = NULL;

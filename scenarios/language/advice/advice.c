@@ -191,8 +191,15 @@ static void look_at_priorities(struct look *l)
     const char *why, *name = l->parts[0].algorithm->name;
     if (key == NULL)
         return;
+    const struct translation *t = scenario_translation(l->scenario);
+    const char *option = technique_of(technique_find("priorities"), l->parts[0].algorithm).key;
+    const char *version
+        = t != NULL && option != NULL ? system_version_with(t->system, option) : NULL;
     if (technique_works(l, "priorities", setting, sizeof setting, &why))
         is_used(l, key);
+    else if (version != NULL)
+        tell_idle(l, key, "no node uses priorities here; they need %s %s", t->system->name,
+                  version);
     else if (*setting != '\0')
         tell_idle(l, key, "no node uses priorities here; set %s", setting);
     else

@@ -63,6 +63,17 @@ const struct yaml *system_value_of(const struct system *system, const struct yam
     return found;
 }
 
+const char *system_version_with(const struct system *system, const char *option)
+{
+    const struct yaml *map = yaml_find(yaml_find(system->file, "options", NULL), option, NULL);
+    for (uint32_t i = 0; map != NULL && map->kind == YAML_MAP && i < map->count; i++) {
+        const struct yaml_entry *entry = &map->entries[i];
+        if (entry->value->kind == YAML_SCALAR && strcmp(entry->value->text, "true") == 0)
+            return holds_from(entry->key->text, system->version) ? NULL : entry->key->text;
+    }
+    return NULL;
+}
+
 /* Versions between two that the file names are the same as the older one. Beyond these, the
  * nearest one counts. */
 static bool choose_version(struct reader *r, const struct yaml *at, const char *wanted,

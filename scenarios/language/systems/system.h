@@ -47,6 +47,9 @@ bool system_is_older_than(const struct system *system, const char *version);
  * numbers. */
 const struct yaml *system_value_of(const struct system *system, const struct yaml *value);
 
+/* The later version that turns this option of the algorithm on; NULL if there is none. */
+const char *system_version_with(const struct system *system, const char *option);
+
 /* What the system calls a leader, a follower and a term. */
 struct wording system_wording(const struct system *system);
 
