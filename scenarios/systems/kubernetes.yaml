@@ -43,7 +43,7 @@ options:
 always_on: [validate]
 # HTTP/2 pings the API server after 30 s of silence, and waits for 15 s (apimachinery, util/net/http.go). With a replicated store,
 # the connections are those to etcd, which gRPC closes after 10 s without an acknowledgement (TCP_USER_TIMEOUT).
-network: {transport: tcp, keep_alive: "{45s - 35s * store}"}
+network: {transport: tcp, keep_alive: "{if(store is replicated, 10s, 45s)}"}
 
 # The kubelet starts a container again that has ended. Its back-off begins with 10 s.
 restarts_after: 10s
@@ -219,6 +219,7 @@ import:
   store: [etcd]
   elsewhere_if: ["@image & !@image=*kube-scheduler* & !@image=*kube-controller-manager* & !@program=kube-* & !@image=*fluxcd/*"]
   outage: 3 * leader-elect-lease-duration
+  settles_late: the check of liveness waits for `keep_alive`
   names: {vip_leaseduration: leader-elect-lease-duration, vip_renewdeadline: leader-elect-renew-deadline,
     vip_retryperiod: leader-elect-retry-period, leader-election-release-on-cancel: LeaderElectionReleaseOnCancel}
   without_unit: ["vip_*"]

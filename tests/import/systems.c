@@ -184,6 +184,25 @@ Test(patroni, failover_priority_becomes_a_priority_that_is_one_lower)
     }
 }
 
+Test(patroni, a_version_without_failover_priority_says_why_it_drops_the_tag)
+{
+    struct imported i = import_text(
+        "patroni.yml", "scope: a\nrestapi: {listen: b}\ntags: {failover_priority: 5}\n",
+        (struct import_request){.nodes = 3, .system = "patroni 3.1"});
+    cr_expect_null(strstr(i.scenario, "priorities:"));
+    cr_expect_not_null(strstr(i.messages, "it needs patroni 3.2"), "%s", i.messages);
+    imported_free(&i);
+}
+
+Test(kubernetes, the_scenario_settles_long_enough_for_a_silent_connection)
+{
+    struct imported i = import_text(
+        "a.yaml", "kind: KubeSchedulerConfiguration\nleaderElection: {leaderElect: true}\n",
+        (struct import_request){.nodes = 3});
+    expect_lines(&i, "settle: 3m");
+    imported_free(&i);
+}
+
 Test(keepalived, the_others_are_listed_and_the_priority_is_its_own)
 {
     struct imported i = import_files(SAMPLE("keepalived.conf"));

@@ -22,7 +22,7 @@ static void expect_same(const char *text, const char *variant, const struct over
                         unsigned count, const char *plain)
 {
     struct reading a = read_right(text, variant, overrides, count);
-    struct reading b = read_right(plain, NULL, NULL, 0);
+    struct reading b = read_right(plain, NULL, &(struct override){"network.transport", "tcp"}, 1);
     cr_assert_str_eq(a.scenario->algorithm->name, b.scenario->algorithm->name, "%s", text);
     cr_expect_eq(memcmp(a.scenario->config, b.scenario->config, a.scenario->algorithm->config_size),
                  0, "%s", text);
@@ -89,12 +89,14 @@ Test(system, settings_of_keepalived_are_counted_in_seconds)
 Test(system, a_version_has_its_own_defaults)
 {
     static const char old[]
-        = RAFT "raft: {" AS_ETCD "false, election_timeout: 1000ms..1900ms, add_needs_all: true}\n";
+        = RAFT "raft: {" AS_ETCD "false, election_timeout: 1000ms..1900ms, add_needs_all: true, "
+               "stream_timeout: 5s}\n";
     expect_same(HEAD "system: etcd 3.4\n", NULL, NULL, 0, old);
     expect_same(HEAD "system: etcd v3.4.20\n", NULL, NULL, 0, old);
-    expect_same(HEAD "system: etcd 3.4\netcd: {pre-vote: True}\n", NULL, NULL, 0,
-                RAFT "raft: {" AS_ETCD
-                     "true, election_timeout: 1000ms..1900ms, add_needs_all: true}\n");
+    expect_same(
+        HEAD "system: etcd 3.4\netcd: {pre-vote: True}\n", NULL, NULL, 0,
+        RAFT "raft: {" AS_ETCD
+             "true, election_timeout: 1000ms..1900ms, add_needs_all: true, stream_timeout: 5s}\n");
 }
 
 Test(system, a_patch_release_of_etcd_relaxed_the_check_of_new_members)
@@ -180,7 +182,7 @@ Test(system, a_single_node_can_have_its_own_settings)
         = "duration: 30s\nalgorithm: raft\nraft: {" AS_ETCD "true, election_timeout: 1s..1900ms}\n"
           "cluster:\n  nodes: 3\n  overrides:\n    n1: {raft.election_timeout: 2000ms..3900ms}\n"
           "    n2: {raft.election_timeout: 1s..1950ms, raft.heartbeat_interval: 50ms, "
-          "raft.quorum: 3}\n";
+          "raft.quorum: 3}\nnetwork: {transport: tcp}\n";
     struct reading a = read_right(text, NULL, NULL, 0), b = read_right(plain, NULL, NULL, 0);
     for (unsigned i = 0; i < 3; i++)
         cr_expect_eq(memcmp(a.scenario->configs[i], b.scenario->configs[i],
@@ -529,6 +531,8 @@ Test(formula, a_formula_calculates_with_whole_times)
         {"{a-b - 9ms}", "-2ms"},
         {"plain", "plain"},
         {"{max(2ms, min(a-b, 5ms))}", "5ms"},
+        {"{if(a-b is long, 1s, 2s)}", "`is` compares only words"},
+        {"{if(a-b, 1s, 2s)}", "a choice has the form if(name is word, a, b)"},
         {"{a-b + 1}", "a time and a plain number cannot be combined like this"},
         {"{not a-b}", "`not` needs true or false"},
         {"{a-c}", "a formula has an unknown name"},

@@ -384,8 +384,10 @@ static void write_scenario(struct draft *d, const struct cluster *c,
         m->recorded > PLAYED_MAX ? "the recording is longer; `tune` weighs all of it" : NULL,
         "duration: %s",
         draft_time(parts->events != NULL ? parts->duration : (end + unit - 1) / unit * unit).text);
+    const sim_ns settle
+        = 2 * pace + (*profile_text(&c->profile, "settles_late") != '\0' ? MINUTE : 0);
     if (parts->events == NULL)
-        draft_line(d, NULL, NULL, "settle: %s", draft_time(2 * pace).text);
+        draft_line(d, NULL, NULL, "settle: %s", draft_time(settle).text);
     write_cluster(d, c, parts, m);
     write_system(d, c);
     write_network(d, c, parts, m);

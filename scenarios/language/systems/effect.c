@@ -193,9 +193,8 @@ static bool find_count(const struct translation *t, const char *name, size_t len
         uint64_t count = 0; /* the reader of the options reports a wrong value */
         if (text != NULL && !is_choice)
             (void) read_count(text, strlen(text), &count, &why);
-        for (uint64_t k = 0; text != NULL && is_choice && f->choices[k] != NULL; k++)
-            count = strcmp(f->choices[k], text) == 0 ? k : count;
-        *value = (struct formula_value){FORMULA_NUMBER, (uint32_t) count, NULL};
+        *value = is_choice ? (struct formula_value){FORMULA_WORD, 0, text != NULL ? text : ""}
+                           : (struct formula_value){FORMULA_NUMBER, (uint32_t) count, NULL};
         return true;
     }
     return false;

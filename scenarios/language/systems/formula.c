@@ -91,6 +91,38 @@ static struct formula_value inverted(struct formula *f)
     return (struct formula_value){FORMULA_WORD, 0, yes ? "false" : "true"};
 }
 
+static void expect(struct formula *f, const char *text)
+{
+    (void) skip_blanks(f);
+    const size_t length = strlen(text);
+    if ((size_t) (f->end - f->at) >= length && memcmp(f->at, text, length) == 0)
+        f->at += length;
+    else
+        fail(f, "a choice has the form if(name is word, a, b)");
+}
+
+/* Reads `name is word, a, b)` and selects one of the two. */
+static struct formula_value chosen(struct formula *f)
+{
+    const struct formula_value subject = factor(f);
+    expect(f, "is ");
+    (void) skip_blanks(f);
+    const char *word = f->at;
+    while (f->at < f->end && *f->at != ',' && *f->at != ' ')
+        f->at++;
+    const size_t length = (size_t) (f->at - word);
+    expect(f, ",");
+    const struct formula_value a = sum(f);
+    expect(f, ",");
+    const struct formula_value b = sum(f);
+    expect(f, ")");
+    if (subject.kind != FORMULA_WORD) {
+        fail(f, "`is` compares only words");
+        return b;
+    }
+    return strlen(subject.text) == length && memcmp(subject.text, word, length) == 0 ? a : b;
+}
+
 /* Names can contain dots and hyphens, so a minus needs blanks around it. */
 static struct formula_value name(struct formula *f)
 {
@@ -101,6 +133,13 @@ static struct formula_value name(struct formula *f)
         f->at += 4;
         f->depth++;
         value = inverted(f);
+        f->depth--;
+        return value;
+    }
+    if (strncmp(begin, "if(", 3) == 0 && f->depth < DEPTH_MAX) {
+        f->at += 3;
+        f->depth++;
+        value = chosen(f);
         f->depth--;
         return value;
     }

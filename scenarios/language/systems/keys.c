@@ -197,6 +197,8 @@ const struct system_key system_import_keys[] = {
      "the same as `own_priority`, for an optional priority whose default is 1. The scenario gets "
      "one less",
      NULL},
+    {"settles_late", SHAPE_TEXT, "with any text here, the scenario's `settle` is a minute longer",
+     NULL},
     {"priority_max", SHAPE_TEXT, "the greatest priority. The default replaces a greater one", NULL},
     {"store", SHAPE_TEXTS, "the systems that can be its store", NULL},
     {"store_at", SHAPE_TEXTS, "paths of the store's addresses", NULL},
@@ -458,7 +460,7 @@ const struct system_key system_file_keys[] = {
     {"always_on", SHAPE_TEXTS, "options of the algorithm that no scenario may set to false", NULL},
     {"network", SHAPE_VALUES,
      "keys of `network:` that the system needs. {…} is a formula, which also knows the options "
-     "that are whole numbers or choices; the first choice is 0",
+     "that are whole numbers or choices: if(store is replicated, 10s, 45s)",
      NULL},
     {"priorities", SHAPE_TEXT,
      "with any text here, `cluster.priorities` counts as in MongoDB: from 0 to 1000, also "
