@@ -1,6 +1,7 @@
 /* Follows hashicorp/raft 1.7.3. Differs from it:
  * - The pool has one connection to each of at most 64 servers, not three. A request waits for that
- *   connection, where the library would dial another one.
+ *   connection, where the library would dial another one. Both directions share it, so the first
+ *   request of a rebooted follower ends the leader's wait for its next SYN, which can last 4 s.
  * - An unanswered heartbeat is sent again after `retransmission`.
  * - A request fails only when its connection does. A paused follower lets none time out.
  * - If the logs differ, the leader tries an earlier entry with each commit_timeout, not at once.

@@ -82,8 +82,8 @@ static void lose_link(struct redis_server *s, struct node *self)
     s->link_up = false;
 }
 
-/* Differs from Redis: a replica acknowledges each write at once, and not once a second, as if each
- * client used WAIT. */
+/* Differs from Redis: a replica acknowledges each write at once, and not once a second. Only a
+ * shutdown waits for the periodic acknowledgement: see `clients_use_wait`. */
 static void on_writes(struct redis_server *s, struct node *self, const struct lagging_writes *m)
 {
     sim_assert(!is_master(s));

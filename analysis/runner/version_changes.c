@@ -435,11 +435,13 @@ const struct version_change version_changes[] = {
      NULL},
     {"0.9.0", NULL, "raft",
      "with `system: etcd`, a stopping leader hands over to its oldest connection, never to a "
-     "killed server, and waits 7 s for a silent one; `successor: longest_log` is the old rule",
+     "killed server, and waits 7 s for a silent one that is still connected; `successor: "
+     "longest_log` is the old rule",
      NULL},
     {"0.9.0", NULL, "mongodb",
      "with `system: mongodb`, a secondary keeps a sync source that works, so a frozen secondary "
-     "can stop majority writes; `keep_sync_source: false` is the old rule",
+     "can stop majority writes. Partial partitions cause more elections, and a stale primary lasts "
+     "longer; `keep_sync_source: false` is the old rule",
      NULL},
     {"0.9.0", NULL, "mongodb",
      "with `system: mongodb`, majority writes wait for heartbeats for 35 s after a sync source "

@@ -210,4 +210,4 @@ import:
 
 covers: autopilot, leader election among the servers, pre-vote and the leader lease
 leaves_out: the random timing of gossip, redundancy zones, max_trailing_logs, and parallel connections, which speed up an election
-  after a partition
+  after a partition. Also that a leader can need 4 s, not just one follower's timeout, to reach a rebooted machine

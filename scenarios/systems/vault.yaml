@@ -206,4 +206,4 @@ import:
 covers: autopilot, the election of the active server, pre-vote, the leader lease, the longer timeouts after a restart, and
   leadership transfer when the active server shuts down
 leaves_out: unsealing after a restart, redundancy zones, max_trailing_logs, and parallel connections, which speed up an election
-  after a partition
+  after a partition. Also that a leader can need 4 s, not just one follower's timeout, to reach a rebooted machine

@@ -89,6 +89,18 @@ Test(back_off, a_follower_of_hashicorp_raft_that_returns_gets_entries_only_at_th
            0.3);
 }
 
+/* A silent machine costs 10 s for each failure, so the back-off needs minutes to grow. */
+Test(back_off, dials_of_hashicorp_raft_that_time_out_are_failures)
+{
+#define REBOOT(returns_after, next_dies_at)                                                        \
+    THREE("nomad")                                                                                 \
+    "duration: 210s\nsettle: 0s\nnomad: {cleanup_dead_servers: false}\n"                           \
+    "workload: {interval: 100ms}\nfaults: [{at: 8s, transfer: n1}, "                               \
+    "{at: 15s, for: " returns_after ", crash: n2}, {at: " next_dies_at ", crash: n3}]\n"
+    always(REBOOT("30s", "48s"), AS_IS, "write_outage.total", 0, 0.3);
+    always(REBOOT("155s", "173s"), AS_IS, "write_outage.total", 1, 10.5);
+}
+
 /* Without pre-vote, any candidacy would depose the leader. */
 Test(back_off, heartbeats_of_hashicorp_raft_reach_a_returned_follower_before_its_timeout)
 {
