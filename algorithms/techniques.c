@@ -1,7 +1,5 @@
 #include "algorithms/techniques.h"
 
-#include <string.h>
-
 const struct technique techniques[] = {
     {.name = "fixed_timeouts",
      .about = "all nodes wait equally long before they assume that the leader has failed",
@@ -381,7 +379,7 @@ bool option_needs_tcp(const struct algorithm *a, const char *option)
                                              {"mongodb", "update_position_timeout"},
                                              {"mongodb", "close_on_timeout"}};
     for (size_t i = 0; i < sizeof options / sizeof *options; i++)
-        if (strcmp(options[i][0], a->name) == 0 && strcmp(options[i][1], option) == 0)
+        if (same(options[i][0], a->name) && same(options[i][1], option))
             return true;
     return false;
 }

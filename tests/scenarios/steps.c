@@ -1,6 +1,7 @@
 /* Scenarios with `steps:`: what each kind of step does, and how a run with steps ends. */
 #include <criterion/criterion.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "sim/steps/step.h"
 #include "tests/scenarios/running.h"
@@ -157,7 +158,8 @@ Test(steps, a_run_ends_after_the_last_step_or_its_duration_and_then_settles)
         cr_expect_eq(running_run(&r, 1)->ended_at, cases[i].end, "%s", cases[i].yaml);
         cr_expect_eq(r.record.result.leadership_count, cases[i].leaderships);
         cr_expect(run_find_prognosis(&r.record, &failure));
-        cr_expect_eq(r.record.prognosis_events, 0, "the run must not be continued");
+        cr_expect_eq(r.record.prognosis_events > 0, strstr(cases[i].yaml, "duration") != NULL,
+                     "only a run with a duration gets a prognosis");
         running_close(&r);
     }
 }
