@@ -260,10 +260,10 @@ bool playground_explain(const struct playground *p, uint32_t number, FILE *out)
     struct history h = {0};
     struct chain chain = {0};
     struct explanation e;
-    bool good = explain_again(&p->record, p->events_max, row, &h, &e, &failure);
+    bool good = explain_again(&p->record, row, &h, &e, &failure);
     if (good) {
         chain_add_election(&chain, &h, &p->record, &e);
-        good = chain_add_refusals(&chain, &p->record, p->events_max, row, &failure);
+        good = chain_add_refusals(&chain, &p->record, row, &failure);
     }
     struct json j = {.out = out};
     if (good)

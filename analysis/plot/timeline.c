@@ -282,13 +282,13 @@ static struct sim_range focus_of(const struct election_row *row, const struct ex
     return (struct sim_range){begin - (end - begin) / 6, end + (end - begin) / 3};
 }
 
-bool timeline_choose_election(struct timeline *t, const struct run_record *run, uint64_t events_max,
-                              uint64_t number, struct failure *failure)
+bool timeline_choose_election(struct timeline *t, const struct run_record *run, uint64_t number,
+                              struct failure *failure)
 {
     struct history h = {0};
     struct explanation e;
     const struct election_row *row = timeline_election(&run->result, number, failure);
-    const bool known = row != NULL && explain_again(run, events_max, row, &h, &e, failure);
+    const bool known = row != NULL && explain_again(run, row, &h, &e, failure);
     if (known)
         timeline_around_election(&run->result, row, &e, &t->from, &t->to);
     if (known && row->decided != TIME_NONE)

@@ -84,8 +84,8 @@ const struct election_row *timeline_election(const struct run_result *result, ui
 void timeline_around_election(const struct run_result *result, const struct election_row *row,
                               const struct explanation *e, sim_ns *from, sim_ns *to);
 /* Sets that window, and the focus, for election `number` of the run. False: *failure says why. */
-bool timeline_choose_election(struct timeline *t, const struct run_record *run, uint64_t events_max,
-                              uint64_t number, struct failure *failure);
+bool timeline_choose_election(struct timeline *t, const struct run_record *run, uint64_t number,
+                              struct failure *failure);
 
 /* Writes the diagram: a lane for each node, messages as slanted lines, and losses as crosses. */
 void timeline_paint(FILE *out, const struct painter *painter, const struct timeline *t,

@@ -28,12 +28,12 @@ static bool read_instant(const char *option, const char *text, sim_ns *at, struc
 
 /* The time window from the first step of a violation's causal chain to the violation. */
 static bool around_violation(const struct timeline_request *request,
-                             const struct run_record *record, uint64_t events_max,
-                             struct timeline *t, struct failure *failure)
+                             const struct run_record *record, struct timeline *t,
+                             struct failure *failure)
 {
     struct violation_explained explained;
-    if (!violation_explain(record, events_max, request->violation != NULL ? *request->violation : 1,
-                           &explained, failure))
+    if (!violation_explain(record, request->violation != NULL ? *request->violation : 1, &explained,
+                           failure))
         return false;
     const sim_ns at = explained.row->at;
     sim_ns begin = at;
@@ -55,7 +55,7 @@ static void around_steps(const struct run_result *r, struct timeline *t)
 }
 
 static bool choose_window(const struct timeline_request *request, const struct run_record *record,
-                          uint64_t events_max, struct timeline *t, struct failure *failure)
+                          struct timeline *t, struct failure *failure)
 {
     const struct run_result *result = &record->result;
     bool whole = request->from != NULL && request->to != NULL;
@@ -67,9 +67,8 @@ static bool choose_window(const struct timeline_request *request, const struct r
     else if (result->election_count == 0 && request->election == 0 && !broken)
         *to = result->ended_at;
     else if (!whole
-             && !(broken ? around_violation(request, record, events_max, t, failure)
-                         : timeline_choose_election(t, record, events_max, request->election,
-                                                    failure)))
+             && !(broken ? around_violation(request, record, t, failure)
+                         : timeline_choose_election(t, record, request->election, failure)))
         return false;
     if (request->from != NULL || request->to != NULL)
         t->focus = (struct sim_range){0, 0};
@@ -134,7 +133,7 @@ static enum exit_status draw(const struct timeline_request *request,
     struct run_record second = {0};
     struct timeline t = {.scenario = scenario};
     struct observer observer = timeline_observer(&t);
-    bool drawn = choose_window(request, first, events_max, &t, &failure)
+    bool drawn = choose_window(request, first, &t, &failure)
                  && run_once(scenario, first->result.seed, events_max, &observer, &second, &failure)
                  && timeline_gathered(&t, &failure) && write(request, &t, &second, &failure);
     timeline_clear(&t);

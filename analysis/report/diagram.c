@@ -25,8 +25,7 @@ static uint64_t worst_election(const struct run_result *result)
 }
 
 /* Returns what the window shows. NULL: there is nothing to show, or r->failure is set. */
-static const char *choose_window(struct report *r, const struct run_record *run,
-                                 uint64_t events_max, struct timeline *t)
+static const char *choose_window(struct report *r, const struct run_record *run, struct timeline *t)
 {
     const struct problems problems = problems_of(run, 0);
     const struct problem *split = &problems.of[PROBLEM_SPLIT_BRAIN];
@@ -38,8 +37,7 @@ static const char *choose_window(struct report *r, const struct run_record *run,
         return "The worst split brain";
     }
     const uint64_t worst = worst_election(&run->result);
-    if (run->result.election_count == 0
-        || !timeline_choose_election(t, run, events_max, worst, r->failure))
+    if (run->result.election_count == 0 || !timeline_choose_election(t, run, worst, r->failure))
         return NULL;
     return builder_format(&r->arena, "Election %" PRIu64,
                           (uint64_t) timeline_election(&run->result, worst, r->failure)->number);
@@ -78,7 +76,7 @@ static bool write_diagram(struct report *r, const struct loaded_run *stored,
     struct timeline t = {.scenario = stored->scenario};
     struct observer observer = timeline_observer(&t);
     const uint64_t events_max = load_stored_events_max(stored);
-    const char *subject = choose_window(r, first, events_max, &t);
+    const char *subject = choose_window(r, first, &t);
     if (subject != NULL) {
         timeline_for_picture(&t, &first->result);
         if (run_once(t.scenario, stored->seed, events_max, &observer, &second, r->failure)

@@ -138,8 +138,7 @@ static void expect_blamed(const char *fault, enum root_cause cause, const char *
     struct chain chain = {0};
     struct explanation e;
     cr_assert_geq(l.record.result.election_count, 2);
-    cr_assert(explain_again(&l.record, EVENTS_MAX_DEFAULT, &l.record.result.elections[1], &h, &e,
-                            &failure));
+    cr_assert(explain_again(&l.record, &l.record.result.elections[1], &h, &e, &failure));
     cr_expect_eq(e.cause, cause, "%s: %s", fault, root_cause_names[e.cause]);
     cr_expect_eq(e.fault, 0, "%s", fault);
     chain_add_election(&chain, &h, &l.record, &e);

@@ -27,9 +27,8 @@ sim_ns blame_reach(const struct scenario *scenario)
 
 static struct symptom symptom_of_election(const struct election_row *row)
 {
-    bool lost = row->vacant != TIME_NONE && row->vacant < row->started;
     return (struct symptom){.kind = SYMPTOM_ELECTION,
-                            .begin = lost ? row->vacant : row->started,
+                            .begin = election_begin(row),
                             .end = row->decided > row->started ? row->decided : row->started,
                             .caused_by = row->vacant > row->started ? row->vacant : row->started};
 }

@@ -112,30 +112,32 @@ static int by_cost(const void *a, const void *b)
 
 /* The outages of one kind that have not ended yet, in the order of time. */
 struct outage_cursor {
-    const struct outage *next, *end;
+    const struct run_record *record;
+    uint32_t next, end;
 };
 
 /* Successive periods must not begin earlier. */
 static sim_ns downtime_within(struct outage_cursor *c, struct sim_range period)
 {
     sim_ns sum = 0;
-    while (c->next < c->end && c->next->end <= period.min)
+    while (c->next < c->end && outage_of(c->record, c->next).end <= period.min)
         c->next++;
-    for (const struct outage *o = c->next; o < c->end && o->begin < period.max; o++)
-        sum = sim_add(sum, overlap_of(period, (struct sim_range){o->begin, o->end}));
+    for (uint32_t i = c->next; i < c->end && outage_of(c->record, i).begin < period.max; i++) {
+        const struct outage o = outage_of(c->record, i);
+        sum = sim_add(sum, overlap_of(period, (struct sim_range){o.begin, o.end}));
+    }
     return sum;
 }
 
 /* `entries` has a place for each spec. Returns the number of entries that took effect, which come
  * first, in the order in which to test them. */
-static uint32_t list_entries(const struct search *s, const struct outages_found *outages,
-                             struct ranked_entry *entries)
+static uint32_t list_entries(const struct search *s, struct ranked_entry *entries)
 {
     const struct run_record *record = s->runs.record;
     const struct run_result *r = &record->result;
     const uint32_t first_outage = s->ranking->includes_start ? 0 : 1;
-    struct outage_cursor of_leader = {outages->all + first_outage, outages->all + r->outage_count};
-    struct outage_cursor of_writes = {of_leader.end, outages->all + outages->count};
+    struct outage_cursor of_leader = {record, first_outage, r->outage_count};
+    struct outage_cursor of_writes = {record, r->outage_count, outage_total(record)};
     for (uint32_t i = 0; i < r->fault_count; i++) {
         struct ranked_entry *e = &entries[fault_entry(record->scenario, r->faults[i].spec)];
         if (r->faults[i].miss != MISS_NONE)
@@ -154,7 +156,7 @@ static uint32_t list_entries(const struct search *s, const struct outages_found 
                                          && fault_entry(record->scenario, spec) == spec;
         e.spec = spec;
         e.first_fault = e.fault_count > 0 ? e.first_fault : NO_FAULT;
-        e.is_remote = !has_harmless_stalls && e.exposure == 0 && outages->count > first_outage;
+        e.is_remote = !has_harmless_stalls && e.exposure == 0 && of_writes.end > first_outage;
         if (e.fault_count > 0 || has_harmless_stalls)
             entries[count++] = e;
     }
@@ -326,17 +328,14 @@ bool ranking_find(const struct run_record *record, const struct ranking_conditio
     ranking->whole = cost_of(&s, record);
     if (is_zero(&ranking->whole))
         return true;
-    struct outages_found outages;
     struct ranked_entry *entries = calloc(fault_spec_count(record->scenario) + 1, sizeof *entries);
-    const bool good = outages_find(record, &outages) && entries != NULL;
-    if (good)
-        test_entries(&s, entries, list_entries(&s, &outages, entries));
-    for (unsigned m = 0; good && m < MEASURE_COUNT; m++)
+    if (entries == NULL)
+        return failure_set(failure, "out of memory");
+    test_entries(&s, entries, list_entries(&s, entries));
+    for (unsigned m = 0; m < MEASURE_COUNT; m++)
         ranking->of[m] = attribute(&s, m);
     free(entries);
-    outages_found_clear(&outages);
-    return counterfactuals_close(&s.runs, failure)
-           && (good || failure_set(failure, "out of memory"));
+    return counterfactuals_close(&s.runs, failure);
 }
 
 const struct ranked_entry *ranking_cause(const struct ranking *ranking, enum measure measure)

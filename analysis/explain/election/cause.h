@@ -100,6 +100,8 @@ struct explanation explain_election(const struct history *h, const struct scenar
                                     const struct run_result *result,
                                     const struct election_row *row);
 
+/* The loss of the leader, or else the first candidacy. */
+sim_ns election_begin(const struct election_row *row);
 /* When the history holds all that explain_election() needs. The cause precedes the first candidacy,
  * so this can be long before the end of an election with many rounds. */
 sim_ns election_horizon(const struct run_result *result, const struct election_row *row);

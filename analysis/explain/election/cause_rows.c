@@ -14,6 +14,11 @@ const char *root_cause_about(const struct scenario *scenario, enum root_cause ca
                : root_cause_abouts[cause];
 }
 
+sim_ns election_begin(const struct election_row *row)
+{
+    return row->vacant != TIME_NONE && row->vacant < row->started ? row->vacant : row->started;
+}
+
 sim_ns election_horizon(const struct run_result *result, const struct election_row *row)
 {
     const sim_ns end = row->decided == TIME_NONE ? row->started : row->decided;

@@ -23,45 +23,36 @@ static bool is_needed(void *context, const struct record *r)
     return r->at <= f->horizon || is_vote || may_carry_vote || precedes_step_down;
 }
 
-static bool replay_election(const struct run_record *record, uint64_t events_max,
-                            const struct election_row *row, struct sim_range window,
-                            struct history *h, struct failure *failure)
+bool explain_again(const struct run_record *record, const struct election_row *row,
+                   struct history *h, struct explanation *e, struct failure *failure)
 {
-    struct election_filter filter = {.row = row,
-                                     .previous = leadership_before(&record->result, row),
-                                     .horizon = election_horizon(&record->result, row)};
-    h->filter = is_needed;
-    h->filter_context = &filter;
-    const bool good = replay_history(record, events_max, window, h, failure);
-    h->filter = NULL;
-    h->filter_context = NULL;
-    return good;
-}
-
-bool explain_again(const struct run_record *record, uint64_t events_max,
-                   const struct election_row *row, struct history *h, struct explanation *e,
-                   struct failure *failure)
-{
-    sim_ns end = row->decided == TIME_NONE ? row->started : row->decided;
-    sim_ns begin
-        = row->vacant != TIME_NONE && row->vacant < row->started ? row->vacant : row->started;
+    const struct run_result *result = &record->result;
+    const sim_ns begin = election_begin(row),
+                 end = row->decided == TIME_NONE ? row->started : row->decided;
     for (sim_ns back = SECOND;; back *= 4) {
         const struct sim_range window
             = {begin > back ? begin - back : 0, sim_add(end, LATEST_ARRIVAL)};
-        if (!replay_election(record, events_max, row, window, h, failure))
+        struct election_filter filter
+            = {row, leadership_before(result, row), .horizon = election_horizon(result, row)};
+        h->filter = is_needed;
+        h->filter_context = &filter;
+        const bool good = replay_history(record, window, h, failure);
+        h->filter = NULL;
+        h->filter_context = NULL;
+        if (!good)
             return false;
-        *e = explain_election(h, record->scenario, &record->result, row);
+        *e = explain_election(h, record->scenario, result, row);
         if (!e->incomplete || h->from == 0 || h->too_many)
             return true;
     }
 }
 
-bool explain_and_test(const struct run_record *record, uint64_t events_max,
-                      const struct election_row *row, struct history *h, struct explanation *e,
-                      struct blame *blame, struct failure *failure)
+bool explain_and_test(const struct run_record *record, const struct election_row *row,
+                      struct history *h, struct explanation *e, struct blame *blame,
+                      struct failure *failure)
 {
     struct counterfactuals x = {.record = record};
-    if (!explain_again(record, events_max, row, h, e, failure))
+    if (!explain_again(record, row, h, e, failure))
         return false;
     *blame = blame_election(&x, row, &e->cause, &e->fault);
     return counterfactuals_close(&x, failure);

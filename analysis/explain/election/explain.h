@@ -10,13 +10,12 @@
 
 /* Fills *h and *e. *e points into *h, so call history_clear(h) last; call it after a failure, too.
  * False: *failure says why. */
-bool explain_again(const struct run_record *record, uint64_t events_max,
-                   const struct election_row *row, struct history *h, struct explanation *e,
-                   struct failure *failure);
+bool explain_again(const struct run_record *record, const struct election_row *row,
+                   struct history *h, struct explanation *e, struct failure *failure);
 
 /* The same, but counterfactual runs test the cause, and correct it in *e. */
-bool explain_and_test(const struct run_record *record, uint64_t events_max,
-                      const struct election_row *row, struct history *h, struct explanation *e,
-                      struct blame *blame, struct failure *failure);
+bool explain_and_test(const struct run_record *record, const struct election_row *row,
+                      struct history *h, struct explanation *e, struct blame *blame,
+                      struct failure *failure);
 
 #endif

@@ -403,13 +403,13 @@ static void book_periods(struct accountant *a, const struct outage *outage,
 }
 
 /* Books the time of a row of the result's outages from `begin` to `end`. */
-static bool book_outage(struct accountant *a, uint64_t events_max, const struct outage_row *row,
-                        struct sim_range time, struct failure *failure)
+static bool book_outage(struct accountant *a, const struct outage_row *row, struct sim_range time,
+                        struct failure *failure)
 {
     const struct outage outage
         = {.begin = time.min, .end = time.max, .open = row->open || time.max < row->end};
     struct outage_history past;
-    const bool good = outage_history_find(a->record, events_max, time, &past, failure);
+    const bool good = outage_history_find(a->record, time, &past, failure);
     a->history = &past.history;
     a->facts = row->cause == OUTAGE_STOP || row->cause == OUTAGE_TRANSFER ? WAIT_AFTER_HANDOVER : 0;
     if (good)
@@ -496,8 +496,8 @@ static struct sim_range book_stall(struct accountant *a, const struct history *h
 }
 
 /* Books the end of an outage, from `at` on, in which there was a usable leader. */
-static bool book_with_leader(struct accountant *a, uint64_t events_max, const struct outage *outage,
-                             sim_ns at, struct failure *failure)
+static bool book_with_leader(struct accountant *a, const struct outage *outage, sim_ns at,
+                             struct failure *failure)
 {
     const struct sim_range period = {at, outage->end};
     const uint32_t fault = at == outage->begin ? a->blamed : NO_FAULT;
@@ -507,7 +507,7 @@ static bool book_with_leader(struct accountant *a, uint64_t events_max, const st
     if (!outage->open && period.max - at > 2 * a->record->scenario->workload.interval) {
         struct outage_history past;
         a->period = period;
-        good = outage_history_find(a->record, events_max, period, &past, failure);
+        good = outage_history_find(a->record, period, &past, failure);
         wait = good ? book_stall(a, &past.history) : wait;
         outage_history_clear(&past);
     }
@@ -520,7 +520,7 @@ static bool book_with_leader(struct accountant *a, uint64_t events_max, const st
 
 #define REPLAYS_MAX 4u /* further times without a leader in one outage of writes are "the rest" */
 
-bool account_find(const struct run_record *record, uint64_t events_max, const struct outage *outage,
+bool account_find(const struct run_record *record, const struct outage *outage,
                   const struct blame *blame, struct account *account, struct failure *failure)
 {
     const struct run_result *result = &record->result;
@@ -537,29 +537,28 @@ bool account_find(const struct run_record *record, uint64_t events_max, const st
         book_time(&a, PART_WITH_LEADER, NO_FAULT, at, time.min);
         if (replays++ >= REPLAYS_MAX)
             book_time(&a, PART_REST, NO_FAULT, time.min, time.max);
-        else if (!book_outage(&a, events_max, row, time, failure))
+        else if (!book_outage(&a, row, time, failure))
             return false;
         at = time.max;
     }
-    if (!book_with_leader(&a, events_max, outage, at, failure))
+    if (!book_with_leader(&a, outage, at, failure))
         return false;
     gather_rest(&a, outage->end - outage->begin);
     account_put_into_words(account, record);
     return arena_check(&account->arena, failure);
 }
 
-bool account_of_election(const struct run_record *record, uint64_t events_max,
-                         const struct election_row *row, const struct blame *blame,
-                         struct account *account, struct failure *failure)
+bool account_of_election(const struct run_record *record, const struct election_row *row,
+                         const struct blame *blame, struct account *account,
+                         struct failure *failure)
 {
     const struct run_result *result = &record->result;
     const sim_ns end = row->outcome == ELECTION_OPEN ? result->ended_at : row->decided;
     *account = (struct account){.count = 0};
     for (uint32_t i = 0; i < result->outage_count && row->outcome != ELECTION_FAILED; i++) {
-        const struct outage_row *o = &result->outages[i];
-        const struct outage outage = {i, OUTAGE_OF_LEADER, o->begin, o->end, o->open};
-        if (o->begin < end && end <= o->end)
-            return account_find(record, events_max, &outage, blame, account, failure);
+        const struct outage outage = outage_of(record, i);
+        if (outage.begin < end && end <= outage.end)
+            return account_find(record, &outage, blame, account, failure);
     }
     return true;
 }

@@ -55,12 +55,12 @@ struct outage;
 
 /* Repeats the run. `blame` has the faults behind the outage. False: *failure says why. Call
  * account_clear() in any case. */
-bool account_find(const struct run_record *record, uint64_t events_max, const struct outage *outage,
+bool account_find(const struct run_record *record, const struct outage *outage,
                   const struct blame *blame, struct account *account, struct failure *failure);
 /* The same for the outage that an election ended. The account is empty if there was none. */
-bool account_of_election(const struct run_record *record, uint64_t events_max,
-                         const struct election_row *row, const struct blame *blame,
-                         struct account *account, struct failure *failure);
+bool account_of_election(const struct run_record *record, const struct election_row *row,
+                         const struct blame *blame, struct account *account,
+                         struct failure *failure);
 void account_clear(struct account *account);
 
 /* For account_find(): sets `what` and `setting` of each part. */

@@ -22,7 +22,6 @@
 
 struct search {
     const struct run_record *record;
-    uint64_t events_max;
     struct history history;
     struct counterfactuals runs;
     const struct outage *outage;         /* the one to explain */
@@ -45,7 +44,7 @@ static bool record_window(struct search *s, sim_ns from, sim_ns to)
 {
     const struct sim_range window
         = {from > 10 * SECOND ? from - 10 * SECOND : 0, sim_add(to, 10 * SECOND)};
-    return replay_history(s->record, s->events_max, window, &s->history, s->failure);
+    return replay_history(s->record, window, &s->history, s->failure);
 }
 
 /* Tests the traced fault. True: it remains the cause, which the caller writes. False: the
@@ -97,7 +96,7 @@ static bool explain_by_election(struct search *s, const struct outage *outage,
                                 const struct election_row *row)
 {
     struct explanation e;
-    if (!explain_again(s->record, s->events_max, row, &s->history, &e, s->failure))
+    if (!explain_again(s->record, row, &s->history, &e, s->failure))
         return false;
     if (e.fault == NO_FAULT)
         (void) blame_election(&s->runs, row, &e.cause, &e.fault);
@@ -213,10 +212,10 @@ static bool explain_failed_start(struct search *s, const struct outage *outage)
     if (s->election == NULL)
         return true;
     struct explanation e;
-    if (!explain_again(s->record, s->events_max, s->election, &s->history, &e, s->failure))
+    if (!explain_again(s->record, s->election, &s->history, &e, s->failure))
         return false;
     chain_add_election(&s->into->chain, &s->history, s->record, &e);
-    return chain_add_refusals(&s->into->chain, s->record, s->events_max, s->election, s->failure);
+    return chain_add_refusals(&s->into->chain, s->record, s->election, s->failure);
 }
 
 static bool explain_leader(struct search *s, const struct outage *outage)
@@ -325,14 +324,14 @@ static void put_delivery_error(struct search *s, node_id leader, const struct ou
     end_cause(s);
 }
 
-static bool explain_writes(struct search *s, const struct outages_found *found,
-                           const struct outage *outage)
+static bool explain_writes(struct search *s, const struct outage *outage)
 {
-    const struct outage *without_leader = outage_behind_writes(s->record, found, outage);
-    if (without_leader != NULL) {
+    const struct outage without_leader
+        = outage_of(s->record, outage_behind_writes(s->record, outage));
+    if (without_leader.number > 0) {
         put_words(s, " For at least a part of this time, the cluster had no usable leader");
-        fprintf(s->out, " (outage %" PRIu32 ").", without_leader->number);
-        return explain_leader(s, without_leader);
+        fprintf(s->out, " (outage %" PRIu32 ").", without_leader.number);
+        return explain_leader(s, &without_leader);
     }
     node_id leader = leader_at(&s->record->result, outage->begin);
     if (!record_window(s, outage->begin, outage->end))
@@ -428,8 +427,7 @@ static bool put_end(struct search *s)
     const struct outage *outage = s->outage;
     const sim_ns length = outage->end - outage->begin;
     struct quorum_loss quorum;
-    if (!quorum_loss_find(s->record, s->events_max, outage->begin + length / 2, &quorum,
-                          s->failure))
+    if (!quorum_loss_find(s->record, outage->begin + length / 2, &quorum, s->failure))
         return false;
     quorum_loss_print(s->out, " ", &quorum);
     quorum_print_margin(s->out, " ", &quorum, &s->record->result, s->into->fault);
@@ -441,8 +439,7 @@ static bool put_end(struct search *s)
     const uint32_t healed
         = outage->open ? NO_FAULT : last_healed(s, quorum.nodes != NULL ? quorum.at : decided);
     const bool blocked_later = won && decided < quorum.at;
-    if (blocked && !blocked_later
-        && !obstacles_print(s->out, s->record, s->events_max, quorum.at, s->failure))
+    if (blocked && !blocked_later && !obstacles_print(s->out, s->record, quorum.at, s->failure))
         return false;
     const bool ended
         = !outage->open && healed == NO_FAULT
@@ -456,8 +453,7 @@ static bool put_end(struct search *s)
             fprintf(s->out, " at %s", phrase_instant(decided).text);
         fputc('.', s->out);
     }
-    if (blocked && blocked_later
-        && !obstacles_print(s->out, s->record, s->events_max, quorum.at, s->failure))
+    if (blocked && blocked_later && !obstacles_print(s->out, s->record, quorum.at, s->failure))
         return false;
     if (healed != NO_FAULT)
         put_healing(s, healed);
@@ -465,32 +461,26 @@ static bool put_end(struct search *s)
     return true;
 }
 
-bool outage_explain(const struct run_record *record, uint64_t events_max,
-                    const struct outages_found *found, uint32_t number, uint32_t known,
+bool outage_explain(const struct run_record *record, uint32_t number, uint32_t known,
                     struct outage_explained *explained, struct failure *failure)
 {
     struct builder summary;
-    sim_assert(number < found->count);
     *explained = (struct outage_explained){.fault = NO_FAULT};
-    const struct outage *outage = &found->all[number];
+    const struct outage outage = outage_of(record, number);
     struct search s = {.record = record,
-                       .events_max = events_max,
                        .runs = {.record = record},
-                       .outage = outage,
+                       .outage = &outage,
                        .known = known,
                        .into = explained,
                        .failure = failure};
     s.out = builder_open(&summary, &explained->chain.arena);
-    put_heading(&s, outage);
-    bool good = outage->kind == OUTAGE_OF_LEADER ? explain_leader(&s, outage)
-                                                 : explain_writes(&s, found, outage);
+    put_heading(&s, &outage);
+    bool good = (outage.kind == OUTAGE_OF_LEADER ? explain_leader : explain_writes)(&s, &outage);
     good = good && put_end(&s);
     good = counterfactuals_close(&s.runs, failure) && good;
     explained->summary = builder_close(&summary);
     history_clear(&s.history);
-    good = good
-           && account_find(record, events_max, outage, &explained->blame, &explained->account,
-                           failure);
+    good = good && account_find(record, &outage, &explained->blame, &explained->account, failure);
     return good && arena_check(&explained->chain.arena, failure);
 }
 

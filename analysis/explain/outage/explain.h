@@ -21,14 +21,9 @@ struct outage {
     bool open; /* the run ended first: `end` is the run's end */
 };
 
-struct outages_found {
-    struct outage *all; /* owned */
-    uint32_t count;
-};
-
-/* Lists all outages of a run. Free them with outages_found_clear(). False: out of memory. */
-bool outages_find(const struct run_record *record, struct outages_found *found);
-void outages_found_clear(struct outages_found *found);
+uint32_t outage_total(const struct run_record *record);
+/* The number must be below that total. */
+struct outage outage_of(const struct run_record *record, uint32_t number);
 
 /* Whether the first leader never came, or took far longer than an election. */
 bool outage_start_failed(const struct run_record *record);
@@ -41,10 +36,8 @@ bool outage_is_resumption(const struct run_record *record, const struct election
 /* The election that ended an outage, or that was held during it; or NULL. */
 const struct election_row *outage_election(const struct run_result *result,
                                            const struct outage *outage);
-/* The first time without a leader during an outage of writes; or NULL. */
-const struct outage *outage_behind_writes(const struct run_record *record,
-                                          const struct outages_found *found,
-                                          const struct outage *writes);
+/* The number of the first time without a leader during an outage of writes; 0: there is none. */
+uint32_t outage_behind_writes(const struct run_record *record, const struct outage *writes);
 /* The fault of the event with which an outage of the leader began, or NO_FAULT. */
 uint32_t outage_first_fault(const struct history *h, const struct outage *outage);
 struct symptom outage_symptom(const struct run_record *record, const struct outage *outage);
@@ -59,8 +52,7 @@ struct outage_explained {
 
 /* Repeats the run to explain one outage. Free the result with outage_explained_clear(), also after
  * a failure. `known`: see blame_is_known(). False: *failure says why. */
-bool outage_explain(const struct run_record *record, uint64_t events_max,
-                    const struct outages_found *found, uint32_t number, uint32_t known,
+bool outage_explain(const struct run_record *record, uint32_t number, uint32_t known,
                     struct outage_explained *explained, struct failure *failure);
 void outage_explained_clear(struct outage_explained *explained);
 

@@ -4,6 +4,7 @@
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/explain/blame/blame.h"
+#include "analysis/explain/past/replay.h"
 #include "sim/faults/schedule/hiccups.h"
 
 #define RECORDS_MAX 130000u /* 10 MB */
@@ -92,9 +93,8 @@ static void on_end(void *context, const struct world *w, sim_ns at)
     t->history.on_end(t->history.context, w, at);
 }
 
-bool outage_history_find(const struct run_record *record, uint64_t events_max,
-                         struct sim_range outage, struct outage_history *found,
-                         struct failure *failure)
+bool outage_history_find(const struct run_record *record, struct sim_range outage,
+                         struct outage_history *found, struct failure *failure)
 {
     /* The first wait has begun before the outage. */
     const sim_ns reach = blame_reach(record->scenario);
@@ -107,7 +107,7 @@ bool outage_history_find(const struct run_record *record, uint64_t events_max,
                         .outage = outage,
                         .changed_at = TIME_NONE};
     const struct observer observer = {&t, t.history.interest, on_record, on_end};
-    return run_observed(record, events_max, &observer, failure)
+    return replay_observed(record, &observer, failure)
            && (!found->history.out_of_memory || failure_set(failure, "out of memory"))
            && arena_check(&found->arena, failure);
 }

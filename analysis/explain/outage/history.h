@@ -23,9 +23,8 @@ struct outage_history {
 };
 
 /* False: *failure says why. Call outage_history_clear() in any case. */
-bool outage_history_find(const struct run_record *record, uint64_t events_max,
-                         struct sim_range outage, struct outage_history *found,
-                         struct failure *failure);
+bool outage_history_find(const struct run_record *record, struct sim_range outage,
+                         struct outage_history *found, struct failure *failure);
 void outage_history_clear(struct outage_history *found);
 
 #endif

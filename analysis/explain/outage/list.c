@@ -1,5 +1,4 @@
 /* Lists the periods without a usable leader and without writes. */
-#include <stdlib.h>
 
 #include "analysis/explain/outage/explain.h"
 #include "analysis/runner/summary/own_words.h"
@@ -7,33 +6,22 @@
 
 const char *const outage_kind_names[] = {"leader", "writes"};
 
-bool outages_find(const struct run_record *record, struct outages_found *found)
+uint32_t outage_total(const struct run_record *record)
 {
-    const struct run_result *r = &record->result;
-    *found = (struct outages_found){.count = r->outage_count + r->write_outage_count};
-    found->all = calloc((size_t) found->count + 1, sizeof *found->all);
-    if (found->all == NULL)
-        return false;
-    for (uint32_t i = 0; i < r->outage_count; i++)
-        found->all[i] = (struct outage){.number = i,
-                                        .kind = OUTAGE_OF_LEADER,
-                                        .begin = r->outages[i].begin,
-                                        .end = r->outages[i].end,
-                                        .open = r->outages[i].open};
-    for (uint32_t i = 0; i < r->write_outage_count; i++)
-        found->all[r->outage_count + i]
-            = (struct outage){.number = r->outage_count + i,
-                              .kind = OUTAGE_OF_WRITES,
-                              .begin = r->write_outages[i].begin,
-                              .end = r->write_outages[i].end,
-                              .open = r->clients->outage_is_open && i + 1 == r->write_outage_count};
-    return true;
+    return record->result.outage_count + record->result.write_outage_count;
 }
 
-void outages_found_clear(struct outages_found *found)
+struct outage outage_of(const struct run_record *record, uint32_t number)
 {
-    free(found->all);
-    *found = (struct outages_found){.all = NULL};
+    const struct run_result *r = &record->result;
+    sim_assert(number < outage_total(record));
+    if (number < r->outage_count) {
+        const struct outage_row *row = &r->outages[number];
+        return (struct outage){number, OUTAGE_OF_LEADER, row->begin, row->end, row->open};
+    }
+    const struct write_outage *row = &r->write_outages[number - r->outage_count];
+    return (struct outage){number, OUTAGE_OF_WRITES, row->begin, row->end,
+                           r->clients->outage_is_open && number + 1 == outage_total(record)};
 }
 
 bool outage_start_failed(const struct run_record *record)
@@ -83,14 +71,13 @@ struct symptom outage_symptom(const struct run_record *record, const struct outa
                             done < outage->end ? done : outage->end, NULL};
 }
 
-const struct outage *outage_behind_writes(const struct run_record *record,
-                                          const struct outages_found *found,
-                                          const struct outage *writes)
+uint32_t outage_behind_writes(const struct run_record *record, const struct outage *writes)
 {
-    for (uint32_t i = 1; i < record->result.outage_count; i++)
-        if (found->all[i].begin < writes->end && found->all[i].end > writes->begin)
-            return &found->all[i];
-    return NULL;
+    const struct run_result *r = &record->result;
+    for (uint32_t i = 1; i < r->outage_count; i++)
+        if (r->outages[i].begin < writes->end && r->outages[i].end > writes->begin)
+            return i;
+    return 0;
 }
 
 uint32_t outage_first_fault(const struct history *h, const struct outage *outage)

@@ -80,14 +80,13 @@ static void print_group(FILE *out, const struct obstacles *o, const struct scena
     fputc('.', out);
 }
 
-bool obstacles_print(FILE *out, const struct run_record *record, uint64_t events_max, sim_ns at,
-                     struct failure *failure)
+bool obstacles_print(FILE *out, const struct run_record *record, sim_ns at, struct failure *failure)
 {
     const struct scenario *s = record->scenario;
     struct obstacles o = {.at = at, .count = s->nodes + s->services};
     if (o.count > NAMED_MAX)
         return true;
-    if (!replay_inspect(record, events_max, at, ask, &o, failure))
+    if (!replay_inspect(record, at, ask, &o, failure))
         return false;
     for (node_id id = 0; id < o.count; id++)
         if (o.reasons[id] != NULL && blocks(&o, s, o.parts[id]))

@@ -9,7 +9,7 @@
 
 /* Repeats the run, and asks the nodes just after `at`. Writes a blank and a sentence for each
  * reason that blocks the whole cluster; else nothing. False: *failure says why. */
-bool obstacles_print(FILE *out, const struct run_record *record, uint64_t events_max, sim_ns at,
+bool obstacles_print(FILE *out, const struct run_record *record, sim_ns at,
                      struct failure *failure);
 
 #endif

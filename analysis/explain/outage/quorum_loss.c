@@ -177,12 +177,12 @@ static void find_pruned(struct quorum_loss *q, const struct run_record *record)
     }
 }
 
-bool quorum_loss_find(const struct run_record *record, uint64_t events_max, sim_ns at,
-                      struct quorum_loss *q, struct failure *failure)
+bool quorum_loss_find(const struct run_record *record, sim_ns at, struct quorum_loss *q,
+                      struct failure *failure)
 {
     *q = (struct quorum_loss){.at = at};
     find_pruned(q, record);
-    return replay_inspect(record, events_max, at, count, q, failure);
+    return replay_inspect(record, at, count, q, failure);
 }
 
 struct quorum_loss quorum_loss_now(const struct world *w)

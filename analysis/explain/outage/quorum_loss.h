@@ -37,8 +37,8 @@ struct quorum_loss {
 };
 
 /* Repeats the run, and counts just after `at`. False: *failure says why. */
-bool quorum_loss_find(const struct run_record *record, uint64_t events_max, sim_ns at,
-                      struct quorum_loss *q, struct failure *failure);
+bool quorum_loss_find(const struct run_record *record, sim_ns at, struct quorum_loss *q,
+                      struct failure *failure);
 /* The same for the present instant of a run, without `at` and the pruned nodes. */
 struct quorum_loss quorum_loss_now(const struct world *w);
 /* A short clause: "quorum lost (1 of 3 members available)". `nodes` must not be NULL. */

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/explain/past/replay.h"
 #include "analysis/record/message_fields.h"
 #include "sim/observer.h"
 
@@ -140,12 +141,12 @@ static void on_arrival(void *context, const struct world *w, const struct record
     p->list[p->count++] = d;
 }
 
-bool packets_find(struct packets *p, const struct run_record *record, uint64_t events_max,
-                  sim_ns until, struct failure *failure)
+bool packets_find(struct packets *p, const struct run_record *record, sim_ns until,
+                  struct failure *failure)
 {
     const struct observer observer = {p, INTEREST(DELIVERED), on_arrival, NULL};
     p->until = until;
-    return run_observed(record, events_max, &observer, failure)
+    return replay_observed(record, &observer, failure)
            && (!p->out_of_memory || failure_set(failure, "out of memory"));
 }
 

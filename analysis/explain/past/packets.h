@@ -22,8 +22,8 @@ struct packets {
 };
 
 /* Repeats the run, and keeps the latest packets up to a time. False: *failure says why. */
-bool packets_find(struct packets *p, const struct run_record *record, uint64_t events_max,
-                  sim_ns until, struct failure *failure);
+bool packets_find(struct packets *p, const struct run_record *record, sim_ns until,
+                  struct failure *failure);
 /* The data of the message that this record has brought, or a part of which; or NULL. */
 const char *packets_text(const struct packets *p, const struct record *arrival);
 void packets_free(struct packets *p);

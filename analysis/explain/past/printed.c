@@ -86,20 +86,13 @@ static void on_note(void *context, const struct program_note *note)
     p->lines[p->count++] = line;
 }
 
-bool printed_find_of(const struct run_record *record, uint64_t events_max, struct sim_range times,
-                     uint64_t nodes, struct printed *printed, struct failure *failure)
+bool printed_find(const struct run_record *record, struct sim_range times, uint64_t nodes,
+                  struct printed *printed, struct failure *failure)
 {
     const struct plugin_origin *origin = plugin_origin_of(record->scenario);
     *printed = (struct printed){.from = times.min, .to = times.max, .nodes = nodes};
     return origin == NULL || origin->program == NULL
-           || replay_notes(record, events_max, on_note, printed, failure);
-}
-
-bool printed_find(const struct run_record *record, uint64_t events_max, sim_ns from, sim_ns to,
-                  struct printed *printed, struct failure *failure)
-{
-    return printed_find_of(record, events_max, (struct sim_range){from, to}, PRINTED_ALL_NODES,
-                           printed, failure);
+           || replay_notes(record, on_note, printed, failure);
 }
 
 void printed_print(FILE *out, const struct run_record *record, const struct printed *p)

@@ -24,12 +24,9 @@ struct printed {
 
 /* Repeats the run of a program, and keeps the last lines between two times, both included. Those
  * about a server's role are the last to make room. Other algorithms have none. False: *failure says
- * why. */
-bool printed_find(const struct run_record *record, uint64_t events_max, sim_ns from, sim_ns to,
+ * why. A node's incidental lines count only if `nodes` has the bit of its id modulo 64. */
+bool printed_find(const struct run_record *record, struct sim_range times, uint64_t nodes,
                   struct printed *printed, struct failure *failure);
-/* The same, but a node's incidental lines count only if `nodes` has the bit of its id modulo 64. */
-bool printed_find_of(const struct run_record *record, uint64_t events_max, struct sim_range times,
-                     uint64_t nodes, struct printed *printed, struct failure *failure);
 /* Writes the lines below an empty line and a heading, if there are any. */
 void printed_print(FILE *out, const struct run_record *record, const struct printed *printed);
 

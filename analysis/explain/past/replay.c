@@ -1,13 +1,21 @@
 #include "analysis/explain/past/replay.h"
 
-bool replay_history(const struct run_record *record, uint64_t events_max, struct sim_range window,
-                    struct history *h, struct failure *failure)
+bool replay_observed(const struct run_record *record, const struct observer *observer,
+                     struct failure *failure)
+{
+    const bool was_limited = record->result.status == WORLD_EVENT_LIMIT;
+    return run_observed(record, was_limited ? record->result.events : EVENTS_MAX_DEFAULT, observer,
+                        failure);
+}
+
+bool replay_history(const struct run_record *record, struct sim_range window, struct history *h,
+                    struct failure *failure)
 {
     const struct observer observer = history_observer(h);
     history_reset(h);
     h->from = window.min;
     h->to = window.max;
-    return run_observed(record, events_max, &observer, failure)
+    return replay_observed(record, &observer, failure)
            && (!h->out_of_memory || failure_set(failure, "out of memory"));
 }
 
@@ -33,22 +41,22 @@ static void on_record(void *context, const struct world *w, const struct record 
         on_end(context, w, r->at);
 }
 
-bool replay_inspect(const struct run_record *record, uint64_t events_max, sim_ns at,
+bool replay_inspect(const struct run_record *record, sim_ns at,
                     void (*inspect)(void *context, const struct world *w), void *context,
                     struct failure *failure)
 {
     struct inspection inspection = {at, inspect, context};
     const struct observer observer = {&inspection, INTEREST_ALL, on_record, on_end};
-    return run_observed(record, events_max, &observer, failure);
+    return replay_observed(record, &observer, failure);
 }
 
-bool replay_notes(const struct run_record *record, uint64_t events_max,
+bool replay_notes(const struct run_record *record,
                   void (*read)(void *context, const struct program_note *note), void *context,
                   struct failure *failure)
 {
     const struct observer idle = {.on_record = on_record}; /* without interests, it is not called */
     program_notes_read(read, context);
-    const bool good = run_observed(record, events_max, &idle, failure);
+    const bool good = replay_observed(record, &idle, failure);
     program_notes_read(NULL, NULL);
     return good;
 }

@@ -6,15 +6,18 @@
 #include "analysis/record/program_notes.h"
 #include "analysis/runner/run_one.h"
 
+/* An event limit that has ended the run also ends its repetition. */
+bool replay_observed(const struct run_record *record, const struct observer *observer,
+                     struct failure *failure);
 /* Replaces the contents of *h by the records of this window. */
-bool replay_history(const struct run_record *record, uint64_t events_max, struct sim_range window,
-                    struct history *h, struct failure *failure);
+bool replay_history(const struct run_record *record, struct sim_range window, struct history *h,
+                    struct failure *failure);
 /* Calls `inspect` once: just after the instant `at`, or at the end of the run. */
-bool replay_inspect(const struct run_record *record, uint64_t events_max, sim_ns at,
+bool replay_inspect(const struct run_record *record, sim_ns at,
                     void (*inspect)(void *context, const struct world *w), void *context,
                     struct failure *failure);
 /* Passes the notes of a program (--program) to `read`. */
-bool replay_notes(const struct run_record *record, uint64_t events_max,
+bool replay_notes(const struct run_record *record,
                   void (*read)(void *context, const struct program_note *note), void *context,
                   struct failure *failure);
 

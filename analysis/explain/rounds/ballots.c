@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "analysis/base/array.h"
+#include "analysis/explain/past/replay.h"
 #include "analysis/record/origins.h"
 #include "analysis/runner/summary/own_words.h"
 #include "sim/cluster/membership.h"
@@ -220,8 +221,7 @@ static void on_record(void *context, const struct world *w, const struct record 
         begin_ballot(x, w, r);
 }
 
-bool ballots_find(const struct run_record *record, uint64_t events_max, struct ballots *ballots,
-                  struct failure *failure)
+bool ballots_find(const struct run_record *record, struct ballots *ballots, struct failure *failure)
 {
     const struct scenario *s = record->scenario;
     *ballots = (struct ballots){0};
@@ -236,7 +236,7 @@ bool ballots_find(const struct run_record *record, uint64_t events_max, struct b
     const struct observer observer
         = {.context = &x, .interest = TRAFFIC | BEGINNINGS | ENDINGS, .on_record = on_record};
     x.out_of_memory = x.open == NULL || x.exchanges == NULL;
-    const bool good = !x.out_of_memory && run_observed(record, events_max, &observer, failure);
+    const bool good = !x.out_of_memory && replay_observed(record, &observer, failure);
     free(x.open);
     free(x.exchanges);
     return x.out_of_memory ? failure_set(failure, "out of memory") : good;

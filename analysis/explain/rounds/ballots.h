@@ -47,7 +47,7 @@ struct ballots {
 
 /* Repeats the run. Finds no ballots unless the algorithm marks its votes (sim/words.h), or in a
  * cluster of more than 1000 members. False: *failure says why. */
-bool ballots_find(const struct run_record *record, uint64_t events_max, struct ballots *ballots,
+bool ballots_find(const struct run_record *record, struct ballots *ballots,
                   struct failure *failure);
 
 #endif

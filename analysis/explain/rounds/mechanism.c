@@ -164,8 +164,7 @@ static void confirm_stale(void *context, const struct world *w)
         m->stale = NULL;
 }
 
-bool mechanism_find(const struct run_record *record, uint64_t events_max, struct mechanism *m,
-                    struct failure *failure)
+bool mechanism_find(const struct run_record *record, struct mechanism *m, struct failure *failure)
 {
     struct ballots ballots;
     *m = (struct mechanism){.stale = NULL};
@@ -174,7 +173,7 @@ bool mechanism_find(const struct run_record *record, uint64_t events_max, struct
         find_stale(record, m);
     for (unsigned i = 0; i < ROUND_REASON_COUNT; i++)
         m->reasons[i].reason = (enum round_reason) i;
-    const bool good = ballots_find(record, events_max, &ballots, failure);
+    const bool good = ballots_find(record, &ballots, failure);
     if (good && ballots.count > 0) {
         count_pre_votes(record, &ballots, m);
         share_reasons(&ballots);
@@ -184,8 +183,8 @@ bool mechanism_find(const struct run_record *record, uint64_t events_max, struct
     qsort(m->reasons, ROUND_REASON_COUNT, sizeof *m->reasons, by_count);
     return good
            && (m->stale == NULL
-               || replay_inspect(record, events_max, m->stale->end - m->stale_time / 2,
-                                 confirm_stale, m, failure));
+               || replay_inspect(record, m->stale->end - m->stale_time / 2, confirm_stale, m,
+                                 failure));
 }
 
 /* ---- Output ---------------------------------------------------------------------------------- */

@@ -19,8 +19,7 @@ struct mechanism {
 };
 
 /* Repeats the run. False: *failure says why. */
-bool mechanism_find(const struct run_record *record, uint64_t events_max, struct mechanism *m,
-                    struct failure *failure);
+bool mechanism_find(const struct run_record *record, struct mechanism *m, struct failure *failure);
 /* Writes a line about the rounds and a line about the stale leader, if there are any. */
 void mechanism_print(FILE *out, const struct run_record *record, const struct mechanism *m);
 /* Writes the member `failed_rounds`. */

@@ -7,6 +7,7 @@
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
+#include "analysis/explain/past/replay.h"
 #include "analysis/runner/summary/remark.h"
 #include "sim/cluster/times.h"
 
@@ -85,7 +86,7 @@ static sim_ns end_of(const struct run_record *record, const struct election_row 
     return end < next ? end : next - 1;
 }
 
-bool chain_add_refusals(struct chain *chain, const struct run_record *record, uint64_t events_max,
+bool chain_add_refusals(struct chain *chain, const struct run_record *record,
                         const struct election_row *row, struct failure *failure)
 {
     if (took_one_round(row) && row->candidates <= 1)
@@ -97,7 +98,7 @@ bool chain_add_refusals(struct chain *chain, const struct run_record *record, ui
                          .to = end_of(record, row)};
     struct observer observer = {
         .context = &s, .interest = INTEREST(SENT) | INTEREST(CAMPAIGNED), .on_record = on_record};
-    if (!run_observed(record, events_max, &observer, failure))
+    if (!replay_observed(record, &observer, failure))
         return false;
     for (uint32_t i = 0; i < s.count && i < SHOWN_MAX; i++)
         add_line(chain, s.first[i].at, s.first[i].text);

@@ -9,7 +9,7 @@
 /* Inserts the refused votes after the first step of chain_add_election(). Repeats the run if the
  * election had several rounds or candidates, or no winner. False: *failure says why; that includes
  * an earlier allocation failure in the chain. */
-bool chain_add_refusals(struct chain *chain, const struct run_record *record, uint64_t events_max,
+bool chain_add_refusals(struct chain *chain, const struct run_record *record,
                         const struct election_row *row, struct failure *failure);
 
 #endif

@@ -151,7 +151,7 @@ static void on_note(void *context, const struct program_note *note)
     end_step(t, note->at);
 }
 
-static bool add_files(struct writer *t, uint64_t events_max, struct failure *failure)
+static bool add_files(struct writer *t, struct failure *failure)
 {
     const struct run_result *r = &t->record->result;
     bool has_crash = false;
@@ -159,7 +159,7 @@ static bool add_files(struct writer *t, uint64_t events_max, struct failure *fai
         has_crash |= fault_does(r, i, FAULT_CRASHES) && r->faults[i].begin >= t->first->tried;
     if (!has_crash)
         return true;
-    const bool good = replay_notes(t->record, events_max, on_note, t, failure);
+    const bool good = replay_notes(t->record, on_note, t, failure);
     end_kind(t, "damaged file");
     return good;
 }
@@ -208,9 +208,8 @@ static bool blame(struct writer *t, struct failure *failure)
     return counterfactuals_close(&x, failure);
 }
 
-bool client_loss_explain(const struct run_record *record, uint64_t events_max,
-                         const struct write_loss_row *loss, struct safety_explained *explained,
-                         struct failure *failure)
+bool client_loss_explain(const struct run_record *record, const struct write_loss_row *loss,
+                         struct safety_explained *explained, struct failure *failure)
 {
     const struct client_write *first = &record->result.client_writes[loss->first_write];
     struct writer t = {record, loss, first, first, explained, .shown = 0};
@@ -222,5 +221,5 @@ bool client_loss_explain(const struct run_record *record, uint64_t events_max,
     add_faults(&t);
     add_elections(&t);
     add_writes(&t);
-    return add_files(&t, events_max, failure) && arena_check(&explained->chain.arena, failure);
+    return add_files(&t, failure) && arena_check(&explained->chain.arena, failure);
 }

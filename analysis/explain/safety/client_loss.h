@@ -9,8 +9,7 @@
 
 /* Explains one of the run's write_losses. Call chain_clear(&explained->chain) afterwards, also
  * after a failure. False: *failure says why. */
-bool client_loss_explain(const struct run_record *record, uint64_t events_max,
-                         const struct write_loss_row *loss, struct safety_explained *explained,
-                         struct failure *failure);
+bool client_loss_explain(const struct run_record *record, const struct write_loss_row *loss,
+                         struct safety_explained *explained, struct failure *failure);
 
 #endif

@@ -13,7 +13,6 @@
 
 struct search {
     const struct run_record *record;
-    uint64_t events_max;
     struct failure *failure;
     struct safety_explained *explained;
     struct history history;
@@ -46,7 +45,7 @@ static void step(struct search *s, sim_ns at, node_id node, const char *text)
 static bool record_window(struct search *s, sim_ns from, sim_ns to)
 {
     const struct sim_range window = {from, to > 0 ? to : 1};
-    return replay_history(s->record, s->events_max, window, &s->history, s->failure);
+    return replay_history(s->record, window, &s->history, s->failure);
 }
 
 /* ---- Leaders --------------------------------------------------------------------------------- */
@@ -86,7 +85,7 @@ static bool add_leader(struct search *s, const struct leadership_row *leadership
     const struct election_row *row = election_of(&s->record->result, leadership);
     struct explanation e;
     with_reason = with_reason && row != NULL;
-    if (with_reason && !explain_again(s->record, s->events_max, row, &s->history, &e, s->failure))
+    if (with_reason && !explain_again(s->record, row, &s->history, &e, s->failure))
         return false;
     FILE *out = begin_step(s, leadership->node, "{node} became leader");
     own_words_put_term(out, s->record->scenario, " of", leadership->term);
@@ -313,8 +312,8 @@ static bool add_lost_writes(struct search *s, const struct write_loss_row *row)
 {
     struct lost_writes lost;
     if (scenario_has_client(s->record->scenario))
-        return client_loss_explain(s->record, s->events_max, row, s->explained, s->failure);
-    if (!lost_writes_find(s->record, s->events_max, row, &lost, s->failure)
+        return client_loss_explain(s->record, row, s->explained, s->failure);
+    if (!lost_writes_find(s->record, row, &lost, s->failure)
         || !add_leader(s, leadership_of(&s->record->result, row->leader, row->at), true))
         return false;
     uint32_t traced = s->takeover_fault;
@@ -337,11 +336,11 @@ static bool add_loss_at(struct search *s, sim_ns at)
     sim_unreachable();
 }
 
-bool safety_explain(const struct run_record *record, uint64_t events_max, enum problem_kind problem,
+bool safety_explain(const struct run_record *record, enum problem_kind problem,
                     struct safety_explained *explained, struct failure *failure)
 {
     const struct problems problems = problems_of(record, 0);
-    struct search s = {record, events_max, failure, explained, .takeover_fault = NO_FAULT};
+    struct search s = {record, failure, explained, .takeover_fault = NO_FAULT};
     sim_assert(problems_have(&problems, problem));
     *explained = (struct safety_explained){.problem = problem};
     const sim_ns at = problems.of[problem].at;
@@ -367,13 +366,13 @@ static bool add_stale_leader(struct search *s, const struct leadership_row *old,
     return true;
 }
 
-bool safety_explain_stale_leader(const struct run_record *record, uint64_t events_max,
-                                 struct chain *chain, struct failure *failure)
+bool safety_explain_stale_leader(const struct run_record *record, struct chain *chain,
+                                 struct failure *failure)
 {
     const struct leadership_row *all = record->result.leaderships, *old = NULL, *next = NULL;
     const uint32_t count = record->result.leadership_count;
     struct safety_explained explained = {.problem = PROBLEM_SPLIT_BRAIN};
-    struct search s = {record, events_max, failure, &explained, .takeover_fault = NO_FAULT};
+    struct search s = {record, failure, &explained, .takeover_fault = NO_FAULT};
     sim_ns longest = 0;
     for (uint32_t i = 0; i < count; i++)
         for (uint32_t k = i + 1; k < count && all[k].begin < all[i].end; k++) {

@@ -14,11 +14,11 @@ struct safety_explained {
 
 /* Explains the run's worst case of PROBLEM_SPLIT_BRAIN or PROBLEM_LOST_WRITES, which must exist.
  * Call chain_clear(&explained->chain) afterwards in any case. False: *failure says why. */
-bool safety_explain(const struct run_record *record, uint64_t events_max, enum problem_kind problem,
+bool safety_explain(const struct run_record *record, enum problem_kind problem,
                     struct safety_explained *explained, struct failure *failure);
 /* The steps of the longest time in which an old leader acted beside a newer one, earliest first.
  * Call chain_clear() afterwards in any case. False: *failure says why. */
-bool safety_explain_stale_leader(const struct run_record *record, uint64_t events_max,
-                                 struct chain *chain, struct failure *failure);
+bool safety_explain_stale_leader(const struct run_record *record, struct chain *chain,
+                                 struct failure *failure);
 
 #endif

@@ -2,6 +2,8 @@
  * the last ones of earlier terms, if one leader has acknowledged all of these in one term. */
 #include "analysis/explain/safety/lost_writes.h"
 
+#include "analysis/explain/past/replay.h"
+
 struct count {
     const struct write_loss_row *row;
     uint64_t seen, kept; /* acknowledged writes of earlier terms; the first `kept` are not lost */
@@ -28,20 +30,19 @@ static void on_operation(void *context, const struct world *w, const struct reco
     c->lost.last = r->at;
 }
 
-bool lost_writes_find(const struct run_record *record, uint64_t events_max,
-                      const struct write_loss_row *row, struct lost_writes *lost,
-                      struct failure *failure)
+bool lost_writes_find(const struct run_record *record, const struct write_loss_row *row,
+                      struct lost_writes *lost, struct failure *failure)
 {
     struct count c = {.row = row, .kept = UINT64_MAX};
     const struct observer observer
         = {.context = &c, .interest = INTEREST(OPERATION), .on_record = on_operation};
     *lost = (struct lost_writes){.node = NODE_NONE};
-    if (!run_observed(record, events_max, &observer, failure))
+    if (!replay_observed(record, &observer, failure))
         return false;
     if (c.seen < row->count)
         return true;
     c = (struct count){.row = row, .kept = c.seen - row->count, .lost = *lost};
-    if (!run_observed(record, events_max, &observer, failure))
+    if (!replay_observed(record, &observer, failure))
         return false;
     if (!c.unclear)
         *lost = c.lost;

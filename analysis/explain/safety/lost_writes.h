@@ -10,8 +10,7 @@ struct lost_writes {
 };
 
 /* Repeats the run. False: *failure says why. */
-bool lost_writes_find(const struct run_record *record, uint64_t events_max,
-                      const struct write_loss_row *row, struct lost_writes *lost,
-                      struct failure *failure);
+bool lost_writes_find(const struct run_record *record, const struct write_loss_row *row,
+                      struct lost_writes *lost, struct failure *failure);
 
 #endif

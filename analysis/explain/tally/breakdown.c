@@ -229,15 +229,15 @@ static bool test_main(const struct run_record *record, struct breakdown *breakdo
     return counterfactuals_close(&x, failure);
 }
 
-bool breakdown_explain(const struct run_record *record, uint64_t events_max,
-                       struct breakdown *breakdown, struct failure *failure)
+bool breakdown_explain(const struct run_record *record, struct breakdown *breakdown,
+                       struct failure *failure)
 {
     sim_assert(breakdown_applies(&record->result));
     *breakdown = (struct breakdown){.elections = elections_counted(&record->result, false),
                                     .failed = elections_counted(&record->result, true)};
     struct reason *reasons = calloc(record->result.election_count, sizeof *reasons);
     bool good = reasons != NULL || failure_set(failure, "out of memory");
-    good = good && reasons_find(record, events_max, reasons, failure)
+    good = good && reasons_find(record, reasons, failure)
            && reasons_complete(record, reasons, failure)
            && (gather(record, breakdown, keep_counted(&record->result, breakdown, reasons))
                || failure_set(failure, "out of memory"));

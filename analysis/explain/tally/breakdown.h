@@ -40,8 +40,8 @@ struct breakdown {
 bool breakdown_applies(const struct run_result *result);
 /* Repeats the run to explain its elections and to test their cause. Free *breakdown with
  * breakdown_clear(), also after a failure. False: *failure says why. */
-bool breakdown_explain(const struct run_record *record, uint64_t events_max,
-                       struct breakdown *breakdown, struct failure *failure);
+bool breakdown_explain(const struct run_record *record, struct breakdown *breakdown,
+                       struct failure *failure);
 void breakdown_clear(struct breakdown *breakdown);
 
 /* The number of elections in all groups. */

@@ -19,17 +19,15 @@ static void reset_history(void *history)
 
 /* `faults` has those of the elections, and of the outages before this one. */
 static uint32_t fault_of_outage(const struct history *h, struct counterfactuals *x,
-                                const struct outages_found *found, const struct outage *outage,
-                                const uint32_t *faults)
+                                const struct outage *outage, const uint32_t *faults)
 {
     const struct run_result *result = &x->record->result;
     const struct symptom symptom = outage_symptom(x->record, outage);
     if (outage->number == 0)
         return NO_FAULT;
     if (outage->kind == OUTAGE_OF_WRITES) {
-        const struct outage *behind = outage_behind_writes(x->record, found, outage);
-        uint32_t fault
-            = behind == NULL ? NO_FAULT : faults[result->election_count + behind->number];
+        const uint32_t behind = outage_behind_writes(x->record, outage);
+        const uint32_t fault = behind == 0 ? NO_FAULT : faults[result->election_count + behind];
         if (fault != NO_FAULT && result->faults[fault].begin <= symptom.caused_by)
             return fault;
     } else {
@@ -52,8 +50,7 @@ static bool find_causes(const void *history, const struct run_record *record, ui
     const struct history *h = history;
     const struct run_result *result = &record->result;
     struct counterfactuals x = {.record = record};
-    struct outages_found found;
-    if (h->out_of_memory || h->too_many || !outages_find(record, &found))
+    if (h->out_of_memory || h->too_many)
         return false;
     for (uint32_t i = 0; i < result->election_count; i++) {
         struct explanation e = explain_election(h, record->scenario, result, &result->elections[i]);
@@ -62,9 +59,10 @@ static bool find_causes(const void *history, const struct run_record *record, ui
         causes[i] = (uint8_t) e.cause;
         faults[i] = e.fault;
     }
-    for (uint32_t i = 0; i < found.count; i++)
-        faults[result->election_count + i] = fault_of_outage(h, &x, &found, &found.all[i], faults);
-    outages_found_clear(&found);
+    for (uint32_t i = 0; i < outage_total(record); i++) {
+        const struct outage outage = outage_of(record, i);
+        faults[result->election_count + i] = fault_of_outage(h, &x, &outage, faults);
+    }
     return counterfactuals_close(&x, NULL);
 }
 

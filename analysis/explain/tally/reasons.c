@@ -1,6 +1,7 @@
 #include "analysis/explain/tally/reasons.h"
 
 #include "analysis/explain/blame/blame.h"
+#include "analysis/explain/past/replay.h"
 #include "analysis/record/fault_target.h"
 
 /* So many records cover several minutes of a large cluster, and hours of a small one. Causes that
@@ -101,15 +102,14 @@ static void on_record(void *context, const struct world *w, const struct record 
     s->keeper.on_record(s->keeper.context, w, &numbered);
 }
 
-bool reasons_find(const struct run_record *record, uint64_t events_max, struct reason *reasons,
-                  struct failure *failure)
+bool reasons_find(const struct run_record *record, struct reason *reasons, struct failure *failure)
 {
     struct search s = {.history = {.recent_max = RECENT_MAX}, .record = record, .reasons = reasons};
     s.due = next_is_due(&s);
     s.keeper = history_observer(&s.history);
     struct observer observer
         = {.context = &s, .interest = s.keeper.interest, .on_record = on_record};
-    bool good = run_observed(record, events_max, &observer, failure);
+    bool good = replay_observed(record, &observer, failure);
     if (good && s.history.out_of_memory)
         good = failure_set(failure, "out of memory");
     while (good && s.next < record->result.election_count)

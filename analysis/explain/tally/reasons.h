@@ -16,8 +16,7 @@ struct reason {
 };
 
 /* Fills reasons[i] for each election i of a finished run. False: *failure says why. */
-bool reasons_find(const struct run_record *record, uint64_t events_max, struct reason *reasons,
-                  struct failure *failure);
+bool reasons_find(const struct run_record *record, struct reason *reasons, struct failure *failure);
 /* Uses counterfactual runs to find the faults that the trace did not. False: *failure says why. */
 bool reasons_complete(const struct run_record *record, struct reason *reasons,
                       struct failure *failure);

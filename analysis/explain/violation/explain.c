@@ -36,7 +36,7 @@ static bool add_lost_vote(struct search *s, const struct record *vote, const str
     struct durability d = {.vote = vote, .crash = crash, .due = TIME_NONE};
     const struct observer observer
         = {.context = &d, .interest = INTEREST_ALL, .on_record = watch_disk};
-    if (!run_observed(s->record, s->events_max, &observer, s->failure))
+    if (!replay_observed(s->record, &observer, s->failure))
         return false;
     const struct phrase node = steps_name(s, vote->node);
     const char *ended = crash->detail == CRASH_STOP ? "was shut down" : "crashed";
@@ -104,7 +104,7 @@ static bool add_two_votes(struct search *s, const struct record *first, const st
     struct memory_of_vote m = {.vote = first, .until = second, .event = UINT64_MAX};
     const struct observer observer = {
         .context = &m, .interest = BETWEEN_CALLBACKS | INTEREST(CRASHED), .on_record = watch_vote};
-    if (!run_observed(s->record, s->events_max, &observer, s->failure))
+    if (!replay_observed(s->record, &observer, s->failure))
         return false;
     const struct record *cleared = m.gone ? history_find(&s->history, m.event) : NULL;
     if (cleared != NULL && cleared->kind == RECORD_CRASHED) {
@@ -279,7 +279,7 @@ static bool add_steps(struct search *s, const struct violation_row *v)
     return true;
 }
 
-bool violation_explain(const struct run_record *record, uint64_t events_max, uint64_t number,
+bool violation_explain(const struct run_record *record, uint64_t number,
                        struct violation_explained *explained, struct failure *failure)
 {
     uint32_t count = 0;
@@ -296,15 +296,14 @@ bool violation_explain(const struct run_record *record, uint64_t events_max, uin
         return true; /* see client_loss.h */
     const struct plugin_origin *origin = plugin_origin_of(record->scenario);
     struct search s = {.record = record,
-                       .events_max = events_max,
                        .history = {.recent_max = RECENT_MAX},
                        .is_program = origin != NULL && origin->program != NULL,
                        .explained = explained,
                        .failure = failure};
     const struct sim_range window = {0, explained->row->at > 0 ? explained->row->at : 1};
-    bool good = replay_history(record, events_max, window, &s.history, failure)
+    bool good = replay_history(record, window, &s.history, failure)
                 && (!record->scenario->algorithm->sends_bytes
-                    || packets_find(&s.packets, record, events_max, window.max, failure))
+                    || packets_find(&s.packets, record, window.max, failure))
                 && add_steps(&s, explained->row) && steps_complete(&s);
     history_clear(&s.history);
     packets_free(&s.packets);

@@ -24,7 +24,7 @@ struct violation_explained {
 
 /* Repeats the run to explain a violation; `number` begins at 1. False: *failure says why, also
  * if the run has no such violation. */
-bool violation_explain(const struct run_record *record, uint64_t events_max, uint64_t number,
+bool violation_explain(const struct run_record *record, uint64_t number,
                        struct violation_explained *explained, struct failure *failure);
 
 #endif

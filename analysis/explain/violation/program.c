@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/explain/election/chain.h"
+#include "analysis/explain/past/replay.h"
 #include "analysis/record/program_notes.h"
 #include "analysis/runner/summary/trace_text.h"
 
@@ -178,7 +179,7 @@ static bool watch_run(struct search *s, struct watch *x)
     const struct observer observer
         = {.context = x, .interest = INTEREST_ALL, .on_record = on_record, .on_end = on_end};
     program_notes_read(on_note, x);
-    const bool good = run_observed(s->record, s->events_max, &observer, s->failure);
+    const bool good = replay_observed(s->record, &observer, s->failure);
     program_notes_read(NULL, NULL);
     return good;
 }

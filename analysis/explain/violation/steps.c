@@ -4,6 +4,7 @@
 #include <stdarg.h>
 #include <string.h>
 
+#include "analysis/explain/past/replay.h"
 #include "analysis/record/message_fields.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/own_words.h"
@@ -242,5 +243,5 @@ bool steps_complete(struct search *s)
            .interest = INTEREST(SENT) | INTEREST(DELIVERED) | INTEREST(TIMER_FIRED),
            .on_record = fill_gaps};
     const bool has_gaps = s->is_program && !s->record->scenario->algorithm->sends_bytes;
-    return !has_gaps || run_observed(s->record, s->events_max, &observer, s->failure);
+    return !has_gaps || replay_observed(s->record, &observer, s->failure);
 }

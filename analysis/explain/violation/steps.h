@@ -8,7 +8,6 @@
 
 struct search {
     const struct run_record *record;
-    uint64_t events_max;
     struct history history; /* ends with the violation's instant */
     bool is_program;        /* of --program: its steps show the fields of messages */
     struct packets packets; /* of a server: its steps show only data */

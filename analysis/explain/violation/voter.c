@@ -6,6 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "analysis/explain/past/replay.h"
 #include "analysis/record/message_fields.h"
 #include "sim/cluster/needs.h"
 
@@ -213,8 +214,8 @@ bool violation_voter_add(struct search *s, const struct violation_row *v)
     }
     const struct observer observer
         = {.context = wins, .interest = INTEREST(DELIVERED), .on_record = drop_refusal};
-    const bool good = scenario->algorithm->sends_bytes
-                      || run_observed(s->record, s->events_max, &observer, s->failure);
+    const bool good
+        = scenario->algorithm->sends_bytes || replay_observed(s->record, &observer, s->failure);
     const node_id voter = good ? common_voter(s, wins) : NODE_NONE;
     if (voter != NODE_NONE) {
         steps_add_leading(s, wins[0].led);

@@ -85,7 +85,7 @@ struct answer {
     const struct why_request *request;
     const struct run_record *record;
     const struct scenario *counterfactual; /* the changed scenario of --twin, or NULL */
-    uint64_t events_max;
+    uint64_t events_max;                   /* of its run */
     const struct goal_options *options;
     struct why_overview *overview;
     struct json *json; /* NULL: the answer is text */
@@ -106,47 +106,36 @@ static bool compare_with(const struct answer *a)
 }
 
 /* A goal about outages asks for the longest one, however ordinary it is. */
-static bool find_outage(const struct answer *a, const struct ranked_entry *cause, uint32_t *number)
+static uint32_t find_outage(const struct answer *a)
 {
     const struct why_overview *o = a->overview;
     const bool of_writes = reads(o, "write_outage") || reads(o, "client_availability");
     const bool of_leader = reads(o, "downtime") || reads(o, "availability") || reads(o, "failover");
-    struct outages_found found;
     sim_ns longest = 0;
-    *number = NO_OUTAGE;
     if (reads(o, "elections") && !of_writes && !of_leader)
-        return true;
-    if (!why_main_outage(a->record, cause, number, a->failure))
-        return false;
-    if (*number != NO_OUTAGE || (!of_writes && !of_leader))
-        return true;
-    if (!outages_find(a->record, &found))
-        return failure_set(a->failure, "out of memory");
-    for (uint32_t i = 1; i < found.count; i++) {
-        const struct outage *one = &found.all[i];
-        if ((one->kind == OUTAGE_OF_WRITES) == of_writes && one->end - one->begin > longest) {
-            longest = one->end - one->begin;
-            *number = i;
+        return NO_OUTAGE;
+    uint32_t number = why_main_outage(a->record, o->focus);
+    if (number != NO_OUTAGE || (!of_writes && !of_leader))
+        return number;
+    for (uint32_t i = 1; i < outage_total(a->record); i++) {
+        const struct outage one = outage_of(a->record, i);
+        if ((one.kind == OUTAGE_OF_WRITES) == of_writes && one.end - one.begin > longest) {
+            longest = one.end - one.begin;
+            number = i;
         }
     }
-    outages_found_clear(&found);
-    return true;
+    return number;
 }
 
 /* Scripts find a long outage in the JSON even if another fault has cost more. */
 static bool explain_main_outage(const struct answer *a, const struct why_election *found)
 {
-    const struct ranked_entry *cause = a->overview->focus;
-    uint32_t outage;
-    if (!find_outage(a, cause, &outage))
-        return false;
-    const bool takes_any = outage == NO_OUTAGE && cause != NULL && a->json != NULL;
-    if (takes_any && !why_main_outage(a->record, NULL, &outage, a->failure))
-        return false;
+    uint32_t outage = find_outage(a);
+    if (outage == NO_OUTAGE && a->overview->focus != NULL && a->json != NULL)
+        outage = why_main_outage(a->record, NULL);
     if (outage == NO_OUTAGE && a->json != NULL)
         account_json(a->json, &found->account);
-    return outage == NO_OUTAGE
-           || why_outage_before_more(a->record, a->events_max, outage, a->json, a->failure);
+    return outage == NO_OUTAGE || why_outage_before_more(a->record, outage, a->json, a->failure);
 }
 
 /* The breakdown matters only if the overview blames no fault, or one with several effects. */
@@ -241,12 +230,12 @@ static bool election_as_text(const struct answer *a, struct steps steps,
 static bool explain_one_election(const struct answer *a, struct steps steps)
 {
     struct why_election found;
-    bool good = why_election_find(a->record, a->events_max, a->request->election,
-                                  a->overview->focus, &found, a->failure);
+    bool good = why_election_find(a->record, a->request->election, a->overview->focus, &found,
+                                  a->failure);
     if (good && a->json != NULL)
         good = election_as_json(a, steps, &found);
     else if (good)
-        good = why_election_find_details(a->record, a->events_max, &found, a->failure)
+        good = why_election_find_details(a->record, &found, a->failure)
                && election_as_text(a, steps, &found);
     why_election_clear(&found);
     return good;
@@ -255,7 +244,7 @@ static bool explain_one_election(const struct answer *a, struct steps steps)
 static bool explain_stale_leader(const struct answer *a)
 {
     struct chain chain;
-    const bool good = safety_explain_stale_leader(a->record, a->events_max, &chain, a->failure);
+    const bool good = safety_explain_stale_leader(a->record, &chain, a->failure);
     if (good) {
         text_line("The old leader could not commit, so this is no split brain.\n\n"
                   "Steps, earliest first");
@@ -279,15 +268,14 @@ static bool explain_by_default(const struct answer *a)
         return explain_stale_leader(a);
     /* A run without any election has the released exit status 2. Explain its start first. */
     if (a->record->result.election_count == 0) {
-        if (!why_outage(a->record, a->events_max, 0, NO_FAULT, NULL, a->failure))
+        if (!why_outage(a->record, 0, NO_FAULT, NULL, a->failure))
             return false;
         (void) fflush(text_out());
-    } else if (a->counterfactual == NULL && !find_outage(a, a->overview->focus, &outage)) {
-        return false;
+    } else if (a->counterfactual == NULL) {
+        outage = find_outage(a);
     }
-    return outage != NO_OUTAGE
-               ? why_outage(a->record, a->events_max, outage, a->overview->known, NULL, a->failure)
-               : explain_one_election(a, (struct steps){0});
+    return outage != NO_OUTAGE ? why_outage(a->record, outage, a->overview->known, NULL, a->failure)
+                               : explain_one_election(a, (struct steps){0});
 }
 
 static bool explain_steps(const struct answer *a, struct steps steps)
@@ -316,9 +304,8 @@ static bool explain_steps(const struct answer *a, struct steps steps)
 static bool explain_part(const struct answer *a)
 {
     const uint64_t *outage = a->request->outage;
-    if (outage != NULL
-            ? !why_outage(a->record, a->events_max, *outage, NO_FAULT, a->json, a->failure)
-            : !explain_one_election(a, (struct steps){0}))
+    if (outage != NULL ? !why_outage(a->record, *outage, NO_FAULT, a->json, a->failure)
+                       : !explain_one_election(a, (struct steps){0}))
         return false;
     const bool is_final = outage != NULL && why_outage_is_final(a->record, *outage);
     if (a->json == NULL)
@@ -331,9 +318,9 @@ static bool explain_failed_step(const struct answer *a)
 {
     struct why_violation violation;
     const bool is_broken = run_record_broken(a->record) > 0;
-    if ((is_broken && !why_violation_find(a->record, a->events_max, 1, &violation, a->failure))
-        || !why_step(a->record, a->events_max, &a->overview->table, is_broken ? &violation : NULL,
-                     a->json, a->failure)
+    if ((is_broken && !why_violation_find(a->record, 1, &violation, a->failure))
+        || !why_step(a->record, &a->overview->table, is_broken ? &violation : NULL, a->json,
+                     a->failure)
         || (a->counterfactual != NULL && !compare_with(a)))
         return false;
     if (a->json != NULL)
@@ -345,16 +332,16 @@ static bool explain_violation(const struct answer *a)
 {
     struct why_violation violation;
     const uint64_t number = a->request->violation != NULL ? *a->request->violation : 1;
-    return why_violation_find(a->record, a->events_max, number, &violation, a->failure)
+    return why_violation_find(a->record, number, &violation, a->failure)
            && explain_steps(a, (struct steps){.violation = &violation});
 }
 
 static bool explain_safety(const struct answer *a)
 {
     struct safety_explained safety;
-    const bool good = safety_explain(a->record, a->events_max,
-                                     safety_problem(a->record, a->overview), &safety, a->failure)
-                      && explain_steps(a, (struct steps){.safety = &safety});
+    const bool good
+        = safety_explain(a->record, safety_problem(a->record, a->overview), &safety, a->failure)
+          && explain_steps(a, (struct steps){.safety = &safety});
     chain_clear(&safety.chain);
     return good;
 }
@@ -402,8 +389,7 @@ static bool find_overview(const struct answer *a)
     const enum why_topic topic = topic_of(a->request, a->record, a->overview);
     const bool needs_ranking = topic == WHY_SAFETY || topic == WHY_AVAILABILITY;
     return !needs_ranking
-           || why_overview_rank(a->record, a->events_max, topic == WHY_SAFETY, a->overview,
-                                a->failure);
+           || why_overview_rank(a->record, topic == WHY_SAFETY, a->overview, a->failure);
 }
 
 static enum exit_status explain(const struct why_request *request, struct run_record *record,

@@ -61,16 +61,15 @@ static const struct election_row *choose(const uint64_t *asked, const struct run
 
 /* Replaces *row by the first election that `cause` led to, if there is one; a won election is
  * preferred. *row stays if it is such an election itself. */
-static bool prefer_cause(const struct run_record *record, uint64_t events_max,
-                         const struct ranked_entry *cause, const struct election_row **row,
-                         struct failure *failure)
+static bool prefer_cause(const struct run_record *record, const struct ranked_entry *cause,
+                         const struct election_row **row, struct failure *failure)
 {
     const struct run_result *result = &record->result;
     const struct election_row *found = NULL;
     struct reason *reasons = calloc(result->election_count, sizeof *reasons);
     if (reasons == NULL)
         return failure_set(failure, "out of memory");
-    const bool good = reasons_find(record, events_max, reasons, failure);
+    const bool good = reasons_find(record, reasons, failure);
     for (uint32_t i = elections_of_start(result); good && i < result->election_count; i++) {
         const struct election_row *next = &result->elections[i];
         const bool is_better = found == NULL || next == *row
@@ -93,8 +92,8 @@ static sim_ns outage_begin(const struct run_result *result, sim_ns vacant)
 }
 
 /* Looks at the nodes in the middle of an outage that took longer than a timeout. */
-static bool find_blockage(const struct run_record *record, uint64_t events_max,
-                          struct why_election *found, struct failure *failure)
+static bool find_blockage(const struct run_record *record, struct why_election *found,
+                          struct failure *failure)
 {
     const struct election_row *row = found->explanation.election;
     const sim_ns end = row->outcome == ELECTION_OPEN ? record->result.ended_at : row->decided;
@@ -105,54 +104,46 @@ static bool find_blockage(const struct run_record *record, uint64_t events_max,
                  middle = begin + (end - begin) / 2;
     if (end - begin <= blame_timeout(record->scenario))
         return true;
-    if (!quorum_loss_find(record, events_max, middle, &found->quorum, failure))
+    if (!quorum_loss_find(record, middle, &found->quorum, failure))
         return false;
     if (found->quorum.nodes != NULL || plugin_file_of_scenario(record->scenario) != NULL)
         return true;
     struct builder b;
-    const bool good = obstacles_print(builder_open(&b, &found->chain.arena), record, events_max,
-                                      middle, failure);
+    const bool good
+        = obstacles_print(builder_open(&b, &found->chain.arena), record, middle, failure);
     found->obstacles = builder_close(&b);
     return good && arena_check(&found->chain.arena, failure);
 }
 
-static bool find_printed(const struct run_record *record, uint64_t events_max,
-                         const struct election_row *row, struct printed *printed,
-                         struct failure *failure)
-{
-    const sim_ns from
-        = row->vacant != TIME_NONE && row->vacant < row->started ? row->vacant : row->started;
-    const sim_ns to = row->decided != TIME_NONE ? row->decided : record->result.ended_at;
-    return printed_find(record, events_max, from, to, printed, failure);
-}
-
-bool why_election_find(const struct run_record *record, uint64_t events_max, const uint64_t *number,
+bool why_election_find(const struct run_record *record, const uint64_t *number,
                        const struct ranked_entry *cause, struct why_election *found,
                        struct failure *failure)
 {
     *found = (struct why_election){0};
     const bool has_many = number == NULL && breakdown_applies(&record->result);
-    if (has_many && !breakdown_explain(record, events_max, &found->breakdown, failure))
+    if (has_many && !breakdown_explain(record, &found->breakdown, failure))
         return false;
     const struct election_row *row = choose(number, &record->result, &found->breakdown, failure);
     if (row == NULL)
         return false;
     const bool has_choice = cause != NULL && cause->fault_count < record->result.fault_count;
-    if ((has_choice && !prefer_cause(record, events_max, cause, &row, failure))
-        || !explain_and_test(record, events_max, row, &found->history, &found->explanation,
-                             &found->blame, failure))
+    if ((has_choice && !prefer_cause(record, cause, &row, failure))
+        || !explain_and_test(record, row, &found->history, &found->explanation, &found->blame,
+                             failure))
         return false;
     chain_add_election(&found->chain, &found->history, record, &found->explanation);
-    return chain_add_refusals(&found->chain, record, events_max, row, failure)
-           && account_of_election(record, events_max, row, &found->blame, &found->account, failure);
+    return chain_add_refusals(&found->chain, record, row, failure)
+           && account_of_election(record, row, &found->blame, &found->account, failure);
 }
 
-bool why_election_find_details(const struct run_record *record, uint64_t events_max,
-                               struct why_election *found, struct failure *failure)
+bool why_election_find_details(const struct run_record *record, struct why_election *found,
+                               struct failure *failure)
 {
     const struct election_row *row = found->explanation.election;
-    return find_blockage(record, events_max, found, failure)
-           && find_printed(record, events_max, row, &found->printed, failure);
+    const struct sim_range time
+        = {election_begin(row), row->decided != TIME_NONE ? row->decided : record->result.ended_at};
+    return find_blockage(record, found, failure)
+           && printed_find(record, time, PRINTED_ALL_NODES, &found->printed, failure);
 }
 
 void why_election_clear(struct why_election *found)

@@ -27,12 +27,12 @@ struct why_election {
 /* `number` counts from 1. NULL asks for the election that matters most: one that `cause` led to,
  * unless that is NULL. False: *failure says why.
  * Call why_election_clear() in any case. */
-bool why_election_find(const struct run_record *record, uint64_t events_max, const uint64_t *number,
+bool why_election_find(const struct run_record *record, const uint64_t *number,
                        const struct ranked_entry *cause, struct why_election *found,
                        struct failure *failure);
 /* Adds what only the text shows. It can repeat the run. */
-bool why_election_find_details(const struct run_record *record, uint64_t events_max,
-                               struct why_election *found, struct failure *failure);
+bool why_election_find_details(const struct run_record *record, struct why_election *found,
+                               struct failure *failure);
 void why_election_clear(struct why_election *found);
 
 #endif

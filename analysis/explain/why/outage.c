@@ -13,32 +13,30 @@
 
 #define LISTED_MAX 40u
 
-static void list_one(FILE *out, const struct wording *wording, const struct outage *outage)
-{
-    fprintf(out, "\n  --outage %-4" PRIu32 " %14s to %14s  ", outage->number,
-            phrase_instant(outage->begin).text,
-            outage->open ? "the end" : phrase_instant(outage->end).text);
-    wording_put(out, wording,
-                outage->number == 0                ? "the start, until the first usable leader"
-                : outage->kind == OUTAGE_OF_LEADER ? "no usable leader"
-                                                   : "no write succeeded");
-}
-
 /* Always returns false, like failure_set(). */
-static bool list_all(const struct wording *wording, const struct outages_found *found,
-                     uint64_t number, struct arena *arena, struct failure *failure)
+static bool list_all(const struct run_record *record, uint64_t number, struct failure *failure)
 {
+    const uint32_t total = outage_total(record);
+    struct arena arena = {0};
     struct builder b;
-    FILE *out = builder_open(&b, arena);
-    for (uint32_t i = 0; i < found->count && i < LISTED_MAX; i++)
-        list_one(out, wording, &found->all[i]);
-    if (found->count > LISTED_MAX)
-        fprintf(out, "\n  and %" PRIu32 " more, up to --outage %" PRIu32, found->count - LISTED_MAX,
-                found->count - 1);
+    FILE *out = builder_open(&b, &arena);
+    for (uint32_t i = 0; i < total && i < LISTED_MAX; i++) {
+        const struct outage o = outage_of(record, i);
+        const char *lack = o.kind == OUTAGE_OF_LEADER ? "no usable leader" : "no write succeeded";
+        fprintf(out, "\n  --outage %-4" PRIu32 " %14s to %14s  ", i, phrase_instant(o.begin).text,
+                o.open ? "the end" : phrase_instant(o.end).text);
+        wording_put(out, &record->scenario->wording,
+                    i == 0 ? "the start, until the first usable leader" : lack);
+    }
+    if (total > LISTED_MAX)
+        fprintf(out, "\n  and %" PRIu32 " more, up to --outage %" PRIu32, total - LISTED_MAX,
+                total - 1);
     const char *list = builder_close(&b);
-    return arena_check(arena, failure)
-           && failure_set_user(failure, "the run has no outage %" PRIu64 ". It has these:%s",
-                               number, list);
+    if (arena_check(&arena, failure))
+        failure_set_user(failure, "the run has no outage %" PRIu64 ". It has these:%s", number,
+                         list);
+    arena_free(&arena);
+    return false;
 }
 
 static void print_text(const struct run_record *record, const struct outage_explained *e)
@@ -48,14 +46,13 @@ static void print_text(const struct run_record *record, const struct outage_expl
     chain_print(text_out(), &e->chain);
 }
 
-static void print_json(struct json *j, const struct outage *outage,
-                       const struct outage_explained *e)
+static void print_json(struct json *j, struct outage outage, const struct outage_explained *e)
 {
     json_begin(j, "outage", '{');
-    json_number(j, "number", outage->number);
-    json_text(j, "kind", outage_kind_names[outage->kind]);
-    json_number(j, "begin_ns", outage->begin);
-    json_number(j, "end_ns", outage->end);
+    json_number(j, "number", outage.number);
+    json_text(j, "kind", outage_kind_names[outage.kind]);
+    json_number(j, "begin_ns", outage.begin);
+    json_number(j, "end_ns", outage.end);
     json_text(j, "summary", e->summary);
     fault_json(j, "fault", e->fault);
     blame_json(j, &e->blame);
@@ -64,46 +61,44 @@ static void print_json(struct json *j, const struct outage *outage,
     account_json(j, &e->account);
 }
 
-/* `is_whole`: the outage is the whole answer, and no part of a longer one. */
-static bool explain(const struct run_record *record, uint64_t events_max, uint64_t number,
-                    uint32_t known, bool is_whole, struct json *j, struct failure *failure)
+bool why_outage(const struct run_record *record, uint64_t number, uint32_t known, struct json *j,
+                struct failure *failure)
 {
-    struct outages_found found;
-    struct outage_explained explained = {.fault = NO_FAULT};
-    bool good = outages_find(record, &found) || failure_set(failure, "out of memory");
-    if (good && number >= found.count)
-        good
-            = list_all(&record->scenario->wording, &found, number, &explained.chain.arena, failure);
-    good = good
-           && outage_explain(record, events_max, &found, (uint32_t) number, known, &explained,
-                             failure);
-    if (good && !is_whole && j != NULL) {
-        print_json(j, &found.all[number], &explained);
-    } else if (good && !is_whole) {
+    struct outage_explained explained;
+    struct printed printed;
+    if (number >= outage_total(record))
+        return list_all(record, number, failure);
+    const struct outage outage = outage_of(record, (uint32_t) number);
+    bool good = outage_explain(record, outage.number, known, &explained, failure);
+    if (good && j == NULL) {
         print_text(record, &explained);
-        text_line("");
-    } else if (good && j == NULL) {
-        const struct outage *outage = &found.all[number];
-        struct printed printed;
-        print_text(record, &explained);
-        good = printed_find(record, events_max, outage->begin, outage->end, &printed, failure);
+        good = printed_find(record, (struct sim_range){outage.begin, outage.end}, PRINTED_ALL_NODES,
+                            &printed, failure);
         printed_print(text_out(), record, &printed);
     } else if (good) {
         json_begin(j, NULL, '{');
-        print_json(j, &found.all[number], &explained);
+        print_json(j, outage, &explained);
         chain_json(j, &explained.chain);
         why_common_json(record, j);
         json_end(j, '}');
     }
     outage_explained_clear(&explained);
-    outages_found_clear(&found);
     return good;
 }
 
-bool why_outage(const struct run_record *record, uint64_t events_max, uint64_t number,
-                uint32_t known, struct json *j, struct failure *failure)
+bool why_outage_before_more(const struct run_record *record, uint32_t number, struct json *j,
+                            struct failure *failure)
 {
-    return explain(record, events_max, number, known, true, j, failure);
+    struct outage_explained explained;
+    const bool good = outage_explain(record, number, NO_FAULT, &explained, failure);
+    if (good && j == NULL) {
+        print_text(record, &explained);
+        text_line("");
+    } else if (good) {
+        print_json(j, outage_of(record, number), &explained);
+    }
+    outage_explained_clear(&explained);
+    return good;
 }
 
 /* The outage in which the cluster stays down; NO_OUTAGE if it does not, or in no single outage. */
@@ -114,7 +109,7 @@ static uint32_t final_outage(const struct run_record *record)
         return NO_OUTAGE;
     if (r->outages[r->outage_count - 1].open)
         return r->outage_count - 1;
-    return r->clients->outage_is_open ? r->outage_count + r->write_outage_count - 1 : NO_OUTAGE;
+    return r->clients->outage_is_open ? outage_total(record) - 1 : NO_OUTAGE;
 }
 
 bool why_outage_is_final(const struct run_record *record, uint64_t number)
@@ -122,7 +117,7 @@ bool why_outage_is_final(const struct run_record *record, uint64_t number)
     const struct run_result *r = &record->result;
     return number == final_outage(record)
            || (record->prognosis == PROGNOSIS_STAYS_DOWN && r->clients->outage_is_open
-               && number + 1 == r->outage_count + r->write_outage_count);
+               && number + 1 == outage_total(record));
 }
 
 static bool has_later_election(const struct run_record *record)
@@ -134,56 +129,35 @@ static bool has_later_election(const struct run_record *record)
     return false;
 }
 
-static bool is_near(const struct ranked_entry *cause, const struct run_record *record,
-                    const struct outage *outage)
-{
-    return cause == NULL
-           || ranked_entry_overlap(cause, record, (struct sim_range){outage->begin, outage->end})
-                  > 0;
-}
-
 /* Up to this length, an election says more than the outage. None explains a stall of writes. */
-static sim_ns usual_length(const struct run_record *record, const struct outages_found *found,
-                           const struct outage *o)
+static sim_ns usual_length(const struct run_record *record, const struct outage *o)
 {
-    const bool is_stall
-        = o->kind == OUTAGE_OF_WRITES && outage_behind_writes(record, found, o) == NULL;
+    const bool is_stall = o->kind == OUTAGE_OF_WRITES && outage_behind_writes(record, o) == 0;
     return is_stall ? blame_timeout(record->scenario) : blame_reach(record->scenario);
 }
 
-bool why_main_outage(const struct run_record *record, const struct ranked_entry *cause,
-                     uint32_t *number, struct failure *failure)
+uint32_t why_main_outage(const struct run_record *record, const struct ranked_entry *cause)
 {
     const struct run_result *r = &record->result;
-    struct outages_found found;
-    *number = final_outage(record);
-    if (*number != NO_OUTAGE || (cause == NULL && breakdown_applies(r)))
-        return true;
+    uint32_t number = final_outage(record);
+    if (number != NO_OUTAGE || (cause == NULL && breakdown_applies(r)))
+        return number;
     const bool ends_unstable
         = record->prognosis == PROGNOSIS_UNSTABLE && r->outages[r->outage_count - 1].open;
-    if (ends_unstable && !breakdown_applies(r)) {
-        *number = r->outage_count - 1; /* only this one says that outages keep returning */
-        return true;
-    }
-    if (!outages_find(record, &found))
-        return failure_set(failure, "out of memory");
+    if (ends_unstable && !breakdown_applies(r))
+        return r->outage_count - 1; /* only this one says that outages keep returning */
     const bool has_election = has_later_election(record);
     sim_ns longest = -1;
-    for (uint32_t i = outage_start_failed(record) ? 0 : 1; i < found.count; i++) {
-        const struct outage *o = &found.all[i];
-        const sim_ns length = o->end - o->begin;
-        const bool is_long = !has_election || length > usual_length(record, &found, o);
-        if (is_long && length > longest && is_near(cause, record, o)) {
+    for (uint32_t i = outage_start_failed(record) ? 0 : 1; i < outage_total(record); i++) {
+        const struct outage o = outage_of(record, i);
+        const struct sim_range time = {o.begin, o.end};
+        const sim_ns length = o.end - o.begin;
+        const bool is_long = !has_election || length > usual_length(record, &o);
+        if (is_long && length > longest
+            && (cause == NULL || ranked_entry_overlap(cause, record, time) > 0)) {
             longest = length;
-            *number = i;
+            number = i;
         }
     }
-    outages_found_clear(&found);
-    return true;
-}
-
-bool why_outage_before_more(const struct run_record *record, uint64_t events_max, uint32_t number,
-                            struct json *j, struct failure *failure)
-{
-    return explain(record, events_max, number, NO_FAULT, false, j, failure);
+    return number;
 }

@@ -8,21 +8,20 @@
 
 #define NO_OUTAGE UINT32_MAX
 
-/* Explains an outage and prints the result: as members of a JSON object if `j` is not NULL, else as
- * text. False: *failure says why. If there is no such outage, *failure lists all outages.
- * `known`: see blame_is_known(). */
-bool why_outage(const struct run_record *record, uint64_t events_max, uint64_t number,
-                uint32_t known, struct json *j, struct failure *failure);
+/* Explains an outage and prints the result: as a JSON object if `j` is not NULL, else as text.
+ * False: *failure says why. If there is no such outage, *failure lists all outages.
+ * `known`: see blame_print(). */
+bool why_outage(const struct run_record *record, uint64_t number, uint32_t known, struct json *j,
+                struct failure *failure);
 /* The same for an outage that exists, to be followed by more text or members. */
-bool why_outage_before_more(const struct run_record *record, uint64_t events_max, uint32_t number,
-                            struct json *j, struct failure *failure);
+bool why_outage_before_more(const struct run_record *record, uint32_t number, struct json *j,
+                            struct failure *failure);
 /* Whether the cluster stays down, and this outage lasts to the end. */
 bool why_outage_is_final(const struct run_record *record, uint64_t number);
-/* Finds the outage that `why` explains in detail: the final one; or else the longest one near a
+/* The outage that `why` explains in detail: the final one; or else the longest one near a
  * fault of `cause`, if it is far longer than a failover or no election followed the start. The
  * start counts only if it failed. If `cause` is NULL, any outage counts, but only in a run with few
- * elections. *number is NO_OUTAGE if there is none. */
-bool why_main_outage(const struct run_record *record, const struct ranked_entry *cause,
-                     uint32_t *number, struct failure *failure);
+ * elections. NO_OUTAGE if there is none. */
+uint32_t why_main_outage(const struct run_record *record, const struct ranked_entry *cause);
 
 #endif

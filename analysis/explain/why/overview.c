@@ -76,8 +76,8 @@ static enum measure measure_of(enum problem_topic topic, const struct cost *whol
     return whole->of[MEASURE_DOWNTIME] > 0 ? MEASURE_DOWNTIME : MEASURE_ELECTIONS;
 }
 
-bool why_overview_rank(const struct run_record *record, uint64_t events_max, bool is_traced,
-                       struct why_overview *o, struct failure *failure)
+bool why_overview_rank(const struct run_record *record, bool is_traced, struct why_overview *o,
+                       struct failure *failure)
 {
     const enum problem_topic topic = worst_of_availability(&o->table);
     const bool needs_condition
@@ -98,7 +98,7 @@ bool why_overview_rank(const struct run_record *record, uint64_t events_max, boo
                              && scenario_hiccup(record->scenario, o->focus->spec) == NULL;
     if (occurs_once)
         o->known = o->focus->first_fault;
-    return mechanism_find(record, events_max, &o->mechanism, failure);
+    return mechanism_find(record, &o->mechanism, failure);
 }
 
 /* ---- Output ---------------------------------------------------------------------------------- */

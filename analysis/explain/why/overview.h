@@ -27,7 +27,7 @@ bool why_overview_find(const struct run_record *record, const struct goal_option
                        struct why_overview *overview, struct failure *failure);
 /* Makes the counterfactual runs. `is_traced`: the worst problem is one of safety, and has its own
  * explanation; then only further problems need a ranking. False: *failure says why. */
-bool why_overview_rank(const struct run_record *record, uint64_t events_max, bool is_traced,
+bool why_overview_rank(const struct run_record *record, bool is_traced,
                        struct why_overview *overview, struct failure *failure);
 void why_overview_clear(struct why_overview *overview);
 

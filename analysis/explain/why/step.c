@@ -8,6 +8,7 @@
 #include "analysis/explain/blame/counterfactual.h"
 #include "analysis/explain/election/chain.h"
 #include "analysis/explain/past/printed.h"
+#include "analysis/explain/past/replay.h"
 #include "analysis/explain/why/print.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/remark.h"
@@ -211,14 +212,13 @@ static void put_json(struct json *j, const struct events *e, const struct needed
     json_end(j, ']');
 }
 
-bool why_step(const struct run_record *record, uint64_t events_max,
-              const struct problem_table *summary, const struct why_violation *violation,
-              struct json *j, struct failure *failure)
+bool why_step(const struct run_record *record, const struct problem_table *summary,
+              const struct why_violation *violation, struct json *j, struct failure *failure)
 {
     struct events e = {.record = record, .input.number = NO_RECORD, .shown_input = NO_RECORD};
     const struct observer observer
         = {&e, INPUTS | DECISIONS | OF_PROCESSES | INTEREST(SENT), on_record, on_end};
-    if (!run_observed(record, events_max, &observer, failure))
+    if (!replay_observed(record, &observer, failure))
         return false;
     if (e.out_of_memory)
         return failure_set(failure, "out of memory");
@@ -236,8 +236,8 @@ bool why_step(const struct run_record *record, uint64_t events_max,
     }
     struct printed printed;
     const sim_ns from = first_line(&e) > 0 ? e.lines[first_line(&e) % LINES_MAX].at : 0;
-    if (!printed_find(record, events_max, from, steps_failed(&record->result)->end, &printed,
-                      failure))
+    if (!printed_find(record, (struct sim_range){from, steps_failed(&record->result)->end},
+                      PRINTED_ALL_NODES, &printed, failure))
         return false;
     print_text(text_out(), &e, &needed);
     printed_print(text_out(), record, &printed);

@@ -8,8 +8,7 @@
 
 /* Explains the run's failed step: as text, or as an object of `j` that the caller ends. `violation`
  * follows the step, and can be NULL. False: *failure says why. */
-bool why_step(const struct run_record *record, uint64_t events_max,
-              const struct problem_table *summary, const struct why_violation *violation,
-              struct json *j, struct failure *failure);
+bool why_step(const struct run_record *record, const struct problem_table *summary,
+              const struct why_violation *violation, struct json *j, struct failure *failure);
 
 #endif

@@ -11,12 +11,11 @@
 _Static_assert(CLIENT_LOSS_STEPS_MAX <= VIOLATION_STEPS_MAX, "all steps fit");
 
 /* The violation is about the first lost write. */
-static bool find_lost_write(const struct run_record *record, uint64_t events_max,
-                            struct why_violation *v, struct failure *failure)
+static bool find_lost_write(const struct run_record *record, struct why_violation *v,
+                            struct failure *failure)
 {
     struct safety_explained explained;
-    const bool good
-        = client_loss_explain(record, events_max, record->result.write_losses, &explained, failure);
+    const bool good = client_loss_explain(record, record->result.write_losses, &explained, failure);
     for (size_t i = 0; good && i < explained.chain.count; i++) {
         struct violation_step *step = &v->explained.steps[v->explained.step_count++];
         step->at = explained.chain.steps[i].at;
@@ -28,20 +27,20 @@ static bool find_lost_write(const struct run_record *record, uint64_t events_max
     return good;
 }
 
-bool why_violation_find(const struct run_record *record, uint64_t events_max, uint64_t number,
-                        struct why_violation *v, struct failure *failure)
+bool why_violation_find(const struct run_record *record, uint64_t number, struct why_violation *v,
+                        struct failure *failure)
 {
     struct counterfactuals x = {.record = record};
     v->number = number;
     v->blame = (struct blame){.fault = NO_FAULT, .second = NO_FAULT};
-    if (!violation_explain(record, events_max, number, &v->explained, failure))
+    if (!violation_explain(record, number, &v->explained, failure))
         return false;
     if (v->explained.row->property == WRITES_SURVIVE)
-        return find_lost_write(record, events_max, v, failure);
+        return find_lost_write(record, v, failure);
     const sim_ns at = v->explained.row->at;
     const sim_ns from = v->explained.step_count > 0 ? v->explained.steps[0].at : at;
-    if (!printed_find_of(record, events_max, (struct sim_range){from, at}, v->explained.nodes,
-                         &v->printed, failure))
+    if (!printed_find(record, (struct sim_range){from, at}, v->explained.nodes, &v->printed,
+                      failure))
         return false;
     if (v->explained.fault != NO_FAULT)
         v->blame = blame_find(&x, (struct symptom){SYMPTOM_VIOLATION, at, at, at, NULL},

@@ -15,8 +15,8 @@ struct why_violation {
 };
 
 /* Explains a violation, and tests the fault that its steps point at. False: *failure says why. */
-bool why_violation_find(const struct run_record *record, uint64_t events_max, uint64_t number,
-                        struct why_violation *v, struct failure *failure);
+bool why_violation_find(const struct run_record *record, uint64_t number, struct why_violation *v,
+                        struct failure *failure);
 /* Prints the member `violation` of a JSON object if `j` is not NULL, else text, which also names
  * the other safety problems. */
 void why_violation_print(const struct run_record *record, const struct problem_table *summary,

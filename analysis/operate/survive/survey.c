@@ -158,7 +158,7 @@ static bool find_quorum_loss(const struct work *w, struct outcome *outcome)
     const bool good
         = trial_simulate(w->testbed, &outcome->worst.trial, &record, w->failure)
           && budget_charge(w->testbed->budget, &record, w->failure) /* the search repeats the run */
-          && quorum_loss_find(&record, EVENTS_MAX_DEFAULT, record.result.ended_at, &s, w->failure);
+          && quorum_loss_find(&record, record.result.ended_at, &s, w->failure);
     if (good && s.nodes != NULL) {
         outcome->quorum_loss = quorum_loss_reason(&s);
         outcome->lacks_store = s.is_store;

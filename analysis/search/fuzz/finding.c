@@ -183,7 +183,7 @@ static bool write_log(FILE *out, const struct violation_explained *explained,
     else if (r->fault_count > 0)
         times.min = r->faults[r->fault_count - 1].begin;
     const uint64_t nodes = explained->step_count > 0 ? explained->nodes : PRINTED_ALL_NODES;
-    if (!printed_find_of(record, DRAFT_EVENTS_MAX, times, nodes, &printed, failure))
+    if (!printed_find(record, times, nodes, &printed, failure))
         return false;
     printed_print(out, record, &printed);
     fputs(printed.count > 0 ? "\n" : "", out);
@@ -196,8 +196,7 @@ static bool find_cause(struct finding *f, struct arena *arena, const struct goal
     struct violation_explained explained = {0};
     struct builder b;
     if (goal->kind == GOAL_VIOLATION
-        && !violation_explain(record, DRAFT_EVENTS_MAX, violation_number(goal, &record->result),
-                              &explained, failure))
+        && !violation_explain(record, violation_number(goal, &record->result), &explained, failure))
         return false;
     FILE *out = builder_open(&b, arena);
     for (uint32_t i = 0; i < explained.step_count; i++)

@@ -50,8 +50,8 @@ static bool find_shared_cause(const struct run_record *record, struct election_g
     struct reason *reasons = calloc((size_t) count + 1, sizeof *reasons);
     if (reasons == NULL)
         return failure_set(failure, "out of memory");
-    const bool good = reasons_find(record, EVENTS_MAX_DEFAULT, reasons, failure)
-                      && reasons_complete(record, reasons, failure);
+    const bool good
+        = reasons_find(record, reasons, failure) && reasons_complete(record, reasons, failure);
     const struct reason *r = &reasons[first];
     bool shared = good;
     *group = (struct election_group){
@@ -73,7 +73,7 @@ static bool find_main_cause(const struct run_record *record, struct election_gro
     if (!breakdown_applies(&record->result))
         return find_shared_cause(record, group, failure);
     struct breakdown breakdown;
-    const bool good = breakdown_explain(record, EVENTS_MAX_DEFAULT, &breakdown, failure);
+    const bool good = breakdown_explain(record, &breakdown, failure);
     if (good)
         *group = breakdown.groups[0];
     breakdown_clear(&breakdown);

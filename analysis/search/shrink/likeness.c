@@ -20,13 +20,13 @@ static enum root_cause family_of(enum root_cause cause)
 /* The cause and role of most elections after the start. If the problem is spurious elections, only
  * these count. False: there is no such election, or memory is out. */
 static bool find_cause(const struct run_record *record, const struct goal *goal,
-                       uint64_t events_max, struct likeness *found)
+                       struct likeness *found)
 {
     const struct run_result *result = &record->result;
     uint32_t counts[ROOT_CAUSE_COUNT][CANDIDATE_ROLE_COUNT] = {0}, most = 0;
     struct failure failure = {0};
     struct reason *reasons = calloc((size_t) result->election_count + 1, sizeof *reasons);
-    bool good = reasons != NULL && reasons_find(record, events_max, reasons, &failure);
+    bool good = reasons != NULL && reasons_find(record, reasons, &failure);
     for (uint32_t i = 1; good && i < result->election_count; i++) {
         const struct reason *r = &reasons[i];
         if (goal_is_spurious(goal) && result->elections[i].trigger != TRIGGER_TIMEOUT)
@@ -203,7 +203,7 @@ bool likeness_find(struct likeness *likeness, const struct goal *goal,
         likeness->has_outage = goal_is_lasting(goal) && find_outage(&original->result, likeness);
         return true;
     }
-    likeness->has_cause = find_cause(original, goal, EVENTS_MAX, likeness);
+    likeness->has_cause = find_cause(original, goal, likeness);
     if (counterfactual_count > 0 || !likeness->has_cause)
         return true;
     struct technique_switch list[SWITCHES_MAX];
@@ -230,7 +230,7 @@ bool likeness_holds(const struct likeness *likeness, const struct goal *goal,
         if (!switch_fixes(&likeness->fixes[i], goal, record, events_max, 0))
             return false;
     return !likeness->has_cause
-           || (find_cause(record, goal, events_max, &found)
+           || (find_cause(record, goal, &found)
                && family_of(found.cause) == family_of(likeness->cause)
                && found.role == likeness->role);
 }

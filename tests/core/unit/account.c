@@ -36,8 +36,7 @@ static void account_for(struct accounted *a, const struct outage *outage)
     struct failure failure = {0};
     sim_ns sum = 0;
     const struct blame blame = {.fault = 0, .second = NO_FAULT};
-    cr_assert(
-        account_find(&a->w.record, EVENTS_MAX_DEFAULT, outage, &blame, &a->account, &failure));
+    cr_assert(account_find(&a->w.record, outage, &blame, &a->account, &failure));
     for (size_t i = 0; i < a->account.count; i++) {
         cr_expect_gt(a->account.parts[i].duration, 0);
         sum += a->account.parts[i].duration;
@@ -153,7 +152,6 @@ Test(account, the_parts_of_every_outage_add_up_under_random_faults)
     for (const struct algorithm *const *algorithm = algorithms; *algorithm != NULL; algorithm++) {
         char text[TEXT_MAX];
         struct accounted a;
-        struct outages_found found;
         (void) snprintf(text, sizeof text,
                         "algorithm: %s\ncluster: {nodes: 3}\nduration: 40s\ndisk: {sync: 2ms}\n"
                         "network: {loss: 2%%}\nworkload: {interval: 500ms}\n"
@@ -161,12 +159,11 @@ Test(account, the_parts_of_every_outage_add_up_under_random_faults)
                         "crash: random}, {at: 14s..20s, for: 9s, isolate: random}]\n",
                         (*algorithm)->name);
         watch(&a.w, text, 3);
-        cr_assert(outages_find(&a.w.record, &found));
-        for (uint32_t i = 0; i < found.count && i < 6; i++, outages++) {
-            account_for(&a, &found.all[i]);
+        for (uint32_t i = 0; i < outage_total(&a.w.record) && i < 6; i++, outages++) {
+            const struct outage outage = outage_of(&a.w.record, i);
+            account_for(&a, &outage);
             account_clear(&a.account);
         }
-        outages_found_clear(&found);
         unwatch(&a.w);
     }
     cr_expect_gt(outages, 50);

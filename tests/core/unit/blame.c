@@ -72,14 +72,12 @@ static bool has_election(const struct run_result *r, const struct election_row *
     return false;
 }
 
-static bool has_outage(const struct run_record *record, const struct outage *outage)
+static bool has_outage(const struct run_record *record, struct outage outage)
 {
-    struct outages_found found;
     bool has = false;
-    cr_assert(outages_find(record, &found));
-    for (uint32_t i = 0; i < found.count; i++)
-        has |= found.all[i].kind == outage->kind && found.all[i].begin == outage->begin;
-    outages_found_clear(&found);
+    for (uint32_t i = 0; i < outage_total(record); i++)
+        has |= outage_of(record, i).kind == outage.kind
+               && outage_of(record, i).begin == outage.begin;
     return has;
 }
 
@@ -88,20 +86,18 @@ static struct blame why_election(const struct run_record *record, uint32_t index
     struct history h = {0};
     struct explanation e;
     struct blame b;
-    cr_assert(explain_and_test(record, EVENTS_MAX_DEFAULT, &record->result.elections[index], &h, &e,
-                               &b, &(struct failure){0}));
+    cr_assert(explain_and_test(record, &record->result.elections[index], &h, &e, &b,
+                               &(struct failure){0}));
     cr_expect(e.cause != ROOT_TIMEOUT && e.cause != ROOT_STARTUP, "%s: election %u", label,
               index + 1);
     history_clear(&h);
     return b;
 }
 
-static struct blame why_outage(const struct run_record *record, const struct outages_found *found,
-                               uint32_t number)
+static struct blame why_outage(const struct run_record *record, uint32_t number)
 {
     struct outage_explained e;
-    cr_assert(outage_explain(record, EVENTS_MAX_DEFAULT, found, number, NO_FAULT, &e,
-                             &(struct failure){0}));
+    cr_assert(outage_explain(record, number, NO_FAULT, &e, &(struct failure){0}));
     struct blame b = e.blame;
     outage_explained_clear(&e);
     return b;
@@ -114,21 +110,19 @@ static unsigned expect_only_fault(const struct scenario *s, const struct run_rec
     struct worker *worker = worker_create_with(
         s, &(struct worker_options){MEMORY_MAX_DEFAULT, .causes = &root_cause_finder});
     struct run_record record;
-    struct outages_found found;
     unsigned count = 0;
-    cr_assert(worker_run(worker, 1, EVENTS_MAX_DEFAULT, &record) && outages_find(&record, &found));
+    cr_assert(worker_run(worker, 1, EVENTS_MAX_DEFAULT, &record));
     const uint32_t elections = record.result.election_count;
-    for (uint32_t i = 0; i < elections + found.count; i++) {
+    for (uint32_t i = 0; i < elections + outage_total(&record); i++) {
         if (i < elections ? has_election(&calm->result, &record.result.elections[i])
-                          : has_outage(calm, &found.all[i - elections]))
+                          : has_outage(calm, outage_of(&record, i - elections)))
             continue;
-        struct blame b = i < elections ? why_election(&record, i, label)
-                                       : why_outage(&record, &found, i - elections);
+        struct blame b
+            = i < elections ? why_election(&record, i, label) : why_outage(&record, i - elections);
         cr_expect(b.fault == 0 && b.outcome == BLAME_CONFIRMED, "%s: why, item %u", label, i);
         cr_expect_eq(record.cause_faults[i], 0, "%s: sweep, item %u", label, i);
         count++;
     }
-    outages_found_clear(&found);
     run_record_free(&record);
     worker_free(worker);
     return count;
@@ -165,21 +159,20 @@ Test(blame, every_system_names_every_kind_of_fault)
 static unsigned expect_pair(const struct run_record *record, const struct finished alone[2],
                             const char *label)
 {
-    struct outages_found found;
     unsigned count = 0;
-    cr_assert(outages_find(record, &found));
     const uint32_t elections = record->result.election_count;
-    for (uint32_t i = 0; i < elections + found.count; i++) {
+    for (uint32_t i = 0; i < elections + outage_total(record); i++) {
         bool shown[2];
-        if ((i < elections ? record->result.elections[i].started : found.all[i - elections].end)
+        if ((i < elections ? record->result.elections[i].started
+                           : outage_of(record, i - elections).end)
             < record->result.faults[0].begin)
             continue;
         for (unsigned k = 0; k < 2; k++)
             shown[k] = i < elections
                            ? has_election(&alone[k].record.result, &record->result.elections[i])
-                           : has_outage(&alone[k].record, &found.all[i - elections]);
-        struct blame b = i < elections ? why_election(record, i, label)
-                                       : why_outage(record, &found, i - elections);
+                           : has_outage(&alone[k].record, outage_of(record, i - elections));
+        struct blame b
+            = i < elections ? why_election(record, i, label) : why_outage(record, i - elections);
         cr_expect(b.outcome == BLAME_CONFIRMED || b.outcome == BLAME_EITHER,
                   "%s: item %u of %u elections: %d", label, i, elections, b.outcome);
         if (shown[0] != shown[1] && b.outcome == BLAME_CONFIRMED) {
@@ -187,7 +180,6 @@ static unsigned expect_pair(const struct run_record *record, const struct finish
             count++;
         }
     }
-    outages_found_clear(&found);
     return count;
 }
 

@@ -30,7 +30,7 @@ static void tell_breakdown(struct told_breakdown *t, const char *scenario)
     watch(&t->w, scenario, 1);
     cr_assert(breakdown_applies(&t->w.record.result), "%u elections",
               t->w.record.result.election_count);
-    cr_assert(breakdown_explain(&t->w.record, EVENTS_MAX_DEFAULT, &t->breakdown, &failure), "%s",
+    cr_assert(breakdown_explain(&t->w.record, &t->breakdown, &failure), "%s",
               failure_text(&failure));
     FILE *out = open_memstream(&t->text, &size);
     cr_assert_not_null(out);
@@ -176,7 +176,7 @@ Test(breakdown, all_elections_have_the_same_causes_as_in_a_sweep)
     watch(&w, RAFT "network: {loss: 5%}\nchaos: {faults: 20}\n", 9);
     uint32_t count = w.record.result.election_count;
     struct reason *reasons = calloc(count, sizeof *reasons);
-    cr_assert(reasons_find(&w.record, EVENTS_MAX_DEFAULT, reasons, &failure));
+    cr_assert(reasons_find(&w.record, reasons, &failure));
     cr_assert_gt(count, 3);
     for (uint32_t i = 0; i < count; i++) {
         cr_expect_eq(reasons[i].cause, explain(&w, i + 1).cause, "no. %d", (int) i + 1);

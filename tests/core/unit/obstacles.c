@@ -13,8 +13,7 @@ static void expect_at(sim_ns at, const char *scenario, const char *wanted)
     struct arena arena = {0};
     struct failure failure = {0};
     struct builder b;
-    cr_assert(
-        obstacles_print(builder_open(&b, &arena), &f.record, EVENTS_MAX_DEFAULT, at, &failure));
+    cr_assert(obstacles_print(builder_open(&b, &arena), &f.record, at, &failure));
     const char *text = builder_close(&b);
     cr_expect(*wanted == '\0' ? *text == '\0' : strstr(text, wanted) != NULL, "told: %s", text);
     arena_free(&arena);

@@ -8,7 +8,6 @@
 
 struct told_outage {
     struct watched w;
-    struct outages_found found;
     struct outage_explained explained;
 };
 
@@ -18,19 +17,16 @@ static void explain_outage(struct told_outage *t, const char *scenario, uint64_t
     struct failure failure = {0};
     uint32_t number = 1;
     watch(&t->w, scenario, seed);
-    cr_assert(outages_find(&t->w.record, &t->found));
-    while (number < t->found.count && t->found.all[number].kind != kind)
+    while (number < outage_total(&t->w.record) && outage_of(&t->w.record, number).kind != kind)
         number++;
-    cr_assert_lt(number, t->found.count, "%s: no such outage", scenario);
-    cr_assert(outage_explain(&t->w.record, EVENTS_MAX_DEFAULT, &t->found, number, NO_FAULT,
-                             &t->explained, &failure),
-              "%s", failure_text(&failure));
+    cr_assert_lt(number, outage_total(&t->w.record), "%s: no such outage", scenario);
+    cr_assert(outage_explain(&t->w.record, number, NO_FAULT, &t->explained, &failure), "%s",
+              failure_text(&failure));
 }
 
 static void forget_outage(struct told_outage *t)
 {
     outage_explained_clear(&t->explained);
-    outages_found_clear(&t->found);
     unwatch(&t->w);
 }
 
@@ -70,7 +66,7 @@ Test(outage, a_long_time_without_a_candidate_is_explained_by_the_cut_before_it)
                    "network: {latency: \"uniform(200us, 1ms)\"}\n" WRITES
                    "faults: [{at: 60s, for: 60s, isolate: follower}]\n",
                    494, OUTAGE_OF_LEADER);
-    cr_expect_gt(t.found.all[1].end - t.found.all[1].begin, 20 * SECOND);
+    cr_expect_gt(outage_of(&t.w.record, 1).end - outage_of(&t.w.record, 1).begin, 20 * SECOND);
     cr_expect_eq(t.explained.fault, 0, "%s", t.explained.summary);
     cr_expect_not_null(strstr(t.explained.summary, "The election began only after"), "%s",
                        t.explained.summary);
@@ -101,11 +97,12 @@ Test(outage, numbers_continue_after_the_rows_of_the_result)
                    "faults: [{at: 15s, crash: leader}]\n",
                    1, OUTAGE_OF_WRITES);
     uint32_t rows = t.w.record.result.outage_count;
-    cr_assert_gt(t.found.count, rows);
-    for (uint32_t i = 0; i < t.found.count; i++) {
-        cr_expect_eq(t.found.all[i].number, i);
-        cr_expect_eq(t.found.all[i].kind, i < rows ? OUTAGE_OF_LEADER : OUTAGE_OF_WRITES);
-        cr_expect_leq(t.found.all[i].begin, t.found.all[i].end);
+    cr_assert_gt(outage_total(&t.w.record), rows);
+    for (uint32_t i = 0; i < outage_total(&t.w.record); i++) {
+        cr_expect_eq(outage_of(&t.w.record, i).number, i);
+        cr_expect_eq(outage_of(&t.w.record, i).kind,
+                     i < rows ? OUTAGE_OF_LEADER : OUTAGE_OF_WRITES);
+        cr_expect_leq(outage_of(&t.w.record, i).begin, outage_of(&t.w.record, i).end);
     }
     cr_expect_not_null(strstr(t.explained.summary, "no usable leader (outage 1)"), "%s",
                        t.explained.summary);

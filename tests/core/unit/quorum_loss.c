@@ -9,7 +9,7 @@ static void expect_reason(const char *scenario, const char *reason)
     struct finished f = finish_run(scenario, 1);
     struct failure failure = {0};
     struct quorum_loss s;
-    cr_assert(quorum_loss_find(&f.record, EVENTS_MAX_DEFAULT, 5 * SECOND, &s, &failure));
+    cr_assert(quorum_loss_find(&f.record, 5 * SECOND, &s, &failure));
     cr_expect_str_eq(s.nodes == NULL ? "" : quorum_loss_reason(&s).text, reason, "%s", scenario);
     finished_close(&f);
 }

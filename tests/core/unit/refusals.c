@@ -14,7 +14,7 @@ static void tell(char *text, size_t size, const char *yaml, uint32_t *rounds)
     struct failure failure = {0};
     struct chain chain = {0};
     const struct election_row *row = &f.record.result.elections[0];
-    cr_assert(chain_add_refusals(&chain, &f.record, EVENTS_MAX_DEFAULT, row, &failure));
+    cr_assert(chain_add_refusals(&chain, &f.record, row, &failure));
     *rounds = row->rounds;
     text[0] = '\0';
     for (size_t i = 0, used = 0; i < chain.count && used < size; i++) {
@@ -61,8 +61,7 @@ Test(refusals, no_cause_comes_after_the_end_of_its_election_or_belongs_to_the_ne
         struct chain chain = {0};
         const struct explanation e = explain(&w, n);
         chain_add_election(&chain, &w.history, &w.record, &e);
-        cr_assert(chain_add_refusals(&chain, &w.record, EVENTS_MAX_DEFAULT, e.election,
-                                     &(struct failure){0}));
+        cr_assert(chain_add_refusals(&chain, &w.record, e.election, &(struct failure){0}));
         for (size_t i = 1; i < chain.count; i++)
             cr_expect_leq(chain.steps[i].at, chain.steps[i - 1].at, "%s", chain.steps[i].text);
         cr_expect_leq(chain.steps[0].at, r->elections[n].started);

@@ -10,8 +10,7 @@
 static struct safety_explained story_of(const struct finished *f, enum problem_kind problem)
 {
     struct safety_explained explained;
-    cr_assert(
-        safety_explain(&f->record, EVENTS_MAX_DEFAULT, problem, &explained, &(struct failure){0}));
+    cr_assert(safety_explain(&f->record, problem, &explained, &(struct failure){0}));
     for (size_t i = 1; i < explained.chain.count; i++)
         cr_expect_geq(explained.chain.steps[i].at, explained.chain.steps[i - 1].at);
     return explained;
@@ -70,8 +69,8 @@ Test(safety, lost_writes_begin_with_the_cut_that_kept_them_from_the_replica_not_
                                    1);
     struct lost_writes lost;
     cr_assert_eq(f.record.result.write_loss_count, 1);
-    cr_assert(lost_writes_find(&f.record, EVENTS_MAX_DEFAULT, f.record.result.write_losses, &lost,
-                               &(struct failure){0}));
+    cr_assert(
+        lost_writes_find(&f.record, f.record.result.write_losses, &lost, &(struct failure){0}));
     cr_expect_eq(lost.node, 0);
     cr_expect_eq(lost.first / (100 * MILLISECOND), 205);
     cr_expect_eq(lost.last / (100 * MILLISECOND), 250);

@@ -42,7 +42,7 @@ static struct drawn prepare(const char *yaml, uint64_t number, sim_ns from, sim_
         struct explanation e;
         const struct election_row *row = timeline_election(&d.record.result, number, &failure);
         cr_assert_not_null(row);
-        cr_assert(explain_again(&d.record, EVENTS_MAX_DEFAULT, row, &h, &e, &failure));
+        cr_assert(explain_again(&d.record, row, &h, &e, &failure));
         timeline_around_election(&d.record.result, row, &e, &from, &to);
         history_clear(&h);
     }

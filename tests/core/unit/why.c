@@ -500,8 +500,7 @@ Test(why, a_part_of_the_history_gives_the_same_cause_as_the_whole)
             struct history part = {0};
             struct explanation e;
             struct failure failure = {0};
-            cr_assert(explain_again(&w.record, EVENTS_MAX_DEFAULT, &w.record.result.elections[i],
-                                    &part, &e, &failure));
+            cr_assert(explain_again(&w.record, &w.record.result.elections[i], &part, &e, &failure));
             cr_expect_eq(e.cause, explain(&w, i + 1).cause, "seed %d, no. %d", (int) seed,
                          (int) i + 1);
             history_clear(&part);
@@ -519,8 +518,7 @@ static void expect_the_chain_of_the_whole_history(const char *text, uint64_t see
     watch(&w, text, seed);
     const struct explanation whole = explain(&w, 2);
     cr_assert_gt(whole.election->rounds, 100);
-    cr_assert(explain_again(&w.record, EVENTS_MAX_DEFAULT, whole.election, &part, &e,
-                            &(struct failure){0}));
+    cr_assert(explain_again(&w.record, whole.election, &part, &e, &(struct failure){0}));
     cr_expect_lt(part.count, w.history.count / 3);
     chain_add_election(&short_chain, &part, &w.record, &e);
     chain_add_election(&whole_chain, &w.history, &w.record, &whole);
