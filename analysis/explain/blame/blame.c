@@ -416,15 +416,11 @@ static void print_share(FILE *out, const struct run_record *record, const struct
               out);
 }
 
-bool blame_is_known(const struct blame *b, uint32_t known)
-{
-    return b->outcome == BLAME_CONFIRMED && b->fault == known;
-}
-
 void blame_print(FILE *out, const char *before, const struct run_record *record,
                  const struct blame *b, uint32_t known)
 {
-    if (b->outcome != BLAME_NO_FAULTS && !blame_is_known(b, known)) {
+    const bool is_known = b->outcome == BLAME_CONFIRMED && b->fault == known;
+    if (b->outcome != BLAME_NO_FAULTS && !is_known) {
         fputs(before, out);
         print_outcome(out, record, b);
     }

@@ -61,11 +61,9 @@ void blame_length(struct counterfactuals *x, struct blame *b);
 /* Looks for the fault without which the first leader comes at least twice as soon. */
 struct blame blame_start(struct counterfactuals *x, struct symptom symptom);
 
-/* Whether it only confirms `known`: the fault that the text has already described and tested, or
- * NO_FAULT. */
-bool blame_is_known(const struct blame *b, uint32_t known);
 /* Writes `before` and the result of the counterfactual runs, in whole sentences; or nothing if
- * there were no faults. It omits what blame_is_known(). */
+ * there were no faults. It omits a result that only confirms `known`: the fault that the text has
+ * already described and tested, or NO_FAULT. */
 void blame_print(FILE *out, const char *before, const struct run_record *record,
                  const struct blame *b, uint32_t known);
 /* Writes the number of a fault, from 1; null for NO_FAULT. */

@@ -23,8 +23,7 @@ const struct record *candidacy_origin(const struct history *h, const struct reco
     return NULL;
 }
 
-/* Returns the candidacy that a node announced while it handled `r`, or NULL. */
-static const struct record *candidacy_in(const struct history *h, const struct record *r)
+const struct record *candidacy_in(const struct history *h, const struct record *r)
 {
     size_t at = (size_t) (r - h->records);
     for (size_t i = at + 1; i < h->count && h->records[i].at == r->at; i++)

@@ -7,6 +7,9 @@
 /* The latest timer, start or command that led to a record. NULL: it precedes the history. */
 const struct record *candidacy_origin(const struct history *h, const struct record *r);
 
+/* The candidacy that a node announced while it handled `r`, or NULL. */
+const struct record *candidacy_in(const struct history *h, const struct record *r);
+
 /* Sets the part of *e that begins with the candidacy: the candidate, its timer, the event that set
  * the timer, and the operator's command. If an earlier candidacy of the same node set the timer,
  * the trace goes on with the causes of that earlier candidacy. */

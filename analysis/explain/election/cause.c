@@ -13,16 +13,6 @@ const char *const candidate_role_abouts[CANDIDATE_ROLE_COUNT] = {CANDIDATE_ROLES
 
 /* ---- Who led --------------------------------------------------------------------------------- */
 
-static const struct record *last_of(const struct history *h, node_id node, uint64_t kinds,
-                                    sim_ns from, sim_ns to)
-{
-    const struct record *last = NULL;
-    for (size_t i = history_since(h, from); i < h->count && h->records[i].at <= to; i++)
-        if (h->records[i].node == node && (kinds >> h->records[i].kind & 1) != 0)
-            last = &h->records[i];
-    return last;
-}
-
 /* Whether the candidate knew of a leadership at the time `until`: the candidate had followed the
  * leader, or had had enough time to hear from the leader. */
 static bool knew_of(const struct history *h, const struct explanation *e,
@@ -76,8 +66,8 @@ static const struct record *end_of_leadership(const struct history *h, struct ex
         || leadership->end_reason == LEADERSHIP_RUN_ENDED)
         return NULL;
     e->incomplete |= h->skipped && leadership->end < h->from;
-    return last_of(h, leadership->node, INTEREST(STEPPED_DOWN) | INTEREST(CRASHED), leadership->end,
-                   leadership->end);
+    return history_last(h, leadership->node, INTEREST(STEPPED_DOWN) | INTEREST(CRASHED),
+                        (struct sim_range){leadership->end, leadership->end});
 }
 
 /* Returns the candidacy whose term deposed the leader, or NULL. */
@@ -110,12 +100,13 @@ static void find_events(const struct past *p, struct explanation *e)
                              | INTEREST(CLOCK_JUMPED) | INTEREST(CLOCK_DRIFTED);
     const uint64_t of_leader = INTEREST(PAUSED) | INTEREST(RESUMED) | INTEREST(STEPPED_DOWN);
     sim_ns from = e->armed->at, to = e->timer->at;
-    e->candidate_event = last_of(p->history, e->candidate, changes, from, to);
+    e->candidate_event
+        = history_last(p->history, e->candidate, changes, (struct sim_range){from, to});
     if (e->candidate_event == NULL)
         e->candidate_event = pause_across(p, e->candidate, from);
     if (e->leader == NODE_NONE)
         return;
-    e->leader_event = last_of(p->history, e->leader, of_leader, from, to);
+    e->leader_event = history_last(p->history, e->leader, of_leader, (struct sim_range){from, to});
     if (e->leader_event == NULL)
         e->leader_event = pause_across(p, e->leader, from);
 }
@@ -339,8 +330,8 @@ static enum root_cause cause_of_unknown_leader(const struct past *p, struct expl
         e->unnoticed = l;
         e->candidate_event = NULL;
         if (e->deposed == NULL)
-            e->leader_event
-                = last_of(p->history, l->node, INTEREST(STEPPED_DOWN), l->begin, started);
+            e->leader_event = history_last(p->history, l->node, INTEREST(STEPPED_DOWN),
+                                           (struct sim_range){l->begin, started});
         return cause_of_error(e, &t, ROOT_STARTUP);
     }
     return ROOT_STARTUP;
@@ -483,7 +474,8 @@ static const struct record *giving_up(const struct past *p, const struct electio
     if (l == NULL || l->end > row->started
         || (l->end_reason != LEADERSHIP_LOST_QUORUM && l->end_reason != LEADERSHIP_LEASE_EXPIRED))
         return NULL;
-    return last_of(p->history, l->node, INTEREST(STEPPED_DOWN), l->end, l->end);
+    return history_last(p->history, l->node, INTEREST(STEPPED_DOWN),
+                        (struct sim_range){l->end, l->end});
 }
 
 /* A membership change may have removed the leader or its challenger, or broken the quorum. */

@@ -113,6 +113,8 @@ enum root_cause cause_of_isolation(const struct run_result *result, uint32_t fau
 
 /* How many leaderships began before this time. They come first. */
 uint32_t leaderships_begun(const struct run_result *result, sim_ns at);
+/* The newest leader just before this time, as the selector `leader` has it; or NODE_NONE. */
+node_id leader_before(const struct run_result *result, sim_ns at);
 /* The leadership of the election's previous leader, or NULL. */
 const struct leadership_row *leadership_before(const struct run_result *result,
                                                const struct election_row *row);

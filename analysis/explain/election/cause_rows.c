@@ -41,6 +41,14 @@ uint32_t leaderships_begun(const struct run_result *result, sim_ns at)
     return low;
 }
 
+node_id leader_before(const struct run_result *result, sim_ns at)
+{
+    for (uint32_t i = leaderships_begun(result, at); i-- > 0;)
+        if (result->leaderships[i].end >= at)
+            return result->leaderships[i].node;
+    return NODE_NONE;
+}
+
 const struct leadership_row *leadership_before(const struct run_result *result,
                                                const struct election_row *row)
 {

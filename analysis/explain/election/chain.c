@@ -8,8 +8,14 @@
 #include "analysis/problems/untested.h"
 #include "analysis/runner/summary/fault_words.h"
 
-void chain_insert(struct chain *chain, struct chain_step step, bool is_first)
+FILE *chain_begin_step(struct chain *chain)
 {
+    return builder_open(&chain->open, &chain->arena);
+}
+
+void chain_insert(struct chain *chain, sim_ns at, bool is_first)
+{
+    const struct chain_step step = {at, builder_close(&chain->open)};
     if (!ARRAY_APPEND(&chain->arena, chain->steps, chain->count, step))
         return;
     size_t place = chain->count - 1;

@@ -5,6 +5,7 @@
 
 #include <stdio.h>
 
+#include "analysis/base/builder.h"
 #include "analysis/base/json.h"
 #include "analysis/base/phrase.h"
 #include "analysis/explain/election/cause.h"
@@ -21,11 +22,14 @@ struct chain {
     struct arena arena;
     struct chain_step *steps;
     size_t count;
+    struct builder open; /* the step that is being written */
 };
 
-/* Inserts a step into a chain that is ordered earliest first. It comes after the steps with the
- * same time, or before them if it `is_first`. The text must be in the chain's arena. */
-void chain_insert(struct chain *chain, struct chain_step step, bool is_first);
+/* The stream takes the text of one step. The chain must not move until that step has ended. */
+FILE *chain_begin_step(struct chain *chain);
+/* Ends the step, and inserts it into a chain that is ordered earliest first. It comes after the
+ * steps with the same time, or before them if it `is_first`. */
+void chain_insert(struct chain *chain, sim_ns at, bool is_first);
 /* Appends the steps that led to an election. */
 void chain_add_election(struct chain *chain, const struct history *h,
                         const struct run_record *record, const struct explanation *e);

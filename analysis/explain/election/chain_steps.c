@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
 #include "analysis/problems/untested.h"
 #include "analysis/record/member_words.h"
@@ -23,7 +22,6 @@ struct writer {
     const struct run_record *record;
     const struct explanation *e;
     FILE *out; /* of the line that is being written */
-    struct builder line;
 };
 
 static struct phrase name_of(const struct writer *t, node_id id)
@@ -49,13 +47,13 @@ static void put_words(const struct writer *t, const char *text)
 
 static FILE *begin_line(struct writer *t)
 {
-    t->out = builder_open(&t->line, &t->chain->arena);
+    t->out = chain_begin_step(t->chain);
     return t->out;
 }
 
 static void end_line(struct writer *t, sim_ns at)
 {
-    const struct chain_step line = {at, builder_close(&t->line)};
+    const struct chain_step line = {at, builder_close(&t->chain->open)};
     (void) ARRAY_APPEND(&t->chain->arena, t->chain->steps, t->chain->count, line);
 }
 

@@ -5,6 +5,7 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
+#include "analysis/explain/election/candidacy.h"
 #include "analysis/explain/outage/explain.h"
 #include "analysis/explain/outage/history.h"
 #include "analysis/explain/outage/wait_words.h"
@@ -159,14 +160,6 @@ static struct sim_range time_between(const struct accountant *a, const struct re
     return (struct sim_range){is_inside ? earlier->at : a->period.min, later->at};
 }
 
-static bool began_candidacy(const struct history *h, const struct record *event)
-{
-    for (const struct record *r = event + 1; r < h->records + h->count && r->at == event->at; r++)
-        if (is_one_of(r, CANDIDACIES) && r->cause == event->number)
-            return true;
-    return false;
-}
-
 /* `totals` says how long each timer ran on the way, before the first candidacy and after it. */
 static sim_ns *total_of(const struct accountant *a, sim_ns *totals, const struct record *r)
 {
@@ -186,7 +179,7 @@ static struct outage_part name_wait(const struct accountant *a, sim_ns *totals,
     wait.total += a->history->from > a->period.min ? a->history->from - a->period.min : 0;
     wait.facts |= is_after ? WAIT_AFTER_CANDIDACY : 0;
     wait.facts |= set->kind == RECORD_DELIVERED ? WAIT_SET_BY_MESSAGE : 0;
-    wait.facts |= began_candidacy(a->history, set) ? WAIT_SET_BY_CANDIDACY : 0;
+    wait.facts |= candidacy_in(a->history, set) != NULL ? WAIT_SET_BY_CANDIDACY : 0;
     return (struct outage_part){.kind = PART_WAIT,
                                 .fault = NO_FAULT,
                                 .words = wait_text(a->record->scenario, &wait),
@@ -292,23 +285,6 @@ static void walk(struct accountant *a, const struct record *last)
 
 /* ---- The periods of an outage ---------------------------------------------------------------- */
 
-static const struct record *first_of(const struct history *h, uint64_t kinds, struct sim_range time)
-{
-    for (size_t i = history_since(h, time.min); i < h->count && h->records[i].at <= time.max; i++)
-        if (is_one_of(&h->records[i], kinds))
-            return &h->records[i];
-    return NULL;
-}
-
-static const struct record *last_of(const struct history *h, uint64_t kinds, struct sim_range time)
-{
-    for (size_t i = history_since(h, sim_add(time.max, 1));
-         i-- > 0 && h->records[i].at >= time.min;)
-        if (is_one_of(&h->records[i], kinds))
-            return &h->records[i];
-    return NULL;
-}
-
 /* The event that made a leader usable. The likeliest kinds come first. */
 static const struct record *recovery_at(const struct history *h, sim_ns at)
 {
@@ -316,7 +292,7 @@ static const struct record *recovery_at(const struct history *h, sim_ns at)
         = {INTEREST(LED), FAULT_EVENTS, INTEREST(FOLLOWED) | INTEREST(MEMBER), INTEREST_ALL};
     const struct record *r = NULL;
     for (size_t i = 0; r == NULL && i < sizeof kinds / sizeof *kinds; i++)
-        r = last_of(h, kinds[i], (struct sim_range){at, at});
+        r = history_last(h, NODE_NONE, kinds[i], (struct sim_range){at, at});
     return r;
 }
 
@@ -326,9 +302,9 @@ static void book_period(struct accountant *a, struct sim_range period, bool reco
 {
     if (period.max <= period.min)
         return;
-    const struct record *first = first_of(a->history, CANDIDACIES, period);
-    const struct record *last
-        = recovers ? recovery_at(a->history, period.max) : last_of(a->history, CANDIDACIES, period);
+    const struct record *first = history_first(a->history, NODE_NONE, CANDIDACIES, period);
+    const struct record *last = recovers ? recovery_at(a->history, period.max)
+                                         : history_last(a->history, NODE_NONE, CANDIDACIES, period);
     a->period = period;
     a->first_candidacy = first == NULL ? SIM_FOREVER : first->at;
     book_time(a, recovers ? PART_REST : PART_UNDECIDED, NO_FAULT,
@@ -349,7 +325,7 @@ static struct sim_range hindered_time(const struct accountant *a, const struct o
         return none;
     const sim_ns reach = blame_reach(a->record->scenario), healed = fault_end(result, fault);
     const struct record *first
-        = first_of(a->history, CANDIDACIES, (struct sim_range){from, outage->end});
+        = history_first(a->history, NODE_NONE, CANDIDACIES, (struct sim_range){from, outage->end});
     if (first == NULL)
         return none;
     const sim_ns since = a->history->from > from ? from : first->at;
@@ -477,7 +453,7 @@ static bool book_if_named(struct accountant *a, const struct history *h, const s
 static struct sim_range book_stall(struct accountant *a, const struct history *h)
 {
     struct sim_range time = {a->period.max, a->period.max};
-    const struct record *r = last_of(h, INTEREST(DELIVERED), time);
+    const struct record *r = history_last(h, NODE_NONE, INTEREST(DELIVERED), time);
     node_id peer = NODE_NONE;
     for (; r != NULL && r->kind != RECORD_TIMER_FIRED; r = step_back(h, r))
         peer = r->kind == RECORD_SENT ? r->peer : peer;

@@ -27,7 +27,7 @@ struct search {
     const struct outage *outage;         /* the one to explain */
     const struct election_row *election; /* during it, or NULL */
     bool by_random_loss;                 /* the election has no fault; see blame_election() */
-    uint32_t known;                      /* see blame_is_known() */
+    uint32_t known;                      /* see blame_print() */
     struct outage_explained *into;
     struct failure *failure;
     FILE *out; /* of the summary */
@@ -256,15 +256,6 @@ static bool explain_leader(struct search *s, const struct outage *outage)
 
 /* ---- Without writes -------------------------------------------------------------------------- */
 
-static node_id leader_at(const struct run_result *result, sim_ns at)
-{
-    node_id leader = NODE_NONE;
-    for (uint32_t i = 0; i < result->leadership_count && result->leaderships[i].begin <= at; i++)
-        if (result->leaderships[i].end > at)
-            leader = result->leaderships[i].node;
-    return leader;
-}
-
 /* The longest period in which a fault kept a node's writes from becoming durable. The start of a
  * client's write is not recorded, so the period begins at the previous sync. */
 struct stall {
@@ -333,10 +324,10 @@ static bool explain_writes(struct search *s, const struct outage *outage)
         fprintf(s->out, " (outage %" PRIu32 ").", without_leader.number);
         return explain_leader(s, &without_leader);
     }
-    node_id leader = leader_at(&s->record->result, outage->begin);
+    node_id leader = leader_before(&s->record->result, outage->begin + 1);
     if (!record_window(s, outage->begin, outage->end))
         return false;
-    if (leader != NODE_NONE && leader == leader_at(&s->record->result, outage->end - 1)) {
+    if (leader != NODE_NONE && leader == leader_before(&s->record->result, outage->end)) {
         fprintf(s->out, " %s", phrase_node(s->record->scenario, leader).text);
         put_words(s, " was the leader throughout.");
     }

@@ -51,7 +51,7 @@ struct outage_explained {
 };
 
 /* Repeats the run to explain one outage. Free the result with outage_explained_clear(), also after
- * a failure. `known`: see blame_is_known(). False: *failure says why. */
+ * a failure. `known`: see blame_print(). False: *failure says why. */
 bool outage_explain(const struct run_record *record, uint32_t number, uint32_t known,
                     struct outage_explained *explained, struct failure *failure);
 void outage_explained_clear(struct outage_explained *explained);

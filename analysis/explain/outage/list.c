@@ -84,9 +84,7 @@ uint32_t outage_first_fault(const struct history *h, const struct outage *outage
 {
     const uint64_t kinds
         = INTEREST(CRASHED) | INTEREST(PAUSED) | INTEREST(STEPPED_DOWN) | INTEREST(CONNECTIVITY);
-    for (size_t i = history_since(h, outage->begin);
-         i < h->count && h->records[i].at == outage->begin; i++)
-        if ((kinds >> h->records[i].kind & 1) != 0)
-            return fault_behind(h, &h->records[i]);
-    return NO_FAULT;
+    const struct record *r
+        = history_first(h, NODE_NONE, kinds, (struct sim_range){outage->begin, outage->begin});
+    return r != NULL ? fault_behind(h, r) : NO_FAULT;
 }

@@ -123,6 +123,27 @@ static size_t count_before(const struct record *records, size_t count, sim_ns at
     return low;
 }
 
+const struct record *history_first(const struct history *h, node_id node, uint64_t kinds,
+                                   struct sim_range time)
+{
+    for (size_t i = history_since(h, time.min); i < h->count && h->records[i].at <= time.max; i++)
+        if ((kinds >> h->records[i].kind & 1) != 0
+            && (node == NODE_NONE || h->records[i].node == node))
+            return &h->records[i];
+    return NULL;
+}
+
+const struct record *history_last(const struct history *h, node_id node, uint64_t kinds,
+                                  struct sim_range time)
+{
+    for (size_t i = history_since(h, sim_add(time.max, 1));
+         i-- > 0 && h->records[i].at >= time.min;)
+        if ((kinds >> h->records[i].kind & 1) != 0
+            && (node == NODE_NONE || h->records[i].node == node))
+            return &h->records[i];
+    return NULL;
+}
+
 const struct record *history_last_change(const struct history *h, node_id node, uint64_t kinds,
                                          sim_ns at)
 {

@@ -44,6 +44,12 @@ void history_clear(struct history *h);
 const struct record *history_find(const struct history *h, uint64_t number);
 /* The cause of a record. NULL: it has none, or the cause was not kept. */
 const struct record *history_cause(const struct history *h, const struct record *r);
+/* The first and the last record of these kinds in a period, both ends included; or NULL. NODE_NONE
+ * stands for any node. */
+const struct record *history_first(const struct history *h, node_id node, uint64_t kinds,
+                                   struct sim_range time);
+const struct record *history_last(const struct history *h, node_id node, uint64_t kinds,
+                                  struct sim_range time);
 /* The node's last change of these `kinds` of LASTING_CHANGES, no later than `at`; or NULL. */
 const struct record *history_last_change(const struct history *h, node_id node, uint64_t kinds,
                                          sim_ns at);

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/array.h"
 #include "analysis/explain/past/replay.h"
 #include "analysis/record/message_fields.h"
 #include "sim/observer.h"
@@ -101,31 +102,17 @@ static struct packet_data *head_of(const struct packets *p, const struct packet_
     return NULL;
 }
 
-static bool make_room(struct packets *p)
-{
-    if (p->count == PACKETS_MAX) {
-        p->count /= 2;
-        memcpy(p->list, p->list + p->count, p->count * sizeof *p->list);
-    }
-    if (p->count < p->capacity)
-        return true;
-    const size_t capacity = p->capacity > 0 ? 2 * p->capacity : 256;
-    struct packet_data *list = realloc(p->list, capacity * sizeof *list);
-    p->out_of_memory |= list == NULL;
-    if (list != NULL) {
-        p->list = list;
-        p->capacity = capacity;
-    }
-    return list != NULL;
-}
-
 static void on_arrival(void *context, const struct world *w, const struct record *r)
 {
     struct packets *p = context;
     char bytes[BYTES_MAX + 1];
     const struct message_kind *kind = &world_scenario(w)->algorithm->messages[r->detail];
-    if (r->at > p->until || !message_has_data(kind, r->body) || !make_room(p))
+    if (r->at > p->until || !message_has_data(kind, r->body))
         return;
+    if (p->count == PACKETS_MAX) {
+        p->count /= 2;
+        memcpy(p->list, p->list + p->count, p->count * sizeof *p->list);
+    }
     struct packet_data d = {.record = r->number, .from = r->peer, .to = r->node};
     const struct json_span connection = message_packet_field(r->body, "connection");
     if (connection.at != NULL)
@@ -138,7 +125,7 @@ static void on_arrival(void *context, const struct world *w, const struct record
     append_data(d.text, bytes + skipped, length - skipped);
     if (head != NULL)
         memcpy(head->text, d.text, sizeof d.text);
-    p->list[p->count++] = d;
+    p->out_of_memory |= !ARRAY_APPEND(NULL, p->list, p->count, d);
 }
 
 bool packets_find(struct packets *p, const struct run_record *record, sim_ns until,

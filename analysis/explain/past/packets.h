@@ -16,7 +16,7 @@ struct packets {
         bool lacks_body;             /* it has only the head of an HTTP message */
         char text[PACKET_TEXT_SIZE]; /* such as `POST /vote {"term": 3}`; printable */
     } * list;
-    size_t count, capacity;
+    size_t count;
     sim_ns until;
     bool out_of_memory;
 };

@@ -92,7 +92,7 @@ bool printed_find(const struct run_record *record, struct sim_range times, uint6
     const struct plugin_origin *origin = plugin_origin_of(record->scenario);
     *printed = (struct printed){.from = times.min, .to = times.max, .nodes = nodes};
     return origin == NULL || origin->program == NULL
-           || replay_notes(record, on_note, printed, failure);
+           || replay_notes(record, NULL, on_note, printed, failure);
 }
 
 void printed_print(FILE *out, const struct run_record *record, const struct printed *p)

@@ -50,13 +50,13 @@ bool replay_inspect(const struct run_record *record, sim_ns at,
     return replay_observed(record, &observer, failure);
 }
 
-bool replay_notes(const struct run_record *record,
+bool replay_notes(const struct run_record *record, const struct observer *observer,
                   void (*read)(void *context, const struct program_note *note), void *context,
                   struct failure *failure)
 {
     const struct observer idle = {.on_record = on_record}; /* without interests, it is not called */
     program_notes_read(read, context);
-    const bool good = replay_observed(record, &idle, failure);
+    const bool good = replay_observed(record, observer != NULL ? observer : &idle, failure);
     program_notes_read(NULL, NULL);
     return good;
 }

@@ -16,8 +16,8 @@ bool replay_history(const struct run_record *record, struct sim_range window, st
 bool replay_inspect(const struct run_record *record, sim_ns at,
                     void (*inspect)(void *context, const struct world *w), void *context,
                     struct failure *failure);
-/* Passes the notes of a program (--program) to `read`. */
-bool replay_notes(const struct run_record *record,
+/* Passes the notes of a program (--program) to `read`. `observer` can be NULL. */
+bool replay_notes(const struct run_record *record, const struct observer *observer,
                   void (*read)(void *context, const struct program_note *note), void *context,
                   struct failure *failure);
 

@@ -1,8 +1,6 @@
 #include "analysis/explain/rounds/refusals.h"
 
 #include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
 
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
@@ -19,10 +17,7 @@ struct refusals {
     node_id first_candidate; /* NODE_NONE until its candidacy */
     sim_ns from, to, last;
     uint32_t count;
-    struct {
-        sim_ns at;
-        char text[REMARK_MAX];
-    } first[SHOWN_MAX];
+    struct chain *chain;
 };
 
 static bool took_one_round(const struct election_row *row)
@@ -35,6 +30,20 @@ static bool matters(const struct refusals *s, node_id refused)
 {
     return !took_one_round(s->election)
            || (refused == s->first_candidate && refused != s->election->winner);
+}
+
+/* Inserts a line. The order is latest first. */
+static void add_line(struct chain *chain, sim_ns at, const char *text)
+{
+    const struct chain_step line = {at, builder_format(&chain->arena, "%s", text)};
+    if (!ARRAY_APPEND(&chain->arena, chain->steps, chain->count, line))
+        return;
+    size_t place = chain->count - 1;
+    for (; place > 1 && chain->steps[place - 1].at <= at; place--)
+        chain->steps[place] = chain->steps[place - 1];
+    chain->steps[place] = line;
+    if (chain->steps[0].at < at) /* a failed election ended after its last refusal */
+        chain->steps[0].at = at;
 }
 
 static void on_record(void *context, const struct world *w, const struct record *r)
@@ -50,26 +59,9 @@ static void on_record(void *context, const struct world *w, const struct record 
         || !s->scenario->algorithm->messages[r->detail].for_election
         || !remark_write(text, s->scenario, r, r->body))
         return;
-    if (s->count < SHOWN_MAX) {
-        s->first[s->count].at = r->at;
-        memcpy(s->first[s->count].text, text, sizeof text);
-    }
+    if (s->count++ < SHOWN_MAX)
+        add_line(s->chain, r->at, text);
     s->last = r->at;
-    s->count++;
-}
-
-/* Inserts a line. The order is latest first. */
-static void add_line(struct chain *chain, sim_ns at, const char *text)
-{
-    const struct chain_step line = {at, builder_format(&chain->arena, "%s", text)};
-    if (!ARRAY_APPEND(&chain->arena, chain->steps, chain->count, line))
-        return;
-    size_t place = chain->count - 1;
-    for (; place > 1 && chain->steps[place - 1].at <= at; place--)
-        chain->steps[place] = chain->steps[place - 1];
-    chain->steps[place] = line;
-    if (chain->steps[0].at < at) /* a failed election ended after its last refusal */
-        chain->steps[0].at = at;
 }
 
 /* A failed election has no recorded end. Each round takes at most about one timeout, and the
@@ -95,13 +87,12 @@ bool chain_add_refusals(struct chain *chain, const struct run_record *record,
                          .election = row,
                          .first_candidate = NODE_NONE,
                          .from = row->started,
-                         .to = end_of(record, row)};
+                         .to = end_of(record, row),
+                         .chain = chain};
     struct observer observer = {
         .context = &s, .interest = INTEREST(SENT) | INTEREST(CAMPAIGNED), .on_record = on_record};
     if (!replay_observed(record, &observer, failure))
         return false;
-    for (uint32_t i = 0; i < s.count && i < SHOWN_MAX; i++)
-        add_line(chain, s.first[i].at, s.first[i].text);
     if (s.count > SHOWN_MAX)
         add_line(chain, s.last,
                  phrase_format("%" PRIu32 " more %s refused", s.count - SHOWN_MAX,

@@ -17,20 +17,10 @@ struct writer {
     const struct write_loss_row *loss;
     const struct client_write *first, *last; /* of the lost writes */
     struct safety_explained *explained;
-    struct builder line;
-    unsigned shown;     /* steps of the present kind, also those that were left out */
-    sim_ns left_out_at; /* the first of those */
+    struct chain *chain; /* of that */
+    unsigned shown;      /* steps of the present kind, also those that were left out */
+    sim_ns left_out_at;  /* the first of those */
 };
-
-static FILE *begin_step(struct writer *t)
-{
-    return builder_open(&t->line, &t->explained->chain.arena);
-}
-
-static void end_step(struct writer *t, sim_ns at)
-{
-    chain_insert(&t->explained->chain, (struct chain_step){at, builder_close(&t->line)}, false);
-}
 
 /* Counts a step of the current kind. False: the limit for this kind is reached. */
 static bool has_room(struct writer *t, sim_ns at)
@@ -43,9 +33,9 @@ static bool has_room(struct writer *t, sim_ns at)
 static void end_kind(struct writer *t, const char *noun)
 {
     if (t->shown > SHOWN_MAX) {
-        fprintf(begin_step(t), "From here on, this list leaves out %s.",
+        fprintf(chain_begin_step(t->chain), "From here on, this list leaves out %s.",
                 phrase_counted(t->shown - SHOWN_MAX, noun).text);
-        end_step(t, t->left_out_at);
+        chain_insert(t->chain, t->left_out_at, false);
     }
     t->shown = 0;
 }
@@ -71,7 +61,7 @@ static void put_leaders(const struct writer *t, FILE *out, const struct client_w
 
 static void add_write(struct writer *t, const struct client_write *write, const char *which)
 {
-    FILE *out = begin_step(t);
+    FILE *out = chain_begin_step(t->chain);
     const bool is_named = write->node != NODE_NONE;
     fprintf(out, "%s acknowledged write %" PRIu64,
             is_named ? phrase_node(t->record->scenario, write->node).text : "The cluster",
@@ -82,7 +72,7 @@ static void add_write(struct writer *t, const struct client_write *write, const 
     if (!is_named && write == t->first)
         fputs(" The client does not say which node did.", out);
     put_leaders(t, out, write);
-    end_step(t, write->acknowledged);
+    chain_insert(t->chain, write->acknowledged, false);
 }
 
 static void add_writes(struct writer *t)
@@ -95,7 +85,7 @@ static void add_writes(struct writer *t)
         add_write(t, t->first, "the first of the lost writes");
         add_write(t, t->last, "the last of them");
     }
-    FILE *out = begin_step(t);
+    FILE *out = chain_begin_step(t->chain);
     if (count == 1)
         fputs("The client's final read lacked this write", out);
     else
@@ -103,7 +93,7 @@ static void add_writes(struct writer *t)
     if (r->lost_writes > count)
         fprintf(out, ", and %s from other times", phrase_count(r->lost_writes - count).text);
     fputc('.', out);
-    end_step(t, r->client.ended_at);
+    chain_insert(t->chain, r->client.ended_at, false);
 }
 
 /* ---- What followed --------------------------------------------------------------------------- */
@@ -116,10 +106,10 @@ static void add_faults(struct writer *t)
         const bool follows = f->miss == MISS_NONE && fault_end(r, i) >= t->first->tried;
         if (i != t->explained->blame.fault && !(follows && has_room(t, f->begin)))
             continue;
-        FILE *out = begin_step(t);
+        FILE *out = chain_begin_step(t->chain);
         fault_print(out, t->record, i);
         fputc('.', out);
-        end_step(t, f->begin);
+        chain_insert(t->chain, f->begin, false);
     }
     end_kind(t, "fault");
 }
@@ -131,12 +121,12 @@ static void add_elections(struct writer *t)
         const bool follows = e->decided >= t->first->tried && e->decided <= r->client.ended_at;
         if (e->outcome != ELECTION_WON || !follows || !has_room(t, e->decided))
             continue;
-        FILE *out = begin_step(t);
+        FILE *out = chain_begin_step(t->chain);
         fprintf(out, "%s won election %" PRIu32, phrase_node(t->record->scenario, e->winner).text,
                 e->number);
         own_words_put_term(out, t->record->scenario, " in", e->term);
         fputc('.', out);
-        end_step(t, e->decided);
+        chain_insert(t->chain, e->decided, false);
     }
     end_kind(t, "election");
 }
@@ -146,9 +136,10 @@ static void on_note(void *context, const struct program_note *note)
     struct writer *t = context;
     if (note->kind != NOTE_FILE_LOST || note->at < t->first->tried || !has_room(t, note->at))
         return;
-    fprintf(begin_step(t), "%s lost %.*s.", phrase_node(t->record->scenario, note->node).text,
-            (int) note->value.length, note->value.at);
-    end_step(t, note->at);
+    fprintf(chain_begin_step(t->chain), "%s lost %.*s.",
+            phrase_node(t->record->scenario, note->node).text, (int) note->value.length,
+            note->value.at);
+    chain_insert(t->chain, note->at, false);
 }
 
 static bool add_files(struct writer *t, struct failure *failure)
@@ -159,7 +150,7 @@ static bool add_files(struct writer *t, struct failure *failure)
         has_crash |= fault_does(r, i, FAULT_CRASHES) && r->faults[i].begin >= t->first->tried;
     if (!has_crash)
         return true;
-    const bool good = replay_notes(t->record, on_note, t, failure);
+    const bool good = replay_notes(t->record, NULL, on_note, t, failure);
     end_kind(t, "damaged file");
     return good;
 }
@@ -212,7 +203,7 @@ bool client_loss_explain(const struct run_record *record, const struct write_los
                          struct safety_explained *explained, struct failure *failure)
 {
     const struct client_write *first = &record->result.client_writes[loss->first_write];
-    struct writer t = {record, loss, first, first, explained, .shown = 0};
+    struct writer t = {record, loss, first, first, explained, &explained->chain, .shown = 0};
     for (uint64_t count = 1; count < loss->count; count += client_write_is_missing(t.last))
         t.last++;
     *explained = (struct safety_explained){.problem = PROBLEM_LOST_WRITES};

@@ -16,7 +16,6 @@ struct search {
     struct failure *failure;
     struct safety_explained *explained;
     struct history history;
-    struct builder line;
     uint32_t takeover_fault; /* behind the election of the new leader, or NO_FAULT */
 };
 
@@ -25,20 +24,15 @@ struct search {
 /* Begins a step with a text of sim/words.h about this node. */
 static FILE *begin_step(struct search *s, node_id node, const char *text)
 {
-    FILE *out = builder_open(&s->line, &s->explained->chain.arena);
+    FILE *out = chain_begin_step(&s->explained->chain);
     own_words_put(out, s->record->scenario, node, text);
     return out;
-}
-
-static void end_step(struct search *s, sim_ns at, bool first)
-{
-    chain_insert(&s->explained->chain, (struct chain_step){at, builder_close(&s->line)}, first);
 }
 
 static void step(struct search *s, sim_ns at, node_id node, const char *text)
 {
     (void) begin_step(s, node, text);
-    end_step(s, at, false);
+    chain_insert(&s->explained->chain, at, false);
 }
 
 /* Repeats the run, and keeps its records of this time. */
@@ -97,7 +91,7 @@ static bool add_leader(struct search *s, const struct leadership_row *leadership
         headline_settings(out, " ", &s->history, s->record, &e);
         s->takeover_fault = e.fault;
     }
-    end_step(s, leadership->begin, false);
+    chain_insert(&s->explained->chain, leadership->begin, false);
     return true;
 }
 
@@ -106,23 +100,19 @@ static bool add_leader(struct search *s, const struct leadership_row *leadership
 static bool add_state_change(struct search *s, node_id node, sim_ns at, const char *then)
 {
     const uint64_t kinds = INTEREST(STEPPED_DOWN) | INTEREST(CRASHED) | INTEREST(PAUSED);
-    const struct history *h = &s->history;
-    for (size_t i = history_since(h, at); i < h->count && h->records[i].at == at; i++) {
-        const struct record *r = &h->records[i];
-        if (r->node != node || (kinds >> r->kind & 1) == 0)
-            continue;
-        FILE *out = begin_step(s, node,
-                               r->kind == RECORD_STEPPED_DOWN ? "{node} stepped down"
-                               : r->kind == RECORD_PAUSED     ? "{node} was paused"
-                               : r->detail == CRASH_STOP      ? "The process of {node} ended"
-                                                              : "{node} crashed");
-        if (r->kind == RECORD_STEPPED_DOWN)
-            step_down_print(out, h, s->record, r);
-        own_words_put(out, s->record->scenario, node, then);
-        end_step(s, at, false);
-        return true;
-    }
-    return false;
+    const struct record *r = history_first(&s->history, node, kinds, (struct sim_range){at, at});
+    if (r == NULL)
+        return false;
+    FILE *out = begin_step(s, node,
+                           r->kind == RECORD_STEPPED_DOWN ? "{node} stepped down"
+                           : r->kind == RECORD_PAUSED     ? "{node} was paused"
+                           : r->detail == CRASH_STOP      ? "The process of {node} ended"
+                                                          : "{node} crashed");
+    if (r->kind == RECORD_STEPPED_DOWN)
+        step_down_print(out, &s->history, s->record, r);
+    own_words_put(out, s->record->scenario, node, then);
+    chain_insert(&s->explained->chain, at, false);
+    return true;
 }
 
 /* ---- Faults ---------------------------------------------------------------------------------- */
@@ -153,10 +143,10 @@ static bool add_missed_message(struct search *s, node_id old, node_id next, stru
         if (!concerns(&t, old, to) || t.fault == NO_FAULT || t.fault != s->takeover_fault)
             return true;
     }
-    FILE *out = builder_open(&s->line, &s->explained->chain.arena);
+    FILE *out = chain_begin_step(&s->explained->chain);
     missed_message_print(out, &s->history, s->record, t.message);
     fputc('.', out);
-    end_step(s, t.message.sent->at, false);
+    chain_insert(&s->explained->chain, t.message.sent->at, false);
     *fault = t.fault != NO_FAULT ? t.fault : *fault;
     return true;
 }
@@ -167,21 +157,21 @@ static void add_fault_times(struct search *s, uint32_t fault, sim_ns until)
     if (fault == NO_FAULT || result->faults[fault].begin > until)
         return;
     const struct fault_row *f = &result->faults[fault];
-    FILE *out = begin_step(s, 0, "");
+    FILE *out = chain_begin_step(&s->explained->chain);
     fprintf(out, "%s %s: ", fault_name(s->record, fault).text,
             f->end > f->begin ? "began" : "occurred");
     fault_print_itself(out, s->record, fault);
     fputc('.', out);
-    end_step(s, f->begin, true);
+    chain_insert(&s->explained->chain, f->begin, true);
     if (f->end == f->begin || f->end > until || f->end >= result->ended_at)
         return;
-    out = begin_step(s, 0, "");
+    out = chain_begin_step(&s->explained->chain);
     fprintf(out, "%s ended", fault_name(s->record, fault).text);
     if (f->target_count == 1 && fault_does(result, fault, FAULT_PAUSES))
         own_words_put(out, s->record->scenario, result->fault_targets[f->target_begin],
                       ", and {node} resumed");
     fputc('.', out);
-    end_step(s, f->end, true);
+    chain_insert(&s->explained->chain, f->end, true);
 }
 
 /* Tests the traced fault, and adds a step for each fault that is involved. */
@@ -260,25 +250,10 @@ static bool add_stale_writes(struct search *s, const struct stale_write_row *row
     fprintf(out, ", %s after ", phrase_time(row->end - row->begin).text);
     own_words_put(out, s->record->scenario, row->newer,
                   "{node} had taken over. Fencing would have refused a write with an old token.");
-    end_step(s, row->end, false);
+    chain_insert(&s->explained->chain, row->end, false);
     const struct symptom symptom
         = {SYMPTOM_STALE_WRITES, row->begin, row->end, row->begin, s->record->scenario};
     return add_faults(s, symptom, s->takeover_fault);
-}
-
-/* `at` is the begin of an incident of PROBLEM_SPLIT_BRAIN. */
-static bool add_split_brain_at(struct search *s, sim_ns at)
-{
-    const struct run_result *r = &s->record->result;
-    for (uint32_t i = 0; i < r->overlap_count; i++)
-        if (r->overlaps[i].begin == at
-            && split_brain_is_overlap(s->record->scenario, &r->overlaps[i]))
-            return add_overlap(s, &r->overlaps[i]);
-    for (uint32_t i = 0; i < r->stale_write_count; i++)
-        if (r->stale_writes[i].begin == at
-            && split_brain_is_stale_write(s->record->scenario, r, &r->stale_writes[i]))
-            return add_stale_writes(s, &r->stale_writes[i]);
-    sim_unreachable();
 }
 
 /* ---- Lost writes ----------------------------------------------------------------------------- */
@@ -295,7 +270,7 @@ static bool add_acknowledged(struct search *s, const struct write_loss_row *row,
     if (row->count > 1) {
         fprintf(begin_step(s, lost->node, "{node} acknowledged the last of these "), "%s writes.",
                 phrase_count(row->count).text);
-        end_step(s, lost->last, false);
+        chain_insert(&s->explained->chain, lost->last, false);
     }
     if (old != NULL && old->end >= lost->last && old->end_reason != LEADERSHIP_RUN_ENDED) {
         if (!record_window(s, old->end, old->end))
@@ -327,12 +302,22 @@ static bool add_lost_writes(struct search *s, const struct write_loss_row *row)
     return add_faults(s, symptom, traced);
 }
 
-static bool add_loss_at(struct search *s, sim_ns at)
+/* `at` is the begin of an incident of the problem. */
+static bool add_incident(struct search *s, enum problem_kind problem, sim_ns at)
 {
     const struct run_result *r = &s->record->result;
-    for (uint32_t i = 0; i < r->write_loss_count; i++)
+    for (uint32_t i = 0; problem == PROBLEM_LOST_WRITES && i < r->write_loss_count; i++)
         if (r->write_losses[i].at == at)
             return add_lost_writes(s, &r->write_losses[i]);
+    sim_assert(problem == PROBLEM_SPLIT_BRAIN);
+    for (uint32_t i = 0; i < r->overlap_count; i++)
+        if (r->overlaps[i].begin == at
+            && split_brain_is_overlap(s->record->scenario, &r->overlaps[i]))
+            return add_overlap(s, &r->overlaps[i]);
+    for (uint32_t i = 0; i < r->stale_write_count; i++)
+        if (r->stale_writes[i].begin == at
+            && split_brain_is_stale_write(s->record->scenario, r, &r->stale_writes[i]))
+            return add_stale_writes(s, &r->stale_writes[i]);
     sim_unreachable();
 }
 
@@ -343,9 +328,7 @@ bool safety_explain(const struct run_record *record, enum problem_kind problem,
     struct search s = {record, failure, explained, .takeover_fault = NO_FAULT};
     sim_assert(problems_have(&problems, problem));
     *explained = (struct safety_explained){.problem = problem};
-    const sim_ns at = problems.of[problem].at;
-    const bool good
-        = problem == PROBLEM_SPLIT_BRAIN ? add_split_brain_at(&s, at) : add_loss_at(&s, at);
+    const bool good = add_incident(&s, problem, problems.of[problem].at);
     history_clear(&s.history);
     return good && arena_check(&explained->chain.arena, failure);
 }

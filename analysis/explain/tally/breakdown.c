@@ -249,75 +249,45 @@ bool breakdown_explain(const struct run_record *record, struct breakdown *breakd
 
 /* ---- Output ---------------------------------------------------------------------------------- */
 
-/* Each cause as a clause, in up to three forms: for a link, for one node, and for the whole
- * cluster. Node names go between the pieces. A missing form falls back to the next one. */
+/* Each cause as a clause, in up to three forms: for the whole cluster, for one node, and for a
+ * link. A missing form falls back to the one before it. */
 static const struct clause {
-    const char *before_peer, *between, *after_peer; /* of a link */
-    const char *before_node, *after_node;
-    const char *anywhere;
+    const char *anywhere, *of_node, *of_link;
 } clauses[ROOT_CAUSE_COUNT] = {
     [ROOT_STARTUP] = {.anywhere = "the cluster was still starting"},
-    [ROOT_CRASH] = {.before_node = "", .after_node = " crashed", .anywhere = "nodes crashed"},
-    [ROOT_STOP]
-    = {.before_node = "", .after_node = " was shut down", .anywhere = "nodes were shut down"},
-    [ROOT_PAUSE]
-    = {.before_node = "", .after_node = " was paused", .anywhere = "nodes were paused"},
-    [ROOT_PARTITION] = {.before_peer = "the link from ",
-                        .between = " to ",
-                        .after_peer = " was partitioned",
-                        .before_node = "",
-                        .after_node = " was isolated",
-                        .anywhere = "the network was partitioned"},
-    [ROOT_LOSS] = {.before_peer = "heartbeats from ",
-                   .between = " to ",
-                   .after_peer = " were lost",
-                   .before_node = "heartbeats on the links of ",
-                   .after_node = " were lost",
-                   .anywhere = "the network lost heartbeats"},
-    [ROOT_DELAY] = {.before_peer = "heartbeats from ",
-                    .between = " to ",
-                    .after_peer = " arrived too late",
-                    .before_node = "heartbeats from or to ",
-                    .after_node = " arrived too late",
-                    .anywhere = "heartbeats arrived too late"},
-    [ROOT_RESTART] = {.before_node = "",
-                      .after_node = " had just started and knew no leader yet",
-                      .anywhere = "nodes had just started and knew no leader yet"},
-    [ROOT_CLOCK]
-    = {.before_node = "the clock of ", .after_node = " was wrong", .anywhere = "clocks were wrong"},
-    [ROOT_RESIGNED] = {.before_node = "",
-                       .after_node = ", the leader, stepped down by itself",
-                       .anywhere = "leaders stepped down by themselves"},
-    [ROOT_TRANSFER] = {.before_node = "an operator asked ",
-                       .after_node = " to transfer its leadership",
-                       .anywhere = "an operator asked for leadership transfers"},
-    [ROOT_TAKEOVER] = {.before_node = "",
-                       .after_node = " took over from a healthy leader",
-                       .anywhere = "better candidates took over from healthy leaders"},
+    [ROOT_CRASH] = {"nodes crashed", .of_node = "%s crashed"},
+    [ROOT_STOP] = {"nodes were shut down", .of_node = "%s was shut down"},
+    [ROOT_PAUSE] = {"nodes were paused", .of_node = "%s was paused"},
+    [ROOT_PARTITION]
+    = {"the network was partitioned", "%s was isolated", "the link from %s to %s was partitioned"},
+    [ROOT_LOSS] = {"the network lost heartbeats", "heartbeats on the links of %s were lost",
+                   "heartbeats from %s to %s were lost"},
+    [ROOT_DELAY] = {"heartbeats arrived too late", "heartbeats from or to %s arrived too late",
+                    "heartbeats from %s to %s arrived too late"},
+    [ROOT_RESTART] = {"nodes had just started and knew no leader yet",
+                      .of_node = "%s had just started and knew no leader yet"},
+    [ROOT_CLOCK] = {"clocks were wrong", .of_node = "the clock of %s was wrong"},
+    [ROOT_RESIGNED]
+    = {"leaders stepped down by themselves", .of_node = "%s, the leader, stepped down by itself"},
+    [ROOT_TRANSFER] = {"an operator asked for leadership transfers",
+                       .of_node = "an operator asked %s to transfer its leadership"},
+    [ROOT_TAKEOVER] = {"better candidates took over from healthy leaders",
+                       .of_node = "%s took over from a healthy leader"},
     [ROOT_TIMEOUT]
     = {.anywhere = "the timeout is shorter than the usual time between two heartbeats"},
-    [ROOT_DISK]
-    = {.before_node = "the disk of ", .after_node = " stalled", .anywhere = "disks stalled"},
-    [ROOT_UNHEALTHY] = {.before_node = "the health check of ",
-                        .after_node = " failed",
-                        .anywhere = "health checks failed"},
-    [ROOT_MEMBERS] = {.before_node = "the membership of ",
-                      .after_node = " changed",
-                      .anywhere = "the membership changed"},
+    [ROOT_DISK] = {"disks stalled", .of_node = "the disk of %s stalled"},
+    [ROOT_UNHEALTHY] = {"health checks failed", .of_node = "the health check of %s failed"},
+    [ROOT_MEMBERS] = {"the membership changed", .of_node = "the membership of %s changed"},
     [ROOT_CAMPAIGN] = {.anywhere = "the scenario told nodes to campaign"},
-    [ROOT_FAULT] = {.before_node = "a fault disturbed ",
-                    .after_node = "",
-                    .anywhere = "faults disturbed the cluster"},
+    [ROOT_FAULT] = {"faults disturbed the cluster", .of_node = "a fault disturbed %s"},
 };
 
 /* A leader that needs a store sends no heartbeats. */
 static const struct clause store_clauses[ROOT_CAUSE_COUNT] = {
-    [ROOT_LOSS] = {.before_node = "renewals or other messages of ",
-                   .after_node = " were lost",
-                   .anywhere = "the network lost renewals"},
-    [ROOT_DELAY] = {.before_node = "renewals or other messages of ",
-                    .after_node = " arrived too late",
-                    .anywhere = "renewals arrived too late"},
+    [ROOT_LOSS]
+    = {"the network lost renewals", .of_node = "renewals or other messages of %s were lost"},
+    [ROOT_DELAY]
+    = {"renewals arrived too late", .of_node = "renewals or other messages of %s arrived too late"},
     [ROOT_TIMEOUT]
     = {.anywhere = "the timeout is shorter than the usual time between two renewals"},
 };
@@ -333,19 +303,14 @@ static void print_clause(FILE *out, const struct run_record *record,
     if (group->cause == ROOT_PARTITION && group->faults == 1
         && headline_one_way(out, record, group->fault))
         return;
-    if (group->peer != NODE_NONE && clause->before_peer != NULL) {
-        wording_put(out, words, clause->before_peer);
-        fputs(phrase_node(record->scenario, group->node).text, out);
-        wording_put(out, words, clause->between);
-        fputs(phrase_node(record->scenario, group->peer).text, out);
-        wording_put(out, words, clause->after_peer);
-    } else if (group->node != NODE_NONE && clause->before_node != NULL) {
-        wording_put(out, words, clause->before_node);
-        fputs(phrase_node(record->scenario, group->node).text, out);
-        wording_put(out, words, clause->after_node);
-    } else {
+    const struct phrase node = phrase_node(record->scenario, group->node);
+    if (group->peer != NODE_NONE && clause->of_link != NULL)
+        wording_print(out, words, clause->of_link, node.text,
+                      phrase_node(record->scenario, group->peer).text);
+    else if (group->node != NODE_NONE && clause->of_node != NULL)
+        wording_print(out, words, clause->of_node, node.text);
+    else
         wording_put(out, words, clause->anywhere);
-    }
 }
 
 void breakdown_print_group(FILE *out, const struct run_record *record,
@@ -423,30 +388,6 @@ void breakdown_print(FILE *out, const struct run_record *record, const struct br
 
 /* ---- Prevention ------------------------------------------------------------------------------ */
 
-#define NOT_COUNTED UINT32_MAX
-
-/* If no election has a winner, the failed ones count. */
-static bool counts_failed(const struct run_record *record)
-{
-    return elections_counted(&record->result, false) == 0;
-}
-
-/* Runs `changed` with the seed of the record. *count is NOT_COUNTED if a limit ends that run, or if
- * its cluster gets no leader: then the elections are not prevented, but missing. */
-static bool count_elections(const struct run_record *record, const struct scenario *changed,
-                            uint32_t *count, struct failure *failure)
-{
-    struct run_record there = {0};
-    const bool ran
-        = run_once(changed, record->result.seed,
-                   2 * record->result.events + COUNTERFACTUAL_EVENTS_MAX, NULL, &there, failure);
-    *count = NOT_COUNTED;
-    if (ran && there.result.status == WORLD_ENDED && !there.result.outages[0].open)
-        *count = elections_counted(&there.result, counts_failed(record));
-    run_record_free(&there);
-    return ran;
-}
-
 /* The first technique that is off in `present` and on in `fixed`. False: there is none. */
 static bool find_technique(const struct scenario *present, const struct scenario *fixed,
                            struct technique_switch *found)
@@ -466,28 +407,27 @@ static bool find_technique(const struct scenario *present, const struct scenario
     return false;
 }
 
-static bool count_with(const struct run_record *record, const struct technique_switch *technique,
-                       uint32_t *count, struct failure *failure)
-{
-    struct scenario *changed = switch_apply(technique, record->scenario);
-    *count = NOT_COUNTED;
-    const bool good = changed == NULL || count_elections(record, changed, count, failure);
-    scenario_free(changed);
-    return good;
-}
-
 bool prevention_find(const struct run_record *record, const struct scenario *fixed,
                      struct prevention *p, struct failure *failure)
 {
-    const uint32_t before = elections_counted(&record->result, counts_failed(record));
-    uint32_t left;
+    const struct run_result *here = &record->result;
+    struct run_record there = {0};
     *p = (struct prevention){.prevented = 0};
-    if (!breakdown_applies(&record->result)
-        || !find_technique(record->scenario, fixed, &p->technique))
+    if (!breakdown_applies(here) || !find_technique(record->scenario, fixed, &p->technique))
         return true;
     /* The technique must not get the credit for what else a new version changes. */
-    if (!count_with(record, &p->technique, &left, failure))
-        return false;
-    p->prevented = left < before ? before - left : 0;
-    return true;
+    struct scenario *changed = switch_apply(&p->technique, record->scenario);
+    const uint64_t events = 2 * here->events + COUNTERFACTUAL_EVENTS_MAX;
+    const bool good
+        = changed == NULL || run_once(changed, here->seed, events, NULL, &there, failure);
+    /* If a limit ends that run, or it gets no leader, elections are not prevented, but missing. */
+    if (good && there.result.status == WORLD_ENDED && !there.result.outages[0].open) {
+        const bool counts_failed = elections_counted(here, false) == 0;
+        const uint32_t before = elections_counted(here, counts_failed),
+                       left = elections_counted(&there.result, counts_failed);
+        p->prevented = left < before ? before - left : 0;
+    }
+    run_record_free(&there);
+    scenario_free(changed);
+    return good;
 }

@@ -174,16 +174,6 @@ static void on_note(void *context, const struct program_note *note)
     }
 }
 
-static bool watch_run(struct search *s, struct watch *x)
-{
-    const struct observer observer
-        = {.context = x, .interest = INTEREST_ALL, .on_record = on_record, .on_end = on_end};
-    program_notes_read(on_note, x);
-    const bool good = replay_observed(s->record, &observer, s->failure);
-    program_notes_read(NULL, NULL);
-    return good;
-}
-
 /* ---- Two leaders ----------------------------------------------------------------------------- */
 
 static void add_changes(struct search *s, const struct watch *x)
@@ -356,7 +346,8 @@ bool violation_program_add(struct search *s, const struct violation_row *v)
     watch_member(&x, v->other_node);
     for (node_id id = 0; id < s->record->scenario->nodes; id++)
         watch_member(&x, id);
-    if (!watch_run(s, &x))
+    const struct observer observer = {&x, INTEREST_ALL, on_record, on_end};
+    if (!replay_notes(s->record, &observer, on_note, &x, s->failure))
         return false;
     if (v->property == ONE_LEADER)
         add_one_leader(s, &x);

@@ -10,7 +10,7 @@
 #include "analysis/explain/why/election.h"
 #include "analysis/runner/load.h"
 
-/* Needs why_election_find_details(). `known`: see blame_is_known(). */
+/* Needs why_election_find_details(). `known`: see blame_print(). */
 void why_print_election(const struct run_record *record, const struct why_election *found,
                         uint32_t known);
 /* `changes` are the values of --twin. */

@@ -4,6 +4,7 @@
 #include <math.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/explain/election/cause.h"
 #include "analysis/runner/repeat.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/text/units.h"
@@ -149,15 +150,6 @@ struct scenario *trial_scenario(const struct testbed *testbed, const struct tria
 }
 
 /* ---- The run --------------------------------------------------------------------------------- */
-
-/* The newest one, as the selector `leader` has it. */
-static node_id leader_before(const struct run_result *r, sim_ns at)
-{
-    for (uint32_t i = r->leadership_count; i-- > 0;)
-        if (r->leaderships[i].begin < at && r->leaderships[i].end >= at)
-            return r->leaderships[i].node;
-    return NODE_NONE;
-}
 
 static bool check_end(const struct run_record *record, struct failure *failure)
 {
