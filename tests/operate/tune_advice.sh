@@ -21,6 +21,10 @@ says 'only if no partition'
 tune "system: keepalived, faults: [{at: 30s, for: 5s, isolate: leader}]"
 finds "now = best AND j ->> '\$.harms[0].harm' = 'two_writers'"
 
+# A cause can be a key outside the algorithm's section.
+tune "algorithm: raft, failure_timeout: 30ms" --set network.latency=10ms..25ms --set duration=2s
+says 'failure_timeout 30ms'
+
 # Guesses are not the user's settings, and invented faults never change the ruling.
 tune "system: keepalived, keepalived: {advert_int: 1}, faults: [{at: 30s, for: 5s, isolate: leader}],
     assumed: {keepalived.advert_int: 1, faults: [{at: 30s, for: 5s, isolate: leader}]}"

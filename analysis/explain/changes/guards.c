@@ -33,7 +33,6 @@ bool change_rests_on_guess(const struct scenario *scenario, const struct tune_sp
 void change_write_direction(FILE *out, const struct override *change)
 {
     const char *verb = strcmp(change->value, "false") == 0 ? "disable" : "change";
-    const char *dot = strchr(change->key, '.');
     fprintf(out, "%s `%s`", strcmp(change->value, "true") == 0 ? "enable" : verb,
-            dot != NULL ? dot + 1 : change->key);
+            name_in_key(change->key));
 }

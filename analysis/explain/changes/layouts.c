@@ -3,9 +3,9 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/record/phrase_node.h"
 #include "analysis/runner/assumptions.h"
 #include "scenarios/language/read/catalog.h"
-#include "scenarios/language/systems/translation.h"
 #include "scenarios/language/text/yaml.h"
 
 #define THIRD_SITE 2u
@@ -79,13 +79,6 @@ static uint32_t count_sites(const struct scenario *s, const struct layout *l)
     return count;
 }
 
-/* `index` is the node's place in its list. */
-static void write_node(FILE *out, const struct scenario *s, node_id id, unsigned index)
-{
-    fprintf(out, "%s%c%u", index > 0 ? ", " : "", id < s->nodes ? 'n' : 's',
-            (id < s->nodes ? id : id - s->nodes) + 1);
-}
-
 static struct override regions_of(const struct scenario *s, const struct layout *l,
                                   struct arena *arena)
 {
@@ -99,7 +92,7 @@ static struct override regions_of(const struct scenario *s, const struct layout 
         fputs(": [", out);
         for (node_id id = 0; id < s->nodes + s->services; id++)
             if (region_of(s, l, id) == region)
-                write_node(out, s, id, count++);
+                fprintf(out, "%s%s", count++ > 0 ? ", " : "", phrase_node(s, id).text);
         for (uint32_t i = 0; i < l->new_count; i++)
             if (l->new_regions[i] == region)
                 fprintf(out, "%s%c%u", count++ > 0 ? ", " : "", l->group.letter,
@@ -147,13 +140,13 @@ static void spread_over_machines(const struct scenario *s, struct arena *arena,
             if (i > 0 && (machine->nodes[i - 1] < s->nodes) == (id < s->nodes))
                 moves = true;
             else
-                write_node(out, s, id, i);
+                fprintf(out, "%s%s", i > 0 ? ", " : "", phrase_node(s, id).text);
         }
     }
     fputs("]}", out);
     const char *machines = builder_close(&b);
     if (moves)
-        (void) fix_changes_add(changes, (struct override){"cluster.machines", machines});
+        fix_changes_set(changes, "cluster.machines", machines);
 }
 
 /* ---- More nodes ------------------------------------------------------------------------------ */
@@ -193,8 +186,7 @@ static void grow(const struct scenario *s, struct group group, const char *noun,
 void layouts_grow(const struct scenario *scenario, uint32_t members, struct arena *arena,
                   struct remedy *remedy)
 {
-    (void) fix_changes_add(
-        &remedy->changes, (struct override){"cluster.nodes", builder_format(arena, "%u", members)});
+    fix_changes_set(&remedy->changes, "cluster.nodes", builder_format(arena, "%u", members));
     grow(scenario, members_of(scenario), "members", members, arena, remedy);
 }
 
@@ -218,8 +210,7 @@ static bool loses_member_for_good(const struct scenario *s)
 void layouts_list(struct remedies *list, const struct scenario *scenario)
 {
     const struct algorithm *a = scenario->algorithm;
-    const struct translation *system = scenario_translation(scenario);
-    const char *owner = system != NULL ? system->system->name : a->name;
+    const char *owner = settings_owner(scenario);
     const uint32_t members = scenario_first_members(scenario), services = scenario->services;
     const bool members_vote = services == 0 && scenario_natural_guard(scenario) == GUARD_QUORUM;
     struct remedy site = {.name = services > 0 ? "one server of the store in a third site"
@@ -245,17 +236,14 @@ void layouts_list(struct remedies *list, const struct scenario *scenario)
     for (size_t i = 0; i < sizeof counts / sizeof *counts && services < MEMBERS_MAX; i++) {
         if (catalog_option(a, counts[i].option, strlen(counts[i].option)) == NULL)
             continue;
-        struct remedy r
-            = {.changes = {{{builder_format(list->arena, "%s.%s", owner, counts[i].option),
-                             builder_format(list->arena, "%u", next_odd(services))}},
-                           1},
-               .meant_for = SHORTAGE};
+        struct remedy r = {.meant_for = SHORTAGE};
+        fix_changes_set(&r.changes, builder_format(list->arena, "%s.%s", owner, counts[i].option),
+                        builder_format(list->arena, "%u", next_odd(services)));
         const bool is_own_single_store = services == 1 && !assumes_store_outside(scenario)
                                          && catalog_option(a, "store", strlen("store")) != NULL;
         if (is_own_single_store)
-            (void) fix_changes_add(
-                &r.changes,
-                (struct override){builder_format(list->arena, "%s.store", owner), "replicated"});
+            fix_changes_set(&r.changes, builder_format(list->arena, "%s.store", owner),
+                            "replicated");
         grow(scenario, voters_of(scenario), counts[i].noun, next_odd(services), list->arena, &r);
         (void) remedies_add(list, &r);
     }

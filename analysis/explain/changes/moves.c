@@ -60,11 +60,11 @@ struct listing {
 
 static void add_candidate(const struct listing *t, const struct remedy *r)
 {
-    const char *dot = r->kind == REMEDY_WEAKENS ? strchr(r->changes.list[0].key, '.') : NULL;
     const char *members = fix_changes_value(&r->changes, "cluster.nodes");
     const uint32_t size = next_odd_size(t->scenario);
     const struct plugin_origin *origin = plugin_origin_of(t->scenario);
-    const bool is_protection = dot != NULL && is_among(dot + 1, protections);
+    const bool is_protection
+        = r->kind == REMEDY_WEAKENS && is_among(name_in_key(r->changes.list[0].key), protections);
     const bool is_unusual_size
         = members != NULL && (size > MEMBERS_MAX || strtoul(members, NULL, 10) != size);
     const bool lacks_workload = origin != NULL && origin->is_server
@@ -75,15 +75,14 @@ static void add_candidate(const struct listing *t, const struct remedy *r)
 
 static void set(const struct listing *t, struct remedy *r, const char *key, const char *value)
 {
-    (void) fix_changes_add(&r->changes, (struct override){builder_format(t->arena, "%s", key),
-                                                          builder_format(t->arena, "%s", value)});
+    fix_changes_set(&r->changes, builder_format(t->arena, "%s", key),
+                    builder_format(t->arena, "%s", value));
 }
 
 /* False also if `failure_timeout` stands for the setting. */
-static bool read_setting(const struct listing *t, const char *name, struct tune_setting *into)
+static bool read_setting(const struct scenario *s, const char *name, struct tune_setting *into)
 {
-    return strlen(name) < TUNE_NAME_MAX && tune_setting_read(into, t->scenario, name, strlen(name))
-           && strcmp(into->name, name) == 0;
+    return tune_setting_read(into, s, name) && strcmp(into->name, name) == 0;
 }
 
 static void add_defaults(const struct listing *t)
@@ -92,8 +91,7 @@ static void add_defaults(const struct listing *t)
     struct suspects suspects;
     suspects_find(&suspects, &list, t->scenario);
     for (const struct remedy *r = list.first; r != NULL; r = r->next) {
-        const char *dot = strchr(r->changes.list[0].key, '.');
-        const bool is_settable = dot == NULL || !is_among(dot + 1, model_options);
+        const bool is_settable = !is_among(name_in_key(r->changes.list[0].key), model_options);
         const bool equalizes = fix_changes_value(&r->changes, "cluster.overrides") != NULL;
         if (r->changes.count == 1 && is_settable && (r->is_default || equalizes))
             add_candidate(t, r);
@@ -105,7 +103,7 @@ static void add_system_switches(const struct listing *t)
     const struct translation *system = scenario_translation(t->scenario);
     for (uint32_t i = 0; system != NULL && i < system->setting_count; i++) {
         struct tune_setting now;
-        if (!read_setting(t, system->settings[i].name, &now))
+        if (!read_setting(t->scenario, system->settings[i].name, &now))
             continue;
         struct remedy r = {.meant_for = UINT32_MAX, .kind = REMEDY_ADDS};
         if (strcmp(now.written, "false") == 0) {
@@ -124,7 +122,7 @@ static void add_longer_timeouts(const struct listing *t, unsigned factor)
     struct remedy r = {.meant_for = UINT32_MAX, .kind = REMEDY_ADDS, .factor = factor};
     struct tune_setting derived;
     char value[TUNE_VALUE_MAX];
-    if (read_setting(t, "detection_timeout", &derived) && derived.present.min == 0) {
+    if (read_setting(t->scenario, "detection_timeout", &derived) && derived.present.min == 0) {
         /* So far, it follows from the heartbeat, which stays. */
         write_duration(value, sim_times(times_timeout(t->scenario), factor));
         set(t, &r, derived.key, value);
@@ -160,7 +158,8 @@ static void add_times(const struct listing *t)
         add_time(t, timeout->key, value);
     }
     for (const char *const *name = heartbeats; *name != NULL; name++)
-        if (read_setting(t, *name, &heartbeat) && tune_value_times(&heartbeat, 0.5, value))
+        if (read_setting(t->scenario, *name, &heartbeat)
+            && tune_value_times(&heartbeat, 0.5, value))
             add_time(t, heartbeat.key, value);
     for (unsigned factor = 2; factor <= FACTOR_MAX; factor *= 2)
         add_longer_timeouts(t, factor);
@@ -225,15 +224,11 @@ static void add_other(struct durations *d, const struct scenario *s, const char 
     struct tune_setting *t = &d->others[d->other_count];
     const bool is_fixed = is_among(name, model_options) || is_among(name, environment_times)
                           || is_among(name, protections);
-    const bool fits = d->other_count < OTHER_DURATIONS_MAX && strlen(name) < TUNE_NAME_MAX;
-    if (is_fixed || !fits || !tune_setting_read(t, s, name, strlen(name))
-        || strcmp(t->name, name) != 0)
+    if (is_fixed || d->other_count == OTHER_DURATIONS_MAX || !read_setting(s, name, t))
         return;
-    bool is_other_time = t->kind == TUNE_UNITS ? t->unit > 1 && !t->is_size && t->present.min > 0
+    const bool is_time = t->kind == TUNE_UNITS ? t->unit > 1 && !t->is_size && t->present.min > 0
                                                : t->kind != TUNE_SWITCH;
-    for (unsigned i = 0; i < d->space.setting_count; i++)
-        is_other_time &= strcmp(d->space.settings[i].key, t->key) != 0;
-    d->other_count += is_other_time;
+    d->other_count += is_time && tune_setting_of(&d->space, t->key) == NULL;
 }
 
 static void find_others(struct durations *d, const struct scenario *s)
@@ -279,8 +274,7 @@ static void set_value(struct remedy *r, const struct tune_setting *t, const char
                       struct arena *arena)
 {
     if (strcmp(value, t->written) != 0)
-        (void) fix_changes_add(&r->changes,
-                               (struct override){t->key, builder_format(arena, "%s", value)});
+        fix_changes_set(&r->changes, t->key, builder_format(arena, "%s", value));
 }
 
 struct remedy tune_scale(const struct tune_space *space, uint32_t settings, double factor,

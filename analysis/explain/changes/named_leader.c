@@ -1,24 +1,18 @@
 #include "analysis/explain/changes/named_leader.h"
 
-#include <inttypes.h>
 #include <string.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/base/phrase.h"
 #include "analysis/problems/untested.h"
+#include "analysis/record/phrase_node.h"
 #include "scenarios/language/systems/translation.h"
 
 #define SEPARATORS " ,:[]{}\"'"
 
-static struct phrase name_of(node_id node)
-{
-    return phrase_format("n%" PRIu32, node + 1);
-}
-
 const char *named_leader_exchange(const struct scenario *scenario, node_id a, node_id b,
                                   struct arena *arena)
 {
-    const struct phrase names[] = {name_of(a), name_of(b)};
+    const struct phrase names[] = {phrase_node(scenario, a), phrase_node(scenario, b)};
     struct builder text;
     yaml_write(builder_open(&text, arena), yaml_find(scenario_tree(scenario), "faults", NULL));
     const char *rest = builder_close(&text);
@@ -68,7 +62,8 @@ struct named_leader named_leader_of(const struct run_record *record)
             continue;
         const node_id leader = named_leader_before(r, f->begin);
         if (leader != NODE_NONE
-            && names_node(faults->entries[entry.index].value, name_of(leader).text))
+            && names_node(faults->entries[entry.index].value,
+                          phrase_node(record->scenario, leader).text))
             return (struct named_leader){leader, f->begin};
     }
     return (struct named_leader){NODE_NONE, 0};

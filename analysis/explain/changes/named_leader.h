@@ -14,7 +14,7 @@ struct named_leader {
 struct named_leader named_leader_of(const struct run_record *record);
 /* The node that led last before this time, or NODE_NONE. */
 node_id named_leader_before(const struct run_result *result, sim_ns at);
-/* The value of `faults`, with the two nodes exchanged. */
+/* The value of `faults`, with the two nodes exchanged. The scenario must have both. */
 const char *named_leader_exchange(const struct scenario *scenario, node_id a, node_id b,
                                   struct arena *arena);
 

@@ -26,12 +26,6 @@ struct scenario *change_apply(const struct scenario *scenario, const struct fix_
     return s;
 }
 
-static void set_if(struct fix_changes *set, bool is_needed, const char *key, const char *value)
-{
-    if (is_needed)
-        (void) fix_changes_add(set, (struct override){key, value});
-}
-
 static struct fix_changes plan(enum change_probe_kind kind, const struct scenario *s,
                                struct arena *arena)
 {
@@ -47,15 +41,15 @@ static struct fix_changes plan(enum change_probe_kind kind, const struct scenari
                                         at + timeout, fault);
     struct fix_changes set
         = {{{"faults", faults}, {"duration", builder_format(arena, "%" PRId64 "ms", end)}}, 2};
-    set_if(&set, s->settle > 0, "settle", "0s");
-    set_if(&set, s->chaos.faults > 0, "chaos.faults", "0");
-    set_if(&set, s->hiccup_count > 0, "hiccups", "[]");
-    set_if(&set, s->expectation_count > 0, "expect", "[]");
+    fix_changes_calm(&set, s);
+    if (s->expectation_count > 0)
+        fix_changes_set(&set, "expect", "[]");
     /* With a long timeout, frequent writes would be nearly all events. */
     const int64_t interval = (timeout + 3) / 4;
     const bool writes = s->workload.kind == WORKLOAD_OPERATIONS && s->workload.interval > 0;
-    set_if(&set, writes && s->workload.interval < interval * MILLISECOND && kind == PROBE_CRASH,
-           "workload.interval", builder_format(arena, "%" PRId64 "ms", interval));
+    if (writes && s->workload.interval < interval * MILLISECOND && kind == PROBE_CRASH)
+        fix_changes_set(&set, "workload.interval",
+                        builder_format(arena, "%" PRId64 "ms", interval));
     return set;
 }
 

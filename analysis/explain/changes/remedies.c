@@ -47,6 +47,21 @@ bool fix_changes_add(struct fix_changes *changes, struct override change)
     return true;
 }
 
+void fix_changes_set(struct fix_changes *changes, const char *key, const char *value)
+{
+    (void) fix_changes_add(changes, (struct override){key, value});
+}
+
+void fix_changes_calm(struct fix_changes *changes, const struct scenario *scenario)
+{
+    if (scenario->settle > 0)
+        fix_changes_set(changes, "settle", "0s");
+    if (scenario->chaos.faults > 0)
+        fix_changes_set(changes, "chaos.faults", "0");
+    if (scenario->hiccup_count > 0)
+        fix_changes_set(changes, "hiccups", "[]");
+}
+
 const char *fix_changes_value(const struct fix_changes *changes, const char *key)
 {
     for (unsigned i = 0; i < changes->count; i++)
@@ -73,15 +88,19 @@ bool fix_changes_are_equal(const struct fix_changes *a, const struct fix_changes
     return a->count == b->count;
 }
 
+void override_write_json(struct json *j, struct override change)
+{
+    json_begin(j, NULL, '{');
+    json_text(j, "key", change.key);
+    json_text(j, "value", change.value);
+    json_end(j, '}');
+}
+
 void fix_changes_write_json(struct json *j, const struct fix_changes *changes)
 {
     json_begin(j, "settings", '[');
-    for (unsigned i = 0; i < changes->count; i++) {
-        json_begin(j, NULL, '{');
-        json_text(j, "key", changes->list[i].key);
-        json_text(j, "value", changes->list[i].value);
-        json_end(j, '}');
-    }
+    for (unsigned i = 0; i < changes->count; i++)
+        override_write_json(j, changes->list[i]);
     json_end(j, ']');
 }
 
@@ -151,18 +170,15 @@ bool remedy_allows_split_brain(const struct remedy *remedy)
 static bool is_present(const struct listing *l, const struct override *change)
 {
     const struct scenario *s = l->scenario;
-    const char *owner = l->system != NULL ? l->system->system->name : s->algorithm->name;
-    const size_t length = strlen(owner);
+    const char *name = setting_of_owner(s, change->key);
     char now[TUNE_VALUE_MAX] = "";
     if (strcmp(change->key, "workload.guard") == 0)
         return strcmp(operation_guard_names[s->workload.guard], change->value) == 0;
-    if (strncmp(change->key, owner, length) != 0 || change->key[length] != '.')
-        return false;
-    const char *name = change->key + length + 1;
-    const struct field *option = catalog_option(s->algorithm, name, strlen(name));
+    const struct field *option
+        = name != NULL ? catalog_option(s->algorithm, name, strlen(name)) : NULL;
     if (option != NULL)
         field_write(now, sizeof now, option, s->config, s);
-    return strcmp(now, change->value) == 0;
+    return option != NULL && strcmp(now, change->value) == 0;
 }
 
 /* A suspect can have the same change. It then gets the documented source and instructions. */
@@ -261,7 +277,7 @@ static bool read_change(struct listing *l, const struct yaml_entry *entry, struc
     }
     if (value == NULL)
         return arena_check(l->arena, l->failure) && fail_file(l, entry->value, why);
-    if (strlen(name) < TUNE_NAME_MAX && tune_setting_read(&now, l->scenario, name, strlen(name))) {
+    if (tune_setting_read(&now, l->scenario, name)) {
         char size[UNIT_TEXT_MAX];
         if (now.is_size)
             value = builder_format(
@@ -314,8 +330,8 @@ static bool read_remedy(struct listing *l, const struct yaml *entry)
     if (version != NULL && !system_is_older_than(system, version))
         return true;
     if (version != NULL)
-        r.changes.list[r.changes.count++]
-            = (struct override){"system", builder_format(l->arena, "%s %s", system->name, version)};
+        fix_changes_set(&r.changes, "system",
+                        builder_format(l->arena, "%s %s", system->name, version));
     const struct yaml *layout = yaml_find(entry, "layout", NULL);
     if (layout != NULL && strcmp(layout->text, "third_site") != 0)
         return fail_file(l, layout, "is no layout; use third_site");

@@ -82,8 +82,14 @@ bool fix_changes_are_equal(const struct fix_changes *a, const struct fix_changes
 
 /* Adds a change, or replaces the one with the same key. False: the list is full. */
 bool fix_changes_add(struct fix_changes *changes, struct override change);
+/* The same for a change that is known to fit, or that a full list can do without. */
+void fix_changes_set(struct fix_changes *changes, const char *key, const char *value);
+/* Adds what the scenario needs so that only its `faults` disturb it. */
+void fix_changes_calm(struct fix_changes *changes, const struct scenario *scenario);
 
-/* Writes the list "settings". */
+/* Adds an entry to the open list "settings". */
+void override_write_json(struct json *j, struct override change);
+/* Writes that list. */
 void fix_changes_write_json(struct json *j, const struct fix_changes *changes);
 
 /* The file of the scenario's system; NULL for a plain algorithm. */

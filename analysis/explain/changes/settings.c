@@ -123,28 +123,46 @@ static void read_system(struct tune_setting *t, const struct system *system,
 
 /* ---- Both ------------------------------------------------------------------------------------ */
 
-bool tune_setting_read(struct tune_setting *setting, const struct scenario *scenario,
-                       const char *name, size_t length)
+const char *settings_owner(const struct scenario *scenario)
 {
     const struct translation *t = scenario_translation(scenario);
-    const char *owner = t != NULL ? t->system->name : scenario->algorithm->name;
+    return t != NULL ? t->system->name : scenario->algorithm->name;
+}
+
+const char *setting_of_owner(const struct scenario *scenario, const char *key)
+{
+    const char *owner = settings_owner(scenario);
+    const size_t length = strlen(owner);
+    return strncmp(key, owner, length) == 0 && key[length] == '.' ? key + length + 1 : NULL;
+}
+
+const char *name_in_key(const char *key)
+{
+    const char *dot = strchr(key, '.');
+    return dot != NULL ? dot + 1 : key;
+}
+
+bool tune_setting_read(struct tune_setting *setting, const struct scenario *scenario,
+                       const char *name)
+{
+    const struct translation *t = scenario_translation(scenario);
     *setting = (struct tune_setting){0};
-    sim_assert(length < sizeof setting->name);
-    (void) snprintf(setting->name, sizeof setting->name, "%.*s", (int) length, name);
-    (void) snprintf(setting->key, sizeof setting->key, "%.70s.%s", owner, setting->name);
-    if (failure_timeout_behind(scenario_tree(scenario), scenario->algorithm, setting->name)
-        != NULL) {
+    if (snprintf(setting->name, sizeof setting->name, "%s", name) >= (int) sizeof setting->name)
+        return false;
+    (void) snprintf(setting->key, sizeof setting->key, "%.70s.%.80s", settings_owner(scenario),
+                    name);
+    if (failure_timeout_behind(scenario_tree(scenario), scenario->algorithm, name) != NULL) {
         read_failure_timeout(setting, scenario);
         return true;
     }
     if (t == NULL) {
-        const struct field *field = catalog_option(scenario->algorithm, name, length);
+        const struct field *field = catalog_option(scenario->algorithm, name, strlen(name));
         if (field != NULL)
             read_option(setting, scenario, field);
         return field != NULL;
     }
     for (uint32_t i = 0; i < t->setting_count; i++)
-        if (strcmp(t->settings[i].name, setting->name) == 0) {
+        if (strcmp(t->settings[i].name, name) == 0) {
             read_system(setting, t->system, &t->settings[i]);
             return true;
         }

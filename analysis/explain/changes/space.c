@@ -3,26 +3,32 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/base/phrase.h"
 #include "scenarios/language/systems/translation.h"
 #include "sim/assert.h"
 #include "sim/scenario.h"
 
 /* ---- Dimensions ------------------------------------------------------------------------------ */
 
+const struct tune_setting *tune_setting_of(const struct tune_space *space, const char *key)
+{
+    for (unsigned i = 0; i < space->setting_count; i++)
+        if (strcmp(space->settings[i].key, key) == 0)
+            return &space->settings[i];
+    return NULL;
+}
+
 /* The index of the setting, which is added if it is new. Returns TUNE_SETTINGS_MAX if the system
  * has no such setting. */
-static unsigned setting_of(struct tune_space *space, const struct scenario *s, const char *name,
-                           size_t length)
+static unsigned index_of(struct tune_space *space, const struct scenario *s, const char *name)
 {
     struct tune_setting setting;
-    if (length >= TUNE_NAME_MAX || !tune_setting_read(&setting, s, name, length))
+    if (!tune_setting_read(&setting, s, name))
         return TUNE_SETTINGS_MAX;
-    unsigned i = 0;
-    while (i < space->setting_count && strcmp(space->settings[i].key, setting.key) != 0)
-        i++;
-    if (i == space->setting_count && i < TUNE_SETTINGS_MAX)
+    if (tune_setting_of(space, setting.key) == NULL && space->setting_count < TUNE_SETTINGS_MAX)
         space->settings[space->setting_count++] = setting;
-    return i;
+    const struct tune_setting *known = tune_setting_of(space, setting.key);
+    return known != NULL ? (unsigned) (known - space->settings) : TUNE_SETTINGS_MAX;
 }
 
 /* Whether the setting can have other values. A time of 0 is switched off, and stays so. */
@@ -45,7 +51,7 @@ static bool read_dimension(struct tune_space *space, const struct scenario *s, c
         size_t word = strcspn(text, "+/ ");
         if (word > (size_t) (end - text))
             word = (size_t) (end - text);
-        unsigned i = setting_of(space, s, text, word);
+        unsigned i = index_of(space, s, phrase_format("%.*s", (int) word, text).text);
         if (i == TUNE_SETTINGS_MAX)
             return false;
         struct tune_setting *t = &space->settings[i];
@@ -99,7 +105,7 @@ static bool read_list(struct tune_space *space, const struct scenario *s,
 static bool read_settings_of(struct tune_space *space, const struct scenario *s,
                              const struct system *system, bool limited, struct failure *failure)
 {
-    if (yaml_find(system->file, "tunable", NULL) == NULL)
+    if (!tune_has_space(s))
         return failure_set_user(failure,
                                 "the file of the system `%s` does not say which settings `tune` "
                                 "can vary (`tunable`); use `conclave sweep` with --vary",

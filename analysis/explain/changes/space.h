@@ -59,6 +59,8 @@ bool tune_space_open(struct tune_space *space, const struct scenario *scenario,
 bool tune_has_space(const struct scenario *scenario);
 /* The setting with the longest default in the first dimension; NULL if that has no numbers. */
 const struct tune_setting *tune_timeout(const struct tune_space *space);
+/* NULL if the key is not one of its settings. */
+const struct tune_setting *tune_setting_of(const struct tune_space *space, const char *key);
 /* The greatest factor that --vary allows; 0 if it does not limit the first dimension. */
 double tune_stretch_limit(const struct tune_space *space);
 
@@ -73,10 +75,18 @@ bool tune_value_times(const struct tune_setting *setting, double factor, char te
 bool tune_value_multiple(const struct tune_setting *setting, unsigned factor,
                          char text[TUNE_VALUE_MAX]);
 
-/* settings.c: reads the present value of a setting, with the name `name` of this length, into
- * *setting. Returns false if there is no such setting. */
+/* ---- settings.c */
+
+/* The system, or else the algorithm. The keys of its settings begin with this name. */
+const char *settings_owner(const struct scenario *scenario);
+/* The rest of a key that begins so; NULL for any other key. */
+const char *setting_of_owner(const struct scenario *scenario, const char *key);
+/* The key without its first part, if it has several. */
+const char *name_in_key(const char *key);
+
+/* Reads the present value of a setting. Returns false if there is no such setting. */
 bool tune_setting_read(struct tune_setting *setting, const struct scenario *scenario,
-                       const char *name, size_t length);
+                       const char *name);
 /* Reads FROM..TO, as --vary has it. A number without a unit has the unit of the setting. Returns
  * false if *why says what is wrong. */
 bool tune_setting_read_limits(struct tune_setting *setting, const char *text, const char **why);

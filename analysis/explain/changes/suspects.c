@@ -35,8 +35,8 @@ static const char *weakened_of(const struct listing *l, const char *name)
 static void add_suspect(const struct listing *l, const char *name)
 {
     struct suspect s = {.weakened = weakened_of(l, name)};
-    const bool is_setting = strlen(name) < TUNE_NAME_MAX && !layouts_have_option(name)
-                            && tune_setting_read(&s.setting, l->scenario, name, strlen(name));
+    const bool is_setting
+        = !layouts_have_option(name) && tune_setting_read(&s.setting, l->scenario, name);
     if (!is_setting || s.setting.is_default || *s.setting.standard == '\0')
         return;
     if (l->system == NULL && strcmp(s.setting.written, "true") == 0)
@@ -59,21 +59,20 @@ static void list_suspects(const struct listing *l)
 
 static void restore(struct remedy *r, const struct tune_setting *t, const char *value)
 {
-    (void) fix_changes_add(&r->changes, (struct override){t->key, value});
-    (void) fix_changes_add(&r->replaced, (struct override){t->key, t->written});
+    fix_changes_set(&r->changes, t->key, value);
+    fix_changes_set(&r->replaced, t->key, t->written);
 }
 
 /* A default of 0 can stand for a time that follows from other options. Users need that time. */
 static void name_derived_time(const struct listing *l, struct remedy *r)
 {
     struct override *change = &r->changes.list[0];
-    const char *dot = strchr(change->key, '.');
     const struct timing_advice *advice = l->scenario->algorithm->timing;
-    if (dot == NULL || advice == NULL || strcmp(change->value, "0s") != 0)
+    if (advice == NULL || strcmp(change->value, "0s") != 0)
         return;
     for (; advice->rule != TIMING_END; advice++) {
         const bool is_its_time = advice->rule == TIMING_ROUND_TRIP && advice->time.derived != NULL
-                                 && strcmp(advice->time.option, dot + 1) == 0;
+                                 && strcmp(advice->time.option, name_in_key(change->key)) == 0;
         struct scenario *s = is_its_time ? change_apply(l->scenario, &r->changes, l->arena) : NULL;
         char value[TUNE_VALUE_MAX];
         if (s == NULL)
@@ -130,28 +129,18 @@ static unsigned count_warnings(const struct scenario *s)
 static void add_warned_values(const struct listing *l, const char *name, unsigned warnings)
 {
     static const double factors[] = {2, 3, 5, 10, 20, 30, 50, 100, 200, 500, 1000};
-    struct tune_setting t;
+    struct tune_setting *t = arena_take(l->arena, sizeof *t); /* the remedies borrow its texts */
     unsigned added = 0;
-    if (strlen(name) >= TUNE_NAME_MAX || !tune_setting_read(&t, l->scenario, name, strlen(name)))
+    if (t == NULL || !tune_setting_read(t, l->scenario, name))
         return;
     for (size_t i = 0; i < 2 * sizeof factors / sizeof *factors && added < WARNED_VALUES; i++) {
         char value[TUNE_VALUE_MAX];
-        if (!tune_value_times(&t, i % 2 == 0 ? factors[i / 2] : 1 / factors[i / 2], value))
+        if (!tune_value_times(t, i % 2 == 0 ? factors[i / 2] : 1 / factors[i / 2], value))
             continue;
-        const struct override change
-            = {builder_format(l->arena, "%s", t.key), builder_format(l->arena, "%s", value)};
-        struct scenario *s
-            = change_apply(l->scenario, &(struct fix_changes){{change}, 1}, l->arena);
-        if (s != NULL && count_warnings(s) < warnings) {
-            (void) remedies_add(
-                l->remedies,
-                &(struct remedy){.changes = {{change}, 1},
-                                 .meant_for = UINT32_MAX,
-                                 .kind = REMEDY_WARNED,
-                                 .replaced
-                                 = {{{change.key, builder_format(l->arena, "%s", t.written)}}, 1}});
-            added++;
-        }
+        struct remedy r = {.meant_for = UINT32_MAX, .kind = REMEDY_WARNED};
+        restore(&r, t, builder_format(l->arena, "%s", value));
+        struct scenario *s = change_apply(l->scenario, &r.changes, l->arena);
+        added += s != NULL && count_warnings(s) < warnings && remedies_add(l->remedies, &r) != NULL;
         scenario_free(s);
     }
 }
@@ -171,8 +160,7 @@ static void add_warned(const struct listing *l)
 
 struct equalizing {
     const struct listing *listing;
-    const char *owner; /* the name of the system or algorithm */
-    bool weakens;      /* safety and placement settings are removed, too */
+    bool weakens; /* safety and placement settings are removed, too */
     struct remedy remedy;
     FILE *out;
     unsigned kept; /* of the present member */
@@ -190,7 +178,7 @@ static void take_setting(struct equalizing *e, const char *member, const char *n
                          const struct yaml *value)
 {
     struct arena *arena = e->listing->arena;
-    const char *key = builder_format(arena, "%s.%s", e->owner, name);
+    const char *key = builder_format(arena, "%s.%s", settings_owner(e->listing->scenario), name);
     const char *weakened = weakened_of(e->listing, name);
     if (value->kind != YAML_SCALAR || (weakened != NULL && !e->weakens)) {
         keep(e, key, value);
@@ -198,27 +186,26 @@ static void take_setting(struct equalizing *e, const char *member, const char *n
     }
     if (weakened != NULL)
         e->remedy.cost = weakened;
-    (void) fix_changes_add(
-        &e->remedy.replaced,
-        (struct override){key, builder_format(arena, "%s on %s", value->text, member)});
+    fix_changes_set(&e->remedy.replaced, key,
+                    builder_format(arena, "%s on %s", value->text, member));
 }
 
 /* A member's disk and clock are no settings, and stay. */
 static const char *what_stays(struct equalizing *e, const struct yaml_entry *member)
 {
-    const size_t length = strlen(e->owner);
+    const struct scenario *s = e->listing->scenario;
     struct builder b;
     e->out = builder_open(&b, e->listing->arena);
     e->kept = 0;
     for (uint32_t i = 0; i < member->value->count; i++) {
         const char *key = member->value->entries[i].key->text;
         const struct yaml *value = member->value->entries[i].value;
-        if (strcmp(key, e->owner) == 0 && value->kind == YAML_MAP)
+        if (strcmp(key, settings_owner(s)) == 0 && value->kind == YAML_MAP)
             for (uint32_t k = 0; k < value->count; k++)
                 take_setting(e, member->key->text, value->entries[k].key->text,
                              value->entries[k].value);
-        else if (strncmp(key, e->owner, length) == 0 && key[length] == '.')
-            take_setting(e, member->key->text, key + length + 1, value);
+        else if (setting_of_owner(s, key) != NULL)
+            take_setting(e, member->key->text, setting_of_owner(s, key), value);
         else
             keep(e, key, value);
     }
@@ -231,11 +218,10 @@ static struct remedy equal_members(const struct listing *l, bool weakens)
     const struct yaml *cluster = yaml_find(scenario_tree(l->scenario), "cluster", NULL);
     const struct yaml *all
         = l->system != NULL ? l->system->overrides : yaml_find(cluster, "overrides", NULL);
-    struct equalizing e
-        = {l, l->system != NULL ? l->system->system->name : l->scenario->algorithm->name, weakens,
-           .remedy = {.name = "the same settings on all members",
-                      .meant_for = UINT32_MAX,
-                      .kind = weakens ? REMEDY_WEAKENS : REMEDY_RESTORES}};
+    struct equalizing e = {l, weakens,
+                           .remedy = {.name = "the same settings on all members",
+                                      .meant_for = UINT32_MAX,
+                                      .kind = weakens ? REMEDY_WEAKENS : REMEDY_RESTORES}};
     unsigned count = 0;
     struct builder b;
     FILE *out = builder_open(&b, l->arena);

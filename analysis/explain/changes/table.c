@@ -320,7 +320,7 @@ static bool try_named_leader(struct change_table *t, struct change_row *row)
     if (leader == named || leader == NODE_NONE || row->helped == 0)
         return true;
     const struct fix_changes faults
-        = {{{"faults", named_leader_exchange(t->scenario, named, leader, &t->arena)}}, 1};
+        = {{{"faults", named_leader_exchange(row->scenario, named, leader, &t->arena)}}, 1};
     struct change_row control = {.scenario = change_apply(row->scenario, &faults, &t->arena),
                                  .helped_if_named = UINT32_MAX,
                                  .gone_if_named = UINT32_MAX};

@@ -55,7 +55,7 @@ static void add_setting(struct planning *p, const char *key, const char *value)
         p->settings[i].is_for_all |= value == NULL;
         return;
     }
-    if (value == NULL && !tune_setting_read(&now, p->search->request.scenario, name, strlen(name)))
+    if (value == NULL && !tune_setting_read(&now, p->search->request.scenario, name))
         return;
     p->settings[i] = (struct setting_change){
         name, value != NULL ? value : builder_format(p->steps->arena, "%s", now.written),

@@ -41,12 +41,6 @@ const char *tune_row_mark(const struct tune *t, const struct tune_candidate *c)
     return c == t->now ? "now" : c == t->best ? "recommended" : c == t->other ? "trade-off" : "";
 }
 
-static const char *system_name(const struct tune *t)
-{
-    const struct translation *system = scenario_translation(t->request.scenario);
-    return system != NULL ? system->system->name : "the system";
-}
-
 /* Defaults that `import` or `logs` has guessed are not the user's. */
 static bool is_guessed(const struct tune *t)
 {
@@ -148,7 +142,8 @@ static void write_conditional_keep(const struct tune *t, FILE *out)
                 TIME(tolerance_shortest(now)));
     else
         fprintf(out, "there is never a %s", stall_type_words[tolerance_weakest(now)]);
-    fprintf(out, ": they are far shorter than the defaults of %s.", system_name(t));
+    fprintf(out, ": they are far shorter than the defaults of %s.",
+            settings_owner(t->request.scenario));
     findings_write_unit(out, t->request.findings);
     fprintf(out, " Longer timeouts (%s) would tolerate %s; then ", tune_name(t, t->longer),
             TIME(tolerance_shortest(&t->longer->tolerance)));
@@ -203,7 +198,8 @@ static void write_choice(const struct tune *t, FILE *out)
     const enum stall_type risk = tune_risk(t, best);
     fprintf(out, "Choose %s", tune_name(t, best));
     if (t->reason == REASON_VENDOR)
-        fprintf(out, ", as the documentation of %s recommends for production", system_name(t));
+        fprintf(out, ", as the documentation of %s recommends for production",
+                settings_owner(t->request.scenario));
     fputs(": ", out);
     if (risk == STALL_TYPE_COUNT) {
         write_gain(t, out);
@@ -274,7 +270,7 @@ static void write_limit(const struct tune *t, const struct tune_candidate *longe
         fprintf(out, " If you go further, %s.", wrong.items[0].message);
     else if (s != NULL && times_timeout(s) == most->timeout)
         fprintf(out, " If you go further, nothing changes; `conclave describe %s` says why.",
-                system_name(t));
+                settings_owner(t->request.scenario));
     scenario_free(s);
     diagnostics_clear(&wrong);
     write_keep_alive(longest, out);
@@ -436,9 +432,10 @@ static void write_present(const struct tune *t, FILE *out)
                 TIME(now->year.quiet_seconds));
     if (now->is_short)
         fprintf(out, "%s settings do not follow the documentation of %s: %s.\n", capital_your(t),
-                system_name(t), now->ignored);
+                settings_owner(t->request.scenario), now->ignored);
     if (now->differs != NULL)
-        fprintf(out, "The documentation of %s advises: %s.\n", system_name(t), now->differs);
+        fprintf(out, "The documentation of %s advises: %s.\n", settings_owner(t->request.scenario),
+                now->differs);
     const struct tune_candidate *named = t->other != NULL ? t->other : t->best;
     if (tune_members_differ(t)
         && (named == NULL || fix_changes_value(&named->fix->changes, "cluster.overrides") == NULL))

@@ -109,18 +109,10 @@ const char *tune_value_of(const struct tune_candidate *c, const struct tune_sett
     return changed != NULL ? changed : setting->written;
 }
 
-const struct tune_setting *tune_setting_of(const struct tune *t, const char *key)
-{
-    for (unsigned i = 0; i < t->search->space.setting_count; i++)
-        if (strcmp(t->search->space.settings[i].key, key) == 0)
-            return &t->search->space.settings[i];
-    return NULL;
-}
-
 bool tune_has_other_changes(const struct tune *t, const struct tune_candidate *c)
 {
     for (unsigned i = 0; i < c->fix->changes.count; i++)
-        if (tune_setting_of(t, c->fix->changes.list[i].key) == NULL)
+        if (tune_setting_of(&t->search->space, c->fix->changes.list[i].key) == NULL)
             return true;
     return false;
 }

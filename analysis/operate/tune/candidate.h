@@ -22,8 +22,6 @@ bool tune_retest(struct tune *t, struct tune_candidate *c, struct failure *failu
 bool tune_complete(struct tune *t, struct tune_candidate *c, struct failure *failure);
 
 const char *tune_value_of(const struct tune_candidate *c, const struct tune_setting *setting);
-/* NULL if the key is not one of the settings that `tune` varies. */
-const struct tune_setting *tune_setting_of(const struct tune *t, const char *key);
 bool tune_has_other_changes(const struct tune *t, const struct tune_candidate *c);
 /* In a year of failures and stalls. */
 double tune_time_down(const struct tune_candidate *c);

@@ -78,15 +78,6 @@ static void copy_scenario(struct arena *arena, const struct loaded *loaded, FILE
         }
 }
 
-static bool is_changed(const struct fix_changes *changes, const char *key, size_t length)
-{
-    for (unsigned i = 0; i < changes->count; i++)
-        if (strlen(changes->list[i].key) == length
-            && memcmp(changes->list[i].key, key, length) == 0)
-            return true;
-    return false;
-}
-
 /* What --variant changes. The new variants replace the one that it names. */
 static void write_old_variant(const struct tune_command_request *request,
                               const struct scenario *scenario, const struct fix_changes *changes,
@@ -102,7 +93,7 @@ static void write_old_variant(const struct tune_command_request *request,
             continue;
         for (uint32_t k = 0; k < set->count; k++) {
             const struct yaml *key = set->entries[k].key;
-            if (is_changed(changes, key->text, key->length))
+            if (fix_changes_value(changes, key->text) != NULL)
                 continue;
             fputs("      ", out);
             yaml_write_text(out, key->text);
@@ -115,37 +106,36 @@ static void write_old_variant(const struct tune_command_request *request,
 
 /* A variant with everything that --variant and --set changed, and with the changes. */
 static void write_variant(const char *name, const struct tune_command_request *request,
-                          const struct scenario *scenario, const struct fix_changes *changes,
-                          FILE *out)
+                          const struct tune *t, const struct tune_candidate *c, FILE *out)
 {
+    const struct fix_changes changes = tune_changes_of(t, c);
     const struct text_list *sets = &request->load.set;
     fprintf(out, "  - name: %s\n", name);
-    if (changes->count > 0 || sets->count > 0 || request->load.variant != NULL)
+    if (changes.count > 0 || sets->count > 0 || request->load.variant != NULL)
         fputs("    set:\n", out);
-    write_old_variant(request, scenario, changes, out);
+    write_old_variant(request, t->request.scenario, &changes, out);
     for (unsigned i = 0; i < sets->count; i++) {
         const char *equals = strchr(sets->texts[i], '=');
         sim_assert(equals != NULL);
-        const size_t length = (size_t) (equals - sets->texts[i]);
-        if (!is_changed(changes, sets->texts[i], length))
-            fprintf(out, "      %.*s: %s\n", (int) length, sets->texts[i], equals + 1);
+        const char *key = builder_format(t->request.arena, "%.*s", (int) (equals - sets->texts[i]),
+                                         sets->texts[i]);
+        if (fix_changes_value(&changes, key) == NULL)
+            fprintf(out, "      %s: %s\n", key, equals + 1);
     }
-    for (unsigned i = 0; i < changes->count; i++)
-        fprintf(out, "      %s: %s\n", changes->list[i].key, changes->list[i].value);
+    for (unsigned i = 0; i < changes.count; i++)
+        fprintf(out, "      %s: %s\n", changes.list[i].key, changes.list[i].value);
 }
 
 static void write_variants(const struct tune *t, const struct tune_command_request *request,
-                           const struct scenario *scenario, FILE *out)
+                           FILE *out)
 {
     static const char *const names[] = {"present", "recommended", "trade"};
     const struct tune_candidate *all[] = {t->now, t->best != NULL ? t->best : t->now, t->other};
     fputs("variants: # conclave sweep compares them\n", out);
     if (t->verdict == FIX_CHOOSE && t->reason == REASON_OPTIONS && tune_has_options(&t->request))
         fputs("  # It does not know the options of `tune`, so it can choose otherwise.\n", out);
-    for (unsigned i = 0; i < 3 && all[i] != NULL; i++) {
-        const struct fix_changes changes = tune_changes_of(t, all[i]);
-        write_variant(names[i], request, scenario, &changes, out);
-    }
+    for (unsigned i = 0; i < 3 && all[i] != NULL; i++)
+        write_variant(names[i], request, t, all[i], out);
 }
 
 /* Whether the text is a scenario with the variants. It is not if the original is written in an
@@ -168,7 +158,7 @@ static enum exit_status write_scenario(const struct tune *t,
     struct builder b;
     FILE *out = builder_open(&b, t->request.arena);
     copy_scenario(t->request.arena, loaded, out);
-    write_variants(t, request, t->request.scenario, out);
+    write_variants(t, request, out);
     const char *text = builder_close(&b);
     if (t->request.arena->failed)
         return cli_fail(EXIT_MACHINE, "out of memory");

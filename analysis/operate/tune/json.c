@@ -76,14 +76,6 @@ static void put_values(struct json *j, const struct tune *t, const struct tune_c
                   tune_time_down(c) / 60);
 }
 
-static void put_setting(struct json *j, const char *key, const char *value)
-{
-    json_begin(j, NULL, '{');
-    json_text(j, "key", key);
-    json_text(j, "value", value);
-    json_end(j, '}');
-}
-
 static void put_candidate(struct json *j, const struct tune *t, const struct tune_candidate *c)
 {
     const struct tune_space *space = &t->search->space;
@@ -91,10 +83,11 @@ static void put_candidate(struct json *j, const struct tune *t, const struct tun
     json_begin(j, NULL, '{');
     json_begin(j, "settings", '[');
     for (unsigned i = 0; i < space->setting_count; i++)
-        put_setting(j, space->settings[i].key, tune_value_of(c, &space->settings[i]));
+        override_write_json(
+            j, (struct override){space->settings[i].key, tune_value_of(c, &space->settings[i])});
     for (unsigned i = 0; i < changes->count; i++)
-        if (tune_setting_of(t, changes->list[i].key) == NULL)
-            put_setting(j, changes->list[i].key, changes->list[i].value);
+        if (tune_setting_of(space, changes->list[i].key) == NULL)
+            override_write_json(j, changes->list[i]);
     json_end(j, ']');
     json_bool(j, "now", c == t->now);
     json_bool(j, "recommended", c == t->best);

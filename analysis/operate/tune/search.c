@@ -397,9 +397,9 @@ static void plan_kills(struct tune *t, const struct scenario *s)
                                         away, 2 * away, away, 4 * away, 5 * away, away);
     const char *duration
         = builder_format(t->request.arena, "%s", exact_time(7 * away * SECOND).text);
-    (void) fix_changes_add(&t->kills, (struct override){"faults", faults});
+    fix_changes_set(&t->kills, "faults", faults);
     if (s->duration < 7 * away * SECOND)
-        (void) fix_changes_add(&t->kills, (struct override){"duration", duration});
+        fix_changes_set(&t->kills, "duration", duration);
 }
 
 bool tune_adds_kills(const struct tune *t)

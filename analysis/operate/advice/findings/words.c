@@ -112,8 +112,7 @@ static struct fix_changes causes_of(const struct findings *f, const struct findi
         return *replaced;
     for (unsigned i = 0; key != NULL && i < suspects->count; i++)
         if (strcmp(suspects->list[i].setting.key, key) == 0)
-            (void) fix_changes_add(&causes,
-                                   (struct override){key, suspects->list[i].setting.written});
+            fix_changes_set(&causes, key, suspects->list[i].setting.written);
     return causes;
 }
 
@@ -127,7 +126,7 @@ static void write_causes(FILE *out, const struct fix_changes *causes, bool blame
             fputs(blames_faults ? opening : " The cause is ", out);
         else
             fputs(i + 1 < causes->count ? ", " : " and ", out);
-        fprintf(out, "%s %s", strchr(causes->list[i].key, '.') + 1, causes->list[i].value);
+        fprintf(out, "%s %s", name_in_key(causes->list[i].key), causes->list[i].value);
     }
     fputs(causes->count > 0 ? "." : "", out);
 }

@@ -174,7 +174,7 @@ struct scenario *fix_plan_apply(struct fix_search *search, const struct fix_plan
     if (!plan->is_written)
         writes_add(&changes, c->scenario, plan->interval, &search->arena);
     if (search->request.subject == SUBJECT_CALM && c->scenario->expectation_count > 0)
-        (void) fix_changes_add(&changes, (struct override){"expect", "[]"});
+        fix_changes_set(&changes, "expect", "[]");
     struct scenario *s = change_apply(c->scenario, &changes, &search->arena);
     if (s == NULL)
         return NULL;

@@ -126,14 +126,6 @@ enum range_place range_place_of(const struct timeout_range *range, const struct 
     return RANGE_INSIDE;
 }
 
-static bool is_in(const struct tune_space *space, const struct tune_setting *t)
-{
-    for (unsigned i = 0; space != NULL && i < space->setting_count; i++)
-        if (strcmp(space->settings[i].key, t->key) == 0)
-            return true;
-    return space == NULL;
-}
-
 const struct remedy *range_upper_end(const struct timeout_range *range,
                                      const struct suspects *suspects,
                                      const struct tune_space *space, struct arena *arena)
@@ -142,15 +134,16 @@ const struct remedy *range_upper_end(const struct timeout_range *range,
     for (unsigned i = 0; i < suspects->count; i++) {
         const struct tune_setting *t = &suspects->list[i].setting;
         char value[TUNE_VALUE_MAX];
+        if (space != NULL && tune_setting_of(space, t->key) == NULL)
+            continue;
         /* A heartbeat that is far too short would make the trials of this remedy costly. */
-        if (is_in(space, t) && t->of_default > 0 && t->of_default < FAR_TOO_SHORT)
-            (void) fix_changes_add(&r.changes, (struct override){t->key, t->standard});
-        if (!is_in(space, t) || t->is_size || t->of_default <= range->tolerated
+        if (t->of_default > 0 && t->of_default < FAR_TOO_SHORT)
+            fix_changes_set(&r.changes, t->key, t->standard);
+        if (t->is_size || t->of_default <= range->tolerated
             || !tune_value_times(t, range->tolerated / t->of_default, value))
             continue;
-        (void) fix_changes_add(&r.changes,
-                               (struct override){t->key, builder_format(arena, "%s", value)});
-        (void) fix_changes_add(&r.replaced, (struct override){t->key, t->written});
+        fix_changes_set(&r.changes, t->key, builder_format(arena, "%s", value));
+        fix_changes_set(&r.replaced, t->key, t->written);
     }
     return r.replaced.count > 0 ? remedies_add(&(struct remedies){.arena = arena}, &r) : NULL;
 }

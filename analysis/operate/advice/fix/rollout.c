@@ -108,14 +108,6 @@ static const char *find_meanwhile(const struct writing *w)
     return NULL;
 }
 
-static bool has_line(const struct writing *w, const char *key)
-{
-    for (unsigned i = 0; w->change != NULL && i < w->space->setting_count; i++)
-        if (strcmp(w->space->settings[i].key, key) == 0)
-            return true;
-    return false;
-}
-
 /* The file knows the syntax only for the settings that `tune` varies. Returns "" if that is all. */
 static const char *other_settings(const struct writing *w, const struct remedy *r,
                                   struct arena *arena)
@@ -124,8 +116,9 @@ static const char *other_settings(const struct writing *w, const struct remedy *
     FILE *out = builder_open(&b, arena);
     for (unsigned i = 0, count = 0; r->how == NULL && i < r->changes.count; i++) {
         const struct override *o = &r->changes.list[i];
-        if (fix_changes_value(&r->replaced, o->key) != NULL && !has_line(w, o->key))
-            fprintf(out, "%s `%s` to %s", count++ == 0 ? "set" : ", and", strchr(o->key, '.') + 1,
+        const bool has_line = w->change != NULL && tune_setting_of(w->space, o->key) != NULL;
+        if (fix_changes_value(&r->replaced, o->key) != NULL && !has_line)
+            fprintf(out, "%s `%s` to %s", count++ == 0 ? "set" : ", and", name_in_key(o->key),
                     o->value);
     }
     return builder_close(&b);

@@ -123,8 +123,7 @@ static const char *needed_version(const struct fix *c)
     const struct translation *system = scenario_translation(c->scenario);
     const char *needed = NULL;
     for (unsigned i = 0; system != NULL && i < c->changes.count; i++) {
-        const char *dot = strchr(c->changes.list[i].key, '.');
-        const struct setting *setting = dot != NULL ? setting_called(system, dot + 1) : NULL;
+        const struct setting *setting = setting_called(system, name_in_key(c->changes.list[i].key));
         const char *since = setting != NULL ? yaml_text_of(setting->spec, "since") : NULL;
         const char *known = needed != NULL ? needed : stated_version(c->scenario);
         if (since != NULL && system_compare_versions(known, since) < 0)
@@ -135,27 +134,25 @@ static const char *needed_version(const struct fix *c)
 
 void fix_write_name(FILE *out, const struct fix *c)
 {
-    const struct translation *system = scenario_translation(c->scenario);
-    const char *owner = system != NULL ? system->system->name : c->scenario->algorithm->name;
-    const size_t length = strlen(owner);
     unsigned count = 0;
     for (unsigned i = 0; i < 2 && c->remedies[i] != NULL; i++)
         if (c->remedies[i]->name != NULL)
             fprintf(out, "%s%s", count++ == 0 ? "" : ", ", c->remedies[i]->name);
     for (const struct override *o = c->changes.list; o < c->changes.list + c->changes.count; o++) {
-        const bool is_own = strncmp(o->key, owner, length) == 0 && o->key[length] == '.';
+        const char *name = setting_of_owner(c->scenario, o->key);
         if (is_named(c, o->key))
             continue;
         fputs(count++ == 0 ? "" : ", ", out);
         if (strcmp(o->key, "system") != 0)
-            fprintf(out, "%s ", is_own ? o->key + length + 1 : o->key);
+            fprintf(out, "%s ", name != NULL ? name : o->key);
         fputs(o->value, out);
     }
     if (c->remedies[0] != NULL && c->remedies[0]->is_default
         && c->changes.count == c->remedies[0]->changes.count && !c->is_scaled)
         fputs(c->changes.count == 1 ? ", the default" : ", the defaults", out);
     if (needed_version(c) != NULL && *stated_version(c->scenario) != '\0')
-        fprintf(out, ", after an upgrade to %s %s or later", owner, needed_version(c));
+        fprintf(out, ", after an upgrade to %s %s or later", settings_owner(c->scenario),
+                needed_version(c));
 }
 
 /* ---- Effects --------------------------------------------------------------------------------- */

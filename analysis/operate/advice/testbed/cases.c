@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "analysis/record/phrase_node.h"
 #include "analysis/runner/assumptions.h"
 #include "scenarios/language/systems/translation.h"
 #include "scenarios/language/text/units.h"
@@ -257,10 +258,8 @@ void target_write(FILE *out, const struct scenario *s, struct target target)
         fputs(target.group->name, out);
     else if (target.node == NODE_NONE)
         fputs("store", out);
-    else if (target.node < s->nodes)
-        fprintf(out, "n%u", target.node + 1);
     else
-        fprintf(out, "s%u", target.node - s->nodes + 1);
+        fputs(phrase_node(s, target.node).text, out);
 }
 
 void case_write_targets(FILE *out, const struct scenario *s, const struct failure_case *c)

@@ -140,12 +140,11 @@ void writes_add(struct fix_changes *changes, const struct scenario *scenario, si
     if (scenario->workload.kind != WORKLOAD_OPERATIONS)
         return;
     const char *text = builder_format(arena, "%s", exact_time(interval).text);
-    (void) fix_changes_add(changes, (struct override){"workload.interval", text});
+    fix_changes_set(changes, "workload.interval", text);
     /* A system's file already sets the guard. */
     const bool has_guard = scenario->workload.guard_written || *scenario->system != '\0';
     if (interval != 0 && !has_guard && guard != GUARD_NONE)
-        (void) fix_changes_add(changes,
-                               (struct override){"workload.guard", operation_guard_names[guard]});
+        fix_changes_set(changes, "workload.guard", operation_guard_names[guard]);
 }
 
 /* ---- The testbed ----------------------------------------------------------------------------- */

@@ -81,13 +81,6 @@ struct trial trial_of_leader(const struct testbed *testbed, sim_ns ready, const 
 
 /* ---- The scenario ---------------------------------------------------------------------------- */
 
-static void change_if(struct fix_changes *c, bool needed, const char *key, const char *value)
-{
-    sim_assert(c->count < FIX_CHANGES_MAX);
-    if (needed)
-        (void) fix_changes_add(c, (struct override){key, value});
-}
-
 /* A window can end before the last fault: a replacement adds its new member later, and a cluster
  * can stay down from the planned step on. */
 static sim_ns end_of(const struct testbed *testbed, const struct trial *t)
@@ -113,11 +106,9 @@ static struct fix_changes changes_of(struct arena *arena, const struct testbed *
     struct fix_changes c = {{{"faults", builder_close(&b)}, {"duration", duration}}, 2};
     if (!t->has_own_load)
         writes_add(&c, s, trial_interval(testbed), arena);
-    change_if(&c, t->failure != NULL && t->failure->kind == CASE_REPLACEMENT && s->spares == 0,
-              "cluster.spares", "1");
-    change_if(&c, s->settle > 0, "settle", "0s");
-    change_if(&c, s->chaos.faults > 0, "chaos.faults", "0");
-    change_if(&c, s->hiccup_count > 0, "hiccups", "[]");
+    if (t->failure != NULL && t->failure->kind == CASE_REPLACEMENT && s->spares == 0)
+        fix_changes_set(&c, "cluster.spares", "1");
+    fix_changes_calm(&c, s);
     return c;
 }
 
