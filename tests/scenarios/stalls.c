@@ -132,7 +132,7 @@ static void expect_year_like_plain_run(const char *yaml)
     struct running r;
     struct testbed testbed;
     struct stalls stalls;
-    struct scores year;
+    struct problem_sizes year;
     struct failure failure = {0};
     const double share = (double) run(&r, yaml)->ended_at / 1e9 / YEAR_SECONDS;
     static struct budget budget;
@@ -141,8 +141,8 @@ static void expect_year_like_plain_run(const char *yaml)
               && stalls_open(&stalls, r.scenario));
     cr_assert(
         stalls_year(&stalls, &testbed, (struct stall_sample){1, YEARS_MAX, 4}, &year, &failure));
-    const double changes = share * year.of[SCORE_CHANGES];
-    double lost = share * year.of[SCORE_OUTAGES];
+    const double changes = share * year.of[PROBLEM_LEADER_CHANGES];
+    double lost = share * year.of[PROBLEM_OUTAGE];
     lost += changes * (double) r.scenario->leader_change_cost / 1e9;
     cr_expect_float_eq(changes / running_metric(&r, "elections"), 1, 0.2);
     cr_expect_float_eq(lost / running_metric(&r, "lost_time"), 1, 0.15,

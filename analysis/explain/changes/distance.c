@@ -83,6 +83,19 @@ struct goal_score goals_judge(const struct goal_result *now, const struct goal_r
     return score;
 }
 
+struct problem_sizes problem_sizes_of(const struct problems *runs)
+{
+    const struct problem *of = runs->of;
+    const double count = (double) runs->runs;
+    return (struct problem_sizes){
+        {[PROBLEM_VIOLATION] = (double) of[PROBLEM_VIOLATION].runs / count,
+         [PROBLEM_STAYS_DOWN] = (double) of[PROBLEM_STAYS_DOWN].runs / count,
+         [PROBLEM_SPLIT_BRAIN] = of[PROBLEM_SPLIT_BRAIN].seconds / count,
+         [PROBLEM_LOST_WRITES] = of[PROBLEM_LOST_WRITES].seconds / count,
+         [PROBLEM_OUTAGE] = problems_time_down(runs) / count,
+         [PROBLEM_LEADER_CHANGES] = (double) of[PROBLEM_LEADER_CHANGES].count / count}};
+}
+
 struct goal_score goals_judge_problem(struct problem_effect e)
 {
     struct goal_score score = {.cost = e.has_drawback ? DRAWBACK : 0};

@@ -3,6 +3,7 @@
 #ifndef CONCLAVE_EXPLAIN_CHANGES_DISTANCE_H
 #define CONCLAVE_EXPLAIN_CHANGES_DISTANCE_H
 
+#include "analysis/problems/problems.h"
 #include "scenarios/language/expression/expression.h"
 
 #define DISTANCE_LEAST 0.1    /* of a failure, and of an undecided objective */
@@ -47,6 +48,13 @@ void goal_score_add(struct goal_score *score, unsigned goal, double distance);
  * doubt. A change that leaves nothing to measure misses the goal. */
 struct goal_score goals_judge(const struct goal_result *now, const struct goal_result *changed,
                               unsigned count, bool is_final);
+
+/* Means over some runs. Violations and staying down are shares of the runs, leader changes are a
+ * count, and the others are seconds. PROBLEM_OUTAGE includes staying down. */
+struct problem_sizes {
+    double of[PROBLEM_COUNT];
+};
+struct problem_sizes problem_sizes_of(const struct problems *runs);
 
 /* Two changes are equally good if they differ by at most this share of a problem. */
 #define FIX_EQUAL 0.15

@@ -2,17 +2,23 @@
 
 #include <string.h>
 
-enum fidelity fidelity_of_runs(const struct scenario *scenario,
-                               const struct simulated_problems *runs)
+#include "analysis/explain/changes/distance.h"
+
+enum fidelity fidelity_of_runs(const struct scenario *scenario, const struct problems *runs,
+                               bool stays_down)
 {
+    const struct problem_sizes mean = problem_sizes_of(runs);
+    const struct simulated_problems simulated
+        = {mean.of[PROBLEM_LEADER_CHANGES], mean.of[PROBLEM_OUTAGE], mean.of[PROBLEM_SPLIT_BRAIN],
+           stays_down};
     const struct observed *logs = &scenario_provenance(scenario)->observed;
     if (logs->mistakes.count > 0)
         return FIDELITY_MISCONFIGURED;
     if (logs->failed_failover != NULL)
         return FIDELITY_OTHER_FAILOVER;
-    if (logs->ends_without_leader && !runs->stays_down)
+    if (logs->ends_without_leader && !stays_down)
         return FIDELITY_OTHER_ENDING;
-    return observed_problems_are_missing(logs, runs) ? FIDELITY_OTHER_KINDS : FIDELITY_FULL;
+    return observed_problems_are_missing(logs, &simulated) ? FIDELITY_OTHER_KINDS : FIDELITY_FULL;
 }
 
 bool change_rests_on_guess(const struct scenario *scenario, const struct tune_space *space,

@@ -17,8 +17,8 @@ enum fidelity {
 };
 
 /* Whether the runs have the kinds of problems under `observed:`. Compares no counts. */
-enum fidelity fidelity_of_runs(const struct scenario *scenario,
-                               const struct simulated_problems *runs);
+enum fidelity fidelity_of_runs(const struct scenario *scenario, const struct problems *runs,
+                               bool stays_down);
 
 /* Whether a scenario from logs assumes its timeout or one of the `changed` settings (or NULL); or
  * the change raises timeouts, but the logs may not show the whole fault. Without logs: whether it

@@ -175,11 +175,7 @@ static bool run_for_marks(struct change_table *t)
 static enum change_outcome outcome_of(const struct change_table *t)
 {
     const struct change_sample *s = &t->written.sample;
-    const struct simulated_problems runs
-        = {(double) s->problems.of[PROBLEM_LEADER_CHANGES].count / s->runs,
-           problems_time_down(&s->problems) / s->runs,
-           s->problems.of[PROBLEM_SPLIT_BRAIN].seconds / s->runs, s->ends_down > 0};
-    if (fidelity_of_runs(t->scenario, &runs) != FIDELITY_FULL)
+    if (fidelity_of_runs(t->scenario, &s->problems, s->ends_down > 0) != FIDELITY_FULL)
         return CHANGES_OTHER_INCIDENT;
     return !t->is_for_goals && change_problem_is_rare(t) ? CHANGES_RARE : CHANGES_JUDGED;
 }

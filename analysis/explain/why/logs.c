@@ -1,34 +1,31 @@
 #include "analysis/explain/why/logs.h"
 
-#include "analysis/problems/problems.h"
-#include "analysis/record/observed.h"
+#include "analysis/explain/changes/guards.h"
 #include "analysis/runner/assumptions.h"
 #include "scenarios/language/text/wording.h"
 
 /* What the logs have, and the run lacks; or NULL. */
-static const char *find_lack(const struct run_record *record, const struct observed *logs)
+static const char *find_lack(const struct run_record *record, const struct problems *problems)
 {
-    const struct problems problems = problems_of(record, 0);
-    const struct simulated_problems run
-        = {(double) problems.of[PROBLEM_LEADER_CHANGES].count, problems_time_down(&problems),
-           problems.of[PROBLEM_SPLIT_BRAIN].seconds, problems_end_in_outage(record)};
-    if (logs->failed_failover != NULL)
-        return "the scenario does not model why the failover failed";
-    if (logs->ends_without_leader && !run.stays_down)
-        return "the logs end without a known leader, but the run ends with a leader";
-    if (observed_problems_are_missing(logs, &run))
-        return "the run lacks the logged leader changes, outage or split brain";
-    return logs->unexplained != NULL && problems_worst(&problems) == PROBLEM_COUNT
-               ? "the logs are too short, or have warning signs that no fault models"
-               : NULL;
+    static const char *const lacks[] = {
+        [FIDELITY_OTHER_KINDS] = "the run lacks the logged leader changes, outage or split brain",
+        [FIDELITY_OTHER_ENDING]
+        = "the logs end without a known leader, but the run ends with a leader",
+        [FIDELITY_OTHER_FAILOVER] = "the scenario does not model why the failover failed",
+        [FIDELITY_MISCONFIGURED] = NULL};
+    const struct scenario *s = record->scenario;
+    const enum fidelity found = fidelity_of_runs(s, problems, problems_end_in_outage(record));
+    if (found == FIDELITY_FULL && scenario_provenance(s)->observed.unexplained != NULL
+        && problems_worst(problems) == PROBLEM_COUNT)
+        return "the logs are too short, or have warning signs that no fault models";
+    return lacks[found];
 }
 
 bool why_logs_print(FILE *out, const struct run_record *record)
 {
     const struct scenario *s = record->scenario;
-    const struct observed *logs = &scenario_provenance(s)->observed;
     const struct problems problems = problems_of(record, 0);
-    const char *lack = logs->mistakes.count == 0 ? find_lack(record, logs) : NULL;
+    const char *lack = find_lack(record, &problems);
     const bool has_only_start
         = lack != NULL
           && (record->result.fault_count == 0 || problems_worst(&problems) == PROBLEM_COUNT);

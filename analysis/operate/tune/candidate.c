@@ -119,12 +119,12 @@ bool tune_has_other_changes(const struct tune *t, const struct tune_candidate *c
 
 double tune_time_down(const struct tune_candidate *c)
 {
-    return fmin(c->year.time_down + c->fix->year.of[SCORE_OUTAGES], YEAR_SECONDS);
+    return fmin(c->year.time_down + c->fix->year.of[PROBLEM_OUTAGE], YEAR_SECONDS);
 }
 
 double tune_changes_a_year(const struct tune_candidate *c)
 {
-    return c->year.changes + c->fix->year.of[SCORE_CHANGES];
+    return c->year.changes + c->fix->year.of[PROBLEM_LEADER_CHANGES];
 }
 
 double tune_lost_time(const struct tune *t, const struct tune_candidate *c)

@@ -171,7 +171,6 @@ static void find_warnings(struct findings *f)
 
 bool findings_find(struct findings *f, struct failure *failure)
 {
-    sim_assert(!scenario_draws(f->request.scenario));
     if (!leave_out_invented_faults(f, failure) || !find_problems(f, failure))
         return false;
     /* Instability without faults, or a far too long timeout, would mask the effect of a failure. */

@@ -5,14 +5,6 @@
 
 #define UNTRIED " not validated, because the budget ran out."
 
-static uint32_t problems_in(const struct impact *impact)
-{
-    uint32_t found = 0;
-    for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++)
-        found |= impact->of[kind] > 0 ? PROBLEM_BIT(kind) : 0;
-    return found;
-}
-
 static void write_changes(FILE *out, const struct scenario *scenario, const struct retest *r,
                           bool with_time)
 {
@@ -23,8 +15,7 @@ static void write_changes(FILE *out, const struct scenario *scenario, const stru
                 phrase_count(r->problems.of[PROBLEM_LEADER_CHANGES].runs).text);
         return;
     }
-    fprintf(out, "%s %s%s", fix_number(changes).text,
-            noun_of_changes(scenario, r->impact.reelects).text, changes < 1.05 ? "" : "s");
+    fputs(changes_counted(scenario, changes, r->impact.reelects).text, out);
     if (with_time)
         fprintf(out, " in %s", phrase_time(r->duration).text);
 }
@@ -34,14 +25,14 @@ static void write_changes(FILE *out, const struct scenario *scenario, const stru
 static void write_runs(FILE *out, const struct scenario *scenario, const struct retest *r,
                        const char *runs, uint32_t reported)
 {
-    const uint32_t unreported = problems_in(&r->impact) & ~reported;
+    const uint32_t unreported = impact_problems(&r->impact) & ~reported;
     const bool has_outage = (unreported & PROBLEM_BIT(PROBLEM_OUTAGE)) != 0,
                has_changes = (unreported & PROBLEM_BIT(PROBLEM_LEADER_CHANGES)) != 0;
-    const bool is_left_over = unreported != 0 && (unreported & ~problems_in(&r->before)) == 0;
+    const bool is_left_over = unreported != 0 && (unreported & ~impact_problems(&r->before)) == 0;
     fprintf(out, " %s%s %s%s ", phrase_counted(r->problems.runs, "validation run").text, runs,
             is_left_over ? "still " : "", r->problems.runs == 1 ? "shows" : "show");
     if (unreported == 0)
-        fputs(problems_in(&r->impact) == 0 ? "no problem" : "no other problem", out);
+        fputs(impact_problems(&r->impact) == 0 ? "no problem" : "no other problem", out);
     else if (!has_outage && !has_changes)
         fputs("a severe problem", out);
     if (has_outage)
@@ -75,7 +66,7 @@ static void write_year(FILE *out, const struct fix_search *search, const struct 
 {
     const struct wording *wording = &c->scenario->wording;
     const double *of = c->impact.of;
-    const uint32_t unreported = problems_in(&c->impact) & ~reported;
+    const uint32_t unreported = impact_problems(&c->impact) & ~reported;
     if ((unreported & PROBLEM_BIT(PROBLEM_OUTAGE)) != 0)
         wording_print(out, wording,
                       search->plan.interval > 0 ? " The %s still block writes for %s."
@@ -85,7 +76,7 @@ static void write_year(FILE *out, const struct fix_search *search, const struct 
         && of[PROBLEM_LEADER_CHANGES] >= 1.5)
         fprintf(out, " %s %ss a year remain.", fix_number(of[PROBLEM_LEADER_CHANGES]).text,
                 noun_of_promotions(c->scenario));
-    if ((problems_in(&c->last.own->impact) & SEVERE_PROBLEMS) != 0)
+    if ((impact_problems(&c->last.own->impact) & SEVERE_PROBLEMS) != 0)
         write_runs(out, c->scenario, c->last.own, "", ~SEVERE_PROBLEMS);
 }
 

@@ -1,5 +1,4 @@
 /* What the runs of a scenario, or of its calm cluster, have shown. */
-#include <math.h>
 
 #include "analysis/operate/advice/findings/words.h"
 #include "analysis/problems/words.h"
@@ -65,17 +64,15 @@ void blame_write_repairs(FILE *out, const struct fix_search *search)
 static void write_overlap(FILE *out, const struct fix_search *search)
 {
     const struct scenario *s = search->request.scenario;
+    const struct restart_overlap *o = &search->overlap;
     /* Logs show that members were down, but not that somebody restarted them. */
-    if (search->overlap.at > 0 && scenario_provenance(s)->observed.has_changes)
-        fprintf(out, "Two members are down at once: %s goes down at %s, before %s is back. ",
-                phrase_node(s, search->overlap.second).text, phrase_time(search->overlap.at).text,
-                phrase_node(s, search->overlap.first).text);
-    else if (search->overlap.at > 0)
-        fprintf(out,
-                "The restarts overlap: %s goes down at %s, before %s is back. Restart one member "
-                "at a time, and wait until it has rejoined. ",
-                phrase_node(s, search->overlap.second).text, phrase_time(search->overlap.at).text,
-                phrase_node(s, search->overlap.first).text);
+    const bool is_from_logs = scenario_provenance(s)->observed.has_changes;
+    if (o->at > 0)
+        fprintf(
+            out, "%s: %s goes down at %s, before %s is back. %s",
+            is_from_logs ? "Two members are down at once" : "The restarts overlap",
+            phrase_node(s, o->second).text, phrase_time(o->at).text, phrase_node(s, o->first).text,
+            is_from_logs ? "" : "Restart one member at a time, and wait until it has rejoined. ");
 }
 
 /* ---- Problems -------------------------------------------------------------------------------- */
@@ -142,9 +139,7 @@ static void write_availability(FILE *out, const struct fix_search *search)
                 phrase_count(now->problems.of[PROBLEM_LEADER_CHANGES].runs).text,
                 phrase_counted(now->problems.runs, "run").text);
     else if (changes > 0)
-        fprintf(out, "%s %s%s", fix_number(changes).text,
-                noun_of_changes(now->scenario, now->impact.reelects).text,
-                fabs(changes - 1) < 0.05 ? "" : "s");
+        fputs(changes_counted(now->scenario, changes, now->impact.reelects).text, out);
     if (changes >= duration && !search->plan.as_year)
         fprintf(out, " (%s a second)", fix_number(changes / duration).text);
     if (outage > 0 || changes == 0)

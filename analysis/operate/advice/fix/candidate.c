@@ -127,16 +127,6 @@ void fix_add_remedies(const struct fix_search *search, struct search *rows, enum
             search_add_move(rows, r);
 }
 
-void fix_close_list(struct fix *first)
-{
-    for (struct fix *c = first; c != NULL; c = c->next) {
-        testbed_close(&c->testbed);
-        for (unsigned load = 0; load < LOAD_COUNT; load++)
-            scenario_free(c->samples[load].scenario);
-        scenario_free(c->scenario);
-    }
-}
-
 bool fix_grows(const struct fix *fix)
 {
     return fix->moves != NULL && fix->moves->kind == REMEDY_GROWS;
@@ -156,11 +146,6 @@ bool fix_allows_split_brain(const struct fix_search *search, const struct fix *c
     const enum leader_need was = needs_of(search->request.scenario).what;
     const bool had_quorum = was != NEEDS_NOBODY && was != NEEDS_STORE;
     return had_quorum && needs_of(c->scenario).what == NEEDS_NOBODY;
-}
-
-bool fix_weakens(const struct fix *fix)
-{
-    return fix->moves != NULL && fix->moves->kind == REMEDY_WEAKENS;
 }
 
 const struct fix_changes *fix_causes(const struct fix *fix)
@@ -239,17 +224,12 @@ static bool knows_more(const struct crash *a, const struct crash *b)
     return a->problems.runs > b->problems.runs;
 }
 
-/* The largest sample for these changes; `own` if none is larger, or if `all` is NULL. */
-static const struct crash *crashes_best(const struct crashes *all,
-                                        const struct fix_changes *changes, const struct crash *own)
-{
-    for (const struct crashes_entry *e = all != NULL ? all->first : NULL; e != NULL; e = e->next)
-        if (fix_changes_are_equal(e->changes, changes) && knows_more(e->sample, own))
-            own = e->sample;
-    return own;
-}
-
 const struct crash *fix_crash(const struct fix_search *search, const struct fix *c)
 {
-    return crashes_best(search->request.crashes, &c->changes, &c->crash);
+    const struct crashes *all = search->request.crashes;
+    const struct crash *best = &c->crash;
+    for (const struct crashes_entry *e = all != NULL ? all->first : NULL; e != NULL; e = e->next)
+        if (fix_changes_are_equal(e->changes, &c->changes) && knows_more(e->sample, best))
+            best = e->sample;
+    return best;
 }

@@ -23,12 +23,11 @@ static double size_of(const struct impact *impact, const struct weights *weights
     return impact->of[kind];
 }
 
-static uint32_t problems_in(const struct impact *impact, const struct weights *weights)
+uint32_t impact_problems(const struct impact *impact)
 {
     uint32_t found = 0;
     for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++)
-        if (size_of(impact, weights, kind) > 0)
-            found |= PROBLEM_BIT(kind);
+        found |= impact->of[kind] > 0 ? PROBLEM_BIT(kind) : 0;
     return found;
 }
 
@@ -45,7 +44,7 @@ static bool has_long_outages(const struct impact *impact, const struct weights *
 uint32_t impact_abnormal(const struct impact *impact, const struct weights *weights)
 {
     const double expected = impact->of[PROBLEM_LEADER_CHANGES] - impact->spurious;
-    uint32_t found = problems_in(impact, weights) & SEVERE_PROBLEMS;
+    uint32_t found = impact_problems(impact) & SEVERE_PROBLEMS;
     if (has_long_outages(impact, weights))
         found |= PROBLEM_BIT(PROBLEM_OUTAGE);
     if (impact->spurious > CHANCE_CHANGES * fmin(weights->faults, fmax(expected, 1)))
@@ -55,7 +54,9 @@ uint32_t impact_abnormal(const struct impact *impact, const struct weights *weig
 
 uint32_t impact_abnormal_problems(const struct impact *impact, const struct weights *weights)
 {
-    const uint32_t found = problems_in(impact, weights);
+    uint32_t found = impact_problems(impact);
+    if (size_of(impact, weights, PROBLEM_LEADER_CHANGES) == 0)
+        found &= ~PROBLEM_BIT(PROBLEM_LEADER_CHANGES);
     if (weights->only != 0)
         return found & weights->only;
     if ((found & SEVERE_PROBLEMS) != 0)

@@ -6,7 +6,6 @@
 
 #include "analysis/explain/changes/distance.h"
 #include "analysis/explain/changes/remedies.h"
-#include "analysis/problems/problems.h"
 
 /* X(NAME, key in JSON) */
 #define FIX_VERDICTS(X)                                                                            \
@@ -23,11 +22,9 @@ extern const char *const fix_verdict_keys[FIX_VERDICT_COUNT];
 
 /* The measured problems of one set of settings. */
 struct impact {
-    /* Means over the runs. Violations and staying down are shares of the runs, leader changes are a
-     * count, and the others are seconds. PROBLEM_OUTAGE includes staying down. */
-    double of[PROBLEM_COUNT];
-    double spurious;  /* leader changes that no fault explains; see runs.c */
-    double longest;   /* outage of a run */
+    double of[PROBLEM_COUNT]; /* see struct problem_sizes */
+    double spurious;          /* leader changes that no fault explains; see runs.c */
+    double longest;           /* outage of a run */
     double overlaps;  /* share of the runs in which overlapping restarts stopped the cluster */
     double timeout;   /* see times_timeout() */
     double late;      /* share of the runs that met a fault without a leader, or outlasted one */
@@ -84,6 +81,8 @@ struct evaluation {
     double gain;      /* in lost time, including the failovers of `crashes` */
 };
 
+/* PROBLEM_BIT() of each problem that it has. */
+uint32_t impact_problems(const struct impact *impact);
 /* The problems that are not normal: severe ones, spurious leader changes, and outages that are
  * clearly longer than a failover for each fault. */
 uint32_t impact_abnormal(const struct impact *impact, const struct weights *weights);

@@ -12,15 +12,6 @@ static const struct observed *logs_of(const struct fix_search *search)
     return &scenario_provenance(search->request.scenario)->observed;
 }
 
-static enum fidelity compare_kinds(const struct fix_search *search)
-{
-    const double *now = search->present->impact.of;
-    const struct simulated_problems runs
-        = {now[PROBLEM_LEADER_CHANGES], now[PROBLEM_OUTAGE], now[PROBLEM_SPLIT_BRAIN],
-           problems_have(&search->present->problems, PROBLEM_STAYS_DOWN)};
-    return fidelity_of_runs(search->request.scenario, &runs);
-}
-
 bool fidelity_lacks_settings(const struct fix_search *search, const struct fix *c)
 {
     if (search->request.min_tolerance != 0 || search->request.subject != SUBJECT_SCENARIO)
@@ -37,12 +28,14 @@ enum fidelity fidelity_of(const struct fix_search *search)
         return FIDELITY_MISCONFIGURED;
     if (search->request.subject != SUBJECT_SCENARIO || !search->is_measured)
         return FIDELITY_FULL;
-    const enum fidelity kinds = compare_kinds(search);
+    const struct problems *runs = &search->present->problems; /* the impact can be of a year */
+    const enum fidelity kinds
+        = fidelity_of_runs(search->request.scenario, runs, problems_have(runs, PROBLEM_STAYS_DOWN));
     if (kinds != FIDELITY_FULL)
         return kinds;
     if (fidelity_lacks_settings(search, search->withheld))
         return FIDELITY_ASSUMED;
-    const double changes = search->present->impact.of[PROBLEM_LEADER_CHANGES], seen = logs->changes;
+    const double changes = problem_sizes_of(runs).of[PROBLEM_LEADER_CHANGES], seen = logs->changes;
     return logs->has_changes
                    && (changes < seen / OBSERVED_FACTOR || changes > OBSERVED_FACTOR * seen + 1)
                ? FIDELITY_OTHER_COUNTS
@@ -53,12 +46,11 @@ static void write_differences(FILE *out, const struct fix_search *search)
 {
     const struct wording *words = &search->request.scenario->wording;
     const struct observed *logs = logs_of(search);
-    const double *now = search->present->impact.of;
-    const struct phrase changes = fix_number(now[PROBLEM_LEADER_CHANGES]);
-    fprintf(out, "%s %s%s", changes.text,
-            noun_of_changes(search->request.scenario, search->present->impact.reelects).text,
-            strcmp(changes.text, "1") != 0 ? "s" : "");
-    if (strcmp(changes.text, fix_number(logs->changes).text) != 0)
+    const struct problem_sizes mean = problem_sizes_of(&search->present->problems);
+    const double *now = mean.of, changes = now[PROBLEM_LEADER_CHANGES];
+    fputs(changes_counted(search->request.scenario, changes, search->present->impact.reelects).text,
+          out);
+    if (strcmp(fix_number(changes).text, fix_number(logs->changes).text) != 0)
         fprintf(out, " instead of %u", logs->changes);
     if (logs->no_leader > 0)
         wording_print(out, words, "; %s without a leader instead of %s or more",

@@ -1,6 +1,7 @@
 #include "analysis/operate/advice/fix/measure.h"
 
 #include <math.h>
+#include <string.h>
 
 #include "analysis/operate/advice/fix/retest.h"
 #include "analysis/operate/advice/fix/runs.h"
@@ -30,24 +31,8 @@ static struct fix_plan *plan_of(struct fix_search *search, unsigned load)
 static bool run_candidate(struct fix_search *search, struct fix *c, unsigned load, unsigned count,
                           uint64_t budget, struct failure *failure)
 {
-    struct fix_sample *sample = &c->samples[load];
-    struct fix_plan *plan = plan_of(search, load);
-    const bool is_probe = plan->seeds == 0 && search->request.subject != SUBJECT_TRIAL;
-    if (sample->runs == NULL)
-        sample->runs = arena_array(&search->arena, SEEDS_MAX, sizeof *sample->runs);
-    if (sample->scenario == NULL)
-        sample->scenario = fix_plan_apply(search, plan, c, 1);
-    if (sample->runs == NULL || sample->scenario == NULL)
-        return failure_set(failure, "out of memory");
-    struct fix_runs all = {sample->runs, .count = sample->count};
-    const bool good
-        = fix_run_seeds(search, sample->scenario, &all, count, budget, is_probe, failure);
-    sample->count = all.count;
-    if (all.cut_at > 0) {
-        plan->duration = sample->scenario->duration = all.cut_at;
-        plan->is_truncated = true;
-    }
-    return good;
+    return fix_run_seeds(search, fix_plan_apply(search, plan_of(search, load), c, 1),
+                         &c->samples[load], count, budget, failure);
 }
 
 /* ---- Failovers ------------------------------------------------------------------------------- */
@@ -140,12 +125,9 @@ bool fix_take_year(struct fix_search *search, struct fix *c, bool retests, struc
 {
     if (!(retests ? fix_retest_year : fix_weigh_year)(search, c, failure))
         return false;
-    c->impact.of[PROBLEM_VIOLATION] = c->year.of[SCORE_BROKEN];
+    memcpy(c->impact.of, c->year.of, sizeof c->impact.of);
     c->impact.of[PROBLEM_STAYS_DOWN] = !c->testbed.elects;
-    c->impact.of[PROBLEM_SPLIT_BRAIN] = c->year.of[SCORE_SPLIT_BRAIN];
-    c->impact.of[PROBLEM_LOST_WRITES] = c->year.of[SCORE_LOST_WRITES];
-    c->impact.of[PROBLEM_OUTAGE] = c->year.of[SCORE_OUTAGES];
-    c->impact.of[PROBLEM_LEADER_CHANGES] = c->impact.spurious = c->year.of[SCORE_CHANGES];
+    c->impact.spurious = c->year.of[PROBLEM_LEADER_CHANGES];
     c->impact.reelects = true;
     return true;
 }
@@ -175,11 +157,11 @@ static unsigned few_seeds(const struct fix_plan *plan)
 
 /* Compares runs with the same seeds of the present settings. *shown: those have the problem. */
 static struct evaluation evaluate_first(const struct fix_search *search, const struct fix *c,
-                                        const struct fix_run *runs, unsigned count, bool *shown)
+                                        const struct fix_sample *runs, unsigned count, bool *shown)
 {
     const struct fix *present = search->present;
     struct impact before = present->impact, after = present->impact;
-    (void) fix_sum_runs(search, present, present->samples[LOAD_WORSE].runs, count, &before);
+    (void) fix_sum_runs(search, present, &present->samples[LOAD_WORSE], count, &before);
     const struct problems problems = fix_sum_runs(search, c, runs, count, &after);
     *shown = impact_abnormal_problems(&before, &search->weights)
              == impact_abnormal_problems(&present->impact, &search->weights);
@@ -198,7 +180,7 @@ static bool evaluate_other_load(struct fix_search *search, struct fix *c, struct
         return false;
     c->other_impact = c->impact;
     const struct problems problems
-        = fix_sum_runs(search, c, c->samples[LOAD_OTHER].runs, count, &c->other_impact);
+        = fix_sum_runs(search, c, &c->samples[LOAD_OTHER], count, &c->other_impact);
     weights.abnormal = impact_abnormal(before, &weights);
     const struct evaluation other
         = fix_evaluate_runs(search, c, &problems, *before, c->other_impact, &weights);
@@ -255,7 +237,7 @@ bool fix_examine(struct fix_search *search, struct fix *c, bool screens, struct 
         bool shown;
         if (!run_candidate(search, c, LOAD_WORSE, few_seeds(&search->plan), 0, failure))
             return false;
-        c->evaluation = evaluate_first(search, c, sample->runs, few_seeds(&search->plan), &shown);
+        c->evaluation = evaluate_first(search, c, sample, few_seeds(&search->plan), &shown);
         if (shown && c->evaluation.left >= 1 - FIX_EQUAL)
             return true;
     }
@@ -263,7 +245,7 @@ bool fix_examine(struct fix_search *search, struct fix *c, bool screens, struct 
                 : !fix_take_year(search, c, search->retests_years, failure))
         return false;
     if (by_runs)
-        c->problems = fix_sum_runs(search, c, sample->runs, sample->count, &c->impact);
+        c->problems = fix_sum_runs(search, c, sample, sample->count, &c->impact);
     else
         c->impact.late = present->impact.late;
     if (!c->has_failovers)
@@ -287,15 +269,12 @@ bool fix_try_altered(struct fix_search *search, const struct fix *c, struct scen
                      struct evaluation *evaluation, struct failure *failure)
 {
     const unsigned count = (few_seeds(&search->plan) + search->plan.seeds) / 2;
-    struct fix_runs all = {.runs = arena_array(&search->arena, count, sizeof *all.runs)};
+    struct fix_sample sample = {0};
     bool shown;
-    const bool good = altered == NULL || search->arena.failed
-                          ? failure_set(failure, "out of memory")
-                          : fix_run_seeds(search, altered, &all, count, 0, false, failure);
-    if (good)
-        *evaluation = evaluate_first(search, c, all.runs, count, &shown);
-    scenario_free(altered);
-    return good;
+    if (!fix_run_seeds(search, altered, &sample, count, 0, failure))
+        return false;
+    *evaluation = evaluate_first(search, c, &sample, count, &shown);
+    return true;
 }
 
 /* ---- The present settings -------------------------------------------------------------------- */
@@ -344,14 +323,15 @@ static bool run_present(struct fix_search *search, unsigned load, struct impact 
     const uint64_t share = search->request.budget / SHARES, before = search->events;
     if (!run_candidate(search, c, load, 1, 0, failure))
         return false;
-    plan->seeds = 1;
+    plan->is_truncated = sample->cut_at > 0;
+    plan->duration = plan->is_truncated ? sample->cut_at : plan->duration;
     const uint64_t first = search->events - before;
     if (first < share && !run_candidate(search, c, load, SEEDS, share - first, failure))
         return false;
-    const struct problems problems = fix_sum_runs(search, c, sample->runs, sample->count, impact);
+    const struct problems problems = fix_sum_runs(search, c, sample, sample->count, impact);
     if (is_rare(&problems) && !run_candidate(search, c, load, SEEDS_MAX, share, failure))
         return false;
-    (void) fix_sum_runs(search, c, sample->runs, sample->count, impact);
+    (void) fix_sum_runs(search, c, sample, sample->count, impact);
     plan->seeds = sample->count;
     plan->events = search->events - before;
     return true;
@@ -403,7 +383,7 @@ bool fix_measure_present(struct fix_search *search, struct failure *failure)
         return false;
     if (has_other_load && other_load_is_worse(search))
         swap_loads(search);
-    c->problems = fix_sum_runs(search, c, sample->runs, sample->count, &c->impact);
+    c->problems = fix_sum_runs(search, c, sample, sample->count, &c->impact);
     set_weights(search);
     if (search->request.subject != SUBJECT_TRIAL)
         search->weights.abnormal = impact_abnormal(&c->impact, &search->weights);

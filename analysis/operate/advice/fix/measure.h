@@ -30,7 +30,6 @@ void fix_add_remedies(const struct fix_search *search, struct search *rows, enum
                       uint32_t problems);
 /* Adds ever longer timeouts, up to the end of the sensible range or of --vary. */
 void fix_add_timeouts(struct fix_search *search, struct search *rows);
-void fix_close_list(struct fix *first);
 bool fix_open_testbed(struct fix_search *search, struct fix *c, struct failure *failure);
 
 /* ---- measure.c */

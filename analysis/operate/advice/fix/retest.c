@@ -75,30 +75,23 @@ static bool run(struct fix_search *search, struct fix *c, enum retest_kind kind,
     if (r->has_run)
         return true;
     const struct fix_plan plan = plan_of(search, kind);
-    const unsigned count = seeds_of(search, kind);
-    struct fix_runs all
-        = {arena_array(&search->arena, count, sizeof *all.runs), .skipped = RETEST_SKIPPED_SEEDS};
+    struct fix_sample sample = {.skipped = RETEST_SKIPPED_SEEDS};
     struct scenario *s = fix_plan_apply(search, &plan, c, 1);
-    if (s != NULL && kind == RETEST_STALLS)
+    if (s == NULL)
+        return failure_set(failure, "out of memory");
+    if (kind == RETEST_STALLS)
         keep_only_stalls(s, &search->arena);
+    *r = (struct retest){true, .duration = s->duration, .has_faults = has_any_fault(s),
+                         .impact = c->has_failovers ? c->impact : search->present->impact};
     const uint64_t events = search->events, kept = budget->kept;
     budget->kept = 0;
-    const bool good = s == NULL || search->arena.failed
-                          ? failure_set(failure, "out of memory")
-                          : fix_run_seeds(search, s, &all, count, search->request.budget / SHARES,
-                                          false, failure);
+    r->is_tried = fix_run_seeds(search, s, &sample, seeds_of(search, kind),
+                                search->request.budget / SHARES, failure);
     budget->kept = kept;
     search->events = events; /* the search has a limit of its own */
-    *r = (struct retest){.has_run = true,
-                         .is_tried = good,
-                         .impact = c->has_failovers ? c->impact : search->present->impact};
-    if (good) {
-        r->duration = s->duration;
-        r->has_faults = has_any_fault(s);
-        r->problems = fix_sum_all_runs(search, c, &all, &r->impact);
-    }
-    scenario_free(s);
-    return budget_optional(budget, PART_RETEST, good, failure);
+    if (r->is_tried)
+        r->problems = fix_sum_runs(search, c, &sample, sample.count, &r->impact);
+    return budget_optional(budget, PART_RETEST, r->is_tried, failure);
 }
 
 /* ---- A year ---------------------------------------------------------------------------------- */
@@ -126,24 +119,18 @@ bool fix_retest_year(struct fix_search *search, struct fix *c, struct failure *f
     if (r->is_tried) {
         const double years = (double) r->problems.runs * (double) r->duration / 1e9 / YEAR_SECONDS;
         double *of = c->year.of;
-        const double changes = of[SCORE_CHANGES], outages = of[SCORE_OUTAGES];
-        of[SCORE_CHANGES] = retest_changes_a_year(of[SCORE_CHANGES], &r->problems, years);
-        of[SCORE_OUTAGES] = retest_outages_a_year(of[SCORE_OUTAGES], &r->problems, years,
-                                                  has_rare_lengths(&search->stalls));
-        search->retests_years |= of[SCORE_CHANGES] != changes || of[SCORE_OUTAGES] != outages;
+        const double changes = of[PROBLEM_LEADER_CHANGES], outages = of[PROBLEM_OUTAGE];
+        of[PROBLEM_LEADER_CHANGES]
+            = retest_changes_a_year(of[PROBLEM_LEADER_CHANGES], &r->problems, years);
+        of[PROBLEM_OUTAGE] = retest_outages_a_year(of[PROBLEM_OUTAGE], &r->problems, years,
+                                                   has_rare_lengths(&search->stalls));
+        search->retests_years
+            |= of[PROBLEM_LEADER_CHANGES] != changes || of[PROBLEM_OUTAGE] != outages;
     }
     return true;
 }
 
 /* ---- The comparison -------------------------------------------------------------------------- */
-
-static struct weights weights_of(const struct fix_search *search)
-{
-    struct weights weights = search->weights;
-    if (search->lesser != 0)
-        weights.only = search->lesser;
-    return weights;
-}
 
 /* A fix need not remove unrelated problems, but it must end a storm completely. A problem that a
  * blamed fault still causes is never normal, because the user can remove that fault. */
@@ -165,7 +152,8 @@ static void compare(const struct fix_search *search, struct fix *c, enum retest_
                     struct impact before)
 {
     struct retest *r = &c->retests[kind];
-    const struct weights weights = weights_of(search);
+    struct weights weights = search->weights;
+    weights.only = search->lesser != 0 ? search->lesser : weights.only;
     const bool by_year = search->plan.as_year && c->has_year;
     const struct impact was = by_year ? search->present->impact : before;
     const struct evaluation v = fix_evaluate_runs(search, c, &r->problems, was,
@@ -194,7 +182,7 @@ bool fix_retest(struct fix_search *search, struct fix *c, enum retest_kind kind,
         return true;
     if (kind == RETEST_PLANNED) {
         before = present->impact;
-        (void) fix_sum_runs(search, present, sample->runs, sample->count, &before);
+        (void) fix_sum_runs(search, present, sample, sample->count, &before);
     }
     compare(search, c, kind, before);
     const bool is_meant_to_help = !search->plan.as_year && (c->is_fix || search->weights.is_trial);

@@ -15,7 +15,7 @@ enum retest_kind {
 /* One scenario with some changes, and new seeds. */
 struct retest {
     bool has_run;
-    bool is_tried;   /* false: the budget has ended, and all that follows is zero */
+    bool is_tried;   /* false: the budget has ended, and there are no results */
     sim_ns duration; /* of a run */
     bool has_faults;
     struct problems problems;

@@ -1,7 +1,10 @@
 #include "analysis/operate/advice/fix/runs.h"
 
 #include <math.h>
+#include <string.h>
 
+#include "analysis/base/array.h"
+#include "analysis/base/builder.h"
 #include "analysis/explain/election/cause.h"
 #include "analysis/operate/advice/fix/measure.h"
 #include "sim/cluster/times.h"
@@ -116,67 +119,81 @@ static struct problems problems_after_start(const struct run_record *record, sim
     return later;
 }
 
+struct collector {
+    struct fix_search *search;
+    struct fix_sample *sample;
+    sim_ns settled; /* the start is over */
+    sim_ns setup;   /* of a trial */
+};
+
 static bool collect(void *context, const struct run_record *record)
 {
-    struct fix_runs *all = context;
+    const struct collector *all = context;
+    const struct timeout_range *range = &all->search->range;
     const struct run_result *r = &record->result;
     const struct scenario *s = record->scenario;
-    struct fix_run *run = &all->runs[all->count++];
     sim_ns first = r->fault_count > 0 ? r->faults[0].begin : r->ended_at;
     const sim_ns started = first < all->settled ? first : all->settled;
     const sim_ns from = all->setup > started ? all->setup : started;
-    *run = (struct fix_run){
-        problems_after_start(record, from), NODE_NONE,
-        .faults = r->fault_count,           .harmless = r->harmless.count,
-        .measured = r->ended_at - from,     .overlap = restart_overlap_of(record)};
-    const uint64_t changes = run->problems.of[PROBLEM_LEADER_CHANGES].count;
-    const uint32_t expected = expected_leader_changes(record, all->longest_timeout);
-    run->spurious = changes > expected ? (uint32_t) (changes - expected) : 0;
+    struct fix_run run
+        = {problems_after_start(record, from), NODE_NONE,
+           .faults = r->fault_count,           .harmless = r->harmless.count,
+           .measured = r->ended_at - from,     .overlap = restart_overlap_of(record)};
+    const uint64_t changes = run.problems.of[PROBLEM_LEADER_CHANGES].count;
+    const uint32_t expected
+        = expected_leader_changes(record, (sim_ns) (range->longest * range->standard));
+    run.spurious = changes > expected ? (uint32_t) (changes - expected) : 0;
     for (uint32_t i = 0; i < r->leadership_count && r->leaderships[i].begin <= first; i++)
-        run->leader = r->leaderships[i].node;
+        run.leader = r->leaderships[i].node;
     first = r->ended_at;
     for (uint32_t i = r->fault_count; i-- > 0;)
         if (r->faults[i].spec < s->fault_count + s->chaos.faults)
             first = r->faults[i].begin;
     if (r->fault_count > 0 && r->faults[r->fault_count - 1].end >= r->ended_at)
-        run->open_for = r->ended_at - r->faults[r->fault_count - 1].begin;
-    run->late = r->outage_count > 0 && (r->outages[0].open || r->outages[0].end > first);
+        run.open_for = r->ended_at - r->faults[r->fault_count - 1].begin;
+    run.late = r->outage_count > 0 && (r->outages[0].open || r->outages[0].end > first);
     for (uint32_t i = 0; i < s->expectation_count && i < 64; i++)
         if (!s->expectations[i].sometimes && record->expectations[i].truth == TRUTH_FALSE)
-            run->failed |= UINT64_C(1) << i;
+            run.failed |= UINT64_C(1) << i;
     if (!run_record_is_complete(record))
-        all->cut_at = r->ended_at;
-    return true;
+        all->sample->cut_at = r->ended_at;
+    return ARRAY_APPEND(&all->search->arena, all->sample->runs, all->sample->count, run);
 }
 
-bool fix_run_seeds(struct fix_search *search, const struct scenario *s, struct fix_runs *all,
-                   unsigned count, uint64_t budget, bool is_probe, struct failure *failure)
+bool fix_run_seeds(struct fix_search *search, struct scenario *s, struct fix_sample *sample,
+                   unsigned count, uint64_t budget, struct failure *failure)
 {
     const struct fix_request *r = &search->request;
     const struct testbed *start = &search->present->testbed;
-    const double slower = (double) times_timeout(s) / (double) start->timeout;
+    const bool is_trial = r->subject == SUBJECT_TRIAL;
+    const bool is_probe = !search->is_measured && sample->count == 0 && !is_trial;
     const sim_ns calm = 0; /* selects the default */
-    if (count <= all->count)
-        return true;
+    if (s == NULL)
+        return failure_set(failure, "out of memory");
+    const uint64_t seed = (r->seed != 0 ? r->seed : s->seed) + sample->skipped + sample->count;
     struct batch batch
         = {s,
-           {(r->seed != 0 ? r->seed : s->seed) + all->skipped + all->count, count - all->count},
+           {seed, count - sample->count},
            .jobs = r->jobs,
            .events_max = is_probe ? budget_events_max(search->budget) / PROBE_SHARES : 0,
            .budget = budget,
-           .finds_prognoses = r->subject != SUBJECT_TRIAL,
-           .calm = r->subject == SUBJECT_TRIAL ? &calm : NULL};
-    all->settled = (sim_ns) fmin(2 * slower * (double) start->settled, (double) s->duration / 2);
+           .finds_prognoses = !is_trial,
+           .calm = is_trial ? &calm : NULL};
+    const double slower = (double) times_timeout(s) / (double) start->timeout,
+                 duration = (double) s->duration;
+    struct collector all
+        = {search, sample, (sim_ns) fmin(2 * slower * (double) start->settled, duration / 2),
+           (sim_ns) ((double) r->setup * duration / (double) r->scenario->duration)};
     /* In a short scenario, the start can take more than half of the run. */
-    if (slower == 1 && all->settled < start->settled)
-        all->settled = start->settled;
-    all->setup
-        = (sim_ns) ((double) r->setup * (double) s->duration / (double) r->scenario->duration);
-    all->longest_timeout = (sim_ns) (search->range.longest * search->range.standard);
-    const bool good = budget_run(search->budget, &batch, collect, all, failure);
+    if (slower == 1 && all.settled < start->settled)
+        all.settled = start->settled;
+    const bool good
+        = arena_check(&search->arena, failure)
+          && (count <= sample->count || budget_run(search->budget, &batch, collect, &all, failure));
     search->events += batch.events;
     search->runs += batch.runs;
-    return good;
+    scenario_free(s);
+    return good && arena_check(&search->arena, failure);
 }
 
 /* ---- Impacts --------------------------------------------------------------------------------- */
@@ -206,35 +223,24 @@ static bool outlasts(const struct fix *c, const struct fix_run *run)
            && run->open_for < 2 * times_timeout(c->scenario);
 }
 
-static void fill_impact(const struct fix_search *search, const struct problems *h,
-                        struct impact *impact)
+/* Without majority writes, any failover can lose the one write that is in flight. */
+static bool loses_only_last_write(const struct fix_search *search, const struct problems *sum)
 {
-    const double runs = (double) h->runs;
-    const struct problem *lost = &h->of[PROBLEM_LOST_WRITES];
-    /* Without majority writes, any failover can lose the one write that is in flight. */
-    const bool in_flight = lost->by_design && 2 * lost->runs < h->runs
-                           && lost->longest < 1.5
-                                                  * (double) (search->plan.interval > 0
-                                                                  ? search->plan.interval
-                                                                  : search->other_plan.interval)
-                                                  / 1e9;
-    impact->of[PROBLEM_VIOLATION] = (double) h->of[PROBLEM_VIOLATION].runs / runs;
-    impact->of[PROBLEM_STAYS_DOWN] = (double) h->of[PROBLEM_STAYS_DOWN].runs / runs;
-    impact->of[PROBLEM_SPLIT_BRAIN] = h->of[PROBLEM_SPLIT_BRAIN].seconds / runs;
-    impact->of[PROBLEM_LOST_WRITES] = in_flight ? 0 : lost->seconds / runs;
-    impact->of[PROBLEM_OUTAGE] = problems_time_down(h) / runs;
-    impact->of[PROBLEM_LEADER_CHANGES] = (double) h->of[PROBLEM_LEADER_CHANGES].count / runs;
-    impact->reelects = h->of[PROBLEM_LEADER_CHANGES].same_leader > 0;
+    const struct problem *lost = &sum->of[PROBLEM_LOST_WRITES];
+    const sim_ns interval
+        = search->plan.interval > 0 ? search->plan.interval : search->other_plan.interval;
+    return lost->by_design && 2 * lost->runs < sum->runs
+           && lost->longest < 1.5 * (double) interval / 1e9;
 }
 
-static struct problems sum_up(const struct fix_search *search, const struct fix *c,
-                              const struct fix_run *runs, unsigned count, bool moves,
-                              struct impact *impact)
+struct problems fix_sum_runs(const struct fix_search *search, const struct fix *c,
+                             const struct fix_sample *sample, unsigned count, struct impact *impact)
 {
+    const bool moves = sample->skipped == 0 && fix_moves_leader(search, c);
     struct problems sum = {0};
     double late = 0, spurious = 0, longest = 0, overlaps = 0, measured = 0;
     impact->failed = 0;
-    for (const struct fix_run *run = runs; run < runs + count; run++) {
+    for (const struct fix_run *run = sample->runs; run < sample->runs + count; run++) {
         if (moves && !led_before(search, run->leader))
             continue;
         problems_add(&sum, &run->problems);
@@ -253,22 +259,13 @@ static struct problems sum_up(const struct fix_search *search, const struct fix 
     impact->spurious = spurious / (double) sum.runs;
     impact->longest = longest / (double) sum.runs;
     impact->overlaps = overlaps / (double) sum.runs;
-    fill_impact(search, &sum, impact);
+    memcpy(impact->of, problem_sizes_of(&sum).of, sizeof impact->of);
+    if (loses_only_last_write(search, &sum))
+        impact->of[PROBLEM_LOST_WRITES] = 0;
+    impact->reelects = sum.of[PROBLEM_LEADER_CHANGES].same_leader > 0;
     impact->down = measured > 0 ? problems_time_down(&sum) / measured : 0;
     impact->is_unstable = problems_are_unstable(&sum);
     return sum;
-}
-
-struct problems fix_sum_runs(const struct fix_search *search, const struct fix *c,
-                             const struct fix_run *runs, unsigned count, struct impact *impact)
-{
-    return sum_up(search, c, runs, count, fix_moves_leader(search, c), impact);
-}
-
-struct problems fix_sum_all_runs(const struct fix_search *search, const struct fix *c,
-                                 const struct fix_runs *all, struct impact *impact)
-{
-    return sum_up(search, c, all->runs, all->count, false, impact);
 }
 
 /* Problems that the caller did not ask about count only if they get worse. A problem that the

@@ -19,32 +19,20 @@ struct fix_run {
     sim_ns open_for; /* the last fault still lasts at the end, and began so long before; or 0 */
 };
 
-/* The caller provides the room for the runs, and may skip seeds. The rest is zero at first. */
-struct fix_runs {
-    struct fix_run *runs;
-    unsigned count;
-    uint64_t skipped;       /* this many seeds after the search's first one */
-    sim_ns longest_timeout; /* of the sensible range */
-    sim_ns settled;         /* the start is over */
-    sim_ns setup;           /* of a trial */
-    sim_ns cut_at;          /* above 0: a run had too many events */
-};
-
-/* Adds runs until there are `count`, or until they have taken `budget` events. The first run of a
- * plan is a probe: it may end early, and shows how long the others can be. False: *failure says
- * why. */
-bool fix_run_seeds(struct fix_search *search, const struct scenario *s, struct fix_runs *all,
-                   unsigned count, uint64_t budget, bool is_probe, struct failure *failure);
+/* Adds runs until there are `count`, or until they have taken `budget` events. It frees `s`, which
+ * comes from fix_plan_apply(). The first run of a plan is a probe: it may end early, and shows how
+ * long the others can be. False: *failure says why. */
+bool fix_run_seeds(struct fix_search *search, struct scenario *s, struct fix_sample *sample,
+                   unsigned count, uint64_t budget, struct failure *failure);
 
 /* Whether the candidate has other priorities than the present settings. */
 bool fix_moves_leader(const struct fix_search *search, const struct fix *c);
-/* Leaves the failover values unchanged. A run does not count if other priorities gave it a leader
- * that the present settings never had, because the faults may miss that one. */
+/* Sums up the first runs, and leaves the failover values unchanged. Except in a retest, a run does
+ * not count if other priorities gave it a leader that the present settings never had, because the
+ * faults may miss that one. */
 struct problems fix_sum_runs(const struct fix_search *search, const struct fix *c,
-                             const struct fix_run *runs, unsigned count, struct impact *impact);
-/* The same, but each run counts. */
-struct problems fix_sum_all_runs(const struct fix_search *search, const struct fix *c,
-                                 const struct fix_runs *all, struct impact *impact);
+                             const struct fix_sample *sample, unsigned count,
+                             struct impact *impact);
 /* fix_evaluate() for a candidate whose runs had these problems. */
 struct evaluation fix_evaluate_runs(const struct fix_search *search, const struct fix *c,
                                     const struct problems *problems, struct impact before,

@@ -50,7 +50,7 @@ static bool examine(struct state *s, struct fix *c)
     c->is_too_costly |= !good;
     search->spent |= !good;
     /* A partial fix does not justify weaker safety: the next `tune` would advise to undo it. */
-    const bool costs_safety = fix_weakens(c) && c->evaluation.left > FIX_EQUAL;
+    const bool costs_safety = c->moves->kind == REMEDY_WEAKENS && c->evaluation.left > FIX_EQUAL;
     if (c->is_too_costly || has_wrong_suspect(search, c) || costs_safety)
         c->evaluation.rating = RATING_NOTHING;
     return budget_optional(search->budget, PART_FIXES, good, s->failure);
@@ -453,10 +453,7 @@ bool fix_search_open(struct fix_search *search, const struct fix_request *reques
         search->request.failures = FIX_FAILURES;
     if (!testbed_accepts(scenario, failure))
         return false;
-    if (scenario_draws(scenario)) {
-        search->uncertainty = UNCERTAINTY_DRAWS;
-        return true;
-    }
+    sim_assert(!scenario_draws(scenario));
     if ((tune_has_space(scenario) || request->limit_count > 0)
         && !tune_space_open(&search->space, scenario, request->limits, request->limit_count,
                             failure))
@@ -496,7 +493,10 @@ bool fix_search_run(struct fix_search *search, const struct fix_request *request
 
 void fix_search_close(struct fix_search *search)
 {
-    fix_close_list(search->present);
+    for (struct fix *c = search->present; c != NULL; c = c->next) {
+        testbed_close(&c->testbed);
+        scenario_free(c->scenario);
+    }
     stalls_close(&search->stalls);
     arena_free(&search->arena);
     search->present = NULL;

@@ -52,7 +52,7 @@ void crashes_add(struct crashes *all, const struct fix_changes *changes,
                  const struct crash *sample);
 
 struct fix_request {
-    const struct scenario *scenario; /* must outlive the result */
+    const struct scenario *scenario; /* must outlive the result, and have no `draw:` */
     uint64_t budget;                 /* one of the two above; --budget raises it */
     uint64_t seed; /* the first one, e.g. of a run that shows the problem; 0: the scenario's */
     unsigned jobs;
@@ -80,11 +80,12 @@ struct fix_request {
 /* A scenario runs with the load that has worse problems, and with the other one: idle or busy. */
 enum { LOAD_WORSE, LOAD_OTHER, LOAD_COUNT };
 
-/* The runs of one candidate under one load. */
+/* The runs of one candidate under one plan. All zero: none yet. */
 struct fix_sample {
-    struct scenario *scenario; /* owned */
-    struct fix_run *runs;
+    struct fix_run *runs; /* in the arena of the search */
     unsigned count;
+    uint64_t skipped; /* this many seeds after the search's first one; only of a retest */
+    sim_ns cut_at;    /* above 0: a run had too many events */
 };
 
 /* A candidate: settings, and what their runs showed. The present settings are one, too. */
@@ -98,10 +99,10 @@ struct fix {
     struct problems problems;         /* of the scenario's runs */
     struct impact impact;
     struct evaluation evaluation;
-    struct crash crash;   /* from a small sample; `problems.runs` is 0 before that has run */
-    double longest_pause; /* tolerated, if it shortens the timeouts; 0: not measured */
-    double margin;        /* it also tolerates faults this many times as long; or 0 */
-    struct scores year;   /* what a year of the stalls costs, if `has_year` */
+    struct crash crash;        /* from a small sample; `problems.runs` is 0 before that has run */
+    double longest_pause;      /* tolerated, if it shortens the timeouts; 0: not measured */
+    double margin;             /* it also tolerates faults this many times as long; or 0 */
+    struct problem_sizes year; /* what a year of the stalls costs, if `has_year` */
     bool has_year;
     struct retests last;                      /* see findings/retest.h */
     struct retest retests[RETEST_KIND_COUNT]; /* of this search's scenario */
@@ -119,7 +120,6 @@ struct fix {
 /* Why the verdict is "cannot tell". */
 enum uncertainty {
     UNCERTAINTY_NONE,
-    UNCERTAINTY_DRAWS,    /* each seed draws its own settings */
     UNCERTAINTY_OBSERVED, /* the runs do not reproduce the logs; see fidelity.h */
     UNCERTAINTY_RARE,     /* too few runs show the problem */
     UNCERTAINTY_BUDGET    /* the budget ended before a fix was found */
@@ -209,8 +209,6 @@ const struct crash *fix_crash(const struct fix_search *search, const struct fix 
 bool fix_search_has_storm(const struct fix_search *search);
 /* Whether the fix needs more machines. */
 bool fix_grows(const struct fix *fix);
-/* Whether it weakens a setting that provides safety or leader placement. */
-bool fix_weakens(const struct fix *fix);
 /* Whether a leader may then act without its quorum or lease. That is at best a trade-off, even if
  * the scenario has no partition to show it. */
 bool fix_allows_split_brain(const struct fix_search *search, const struct fix *c);

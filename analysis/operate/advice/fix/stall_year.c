@@ -3,6 +3,7 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "analysis/compare/variants/evidence.h"
 #include "sim/network/retransmission.h"
 
 #define LONGEST_TIMEOUTS 12 /* longer stalls are extrapolated from this length */
@@ -17,13 +18,9 @@ struct weighing {
     struct failure *failure;
 };
 
-struct cost {
-    double of[SCORE_COUNT];
-};
-
-static void add_cost(struct cost *sum, const struct cost *c, double weight)
+static void add_cost(struct problem_sizes *sum, const struct problem_sizes *c, double weight)
 {
-    for (unsigned i = 0; i < SCORE_COUNT; i++)
+    for (unsigned i = 0; i < PROBLEM_COUNT; i++)
         sum->of[i] += weight * c->of[i];
 }
 
@@ -65,8 +62,8 @@ static sim_ns aftermath(const struct testbed *testbed, const struct fault_spec *
 
 struct outcome {
     const struct weighing *weighing;
-    struct cost cost;
-    bool met_leader, down;
+    struct problem_sizes cost;
+    bool met_leader;
     bool only_held_up; /* the leader was unavailable only during the stall */
     node_id returned;  /* the leader that was deposed and elected again; or NODE_NONE */
 };
@@ -80,20 +77,15 @@ static bool note_outcome(void *context, const struct run_record *record)
     const struct fault_row *f = &r->faults[0];
     const struct outage_row *last = &r->outages[r->outage_count - 1];
     const struct problems problems = problems_of(record, f->begin);
-    const struct cost found
-        = {{[SCORE_BROKEN] = problems_have(&problems, PROBLEM_VIOLATION),
-            [SCORE_SPLIT_BRAIN] = problems.of[PROBLEM_SPLIT_BRAIN].seconds,
-            [SCORE_LOST_WRITES] = problems.of[PROBLEM_LOST_WRITES].seconds,
-            [SCORE_OUTAGES] = problems_time_down(&problems),
-            [SCORE_CHANGES] = (double) problems.of[PROBLEM_LEADER_CHANGES].count}};
+    const struct problem_sizes found = problem_sizes_of(&problems);
     const sim_ns interval = record->scenario->workload.interval;
     o->cost = found;
     o->met_leader = r->outages[0].end <= f->begin;
-    o->down = problems_have(&problems, PROBLEM_STAYS_DOWN);
-    o->only_held_up = found.of[SCORE_CHANGES] == 0 && last->begin == f->begin && last->end == f->end
-                      && found.of[SCORE_OUTAGES] <= (double) (f->end - f->begin + interval) / 1e9
-                                                        + o->weighing->traits.handover;
-    if (found.of[SCORE_CHANGES] > 1 && f->target_count == 1
+    o->only_held_up = found.of[PROBLEM_LEADER_CHANGES] == 0 && last->begin == f->begin
+                      && last->end == f->end
+                      && found.of[PROBLEM_OUTAGE] <= (double) (f->end - f->begin + interval) / 1e9
+                                                         + o->weighing->traits.handover;
+    if (found.of[PROBLEM_LEADER_CHANGES] > 1 && f->target_count == 1
         && r->leaderships[r->leadership_count - 1].node == r->fault_targets[f->target_begin])
         o->returned = r->fault_targets[f->target_begin];
     return true;
@@ -109,10 +101,7 @@ static bool follow(void *context, const struct run_record *record)
 static bool try_once(const struct weighing *w, struct fault_spec fault, sim_ns length, sim_ns more,
                      uint64_t seed, struct outcome *o)
 {
-    fault.has_for = true;
-    fault.lengths = NULL;
-    fault.lasting = (struct sim_range){length, length};
-    struct experiment e = testbed_single(w->testbed, &fault);
+    struct experiment e = testbed_stall(w->testbed, &fault, length);
     e.duration = sim_add(sim_add(e.duration, aftermath(w->testbed, &fault)), more);
     *o = (struct outcome){.weighing = w, .returned = NODE_NONE};
     return testbed_run(w->testbed, &e, (struct seeds){seed, 1}, follow, o, w->failure);
@@ -145,12 +134,12 @@ struct stratum {
 
 static bool add_stratum(const struct weighing *w, const struct fault_spec *fault,
                         const struct stall_bin *bins, const struct stratum *s, unsigned runs,
-                        struct cost *sum)
+                        struct problem_sizes *sum)
 {
     const double mean = s->sum.seconds / s->sum.count;
     const double seconds = fmin(mean, LONGEST_TIMEOUTS * (double) w->testbed->timeout / 1e9);
     const sim_ns length = llround(seconds * 1e9);
-    struct cost all = {0};
+    struct problem_sizes all = {0};
     unsigned valid = 0;
     for (unsigned i = 0; valid < runs && i < 2 * runs + 2; i++) {
         const uint64_t seed = 1 + ((uint64_t) i * YEARS_MAX + w->year) * STALL_BINS + s->first;
@@ -158,13 +147,13 @@ static bool add_stratum(const struct weighing *w, const struct fault_spec *fault
         if (!try_once(w, *fault, length, 0, seed, &o))
             return false;
         /* An election that also happens without the stall is counted with the calm runs. */
-        if (o.cost.of[SCORE_CHANGES] > 0 && length < w->testbed->timeout
+        if (o.cost.of[PROBLEM_LEADER_CHANGES] > 0 && length < w->testbed->timeout
             && !try_once(w, *w->testbed->stalls[STALL_DISK], 0, length, seed, &control))
             return false;
-        if (!o.met_leader || control.cost.of[SCORE_CHANGES] > 0)
+        if (!o.met_leader || control.cost.of[PROBLEM_LEADER_CHANGES] > 0)
             continue;
-        double *outage = &o.cost.of[SCORE_OUTAGES];
-        if (o.down)
+        double *outage = &o.cost.of[PROBLEM_OUTAGE];
+        if (o.cost.of[PROBLEM_STAYS_DOWN] > 0)
             *outage = YEAR_REPAIR;
         else if (o.only_held_up)
             *outage = held_up(w, bins + s->first, s->width);
@@ -205,7 +194,7 @@ static unsigned divide(const struct testbed *testbed, const struct stall_bin *bi
 
 /* The cost of a year of these stalls on one machine. Those of followers seldom cost anything. */
 static bool weigh(const struct weighing *w, const struct stall_class *c, bool of_follower,
-                  struct cost *sum)
+                  struct problem_sizes *sum)
 {
     struct stratum strata[STALL_BINS];
     struct fault_spec fault = c->fault;
@@ -214,7 +203,7 @@ static bool weigh(const struct weighing *w, const struct stall_class *c, bool of
     const unsigned runs = w->sample.repeats / (of_follower ? 4 : 1);
     if (of_follower)
         fault.arguments.target = c->of_follower;
-    *sum = (struct cost){0};
+    *sum = (struct problem_sizes){0};
     for (unsigned i = 0; i < count; i++)
         if (!add_stratum(w, &fault, c->bins, &strata[i], runs / count + 1, sum))
             return false;
@@ -240,14 +229,15 @@ static bool find_preferred(const struct weighing *w, node_id *preferred)
 
 /* A member that often stalls soon loses leadership, after which its stalls cost little. So each
  * member is weighted by the expected length of its leaderships. */
-static struct cost mix(const struct weighing *w, const struct cost *common,
-                       const struct cost *while_leading, node_id preferred)
+static struct problem_sizes mix(const struct weighing *w, const struct problem_sizes *common,
+                                const struct problem_sizes *while_leading, node_id preferred)
 {
     const struct scenario *s = w->testbed->source;
-    struct cost sum = {0}, year = *common;
+    struct problem_sizes sum = {0}, year = *common;
     double shares = 0;
     for (node_id id = 0; id < scenario_first_members(s); id++) {
-        const double changes = common->of[SCORE_CHANGES] + while_leading[id].of[SCORE_CHANGES];
+        const double changes
+            = common->of[PROBLEM_LEADER_CHANGES] + while_leading[id].of[PROBLEM_LEADER_CHANGES];
         const bool leads = preferred == NODE_NONE ? s->priorities[id] >= 0 : id == preferred;
         const double share = (leads ? 1 : 1e-12) / (w->sample.failures + fmax(changes, 0));
         add_cost(&sum, &while_leading[id], share);
@@ -258,47 +248,48 @@ static struct cost mix(const struct weighing *w, const struct cost *common,
 }
 
 /* `while_leading`, by member, gets what a year costs beyond *common if this member always leads. */
-static bool add_class(const struct weighing *w, const struct stall_class *c, struct cost *common,
-                      struct cost *while_leading)
+static bool add_class(const struct weighing *w, const struct stall_class *c,
+                      struct problem_sizes *common, struct problem_sizes *while_leading)
 {
     const bool has_roles = c->of_follower.count > 0;
-    struct cost direct, of_follower;
+    struct problem_sizes direct, of_follower;
     if (!weigh(w, c, false, &direct) || (has_roles && !weigh(w, c, true, &of_follower)))
         return false;
     add_cost(common, has_roles ? &of_follower : &direct, c->count);
     for (uint32_t i = 0; has_roles && i < c->count; i++) {
-        struct cost *own = &while_leading[c->sources[i].fault.arguments.target.items[0].index];
+        struct problem_sizes *own
+            = &while_leading[c->sources[i].fault.arguments.target.items[0].index];
         add_cost(own, &direct, 1);
         add_cost(own, &of_follower, -1);
     }
     return true;
 }
 
-static bool add_year(const struct weighing *w, node_id preferred, struct scores *mean)
+static bool add_year(const struct weighing *w, node_id preferred, struct problem_sizes *mean)
 {
     const struct stalls *all = w->stalls;
-    struct cost common = {0},
-                *while_leading = calloc(w->testbed->source->nodes, sizeof *while_leading);
+    struct problem_sizes common = {0},
+                         *while_leading = calloc(w->testbed->source->nodes, sizeof *while_leading);
     if (while_leading == NULL)
         return failure_set(w->failure, "out of memory");
     bool good = true;
     for (const struct stall_class *c = all->classes; good && c < all->classes + all->count; c++)
         good = c->use != STALL_WEIGHED || add_class(w, c, &common, while_leading);
-    const struct cost year = mix(w, &common, while_leading, preferred);
-    for (unsigned i = 0; i < SCORE_COUNT; i++)
+    const struct problem_sizes year = mix(w, &common, while_leading, preferred);
+    for (unsigned i = 0; i < PROBLEM_COUNT; i++)
         mean->of[i] += fmax(year.of[i], 0) / w->sample.years;
     free(while_leading);
     return good;
 }
 
 bool stalls_year(const struct stalls *stalls, struct testbed *testbed, struct stall_sample sample,
-                 struct scores *year, struct failure *failure)
+                 struct problem_sizes *year, struct failure *failure)
 {
     struct weighing w = {testbed, stalls, sample, traits_of(testbed->source), 0, failure};
     node_id preferred = NODE_NONE;
     const bool any = stalls_have_rates(stalls) && testbed->elects;
     bool good = !any || find_preferred(&w, &preferred);
-    *year = (struct scores){0};
+    *year = (struct problem_sizes){0};
     for (; good && any && w.year < sample.years; w.year++)
         good = add_year(&w, preferred, year);
     return good;

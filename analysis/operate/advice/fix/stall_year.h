@@ -4,7 +4,7 @@
 #ifndef CONCLAVE_ADVICE_FIX_STALL_YEAR_H
 #define CONCLAVE_ADVICE_FIX_STALL_YEAR_H
 
-#include "analysis/compare/variants/evidence.h"
+#include "analysis/explain/changes/distance.h"
 #include "analysis/operate/advice/fix/stalls.h"
 
 #define YEARS_MAX 16u
@@ -16,9 +16,9 @@ struct stall_sample {
     unsigned repeats; /* approximate runs for each year and class of stalls */
 };
 
-/* *year becomes the mean cost of the classes with STALL_WEIGHED. */
+/* *year becomes the mean problems of the classes with STALL_WEIGHED. */
 bool stalls_year(const struct stalls *stalls, struct testbed *testbed, struct stall_sample sample,
-                 struct scores *year, struct failure *failure);
+                 struct problem_sizes *year, struct failure *failure);
 
 /* False if the algorithm broke a rule of its interface. */
 bool year_accepts(const struct run_record *record, struct failure *failure);

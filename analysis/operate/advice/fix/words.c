@@ -98,6 +98,13 @@ struct phrase noun_of_changes(const struct scenario *scenario, bool reelects)
                                         : wording_text(own, &scenario->wording, "leader change"));
 }
 
+struct phrase changes_counted(const struct scenario *scenario, double count, bool reelects)
+{
+    return phrase_format("%s %s%s", fix_number(count).text,
+                         noun_of_changes(scenario, reelects).text,
+                         strcmp(fix_number(count).text, "1") == 0 ? "" : "s");
+}
+
 struct phrase noun_of_one_change(const struct scenario *scenario, bool reelects)
 {
     char own[WORDING_TEXT_MAX];
@@ -161,15 +168,15 @@ static void add_changes(struct clauses *all, const struct fix_search *search, co
 {
     const struct impact *before = &search->present->impact, *after = fix_impact(search, c);
     const double was = before->of[PROBLEM_LEADER_CHANGES], is = after->of[PROBLEM_LEADER_CHANGES];
-    const struct phrase noun = noun_of_changes(c->scenario, before->reelects || after->reelects);
-    const bool is_singular = is == 0 || strcmp(fix_number(is).text, "1") == 0;
-    if (is == 0 && search->plan.as_year)
+    const bool reelects = before->reelects || after->reelects;
+    if (is > 0)
+        add(all, "%s%s instead of %s", changes_counted(c->scenario, is, reelects).text,
+            search->plan.as_year ? " a year" : "", fix_number(was).text);
+    else if (search->plan.as_year)
         add(all, "no more " LABEL_LEADER_CHANGES);
-    else if (was < 1 && is == 0)
-        add(all, "no %s", noun.text);
     else
-        add(all, "%s %s%s%s instead of %s", is > 0 ? fix_number(is).text : "no", noun.text,
-            is_singular ? "" : "s", search->plan.as_year ? " a year" : "", fix_number(was).text);
+        add(all, "no %s%s%s", noun_of_changes(c->scenario, reelects).text,
+            was < 1 ? "" : " instead of ", was < 1 ? "" : fix_number(was).text);
 }
 
 static void add_problem(struct clauses *all, const struct fix_search *search, const struct fix *c,
@@ -178,6 +185,7 @@ static void add_problem(struct clauses *all, const struct fix_search *search, co
     const double *figures = fix_impact(search, c)->of;
     const double was = search->present->impact.of[kind], is = figures[kind];
     const char *per = search->plan.as_year ? " a year" : "";
+    const char *unsafe = kind == PROBLEM_SPLIT_BRAIN ? "split brain" : "lost writes";
     switch (kind) {
     case PROBLEM_VIOLATION:
         add(all, is == 0 ? "no violation" : "fewer violations");
@@ -194,16 +202,11 @@ static void add_problem(struct clauses *all, const struct fix_search *search, co
                 outage_amount(search, figures[PROBLEM_OUTAGE]).text);
         return;
     case PROBLEM_SPLIT_BRAIN:
-        if (is == 0)
-            add(all, "no split brain");
-        else
-            add(all, "%s of split brain%s instead of %s", ABOUT(is), per, ABOUT(was));
-        return;
     case PROBLEM_LOST_WRITES:
         if (is == 0)
-            add(all, "no lost writes");
+            add(all, "no %s", unsafe);
         else
-            add(all, "%s of lost writes%s instead of %s", ABOUT(is), per, ABOUT(was));
+            add(all, "%s of %s%s instead of %s", ABOUT(is), unsafe, per, ABOUT(was));
         return;
     case PROBLEM_OUTAGE:
         if (is > 0)

@@ -48,6 +48,8 @@ const char *noun_of_trial_outage(const struct scenario *scenario);
 const char *noun_of_promotions(const struct scenario *scenario);
 /* The same, but "leader change", in the system's words, if no leader won again. */
 struct phrase noun_of_changes(const struct scenario *scenario, bool reelects);
+/* The same after a mean number: "1 leader change", "2.5 elections". */
+struct phrase changes_counted(const struct scenario *scenario, double count, bool reelects);
 /* The same with "a" or "an". */
 struct phrase noun_of_one_change(const struct scenario *scenario, bool reelects);
 

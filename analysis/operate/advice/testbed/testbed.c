@@ -36,8 +36,12 @@ bool testbed_run(struct testbed *testbed, const struct experiment *experiment, s
     s->duration = experiment->duration;
     s->settle = 0;
     s->chaos = (struct chaos){0};
-    const sim_ns own = testbed->source->workload.interval, light = testbed->interval;
-    const bool thins = own < light && s->workload.kind == WORKLOAD_OPERATIONS;
+    s->tcp_later_percent = experiment->tcp_later_percent;
+    const bool is_writing = s->workload.kind == WORKLOAD_OPERATIONS;
+    const sim_ns own
+        = is_writing && experiment->ignores_load ? 0 : testbed->source->workload.interval,
+        light = testbed->interval;
+    const bool thins = own < light && is_writing;
     s->workload.interval = (own == 0 ? experiment->writes : thins) ? light : own;
     struct batch batch = {s, seeds, .jobs = seeds.count >= THREADS_FROM ? testbed->jobs : 1};
     const bool good = budget_run(testbed->budget, &batch, visit, context, failure);
@@ -122,6 +126,15 @@ struct experiment testbed_single(const struct testbed *testbed, struct fault_spe
                                = sim_add(fault->at.max + REACTION_TIMEOUTS * testbed->timeout,
                                          testbed_fault_length(testbed, fault)),
                                .writes = (fault_kinds[fault->kind]->effects & FAULT_STALLS) != 0};
+}
+
+struct experiment testbed_stall(const struct testbed *testbed, struct fault_spec *fault,
+                                sim_ns length)
+{
+    fault->has_for = true;
+    fault->lengths = NULL;
+    fault->lasting = (struct sim_range){length, length};
+    return testbed_single(testbed, fault);
 }
 
 /* ---- Writes ---------------------------------------------------------------------------------- */

@@ -41,6 +41,8 @@ struct experiment {
     uint32_t fault_count;
     sim_ns duration;
     bool writes; /* add a light workload if the scenario has none; a heavy one is always reduced */
+    bool ignores_load; /* as if the scenario had no writes; clients of a lock stay */
+    uint32_t tcp_later_percent;
 };
 
 /* These functions return false if *failure says why, also after an interrupt. */
@@ -71,6 +73,9 @@ bool testbed_run_tasks(const struct testbed *testbed, struct testbed_tasks *task
 /* Changes *fault so that it happens once, at a random phase of the settled cluster's timers. The
  * experiment borrows it, and lasts until the cluster has had time to react. */
 struct experiment testbed_single(const struct testbed *testbed, struct fault_spec *fault);
+/* The same, and it lasts exactly this long. */
+struct experiment testbed_stall(const struct testbed *testbed, struct fault_spec *fault,
+                                sim_ns length);
 
 /* ---- The writes that the advice adds to a scenario */
 

@@ -14,15 +14,10 @@
 /* A limit must hold under each combination. Writes shift the last contact with the leader, and with
  * it TCP's retransmission times, which also vary between kernels. */
 struct condition {
+    struct testbed *testbed;
+    const struct fault_spec *fault;
     bool is_busy, is_tcp_late;
-};
-
-/* The testbed under one condition. It points to itself, so it must not be copied. */
-struct trial_bed {
-    struct testbed *original;
-    struct testbed testbed;
-    struct scenario source; /* a shallow copy of the original one */
-    struct condition condition;
+    struct failure *failure;
 };
 
 struct measurement {
@@ -30,7 +25,8 @@ struct measurement {
     bool is_done;
 };
 
-static unsigned list_conditions(const struct testbed *testbed, const struct fault_spec *fault,
+static unsigned list_conditions(struct testbed *testbed, const struct fault_spec *fault,
+                                struct failure *failure,
                                 struct condition conditions[CONDITIONS_MAX])
 {
     const uint32_t effects = fault_kinds[fault->kind]->effects;
@@ -40,17 +36,8 @@ static unsigned list_conditions(const struct testbed *testbed, const struct faul
     /* An idle cluster does not notice that a disk stalls. */
     for (unsigned busy = (effects & FAULT_STALLS) != 0; busy <= 1; busy++)
         for (unsigned late = 0; late <= repeats; late++)
-            conditions[count++] = (struct condition){busy, late};
+            conditions[count++] = (struct condition){testbed, fault, busy, late, failure};
     return count;
-}
-
-/* Clears the scenario's write interval, so that the testbed chooses one. Lock clients stay. */
-static void bed_init(struct trial_bed *bed, struct testbed *testbed, struct condition condition)
-{
-    *bed = (struct trial_bed){testbed, *testbed, *testbed->source, condition};
-    bed->testbed.source = &bed->source;
-    if (bed->source.workload.kind == WORKLOAD_OPERATIONS)
-        bed->source.workload.interval = 0;
 }
 
 /* The lengths with two digits, in ascending order: 10 ns, 11 ns, … 99 ns, 100 ns, 110 ns, … */
@@ -93,44 +80,31 @@ static bool note_loss(void *context, const struct run_record *record)
 }
 
 /* *lost becomes the first seed with which the leader changes, or 0. */
-static bool find_loss(struct trial_bed *bed, struct experiment experiment, struct seeds seeds,
-                      uint64_t *lost, struct failure *failure)
+static bool find_loss(const struct condition *c, struct experiment experiment, struct seeds seeds,
+                      uint64_t *lost)
 {
-    struct scenario *running = bed->testbed.scenario;
-    experiment.writes = bed->condition.is_busy;
-    running->tcp_later_percent = bed->condition.is_tcp_late ? TCP_LATER_PERCENT : 0;
+    experiment.writes = c->is_busy;
+    experiment.ignores_load = true;
+    experiment.tcp_later_percent = c->is_tcp_late ? TCP_LATER_PERCENT : 0;
     *lost = 0;
-    const bool good = testbed_run(&bed->testbed, &experiment, seeds, note_loss, lost, failure);
-    running->tcp_later_percent = 0;
-    bed->original->runs = bed->testbed.runs;
-    return good;
-}
-
-static struct fault_spec lasting(const struct fault_spec *fault, sim_ns length)
-{
-    struct fault_spec once = *fault;
-    once.has_for = true;
-    once.lengths = NULL;
-    once.lasting = (struct sim_range){length, length};
-    return once;
+    return testbed_run(c->testbed, &experiment, seeds, note_loss, lost, c->failure);
 }
 
 /* The same for a stall, but skips seeds whose leader also changes without it, as on a lossy
  * network. If that is true of most seeds, the tolerance is 0. */
-static bool try_length(struct trial_bed *bed, const struct fault_spec *fault, sim_ns length,
-                       struct seeds seeds, uint64_t *lost, struct failure *failure)
+static bool try_length(const struct condition *c, sim_ns length, struct seeds seeds, uint64_t *lost)
 {
-    struct fault_spec once = lasting(fault, length), none = lasting(fault, 0);
-    const struct experiment stall = testbed_single(&bed->testbed, &once);
-    struct experiment control = testbed_single(&bed->testbed, &none);
+    struct fault_spec once = *c->fault, none = once;
+    const struct experiment stall = testbed_stall(c->testbed, &once, length);
+    struct experiment control = testbed_stall(c->testbed, &none, 0);
     control.duration += length;
     sim_assert(seeds.count > 0);
     const uint64_t end = seeds.first + seeds.count;
     for (uint64_t retries = seeds.count * 3 / 4; seeds.count > 0; retries--) {
         uint64_t anyway = 0;
-        if (!find_loss(bed, stall, seeds, lost, failure)
+        if (!find_loss(c, stall, seeds, lost)
             || (*lost != 0 && retries > 0
-                && !find_loss(bed, control, (struct seeds){*lost, 1}, &anyway, failure)))
+                && !find_loss(c, control, (struct seeds){*lost, 1}, &anyway)))
             return false;
         if (anyway == 0)
             return true;
@@ -148,26 +122,22 @@ bool tolerance_holds(struct testbed *testbed, const struct fault_spec *fault, do
     const sim_ns length = is_endless ? endless : llround(seconds * 1e9);
     const struct seeds seeds = {1, is_endless && phases > ENDLESS_PHASES ? ENDLESS_PHASES : phases};
     struct condition conditions[CONDITIONS_MAX];
-    const unsigned count = seconds > 0 ? list_conditions(testbed, fault, conditions) : 0;
+    const unsigned count = seconds > 0 ? list_conditions(testbed, fault, failure, conditions) : 0;
     uint64_t lost = 0;
     bool good = true;
-    for (unsigned i = 0; good && lost == 0 && i < count; i++) {
-        struct trial_bed bed;
-        bed_init(&bed, testbed, conditions[i]);
-        good = try_length(&bed, fault, length, seeds, &lost, failure);
-    }
+    for (unsigned i = 0; good && lost == 0 && i < count; i++)
+        good = try_length(&conditions[i], length, seeds, &lost);
     *holds = lost == 0 && testbed->elects;
     return good;
 }
 
 /* Lowers *step, at which this seed loses its leader, to one at which it does not, or to `low`. */
-static bool bisect(struct trial_bed *bed, const struct fault_spec *fault, uint64_t seed,
-                   unsigned low, unsigned *step, struct failure *failure)
+static bool bisect(const struct condition *c, uint64_t seed, unsigned low, unsigned *step)
 {
     for (unsigned high = *step; high - low > 1;) {
         const unsigned middle = (low + high) / 2;
         uint64_t lost;
-        if (!try_length(bed, fault, length_at(middle), (struct seeds){seed, 1}, &lost, failure))
+        if (!try_length(c, length_at(middle), (struct seeds){seed, 1}, &lost))
             return false;
         *(lost != 0 ? &high : &low) = middle;
     }
@@ -177,14 +147,13 @@ static bool bisect(struct trial_bed *bed, const struct fault_spec *fault, uint64
 
 /* Lowers *step until no phase loses its leader, or to `lowest`. Only a phase that is worse than all
  * earlier ones needs a search. Most need a single run. */
-static bool lower(struct trial_bed *bed, const struct fault_spec *fault, unsigned phases,
-                  unsigned lowest, unsigned *step, struct failure *failure)
+static bool lower(const struct condition *c, unsigned phases, unsigned lowest, unsigned *step)
 {
-    for (uint64_t done = 0; done<phases && * step> lowest;) {
+    for (uint64_t done = 0; *step > lowest && done < phases;) {
         const struct seeds rest = {done + 1, phases - done};
         uint64_t lost;
-        if (!try_length(bed, fault, length_at(*step), rest, &lost, failure)
-            || (lost != 0 && !bisect(bed, fault, lost, lowest, step, failure)))
+        if (!try_length(c, length_at(*step), rest, &lost)
+            || (lost != 0 && !bisect(c, lost, lowest, step)))
             return false;
         done = lost != 0 ? lost : phases;
     }
@@ -197,16 +166,13 @@ bool tolerance_longest(struct testbed *testbed, const struct fault_spec *fault, 
     const unsigned lowest = step_from(testbed->timeout / SHORTEST_SHARE);
     unsigned step = testbed->elects ? step_from(ENDLESS_TIMEOUTS * testbed->timeout) : lowest;
     struct condition conditions[CONDITIONS_MAX];
-    const unsigned count = list_conditions(testbed, fault, conditions);
+    const unsigned count = list_conditions(testbed, fault, failure, conditions);
     bool endless;
     if (!tolerance_holds(testbed, fault, INFINITY, phases, &endless, failure))
         return false;
-    for (unsigned i = 0; !endless && i < count; i++) {
-        struct trial_bed bed;
-        bed_init(&bed, testbed, conditions[i]);
-        if (!lower(&bed, fault, phases, lowest, &step, failure))
+    for (unsigned i = 0; !endless && i < count; i++)
+        if (!lower(&conditions[i], phases, lowest, &step))
             return false;
-    }
     *seconds = endless ? INFINITY : step > lowest ? (double) length_at(step) / 1e9 : 0;
     return true;
 }
