@@ -31,19 +31,21 @@ static enum exit_status read_failures(const struct cli *cli, double *failures)
     return EXIT_WELL;
 }
 
-static enum exit_status read_search(const struct cli *cli, struct tune_request *r)
+static enum exit_status read_search(const struct cli *cli, struct tune_command_request *request)
 {
+    struct findings_request *r = &request->search;
     const char *prefer = cli_text(cli, &option_prefer);
     const bool usual = prefer == NULL || strcmp(prefer, "lost_time") == 0;
-    *r = (struct tune_request){
+    request->options.unwanted_text = cli_text(cli, &option_condition);
+    request->options.preferred = usual ? UINT32_MAX : metric_find(prefer, strlen(prefer));
+    *r = (struct findings_request){
+        .runs_scenario = true,
         .limits = cli_get(cli, &option_vary)->texts,
         .limit_count = cli_get(cli, &option_vary)->count,
-        .unwanted_text = cli_text(cli, &option_condition),
-        .preferred = usual ? UINT32_MAX : metric_find(prefer, strlen(prefer)),
         .jobs = cli_pool_options(cli).jobs,
     };
     char hint[METRIC_HINT_MAX];
-    if (!usual && r->preferred == UINT32_MAX)
+    if (!usual && request->options.preferred == UINT32_MAX)
         return cli_fail(EXIT_USAGE, "--prefer: unknown metric `%s`; %s", prefer,
                         metric_hint(hint, prefer, strlen(prefer)));
     if (!cli_check_jobs(cli))
@@ -66,7 +68,7 @@ static enum exit_status run(struct cli *cli)
         .json = cli_given(cli, &option_json),
         .quiet = cli_given(cli, &option_quiet),
     };
-    const enum exit_status status = read_search(cli, &request.search);
+    const enum exit_status status = read_search(cli, &request);
     return status == EXIT_WELL ? tune_scenario(&request) : status;
 }
 

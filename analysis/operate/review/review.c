@@ -12,15 +12,8 @@ static bool tune_settings(struct review *r, struct failure *failure)
     if (!tune_has_space(r->scenario))
         return true;
     r->is_tuned = true;
-    r->tune.request = (struct tune_request){r->scenario,
-                                            f,
-                                            .preferred = UINT32_MAX,
-                                            .min_tolerance = f->request.min_tolerance,
-                                            .budget = f->request.budget,
-                                            .shows_trade_off = true,
-                                            .jobs = f->request.jobs,
-                                            .progress = f->request.progress,
-                                            .arena = r->arena};
+    r->tune.findings = f;
+    r->tune.options = (struct tune_options){.preferred = UINT32_MAX, .shows_trade_off = true};
     if (!tune_search(&r->tune, failure))
         return false;
     r->has_rows = !r->tune.is_over_budget;

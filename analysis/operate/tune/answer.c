@@ -144,7 +144,7 @@ static void write_conditional_keep(const struct tune *t, FILE *out)
         fprintf(out, "there is never a %s", stall_type_words[tolerance_weakest(now)]);
     fprintf(out, ": they are far shorter than the defaults of %s.",
             settings_owner(t->request.scenario));
-    findings_write_unit(out, t->request.findings);
+    findings_write_unit(out, t->findings);
     fprintf(out, " Longer timeouts (%s) would tolerate %s; then ", tune_name(t, t->longer),
             TIME(tolerance_shortest(&t->longer->tolerance)));
     write_crash(t, t->longer, out);
@@ -184,7 +184,7 @@ static void write_gain(const struct tune *t, FILE *out)
 
 static void write_preferred(const struct tune *t, FILE *out)
 {
-    const struct metric_info *metric = &metric_infos[t->request.preferred];
+    const struct metric_info *metric = &metric_infos[t->options.preferred];
     fprintf(out, " On average over the runs, %s is ", metric->name);
     write_pair(phrase_metric(metric->unit, tune_preferred(t->best)).text,
                phrase_metric(metric->unit, tune_preferred(t->now)).text, out);
@@ -213,7 +213,7 @@ static void write_choice(const struct tune *t, FILE *out)
             stall_type_words[risk], TIME(best->tolerance.seconds[risk]), tune_your(t),
             TIME(now->tolerance.seconds[risk]));
     fputc('.', out);
-    if (t->request.preferred != UINT32_MAX)
+    if (t->options.preferred != UINT32_MAX)
         write_preferred(t, out);
     if (t->taken != NULL) {
         fputs(" It removes a problem of the scenario. ", out);
@@ -292,7 +292,7 @@ static void write_nothing(const struct tune *t, FILE *out)
             "each one that was tried %s%s%sis unsafe, makes the scenario worse or causes elections "
             "without "
             "any fault.",
-            t->request.required.count > 0 ? "violates --require, " : "",
+            t->options.required.count > 0 ? "violates --require, " : "",
             t->goals.objectives.count > 0 ? "fails an objective, " : "",
             t->request.min_tolerance > 0 ? "tolerates less than --ride-out, " : "");
 }
@@ -338,7 +338,7 @@ static void write_recording(const struct tune *t, FILE *out)
 
 static bool lacks_solution(const struct tune *t)
 {
-    const bool has_other_options = t->request.min_tolerance > 0 || t->request.required.count > 0;
+    const bool has_other_options = t->request.min_tolerance > 0 || t->options.required.count > 0;
     if (tune_failed_goal(t, t->now) == NULL || t->is_over_budget)
         return false;
     if (t->best == NULL)
@@ -349,7 +349,7 @@ static bool lacks_solution(const struct tune *t)
 static void write_decision(const struct tune *t, FILE *out)
 {
     if (tune_is_other_incident(t)) {
-        const struct fix_search *written = &t->request.findings->written;
+        const struct fix_search *written = &t->findings->written;
         fidelity_write(out, written);
         if (fidelity_lacks_settings(written, written->withheld)
             && fidelity_of(written) != FIDELITY_MISCONFIGURED)
@@ -366,7 +366,7 @@ static void write_decision(const struct tune *t, FILE *out)
         tune_write_fix(out, t->search, t->best->fix);
     } else if (t->verdict == FIX_CHOOSE && t->reason == REASON_FINDING) {
         fputs(finding_choice_opening(t->finding), out);
-        tune_write_finding_fix(t, out);
+        tune_write_finding_fix(out, t->finding);
     } else if (t->verdict == FIX_CHOOSE) {
         write_choice(t, out);
     } else if (t->other != NULL) {
@@ -480,7 +480,7 @@ static void write_best(const struct tune *t, FILE *out)
 
 static void write_assumptions(const struct tune *t, FILE *out)
 {
-    const struct tune_request *r = &t->request;
+    const struct findings_request *r = &t->request;
     SAY(t, out,
         "Assumed: %g leader %s a year (--failures), half of them machine crashes. A leader change "
         "costs as much as %s of downtime (`leader_change_cost`).",
@@ -504,7 +504,7 @@ static void write_assumptions(const struct tune *t, FILE *out)
 
 static void write_notes(const struct tune *t, FILE *out)
 {
-    const struct fix_search *written = &t->request.findings->written;
+    const struct fix_search *written = &t->findings->written;
     if (tune_is_other_incident(t)) {
         assumptions_print(out, &t->assumptions);
         return;
@@ -513,7 +513,7 @@ static void write_notes(const struct tune *t, FILE *out)
         fidelity_write(out, written);
         fputc('\n', out);
     }
-    findings_write_budget(out, t->request.findings);
+    findings_write_budget(out, t->findings);
     tune_write_other_fixes(t, out);
     if (t->is_over_budget) {
         assumptions_print(out, &t->assumptions);

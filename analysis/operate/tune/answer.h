@@ -47,8 +47,8 @@ void tune_write_problem(const struct tune *t, FILE *out);
 void tune_write_other_problems(const struct tune *t, FILE *out);
 /* "nopreempt true: 1 master change instead of 8. But …." */
 void tune_write_fix(FILE *out, const struct fix_search *search, const struct fix *c);
-/* The same for the finding of the answer. */
-void tune_write_finding_fix(const struct tune *t, FILE *out);
+/* The same for the fix of a finding. */
+void tune_write_finding_fix(FILE *out, const struct finding *one);
 void tune_write_trade_off(const struct tune *t, FILE *out);
 void tune_write_no_fix(const struct tune *t, FILE *out);
 void tune_write_inconclusive(const struct tune *t, FILE *out);

@@ -227,7 +227,7 @@ bool tune_names_other_fix(const struct tune *t, const struct finding *one)
 {
     const bool is_reported = !one->is_normal && !one->is_of_survey && finding_is_reported(one);
     const bool is_of_same_search = one->search == t->search && one->goal.kind == GOAL_NONE;
-    const bool is_apart = one->search != &t->request.findings->calm && !is_of_same_search;
+    const bool is_apart = one->search != &t->findings->calm && !is_of_same_search;
     for (unsigned i = 0; i < t->search->count; i++)
         if (t->search->list[i] == one->fix)
             return false;
@@ -239,9 +239,9 @@ bool tune_prefers_speed(const struct tune *t)
     static const char *const of_outages[] = {
         "downtime",        "write_outage",  "failover_time", "detection_time",     "election_time",
         "reelection_time", "recovery_time", "availability",  "client_availability"};
-    if (t->request.preferred == UINT32_MAX)
+    if (t->options.preferred == UINT32_MAX)
         return false;
-    const char *name = metric_infos[t->request.preferred].name;
+    const char *name = metric_infos[t->options.preferred].name;
     for (size_t i = 0; i < sizeof of_outages / sizeof *of_outages; i++)
         if (strncmp(name, of_outages[i], strlen(of_outages[i])) == 0)
             return true;
@@ -272,7 +272,7 @@ static bool decides(const struct expression *e, const struct run_record *record)
 
 static void watch(const struct watching *w, const struct run_record *record, enum run_kind kind)
 {
-    const struct tune_request *request = &w->tune->request;
+    const uint32_t preferred = w->tune->options.preferred;
     const struct user_goals *goals = &w->tune->goals;
     struct tune_candidate *c = w->candidate;
     for (unsigned i = 0; c->trials != NULL && i < goals->count; i++) {
@@ -281,11 +281,11 @@ static void watch(const struct watching *w, const struct run_record *record, enu
             && decides(g->expression, record))
             (void) goal_result_add(&c->trials[i], goals, g, record);
     }
-    if (request->preferred == UINT32_MAX || !record->result.metrics[request->preferred].defined)
+    if (preferred == UINT32_MAX || !record->result.metrics[preferred].defined)
         return;
     if (kind == RUN_WRITTEN
-        || (tune_prefers_speed(w->tune) && metric_infos[request->preferred].unit == UNIT_SECONDS)) {
-        c->preferred_sum += record->result.metrics[request->preferred].lo;
+        || (tune_prefers_speed(w->tune) && metric_infos[preferred].unit == UNIT_SECONDS)) {
+        c->preferred_sum += record->result.metrics[preferred].lo;
         c->preferred_count++;
     }
 }
@@ -304,10 +304,9 @@ static bool watch_written(void *context, const struct run_record *record)
 static bool run_written(struct tune *t, struct watching *w, unsigned shares,
                         struct failure *failure)
 {
-    const struct tune_request *r = &t->request;
-    if ((t->goals.count == 0 || t->kills.count == 0) && r->preferred == UINT32_MAX)
+    if ((t->goals.count == 0 || t->kills.count == 0) && t->options.preferred == UINT32_MAX)
         return true;
-    struct scenario *s = change_apply(w->candidate->fix->scenario, &t->kills, r->arena);
+    struct scenario *s = change_apply(w->candidate->fix->scenario, &t->kills, t->request.arena);
     if (s == NULL)
         return failure_set(failure, "out of memory");
     if (t->search->plan.is_truncated)
@@ -370,7 +369,7 @@ static bool try_ride_out(const struct tune *t, struct tune_candidate *c, unsigne
 /* Less is better. Shares near 100 % would all be ties, so what is missing counts. */
 static double preferred_cost(const struct tune *t, const struct tune_candidate *c)
 {
-    const struct metric_info *metric = &metric_infos[t->request.preferred];
+    const struct metric_info *metric = &metric_infos[t->options.preferred];
     const double value = tune_preferred(c);
     return metric->less_is_better ? value : metric->unit == UNIT_RATIO ? 1 - value : 1 / value;
 }
@@ -382,7 +381,7 @@ static double preference_of(const struct tune *t, const struct tune_candidate *c
         return c->differs != NULL;
     if (t->shortens)
         return (double) c->timeout / (double) t->base->timeout;
-    if (t->request.preferred == UINT32_MAX)
+    if (t->options.preferred == UINT32_MAX)
         return 0;
     const double cost = preferred_cost(t, c), now = preferred_cost(t, t->now);
     const bool is_measured = c == t->now || c->preferred_count > 0;
@@ -391,7 +390,7 @@ static double preference_of(const struct tune *t, const struct tune_candidate *c
 
 bool tune_retest(struct tune *t, struct tune_candidate *c, struct failure *failure)
 {
-    struct findings *f = t->request.findings;
+    struct findings *f = t->findings;
     const struct finding of_search = {.problem = t->search->problem, .search = t->search};
     return c->fix->evaluation.rating >= RATING_TRADE_OFF
                ? findings_retest_fix(f, &of_search, c->fix, failure)
@@ -422,7 +421,7 @@ bool tune_judge(struct tune *t, struct tune_candidate *c, enum search_stage stag
                 struct goal_score *score, struct failure *failure)
 {
     const bool is_first = stage == STAGE_SCREENED, is_now = c == t->now;
-    bool needs_trials = t->request.preferred != UINT32_MAX || stage == STAGE_VERIFIED;
+    bool needs_trials = t->options.preferred != UINT32_MAX || stage == STAGE_VERIFIED;
     progress_say(t->request.progress, "trying a timeout of %s", phrase_time(c->timeout).text);
     if (!fix_open_testbed(t->search, c->fix, failure)
         || !try_ride_out(t, c, is_first ? GLANCE_PHASES : t->phases, failure))

@@ -132,7 +132,7 @@ static void write_variants(const struct tune *t, const struct tune_command_reque
     static const char *const names[] = {"present", "recommended", "trade"};
     const struct tune_candidate *all[] = {t->now, t->best != NULL ? t->best : t->now, t->other};
     fputs("variants: # conclave sweep compares them\n", out);
-    if (t->verdict == FIX_CHOOSE && t->reason == REASON_OPTIONS && tune_has_options(&t->request))
+    if (t->verdict == FIX_CHOOSE && t->reason == REASON_OPTIONS && tune_has_options(t))
         fputs("  # It does not know the options of `tune`, so it can choose otherwise.\n", out);
     for (unsigned i = 0; i < 3 && all[i] != NULL; i++)
         write_variant(names[i], request, t, all[i], out);
@@ -243,14 +243,13 @@ static enum exit_status search(struct tune *t, const struct tune_command_request
     struct tune_answer answer = {0};
     uint64_t stored = 0;
     struct store *store = db != NULL ? store_open(db, &failure) : NULL;
-    const bool good = !failure.set && tune_fits(&t->request, &failure)
-                      && findings_find(t->request.findings, &failure)
-                      && findings_fix(t->request.findings, &failure) && tune_search(t, &failure)
-                      && tune_answer_make(t, &answer, &failure);
+    const bool good = !failure.set && tune_fits(&t->findings->request, &failure)
+                      && findings_find(t->findings, &failure) && findings_fix(t->findings, &failure)
+                      && tune_search(t, &failure) && tune_answer_make(t, &answer, &failure);
     const bool is_stored
         = good && (store == NULL || tune_store(t, &answer, store, &stored, &failure));
     store_close(store);
-    progress_end(t->request.progress);
+    progress_end(t->findings->request.progress);
     enum exit_status status = is_stored ? EXIT_WELL : cli_fail_with(&failure);
     if (!good)
         return status;
@@ -269,7 +268,8 @@ static enum exit_status search(struct tune *t, const struct tune_command_request
     return status == EXIT_WELL && t->best == NULL ? EXIT_FAILED : status;
 }
 
-static enum exit_status load_and_search(struct tune *t, const struct tune_command_request *request)
+static enum exit_status load_and_search(struct tune *t, const struct tune_command_request *request,
+                                        struct findings_request asked)
 {
     struct loaded loaded;
     enum exit_status status;
@@ -278,16 +278,11 @@ static enum exit_status load_and_search(struct tune *t, const struct tune_comman
         if (!request->quiet)
             advise_on_answer(&s, 1, true);
         interrupt_catch();
-        struct tune_request *r = &t->request;
-        r->scenario = s;
-        findings_open(r->findings, &(struct findings_request){
-                                       s, .runs_scenario = true, .budget = r->budget,
-                                       .jobs = r->jobs, .progress = r->progress, .arena = r->arena,
-                                       .failures = r->failures, .min_tolerance = r->min_tolerance,
-                                       .limits = r->limits, .limit_count = r->limit_count});
+        asked.scenario = s;
+        findings_open(t->findings, &asked);
         status = search(t, request, &loaded);
         tune_close(t);
-        findings_close(r->findings);
+        findings_close(t->findings);
     }
     scenario_free(s);
     load_free(&loaded);
@@ -304,19 +299,19 @@ enum exit_status tune_scenario(const struct tune_command_request *request)
     enum exit_status status = t == NULL || findings == NULL
                                   ? cli_fail(EXIT_MACHINE, "out of memory")
                                   : requirements_read(&required, &request->require, &arena);
-    const char *text = request->search.unwanted_text;
+    const char *text = request->options.unwanted_text;
     struct expression *unwanted
         = status == EXIT_WELL && text != NULL ? load_expression("--for", text, &status) : NULL;
     if (status == EXIT_WELL && request->output != NULL)
         status = check_file(request->output);
     if (status == EXIT_WELL) {
-        t->request = request->search;
-        t->request.findings = findings;
-        t->request.required = required;
-        t->request.unwanted = unwanted;
-        t->request.progress = &progress;
-        t->request.arena = &arena;
-        status = load_and_search(t, request);
+        struct findings_request asked = request->search;
+        asked.progress = &progress;
+        asked.arena = &arena;
+        *t = (struct tune){findings, .options = request->options};
+        t->options.required = required;
+        t->options.unwanted = unwanted;
+        status = load_and_search(t, request, asked);
     }
     expression_free(unwanted);
     requirements_close(&required);

@@ -7,10 +7,10 @@
 
 struct tune_command_request {
     struct load_request load;
-    struct tune_request
-        search; /* without `scenario`, `required`, `unwanted`, `progress` and `arena` */
-    struct text_list require; /* expressions */
-    const char *db, *output;  /* files to write, or NULL */
+    struct findings_request search; /* without `scenario`, `progress` and `arena` */
+    struct tune_options options;    /* without `required` and `unwanted` */
+    struct text_list require;       /* expressions */
+    const char *db, *output;        /* files to write, or NULL */
     bool json, quiet;
 };
 

@@ -26,9 +26,9 @@ void tune_write_failed_goals(const struct tune *t, FILE *out)
         if (goal_sample_state(now, i) == GOAL_FAILS)
             fprintf(out, "With %s settings, `%s` %s. ", tune_your(t), t->goals.all[i].text,
                     goal_sample_outcome(now, &t->goals, i).text);
-    if (t->request.unwanted != NULL && goal_sample_state(now, 0) == GOAL_HOLDS)
+    if (t->options.unwanted != NULL && goal_sample_state(now, 0) == GOAL_HOLDS)
         fprintf(out, "None of %s shows `%s`. ", phrase_counted(now->runs, "run").text,
-                t->request.unwanted_text);
+                t->options.unwanted_text);
 }
 
 void tune_write_no_solution(const struct tune *t, FILE *out)
@@ -73,7 +73,7 @@ static struct goal_result tally_of(const struct tune *t, unsigned requirement)
     const struct tune_candidate *c = choice_of(t);
     const struct goal_sample *s = tune_goals_of(c);
     const unsigned i
-        = t->goals.count - t->goals.objectives.count - t->request.required.count + requirement;
+        = t->goals.count - t->goals.objectives.count - t->options.required.count + requirement;
     const struct goal_result trials = c->trials != NULL ? c->trials[i] : (struct goal_result){0};
     const bool has_more = t->kills.count == 0 && trials.failed == 0 && s->runs > trials.runs;
     return goal_sample_state(s, i) == GOAL_FAILS || has_more ? s->results[i] : trials;
@@ -91,10 +91,10 @@ static void print_requirement(const struct tune *t, unsigned i, FILE *out)
     const struct goal_result tally = tally_of(t, i);
     fputs("  ", out);
     palette_put_verdict(out, palette_for(out), objective_result_word(result_of(tally)), 0);
-    fprintf(out, "  %s   (", t->request.required.texts[i]);
+    fprintf(out, "  %s   (", t->options.required.texts[i]);
     if (tally.has_value)
         fprintf(out, "%s in the worst of ",
-                phrase_value(t->request.required.list[i], tally.worst).text);
+                phrase_value(t->options.required.list[i], tally.worst).text);
     fprintf(out, "%s)\n",
             tally.runs > 0 ? phrase_counted(tally.runs, "run").text : "no run measured it");
 }
@@ -125,9 +125,9 @@ void tune_print_conditions(const struct tune *t, FILE *out)
     const struct objective_verdicts *objectives = objectives_of_choice(t);
     if (tune_failed_goal(t, t->now) != NULL)
         print_goals(t, out);
-    if (t->request.required.count > 0)
+    if (t->options.required.count > 0)
         fprintf(out, "\nRequirements for each run, with %s settings\n", whose);
-    for (unsigned i = 0; i < t->request.required.count; i++)
+    for (unsigned i = 0; i < t->options.required.count; i++)
         print_requirement(t, i, out);
     if (objectives->count > 0)
         fprintf(out, "\nObjectives over %s, with %s settings\n",
@@ -150,10 +150,10 @@ static void put_goals(struct json *j, const struct tune *t)
 void tune_put_conditions(struct json *j, const struct tune *t)
 {
     json_begin(j, "requirements", '[');
-    for (unsigned i = 0; i < t->request.required.count; i++) {
+    for (unsigned i = 0; i < t->options.required.count; i++) {
         const struct goal_result tally = tally_of(t, i);
         json_begin(j, NULL, '{');
-        json_text(j, "text", t->request.required.texts[i]);
+        json_text(j, "text", t->options.required.texts[i]);
         json_text(j, "verdict", objective_result_key(result_of(tally)));
         json_real(j, "worst", tally.has_value, tally.worst);
         json_unsigned(j, "runs", tally.runs);

@@ -10,70 +10,49 @@
 #include "analysis/problems/words.h"
 #include "scenarios/language/read/assumed.h"
 
-static void put_finite(struct json *j, const char *key, double value)
-{
-    json_real(j, key, isfinite(value), value);
-}
-
 /* Without the budget for its trials, a candidate has the same keys, but no values. */
-static void put_no_values(struct json *j)
+static void put_value(struct json *j, const struct tune *t, const char *key, double value)
 {
-    static const char *const keys[] = {"rides_out",
-                                       "crash_outage_p50",
-                                       "crash_outage_p99",
-                                       "lost_time_per_year",
-                                       "leader_changes_per_year",
-                                       "outage_p50",
-                                       "outage_p99",
-                                       "outage_p99_low",
-                                       "outage_p99_high",
-                                       "leaders_deposed_per_month_at_most",
-                                       "messages_per_second"},
-                             *const counts[]
-                             = {"crashes", "outages", "leaders_deposed", "quiet_seconds"};
-    json_raw(j, "hiccups", "[]");
-    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
-        json_text(j, keys[i], NULL);
-    for (size_t i = 0; i < sizeof counts / sizeof *counts; i++)
-        json_unsigned(j, counts[i], 0);
+    json_real(j, key, !t->is_over_budget && isfinite(value), value);
 }
 
 static void put_values(struct json *j, const struct tune *t, const struct tune_candidate *c)
 {
-    const struct year *y = &c->year;
+    static const struct year none;
+    const bool has_values = !t->is_over_budget, has_years = has_values && tune_knows_years(t);
+    const struct year *y = has_values ? &c->year : &none;
     const struct estimate p99 = lengths_quantile(&y->outages, 0.99);
-    put_finite(j, "rides_out", tolerance_shortest(&c->tolerance));
+    put_value(j, t, "rides_out", tolerance_shortest(&c->tolerance));
     json_begin(j, "hiccups", '[');
     for (unsigned i = 0; i < STALL_TYPE_COUNT; i++) {
-        if (c->fix->testbed.stalls[i] == NULL)
+        if (!has_values || c->fix->testbed.stalls[i] == NULL)
             continue;
         json_begin(j, NULL, '{');
         json_text(j, "hiccup", stall_type_keys[i]);
-        put_finite(j, "seconds", c->tolerance.seconds[i]);
+        put_value(j, t, "seconds", c->tolerance.seconds[i]);
         json_end(j, '}');
     }
     json_end(j, ']');
-    put_finite(j, "crash_outage_p50", c->fix->crash.median);
-    put_finite(j, "crash_outage_p99", c->fix->crash.bound);
-    json_unsigned(j, "crashes", c->fix->crash.problems.runs);
-    if (!tune_knows_years(t))
+    put_value(j, t, "crash_outage_p50", c->fix->crash.median);
+    put_value(j, t, "crash_outage_p99", c->fix->crash.bound);
+    json_unsigned(j, "crashes", has_values ? c->fix->crash.problems.runs : 0);
+    if (has_values && !has_years)
         json_bool(j, "rides_out_recording", c->tolerates_recording);
-    json_real(j, "lost_time_per_year", tune_knows_years(t), tune_lost_time(t, c));
-    json_real(j, "leader_changes_per_year", tune_knows_years(t), tune_changes_a_year(c));
-    if (tune_misses_elections(c))
+    json_real(j, "lost_time_per_year", has_years, tune_lost_time(t, c));
+    json_real(j, "leader_changes_per_year", has_years, tune_changes_a_year(c));
+    if (has_values && tune_misses_elections(c))
         json_bool(j, "year_is_lower_bound", true);
-    put_finite(j, "outage_p50", lengths_quantile(&y->outages, 0.5).value);
-    put_finite(j, "outage_p99", p99.value);
-    put_finite(j, "outage_p99_low", p99.low);
-    put_finite(j, "outage_p99_high", p99.high);
+    put_value(j, t, "outage_p50", lengths_quantile(&y->outages, 0.5).value);
+    put_value(j, t, "outage_p99", p99.value);
+    put_value(j, t, "outage_p99_low", p99.low);
+    put_value(j, t, "outage_p99_high", p99.high);
     json_unsigned(j, "outages", y->outages.count);
     json_unsigned(j, "leaders_deposed", y->deposed);
-    put_finite(j, "quiet_seconds", y->quiet_seconds);
-    put_finite(j, "leaders_deposed_per_month_at_most", year_deposed_per_month(y));
-    put_finite(j, "messages_per_second", y->messages_per_second);
+    put_value(j, t, "quiet_seconds", y->quiet_seconds);
+    put_value(j, t, "leaders_deposed_per_month_at_most", year_deposed_per_month(y));
+    put_value(j, t, "messages_per_second", y->messages_per_second);
     if (t->request.failures > 0)
-        json_real(j, "minutes_without_leader_per_year", tune_knows_years(t),
-                  tune_time_down(c) / 60);
+        json_real(j, "minutes_without_leader_per_year", has_years, tune_time_down(c) / 60);
 }
 
 static void put_candidate(struct json *j, const struct tune *t, const struct tune_candidate *c)
@@ -95,10 +74,7 @@ static void put_candidate(struct json *j, const struct tune *t, const struct tun
               !tune_fails_options(t, c) && (c->fix->testbed.elects || t->is_over_budget)
                   && c->year.deposed == 0);
     json_text(j, "ignored_advice", c->ignored);
-    if (t->is_over_budget)
-        put_no_values(j);
-    else
-        put_values(j, t, c);
+    put_values(j, t, c);
     json_end(j, '}');
 }
 
@@ -165,10 +141,10 @@ void tune_print_json(struct tune *t, const struct tune_answer *answer, FILE *out
     json_text(&j, "ruling", fix_verdict_keys[t->verdict]);
     mistakes_json(&j, &scenario_provenance(t->request.scenario)->observed.mistakes);
     json_begin(&j, "findings", '[');
-    findings_write_json(&j, t->request.findings, NULL);
+    findings_write_json(&j, t->findings, NULL);
     json_end(&j, ']');
     json_begin(&j, "untried", '[');
-    findings_write_untried(&j, t->request.findings, NULL);
+    findings_write_untried(&j, t->findings, NULL);
     json_end(&j, ']');
     tune_put_conditions(&j, t);
     write_fixes(&j, t);

@@ -10,14 +10,13 @@
 /* The finding then says how to restart the members, which is cheaper than any row of the table. */
 static bool restarts_overlap(const struct tune *t)
 {
-    const struct fix_search *written = &t->request.findings->written;
+    const struct fix_search *written = &t->findings->written;
     return t->finding != NULL && t->finding->search == written && written->overlap.at > 0;
 }
 
 static bool lacks_fix_for_runs(const struct tune *t)
 {
-    const bool is_of_runs
-        = t->finding != NULL && t->finding->search == &t->request.findings->written;
+    const bool is_of_runs = t->finding != NULL && t->finding->search == &t->findings->written;
     return is_of_runs && t->verdict == FIX_NO_FIX && t->finding->goal.kind == GOAL_NONE
            && !restarts_overlap(t);
 }
@@ -42,9 +41,10 @@ static bool take_fix(struct tune *t, const struct change_row *row, struct failur
 
 bool tune_find_marks(struct tune *t, struct failure *failure)
 {
-    const struct tune_request *r = &t->request;
+    const struct findings_request *r = &t->request;
     const struct change_table *marks = &t->marks;
-    const bool is_plain = !r->shows_trade_off && !tune_has_options(r) && r->findings->real == NULL;
+    const bool is_plain
+        = !t->options.shows_trade_off && !tune_has_options(t) && t->findings->real == NULL;
     const bool takes_fix = is_plain && t->verdict == FIX_KEEP && r->scenario->fault_count > 0;
     const bool takes_trade_off = lacks_fix_for_runs(t) && r->limit_count == 0;
     /* A worse problem of one fault can hide the storm that another causes. */

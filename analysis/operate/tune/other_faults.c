@@ -79,11 +79,10 @@ static bool try_fault(struct tune *t, enum possible_fault fault, struct other_fa
     for (unsigned i = 0; i < LENGTHS && effect == EFFECT_UNKNOWN; i++, length += length / 2) {
         struct scenario *s = make_scenario(t, fault, length);
         struct retest result;
-        const bool good
-            = arena_check(t->request.arena, failure)
-              && (s == NULL
-                  || retest_scenario(s, &found->fix->changes, &t->request.findings->budget,
-                                     t->request.jobs, &result, failure));
+        const bool good = arena_check(t->request.arena, failure)
+                          && (s == NULL
+                              || retest_scenario(s, &found->fix->changes, &t->findings->budget,
+                                                 t->request.jobs, &result, failure));
         if (good && s != NULL)
             effect = effect_of(&result);
         scenario_free(s);

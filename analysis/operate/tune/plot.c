@@ -5,46 +5,38 @@
 #include "analysis/plot/plot.h"
 #include "analysis/plot/scatter.h"
 
-struct point {
-    const struct tune_candidate *candidate;
-    double tolerance, crash;
-};
-
 /* The rows with finite figures, from left to right. */
-static unsigned find_points(const struct tune *t, struct point points[TUNE_ROWS_MAX])
+static unsigned find_points(const struct tune *t, struct scatter_point points[TUNE_ROWS_MAX],
+                            struct arena *arena)
 {
     unsigned count = 0;
     for (unsigned i = 0; i < t->row_count; i++) {
         const struct tune_candidate *c = t->rows[i];
-        const struct point p = {c, tolerance_shortest(&c->tolerance), c->fix->crash.median};
-        if (isinf(p.tolerance) || isinf(p.crash))
+        const double x = tolerance_shortest(&c->tolerance), y = c->fix->crash.median;
+        const char *mark = tune_row_mark(t, c);
+        if (isinf(x) || isinf(y))
             continue;
         unsigned at = count++;
-        for (; at > 0 && p.tolerance < points[at - 1].tolerance; at--)
+        for (; at > 0 && x < points[at - 1].x.estimate; at--)
             points[at] = points[at - 1];
-        points[at] = p;
+        points[at] = (struct scatter_point){{x, x, x},
+                                            {y, y, y},
+                                            builder_format(arena, "%s%s%s", mark,
+                                                           *mark != '\0' && c != t->now ? ": " : "",
+                                                           tune_name(t, c)),
+                                            .best = true};
     }
     return count;
 }
 
-static void write_chart(const struct tune *t, const struct point *points, unsigned count,
-                        struct chart *chart)
+static void write_chart(struct scatter_point *drawn, unsigned count, struct chart *chart)
 {
-    struct scatter_point drawn[TUNE_ROWS_MAX];
     struct extent xs = {0}, ys = {0};
     for (unsigned i = 0; i < count; i++) {
-        const struct tune_candidate *c = points[i].candidate;
-        const char *mark = tune_row_mark(t, c);
-        const double x = points[i].tolerance, y = points[i].crash;
-        drawn[i] = (struct scatter_point){{x, x, x},
-                                          {y, y, y},
-                                          builder_format(&chart->arena, "%s%s%s", mark,
-                                                         *mark != '\0' && c != t->now ? ": " : "",
-                                                         tune_name(t, c)),
-                                          .look = i,
-                                          .best = true};
+        const double x = drawn[i].x.estimate, y = drawn[i].y.estimate;
+        drawn[i].look = i;
         for (unsigned k = i + 1; k < count; k++)
-            drawn[i].best = drawn[i].best && points[k].crash >= y;
+            drawn[i].best = drawn[i].best && drawn[k].y.estimate >= y;
         extent_add(&xs, x, x, x);
         extent_add(&ys, y, y, y);
     }
@@ -60,16 +52,16 @@ static void write_chart(const struct tune *t, const struct point *points, unsign
 
 bool tune_draw(const struct tune *t, const char *path, FILE *file, struct failure *failure)
 {
-    struct point points[TUNE_ROWS_MAX];
+    struct scatter_point points[TUNE_ROWS_MAX];
     struct chart chart = {0};
-    const unsigned count = find_points(t, points);
+    const unsigned count = find_points(t, points, t->request.arena);
     if (count == 0)
         return failure_set_user(failure, "there is no trade-off to draw, because the cluster does "
                                          "not recover from a crash; leave out -o");
     bool good = chart_begin(&chart);
     chart.wording = t->request.scenario->wording;
     if (good)
-        write_chart(t, points, count, &chart);
+        write_chart(points, count, &chart);
     good = chart_finish(&chart) && good
                ? plot_draw(plot_find("trade-off"), &chart, plot_format_find(path), file, failure)
                : failure_set(failure, "out of memory");

@@ -19,13 +19,13 @@ static const struct {
 static bool is_of_answer(const struct tune *t, const struct finding *one)
 {
     const bool is_problem = !one->is_normal && !one->is_of_survey && finding_is_reported(one);
-    return one == t->finding || (is_problem && !finding_adds_nothing(t->request.findings, one));
+    return one == t->finding || (is_problem && !finding_adds_nothing(t->findings, one));
 }
 
 /* The decision is about t->finding, so it comes right after that. */
 static void write_findings(const struct tune *t, bool after_decision, FILE *out)
 {
-    const struct findings *f = t->request.findings;
+    const struct findings *f = t->findings;
     bool is_after = false;
     for (const struct finding *one = findings_next_to_report(f, NULL);
          one != NULL && !tune_is_other_incident(t); one = findings_next_to_report(f, one)) {
@@ -41,7 +41,7 @@ static void write_findings(const struct tune *t, bool after_decision, FILE *out)
 void tune_write_problem(const struct tune *t, FILE *out)
 {
     if (!tune_is_other_incident(t))
-        findings_write_unblamed(out, t->request.findings, " ");
+        findings_write_unblamed(out, t->findings, " ");
     write_findings(t, false, out);
 }
 
@@ -81,12 +81,12 @@ void tune_write_fix(FILE *out, const struct fix_search *search, const struct fix
     fix_write_last_runs(out, search, c);
 }
 
-void tune_write_finding_fix(const struct tune *t, FILE *out)
+void tune_write_finding_fix(FILE *out, const struct finding *one)
 {
-    fix_write_name(out, t->finding->fix);
+    fix_write_name(out, one->fix);
     fputs(": ", out);
-    finding_write_effect(out, t->finding);
-    fix_write_last_runs(out, t->finding->search, t->finding->fix);
+    finding_write_effect(out, one);
+    fix_write_last_runs(out, one->search, one->fix);
 }
 
 void tune_write_trade_off(const struct tune *t, FILE *out)
@@ -98,7 +98,7 @@ void tune_write_trade_off(const struct tune *t, FILE *out)
     }
     if (t->is_over_budget || t->finding->search != t->search) {
         fputs("A possible trade-off is ", out);
-        tune_write_finding_fix(t, out);
+        tune_write_finding_fix(out, t->finding);
         return;
     }
     const struct impact *was = &t->now->fix->impact;
@@ -201,18 +201,15 @@ static void write_plan(const struct tune *t, FILE *out)
 void tune_write_other_fixes(const struct tune *t, FILE *out)
 {
     const struct fix_search *search = t->search;
-    for (const struct finding *one = t->request.findings->first; one != NULL; one = one->next) {
+    for (const struct finding *one = t->findings->first; one != NULL; one = one->next) {
         if (!tune_names_other_fix(t, one))
             continue;
         fputs("Another problem has its own fix, ", out);
-        fix_write_name(out, one->fix);
-        fputs(": ", out);
-        finding_write_effect(out, one);
-        fix_write_last_runs(out, one->search, one->fix);
+        tune_write_finding_fix(out, one);
         fputc('\n', out);
     }
     if (t->advice.fix_count > 1) {
-        advice_set_write(out, &t->advice, t->request.findings->written.request.scenario);
+        advice_set_write(out, &t->advice, t->findings->written.request.scenario);
         fputc('\n', out);
     }
     for (unsigned i = 0; i < search->count && search->verdict != FIX_CANNOT_TELL; i++) {
@@ -226,14 +223,14 @@ void tune_write_other_fixes(const struct tune *t, FILE *out)
         tune_write_fix(out, search, c);
         fputc('\n', out);
     }
-    const bool is_chosen = search->note != NULL && t->best != NULL && t->best->fix != NULL
+    const bool is_chosen = search->note != NULL && t->best != NULL
                            && fix_changes_are_equal(&search->note->changes, &t->best->fix->changes);
     if (search->note != NULL && !is_chosen) {
         fputs("More members would help, ", out);
         tune_write_fix(out, search, search->note);
         fputc('\n', out);
     }
-    if (t->request.findings->real != NULL)
+    if (t->findings->real != NULL)
         write_examples(t, out);
     write_plan(t, out);
 }

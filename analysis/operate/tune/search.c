@@ -13,14 +13,15 @@
 
 #define REFUSALS_MAX 6u /* of rows that have had all trials, which are costly */
 
-static bool has_preference(const struct tune_request *r)
+static bool has_preference(const struct tune *t)
 {
-    return r->min_tolerance > 0 || r->required.count > 0 || r->preferred != UINT32_MAX;
+    return t->request.min_tolerance > 0 || t->options.required.count > 0
+           || t->options.preferred != UINT32_MAX;
 }
 
-bool tune_has_options(const struct tune_request *r)
+bool tune_has_options(const struct tune *t)
 {
-    return has_preference(r) || r->limit_count > 0 || r->unwanted != NULL;
+    return has_preference(t) || t->request.limit_count > 0 || t->options.unwanted != NULL;
 }
 
 /* ---- The finding ----------------------------------------------------------------------------- */
@@ -35,7 +36,7 @@ static bool is_searched_apart(const struct tune *t, const struct finding *findin
  * that has none, or needs more machines. */
 static void choose_finding(struct tune *t)
 {
-    struct findings *f = t->request.findings;
+    struct findings *f = t->findings;
     struct finding *first = NULL, *own = NULL;
     const bool is_fixed = !f->written.is_normal && f->written.verdict == FIX_CHOOSE;
     t->search = &f->written;
@@ -91,7 +92,7 @@ static bool measure(void *context, struct search_row *row, struct failure *failu
         return true;
     c->row = row->data;
     const bool is_final = row->stage == STAGE_VERIFIED && row->score.missed == 0;
-    const bool has_trials = tune_has_options(&t->request) || t->shortens || is_final;
+    const bool has_trials = tune_has_options(t) || t->shortens || is_final;
     if (has_trials && !tune_judge(t, c, row->stage, &row->score, failure))
         return false;
     if (c->fails_ride_out && !tune_has_other_changes(t, c)
@@ -204,7 +205,7 @@ static bool choose_settings(struct tune *t, struct failure *failure)
     const struct tune_candidate *fallback = t->best;
     base = t->table.is_for_goals ? &search->present : base;
     t->base = t->table.is_for_goals ? t->now : t->best;
-    search->present.score.is_out = base != &search->present && t->request.preferred == UINT32_MAX;
+    search->present.score.is_out = base != &search->present && t->options.preferred == UINT32_MAX;
     t->shortens = base->score.distance == 0 && wants_shorter(t);
     if (t->shortens && !tune_judge(t, t->base, STAGE_VERIFIED, &base->score, failure))
         return false;
@@ -247,7 +248,7 @@ static bool choose_without_trials(struct tune *t, struct failure *failure)
     t->taken = NULL;
     t->row_count = 0;
     t->reason = REASON_FINDING;
-    return !has_fix || tune_has_options(&t->request)
+    return !has_fix || tune_has_options(t)
            || tune_make(t, t->finding->fix->moves, t->finding->is_trade_off ? &t->other : &t->best,
                         failure);
 }
@@ -256,7 +257,7 @@ static bool choose_without_trials(struct tune *t, struct failure *failure)
 
 static enum tune_doubt doubt_of(const struct tune *t)
 {
-    const struct findings *f = t->request.findings;
+    const struct findings *f = t->findings;
     const bool knows_deposals
         = f->calm.is_measured && f->calm.present->impact.of[PROBLEM_LEADER_CHANGES] > 0;
     if (tune_failed_goal(t, t->now) != NULL)
@@ -273,13 +274,12 @@ static enum tune_doubt doubt_of(const struct tune *t)
 
 static enum fix_verdict verdict_of(const struct tune *t)
 {
-    const struct tune_request *r = &t->request;
     const bool stays = t->best == NULL || t->best == t->now;
-    if (fidelity_of(&r->findings->written) == FIDELITY_MISCONFIGURED)
+    if (fidelity_of(&t->findings->written) == FIDELITY_MISCONFIGURED)
         return FIX_NO_FIX;
     if (!stays || t->taken != NULL)
         return stays ? FIX_TRADE_OFF : FIX_CHOOSE;
-    if (t->is_over_budget && (t->finding == NULL || tune_has_options(r)))
+    if (t->is_over_budget && (t->finding == NULL || tune_has_options(t)))
         return FIX_CANNOT_TELL;
     if (tune_is_other_incident(t) || t->table.is_spent)
         return FIX_CANNOT_TELL;
@@ -292,7 +292,7 @@ static enum fix_verdict verdict_of(const struct tune *t)
     if (t->search->verdict != FIX_CHOOSE && t->search->verdict != FIX_TRADE_OFF)
         return t->search->verdict;
     /* The user accepts a problem that is not severe, if the present settings meet the options. */
-    return has_preference(r) && t->search->problem >= PROBLEM_OUTAGE ? FIX_KEEP : FIX_TRADE_OFF;
+    return has_preference(t) && t->search->problem >= PROBLEM_OUTAGE ? FIX_KEEP : FIX_TRADE_OFF;
 }
 
 static void decide(struct tune *t)
@@ -333,7 +333,7 @@ static void update_finding(struct tune *t)
 
 bool tune_is_other_incident(const struct tune *t)
 {
-    const enum fidelity found = fidelity_of(&t->request.findings->written);
+    const enum fidelity found = fidelity_of(&t->findings->written);
     return found >= (t->request.min_tolerance > 0 ? FIDELITY_MISCONFIGURED : FIDELITY_ASSUMED);
 }
 
@@ -367,7 +367,7 @@ static bool add_rows(struct tune *t, struct failure *failure)
         return false;
     if (t->best != NULL)
         t->longer = NULL;
-    if (tune_has_problem(t) && t->longer == NULL && !t->request.shows_trade_off)
+    if (tune_has_problem(t) && t->longer == NULL && !t->options.shows_trade_off)
         return true;
     /* Timeouts below the sensible range stand beside the default ones. */
     const struct timeout_range *range = &t->search->range;
@@ -404,7 +404,7 @@ static void plan_kills(struct tune *t, const struct scenario *s)
 
 bool tune_adds_kills(const struct tune *t)
 {
-    return t->kills.count > 0 && t->request.findings->real == NULL && t->search->is_normal;
+    return t->kills.count > 0 && t->findings->real == NULL && t->search->is_normal;
 }
 
 struct fix_changes tune_changes_of(const struct tune *t, const struct tune_candidate *c)
@@ -419,7 +419,7 @@ struct fix_changes tune_changes_of(const struct tune *t, const struct tune_candi
 
 static bool try_examples(struct tune *t, struct failure *failure)
 {
-    struct findings *f = t->request.findings;
+    struct findings *f = t->findings;
     const struct fix_request request = {t->request.scenario,         FIX_BUDGET_QUICK,
                                         .jobs = f->request.jobs,     .shared_budget = &f->budget,
                                         .subject = SUBJECT_EXAMPLES, .no_waiting = true};
@@ -442,12 +442,13 @@ static bool open_present(struct tune *t, struct failure *failure)
 
 static bool open_goals(struct tune *t, struct failure *failure)
 {
-    const struct tune_request *r = &t->request;
+    const struct findings_request *r = &t->request;
+    const struct tune_options *o = &t->options;
     const struct goal_options options
-        = {r->unwanted, r->unwanted_text, r->required.list, r->required.texts, r->required.count};
+        = {o->unwanted, o->unwanted_text, o->required.list, o->required.texts, o->required.count};
     t->goals = user_goals_of(r->scenario, &options, r->arena);
     /* Goals have a second budget. Objectives need so many runs that they also share the first. */
-    struct budget *first = &r->findings->budget;
+    struct budget *first = &t->findings->budget;
     const uint64_t shared = t->goals.objectives.count > 0 ? first->left / 2 : 0;
     first->left -= shared;
     const struct change_request request
@@ -457,7 +458,7 @@ static bool open_goals(struct tune *t, struct failure *failure)
     return change_table_open(&t->table, &request, failure);
 }
 
-bool tune_fits(const struct tune_request *request, struct failure *failure)
+bool tune_fits(const struct findings_request *request, struct failure *failure)
 {
     struct tune_space space;
     if (scenario_draws(request->scenario))
@@ -482,7 +483,7 @@ static bool try_settings(struct tune *t, struct failure *failure)
  * several changes make them together. */
 static bool retest_rest(struct tune *t, struct failure *failure)
 {
-    struct findings *f = t->request.findings;
+    struct findings *f = t->findings;
     const bool is_apart = is_searched_apart(t, t->finding) && t->reason != REASON_OPTIONS;
     bool fits;
     if (t->verdict == FIX_KEEP && t->other == NULL && tune_is_conditional(t)
@@ -492,7 +493,7 @@ static bool retest_rest(struct tune *t, struct failure *failure)
         return false;
     if (t->relaxed != NULL && retests_refute(&t->relaxed->fix->last))
         t->relaxed = NULL;
-    if (t->verdict != FIX_CHOOSE || t->request.shows_trade_off)
+    if (t->verdict != FIX_CHOOSE || t->options.shows_trade_off)
         return true;
     const struct fix *best = is_apart && t->finding->fix != NULL ? t->finding->fix : t->best->fix;
     if (!advice_set_add(&t->advice, f, t->finding, best, &fits, failure))
@@ -511,10 +512,10 @@ static bool retest_rest(struct tune *t, struct failure *failure)
 
 bool tune_search(struct tune *t, struct failure *failure)
 {
-    const struct tune_request *r = &t->request;
+    t->request = t->findings->request;
+    const struct findings_request *r = &t->request;
     const struct scenario *s = r->scenario;
-
-    struct budget *budget = &r->findings->budget;
+    struct budget *budget = &t->findings->budget;
     choose_finding(t);
     if (tune_candidate_of(t, t->search->present) == NULL)
         return failure_set(failure, "out of memory");
@@ -535,10 +536,10 @@ bool tune_search(struct tune *t, struct failure *failure)
     decide(t);
     if (t->doubt == DOUBT_DEPOSALS)
         t->finding
-            = findings_add(r->findings, &(struct finding){FINDING_CALM, PROBLEM_LEADER_CHANGES,
+            = findings_add(t->findings, &(struct finding){FINDING_CALM, PROBLEM_LEADER_CHANGES,
                                                           .text = tune_deposals_text(t)});
     update_finding(t);
-    if (!findings_fix(r->findings, failure) || !retest_rest(t, failure)
+    if (!findings_fix(t->findings, failure) || !retest_rest(t, failure)
         || !tune_try_other_faults(t, failure))
         return false;
     if (t->best != NULL)

@@ -44,22 +44,13 @@ struct tune_candidate {
     struct tune_candidate *next;
 };
 
-struct tune_request {
-    const struct scenario *scenario; /* with the present settings; must outlive the search */
-    struct findings *findings;       /* with their fixes; they must outlive the search, too */
-    const char *const *limits;       /* --vary */
-    unsigned limit_count;
+/* What the user asks of `tune` alone. */
+struct tune_options {
     struct requirements required;
     const struct expression *unwanted; /* --for; or NULL */
     const char *unwanted_text;
     uint32_t preferred;   /* metric of --prefer, or UINT32_MAX */
-    double failures;      /* a year; 0: FIX_FAILURES */
-    double min_tolerance; /* in seconds; or 0 */
-    sim_ns budget;        /* calm simulated time for each finalist; 0: a cheap default */
     bool shows_trade_off; /* the rows always have shorter and longer timeouts */
-    unsigned jobs;
-    struct progress *progress; /* or NULL */
-    struct arena *arena;       /* for the results; check it before they are used */
 };
 
 /* Why the search has chosen `best`. */
@@ -81,7 +72,9 @@ enum tune_doubt {
 };
 
 struct tune {
-    struct tune_request request;
+    struct findings *findings; /* with their fixes; they must outlive the search */
+    struct tune_options options;
+    struct findings_request request; /* that of the findings */
     struct fix_search *search;  /* of the scenario or of its calm cluster; it has all candidates */
     struct finding *finding;    /* that the answer is about; NULL: there is no problem */
     struct fix_search examples; /* what would help with the faults that `import` has invented */
@@ -121,8 +114,9 @@ struct tune {
 };
 
 /* Whether `tune` can answer for this scenario. False: *failure says why. */
-bool tune_fits(const struct tune_request *request, struct failure *failure);
-/* *t is zero except for its request. False: *failure says why. Call tune_close() in any case. */
+bool tune_fits(const struct findings_request *request, struct failure *failure);
+/* *t is zero except for findings and options. False: *failure says why. Call tune_close() in any
+ * case. */
 bool tune_search(struct tune *t, struct failure *failure);
 void tune_close(struct tune *t);
 
@@ -134,7 +128,7 @@ bool tune_is_other_incident(const struct tune *t);
 /* Whether the answer keeps the settings only if the machines never stall, and names `longer`. */
 bool tune_is_conditional(const struct tune *t);
 /* Whether the user gave --ride-out, --require, --for, --prefer or --vary. */
-bool tune_has_options(const struct tune_request *request);
+bool tune_has_options(const struct tune *t);
 /* Whether files and databases get `kills`, because the scenario alone would show nothing. */
 bool tune_adds_kills(const struct tune *t);
 /* Writes what files and databases change in the user's scenario so that their runs show something,
