@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/explain/changes/sample.h"
 #include "analysis/statistics/decision.h"
 
 /* ---- The goals ------------------------------------------------------------------------------- */
@@ -199,7 +198,9 @@ static bool add_run(void *context, const struct run_record *record)
     s->failed_runs += fails;
     s->violations += run_record_broken(record) > 0;
     objective_runs_add(&s->objective_runs, record);
-    return (x->runs->watch == NULL || x->runs->watch(x->runs->context, record))
+    const bool needs_figures
+        = x->runs->figures != NULL && x->runs->figures->runs < x->runs->figure_runs;
+    return (!needs_figures || change_sample_add(x->runs->figures, record, x->runs->setup))
            && !has_enough(s, x->runs) && *x->runs->events > 0;
 }
 

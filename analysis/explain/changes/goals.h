@@ -4,7 +4,7 @@
 
 #include "analysis/compare/objectives/objective_runs.h"
 #include "analysis/explain/changes/distance.h"
-#include "analysis/runner/batch.h"
+#include "analysis/explain/changes/sample.h"
 
 enum user_goal_kind {
     USER_REJECTS,  /* --for: no run may show the expression */
@@ -73,8 +73,9 @@ struct goal_runs {
     uint64_t *events;  /* that are left */
     unsigned jobs;
     const struct run_record *first; /* the run with `seed`, if the caller has it; or NULL */
-    run_visitor *watch;             /* or NULL; false: it has set the failure */
-    void *context;
+    struct change_sample *figures;  /* gets the runs, too, until it has `figure_runs` */
+    unsigned figure_runs;
+    const struct change_setup *setup; /* of those */
 };
 
 /* Both return false if *failure says why. */

@@ -56,15 +56,16 @@ static void add_if(struct change_table *t, bool applies, struct change_problem p
         t->problems[t->problem_count++] = problem;
 }
 
-void change_find_problems(struct change_table *t, const struct run_record *record)
+void change_find_problems(struct change_table *t)
 {
     const struct change_sample *s = &t->written.sample;
     for (unsigned topic = 0; topic < TOPIC_COUNT; topic++)
         add_if(t, s->marks[topic] > 0, (struct change_problem){topic, figure_of(s, topic), true});
-    /* A member with a higher priority may take over once after the start. */
-    const bool is_start = record->result.fault_count == 0 && s->sums[FIGURE_LEADER_CHANGES] <= 1;
     const bool needs_figure = t->goals.count > 0; /* for the columns */
-    if (t->problem_count > 0 || (is_start && !needs_figure))
+    /* A member with a higher priority may take over once after the start. */
+    const bool is_start = !needs_figure && t->request.record->result.fault_count == 0
+                          && s->sums[FIGURE_LEADER_CHANGES] <= 1;
+    if (t->problem_count > 0 || is_start)
         return;
     const double timeout = (double) times_timeout(t->scenario) / 1e9;
     add_if(t, s->sums[FIGURE_LEADER_CHANGES] >= MANY_LEADER_CHANGES,

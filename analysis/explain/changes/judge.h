@@ -8,7 +8,7 @@
 #define MANY_LEADER_CHANGES 5 /* are a problem, even without a mark */
 
 /* The sample as written must have only the explained run. */
-void change_find_problems(struct change_table *table, const struct run_record *record);
+void change_find_problems(struct change_table *table);
 
 /* The runs as written that have the worst problem. */
 unsigned change_runs_with_problem(const struct change_table *table);

@@ -119,20 +119,17 @@ static void add_system_switches(const struct listing *t)
 
 static void add_longer_timeouts(const struct listing *t, unsigned factor)
 {
-    struct remedy r = {.meant_for = UINT32_MAX, .kind = REMEDY_ADDS, .factor = factor};
+    uint32_t timeouts = t->space->dimensions[0].settings;
     struct tune_setting derived;
     char value[TUNE_VALUE_MAX];
-    if (read_setting(t->scenario, "detection_timeout", &derived) && derived.present.min == 0) {
+    for (unsigned i = 0; i < t->space->setting_count; i++)
+        timeouts &= ~((uint32_t) is_among(t->space->settings[i].name, heartbeats) << i);
+    struct remedy r = tune_scale(t->space, timeouts, factor, t->arena);
+    if (r.factor > 0 && read_setting(t->scenario, "detection_timeout", &derived)
+        && derived.present.min == 0) {
         /* So far, it follows from the heartbeat, which stays. */
         write_duration(value, sim_times(times_timeout(t->scenario), factor));
         set(t, &r, derived.key, value);
-    }
-    for (unsigned i = 0; i < t->space->setting_count; i++) {
-        const struct tune_setting *now = &t->space->settings[i];
-        const bool is_timeout
-            = (t->space->dimensions[0].settings >> i & 1) != 0 && !is_among(now->name, heartbeats);
-        if (is_timeout && tune_value_multiple(now, factor, value))
-            set(t, &r, now->key, value);
     }
     add_candidate(t, &r);
 }

@@ -345,18 +345,6 @@ bool tune_value_times(const struct tune_setting *setting, double factor, char te
            && write_value(setting, scale(setting, factor), text);
 }
 
-bool tune_value_multiple(const struct tune_setting *setting, unsigned factor,
-                         char text[TUNE_VALUE_MAX])
-{
-    const struct sim_range now = setting->present;
-    if (setting->kind == TUNE_SWITCH || now.max > INT64_MAX / 2 / factor)
-        return false;
-    if (setting->kind != TUNE_RANGE)
-        return write_value(setting, now.min * factor, text);
-    write_range(text, (struct sim_range){now.min * factor, now.max * factor});
-    return true;
-}
-
 static bool is_among(const struct tune_space *space, uint32_t group, const struct tune_setting *t)
 {
     return t != NULL && (group >> (t - space->settings) & 1) != 0;

@@ -71,9 +71,6 @@ bool tune_value(const struct tune_space *space, uint32_t group, double factor, u
 
 /* Writes the value of a number or a time, multiplied and rounded. False: there is none. */
 bool tune_value_times(const struct tune_setting *setting, double factor, char text[TUNE_VALUE_MAX]);
-/* The same, but not rounded. */
-bool tune_value_multiple(const struct tune_setting *setting, unsigned factor,
-                         char text[TUNE_VALUE_MAX]);
 
 /* ---- settings.c */
 

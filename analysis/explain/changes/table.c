@@ -66,32 +66,10 @@ static uint64_t final_max(const struct change_table *t)
     return t->goals.objectives.count > 0 ? OBJECTIVE_RUNS : CHANGE_SEEDS_MAX;
 }
 
-struct watching {
-    struct change_table *table;
-    struct change_row *row;
-};
-
-/* The figures of all rows are of the same first seeds. */
-static bool watch(void *context, const struct run_record *record)
-{
-    const struct watching *w = context;
-    struct change_table *t = w->table;
-    const bool is_written = w->row == &t->written;
-    if (w->row->sample.runs >= (is_written ? CHANGE_SEEDS_MAX : t->written.sample.runs))
-        return true;
-    if (!change_sample_add(&w->row->sample, record, &t->setup))
-        return false;
-    if (is_written && t->written.sample.runs == 1) {
-        t->first = t->written.sample;
-        change_find_problems(t, record);
-    }
-    return true;
-}
-
 static struct goal_runs runs_of(struct change_table *t, const struct change_row *row, uint64_t runs)
 {
     return (struct goal_runs){row->scenario != NULL ? row->scenario : t->scenario, t->seed, runs,
-                              .jobs = t->request.jobs};
+                              .jobs = t->request.jobs, .setup = &t->setup};
 }
 
 /* Spends at most `allowed` events. With `decides`, objectives get the runs that they need. */
@@ -110,10 +88,10 @@ static bool spend(struct change_table *t, struct goal_sample *sample, struct goa
 /* A change that makes the runs far longer must leave events for the others. */
 static bool extend(struct change_table *t, struct change_row *row, uint64_t count)
 {
-    struct watching w = {t, row};
     struct goal_runs runs = runs_of(t, row, count);
-    runs.watch = watch;
-    runs.context = &w;
+    /* The figures of all rows are of the same first seeds. */
+    runs.figures = &row->sample;
+    runs.figure_runs = row == &t->written ? CHANGE_SEEDS_MAX : t->written.sample.runs;
     runs.first = row == &t->written ? t->request.record : NULL;
     const uint64_t fair = row == &t->written
                               ? UINT64_MAX
@@ -229,7 +207,10 @@ bool change_table_open(struct change_table *t, const struct change_request *r,
                    .measure = change_table_measure, .context = t, .arena = &t->arena}};
     if ((t->goals.count > 0 || r->record != NULL) && !extend(t, &t->written, 1))
         return false;
-    if (t->goals.count > 0 && t->written.goals.runs > 0 && !run_for_goals(t))
+    t->first = t->written.sample;
+    if (t->first.runs > 0)
+        change_find_problems(t);
+    if (t->goals.count > 0 && t->first.runs > 0 && !run_for_goals(t))
         return false;
     const bool for_marks = !t->is_for_goals && r->record != NULL;
     if (for_marks && !has_topic(t))

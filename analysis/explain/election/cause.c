@@ -191,8 +191,10 @@ static enum root_cause cause_of_missing_answers(const struct past *p, struct exp
     e->incomplete |= p->history->skipped && armed == NULL;
     sim_ns from = armed == NULL ? end->at : armed->at;
     struct delivery_error t = recent_error(p, end->node, NODE_NONE, from, end->at, 16);
-    if (t.kind == DELIVERY_OK)
-        t = delivery_of_disks(p, end->at);
+    /* A server whose write waits does not answer, so there is no late message to find. */
+    const uint32_t stall = fault_on(p->result, NODE_NONE, FAULT_STALLS, end->at);
+    if (t.kind == DELIVERY_OK && stall != NO_FAULT)
+        t = (struct delivery_error){DELIVERY_SLOW, .fault = stall};
     return cause_of_error(e, &t, ROOT_RESIGNED);
 }
 

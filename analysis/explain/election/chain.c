@@ -24,6 +24,17 @@ void chain_insert(struct chain *chain, sim_ns at, bool is_first)
     chain->steps[place] = step;
 }
 
+void chain_insert_cause(struct chain *chain, sim_ns at, bool is_first)
+{
+    const struct chain_step step = {at, builder_close(&chain->open)};
+    if (!ARRAY_APPEND(&chain->arena, chain->steps, chain->count, step))
+        return;
+    size_t place = chain->count - 1;
+    for (; place > 1 && chain->steps[place - 1].at - is_first < at; place--)
+        chain->steps[place] = chain->steps[place - 1];
+    chain->steps[place] = step;
+}
+
 void chain_print_steps(FILE *out, const struct chain *chain)
 {
     int width = 0;

@@ -30,7 +30,9 @@ FILE *chain_begin_step(struct chain *chain);
 /* Ends the step, and inserts it into a chain that is ordered earliest first. It comes after the
  * steps with the same time, or before them if it `is_first`. */
 void chain_insert(struct chain *chain, sim_ns at, bool is_first);
-/* Appends the steps that led to an election. */
+/* The same for a chain that is ordered latest first. Its first step, the symptom, stays first. */
+void chain_insert_cause(struct chain *chain, sim_ns at, bool is_first);
+/* Fills an empty chain with the steps that led to an election. */
 void chain_add_election(struct chain *chain, const struct history *h,
                         const struct run_record *record, const struct explanation *e);
 /* Continues "n2 stepped down" with a blank and the reason. */

@@ -3,7 +3,6 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "analysis/base/array.h"
 #include "analysis/base/phrase.h"
 #include "analysis/problems/untested.h"
 #include "analysis/record/member_words.h"
@@ -53,8 +52,7 @@ static FILE *begin_line(struct writer *t)
 
 static void end_line(struct writer *t, sim_ns at)
 {
-    const struct chain_step line = {at, builder_close(&t->chain->open)};
-    (void) ARRAY_APPEND(&t->chain->arena, t->chain->steps, t->chain->count, line);
+    chain_insert_cause(t->chain, at, false);
 }
 
 /* ---- The end of the election ----------------------------------------------------------------- */
@@ -496,18 +494,6 @@ static void add_unheard(struct writer *t)
 
 /* ---- The whole chain ------------------------------------------------------------------------- */
 
-/* Latest first. Lines with the same time stay in their order. */
-static void sort_lines(struct chain_step *steps, size_t count)
-{
-    for (size_t i = 1; i < count; i++) {
-        struct chain_step line = steps[i];
-        size_t at = i;
-        for (; at > 0 && steps[at - 1].at < line.at; at--)
-            steps[at] = steps[at - 1];
-        steps[at] = line;
-    }
-}
-
 /* The change that removed the candidate, and the change with which the leader was lost. */
 static void add_members(struct writer *t)
 {
@@ -536,7 +522,6 @@ void chain_add_election(struct chain *chain, const struct history *h,
 {
     struct writer t = {.chain = chain, .history = h, .record = record, .e = e};
     const bool at_once = add_end(&t);
-    size_t fixed = chain->count;
     if (e->candidacy == NULL)
         return;
     add_deposal(&t);
@@ -562,8 +547,7 @@ void chain_add_election(struct chain *chain, const struct history *h,
     add_event(&t, e->lost, own ? ", the leader," : "");
     add_unheard(&t);
     add_members(&t);
-    sort_lines(chain->steps + fixed, chain->count - fixed);
     /* A failed election has no recorded end, so it gets the time of its last event. */
-    if (e->election->outcome == ELECTION_FAILED && fixed > 0 && chain->count > fixed)
-        chain->steps[fixed - 1].at = chain->steps[fixed].at;
+    if (e->election->outcome == ELECTION_FAILED && chain->count > 1)
+        chain->steps[0].at = chain->steps[1].at;
 }

@@ -284,17 +284,6 @@ static struct delivery_error worst(const struct window *s)
     return found == NULL ? no_error : found->first;
 }
 
-struct delivery_error delivery_of_disks(const struct past *p, sim_ns at)
-{
-    for (uint32_t i = p->result->fault_count; i-- > 0;) {
-        const struct fault_row *f = &p->result->faults[i];
-        if (fault_does(p->result, i, FAULT_STALLS) && f->begin <= at && f->end >= at
-            && f->target_count > 0)
-            return (struct delivery_error){.kind = DELIVERY_SLOW, .fault = i};
-    }
-    return no_error;
-}
-
 /* A message that waits for a stalled disk is sent when the stall ends. Returns the latest end of a
  * stall that began by `to`; at least `to`. */
 static sim_ns end_of_stalls(const struct run_result *result, sim_ns to)

@@ -58,10 +58,6 @@ sim_ns message_made_at(const struct history *h, const struct record *sent);
 /* The longest latency of the slowest link, without faults. */
 sim_ns usual_latency(const struct scenario *s);
 
-/* A fault that stalls disks at this time. A server whose write waits does not answer, so there is
- * no late message to find. */
-struct delivery_error delivery_of_disks(const struct past *p, sim_ns at);
-
 /* Finds the cause that delayed messages between a leader and a listener, in both directions, for
  * the longest total time from `from` to `to`. NODE_NONE stands for any node. A lost answer of the
  * listener does not count if the leader sent another message after it. If several faults caused the

@@ -60,7 +60,9 @@ uint32_t fault_on(const struct run_result *result, node_id node, enum fault_effe
 {
     for (uint32_t i = result->fault_count; i-- > 0;)
         if (result->faults[i].begin <= at && result->faults[i].end >= at
-            && fault_does(result, i, effect) && fault_hits(result, i, node))
+            && fault_does(result, i, effect)
+            && (node == NODE_NONE ? result->faults[i].target_count > 0
+                                  : fault_hits(result, i, node)))
             return i;
     return NO_FAULT;
 }

@@ -24,7 +24,7 @@ bool fault_hits(const struct run_result *result, uint32_t fault, node_id node);
  * nodes, or else until SIM_FOREVER. */
 sim_ns fault_end(const struct run_result *result, uint32_t fault);
 
-/* The last fault with this effect on the node that lasted at time `at`. */
+/* The last fault with this effect on the node that lasted at time `at`. NODE_NONE: any node. */
 uint32_t fault_on(const struct run_result *result, node_id node, enum fault_effect effect,
                   sim_ns at);
 

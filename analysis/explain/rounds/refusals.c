@@ -2,7 +2,6 @@
 
 #include <inttypes.h>
 
-#include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
 #include "analysis/explain/past/replay.h"
@@ -32,17 +31,11 @@ static bool matters(const struct refusals *s, node_id refused)
            || (refused == s->first_candidate && refused != s->election->winner);
 }
 
-/* Inserts a line. The order is latest first. */
 static void add_line(struct chain *chain, sim_ns at, const char *text)
 {
-    const struct chain_step line = {at, builder_format(&chain->arena, "%s", text)};
-    if (!ARRAY_APPEND(&chain->arena, chain->steps, chain->count, line))
-        return;
-    size_t place = chain->count - 1;
-    for (; place > 1 && chain->steps[place - 1].at <= at; place--)
-        chain->steps[place] = chain->steps[place - 1];
-    chain->steps[place] = line;
-    if (chain->steps[0].at < at) /* a failed election ended after its last refusal */
+    fputs(text, chain_begin_step(chain));
+    chain_insert_cause(chain, at, true);
+    if (chain->count > 0 && chain->steps[0].at < at) /* a failed election ended after that */
         chain->steps[0].at = at;
 }
 

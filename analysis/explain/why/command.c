@@ -162,8 +162,7 @@ static bool print_fix(const struct answer *a, struct prevention *prevention)
         change_table_print(text_out(), "\n", &table,
                            a->request->load.run == NULL ? a->request->load.path : NULL);
     }
-    good = good && arena_check(&table.arena, a->failure)
-           && arena_check(&a->overview->arena, a->failure);
+    good = good && arena_check(&table.arena, a->failure);
     change_table_close(&table);
     return good;
 }
@@ -201,9 +200,8 @@ static bool election_as_json(const struct answer *a, struct steps steps,
         account_json(a->json, &found->account);
     else if (!explain_main_outage(a, found))
         return false;
-    if (found->breakdown.main != NULL
-        && !why_breakdown_json(a->json, a->record, &found->breakdown, &prevention, a->failure))
-        return false;
+    if (found->breakdown.main != NULL)
+        why_breakdown_json(a->json, a->record, &found->breakdown, &prevention, &a->overview->arena);
     why_json_election(a->json, found);
     why_common_json(a->record, a->json);
     if (a->counterfactual != NULL && !compare_with(a))
@@ -413,7 +411,8 @@ static enum exit_status explain(const struct why_request *request, struct run_re
     if (explains && !request->json)
         why_print_untested(record);
     if (explains)
-        good = is_plain ? explain_all(&a) : explain_run(&a);
+        good = (is_plain ? explain_all(&a) : explain_run(&a))
+               && arena_check(&overview.arena, &failure);
     why_overview_clear(&overview);
     expression_free(unwanted);
     return good ? EXIT_WELL : cli_fail_with(&failure);

@@ -144,19 +144,6 @@ void why_breakdown_print(const struct run_record *record, const struct breakdown
     text_line("");
 }
 
-/* A member with the text that breakdown_print() writes. */
-static bool put_summary(struct json *j, const struct run_record *record,
-                        const struct breakdown *breakdown, struct failure *failure)
-{
-    struct arena arena = {0};
-    struct builder b;
-    breakdown_print(builder_open(&b, &arena), record, breakdown);
-    json_text(j, "summary", builder_close(&b));
-    const bool whole = arena_check(&arena, failure);
-    arena_free(&arena);
-    return whole;
-}
-
 static void put_groups(struct json *j, const struct run_record *record,
                        const struct breakdown *breakdown)
 {
@@ -185,12 +172,14 @@ static void put_prevention(struct json *j, const struct prevention *p)
     json_number(j, "prevented", p->prevented);
 }
 
-bool why_breakdown_json(struct json *j, const struct run_record *record,
+void why_breakdown_json(struct json *j, const struct run_record *record,
                         const struct breakdown *breakdown, const struct prevention *prevention,
-                        struct failure *failure)
+                        struct arena *arena)
 {
+    struct builder b;
+    breakdown_print(builder_open(&b, arena), record, breakdown);
     json_begin(j, "storm", '{');
-    const bool good = put_summary(j, record, breakdown, failure);
+    json_text(j, "summary", builder_close(&b));
     json_number(j, "elections", breakdown->elections);
     json_number(j, "failed", breakdown->failed);
     json_number(j, "attempts", record->result.election_count - elections_of_start(&record->result));
@@ -198,7 +187,6 @@ bool why_breakdown_json(struct json *j, const struct run_record *record,
     put_prevention(j, prevention);
     json_real(j, "remaining", breakdown->tested, breakdown->remaining);
     json_end(j, '}');
-    return good;
 }
 
 /* ---- Split brain and lost writes ------------------------------------------------------------- */

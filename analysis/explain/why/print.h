@@ -27,10 +27,10 @@ void why_json_counterfactual(struct json *j, const struct election_diff *diff);
 
 /* Prints the groups as a table, and an empty line. */
 void why_breakdown_print(const struct run_record *record, const struct breakdown *breakdown);
-/* Writes the member `storm`. False: *failure says why. */
-bool why_breakdown_json(struct json *j, const struct run_record *record,
+/* Writes the member `storm`. The arena records a lack of memory. */
+void why_breakdown_json(struct json *j, const struct run_record *record,
                         const struct breakdown *breakdown, const struct prevention *prevention,
-                        struct failure *failure);
+                        struct arena *arena);
 
 /* Prints the member `story` of a JSON object if `j` is not NULL, else text. */
 void why_safety_print(const struct run_record *record, const struct safety_explained *explained,

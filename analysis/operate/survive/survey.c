@@ -224,7 +224,8 @@ static bool keep_worst_of_each_class(struct survey *v, struct arena *arena)
     size_t kept = 0;
     for (size_t i = 0; i < v->case_count && classes != NULL; i++) {
         size_t to = 0;
-        while (to < kept && !cases_are_alike(v->testbed.source, &classes[to], &v->cases[i]))
+        while (to < kept
+               && !cases_are_symmetric(v->testbed.source, NULL, &classes[to], &v->cases[i]))
             to++;
         if (to == kept)
             v->outcomes[kept++] = v->outcomes[i];

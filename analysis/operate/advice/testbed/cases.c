@@ -63,22 +63,10 @@ bool nodes_are_alike(const struct scenario *s, node_id a, node_id b)
            || (s->priorities[a] == s->priorities[b] && s->weights[a] == s->weights[b]);
 }
 
-static bool targets_are_alike(const struct scenario *s, struct target a, struct target b)
-{
-    return a.node == NODE_NONE ? a.group == b.group : nodes_are_alike(s, a.node, b.node);
-}
-
-bool cases_are_alike(const struct scenario *s, const struct failure_case *a,
-                     const struct failure_case *b)
-{
-    return a->kind == b->kind && targets_are_alike(s, a->first, b->first)
-           && targets_are_alike(s, a->second, b->second);
-}
-
 static bool can_swap(const struct scenario *s, const bool *leaders, node_id a, node_id b)
 {
     const bool are_leaders_or_services
-        = a >= s->nodes || (leaders[a] && b < s->nodes && leaders[b]);
+        = leaders == NULL || a >= s->nodes || (leaders[a] && b < s->nodes && leaders[b]);
     return a == b || (nodes_are_alike(s, a, b) && are_leaders_or_services);
 }
 
@@ -90,7 +78,7 @@ static bool targets_can_swap(const struct scenario *s, const bool *leaders, stru
     if (!can_swap(s, leaders, a.node, b.node))
         return false;
     const struct region *x = host_of(s, a.node), *y = host_of(s, b.node);
-    for (uint32_t i = 0; x != NULL && y != NULL && i < x->count; i++)
+    for (uint32_t i = 0; leaders != NULL && x != NULL && y != NULL && i < x->count; i++)
         if (!can_swap(s, leaders, x->nodes[i], y->nodes[i]))
             return false;
     return true;

@@ -61,10 +61,9 @@ struct failure_case {
 bool node_is_arbiter(const struct scenario *s, node_id id);
 /* Whether the scenario gives two nodes the same role, settings, region and links. */
 bool nodes_are_alike(const struct scenario *s, node_id a, node_id b);
-bool cases_are_alike(const struct scenario *s, const struct failure_case *a,
-                     const struct failure_case *b);
-/* Stricter: the two cases must have the same outcome. `leaders[i]` says whether member i can lead.
- * Members that never lead are not symmetric, because an algorithm can still prefer one of them. */
+/* Whether the two cases must have the same outcome. `leaders[i]` says whether member i can lead.
+ * Members that never lead are not symmetric, because an algorithm can still prefer one of them.
+ * With NULL, it is enough that the targets are alike. */
 bool cases_are_symmetric(const struct scenario *s, const bool *leaders,
                          const struct failure_case *a, const struct failure_case *b);
 
