@@ -472,6 +472,11 @@ void change_table_print(FILE *out, const char *before, struct change_table *t, c
                   out);
         else
             change_table_write_best(out, t);
+        if (t->outcome == CHANGES_JUDGED && t->problems[0].topic == TOPIC_DOWNTIME
+            && t->problems[0].is_marked && !t->stays_down)
+            fputs(" That is about downtime. `conclave tune` also weighs elections, and --for "
+                  "'downtime.max > LIMIT' tries shorter timeouts.",
+                  out);
         fputc('\n', out);
         return;
     }

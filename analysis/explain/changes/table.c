@@ -467,22 +467,31 @@ static bool fill_for_marks(struct change_table *t, struct search_row *best)
     return true;
 }
 
+/* Whether the row meets a goal that only a change can meet, and loses one of the best row. */
+static bool conflicts(const struct change_table *t, uint64_t best, uint64_t row)
+{
+    return (best & t->search.present.score.missed & ~row) != 0 && (row & ~best) != 0;
+}
+
 /* Without a solution, a second row shows the conflict: it meets a goal that the best one misses. */
 static bool fill_for_goals(struct change_table *t, const struct search_row *best)
 {
-    const struct search_row *both[] = {best, NULL};
     const uint64_t missed = best->score.missed;
-    for (const struct search_row *r = t->search.present.next; r != NULL; r = r->next) {
-        const bool conflicts = (missed & ~r->score.missed) != 0 && (r->score.missed & ~missed) != 0;
-        if (conflicts && !r->score.is_out
+    const struct search_row *both[] = {best, NULL};
+    for (const struct search_row *r = t->search.present.next; r != NULL; r = r->next)
+        if (conflicts(t, missed, r->score.missed) && !r->score.is_out
             && (both[1] == NULL || r->score.distance < both[1]->score.distance))
             both[1] = r;
-    }
     for (unsigned i = 0; i < 2 && t->outcome == CHANGES_JUDGED; i++) {
         struct change_row *row = both[i] != NULL ? both[i]->data : NULL;
         if (row != NULL && !(extend(t, row, t->written.sample.runs) && probe(t, row)))
             return false;
-        if (row != NULL && change_may_meet_goals(t, row) && !change_is_rejected(t, row))
+        if (row == NULL || !change_may_meet_goals(t, row) || change_is_rejected(t, row))
+            continue;
+        /* Its first few runs can have met that goal by luck. */
+        const struct goal_score all
+            = goals_judge(t->written.goals.results, row->goals.results, t->goals.count, false);
+        if (i == 0 || conflicts(t, missed, both[i]->score.missed | all.missed))
             show(t, row);
     }
     t->is_spent
