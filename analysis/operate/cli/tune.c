@@ -35,9 +35,8 @@ static enum exit_status read_search(const struct cli *cli, struct tune_command_r
 {
     struct findings_request *r = &request->search;
     const char *prefer = cli_text(cli, &option_prefer);
-    const bool usual = prefer == NULL || strcmp(prefer, "lost_time") == 0;
     request->options.unwanted_text = cli_text(cli, &option_condition);
-    request->options.preferred = usual ? UINT32_MAX : metric_find(prefer, strlen(prefer));
+    request->options.preferred = prefer == NULL ? UINT32_MAX : metric_find(prefer, strlen(prefer));
     *r = (struct findings_request){
         .runs_scenario = true,
         .limits = cli_get(cli, &option_vary)->texts,
@@ -45,7 +44,7 @@ static enum exit_status read_search(const struct cli *cli, struct tune_command_r
         .jobs = cli_pool_options(cli).jobs,
     };
     char hint[METRIC_HINT_MAX];
-    if (!usual && request->options.preferred == UINT32_MAX)
+    if (prefer != NULL && request->options.preferred == UINT32_MAX)
         return cli_fail(EXIT_USAGE, "--prefer: unknown metric `%s`; %s", prefer,
                         metric_hint(hint, prefer, strlen(prefer)));
     if (!cli_check_jobs(cli))
@@ -109,7 +108,7 @@ const struct command tune_command = {
                  "write the present and the recommended settings as variants (.yaml), or draw the "
                  "trade-off (.svg, .png, .pdf)"),
         TAKES_AS(option_prefer, "METRIC",
-                 "look for the best value of this metric; default: the lost time"),
+                 "look for the best value of this metric, such as lost_time"),
         TAKES_AS(option_condition, "EXPRESSION",
                  "the problem to remove, for example 'downtime.max > 1s'"),
         TAKES(option_require), TAKES(option_ride_out), TAKES(option_budget), TAKES(option_failures),

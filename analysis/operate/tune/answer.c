@@ -185,7 +185,9 @@ static void write_gain(const struct tune *t, FILE *out)
 static void write_preferred(const struct tune *t, FILE *out)
 {
     const struct metric_info *metric = &metric_infos[t->options.preferred];
-    fprintf(out, " On average over the runs, %s is ", metric->name);
+    const bool has_more = t->kills.count > 0 || tune_prefers_in_trials(t);
+    SAY(t, out, " On average over runs %s, %s is ",
+        has_more ? "with added failures of the leader" : "of the scenario", metric->name);
     write_pair(phrase_metric(metric->unit, tune_preferred(t->best)).text,
                phrase_metric(metric->unit, tune_preferred(t->now)).text, out);
     fputc('.', out);
@@ -279,13 +281,13 @@ static void write_limit(const struct tune *t, const struct tune_candidate *longe
 static void write_nothing(const struct tune *t, FILE *out)
 {
     const struct tune_candidate *longest = t->longer != NULL ? t->longer : t->now;
-    fputs("No settings meet all requirements: ", out);
+    fputs("No settings were found that meet all requirements: ", out);
     if (t->relaxed != NULL)
         fprintf(out, "those that meet your options fail the expectation `%s`.",
                 tune_lost_expectation(t, t->relaxed));
     else if (!longest->fix->testbed.elects)
         SAY(t, out, "the cluster elects no leader.");
-    else if (longest->fails_ride_out)
+    else if (longest->fails_ride_out && !tune_can_ride_out(t))
         write_limit(t, longest, out);
     else
         SAY(t, out,
@@ -293,7 +295,7 @@ static void write_nothing(const struct tune *t, FILE *out)
             "without "
             "any fault.",
             t->options.required.count > 0 ? "violates --require, " : "",
-            t->goals.objectives.count > 0 ? "fails an objective, " : "",
+            t->goals.count > t->options.required.count ? "fails a goal, " : "",
             t->request.min_tolerance > 0 ? "tolerates less than --ride-out, " : "");
 }
 
@@ -455,7 +457,8 @@ static void write_best(const struct tune *t, FILE *out)
     const struct timeout_range *range = &t->search->range;
     const double factor = range_factor_of(range, best->fix->scenario);
     if (t->reason == REASON_OPTIONS && best->timeout > t->now->timeout && factor > range->longest)
-        fprintf(out, "This timeout is above the sensible range (%s).\n", range->reason);
+        fprintf(out, "This timeout is above the sensible range, which ends at about %s (%s).\n",
+                TIME(range->longest * range->standard / 1e9), range->reason);
     if (best->timeout < t->now->timeout
         && range_place_of(range, best->fix->scenario) == RANGE_BELOW)
         fputs("This timeout is below the sensible range.\n", out);
@@ -543,7 +546,7 @@ bool tune_answer_make(const struct tune *t, struct tune_answer *answer, struct f
     if (!tune_is_other_incident(t) && observed_write_doubt(out, t->request.scenario))
         fputc(' ', out);
     tune_write_problem(t, out);
-    tune_write_failed_goals(t, out);
+    tune_write_failed_goals(t, out, " ");
     fputs(answer->decision, out);
     tune_write_open_goal(t, out);
     tune_write_other_problems(t, out);

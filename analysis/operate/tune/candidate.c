@@ -171,6 +171,14 @@ static bool is_excluded(const struct tune *t, const struct tune_candidate *c)
     return false;
 }
 
+bool tune_can_ride_out(const struct tune *t)
+{
+    const struct tune_candidate *c = t->now;
+    while (c != NULL && (c->phases == 0 || c->fails_ride_out))
+        c = c->next;
+    return c != NULL;
+}
+
 bool tune_fails_options(const struct tune *t, const struct tune_candidate *c)
 {
     for (unsigned i = 0; i < t->goals.count; i++)
@@ -183,7 +191,8 @@ const char *tune_lost_expectation(const struct tune *t, const struct tune_candid
 {
     for (unsigned i = 0; i < t->goals.count; i++)
         if (t->goals.all[i].kind == USER_EXPECTS && fails_goal(t, c, i)
-            && !fails_goal(t, t->now, i))
+            && (!fails_goal(t, t->now, i)
+                || (t->table.is_for_goals && tune_fails_options(t, t->now))))
             return t->goals.all[i].text;
     return NULL;
 }
@@ -234,11 +243,24 @@ bool tune_names_other_fix(const struct tune *t, const struct finding *one)
     return one != t->finding && is_reported && is_apart && one->fix != NULL;
 }
 
+bool tune_is_like_nearest(const struct tune *t, const struct fix *fix)
+{
+    return !t->is_solved && t->table.row_count > 0
+           && fix_changes_share_keys(&t->table.rows[0]->remedy.changes, &fix->changes);
+}
+
+bool tune_prefers_in_trials(const struct tune *t)
+{
+    const bool lacks_outages = t->kills.count > 0 || t->now->fix->impact.of[PROBLEM_OUTAGE] == 0;
+    return lacks_outages && tune_prefers_speed(t)
+           && metric_infos[t->options.preferred].unit == UNIT_SECONDS;
+}
+
 bool tune_prefers_speed(const struct tune *t)
 {
     static const char *const of_outages[] = {
-        "downtime",        "write_outage",  "failover_time", "detection_time",     "election_time",
-        "reelection_time", "recovery_time", "availability",  "client_availability"};
+        "downtime",        "write_outage",  "failover_time", "detection_time",      "election_time",
+        "reelection_time", "recovery_time", "availability",  "client_availability", "lost_time"};
     if (t->options.preferred == UINT32_MAX)
         return false;
     const char *name = metric_infos[t->options.preferred].name;
@@ -283,8 +305,7 @@ static void watch(const struct watching *w, const struct run_record *record, enu
     }
     if (preferred == UINT32_MAX || !record->result.metrics[preferred].defined)
         return;
-    if (kind == RUN_WRITTEN
-        || (tune_prefers_speed(w->tune) && metric_infos[preferred].unit == UNIT_SECONDS)) {
+    if (kind == RUN_WRITTEN || tune_prefers_in_trials(w->tune)) {
         c->preferred_sum += record->result.metrics[preferred].lo;
         c->preferred_count++;
     }

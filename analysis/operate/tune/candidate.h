@@ -32,9 +32,12 @@ double tune_preferred(const struct tune_candidate *c);
 bool tune_has_bound(const struct tune *t, const struct tune_candidate *c);
 /* The runs of the scenario as written that decide about its goals. */
 const struct goal_sample *tune_goals_of(const struct tune_candidate *c);
+/* Whether any candidate has tolerated the stalls of --ride-out. */
+bool tune_can_ride_out(const struct tune *t);
 /* Whether it fails --ride-out, --vary, or a goal other than an expectation. */
 bool tune_fails_options(const struct tune *t, const struct tune_candidate *c);
-/* The first expectation that the candidate fails where the present settings pass it; or NULL. */
+/* The first expectation that the candidate fails, or NULL. It counts only if the present settings
+ * pass it, or fail an option too. */
 const char *tune_lost_expectation(const struct tune *t, const struct tune_candidate *c);
 /* Of the kinds of stall for which a row has a lower tolerance than the present settings, its
  * weakest one; STALL_TYPE_COUNT if there is none. */
@@ -47,6 +50,10 @@ bool tune_knows_years(const struct tune *t);
 bool tune_misses_elections(const struct tune_candidate *c);
 /* Whether the finding is a second problem of the answer, with a fix from another search. */
 bool tune_names_other_fix(const struct tune *t, const struct finding *one);
+/* Whether the goals have no solution, and their nearest row changes a setting of this fix. */
+bool tune_is_like_nearest(const struct tune *t, const struct fix *fix);
+/* Whether --prefer is measured with failures that `tune` adds, as the scenario lacks outages. */
+bool tune_prefers_in_trials(const struct tune *t);
 /* Whether --prefer names a metric of outages. */
 bool tune_prefers_speed(const struct tune *t);
 /* Whether `cluster.overrides` gives single members settings of their own. */

@@ -19,13 +19,18 @@ static const struct objective_verdicts *objectives_of_choice(const struct tune *
     return &tune_goals_of(choice_of(t))->verdicts;
 }
 
-void tune_write_failed_goals(const struct tune *t, FILE *out)
+bool tune_misses_goal(const struct tune *t)
+{
+    return t->table.outcome == CHANGES_JUDGED && tune_failed_goal(t, choice_of(t)) != NULL;
+}
+
+void tune_write_failed_goals(const struct tune *t, FILE *out, const char *after)
 {
     const struct goal_sample *now = tune_goals_of(t->now);
     for (unsigned i = 0; i < t->goals.count; i++)
         if (goal_sample_state(now, i) == GOAL_FAILS)
-            fprintf(out, "With %s settings, `%s` %s. ", tune_your(t), t->goals.all[i].text,
-                    goal_sample_outcome(now, &t->goals, i).text);
+            fprintf(out, "With %s settings, `%s` %s.%s", tune_your(t), t->goals.all[i].text,
+                    goal_sample_outcome(now, &t->goals, i).text, after);
     if (t->options.unwanted != NULL && goal_sample_state(now, 0) == GOAL_HOLDS)
         fprintf(out, "None of %s shows `%s`. ", phrase_counted(now->runs, "run").text,
                 t->options.unwanted_text);
@@ -50,8 +55,7 @@ void tune_write_open_goal(const struct tune *t, FILE *out)
         fprintf(out, " With this change, %s in %s with new seeds.",
                 plural(t->goals.count, "the goal holds", "all goals hold"),
                 phrase_counted(s->runs, "run").text);
-    if (t->verdict == FIX_CHOOSE && !t->is_solved && tune_failed_goal(t, t->best) != NULL
-        && t->table.outcome == CHANGES_JUDGED) {
+    if (t->verdict == FIX_CHOOSE && tune_misses_goal(t)) {
         fputc(' ', out);
         change_write_lack(out, &t->table);
     }

@@ -7,8 +7,11 @@
 /* The first one, or NULL. */
 const struct user_goal *tune_failed_goal(const struct tune *t, const struct tune_candidate *c);
 
-/* A sentence for each goal that the present settings fail; each ends with a space. */
-void tune_write_failed_goals(const struct tune *t, FILE *out);
+/* Whether the search for the goals has ended with settings that fail one. */
+bool tune_misses_goal(const struct tune *t);
+
+/* A sentence for each goal that the present settings fail, and `after` it. */
+void tune_write_failed_goals(const struct tune *t, FILE *out, const char *after);
 void tune_write_no_solution(const struct tune *t, FILE *out);
 
 /* These are about the choice; without one, about the present settings. */

@@ -97,15 +97,15 @@ static void write_fixes(struct json *j, struct tune *t)
     const bool has_fix_of_finding
         = t->finding != NULL && (t->reason == REASON_FINDING || t->finding->search != t->search);
     const bool is_of_finding = named != NULL && has_fix_of_finding && t->reason != REASON_OPTIONS;
-    const struct fix *chosen
-        = t->verdict == FIX_CHOOSE || is_of_finding || t->taken != NULL ? named->fix : NULL;
+    const struct fix *chosen = named != NULL ? named->fix : NULL;
     json_begin(j, "cures", '[');
     if (is_of_finding)
         fix_write_json(j, t->finding->search, t->finding->fix);
     else if (chosen != NULL)
         fix_write_json(j, t->search, chosen);
     for (unsigned i = 0; i < t->search->count; i++)
-        if (t->search->list[i] != chosen)
+        if (t->search->list[i] != chosen
+            && !(t->other != NULL && tune_is_like_nearest(t, t->search->list[i])))
             fix_write_json(j, t->search, t->search->list[i]);
     json_end(j, ']');
 }

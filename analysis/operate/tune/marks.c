@@ -46,7 +46,8 @@ bool tune_find_marks(struct tune *t, struct failure *failure)
     const bool is_plain
         = !t->options.shows_trade_off && !tune_has_options(t) && t->findings->real == NULL;
     const bool takes_fix = is_plain && t->verdict == FIX_KEEP && r->scenario->fault_count > 0;
-    const bool takes_trade_off = lacks_fix_for_runs(t) && r->limit_count == 0;
+    const bool takes_trade_off
+        = lacks_fix_for_runs(t) && r->limit_count == 0 && !t->table.is_for_goals;
     /* A worse problem of one fault can hide the storm that another causes. */
     const uint32_t topics = tune_keeps_settings(t) ? UINT32_MAX : 1u << TOPIC_STORMS;
     if (t->best == NULL

@@ -1,6 +1,7 @@
 #include "analysis/operate/tune/search.h"
 
 #include <math.h>
+#include <string.h>
 
 #include "analysis/base/builder.h"
 #include "analysis/explain/changes/moves.h"
@@ -99,9 +100,13 @@ static bool measure(void *context, struct search_row *row, struct failure *failu
         && c->timeout > (t->longer != NULL ? t->longer : t->now)->timeout)
         t->longer = c;
     const bool meets_options = row->stage == STAGE_VERIFIED && !tune_fails_options(t, c);
-    if (meets_options && t->relaxed == NULL && tune_lost_expectation(t, c) != NULL)
+    if (meets_options && tune_lost_expectation(t, c) != NULL
+        && (t->relaxed == NULL || c->timeout < t->relaxed->timeout))
         t->relaxed = c;
     t->refusals += is_final && (row->score.is_out || row->score.missed != 0);
+    /* The conflict with an expectation is an answer, and its rows need budget, too. */
+    if (t->relaxed != NULL && t->findings->budget.left < t->findings->budget.total / 2)
+        t->refusals = REFUSALS_MAX;
     t->table.search.is_spent |= t->refusals >= REFUSALS_MAX;
     return true;
 }
@@ -186,6 +191,7 @@ static bool take(struct tune *t, const struct search_row *row, struct failure *f
         t->best = c;
     }
     t->is_solved = t->table.is_for_goals;
+    t->relaxed = t->is_solved ? NULL : t->relaxed;
     t->reason = t->is_solved ? REASON_OPTIONS : t->reason;
     return true;
 }
@@ -220,10 +226,16 @@ static bool choose_settings(struct tune *t, struct failure *failure)
     if (best != NULL && best->score.missed == 0 && (is_confirmed || !t->table.is_for_goals))
         return take(t, best, failure);
     t->best = tune_fails_options(t, fallback) ? NULL : t->best;
+    /* One of the rows that conflict may meet the options, and so become `relaxed`. */
+    for (unsigned i = 0; i < t->table.row_count && t->best == NULL && t->relaxed == NULL; i++)
+        if (!search_try(search, &t->table.rows[i]->remedy, STAGE_VERIFIED, &best, failure))
+            return false;
+    t->longer = tune_can_ride_out(t) ? NULL : t->longer;
     return true;
 }
 
-/* If the present settings stay, the best fix is the other side of a trade-off. */
+/* If the present settings stay, the best fix is the other side of a trade-off. If a goal fails, the
+ * row that comes nearest takes its place. */
 static bool find_other_side(struct tune *t, struct failure *failure)
 {
     const struct fix_search *search = t->search;
@@ -232,8 +244,15 @@ static bool find_other_side(struct tune *t, struct failure *failure)
     const struct fix *fix = has_fix ? search->list[0] : NULL;
     if (is_searched_apart(t, t->finding))
         fix = t->finding->fix;
-    return t->best != t->now || fix == NULL || t->table.outcome == CHANGES_JUDGED
-           || tune_make(t, fix->moves, &t->other, failure);
+    if (t->best != t->now || fix == NULL)
+        return true;
+    if (t->table.outcome != CHANGES_JUDGED)
+        return tune_make(t, fix->moves, &t->other, failure);
+    return !tune_is_like_nearest(t, fix)
+           || (tune_make(t, &t->table.rows[0]->remedy, &t->other, failure)
+               && (t->other == NULL
+                   || (fix_examine(t->search, t->other->fix, false, failure)
+                       && tune_retest(t, t->other, failure))));
 }
 
 /* Without the budget for its own trials, `tune` can only pass on the finding's fix. It cannot tell
@@ -470,6 +489,11 @@ bool tune_fits(const struct findings_request *request, struct failure *failure)
 
 static bool try_settings(struct tune *t, struct failure *failure)
 {
+    /* If the outages call for a change, any value within --vary may be the best one. */
+    const bool costs_time = t->search->verdict == FIX_CHOOSE && t->search->problem >= PROBLEM_OUTAGE
+                            && t->kills.count == 0 && !t->search->plan.as_year;
+    if (t->request.limit_count > 0 && costs_time && !has_preference(t))
+        t->options.preferred = metric_find("lost_time", strlen("lost_time"));
     t->best = t->base = t->now;
     if (!open_present(t, failure) || tune_is_other_incident(t))
         return !failure->set;

@@ -286,8 +286,7 @@ uint32_t fix_problems_reported(const struct fix_search *search, const struct fix
     const uint32_t reported = effects_of(search, c);
     const bool names_outages = (reported & PROBLEM_BIT(PROBLEM_STAYS_DOWN)) != 0
                                && !problems_are_unstable(&search->present->problems);
-    return names_outages || lengthens_outages(search, c) ? reported | PROBLEM_BIT(PROBLEM_OUTAGE)
-                                                         : reported;
+    return names_outages ? reported | PROBLEM_BIT(PROBLEM_OUTAGE) : reported;
 }
 
 struct phrase fix_longer_wait(const struct fix_search *search, const struct fix *c)
