@@ -4,6 +4,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/shell.h"
+#include "analysis/operate/tune/conditions.h"
 #include "analysis/operate/tune/marks.h"
 
 const char *review_next_line(const char **text, struct arena *arena)
@@ -53,7 +54,7 @@ const char *review_findings(const struct review *r, bool normal)
             fprintf(out, " %s", r->tune_answer.decision);
         fputc('\n', out);
     }
-    if (!normal && r->is_tuned && !tune_keeps_settings(&r->tune))
+    if (!normal && r->is_tuned)
         tune_write_marks(&r->tune, out, "", "\n");
     return builder_close(&b);
 }
@@ -70,6 +71,8 @@ const char *review_gaps(const struct review *r)
               out);
     answer_write_gaps(out, r->survey);
     answer_write_unmet(out, r->survey);
+    if (r->is_tuned && !r->tune.is_solved) /* else the change has these sentences */
+        tune_write_failed_goals(&r->tune, out, "\n");
     return builder_close(&b);
 }
 

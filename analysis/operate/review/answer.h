@@ -23,7 +23,7 @@ const char *review_headline(const struct review *r, const struct review_input *i
 const char *review_question(const struct review *r);
 /* The findings that are not normal, or those that are; the worst first, and one in each line. */
 const char *review_findings(const struct review *r, bool normal);
-/* What was not tried or cannot be reported, and what breaks --require; a sentence in each line. */
+/* What was not tried or cannot be reported, and the goals that fail; a sentence in each line. */
 const char *review_gaps(const struct review *r);
 /* What it survives, and at what cost; a sentence in each line. */
 const char *review_survival(const struct review *r);

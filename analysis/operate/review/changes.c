@@ -2,6 +2,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/operate/review/review.h"
+#include "analysis/operate/tune/conditions.h"
 
 /* The number of keys of `part` that `all` sets, too. Two searches can find other values for a
  * key. */
@@ -60,7 +61,7 @@ static struct change change_of_finding(const struct review *r, const struct find
         c = (struct change){one, t->search, t->best->fix, .problem = one->problem};
     const bool is_candidate_of_tune
         = c.fix != NULL && c.search == t->search && one->goal.kind == GOAL_NONE;
-    c.is_of_tune = r->has_rows && is_candidate_of_tune
+    c.is_of_tune = r->has_rows && is_candidate_of_tune && !tune_misses_goal(t)
                    && (one == t->finding || one->kind == FINDING_CHECKLIST);
     return c;
 }

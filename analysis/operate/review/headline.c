@@ -106,14 +106,14 @@ static const char *lack_of_fix(const struct review *r, const struct finding *one
                                                                : "There is no known fix";
 }
 
-/* The change that the review demands for this finding; or NULL. */
+/* The change that the review demands for this finding, or for none; or NULL. */
 static const struct change *change_for(const struct review *r, const struct finding *one)
 {
     for (const struct change *c = r->changes.list; c < r->changes.list + r->changes.count; c++)
         if (c->finding == one && !c->is_optional)
             return c;
     const struct change *shared
-        = finding_is_fixed(one) ? changes_find_fix(&r->changes, one->fix) : NULL;
+        = one != NULL && finding_is_fixed(one) ? changes_find_fix(&r->changes, one->fix) : NULL;
     return shared != NULL && !shared->is_optional ? shared : NULL;
 }
 
@@ -172,19 +172,10 @@ static struct named_findings named_findings_of(const struct review *r)
     return all;
 }
 
-static unsigned changes_named(const struct review *r, const struct named_findings *all)
-{
-    unsigned count = 0;
-    for (unsigned i = 0; i < all->count; i++)
-        count += change_for(r, all->named[i]) != NULL;
-    return count;
-}
-
 static void write_no_problem(FILE *out, const struct review *r, const struct review_input *input)
 {
-    const struct user_goal *failed = r->is_tuned ? tune_failed_goal(&r->tune, r->tune.now) : NULL;
-    if (failed != NULL)
-        fprintf(out, "the settings fail `%s`; no fix was found", failed->text);
+    if (r->is_tuned && tune_marks_of(&r->tune).problem_count > 0)
+        fprintf(out, "the scenario has a problem with %s", tune_marks_of(&r->tune).rows[0].label);
     else if (r->verdict == REVIEW_CANNOT_TELL)
         fputs("cannot tell", out);
     else if (input->warning_count > 0)
@@ -198,25 +189,42 @@ static void write_no_problem(FILE *out, const struct review *r, const struct rev
         fputs("nothing to change", out);
 }
 
-/* Returns the number of changes that it has named. */
-static unsigned write_problems(FILE *out, const struct review *r)
+static FILE *begin_part(FILE *out, unsigned *parts)
 {
+    fputs((*parts)++ > 0 ? ". Also, " : "", out);
+    return out;
+}
+
+/* The user's goals come first. Returns the number of changes that it has named. */
+static unsigned write_problems(FILE *out, const struct review *r, const struct review_input *input)
+{
+    const struct user_goal *failed = r->is_tuned ? tune_failed_goal(&r->tune, r->tune.now) : NULL;
     const struct named_findings all = named_findings_of(r);
-    if (all.count == 0) { /* then only `tune` asks for a change */
-        if (r->tune.is_solved)
-            fprintf(out, "the settings fail `%s`", tune_failed_goal(&r->tune, r->tune.now)->text);
-        else
-            fputs("the documentation recommends other timeouts for production", out);
-        fprintf(out, ". Choose %s", change_name(r, r->changes.list));
-        return 1;
+    const bool is_decided = r->verdict == REVIEW_CHANGE || r->verdict == REVIEW_NO_FIX;
+    const struct change *of_tune = is_decided ? change_for(r, NULL) : NULL;
+    unsigned parts = 0, named = 0;
+    if (failed != NULL)
+        fprintf(begin_part(out, &parts), "the settings fail `%s`%s", failed->text,
+                tune_misses_goal(&r->tune) ? "; no fix was found" : "");
+    if (of_tune != NULL && (r->tune.is_solved || all.count == 0)) {
+        if (!r->tune.is_solved)
+            fputs("the documentation recommends other timeouts for production",
+                  begin_part(out, &parts));
+        fprintf(out, ". Choose %s", change_name(r, of_tune));
+        named++;
     }
-    for (unsigned i = 0; i < all.count; i++) {
-        fputs(i > 0 ? ". Also, " : "", out);
-        write_finding(out, r, all.named[i]);
+    if (survey_unmet(r->survey) > 0)
+        fprintf(begin_part(out, &parts), "%zu of %zu cases do not meet --require",
+                survey_unmet(r->survey), r->survey->case_count);
+    for (unsigned i = 0; is_decided && i < all.count; i++) {
+        write_finding(begin_part(out, &parts), r, all.named[i]);
         fputs(". ", out);
         write_fix(out, r, all.named[i]);
+        named += change_for(r, all.named[i]) != NULL;
     }
-    return changes_named(r, &all);
+    if (parts == 0)
+        write_no_problem(out, r, input);
+    return named;
 }
 
 /* Tolerated faults open the headline only if there is no problem. */
@@ -238,7 +246,6 @@ static void write_unblamed(FILE *out, const struct review *r)
 const char *review_headline(const struct review *r, const struct review_input *input)
 {
     const unsigned needed = changes_needed(&r->changes), options = r->changes.count - needed;
-    unsigned named = 0;
     struct builder b;
     if (r->is_unrecognised)
         return "cannot tell, because Conclave recognises no configuration in the input. What "
@@ -248,10 +255,7 @@ const char *review_headline(const struct review *r, const struct review_input *i
     FILE *out = builder_open(&b, r->arena);
     fputs(r->question != NULL ? "answer the question first. If the cluster can form, " : "", out);
     write_unblamed(out, r);
-    if (r->verdict == REVIEW_CHANGE || r->verdict == REVIEW_NO_FIX)
-        named = write_problems(out, r);
-    else
-        write_no_problem(out, r, input);
+    const unsigned named = write_problems(out, r, input);
     if (needed > named)
         fprintf(out, "; %s for other problems", phrase_counted(needed - named, "change").text);
     if (options > 0)

@@ -2,6 +2,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/operate/tune/conditions.h"
+#include "analysis/operate/tune/marks.h"
 
 #define KEY(name, key) key,
 const char *const review_verdict_keys[] = {REVIEW_VERDICTS(KEY)};
@@ -37,12 +38,19 @@ static enum review_verdict verdict_of(const struct review *r)
     const struct finding *problem = findings_first_problem(&r->survey->findings);
     if (r->is_unrecognised)
         return REVIEW_CANNOT_TELL;
+    if (r->has_rows && tune_misses_goal(&r->tune) && !r->tune.table.is_spent)
+        return REVIEW_NO_FIX;
     if (problem != NULL)
         return finding_is_fixed(problem) ? REVIEW_CHANGE : REVIEW_NO_FIX;
     if (changes_needed(&r->changes) > 0 && findings_are_complete(&r->survey->findings))
         return REVIEW_CHANGE;
-    if (r->is_tuned && tune_failed_goal(&r->tune, r->tune.now) != NULL)
+    if (survey_unmet(r->survey) > 0
+        || (r->is_tuned && tune_failed_goal(&r->tune, r->tune.now) != NULL))
         return REVIEW_CANNOT_TELL; /* no finding explains it */
+    if (r->is_tuned && tune_marks_of(&r->tune).problem_count > 0)
+        return r->tune.marks.outcome == CHANGES_JUDGED && r->tune.marks.row_count == 0
+                   ? REVIEW_NO_FIX
+                   : REVIEW_CANNOT_TELL;
     return is_inconclusive(r) || r->question != NULL ? REVIEW_CANNOT_TELL : REVIEW_NOTHING;
 }
 
