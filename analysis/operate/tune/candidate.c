@@ -189,10 +189,10 @@ bool tune_fails_options(const struct tune *t, const struct tune_candidate *c)
 
 const char *tune_lost_expectation(const struct tune *t, const struct tune_candidate *c)
 {
+    const bool fails_both = t->table.is_for_goals && tune_fails_options(t, t->now);
     for (unsigned i = 0; i < t->goals.count; i++)
         if (t->goals.all[i].kind == USER_EXPECTS && fails_goal(t, c, i)
-            && (!fails_goal(t, t->now, i)
-                || (t->table.is_for_goals && tune_fails_options(t, t->now))))
+            && (fails_both || !fails_goal(t, t->now, i)))
             return t->goals.all[i].text;
     return NULL;
 }

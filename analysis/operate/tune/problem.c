@@ -214,8 +214,9 @@ void tune_write_other_fixes(const struct tune *t, FILE *out)
     }
     for (unsigned i = 0; i < search->count && search->verdict != FIX_CANNOT_TELL; i++) {
         const struct fix *c = search->list[i];
-        if ((t->best != NULL && c == t->best->fix) || (t->other != NULL && c == t->other->fix)
-            || tune_is_like_nearest(t, c))
+        const bool is_named
+            = (t->best != NULL && c == t->best->fix) || (t->other != NULL && c == t->other->fix);
+        if (is_named || tune_is_like_nearest(t, c))
             continue;
         fputs(search->verdict == FIX_NO_FIX || t->reason == REASON_FINDING
                   ? "It has a partial fix, "

@@ -248,11 +248,12 @@ static bool find_other_side(struct tune *t, struct failure *failure)
         return true;
     if (t->table.outcome != CHANGES_JUDGED)
         return tune_make(t, fix->moves, &t->other, failure);
-    return !tune_is_like_nearest(t, fix)
-           || (tune_make(t, &t->table.rows[0]->remedy, &t->other, failure)
-               && (t->other == NULL
-                   || (fix_examine(t->search, t->other->fix, false, failure)
-                       && tune_retest(t, t->other, failure))));
+    if (tune_is_like_nearest(t, fix)
+        && !tune_make(t, &t->table.rows[0]->remedy, &t->other, failure))
+        return false;
+    return t->other == NULL
+           || (fix_examine(t->search, t->other->fix, false, failure)
+               && tune_retest(t, t->other, failure));
 }
 
 /* Without the budget for its own trials, `tune` can only pass on the finding's fix. It cannot tell
