@@ -40,3 +40,8 @@ for option in --vary=zookeeper.syncLimit=1..10 --prefer=lost_time; do
 done
 ends_with 0 tune pauses.yaml
 says 'Choose syncLimit 10' 'still show 36 s'
+
+# A choice stays within the limits of --vary, and takes the dependent settings along.
+printf '%s\n' 'system: etcd' 'duration: 20s' 'cluster: {nodes: 3}' >idle.yaml
+ends_with 0 tune idle.yaml --vary etcd.election-timeout=200..400
+says 'Choose heartbeat-interval 40, election-timeout 400'

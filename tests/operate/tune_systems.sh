@@ -95,6 +95,6 @@ tune "system: zookeeper" --ride-out 10s --set network.keep_alive=10s
 is found 0
 says network.keep_alive
 # The values up to the longest that a system takes are tried, although they lie between two factors.
-tune "system: nomad" --ride-out 3s
-rules choose nomad.raft_multiplier=9
+tune "system: nomad" --ride-out 3200ms
+rules choose nomad.raft_multiplier=10
 echo "tune does no harm"

@@ -62,10 +62,17 @@ double distance_of_expression(const struct expression *expression, bool wanted,
     return distance_of_term(expression->root, wanted, metrics);
 }
 
+static unsigned bit_of(unsigned goal)
+{
+    if (goal >= GOAL_OF_OPTION)
+        return GOAL_BITS + (goal - GOAL_OF_OPTION);
+    return goal < GOAL_BITS ? goal : GOAL_BITS - 1;
+}
+
 void goal_score_add(struct goal_score *score, unsigned goal, double distance)
 {
     score->distance += distance;
-    score->missed |= (uint64_t) (distance > 0) << (goal < 63 ? goal : 63);
+    score->missed |= (uint64_t) (distance > 0) << bit_of(goal);
 }
 
 struct goal_score goals_judge(const struct goal_result *now, const struct goal_result *changed,

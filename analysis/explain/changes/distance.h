@@ -32,11 +32,15 @@ struct goal_result {
     double worst, margin; /* see expression_value() and expression_margin() */
 };
 
+/* Later goals share the last of these bits. The two bits above them are for a command's options,
+ * whose goals are numbered from GOAL_OF_OPTION. */
+enum { GOAL_BITS = 62, GOAL_OF_OPTION = 1 << 30 };
+
 /* All zero: the settings meet all goals, and cost nothing. */
 struct goal_score {
     double distance;
     double cost;     /* counts like a distance, but no further change removes it */
-    uint64_t missed; /* bit i: goal i; the last bit also stands for all later goals */
+    uint64_t missed; /* bit i: goal i; see GOAL_BITS */
     bool is_open;    /* a goal is undecided */
     bool is_out;     /* the settings are refused, unsafe or refuted */
 };

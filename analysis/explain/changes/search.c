@@ -316,7 +316,8 @@ bool search_steps(struct search *search, const struct search_row *base, struct s
 {
     struct walk w = {search, failure, .base = base};
     bool good = take_step(&w) && take_further_steps(&w) && try_last_resorts(&w, &base->remedy);
-    good = good && (w.best == NULL || drop_needless(&w));
+    /* With --vary, the user has chosen the settings that move. */
+    good = good && (w.best == NULL || search->limit_count > 0 || drop_needless(&w));
     *best = w.best;
     return good && arena_check(search->arena, failure);
 }

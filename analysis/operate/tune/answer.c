@@ -421,7 +421,9 @@ static void write_expectations(const struct tune *t, FILE *out)
     }
     for (unsigned i = 0; c->trials != NULL && !t->table.is_for_goals && i < t->goals.count; i++)
         if (t->goals.all[i].kind == USER_EXPECTS && c->trials[i].failed > 0)
-            fprintf(out, "%s settings fail the expectation `%s` in some runs.\n",
+            fprintf(out,
+                    "%s settings fail the expectation `%s` after some crashes of the leader, but "
+                    "not in the scenario. With --require, it must hold for those, too.\n",
                     c == t->now ? capital_your(t) : "The recommended", t->goals.all[i].text);
 }
 

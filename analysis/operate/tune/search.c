@@ -72,7 +72,9 @@ static void choose_finding(struct tune *t)
 static bool may_shorten(const struct tune *t)
 {
     const uint64_t missed = t->table.search.present.score.missed;
-    return (missed & ~(UINT64_C(1) << GOAL_RIDE_OUT)) != 0 || tune_prefers_speed(t) || t->shortens;
+    struct goal_score ride_out = {0};
+    goal_score_add(&ride_out, GOAL_RIDE_OUT, DISTANCE_UNKNOWN);
+    return (missed & ~ride_out.missed) != 0 || tune_prefers_speed(t) || t->shortens;
 }
 
 static bool measure(void *context, struct search_row *row, struct failure *failure)

@@ -16,8 +16,8 @@
 
 #define TUNE_ROWS_MAX 5u
 
-/* The options are goals, too; their numbers follow those of the user's goals. */
-enum { GOAL_RIDE_OUT = 61, GOAL_LIMITS /* of --vary */ };
+/* The options are goals, too. */
+enum { GOAL_RIDE_OUT = GOAL_OF_OPTION, GOAL_LIMITS /* of --vary */ };
 
 /* How many runs a candidate has had. */
 enum depth { DEPTH_NONE, DEPTH_GLANCE, DEPTH_ROW /* enough to show it */, DEPTH_FULL };

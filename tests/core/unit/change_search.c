@@ -154,3 +154,13 @@ Test(change_search, the_border_moves_if_more_runs_refute_it)
 {
     expect_choice(border_moves, SEARCH_REACH, TIMEOUT "=3000 ");
 }
+
+Test(change_search, no_goal_of_the_user_is_taken_for_that_of_an_option)
+{
+    struct goal_score goals = {0}, options = {0};
+    for (unsigned i = 0; i < 100; i++)
+        goal_score_add(&goals, i, 1);
+    goal_score_add(&options, GOAL_OF_OPTION, 1);
+    goal_score_add(&options, GOAL_OF_OPTION + 1, 1);
+    cr_expect_eq(goals.missed, ~options.missed);
+}
