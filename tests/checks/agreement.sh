@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# agreement [FIRST..LAST [N]]: check that all commands say the same about drawn clusters, by default about 400
+# agreement [FIRST..LAST [N]]: check that all commands agree about random clusters, by default about 400
 # Each seed draws one cluster. `survive` and `tune` take long, so they only run for the multiples of N, by default 5.
 source tests/checks/library
 

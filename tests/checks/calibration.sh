@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# calibration: measure how often the verdicts err, and plant bugs in the statistics
+# calibration: measure how often the verdicts are wrong, and inject bugs into the statistics
 # It prints the percentage of the trials that end with each verdict; tests/calibration/resample.c defines the columns.
 source tests/checks/library
 

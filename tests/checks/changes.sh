@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# changes [FIRST..LAST]: draw scenarios, by default with the seeds 1..300, and check the figures and fixes in the table of `why`
+# changes [FIRST..LAST]: check the values and fixes that `why` prints for random scenarios, by default for the seeds 1..300
 source tests/checks/library
 
 need "python3:the judgement of the answers"

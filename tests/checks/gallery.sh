@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# gallery: make the pictures and claims of results/ again, and compare every byte
+# gallery: regenerate the plots and claims of results/, and compare every byte
 source tests/checks/library
 
 need_program

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# hiccups [SYSTEM…]: try the limits of "rides out" on real clusters; takes 15 minutes
+# hiccups [SYSTEM…]: test on real clusters that the leader survives the stalls that `survive` states; takes 15 minutes
 # Needs root. Does the trials that results/hiccups/trials.csv lacks; see results/hiccups.
 source tests/checks/library
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# incidents etcd|sentinel|zookeeper FIRST..LAST: run a real server under drawn faults, and check what `logs` reads from its output
+# incidents etcd|sentinel|zookeeper FIRST..LAST: run a real server under random faults, and check what `logs` reads from its output
 # Each seed draws one incident. Its logs stay in build/drawn; one that fails belongs into tests/logs/drawn.
 source tests/checks/library
 source tests/go/library

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# mutants [NAME… | --sample]: plant bugs one at a time, and check that random faults find them
+# mutants [NAME… | --sample]: inject bugs one at a time, and check that random faults find them
 # The bugs and their names are in tests/mutants/list. --sample takes every 6th bug of each algorithm, but at least one.
 source tests/checks/library
 

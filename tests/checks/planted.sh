@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# planted [N | FIRST..LAST]: plant mistakes and trouble in healthy clusters, by default 240, and check that `review` finds and cures them
-# Each seed draws one cluster and one plant. N means the seeds 1..N.
+# planted [N | FIRST..LAST]: inject misconfigurations and faults into healthy clusters, by default 240, and check that `review` finds and fixes them
+# Each seed draws one cluster and one problem. N means the seeds 1..N.
 source tests/checks/library
 
 seeds=${1:-240}
