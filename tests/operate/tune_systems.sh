@@ -46,7 +46,7 @@ tune "system: etcd" --ride-out 60s
 rules no_cure
 is found 0
 says 'election-timeout 50000' '50000 ms'
-tune "system: curator" --ride-out 60s
+tune "system: curator" --ride-out 60s --vary curator.sessionTimeoutMs=30000..200000
 is found 0
 says '`conclave describe curator`'
 
@@ -95,6 +95,9 @@ tune "system: zookeeper" --ride-out 10s --set network.keep_alive=10s
 is found 0
 says network.keep_alive
 # The values up to the longest that a system takes are tried, although they lie between two factors.
-tune "system: nomad" --ride-out 3200ms
-rules choose nomad.raft_multiplier=10
+tune "system: nomad" --ride-out 3s
+rules choose nomad.raft_multiplier=9
+# ZooKeeper clamps Curator's default session, so both settings must grow.
+tune "system: curator" --ride-out 15s
+rules choose 'curator.sessionTimeoutMs=*,curator.tickTime=*'
 echo "tune does no harm"

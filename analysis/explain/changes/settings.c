@@ -105,7 +105,10 @@ static void read_system(struct tune_setting *t, const struct system *system,
     }
     t->kind = TUNE_UNITS;
     t->unit = unit_of(setting);
-    t->present = (struct sim_range){setting->value.number, setting->value.number};
+    /* Multiples of a clamped default would be clamped too, and give a warning. */
+    const int64_t value
+        = setting->clamped_default > 0 ? setting->clamped_default : setting->value.number;
+    t->present = (struct sim_range){value, value};
     if (setting->value.number % t->unit == 0)
         (void) snprintf(t->written, sizeof t->written, "%" PRId64, setting->value.number / t->unit);
     else

@@ -257,7 +257,7 @@ static void write_limit(const struct tune *t, const struct tune_candidate *longe
     const struct tune_candidate *most = t->now;
     if (tolerance_shortest(&longest->tolerance) > tolerance_shortest(&most->tolerance))
         most = longest;
-    fprintf(out, "none tolerate %s. The limit is about %s (%s), with %s.",
+    fprintf(out, "none tolerate %s. The most that was found is about %s (%s), with %s.",
             TIME(t->request.min_tolerance), TIME(tolerance_shortest(&most->tolerance)),
             stall_type_words[tolerance_weakest(&most->tolerance)],
             most == t->now ? phrase_format("%s settings", tune_your(t)).text : tune_name(t, most));

@@ -138,10 +138,10 @@ static void write_effect(const struct setting *setting, struct formula_value val
 bool remark_effects(struct translation *t)
 {
     for (uint32_t i = 0; i < t->setting_count; i++) {
-        const struct setting *s = &t->settings[i];
+        struct setting *s = &t->settings[i];
         struct formula_value effect;
         /* The system uses a size as it is. Only the model counts in larger steps. */
-        if (s->given == NULL || s->value.kind == FORMULA_WORD || setting_is_size(s->spec))
+        if (s->value.kind == FORMULA_WORD || setting_is_size(s->spec))
             continue;
         const unsigned before = t->reader->diagnostics->count;
         if (!setting_from_options(t, s, &effect)) {
@@ -151,6 +151,10 @@ bool remark_effects(struct translation *t)
         }
         if (effect.kind != s->value.kind || effect.number == s->value.number)
             continue;
+        if (s->given == NULL) {
+            s->clamped_default = effect.number;
+            continue;
+        }
         char text[UNIT_TEXT_MAX];
         write_effect(s, effect, text);
         struct remark *remark = arena_take(t->reader->arena, sizeof *remark);

@@ -11,6 +11,7 @@ struct setting {
     struct formula_value value;
     const struct yaml *given; /* the value in the scenario; NULL: the default counts */
     const char *given_name;   /* the name that the scenario uses */
+    int64_t clamped_default;  /* what the system makes of the default, if that differs; else 0 */
 };
 
 struct translation {
