@@ -100,4 +100,8 @@ rules choose nomad.raft_multiplier=9
 # ZooKeeper clamps Curator's default session, so both settings must grow.
 tune "system: curator" --ride-out 15s
 rules choose 'curator.sessionTimeoutMs=*,curator.tickTime=*'
+# A value that the system clamps to the present one is no alternative.
+tune "system: kafka_zookeeper, kafka_zookeeper: {zookeeper.session.timeout.ms: 600}"
+holds "NOT EXISTS (SELECT 1 FROM json_each(j, '\$.candidates') WHERE NOT value ->> 'now'
+    AND value ->> '\$.settings[0].value' + 0 <= 4000)"
 echo "tune does no harm"

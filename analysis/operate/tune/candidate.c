@@ -95,7 +95,10 @@ bool tune_find_multiple(struct tune *t, double factor, struct tune_candidate **f
         const struct remedy joined = remedies_join(&(struct remedy){0}, kept.last);
         if (remedies_add(&kept, &joined) != NULL && !tune_make(t, kept.last, found, failure))
             return false;
-        if (*found != NULL && change_adds_warning((*found)->fix->scenario, t->now->fix->scenario))
+        if (*found == NULL)
+            continue;
+        const bool is_clamped = (*found)->timeout == t->now->timeout;
+        if (is_clamped || change_adds_warning((*found)->fix->scenario, t->now->fix->scenario))
             *found = NULL;
     }
     return arena_check(kept.arena, failure);
