@@ -170,11 +170,11 @@ static struct outage_part name_wait(const struct accountant *a, sim_ns *totals,
                                     const struct record *set, const struct record *fired)
 {
     const bool is_after = fired->at > a->first_candidacy;
-    struct wait wait = {.node = fired->node,
-                        .timer = fired->detail,
-                        .facts = a->facts | fired->flags,
-                        .length = fired->at - set->at,
-                        .total = *total_of(a, totals, fired)};
+    struct timer_wait wait = {.node = fired->node,
+                              .timer = fired->detail,
+                              .facts = a->facts | fired->flags,
+                              .length = fired->at - set->at,
+                              .total = *total_of(a, totals, fired)};
     /* The timer may also have run in the part of the period that the history has lost. */
     wait.total += a->history->from > a->period.min ? a->history->from - a->period.min : 0;
     wait.facts |= is_after ? WAIT_AFTER_CANDIDACY : 0;
@@ -434,7 +434,7 @@ static bool book_if_named(struct accountant *a, const struct history *h, const s
                           bool is_alone, struct sim_range *time)
 {
     const sim_ns begin = is_alone ? a->period.min : begin_of_repeats(h, fired, a->period.min);
-    const struct wait wait
+    const struct timer_wait wait
         = {.node = fired->node,
            .timer = fired->detail,
            .facts = fired->flags | WAIT_STALLS_WRITES | (is_alone ? WAIT_ALONE_SENDS : 0),

@@ -56,7 +56,7 @@ static bool estimates(const struct scenario *s, node_id node)
 }
 
 static bool length_fits(const struct scenario *s, const struct wait_rule *rule,
-                        const struct wait *wait)
+                        const struct timer_wait *wait)
 {
     const char *text = rule->text;
     double most = 1;
@@ -70,7 +70,8 @@ static bool length_fits(const struct scenario *s, const struct wait_rule *rule,
            && (rule->most == 0 || (double) length * 100 <= most * rule->most);
 }
 
-static bool holds(const struct scenario *s, const struct wait_rule *rule, const struct wait *wait)
+static bool holds(const struct scenario *s, const struct wait_rule *rule,
+                  const struct timer_wait *wait)
 {
     if (strcmp(rule->timer, s->algorithm->timers[wait->timer]) != 0
         || (wait->facts & rule->with) != rule->with || (wait->facts & rule->without) != 0)
@@ -87,7 +88,7 @@ static bool holds(const struct scenario *s, const struct wait_rule *rule, const 
     return length_fits(s, rule, wait);
 }
 
-static const char *text_of_silence(const struct scenario *s, const struct wait *wait)
+static const char *text_of_silence(const struct scenario *s, const struct timer_wait *wait)
 {
     const struct timer_words timer = own_words_of_timer(s, wait->timer);
     const struct wait_rule rule = {.timer = timer.timer,
@@ -99,7 +100,7 @@ static const char *text_of_silence(const struct scenario *s, const struct wait *
     return timer.detects && rule.text != NULL && holds(s, &rule, wait) ? rule.text : NULL;
 }
 
-const char *wait_text(const struct scenario *s, const struct wait *wait)
+const char *wait_text(const struct scenario *s, const struct timer_wait *wait)
 {
     const struct wait_rule *rule = waits_of(s->algorithm);
     if (rule == NULL)

@@ -8,7 +8,7 @@
 #include "algorithms/shared/waits.h"
 #include "sim/scenario.h"
 
-struct wait {
+struct timer_wait {
     node_id node;
     uint32_t timer;
     uint32_t facts; /* set of enum wait_fact */
@@ -17,7 +17,7 @@ struct wait {
 };
 
 /* A text of sim/words.h that says what the node waited for. NULL: that is not known. */
-const char *wait_text(const struct scenario *s, const struct wait *wait);
+const char *wait_text(const struct scenario *s, const struct timer_wait *wait);
 
 /* Writes such a text, with the name and the value of each setting. */
 void wait_put(FILE *out, const struct scenario *s, node_id node, const char *text);
