@@ -48,3 +48,10 @@ scenario '{duration: 20s, algorithm: raft, cluster: {nodes: 3}, faults: [{at: 5s
 ask tune "$work/a.yaml"
 begins answer '%None of %problem with election storms'
 holds "j ->> 'answer' NOT LIKE '%None of %None of %'"
+
+# If no change is complete, a fix of the split brain still gets the timeouts that stop most elections.
+scenario '{duration: 6s, algorithm: bully, cluster: {nodes: 5}, workload: {interval: 10ms, guard: none},' \
+    'network: {latency: 200us..500us, links: [{between: [n1, n2], loss: 60%}, {between: [n1, n3], loss: 60%},' \
+    '{between: [n1, n4], loss: 60%}, {between: [n1, n5], loss: 60%}]}}'
+ask review "$work/a.yaml"
+begins 'verdicts[0].headline' '%require_majority true, heartbeat_interval'

@@ -7,10 +7,12 @@
 #include "analysis/operate/advice/fix/fidelity.h"
 #include "analysis/operate/advice/fix/measure.h"
 
-#define MARGIN 1.5      /* factor on fault lengths that a timeout should also tolerate */
-#define NO_MARGIN 0.2   /* in a score */
-#define STORM_CHANGES 4 /* in a run */
-#define SLOW_FAILOVER 5 /* times that of the defaults, beyond what a longer timeout explains */
+#define MARGIN 1.5       /* factor on fault lengths that a timeout should also tolerate */
+#define NO_MARGIN 0.2    /* in a score */
+#define LOST_TIME_SIZE 2 /* times the logarithm; a factor on durations counts once */
+#define LEAST_SHARE 0.03 /* of the lost time; less is no further gain */
+#define STORM_CHANGES 4  /* in a run */
+#define SLOW_FAILOVER 5  /* times that of the defaults, beyond what a longer timeout explains */
 
 struct state {
     struct fix_search *search;
@@ -156,6 +158,18 @@ static bool judge(struct state *s, struct fix *c, struct goal_score *score)
     return judge_margin(s, c, score);
 }
 
+/* Fixes that are equally good against a severe problem can differ in the outages and elections that
+ * they leave. So these count like the size of the change. */
+static double size_of_lost_time(const struct fix_search *search, const struct fix *c)
+{
+    const double was = impact_lost_time(&search->present->impact, &search->weights);
+    const bool has_both = search->problem < PROBLEM_OUTAGE
+                          && (search->weights.abnormal & AVAILABILITY_PROBLEMS) != 0;
+    if (!has_both || was == 0 || c->evaluation.is_whole)
+        return 0;
+    return LOST_TIME_SIZE * log(fmax(1 - c->evaluation.gain / was, LEAST_SHARE) / LEAST_SHARE);
+}
+
 static bool measure(void *context, struct search_row *row, struct failure *failure)
 {
     struct state *s = context;
@@ -167,7 +181,11 @@ static bool measure(void *context, struct search_row *row, struct failure *failu
         search->spent |= s->rows.is_spent;
         if (!s->rows.is_spent && !fix_of_row(search, &s->rows, row, failure))
             return false;
-        return row->data == NULL || judge(s, row->data, &row->score);
+        if (row->data == NULL)
+            return true;
+        const bool good = judge(s, row->data, &row->score);
+        row->size += size_of_lost_time(search, row->data);
+        return good;
     }
     struct fix *c = row->data;
     const bool is_needless = waits_for_remedies(search, c) && waits_needlessly(s, c);
