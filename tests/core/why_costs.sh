@@ -135,3 +135,12 @@ if installed script; then
     inside terminal matches $'counterfactual run 1\r\033\\[K'
     inside terminal omits $'\033\\[[0-9;]*m'
 fi
+
+# ---- A fault long before a storm changes who leads in it, but adds none of its elections --------------
+scenario 5 4m 'algorithm: raft' 'raft: {election_timeout: 300ms..400ms, heartbeat_interval: 100ms}' \
+    'network: {latency: 10ms..30ms, loss: 0.5%}' \
+    'faults: [{at: 90s, for: 45s, loss: 60%}, {every: 40s, for: 200ms, pause: leader}, {at: 30s, for: 10s, crash: n2}]'
+ask why s.yaml --json
+holds "j ->> '\$.causes[2].entry' = 'faults.2' AND j ->> '\$.causes[2].elections' > 0"
+ask why s.yaml
+omits 'Also: crash n2'

@@ -129,6 +129,14 @@ static sim_ns downtime_within(struct outage_cursor *c, struct sim_range period)
     return sum;
 }
 
+/* Successive periods must not begin earlier. *next is the first election that can be in one. */
+static bool has_election_within(const struct run_result *r, uint32_t *next, struct sim_range period)
+{
+    while (*next < r->election_count && r->elections[*next].started < period.min)
+        ++*next;
+    return *next < r->election_count && r->elections[*next].started <= period.max;
+}
+
 /* `entries` has a place for each spec. Returns the number of entries that took effect, which come
  * first, in the order in which to test them. */
 static uint32_t list_entries(const struct search *s, struct ranked_entry *entries)
@@ -138,7 +146,7 @@ static uint32_t list_entries(const struct search *s, struct ranked_entry *entrie
     const uint32_t first_outage = s->ranking->includes_start ? 0 : 1;
     struct outage_cursor of_leader = {record, first_outage, r->outage_count};
     struct outage_cursor of_writes = {record, r->outage_count, outage_total(record)};
-    for (uint32_t i = 0; i < r->fault_count; i++) {
+    for (uint32_t i = 0, election = 0; i < r->fault_count; i++) {
         struct ranked_entry *e = &entries[fault_entry(record->scenario, r->faults[i].spec)];
         if (r->faults[i].miss != MISS_NONE)
             continue;
@@ -147,6 +155,7 @@ static uint32_t list_entries(const struct search *s, struct ranked_entry *entrie
         const struct sim_range influence = influence_of(record, i);
         e->exposure = sim_add(e->exposure, downtime_within(&of_leader, influence));
         e->exposure = sim_add(e->exposure, downtime_within(&of_writes, influence));
+        e->has_election |= has_election_within(r, &election, influence);
     }
     uint32_t count = 0;
     for (uint32_t spec = 0; spec < fault_spec_count(record->scenario); spec++) {
@@ -156,6 +165,7 @@ static uint32_t list_entries(const struct search *s, struct ranked_entry *entrie
                                          && fault_entry(record->scenario, spec) == spec;
         e.spec = spec;
         e.first_fault = e.fault_count > 0 ? e.first_fault : NO_FAULT;
+        e.has_election |= has_harmless_stalls;
         e.is_remote = !has_harmless_stalls && e.exposure == 0 && of_writes.end > first_outage;
         if (e.fault_count > 0 || has_harmless_stalls)
             entries[count++] = e;

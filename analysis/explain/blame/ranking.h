@@ -30,6 +30,7 @@ struct ranked_entry {
     uint32_t fault_count; /* rows that had a target */
     sim_ns exposure;   /* the downtime during these faults, and within blame_reach() after them */
     bool is_remote;    /* there were outages, but none near its faults */
+    bool has_election; /* one began during these faults, or within blame_reach() after them */
     struct cost saved; /* by the run without it; negative if that run is worse */
 };
 

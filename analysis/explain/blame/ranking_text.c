@@ -257,6 +257,12 @@ static bool adds_downtime(const struct writer *t, const struct ranked_entry *e)
            || saved > t->ranking->whole.of[MEASURE_DOWNTIME] / 20;
 }
 
+/* Omitting any fault changes who leads later, and so the count of elections in a later storm. */
+static bool adds_elections(const struct ranked_entry *e)
+{
+    return e->saved.of[MEASURE_ELECTIONS] > 0 && e->has_election;
+}
+
 static void put_other(const struct writer *t, const struct ranked_entry *e)
 {
     const int64_t *saved = e->saved.of;
@@ -266,8 +272,8 @@ static void put_other(const struct writer *t, const struct ranked_entry *e)
     if (saved[MEASURE_DOWNTIME] > 0)
         fprintf(t->out, "%s %s%s", phrase_time(saved[MEASURE_DOWNTIME]).text,
                 scenario_has_load(t->record->scenario) ? "without writes" : "of " LABEL_DOWNTIME,
-                saved[MEASURE_ELECTIONS] > 0 ? " and " : "");
-    if (saved[MEASURE_ELECTIONS] > 0)
+                adds_elections(e) ? " and " : "");
+    if (adds_elections(e))
         fputs(phrase_counted((uint64_t) saved[MEASURE_ELECTIONS], "election").text, t->out);
     fputs(e->is_remote ? ", perhaps only indirectly.\n" : ".\n", t->out);
 }
@@ -278,7 +284,7 @@ static void put_others(const struct writer *t, uint32_t named)
     uint32_t shown = 0, rest = 0;
     for (uint32_t i = 0; i < r->count; i++) {
         const struct ranked_entry *e = &r->entries[i];
-        const bool has_cost = adds_downtime(t, e) || e->saved.of[MEASURE_ELECTIONS] > 0;
+        const bool has_cost = adds_downtime(t, e) || adds_elections(e);
         if (has(named, i) || !has_cost)
             continue;
         if (shown++ < OTHERS_MAX)
