@@ -96,3 +96,14 @@ says '`downtime.max < 5s`' 'advert_int 5'
 printf '%s\n' 'algorithm: raft' 'duration: 5s' 'variants: [{name: a, set: {cluster: &c {nodes: 3}}}]' 'cluster: *c' >anchor.yaml
 ends_with 0,1 tune anchor.yaml --budget 1h --vary raft.election_timeout=150ms..200ms -o tuned.yaml
 inside tuned.yaml says 'cluster: {nodes: 3}'
+
+# The default of a long timeout is better than a factor that also shortens a setting which is right.
+echo '{system: kafka, kafka: {controller.quorum.fetch.timeout.ms: 60000}, cluster: {nodes: 3}, network: {latency: 1ms}, duration: 4m,
+    faults: [{at: 100s, for: 100s, pause: leader}], expect: [downtime.max < 10s]}' >kafka.yaml
+tune 0 kafka.yaml
+holds "j ->> 'answer' LIKE '%Choose controller.quorum.fetch.timeout.ms%' AND j ->> 'answer' NOT LIKE '%election.timeout%'"
+
+# If the fix of a warning also meets --ride-out, the answer says so.
+echo '{system: etcd, cluster: {nodes: 3}, network: {latency: 75ms}, duration: 20s}' >far.yaml
+ends_with 0 tune far.yaml --ride-out 750ms
+says 'tolerate the stalls of --ride-out; yours do not'

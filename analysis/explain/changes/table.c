@@ -392,9 +392,11 @@ static bool measure_goals(struct change_table *t, struct change_row *row, struct
         place->score = goals_judge(t->written.goals.results, s->results, t->goals.count,
                                    verifies && t->is_for_goals);
     /* An upgrade, or timeouts of any length, must not end the search before the factors. */
-    place->score.cost = row->kind != CHANGE_SETTING && row->remedy.factor == 0 ? LAST_IN_TIE : 0;
-    /* The elections that a shorter timeout causes can be too rare for these runs. */
+    const bool is_coarse = row->kind != CHANGE_SETTING && row->remedy.factor == 0;
+    /* The elections that a shorter timeout causes can be too rare for these runs. So a factor that
+     * shortens several settings is no better than the default of one. */
     const bool shortens = times_timeout(row->scenario) < times_timeout(t->scenario);
+    place->score.cost = is_coarse || (shortens && row->remedy.changes.count > 1) ? LAST_IN_TIE : 0;
     place->size += place->stage == STAGE_SCREENED && shortens ? SHORTER_SIZE : 0;
     /* A few runs say little about a margin, and a goal that holds as written needs none. */
     if (place->score.missed == 0 && (!t->is_for_goals || place->stage == STAGE_SCREENED))

@@ -456,6 +456,9 @@ static void write_best(const struct tune *t, FILE *out)
             out,
             "These timeouts have a margin: they also tolerate faults that last %g times as long.\n",
             named->fix->margin);
+    if (t->now->fails_ride_out && !best->fails_ride_out && t->reason != REASON_OPTIONS)
+        fprintf(out, "The recommended settings tolerate the stalls of --ride-out; %s do not.\n",
+                is_guessed(t) ? "the assumed ones" : "yours");
     const struct timeout_range *range = &t->search->range;
     const double factor = range_factor_of(range, best->fix->scenario);
     if (t->reason == REASON_OPTIONS && best->timeout > t->now->timeout && factor > range->longest)

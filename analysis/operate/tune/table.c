@@ -71,6 +71,17 @@ static void print_lines(FILE *out, const char *before, const char *text)
     }
 }
 
+/* The decision begins a paragraph, so that a long description of the problem does not hide it. */
+static void print_sentences(const struct tune_answer *answer, FILE *out)
+{
+    const char *decision = strstr(answer->sentences, answer->decision);
+    if (decision == NULL || decision == answer->sentences)
+        fprintf(out, "%s\n", answer->sentences);
+    else
+        fprintf(out, "%.*s\n\n%s\n", (int) (decision - answer->sentences) - 1, answer->sentences,
+                decision);
+}
+
 void tune_print(const struct tune *t, const struct tune_answer *answer, FILE *out)
 {
     struct grid g = {.arena = t->request.arena, .alignment = "lllrrrrrl", .heading_count = 2};
@@ -84,7 +95,8 @@ void tune_print(const struct tune *t, const struct tune_answer *answer, FILE *ou
     GRID_ROW(&g, "", "(worst kind)", "recording", "per crash", "crash", per, per, "/s", "(*)");
     for (unsigned i = 0; i < t->row_count; i++)
         add_row(&g, t, t->rows[i]);
-    fprintf(out, "%s\n%s", answer->sentences, t->is_over_budget ? "" : "\n");
+    print_sentences(answer, out);
+    fputs(t->is_over_budget ? "" : "\n", out);
     if (!t->is_over_budget) {
         grid_write_text(out, &g, text_columns());
         fprintf(out, "  (*) %s\n", settings_cell(t, NULL));
