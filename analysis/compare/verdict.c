@@ -237,7 +237,8 @@ static struct answer leaders_answer(struct arena *arena, const struct contenders
     if (w.is_fragile)
         a.caveats[CAVEAT_TIMEOUTS] = SHORTER_TIMEOUTS;
     if (w.price_decides)
-        a.caveats[CAVEAT_PRICE] = "The choice depends on `leader_change_cost`.";
+        a.caveats[CAVEAT_PRICE]
+            = "The choice counts each election as some downtime (`leader_change_cost`).";
     return a;
 }
 
