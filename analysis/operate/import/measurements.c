@@ -7,7 +7,7 @@
 #include "analysis/base/array.h"
 #include "analysis/operate/import/ping.h"
 #include "analysis/operate/import/tree.h"
-#include "scenarios/language/samples/samples.h"
+#include "scenarios/language/samples/times.h"
 #include "scenarios/language/text/units.h"
 
 /* ---- Between sites --------------------------------------------------------------------------- */

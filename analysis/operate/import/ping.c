@@ -3,7 +3,6 @@
 #include <ctype.h>
 #include <math.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -11,7 +10,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/distinct.h"
 #include "analysis/base/phrase.h"
-#include "scenarios/language/samples/samples.h"
+#include "scenarios/language/samples/times.h"
 #include "scenarios/language/text/units.h"
 
 #define PINGS_ENOUGH 100u
@@ -27,17 +26,6 @@ static sim_ns rounded(sim_ns time, sim_ns limit)
     while (time / unit >= limit)
         unit *= 10;
     return (time + unit / 2) / unit * unit;
-}
-
-static int by_size(const void *a, const void *b)
-{
-    const int64_t left = *(const int64_t *) a, right = *(const int64_t *) b;
-    return (left > right) - (left < right);
-}
-
-void times_sort(int64_t *times, size_t count)
-{
-    qsort(times, count, sizeof *times, by_size);
 }
 
 const char *samples_text(struct arena *arena, const int64_t *times, uint32_t count)

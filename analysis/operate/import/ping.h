@@ -52,7 +52,6 @@ struct ping {
  * hosts with the members. Returns false after a diagnostic, or if there is no memory. */
 bool ping_read(struct cluster *cluster, const struct import_file *file, struct ping *into);
 
-void times_sort(int64_t *times, size_t count);
 /* Sorted times as a distribution. They stand in the scenario itself, so that it needs no other
  * file. */
 const char *samples_text(struct arena *arena, const int64_t *times, uint32_t count);

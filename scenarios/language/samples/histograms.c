@@ -5,10 +5,11 @@
 #include <string.h>
 
 #include "scenarios/language/samples/lines.h"
-#include "scenarios/language/text/decimal.h"
+#include "scenarios/language/samples/times.h"
 #include "scenarios/language/text/units.h"
 
 #define BUCKETS_MAX 1000u
+#define NUMBER_MAX (INT64_MAX / 16)
 #define STEPS 4u      /* different times in one bucket */
 #define PARTS 1000000 /* of a count, because rate() and increase() give fractions */
 
@@ -17,19 +18,6 @@ static bool refuse(struct file_mistake *mistake, const struct bucket_value *v, s
 {
     *mistake = (struct file_mistake){v->line, text, what, NULL};
     return false;
-}
-
-static bool read_number(struct slice text, sim_ns unit, sim_ns *into)
-{
-    struct decimal number;
-    const char *why;
-    size_t used;
-    uint64_t value = 0;
-    const bool good = read_decimal(text.text, text.length, false, &number, &used, &why)
-                      && used == text.length
-                      && scale_rounded(&number, (uint64_t) unit, INT64_MAX / 16, &value, &why);
-    *into = (sim_ns) value;
-    return good;
 }
 
 sim_ns metric_unit(const char *metric)
@@ -97,7 +85,7 @@ static bool read_scrape(const struct series *s, uint32_t scrape, sim_ns *counts,
     sim_ns below = 0, all;
     for (uint32_t i = 0; i < s->buckets; i++) {
         const struct bucket_value *v = &s->values[i * s->scrapes + scrape];
-        if (!read_number(v->count, PARTS, &all))
+        if (!read_scaled(v->count, PARTS, NUMBER_MAX, &all))
             return refuse(mistake, v, v->count, "is not a count");
         if (all + PARTS / 1000 < below)
             return refuse(mistake, v, v->count, "is less than the count of the bucket below");
@@ -164,7 +152,7 @@ bool histogram_of(struct arena *arena, struct bucket_values *values, sim_ns unit
     for (uint32_t i = 0; i < values->count; i++)
         if (is_word(v[i].bound, "+Inf") || is_word(v[i].bound, "Inf"))
             v[i].upper = SIM_FOREVER;
-        else if (!read_number(v[i].bound, unit, &v[i].upper))
+        else if (!read_scaled(v[i].bound, unit, NUMBER_MAX, &v[i].upper))
             return refuse(mistake, &v[i], v[i].bound, "is not the bound of a bucket");
     if (values->count > 0)
         qsort(v, values->count, sizeof *v, by_place);

@@ -1,8 +1,7 @@
 /* Reads samples that stand in the scenario itself: `empirical(1ms x92, 3ms, 1.2s x7)`. */
-#include <stdlib.h>
 #include <string.h>
 
-#include "scenarios/language/samples/samples.h"
+#include "scenarios/language/samples/times.h"
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/units.h"
 
@@ -41,12 +40,6 @@ bool are_listed_samples(struct slice text)
            || (first.count == 1 && second.text.length > 0 && is_digit(*second.text.text));
 }
 
-static int by_time(const void *a, const void *b)
-{
-    const sim_ns left = *(const sim_ns *) a, right = *(const sim_ns *) b;
-    return (left > right) - (left < right);
-}
-
 bool read_listed_samples(struct reader *r, const struct yaml *at, struct slice text,
                          struct distribution *into)
 {
@@ -70,7 +63,7 @@ bool read_listed_samples(struct reader *r, const struct yaml *at, struct slice t
     while (text.length > 0)
         for (struct sample s = take_sample(&text); s.count > 0; s.count--)
             *next++ = s.time;
-    qsort(table, count, sizeof *table, by_time);
+    times_sort(table, count);
     into->table = table;
     into->table_count = count;
     return true;

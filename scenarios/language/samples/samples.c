@@ -7,6 +7,7 @@
 #include <strings.h>
 
 #include "scenarios/language/samples/lines.h"
+#include "scenarios/language/samples/times.h"
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/characters.h"
 #include "scenarios/language/text/decimal.h"
@@ -227,10 +228,28 @@ bool read_other_samples(struct samples *s, struct slice text)
     return true;
 }
 
+bool read_scaled(struct slice text, sim_ns unit, sim_ns most, sim_ns *into)
+{
+    struct decimal number;
+    const char *why;
+    size_t used;
+    uint64_t value = 0;
+    const bool good = read_decimal(text.text, text.length, false, &number, &used, &why)
+                      && used == text.length
+                      && scale_rounded(&number, (uint64_t) unit, (uint64_t) most, &value, &why);
+    *into = (sim_ns) value;
+    return good;
+}
+
 static int by_size(const void *a, const void *b)
 {
     int64_t left = *(const int64_t *) a, right = *(const int64_t *) b;
     return (left > right) - (left < right);
+}
+
+void times_sort(int64_t *times, size_t count)
+{
+    qsort(times, count, sizeof *times, by_size);
 }
 
 static bool read_text(struct samples *s, struct slice text)
@@ -261,7 +280,7 @@ bool read_samples(struct reader *r, const struct yaml *at, const char *path, str
         return false;
     for (uint32_t i = 0; s.words.round_trips && i < s.count; i++)
         s.table[i] /= 2;
-    qsort(s.table, s.count, sizeof *s.table, by_size);
+    times_sort(s.table, s.count);
     into->table = s.table;
     into->table_count = s.count;
     return true;

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "scenarios/language/samples/lines.h"
+#include "scenarios/language/samples/times.h"
 #include "scenarios/language/text/characters.h"
-#include "scenarios/language/text/decimal.h"
 
 const char *const stall_words[] = {"wake", "fsync", "cut"};
 const char *const stall_faults[] = {"pause", "disk_stall", "isolate"};
@@ -32,19 +32,6 @@ static struct slice next_cell(struct slice *rest)
     return cell;
 }
 
-static bool read_number(struct slice cell, sim_ns unit, sim_ns most, sim_ns *into)
-{
-    struct decimal number;
-    const char *why;
-    size_t used;
-    uint64_t value = 0;
-    const bool good = read_decimal(cell.text, cell.length, false, &number, &used, &why)
-                      && used == cell.length
-                      && scale_rounded(&number, (uint64_t) unit, (uint64_t) most, &value, &why);
-    *into = (sim_ns) value;
-    return good;
-}
-
 static bool read_line(struct reading *r, struct slice line)
 {
     struct stall_file *f = r->file;
@@ -56,9 +43,9 @@ static bool read_line(struct reading *r, struct slice line)
     struct recorded_stall stall;
     if (length.length == 0 || rest.length > 0)
         return refuse(r->mistake, line, "does not have the columns " STALLS_HEADING);
-    if (!read_number(start, SECOND, INT64_MAX / 2, &stall.at))
+    if (!read_scaled(start, SECOND, INT64_MAX / 2, &stall.at))
         return refuse(r->mistake, start, "is not a time in seconds since 1970");
-    if (!read_number(behind(length, mark), MILLISECOND, 365 * DAY, &stall.length))
+    if (!read_scaled(behind(length, mark), MILLISECOND, 365 * DAY, &stall.length))
         return refuse(r->mistake, length, "is not a length in milliseconds");
     f->lower_bounds |= mark > 0;
     f->begin = stall.at < f->begin ? stall.at : f->begin;
