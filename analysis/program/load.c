@@ -252,8 +252,7 @@ static void fix_size(struct plugin_origin *origin)
     plugin_origin_replace(origin);
 }
 
-bool program_load_draft(const char *command, const char *draft, double timeout,
-                        struct failure *failure)
+bool program_load(const char *command, const char *draft, double timeout, struct failure *failure)
 {
     struct program *p = programs != NULL || set_environment() ? calloc(1, sizeof *p) : NULL;
     if (p == NULL)
@@ -274,11 +273,6 @@ bool program_load_draft(const char *command, const char *draft, double timeout,
         return false;
     fix_size(&origin); /* not earlier, because plugin_add() tries three nodes */
     return true;
-}
-
-bool program_load(const char *command, double timeout, struct failure *failure)
-{
-    return program_load_draft(command, NULL, timeout, failure);
 }
 
 bool program_reload(struct failure *failure)

@@ -9,11 +9,8 @@
 
 /* Starts the shell command, reads the server file or builds the lab, and adds its algorithm to the
  * catalog. An answer may take `timeout` seconds. `command` must stay valid. Call it only before the
- * first scenario is read. */
-bool program_load(const char *command, double timeout, struct failure *failure);
-/* The same for a server file that is not written yet, and has the text `draft`. */
-bool program_load_draft(const char *command, const char *draft, double timeout,
-                        struct failure *failure);
+ * first scenario is read. `draft` is the text of a server file that is not written yet; or NULL. */
+bool program_load(const char *command, const char *draft, double timeout, struct failure *failure);
 /* Replaces that draft by its file, which must have the same `name`. No scenario may exist. */
 bool program_reload(struct failure *failure);
 

@@ -81,7 +81,7 @@ static bool load_draft(struct learning *l)
     l->keys = builder_format(&l->arena, "name: %s\n%s", l->probes.name, nodes);
     const char *draft = builder_format(&l->arena, "%s" NO_ROLES, l->keys);
     return arena_check(&l->arena, &l->failure)
-           && program_load_draft(l->path, draft, l->request->timeout, &l->failure);
+           && program_load(l->path, draft, l->request->timeout, &l->failure);
 }
 
 /* Another shard may have written the same file meanwhile. */
@@ -250,7 +250,7 @@ static enum exit_status learn(struct learning *l)
                     "again, delete it.\n",
                     l->path);
         const bool good = claims_add(CLAIM_READ, l->path, "--server-file", &l->failure)
-                          && program_load(l->path, r->timeout, &l->failure);
+                          && program_load(l->path, NULL, r->timeout, &l->failure);
         return good ? EXIT_WELL : cli_fail_with(&l->failure);
     }
     if (!load_draft(l) || !probe_calm(l))
