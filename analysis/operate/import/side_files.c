@@ -4,9 +4,6 @@
 #include <sys/stat.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/operate/import/write.h"
-#include "scenarios/language/samples/stalls.h"
-#include "scenarios/language/text/characters.h"
 
 /* ---- Names ----------------------------------------------------------------------------------- */
 

@@ -1,6 +1,5 @@
 #include "analysis/operate/import/summary.h"
 
-#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 

@@ -3,12 +3,10 @@
 #include <ctype.h>
 #include <string.h>
 
-#include "analysis/base/build.h"
 #include "analysis/base/builder.h"
 #include "analysis/operate/import/cluster.h"
 #include "analysis/operate/review/misconfigured.h"
 #include "analysis/operate/review/recovery.h"
-#include "scenarios/language/systems/translation.h"
 
 extern const char review_css[];
 
@@ -44,10 +42,8 @@ static void put_diagnostics(const struct sheet *p, const struct diagnostics *all
                             enum sheet_block block, bool with_place)
 {
     for (const struct diagnostic *d = all->items; d < all->items + all->count; d++) {
-        const char *slash = strrchr(d->file, '/');
-        const char *place
-            = builder_format(p->arena, " (%s%s%.0u)", slash != NULL ? slash + 1 : d->file,
-                             d->line > 0 ? ":" : "", d->line);
+        const char *place = builder_format(p->arena, " (%s%s%.0u)", base_name(d->file),
+                                           d->line > 0 ? ":" : "", d->line);
         sheet_put_marked(p, block,
                          builder_format(p->arena, "%c%s%s.", toupper((unsigned char) *d->message),
                                         d->message + 1, with_place ? place : ""));

@@ -8,7 +8,6 @@
 #include "analysis/operate/advice/fix/retest.h"
 #include "analysis/operate/survive/answer.h"
 #include "scenarios/language/language.h"
-#include "scenarios/language/text/units.h"
 
 #define WINDOW_GROWTH 4
 #define REPLACEMENT_WINDOWS 64 /* the time that a new member may take to become a voter */

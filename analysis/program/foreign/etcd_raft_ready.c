@@ -1,8 +1,6 @@
 /* Carries out the library's answers in the same order as etcd's own server (etcdserver/raft.go). A
  * leader sends its messages while it writes; a follower and a single voter send them afterwards.
  * The library gives its next Ready only when the last one is durable. */
-#include <string.h>
-
 #include "analysis/program/foreign/etcd_raft_server.h"
 
 #define BOOTSTRAP_INDEX 1 /* the snapshot that holds the members: committed by no leader */

@@ -3,7 +3,6 @@
 #define PCRE2_CODE_UNIT_WIDTH 8
 #include <inttypes.h>
 #include <pcre2.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/base/phrase.h"

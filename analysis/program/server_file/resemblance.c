@@ -6,6 +6,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "scenarios/language/text/ascii.h"
+
 #define WORDS_MAX 32u
 #define STEM_MIN 4u   /* letters that two inflections of a word share */
 #define ENDING_MAX 3u /* letters that follow the stem */
@@ -17,11 +19,6 @@ struct wanted {
     bool is_adjacent[WORDS_MAX]; /* no wildcard stands between it and the word before */
     unsigned count;
 };
-
-static bool is_letter(char c)
-{
-    return isalpha((unsigned char) c) != 0;
-}
 
 /* ---- The pattern ----------------------------------------------------------------------------- */
 

@@ -1,7 +1,6 @@
 #include "analysis/search/fuzz/regression.h"
 
 #include <inttypes.h>
-#include <string.h>
 
 #include "analysis/base/builder.h"
 #include "analysis/base/interrupt.h"

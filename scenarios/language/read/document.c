@@ -1,6 +1,5 @@
 /* Reads a document once and makes scenarios from it. Each scenario gets its own tree, which
  * combines the document's tree with the overrides. */
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

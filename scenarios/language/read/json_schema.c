@@ -178,11 +178,11 @@ static void write_field(FILE *out, const struct field *field, bool *first)
     fputs("}", out);
 }
 
-static void write_fields(FILE *out, const struct field *fields, uint32_t from, uint32_t count)
+static void write_fields(FILE *out, const struct field *fields, uint32_t count)
 {
     bool first = true;
     fputs(OBJECT_SCHEMA, out);
-    for (uint32_t i = from; i < count; i++)
+    for (uint32_t i = 0; i < count; i++)
         write_field(out, &fields[i], &first);
     fputs("}", out);
 }
@@ -252,7 +252,7 @@ static void write_fault_entry(FILE *out, const struct key_map *keys)
         const struct fault_kind *kind = fault_kinds[i];
         begin_property(out, kind->name, kind->about, &first);
         if (kind->value_is_map)
-            write_fields(out, kind->fields, 0, kind->field_count);
+            write_fields(out, kind->fields, kind->field_count);
         else
             write_type(out, &kind->fields[0]);
         fputs("}", out);
@@ -358,7 +358,7 @@ void language_write_schema(FILE *out)
         if (system_exists((*a)->name, strlen((*a)->name)))
             continue;
         begin_property(out, (*a)->name, (*a)->about, &first);
-        write_fields(out, (*a)->options, 0, (*a)->option_count);
+        write_fields(out, (*a)->options, (*a)->option_count);
         fputs("}", out);
     }
     fputs("}}\n", out);

@@ -3,7 +3,6 @@
  */
 #include <math.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "scenarios/language/samples/tools.h"
 #include "scenarios/language/text/decimal.h"
