@@ -5,6 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "scenarios/language/text/ascii.h"
+
 #define QUOTE_MAX 32 /* a text in backticks stays together up to this length */
 
 static int width_of(const char *text, size_t length)
@@ -26,11 +28,6 @@ int text_width(const char *text)
 
 /* ---- Where a line may break ------------------------------------------------------------------ */
 
-static bool begins(const char *text, const char *start)
-{
-    return strncmp(text, start, strlen(start)) == 0;
-}
-
 static bool is_unit(const char *word)
 {
     static const char *const units[]
@@ -38,7 +35,7 @@ static bool is_unit(const char *word)
            "/s",      "/year",   "ppm",   "kB",   "MB",    "GB",    "KiB",    "M",       "MiB",
            "seconds", "minutes", "hours", "days", "years", "bytes", "runs/s", "events/s"};
     for (size_t i = 0; i < sizeof units / sizeof *units; i++)
-        if (begins(word, units[i]) && !isalnum((unsigned char) word[strlen(units[i])]))
+        if (starts_with(word, units[i]) && !isalnum((unsigned char) word[strlen(units[i])]))
             return true;
     return false;
 }
@@ -50,9 +47,9 @@ static bool is_tied(const char *word, const char *end)
     const size_t digits = strspn(next, "0123456789");
     if (isdigit((unsigned char) end[-1]))
         return digits == 3 || is_unit(next);
-    if ((begins(word, "--") || begins(word, "-o ")) && isalpha((unsigned char) end[-1]))
+    if ((starts_with(word, "--") || starts_with(word, "-o ")) && isalpha((unsigned char) end[-1]))
         return digits > 0 || isupper((unsigned char) *next) || next[strcspn(next, "= \n")] == '=';
-    return digits > 0 && (strchr("<=>", end[-1]) != NULL || begins(word, "± "));
+    return digits > 0 && (strchr("<=>", end[-1]) != NULL || starts_with(word, "± "));
 }
 
 /* The end of the word at `at`. Backticks make one word of a command or of a short text. */
@@ -61,7 +58,7 @@ static const char *word_end(const char *at, const char *end)
     const char *quote = at + (*at == '(');
     if (quote < end && *quote == '`') {
         const char *closing = memchr(quote + 1, '`', (size_t) (end - quote - 1));
-        if (closing != NULL && (closing - quote <= QUOTE_MAX || begins(quote, "`conclave ")))
+        if (closing != NULL && (closing - quote <= QUOTE_MAX || starts_with(quote, "`conclave ")))
             at = closing;
     }
     return at + strcspn(at, " \n");
@@ -82,19 +79,19 @@ static const char *next_break(const char *at, const char *end)
 
 static bool is_command(const char *line, const char *at)
 {
-    return begins(at, "conclave ") && (at - line < 2 || at[-2] == ':' || at[-2] == ' ');
+    return starts_with(at, "conclave ") && (at - line < 2 || at[-2] == ':' || at[-2] == ' ');
 }
 
 /* The column in which the rest of a broken line continues. */
 static int hanging_indent(const char *line, const char *end, int columns)
 {
     const int margin = (int) strspn(line, " ");
-    int indent = margin > 0 || begins(line, "- ") ? margin + 2 : 0;
+    int indent = margin > 0 || starts_with(line, "- ") ? margin + 2 : 0;
     for (const char *at = line + margin; at + 2 < end; at++) {
         const int column = width_of(line, (size_t) (at + 2 - line));
         if (column > columns / 2)
             break;
-        if (begins(at, "  ") && at[2] != ' ')
+        if (starts_with(at, "  ") && at[2] != ' ')
             indent = column;
     }
     return indent;

@@ -8,6 +8,7 @@
 #include "analysis/report/report.h"
 #include "analysis/runner/load_stored.h"
 #include "analysis/runner/model/model.h"
+#include "scenarios/language/text/ascii.h"
 
 /* Writes a paragraph, and returns the text after the paragraph. Indented lines, such as tables and
  * commands, keep their form. */
@@ -81,16 +82,10 @@ static void write_sentence(struct report *r, const struct verdict *v)
 
 #define RIVALS_MAX 2u /* with more, the choice is compared with the first one only */
 
-static const char *next_line(const char *line)
-{
-    line += strcspn(line, "\n");
-    return line + (*line == '\n');
-}
-
 /* The line of `settings` that has the same key as `line`; or NULL. */
 static const char *find_key(const char *settings, const char *line)
 {
-    for (; *settings != '\0'; settings = next_line(settings))
+    for (; *settings != '\0'; settings = line_after(settings))
         if (strncmp(settings, line, strcspn(line, "=\n") + 1) == 0)
             return settings;
     return NULL;
@@ -123,7 +118,7 @@ static bool lacks_system(const struct run_group *own, const struct run_group *ot
 static void write_settings(struct report *r, const char *own, const char *other)
 {
     const char *heading = "<dt>Set</dt>";
-    for (const char *line = own; *line != '\0'; line = next_line(line)) {
+    for (const char *line = own; *line != '\0'; line = line_after(line)) {
         const char *old = find_key(other, line);
         const size_t length = strcspn(line, "\n");
         if (old != NULL && strcspn(old, "\n") == length && strncmp(old, line, length) == 0)
@@ -132,7 +127,7 @@ static void write_settings(struct report *r, const char *own, const char *other)
         heading = "";
     }
     heading = "<dt>Unset</dt>";
-    for (const char *line = other; *line != '\0'; line = next_line(line)) {
+    for (const char *line = other; *line != '\0'; line = line_after(line)) {
         if (find_key(own, line) != NULL)
             continue;
         write_setting(r, heading, line, "=\n");

@@ -5,6 +5,7 @@
 #include "analysis/base/phrase.h"
 #include "scenarios/language/read/reader.h"
 #include "scenarios/language/samples/stalls.h"
+#include "scenarios/language/text/ascii.h"
 
 /* ---- Scenarios ------------------------------------------------------------------------------- */
 
@@ -105,10 +106,8 @@ static bool starts_like(const char *text, const char *start)
 /* Users edit these files, so the comments at the top do not count. */
 static bool has_rules(const char *text)
 {
-    while (*text == '#' || *text == '\n' || strncmp(text, "---", 3) == 0) {
-        text += strcspn(text, "\n");
-        text += *text == '\n';
-    }
+    while (*text == '#' || *text == '\n' || strncmp(text, "---", 3) == 0)
+        text = line_after(text);
     return strncmp(text, "groups:", strlen("groups:")) == 0 && strstr(text, "- alert: ") != NULL;
 }
 

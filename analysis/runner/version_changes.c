@@ -2,10 +2,10 @@
 
 #include <stdbool.h>
 #include <stddef.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/record/origins.h"
+#include "scenarios/language/systems/system.h"
 
 #define OUTAGES                                                                                    \
     "a leader now counts for as long as it reaches what its algorithm needs: a majority of the "   \
@@ -462,21 +462,6 @@ const struct version_change version_changes[] = {
     {0},
 };
 
-/* Compares number by number: 0.10.0 is later than 0.9.0. */
-static bool is_older(const char *a, const char *b)
-{
-    for (;;) {
-        char *a_end, *b_end;
-        unsigned long x = strtoul(a, &a_end, 10), y = strtoul(b, &b_end, 10);
-        if (x != y)
-            return x < y;
-        if (*a_end != '.' || *b_end != '.')
-            return false;
-        a = a_end + 1;
-        b = b_end + 1;
-    }
-}
-
 static bool is_named(const char *a, const char *b)
 {
     return a != NULL && b != NULL && strcmp(a, b) == 0;
@@ -502,7 +487,7 @@ const struct version_change *version_change_find(const struct version_change *ch
 {
     for (const struct version_change *c = changes; c->version != NULL; c++)
         if ((metric == NULL ? c->metric == NULL : is_named(c->metric, metric))
-            && concerns(c, algorithm) && is_older(stored, c->version))
+            && concerns(c, algorithm) && system_compare_versions(stored, c->version) < 0)
             return c;
     return NULL;
 }

@@ -9,6 +9,7 @@
 #include "analysis/store/read/figures.h"
 #include "analysis/store/sweep_plan.h"
 #include "scenarios/language/expression/metric_hint.h"
+#include "scenarios/language/text/ascii.h"
 #include "sim/assert.h"
 
 #define SAME_SHARE 0.05 /* smaller differences matter to nobody */
@@ -331,7 +332,7 @@ bool metric_gains_from_split_brain(const struct metric_info *metric)
         = {"lost_time",     "availability",   "client_availability", "downtime.",
            "write_outage.", "failover_time.", "recovery_time",       "stability"};
     for (size_t i = 0; i < sizeof families / sizeof *families; i++)
-        if (strncmp(metric->name, families[i], strlen(families[i])) == 0)
+        if (starts_with(metric->name, families[i]))
             return true;
     return false;
 }
@@ -341,19 +342,19 @@ bool metric_mixes_elections(const struct metric_info *metric)
     static const char *const families[] = {"election_time.", "reelection_time.",
                                            "messages_per_election", "messages_per_reelection"};
     for (size_t i = 0; i < sizeof families / sizeof *families; i++)
-        if (strncmp(metric->name, families[i], strlen(families[i])) == 0)
+        if (starts_with(metric->name, families[i]))
             return true;
     return false;
 }
 
 bool metric_is_failover(const struct metric_info *metric)
 {
-    return strncmp(metric->name, "failover_time.", 14) == 0;
+    return starts_with(metric->name, "failover_time.");
 }
 
 bool metric_is_outage(const struct metric_info *metric)
 {
-    const bool is_family = strncmp(metric->name, "downtime.", 9) == 0
-                           || strncmp(metric->name, "write_outage.", 13) == 0;
+    const bool is_family
+        = starts_with(metric->name, "downtime.") || starts_with(metric->name, "write_outage.");
     return is_family && strstr(metric->name, ".total") == NULL;
 }

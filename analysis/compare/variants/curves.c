@@ -6,16 +6,11 @@
 #include "analysis/compare/variants/captions.h"
 #include "analysis/compare/variants/conditions.h"
 #include "analysis/compare/variants/setting_values.h"
+#include "scenarios/language/text/ascii.h"
 
 uint32_t curves_group(const struct curves *curves, unsigned curve, unsigned at)
 {
     return curves->groups[curve * curves->value_count + at];
-}
-
-static const char *next_line(const char *line)
-{
-    line += strcspn(line, "\n");
-    return line + (*line == '\n');
 }
 
 /* Splits a name such as "algorithm=raft, network.loss=5%" into the value of `key` and the rest.
@@ -26,7 +21,7 @@ static bool split_name(struct arena *arena, const struct run_group *group, const
     const size_t length = strlen(key);
     const char *line = group->texts[GROUP_SETTINGS];
     while (*line != '\0' && (strncmp(line, key, length) != 0 || line[length] != '='))
-        line = next_line(line);
+        line = line_after(line);
     if (*line == '\0')
         return false;
     const char *part = builder_format(arena, ", %.*s, ", (int) strcspn(line, "\n"), line);
@@ -103,7 +98,7 @@ struct curves curves_find_grid(const struct run_groups *groups, const struct con
 {
     const bool sizes_count = groups_differ_in_algorithm(groups);
     for (const char *line = groups->groups[0].texts[GROUP_SETTINGS]; *line != '\0';
-         line = next_line(line)) {
+         line = line_after(line)) {
         struct curves c = {.key = builder_format(arena, "%.*s", (int) strcspn(line, "=\n"), line)};
         if ((is_condition(c.key) || (sizes_count && strcmp(c.key, "cluster.nodes") == 0))
             && fill(groups, contenders, arena, &c))

@@ -8,6 +8,7 @@
 #include "analysis/store/read/runs.h"
 #include "analysis/store/stored_wording.h"
 #include "scenarios/language/diagnostic.h"
+#include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/yaml.h"
 
 /* ---- Reading --------------------------------------------------------------------------------- */
@@ -48,10 +49,8 @@ static const char *find_line(const char *lines, const char *wanted)
     size_t key = strcspn(wanted, "\n");
     while (key > 0 && wanted[key - 1] != '=')
         key--;
-    while (*lines != '\0' && strncmp(lines, wanted, key) != 0) {
-        lines += strcspn(lines, "\n");
-        lines += *lines == '\n';
-    }
+    while (*lines != '\0' && strncmp(lines, wanted, key) != 0)
+        lines = line_after(lines);
     return *lines == '\0' ? NULL : lines;
 }
 
@@ -67,11 +66,10 @@ static bool agrees_with(const struct run_group *g, const char *inputs)
 {
     if (g->texts[GROUP_INPUTS] == inputs)
         return true;
-    for (const char *at = inputs; *at != '\0'; at += *at == '\n') {
+    for (const char *at = inputs; *at != '\0'; at = line_after(at)) {
         const char *own = find_line(g->texts[GROUP_INPUTS], at);
         if (own != NULL && !is_same_line(own, at))
             return false;
-        at += strcspn(at, "\n");
     }
     return true;
 }
