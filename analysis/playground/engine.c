@@ -190,7 +190,7 @@ bool playground_tell(const struct playground *p, FILE *out)
         happenings_write_json(&arena, &j, &p->record, &p->endings);
         tell_texts(&arena, p, &j);
         json_key(&j, "run");
-        summary_print_json(&p->record, &p->endings, false, out);
+        summary_print_json(&p->record, &p->endings, out);
     }
     json_end(&j, '}');
     const bool good = !arena.failed;

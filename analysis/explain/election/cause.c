@@ -8,8 +8,8 @@
 const char *const root_cause_names[ROOT_CAUSE_COUNT] = {ROOT_CAUSES(ROOT_NAME)};
 #define ROOT_ABOUT(name, text, about) about,
 const char *const root_cause_abouts[ROOT_CAUSE_COUNT] = {ROOT_CAUSES(ROOT_ABOUT)};
-const char *const candidate_role_names[CANDIDATE_ROLE_COUNT] = {CANDIDATE_ROLES(ROOT_NAME)};
-const char *const candidate_role_abouts[CANDIDATE_ROLE_COUNT] = {CANDIDATE_ROLES(ROOT_ABOUT)};
+const char *const candidate_role_names[CANDIDATE_ROLE_COUNT]
+    = {[ROLE_FIRST] = "first", [ROLE_SUCCESSOR] = "successor", [ROLE_CHALLENGER] = "challenger"};
 
 /* ---- Who led --------------------------------------------------------------------------------- */
 
@@ -168,16 +168,16 @@ static enum root_cause cause_of_error(struct explanation *e, const struct delive
 
 /* Searches the given period, and then up to `times` earlier ones, each twice as long: some
  * algorithms act on the failures of earlier rounds. */
-static struct delivery_error recent_error(const struct past *p, node_id node, node_id other,
-                                          sim_ns from, sim_ns to, int times)
+static struct delivery_error recent_error(const struct past *p, node_id node, sim_ns from,
+                                          sim_ns to, int times)
 {
-    struct delivery_error t = delivery_between(p, node, other, from, to);
+    struct delivery_error t = delivery_between(p, node, NODE_NONE, from, to);
     sim_ns span = to - from + MILLISECOND;
     for (; t.kind == DELIVERY_OK && times > 0 && from > 0; times--, span *= 2) {
         to = from;
         from = from > span ? from - span : 0;
         *p->incomplete |= p->history->skipped && from < p->history->from;
-        t = delivery_between(p, node, other, from, to);
+        t = delivery_between(p, node, NODE_NONE, from, to);
     }
     return t;
 }
@@ -190,7 +190,7 @@ static enum root_cause cause_of_missing_answers(const struct past *p, struct exp
     const struct record *armed = timer == NULL ? NULL : history_cause(p->history, timer);
     e->incomplete |= p->history->skipped && armed == NULL;
     sim_ns from = armed == NULL ? end->at : armed->at;
-    struct delivery_error t = recent_error(p, end->node, NODE_NONE, from, end->at, 16);
+    struct delivery_error t = recent_error(p, end->node, from, end->at, 16);
     /* A server whose write waits does not answer, so there is no late message to find. */
     const uint32_t stall = fault_on(p->result, NODE_NONE, FAULT_STALLS, end->at);
     if (t.kind == DELIVERY_OK && stall != NO_FAULT)
@@ -262,9 +262,9 @@ static enum root_cause cause_of_silence(const struct past *p, struct explanation
     }
     if (e->unnoticed == NULL && leader_fell_silent(p->history, e, from, to))
         return ROOT_TIMEOUT;
-    t = recent_error(p, e->leader, NODE_NONE, from, to, 2);
+    t = recent_error(p, e->leader, from, to, 2);
     if (t.kind == DELIVERY_OK)
-        t = recent_error(p, NODE_NONE, NODE_NONE, from, to, 2);
+        t = recent_error(p, NODE_NONE, from, to, 2);
     return cause_of_error(e, &t, ROOT_TIMEOUT);
 }
 

@@ -35,17 +35,14 @@ extern const char *const root_cause_abouts[ROOT_CAUSE_COUNT];
 /* The same for one scenario: a leader that needs a store sends renewals, and no heartbeats. */
 const char *root_cause_about(const struct scenario *scenario, enum root_cause cause);
 
-/* X(NAME, name for users, explanation): what the first candidate of an election did. */
-#define CANDIDATE_ROLES(X)                                                                         \
-    X(FIRST, "first", "the cluster had no leader before")                                          \
-    X(SUCCESSOR, "successor", "the candidate replaced a leader that was lost or had given up")     \
-    X(CHALLENGER, "challenger", "the candidate challenged a leader that still led")
-
-#define CANDIDATE_ROLE_ENUM(name, text, about) ROLE_##name,
-enum candidate_role { CANDIDATE_ROLES(CANDIDATE_ROLE_ENUM) CANDIDATE_ROLE_COUNT };
-#undef CANDIDATE_ROLE_ENUM
+/* What the first candidate of an election did. */
+enum candidate_role {
+    ROLE_FIRST,      /* the cluster had no leader before */
+    ROLE_SUCCESSOR,  /* it replaced a leader that was lost or had given up */
+    ROLE_CHALLENGER, /* it challenged a leader that still led */
+    CANDIDATE_ROLE_COUNT
+};
 extern const char *const candidate_role_names[CANDIDATE_ROLE_COUNT];
-extern const char *const candidate_role_abouts[CANDIDATE_ROLE_COUNT];
 
 #define BAD_MESSAGES_MAX 4u
 

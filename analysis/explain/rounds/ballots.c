@@ -134,7 +134,6 @@ static void begin_ballot(struct watch *x, const struct world *w, const struct re
 {
     const struct ballot b = {.begin = r->at,
                              .term = r->term,
-                             .candidate = r->node,
                              .is_pre_vote = r->kind == RECORD_PRE_CAMPAIGNED,
                              .outcome = others_can_lead(w, r->node) ? BALLOT_HOPELESS : BALLOT_OPEN,
                              .reason = ROUND_OTHER};

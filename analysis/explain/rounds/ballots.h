@@ -33,7 +33,6 @@ enum ballot_outcome {
 struct ballot {
     sim_ns begin;
     uint64_t term;
-    node_id candidate;
     uint32_t answers; /* that came in time */
     bool is_pre_vote;
     enum ballot_outcome outcome;

@@ -222,12 +222,11 @@ bool summary_put_json(struct json *j, const struct run_record *record,
     return whole;
 }
 
-bool summary_print_json(const struct run_record *record, const struct endings *endings, bool strict,
-                        FILE *out)
+bool summary_print_json(const struct run_record *record, const struct endings *endings, FILE *out)
 {
     struct json j = {.out = out};
     json_begin(&j, NULL, '{');
-    const bool whole = summary_put_json(&j, record, endings, summary_passes(record, strict));
+    const bool whole = summary_put_json(&j, record, endings, summary_passes(record, false));
     json_end(&j, '}');
     return whole;
 }

@@ -20,8 +20,7 @@ bool summary_print_brief(const struct run_record *record, const struct endings *
 /* Prints only problems: an early end, violations, and expectations that did not pass. */
 void summary_print_failures(const struct run_record *record, FILE *out);
 /* False: as above. */
-bool summary_print_json(const struct run_record *record, const struct endings *endings, bool strict,
-                        FILE *out);
+bool summary_print_json(const struct run_record *record, const struct endings *endings, FILE *out);
 /* The same keys, into an open object. */
 bool summary_put_json(struct json *j, const struct run_record *record,
                       const struct endings *endings, bool passed);

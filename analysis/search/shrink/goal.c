@@ -20,7 +20,8 @@ struct failed_step failed_step_of(const struct run_record *record)
                                 row->outcome, row->end == row->begin};
 }
 
-bool failed_step_is_alike(const struct failed_step *end, const struct run_record *record)
+/* Whether the step of `end` has failed in this run, too, and in the same way. */
+static bool failed_step_is_alike(const struct failed_step *end, const struct run_record *record)
 {
     const struct failed_step own = failed_step_of(record);
     return own.text != NULL && end->text != NULL && strcmp(own.text, end->text) == 0

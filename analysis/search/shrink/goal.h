@@ -20,8 +20,6 @@ struct failed_step {
 };
 
 struct failed_step failed_step_of(const struct run_record *record);
-/* Whether the step of `end` has failed in this run, too, and in the same way. */
-bool failed_step_is_alike(const struct failed_step *end, const struct run_record *record);
 
 /* A digest of the nodes when the step failed: their roles, and which ones have the newest term. Of
  * nodes that the condition does not name, only the number in each state counts. 0: no step failed.
