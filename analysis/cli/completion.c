@@ -1,7 +1,6 @@
 /* conclave completion: scripts for shells. They ask the program for the words, so
  * that they know the same tables as the help. */
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "algorithms/techniques.h"

@@ -1,5 +1,4 @@
 /* The plot `leadership`: the leaders of one run, with a row for each node, above the run's lane. */
-#include <math.h>
 #include <string.h>
 
 #include "analysis/base/array.h"

@@ -1,7 +1,6 @@
 #include "analysis/run/seed_lines.h"
 
 #include "analysis/base/builder.h"
-#include "sim/steps/step.h"
 
 /* As in a sweep, one run that measures or shows an expectation is enough. */
 static bool is_skipped(const struct tally *tally)

@@ -1,7 +1,6 @@
 #include "analysis/run/suite.h"
 
 #include <inttypes.h>
-#include <string.h>
 
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"

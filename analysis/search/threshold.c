@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/base/interrupt.h"
 #include "analysis/base/json.h"
 #include "analysis/base/phrase.h"

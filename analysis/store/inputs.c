@@ -1,6 +1,5 @@
 #include "analysis/store/inputs.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/base/builder.h"

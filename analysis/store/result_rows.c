@@ -1,7 +1,5 @@
 #include "analysis/store/result_rows.h"
 
-#include <stdlib.h>
-
 #include "analysis/record/fault_target.h"
 #include "analysis/record/nonvoters.h"
 #include "analysis/record/phrase_node.h"

@@ -3,7 +3,6 @@
 #include <inttypes.h>
 #include <sqlite3.h>
 #include <stdio.h>
-#include <string.h>
 
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"

@@ -1,6 +1,5 @@
 #include "analysis/compare/layout/curve_table.h"
 
-#include "analysis/base/text.h"
 #include "analysis/compare/layout/overview.h"
 #include "analysis/compare/variants/captions.h"
 

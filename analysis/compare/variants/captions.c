@@ -4,7 +4,6 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/compare/figures/table.h"
 #include "analysis/record/labels.h"
 #include "scenarios/language/expression/objective.h"
 

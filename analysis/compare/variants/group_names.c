@@ -1,6 +1,5 @@
 /* Names groups by what tells them apart. First counts what they have in common, so that the time
  * grows only with the number of groups. */
-#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/compare/variants/groups.h"

@@ -3,8 +3,6 @@
  * which no event points is blamed only if the run without any fault has no such symptom. */
 #include "analysis/explain/blame/blame.h"
 
-#include <inttypes.h>
-
 #include "analysis/base/phrase.h"
 #include "analysis/explain/election/chain.h"
 #include "analysis/problems/problems.h"

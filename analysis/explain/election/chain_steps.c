@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "analysis/base/phrase.h"
-#include "analysis/problems/untested.h"
 #include "analysis/record/member_words.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/own_words.h"

@@ -1,5 +1,4 @@
 /* A pass of `shrink` that writes values as a person would: few digits and few node names. */
-#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/search/shrink/shrink.h"

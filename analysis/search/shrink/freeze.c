@@ -1,7 +1,4 @@
 /* Replaces random faults by the faults that happened, with their times and nodes. */
-#include <stdlib.h>
-#include <string.h>
-
 #include "analysis/record/fault_target.h"
 #include "analysis/search/shrink/sketch.h"
 #include "sim/faults/schedule/chaos.h"

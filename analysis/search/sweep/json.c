@@ -1,7 +1,4 @@
 /* The result of a sweep as JSON. */
-#include <stdlib.h>
-
-#include "analysis/runner/summary/summary.h"
 #include "analysis/search/sweep/figures.h"
 
 static uint64_t runs_of(const struct tally *tally)

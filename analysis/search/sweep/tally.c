@@ -1,10 +1,7 @@
 /* Counts each finished run of a sweep. */
 #include <inttypes.h>
-#include <stdlib.h>
 
-#include "analysis/base/phrase.h"
 #include "analysis/runner/repeat.h"
-#include "analysis/runner/summary/summary.h"
 #include "analysis/search/sweep/sweep.h"
 #include "sim/observe/properties.h"
 
