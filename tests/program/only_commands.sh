@@ -64,6 +64,11 @@ refuses 'names no program' fuzz --node 'ID={1..3}'
 refuses 'go build' fuzz --node 'go run . {1..3}'
 refuses 'did you mean ./plain_raft.py' fuzz --node 'plain_raft.py {1..3}'
 refuses "can't open file" fuzz --node 'python3 -S missing.py {1..3}'
+says 'A file is missing' && omits 'Without the key'
+echo text >no_program && chmod +x no_program
+refuses 'conclave: --node: ' fuzz --node './no_program {1..3}' && omits '\.yaml' 'command:'
+mkdir a_folder
+refuses 'Is a directory' fuzz --node './a_folder {1..3}' && omits '\.yaml' 'this file'
 refuses 'must end in .yaml' fuzz --node 'python3 plain_raft.py {1..3}' --server-file notes.txt
 refuses 'needs --node' fuzz --server-file x.yaml
 refuses 'cannot be combined' fuzz --node 'true {1..3}' --program my_styled.yaml

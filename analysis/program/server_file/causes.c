@@ -34,19 +34,20 @@ static const struct hint {
      "under `environment`."},
 };
 
-/* A server that works prints these, too. */
-static const struct hint hints_without_leader[] = {
-    {{"assign requested address", "EADDRNOTAVAIL", "network is unreachable",
-      "no node has that address"},
-     "The program uses an address that no node has. Give it ${address} and ${peers:${address}}, or "
-     "ports of localhost."},
-    {{"can't open file", "Cannot find module", "Unable to access jarfile", "FileNotFound",
-      "no such file or directory"},
-     "A file is missing. Without the key `folder`, a node starts in an empty folder, and most of "
-     "/tmp is hidden. Write `${here}/NAME` for a file beside "
-     "the server file, or create it with `files: {NAME: TEXT}`. A fixed path for data must be "
-     "changed to one in ${folder} or /tmp."},
-};
+#define FIXED_PATH "A fixed path for data must be changed to one in ${folder} or /tmp."
+
+/* A server that works prints the signs of these two, too. */
+static const struct hint wrong_address
+    = {{"assign requested address", "EADDRNOTAVAIL", "network is unreachable",
+        "no node has that address"},
+       "The program uses an address that no node has. Give it ${address} and ${peers:${address}}, "
+       "or ports of localhost."};
+static const struct hint missing_file
+    = {{"can't open file", "Cannot find module", "Unable to access jarfile", "FileNotFound",
+        "no such file or directory"},
+       "A file is missing. Without the key `folder`, a node starts in an empty folder, and most of "
+       "/tmp is hidden. Write `${here}/NAME` for a file beside the server file, or create it with "
+       "`files: {NAME: TEXT}`. " FIXED_PATH};
 
 static bool begins_with(struct span line, const char *text)
 {
@@ -124,9 +125,13 @@ static void add_hints(const struct hosting *h, struct bytes *out)
             add_hint(out, hints[i].advice);
     if (h->mishaps.has_seen_leader)
         return;
-    for (size_t i = 0; i < sizeof hints_without_leader / sizeof *hints_without_leader; i++)
-        if (applies(h, &hints_without_leader[i]))
-            add_hint(out, hints_without_leader[i].advice);
+    if (applies(h, &wrong_address))
+        add_hint(out, wrong_address.advice);
+    if (applies(h, &missing_file))
+        add_hint(out, h->program->server->beneath == NULL
+                          ? missing_file.advice
+                          : "A file is missing. Check that it exists, and is not among the files "
+                            "of /tmp that a node cannot see. " FIXED_PATH);
     if (has_text(&h->mishaps.refusals, KERNEL_LINE_LOCALHOST))
         add_hint(out, "A node has tried a port of localhost that only another node had. If it "
                       "should reach that node, add `localhost: shared` to the server file.");

@@ -179,12 +179,21 @@ static bool has_mark(const struct bytes *text)
     return false;
 }
 
+/* The user has not seen a draft, so its lines would explain nothing. */
+static void print_diagnostics(struct diagnostics *d, FILE *out)
+{
+    for (unsigned i = 0; i < d->count; i++)
+        if (strcmp(d->items[i].file, SERVER_DRAFT) == 0)
+            d->items[i].line = 0;
+    diagnostics_print(d, out);
+}
+
 static void warn(struct reader r, const struct yaml *at, const char *help, const char *text)
 {
     struct diagnostics warning = {0};
     r.diagnostics = &warning;
     complain(&r, at, help, "warning: %s", text);
-    diagnostics_print(&warning, text_err());
+    print_diagnostics(&warning, text_err());
     diagnostics_clear(&warning);
 }
 
@@ -233,14 +242,14 @@ static bool read_program(struct server *s, struct reader *r, const struct yaml *
     r->arena->failed |= error == ENOMEM;
     const char *install
         = s->install != NULL ? builder_format(r->arena, "install it: %s", s->install) : NULL;
+    const char *where
+        = error == ENOENT ? "the path is relative to `folder`, or else to this file" : NULL;
     if (part->path == NULL)
         complain(r, at, install, "the program `%.80s` is neither beside this file nor in the PATH",
                  name);
     else if (error != 0)
-        complain(r, at,
-                 install != NULL ? install
-                                 : "the path is relative to `folder`, or else to this file",
-                 "cannot read the program %s: %s", part->path, strerror(error));
+        complain(r, at, install != NULL ? install : where, "cannot read the program %s: %s",
+                 part->path, strerror(error));
     else if (has_mark(&text))
         choose_frozen(s, r, at, part);
     else
@@ -497,7 +506,7 @@ bool server_read(struct server *s, const char *path, const char *draft, struct h
     const bool good = read_tree(s, &reader, hello);
     if (!good && arena_check(&s->arena, failure)) {
         struct builder b;
-        diagnostics_print(&wrong, builder_open(&b, &s->arena));
+        print_diagnostics(&wrong, builder_open(&b, &s->arena));
         const char *text = builder_close(&b);
         (void) failure_set_user(failure, "%.*s", (int) strlen(text) - 1, text);
     }

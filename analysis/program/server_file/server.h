@@ -52,6 +52,8 @@ struct server {
     bool has_frozen_kernel; /* gobuild has built one of its programs */
 };
 
+#define SERVER_DRAFT "--node" /* what errors call a server file that is not written yet */
+
 /* Whether the value of --program names a server file. */
 bool server_is_named_by(const char *command);
 /* Reads the file into zeroed memory, and fills *hello as hello_read() does. With `draft`, it reads

@@ -90,7 +90,8 @@ bool source_load(struct server *s, const char *path, const char *draft, struct f
         return (path = find_file(&s->arena, path, failure)) != NULL && read_file(s, path, failure);
     if ((s->folder = source_real_path(&s->arena, ".")) == NULL)
         return failure_set(failure, "cannot find the working folder: %s", strerror(errno));
-    s->source = (struct source){path, builder_format(&s->arena, "%s", draft), strlen(draft)};
+    s->source
+        = (struct source){SERVER_DRAFT, builder_format(&s->arena, "%s", draft), strlen(draft)};
     return arena_check(&s->arena, failure);
 }
 
