@@ -372,7 +372,8 @@ static const char *nearest_of_all(const char *name)
     return nearest_name(name, strlen(name), names, count);
 }
 
-static enum exit_status unknown(const char *name)
+/* `key` is a key or an option that is nearly `name`; or empty. */
+static enum exit_status unknown(const char *name, const char *key)
 {
     const struct phrase section = phrase_format("%.*s", (int) strcspn(name, "."), name);
     const struct algorithm *a = algorithm_of(name);
@@ -393,6 +394,8 @@ static enum exit_status unknown(const char *name)
         near = nearest_name(option, strlen(option), options, count);
     } else {
         near = nearest_of_all(name);
+        if (*key != '\0' && (near == NULL || !nearly_same(near, name)))
+            near = key;
     }
     char hint[METRIC_HINT_MAX];
     if (a == NULL && near != NULL && metric_find(near, strlen(near)) != UINT32_MAX)
@@ -410,7 +413,7 @@ static enum exit_status unknown(const char *name)
 struct full_names {
     const char *last;
     char text[512]; /* all full names, separated by commas */
-    char first[128];
+    char first[128], misspelled[128];
     unsigned count;
 };
 
@@ -418,6 +421,9 @@ static void add_full_name(struct full_names *found, const char *name)
 {
     const char *dot = strrchr(name, '.');
     size_t used = strlen(found->text);
+    const char *part = dot == NULL || strchr(found->last, '.') != NULL ? name : dot + 1;
+    if (*found->misspelled == '\0' && nearly_same(part, found->last))
+        (void) snprintf(found->misspelled, sizeof found->misspelled, "%s", part);
     if (dot == NULL || strcmp(dot + 1, found->last) != 0)
         return;
     if (found->count++ == 0)
@@ -525,5 +531,6 @@ enum exit_status describe_other(const char *name, bool json)
     if (full.count > 1)
         return cli_fail(EXIT_USAGE, "`%s` is in several sections; write one of these names: %s",
                         name, full.text);
-    return full.count == 1 && describe_named(full.first, json) ? EXIT_WELL : unknown(name);
+    const bool is_known = full.count == 1 && describe_named(full.first, json);
+    return is_known ? EXIT_WELL : unknown(name, full.misspelled);
 }

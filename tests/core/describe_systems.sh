@@ -23,6 +23,9 @@ is default 5s
 ends_with 0 describe kafka.controller.quorum.fetch.timeout.ms
 says 'default: 2000 ms'
 refuses 'did you mean `nomad.failure_wait`?' describe nomad.failure_wai
+for pair in transprot:transport network.transprot:network.transport heartbeat_intervall:heartbeat_interval transfre:transfer; do
+    refuses "did you mean \`${pair#*:}\`?" describe "${pair%:*}"
+done
 
 ends_with 0 describe fast_leader_election.election_connect_timeout
 says 'default: 0s' 'with `system: zookeeper`: 5s'
