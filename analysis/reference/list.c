@@ -237,19 +237,20 @@ static const struct absent_algorithm *missing_in(const char *name)
 }
 
 static void list_loaded(struct listing *l, const char *name, const struct scenario *scenario,
-                        const struct absent_algorithm *missing)
+                        bool is_users)
 {
-    char about[512];
+    const struct absent_algorithm *missing = missing_in(name);
+    char line[512] = "(yours) ", *about = line + strlen(line);
+    const size_t size = sizeof line - strlen(line);
     if (scenario == NULL && missing == NULL)
-        (void) snprintf(about, sizeof about, "has errors: see `conclave check %s`", name);
+        (void) snprintf(about, size, "has errors: see `conclave check %s`", name);
     else if (scenario == NULL)
-        (void) snprintf(about, sizeof about, "needs %s, %s", missing->name, missing->why);
+        (void) snprintf(about, size, "needs %s, %s", missing->name, missing->why);
     else if (missing != NULL) /* first, because a long line loses its end */
-        (void) snprintf(about, sizeof about, "(variants need %s) %s", missing->name,
-                        scenario->title);
+        (void) snprintf(about, size, "(variants need %s) %s", missing->name, scenario->title);
     else
-        (void) snprintf(about, sizeof about, "%s", scenario->title);
-    entry(l, name, "", about);
+        (void) snprintf(about, size, "%s", scenario->title);
+    entry(l, name, "", is_users && l->json == NULL ? line : about);
 }
 
 static void list_scenario(struct listing *l, const char *name)
@@ -262,7 +263,9 @@ static void list_scenario(struct listing *l, const char *name)
     struct scenario *scenario = NULL;
     if (path != NULL && load_document_into(path, &loaded, &wrong) == EXIT_WELL)
         scenario = load_if_right(&none, &loaded, NULL);
-    list_loaded(l, name, scenario, missing_in(name));
+    const char *ours = shipped_text(phrase_format("shipped:/%s.yaml", name).text);
+    const bool is_ours = ours != NULL && loaded.text != NULL && strcmp(ours, loaded.text) == 0;
+    list_loaded(l, name, scenario, !is_ours);
     scenario_free(scenario);
     load_free(&loaded);
     diagnostics_clear(&wrong);
@@ -369,7 +372,7 @@ static const struct category {
     {"distributions", "Distributions of latency and disk time", list_distributions, 15},
     {"metrics", "Metrics, for `expect:`, `objectives:`, --for and --metric", list_metrics, 31},
     {"plots", "Plots, for `conclave plot DB --kind`", list_plots, 17},
-    {"scenarios", "Shipped scenarios: conclave run NAME", list_scenarios, 35},
+    {"scenarios", "Scenarios, for `conclave run NAME`", list_scenarios, 35},
     {"servers", "Shipped server files, and what they need: --program NAME.yaml", list_servers, 0},
     {"topics", "Topics: the scenario language and more, for `conclave describe`", list_topics, 18},
 };
