@@ -152,7 +152,7 @@ const struct command compare_command = {
       "Variants that pass come first. Each objective, expectation and --metric has a column, "
       "and so has each problem that occurred. Without objectives and --metric, the table has "
       "availability, failover time and leader changes, as far as they fit. A failed objective "
-      "gives status 1; with --strict, so does an incomplete sweep, and all that fails `sweep "
+      "gives status 1; with --strict, so do an incomplete sweep and anything that fails `sweep "
       "--strict`.\n\n"
       "--all, --baseline and Markdown add a table for each metric, with these columns:\n"
       "  runs      number of runs\n"

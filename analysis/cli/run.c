@@ -83,8 +83,8 @@ const struct command run_command = {
       "leader, or that ended during an outage.\n"
       "--db adds the runs to a database, which may hold others. Ctrl-C keeps the finished runs.\n"
       "Several scenarios, or a folder such as `stories`, make a suite, which shows the problems "
-      "of each scenario. A suite skips a scenario that the algorithm cannot obey; --strict "
-      "fails then.",
+      "of each scenario. A suite skips a scenario that needs something that the algorithm "
+      "lacks; with --strict, that is a failure.",
     .example = "conclave run quickstart --seed 7 --set raft.pre_vote=true --db results.db",
     .options
     = OPTIONS(TAKES(option_seed),

@@ -62,7 +62,7 @@
     X(stalls, "--stalls", VALUE_LIST, FILE_READ, "[MEMBER=]FILE",                                  \
       "a recording of `conclave probe`; repeatable")                                               \
     X(budget, "--budget", VALUE_TEXT, FILE_NONE, "DURATION",                                       \
-      "simulated time without faults; more than 1d also widens the search; default: a short one")  \
+      "10d allows ten times the default work, and simulates ten days without faults")              \
     X(ride_out, "--ride-out", VALUE_TEXT, FILE_NONE, "DURATION",                                   \
       "a pause, disk stall or partition of this length must not cause a leader change")            \
     X(plugin, "--plugin", VALUE_LIST, FILE_READ, "FILE.so",                                        \

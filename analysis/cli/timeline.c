@@ -6,7 +6,7 @@
 #include "analysis/plot/timeline_command.h"
 
 static const struct cli_option option_from
-    = {"--from", VALUE_TEXT, FILE_NONE, "TIME", "begin of the time window, for example 4.5s"};
+    = {"--from", VALUE_TEXT, FILE_NONE, "TIME", "start of the time window, for example 4.5s"};
 static const struct cli_option option_to
     = {"--to", VALUE_TEXT, FILE_NONE, "TIME", "end of the time window"};
 

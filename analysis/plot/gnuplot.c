@@ -253,7 +253,7 @@ static void remove_date(char *picture, size_t size)
 static bool hand_over(struct received *picture, FILE *to, struct failure *failure)
 {
     if (picture->size == 0)
-        return failure_set(failure, "gnuplot ended without a picture");
+        return failure_set(failure, "gnuplot ended without a plot");
     remove_date(picture->bytes, picture->size);
     return fwrite(picture->bytes, 1, picture->size, to) == picture->size
            || errno == EPIPE /* the reader of a pipe has left, as in `… | head` */

@@ -124,7 +124,7 @@ static const struct schema_column outage_columns[] = {
     {"end_ns", COLUMN_INTEGER, .about = "when the cluster had one again, or the end of the run"},
     {"fault", COLUMN_INTEGER, .about = "`number` of the fault behind the outage, or NULL",
      .since = 5},
-    {"open", COLUMN_INTEGER, .about = "1 if the run ended before the outage, or 0", .since = 5},
+    {"open", COLUMN_INTEGER, .about = "1 if it lasted to the end of the run, or 0", .since = 5},
 };
 
 static const struct schema_column violation_columns[] = {
@@ -273,14 +273,14 @@ static const struct schema_column candidacy_columns[] = {
 static const struct schema_column split_brain_columns[] = {
     RUN_ID,
     {"kind", COLUMN_TEXT,
-     .about = "overlap: two leaders could commit; stale_write: an old leader's write arrived late",
+     .about = "overlap: two leaders could commit; stale_write: a stale leader's write arrived late",
      .required = true},
     {"old_leader", COLUMN_TEXT,
      .about = "of the leaders at the start, the one with the lowest term"},
     {"new_leader", COLUMN_TEXT, .about = "the one with the highest term"},
     {"begin_ns", COLUMN_INTEGER, .about = "start of the overlap, or of the new leadership"},
     {"end_ns", COLUMN_INTEGER, .about = "end of the overlap, or when the last stale write arrived"},
-    {"open", COLUMN_INTEGER, .about = "1 if the run ended before the overlap, or 0"},
+    {"open", COLUMN_INTEGER, .about = "1 if it lasted to the end of the run, or 0"},
 };
 
 static const struct schema_column write_outage_columns[] = {
@@ -288,7 +288,7 @@ static const struct schema_column write_outage_columns[] = {
     {"number", COLUMN_INTEGER, .about = "from 1", .required = true},
     {"begin_ns", COLUMN_INTEGER, .about = "start of the write outage"},
     {"end_ns", COLUMN_INTEGER, .about = "when a write succeeded again, or the end of the run"},
-    {"open", COLUMN_INTEGER, .about = "1 if the run ended before the write outage, or 0"},
+    {"open", COLUMN_INTEGER, .about = "1 if it lasted to the end of the run, or 0"},
 };
 
 static const struct schema_column run_end_columns[] = {
@@ -301,7 +301,7 @@ static const struct schema_column leader_loss_columns[] = {
     RUN_ID,
     {"number", COLUMN_INTEGER, .about = "from 1", .required = true},
     {"leader", COLUMN_TEXT, .about = "the node that was lost"},
-    {"begin_ns", COLUMN_INTEGER, .about = "when it crashed, was cut off, or gave up"},
+    {"begin_ns", COLUMN_INTEGER, .about = "when it crashed, was isolated, or stepped down"},
     {"end_ns", COLUMN_INTEGER, .about = "time of the outcome"},
     {"outcome", COLUMN_TEXT,
      .about = "successor; returned, even if an election went on; or open if the run ended first"},

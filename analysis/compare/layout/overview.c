@@ -425,7 +425,7 @@ static void add_problems(struct overview *o, bool has_usual)
         {"invariant violated", violations, false, "#"},
         {LABEL_LOST_WRITES, lost_writes, false, "&"},
         {"stays down", stays_down, false, SIGN_STAYS_DOWN},
-        {"missed faults", missed, false, "?"},
+        {"fault had no effect", missed, false, "?"},
         {"ended early", ended_early, false, NULL},
     };
     for (size_t k = 0; k < sizeof kinds / sizeof *kinds; k++) {
@@ -434,7 +434,7 @@ static void add_problems(struct overview *o, bool has_usual)
             occurs = kinds[k].cell(o, i).is_problem;
         if (!occurs && !(has_usual && kinds[k].is_usual))
             continue;
-        /* Missed faults also have a line below the table. */
+        /* Faults without effect also have a line below the table. */
         const enum column_need need = kinds[k].cell == missed ? NEED_CONTEXT : NEED_ALWAYS;
         struct overview_cell *cells
             = overview_add(o, kinds[k].heading, occurs ? need : NEED_ALL_CLEAR);

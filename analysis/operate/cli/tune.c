@@ -79,21 +79,19 @@ const struct command tune_command = {
     .first_argument = FILE_SCENARIO,
     .about = "recommend timeouts and settings, with their trade-offs",
     .details
-    = "If an expectation, an objective, --require or --for fails, looks for the smallest change "
-      "that "
-      "meets them all. Otherwise it identifies the scenario's worst problem, and tries longer "
-      "timeouts and the fixes in "
-      "the system's documentation. The result is one of: apply a fix, decide a trade-off, no fix "
-      "exists, keep your settings, or the scenario is inconclusive. --ride-out, --prefer and "
-      "--require decide a trade-off. Yearly estimates count --failures of the leader and the "
-      "scenario's `hiccups:`.\n"
+    = "If an expectation, an objective or --require fails, or if the problem of --for occurs, it "
+      "looks for the smallest change that fixes them all. Otherwise it identifies the scenario's "
+      "worst problem, and tries longer timeouts and the fixes in the system's documentation. The "
+      "result is one of: apply a fix, decide a trade-off, no fix exists, keep your settings, or "
+      "the scenario is inconclusive. --ride-out, --prefer and --require decide a trade-off. Yearly "
+      "estimates count --failures of the leader and the scenario's `hiccups:`.\n"
       "A simulation cannot show that your machines allow shorter timeouts. So `tune` recommends\n"
-      "them only if you state the longest stall (--ride-out), if you ask for speed (--prefer,\n"
-      "--require, --vary, a goal), or if the system's documentation recommends them instead of the "
-      "defaults.\n"
-      "It keeps the expectations that your settings pass, and never chooses timeouts that the\n"
-      "system refuses, that its documentation advises against, or that give a warning in `conclave "
-      "check`.\n"
+      "them only if yours are above the sensible range (longer than vendors ship or\n"
+      "recommend), if you state the longest stall (--ride-out), if you ask for a faster failover\n"
+      "(an expectation, an objective, --require, --prefer or --vary), or if the system's\n"
+      "documentation recommends them instead of the defaults. It keeps the expectations that your\n"
+      "settings pass, and never chooses timeouts that the system refuses, that its documentation\n"
+      "advises against, or that give a warning in `conclave check`.\n"
       "With --vary, a setting of a system needs no unit: etcd.election-timeout=500..2000. If the\n"
       "setting is a range, FROM..TO sets its lower end, and the upper end keeps its ratio to it.",
     .example = "conclave tune quickstart --ride-out 300ms -o tuned.yaml",
