@@ -64,11 +64,10 @@ const struct command report_command = {
     .about = "write an HTML report with a recommendation, plots and tables",
     .details = "The report begins with the sentence and the table of `compare`; "
                "a single variant gets the summary of `run`. It then shows elections over time, "
-               "outage durations, each "
-               "variant's metrics, the expectations, the alerts, more plots, the worst run with a "
-               "space-time diagram, and the "
-               "commands that reproduce the runs. It is one file, and needs no network. A failed "
-               "objective gives status 1, after the report is written.\n\n"
+               "outage durations, each variant's metrics, the expectations, the alerts, more "
+               "plots, the worst run with a space-time diagram, and the commands that reproduce "
+               "the runs. It is one file, and needs no network. A failed objective gives status 1, "
+               "after the report is written.\n\n"
                "This command needs gnuplot.",
     .example = "conclave report results.db -o report.html",
     .options

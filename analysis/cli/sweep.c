@@ -50,25 +50,19 @@ const struct command sweep_command = {
     .about = "run many seeds and variants on all cores",
     .details
     = "Runs seeds 1..100 (or --runs, or --seeds) of every variant and of every combination of "
-      "--vary. "
-      "One variant gets the summary of `run`. Several get a recommendation (`conclave describe "
-      "verdict`) and a table "
-      "of availability, failover time, leader changes, storms and split brain. Each failed "
-      "expectation comes with a "
-      "command that reproduces its first failure.\n\n"
+      "--vary. One variant gets the summary of `run`. Several get a recommendation (`conclave "
+      "describe verdict`) and a table of availability, failover time, leader changes, storms and "
+      "split brain. Each failed expectation comes with a command that reproduces its first "
+      "failure.\n\n"
       "The runs are stored in --db, or else in a database named after the scenario: storm.db for "
-      "storm.yaml, "
-      "storm.shard1.db for shard 1. The database must be new. With --resume, it must hold the "
-      "first runs of the "
-      "same sweep. With --replace, it may hold runs of this scenario, also of an earlier revision. "
-      "They are deleted "
-      "only when the new runs are complete; with --variant, the other variants are kept.\n\n"
+      "storm.yaml, storm.shard1.db for shard 1. The database must be new. With --resume, it must "
+      "hold the first runs of the same sweep. With --replace, it may hold runs of this scenario, "
+      "also of an earlier revision. They are deleted only when the new runs are complete; with "
+      "--variant, the other variants are kept.\n\n"
       "The result does not depend on jobs, shards or interruptions. In a Slurm array or an indexed "
-      "Kubernetes job, "
-      "--shard comes from the environment.\n\n"
+      "Kubernetes job, --shard comes from the environment.\n\n"
       "--until checks each variant's confidence interval after every 100 seeds. The final "
-      "intervals are slightly too narrow, "
-      "because the sweep stops as soon as they meet the target.",
+      "intervals are slightly too narrow, because the sweep stops as soon as they meet the target.",
     .example = "conclave sweep mongodb-micro-partitions --seeds 1..200 --vary network.loss=0%,2% "
                "--db storm.db",
     .options

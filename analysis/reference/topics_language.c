@@ -161,11 +161,9 @@ const struct topic language_topics[] = {
      "    - downtime.max < 2s and safety_violations == 0\n"
      "\n"
      "Write the options of an algorithm under its name; `conclave describe raft` lists them. If "
-     "you "
-     "know a system better, write `system: etcd` and its own settings under `etcd`; `conclave list "
-     "systems` shows all systems. "
-     "`conclave check FILE` reports every error with its position, and warns about settings that "
-     "cannot work.\n",
+     "you know a system better, write `system: etcd` and its own settings under `etcd`; `conclave "
+     "list systems` shows all systems. `conclave check FILE` reports every error with its "
+     "position, and warns about settings that cannot work.\n",
      print_all_keys},
     {"selectors", "how a fault or a link names nodes: n1, a region, or a word like `leader`",
      "A selector is one of these, or a list of them like [n1, eu, leader], which selects all of "
@@ -209,8 +207,7 @@ const struct topic language_topics[] = {
      "\n"
      "Use `sometimes:` to make sure that a sweep reaches the situation that you want to test. In a "
      "single run, or in a variant that never shows it, `sometimes:` fails only with --strict. "
-     "`conclave describe expressions` explains "
-     "expressions.\n",
+     "`conclave describe expressions` explains expressions.\n",
      print_expect_keys},
     {"objectives", "limits for all runs of a variant together, such as a p99 or a rate",
      "Under `expect:`, a percentile is that of one run. `objectives:` judges all runs together:\n"
@@ -260,8 +257,7 @@ const struct topic language_topics[] = {
      "  cluster.overrides      settings of single nodes\n"
      "\n"
      "`algorithm` and `system` replace each other in the same way. After the name of a system "
-     "comes "
-     "one of its settings, with its dots: kafka.controller.quorum.fetch.timeout.ms.\n"
+     "comes one of its settings, with its dots: kafka.controller.quorum.fetch.timeout.ms.\n"
      "\n"
      "A value is YAML: --set 'faults=[{at: 5s, crash: leader}]', --set expect=[].\n"
      "\n"
@@ -309,8 +305,7 @@ const struct topic language_topics[] = {
      "The run fails and ends at a check that is false, at a wait that times out, and at a fault "
      "that has no target. Without `duration`, the run ends after the last step; if two leaders "
      "could commit then, it goes on with its faults for one timeout and a handover. A time can be "
-     "in "
-     "`timeouts`: one is the algorithm's longest election timeout.\n"
+     "in `timeouts`: one is the algorithm's longest election timeout.\n"
      "\n"
      "A condition has == != < <= > >=, `and`, `or`, `not`, parentheses, and whole numbers with + "
      "and -. Instead of n2, it can have `leader` (the newest one that acts), a name, a region, "

@@ -42,17 +42,15 @@ const struct advice_change advice_changes[] = {
      "saved, and their rollout for Vault loses the quorum, because it unseals no server"},
     {"0.5.0", "review, survive, tune",
      "earlier versions said \"nothing to change\" or \"Keep your settings\" whenever no rule "
-     "fired, "
-     "also to a cluster that elects all the time or has a timeout of minutes. Now they reassure "
-     "only if each finding is normal. If you relied on such an answer, ask again"},
+     "fired, also to a cluster that elects all the time or has a timeout of minutes. Now they "
+     "reassure only if each finding is normal. If you relied on such an answer, ask again"},
     {"0.5.0", "run, why, sweep",
      "a cluster that serves again in a longer run no longer stays down. A storm of elections that "
      "does not end still counts as `stays_down`, but is called a storm, and all its outages count "
      "as `outage`. In a storm, `why` details an election of the main cause, also in --json"},
     {"0.5.0", "logs",
      "bounds of outages rest only on lines and on known timeouts; earlier ones could miss the "
-     "truth. "
-     "Lines without an election or a time get an answer and the exit status 0, if they show "
+     "truth. Lines without an election or a time get an answer and the exit status 0, if they show "
      "something"},
     {"0.5.0", "tune",
      "it advises no timeouts if the scenario's logs showed a misconfiguration, or another kind of "

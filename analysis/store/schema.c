@@ -394,14 +394,12 @@ static void write_origin(sqlite3_str *sql, const char *name)
 {
     sqlite3_str_appendf(
         sql,
-        "CREATE VIEW %s AS SELECT run_id, build, settings, inputs"
-        " FROM origin_of_run CROSS JOIN origin_text ON origin_text.id = text_id;"
-        "CREATE TRIGGER origin_insert INSTEAD OF INSERT ON %s BEGIN"
-        " INSERT INTO origin_text (build, settings, inputs)"
-        " VALUES (NEW.build, NEW.settings, NEW.inputs) ON CONFLICT DO NOTHING;"
-        " INSERT INTO origin_of_run (run_id, text_id)"
-        " VALUES (NEW.run_id, (SELECT id FROM origin_text"
-        " WHERE (build, settings, inputs) = (NEW.build, NEW.settings, NEW.inputs))); END;",
+        "CREATE VIEW %s AS SELECT run_id, build, settings, inputs FROM origin_of_run CROSS JOIN "
+        "origin_text ON origin_text.id = text_id;CREATE TRIGGER origin_insert INSTEAD OF INSERT ON "
+        "%s BEGIN INSERT INTO origin_text (build, settings, inputs) VALUES (NEW.build, "
+        "NEW.settings, NEW.inputs) ON CONFLICT DO NOTHING; INSERT INTO origin_of_run (run_id, "
+        "text_id) VALUES (NEW.run_id, (SELECT id FROM origin_text WHERE (build, settings, inputs) "
+        "= (NEW.build, NEW.settings, NEW.inputs))); END;",
         name, name);
 }
 
