@@ -80,7 +80,7 @@ mkdir scenarios
 printf 'algorithm: nonsense\n' >scenarios/wrong.yaml
 CONCLAVE_SCENARIOS=$work/scenarios "$conclave" list >list 2>log
 [ ! -s log ] || fail "list prints errors" log
-grep -q '^  wrong  *has errors: see `conclave check wrong`$' list || fail "list does not mark a scenario with mistakes" list
+grep -q '^  wrong  *(yours) has errors: see `conclave check wrong`$' list || fail "list does not mark a scenario with mistakes" list
 CONCLAVE_SCENARIOS=$root/scenarios "$conclave" list >list 2>log
 [ ! -s log ] || fail "list prints errors" log
 "$conclave" list algorithms | sed -n 's/^  \([a-z_]*\)  *not built in.*/\1/p' | while read -r missing; do

@@ -32,7 +32,7 @@ compare 0 lax lax; matches '^Not everything was tested'
 compare 1 lax lax --strict
 sweep 0 gate both --set 'expect=[]' --vary raft.election_timeout=150ms..300ms,1100ms..2s
 says 'The crash at 1 s had no target in 20 of 40 runs'; omits 'Choose raft.election_timeout=1100'
-matches ' no effect$' '^  1100ms..2s .* 20/20$'
+matches ' had no$' ' effect$' '^  1100ms..2s .* 20/20$'
 
 # A run that a limit ends passes nothing.
 sweep 1 gate short --max-events 50; omits PASS; cases short 2 0; says '--max-events 50'
