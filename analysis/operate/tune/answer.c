@@ -499,7 +499,7 @@ static void write_assumptions(const struct tune *t, FILE *out)
     if (t->kills.count == 0 && !tune_shows_runs(t))
         fputs(" The yearly estimates exclude the scenario's `faults:`.", out);
     if (tune_misses_elections(t->now) && !tune_shows_runs(t))
-        fputs(" The yearly figures are lower bounds, because lost messages cause elections that "
+        fputs(" The yearly estimates are lower bounds, because lost messages cause elections that "
               "are too rare for "
               "these runs.",
               out);

@@ -203,11 +203,11 @@ static struct scenario *with_own_faults(const struct scenario *source, struct fa
 bool testbed_accepts(const struct scenario *scenario, struct failure *failure)
 {
     if (scenario->step_count == 0 && scenario->campaigns == CAMPAIGNS_MANUAL)
-        return failure_set_user(failure, "this command makes its own experiments, in which nobody "
+        return failure_set_user(failure, "this command injects its own faults, and then nobody "
                                          "would campaign; add --set campaigns=automatic");
     return scenario->step_count == 0
            || failure_set_user(failure,
-                               "this command makes its own experiments, and cannot follow `steps`; "
+                               "this command injects its own faults, and cannot follow `steps`; "
                                "leave them out with --set 'steps=[]' --set duration=1m");
 }
 
