@@ -146,8 +146,10 @@ class Facts:
                 if any(between(begin, end) & ~widen(real.leads(one) & real.works(one), NEAR, NEAR) for one in period["members"]):
                     yield f"{what}: they did not both lead"
             elif period["state"] == "leader":
-                sure = max(self.surely_until(end, after), min(end, begin + 3 * NEAR))
-                if between(begin + NEAR, sure - NEAR) & ~real.leads(period["members"][0]):
+                leads = real.leads(period["members"][0])
+                # The bounds of the next outage can leave only the first instant of the period certain.
+                led_at_first = between(begin - NEAR, begin + NEAR) & leads
+                if not led_at_first or between(begin + NEAR, self.surely_until(end, after) - NEAR) & ~leads:
                     yield f"{what}: {period['members'][0]} did not lead all the time"
 
     def check_mistakes(self) -> Iterator[str]:
