@@ -243,11 +243,13 @@ static bool measure_failover(struct target *t, struct failure *failure)
     }
     t->is_measured = t->timeout == 0;
     t->lacks_failover = longest == TIME_NONE;
+    if (t->lacks_failover)
+        longest = t->startup;
     /* A failover shows the shortest timeout of the followers, less the time since a heartbeat. A
      * start of about that length has a whole timeout, and delays that are too short miss races. */
     const bool is_timed_start
         = t->kind == TARGET_SERVER && t->startup > longest && t->startup <= 2 * longest;
-    if (t->lacks_failover || is_timed_start)
+    if (is_timed_start)
         longest = t->startup;
     if (t->is_measured)
         t->timeout = rounded_up(longest > TIMEOUT_MIN ? longest : TIMEOUT_MIN);
