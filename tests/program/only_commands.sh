@@ -12,8 +12,9 @@ variant() { sed "s/print(f\"node.*/$2/" plain_raft.py >"$1.py"; }
 
 # The README's command finds the bug, and tells it with the program's own data and lines.
 ends_with 1 fuzz --node 'python3 -S plain_raft.py {1..3} --forget' --runs 1 --program-timeout 120s
-says 'wrote my_plain_raft.yaml' '| node 3 became leader in term 1' 'needs a majority' 'stores nothing' 'run, 3 nodes'
-matches 'n[123] → n[123] \{"kind": "vote", "term": 1' 's  n[123]  node [123] became leader'
+says 'wrote my_plain_raft.yaml' 'needs a majority' 'stores nothing' 'run, 3 nodes'
+matches 'n[123] → n[123] \{"kind": "vote", "term": 1' 's  n[123]  node [123] became leader' \
+    '\| node [123] became leader in term 1' # which node wins depends on the release of Python
 omits from_address
 ends_with 1 run my_plain_raft-bug.yaml --program my_plain_raft.yaml --program-timeout 120s
 refuses 'add --set cluster.nodes=3' run quickstart --program my_plain_raft.yaml
