@@ -336,20 +336,27 @@ static void note_receiver(int signal)
     handled = own;
 }
 
-static void *signal_process(void *unused)
+/* This thread could take the signal while the C library blocks signals in pthread_create(), or
+ * changes its mask at its end. So it waits before and after. */
+static void *signal_process(void *created)
 {
     own = 2;
+    (void) sem_wait(created);
     (void) kill(getpid(), SIGUSR2);
-    return unused;
+    while (handled == 0)
+        (void) usleep(1000);
+    return NULL;
 }
 
 /* Python runs its handlers only in the main thread, and relies on that thread's interruption. */
 static void main_thread_takes_signals(void)
 {
     pthread_t thread;
+    static sem_t created;
     (void) signal(SIGUSR2, note_receiver);
-    SEE(pthread_create(&thread, NULL, signal_process, NULL)), SEE(pthread_join(thread, NULL));
-    SEE(handled);
+    handled = 0;
+    SEE(sem_init(&created, 0, 0)), SEE(pthread_create(&thread, NULL, signal_process, &created));
+    SEE(sem_post(&created)), SEE(pthread_join(thread, NULL)), SEE(handled);
 }
 
 static void threads(void)
