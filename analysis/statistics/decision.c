@@ -99,11 +99,17 @@ static void bound_ratios(struct figure_change *c, const struct errors *e, double
         c->p_value = erfc(-high.mean / high.deviation / sqrt(2));
 }
 
+/* hypot() would need glibc 2.35, and the packages must run with 2.34. */
+static double root_of_squares(double a, double b)
+{
+    return sqrt(a * a + b * b);
+}
+
 /* Newcombe, Statistics in Medicine 17(8), 1998. */
 static void bound_unpaired(struct figure_change *c, struct estimate new, struct estimate old)
 {
-    c->low = c->rise - hypot(new.value - new.low, old.high - old.value);
-    c->high = c->rise + hypot(new.high - new.value, old.value - old.low);
+    c->low = c->rise - root_of_squares(new.value - new.low, old.high - old.value);
+    c->high = c->rise + root_of_squares(new.high - new.value, old.value - old.low);
 }
 
 /* Among all seeds, the unseen run weighs too little for a side that has few of them. */
