@@ -224,10 +224,11 @@ static void name_fault(const struct drawing *d, const struct fault_row *f,
     const struct phrase value
         = fault_words_value(d->run->scenario, fault_kinds[f->kind]->name, f->spec);
     fault_words_short(text, FAULT_NAME_MAX, fault_kinds[f->kind]->name, target);
-    (void) snprintf(text + strlen(text), FAULT_NAME_MAX - strlen(text), "%s%s",
-                    fault_words_direction(fault_direction_of(d->run, f)),
-                    strlen(text) + strlen(value.text) < FAULT_NAME_MAX - 1 ? value.text : "");
-    if (strlen(text) == FAULT_NAME_MAX - 1)
+    const size_t used = strlen(text);
+    const int length = snprintf(text + used, FAULT_NAME_MAX - used, "%s%s",
+                                fault_words_direction(fault_direction_of(d->run, f)),
+                                used + strlen(value.text) < FAULT_NAME_MAX - 1 ? value.text : "");
+    if (used + (size_t) length >= FAULT_NAME_MAX - 1)
         memcpy(text + FAULT_NAME_MAX - sizeof "...", "...", sizeof "...");
 }
 
