@@ -25,7 +25,7 @@ chaos:
 
 draw:
   system: {consul 1.19: 1, consul 1.20: 1, consul 1.22: 1, curator: 3, etcd 3.4: 1, etcd 3.5: 1, etcd 3.6: 1, etcd 3.7: 1,
-           kafka 3.3: 1, kafka 3.7: 1, kafka 3.9: 1, kafka 4.0: 1, kafka 4.1: 1, kafka_zookeeper 2.4: 1,
+           kafka 3.3: 1, kafka 3.7: 1, kafka 4.3: 1, kafka 4.0: 1, kafka 4.1: 1, kafka_zookeeper 2.4: 1,
            kafka_zookeeper 2.5: 1, kafka_zookeeper 3.9: 1, keepalived: 3, kubernetes: 3, mongodb: 3, nomad 1.8: 1,
            nomad 1.9: 1, nomad 2.0: 1, patroni 3.0.2: 1, patroni 3.0.3: 1, patroni 3.2: 1, patroni 4.1: 1, redis_sentinel: 3,
            vault 1.17: 1, vault 1.18: 1, vault 1.21: 1, vault 2.0: 1, zookeeper: 3}

@@ -212,7 +212,7 @@ static void print_system(const struct system *s, bool is_short)
         text_printf("Versions:");
         for (uint32_t i = 0; i < versions->count; i++)
             text_printf("%s %s", i > 0 ? "," : "", versions->entries[i].value->text);
-        text_printf(". Without a version, `system: %s` means the newest.\n", s->name);
+        text_printf(". Without a version, `system: %s` means %s.\n", s->name, s->version);
     }
     print_words(s);
     nature_print("system", s->name);

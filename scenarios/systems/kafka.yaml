@@ -1,7 +1,8 @@
 # README.md explains this format.
 system: kafka
 about: event streaming platform; its KRaft quorum elects the active controller
-versions: ["3.3", "3.7", "3.9", "4.0", "4.1"]
+versions: ["3.3", "3.7", "3.9", "4.0", "4.1", "4.2", "4.3"]
+default_version: "4.1"
 instead: {zookeeper.session.timeout.ms: kafka_zookeeper}
 algorithm: kraft
 terms: {leader: active controller, term: epoch}
@@ -44,6 +45,7 @@ options:
   connections: true
   request_failures: true
   update_voter: {"3.3": false, "4.1": true}
+  begin_epoch_to_all: {"3.3": true, "4.2": false}
   millisecond_clock: true
   handling_time: 0ms..10ms
   pre_vote: {"3.3": false, "4.0": true}
@@ -95,7 +97,8 @@ advice:
     if: controller.quorum.fetch.timeout.ms < 1000ms
   - {say: a cluster should have three or five controllers, if: servers < 3}
   - {say: a cluster should have at most five controllers, if: servers > 5}
-source: QuorumConfig, KRaftConfigs and KafkaRaftClient of Kafka 3.8 to 4.1; KIP-996; KIP-1166; KAFKA-15489; KAFKA-18345; docs/ops.html
+source: QuorumConfig, KRaftConfigs and KafkaRaftClient of Kafka 3.8 to 4.1; KIP-996; KIP-1166; KAFKA-15489; KAFKA-16926;
+  KAFKA-18345; docs/ops.html
 
 placeholders: {CONTROLLER: "the host and port of a running controller, such as 10.0.0.1:9093"}
 recovery_settings:

@@ -94,6 +94,34 @@ Test(kraft_fetch, the_epoch_is_begun_again_with_all_voters_every_half_fetch_time
     rig_destroy(b);
 }
 
+/* KAFKA-16926 */
+Test(kraft_fetch, since_kafka_4_2_the_epoch_is_begun_again_only_with_voters_that_do_not_fetch)
+{
+    struct rig *b = led_with(3, "begin_epoch_to_all", "false");
+    rig_run(b, 2900 * MILLISECOND);
+    cr_expect_eq(rig_sent_count(b, 0, 1, KRAFT_BEGIN_QUORUM_EPOCH), 0);
+    cr_expect_eq(rig_sent_count(b, 0, 2, KRAFT_BEGIN_QUORUM_EPOCH), 0);
+    rig_isolate(b, 2);
+    rig_run(b, 600 * MILLISECOND);
+    cr_expect_eq(rig_sent_count(b, 0, 2, KRAFT_BEGIN_QUORUM_EPOCH), 0, "its last fetch is recent");
+    rig_run(b, 3 * SECOND);
+    cr_expect_eq(rig_sent_count(b, 0, 1, KRAFT_BEGIN_QUORUM_EPOCH), 0);
+    cr_expect_eq(rig_sent_count(b, 0, 2, KRAFT_BEGIN_QUORUM_EPOCH), 3);
+    rig_destroy(b);
+}
+
+Test(kraft_fetch, since_kafka_4_2_a_new_leader_still_begins_its_epoch_with_all_voters)
+{
+    struct rig *b = rig_create(&kraft_algorithm, 3);
+    rig_set(b, "begin_epoch_to_all", "false");
+    rig_start_all(b);
+    rig_fire(b, 0, KRAFT_TIMER_ELECTION);
+    rig_settle(b);
+    cr_expect_eq(rig_sent_count(b, 0, 1, KRAFT_BEGIN_QUORUM_EPOCH), 1);
+    cr_expect_eq(rig_sent_count(b, 0, 2, KRAFT_BEGIN_QUORUM_EPOCH), 1);
+    rig_destroy(b);
+}
+
 /* ---- A follower's ---------------------------------------------------------------------------- */
 
 Test(kraft_fetch, only_a_successful_fetch_shows_a_follower_that_its_leader_lives)

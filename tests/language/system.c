@@ -330,6 +330,19 @@ Test(system, a_version_between_two_others_is_like_the_older_one)
     expect_same(HEAD "system: consul 1.21\n", NULL, NULL, 0, HEAD "system: consul 1.20\n");
 }
 
+Test(system, kafka_4_2_and_4_3_begin_an_epoch_again_only_with_voters_that_do_not_fetch)
+{
+    const char *rule = HEAD "system: kafka 4.1\nkafka: {begin_epoch_to_all: false}\n";
+    expect_same(HEAD "system: kafka 4.2\n", NULL, NULL, 0, rule);
+    expect_same(HEAD "system: kafka 4.3\n", NULL, NULL, 0, rule);
+    expect_same(HEAD "system: kafka 4.9\n", NULL, NULL, 0, rule);
+}
+
+Test(system, a_new_version_does_not_change_a_scenario_without_a_version)
+{
+    expect_same(HEAD "system: kafka\n", NULL, NULL, 0, HEAD "system: kafka 4.1\n");
+}
+
 Test(system, one_multiplier_of_consul_sets_all_timeouts)
 {
     expect_same(

@@ -82,7 +82,12 @@ static bool choose_version(struct reader *r, const struct yaml *at, const char *
     const struct yaml *versions = yaml_find(system->file, "versions", NULL);
     const uint32_t count = versions != NULL ? versions->count : 0;
     const char *oldest = count > 0 ? versions->entries[0].value->text : "";
+    const struct yaml *usual = yaml_find(system->file, "default_version", NULL);
     system->version = count > 0 ? versions->entries[count - 1].value->text : "";
+    if (*wanted == '\0' && usual != NULL) {
+        at = usual;
+        wanted = usual->text;
+    }
     if (*wanted == '\0')
         return true;
     if (!is_digit(*wanted)) {

@@ -442,9 +442,12 @@ const struct system_key system_file_keys[] = {
     {"about", SHAPE_TEXT, "what the system is", NULL},
     {"other_names", SHAPE_TEXTS, "aliases of the system", NULL},
     {"versions", SHAPE_TEXTS,
-     "the versions that differ in their settings, oldest first. A scenario without a version "
-     "means the newest. For a version outside this range, Conclave uses the nearest one, and "
-     "says so",
+     "the oldest and the newest known version, and those that differ in between, oldest first. For "
+     "a version outside this range, Conclave uses the nearest one, and says so",
+     NULL},
+    {"default_version", SHAPE_TEXT,
+     "what a scenario without a version means, so that a new version does not change its runs. "
+     "Without this key, the newest",
      NULL},
     {"instead", SHAPE_VALUES,
      "settings that mean another system's file, each with that system: a `kafka` with a setting "

@@ -11,7 +11,7 @@ extern const char *const shipped_systems[];
 
 struct system {
     const char *name;    /* etcd */
-    const char *version; /* the one that the scenario names, or the newest; "" if there are none */
+    const char *version; /* the one in the scenario, or the default; "" if there are none */
     const struct yaml *file;
     const struct algorithm *algorithm;
 };
