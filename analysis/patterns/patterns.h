@@ -28,7 +28,6 @@ enum {
     X(ABOUT_CLIENTS, "about_clients", TRAIT_CONTEXT, "had this error with a client")               \
     X(ABOUT_CALLER, "about_caller", TRAIT_CONTEXT,                                                 \
       "had this error when @, a member or a client, connected")                                    \
-    X(EXITS, "exits", TRAIT_CONTEXT, "exits with this error or warning")                           \
     X(ID, "id", TRAIT_TIMELESS, "has the id {value}, which no other member may have")              \
     X(MEMBER, "member", TRAIT_TIMELESS, "lists members")                                           \
     X(SETTING, "setting", TRAIT_TIMELESS, "has a setting")                                         \
@@ -39,6 +38,7 @@ enum {
     X(TIMES_OUT, "times_out", TRAIT_ELECTION | TRAIT_NO_CONTACT, "did not hear from @")            \
     X(STANDS, "stands", TRAIT_ELECTION | TRAIT_ENDS | TRAIT_NO_CONTACT, "began an election")       \
     X(SEEKS, "seeks", TRAIT_ELECTION | TRAIT_REPEATS | TRAIT_NO_CONTACT, "was asking for votes")   \
+    X(REJECTS, "rejects", TRAIT_REPEATS, "rejected the candidate @, whose log was older")          \
     X(TERM, "term", 0, "learned of a new term")                                                    \
     X(LEADS, "leads", TRAIT_ELECTION, "became leader")                                             \
     X(BEGINS, "begins", 0, "started as leader")                                                    \
@@ -86,6 +86,7 @@ enum {
     X(SLOW_DISK, "slow_disk", 0, "waited for its disk")                                            \
     X(LATE, "late", 0, "ran late")                                                                 \
     X(ACTION, "action", TRAIT_CONTEXT, "logged an operator's action, which is quoted first")       \
+    X(EXITS, "exits", TRAIT_CONTEXT, "exits with this error or warning")                           \
     X(NOTABLE, "notable", TRAIT_CONTEXT, "wrote about an election or its peers; worth a quote")    \
     X(WARNS, "warns", TRAIT_CONTEXT, "reported a problem, whatever its level; worth a quote")      \
     X(MESSAGE, "message", TRAIT_CONTEXT, "wrote the message {value}, which quotes never shorten")  \

@@ -42,7 +42,10 @@ logs:
   - serves: '(?:raft: |"@message":")pipelining replication'
   - returns: 'pipelining replication to peer (?:\{Voter \S+ )?{peer}'
   - lost_quorum: 'failed to contact quorum of nodes, stepping down'
-  - {outbid: 'has newer term, stopping replication', then: 'entering follower state'}
+  - {outbid: 'peer has newer term, stopping replication(?:.*(?:\{(?:Voter|Nonvoter) \S+ |"Address":"){peer})?', then: 'entering follower state'}
+  - {outbid: 'peer (?:\{\w+ \S+ )?{peer}\}? has newer term, stopping replication', then: 'entering follower state'}
+  - rejects: 'rejecting vote request since our last (?:term|index) is greater.*[ "]candidate(?:="?|":"){peer}'
+  - rejects: 'rejecting vote (?:request )?from {peer} since our last (?:term|index) is greater'
   - outbid: 'new leader elected, stepping down'
   - removed: 'removed ourself, '
   - steps_down: 'entering follower state'

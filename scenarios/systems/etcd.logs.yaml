@@ -35,7 +35,9 @@ logs:
   - leaves: 'raft\.node: {me} (?:lost leader|changed leader from) {peer}'
   - follows: 'raft\.node: {me} (?:elected leader|changed leader from \w+ to) {peer} at term {term}'
   - lost_quorum: '{me} stepped down to follower since quorum is not active'
-  - outbid: '{me} \[term: \d+\] received a \w+ message with higher term from'
+  - outbid: '{me} \[term: \d+\] received a \w+ message with higher term from(?: {peer})?'
+  # With another vote, or in a pre-vote, a rejection does not show that a stale candidate raised the term.
+  - rejects: '{me} \[logterm: \d+, index: \d+, vote: 0\] rejected (?:Msg)?Vote from {peer} \[logterm: \d+, index: \d+\] at term {term}'
   - steps_down: '{me} became follower at term'
   - refused: 'failed to dial {peer} on .*connection refused'
   - closed: 'failed to read {peer} on stream .*unexpected EOF'

@@ -25,7 +25,7 @@ static void add(struct injections *found, struct injection injection)
 bool timeline_rules_out_pre_vote(const struct log_timeline *t)
 {
     for (const struct leadership *c = t->leaderships; c < t->ending; c++)
-        if (campaign_before(c).candidacies > 1)
+        if (campaign_before(c).candidacies > 1 || c->rejection != NULL)
             return true;
     return false;
 }

@@ -111,9 +111,28 @@ static name_id challenger(const struct log_timeline *t)
     return found;
 }
 
+/* The same for a candidate with an older log. */
+static name_id stale_candidate(const struct log_timeline *t)
+{
+    name_id found = 0;
+    for (const struct leadership *c = t->leaderships; c <= t->ending; c++) {
+        if (c->cause != LOG_CAUSE_OUTBID)
+            continue;
+        const name_id member = change_stale_candidate(c);
+        if (member == 0 || (found != 0 && found != member))
+            return 0;
+        found = member;
+    }
+    return found;
+}
+
 static void add_cause(struct sentence *s, const struct log_timeline *t, enum log_cause cause,
                       name_id old)
 {
+    if (cause == LOG_CAUSE_OUTBID && stale_candidate(t) != 0) {
+        say_on(s, t, "%s.", words_stale_candidate(t, stale_candidate(t), old).text);
+        return;
+    }
     say_on(s, t, "%s", words_cause(t, cause, old).text);
     if (cause == LOG_CAUSE_OUTBID && challenger(t) != 0)
         say_on(s, t, ", after %s had begun an election as a follower",
@@ -199,6 +218,11 @@ static void say_next_step(struct sentence *s, const struct log_timeline *t)
             say(s, t, "Find out what ended the process of %s.", old);
         else if (c->cause == LOG_CAUSE_DISK)
             say(s, t, "Check the disk of %s.", old);
+        else if (c->rejection != NULL)
+            say(s, t,
+                "Find out why %s lost contact with %s, and make sure that all members use "
+                "pre-vote, which keeps such a candidate from raising the term.",
+                t->members[change_stale_candidate(c)].title, old);
         else if (c->possible == 1u << POSSIBLE_FOLLOWER_CUT)
             say(s, t, "That follower had lost contact: check its network, and enable pre-vote.");
         else if (c->possible != 0)

@@ -278,6 +278,13 @@ struct sentence words_cause(const struct log_timeline *t, enum log_cause cause, 
     return s;
 }
 
+struct sentence words_stale_candidate(const struct log_timeline *t, name_id candidate,
+                                      name_id leader)
+{
+    return said(t, "%s campaigned with a higher term and an older log, and so %s",
+                t->members[candidate].title, about(t, "deposed @", leader).text);
+}
+
 struct sentence words_faults(const struct log_timeline *t, unsigned possible)
 {
     struct builder b;
@@ -297,8 +304,10 @@ struct sentence describe_cause(const struct log_timeline *t, const struct leader
         return words_own(t, c->old == NULL && c->member != 0 && !c->exact
                                 ? "The logs do not show this election."
                                 : "Conclave found no cause.");
-    struct sentence s = said(t, "%s: %s", c->inferred ? "Inferred" : "Logged",
-                             words_cause(t, c->cause, c->predecessor).text);
+    const name_id stale = change_stale_candidate(c);
+    const struct sentence cause = stale != 0 ? words_stale_candidate(t, stale, c->predecessor)
+                                             : words_cause(t, c->cause, c->predecessor);
+    struct sentence s = said(t, "%s: %s", c->inferred ? "Inferred" : "Logged", cause.text);
     if (c->stall != NULL)
         say_on(&s, t, "; its log measures a stall of %s", phrase_time(c->stall->number).text);
     say_on(&s, t, ".");

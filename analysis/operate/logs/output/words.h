@@ -43,6 +43,8 @@ struct sentence words_members(const struct log_timeline *t, const struct member_
 struct sentence words_event(const struct log_timeline *t, const struct log_event *e);
 struct sentence words_refusal(const struct log_timeline *t, const struct log_event *e);
 struct sentence words_cause(const struct log_timeline *t, enum log_cause cause, name_id leader);
+struct sentence words_stale_candidate(const struct log_timeline *t, name_id candidate,
+                                      name_id leader);
 struct sentence words_span(const struct log_timeline *t, const struct member_span *span,
                            bool with_end);
 struct sentence words_faults(const struct log_timeline *t,

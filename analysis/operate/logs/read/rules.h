@@ -45,6 +45,7 @@
     X(restart, "the old leader restarted without having logged the end of its leadership")         \
     X(higher_term, "the old leader learned of a higher term that was not the winner's")            \
     X(disruption, "the old leader stepped down while a follower raised its term again and again")  \
+    X(stale_candidate, "a candidate with an older log raised the term before others timed out")    \
     X(step_down, "the old leader stepped down before anybody timed out")                           \
     X(silence, "the winner, or a majority, had a leader and timed out")
 

@@ -221,6 +221,12 @@ static bool disruption(struct leadership *c)
     return conclude(c, LOG_CAUSE_OUTBID, INFERRED, end);
 }
 
+static bool stale_candidate(struct leadership *c)
+{
+    const struct log_event *e = change_find_rejection(c);
+    return e != NULL && conclude(c, LOG_CAUSE_OUTBID, INFERRED, c->loss != NULL ? c->loss : e);
+}
+
 static bool step_down(struct leadership *c)
 {
     const uint64_t no_step = STARTING_KINDS | KIND(FOLLOWS) | KIND(OUTBID);
@@ -316,6 +322,8 @@ bool change_find_cause(const struct log_timeline *t, struct leadership *c)
     for (size_t i = 0; i < sizeof rules / sizeof *rules; i++)
         if (rules[i].rule != t->log->without && rules[i].applies(c)) {
             c->rule = c->cause != LOG_CAUSE_UNKNOWN ? rules[i].rule : RULE_NONE;
+            c->rejection = c->cause == LOG_CAUSE_OUTBID ? change_find_rejection(c) : NULL;
+            cite(&c->evidence, c->rejection);
             return true;
         }
     return false;

@@ -104,7 +104,8 @@ static bool hidden_leader(const struct leadership *c)
     const sim_ns max_gap = c->log->system->max_gap;
     if (c->old == NULL || c->member == 0 || change_has_next_term(c) || has_all_logs(c))
         return false;
-    if (skips_term(c))
+    /* A stale candidate uses up terms that nobody wins. */
+    if (skips_term(c) && change_find_rejection(c) == NULL)
         return true;
     const struct log_event *shown = c->old->shown;
     if (!change_ended_before(c, c->at))

@@ -282,6 +282,15 @@ static bool names_new_leader(const struct walk *w, const struct log_event *e)
     return now->member != e->peer || (had_ended && follows);
 }
 
+/* Whether only its loss shows this leadership, in the moment in which a candidate raised the term.
+ * The next line with a term is then about another election. */
+static bool was_outbid(const struct leadership *c)
+{
+    const struct log_event *e = c->shown;
+    return e->kind == LINE_LEAVES
+           && log_last(c->log, KIND(REJECTS), e->who, 0, e->at - MOMENT, e->at) != NULL;
+}
+
 static void followed_peer(struct walk *w, const struct log_event *e)
 {
     const bool announces = event_is(e, KIND(ANNOUNCES) | KIND(PROMOTES));
@@ -289,7 +298,7 @@ static void followed_peer(struct walk *w, const struct log_event *e)
     w->states[e->who].followed = e->peer;
     if (e->number != NO_TERM) {
         const bool lacks_term = is_of(w->now, e->peer) && w->now->term == NO_TERM;
-        if (lacks_term && !w->now->exact && e->at - w->now->at < SECOND)
+        if (lacks_term && !w->now->exact && e->at - w->now->at < SECOND && !was_outbid(w->now))
             w->now->term = e->number;
         if (of_term(w->timeline, e->peer, e->number) == NULL)
             (void) add(w, e->peer, e, e->number);

@@ -55,6 +55,8 @@ static inline sim_ns change_next(const struct leadership *c)
 }
 /* Whether a member became a follower after a candidacy: then it found a leader. */
 bool change_found_leader(const struct leadership *c, name_id who, sim_ns from);
+/* The rejected vote request of a stale candidate that deposed the old leader; or NULL. */
+const struct log_event *change_find_rejection(const struct leadership *c);
 /* Tries the rules in their order. False: none applies. */
 bool change_find_cause(const struct log_timeline *t, struct leadership *c);
 void change_find_possible_faults(const struct log_timeline *t, struct leadership *c);

@@ -11,7 +11,8 @@ struct campaign campaign_before(const struct leadership *c)
     if (c->cause != LOG_CAUSE_OUTBID)
         return found;
     const struct log_event *begin = log_seek(c->log, old->at + 1);
-    for (const struct log_event *e = log_seek(c->log, earlier(c->loss->at, c->at)); e > begin;) {
+    const sim_ns deposed = c->loss != NULL ? c->loss->at : c->noticed;
+    for (const struct log_event *e = log_seek(c->log, earlier(deposed, c->at)); e > begin;) {
         e--;
         if (e->who == old->member || (found.first != NULL && e->who != found.first->who))
             continue;

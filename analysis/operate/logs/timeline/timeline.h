@@ -78,6 +78,7 @@ struct leadership {
     struct evidence evidence;
     const struct log_event *decisive;  /* the most important line of the evidence */
     const struct log_event *challenge; /* the last candidacy before a higher term deposed it */
+    const struct log_event *rejection; /* of the stale candidate, `peer`, that deposed it */
     const struct log_event *forced;    /* a request for a failover, after the leader was lost */
     const struct log_event *stall;     /* the old leader's line that measures its stall */
     /* From the old leader's history: it was down, or it was unreachable although it ran. */
@@ -220,6 +221,11 @@ static inline bool is_leader_restart(const struct leadership *c)
 static inline bool change_ran_while_failing(const struct leadership *c)
 {
     return c->failing_from > 0 && c->loss->at - c->failing_from > 2 * SECOND;
+}
+/* The member that deposed the old leader with a higher term, although its log was older; or 0. */
+static inline name_id change_stale_candidate(const struct leadership *c)
+{
+    return c->rejection != NULL ? c->rejection->peer : 0;
 }
 static inline bool timeline_has_problem(const struct log_timeline *t)
 {
