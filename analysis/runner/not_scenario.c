@@ -90,7 +90,7 @@ void not_scenario_hide(const struct source *file, struct diagnostics *wrong)
               ? builder_format(&arena, "; as one, it has this error: %s", wrong->items[i].message)
               : "";
     const bool out_of_memory = wrong->out_of_memory || arena.failed;
-    if (t.typical < 2 && t.known < t.unknown) {
+    if (!own_file_keys_show_scenario(t) && t.known < t.unknown) {
         const struct diagnostic first = i < wrong->count ? wrong->items[i] : (struct diagnostic){0};
         diagnostics_clear(wrong);
         diagnostics_add(

@@ -6,6 +6,7 @@
 #include "scenarios/language/read/reader.h"
 #include "scenarios/language/samples/stalls.h"
 #include "scenarios/language/text/ascii.h"
+#include "scenarios/language/text/yaml_aliases.h"
 
 /* ---- Scenarios ------------------------------------------------------------------------------- */
 
@@ -23,6 +24,7 @@ static void count_key(struct key_tally *t, const char *at, bool forgiving)
         }
     t->known += name != NULL;
     t->unknown += name == NULL;
+    t->anchors += yaml_is_anchor_key(key.text);
     t->typical += name != NULL
                   && (strcmp(name, "duration") == 0 || strcmp(name, "algorithm") == 0
                       || strcmp(name, "system") == 0);
@@ -63,7 +65,8 @@ struct key_tally own_file_count_keys(const char *text, bool forgiving)
 
 bool own_file_keys_show_scenario(struct key_tally tally)
 {
-    return tally.typical >= 2 || (tally.typical > 0 && tally.known >= tally.unknown);
+    const unsigned foreign = tally.unknown - tally.anchors;
+    return tally.typical >= 2 || (tally.typical > 0 && tally.known >= foreign);
 }
 
 /* ---- Outputs --------------------------------------------------------------------------------- */

@@ -13,6 +13,7 @@ const char *own_file_kind(const char *text);
 struct key_tally {
     unsigned known, unknown; /* whether a scenario has such a key */
     unsigned typical;        /* those of the known keys that nearly every scenario has */
+    unsigned anchors;        /* those of the unknown keys that a scenario ignores */
 };
 
 /* With `forgiving`, a misspelt key counts as known. */

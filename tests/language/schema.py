@@ -84,7 +84,8 @@ for text in ["raft: {pre_vote: True}", "raft: {pre_vote: etcd}", "faults:", "net
              "expect: [elections > 1, sometimes: split_votes > 0]", "chaos: {faults: 3, kinds: [crash]}",
              "chaos: {faults: 3, kinds: all}", "faults: [{at: 5s, for: 1s, partition: [[n1], [n2, n3]]}]",
              "variants: [{name: a, set: {raft.pre_vote: true}}, {name: b}]", "network: {loss: 0.5}",
-             "steps: [{crash: n1, as: first}]"]:
+             "steps: [{crash: n1, as: first}]", "x-pause: &p {for: 2s, pause: leader}\nfaults: [{<<: *p, at: 15s}]",
+             ".slow: &slow 5ms\nnetwork: {latency: *slow}"]:
     check_scenario(text, RIGHT + text)
 SYSTEM = RIGHT.replace("algorithm: raft", "system: etcd")
 check_scenario("system", SYSTEM + "etcd: {election-timeout: 2000, heartbeat-interval: 50ms, pre-vote: false, quorum: 3}")
@@ -92,7 +93,7 @@ if not errors_in(SYSTEM + "etcd: {election-timeot: 2000}") or not errors_in(RIGH
     fail("system", "the schema accepts a wrong setting, or a scenario without an algorithm")
 for text in ["raft: {prevote: true}", "raft: {pre_vote: 3}", "network: {latency: 5}", "network: {loss: 5}", "faults: 3",
              "settle: 10", "seed: first", "networks: {}", "faults: [{at: 5, crash: leader}]",
-             "variants: [{nam: a}]", "workload: {kind: 3}"]:
+             "variants: [{nam: a}]", "workload: {kind: 3}", "network: {x-slow: 5ms}", "x_slow: 5ms", "ax-slow: 5ms"]:
     if not program_says(RIGHT + text):
         fail(text, "the program accepts it")
     if not errors_in(RIGHT + text):

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "scenarios/language/read/catalog.h"
 #include "scenarios/language/read/draw.h"
 #include "scenarios/language/read/graft.h"
 #include "scenarios/language/read/inherit.h"
@@ -162,6 +163,24 @@ static bool keep_systems(struct reader *r, struct document *d)
     return true;
 }
 
+/* A user's program or system can have a name such as `x-raft`. */
+static bool is_section(const char *key, const void *document)
+{
+    const struct document *d = document;
+    for (uint32_t i = 0; i < d->section_count; i++)
+        if (strcmp(d->sections[i], key) == 0)
+            return true;
+    return catalog_find(key) != NULL;
+}
+
+/* The aliases are resolved by now. Without these keys, `--set` on one of them is an error instead
+ * of a change that has no effect. */
+static bool drop_anchor_keys(struct document *d)
+{
+    d->root = yaml_without_anchor_keys(&d->arena, d->root, is_section, d);
+    return d->root != NULL;
+}
+
 static bool read_document(struct document *d, struct diagnostics *diagnostics)
 {
     struct reader r = {.arena = &d->arena, .diagnostics = diagnostics};
@@ -174,7 +193,8 @@ static bool read_document(struct document *d, struct diagnostics *diagnostics)
         return false;
     }
     return need_kind(&r, d->root, YAML_MAP, "a mapping of keys") && read_variants(&r, d)
-           && read_draws(&r, &d->draws) && note_sections(&r, d) && keep_systems(&r, d);
+           && read_draws(&r, &d->draws) && note_sections(&r, d) && keep_systems(&r, d)
+           && drop_anchor_keys(d);
 }
 
 struct document *document_open(const struct source *source, struct diagnostics *diagnostics)

@@ -7,6 +7,7 @@
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/systems/size.h"
 #include "scenarios/language/systems/system.h"
+#include "scenarios/language/text/yaml_aliases.h"
 
 /* A section can be empty, for example if all its keys are commented out. */
 #define OBJECT_SCHEMA                                                                              \
@@ -346,7 +347,10 @@ void language_write_schema(FILE *out)
     bool first = true;
     fputs("{\"$schema\": \"http://json-schema.org/draft-07/schema#\",\n"
           "\"title\": \"Conclave scenario\", \"type\": \"object\", "
-          "\"additionalProperties\": false,\n\"required\": [\"cluster\"], "
+          "\"additionalProperties\": false,\n"
+          "\"patternProperties\": {\"" YAML_ANCHOR_KEY_PATTERN "\": "
+          "{\"description\": \"only holds YAML anchors\"}},\n"
+          "\"required\": [\"cluster\"], "
           "\"if\": {\"required\": [\"steps\"]}, \"else\": {\"required\": [\"duration\"]}, "
           "\"anyOf\": "
           "[{\"required\": [\"algorithm\"]}, {\"required\": [\"system\"]}], \"properties\": {\n",

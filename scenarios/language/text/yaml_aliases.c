@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/yaml_errors.h"
 
 static struct yaml_anchor *with_letter(const struct yaml_anchor *prefix, char letter)
@@ -136,4 +137,28 @@ bool yaml_merge(struct arena *arena, struct yaml *map, struct diagnostics *diagn
     map->entries = entries;
     free(all);
     return true;
+}
+
+bool yaml_is_anchor_key(const char *key)
+{
+    return starts_with(key, "x-") || starts_with(key, ".");
+}
+
+const struct yaml *yaml_without_anchor_keys(struct arena *arena, const struct yaml *map,
+                                            bool (*has_meaning)(const char *key, const void *),
+                                            const void *context)
+{
+    struct yaml *copy = arena_take(arena, sizeof *copy);
+    struct yaml_entry *entries = arena_array(arena, map->count, sizeof *entries);
+    if (copy == NULL || entries == NULL)
+        return NULL;
+    *copy = *map;
+    copy->entries = entries;
+    copy->count = 0;
+    for (uint32_t i = 0; i < map->count; i++) {
+        const char *key = map->entries[i].key->text;
+        if (!yaml_is_anchor_key(key) || (has_meaning != NULL && has_meaning(key, context)))
+            entries[copy->count++] = map->entries[i];
+    }
+    return copy;
 }

@@ -30,4 +30,13 @@ struct yaml_extent yaml_extent(const struct yaml *value);
  * Returns false after a diagnostic, or if there is no memory. */
 bool yaml_merge(struct arena *arena, struct yaml *map, struct diagnostics *diagnostics);
 
+/* A top-level key that begins with `x-` or `.` only holds anchors, as in Compose and GitLab. */
+#define YAML_ANCHOR_KEY_PATTERN "^(x-|[.])" /* the same rule for a JSON schema */
+bool yaml_is_anchor_key(const char *key);
+/* A copy of the mapping without such keys, except those for which `has_meaning` is true. That
+ * function can be NULL. Returns NULL if there is no memory. */
+const struct yaml *yaml_without_anchor_keys(struct arena *arena, const struct yaml *map,
+                                            bool (*has_meaning)(const char *key, const void *),
+                                            const void *context);
+
 #endif
