@@ -42,8 +42,8 @@ const struct command check_command = {
       "although no fault affected it or the nodes that it needs.\n"
       "Without a workload, short runs also show whether any write waits for a `disk_stall`. Only "
       "`check` prints this warning, and it does not fail --strict.\n"
-      "With --json, each error has a file, a line and a column (from 1; 0: no place), a message\n"
-      "and the nearest valid name.\n"
+      "With --json, each error, warning and note has its severity, a file, a line and a column\n"
+      "(from 1; 0: no place), a message and the nearest valid name.\n"
       "Several scenarios, a folder, or --junit make a suite, as for `run`.",
     .example = "conclave check my-cluster.yaml",
     .options = OPTIONS(

@@ -77,6 +77,16 @@
     {NULL, "stored_run.differs", "whether this answer is about another run than the stored one"}, \
     {NULL, "stored_run.reason", "what has changed since; null if the run is the same"}
 
+#define DIAGNOSTIC_KEYS(parent) \
+    {NULL, parent "diagnostics[].severity", "error, warning or note"}, \
+    {NULL, parent "diagnostics[].file", "file that it is about"}, \
+    {NULL, parent "diagnostics[].line", "line, from 1"}, \
+    {NULL, parent "diagnostics[].column", "column, from 1"}, \
+    {NULL, parent "diagnostics[].message", "what is wrong"}, \
+    {NULL, parent "diagnostics[].suggestion", "nearest valid choice, or null"}, \
+    {NULL, parent "diagnostics[].text", "text of the line"}, \
+    {NULL, parent "omitted", "number of further diagnostics"}
+
 #define SUITE_KEYS \
     {NULL, "scenarios[].file", "only of a suite, which has no other keys: path of each file"}, \
     {NULL, "scenarios[].title", "title of the scenario"}, \

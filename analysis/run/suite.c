@@ -2,7 +2,6 @@
 
 #include <inttypes.h>
 
-#include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/interrupt.h"
 #include "analysis/base/output.h"
@@ -466,10 +465,10 @@ static enum exit_status run_stored(struct suite *s, struct suite_case *c)
 /* ---- `check` --------------------------------------------------------------------------------- */
 
 static enum exit_status check_file(struct suite *s, const struct loaded *loaded,
-                                   struct diagnostics *wrong, struct suite_case *c)
+                                   struct check_diagnostics *found, struct suite_case *c)
 {
     unsigned warnings;
-    const enum exit_status status = check_loaded(s->check, loaded, wrong, &warnings);
+    const enum exit_status status = check_loaded(s->check, loaded, found, &warnings);
     if (warnings > 0)
         c->detail = builder_format(&s->arena, "%s", phrase_counted(warnings, "warning").text);
     if (warnings > 0 && s->strict) {
@@ -485,27 +484,28 @@ static enum exit_status check_file(struct suite *s, const struct loaded *loaded,
 static bool take_file(struct suite *s, const char *path)
 {
     struct suite_case c = {.file = path, .title = path, .detail = "", .command = ""};
-    struct diagnostics wrong = {0};
+    struct check_diagnostics found = {0};
+    struct diagnostics *wrong = &found.errors;
     struct loaded loaded = {0};
     const bool is_stored = s->run != NULL && s->run->load.run != NULL;
     text_distrust(path);
     enum exit_status status
-        = is_stored ? run_stored(s, &c) : load_document_into(path, &loaded, &wrong);
+        = is_stored ? run_stored(s, &c) : load_document_into(path, &loaded, wrong);
     if (status == EXIT_WELL && !is_stored) {
         take_names(s, &loaded, &c);
-        status = (s->run != NULL ? run_file : check_file)(s, &loaded, &wrong, &c);
+        status = s->run != NULL ? run_file(s, &loaded, wrong, &c)
+                                : check_file(s, &loaded, &found, &c);
     }
     if (status == EXIT_USAGE)
-        refuse(s, &wrong, &c);
+        refuse(s, wrong, &c);
     const bool is_only_error = s->is_one_file && c.outcome == SUITE_WRONG;
     if (is_only_error)
-        diagnostics_print(&wrong, text_err());
+        diagnostics_print(wrong, text_err());
     if (s->junit != NULL && !s->is_one_file)
         c.path = suite_relative_path(c.file);
-    s->arena.failed |= wrong.out_of_memory;
-    diagnostics_clear(&wrong);
+    s->arena.failed |= wrong->out_of_memory;
     load_free(&loaded);
-    (void) ARRAY_APPEND(&s->arena, s->report.cases, s->report.count, c);
+    suite_add_case(&s->report, &s->arena, c, &found);
     if (!arena_check(&s->arena, &s->failure) || status == EXIT_MACHINE)
         return false;
     s->report.counts[c.outcome]++;
@@ -564,6 +564,7 @@ static enum exit_status take_all(struct suite *s, struct text_list arguments)
         status = EXIT_MACHINE;
     if (s->failure.set)
         status = cli_fail_with(&s->failure);
+    suite_report_clear(&s->report);
     arena_free(&s->arena);
     return status;
 }
@@ -587,6 +588,7 @@ enum exit_status suite_check(const struct check_request *request, struct text_li
                              const char *junit)
 {
     struct suite s = {.check = request,
+                      .report.has_diagnostics = request->json,
                       .junit = junit,
                       .json = request->json,
                       .quiet = request->quiet,

@@ -3,10 +3,12 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/json.h"
 #include "analysis/base/palette.h"
 #include "analysis/base/phrase.h"
+#include "analysis/runner/check.h"
 #include "analysis/runner/summary/summary.h"
 #include "sim/steps/step.h"
 
@@ -201,6 +203,8 @@ void suite_print_json(const struct suite_report *r, FILE *out)
             problem_table_write_json(&j, &c->summary);
         if (c->objectives.count > 0)
             objectives_put(&j, &c->objectives);
+        if (c->diagnostics != NULL)
+            check_diagnostics_put(&j, c->diagnostics);
         json_end(&j, '}');
     }
     json_end(&j, ']');
@@ -252,4 +256,21 @@ void suite_print_junit(const struct suite_report *r, struct arena *arena, bool s
         junit_write_suite(&tests, needs_path ? c->path : c->title, out);
     }
     junit_write_end(out);
+}
+
+void suite_add_case(struct suite_report *r, struct arena *arena, struct suite_case c,
+                    struct check_diagnostics *found)
+{
+    c.diagnostics = r->has_diagnostics ? arena_take(arena, sizeof *found) : NULL;
+    if (ARRAY_APPEND(arena, r->cases, r->count, c) && c.diagnostics != NULL)
+        *c.diagnostics = *found;
+    else
+        check_diagnostics_clear(found);
+}
+
+void suite_report_clear(struct suite_report *r)
+{
+    for (size_t i = 0; i < r->count; i++)
+        if (r->cases[i].diagnostics != NULL)
+            check_diagnostics_clear(r->cases[i].diagnostics);
 }

@@ -10,6 +10,8 @@
 #include "analysis/problems/problem_table.h"
 #include "scenarios/language/text/arena.h"
 
+struct check_diagnostics;
+
 enum suite_outcome { SUITE_PASSED, SUITE_FAILED, SUITE_SKIPPED, SUITE_WRONG, SUITE_OUTCOME_COUNT };
 
 /* No text is NULL, unless the scenario did not run. */
@@ -29,6 +31,7 @@ struct suite_case {
     struct objective_verdicts objectives;
     struct problem_table summary;
     struct junit tests; /* of all its runs; empty without --junit, or if it did not run */
+    struct check_diagnostics *diagnostics; /* of `check --json`; otherwise NULL */
 };
 
 /* Whether it has an expectation, or a step with a condition. The steps before the first fault only
@@ -40,7 +43,14 @@ struct suite_report {
     size_t count;
     bool is_single; /* one scenario with --runs or --seeds, which gets the whole summary */
     size_t counts[SUITE_OUTCOME_COUNT];
+    bool has_diagnostics; /* the cases keep theirs */
 };
+
+/* Appends the case, and takes *found over. The arena remembers a failure. */
+void suite_add_case(struct suite_report *r, struct arena *arena, struct suite_case c,
+                    struct check_diagnostics *found);
+/* Frees what is not in the arena. */
+void suite_report_clear(struct suite_report *r);
 
 /* Prints the newest case, under the name of its folder. */
 void suite_print_case(const struct suite_report *r, FILE *out);

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/builder.h"
 #include "analysis/base/status.h"
 #include "analysis/base/text.h"
 #include "analysis/problems/mistake.h"
@@ -78,12 +79,26 @@ void advise_of_mistakes(FILE *out, const struct scenario *scenario)
     }
 }
 
+static void collect_mistakes(const struct scenario *scenario, struct diagnostics *warnings)
+{
+    const struct mistakes *mistakes = mistakes_of(scenario);
+    struct arena arena = {0};
+    for (uint32_t i = 0; i < mistakes->count; i++) {
+        struct builder b;
+        mistake_write(builder_open(&b, &arena), &mistakes->list[i]);
+        diagnostics_add(warnings, scenario->file, 0, 0, NULL, 0, NULL,
+                        "your cluster is misconfigured: %s", builder_close(&b));
+    }
+    warnings->out_of_memory |= arena.failed;
+    arena_free(&arena);
+}
+
 unsigned advise(const struct load_request *request, const struct loaded *loaded,
                 struct scenario *const *scenarios, unsigned count, struct advise_options options)
 {
     struct advice_list list = {.sums_seeds = !options.is_single_run};
     const bool quiet = options.quiet;
-    if (quiet && !options.strict)
+    if (quiet && !options.strict && options.found == NULL)
         return 0;
     list.skipped
         = shipped_is_ours(scenario_tree(scenarios[0])->source->name) ? ADVICE_FOR_AUTHOR : 0;
@@ -109,9 +124,10 @@ unsigned advise(const struct load_request *request, const struct loaded *loaded,
             (void) cli_say("note: these runs use none of the file's variants; --variant NAME runs "
                            "one, and `conclave sweep` compares them");
     }
-    if (options.counts != NULL)
-        *options.counts = (struct advise_counts){
-            advice_count(&list) + mistakes_of(scenarios[0])->count, advice_count_notes(&list)};
+    if (options.found != NULL) {
+        collect_mistakes(scenarios[0], &options.found->warnings);
+        advice_collect_apart(&list, &options.found->warnings, &options.found->notes);
+    }
     /* `import` of version 0.2.0 wrote such stalls, and its scenarios must still pass --strict. */
     const unsigned warnings = advice_count_without(&list, "idle_stalls");
     advice_clear(&list);

@@ -5,9 +5,10 @@
 
 #include "analysis/runner/load.h"
 
-/* What advise() has printed. */
-struct advise_counts {
-    unsigned warnings, notes;
+/* What advise() has found. The mistakes of the real cluster are among the warnings. The caller
+ * clears both lists. */
+struct advised {
+    struct diagnostics warnings, notes;
 };
 
 struct advise_options {
@@ -16,8 +17,8 @@ struct advise_options {
     bool tries;          /* short runs show whether the simulation agrees with a system's makers */
     bool is_single_run;  /* so there are no notes about metrics over several seeds */
     bool names_variants; /* a note says if the runs leave out the variants of the file */
-    struct advise_counts *counts; /* or NULL */
-    bool is_brief;                /* each warning takes one line */
+    struct advised *found; /* gets the advice, even if `quiet`; or NULL */
+    bool is_brief;         /* each warning takes one line */
 };
 
 /* Names the mistakes of the real cluster (`observed.mistakes`), because no simulated run has them.

@@ -15,11 +15,10 @@
 
 /* The mistakes, and where they are. The check ends at the first variant or seed with mistakes. */
 struct finding {
-    struct diagnostics wrong;
+    struct check_diagnostics all;
     const char *variant; /* NULL: the scenario without a variant */
     uint64_t seed;       /* the seed that draws wrong settings; 0: the mistake is in every seed */
     unsigned warnings;   /* that fail --strict */
-    struct advise_counts printed;
     bool prints_model;
 };
 
@@ -27,12 +26,12 @@ struct finding {
 static enum exit_status check_draws(const struct scenario *scenario, struct finding *finding)
 {
     for (uint64_t seed = 1; scenario_draws(scenario) && seed <= SEEDS; seed++) {
-        struct scenario *drawn = scenario_of_seed(scenario, seed, &finding->wrong);
+        struct scenario *drawn = scenario_of_seed(scenario, seed, &finding->all.errors);
         scenario_free(drawn);
         if (drawn != NULL)
             continue;
         finding->seed = seed;
-        return finding->wrong.out_of_memory ? EXIT_MACHINE : EXIT_USAGE;
+        return finding->all.errors.out_of_memory ? EXIT_MACHINE : EXIT_USAGE;
     }
     return EXIT_WELL;
 }
@@ -44,8 +43,8 @@ static enum exit_status check_one(const struct check_request *request, const str
 {
     enum exit_status status;
     finding->variant = variant;
-    *checked
-        = load_scenario_into(&request->load, loaded, variant, NULL, 0, &finding->wrong, &status);
+    *checked = load_scenario_into(&request->load, loaded, variant, NULL, 0, &finding->all.errors,
+                                  &status);
     return *checked == NULL ? status : check_draws(*checked, finding);
 }
 
@@ -69,10 +68,12 @@ static enum exit_status check_all(const struct check_request *request, const str
     struct scenario **all = calloc((size_t) variants + 1, sizeof(struct scenario *));
     if (all == NULL)
         return cli_fail(EXIT_MACHINE, "out of memory");
+    struct advised *advice = &finding->all.advice;
+    const bool needs_advice = request->json || !request->quiet;
     const struct advise_options options = {.quiet = request->quiet,
                                            .strict = request->strict,
                                            .tries = true,
-                                           .counts = &finding->printed};
+                                           .found = needs_advice ? advice : NULL};
     const unsigned first = document_needs_variant(loaded->document) ? 1 : 0;
     enum exit_status status
         = first == 0 ? check_one(request, loaded, NULL, finding, &all[0]) : EXIT_WELL;
@@ -87,18 +88,53 @@ static enum exit_status check_all(const struct check_request *request, const str
     for (unsigned i = 0; i <= variants; i++)
         scenario_free(all[i]);
     free(all);
+    if (advice->warnings.out_of_memory || advice->notes.out_of_memory)
+        return cli_fail(EXIT_MACHINE, "out of memory");
     return status;
 }
 
 enum exit_status check_loaded(const struct check_request *request, const struct loaded *loaded,
-                              struct diagnostics *wrong, unsigned *warnings)
+                              struct check_diagnostics *found, unsigned *warnings)
 {
     struct finding finding = {0};
     const enum exit_status status
         = check_all(request, loaded, document_variant_count(loaded->document), &finding);
-    *wrong = finding.wrong;
+    *found = finding.all;
     *warnings = finding.warnings;
     return status;
+}
+
+static void put_each(struct json *j, const char *severity, const struct diagnostics *list)
+{
+    for (const struct diagnostic *d = list->items; d < list->items + list->count; d++) {
+        json_begin(j, NULL, '{');
+        json_text(j, "severity", severity);
+        json_text(j, "file", d->file);
+        json_unsigned(j, "line", d->line);
+        json_unsigned(j, "column", d->column);
+        json_text(j, "message", d->message);
+        json_text(j, "suggestion", d->suggestion);
+        json_text(j, "text", d->line_text);
+        json_end(j, '}');
+    }
+}
+
+void check_diagnostics_put(struct json *j, const struct check_diagnostics *all)
+{
+    json_begin(j, "diagnostics", '[');
+    put_each(j, "error", &all->errors);
+    put_each(j, "warning", &all->advice.warnings);
+    put_each(j, "note", &all->advice.notes);
+    json_end(j, ']');
+    json_unsigned(j, "omitted",
+                  all->errors.omitted + all->advice.warnings.omitted + all->advice.notes.omitted);
+}
+
+void check_diagnostics_clear(struct check_diagnostics *all)
+{
+    diagnostics_clear(&all->errors);
+    diagnostics_clear(&all->advice.warnings);
+    diagnostics_clear(&all->advice.notes);
 }
 
 static void print_json(const char *file, unsigned variants, const struct finding *finding)
@@ -106,34 +142,35 @@ static void print_json(const char *file, unsigned variants, const struct finding
     struct json j = {.out = stdout};
     json_begin(&j, NULL, '{');
     json_text(&j, "file", file);
-    json_bool(&j, "good", !diagnostics_any(&finding->wrong));
+    json_bool(&j, "good", !diagnostics_any(&finding->all.errors));
     json_unsigned(&j, "variants", variants);
-    json_text(&j, "variant", diagnostics_any(&finding->wrong) ? finding->variant : NULL);
+    json_text(&j, "variant", diagnostics_any(&finding->all.errors) ? finding->variant : NULL);
     if (finding->seed > 0)
         json_unsigned(&j, "seed", finding->seed);
     else
         json_text(&j, "seed", NULL);
-    json_diagnostics(&j, "diagnostics", &finding->wrong);
-    json_unsigned(&j, "omitted", finding->wrong.omitted);
+    check_diagnostics_put(&j, &finding->all);
     json_end(&j, '}');
 }
 
 static void print_text(const struct check_request *request, unsigned variants,
                        const struct finding *finding)
 {
-    diagnostics_print(&finding->wrong, text_err());
+    diagnostics_print(&finding->all.errors, text_err());
     if (finding->seed > 0)
         cli_say("seed %" PRIu64 " draws these settings", finding->seed);
-    if (diagnostics_any(&finding->wrong) || request->quiet)
+    if (diagnostics_any(&finding->all.errors) || request->quiet)
         return;
-    const struct advise_counts *printed = &finding->printed;
+    const struct advised *advice = &finding->all.advice;
+    const unsigned warnings = advice->warnings.count + advice->warnings.omitted;
+    const unsigned notes = advice->notes.count + advice->notes.omitted;
     text_printf("No errors");
     if (variants > 0)
         text_printf(" in %s", phrase_counted(variants, "variant").text);
-    if (printed->warnings > 0)
-        text_printf(", %s", phrase_counted(printed->warnings, "warning").text);
-    if (printed->notes > 0)
-        text_printf(", %s", phrase_counted(printed->notes, "note").text);
+    if (warnings > 0)
+        text_printf(", %s", phrase_counted(warnings, "warning").text);
+    if (notes > 0)
+        text_printf(", %s", phrase_counted(notes, "note").text);
     text_line(".");
 }
 
@@ -143,20 +180,20 @@ enum exit_status check_variants(const struct check_request *request)
     struct finding finding = {.prints_model = !request->json && !request->quiet};
     const char *file = request->load.path;
     unsigned variants = 0;
-    enum exit_status status = load_document_into(file, &loaded, &finding.wrong);
+    enum exit_status status = load_document_into(file, &loaded, &finding.all.errors);
     if (status == EXIT_WELL) {
         file = loaded.source.name;
         variants = document_variant_count(loaded.document);
         status = check_all(request, &loaded, variants, &finding);
     }
     /* Other failures, such as an unreadable file, are on standard error already. */
-    if (status == EXIT_WELL || diagnostics_any(&finding.wrong)) {
+    if (status == EXIT_WELL || diagnostics_any(&finding.all.errors)) {
         if (request->json)
             print_json(file, variants, &finding);
         else
             print_text(request, variants, &finding);
     }
-    diagnostics_clear(&finding.wrong);
+    check_diagnostics_clear(&finding.all);
     load_free(&loaded);
     if (status == EXIT_WELL && finding.warnings > 0 && request->strict)
         return EXIT_FAILED;

@@ -2,6 +2,8 @@
 #ifndef CONCLAVE_RUNNER_CHECK_H
 #define CONCLAVE_RUNNER_CHECK_H
 
+#include "analysis/base/json.h"
+#include "analysis/runner/advise.h"
 #include "analysis/runner/load.h"
 
 struct check_request {
@@ -9,11 +11,21 @@ struct check_request {
     bool json, quiet, strict;
 };
 
+/* All that the check of one file has to say. All zero is empty. */
+struct check_diagnostics {
+    struct diagnostics errors;
+    struct advised advice;
+};
+
+/* Writes the keys "diagnostics" and "omitted". */
+void check_diagnostics_put(struct json *j, const struct check_diagnostics *all);
+void check_diagnostics_clear(struct check_diagnostics *all);
+
 /* EXIT_USAGE: there are mistakes. EXIT_FAILED: there are warnings, and the request is strict. */
 enum exit_status check_variants(const struct check_request *request);
-/* The same for a suite: it prints only warnings, and counts them. The mistakes go to *wrong. It
+/* The same for a suite: it prints only warnings, and counts them. The caller clears *found. It
  * never returns EXIT_FAILED. */
 enum exit_status check_loaded(const struct check_request *request, const struct loaded *loaded,
-                              struct diagnostics *wrong, unsigned *warnings);
+                              struct check_diagnostics *found, unsigned *warnings);
 
 #endif

@@ -74,6 +74,7 @@ printed check stories/bully
 printed run stories/bully --set 'objectives=[availability > 50%]'
 sed 's/^duration:.*/duration: 3/' "$root/scenarios/quickstart.yaml" >wrong.yaml
 printed check wrong.yaml
+printed check wrong.yaml quickstart
 
 "$conclave" describe json | awk '
     /^conclave / { command = $2 }

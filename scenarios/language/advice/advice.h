@@ -68,8 +68,6 @@ bool advice_may_be_used(const struct advice_list *list);
 unsigned advice_count(const struct advice_list *list);
 /* The same without the warnings of this kind. */
 unsigned advice_count_without(const struct advice_list *list, const char *kind);
-/* The number of notes that advice_print() prints. */
-unsigned advice_count_notes(const struct advice_list *list);
 /* One warning of a list, which owns its texts. */
 struct warning {
     const struct advice_kind *kind;
@@ -83,6 +81,9 @@ struct warning {
 bool advice_warning(const struct advice_list *list, size_t index, struct warning *warning);
 /* Adds a diagnostic "warning: …" or "note: …" for each piece of advice. */
 void advice_collect(const struct advice_list *list, struct diagnostics *all);
+/* The same without these first words, in a list for each. */
+void advice_collect_apart(const struct advice_list *list, struct diagnostics *warnings,
+                          struct diagnostics *notes);
 /* Prints `file:line:column: warning: …`, then the line and a caret. */
 void advice_print(const struct advice_list *list, FILE *out);
 /* Prints one line for each, in its short form if it has one. A text appears only once. */

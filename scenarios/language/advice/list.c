@@ -127,14 +127,6 @@ unsigned advice_count(const struct advice_list *list)
     return count;
 }
 
-unsigned advice_count_notes(const struct advice_list *list)
-{
-    unsigned count = 0;
-    for (size_t i = 0; i < list->count; i++)
-        count += is_said(&list->items[i]) && !is_warning(&list->items[i]);
-    return count;
-}
-
 unsigned advice_count_without(const struct advice_list *list, const char *kind)
 {
     unsigned count = 0;
@@ -160,6 +152,17 @@ void advice_collect(const struct advice_list *list, struct diagnostics *all)
         if (is_said(a))
             diagnostics_add(all, a->file, a->line, a->column, a->line_text, strlen(a->line_text),
                             NULL, "%s: %s", is_warning(a) ? "warning" : "note", a->words);
+    }
+}
+
+void advice_collect_apart(const struct advice_list *list, struct diagnostics *warnings,
+                          struct diagnostics *notes)
+{
+    for (size_t i = 0; i < list->count; i++) {
+        const struct advice *a = &list->items[i];
+        if (is_said(a))
+            diagnostics_add(is_warning(a) ? warnings : notes, a->file, a->line, a->column,
+                            a->line_text, strlen(a->line_text), NULL, "%s", a->words);
     }
 }
 
