@@ -34,6 +34,12 @@ settings:
     other_names: [zookeeper.leaderConnectDelayDuringRetryMs]
     unit: ms
     default: 100
+  cnxTimeout:
+    about: time after which a server gives up opening an election connection. With 0, only Linux's limit of 127 s applies
+    other_names: [zookeeper.cnxTimeout]
+    unit: ms
+    default: 5000
+    from: election_connect_timeout
 
 options:
   tick_time: "{tickTime}"
@@ -43,7 +49,8 @@ options:
   max_notification_interval: "{fastleader.maxNotificationInterval}"
   leader_connect_delay: "{leaderConnectDelayDuringRetryMs}"
   exit_delay: 310ms
-  election_connect_timeout: 5s
+  # The second term counts only for 0, which has another meaning for the option.
+  election_connect_timeout: "{cnxTimeout + 127s * max(0, 1 - cnxTimeout / 1ms)}"
 # ZooKeeper does not use TCP's keep-alive. Leader and follower close a connection that is silent for syncLimit ticks.
 # The election connections have no such limit.
 network: {transport: tcp, keep_alive: "{max(1ms, syncLimit * tickTime)}"}
@@ -168,7 +175,7 @@ import:
     kind=Kafka: {initLimit: 5, syncLimit: 2}
   writes: 250ms
   elsewhere_if: [replicaCount, kind=ZookeeperCluster]
-  minor: [fastleader.minNotificationInterval, fastleader.maxNotificationInterval, leaderConnectDelayDuringRetryMs]
+  minor: [fastleader.minNotificationInterval, fastleader.maxNotificationInterval, leaderConnectDelayDuringRetryMs, cnxTimeout]
   outage: 2 * syncLimit * tickTime
   whole_if: ["@image=zookeeper"]
   must_fit:
@@ -189,7 +196,6 @@ import:
   left_out:
     group: {if: ["group.#", "weight.#"], does: "the quorum is hierarchical, with groups and weights, and not a simple majority"}
     oraclePath: an oracle file decides whether one of two servers may continue alone
-    cnxTimeout: {default: 5000, does: opening an election connection times out after this time}
     quorumCnxnTimeoutMs: {default: -1, does: reads on an election connection time out after this time instead of syncLimit ticks}
     tcpKeepAlive: {default: false, does: TCP keepalive closes dead election connections}
     leader.maxTimeToWaitForEpoch: {default: -1, does: a new leader whose voters start another election gives up before initLimit expires}

@@ -19,7 +19,7 @@ printf 'wal\0' >etcd/data/0.wal
 for _ in first 'beside its own output'; do
     ends_with 0 import etcd -o etcd/scenario.yaml
     inside etcd/scenario.yaml says 'election-timeout: 1700'
-    says 'Conclave skips README.md, compose.yaml.bak, compose.yaml~, 0.wal, lock, etcd.log.1;'
+    says 'Conclave skips README.md, compose.yaml.bak, compose.yaml~, data/0.wal, data/lock, etcd.log.1;'
     omits 'etcd\.conf' 'several elections'
 done
 cp etcd/compose.yaml before.yaml

@@ -105,7 +105,11 @@ void cluster_leave_out(struct cluster *c, const struct item *item, const char *n
 bool cluster_find_members(struct cluster *c);
 /* settings.c: refuses a value with which the system does not start. */
 bool cluster_read_settings(struct cluster *c);
-/* values.c: reads the value of g->item as the system does. */
+/* values.c. Whether the item has a placeholder or nothing where the system needs a value. */
+bool item_is_unfilled(const struct item *item);
+/* `all` has an entry for each setting. One error names all that have an item; true if none has. */
+bool given_refuse_unfilled(struct cluster *c, const struct given *all);
+/* Reads the value of g->item, which is not unfilled, as the system does. */
 bool given_read(struct cluster *c, struct given *g);
 void given_round(struct cluster *c, const struct given *all, struct given *g);
 /* unused.c: notes the lines that name a setting, but did not count. */

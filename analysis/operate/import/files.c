@@ -5,6 +5,7 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
+#include "analysis/operate/import/backups.h"
 #include "analysis/operate/import/folder.h"
 #include "analysis/operate/import/pasted.h"
 #include "analysis/operate/import/tree.h"
@@ -115,6 +116,12 @@ struct import_file *input_open(struct input *input, const char *path, size_t byt
 
 /* ---- Folders --------------------------------------------------------------------------------- */
 
+static const char *below(const char *folder, const char *path)
+{
+    path += strlen(folder);
+    return path + (*path == '/');
+}
+
 /* Appends the path, or the configurations in a folder. A note names what a folder has besides. */
 static bool add_paths(struct input *input, struct paths *into, const char *path)
 {
@@ -132,12 +139,17 @@ static bool add_paths(struct input *input, struct paths *into, const char *path)
         failure_clear(&failure);
         return false;
     }
+    bool *is_read = arena_array(arena, found.count, sizeof *is_read);
+    for (unsigned i = 0; is_read != NULL && i < found.count; i++)
+        is_read[i] = !is_folder || folder_may_configure(found.list[i]);
+    if (is_read == NULL || (is_folder && !backups_skip(arena, path, &found, is_read)))
+        return false;
     for (unsigned i = 0; i < found.count; i++)
-        if (!is_folder || folder_may_configure(found.list[i]))
+        if (is_read[i])
             (void) ARRAY_APPEND(arena, into->list, into->count, found.list[i]);
         else if (skipped++ < SKIPPED_SHOWN)
             names = builder_format(arena, "%s%s%.80s", names, skipped > 1 ? ", " : "",
-                                   or_empty(shown_name(arena, base_name(found.list[i]))));
+                                   or_empty(shown_name(arena, below(path, found.list[i]))));
     if (skipped > 0)
         diagnostics_add(input->notes, path, 0, 0, NULL, 0, NULL,
                         "note: Conclave skips %s%s; to read such a file, name it", names,

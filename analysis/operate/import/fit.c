@@ -325,6 +325,17 @@ static bool can_be_one_member(struct cluster *c, const struct process *a, const 
            && stated_size(c) != voters_of(c->election);
 }
 
+/* The scenario takes two such files for two members, so the user must hear of them. */
+static bool may_be_copy(const struct fitting *f, const struct claim *a, const struct claim *b)
+{
+    const bool are_known = a->participant != NULL && b->participant != NULL
+                           && a->doubt == DOUBT_NONE && b->doubt == DOUBT_NONE;
+    if (f->rule.test != FIT_DIFFERENT || !are_known)
+        return false;
+    const struct process *p = &a->participant->process, *q = &b->participant->process;
+    return p->file != q->file && can_be_one_member(f->c, p, q);
+}
+
 static bool is_alone(const struct cluster *c, const struct participant *participant)
 {
     const struct item *said = profile_finds(&c->profile, "count", &participant->process, NULL);
@@ -343,7 +354,7 @@ static bool are_peers(const struct fitting *f, const struct claim *a, const stru
         || (is_alone(f->c, a->participant) && is_alone(f->c, b->participant)))
         return false;
     if (f->rule.test == FIT_DIFFERENT)
-        return !can_be_one_member(f->c, p, q);
+        return !can_be_one_member(f->c, p, q) || (f->with_doubts && may_be_copy(f, a, b));
     const struct item *left = profile_finds(&f->c->profile, "own_name", p, NULL),
                       *right = profile_finds(&f->c->profile, "own_name", q, NULL);
     const bool has_names = left != NULL && right != NULL;
@@ -400,9 +411,13 @@ static void find_conflict(struct fitting *f, struct misfit *m)
     if (odd == NULL)
         return;
     (void) ARRAY_APPEND(&f->c->arena, m->claims, m->count, *odd);
-    for (const struct claim *b = f->claims; b < end; b++)
-        if (conflict(f, odd, b))
-            (void) ARRAY_APPEND(&f->c->arena, m->claims, m->count, *b);
+    for (const struct claim *b = f->claims; b < end; b++) {
+        if (!conflict(f, odd, b))
+            continue;
+        struct claim other = *b;
+        other.doubt = may_be_copy(f, odd, b) ? DOUBT_COPY : b->doubt;
+        (void) ARRAY_APPEND(&f->c->arena, m->claims, m->count, other);
+    }
 }
 
 /* ---- Rules ----------------------------------------------------------------------------------- */

@@ -19,9 +19,10 @@ enum fit_test { FIT_TESTS(FIT_TEST_ENUM) FIT_TEST_COUNT };
 /* Why a value need not be the one that counts. Then a broken rule is a question, and no mistake. */
 enum claim_doubt {
     DOUBT_NONE,
-    DOUBT_ABSENT,   /* the input lacks the setting, but need not be all of the configuration */
-    DOUBT_VARIABLE, /* the value is a variable that the input does not define */
-    DOUBT_HOST_NAME /* another name can mean the same machine */
+    DOUBT_ABSENT,    /* the input lacks the setting, but need not be all of the configuration */
+    DOUBT_VARIABLE,  /* the value is a variable that the input does not define */
+    DOUBT_HOST_NAME, /* another name can mean the same machine */
+    DOUBT_COPY       /* the file can be an unused copy of another one */
 };
 
 /* What one member sets. */

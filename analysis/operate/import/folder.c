@@ -111,7 +111,9 @@ bool folder_may_configure(const char *path)
 {
     static const char endings[] = ".md .rst .html .csv .prom .log .gz .pem .crt .csr .key .bak "
                                   ".backup .old .orig .save .sample .example .dist .rpmnew "
-                                  ".rpmsave .dpkg-dist .dpkg-new .dpkg-old .ucf-dist .ucf-old";
+                                  ".rpmsave .rpmorig .dpkg-dist .dpkg-new .dpkg-old .dpkg-bak "
+                                  ".ucf-dist .ucf-new .ucf-old .pacnew .pacsave .apk-new .rej "
+                                  ".disabled";
     static const char *const names[] = {"*~", "*.log.#", "*.log-#", "*.bak*#", "README*"};
     char start[START_SIZE] = "";
     struct stat status;
@@ -127,4 +129,10 @@ bool folder_may_configure(const char *path)
     const bool is_text = is_utf16 || strlen(start) == (size_t) length;
     const bool is_blank = strspn(start, " \t\r\n") == (size_t) status.st_size;
     return is_text && !is_blank && (uintmax_t) status.st_size <= IMPORT_BYTES_MAX;
+}
+
+bool folder_file_mentions(const char *path, const char *text)
+{
+    char start[START_SIZE] = "";
+    return read_start(path, start) > 0 && strstr(start, text) != NULL;
 }

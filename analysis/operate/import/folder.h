@@ -24,4 +24,7 @@ bool folder_expand(struct paths *into, const char *path, const char *wanted, str
  * backup, a key, or anything but a text of a configuration's size. */
 bool folder_may_configure(const char *path);
 
+/* Whether the first lines of the file contain the text. False if it cannot be read. */
+bool folder_file_mentions(const char *path, const char *text);
+
 #endif

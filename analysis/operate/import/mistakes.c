@@ -145,6 +145,7 @@ void cluster_note_questions(struct cluster *c)
         [DOUBT_ABSENT] = {"does another file, a flag or a variable set ", ""},
         [DOUBT_VARIABLE] = {"do the variables for ", " have the same value"},
         [DOUBT_HOST_NAME] = {"do the names in ", " mean the same machine"},
+        [DOUBT_COPY] = {"is one of the files with the same ", " an unused copy, to be left out"},
     };
     for (uint32_t i = 0; i < c->question_count; i++) {
         const struct misfit *m = &c->questions[i];

@@ -308,14 +308,46 @@ static bool find_own(struct cluster *c, const struct process *p, struct given *a
     return true;
 }
 
-static struct given *read_process(struct cluster *c, const struct process *p,
+/* For each setting, the item that counts in this process. NULL after a failure. */
+static struct given *choose_items(struct cluster *c, const struct process *p,
                                   const struct given *shared)
 {
     struct given *all = no_settings(c);
     if (all == NULL || !find_own(c, p, all))
         return NULL;
-    for (uint32_t i = 0; i < c->setting_count; i++) {
+    for (uint32_t i = 0; i < c->setting_count; i++)
         all[i].item = shared[i].item != NULL ? shared[i].item : all[i].item;
+    return all;
+}
+
+static bool add_unfilled(struct cluster *c, const struct process *p, const struct given *shared,
+                         struct given *unfilled)
+{
+    const struct given *all = choose_items(c, p, shared);
+    for (uint32_t i = 0; all != NULL && i < c->setting_count; i++)
+        if (unfilled[i].item == NULL && all[i].item != NULL && item_is_unfilled(all[i].item))
+            unfilled[i].item = all[i].item;
+    return all != NULL;
+}
+
+/* Looks at all members before any value is read, so that one attempt shows all that is missing. */
+static bool check_filled(struct cluster *c, const struct process *first, const struct given *shared)
+{
+    struct given *unfilled = no_settings(c);
+    bool good = unfilled != NULL && add_unfilled(c, first, shared, unfilled);
+    for (uint32_t i = 1; good && i < c->config_count; i++)
+        if (c->configs[i].process != c->configs[i - 1].process)
+            good = add_unfilled(c, c->configs[i].process, shared, unfilled);
+    return good && given_refuse_unfilled(c, unfilled);
+}
+
+static struct given *read_process(struct cluster *c, const struct process *p,
+                                  const struct given *shared)
+{
+    struct given *all = choose_items(c, p, shared);
+    if (all == NULL)
+        return NULL;
+    for (uint32_t i = 0; i < c->setting_count; i++) {
         item_use(all[i].item);
         if (all[i].item != NULL && !given_read(c, &all[i]))
             return NULL;
@@ -366,7 +398,10 @@ bool cluster_read_settings(struct cluster *c)
     const struct process *first = c->config_count > 0 ? c->configs[0].process
                                   : voter != NULL     ? &voter->process
                                                       : &nothing;
-    if (!take_options(c, shared) || (c->given = read_process(c, first, shared)) == NULL)
+    if (!take_options(c, shared) || !check_filled(c, first, shared))
+        return false;
+    c->given = read_process(c, first, shared);
+    if (c->given == NULL)
         return false;
     for (uint32_t i = 0; i < c->config_count; i++) {
         const bool replica = i > 0 && c->configs[i].process == c->configs[i - 1].process;

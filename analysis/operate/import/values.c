@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/builder.h"
 #include "analysis/operate/import/election.h"
 
 static bool is_number(const struct cluster *c, const struct yaml_entry *setting)
@@ -127,6 +128,55 @@ void given_round(struct cluster *c, const struct given *all, struct given *g)
                      g->setting->key->text, value_shown(g->item->value).text, g->value);
 }
 
+bool item_is_unfilled(const struct item *item)
+{
+    return *item->value == '\0' ? item->kind != ITEM_VARIABLE : is_placeholder(item->value);
+}
+
+/* Where the item is, for a message that begins with the place of `first`. */
+static const char *place_beside(struct cluster *c, const struct item *item,
+                                const struct item *first)
+{
+    if (item->file->text == NULL)
+        return item->file->name;
+    if (item->file == first->file)
+        return builder_format(&c->arena, "line %u", item->line);
+    return builder_format(&c->arena, "%s:%u", input_short_name(&c->input, item->file), item->line);
+}
+
+bool given_refuse_unfilled(struct cluster *c, const struct given *all)
+{
+    const struct given *first = NULL;
+    const char *names = "", *options = "";
+    unsigned count = 0, empty = 0;
+    for (const struct given *g = all; g < all + c->setting_count; g++) {
+        if (g->item == NULL)
+            continue;
+        const char *name = g->setting->key->text;
+        first = first != NULL ? first : g;
+        names = builder_format(&c->arena, "%s%s`%s` (%s)", names, count > 0 ? ", " : "", name,
+                               place_beside(c, g->item, first->item));
+        options
+            = builder_format(&c->arena, "%s%s--set %s=VALUE", options, count > 0 ? " " : "", name);
+        empty += *g->item->value == '\0';
+        count++;
+    }
+    if (first == NULL)
+        return true;
+    const char *remedy = builder_format(&c->arena,
+                                        "fill in the template first, or add `%s`; if another file "
+                                        "defines %s value, import it, too",
+                                        options, count > 1 ? "a" : "the");
+    const char *found = empty == 0       ? "a placeholder"
+                        : empty == count ? "nothing"
+                                         : "a placeholder or nothing";
+    if (count == 1)
+        return cluster_refuse(c, first->item, remedy, "`%s` has %s instead of a value",
+                              first->setting->key->text, found);
+    return cluster_refuse(c, first->item, remedy, "%u settings have %s instead of a value: %s",
+                          count, found, names);
+}
+
 bool given_read(struct cluster *c, struct given *g)
 {
     const char *numbers = profile_text(&c->profile, "numbers");
@@ -139,14 +189,6 @@ bool given_read(struct cluster *c, struct given *g)
         *g = (struct given){.setting = g->setting};
         return true;
     }
-    if (is_placeholder(g->value) || *g->value == '\0')
-        return cluster_refuse(c, g->item,
-                              arena_format(&c->arena,
-                                           "fill in the template first, or add `--set %s=VALUE`; "
-                                           "if another file defines the value, import it, too",
-                                           g->setting->key->text),
-                              "`%s` has %s instead of a value", g->setting->key->text,
-                              *g->value == '\0' ? "nothing" : "a placeholder");
     if (!is_number(c, g->setting)) {
         if (is_one_of(setting_default(&c->profile, g->setting), "true false"))
             g->value = is_one_of(g->value, "True TRUE yes on 1")     ? "true"
