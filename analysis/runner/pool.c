@@ -1,8 +1,10 @@
+#define _GNU_SOURCE /* for sched_getaffinity() */
 #include "analysis/runner/pool.h"
 
 #include <errno.h>
 #include <inttypes.h>
 #include <pthread.h>
+#include <sched.h>
 #include <stdlib.h>
 #include <time.h>
 #include <unistd.h>
@@ -35,7 +37,12 @@ struct pool {
 
 unsigned pool_cores(void)
 {
-    long cores = sysconf(_SC_NPROCESSORS_ONLN);
+#ifdef __linux__
+    cpu_set_t allowed;
+    if (sched_getaffinity(0, sizeof allowed, &allowed) == 0) /* fails beyond CPU_SETSIZE cores */
+        return (unsigned) CPU_COUNT(&allowed);
+#endif
+    const long cores = sysconf(_SC_NPROCESSORS_ONLN);
     return cores < 1 ? 1 : (unsigned) cores;
 }
 

@@ -1,11 +1,14 @@
 /* Batches of seeds and of tasks, and the command that repeats a run. */
+#define _GNU_SOURCE /* for sched_setaffinity() */
 #include "analysis/runner/batch.h"
 
 #include <criterion/criterion.h>
+#include <sched.h>
 #include <signal.h>
 
 #include "analysis/base/builder.h"
 #include "analysis/base/interrupt.h"
+#include "analysis/runner/pool.h"
 #include "analysis/runner/repeat.h"
 #include "tests/core/unit/finished.h"
 
@@ -120,3 +123,19 @@ Test(repeat, a_command_has_the_earlier_settings_unless_its_file_has_them)
     scenario_free(s);
     finished_close(&f);
 }
+
+#ifdef __linux__
+Test(batch, the_default_of_jobs_counts_only_the_cores_that_the_process_may_use)
+{
+    cpu_set_t allowed, chosen;
+    cr_assert_eq(sched_getaffinity(0, sizeof allowed, &allowed), 0);
+    CPU_ZERO(&chosen);
+    unsigned count = 0;
+    for (unsigned core = 0; core < CPU_SETSIZE; core++)
+        if (CPU_ISSET(core, &allowed)) {
+            CPU_SET(core, &chosen);
+            cr_assert_eq(sched_setaffinity(0, sizeof chosen, &chosen), 0);
+            cr_expect_eq(pool_cores(), ++count);
+        }
+}
+#endif
