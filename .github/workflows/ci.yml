@@ -11,14 +11,17 @@ env: # in a container, the checkout belongs to another user
 jobs:
   linux:
     runs-on: ubuntu-latest
-    container: buildpack-deps:bookworm-scm # Debian 12 with git
+    container:
+      image: buildpack-deps:bookworm-scm # Debian 12 with git
+      # Docker's default profile forbids personality(ADDR_NO_RANDOMIZE), which the tests of unchanged programs need.
+      options: --security-opt seccomp=unconfined
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: .ci/run
   macos:
     runs-on: macos-latest
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: .ci/macos
   packages:
     if: github.ref_type == 'tag'
@@ -27,7 +30,7 @@ jobs:
     container: buildpack-deps:bookworm-scm
     permissions: {contents: write}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: ./bootstrap package deb native aarch64
       - run: .ci/attach "$GITHUB_REF_NAME"
         env: {GH_TOKEN: '${{ github.token }}', GH_REPO: '${{ github.repository }}'}

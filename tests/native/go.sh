@@ -48,7 +48,7 @@ mv out usual
 cmp -s out usual || fail 'random addresses change the run'
 serves 'sleep 99'
 ! ./forbids "$conclave" run one.yaml --program trial.yaml >out 2>err || fail 'the filter has no effect'
-says 'personality(ADDR_NO_RANDOMIZE) is forbidden'
+says 'personality(ADDR_NO_RANDOMIZE) is forbidden' '--security-opt seccomp=unconfined'
 
 # ---- An unknown release runs without the changes to its runtime ----
 python3 -c 'import re; b = open("plain", "rb").read(); open("plain", "wb").write(re.sub(rb"(?s)(\xff Go buildinf:.{19}go1\.)..", rb"\g<1>99", b))'

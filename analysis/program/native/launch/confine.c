@@ -52,7 +52,7 @@ const char *confine_process(bool is_go)
         return "the processor or the kernel lacks the instructions FSGSBASE";
     if (personality(ADDR_NO_RANDOMIZE) < 0 && !is_go)
         return "personality(ADDR_NO_RANDOMIZE) is forbidden; a container's seccomp profile must "
-               "allow it";
+               "allow it: start Docker with --security-opt seccomp=unconfined";
     if (!forbid_sockets())
         return "the kernel refuses a seccomp filter";
     if (!set_limit(RLIMIT_NOFILE, REAL_DESCRIPTORS_END) || !set_limit(RLIMIT_STACK, STACK_BYTES))
