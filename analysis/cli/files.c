@@ -54,6 +54,8 @@ static bool claim(struct claiming *c, enum file_use use, const char *text, const
         free(shipped);
         break;
     case FILE_COMMAND:
+        if (access(text, F_OK) == 0) /* a name can have blanks */
+            (void) claims_add(CLAIM_READ, text, option, &c->failure);
         claim_words(c, text, option);
         break;
     case FILE_WRITTEN:

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -115,7 +116,9 @@ static void digest_program(const struct program *p, const struct lab *lab,
             digest_file(&digest, p->server->overrides[i].part.path);
         digest_add(&digest, p->server->source.text, p->server->source.length);
     }
-    for (const char *at = p->server != NULL ? "" : p->command;
+    if (p->file != NULL && !p->is_lab)
+        digest_file(&digest, p->file);
+    for (const char *at = p->server != NULL || p->file != NULL ? "" : p->command;
          *at != '\0' && *at != '>' && *at != '|';) {
         char word[4096];
         const char *ends = *at == '"' ? "\"" : *at == '\'' ? "'" : " \t";
@@ -143,13 +146,13 @@ static void explain(const struct program *p, const struct child *c, const struct
     fprintf(out, "`%s` did not introduce itself: the program %s\n", p->command,
             failure_text(cause));
     quote_child(out, c, (struct json_span){0});
-    fputs(p->lab != NULL ? "  See program-labs.md for what a lab must keep of the course's code."
+    fputs(p->is_lab ? "  See program-labs.md for what a lab must keep of the course's code."
                          : "  A program begins with one line of JSON on file descriptor 3; "
                            "conclave.run() writes it.",
           out);
-    if (p->lab == NULL)
+    if (!p->is_lab)
         fputs("\n  Or, " SERVER_NODE_HINT, out);
-    if (p->lab == NULL && lab_is_meant_by(p->command))
+    if (!p->is_lab && lab_is_meant_by(p->command))
         fputs("\n  For a lab of 6.824 or 6.5840, name the folder that has its raft.go.", out);
     if (has_printed_first_line(c))
         fputs("\n  It seems to answer on standard output. If so, end the command with `>&3`.", out);
@@ -164,7 +167,8 @@ static void explain(const struct program *p, const struct child *c, const struct
 static bool meet(struct program *p, struct failure *failure)
 {
     struct failure cause = {0};
-    struct child *c = child_start(p->lab != NULL ? p->lab : p->command, failure);
+    struct child *c
+        = p->file != NULL ? child_start_file(p->file, failure) : child_start(p->command, failure);
     if (c == NULL)
         return false;
     if (!child_ask(c, "", 0, p->start_timeout, &cause)
@@ -201,7 +205,8 @@ static bool build_lab(struct program *p, struct lab *lab, struct failure *failur
     if (module == NULL)
         return failure_set(failure, "%s", where_libraries_are_missing(&lab_texts));
     const bool good = lab_build(lab, &lab_texts, p->command, module, failure);
-    p->lab = lab->command;
+    p->file = lab->program;
+    p->is_lab = true;
     return good;
 }
 
@@ -223,11 +228,11 @@ static bool runs_java(const struct server_part *part)
 static struct plugin_origin origin_of(struct program *p, const struct lab *lab)
 {
     adapter_complete(&p->hello);
-    if (p->lab != NULL)
+    if (p->is_lab)
         p->hello.algorithm.check = check_lab;
     struct plugin_origin origin
         = {.algorithm = p->hello.algorithm, .file = p->command, .program = p, .host = hosting_run};
-    origin.is_lab = p->lab != NULL;
+    origin.is_lab = p->is_lab;
     origin.is_server = p->server != NULL;
     for (uint32_t i = 0; origin.is_server && i < p->server->patterns.count; i++)
         origin.logs_quorum |= line_pattern_at(&p->server->patterns, i).kind == LINE_LOST_QUORUM;
@@ -252,27 +257,75 @@ static void fix_size(struct plugin_origin *origin)
     plugin_origin_replace(origin);
 }
 
-bool program_load(const char *command, const char *draft, double timeout, struct failure *failure)
+/* NULL: *failure says that memory is out. */
+static struct program *add_program(const char *command, double timeout, struct failure *failure)
 {
     struct program *p = programs != NULL || set_environment() ? calloc(1, sizeof *p) : NULL;
-    if (p == NULL)
-        return failure_set(failure, "out of memory");
+    if (p == NULL) {
+        (void) failure_set(failure, "out of memory");
+        return NULL;
+    }
     pthread_mutex_init(&p->lock, NULL);
     p->command = command;
     p->timeout = timeout;
     p->start_timeout = timeout > PROGRAM_TIMEOUT_DEFAULT ? timeout : PROGRAM_TIMEOUT_DEFAULT;
     p->next = programs;
     programs = p;
-    struct lab lab = {0};
-    if (lab_is_named_by(command) && !build_lab(p, &lab, failure))
-        return false;
-    if (!(server_is_named_by(command) ? read_server(p, draft, failure) : meet(p, failure)))
-        return false;
-    struct plugin_origin origin = origin_of(p, &lab);
+    return p;
+}
+
+static bool add_algorithm(struct program *p, const struct lab *lab, struct failure *failure)
+{
+    struct plugin_origin origin = origin_of(p, lab);
     if (!plugin_add(&origin, failure))
         return false;
     fix_size(&origin); /* not earlier, because plugin_add() tries three nodes */
     return true;
+}
+
+bool program_load_server(const char *path, const char *draft, double timeout,
+                         struct failure *failure)
+{
+    struct program *p = add_program(path, timeout, failure);
+    return p != NULL && read_server(p, draft, failure)
+           && add_algorithm(p, &(struct lab){0}, failure);
+}
+
+/* It is if the file exists. So is a misspelled name in an existing folder such as `my proj`, which
+ * a shell would take apart. */
+static bool is_file_name(const char *command)
+{
+    struct stat facts;
+    char folder[4096];
+    if (lstat(command, &facts) == 0)
+        return true;
+    const char *slash = strrchr(command, '/');
+    const int length = slash != NULL ? (int) (slash - command) : 0;
+    (void) snprintf(folder, sizeof folder, "%.*s", length, command);
+    return strpbrk(folder, " \t\n;&|<>()`") != NULL && lstat(folder, &facts) == 0;
+}
+
+/* A command can end in .yaml, too, if its last argument does. */
+static bool names_server_file(const char *command)
+{
+    const char *ending = strrchr(command, '.');
+    if (ending == NULL || (strcasecmp(ending, ".yaml") != 0 && strcasecmp(ending, ".yml") != 0))
+        return false;
+    return strpbrk(command, " \t<") == NULL || is_file_name(command);
+}
+
+bool program_load(const char *command, double timeout, struct failure *failure)
+{
+    const bool is_lab = lab_is_named_by(command);
+    if (!is_lab && names_server_file(command))
+        return program_load_server(command, NULL, timeout, failure);
+    struct lab lab = {0};
+    struct program *p = add_program(command, timeout, failure);
+    if (p == NULL || (is_lab && !build_lab(p, &lab, failure)))
+        return false;
+    if (!is_lab && is_file_name(command))
+        p->file = command;
+    return meet(p, failure) && add_algorithm(p, &lab, failure);
 }
 
 bool program_reload(struct failure *failure)

@@ -7,10 +7,15 @@
 
 #define PROGRAM_TIMEOUT_DEFAULT 10.0
 
-/* Starts the shell command, reads the server file or builds the lab, and adds its algorithm to the
- * catalog. An answer may take `timeout` seconds. `command` must stay valid. Call it only before the
- * first scenario is read. `draft` is the text of a server file that is not written yet; or NULL. */
-bool program_load(const char *command, const char *draft, double timeout, struct failure *failure);
+/* Takes a value of --program, and adds its algorithm to the catalog. It builds the lab, reads the
+ * server file, or starts the program that the value names. Only a value that is no file's name is a
+ * shell command. An answer may take `timeout` seconds. `command` must stay valid. Call it only
+ * before the first scenario is read. */
+bool program_load(const char *command, double timeout, struct failure *failure);
+/* The same for a server file, whatever its name looks like. `draft` is its text, if it is not
+ * written yet; or NULL. */
+bool program_load_server(const char *path, const char *draft, double timeout,
+                         struct failure *failure);
 /* Replaces that draft by its file, which must have the same `name`. No scenario may exist. */
 bool program_reload(struct failure *failure);
 

@@ -38,7 +38,7 @@ static enum exit_status load_programs(const struct cli *cli)
                                                     .json = cli_given(cli, &option_json),
                                                     .quiet = cli_given(cli, &option_quiet)});
     for (unsigned i = 0; i < programs->count; i++)
-        if (!program_load(programs->texts[i], NULL, (double) timeout / 1e9, &failure))
+        if (!program_load(programs->texts[i], (double) timeout / 1e9, &failure))
             return cli_fail_with(&failure);
     return EXIT_WELL;
 }

@@ -6,6 +6,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/json.h"
 #include "analysis/base/phrase.h"
+#include "analysis/base/shell.h"
 #include "analysis/base/text.h"
 #include "analysis/plot/plot.h"
 #include "analysis/record/labels.h"
@@ -236,6 +237,16 @@ static const struct absent_algorithm *missing_in(const char *name)
     return a->name == NULL ? NULL : a;
 }
 
+static void write_check_hint(char *about, size_t size, const char *name)
+{
+    struct arena arena = {0};
+    struct builder b;
+    shell_put_path(builder_open(&b, &arena), name);
+    const char *word = builder_close(&b);
+    (void) snprintf(about, size, "has errors: see `conclave check%s`", word);
+    arena_free(&arena);
+}
+
 static void list_loaded(struct listing *l, const char *name, const struct scenario *scenario,
                         bool is_users)
 {
@@ -243,7 +254,7 @@ static void list_loaded(struct listing *l, const char *name, const struct scenar
     char line[512] = "(yours) ", *about = line + strlen(line);
     const size_t size = sizeof line - strlen(line);
     if (scenario == NULL && missing == NULL)
-        (void) snprintf(about, size, "has errors: see `conclave check %s`", name);
+        write_check_hint(about, size, name);
     else if (scenario == NULL)
         (void) snprintf(about, size, "needs %s, %s", missing->name, missing->why);
     else if (missing != NULL) /* first, because a long line loses its end */

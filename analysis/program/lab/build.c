@@ -1,6 +1,5 @@
 #include "analysis/program/lab/build.h"
 
-#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -8,7 +7,7 @@
 
 #include "analysis/base/interrupt.h"
 #include "analysis/base/program_path.h"
-#include "analysis/base/shell.h"
+#include "analysis/program/process/capture.h"
 #include "analysis/program/server_file/server.h"
 
 #define INSTALL_GO "install Go 1.26 or 1.27 from https://go.dev/dl, and put it first on the PATH"
@@ -21,7 +20,7 @@ static const char script[]
       "'; exit; }\n"
       "lab=$(CDPATH= cd -P -- \"$1\" && pwd) || { printf 'error cannot enter it'; exit; }\n"
       "cd / && GO111MODULE=on GOWORK=off GOFLAGS=-trimpath=false GOOS= GOARCH= "
-      "go run \"$2\"/gobuild/*.go lab \"$lab\" </dev/null";
+      "go run \"$2\"/gobuild/*.go lab \"$lab\"";
 
 bool lab_is_named_by(const char *command)
 {
@@ -53,10 +52,7 @@ static bool read_answer(struct lab *lab, struct arena *arena, const char *folder
         return failure_set_user(
             failure, "cannot build the lab `%s`: `go run` failed; if your Go is old, " INSTALL_GO,
             folder);
-    struct builder b;
-    FILE *out = builder_open(&b, arena);
-    shell_put_word(out, answer + sizeof built + DIGEST_LENGTH);
-    lab->command = builder_close(&b);
+    lab->program = builder_format(arena, "%s", answer + sizeof built + DIGEST_LENGTH);
     lab->digest = builder_format(arena, "%.*s", DIGEST_LENGTH, answer + strlen(built));
     return arena_check(arena, failure);
 }
@@ -64,22 +60,12 @@ static bool read_answer(struct lab *lab, struct arena *arena, const char *folder
 bool lab_build(struct lab *lab, struct arena *arena, const char *folder, const char *module,
                struct failure *failure)
 {
-    char answer[8192];
-    struct builder b;
-    FILE *out = builder_open(&b, arena);
-    fputs("set --", out);
-    shell_put_word(out, folder);
-    shell_put_word(out, module);
-    fprintf(out, "\n%s", script);
-    const char *command = builder_close(&b);
-    if (!arena_check(arena, failure))
-        return false;
-    FILE *in = popen(command, "r"); /* NOLINT(cert-env33-c): both words are quoted */
-    if (in == NULL)
-        return failure_set(failure, "cannot start Go: %s", strerror(errno));
-    answer[fread(answer, 1, sizeof answer - 1, in)] = '\0';
-    (void) pclose(in);
+    struct capture answer;
+    const char *const words[] = {"/bin/sh", "-c", script, "sh", folder, module, NULL};
+    const int error = capture_run(&answer, words);
+    if (error != 0)
+        return failure_set(failure, "cannot start Go: %s", strerror(error));
     if (interrupt_came())
         return failure_set(failure, "the build of the lab was interrupted");
-    return read_answer(lab, arena, folder, answer, failure);
+    return read_answer(lab, arena, folder, answer.text, failure);
 }

@@ -6,7 +6,7 @@
 #include "analysis/base/builder.h"
 
 struct lab {
-    const char *command; /* for the shell */
+    const char *program; /* the path of what was built */
     const char *digest;  /* of its sources, of our Go module, and of the release of Go */
 };
 

@@ -7,23 +7,24 @@
 
 #include "analysis/base/colour_code.h"
 #include "analysis/base/shell.h"
+#include "analysis/program/process/capture.h"
 #include "analysis/program/server_file/source.h"
 #include "scenarios/language/text/yaml.h"
 
 #define STEM_MAX 30
 #define EXAMPLE_MAX 160u
 
-/* `asks_path` makes an interpreter print its own path. */
+/* With `option` and `asks_path`, an interpreter prints its own path. */
 static const struct interpreter {
-    const char *name, *asks_path;
-} interpreters[] = {{"python", "-c 'import sys; print(sys.executable)'"},
-                    {"node", "-p process.execPath"},
-                    {"ruby", "-e 'puts RbConfig.ruby'"},
-                    {"java", NULL},
-                    {"perl", NULL},
-                    {"php", NULL},
-                    {"bash", NULL},
-                    {"sh", NULL}};
+    const char *name, *option, *asks_path;
+} interpreters[] = {{"python", "-c", "import sys; print(sys.executable)"},
+                    {"node", "-p", "process.execPath"},
+                    {"ruby", "-e", "puts RbConfig.ruby"},
+                    {.name = "java"},
+                    {.name = "perl"},
+                    {.name = "php"},
+                    {.name = "bash"},
+                    {.name = "sh"}};
 
 /* These would build the program at each start of a node, without a network or a cache. */
 static const struct {
@@ -105,19 +106,13 @@ const char *file_write_heading(struct arena *arena, const struct commands *c)
 static const char *unwrapped(struct arena *arena, const char *name, const char *path)
 {
     const struct interpreter *known = interpreter_of(path);
-    char line[4096] = "";
-    struct builder b;
     if (known == NULL || known->asks_path == NULL || strstr(path, "/shims/") == NULL)
         return name;
-    FILE *out = builder_open(&b, arena);
-    shell_put_word(out, path);
-    fprintf(out, " %s </dev/null", known->asks_path);
-    FILE *in = popen(builder_close(&b), "r"); /* NOLINT(cert-env33-c): the path is quoted */
-    if (in == NULL)
+    struct capture answer;
+    const char *const words[] = {path, known->option, known->asks_path, NULL};
+    if (capture_run(&answer, words) != 0 || !answer.has_succeeded || *answer.text != '/')
         return name;
-    const bool has_line = fgets(line, sizeof line, in) != NULL;
-    line[strcspn(line, "\n")] = '\0';
-    return pclose(in) == 0 && has_line && *line == '/' ? builder_format(arena, "%s", line) : name;
+    return builder_format(arena, "%.*s", (int) strcspn(answer.text, "\n"), answer.text);
 }
 
 /* The first word for the file. NULL: *failure says why the program cannot run. */

@@ -7,6 +7,7 @@
 #include "analysis/base/claims.h"
 #include "analysis/base/output.h"
 #include "analysis/base/phrase.h"
+#include "analysis/base/shell.h"
 #include "analysis/base/text.h"
 #include "analysis/program/learn/file.h"
 #include "analysis/program/load.h"
@@ -81,7 +82,7 @@ static bool load_draft(struct learning *l)
     l->keys = builder_format(&l->arena, "name: %s\n%s", l->probes.name, nodes);
     const char *draft = builder_format(&l->arena, "%s" NO_ROLES, l->keys);
     return arena_check(&l->arena, &l->failure)
-           && program_load(l->path, draft, l->request->timeout, &l->failure);
+           && program_load_server(l->path, draft, l->request->timeout, &l->failure);
 }
 
 /* Another shard may have written the same file meanwhile. */
@@ -226,8 +227,10 @@ static enum exit_status refuse(struct learning *l)
         return status; /* no key of a server file is known to help */
     fprintf(out,
             "No server file was written. For other keys or your own patterns, save this as %s, "
-            "and run `conclave fuzz --program %s`:\n",
-            l->path, l->path);
+            "and run `conclave fuzz --program",
+            l->path);
+    shell_put_path(out, l->path);
+    fputs("`:\n", out);
     (void) fflush(out);
     fprintf(stderr, "%sinvariants: []\nlogs: [leads: 'became leader']\n", l->keys);
     return status;
@@ -250,7 +253,7 @@ static enum exit_status learn(struct learning *l)
                     "again, delete it.\n",
                     l->path);
         const bool good = claims_add(CLAIM_READ, l->path, "--server-file", &l->failure)
-                          && program_load(l->path, NULL, r->timeout, &l->failure);
+                          && program_load_server(l->path, NULL, r->timeout, &l->failure);
         return good ? EXIT_WELL : cli_fail_with(&l->failure);
     }
     if (!load_draft(l) || !probe_calm(l))

@@ -75,9 +75,11 @@ static int spawn(pid_t *process, const char *path, char *const *words, pid_t gro
     return error;
 }
 
-static int spawn_shell(pid_t *process, char *script, pid_t group, const int *descriptors, int count)
+/* `name` becomes the script's $0; it can be NULL. */
+static int spawn_shell(pid_t *process, char *script, char *name, pid_t group,
+                       const int *descriptors, int count)
 {
-    char shell[] = "sh", option[] = "-c", *words[] = {shell, option, script, NULL};
+    char shell[] = "sh", option[] = "-c", *words[] = {shell, option, script, name, NULL};
     return spawn(process, "/bin/sh", words, group, descriptors, count);
 }
 
@@ -85,7 +87,7 @@ static int spawn_shell(pid_t *process, char *script, pid_t group, const int *des
  * leader watches the lifeline, a pipe that only we can write to. A launcher does that itself; a
  * script gets a guard. We keep the reading end of the events, so that writing to a dead program
  * raises no SIGPIPE. */
-static int start_group(struct child *c, char *script, char *const *launcher)
+static int start_group(struct child *c, char *script, char *name, char *const *launcher)
 {
     char guard[] = "read -r nothing; kill -KILL -$$";
     int error;
@@ -99,10 +101,10 @@ static int start_group(struct child *c, char *script, char *const *launcher)
         error = spawn(&c->process, launcher[0], launcher, 0, descriptors, DESCRIPTORS);
         c->group = c->process;
     } else {
-        error = spawn_shell(&c->guard, guard, 0, &c->lifeline[READ], 1);
+        error = spawn_shell(&c->guard, guard, NULL, 0, &c->lifeline[READ], 1);
         c->group = c->guard;
         if (error == 0)
-            error = spawn_shell(&c->process, script, c->group, descriptors, DESCRIPTORS - 1);
+            error = spawn_shell(&c->process, script, name, c->group, descriptors, DESCRIPTORS - 1);
     }
     close_end(&c->answers[WRITE]);
     close_end(&c->prints[WRITE]);
@@ -111,7 +113,7 @@ static int start_group(struct child *c, char *script, char *const *launcher)
 }
 
 /* With neither a script nor a launcher, memory is out. */
-static struct child *start(char *script, char *const *launcher, struct failure *failure)
+static struct child *start(char *script, char *name, char *const *launcher, struct failure *failure)
 {
     /* Else another thread's child could inherit a pipe before it is marked to close. */
     static pthread_mutex_t one_at_a_time = PTHREAD_MUTEX_INITIALIZER;
@@ -121,7 +123,7 @@ static struct child *start(char *script, char *const *launcher, struct failure *
         *c = (struct child){
             .events = {-1, -1}, .answers = {-1, -1}, .prints = {-1, -1}, .lifeline = {-1, -1}};
         pthread_mutex_lock(&one_at_a_time);
-        error = start_group(c, script, launcher);
+        error = start_group(c, script, name, launcher);
         pthread_mutex_unlock(&one_at_a_time);
     }
     if (error == 0)
@@ -146,14 +148,23 @@ struct child *child_start(const char *command, struct failure *failure)
     struct bytes script = {0};
     bytes_add_text(&script, is_simple(command) ? "exec " : "");
     bytes_add_text(&script, command);
-    struct child *c = start(script.out_of_memory ? NULL : script.at, NULL, failure);
+    struct child *c = start(script.out_of_memory ? NULL : script.at, NULL, NULL, failure);
     bytes_free(&script);
+    return c;
+}
+
+/* The shell only searches the PATH, and says why a file cannot start. */
+struct child *child_start_file(const char *path, struct failure *failure)
+{
+    char script[] = "exec \"$0\"", *name = strdup(path);
+    struct child *c = start(name != NULL ? script : NULL, name, NULL, failure);
+    free(name);
     return c;
 }
 
 struct child *child_start_launcher(char *const *words, struct failure *failure)
 {
-    return start(NULL, words, failure);
+    return start(NULL, NULL, words, failure);
 }
 
 /* ---- Asking ---------------------------------------------------------------------------------- */

@@ -27,6 +27,8 @@ struct child {
 
 /* Starts a shell command. NULL: *failure says what the machine lacks. */
 struct child *child_start(const char *command, struct failure *failure);
+/* The same for an executable file. No character of its path has a meaning for the shell. */
+struct child *child_start_file(const char *path, struct failure *failure);
 /* The same for the launcher of native/, which needs no shell. NULL ends the words. */
 struct child *child_start_launcher(char *const *words, struct failure *failure);
 

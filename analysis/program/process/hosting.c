@@ -59,10 +59,10 @@ static bool replace_child(struct hosting *h, struct child **child)
     child_free(*child);
     if (part != NULL && part->is_native)
         *child = child_start_launcher(part->launcher, &h->failure);
-    else if (p->lab != NULL)
-        *child = child_start(p->lab, &h->failure);
+    else if (part != NULL || p->file != NULL)
+        *child = child_start_file(part != NULL ? part->path : p->file, &h->failure);
     else
-        *child = child_start(part != NULL ? part->script : p->command, &h->failure);
+        *child = child_start(p->command, &h->failure);
     h->asked = *child;
     if (*child == NULL || !child_ask(*child, "", 0, p->start_timeout, &h->failure))
         return false;
@@ -446,13 +446,13 @@ bool hosting_run(struct program *program, const struct hosted_run *run)
     present = NULL;
     if (program->server != NULL && !run_folder_note_host_files(&h.folder))
         (void) failure_set(&h.failure, "out of memory");
-    if (program->lab != NULL)
+    if (program->is_lab)
         note_second_vote(program, run->world);
     repetition_check(&h);
     const bool good
         = mishaps_end(&h) && (!h.failure.set || h.failure.user) && !h.transcript.out_of_memory;
     core_release();
-    if (h.shared != NULL && !h.failure.set && program->lab == NULL)
+    if (h.shared != NULL && !h.failure.set && !program->is_lab)
         give_idle(program, h.shared);
     else
         child_free(h.shared);

@@ -21,7 +21,8 @@
 
 struct program {
     const char *command;
-    const char *lab; /* starts the lab that `command` names, anew for each run; or NULL */
+    const char *file; /* the executable file, if `command` names one or a lab; or NULL */
+    bool is_lab;      /* it starts anew for each run */
     double timeout, start_timeout; /* seconds for an answer, and for the first line */
     struct bytes first_line;
     struct hello hello;

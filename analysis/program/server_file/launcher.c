@@ -8,20 +8,6 @@
 #include "analysis/program/load.h"
 #include "analysis/program/process/child.h"
 
-const char *launcher_script_for(struct arena *arena, const char *path)
-{
-    struct builder b;
-    FILE *out = builder_open(&b, arena);
-    fputs("exec '", out);
-    for (; *path != '\0'; path++)
-        if (*path == '\'')
-            fputs("'\\''", out);
-        else
-            fputc(*path, out);
-    fputc('\'', out);
-    return builder_close(&b);
-}
-
 #ifdef CONCLAVE_NATIVE_FROM_BIN
 /* The launcher tries all that it needs before it writes its first line. */
 static const char *try_launcher(struct arena *arena, char *const *words)

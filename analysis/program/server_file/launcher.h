@@ -5,8 +5,6 @@
 
 #include "analysis/base/builder.h"
 
-/* A shell command that runs this file. */
-const char *launcher_script_for(struct arena *arena, const char *path);
 /* The words that start a node, with NULL at their end. NULL: *missing says why there are none. Call
  * it only at the start of the program. */
 char *const *launcher_find(struct arena *arena, bool is_go, const char **missing);

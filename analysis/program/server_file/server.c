@@ -2,7 +2,6 @@
 
 #include <errno.h>
 #include <string.h>
-#include <strings.h>
 
 #include "algorithms/shared/guard.h"
 #include "analysis/base/builder.h"
@@ -32,18 +31,6 @@ static const char *const file_keys[]
     = {"logs", "expected_exits", "service", "client", "setup", "overrides", "localhost",
        "id",   "nodes",          "folder",  NULL};
 static const char *const service_keys[] = {"count", NULL};
-
-bool server_is_named_by(const char *command)
-{
-    const char *ending = strrchr(command, '.');
-    FILE *file = NULL;
-    if (ending == NULL || (strcasecmp(ending, ".yaml") != 0 && strcasecmp(ending, ".yml") != 0))
-        return false;
-    if (strpbrk(command, " \t<") == NULL)
-        return true;
-    file = fopen(command, "r"); /* else it is a command with a file as its last argument */
-    return file != NULL && fclose(file) == 0;
-}
 
 static bool has_only_keys(struct reader *r, const struct yaml *map, const char *const *const *lists)
 {
@@ -222,10 +209,8 @@ static void choose_native(const struct server *s, struct reader *r, const struct
         warn(*r, at, NULL, builder_format(r->arena, "%s %s", part->path, executable_unknown_go));
 }
 
-static void choose_frozen(struct server *s, struct reader *r, const struct yaml *at,
-                          struct server_part *part)
+static void choose_frozen(struct server *s, struct reader *r, const struct yaml *at)
 {
-    part->script = launcher_script_for(r->arena, part->path);
     if (!s->has_frozen_kernel)
         warn(*r, at, "use the packaged program, or `go build`: see program-servers.md",
              "gobuild has put its own kernel into this server, so after kill, stop, pause or an "
@@ -251,7 +236,7 @@ static bool read_program(struct server *s, struct reader *r, const struct yaml *
         complain(r, at, install != NULL ? install : where, "cannot read the program %s: %s",
                  part->path, strerror(error));
     else if (has_mark(&text))
-        choose_frozen(s, r, at, part);
+        choose_frozen(s, r, at);
     else
         choose_native(s, r, at, executable_read(text.at, text.length), part);
     bytes_free(&text);

@@ -20,7 +20,6 @@
 struct server_part {
     const char *path;      /* of the executable file; NULL: no such part */
     char *const *launcher; /* the words that start it, if it is native */
-    const char *script;    /* starts any other one in a shell */
     const char *user;      /* the pretended one; NULL: the real one */
     const struct yaml *command, *environment, *files, *hostname,
         *first_files; /* only the first is never NULL */
@@ -54,8 +53,6 @@ struct server {
 
 #define SERVER_DRAFT "--node" /* what errors call a server file that is not written yet */
 
-/* Whether the value of --program names a server file. */
-bool server_is_named_by(const char *command);
 /* Reads the file into zeroed memory, and fills *hello as hello_read() does. With `draft`, it reads
  * that text as if it were a file in the working folder. */
 bool server_read(struct server *s, const char *path, const char *draft, struct hello *hello,
