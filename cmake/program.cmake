@@ -5,6 +5,7 @@ install(DIRECTORY scenarios/ DESTINATION ${data_dir}/scenarios
   FILES_MATCHING PATTERN "*.yaml" PATTERN "language" EXCLUDE)
 install(PROGRAMS analysis/jobs/submit analysis/jobs/sweep.sbatch analysis/jobs/merge.sbatch
   DESTINATION ${data_dir}/jobs)
+install(FILES analysis/jobs/kubernetes.yaml DESTINATION ${data_dir}/jobs)
 if(CONCLAVE_REAL_CODE)
   install(DIRECTORY analysis/program/python analysis/program/node analysis/program/go
     analysis/program/examples analysis/program/servers DESTINATION ${data_dir}/program PATTERN __pycache__ EXCLUDE PATTERN packages EXCLUDE)

@@ -6,6 +6,7 @@
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
 #include "analysis/cli/command.h"
+#include "analysis/compare/objectives/merged.h"
 
 static enum exit_status run(struct cli *cli)
 {
@@ -15,10 +16,13 @@ static enum exit_status run(struct cli *cli)
     if (!store_merge(cli->arguments[0], cli->arguments + 1, cli->argument_count - 1, &runs,
                      &missing, &failure))
         return cli_fail_with(&failure);
-    if (!cli_given(cli, &option_quiet))
+    const bool is_quiet = cli_given(cli, &option_quiet);
+    if (!is_quiet)
         text_printf("%s: %lld %s from %s\n", cli->arguments[0], (long long) runs,
                     plural((uint64_t) runs, "run", "runs"),
                     phrase_counted(cli->argument_count - 1, "database").text);
+    if (!is_quiet && missing == NULL)
+        merged_print_objectives(cli->arguments[0]);
     enum exit_status status = missing == NULL ? EXIT_WELL : cli_fail(EXIT_FAILED, "%s", missing);
     free(missing);
     return status;
@@ -37,7 +41,9 @@ const struct command merge_command = {
       "All databases must come from the same scenario and build of the program, and no "
       "run\n"
       "may be in two of them. If runs of the sweep are missing, merge says which, and the exit "
-      "status is 1.",
+      "status is 1.\n"
+      "Otherwise it prints the verdict of each objective. That does not change its status; "
+      "`conclave compare OUT --strict` is the test.",
     .example = "conclave merge all.db shard-0.db shard-1.db",
     .options = OPTIONS(TAKES(option_quiet)),
     .run = run,

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 #SBATCH --job-name=conclave-merge
 #SBATCH --output=%x-%j.log
-# Merges the databases of all shards into OUT, and then removes them: merge.sbatch OUT SHARDS.
+# Merges the databases of all shards into OUT, removes them, and judges the runs: merge.sbatch OUT SHARDS.
+# No shard fails for an objective or an expectation, so this job has the status of `compare --strict`.
 # If runs are missing, merge says which. Then the databases of the shards stay, and OUT.incomplete holds
 # the runs that are there.
 set -eu
@@ -13,6 +14,7 @@ if [ -e "$out" ]; then
     exit 1
 fi
 rm -f -- "$out.incomplete"
-"${CONCLAVE:-conclave}" merge "$out.incomplete" "${shards[@]}"
+"${CONCLAVE:-conclave}" merge --quiet "$out.incomplete" "${shards[@]}"
 mv -- "$out.incomplete" "$out"
 rm -- "${shards[@]}"
+"${CONCLAVE:-conclave}" compare "$out" --strict

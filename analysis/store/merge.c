@@ -345,9 +345,11 @@ bool store_merge(const char *output, const char *const *inputs, unsigned count, 
     allow_open_files();
     bool done = open_inputs(&m, failure) && open_output(&m, failure) && copy_runs(&m, runs, failure)
                 && name_additions(&m, failure);
-    *missing = done ? missing_text(&m.missing) : NULL;
-    if (done && *missing == NULL && !m.missing.unknown && m.missing.count > 0)
-        done = failure_set(failure, "out of memory");
+    *missing = NULL;
+    if (done && missing_any(&m.missing)) {
+        *missing = missing_text(&m.missing);
+        done = *missing != NULL || failure_set(failure, "out of memory");
+    }
     close_all(&m);
     done = done && remove_orphaned_journals(output, failure);
     done = output_close(&m.file, done, failure) && done;

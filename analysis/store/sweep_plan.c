@@ -12,6 +12,7 @@
 #include "sim/assert.h"
 
 #define SHARDS_SHOWN 10u
+#define NOT_ENDED "`--runs auto` has not ended; repeat the sweep with --resume"
 
 bool sweep_plan_write(struct sqlite3 *db, const struct sweep_plan *plan)
 {
@@ -81,6 +82,10 @@ bool missing_add_plan(struct missing *m, const struct sweep_plan *plan, const ch
         *all = *plan;
         return true;
     }
+    if ((plan->seeds == SEEDS_FIXED) != (all->seeds == SEEDS_FIXED))
+        return failure_set_user(failure,
+                                "%s: comes from another sweep, %s --runs auto; nothing was written",
+                                path, plan->seeds == SEEDS_FIXED ? "without" : "with");
     /* A sweep of one variant may add seeds at the end, and perhaps not all shards did that. */
     if (plan->variant_count != all->variant_count || plan->seed_first != all->seed_first
         || (plan->seed_count != all->seed_count && plan->variant_count > 1))
@@ -139,15 +144,15 @@ static void write_shards(FILE *out, const struct missing *m)
           out);
 }
 
-char *missing_text(const struct missing *m)
+bool missing_any(const struct missing *m)
 {
-    char *text;
-    size_t length;
-    if (m->unknown || m->count == 0 || m->plan.seeds != SEEDS_FIXED)
-        return NULL;
-    FILE *out = text_stream(&text, &length);
-    if (out == NULL)
-        return NULL;
+    if (m->unknown)
+        return false;
+    return m->plan.seeds == SEEDS_FIXED ? m->count > 0 : m->plan.seeds == SEEDS_GROWING;
+}
+
+static void write_counts(FILE *out, const struct missing *m)
+{
     fprintf(out, "%" PRIu64 " of %" PRIu64 " runs of the sweep are missing", m->count,
             m->plan.variant_count * m->plan.seed_count);
     if (m->plan.shard_count > 1) {
@@ -158,6 +163,20 @@ char *missing_text(const struct missing *m)
         write_place(out, &m->plan, m->first[0]);
         fputs("; continue the sweep with --resume, then merge into a new file", out);
     }
+}
+
+char *missing_text(const struct missing *m)
+{
+    char *text;
+    size_t length;
+    sim_assert(missing_any(m));
+    FILE *out = text_stream(&text, &length);
+    if (out == NULL)
+        return NULL;
+    if (m->plan.seeds == SEEDS_GROWING)
+        fputs(NOT_ENDED ", then merge into a new file", out);
+    else
+        write_counts(out, m);
     return fclose(out) == 0 ? text : NULL;
 }
 
@@ -174,7 +193,7 @@ bool missing_runs_read(struct database *database, struct arena *arena, const cha
     if (!sweep_plan_read(db, &plan) || !numbering_read(db, &offset))
         return failure_set(failure, "cannot read the plan of the sweep");
     if (plan.seeds == SEEDS_GROWING)
-        *clause = "`--runs auto` has not ended; repeat the sweep with --resume";
+        *clause = NOT_ENDED;
     if (plan.seeds != SEEDS_FIXED)
         return true;
     const uint64_t planned = plan.variant_count * plan.seed_count;

@@ -51,7 +51,9 @@ bool missing_add_plan(struct missing *missing, const struct sweep_plan *plan, co
 /* Passes over a run that is there. Call it for the runs in the order of their numbers, and at the
  * end with INT64_MAX. */
 void missing_pass(struct missing *missing, int64_t run);
-/* Says which runs are missing. The caller frees the text. NULL: none, or memory is out. */
+/* Whether runs are known to be missing. `--runs auto` needs only some of the seeds of its plan. */
+bool missing_any(const struct missing *missing);
+/* Says which runs are missing, if any are. The caller frees the text. NULL: memory is out. */
 char *missing_text(const struct missing *missing);
 
 #define SWEEP_INCOMPLETE "The sweep is incomplete"
