@@ -19,8 +19,10 @@ static void put_class(FILE *out, const char *name)
 
 void junit_add(struct junit *tests, struct junit_case c)
 {
-    if (c.failure == NULL && tests->strict)
+    if (c.failure == NULL && tests->strict) {
         c.failure = c.skipped;
+        c.is_undecided = c.skipped != NULL;
+    }
     if (c.failure != NULL)
         c.skipped = NULL;
     (void) ARRAY_APPEND(tests->arena, tests->cases, tests->count, c);
@@ -39,7 +41,8 @@ static struct junit_case copy_case(struct arena *arena, const struct junit_case 
                                .skipped = copy_text(arena, c->skipped),
                                .detail = copy_text(arena, c->detail),
                                .command = copy_text(arena, c->command),
-                               .seconds = c->seconds};
+                               .seconds = c->seconds,
+                               .is_undecided = c->is_undecided};
 }
 
 static struct junit_case *find_case(const struct junit *tests, const char *name)

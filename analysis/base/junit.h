@@ -17,6 +17,7 @@ struct junit_case { /* its texts are borrowed */
     const char *detail;  /* more about the failure; or NULL */
     const char *command; /* repeats the failure; or NULL */
     double seconds;      /* run time */
+    bool is_undecided;   /* it has a failure only because of `strict`; junit_add() sets this */
 };
 
 struct junit {

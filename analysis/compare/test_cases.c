@@ -68,10 +68,15 @@ bool test_cases_read(struct database *database, const struct run_groups *groups,
 
 const struct junit_case *test_cases_failure(const struct junit *tests)
 {
-    for (size_t i = 0; i < tests->count; i++)
-        if (tests->cases[i].failure != NULL)
-            return &tests->cases[i];
-    return NULL;
+    const struct junit_case *undecided = NULL;
+    for (size_t i = 0; i < tests->count; i++) {
+        const struct junit_case *c = &tests->cases[i];
+        if (c->failure != NULL && !c->is_undecided)
+            return c;
+        if (c->is_undecided && undecided == NULL)
+            undecided = c;
+    }
+    return undecided;
 }
 
 enum exit_status test_cases_status(const struct junit *tests)
@@ -79,8 +84,11 @@ enum exit_status test_cases_status(const struct junit *tests)
     const struct junit_case *c = test_cases_failure(tests);
     (void) fflush(text_out());
     (void) fflush(stdout);
-    return c == NULL
-               ? EXIT_WELL
-               : cli_fail(EXIT_FAILED, "%s%s fails the check `%s`: %s",
-                          tests->strict ? "--strict: " : "", c->classname, c->name, c->failure);
+    if (c == NULL)
+        return EXIT_WELL;
+    if (c->is_undecided)
+        return cli_fail(EXIT_FAILED, "--strict: %s leaves the check `%s` undecided: %s",
+                        c->classname, c->name, c->failure);
+    return cli_fail(EXIT_FAILED, "%s%s fails the check `%s`: %s", tests->strict ? "--strict: " : "",
+                    c->classname, c->name, c->failure);
 }

@@ -11,7 +11,7 @@
  * runs that the sweep lacks. The cases borrow from the groups. False with *failure. */
 bool test_cases_read(struct database *database, const struct run_groups *groups,
                      struct junit *tests, struct failure *failure);
-/* The first case that has failed; or NULL. */
+/* The first case that has failed, or else the first that `strict` rejects; or NULL. */
 const struct junit_case *test_cases_failure(const struct junit *tests);
 /* EXIT_FAILED if a case has failed. Then it names that one on standard error. */
 enum exit_status test_cases_status(const struct junit *tests);

@@ -159,6 +159,49 @@ struct figure_change change_of(const struct figure *new, const struct figure *ol
     return c;
 }
 
+/* Of a run. The larger, the worse. */
+static double badness_of(const struct figure *f, size_t i)
+{
+    const struct observation o = f->runs.at(f->runs.context, i);
+    return (f->more_is_better ? -o.value : o.value) / o.weight;
+}
+
+static uint64_t seed_of(const struct figure *f, size_t i)
+{
+    return f->runs.at(f->runs.context, i).seed;
+}
+
+/* Whether each new run is worse than the old one of its seed, or else than all old ones. */
+static bool is_worse_in_every_run(const struct figure *new, const struct figure *old,
+                                  double tolerance)
+{
+    double worst = -(double) INFINITY;
+    for (size_t k = 0; k < old->runs.count; k++)
+        worst = fmax(worst, badness_of(old, k));
+    for (size_t i = 0, k = 0; i < new->runs.count; i++) {
+        while (k + 1 < old->runs.count && seed_of(old, k) < seed_of(new, i))
+            k++;
+        const double before = seed_of(old, k) == seed_of(new, i) ? badness_of(old, k) : worst;
+        if (badness_of(new, i) - before <= (tolerance + ROUNDING) * fabs(before))
+            return false;
+    }
+    return true;
+}
+
+struct figure_change regression_of(const struct figure *new, const struct figure *old,
+                                   double tolerance, double z)
+{
+    struct figure_change c = change_of(new, old, tolerance, z);
+    const size_t runs = new->runs.count < old->runs.count ? new->runs.count : old->runs.count;
+    const bool is_suspected = c.ruling == RULING_UNDECIDED && c.rise > tolerance * c.base;
+    const bool can_be_shown = runs >= CHANGE_RUNS_MIN && !old->is_cut_off;
+    if (is_suspected && can_be_shown && is_worse_in_every_run(new, old, tolerance)) {
+        c.ruling = RULING_FAIL;
+        c.p_value = new->is_percentile ? c.p_value : fmin(c.p_value, ldexp(1, -(int) runs));
+    }
+    return c;
+}
+
 enum sequence_limit sequence_limit_of(uint64_t runs, uint64_t events, uint64_t events_max)
 {
     if (runs >= SEQUENCE_RUNS_MAX)

@@ -28,6 +28,11 @@ struct figure_change {
 /* Runs with the same seed are pairs. Of a ratio, only `runs` and the flags are read. */
 struct figure_change change_of(const struct figure *new, const struct figure *old, double tolerance,
                                double z);
+/* The same for a regression test. Among few runs, the one that was not drawn hides a change of any
+ * size. So the ruling is also FAIL if every run is worse by more than the tolerance: a sign test,
+ * which errs at most once in 32 times with five runs. */
+struct figure_change regression_of(const struct figure *new, const struct figure *old,
+                                   double tolerance, double z);
 
 /* `--runs auto` doubles the runs, beginning with one. It looks at the rulings, with Z_SEQUENTIAL,
  * from the first look on, and when a limit ends it. */

@@ -32,19 +32,24 @@ struct estimate estimate_ratio(const struct observations *runs, struct unseen un
 {
     struct sums s = {0};
     double largest = 0, weighed = 0;
+    bool has_zero = false;
     for (size_t i = 0; i < runs->count; i++) {
         const struct observation o = runs->at(runs->context, i);
         s = (struct sums){s.y + o.value, s.m + o.weight, s.yy + o.value * o.value,
                           s.ym + o.value * o.weight, s.mm + o.weight * o.weight};
         largest = fmax(largest, o.value);
         weighed += o.weight > 0;
+        has_zero |= o.weight > 0 && o.value == 0;
     }
     if (weighed < 2) /* one run says nothing about the others */
         return (struct estimate){s.y / s.m, -(double) INFINITY, .high = (double) INFINITY};
     const double most = unseen.is_share ? 1 : (double) INFINITY, usual = s.m / weighed;
-    const double bad = largest > 0 ? fmin(UNSEEN_FACTOR * largest, most) : unseen.after_zeros;
-    return (struct estimate){s.y / s.m, end_of(s, 0, usual, -z),
-                             .high = fmin(end_of(s, bad, usual, z), most)};
+    double high = end_of(s, fmin(UNSEEN_FACTOR * largest, most), usual, z);
+    /* Small events are no better evidence against a large one than no events are. */
+    const struct sums zeros = {.m = s.m, .mm = s.mm};
+    if (largest == 0 || (has_zero && unseen.is_sum))
+        high = fmax(high, end_of(zeros, unseen.after_zeros, usual, z));
+    return (struct estimate){s.y / s.m, end_of(s, 0, usual, -z), .high = fmin(high, most)};
 }
 
 static struct sums sums_of_share(double hits, double runs)

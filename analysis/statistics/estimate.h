@@ -37,6 +37,9 @@ struct observation observation_in_array(const void *context, size_t i);
 struct unseen {
     double after_zeros; /* if all values are 0 */
     bool is_share;      /* no value exceeds 1 */
+    /* A value adds up the events of a run. Unless every run has one, the upper end is then at least
+     * that of runs without any. */
+    bool is_sum;
 };
 
 /* The sum of the values over that of the weights, which must not be 0. */

@@ -65,7 +65,7 @@ static void grow(struct draw *d, size_t runs, double z)
     while (d->runs < runs)
         add_run(d, random_run());
     const struct figure_request request
-        = {{d->all, d->count}, .share = pool.share, .unseen = {1, false}, .z = z};
+        = {{d->all, d->count}, .share = pool.share, .unseen = {1, false, true}, .z = z};
     figure_free(&d->figure);
     need(figure_make(&d->figure, &request));
 }

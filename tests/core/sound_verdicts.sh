@@ -27,6 +27,34 @@ judges passed 50
 rows s.db 'SELECT DISTINCT entry, outcome FROM conclave_leader_loss ORDER BY 1' $'faults.0|successor\nfaults.1|returned'
 rows s.db "SELECT count(*) FROM conclave_metric WHERE name IN ('leader_changes', 'spurious_elections', 'leader_moves')" 150
 
+# ---- Runs before 0.9.0 did not record which failovers were cut off ----
+judges_old() { # VERDICT STATUS-WITH-STRICT
+    rm -f s.db
+    ends_with 0,1 sweep s.yaml --runs 60 --db s.db
+    sqlite3 s.db "DELETE FROM conclave_leader_loss; UPDATE run SET version = '0.8.0'"
+    ends_with 0,1 compare s.db --metric failover_time.p90 --json && is '[0].variants[0].objectives[0].verdict' "$1"
+    mv out old.json
+    ends_with "$2" compare s.db --strict
+}
+scenario 'duration: 5s' 'faults: [{at: 2s..3s, for: 180ms, pause: leader}]' 'objectives: [failover_time.p90 < 250ms]'
+judges_old not_tested 1 && says 'before 0.9.0' && inside old.json is '[0].variants[0].objectives[0].high' ''
+scenario 'duration: 5s' 'faults: [{at: 2s..3s, for: 180ms, pause: leader}]' 'objectives: [failover_time.p90 < 10ms]'
+judges_old failed 1
+scenario 'duration: 3s' 'faults: [{at: 1s..2990ms, crash: leader}]' 'objectives: [failover_time.p50 < 1s]'
+judges_old not_tested 1
+# keepalived's paused master keeps its address, so these runs have no outage.
+printf '%s\n' 'algorithm: vrrp' 'cluster: {nodes: 2}' 'duration: 30s' 'faults: [{at: 10s..11s, for: 1s..9s, pause: leader}]' \
+    'objectives: [failover_time.p50 < 10s]' >s.yaml
+judges_old not_tested 1
+for fault in 'for: 2s, pause: leader' 'for: 10ms, crash: leader'; do
+    scenario 'duration: 8s' "faults: [{at: 2s..3s, $fault}, {at: 1s, for: 50ms, pause: follower}]" 'objectives: [failover_time.p90 < 1s]'
+    judges_old passed 0
+done
+
+# ---- A small outage in a few runs proves no more than none ----
+scenario 'duration: 1m' 'objectives: [downtime.total < 1m/1h]' 'faults: [{every: "exponential(5m)", for: 2s, crash: leader}]'
+judges too_few_runs 40 && holds "j ->> '\$[0].variants[0].objectives[0].estimate' > 0"
+
 # ---- `settle` dilutes no rate, and inflates none ----
 scenario 'duration: 10s' 'settle: 10s' 'faults: [{at: 3s, for: 3s, pause: leader}]' 'objectives: [elections_without_crash < 300/h]'
 judges failed 40 && is '[0].variants[0].objectives[0].estimate' 360
@@ -100,6 +128,15 @@ ends_with 1 compare new.yaml --against s.yaml --runs 50 --set 'objectives=[downt
 ends_with 0 compare new.yaml --against limited.yaml --runs 50 && says 'Only the old runs have the objective'
 ends_with 1 compare limited.yaml --against limited.yaml --runs 50 --tolerance 10000% --set 'faults.0={at: 2s, crash: all}'
 matches 'WORSE +objective'
+# Five runs show a large regression; fewer do not.
+scenario 'duration: 30s' 'faults: [{at: 15s..16s, crash: leader}]'
+ends_with 1 compare s.yaml --against s.yaml --set raft.election_timeout=3s..6s --runs 5 && matches 'WORSE +downtime.max'
+ends_with 0 compare s.yaml --against s.yaml --set raft.election_timeout=3s..6s --runs 4 && matches '^Cannot tell'
+# An objective gets the runs that it needs, also after a regression. An undecided one has not failed.
+scenario 'duration: 3s' 'faults: [{at: 1s, crash: leader}]' 'objectives: [failover_time.p99 < 2s]'
+ends_with 1 compare s.yaml --against s.yaml --set raft.election_timeout=200ms..400ms --strict --json
+is 'variants[0].new_runs' 1024 && omits 'failover_time.p99'
+ends_with 1 compare s.yaml --against s.yaml --runs 20 --strict && matches '^A check is undecided' && omits 'fails'
 refuses 'two scenarios or two databases' compare new.yaml --against auto.db
 refuses 'needs two scenarios' compare auto.db --against auto.db --runs 5
 refuses missing.yaml compare new.yaml --against missing.yaml

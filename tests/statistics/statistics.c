@@ -39,7 +39,8 @@ static struct estimate measured(struct series *s, double share, double z)
 {
     const struct samples all = {s->all, s->count};
     figure_free(&s->figure);
-    cr_assert(figure_make(&s->figure, &(struct figure_request){all, all, share, {7, false}, z}));
+    const struct unseen unseen = {.after_zeros = 7, .is_sum = true};
+    cr_assert(figure_make(&s->figure, &(struct figure_request){all, all, share, unseen, z}));
     return s->figure.estimate;
 }
 
@@ -66,6 +67,24 @@ Test(statistics, zeros_do_not_prove_a_mean_or_a_share_of_zero)
     NEAR(measured(&one, 0, Z_FIXED).high, 0.25317);
     NEAR(estimate_share(0, 100, Z_FIXED).high, 0.03617);
     cr_expect_eq(estimate_share(9, 9, Z_FIXED).high, 1);
+}
+
+Test(statistics, one_more_event_never_lowers_the_upper_end_until_every_run_has_one)
+{
+    static const double sizes[] = {0.001, 0.1, 3, 7};
+    for (size_t size = 0; size < sizeof sizes / sizeof *sizes; size++) {
+        clear();
+        add(&one, 20, 0, 0, false);
+        double before = measured(&one, 0, Z_FIXED).high;
+        for (size_t i = 0; i + 1 < one.count; i++) {
+            one.all[i].value = sizes[size];
+            const double high = measured(&one, 0, Z_FIXED).high;
+            cr_expect_geq(high, before, "%zu events of %g", i + 1, sizes[size]);
+            before = high;
+        }
+        one.all[one.count - 1].value = sizes[size];
+        cr_expect_lt(measured(&one, 0, Z_FIXED).high, 1.2 * sizes[size]);
+    }
 }
 
 Test(statistics, a_mean_of_samples_weighs_each_run_by_their_number)
@@ -185,6 +204,35 @@ Test(statistics, equal_runs_pass_and_fewer_than_five_others_cannot_tell)
     one.count = 0;
     add(&one, 4, 1.001, 1, false);
     cr_expect_eq(changed(0).ruling, RULING_UNDECIDED);
+}
+
+static enum ruling regressed(double share)
+{
+    (void) changed(share);
+    return regression_of(&one.figure, &other.figure, 0.1, Z_FIXED).ruling;
+}
+
+Test(statistics, five_runs_that_are_all_worse_show_a_regression_and_four_do_not)
+{
+    add(&other, 4, 1, 30, false);
+    add(&one, 4, 20, 600, false);
+    cr_expect_eq(regressed(0), RULING_UNDECIDED);
+    add(&other, 1, 2, 0, false);
+    add(&one, 1, 40, 0, false);
+    cr_expect(regressed(0) == RULING_FAIL && regressed(0.9) == RULING_FAIL);
+    cr_expect_eq(regression_of(&other.figure, &one.figure, 0.1, Z_FIXED).ruling, RULING_UNDECIDED);
+    one.all[4].value = 2.1;
+    cr_expect_eq(regressed(0), RULING_UNDECIDED);
+}
+
+Test(statistics, a_run_of_another_seed_must_be_worse_than_all_old_runs)
+{
+    add(&other, 5, 1, 1, false);
+    for (uint64_t i = 0; i < 5; i++)
+        add_to(&one, 100 + i, i == 0 ? 4 : 10 * (double) (i * i), false);
+    cr_expect_eq(regressed(0), RULING_UNDECIDED);
+    one.all[0].value = 6;
+    cr_expect_eq(regressed(0), RULING_FAIL);
 }
 
 Test(statistics, a_rare_event_has_the_tolerance_of_one_in_ten_runs)

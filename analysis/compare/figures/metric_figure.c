@@ -82,6 +82,12 @@ static size_t take_losses(struct table_row *row, struct run_value *into)
     return count;
 }
 
+/* Other metrics add up what happened within a run. */
+static bool is_length(const struct metric_info *metric)
+{
+    return metric->unit == UNIT_SECONDS && !metric_is_total_time(metric);
+}
+
 static struct unseen unseen_of(const struct metric_info *metric, double duration)
 {
     const double per_second = 1 / fmax(duration, 1e-9);
@@ -90,7 +96,8 @@ static struct unseen unseen_of(const struct metric_info *metric, double duration
                                   [UNIT_RATIO] = 1,
                                   [UNIT_PER_HOUR] = 3600 * per_second,
                                   [UNIT_PER_SECOND] = per_second};
-    return (struct unseen){after_zeros[metric->unit], metric->unit == UNIT_RATIO};
+    return (struct unseen){after_zeros[metric->unit], metric->unit == UNIT_RATIO,
+                           .is_sum = !is_length(metric)};
 }
 
 static bool is_availability(const struct metric_info *metric)
@@ -141,9 +148,8 @@ bool table_row_measure(struct table_row *row, const struct metric_info *metric, 
         r.censored = (struct samples){values + room, take_losses(row, values + room)};
     const bool tests_no_failover
         = row->loss_count > 0 && kind != ESTIMATE_MAX && r.censored.count == 0;
-    /* Other metrics add up what happened within a run, so the run's end cuts nothing off. */
-    const bool can_be_cut = metric->unit == UNIT_SECONDS && !metric_is_total_time(metric);
-    if (r.censored.count == 0 && can_be_cut && kind != ESTIMATE_MAX)
+    /* The end of a run cuts no sum off. */
+    if (r.censored.count == 0 && is_length(metric) && kind != ESTIMATE_MAX)
         r.censored = r.samples;
     const bool good = r.samples.count == 0 || figure_make(&row->figure, &r);
     if (tests_no_failover && r.samples.count > 0) { /* only the fastest ones could end */

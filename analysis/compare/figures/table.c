@@ -62,7 +62,8 @@ static bool take_losses(struct database *d, struct table *t, table_placer *place
     while (good && selection_next(&losses)) {
         const uint32_t at = place(context, l.time.run);
         struct loss_sample loss = {{l.time.value, (uint64_t) l.time.seed, l.time.run, l.time.open},
-                                   .has_returned = l.has_returned};
+                                   .has_returned = l.has_returned,
+                                   .is_unrecorded = l.is_unrecorded};
         (void) snprintf(loss.entry, sizeof loss.entry, "%s", l.entry);
         good = at >= t->count
                || ARRAY_APPEND(NULL, t->rows[at].losses, t->rows[at].loss_count, loss)

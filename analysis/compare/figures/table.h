@@ -34,6 +34,7 @@ double metric_share(const struct metric_info *metric);
 struct loss_sample {       /* of the leader */
     struct run_value time; /* open unless a successor ended it */
     bool has_returned;
+    bool is_unrecorded; /* as in struct stored_loss */
     char entry[24]; /* of the fault behind it; or "" */
 };
 

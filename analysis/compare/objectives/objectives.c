@@ -126,6 +126,9 @@ static enum objective_result judge_figure(struct arena *arena, const struct obje
         return OBJECTIVE_FAIL;
     if (always_holds(limit, v->metric->unit))
         v->obstacle = ALWAYS_TRUE;
+    else if (rows->whole.longest_cut.is_unrecorded)
+        v->obstacle = "the end of a fault or of a run can have cut failovers off, which runs "
+                      "before 0.9.0 do not record; repeat the runs";
     else if (ruling != RULING_PASS && rows->whole.figure.is_cut_off && v->endless == 0)
         v->obstacle = cut_words(arena, v, &rows->whole.longest_cut);
     else if (limits_write_outage && limit.is_upper && interval > limit.value)

@@ -35,7 +35,8 @@ static enum exit_status answer(struct regression *r, const struct against_output
         && !test_cases_read(r->databases[SIDE_NEW], &r->groups[SIDE_NEW], &tests, failure))
         return cli_fail_with(failure);
     const struct junit_case *failed = test_cases_failure(&tests);
-    r->failed_check = failed != NULL ? failed->name : NULL;
+    if (failed != NULL)
+        r->check = *failed;
     regression_add_cases(r, &tests);
     if (!arena_check(arena, failure))
         return cli_fail_with(failure);

@@ -102,7 +102,7 @@ void regression_test(const struct regression *r, struct regression_figure *f,
                                         [RULING_UNDECIDED] = SHIFT_UNCLEAR,
                                         [RULING_FAIL] = SHIFT_WORSE};
     const double z = fmax(r->contenders[SIDE_OLD].z, r->contenders[SIDE_NEW].z);
-    f->change = change_of(new, old, r->request.tolerance, z);
+    f->change = regression_of(new, old, r->request.tolerance, z);
     f->shift = f->change.is_better ? SHIFT_BETTER : shifts[f->change.ruling];
 }
 

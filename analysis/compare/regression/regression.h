@@ -78,7 +78,7 @@ struct regression {
 
     unsigned shifts[SHIFT_COUNT];  /* number of figures with each result */
     const char *dropped_objective; /* one that only the old runs have; or NULL */
-    const char *failed_check;      /* one that a sweep of the new file fails; or NULL */
+    struct junit_case check;       /* with a `failure`: why a sweep of the new file has status 1 */
 };
 
 /* Reads both databases and judges all figures. False: *failure says why. A variant that only the

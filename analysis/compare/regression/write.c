@@ -112,6 +112,16 @@ static void note_ruled_out(const struct regression *r, struct answer *a)
                         ceil(100 * most)));
 }
 
+/* note_untested() has the reasons of the case JUNIT_UNTESTED. */
+static void note_check(const struct junit_case *c, struct answer *a)
+{
+    if (c->failure != NULL && !c->is_undecided)
+        add_note(a, builder_format(a->arena, "The new scenario fails the check `%s`.", c->name));
+    else if (c->is_undecided && strcmp(c->name, JUNIT_UNTESTED) != 0)
+        add_note(a, builder_format(a->arena, "The check `%s` of the new scenario is undecided: %s.",
+                                   c->name, c->failure));
+}
+
 static void add_notes(const struct regression *r, struct answer *a)
 {
     bool versions = false;
@@ -119,9 +129,7 @@ static void add_notes(const struct regression *r, struct answer *a)
         if (r->variants[i].runs[SIDE_OLD].group != GROUP_NONE)
             versions |= versions_differ(r, &r->variants[i]);
     }
-    if (r->failed_check != NULL)
-        add_note(
-            a, builder_format(a->arena, "The new scenario fails the check `%s`.", r->failed_check));
+    note_check(&r->check, a);
     if (r->dropped_objective != NULL)
         add_note(a, builder_format(a->arena, "Only the old runs have the objective `%s`.",
                                    r->dropped_objective));
@@ -145,11 +153,13 @@ static const char *headline_of(const struct regression *r)
 {
     if (r->shifts[SHIFT_WORSE] > 0)
         return "Regression";
-    if (r->failed_check != NULL)
+    if (r->check.failure != NULL && !r->check.is_undecided)
         return "A check fails";
     if (r->shifts[SHIFT_UNCLEAR] + r->shifts[SHIFT_NOT_COMPARED] > 0 || compared_count(r) == 0)
         return "Cannot tell";
-    return regression_is_undecided(r) ? "Not everything was tested" : "No regression found";
+    if (regression_is_undecided(r))
+        return "Not everything was tested";
+    return r->check.is_undecided ? "A check is undecided" : "No regression found";
 }
 
 static struct answer answer_of(const struct regression *r, struct arena *arena)

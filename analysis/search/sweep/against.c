@@ -49,7 +49,8 @@ static enum exit_status extend(struct sweep *s, uint64_t seeds)
     return end == POOL_DONE ? EXIT_WELL : cli_fail(EXIT_MACHINE, "out of memory");
 }
 
-/* More runs are needed if something is undecided, and nothing has failed. */
+/* A failure ends the comparison of the metrics. The objectives of a variant get runs until they are
+ * decided, or until that variant fails a check, as in a sweep. */
 static bool look(const struct regression_request *request, bool *needs_runs,
                  struct failure *failure)
 {
@@ -58,12 +59,22 @@ static bool look(const struct regression_request *request, bool *needs_runs,
     const bool good = regression_read(&r, request, failure)
                       && checks_read(r.databases[SIDE_NEW], &r.groups[SIDE_NEW],
                                      &r.contenders[SIDE_NEW], true, &r.arena, &checks, failure);
-    *needs_runs = r.shifts[SHIFT_UNCLEAR] > 0;
+    const bool has_failed
+        = !good || r.shifts[SHIFT_WORSE] > 0 || checks.variants_with[CHECK_FAILED] > 0;
+    *needs_runs = !has_failed && r.shifts[SHIFT_UNCLEAR] > 0;
     for (uint32_t i = 0; good && i < r.variant_count; i++)
-        *needs_runs |= objectives_need_runs(&checks.objectives[i]);
-    *needs_runs &= good && r.shifts[SHIFT_WORSE] == 0 && checks.variants_with[CHECK_FAILED] == 0;
+        *needs_runs
+            |= checks.results[i] != CHECK_FAILED && objectives_need_runs(&checks.objectives[i]);
     regression_close(&r);
     return good;
+}
+
+/* Each file may have as many events as in a sweep of its own. */
+static enum sequence_limit limit_of(const struct sweep *old, const struct sweep *new,
+                                    uint64_t seeds, uint64_t events_max)
+{
+    const uint64_t of_old = sweep_next_events(old, seeds), of_new = sweep_next_events(new, seeds);
+    return sequence_limit_of(seeds, of_old > of_new ? of_old : of_new, events_max);
 }
 
 static enum exit_status run_both(struct sweep *old, struct sweep *new,
@@ -77,8 +88,7 @@ static enum exit_status run_both(struct sweep *old, struct sweep *new,
             status = extend(new, seeds);
         if (status != EXIT_WELL || !is_sequential)
             return status;
-        const enum sequence_limit limit = sequence_limit_of(
-            seeds, sweep_next_events(old, seeds) + sweep_next_events(new, seeds), most);
+        const enum sequence_limit limit = limit_of(old, new, seeds, most);
         bool needs_runs = true;
         const bool looks = seeds >= SEQUENCE_FIRST_LOOK || limit != SEQUENCE_GOES_ON;
         if (looks && !look(request, &needs_runs, &new->failure))

@@ -1,6 +1,9 @@
 #include "analysis/store/read/figures.h"
 
+#include <sqlite3.h>
 #include <string.h>
+
+#include "sim/faults/fault.h"
 
 /* CROSS JOIN makes SQLite go through the runs and look up their rows by key, without sorting. */
 struct selection select_values(struct database *d, const char *metric, struct stored_value *row,
@@ -81,17 +84,79 @@ bool select_samples(struct database *d, const char *metric, struct stored_value 
     return true;
 }
 
+/* Runs before 0.9.0 did not record the losses of the leader. They get their failovers that ended,
+ * and one of unknown length wherever one can have been cut off. */
+/* clang-format off */
+#define OF_OLD_RUNS(table)                                                                         \
+    " FROM run CROSS JOIN " table " ON id = run_id WHERE version GLOB '0.[1-8].*'"
+#define NO_WIN_DURING(row)                                                                         \
+    " NOT EXISTS (SELECT 1 FROM election e WHERE e.run_id = id AND e.outcome = 'won'"              \
+    " AND decided_ns BETWEEN " row ".begin_ns AND " row ".end_ns)"
+#define OF_UNKNOWN_LENGTH                                                                          \
+    " UNION ALL SELECT run_id, (SELECT max(duration_ns) FROM run), 'unrecorded', NULL"
+
+/* No successor ended the outage, or a fault ended first. %s: the kinds that end a process, which
+ * cannot return as the leader. */
+#define DOUBTFUL_OUTAGES                                                                           \
+    OF_OLD_RUNS("outage o") " AND number > 0 AND (" NO_WIN_DURING("o")                             \
+    " OR EXISTS (SELECT 1 FROM fault f WHERE f.run_id = id AND f.kind NOT IN (%s)"                 \
+    " AND f.end_ns > f.begin_ns AND f.end_ns BETWEEN o.begin_ns AND o.end_ns))"
+
+/* Some leaders stay usable while they are lost, so there is no outage. %s: the kinds that silence a
+ * node. 0.1.0 stored no outages, so there the fault may have any target. */
+#define DOUBTFUL_FAULTS                                                                            \
+    OF_OLD_RUNS("fault f") " AND f.kind IN (%s) AND" NO_WIN_DURING("f")                            \
+    " AND (version GLOB '0.1.*' OR EXISTS (SELECT 1 FROM leadership l WHERE l.run_id = id"         \
+    " AND f.begin_ns BETWEEN l.begin_ns AND l.end_ns"                                              \
+    " AND instr(' ' || f.target || ' ', ' ' || l.node || ' ') > 0))"
+
+#define OPEN_FAILOVERS_WITHOUT_OUTAGE                                                              \
+    OF_OLD_RUNS("election e") " AND e.outcome = 'open' AND vacant_ns IS NOT NULL"                  \
+    " AND NOT EXISTS (SELECT 1 FROM outage o WHERE o.run_id = id AND o.end_ns = duration_ns)"
+
+#define LOSSES                                                                                     \
+    "SELECT run_id, end_ns - begin_ns AS length_ns, outcome AS ending, entry"                      \
+    " FROM conclave_leader_loss"                                                                   \
+    " UNION ALL SELECT run_id, decided_ns - vacant_ns, 'successor', NULL"                          \
+    OF_OLD_RUNS("election e") " AND e.outcome = 'won'"                                             \
+    OF_UNKNOWN_LENGTH DOUBTFUL_OUTAGES                                                             \
+    OF_UNKNOWN_LENGTH DOUBTFUL_FAULTS                                                              \
+    OF_UNKNOWN_LENGTH OPEN_FAILOVERS_WITHOUT_OUTAGE
+/* clang-format on */
+
+/* The kinds of faults with one of these effects, as a list for SQL. NULL: out of memory. */
+static char *kinds_with(unsigned effects)
+{
+    sqlite3_str *list = sqlite3_str_new(NULL);
+    sqlite3_str_appendall(list, "''");
+    for (size_t i = 0; fault_kinds[i] != NULL; i++)
+        if ((fault_kinds[i]->effects & effects) != 0)
+            sqlite3_str_appendf(list, ", %Q", fault_kinds[i]->name);
+    return sqlite3_str_finish(list);
+}
+
 struct selection select_losses(struct database *d, struct stored_loss *row, struct failure *failure)
 {
     selected_columns columns = {INTO(&row->time.run, "run_id"),
                                 INTO(&row->time.seed, "seed"),
-                                INTO(&row->time.value, "max(end_ns - begin_ns, 0) / 1e9"),
-                                INTO(&row->time.open, "loss.outcome IS NOT 'successor'"),
-                                INTO(&row->has_returned, "loss.outcome IS 'returned'"),
+                                INTO(&row->time.value, "max(length_ns, 0) / 1e9"),
+                                INTO(&row->time.open, "ending IS NOT 'successor'"),
+                                INTO(&row->has_returned, "ending IS 'returned'"),
+                                INTO(&row->is_unrecorded, "ending IS 'unrecorded'"),
                                 INTO(&row->entry, "entry")};
-    return selection_open(d, columns, ALL_RUNS, failure,
-                          "conclave_leader_loss AS loss CROSS JOIN run ON id = run_id"
-                          " WHERE end_ns - begin_ns IS NOT NULL");
+    char *ending = kinds_with(FAULT_CRASHES | FAULT_SHUTS_DOWN);
+    char *silencing = kinds_with(FAULT_CUTS | FAULT_HOLDS | FAULT_PAUSES);
+    struct selection losses = {.failure = failure};
+    if (ending == NULL || silencing == NULL)
+        (void) failure_set(failure, "out of memory");
+    else
+        losses = selection_open(d, columns, ALL_RUNS, failure,
+                                "(" LOSSES ") CROSS JOIN run ON id = run_id"
+                                " WHERE length_ns IS NOT NULL",
+                                ending, silencing);
+    sqlite3_free(ending);
+    sqlite3_free(silencing);
+    return losses;
 }
 
 #define WINS(condition)                                                                            \

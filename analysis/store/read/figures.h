@@ -24,9 +24,11 @@ bool select_samples(struct database *d, const char *metric, struct stored_value 
 struct stored_loss {
     struct stored_value time; /* open unless a successor ended it */
     bool has_returned;
+    bool is_unrecorded; /* it may have been cut off, at any length; `time` is that of a whole run */
     const char *entry;
 };
-/* The losses of the leader. Runs before 0.9.0 have none. */
+/* The losses of the leader. Runs before 0.9.0 did not record them, so theirs follow from their
+ * elections, outages and faults. */
 struct selection select_losses(struct database *d, struct stored_loss *row,
                                struct failure *failure);
 
