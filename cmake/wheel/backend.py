@@ -44,10 +44,32 @@ def version_and_summary() -> tuple[str, str]:
 
 def metadata() -> bytes:
     version, summary = version_and_summary()
-    return (
-        f"Metadata-Version: 2.1\nName: conclave-sim\nVersion: {version}\nSummary: {summary}\n"
-        "Requires-Python: >=3.8\n"
-    ).encode()
+    fields = [
+        "Metadata-Version: 2.2",
+        "Name: conclave-sim",
+        f"Version: {version}",
+        f"Summary: {summary}",
+        # No License-Expression: it would have to name the libraries, and only the build finds out which it includes.
+        "License: MIT; the notices of included software are in share/doc/conclave/licences and in the playground's page",
+        "Classifier: License :: OSI Approved :: MIT License",
+        "Requires-Python: >=3.8",
+        "Description-Content-Type: text/markdown",
+    ]
+    return "\n".join(fields).encode() + b"\n\n" + (ROOT / "README.md").read_bytes()
+
+
+def info_folder() -> str:
+    return f"{MODULE}-{version_and_summary()[0]}.dist-info"
+
+
+def info_files() -> list[File]:
+    """The files of the folder .dist-info that are known before the build."""
+    info = info_folder()
+    return [
+        File(f"{info}/METADATA", metadata()),
+        File(f"{info}/LICENSE", (ROOT / "LICENSE").read_bytes()),
+        File(f"{info}/entry_points.txt", f"[console_scripts]\nconclave = {MODULE}.__main__:main\n".encode()),
+    ]
 
 
 def this_platform() -> str:
@@ -91,15 +113,14 @@ def write_wheel(installed: list[File], platform_tag: str, folder: Path) -> str:
     """The names of `installed` start at the prefix. Returns the name of the wheel."""
     stem = f"{MODULE}-{version_and_summary()[0]}"
     tag = f"py3-none-{platform_tag}"
-    info = f"{stem}.dist-info"
+    info = info_folder()
     about = f"Wheel-Version: 1.0\nGenerator: conclave\nRoot-Is-Purelib: false\nTag: {tag}\n"
     files = [file._replace(name=f"{MODULE}/{file.name}") for file in sorted(installed)]
     files += [
         File(f"{MODULE}/__init__.py", b""),
         File(f"{MODULE}/__main__.py", Path(__file__).with_name("launcher.py").read_bytes()),
-        File(f"{info}/METADATA", metadata()),
+        *info_files(),
         File(f"{info}/WHEEL", about.encode()),
-        File(f"{info}/entry_points.txt", f"[console_scripts]\nconclave = {MODULE}.__main__:main\n".encode()),
     ]
     files.append(File(f"{info}/RECORD", ("".join(map(record_line, files)) + f"{info}/RECORD,,\n").encode()))
 
@@ -126,11 +147,34 @@ def wheel_of_archive(path: Path, folder: Path) -> str:
     return write_wheel(files, platform_of(files), folder)
 
 
+def build_environment() -> dict[str, str]:
+    """The environment in which the user's tools work, also CMake and ninja from PyPI."""
+    environment = dict(os.environ)
+    # Those are scripts that import their package, and pip hides all installed packages from a build.
+    if "pip-build-env-" in environment.get("PYTHONPATH", ""):
+        del environment["PYTHONPATH"]
+        environment.pop("PYTHONNOUSERSITE", None)
+    # `venv/bin/pip` also runs without venv/bin on the PATH.
+    path = os.get_exec_path()
+    scripts = sysconfig.get_path("scripts")
+    if scripts not in path:
+        environment["PATH"] = os.pathsep.join([scripts, *path])
+    return environment
+
+
+def prepare_metadata_for_build_wheel(metadata_directory: str, config_settings: object = None) -> str:
+    """Without this hook, pip builds the whole wheel to read its metadata."""
+    Path(metadata_directory, info_folder()).mkdir(exist_ok=True)
+    for file in info_files():
+        Path(metadata_directory, file.name).write_bytes(file.data)
+    return info_folder()
+
+
 def build_wheel(wheel_directory: str, config_settings: object = None, metadata_directory: object = None) -> str:
     if os.name != "posix":
         sys.exit("Conclave does not build on Windows. Use WSL 2.")
     with tempfile.TemporaryDirectory() as prefix:
-        status = subprocess.call(["bash", "cmake/wheel/build", prefix], cwd=ROOT)
+        status = subprocess.call(["bash", "cmake/wheel/build", prefix], cwd=ROOT, env=build_environment())
         if status != 0:
             sys.exit(status)  # the script has said why
         paths = {path.relative_to(prefix).as_posix(): path for path in Path(prefix).rglob("*")}
