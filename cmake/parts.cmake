@@ -109,6 +109,9 @@ if(CONCLAVE_REAL_CODE)
     set_property(SOURCE analysis/program/foreign/etcd_raft_load.c APPEND PROPERTY
       COMPILE_DEFINITIONS CONCLAVE_ETCD_FROM_BIN="${etcd_from_bin}")
     install(FILES ${etcd_library} DESTINATION ${etcd_dir})
+    foreach(licence etcd go gogo-protobuf golang-protobuf) # Go links them into that library
+      install(FILES cmake/licences/${licence} DESTINATION ${CMAKE_INSTALL_DOCDIR}/licences)
+    endforeach()
   endif()
   list(APPEND part_options CONCLAVE_REAL_CODE)
   list(APPEND part_objects conclave_real_code)

@@ -5,15 +5,20 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 import { build } from "esbuild";
+import { notices } from "./notices.mjs";
 
 const here = dirname(fileURLToPath(import.meta.url));
 const scenarios = join(here, "../../scenarios");
 const folder = process.argv[2];
 if (folder === undefined) throw new Error("usage: node build.mjs FOLDER");
 
+const bundled = []; // the files whose code is in the page
+
 async function bundle(file, define) {
   const options = { entryPoints: [join(here, "page", file)], bundle: true, minify: true, write: false, format: "iife", target: "es2022", legalComments: "none", define };
-  const result = await build(options);
+  const result = await build({ ...options, metafile: true });
+  for (const output of Object.values(result.metafile.outputs))
+    for (const [path, input] of Object.entries(output.inputs)) if (input.bytesInOutput > 0) bundled.push(path);
   return result.outputFiles[0].text;
 }
 
@@ -43,6 +48,7 @@ const parts = {
   style: await colours() + await readFile(join(here, "page/page.css"), "utf8"),
   "script-hash": createHash("sha256").update(script).digest("base64"),
   script,
+  notices: await notices(folder, bundled),
   scenarios: pack(JSON.stringify(await shipped())),
   engine: pack(await readFile(join(folder, "engine.wasm"))),
 };

@@ -8,8 +8,8 @@
 source cmake/commands/library
 
 CONCLAVE_CACHE= # ccache changes the paths that the program contains
-work=build-package out=build/packages
-libraries='sqlite3:sqlite3:libsqlite3-dev libfyaml:fyaml:libfyaml-dev libpcre2-8:pcre2-8:libpcre2-dev zlib:z:zlib1g-dev'
+work=build-package out=build/packages fyaml=$PWD/build-playground/yaml
+libraries='sqlite3:sqlite3:libsqlite3-dev libpcre2-8:pcre2-8:libpcre2-dev zlib:z:zlib1g-dev'
 deb_packages=("dpkg-dev:the Debian package" "file:the Debian package")
 cross_packages=("gcc-aarch64-linux-gnu:the packages for Arm" "libc6-dev-arm64-cross:the packages for Arm"
     "qemu-user-static:the manual pages of the packages for Arm")
@@ -32,12 +32,16 @@ leave_out() { # kind
     kinds=${kinds/ $1 / }
 }
 
+# The playground's build uses the same folder.
+download_libfyaml() { quietly "Downloading the source of libfyaml" cmake/libfyaml/build "$fyaml"; }
+
 has_static_libraries() {
     local library module name package
     for library in $libraries; do
         IFS=: read -r module name package <<<"$library"
         [ -f "$(pkg-config --variable=libdir "$module")/lib$name.a" ] && [ -f "/usr/share/doc/$package/copyright" ] || return 1
     done
+    download_libfyaml
 }
 
 pack() { # build folder, generator
@@ -70,7 +74,7 @@ need "${build_packages[@]}" "python3:the wheel"
 if is_asked deb; then { is_debian && want "${deb_packages[@]}"; } || leave_out deb; fi
 if is_asked aarch64; then
     { is_debian && want "${cross_packages[@]}" && quietly "Downloading the libraries for Arm" \
-        download_for arm64 $work/arm64 libsqlite3-dev libfyaml-dev libpcre2-dev zlib1g-dev; } || leave_out aarch64
+        download_for arm64 $work/arm64 libsqlite3-dev libfyaml-dev libpcre2-dev zlib1g-dev && download_libfyaml; } || leave_out aarch64
 fi
 rm -f build-playground/playground.html # a page from other sources would play other runs
 if $playground && ! ./bootstrap playground; then
@@ -79,7 +83,8 @@ if $playground && ! ./bootstrap playground; then
 fi
 
 export SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct 2>/dev/null || date +%s)}
-options=(-DCONCLAVE_TESTS=OFF -DCONCLAVE_QUICK=OFF -DCMAKE_INSTALL_LIBDIR=lib -DCMAKE_INSTALL_RPATH_USE_LINK_PATH=ON)
+options=(-DCONCLAVE_TESTS=OFF -DCONCLAVE_QUICK=OFF -DCMAKE_INSTALL_LIBDIR=lib -DCMAKE_INSTALL_RPATH_USE_LINK_PATH=ON
+    "-DCONCLAVE_FYAML_DOWNLOAD=$fyaml")
 rm -rf $out
 mkdir -p $out
 if is_asked deb; then
@@ -90,7 +95,8 @@ if is_asked native; then # it shares nearly all objects with the Debian package
     portable=ON
     if ! has_static_libraries; then
         portable=OFF
-        say "Without Debian's static libraries, the wheel and the archive need the shared libraries of this machine."
+        say "Without Debian's static libraries and its source of libfyaml, the wheel and the archive need the shared" \
+            "libraries of this machine."
     fi
     build_for_speed $work/native "${options[@]}" -DCONCLAVE_PORTABLE=$portable
     pack $work/native TGZ
@@ -99,4 +105,5 @@ if is_asked aarch64; then
     build_for_arm
     pack $work/aarch64 TGZ
 fi
+python3 -B tests/package/licences.py $out/* >&2 || { rm -rf $out && die "these packages must not be passed on"; }
 say "packages: $(echo $out/*)"

@@ -10,6 +10,9 @@ deb=$(echo "$work"/packages/*.deb) archive=$(echo "$work"/packages/*.tar.gz)
 if is_large_sample && command -v lintian > /dev/null; then
     lintian --allow-root --fail-on error "$deb" > "$work/lintian" 2>&1 || fail "$(cat "$work/lintian")"
 fi
+if installed python3; then
+    python3 -B "$root/tests/package/licences.py" "$deb" "$archive" > "$work/log" 2>&1 || fail "$(cat "$work/log")"
+fi
 
 works() { # prefix
     local prefix=$1 file

@@ -3,6 +3,7 @@
 source "$(dirname "$0")/../library"
 source "$root/tests/checks/inputs"
 cp "$1"/*.whl "$1"/*.tar.gz "$work"
+python3 -B "$root/tests/package/licences.py" "$work"/*.whl "$work"/*.tar.gz || fail "the licences are not clean"
 # The present files become a repository of their own.
 mkdir "$work/clone" "$work/home"
 (cd "$root" && git archive "$(work_tree)") | tar -x -C "$work/clone"
@@ -55,9 +56,6 @@ installs "$wheel" venv/bin/pip install "$wheel"
 installed_at=$(echo "$PWD"/venv/lib/*/site-packages/conclave_sim)
 works "$installed_at" venv/bin/conclave
 runs_a_server venv/bin/conclave
-for licence in libsqlite3 libfyaml libpcre2-8 libz; do
-    [ -s "$installed_at/share/doc/conclave/licences/$licence" ] || fail "the wheel lacks the licence of $licence"
-done
 as_user venv/bin/pip uninstall --yes conclave-sim
 [[ ! -e $installed_at && ! -e venv/bin/conclave ]] || fail "pip leaves files behind"
 

@@ -438,6 +438,7 @@ class Page {
     get("link", HTMLButtonElement).hidden = !location.protocol.startsWith("http");
     this.on("picture", () => void this.savePicture(false));
     this.on("vector", () => void this.savePicture(true));
+    this.on("show-licences", () => get("licences", HTMLDialogElement).showModal());
     this.on("save", () => save(`${this.data.name.replace(/.*\/|\.yaml$/g, "")}.yaml`, "application/yaml", this.editor.text));
     this.on("dice", () => {
       this.seed.value = String(1 + Math.floor(Math.random() * 99999));
