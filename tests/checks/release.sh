@@ -1,74 +1,64 @@
 #!/usr/bin/env bash
-# release [--full] [--restart] [--reading FILE] [--list | PART…]: run all kinds of checks before a release, or some of them
-# The slowest checks take a sample, and say which. With --full they check everything, which takes many hours.
-# The release skips a part that has passed with the same inputs (tests/checks/inputs). --restart runs it again.
-# --reading keeps only the parts that a change of FILE repeats.
+# release [--all | --full] [--restart] [--reading FILE] [--list | PART…]: run the checks of a release, or some of them
+# It takes at most an hour on two cores. --all adds the slow parts that are due: those whose files changed since the last release.
+# --full runs every part, due or not, and everything instead of a sample. That takes many hours. A named part always counts.
+# The release skips a part that has passed since its files last changed. --restart runs it again.
+# --reading keeps only the parts that a change of FILE repeats, also the slow ones.
 source tests/checks/library
 source tests/checks/inputs
 source tests/checks/parts
 
-sample=' --sample' no_large=' -E _large$' gcc_labels=ci kind=sample restart=false reading='' words=()
+slow_parts=none sample=' --sample' no_large=' -E _large$' kind=sample restart=false reading='' words=()
 while [ $# -gt 0 ]; do
     case $1 in
-        --full) sample='' no_large='' gcc_labels='ci|release' kind=full ;;
+        --all) [ $slow_parts = all ] || slow_parts=due ;;
+        --full) slow_parts=all sample='' no_large='' kind=full ;;
         --restart) restart=true ;;
-        --reading) reading=${2:?needs a file} && shift ;;
-        *) words+=("$1") ;;
+        --reading) reading=${2:?needs a file} slow_parts=all && shift ;;
+        --list) words+=("$1") ;;
+        *) words+=("$1") slow_parts=all ;;
     esac
     shift
 done
 
-part() { # name, its inputs beside the common ones, command
-    [ -z "$reading" ] || [ -n "$(select_inputs "$2" <<<"${reading#./}")" ] || return 0
-    parts+=("$1: $3")
-    inputs[$1]=$2
-}
-manual=analysis/manual
-# No test with the label `release` reads another page.
-release_tests="operate logs tests results $manual/database.md"
-gallery_pages="$manual/compare.md results/README.md results/claims.md results/equal-timeouts.md"
+last_release=$(cat "$(printf '%s\n' tests/released/*/commit | sort -V | tail -1)")
+if [ $slow_parts = due ] && ! git cat-file -e "$last_release^{commit}" 2>/dev/null; then
+    echo "This folder lacks the commit of the last release, so all slow parts are due." >&2
+    slow_parts=all
+fi
+[ $slow_parts != due ] || present=$(work_tree)
 
-# Split a part whose sample takes more than 20 minutes on two cores.
-part ci                 all                        '.ci/run'
-part debian-12          all                        './bootstrap debian 12'
-part debian-13          all                        './bootstrap debian 13'
-part wheels             'operate logs'             './bootstrap wheels'
-part cmake              'operate logs tests cmake/README.md algorithms/README.md' './bootstrap cmake'
-part macos              'operate logs tests'       './bootstrap macos'
-part jobs               "$manual/ci-jobs.md"       './bootstrap jobs'
-part gnuplot            'operate tests results'    './bootstrap gnuplot'
-part tests              "$release_tests"           './bootstrap build && ./bootstrap test -L release -E released'
-part released           "$release_tests"           './bootstrap build && ./bootstrap test -L release -R released'
-part growth             'operate logs tests'       './bootstrap growth --all'
-part gallery            "operate tests results $gallery_pages" './bootstrap gallery'
-part papers             results                    './bootstrap papers --check'
-part swarm              ''                         './bootstrap swarm 20000'
-part agreement          operate                    './bootstrap agreement'
-part textbook           ''                         './bootstrap textbook'
-part changes            ''                         './bootstrap changes'
-part planted-1          operate                    './bootstrap planted 1..120'
-part planted-2          operate                    './bootstrap planted 121..240'
-part go                 results                    './bootstrap go --all'
-part rust               ''                         './bootstrap rust'
-part drills             'operate results'          './bootstrap drills'
-part etcd               'operate logs results results/real/writes.md' './bootstrap servers etcd'
-part servers            'results results/real/writes.md' './bootstrap servers others'
-part native             "operate logs results results/real/writes.md $manual/program-clients.md" './bootstrap servers native'
-part shipped            results                    "./bootstrap servers shipped$sample"
-part go-tutorials       "$manual/program-go.md"    './bootstrap servers tutorials'
-part allocations        'operate logs tests'       "./bootstrap allocations$sample"
-part sanitizers         all                        './bootstrap sanitizers -L ci'
-part advice-sanitizers  "$release_tests"           "./bootstrap sanitizers -L release$no_large"
-part gcc-sanitizers     all                        "./bootstrap sanitizers gcc && ./bootstrap sanitizers gcc -L '$gcc_labels'"
-part warnings           'operate logs'             './bootstrap warnings'
-part clang              all                        "./bootstrap clang$sample"
-part lint               'operate logs tests results' "./bootstrap lint --medium && ./bootstrap lint --deep$sample"
-part fuzz               'operate logs'             "./bootstrap fuzz$sample"
-part determinism        'operate logs'             "./bootstrap determinism$sample"
-part valgrind           'operate logs tests'       "./bootstrap valgrind$sample"
-part mutants            ''                         "./bootstrap mutants$sample"
-part coverage           ''                         './bootstrap coverage'
-part threads            ''                         './bootstrap threads'
+# Prints the files and folders that a part is about. These include the scripts of the checks that its command calls.
+about() { # command, files and folders
+    echo "$2" "$(grep -oP '\./bootstrap \K[a-z]+' <<<"$1" | sed 's|.*|tests/checks/&.sh|' | xargs)"
+}
+
+part() { # name, command, the files and folders that it is about
+    local files
+    files=$(about "$2" "$3")
+    [ -z "$reading" ] || [ -n "$(select_inputs "$files" <<<"${reading#./}")" ] || return 0
+    parts+=("$1: $2")
+    inputs[$1]=$files
+}
+
+slow_part() { # as for `part`
+    local files
+    files=$(about "$2" "$3")
+    case $slow_parts in
+        none) return 0 ;;
+        due) [ "$(list_inputs "$last_release" "$files")" != "$(list_inputs "$present" "$files")" ] || return 0 ;;
+    esac
+    part "$@"
+}
+
+# Prints a pattern for the names of the tests in a folder of tests/.
+tests_in() { # folder, more names
+    local names
+    names=$(basename -s .sh "tests/$1"/*.sh | paste -sd '|')
+    echo "^($1_)?($names|unit${2:+|$2})(_large)?\$"
+}
+
+source tests/checks/release_parts
 choose_parts "${words[@]}"
 
 remember_parts build-release/$kind

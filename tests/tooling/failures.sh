@@ -14,13 +14,26 @@ expect() { # status, words, command…
 cat >run <<END
 set -euo pipefail
 source '$tests/checks/parts'
-parts=("first: false" "second: true" "third: exit 3" "beside: nice false")
+parts=("first: false" "second: true" "third: exit 3" "beside: false")
+beside=(beside)
 choose_parts "\$@"
 run_parts
 END
 expect 1 "failed: first third beside" bash run
 expect 1 "failed: beside" bash run beside
 expect 0 "failed: none" bash run second
+
+# The second sequence starts after the parts before it, runs beside the next ones, and ends before a part that runs alone.
+mkfifo meeting
+cat >sequences <<END
+set -euo pipefail
+source '$tests/checks/parts'
+parts=("first: touch first" "left: test -e first && timeout 20 cat meeting && sleep 0.2 && touch left"
+    "right: timeout 20 tee meeting </dev/null" "last: test -e left")
+beside=(left) alone=(last)
+run_parts
+END
+expect 0 "failed: none" bash sequences
 
 # A script that `set -e` ends names the command. A failure that it expects stays quiet.
 printf '%s\n' 'set -e' 'false || bash -ec false || echo "$(false; echo goes on)"' 'check() { test 1 = 2; }' check >quiet

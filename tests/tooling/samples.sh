@@ -4,17 +4,21 @@ source "$(dirname "$0")/../library"
 cd "$root"
 source tests/checks/sample
 
-# --full changes the commands of the parts, but not the parts.
-./bootstrap release --list >"$work/sampled"
+./bootstrap release --list --reading sim/engine/world.c >"$work/sampled"
 ./bootstrap release --full --list >"$work/full"
 ./bootstrap release --list --full | cmp - "$work/full"
-diff <(cut -d: -f1 "$work/sampled") <(cut -d: -f1 "$work/full")
-grep -qx 'valgrind: ./bootstrap valgrind --sample' "$work/sampled" || fail "the release takes no sample for valgrind"
+grep -qx 'mutants: ./bootstrap mutants --sample' "$work/sampled" || fail "the release takes no sample of the mutants"
 ! grep -e --sample "$work/full" || fail "--full takes a sample"
-grep -q '^gcc-sanitizers: .*ci|release' "$work/full" || fail "--full leaves out slow tests"
+grep -q '^slow-sanitizers: .* -L release$' "$work/full" || fail "--full leaves out slow tests"
 for check in $(grep -oP 'bootstrap \K\w+(?=.* --sample)' "$work/sampled"); do
     [[ $(./bootstrap "$check" --help) == *--sample* ]] || fail "\`./bootstrap $check' has no option --sample"
 done
+
+# A misspelt name would leave a part without its files.
+part() { for name in $3; do [ -e "${name#!}" ] || fail "the part $1 is about $name, which does not exist" /dev/null; done; }
+slow_part() { part "$@"; }
+tests_in() { :; }
+sample='' no_large='' source tests/checks/release_parts
 
 # A sample has the same share of each large group, and one item of each small group. Other versions take other items.
 { printf 'large l%s\n' {1..30} && printf 'small s%s\n' 1 2 && echo lone one; } >"$work/items"
