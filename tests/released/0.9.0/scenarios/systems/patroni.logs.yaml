@@ -1,0 +1,64 @@
+# `conclave describe log_patterns` explains this format.
+logs:
+  - {timeout: ttl, lease_timeout: loop_wait + retry_timeout}
+  - {timeout_min: ttl - 1s, timeout_max: ttl + loop_wait, interval: loop_wait, quiet_timeout: true, writes_alone: true}
+  - {bring: "Patroni's own log of each member, at log level INFO: `journalctl -u patroni`", patience: 60s, quiet_stop: true}
+  - quiet_start: true
+  - ignore: '\bSTATEMENT:  '
+  - {setting: 'because failsafe mode is enabled', name: failsafe_mode, value: true}
+  - {setting: 'Got response from \S+ http\S+: Accepted', name: failsafe_mode, value: true}
+  - {setting: 'Request failed to \S+: POST .*/failsafe\b', name: failsafe_mode, value: true}
+  - {setting: 'Enabled synchronous replication', name: synchronous_mode, value: true}
+  - {setting: 'Assigning synchronous standby status to', name: synchronous_mode, value: true}
+  - {setting: 'Disabled synchronous replication', name: synchronous_mode, value: false}
+  - starts: 'trying to bootstrap a new cluster'
+  - leads: 'promoted self to (?:a standby )?leader by acquiring session lock'
+  - leads: 'acquired session lock as a leader'
+  - leads: 'initialized a new cluster'
+  - serves: 'no action\. +I am (?:\({my_name}\),? )?the (?:standby )?leader with the lock'
+  - leads: 'leader because I had the session lock'
+  - serves: 'continue to run as a leader because failsafe mode is enabled'
+  - follows: 'I am \({my_name}\),? a secondary,? and following a (?:standby )?leader \({peer_name}\)'
+  - follows: 'I am a secondary \({my_name}\) and following a (?:standby )?leader \({peer_name}\)'
+  - follows: 'Lock owner: (?!None;){peer_name}; I am {my_name}'
+  - names: 'Lock owner: None; I am {my_name}'
+  - member: 'Got response from {peer_name} http'
+  - hands_over: '(?:switchover|failover): demoting myself'
+  - hands_over: 'Demoting self \(graceful\)'
+  - transfer: 'Cleaning up failover key after acquiring leader lock'
+  - lost_lease: 'demot(?:ed|ing) self because (?:DCS is not accessible|failed to update leader lock|I do not have the lock)'
+  - lost_lease: 'Demoting self \(offline\)'
+  - {lost_lease: '(?<!because )failed to update leader lock', then: 'demot'}
+  - resigns: 'Demoting self \(immediate'
+  - unhealthy: 'removed leader (?:lock because postgres|key after trying)'
+  - unhealthy: 'released leader key voluntarily'
+  - unhealthy: 'Demoting self because (?:crash recovery|\w+ startup|watchdog)'
+  - stops: 'received fast shutdown request'
+  - crashed: 'doing crash recovery in a single user mode'
+  - store_error: 'Error communicating with DCS'
+  - store_error: 'after connection broken by .*port=(?:2379|4001|8500)\b'
+  - store_error: '(?<!because )failed to update leader lock'
+  - refused: 'Request failed to {peer_name}: .*Connection refused'
+  - no_answer: 'Request failed to {peer_name}: .*timed out'
+  - late: 'Loop time exceeded, rescheduling'
+  - vacant: 'following a different leader because i am not (?:the healthiest node|allowed to promote)'
+  - {blocked: 'My wal position exceeds maximum replication lag', reason: lag, hint: "The limit is maximum_lag_on_failover."}
+  - {blocked: 'My timeline \d+ is behind last known cluster timeline', reason: lag, hint: "With check_timeline, a replica on an old timeline cannot be promoted."}
+  - {blocked: 'following a different leader because i am not allowed to promote', reason: ineligible, hint: "It has the tag nofailover."}
+  - {blocked: 'Watchdog device is not usable', reason: ineligible, hint: "Its watchdog is required, but not usable."}
+  - {blocked: 'updated leader lock during demot', reason: demotion, hint: "Meanwhile, no other member can take over. If this persists, find out what blocks PostgreSQL's shutdown."}
+  - vacant: 'not promoting because failed to update leader lock'
+  - vacant: 'not healthy enough for leader race'
+  - {blocked: 'not healthy enough for leader race', reason: ineligible}
+  - lacks: 'following new leader after trying and failing to obtain lock'
+  - sign: '\bpatroni[./]|Patroni |Lock owner: '
+  - about_members: 'Request (?:failed )?to (?:server|{peer}:)|\betcd|\bDCS\b|\bconsul|\bkazoo|could not connect to the primary server|pg_basebackup|pg_rewind'
+  - about_clients: '(?:FATAL|ERROR|DETAIL):  (?!could not connect to the primary|could not (?:write|extend|fsync))'
+  - {error: 'system ID mismatch', kind: identity, says: had a PostgreSQL system ID that differs from the one in the DCS,
+     hint: "Check the scope, and whether the data directory or the key `initialize` in the DCS is left over from an earlier cluster."}
+  - {error: 'there is already a node named', kind: identity, says: found a running member with the same name,
+     hint: "Give each member its own `name`."}
+  - {error: 'Connected to Etcd node with term \d+\. Old known term', kind: identity, says: rejected etcd as a stale copy of an earlier cluster,
+     hint: "If etcd was rebuilt, give it a new initial-cluster-token, or restart Patroni."}
+  - {error: 'no pg_hba\.conf entry for replication', kind: auth, says: found no pg_hba.conf entry for replication}
+  - {error: 'to the primary server: .*password authentication failed', kind: auth, says: used a wrong password for replication}
