@@ -46,3 +46,11 @@ printf '%s\n' 'system: x-store' 'algorithm: raft' 'settings: {beat: {unit: ms, d
 printf '%s\n' 'duration: 5s' 'cluster: {nodes: 3}' 'system: ./x-store.yaml' 'x-store: {beat: 37}' >own.yaml
 ends_with 0 check own.yaml
 says 'beat 37 ms'
+
+# The files of systems and of servers can have such keys, too.
+printf '%s\n' 'x-beat: &beat {unit: ms, default: 50}' 'system: x-store' 'algorithm: raft' 'settings: {beat: *beat}' \
+    'options: {heartbeat_interval: "{beat}"}' >x-store.yaml
+ends_with 0 check own.yaml
+printf '%s\n' 'x-line: &line I lead' 'name: quitter' 'command: [sleep, "1"]' 'logs: [leads: *line]' >quitter.yaml
+ends_with 0,2 describe quitter --program quitter.yaml
+omits 'x-line'

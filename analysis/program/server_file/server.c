@@ -13,6 +13,7 @@
 #include "analysis/program/server_file/placeholders.h"
 #include "analysis/program/server_file/source.h"
 #include "scenarios/language/text/units.h"
+#include "scenarios/language/text/yaml_aliases.h"
 
 #define USER_NAME_MAX 32u
 #define MARK " conclave-server-1 " /* gobuild puts it into each server */
@@ -459,6 +460,8 @@ static bool read_tree(struct server *s, struct reader *r, struct hello *hello)
                  "this seems to be a Compose file, which Conclave cannot run");
         return false;
     }
+    if (root != NULL && root->kind == YAML_MAP)
+        root = yaml_without_anchor_keys(r->arena, root, NULL, NULL);
     if (root == NULL
         || !has_only_keys(r, root,
                           (const char *const *[]){declarations, part_keys, file_keys, NULL}))

@@ -8,6 +8,7 @@
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/wording.h"
 #include "scenarios/language/text/words.h"
+#include "scenarios/language/text/yaml_aliases.h"
 
 static const char *shipped_text(const char *name, size_t length)
 {
@@ -169,6 +170,8 @@ static const struct yaml *read_file(struct reader *r, const char *name, const ch
         return NULL;
     }
     const struct yaml *file = yaml_read(r->arena, source, 0, r->diagnostics);
+    if (file != NULL && file->kind == YAML_MAP)
+        file = yaml_without_anchor_keys(r->arena, file, NULL, NULL);
     return file != NULL && system_has_shape(r, file) ? file : NULL;
 }
 
