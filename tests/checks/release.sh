@@ -8,11 +8,11 @@ source tests/checks/library
 source tests/checks/inputs
 source tests/checks/parts
 
-slow_parts=none sample=' --sample' no_large=' -E _large$' kind=sample restart=false reading='' words=()
+slow_parts=none sample=' --sample' no_large=' -E _large$' in_debian='' kind=sample restart=false reading='' words=()
 while [ $# -gt 0 ]; do
     case $1 in
         --all) [ $slow_parts = all ] || slow_parts=due ;;
-        --full) slow_parts=all sample='' no_large='' kind=full ;;
+        --full) slow_parts=all sample='' no_large='' in_debian=' --full' kind=full ;;
         --restart) restart=true ;;
         --reading) reading=${2:?needs a file} slow_parts=all && shift ;;
         --list) words+=("$1") ;;

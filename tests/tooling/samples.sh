@@ -18,7 +18,7 @@ done
 part() { for name in $3; do [ -e "${name#!}" ] || fail "the part $1 is about $name, which does not exist" /dev/null; done; }
 slow_part() { part "$@"; }
 tests_in() { :; }
-sample='' no_large='' source tests/checks/release_parts
+sample='' no_large='' in_debian='' source tests/checks/release_parts
 
 # A sample has the same share of each large group, and one item of each small group. Other versions take other items.
 { printf 'large l%s\n' {1..30} && printf 'small s%s\n' 1 2 && echo lone one; } >"$work/items"
