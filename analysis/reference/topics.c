@@ -10,6 +10,7 @@
 #include "analysis/reference/json_keys.h"
 #include "analysis/reference/topics_files.h"
 #include "analysis/runner/version_changes.h"
+#include "scenarios/language/systems/system.h"
 #include "scenarios/language/text/limits.h"
 #include "sim/metrics.h"
 #include "sim/result.h"
@@ -85,17 +86,32 @@ static void print_changes_of(const char *version)
     }
 }
 
+/* Returns `version` if it lies between `newest` and `limit`, which can be NULL; else `newest`. */
+static const char *newest_before(const char *limit, const char *newest, const char *version)
+{
+    const bool is_newer = newest == NULL || system_compare_versions(version, newest) > 0;
+    const bool is_before_limit = limit == NULL || system_compare_versions(version, limit) < 0;
+    return is_newer && is_before_limit ? version : newest;
+}
+
+/* Returns the newest version before `limit` that has a change in either list, or NULL. */
+static const char *changed_version_before(const char *limit)
+{
+    const char *newest = NULL;
+    for (const struct version_change *c = version_changes; c->version != NULL; c++)
+        newest = newest_before(limit, newest, c->version);
+    for (const struct advice_change *a = advice_changes; a->version != NULL; a++)
+        newest = newest_before(limit, newest, a->version);
+    return newest;
+}
+
 /* The newest version comes first. */
 static void print_changes(void)
 {
-    size_t count = 0;
-    while (version_changes[count].version != NULL)
-        count++;
-    for (size_t i = count; i-- > 0;)
-        if (i == 0 || strcmp(version_changes[i - 1].version, version_changes[i].version) != 0) {
-            text_line("");
-            print_changes_of(version_changes[i].version);
-        }
+    for (const char *v = changed_version_before(NULL); v != NULL; v = changed_version_before(v)) {
+        text_line("");
+        print_changes_of(v);
+    }
 }
 
 static void print_limits(void)
@@ -147,8 +163,10 @@ static const struct topic topics[] = {
      "A mean or a percentile of a time is that of all samples of all runs. Any other mean is "
      "that of the runs. The sample size is the number of runs. Each interval allows for one more "
      "bad run: twice as bad as the worst one, or with only slow samples. So a p90 needs 36 runs "
-     "for an upper end, a p95 72, and a p99 366, or 100 with at least four samples each. No "
-     "interval covers a much worse kind of run that no seed has produced.\n\n"
+     "for an upper end, a p95 72, and a p99 366, or 100 with at least four samples each. "
+     "Unless every run has an event, such as an outage, the upper end also allows for one that "
+     "fills a run. Otherwise no interval covers a much worse kind of run that no seed has "
+     "produced.\n\n"
      "An outage or an election that is still in progress when its run ends is open, and its "
      "length is cut off (censored). It counts with its length so far, and a value that it could "
      "increase reads `≥ 40 s`. A failover is also censored if the lost leader returns first, "
@@ -156,7 +174,8 @@ static const struct topic topics[] = {
      "weight among the longer ones (Kaplan-Meier). If too many have no longer one, there is no "
      "upper end.\n\n"
      "`--runs auto` runs 256 seeds, and doubles them until all is decided, up to 65 536 seeds "
-     "or 200 million events; for a program, 2 million. Its intervals are wider, because it "
+     "or 200 million events for each file; for a program, 2 million. Its intervals are wider, "
+     "because it "
      "looks at the runs several times. A variant that has failed or lost gets no more seeds. "
      "With --strict, it accepts a fault without a target in 5 % of the runs, and an outage at "
      "the end that is shorter than a finished one.\n\n"

@@ -101,5 +101,38 @@ const struct advice_change advice_changes[] = {
      "a percentile of write_outage is that of all write outages. A failover that is open at the "
      "end of a run counts as in the metric. JSON and CSV take no values from runs that ended "
      "early"},
+    {"0.9.0", "run, sweep, compare",
+     "confidence intervals allow for rare failures that no seed produced, so an objective can "
+     "need more runs. It is not tested if the end of a fault or of a run cut a failover off, or "
+     "if it holds only thanks to `settle`. Shards skip objectives; run `compare --strict` after "
+     "`merge`"},
+    {"0.9.0", "compare --against",
+     "it needs at least five runs, and also fails if an objective newly fails"},
+    {"0.9.0", "sweep, compare, report",
+     "a variant with split brain is never the best if another has none. The mean of a time is "
+     "that of all samples"},
+    {"0.9.0", "run, sweep",
+     "--strict also fails if no write coincided with a fault, and for a limit on write_outage "
+     "below workload.interval"},
+    {"0.9.0", "run, sweep, fuzz",
+     "the split brain of a server is measured only if its file has a pattern for stepping down. "
+     "Without one, `split_brain == 0` is skipped; it used to fail. A step-down that the log omits "
+     "is no bug, but fails --strict"},
+    {"0.9.0", "fuzz", "the test `crash leader` fails if the failover awaits a TCP timeout"},
+    {"0.9.0", "why, tune, review",
+     "they begin with failed expectations and objectives. `tune` fails if no settings meet an "
+     "objective"},
+    {"0.10.0", "compare, report",
+     "an objective on failover_time is not tested by runs before 0.9.0 if the end of a fault or "
+     "of a run can have cut a failover off"},
+    {"0.10.0", "compare --against",
+     "a metric is worse if each of at least five runs is. Objectives get seeds until they are "
+     "decided, also after a regression"},
+    {"0.10.0", "run, sweep, compare, report, plot",
+     "unless every run has an event, the upper end of its mean is at least that of runs without "
+     "any"},
+    {"0.10.0", "import, review",
+     "backups in a folder, such as dated copies, no longer count as members. ZooKeeper's "
+     "cnxTimeout is a setting"},
     {NULL, NULL, NULL},
 };

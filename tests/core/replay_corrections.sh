@@ -25,3 +25,13 @@ says 'rows of the database were changed'
 
 ends_with 0 describe changes
 for metric in election_rounds lost_time missed_faults reelection_time.p99; do matches "$metric.* .0\.8\.0.$"; done
+
+# The newest version comes first, also if it has only corrected verdicts, and 0.10.0 is later than 0.9.0.
+grep -oP '^  \S.* \(\K[0-9.]+(?=\)$)' "$work/out" | uniq >versions
+sed -n 's/^## \([0-9.]*\)$/\1/p' "$root/analysis/manual/changes.md" | sort -Vr | cmp - versions || fail "the versions are: $(xargs <versions)"
+
+# Every release that changed a verdict says so. All since 0.3.0 did.
+ends_with 0 describe changes --json
+for version in $(grep -vx '0\.2\.0' versions); do
+    holds "EXISTS (SELECT 1 FROM json_tree(j) WHERE type = 'object' AND value ->> 'version' = '$version' AND value ->> 'commands' NOTNULL)"
+done

@@ -14,11 +14,12 @@ consul() { log "$1" '[WARN]  agent.server.raft:' "${@:2}"; }
 blames() {
     ends_with 0 logs --json --year 2026 "${@:2}"
     is 'leaders[#-1].cause' higher_term
-    holds "j ->> 'answer' LIKE '%$1 campaigned%pre-vote%'"
+    is 'leaders[#-1].stale_candidate' "$1"
+    holds "j ->> 'answer' LIKE '%$1%pre-vote%'"
 }
 blames_nobody() {
     ends_with 0 logs --json --year 2026 "$@"
-    omits 'campaigned with'
+    holds "NOT EXISTS (SELECT 1 FROM json_tree(j) WHERE key = 'stale_candidate' AND value IS NOT NULL)"
 }
 
 # ---- etcd: the log of a follower --------------------------------------------------------------------

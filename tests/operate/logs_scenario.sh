@@ -69,3 +69,8 @@ inside refused.html matches '<h1>[^<]*1[23] min without a master'
 inside refused.html matches '<rect class="outage" [^>]*width="5..\..'
 inside refused.html matches '<rect class="needless"'
 inside refused.html omits 'Fix:'
+
+# ---- Versions compare as numbers: etcd 3.10 is later than 3.4 ----------------------------------------
+gzip -dc "$logs/etcd-3.4.log.gz" | sed 's/Version: 3\.4\./Version: 3.10./' >later.log
+ends_with 0 logs --year 2026 -o s.yaml later.log
+inside s.yaml matches '^system: etcd$'

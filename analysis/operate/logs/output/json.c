@@ -19,6 +19,8 @@ static void write_cause(struct json *j, const struct log_timeline *t, const stru
     json_text(j, "cause", log_causes[c->cause]);
     json_bool(j, "inferred", c->inferred);
     json_text(j, "rule", log_rule_names[c->rule]);
+    const name_id stale = change_stale_candidate(c);
+    json_text(j, "stale_candidate", stale != 0 ? t->members[stale].name : NULL);
     json_begin(j, "possible_faults", '[');
     for (unsigned f = 0; f < POSSIBLE_FAULT_COUNT; f++)
         if ((c->possible >> f & 1) != 0)

@@ -43,7 +43,7 @@ static const char *system_text(const struct writer *w)
     if (w->request->system != NULL && strcmp(w->request->system, system->name) != 0)
         return w->request->system;
     for (uint32_t i = 0; version != NULL && versions != NULL && i < versions->count; i++)
-        if (strcmp(version, versions->entries[i].value->text) <= 0)
+        if (system_compare_versions(version, versions->entries[i].value->text) <= 0)
             return arena_format(w->arena, "%s %s", system->name, versions->entries[i].value->text);
     return system->name;
 }
