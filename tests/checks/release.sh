@@ -14,12 +14,13 @@ while [ $# -gt 0 ]; do
         --all) [ $slow_parts = all ] || slow_parts=due ;;
         --full) slow_parts=all sample='' no_large='' in_debian=' --full' kind=full ;;
         --restart) restart=true ;;
-        --reading) reading=${2:?needs a file} slow_parts=all && shift ;;
+        --reading) reading=$(realpath -ms --relative-to=. -- "${2:?needs a file}") slow_parts=all && shift ;;
         --list) words+=("$1") ;;
         *) words+=("$1") slow_parts=all ;;
     esac
     shift
 done
+[[ $reading != ..* ]] || { echo "--reading needs a file of this project" >&2 && exit 2; }
 
 last_release=$(cat "$(printf '%s\n' tests/released/*/commit | sort -V | tail -1)")
 if [ $slow_parts = due ] && ! git cat-file -e "$last_release^{commit}" 2>/dev/null; then
@@ -36,7 +37,7 @@ about() { # command, files and folders
 part() { # name, command, the files and folders that it is about
     local files
     files=$(about "$2" "$3")
-    [ -z "$reading" ] || [ -n "$(select_inputs "$files" <<<"${reading#./}")" ] || return 0
+    [ -z "$reading" ] || [ -n "$(select_inputs "$files" <<<"$reading")" ] || return 0
     parts+=("$1: $2")
     inputs[$1]=$files
 }

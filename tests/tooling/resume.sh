@@ -87,6 +87,7 @@ runs '' 0
 # --reading names these parts in advance.
 lists 'ci swarm gallery papers' --reading sim/world.c
 lists 'ci native' --reading analysis/operate/logs/read.c
+lists 'ci native' --reading "$PWD/analysis/operate/logs/read.c"
 lists ci --reading analysis/operate/tune/command.c
 lists ci --reading 'a file that no part names'
 
