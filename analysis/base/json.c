@@ -101,12 +101,13 @@ void json_raw(struct json *j, const char *key, const char *json)
     fputs(json, j->out);
 }
 
-void json_diagnostics(struct json *j, const char *key, const struct diagnostics *mistakes)
+void json_add_diagnostics(struct json *j, const char *severity, const struct diagnostics *list)
 {
-    json_begin(j, key, '[');
-    for (unsigned i = 0; i < mistakes->count; i++) {
-        const struct diagnostic *d = &mistakes->items[i];
+    for (unsigned i = 0; i < list->count; i++) {
+        const struct diagnostic *d = &list->items[i];
         json_begin(j, NULL, '{');
+        if (severity != NULL)
+            json_text(j, "severity", severity);
         json_text(j, "file", d->file);
         json_unsigned(j, "line", d->line);
         json_unsigned(j, "column", d->column);
@@ -115,6 +116,12 @@ void json_diagnostics(struct json *j, const char *key, const struct diagnostics 
         json_text(j, "text", d->line_text);
         json_end(j, '}');
     }
+}
+
+void json_diagnostics(struct json *j, const char *key, const struct diagnostics *mistakes)
+{
+    json_begin(j, key, '[');
+    json_add_diagnostics(j, NULL, mistakes);
     json_end(j, ']');
 }
 

@@ -29,6 +29,8 @@ void json_raw(struct json *j, const char *key, const char *json);
 struct diagnostics; /* scenarios/language/diagnostic.h */
 /* Writes the list of a scenario's mistakes. */
 void json_diagnostics(struct json *j, const char *key, const struct diagnostics *mistakes);
+/* Adds each diagnostic to an open list. `severity` can be NULL. */
+void json_add_diagnostics(struct json *j, const char *severity, const struct diagnostics *list);
 
 /* Writes a JSON string with its quotes. Each byte that is not valid UTF-8 becomes U+FFFD. */
 void json_quote(FILE *out, const char *text);

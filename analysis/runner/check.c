@@ -104,27 +104,12 @@ enum exit_status check_loaded(const struct check_request *request, const struct 
     return status;
 }
 
-static void put_each(struct json *j, const char *severity, const struct diagnostics *list)
-{
-    for (const struct diagnostic *d = list->items; d < list->items + list->count; d++) {
-        json_begin(j, NULL, '{');
-        json_text(j, "severity", severity);
-        json_text(j, "file", d->file);
-        json_unsigned(j, "line", d->line);
-        json_unsigned(j, "column", d->column);
-        json_text(j, "message", d->message);
-        json_text(j, "suggestion", d->suggestion);
-        json_text(j, "text", d->line_text);
-        json_end(j, '}');
-    }
-}
-
 void check_diagnostics_put(struct json *j, const struct check_diagnostics *all)
 {
     json_begin(j, "diagnostics", '[');
-    put_each(j, "error", &all->errors);
-    put_each(j, "warning", &all->advice.warnings);
-    put_each(j, "note", &all->advice.notes);
+    json_add_diagnostics(j, "error", &all->errors);
+    json_add_diagnostics(j, "warning", &all->advice.warnings);
+    json_add_diagnostics(j, "note", &all->advice.notes);
     json_end(j, ']');
     json_unsigned(j, "omitted",
                   all->errors.omitted + all->advice.warnings.omitted + all->advice.notes.omitted);

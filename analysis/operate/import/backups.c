@@ -11,10 +11,10 @@
 #define DIGITS "0123456789"
 
 /* A folder with such a name has no current files. */
-static const char retired_words[] = "old older bak bk bkp backups orig disabled inactive unused "
+static const char retired_words[] = "old older bak bkp backups orig disabled inactive unused "
                                     "obsolete deprecated prev previous attic";
 /* These can also name a member or a live folder, so they count only beside the original. */
-static const char copy_words[] = "backup archive archived copy original save saved off tmp";
+static const char copy_words[] = "backup bk archive archived copy original save saved off tmp";
 
 struct name {
     const char *plain; /* the words of the path that mark no copy, each followed by a slash */
