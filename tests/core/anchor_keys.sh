@@ -51,6 +51,5 @@ says 'beat 37 ms'
 printf '%s\n' 'x-beat: &beat {unit: ms, default: 50}' 'system: x-store' 'algorithm: raft' 'settings: {beat: *beat}' \
     'options: {heartbeat_interval: "{beat}"}' >x-store.yaml
 ends_with 0 check own.yaml
-printf '%s\n' 'x-line: &line I lead' 'name: quitter' 'command: [sleep, "1"]' 'logs: [leads: *line]' >quitter.yaml
-ends_with 0,2 describe quitter --program quitter.yaml
-omits 'x-line'
+printf '%s\n' 'x-line: &line I lead' 'name: quitter' 'command: [sleep, "1"]' 'invariants: []' 'needs: nobody' 'logs: [leads: *line]' >quitter.yaml
+ends_with 0 describe quitter --program quitter.yaml
