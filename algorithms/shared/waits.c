@@ -218,6 +218,15 @@ const struct wait_rule *waits_of(const struct algorithm *algorithm)
     return NULL;
 }
 
+const struct giving_up *giving_up_of(const struct algorithm *algorithm)
+{
+    static const struct giving_up of_lease
+        = {.timer = "renew deadline",
+           .lingers = "while it tried to release the lease (`release_on_cancel`)",
+           .exits = "after losing the lease (`on_loss: exit`)"};
+    return waits_of(algorithm) == lease ? &of_lease : NULL;
+}
+
 bool waits_restart_with(const struct algorithm *algorithm, uint32_t kind)
 {
     const struct message_kind *message = &algorithm->messages[kind];

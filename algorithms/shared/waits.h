@@ -23,7 +23,9 @@ enum wait_fact {
     WAIT_AFTER_BLOCKAGE = 1u << 7,  /* nobody could win at first, while timeouts may have run out */
     /* Writes stalled under a usable leader. Only rules with this fact hold then. */
     WAIT_STALLS_WRITES = 1u << 8,
-    WAIT_ALONE_SENDS = 1u << 9 /* meanwhile, only this timer made the node send to its peer */
+    WAIT_ALONE_SENDS = 1u << 9, /* meanwhile, only this timer made the node send to its peer */
+    /* The store, when the timer fires: */
+    WAIT_STORE_LACKS_LEADER = 1u << 10
 };
 
 struct wait_rule {
@@ -41,6 +43,20 @@ struct wait_rule {
 
 /* The rules of an algorithm; NULL for others' code. */
 const struct wait_rule *waits_of(const struct algorithm *algorithm);
+
+/* Names a member's wait with WAIT_STORE_LACKS_LEADER for which no rule holds. */
+#define WAIT_FOR_STORE_LEADER                                                                      \
+    "the store had no leader: its servers wait for {store_election_timeout}"
+
+/* What the options of an algorithm make a leader do that cannot keep its leadership. */
+struct giving_up {
+    const char *timer;   /* it gives up when this one fires */
+    const char *lingers; /* why it steps down only later: continues "it worked on for 5 s" */
+    const char *exits;   /* why its process then ends: continues "n1 gave up" */
+};
+
+/* NULL if the algorithm has no such options. */
+const struct giving_up *giving_up_of(const struct algorithm *algorithm);
 
 /* Whether a message of this kind from the leader begins a follower's wait anew. */
 bool waits_restart_with(const struct algorithm *algorithm, uint32_t kind);

@@ -303,8 +303,7 @@ static void find_lost_writes(struct problem *h, const struct run_record *record,
     }
     if (is_real || plugin_origin_of(record->scenario) != NULL)
         return; /* we do not know how a real server, a program or a plug-in replicates */
-    const bool design_waits = scenario_leaves_guard_out(record->scenario)
-                              && scenario_natural_guard(record->scenario) == GUARD_QUORUM
+    const bool design_waits = scenario_natural_guard(record->scenario) == GUARD_QUORUM
                               && load->acknowledged_by == ACKNOWLEDGED_BY_AUTO;
     const bool is_asynchronous = !workload_asks_majority(load) && !design_waits;
     h->by_design = h->runs > 0 && is_asynchronous && !loses_writes_after_a_wipe(r);

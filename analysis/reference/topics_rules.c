@@ -14,6 +14,8 @@ const struct topic rule_topics[] = {
      "            one of them.\n"
      "  several   No single entry accounts for more than half.\n"
      "  untested  The counterfactual runs reached their limit.\n\n"
+     "If faults are blamed, up to 20 other seeds run without any fault, within a million events. "
+     "If most of them have at least half of the problem, the text blames the settings first.\n\n"
      "For one election or outage, `why` follows the events back to a fault, and repeats the run "
      "without that fault. If that proves nothing, it tries the faults that are nearest in time. "
      "The text gives the result, unless it only confirms the line \"Cause\". JSON has the result "

@@ -22,6 +22,33 @@ const char *world_obstacle(const struct world *w, node_id node)
     return words->obstacle(w->states + w->state_size * node, &w->nodes[node]);
 }
 
+bool world_ended_itself(const struct world *w, node_id node)
+{
+    const struct node *n = &w->nodes[node];
+    return !n->running && n->incarnation > 0 && n->ended_by == 0;
+}
+
+static bool leads_store(const struct world *w, node_id server)
+{
+    uint32_t reached = 0;
+    if (!w->nodes[server].is_awake
+        || w->algorithm->store_term(w->states + w->state_size * server) == 0)
+        return false;
+    for (node_id id = w->node_count; id < w->total; id++)
+        reached += w->nodes[id].is_awake && world_passes_both_ways(w, server, id);
+    return reached > world_service_count(w) / 2;
+}
+
+bool world_store_lacks_leader(const struct world *w)
+{
+    if (w->algorithm->store_term == NULL || world_service_count(w) <= 1)
+        return false;
+    for (node_id id = w->node_count; id < w->total; id++)
+        if (leads_store(w, id))
+            return false;
+    return true;
+}
+
 enum vote_mark world_ignores_request(const struct world *w, const struct record *delivery)
 {
     const struct algorithm_words *words = w->algorithm->words;

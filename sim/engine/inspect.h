@@ -11,6 +11,12 @@ const char *world_obstacle(const struct world *w, node_id node);
 /* What the algorithm's `ignores_request` says about a message that is being delivered. */
 enum vote_mark world_ignores_request(const struct world *w, const struct record *delivery);
 
+/* Whether the node's process has ended by itself, and no fault had asked it to. */
+bool world_ended_itself(const struct world *w, node_id node);
+
+/* Whether the store has several servers, and none that reaches a majority of them is its leader. */
+bool world_store_lacks_leader(const struct world *w);
+
 /* The longest time that members wait for a silent leader; a second if the algorithm does not
  * say. */
 sim_ns world_patience(const struct world *w);

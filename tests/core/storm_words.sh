@@ -33,7 +33,7 @@ says 'block n1 \| n2 n3 \(one way\)' run deaf.yaml --set 'faults=[{at: 1s, block
 says 'block n1 n2 \| n1 n2 until' run deaf.yaml --set 'faults=[{at: 1s, block: {from: [n1, n2], to: [n1, n2]}}]'
 
 # The first leader change has another cause than the storm.
-says '^Election [0-9]+ happened because n3 could send but not receive \(`faults.1`' why deaf.yaml \
+says '^ +Election [0-9]+ happened because n3 could send but not receive \(`faults.1`' why deaf.yaml \
     --set 'faults=[{at: 1s, for: 2s, crash: leader}, {at: 5s, for: 10s, isolate: n3, direction: in}]'
 
 # All links are equally slow, so no node is to blame.

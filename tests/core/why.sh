@@ -19,7 +19,7 @@ ask sweep s.yaml --seeds 1..10 --jobs 1 --causes --db causes.db
 matches '^  disk_stall +10 '
 omits '^  timeout'
 COLUMNS=80 ask why s.yaml --twin etcd.pre-vote=false
-says election-timeout 'Cause: disk_stall'
+says election-timeout 'Cause  disk_stall'
 omits '.{81}' tick
 
 # A member that was cut off before the first leader returns with a higher term.
@@ -53,7 +53,7 @@ holds "j ->> '\$.outage.second_share_ns' BETWEEN 22.3e9 AND 27.8e9 AND j ->> '\$
 # Most hiccups are harmless, and have no number.
 scenario 3 10m 'system: etcd' 'hiccups: [{pause: all, every: "exponential(10s)", for: "lognormal(500ms, 1)"}]'
 ask why s.yaml
-says 'Cause: recurring pause (`hiccups.0`)' '`hiccups.0`: pause'
+says 'Cause  recurring pause (`hiccups.0`)' '`hiccups.0`: pause'
 why s.yaml
 blames pause 1 confirmed
 is storm.remaining 0
@@ -73,7 +73,7 @@ matches 'with the votes of n., n.$'
 
 scenario 2 2m 'system: kubernetes' 'faults: [{at: 40s, for: 30s, crash: s1}]'
 ask why s.yaml
-matches 'because the store crashed' '^n. stepped down because .* leader-elect-renew-deadline' 'the store was unavailable'
+matches 'because the store crashed' '^ +n. stepped down because .* leader-elect-renew-deadline' 'the store was unavailable'
 ask why s.yaml --set 'faults=[{at: 40s, for: 25s, disk_stall: s1}]'
 omits 'did not arrive'
 ask why s.yaml --set 'faults=[{at: 30s, clock_drift: follower, to: 90%}, {at: 60s, for: 9s, pause: leader}]' --election 2
@@ -132,7 +132,7 @@ matches 'Writes resumed when n. returned at 180'
 omits 'ended when n. won'
 # An outage that is far longer than a failover matters more than the election within it.
 ask why s.yaml
-matches '^Outage 2: '
+matches '^ +Outage 2: '
 why s.yaml
 explains 2 1 confirmed
 is outage.kind writes
@@ -178,7 +178,7 @@ omits 'shut down'
 # The holder of a lease sends renewals.
 scenario 2 10m 'system: kubernetes' 'faults: [{every: 1m, for: 25s, latency: 8s}]'
 ask why s.yaml
-matches 'renewals .* arrived too late' 'Cause: latency 8s'
+matches 'renewals .* arrived too late' 'Cause  latency 8s'
 omits heartbeat
 ask sweep s.yaml --seeds 1..2 --causes
 matches ' delay .* renewals '

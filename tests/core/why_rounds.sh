@@ -50,7 +50,7 @@ says 'could not become leader: another member still answers, and its WAL positio
 omits 'failed:'
 scenario 'system: kafka 3.3' 'cluster: {nodes: 3}' 'duration: 3m' 'faults: [{at: 30s, for: 2m, isolate: leader}]'
 ask
-matches '^Stale active controller for 1.. s: n. could not reach a majority .* did not resign'
+matches '^ +Stale active controller for 1.. s: n. could not reach a majority .* did not resign'
 ask --set 'system=kafka 3.7'
 omits 'did not resign'
 ask --set 'faults=[{at: 30s, for: 2m, pause: leader}]'
@@ -63,8 +63,8 @@ for seed in 1 5; do
     [ "$(wc -l <out)" -le 30 ] || fail 'the answer has more than 30 lines'
     matches '^ +5[0-9.]+ s  no election succeeded while the fault lasted \(`faults.0`\)$'
     omits '.{101}' '[Ff]ault [0-9]' '[0-9]\.[0-9]{4,} s'
-    read -r rounds won < <(sed -nE 's/^Election storm .*: ([0-9]+) rounds, ([0-9]+) won.*/\1 \2/p' out)
-    matches "^$((rounds - won)) of $rounds rounds failed: the votes took longer than the timeout \(3[0-9]{2}\).*\.$"
+    read -r rounds won < <(sed -nE 's/^ *Election storm .*: ([0-9]+) rounds, ([0-9]+) won.*/\1 \2/p' out)
+    matches "^ +$((rounds - won)) of $rounds rounds failed: the votes took longer than the timeout \(3[0-9]{2}\).*\.$"
 done
 
 # ---- Harmless faults do not hide the election from the summary of `run` ----

@@ -38,13 +38,6 @@ void problem_print(FILE *out, const struct problem_row *row, const struct run_re
     fputs(".\n", out);
 }
 
-void summary_print_marked(FILE *out, const struct problem_table *table,
-                          const struct run_result *result)
-{
-    for (unsigned i = 0; i < table->problem_count; i++)
-        problem_print(out, &table->rows[i], result);
-}
-
 enum problem_topic summary_worst_topic(const struct problem_table *table)
 {
     return table->problem_count > 0 ? table->rows[0].topic : TOPIC_COUNT;

@@ -7,9 +7,6 @@
 
 /* Writes a row of the run's table as one line, with its newline. */
 void problem_print(FILE *out, const struct problem_row *row, const struct run_result *result);
-/* Writes such a line for each problem, the worst first. */
-void summary_print_marked(FILE *out, const struct problem_table *table,
-                          const struct run_result *result);
 /* TOPIC_COUNT if the table marks no problem. */
 enum problem_topic summary_worst_topic(const struct problem_table *table);
 /* The row of this topic; NULL for lost writes that were not measured. */

@@ -8,6 +8,10 @@
 #include "analysis/record/origins.h"
 
 #define RANKED_OF_PROGRAM_MAX 6u /* each costs a run of real processes */
+/* Other seeds are tried only if the events suffice for a few of them. */
+#define OTHER_SEEDS_MIN 3u
+#define OTHER_SEEDS_MAX 20u
+#define OTHER_SEEDS_EVENTS_MAX (COUNTERFACTUAL_EVENTS_MAX / 10)
 _Static_assert(RANKED_MAX <= 32, "an attribution has a bit for each entry");
 
 struct search {
@@ -174,12 +178,17 @@ static uint32_t list_entries(const struct search *s, struct ranked_entry *entrie
     return count;
 }
 
+static bool runs_program(const struct scenario *scenario)
+{
+    const struct plugin_origin *origin = plugin_origin_of(scenario);
+    return origin != NULL && origin->program != NULL;
+}
+
 static void test_entry(struct search *s, struct ranked_entry entry)
 {
     struct ranking *r = s->ranking;
-    const struct plugin_origin *origin = plugin_origin_of(s->runs.record->scenario);
     const uint32_t most
-        = origin != NULL && origin->program != NULL ? RANKED_OF_PROGRAM_MAX : RANKED_MAX;
+        = runs_program(s->runs.record->scenario) ? RANKED_OF_PROGRAM_MAX : RANKED_MAX;
     struct cost left;
     if (r->count + r->untested >= most
         || !cost_without(s, (struct omission){OMIT_ENTRIES, entry.spec, NO_FAULT}, &left)) {
@@ -346,6 +355,38 @@ bool ranking_find(const struct run_record *record, const struct ranking_conditio
         ranking->of[m] = attribute(&s, m);
     free(entries);
     return counterfactuals_close(&s.runs, failure);
+}
+
+bool ranking_try_other_seeds(const struct run_record *record,
+                             const struct ranking_condition *condition, enum measure measure,
+                             struct ranking *ranking, struct failure *failure)
+{
+    const enum attribution_kind kind = ranking->of[measure].kind;
+    const bool blames_faults
+        = kind != ATTRIBUTION_NONE && kind != ATTRIBUTION_NO_FAULT && kind != ATTRIBUTION_UNTESTED;
+    const bool is_cheap = !runs_program(record->scenario)
+                          && record->result.events <= OTHER_SEEDS_EVENTS_MAX / OTHER_SEEDS_MIN;
+    if (!blames_faults || !is_cheap)
+        return true;
+    const int64_t whole = ranking->whole.of[measure];
+    struct run_record other = *record;
+    struct other_seeds found = {.runs = 0};
+    uint64_t events = 0;
+    for (unsigned i = 0; i < OTHER_SEEDS_MAX && events < OTHER_SEEDS_EVENTS_MAX; i++) {
+        struct search s = {{.record = &other}, condition, ranking, .has_control = false};
+        struct cost cost;
+        other.result.seed++;
+        if (cost_without(&s, (struct omission){.kind = OMIT_ALL}, &cost)) {
+            found.runs++;
+            found.problem_runs += !is_most(whole - cost.of[measure], whole);
+        }
+        events += s.runs.events;
+        if (!counterfactuals_close(&s.runs, failure))
+            return false;
+    }
+    if (found.runs >= OTHER_SEEDS_MIN)
+        ranking->other_seeds = found;
+    return true;
 }
 
 const struct ranked_entry *ranking_cause(const struct ranking *ranking, enum measure measure)

@@ -55,6 +55,13 @@ struct attribution {
     bool are_apart; /* of ATTRIBUTION_TOGETHER: an entry has no fault near one of the first entry */
 };
 
+/* Runs with the following seeds, and without any fault. One seed cannot show that a scenario needs
+ * its faults to have a problem. */
+struct other_seeds {
+    uint32_t runs;         /* 0: none were made */
+    uint32_t problem_runs; /* with at least half of the original run's measure */
+};
+
 /* All zero: the run has no ranking. */
 struct ranking {
     struct cost whole;
@@ -63,6 +70,7 @@ struct ranking {
     uint32_t count;
     uint32_t untested; /* further entries, whose cost is unknown */
     struct attribution of[MEASURE_COUNT];
+    struct other_seeds other_seeds; /* only after ranking_try_other_seeds() */
 };
 
 struct ranking_condition {
@@ -74,6 +82,11 @@ struct ranking_condition {
  * False: *failure says why. */
 bool ranking_find(const struct run_record *record, const struct ranking_condition *condition,
                   struct ranking *ranking, struct failure *failure);
+/* Sets `other_seeds` if the ranking blames faults for this measure, and the runs are cheap.
+ * `condition` is that of ranking_find(). False: *failure says why. */
+bool ranking_try_other_seeds(const struct run_record *record,
+                             const struct ranking_condition *condition, enum measure measure,
+                             struct ranking *ranking, struct failure *failure);
 /* The costliest entry that this measure is attributed to, or NULL. If the entries are far apart in
  * time, the one nearest to the outages, because the others acted only indirectly. */
 const struct ranked_entry *ranking_cause(const struct ranking *ranking, enum measure measure);

@@ -10,6 +10,7 @@
 #include "analysis/runner/summary/fault_words.h"
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/text/wording.h"
+#include "sim/cluster/times.h"
 
 #define NAMED_MAX 3u  /* entries in one cause */
 #define OTHERS_MAX 4u /* further entries with a line of their own */
@@ -184,6 +185,26 @@ static void put_effect(const struct writer *t, enum measure m, const char *bound
                 phrase_count((uint64_t) whole).text);
 }
 
+#define NOT_A_FAULT "the settings, the network or the disks"
+
+/* Says so if the network is too slow for the timeout even without a fault. */
+static void put_usual_round_trip(const struct writer *t)
+{
+    const struct scenario *s = t->record->scenario;
+    if (s->algorithm->patience != NULL && times_round_trip(s) > blame_timeout(s))
+        fprintf(t->out, " A round trip can take %s, but the timeout is at most %s.",
+                phrase_time(times_round_trip(s)).text, phrase_time(blame_timeout(s)).text);
+}
+
+static void put_other_seeds(const struct writer *t, const char *before)
+{
+    const struct other_seeds *other = &t->ranking->other_seeds;
+    fprintf(t->out, "%sWithout any fault, %" PRIu32 " of %" PRIu32 " other seeds %s the problem.",
+            before, other->problem_runs, other->runs, plural(other->problem_runs, "has", "have"));
+    put_usual_round_trip(t);
+    fputc('\n', t->out);
+}
+
 /* `a` is the attribution of all these measures. */
 static void put_cause(const struct writer *t, const struct attribution *a, unsigned measures)
 {
@@ -195,7 +216,9 @@ static void put_cause(const struct writer *t, const struct attribution *a, unsig
         fputs("unknown, because the counterfactual runs reached their limit.\n", t->out);
         return;
     case ATTRIBUTION_NO_FAULT:
-        fputs("the settings, the network or the disks.", t->out);
+        fputs(NOT_A_FAULT ".", t->out);
+        if (!t->ranking->includes_start) /* else the explanation of the start says it */
+            put_usual_round_trip(t);
         without = " Without any fault, ";
         break;
     case ATTRIBUTION_ONE:
@@ -240,10 +263,9 @@ static void put_label(const struct writer *t, unsigned measures)
            [MEASURE_DOWNTIME] = downtime_noun(t),
            [MEASURE_STORM_ROUNDS] = plural(t->record->result.storm_count, "storm", "storms"),
            [MEASURE_ELECTIONS] = "elections"};
-    fputs("Cause", t->out);
     for (unsigned m = 0, shown = 0; m < MEASURE_COUNT; m++)
         if (has(measures, m))
-            fprintf(t->out, " %s the %s", shown++ == 0 ? "of" : "and", nouns[m]);
+            fprintf(t->out, "%s the %s", shown++ == 0 ? "Of" : " and", nouns[m]);
     fputs(": ", t->out);
 }
 
@@ -307,6 +329,11 @@ void ranking_print(FILE *out, const struct run_record *record, const struct rank
     uint32_t named = 0;
     if (ranking->count + ranking->untested == 0)
         return;
+    /* If most seeds need no fault, the faults of this one are only its trigger. */
+    const struct other_seeds *other = &ranking->other_seeds;
+    const bool is_usual = other->problem_runs > other->runs / 2;
+    if (is_usual)
+        put_other_seeds(&t, NOT_A_FAULT ". ");
     for (unsigned m = 0; m < MEASURE_COUNT; m++)
         if (ranking->of[m].kind == ATTRIBUTION_NONE)
             measures &= ~MEASURE_BIT(m);
@@ -319,11 +346,16 @@ void ranking_print(FILE *out, const struct run_record *record, const struct rank
             if (has(rest, k) && ranking->of[k].kind == a->kind
                 && ranking->of[k].entries == a->entries)
                 alike |= MEASURE_BIT(k);
-        put_label(&t, names_measures || alike != measures ? alike : 0);
+        if (names_measures || alike != measures)
+            put_label(&t, alike);
+        if (is_usual)
+            fputs("With this seed: ", out);
         put_cause(&t, a, alike);
         rest &= ~alike;
         named |= a->entries;
     }
+    if (other->problem_runs > 0 && !is_usual)
+        put_other_seeds(&t, "That holds for this seed. ");
     put_others(&t, named);
 }
 
@@ -356,6 +388,8 @@ void ranking_json(struct json *j, const struct run_record *record, const struct 
         put_entry_json(j, record, &ranking->entries[i]);
     json_end(j, ']');
     json_number(j, "untested_causes", ranking->untested);
+    json_number(j, "seeds_without_faults", ranking->other_seeds.runs);
+    json_number(j, "problem_seeds_without_faults", ranking->other_seeds.problem_runs);
     json_begin(j, "attributions", '[');
     for (unsigned m = 0; m < MEASURE_COUNT; m++) {
         const struct attribution *a = &ranking->of[m];

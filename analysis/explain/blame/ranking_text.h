@@ -10,14 +10,14 @@
 #define MEASURE_BIT(measure) (1u << (measure))
 
 /* Writes a line with the cause of each of these measures, and then the cost of the other entries.
- * Measures with the same cause share a line. If all do, it begins with a plain "Cause", unless
+ * Measures with the same cause share a line. If all do, it does not name them, unless
  * `names_measures` is set. Writes nothing if the run has no faults. */
 void ranking_print(FILE *out, const struct run_record *record, const struct ranking *ranking,
                    unsigned measures, bool names_measures);
 /* Writes the rest of such a line after its label. The measure must have an attribution. */
 void ranking_print_cause(FILE *out, const struct run_record *record, const struct ranking *ranking,
                          enum measure measure);
-/* Writes the members `causes`, `untested_causes` and `attributions`. */
+/* Writes the members `causes`, `untested_causes`, `attributions`, and those of the other seeds. */
 void ranking_json(struct json *j, const struct run_record *record, const struct ranking *ranking);
 
 #endif

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "algorithms/shared/waits.h"
 #include "analysis/base/phrase.h"
 #include "analysis/record/member_words.h"
 #include "analysis/record/phrase_node.h"
@@ -142,6 +143,25 @@ static void put_lost_reach(const struct writer *t, FILE *out)
     put_words(t, need == NEEDS_NOBODY ? "some of the other nodes" : leader_need_texts[need]);
 }
 
+/* The first firing of the leader's deadline among the causes of its step-down; or NULL. */
+static const struct record *deadline_before(const struct history *h, const struct scenario *s,
+                                            const struct record *step_down)
+{
+    const struct giving_up *words = giving_up_of(s->algorithm);
+    const struct record *found = NULL;
+    if (words == NULL)
+        return NULL;
+    const struct record *led
+        = history_last(h, step_down->node, INTEREST(LED), (struct sim_range){0, step_down->at});
+    for (const struct record *r = step_down; r != NULL && (led == NULL || r > led);
+         r = history_cause(h, r)) {
+        const bool is_own_timer = r->kind == RECORD_TIMER_FIRED && r->node == step_down->node;
+        if (is_own_timer && strcmp(s->algorithm->timers[r->detail], words->timer) == 0)
+            found = r;
+    }
+    return found;
+}
+
 void step_down_print(FILE *out, const struct history *h, const struct run_record *record,
                      const struct record *r)
 {
@@ -161,8 +181,9 @@ void step_down_print(FILE *out, const struct history *h, const struct run_record
         fputs(" for a reason that its log lines do not show", out);
         return;
     }
-    if (gave_up && cause != NULL && cause->kind == RECORD_TIMER_FIRED
-        && own_words(s)->gave_up != NULL)
+    const struct record *deadline = gave_up ? deadline_before(h, s, r) : NULL;
+    const bool timed_out = deadline != NULL || (cause != NULL && cause->kind == RECORD_TIMER_FIRED);
+    if (gave_up && timed_out && own_words(s)->gave_up != NULL)
         reason = own_words(s)->gave_up;
     else if (r->detail == STEP_DOWN_HIGHER_TERM && !own_words_have_terms(s))
         reason = "it learned of another leader";
@@ -170,6 +191,9 @@ void step_down_print(FILE *out, const struct history *h, const struct run_record
         reason = "it was removed";
     fputs(" because ", out);
     own_words_put(out, s, r->node, reason);
+    if (deadline != NULL && deadline->at < r->at)
+        fprintf(out, ". After that deadline, it had worked on for %s %s",
+                phrase_time(r->at - deadline->at).text, giving_up_of(s->algorithm)->lingers);
     if (r->detail == STEP_DOWN_HIGHER_TERM && was_told)
         fprintf(out, " from %s", phrase_node(record->scenario, cause->peer).text);
 }

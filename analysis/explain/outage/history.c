@@ -5,6 +5,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/explain/blame/blame.h"
 #include "analysis/explain/past/replay.h"
+#include "sim/engine/inspect.h"
 #include "sim/faults/schedule/hiccups.h"
 
 #define RECORDS_MAX 130000u /* 10 MB */
@@ -74,8 +75,10 @@ static void on_record(void *context, const struct world *w, const struct record 
     struct watcher *t = context;
     struct record kept = *r;
     watch_quorum(t, w, r);
-    if (r->kind == RECORD_TIMER_FIRED && r->at >= t->outage.min && r->at <= t->outage.max)
+    if (r->kind == RECORD_TIMER_FIRED && r->at >= t->outage.min && r->at <= t->outage.max) {
         kept.flags = facts_of(world_view(w, r->node));
+        kept.flags |= world_store_lacks_leader(w) ? WAIT_STORE_LACKS_LEADER : 0;
+    }
     t->history.on_record(t->history.context, w, &kept);
 }
 

@@ -2,12 +2,14 @@
 
 #include <inttypes.h>
 
+#include "algorithms/shared/waits.h"
 #include "analysis/explain/election/cause.h"
 #include "analysis/explain/past/replay.h"
 #include "analysis/record/member_words.h"
 #include "analysis/runner/summary/own_words.h"
 #include "sim/cluster/membership.h"
 #include "sim/cluster/needs.h"
+#include "sim/engine/inspect.h"
 
 static bool is_up(const struct world *w, node_id id)
 {
@@ -132,6 +134,16 @@ static void count_margin(struct quorum_loss *q, const struct world *w)
         q->down_beside_quorum = voters & down;
 }
 
+static void count_given_up(struct quorum_loss *q, const struct world *w)
+{
+    const struct giving_up *words = giving_up_of(world_scenario(w)->algorithm);
+    if (words == NULL)
+        return;
+    q->why_gave_up = words->exits;
+    for (node_id id = 0; id < world_scenario(w)->nodes; id++)
+        q->gave_up += world_ended_itself(w, id);
+}
+
 static void count(void *context, const struct world *w)
 {
     struct quorum_loss *q = context;
@@ -158,6 +170,8 @@ static void count(void *context, const struct world *w)
                                            : LACK_OF_MAJORITY;
     if (together > 0 && needs.what == NEEDS_WEIGHT)
         count_weights(q, w);
+    if (together == 0)
+        count_given_up(q, w);
 }
 
 static void find_pruned(struct quorum_loss *q, const struct run_record *record)
@@ -208,9 +222,19 @@ static struct phrase requirement_of(const struct quorum_loss *q)
     sim_unreachable();
 }
 
+static struct phrase given_up(const struct quorum_loss *q)
+{
+    if (q->gave_up == q->all)
+        return phrase_format("each member gave up %s", q->why_gave_up);
+    return phrase_format("no member is up; %" PRIu32 " of %" PRIu32 " gave up %s", q->gave_up,
+                         q->all, q->why_gave_up);
+}
+
 struct phrase quorum_loss_reason(const struct quorum_loss *q)
 {
     sim_assert(q->nodes != NULL);
+    if (q->gave_up > 0)
+        return given_up(q);
     const bool some_lack_data = (q->set.voters & ~q->dead & ~q->isolated & q->behind) != 0;
     if (q->together == 0 && q->lack != LACK_OF_WEIGHT && !some_lack_data)
         return q->is_store ? phrase_format("the store is unavailable")
@@ -267,6 +291,9 @@ void quorum_loss_print(FILE *out, const char *before, const struct quorum_loss *
         print_voters(out, q);
     else if (q->together == 0 && q->is_store)
         fputs("the store was unavailable.", out);
+    else if (q->gave_up > 0)
+        fprintf(out, "no member was up: %" PRIu32 " of %" PRIu32 " had given up %s.", q->gave_up,
+                q->all, q->why_gave_up);
     else if (q->together == 0 && q->lack != LACK_OF_WEIGHT)
         fprintf(out, "none of the %s was up.", q->nodes);
     else if (q->lack == LACK_OF_WEIGHT)

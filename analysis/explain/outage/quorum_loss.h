@@ -26,6 +26,9 @@ struct quorum_loss {
     uint64_t needed; /* of LACK_OF_QUORUM and LACK_OF_COUNT */
     /* If the running members are exactly a quorum, the others, with member_bit(); else 0. */
     uint32_t down_beside_quorum;
+    /* If no member is up: how many have ended themselves as `giving_up` of their algorithm says. */
+    uint32_t gave_up;
+    const char *why_gave_up;
     /* If the members have changed; else `set` is empty. */
     struct member_set set;
     uint32_t dead, behind; /* of all nodes, with member_bit() */

@@ -110,7 +110,11 @@ const char *wait_text(const struct scenario *s, const struct timer_wait *wait)
         return "{node} waited for the timeout that it had estimated";
     while (rule->timer != NULL && !holds(s, rule, wait))
         rule++;
-    return rule->text;
+    /* A member only tries again and again until the store serves, whatever its timer is. */
+    const bool waits_for_store = wait->node < s->nodes
+                                 && (wait->facts & (WAIT_STORE_LACKS_LEADER | WAIT_STALLS_WRITES))
+                                        == WAIT_STORE_LACKS_LEADER;
+    return rule->text == NULL && waits_for_store ? WAIT_FOR_STORE_LEADER : rule->text;
 }
 
 /* ---- Settings -------------------------------------------------------------------------------- */

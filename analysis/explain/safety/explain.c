@@ -9,7 +9,9 @@
 #include "analysis/explain/past/replay.h"
 #include "analysis/explain/safety/client_loss.h"
 #include "analysis/explain/safety/lost_writes.h"
+#include "analysis/record/origins.h"
 #include "analysis/runner/summary/own_words.h"
+#include "scenarios/language/language.h"
 
 struct search {
     const struct run_record *record;
@@ -40,6 +42,13 @@ static bool record_window(struct search *s, sim_ns from, sim_ns to)
 {
     const struct sim_range window = {from, to > 0 ? to : 1};
     return replay_history(s->record, window, &s->history, s->failure);
+}
+
+/* The same for a leader's step-down at this time, with the timers that led to it. */
+static bool record_step_down(struct search *s, sim_ns at)
+{
+    const sim_ns reach = blame_reach(s->record->scenario);
+    return record_window(s, at > reach ? at - reach : 0, at);
 }
 
 /* ---- Leaders --------------------------------------------------------------------------------- */
@@ -210,7 +219,7 @@ static bool add_overlap_times(struct search *s, const struct overlap_row *row, n
         step(s, row->end, old, "The run ended during the split brain.");
         return true;
     }
-    if (!record_window(s, row->end, row->end))
+    if (!record_step_down(s, row->end))
         return false;
     if (!add_state_change(s, old, row->end, one) && !add_state_change(s, next, row->end, one))
         step(s, row->end, old, "The split brain ended.");
@@ -273,7 +282,7 @@ static bool add_acknowledged(struct search *s, const struct write_loss_row *row,
         chain_insert(&s->explained->chain, lost->last, false);
     }
     if (old != NULL && old->end >= lost->last && old->end_reason != LEADERSHIP_RUN_ENDED) {
-        if (!record_window(s, old->end, old->end))
+        if (!record_step_down(s, old->end))
             return false;
         (void) add_state_change(s, old->node, old->end, ".");
     }
@@ -281,6 +290,31 @@ static bool add_acknowledged(struct search *s, const struct write_loss_row *row,
     const sim_ns before = usual_latency(s->record->scenario);
     const struct sim_range time = {lost->first > before ? lost->first - before : 0, lost->last};
     return lost->node == row->leader || add_missed_message(s, lost->node, row->leader, time, fault);
+}
+
+/* Tests whether the writes were lost only because the workload does not wait for the quorum that
+ * the algorithm has by its design. */
+static bool try_quorum_guard(struct search *s)
+{
+    const struct scenario *scenario = s->record->scenario;
+    const bool skips_quorum = scenario_natural_guard(scenario) == GUARD_QUORUM
+                              && !workload_asks_majority(&scenario->workload);
+    if (!skips_quorum || plugin_origin_of(scenario) != NULL)
+        return true;
+    struct diagnostics ignored = {0};
+    struct scenario *guarded
+        = scenario_changed(scenario, &(struct override){"workload.guard", "quorum"}, 1, &ignored);
+    struct run_record there = {0};
+    const bool good = guarded == NULL
+                      || run_once(guarded, s->record->result.seed,
+                                  s->record->result.events + COUNTERFACTUAL_EVENTS_MAX / 4, NULL,
+                                  &there, s->failure);
+    s->explained->is_due_to_guard = good && guarded != NULL && run_record_is_complete(&there)
+                                    && there.result.lost_writes == 0;
+    run_record_free(&there);
+    scenario_free(guarded);
+    diagnostics_clear(&ignored);
+    return good;
 }
 
 static bool add_lost_writes(struct search *s, const struct write_loss_row *row)
@@ -299,7 +333,7 @@ static bool add_lost_writes(struct search *s, const struct write_loss_row *row)
     const sim_ns reach = blame_reach(s->record->scenario);
     const struct symptom symptom = {SYMPTOM_LOST_WRITES, row->at > reach ? row->at - reach : 0,
                                     sim_add(row->at, reach), row->at, NULL};
-    return add_faults(s, symptom, traced);
+    return add_faults(s, symptom, traced) && try_quorum_guard(s);
 }
 
 /* `at` is the begin of an incident of the problem. */
@@ -340,7 +374,7 @@ static bool add_stale_leader(struct search *s, const struct leadership_row *old,
     const sim_ns end = old->end < next->end ? old->end : next->end;
     const char *ended = ". Then only one node acted as leader.";
     if (!add_leader(s, leadership_of(r, old->node, old->begin), false) || !add_leader(s, next, true)
-        || !record_window(s, end, end))
+        || !record_step_down(s, end))
         return false;
     step(s, next->begin, old->node, "{node} had not stepped down.");
     if (!add_state_change(s, old->node, end, ended) && !add_state_change(s, next->node, end, ended))

@@ -12,6 +12,7 @@
 #include "analysis/explain/why/outage.h"
 #include "analysis/explain/why/overview.h"
 #include "analysis/explain/why/print.h"
+#include "analysis/explain/why/section.h"
 #include "analysis/explain/why/step.h"
 #include "analysis/explain/why/violation.h"
 #include "analysis/problems/problems.h"
@@ -90,6 +91,7 @@ struct answer {
     struct why_overview *overview;
     struct json *json; /* NULL: the answer is text */
     struct failure *failure;
+    FILE *out; /* of the text about an election, an outage or a safety problem */
 };
 
 static bool compare_with(const struct answer *a)
@@ -135,7 +137,8 @@ static bool explain_main_outage(const struct answer *a, const struct why_electio
         outage = why_main_outage(a->record, NULL);
     if (outage == NO_OUTAGE && a->json != NULL)
         account_json(a->json, &found->account);
-    return outage == NO_OUTAGE || why_outage_before_more(a->record, outage, a->json, a->failure);
+    return outage == NO_OUTAGE
+           || why_outage_before_more(a->out, a->record, outage, a->json, a->failure);
 }
 
 /* The breakdown matters only if the overview blames no fault, or one with several effects. */
@@ -180,12 +183,10 @@ static void print_steps(const struct answer *a, struct steps steps)
         why_overview_json(a->json, a->record, overview);
     if (steps.violation != NULL)
         why_violation_print(a->record, &overview->table, steps.violation, a->json);
-    if (steps.safety != NULL && a->json == NULL)
-        summary_print_marked(text_out(), &overview->table, &a->record->result);
     if (steps.safety != NULL)
-        why_safety_print(a->record, steps.safety, a->json);
+        why_safety_print(a->out, a->record, steps.safety, a->json);
     if (steps.safety != NULL && a->json == NULL)
-        why_overview_print_further(a->record, overview);
+        why_overview_print_further(a->out, a->record, overview);
 }
 
 static bool election_as_json(const struct answer *a, struct steps steps,
@@ -215,13 +216,19 @@ static bool election_as_text(const struct answer *a, struct steps steps,
 {
     print_steps(a, steps);
     if (steps.violation != NULL || steps.safety != NULL)
-        text_line("");
+        fputc('\n', a->out);
     if (a->request->election == NULL && !explain_main_outage(a, found))
         return false;
     if (shows_breakdown(a->overview, &found->breakdown))
-        why_breakdown_print(a->record, &found->breakdown);
-    why_print_election(a->record, found, a->overview->known);
-    return a->counterfactual == NULL || compare_with(a);
+        why_breakdown_print(a->out, a->record, &found->breakdown);
+    why_print_election(a->out, a->record, found, a->overview->known);
+    return true;
+}
+
+/* The JSON has this inside the object of the election. */
+static bool print_twin(const struct answer *a)
+{
+    return a->json != NULL || a->counterfactual == NULL || compare_with(a);
 }
 
 /* `steps` come first. */
@@ -244,9 +251,10 @@ static bool explain_stale_leader(const struct answer *a)
     struct chain chain;
     const bool good = safety_explain_stale_leader(a->record, &chain, a->failure);
     if (good) {
-        text_line("The old leader could not commit, so this is no split brain.\n\n"
-                  "Steps, earliest first");
-        chain_print_steps(text_out(), &chain);
+        fputs("The old leader could not commit, so this is no split brain.\n"
+              "Steps, earliest first\n",
+              a->out);
+        chain_print_steps(a->out, &chain);
     }
     chain_clear(&chain);
     return good;
@@ -259,21 +267,21 @@ static bool explain_by_default(const struct answer *a)
     uint32_t outage = NO_OUTAGE;
     if (a->json != NULL)
         return explain_one_election(a, (struct steps){0});
-    why_overview_print(a->record, a->overview);
+    why_overview_print_causes(a->out, a->record, a->overview);
     const bool has_stale_leader = metric_of_run(&a->record->result, "split_brain_time")->lo > 0
                                   && a->record->result.overlap_count == 0;
     if (reads(a->overview, "split_brain") && has_stale_leader && a->counterfactual == NULL)
         return explain_stale_leader(a);
     /* A run without any election has the released exit status 2. Explain its start first. */
     if (a->record->result.election_count == 0) {
-        if (!why_outage(a->record, 0, NO_FAULT, NULL, a->failure))
+        if (!why_outage(a->out, a->record, 0, NO_FAULT, NULL, a->failure))
             return false;
-        (void) fflush(text_out());
     } else if (a->counterfactual == NULL) {
         outage = find_outage(a);
     }
-    return outage != NO_OUTAGE ? why_outage(a->record, outage, a->overview->known, NULL, a->failure)
-                               : explain_one_election(a, (struct steps){0});
+    return outage != NO_OUTAGE
+               ? why_outage(a->out, a->record, outage, a->overview->known, NULL, a->failure)
+               : explain_one_election(a, (struct steps){0});
 }
 
 static bool explain_steps(const struct answer *a, struct steps steps)
@@ -291,9 +299,8 @@ static bool explain_steps(const struct answer *a, struct steps steps)
         if (!print_fix(a, &(struct prevention){0}))
             return false;
         json_end(a->json, '}');
-    } else if (!asked) {
-        text_printf("\n%s--election N and --outage N explain other parts of the run.\n",
-                    steps.violation != NULL ? "--violation N, " : "");
+    } else if (!asked && steps.violation != NULL) {
+        text_line("\n--violation N, --election N and --outage N explain other parts of the run.");
     }
     return true;
 }
@@ -302,8 +309,8 @@ static bool explain_steps(const struct answer *a, struct steps steps)
 static bool explain_part(const struct answer *a)
 {
     const uint64_t *outage = a->request->outage;
-    if (outage != NULL ? !why_outage(a->record, *outage, NO_FAULT, a->json, a->failure)
-                       : !explain_one_election(a, (struct steps){0}))
+    if (outage != NULL ? !why_outage(a->out, a->record, *outage, NO_FAULT, a->json, a->failure)
+                       : !explain_one_election(a, (struct steps){0}) || !print_twin(a))
         return false;
     const bool is_final = outage != NULL && why_outage_is_final(a->record, *outage);
     if (a->json == NULL)
@@ -361,21 +368,41 @@ static bool explain_run(const struct answer *a)
     sim_unreachable();
 }
 
-/* The answer without an option, as text. */
+/* The problems, and then their cause. The latter is printed also if it ends with a failure. */
+static bool explain_in_sections(const struct answer *a)
+{
+    struct builder lines;
+    struct answer inside = *a;
+    why_overview_print_problems(a->record, a->overview);
+    inside.out = builder_open(&lines, &a->overview->arena);
+    const bool good = explain_run(&inside);
+    section_print("Cause", &lines);
+    (void) fflush(text_out());
+    return good;
+}
+
+/* Remarks about what the run has not tested. */
+static void print_remarks(const struct answer *a, const char *before, const char *after)
+{
+    why_print_misses(a->record, before, after, &a->overview->arena);
+    why_print_hidden_stall(a->record, before, after);
+}
+
+/* The answer without an option, as text. Remarks come first only if there is no problem. */
 static bool explain_all(const struct answer *a)
 {
     const struct problems problems = problems_of(a->record, 0);
-    const bool is_uneventful = problems_worst(&problems) == PROBLEM_COUNT;
+    const bool is_uneventful
+        = problems_worst(&problems) == PROBLEM_COUNT && a->overview->failed == NULL;
     const enum why_topic topic = topic_of(a->request, a->record, a->overview);
-    if (topic == WHY_SAFETY || topic == WHY_AVAILABILITY)
-        why_overview_print_goals(a->record, a->overview);
+    const bool has_sections = topic == WHY_SAFETY || topic == WHY_AVAILABILITY;
     if (is_uneventful)
-        why_print_hidden_stall(a->record, "", "\n");
-    if (!explain_run(a))
-        return false;
+        print_remarks(a, "", "\n");
+    const bool good = (has_sections ? explain_in_sections(a) : explain_run(a))
+                      && (topic == WHY_FAILED_STEP || print_twin(a));
     if (!is_uneventful)
-        why_print_hidden_stall(a->record, "\n", "");
-    return print_fix(a, &(struct prevention){0});
+        print_remarks(a, "\n", "");
+    return good && print_fix(a, &(struct prevention){0});
 }
 
 static bool find_overview(const struct answer *a)
@@ -402,8 +429,8 @@ static enum exit_status explain(const struct why_request *request, struct run_re
     if (status != EXIT_WELL)
         return status;
     const struct goal_options options = {.unwanted = unwanted, .unwanted_text = request->unwanted};
-    const struct answer a
-        = {request, record, counterfactual, events_max, &options, &overview, j, &failure};
+    const struct answer a = {request,   record, counterfactual, events_max, &options,
+                             &overview, j,      &failure,       text_out()};
     const bool is_plain = !request->json && !is_narrowed(request);
     bool good = run_find_prognosis(record, &failure) && find_overview(&a);
     const bool explains
@@ -411,8 +438,10 @@ static enum exit_status explain(const struct why_request *request, struct run_re
     if (explains && !request->json)
         why_print_untested(record);
     if (explains)
-        good = (is_plain ? explain_all(&a) : explain_run(&a))
-               && arena_check(&overview.arena, &failure);
+        good = is_plain ? explain_all(&a) : explain_run(&a);
+    if (explains && !request->json && !is_plain)
+        why_print_misses(record, "\n", "", &overview.arena);
+    good = good && arena_check(&overview.arena, &failure);
     why_overview_clear(&overview);
     expression_free(unwanted);
     return good ? EXIT_WELL : cli_fail_with(&failure);

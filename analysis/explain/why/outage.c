@@ -4,7 +4,6 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
-#include "analysis/base/text.h"
 #include "analysis/explain/outage/explain.h"
 #include "analysis/explain/past/printed.h"
 #include "analysis/explain/tally/breakdown.h"
@@ -39,11 +38,11 @@ static bool list_all(const struct run_record *record, uint64_t number, struct fa
     return false;
 }
 
-static void print_text(const struct run_record *record, const struct outage_explained *e)
+static void print_text(FILE *out, const struct run_record *record, const struct outage_explained *e)
 {
-    text_line(e->summary);
-    account_print(text_out(), record->scenario, &e->account);
-    chain_print(text_out(), &e->chain);
+    fprintf(out, "%s\n", e->summary);
+    account_print(out, record->scenario, &e->account);
+    chain_print(out, &e->chain);
 }
 
 static void print_json(struct json *j, struct outage outage, const struct outage_explained *e)
@@ -61,8 +60,8 @@ static void print_json(struct json *j, struct outage outage, const struct outage
     account_json(j, &e->account);
 }
 
-bool why_outage(const struct run_record *record, uint64_t number, uint32_t known, struct json *j,
-                struct failure *failure)
+bool why_outage(FILE *out, const struct run_record *record, uint64_t number, uint32_t known,
+                struct json *j, struct failure *failure)
 {
     struct outage_explained explained;
     struct printed printed;
@@ -71,10 +70,10 @@ bool why_outage(const struct run_record *record, uint64_t number, uint32_t known
     const struct outage outage = outage_of(record, (uint32_t) number);
     bool good = outage_explain(record, outage.number, known, &explained, failure);
     if (good && j == NULL) {
-        print_text(record, &explained);
+        print_text(out, record, &explained);
         good = printed_find(record, (struct sim_range){outage.begin, outage.end}, PRINTED_ALL_NODES,
                             &printed, failure);
-        printed_print(text_out(), record, &printed);
+        printed_print(out, record, &printed);
     } else if (good) {
         json_begin(j, NULL, '{');
         print_json(j, outage, &explained);
@@ -86,14 +85,14 @@ bool why_outage(const struct run_record *record, uint64_t number, uint32_t known
     return good;
 }
 
-bool why_outage_before_more(const struct run_record *record, uint32_t number, struct json *j,
-                            struct failure *failure)
+bool why_outage_before_more(FILE *out, const struct run_record *record, uint32_t number,
+                            struct json *j, struct failure *failure)
 {
     struct outage_explained explained;
     const bool good = outage_explain(record, number, NO_FAULT, &explained, failure);
     if (good && j == NULL) {
-        print_text(record, &explained);
-        text_line("");
+        print_text(out, record, &explained);
+        fputc('\n', out);
     } else if (good) {
         print_json(j, outage_of(record, number), &explained);
     }

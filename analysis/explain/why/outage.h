@@ -11,11 +11,11 @@
 /* Explains an outage and prints the result: as a JSON object if `j` is not NULL, else as text.
  * False: *failure says why. If there is no such outage, *failure lists all outages.
  * `known`: see blame_print(). */
-bool why_outage(const struct run_record *record, uint64_t number, uint32_t known, struct json *j,
-                struct failure *failure);
+bool why_outage(FILE *out, const struct run_record *record, uint64_t number, uint32_t known,
+                struct json *j, struct failure *failure);
 /* The same for an outage that exists, to be followed by more text or members. */
-bool why_outage_before_more(const struct run_record *record, uint32_t number, struct json *j,
-                            struct failure *failure);
+bool why_outage_before_more(FILE *out, const struct run_record *record, uint32_t number,
+                            struct json *j, struct failure *failure);
 /* Whether the cluster stays down, and this outage lasts to the end. */
 bool why_outage_is_final(const struct run_record *record, uint64_t number);
 /* The outage that `why` explains in detail: the final one; or else the longest one near a

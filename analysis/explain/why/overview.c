@@ -9,6 +9,7 @@
 #include "analysis/explain/blame/ranking_text.h"
 #include "analysis/explain/changes/judge.h"
 #include "analysis/explain/election/cause.h"
+#include "analysis/explain/why/section.h"
 
 static bool is_of_safety(enum problem_topic topic)
 {
@@ -87,13 +88,18 @@ bool why_overview_rank(const struct run_record *record, bool is_traced, struct w
                             : (struct ranking_condition){has_problem, &o->table.rows[0]};
     if (is_traced && topic == TOPIC_COUNT)
         return true;
-    if (!ranking_find(record, needs_condition ? &condition : NULL, &o->ranking, failure))
+    const struct ranking_condition *asked = needs_condition ? &condition : NULL;
+    if (!ranking_find(record, asked, &o->ranking, failure))
         return false;
     const enum measure measure = measure_of(topic, &o->ranking.whole);
     o->measures
         = MEASURE_BIT(MEASURE_CONDITION) | MEASURE_BIT(MEASURE_DOWNTIME) | MEASURE_BIT(measure);
-    if (!is_traced)
-        o->focus = ranking_cause(&o->ranking, needs_condition ? MEASURE_CONDITION : measure);
+    if (!is_traced) {
+        const enum measure worst = needs_condition ? MEASURE_CONDITION : measure;
+        o->focus = ranking_cause(&o->ranking, worst);
+        if (!ranking_try_other_seeds(record, asked, worst, &o->ranking, failure))
+            return false;
+    }
     const bool occurs_once = o->focus != NULL && o->focus->fault_count == 1
                              && scenario_hiccup(record->scenario, o->focus->spec) == NULL;
     if (occurs_once)
@@ -103,69 +109,87 @@ bool why_overview_rank(const struct run_record *record, bool is_traced, struct w
 
 /* ---- Output ---------------------------------------------------------------------------------- */
 
-static void print_uneventful(const struct run_result *result)
+static void print_uneventful(FILE *out, const struct run_result *result)
 {
     uint32_t hits = 0;
     for (uint32_t i = 0; i < result->fault_count; i++)
         hits += result->faults[i].miss == MISS_NONE;
-    text_printf("After the start, the run had no election and no outage");
+    fputs("After the start, the run had no election and no outage", out);
     if (hits > 0)
-        text_printf(", despite %s", phrase_counted(hits, "fault").text);
-    text_line(".");
+        fprintf(out, ", despite %s", phrase_counted(hits, "fault").text);
+    fputs(".\n", out);
 }
 
-static void print_without_problem(const struct run_record *record, const struct why_overview *o)
+static void print_without_problem(FILE *out, const struct run_record *record,
+                                  const struct why_overview *o)
 {
     const struct run_result *result = &record->result;
     const struct problems problems = problems_of(record, 0);
     if (problems_worst(&problems) == PROBLEM_COUNT
         && result->election_count == elections_of_start(result)) {
-        print_uneventful(result);
+        print_uneventful(out, result);
         return;
     }
     const struct problem_row *row = problems_unmarked_row(&o->table, &problems);
-    problem_print(text_out(), row, result);
+    problem_print(out, row, result);
     if (row->topic != TOPIC_LEADER_CHANGES
         && metric_of_run(result, "leader_moves")->lo >= MANY_LEADER_CHANGES)
-        problem_print(text_out(), summary_row_of(&o->table, TOPIC_LEADER_CHANGES), result);
+        problem_print(out, summary_row_of(&o->table, TOPIC_LEADER_CHANGES), result);
 }
 
-void why_overview_print_goals(const struct run_record *record, const struct why_overview *o)
+static void print_failed_goals(FILE *out, const struct run_record *record,
+                               const struct why_overview *o)
 {
-    static const char *const openings[] = {[USER_REJECTS] = "The run fails the goal",
-                                           [USER_EXPECTS] = "The run fails the expectation",
-                                           [USER_REQUIRES] = "The run fails the requirement",
-                                           [USER_OBJECTIVE] = "The run is beyond the objective"};
     for (const struct user_goal *g = o->goals.all; g < o->goals.all + o->goals.count; g++) {
         if (!user_goal_fails(&o->goals, g, record))
             continue;
         const struct phrase value = user_goal_value(&o->goals, g, record);
         if (g->kind == USER_EXPECTS && record->expectations[g->index].truth == TRUTH_UNDECIDED)
-            text_printf("The run leaves the expectation `%s` undecided.\n", g->text);
+            fprintf(out, "%s: undecided\n", g->text);
         else if (strcmp(value.text, "-") == 0)
-            text_printf("%s `%s`.\n", openings[g->kind], g->text);
+            fprintf(out, "%s\n", g->text);
         else
-            text_printf("%s `%s`: the value is %s.\n", openings[g->kind], g->text, value.text);
+            fprintf(out, "%s: %s%s\n", g->text, value.text,
+                    g->kind == USER_OBJECTIVE ? " in this run" : "");
     }
 }
 
-void why_overview_print(const struct run_record *record, const struct why_overview *o)
+/* Whether the line of the failed goal already has the count that this row would repeat. */
+static bool repeats_goal(const struct why_overview *o, const struct problem_row *row)
 {
-    if (o->table.problem_count == 0 && o->failed == NULL)
-        print_without_problem(record, o);
-    summary_print_marked(text_out(), &o->table, &record->result);
-    ranking_print(text_out(), record, &o->ranking, o->measures, false);
-    mechanism_print(text_out(), record, &o->mechanism);
-    text_line("");
+    return row->topic == TOPIC_LEADER_CHANGES && o->failed != NULL
+           && (user_goal_reads(&o->goals, o->failed, "elections")
+               || user_goal_reads(&o->goals, o->failed, "leader_changes"));
 }
 
-void why_overview_print_further(const struct run_record *record, const struct why_overview *o)
+void why_overview_print_problems(const struct run_record *record, struct why_overview *o)
+{
+    struct builder lines;
+    FILE *out = builder_open(&lines, &o->arena);
+    const bool is_marked = o->failed != NULL || o->table.problem_count > 0;
+    print_failed_goals(out, record, o);
+    for (unsigned i = 0; i < o->table.problem_count; i++)
+        if (!repeats_goal(o, &o->table.rows[i]))
+            problem_print(out, &o->table.rows[i], &record->result);
+    if (!is_marked)
+        print_without_problem(out, record, o);
+    section_print(o->failed != NULL ? "FAIL" : is_marked ? "Problem" : "Run", &lines);
+}
+
+void why_overview_print_causes(FILE *out, const struct run_record *record,
+                               const struct why_overview *o)
+{
+    ranking_print(out, record, &o->ranking, o->measures, false);
+    mechanism_print(out, record, &o->mechanism);
+}
+
+void why_overview_print_further(FILE *out, const struct run_record *record,
+                                const struct why_overview *o)
 {
     if (o->ranking.count + o->ranking.untested == 0)
         return;
-    text_line("");
-    ranking_print(text_out(), record, &o->ranking, o->measures, true);
-    mechanism_print(text_out(), record, &o->mechanism);
+    ranking_print(out, record, &o->ranking, o->measures, true);
+    mechanism_print(out, record, &o->mechanism);
 }
 
 void why_overview_print_worse(const struct run_record *record, const struct why_overview *o,

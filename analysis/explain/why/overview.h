@@ -31,12 +31,13 @@ bool why_overview_rank(const struct run_record *record, bool is_traced,
                        struct why_overview *overview, struct failure *failure);
 void why_overview_clear(struct why_overview *overview);
 
-/* Prints a line for each goal that the run fails. */
-void why_overview_print_goals(const struct run_record *record, const struct why_overview *overview);
-/* Prints the problems, their causes and mechanism, and an empty line. */
-void why_overview_print(const struct run_record *record, const struct why_overview *overview);
-/* Prints an empty line and the causes of the further problems, after a traced one; or nothing. */
-void why_overview_print_further(const struct run_record *record,
+/* Prints the first section: the goals that the run fails, and its problems, the worst first. */
+void why_overview_print_problems(const struct run_record *record, struct why_overview *overview);
+/* Writes the causes of these problems, and their mechanism. */
+void why_overview_print_causes(FILE *out, const struct run_record *record,
+                               const struct why_overview *overview);
+/* The same for the further problems, after a traced one. */
+void why_overview_print_further(FILE *out, const struct run_record *record,
                                 const struct why_overview *overview);
 /* After --election or --outage: prints the worst problem if it is worse than an ordinary outage.
  * `shows_final_outage`: the text has already said that the cluster stays down. */

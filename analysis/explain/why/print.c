@@ -10,6 +10,7 @@
 #include "analysis/explain/why/logs.h"
 #include "analysis/problems/client_words.h"
 #include "analysis/problems/problem_table.h"
+#include "analysis/problems/server_notes.h"
 #include "analysis/problems/untested.h"
 #include "analysis/problems/words.h"
 #include "analysis/record/phrase_node.h"
@@ -17,34 +18,34 @@
 
 /* ---- An election, and --twin ----------------------------------------------------------------- */
 
-static void print_heading(const struct run_record *record, const struct history *h,
+static void print_heading(FILE *out, const struct run_record *record, const struct history *h,
                           const struct explanation *e, uint32_t known)
 {
     const struct election_row *row = e->election;
-    text_printf("Election %" PRIu32 " happened because ", row->number);
-    headline_cause(text_out(), record, e->cause, e->fault, row->vacant,
+    fprintf(out, "Election %" PRIu32 " happened because ", row->number);
+    headline_cause(out, record, e->cause, e->fault, row->vacant,
                    root_cause_about(record->scenario, e->cause));
-    fault_print_aside(text_out(), record, e->fault, known);
-    fputc('.', text_out());
-    headline_settings(text_out(), "\n", h, record, e);
-    headline_return(text_out(), "\n", h, record, e);
-    headline_split_brain(text_out(), "\n", record, row);
+    fault_print_aside(out, record, e->fault, known);
+    fputc('.', out);
+    headline_settings(out, "\n", h, record, e);
+    headline_return(out, "\n", h, record, e);
+    headline_split_brain(out, "\n", record, row);
 }
 
-void why_print_election(const struct run_record *record, const struct why_election *found,
-                        uint32_t known)
+void why_print_election(FILE *out, const struct run_record *record,
+                        const struct why_election *found, uint32_t known)
 {
-    print_heading(record, &found->history, &found->explanation, known);
-    fputs(found->obstacles, text_out());
-    quorum_loss_print(text_out(), "\n", &found->quorum);
-    quorum_print_margin(text_out(), "\n", &found->quorum, &record->result, found->blame.fault);
-    blame_print(text_out(), "\n", record, &found->blame, known);
-    fputc('\n', text_out());
-    account_print(text_out(), record->scenario, &found->account);
-    chain_print(text_out(), &found->chain);
+    print_heading(out, record, &found->history, &found->explanation, known);
+    fputs(found->obstacles, out);
+    quorum_loss_print(out, "\n", &found->quorum);
+    quorum_print_margin(out, "\n", &found->quorum, &record->result, found->blame.fault);
+    blame_print(out, "\n", record, &found->blame, known);
+    fputc('\n', out);
+    account_print(out, record->scenario, &found->account);
+    chain_print(out, &found->chain);
     if (found->explanation.incomplete)
-        fputs("  earlier causes are beyond the history that `why` keeps\n", text_out());
-    printed_print(text_out(), record, &found->printed);
+        fputs("  earlier causes are beyond the history that `why` keeps\n", out);
+    printed_print(out, record, &found->printed);
 }
 
 static void put_row(const struct run_record *record, const struct election_row *row)
@@ -125,23 +126,24 @@ void why_json_counterfactual(struct json *j, const struct election_diff *diff)
 
 #define GROUPS_SHOWN 6u
 
-void why_breakdown_print(const struct run_record *record, const struct breakdown *breakdown)
+void why_breakdown_print(FILE *out, const struct run_record *record,
+                         const struct breakdown *breakdown)
 {
-    text_printf("Root causes of the %s after the start\n",
-                phrase_counted(breakdown_size(breakdown),
-                               breakdown->elections > 0 ? "election" : "failed election")
-                    .text);
+    fprintf(out, "Root causes of the %s after the start\n",
+            phrase_counted(breakdown_size(breakdown),
+                           breakdown->elections > 0 ? "election" : "failed election")
+                .text);
     uint32_t rest = breakdown_size(breakdown);
     for (uint32_t i = 0; i < breakdown->group_count && i < GROUPS_SHOWN; i++) {
         const struct election_group *group = &breakdown->groups[i];
-        text_printf("  %6" PRIu32 "  %-10s ", group->elections, root_cause_names[group->cause]);
-        breakdown_print_group(text_out(), record, group);
-        text_line("");
+        fprintf(out, "  %6" PRIu32 "  %-10s ", group->elections, root_cause_names[group->cause]);
+        breakdown_print_group(out, record, group);
+        fputc('\n', out);
         rest -= group->elections;
     }
     if (rest > 0)
-        text_printf("  %6" PRIu32 "  other causes\n", rest);
-    text_line("");
+        fprintf(out, "  %6" PRIu32 "  other causes\n", rest);
+    fputc('\n', out);
 }
 
 static void put_groups(struct json *j, const struct run_record *record,
@@ -191,31 +193,38 @@ void why_breakdown_json(struct json *j, const struct run_record *record,
 
 /* ---- Split brain and lost writes ------------------------------------------------------------- */
 
-static void print_safety(const struct run_record *record, const struct safety_explained *explained)
+static void print_safety(FILE *out, const struct run_record *record,
+                         const struct safety_explained *explained)
 {
     const uint64_t count = problems_of(record, 0).of[explained->problem].count;
     const char *noun = explained->problem == PROBLEM_SPLIT_BRAIN ? "split brain" : "lost writes";
+    if (explained->is_due_to_guard)
+        fprintf(out,
+                "With `guard: %s`, the workload counts a write before a quorum has it. With "
+                "`guard: quorum`, this run loses none.",
+                operation_guard_names[record->scenario->workload.guard]);
     if (count > 1)
-        text_printf("\nSteps to the %s (the worst of %s), earliest first\n", noun,
-                    phrase_counted(count, "case").text);
+        fprintf(out, "\nSteps to the %s (the worst of %s), earliest first\n", noun,
+                phrase_counted(count, "case").text);
     else
-        text_printf("\nSteps to the %s, earliest first\n", noun);
-    chain_print_steps(text_out(), &explained->chain);
-    blame_print(text_out(), "\n", record, &explained->blame, NO_FAULT);
+        fprintf(out, "\nSteps to the %s, earliest first\n", noun);
+    chain_print_steps(out, &explained->chain);
+    blame_print(out, "\n", record, &explained->blame, NO_FAULT);
     if (explained->blame.outcome != BLAME_NO_FAULTS)
-        text_line("");
+        fputc('\n', out);
 }
 
-void why_safety_print(const struct run_record *record, const struct safety_explained *explained,
-                      struct json *j)
+void why_safety_print(FILE *out, const struct run_record *record,
+                      const struct safety_explained *explained, struct json *j)
 {
     if (j == NULL) {
-        print_safety(record, explained);
+        print_safety(out, record, explained);
         return;
     }
     json_begin(j, "story", '{');
     json_text(j, "harm", problem_kind_keys[explained->problem]);
     fault_json(j, "fault", explained->blame.fault);
+    json_text(j, "setting", explained->is_due_to_guard ? "workload.guard" : NULL);
     blame_json(j, &explained->blame);
     chain_steps_json(j, "steps", &explained->chain);
     json_end(j, '}');
@@ -252,12 +261,24 @@ void why_print_untested(const struct run_record *record)
         client_write_verdict(text_out(), record);
         text_line("");
     }
-    const bool has_misses = untested_print_misses(text_out(), record);
+    const bool has_notes = server_notes_write(text_out(), record->server_notes);
     const bool ended_early = !run_record_is_complete(record);
     if (ended_early)
         text_printf("The run ended early, at %s.\n", phrase_instant(record->result.ended_at).text);
-    if (has_verdict || has_misses || ended_early)
+    if (has_verdict || has_notes || ended_early)
         text_line("");
+}
+
+void why_print_misses(const struct run_record *record, const char *before, const char *after,
+                      struct arena *arena)
+{
+    struct builder b;
+    struct run_record without_notes = *record;
+    without_notes.server_notes = NULL; /* why_print_untested() has them */
+    const bool has_misses = untested_print_misses(builder_open(&b, arena), &without_notes);
+    const char *text = builder_close(&b);
+    if (has_misses)
+        text_printf("%s%s%s", before, text, after);
 }
 
 void why_common_json(const struct run_record *record, struct json *j)

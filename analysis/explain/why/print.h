@@ -1,5 +1,4 @@
-/* Writes the results of `why` as text to text_out(), or as members of the open JSON object. Runs
- * nothing. */
+/* Writes the results of `why` as text, or as members of the open JSON object. Runs nothing. */
 #ifndef CONCLAVE_EXPLAIN_WHY_PRINT_H
 #define CONCLAVE_EXPLAIN_WHY_PRINT_H
 
@@ -11,30 +10,35 @@
 #include "analysis/runner/load.h"
 
 /* Needs why_election_find_details(). `known`: see blame_print(). */
-void why_print_election(const struct run_record *record, const struct why_election *found,
-                        uint32_t known);
+void why_print_election(FILE *out, const struct run_record *record,
+                        const struct why_election *found, uint32_t known);
 /* `changes` are the values of --twin. */
 void why_print_counterfactual(const struct run_record *here, const struct election_diff *diff,
                               const struct text_list *changes);
 /* Warns if a disk stalls in a scenario without writes; else prints nothing. */
 void why_print_hidden_stall(const struct run_record *record, const char *before, const char *after);
-/* Names what a client has lost or could not check, the faults that did not happen, and a
- * limit that ended the run. */
+/* Names what a client has lost or could not check, the mishaps of real servers, and a limit that
+ * ended the run. */
 void why_print_untested(const struct run_record *record);
+/* Names the faults that did not happen or had no effect; or prints nothing. The arena records a
+ * lack of memory. */
+void why_print_misses(const struct run_record *record, const char *before, const char *after,
+                      struct arena *arena);
 
 void why_json_election(struct json *j, const struct why_election *found);
 void why_json_counterfactual(struct json *j, const struct election_diff *diff);
 
 /* Prints the groups as a table, and an empty line. */
-void why_breakdown_print(const struct run_record *record, const struct breakdown *breakdown);
+void why_breakdown_print(FILE *out, const struct run_record *record,
+                         const struct breakdown *breakdown);
 /* Writes the member `storm`. The arena records a lack of memory. */
 void why_breakdown_json(struct json *j, const struct run_record *record,
                         const struct breakdown *breakdown, const struct prevention *prevention,
                         struct arena *arena);
 
 /* Prints the member `story` of a JSON object if `j` is not NULL, else text. */
-void why_safety_print(const struct run_record *record, const struct safety_explained *explained,
-                      struct json *j);
+void why_safety_print(FILE *out, const struct run_record *record,
+                      const struct safety_explained *explained, struct json *j);
 /* Writes the members `harms`, `storms`, `assumptions` and `untested`. */
 void why_common_json(const struct run_record *record, struct json *j);
 

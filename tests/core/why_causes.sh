@@ -1,0 +1,73 @@
+#!/usr/bin/env bash
+# why_causes.sh CONCLAVE: `why` names the cause that the user can act on, and not the nearest event.
+source "$(dirname "$0")/../library"
+cd "$work"
+scenario() { printf '%s\n' "$@" >s.yaml; }
+ask() { ends_with 0 why s.yaml "$@"; }
+# has LIST FIELD TEXT, lacks LIST FIELD TEXT: whether this field of an element of the list contains the text.
+count() { echo "(SELECT count(*) FROM json_each(j, '\$.$1') WHERE instr(value ->> '$2', '$3'))"; }
+has() { holds "$(count "$@") > 0"; }
+lacks() { holds "$(count "$@") = 0"; }
+
+# ---- A fault is not the cause of a problem that most seeds have without it ----------------------------
+scenario 'duration: 2m' 'algorithm: raft' 'cluster: {nodes: 5, regions: {eu: [n1, n2], us: [n3, n4], ap: [n5]}}' \
+    'network:' '  latency: 1ms' '  links:' \
+    '    - {between: [eu, us], latency: "lognormal(70ms, 0.2)"}' \
+    '    - {between: [eu, ap], latency: "lognormal(140ms, 0.2)"}' \
+    '    - {between: [us, ap], latency: "lognormal(100ms, 0.2)"}' \
+    'faults: [{at: 60s..70s, crash: leader, for: 30s}]' 'expect: [spurious_elections == 0]'
+ask --json
+is 'attributions[0].kind' one
+holds "j ->> '\$.problem_seeds_without_faults' > j ->> '\$.seeds_without_faults' / 2"
+ask
+matches '^Cause  the settings.* round trip' 'this seed: crash'
+scenario 'duration: 20s' 'algorithm: raft' 'cluster: {nodes: 3}' 'faults: [{at: 9s, crash: leader}]' 'expect: [elections == 0]'
+ask --json
+is seeds_without_faults 20
+is problem_seeds_without_faults 0
+
+# ---- A holder that steps down after its deadline was releasing the lease ------------------------------
+scenario 'system: kubernetes' 'kubernetes: {leaseDuration: 15s, renewDeadline: 10s, retryPeriod: 2s, release_on_cancel: true}' \
+    'cluster: {nodes: 2}' 'network: {latency: 1ms..3ms}' 'duration: 2m' 'faults: [{at: 30s..40s, for: 40s, isolate: leader}]'
+ask --seed 2 --json
+has story.steps text 'for 5 s while it tried to release the lease (`release_on_cancel`)'
+
+# ---- Members that gave up are told from members that crashed ------------------------------------------
+scenario 'system: kubernetes' 'kubernetes: {on_loss: exit}' 'cluster: {nodes: 2}' 'duration: 10m' \
+    'faults: [{every: 2m, for: 30s, isolate: store}]'
+ask --json
+has outage_parts what 'each member gave up after losing the lease (`on_loss: exit`)'
+lacks backwards text release_on_cancel
+ask --json --set 'faults=[{at: 1m, stop: follower}, {at: 2m, for: 30s, isolate: store}]'
+has outage_parts what '1 of 2 gave up'
+ask --json --set 'faults=[{at: 1m, crash: all}]'
+has outage_parts what 'none of the members is up'
+
+# ---- Raft loses writes because of the guard, and Sentinel by design -----------------------------------
+scenario 'algorithm: raft' 'cluster: {nodes: 3}' 'workload: {interval: 100ms, guard: none}' 'duration: 1m' \
+    'raft: {check_quorum: true, pre_vote: true, election_timeout: 2s..4s, heartbeat_interval: 1s}' \
+    'faults: [{at: 20s, for: 20s, isolate: leader}]'
+ask --json
+is 'harms[0].harm' lost_writes
+is 'harms[0].by_design' 0
+is story.setting workload.guard
+scenario 'system: redis_sentinel' 'cluster: {nodes: 3}' 'workload: {interval: 100ms}' 'duration: 2m' \
+    'faults: [{at: 20s, for: 60s, isolate: leader}]' 'expect: [lost_writes == 0]'
+ask --json
+is story.harm lost_writes
+is story.setting ''
+holds "(SELECT value ->> 'by_design' FROM json_each(j, '\$.harms') WHERE value ->> 'harm' = 'lost_writes')"
+
+# ---- A client that only tries again waits for the election of the store -------------------------------
+scenario 'system: curator' 'cluster: {nodes: 3}' 'duration: 6m' 'faults: [{at: 3m, stop: store_leader, for: 60s}]' \
+    'curator: {sessionTimeoutMs: 30000, store: replicated, store_nodes: 3, store_election_timeout: 40s..45s, on_disconnect: stop}'
+ask --outage 1 --json
+has outage_parts what 'the store had no leader'
+holds "j ->> '\$.outage_parts[0].duration_ns' > 40e9"
+lacks outage_parts what reconnect
+
+# ---- The worst problem comes before the remark about a fault without effect ---------------------------
+scenario 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 20s' 'faults: [{at: 1ms, crash: leader}, {at: 5s, crash: all}]'
+ask
+inside <(head -n 2 out) says 'stays down'
+says 'had no target'
