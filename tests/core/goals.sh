@@ -10,7 +10,7 @@ write slow.yaml "${crash[@]}" 'expect: [downtime.max < 10s]'
 
 # A failed expectation is the problem, and the printed command passes, also with other seeds.
 ends_with 0 why slow.yaml
-matches '^The run fails the expectation `downtime.max < 10s`: the value is ' '^Outage 1' '^Fix +kubernetes.leader-elect-lease-duration=' 'tolerates shorter stalls'
+matches '^FAIL   downtime.max < 10s: ' '^ +Outage 1' '^Fix +kubernetes.leader-elect-lease-duration=' 'tolerates shorter stalls'
 read -ra command < <(sed -n 's/^Repeat: conclave //; T; s/--seeds [0-9.]*/--seeds 5001..5100/p' "$work/out")
 ends_with 0 "${command[@]}"
 
@@ -25,7 +25,7 @@ refuses '--for names the problem' why plain.yaml --for 'elections > 0' --outage 
 # A stored run that is beyond an objective.
 ends_with 0,1 run plain.yaml --set 'objectives=[downtime.p50 < 10s]' --db runs.db
 ends_with 0 why runs.db 1
-matches '^The run is beyond the objective `downtime.p50 < 10s`'
+matches '^FAIL   downtime.p50 < 10s: .* in this run'
 
 # The explanation is of what failed, and not of the outage.
 write stale.yaml 'cluster: {nodes: 3}' 'algorithm: raft' 'duration: 3s' 'faults: [{at: 1s, isolate: leader}]' 'expect: [split_brain_time == 0s]'

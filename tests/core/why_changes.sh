@@ -49,7 +49,7 @@ best fix bully.takeover=false
 # With five nodes, `crash: n3` only hits a follower. The answer names the problem that the table is about.
 ends_with 0 why bully-takeover.yaml
 omits cluster.nodes=
-matches '^Leader changes: 18'
+matches '^(Run)? +Leader changes: 18'
 
 # One lucky seed does not show that nothing helps.
 why raft-two-faults.yaml --set 'faults=[{at: 10s, crash: leader}]' --set raft.election_timeout=150ms..158ms --seed 12
