@@ -87,11 +87,11 @@ ask review "$work/a.yaml"
 begins 'verdicts[0].headline' 'the disk of n1%First repair the disk of n1. Also, %m1. Review again after the repair'
 omits 'no known fix'
 
-# Rounding does not bring the heartbeat so near to the timeout that a second review takes it back.
+# The heartbeat stays, so a second review has none to take back.
 scenario '{duration: 12s, algorithm: raft, cluster: {nodes: 3}, network: {latency: 200us..500us},' \
     'workload: {interval: 20ms, guard: quorum}, hiccups: [{pause: all, every: 1600ms..2800ms, for: 100ms..150ms}]}'
 ask review "$work/a.yaml"
-begins 'verdicts[0].headline' '%election_timeout 450ms..900ms, heartbeat_interval 220ms'
+begins 'verdicts[0].headline' '%Choose election_timeout 300ms..600ms;'
 
 # With one member down, synchronous_mode would bring back the outages that a third member removes.
 scenario '{duration: 30m, system: patroni, cluster: {nodes: 2}, workload: {interval: 3s},' \

@@ -236,7 +236,7 @@ is ruling cannot_tell
 says 'only assumed' 'raise the timeouts' 'conclave import'
 ends_with 0 import defaults.yml --quiet -o known.yaml
 ends_with 0 tune known.yaml "${stalls[@]}"
-is 'cures[0].settings[1].key' etcd.election-timeout
+is 'cures[0].settings[0].key' etcd.election-timeout
 for seconds in 40 50; do # 30 timeouts are 45 s
     { line 1 'I | raft: aa became leader at term 2' && line $seconds 'I | mvcc: finished scheduled compaction'; } >calm.log
     ends_with 0 logs calm.log --config defaults.yml -o calm$seconds.yaml

@@ -1,5 +1,7 @@
 #include "analysis/explain/changes/judge.h"
 
+#include <string.h>
+
 #include "analysis/explain/rounds/mechanism.h"
 #include "sim/cluster/times.h"
 
@@ -273,6 +275,60 @@ bool change_halves(const struct change_table *t, const struct change_row *row,
     if (before->seconds > 0)
         return 2 * after->seconds <= before->seconds;
     return before->count > 0 && 2 * after->count <= before->count;
+}
+
+/* ---- Timeouts that only outlast the faults --------------------------------------------------- */
+
+static bool is_safety_goal(const struct user_goals *goals, unsigned goal)
+{
+    static const char *const metrics[] = {"split_brain", "stale_", "double_grant", "lost_writes"};
+    for (size_t i = 0; i < sizeof metrics / sizeof *metrics; i++)
+        if (user_goal_reads(goals, &goals->all[goal], metrics[i]))
+            return true;
+    return false;
+}
+
+static bool waits_longer(const struct change_table *t, const struct change_row *row)
+{
+    return times_timeout(row->scenario) > times_timeout(t->scenario);
+}
+
+static bool is_part_of(const struct fix_changes *part, const struct fix_changes *all)
+{
+    for (const struct override *o = part->list; o < part->list + part->count; o++) {
+        const char *value = fix_changes_value(all, o->key);
+        if (value == NULL || strcmp(value, o->value) != 0)
+            return false;
+    }
+    return true;
+}
+
+/* Whether some of the row's changes have met the goal without a longer timeout. */
+static bool holds_without_waiting(const struct change_table *t, const struct change_row *row,
+                                  unsigned goal)
+{
+    for (const struct change_row *part = t->candidates; part != NULL; part = part->next) {
+        const struct goal_sample *runs = change_row_goals(part);
+        const bool holds = runs->runs > 0 && goal_sample_state(runs, goal) != GOAL_FAILS;
+        if (holds && !waits_longer(t, part)
+            && is_part_of(&part->remedy.changes, &row->remedy.changes))
+            return true;
+    }
+    return false;
+}
+
+const struct goal_result *change_credited_results(struct change_table *t,
+                                                  const struct change_row *row)
+{
+    const struct goal_result *own = change_row_goals(row)->results, *now = t->written.goals.results;
+    if (!has_any_fault(t->scenario) || !waits_longer(t, row))
+        return own;
+    struct goal_result *all = arena_array(&t->arena, t->goals.count, sizeof *all);
+    for (unsigned i = 0; all != NULL && i < t->goals.count; i++) {
+        const bool is_unsafe = now[i].state == GOAL_FAILS && is_safety_goal(&t->goals, i);
+        all[i] = is_unsafe && !holds_without_waiting(t, row, i) ? now[i] : own[i];
+    }
+    return all != NULL ? all : now;
 }
 
 /* ---- With the probes ------------------------------------------------------------------------- */

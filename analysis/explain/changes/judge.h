@@ -22,6 +22,10 @@ bool change_halves(const struct change_table *table, const struct change_row *ro
 bool change_moves_leader(const struct change_table *table, const struct change_row *row);
 /* In a table for goals: whether the row's runs so far are whole, comparable and as safe. */
 bool change_may_meet_goals(const struct change_table *table, const struct change_row *row);
+/* The results for which the row gets credit. A timeout that only outlasts the faults meets no goal
+ * on safety, because a longer fault breaks it again. */
+const struct goal_result *change_credited_results(struct change_table *table,
+                                                  const struct change_row *row);
 /* Bits of the figures whose problems remain, although the verdict may suggest otherwise. */
 uint32_t change_leaves(const struct change_table *table, const struct change_row *row);
 /* Whether writes still fail for much longer than the row's downtime shows. */

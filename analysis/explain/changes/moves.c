@@ -117,14 +117,19 @@ static void add_system_switches(const struct listing *t)
     }
 }
 
+uint32_t tune_timeouts_of(const struct tune_space *space)
+{
+    uint32_t timeouts = space->dimensions[0].settings;
+    for (unsigned i = 0; i < space->setting_count; i++)
+        timeouts &= ~((uint32_t) is_among(space->settings[i].name, heartbeats) << i);
+    return timeouts;
+}
+
 static void add_longer_timeouts(const struct listing *t, unsigned factor)
 {
-    uint32_t timeouts = t->space->dimensions[0].settings;
     struct tune_setting derived;
     char value[TUNE_VALUE_MAX];
-    for (unsigned i = 0; i < t->space->setting_count; i++)
-        timeouts &= ~((uint32_t) is_among(t->space->settings[i].name, heartbeats) << i);
-    struct remedy r = tune_scale(t->space, timeouts, factor, t->arena);
+    struct remedy r = tune_scale(t->space, tune_timeouts_of(t->space), factor, t->arena);
     if (r.factor > 0 && read_setting(t->scenario, "detection_timeout", &derived)
         && derived.present.min == 0) {
         /* So far, it follows from the heartbeat, which stays. */

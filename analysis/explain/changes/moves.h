@@ -28,6 +28,8 @@ struct durations {
 /* With `limits`, the texts of --vary, there are only their groups. False: *failure says why. */
 bool durations_find(struct durations *durations, const struct scenario *scenario,
                     const char *const *limits, unsigned limit_count, struct failure *failure);
+/* Bits of the settings in the first group of `tunable`, without the interval of the heartbeats. */
+uint32_t tune_timeouts_of(const struct tune_space *space);
 /* The remedies of these two have no changes if a value would be outside its limits. */
 struct remedy tune_scale(const struct tune_space *space, uint32_t settings, double factor,
                          struct arena *arena);

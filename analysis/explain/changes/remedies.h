@@ -100,4 +100,9 @@ const char *stated_version(const struct scenario *scenario);
 const char *yaml_text_or(const struct yaml *map, const char *key, const char *otherwise);
 #define yaml_text_of(map, key) yaml_text_or(map, key, NULL)
 
+static inline bool has_any_fault(const struct scenario *s)
+{
+    return s->fault_count + s->chaos.faults + s->hiccup_count > 0;
+}
+
 #endif

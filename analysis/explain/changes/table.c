@@ -250,7 +250,7 @@ static enum change_kind kind_of(const struct remedy *r, bool changes_timeout)
     return changes_timeout ? CHANGE_TIMEOUT : CHANGE_SETTING;
 }
 
-/* NULL: the settings are refused. */
+/* NULL: the settings are refused, or are no fix whatever their runs would show. */
 static struct change_row *make_row(struct change_table *t, const struct remedy *r)
 {
     struct scenario *s = change_apply(t->scenario, &r->changes, &t->arena);
@@ -261,11 +261,14 @@ static struct change_row *make_row(struct change_table *t, const struct remedy *
     const bool raises = kind == CHANGE_TIMEOUT && longer > 0;
     /* A longer timeout or a larger cluster would only hide a violation under these faults. */
     const bool hides = t->first.marks[TOPIC_INVARIANTS] > 0 && (raises || r->kind == REMEDY_GROWS);
-    const bool is_risky = remedy_allows_split_brain(r) || change_adds_warning(s, t->scenario);
+    const bool warns
+        = (t->is_for_goals || t->search.tries_all) && change_adds_warning(s, t->scenario);
+    const bool is_unsafe
+        = t->is_for_goals ? remedy_allows_split_brain(r) : hides && t->search.tries_all;
     struct change_row **last = &t->candidates;
     while (*last != NULL)
         last = &(*last)->next;
-    if (!(t->is_for_goals ? is_risky : hides && t->search.tries_all))
+    if (!is_unsafe && !warns)
         *last = arena_take(&t->arena, sizeof **last);
     if (*last == NULL)
         scenario_free(s);
@@ -389,8 +392,8 @@ static bool measure_goals(struct change_table *t, struct change_row *row, struct
     const struct goal_sample *s = change_row_goals(row);
     place->score = (struct goal_score){0};
     if (s->runs > 0)
-        place->score = goals_judge(t->written.goals.results, s->results, t->goals.count,
-                                   verifies && t->is_for_goals);
+        place->score = goals_judge(t->written.goals.results, change_credited_results(t, row),
+                                   t->goals.count, verifies && t->is_for_goals);
     /* An upgrade, or timeouts of any length, must not end the search before the factors. */
     const bool is_coarse = row->kind != CHANGE_SETTING && row->remedy.factor == 0;
     /* The elections that a shorter timeout causes can be too rare for these runs. So a factor that

@@ -41,11 +41,6 @@ struct fault_groups {
     uint8_t real;      /* observed or lasting, so reported even if the cluster tolerates them */
 };
 
-static inline bool has_any_fault(const struct scenario *s)
-{
-    return s->fault_count + s->chaos.faults + s->hiccup_count > 0;
-}
-
 /* Lists the fault groups, which borrow from the scenario. If memory is out, the arena says so. */
 void faults_group(struct fault_groups *all, const struct scenario *s, bool with_faults,
                   struct arena *arena);

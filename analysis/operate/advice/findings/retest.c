@@ -253,6 +253,7 @@ bool advice_set_add(struct advice_set *set, struct findings *f, const struct fin
     } else if (!run_together(&more, f, fits, failure)) {
         return false;
     }
+    *fits = *fits && !retest_brings_back(set->last.written, more.last.written);
     if (*fits)
         *set = more;
     return true;

@@ -175,6 +175,13 @@ static bool is_at_upper_end(const struct fix_search *search)
            && 1.25 * range->present >= range->longest;
 }
 
+static bool follows_heartbeat(const struct fix_search *search)
+{
+    struct tune_setting timeout;
+    return tune_setting_read(&timeout, search->request.scenario, "detection_timeout")
+           && timeout.present.min == 0;
+}
+
 void fix_add_timeouts(struct fix_search *search, struct search *rows)
 {
     static const double factors[] = {1.5, 2, 3, 5, 7, 10};
@@ -187,11 +194,16 @@ void fix_add_timeouts(struct fix_search *search, struct search *rows)
     const double bottom = limit > 0 ? 0 : fmax(range->shortest, vote) / range->present;
     if ((limit == 0 && is_at_upper_end(search)) || tune_timeout(&search->space) == NULL)
         return;
+    /* Rarer heartbeats would use up a part of the longer timeout. They grow only with --vary, or if
+     * the timeout follows from them. */
+    const uint32_t group = search->space.dimensions[0].settings,
+                   timeouts = tune_timeouts_of(&search->space);
+    const bool keeps_heartbeat = limit == 0 && timeouts != 0 && !follows_heartbeat(search);
     for (size_t i = 0, is_last = top <= 1.05; !is_last && i < 4 * each; i++) {
         const size_t decade = i / each;
         const double factor = factors[i % each] * pow(10, (double) decade);
         is_last = factor > top / 1.1;
-        const struct remedy r = tune_scale(&search->space, search->space.dimensions[0].settings,
+        const struct remedy r = tune_scale(&search->space, keeps_heartbeat ? timeouts : group,
                                            is_last ? top : factor, &search->arena);
         if (is_last || factor >= bottom)
             search_add_move(rows, remedies_add(&(struct remedies){.arena = &search->arena}, &r));

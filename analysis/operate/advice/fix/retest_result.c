@@ -24,6 +24,19 @@ bool retest_undoes(const struct retest *earlier, const struct retest *further)
     return fixed <= LEFT_MAX * was && is > WORSE * fixed && is - fixed > FIX_EQUAL * was;
 }
 
+bool retest_brings_back(const struct retest *earlier, const struct retest *further)
+{
+    if (earlier == NULL || further == NULL || !earlier->is_tried)
+        return false;
+    for (unsigned kind = 0; kind < PROBLEM_OUTAGE; kind++) {
+        const bool was_removed
+            = earlier->before.of[kind] > 0 && !problems_have(&earlier->problems, kind);
+        if (was_removed && problems_have(&further->problems, kind))
+            return true;
+    }
+    return false;
+}
+
 uint32_t retest_added_problems(const struct impact *before, const struct impact *after,
                                const struct problems *problems)
 {

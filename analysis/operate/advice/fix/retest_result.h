@@ -66,6 +66,8 @@ uint32_t retests_remains(const struct retests *all);
 
 /* Whether further changes bring back outages that earlier ones had removed. Both can be NULL. */
 bool retest_undoes(const struct retest *earlier, const struct retest *further);
+/* The same for a severe problem, however small a part of it returns. */
+bool retest_brings_back(const struct retest *earlier, const struct retest *further);
 bool retest_helps(const struct evaluation *evaluation);
 uint32_t retest_added_problems(const struct impact *before, const struct impact *after,
                                const struct problems *problems);

@@ -124,9 +124,10 @@ static bool judge_margin(struct state *s, struct fix *c, struct goal_score *scor
     const bool good = fix_try_altered(search, c, fix_plan_apply(search, &search->plan, c, MARGIN),
                                       &longer, s->failure);
     const double more = fmin(longer.left, 1) - c->evaluation.left;
-    const bool holds = good && more <= FIX_EQUAL;
+    const bool holds = good && more <= (c->evaluation.left > 0 ? FIX_EQUAL : 0);
     score->distance += holds ? 0 : NO_MARGIN * (1 + more);
-    c->margin = holds && !search->plan.as_year && score->missed == 0 ? MARGIN : 0;
+    const bool leaves_nothing = holds && longer.left == 0 && score->missed == 0;
+    c->margin = leaves_nothing && !search->plan.as_year ? MARGIN : 0;
     return budget_optional(search->budget, PART_FIXES, good, s->failure);
 }
 
