@@ -87,8 +87,8 @@ bool select_samples(struct database *d, const char *metric, struct stored_value 
 /* Runs before 0.9.0 did not record the losses of the leader. They get their failovers that ended,
  * and one of unknown length wherever one can have been cut off. */
 /* clang-format off */
-#define OF_OLD_RUNS(table)                                                                         \
-    " FROM run CROSS JOIN " table " ON id = run_id WHERE version GLOB '0.[1-8].*'"
+#define IS_OLD "version GLOB '0.[1-8].*'"
+#define OF_OLD_RUNS(table) " FROM run CROSS JOIN " table " ON id = run_id WHERE " IS_OLD
 #define NO_WIN_DURING(row)                                                                         \
     " NOT EXISTS (SELECT 1 FROM election e WHERE e.run_id = id AND e.outcome = 'won'"              \
     " AND decided_ns BETWEEN " row ".begin_ns AND " row ".end_ns)"
@@ -114,9 +114,13 @@ bool select_samples(struct database *d, const char *metric, struct stored_value 
     OF_OLD_RUNS("election e") " AND e.outcome = 'open' AND vacant_ns IS NOT NULL"                  \
     " AND NOT EXISTS (SELECT 1 FROM outage o WHERE o.run_id = id AND o.end_ns = duration_ns)"
 
-#define LOSSES                                                                                     \
+#define RECORDED_LOSSES                                                                            \
     "SELECT run_id, end_ns - begin_ns AS length_ns, outcome AS ending, entry"                      \
-    " FROM conclave_leader_loss"                                                                   \
+    " FROM conclave_leader_loss"
+#define WITH_RUNS(losses) "(" losses ") CROSS JOIN run ON id = run_id WHERE length_ns IS NOT NULL"
+
+#define ALL_LOSSES                                                                                 \
+    RECORDED_LOSSES                                                                                \
     " UNION ALL SELECT run_id, decided_ns - vacant_ns, 'successor', NULL"                          \
     OF_OLD_RUNS("election e") " AND e.outcome = 'won'"                                             \
     OF_UNKNOWN_LENGTH DOUBTFUL_OUTAGES                                                             \
@@ -144,16 +148,21 @@ struct selection select_losses(struct database *d, struct stored_loss *row, stru
                                 INTO(&row->has_returned, "ending IS 'returned'"),
                                 INTO(&row->is_unrecorded, "ending IS 'unrecorded'"),
                                 INTO(&row->entry, "entry")};
+    /* The long query is costly even if it finds nothing. */
+    bool has_old_runs = false;
+    selected_columns any = {INTO(&has_old_runs, "1")};
+    if (!selection_first(selection_open(d, any, ALL_RUNS, failure, "run WHERE " IS_OLD)))
+        return (struct selection){.failure = failure};
+    if (!has_old_runs)
+        return selection_open(d, columns, ALL_RUNS, failure, WITH_RUNS(RECORDED_LOSSES));
     char *ending = kinds_with(FAULT_CRASHES | FAULT_SHUTS_DOWN);
     char *silencing = kinds_with(FAULT_CUTS | FAULT_HOLDS | FAULT_PAUSES);
     struct selection losses = {.failure = failure};
     if (ending == NULL || silencing == NULL)
         (void) failure_set(failure, "out of memory");
     else
-        losses = selection_open(d, columns, ALL_RUNS, failure,
-                                "(" LOSSES ") CROSS JOIN run ON id = run_id"
-                                " WHERE length_ns IS NOT NULL",
-                                ending, silencing);
+        losses = selection_open(d, columns, ALL_RUNS, failure, WITH_RUNS(ALL_LOSSES), ending,
+                                silencing);
     sqlite3_free(ending);
     sqlite3_free(silencing);
     return losses;
