@@ -24,6 +24,7 @@ struct database {
     bool has_offset;
     int64_t offset;        /* see numbering.h */
     unsigned data_version; /* SQLite's count of changes when `offset` was read */
+    struct kept_values *kept;
 };
 
 struct database_row {
@@ -169,6 +170,7 @@ void database_close(struct database *d)
     if (d == NULL)
         return;
     sqlite3_close(d->db);
+    free(d->kept);
     free(d->path);
     free(d);
 }
@@ -189,6 +191,17 @@ struct sqlite3 *database_connection(const struct database *d, int *version)
 {
     *version = d->version;
     return d->db;
+}
+
+void database_keep(struct database *d, struct kept_values *kept)
+{
+    free(d->kept);
+    d->kept = kept;
+}
+
+const struct kept_values *database_kept(const struct database *d)
+{
+    return d->kept;
 }
 
 bool database_each(struct database *d, const char *sql, int64_t number, database_visitor *visitor,

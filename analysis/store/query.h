@@ -27,6 +27,10 @@ const char *database_usual_metric(const struct database *d, const char *name);
 const char *database_configuration(const struct database *d);
 /* For analysis/store only: the connection, and the version of the file's schema. */
 struct sqlite3 *database_connection(const struct database *d, int *version);
+/* For read/kept_values.c only. The database owns that one block of memory. NULL: it has none. */
+struct kept_values;
+void database_keep(struct database *d, struct kept_values *kept);
+const struct kept_values *database_kept(const struct database *d);
 
 /* Is called for each row. Returning false ends the query, which is no failure. */
 typedef bool database_visitor(void *context, const struct database_row *row);

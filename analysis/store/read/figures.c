@@ -3,12 +3,16 @@
 #include <sqlite3.h>
 #include <string.h>
 
+#include "analysis/store/read/kept_values.h"
 #include "sim/faults/fault.h"
 
 /* CROSS JOIN makes SQLite go through the runs and look up their rows by key, without sorting. */
 struct selection select_values(struct database *d, const char *metric, struct stored_value *row,
                                struct failure *failure)
 {
+    struct selection kept;
+    if (kept_values_select(d, metric, row, &kept))
+        return kept;
     selected_columns columns
         = {INTO(&row->run, "run_id"), INTO(&row->seed, "seed"), INTO(&row->value, "value"),
            INTO(&row->open, "at_least"), INTO(&row->duration, "duration_ns / 1e9")};

@@ -61,6 +61,8 @@ static bool take(const struct selected *column, const struct database_row *row, 
 
 bool selection_next(struct selection *s)
 {
+    if (s->memory.next != NULL)
+        return s->memory.next(&s->memory);
     if (s->cursor == NULL || !cursor_next(s->cursor))
         return false;
     const struct database_row *row = cursor_row(s->cursor);
@@ -76,7 +78,7 @@ bool selection_close(struct selection *s)
 {
     struct database_cursor *cursor = s->cursor;
     s->cursor = NULL;
-    return cursor_close(cursor, s->failure);
+    return s->memory.next != NULL || cursor_close(cursor, s->failure);
 }
 
 bool selection_first(struct selection s)

@@ -11,6 +11,8 @@
 #ifndef CONCLAVE_STORE_READ_SELECTION_H
 #define CONCLAVE_STORE_READ_SELECTION_H
 
+#include <stddef.h>
+
 #include "analysis/store/query.h"
 
 #define ALL_RUNS INT64_C(-1)
@@ -23,10 +25,19 @@ struct selected {
     void *into;
 };
 
+/* Rows that need no query; see kept_values.h. */
+struct selection_in_memory {
+    bool (*next)(struct selection_in_memory *s); /* NULL: the rows come from a query */
+    const void *rows;
+    void *into;
+    size_t at, end;
+};
+
 struct selection {
     struct selected columns[SELECTED_MAX];
     struct database_cursor *cursor;
     struct failure *failure;
+    struct selection_in_memory memory;
 };
 
 bool selection_next(struct selection *s);

@@ -1,0 +1,129 @@
+#include "analysis/store/read/kept_values.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/metrics.h"
+
+#define KEPT_BYTES_MAX ((size_t) 64 << 20)
+
+enum kept_state { KEPT_ABSENT, KEPT_EXACT, KEPT_OPEN };
+
+struct kept_run {
+    int64_t id, seed;
+    double duration;
+};
+
+/* One block of memory. The values of a metric follow each other, in the order of the runs. */
+struct kept_values {
+    size_t run_count;
+    double *values;
+    unsigned char *states;  /* enum kept_state */
+    struct kept_run runs[]; /* by ascending id */
+};
+
+/* The rows of a run come in the order of the metrics, so the search begins at `from`. Returns
+ * metric_count() for a metric that only another version has. */
+static uint32_t metric_called(const char *name, uint32_t from)
+{
+    const uint32_t count = metric_count();
+    for (uint32_t i = 0; i < count; i++)
+        if (strcmp(metric_infos[(from + i) % count].name, name) == 0)
+            return (from + i) % count;
+    return count;
+}
+
+static int by_id(const void *id, const void *run)
+{
+    const int64_t a = *(const int64_t *) id, b = ((const struct kept_run *) run)->id;
+    return (a > b) - (a < b);
+}
+
+/* A sweep can add runs meanwhile; these find no room. */
+static bool read_runs(struct database *d, struct kept_values *kept, size_t room,
+                      struct failure *failure)
+{
+    struct kept_run run;
+    selected_columns columns
+        = {INTO(&run.id, "id"), INTO(&run.seed, "seed"), INTO(&run.duration, "duration_ns / 1e9")};
+    struct selection rows = selection_open(d, columns, ALL_RUNS, failure, "run ORDER BY id");
+    while (kept->run_count < room && selection_next(&rows))
+        kept->runs[kept->run_count++] = run;
+    return selection_close(&rows);
+}
+
+/* There are millions of rows, so this spares the work of a selection for each column. */
+static bool read_values(struct database *d, struct kept_values *kept, struct failure *failure)
+{
+    enum { RUN, NAME, VALUE, AT_LEAST };
+    struct database_cursor *rows
+        = cursor_open(d, "SELECT run_id, name, value, at_least FROM metric", failure);
+    const struct kept_run *run = NULL;
+    uint32_t metric = metric_count();
+    bool has_memory = true;
+    while (rows != NULL && has_memory && cursor_next(rows)) {
+        const struct database_row *row = cursor_row(rows);
+        const int64_t id = row_number(row, RUN);
+        const char *name = row_text(row, NAME);
+        has_memory = name != NULL || row_is_null(row, NAME);
+        if (run == NULL || run->id != id)
+            run = bsearch(&id, kept->runs, kept->run_count, sizeof *run, by_id);
+        metric = name != NULL ? metric_called(name, metric + 1) : metric_count();
+        if (run == NULL || metric == metric_count())
+            continue;
+        const size_t at = metric * kept->run_count + (size_t) (run - kept->runs);
+        kept->values[at] = row_is_null(row, VALUE) ? (double) NAN : row_real(row, VALUE);
+        kept->states[at] = row_number(row, AT_LEAST) != 0 ? KEPT_OPEN : KEPT_EXACT;
+    }
+    return cursor_close(rows, failure) && (has_memory || failure_set(failure, "out of memory"));
+}
+
+bool kept_values_read(struct database *d, struct failure *failure)
+{
+    int64_t count = 0;
+    selected_columns columns = {INTO(&count, "count(*)")};
+    if (!selection_first(selection_open(d, columns, ALL_RUNS, failure, "run")))
+        return false;
+    const size_t per_run = sizeof(struct kept_run) + metric_count() * (sizeof(double) + 1);
+    if ((uint64_t) count > KEPT_BYTES_MAX / per_run)
+        return true;
+    const size_t room = (size_t) count;
+    struct kept_values *kept = calloc(1, sizeof *kept + room * per_run);
+    if (kept == NULL)
+        return failure_set(failure, "out of memory");
+    kept->values = (double *) (void *) (kept->runs + room);
+    kept->states = (unsigned char *) (kept->values + room * metric_count());
+    if (!read_runs(d, kept, room, failure) || !read_values(d, kept, failure)) {
+        free(kept);
+        return false;
+    }
+    database_keep(d, kept);
+    return true;
+}
+
+static bool next_value(struct selection_in_memory *s)
+{
+    const struct kept_values *kept = s->rows;
+    while (s->at < s->end && kept->states[s->at] == KEPT_ABSENT)
+        s->at++;
+    if (s->at == s->end)
+        return false;
+    const struct kept_run *run = &kept->runs[s->at % kept->run_count];
+    *(struct stored_value *) s->into = (struct stored_value){
+        run->id, run->seed, kept->values[s->at], kept->states[s->at] == KEPT_OPEN, run->duration};
+    s->at++;
+    return true;
+}
+
+bool kept_values_select(struct database *d, const char *metric, struct stored_value *row,
+                        struct selection *values)
+{
+    const struct kept_values *kept = database_kept(d);
+    const uint32_t index = kept != NULL ? metric_called(metric, 0) : metric_count();
+    if (kept == NULL || index == metric_count())
+        return false;
+    const size_t first = index * kept->run_count;
+    *values = (struct selection){.memory = {next_value, kept, row, first, first + kept->run_count}};
+    return true;
+}

@@ -1,0 +1,16 @@
+/* Keeps the metrics of all runs in memory, for a command that asks for many of them. One pass over
+ * the table costs about as much as looking up five metrics. */
+#ifndef CONCLAVE_STORE_READ_KEPT_VALUES_H
+#define CONCLAVE_STORE_READ_KEPT_VALUES_H
+
+#include "analysis/store/read/figures.h"
+
+/* From now on, select_values() needs no query. The database owns the memory. Does nothing if the
+ * runs are too many for that. False: *failure says why. */
+bool kept_values_read(struct database *d, struct failure *failure);
+
+/* For select_values(). False: the metric is not kept, and *values was not opened. */
+bool kept_values_select(struct database *d, const char *metric, struct stored_value *row,
+                        struct selection *values);
+
+#endif
