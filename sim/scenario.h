@@ -101,6 +101,7 @@ struct fault_spec {
     bool has_first;
     struct sim_range first;
     sim_ns until;
+    const char *name; /* the user's text, for people; or NULL. The simulation does not read it. */
 };
 
 struct recorded_stall {
@@ -328,6 +329,12 @@ static inline const struct hiccup_source *scenario_hiccup(const struct scenario 
 {
     uint32_t first = s->fault_count + s->chaos.faults;
     return spec < first ? NULL : &s->hiccups[spec - first];
+}
+
+/* The `name` of a fault_row with this `spec`; NULL if it has none. */
+static inline const char *scenario_fault_name(const struct scenario *s, uint32_t spec)
+{
+    return spec < s->fault_count ? s->faults[spec].name : NULL;
 }
 
 /* The instant at which a run of it ends. */

@@ -4,6 +4,8 @@
 static const struct field fields[] = {
     FAULT_FROM,
     FAULT_TO,
+    FIELD(struct fault_arguments, between, FIELD_PAIR, "",
+          "instead of `from` and `to`: both directions between these two nodes or regions", NULL),
     FAULT_ONLY,
 };
 
@@ -11,8 +13,11 @@ static const char *const aliases[] = {"queue", "buffer", NULL};
 
 static void begin(struct world *w, struct fault_instance *fault)
 {
-    if (!filters_begin(w, fault, FAULT_HOLDS))
-        connectivity_begin_hold(w, fault->number, &fault->from, &fault->to);
+    if (filters_begin(w, fault, FAULT_HOLDS))
+        return;
+    connectivity_begin_hold(w, fault->number, &fault->from, &fault->to);
+    if (fault->arguments->between.ends[0].count > 0)
+        connectivity_begin_hold(w, fault->number, &fault->to, &fault->from);
 }
 
 static void end(struct world *w, struct fault_instance *fault)

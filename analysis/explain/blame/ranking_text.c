@@ -96,14 +96,14 @@ static void put_fault(const struct writer *t, const struct ranked_entry *e)
 static void put_entry(const struct writer *t, const struct ranked_entry *e)
 {
     const struct fault_entry entry = fault_entry_of(t->record->scenario, e->spec);
-    const struct phrase name = untested_entry_name(entry);
+    const struct phrase name = fault_entry_name(t->record->scenario, e->spec);
     if (entry.list == ENTRY_HICCUPS) {
-        fprintf(t->out, "recurring %s (`%s`)", kind_of(t->record, e)->name, name.text);
+        fprintf(t->out, "recurring %s (%s)", kind_of(t->record, e)->name, name.text);
         return;
     }
     put_fault(t, e);
     if (e->fault_count > 1) {
-        fprintf(t->out, " (%s times, `%s`)", phrase_count(e->fault_count).text, name.text);
+        fprintf(t->out, " (%s times, %s)", phrase_count(e->fault_count).text, name.text);
         return;
     }
     fault_print_time(t->out, &t->record->result.faults[e->first_fault]);

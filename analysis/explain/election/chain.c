@@ -92,6 +92,14 @@ static struct phrase short_instant(sim_ns at)
     return phrase_format("%.15g s", (double) milliseconds / 1e3);
 }
 
+struct phrase fault_entry_name(const struct scenario *s, uint32_t spec)
+{
+    const struct phrase entry = untested_entry_name(fault_entry_of(s, spec));
+    const char *name = scenario_fault_name(s, spec);
+    return name != NULL ? phrase_format("`%s` \"%s\"", entry.text, name)
+                        : phrase_format("`%s`", entry.text);
+}
+
 struct phrase fault_name(const struct run_record *record, uint32_t row)
 {
     const struct fault_entry entry
@@ -100,7 +108,7 @@ struct phrase fault_name(const struct run_record *record, uint32_t row)
         return phrase_format("`chaos` fault %" PRIu32, row + 1);
     if (entry.list == ENTRY_STEPS)
         return phrase_format("step %" PRIu32, entry.index + 1);
-    return phrase_format("`%s`", untested_entry_name(entry).text);
+    return fault_entry_name(record->scenario, record->result.faults[row].spec);
 }
 
 struct phrase fault_occurrence_name(const struct run_record *record, uint32_t row)

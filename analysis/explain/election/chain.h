@@ -50,7 +50,10 @@ void chain_print(FILE *out, const struct chain *chain);
 void chain_json(struct json *j, const struct chain *chain);
 void chain_clear(struct chain *chain);
 
-/* The one name of a row of the run's faults: its entry in the scenario, such as "`faults.1`". */
+/* The entry of the scenario behind a fault_row's `spec`, with the user's name if it has one:
+ * `faults.1` "leader pauses". */
+struct phrase fault_entry_name(const struct scenario *s, uint32_t spec);
+/* The one name of a row of the run's faults: that of its entry, or its step. */
 struct phrase fault_name(const struct run_record *record, uint32_t row);
 /* The same with its time, if the entry recurs. */
 struct phrase fault_occurrence_name(const struct run_record *record, uint32_t row);

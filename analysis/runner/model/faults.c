@@ -207,6 +207,8 @@ static const char *what_happens(const struct model *m, const struct fault_spec *
         text = TEXT(m, "%s%s", text, part);
         at += plain > 0 ? plain : strcspn(at, "}]") + 1;
     }
+    if (t.kind->effects == FAULT_CUTS && f->arguments.from.count > 0)
+        text = TEXT(m, "%s (one way)", text);
     const char *others = other_fields(&t);
     return TEXT(m, *others != '\0' ? "%s%s (%s)" : "%s%s%s", text, t.length, others);
 }
@@ -302,10 +304,12 @@ static void write_faults(struct model *m)
     unsigned count = 0;
     for (uint32_t i = 0; i < s->fault_count; i++) {
         const struct fault_spec *f = &s->faults[i];
-        if (f->step == 0 && count++ < FAULTS_MAX)
-            pairs[count - 1]
-                = (struct model_pair){when_it_begins(m, f, fault_in_tree(m->root, s, i)),
-                                      what_happens(m, f, length_of(m, f))};
+        if (f->step != 0 || count++ >= FAULTS_MAX)
+            continue;
+        const char *what = what_happens(m, f, length_of(m, f));
+        pairs[count - 1]
+            = (struct model_pair){when_it_begins(m, f, fault_in_tree(m->root, s, i)),
+                                  f->name != NULL ? TEXT(m, "\"%s\": %s", f->name, what) : what};
     }
     m->label = "faults";
     model_pairs(m, pairs, count < FAULTS_MAX ? count : FAULTS_MAX);

@@ -144,13 +144,17 @@ enum fault_direction fault_direction_of(const struct run_record *record,
 }
 
 /* Two nodes that are on both sides of a `block` lose both directions. Each side is sorted. */
-static bool cuts_one_way(const struct run_result *result, const struct fault_row *fault,
+static bool cuts_one_way(const struct run_record *record, const struct fault_row *fault,
                          const struct sides *hit)
 {
+    struct drawn_fault drawn;
     const struct fault_kind *kind = fault_kinds[fault->kind];
     if (!is_directed(kind) || (kind->effects & FAULT_CUTS) == 0 || !hit->second)
         return false;
-    const node_id *from = fault_target_nodes(result, fault), *to = from + hit->count[0] + 1;
+    if (arguments_of(record, fault, &drawn)->between.ends[0].count > 0)
+        return false;
+    const node_id *from = fault_target_nodes(&record->result, fault),
+                  *to = from + hit->count[0] + 1;
     uint32_t shared = 0;
     for (uint32_t i = 0, k = 0; i < hit->count[0] && k < hit->count[1];) {
         const node_id a = from[i], b = to[k];
@@ -232,7 +236,7 @@ bool fault_words_write(FILE *out, const struct run_record *record, const struct 
     const enum fault_direction direction = fault_direction_of(record, fault);
     if (direction != DIRECTION_BOTH)
         fputs(fault_words_direction(direction), out);
-    else if (cuts_one_way(&record->result, fault, &hit))
+    else if (cuts_one_way(record, fault, &hit))
         fputs(" (one way)", out);
     write_only(out, record, fault);
     return true;

@@ -54,7 +54,11 @@ static int by_time(const void *a, const void *b)
 
 static void print_fault(const struct run_record *record, const struct fault_row *f, FILE *out)
 {
-    fputs(scenario_hiccup(record->scenario, f->spec) != NULL ? "hiccup: " : "fault: ", out);
+    const char *name = scenario_fault_name(record->scenario, f->spec);
+    if (name != NULL)
+        fprintf(out, "fault \"%s\": ", name);
+    else
+        fputs(scenario_hiccup(record->scenario, f->spec) != NULL ? "hiccup: " : "fault: ", out);
     if (fault_words_write(out, record, f) && f->end > f->begin)
         fprintf(out, " until %s", phrase_instant(f->end).text);
 }

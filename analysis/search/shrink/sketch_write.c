@@ -74,6 +74,9 @@ static bool is_default(const struct sketch *s, const struct sketch_fault *f,
                        const struct field *field)
 {
     char value[VALUE_MAX];
+    const bool is_pair = f->arguments != NULL && f->arguments->between.ends[0].count > 0;
+    if (is_pair && field->type == FIELD_NODES)
+        return true;
     if (field->default_text == NULL || field->type == FIELD_GROUPS)
         return false;
     if (f->arguments == NULL) /* a fault that `shrink` has made names only nodes */

@@ -537,6 +537,8 @@ static void look_at_old_names(struct look *l)
       "the network loses datagrams, but the real protocol relies on TCP to retransmit them")       \
     X(idle_options, look_at_switches, CLUSTER,                                                     \
       "the options of a technique have no effect while the technique is switched off")             \
+    X(idle_sections, look_at_sections, NAMES,                                                      \
+      "the section of an algorithm has no effect while another algorithm runs")                    \
     X(misleading_metrics, look_at_metric_names, NAMES,                                             \
       "split_brain_time, split_brain_events and election_time do not measure split brain or a "    \
       "failover")                                                                                  \

@@ -90,6 +90,7 @@ void look_at_single_groups(struct look *l);
 void look_at_cut_faults(struct look *l);
 void look_at_phase(struct look *l);
 void look_at_spurious(struct look *l);
+void look_at_sections(struct look *l);
 /* These are in health.c. */
 void look_at_health_weights(struct look *l);
 void look_at_health_faults(struct look *l);

@@ -163,10 +163,18 @@ bool take_algorithm_section(struct reader *r, const struct yaml *key, const stru
                || (catalog_find_absent(key->text) != NULL && may_stand(r, key->text))
                || complain_of_absent(r, key);
     }
-    if (r->scenario->algorithm != NULL && algorithm != r->scenario->algorithm
-        && algorithm != r->guest_by_name && !may_stand(r, key->text))
+    const struct algorithm *own = r->scenario->algorithm;
+    if (own == NULL || algorithm == own || algorithm == r->guest_by_name)
+        return true;
+    /* A file with a section for each algorithm is made for a comparison, and gets only a note. A
+     * section that a change such as --set has made has the place of its key, and stays an error.
+     * So does one beside a system or a host of another algorithm, whose options it may mean. */
+    const bool is_written = value->begin != key->begin;
+    const bool is_plain = r->translation == NULL && guest_of(r, r->scenario->config) == NULL;
+    const bool compares = is_written && is_plain && yaml_find(r->root, own->name, NULL) != NULL;
+    if (!compares && !may_stand(r, key->text))
         complain(r, key, NULL, "these are options of `%s`, but this scenario runs `%s`",
-                 algorithm->name, r->scenario->algorithm->name);
+                 algorithm->name, own->name);
     return true;
 }
 

@@ -131,6 +131,11 @@ static void need_view(struct condition_text *t, size_t at, uint32_t needs, const
 
 /* ---- Nodes ----------------------------------------------------------------------------------- */
 
+const char *condition_usual_role(const char *word)
+{
+    return strcmp(word, "primary") == 0 || strcmp(word, "master") == 0 ? "leader" : word;
+}
+
 static void fail_unknown_word(struct condition_text *t, const char *word, bool only_nodes)
 {
     const struct scenario *s = t->reader->scenario;
@@ -170,7 +175,8 @@ static bool find_who(const struct scenario *s, const char *word, struct who *who
     for (uint32_t i = 0; i < s->region_count; i++)
         if (strcmp(word, s->regions[i].name) == 0)
             *who = (struct who){WHO_REGION, i};
-    if (strcmp(word, "leader") == 0)
+    const bool is_named = who->kind != WHO_NODE;
+    if (strcmp(is_named ? word : condition_usual_role(word), "leader") == 0)
         who->kind = WHO_LEADER;
     if (strcmp(word, "all") == 0)
         *who = (struct who){WHO_ALL, 0};

@@ -22,5 +22,7 @@ void condition_visit_words(void (*visitor)(void *context, const char *word, cons
 
 /* By enum role; NULL at the end. */
 extern const char *const condition_roles[];
+/* "leader" for `primary` and `master`, as some systems call it; else the word itself. */
+const char *condition_usual_role(const char *word);
 
 #endif

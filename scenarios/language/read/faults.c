@@ -3,6 +3,7 @@
 
 #include "scenarios/language/read/condition.h"
 #include "scenarios/language/read/links.h"
+#include "scenarios/language/text/characters.h"
 #include "scenarios/language/text/units.h"
 #include "scenarios/language/text/words.h"
 #include "sim/machine/clock.h"
@@ -168,13 +169,44 @@ static bool find_kind_of(struct reader *r, const struct yaml *entry, const struc
     return kind != NULL && good;
 }
 
+static void complain_of_both_ways(struct reader *r, const struct fault_kind *kind,
+                                  const struct yaml *one_way)
+{
+    complain(r, one_way,
+             "write only `between: [n1, n2]` for both directions, or only `from: n1, to: n2` for "
+             "one direction",
+             "`%s` cannot have both `between` and `%s`", kind->name, one_way->text);
+}
+
+/* Reads `{from: a, to: b}`, or `{between: [a, b]}`, which needs neither of these two keys. */
+static void read_ends(struct reader *r, const struct fault_kind *kind, const struct yaml *map,
+                      struct fault_arguments *into)
+{
+    const bool is_pair = yaml_find(map, "between", NULL) != NULL;
+    struct field *fields = arena_array(r->arena, kind->field_count, sizeof *fields);
+    if (fields == NULL)
+        return;
+    for (uint32_t i = 0; i < kind->field_count; i++) {
+        fields[i] = kind->fields[i];
+        if (!is_pair || fields[i].type != FIELD_NODES)
+            continue;
+        const struct yaml *key;
+        fields[i].default_text = "";
+        if (yaml_find(map, fields[i].name, &key) != NULL) {
+            complain_of_both_ways(r, kind, key);
+            return;
+        }
+    }
+    read_options(r, fields, kind->field_count, map, into, kind->name);
+}
+
 static void read_arguments(struct reader *r, const struct yaml *entry,
                            const struct yaml_entry *named, const struct fault_kind *kind,
                            struct fault_arguments *into)
 {
     if (kind->value_is_map) {
         if (need_kind(r, named->value, YAML_MAP, kind->example))
-            read_options(r, kind->fields, kind->field_count, named->value, into, kind->name);
+            read_ends(r, kind, named->value, into);
         return;
     }
     for (uint32_t i = 0; i < kind->field_count; i++) {
@@ -208,11 +240,7 @@ static void check_links(struct reader *r, const struct yaml *entry, const struct
                  "`%s` cannot have both `of` and `%s`", kind->name,
                  between_key != NULL ? "between" : one_way->text);
     else if (between_key != NULL && one_way != NULL)
-        complain(
-            r, one_way,
-            "write only `between: [n1, n2]` for both directions, or only `from: n1, to: n2` for "
-            "one direction",
-            "`%s` cannot have both `between` and `%s`", kind->name, one_way->text);
+        complain_of_both_ways(r, kind, one_way);
     else if ((from_key == NULL) != (to_key == NULL))
         complain(r, one_way, "write `from: n1, to: n2`; for all links of a node, write `of: n1`",
                  "`%s` needs `from` and `to` together", kind->name);
@@ -343,6 +371,23 @@ void read_for(struct reader *r, const struct yaml *value, void *base)
         spec->lasting = (struct sim_range){0, distribution_upper(spec->lengths)};
 }
 
+/* A name stands in one line of a table, or in one label. NULL: the entry has no valid name. */
+static const char *read_name(struct reader *r, const struct yaml *entry)
+{
+    const struct yaml *name = yaml_find(entry, "name", NULL);
+    if (name == NULL || !need_scalar(r, name, "a name")
+        || !keeps_limit(r, name, LIMIT_FAULT_NAME, name->length))
+        return NULL;
+    const unsigned char *text = (const unsigned char *) name->text;
+    bool is_one_line = strspn(name->text, " ") < name->length;
+    for (size_t i = 0; i < name->length; i++)
+        is_one_line &= text[i] >= ' ' && !is_control_character(text + i, name->length - i);
+    if (!is_one_line)
+        complain(r, name, "write for example `name: leader crashes`",
+                 "the name of a fault must be one line of text");
+    return is_one_line ? name->text : NULL;
+}
+
 void read_fault(struct reader *r, const struct yaml *entry, struct fault_spec *into)
 {
     const struct yaml_entry *named;
@@ -358,6 +403,7 @@ void read_fault(struct reader *r, const struct yaml *entry, struct fault_spec *i
             (void) read_named(r, &fault_keys, field->name, value, into);
     }
     bool times_read = r->diagnostics->count + r->diagnostics->omitted == errors;
+    into->name = read_name(r, entry);
     const bool has_when = yaml_find(entry, "when", NULL) != NULL;
     into->recurring = has_when || yaml_find(entry, "every", NULL) != NULL;
     into->has_first = into->recurring && yaml_find(entry, "at", NULL) != NULL;

@@ -263,6 +263,9 @@ static const struct key fault_array[] = {
                     "number share their draws. 0: the position among the faults without a number "
                     "selects the stream",
                     NULL)},
+    READ("name", read_nothing, "", "text", TEXT_SCHEMA,
+         "what the output calls this fault. `sweep --each-fault` runs the entries with one name "
+         "together"),
 };
 const struct key_map fault_keys = KEYS(fault_array);
 

@@ -73,6 +73,19 @@ static struct parameter parameter_of(struct arena *arena, const struct change *c
     return p;
 }
 
+/* A key that is set again keeps its first place. The changes below it that came in between are
+ * void, and must not follow it when the run is repeated. Returns the new count. */
+static uint32_t drop_replaced(struct parameter *parameters, uint32_t count, uint32_t at)
+{
+    const size_t length = strlen(parameters[at].key);
+    uint32_t kept = at + 1;
+    for (uint32_t i = kept; i < count; i++)
+        if (strncmp(parameters[i].key, parameters[at].key, length) != 0
+            || parameters[i].key[length] != '.')
+            parameters[kept++] = parameters[i];
+    return kept;
+}
+
 const char *write_parameters(struct reader *r, const struct change *changes, uint32_t change_count)
 {
     struct parameter *parameters = arena_array(r->arena, change_count, sizeof *parameters);
@@ -85,7 +98,7 @@ const char *write_parameters(struct reader *r, const struct change *changes, uin
         while (at < count && strcmp(parameters[at].key, changes[i].key->text) != 0)
             at++;
         parameters[at] = parameter_of(r->arena, &changes[i]);
-        count += at == count;
+        count = drop_replaced(parameters, count, at);
     }
     for (uint32_t i = 0; i < count; i++)
         size += 6 * (strlen(parameters[i].key) + parameters[i].value_length) + 8;

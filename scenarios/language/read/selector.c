@@ -2,6 +2,7 @@
  * these. */
 #include <string.h>
 
+#include "scenarios/language/read/condition.h"
 #include "scenarios/language/read/reader.h"
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/units.h"
@@ -90,7 +91,7 @@ static bool complain_unknown_node(struct reader *r, const struct yaml *value, bo
     for (uint32_t i = 0; i < r->scenario->host_count; i++)
         names_add(&names, r->scenario->hosts[i].name);
     for (uint32_t i = 0; selector_words[i] != NULL; i++)
-        if (!with_words && strcmp(selector_words[i], value->text) == 0) {
+        if (!with_words && strcmp(selector_words[i], condition_usual_role(value->text)) == 0) {
             complain(r, value, NULL, "`%s` %s; write nodes, regions or `all` here", value->text,
                      i + SELECTOR_LEADER == SELECTOR_STORE ? "is only for faults"
                                                            : "changes during a run");
@@ -151,8 +152,9 @@ static bool read_item(struct reader *r, const struct yaml *value, enum words wor
             *into = (struct selector_item){SELECTOR_NAMED, i};
             return need_named_nodes(r, value, i);
         }
+    const char *word = condition_usual_role(value->text);
     for (uint32_t i = 0; selector_words[i] != NULL; i++)
-        if (strcmp(selector_words[i], value->text) == 0
+        if (strcmp(selector_words[i], word) == 0
             && (with_words || i + SELECTOR_LEADER == SELECTOR_ALL)) {
             *into = (struct selector_item){i + SELECTOR_LEADER, 0};
             const bool needs_store = into->kind == SELECTOR_STORE_LEADER
