@@ -17,8 +17,9 @@ const struct command list_command = {
     = "WHAT is systems, algorithms, techniques, faults, steps, distributions, metrics, plots, "
       "scenarios, servers or topics.",
     .example = "conclave list algorithms",
-    .options = OPTIONS(TAKES(option_json),
-                       TAKES_AS(option_all, NULL, "list all metrics, and do not shorten the texts"),
-                       TAKES_PLUGINS),
+    .options = OPTIONS(
+        TAKES(option_json),
+        TAKES_AS(option_all, NULL, "list all metrics and scenarios, and do not shorten the texts"),
+        TAKES_PLUGINS),
     .run = run,
 };

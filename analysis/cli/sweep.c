@@ -16,6 +16,10 @@ static const struct cli_option option_until
 static const struct cli_option option_causes
     = {"--causes", VALUE_FLAG, FILE_NONE, NULL, "count the root causes of all elections"};
 
+static const struct cli_option option_each_fault
+    = {"--each-fault", VALUE_FLAG, FILE_NONE, NULL,
+       "run each entry of `faults` alone; entries with one `name` go together"};
+
 #define SEEDS 100u
 #define UNTIL_SEEDS 1000000u
 
@@ -23,7 +27,7 @@ static enum exit_status run(struct cli *cli)
 {
     if (!cli_check_jobs(cli))
         return EXIT_USAGE;
-    const struct sweep_request request = {
+    struct sweep_request request = {
         .plan = cli_plan_request(cli, cli_given(cli, &option_until) ? UNTIL_SEEDS : SEEDS),
         .pool = cli_pool_options(cli),
         .db = cli_text(cli, &option_db),
@@ -37,7 +41,9 @@ static enum exit_status run(struct cli *cli)
         .quiet = cli_given(cli, &option_quiet),
         .is_sequential = cli_runs_are_auto(cli),
         .strict = cli_given(cli, &option_strict),
+        .metrics = cli_list(cli, &option_metric),
     };
+    request.plan.each_fault = cli_given(cli, &option_each_fault);
     return sweep_run(&request);
 }
 
@@ -51,9 +57,13 @@ const struct command sweep_command = {
     .details
     = "Runs seeds 1..100 (or --runs, or --seeds) of every variant and of every combination of "
       "--vary. One variant gets the summary of `run`. Several get a recommendation (`conclave "
-      "describe verdict`) and a table of availability, failover time, leader changes, storms and "
+      "describe verdict`) and a table of downtime, failover time, leader changes, storms and "
       "split brain. Each failed expectation comes with a command that reproduces its first "
       "failure.\n\n"
+      "With --each-fault, the table has a row for each failure, and a column for each algorithm or "
+      "setting. The network, `hiccups`, `chaos` and `steps` stay in all rows. An entry without a "
+      "`name` that needs another one, such as a `restart`, stays with it. A cell has the mean "
+      "downtime of the runs that had any, and their problems.\n\n"
       "The runs are stored in --db, or else in a database named after the scenario: storm.db for "
       "storm.yaml, storm.shard1.db for shard 1. The database must be new. With --resume, it must "
       "hold the first runs of the same sweep. With --replace, it may hold runs of this scenario, "
@@ -65,16 +75,17 @@ const struct command sweep_command = {
       "intervals are slightly too narrow, because the sweep stops as soon as they meet the target.",
     .example = "conclave sweep mongodb-micro-partitions --seeds 1..200 --vary network.loss=0%,2% "
                "--db storm.db",
-    .options
-    = OPTIONS(TAKES_AS(option_seed, "N", "run only this seed; default: --seeds"),
-              TAKES_AS(option_seeds, "A..B", "seeds from A to B, both included; default 1..100"),
-              TAKES_AS(option_runs, "N",
-                       "run the seeds 1..N; `auto` adds seeds until the answer is decided"),
-              TAKES(option_set), TAKES(option_vary), TAKES(option_variant), TAKES(option_db),
-              TAKES(option_jobs), TAKES(option_shard), TAKES(option_resume), TAKES(option_replace),
-              TAKES(option_fail_fast), TAKES(option_max_events), TAKES(option_max_memory),
-              TAKES(option_json), TAKES(option_quiet), TAKES(option_junit), TAKES(option_until),
-              TAKES(option_causes), TAKES(option_strict), TAKES_PLUGINS),
+    .options = OPTIONS(
+        TAKES_AS(option_seed, "N", "run only this seed; default: --seeds"),
+        TAKES_AS(option_seeds, "A..B", "seeds from A to B, both included; default 1..100"),
+        TAKES_AS(option_runs, "N",
+                 "run the seeds 1..N; `auto` adds seeds until the answer is decided"),
+        TAKES(option_set), TAKES(option_vary), TAKES(option_variant), TAKES(option_each_fault),
+        TAKES_AS(option_metric, "METRIC", "show this metric instead of the usual ones; repeatable"),
+        TAKES(option_db), TAKES(option_jobs), TAKES(option_shard), TAKES(option_resume),
+        TAKES(option_replace), TAKES(option_fail_fast), TAKES(option_max_events),
+        TAKES(option_max_memory), TAKES(option_json), TAKES(option_quiet), TAKES(option_junit),
+        TAKES(option_until), TAKES(option_causes), TAKES(option_strict), TAKES_PLUGINS),
     .many_variants = true,
     .chooses_runs = true,
     .has_verdicts = true,

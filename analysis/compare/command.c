@@ -17,8 +17,8 @@
 
 /* People first see the figures that grow with the problem: the mean outage falls in a storm. JSON
  * and CSV keep their order, because scripts may count on it. */
-static const char *const usual_for_people[] = {"availability",
-                                               "downtime.total",
+static const char *const usual_for_people[] = {"downtime.total",
+                                               "availability",
                                                "failover_time.mean",
                                                "leader_moves",
                                                "storms",
@@ -189,6 +189,12 @@ static bool print_curves(struct comparison *c, const struct verdict *verdict, co
     return read;
 }
 
+/* The metric of a table that has room for few. */
+static const char *usual_downtime(const struct comparison *c)
+{
+    return verdict_lacks_downtime(&c->verdict, c->groups.count) ? "availability" : "downtime.total";
+}
+
 /* What --all adds before the tables of the metrics. */
 static bool print_details(struct comparison *c, struct failure *failure)
 {
@@ -199,13 +205,13 @@ static bool print_details(struct comparison *c, struct failure *failure)
         return false;
     const struct noted_grid table = election_causes_table(&causes, form_of(c));
     noted_grid_write(stream_of(c), &table);
-    return print_curves(c, &c->verdict, metric != NULL ? metric : "availability", failure);
+    return print_curves(c, &c->verdict, metric != NULL ? metric : usual_downtime(c), failure);
 }
 
 /* A paper has room for few figures. */
 static enum exit_status print_latex(struct comparison *c)
 {
-    static const char *const few[] = {"lost_time", "availability", "downtime.mean", "leader_moves"};
+    const char *const few[] = {"lost_time", usual_downtime(c), "downtime.mean", "leader_moves"};
     const struct compare_request *r = c->request;
     struct failure failure = {0};
     const unsigned count = r->metrics.count > 0 ? r->metrics.count : sizeof few / sizeof *few;

@@ -6,14 +6,15 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/text.h"
-#include "analysis/compare/variants/captions.h"
+#include "analysis/compare/leaders.h"
 #include "analysis/compare/variants/conditions.h"
 #include "analysis/compare/variants/gaps.h"
-#include "analysis/compare/variants/short_names.h"
+#include "analysis/compare/variants/guards.h"
 #include "analysis/compare/winner/flaws.h"
 #include "analysis/compare/winner/metric_answer.h"
 #include "analysis/store/stored_advice.h"
 #include "analysis/store/sweep_plan.h"
+#include "scenarios/language/text/ascii.h"
 
 #define SENTENCE_LINES 3u
 #define SENTENCE_COLUMNS 80
@@ -105,143 +106,6 @@ static bool wins_by_missing(const struct contenders *c, const struct judgement *
     return false;
 }
 
-/* ---- The best of each condition -------------------------------------------------------------- */
-
-/* In a grid, settings are comparable only under the same conditions. */
-struct slice { /* the variants under one condition */
-    struct contender *contenders;
-    uint32_t *groups;
-    const char **names;
-    uint32_t count;
-};
-
-struct wins {
-    unsigned conditions, decided, trade_offs, unsafe;
-    const char *winner; /* the last one */
-    bool winners_differ, is_fragile, price_decides;
-    bool *needs_runs; /* by group */
-};
-
-static bool may_yet_win(const struct judgement *j, size_t contender)
-{
-    return j->decision == DECISION_UNDECIDED && j->standings[contender].out_at == STEP_COUNT;
-}
-
-static uint32_t judge_slice(struct arena *arena, const struct contenders *grid,
-                            const struct slice *s, struct wins *wins)
-{
-    const struct judgement_request request = contenders_request(grid, s->contenders, s->count);
-    struct judgement j;
-    uint32_t best = GROUP_NONE;
-    if (!judge(&request, &j)) {
-        arena->failed = true;
-    } else if (j.decision == DECISION_WINNER && j.step != STEP_MESSAGES
-               && j.standings[j.best].defect == DEFECT_NONE) {
-        best = (uint32_t) j.best;
-        wins->is_fragile |= is_only_faster(&s->contenders[best], &s->contenders[j.rival]);
-        wins->price_decides |= j.price_decides;
-    }
-    for (uint32_t i = 0; !arena->failed && i < s->count; i++)
-        wins->needs_runs[s->groups[i]] |= may_yet_win(&j, i);
-    wins->trade_offs += j.decision == DECISION_PRICE || j.decision == DECISION_TRADE;
-    judgement_free(&j);
-    return best;
-}
-
-static const char *headline_of(struct arena *arena, const struct wins *w, const char *conditions,
-                               const struct metric_info *metric)
-{
-    const char *in = metric == NULL ? "" : builder_format(arena, " in %s", metric->name);
-    if (w->conditions == 1)
-        return builder_format(arena,
-                              "Of the variants with the same conditions, %s does clearly best%s",
-                              w->decided > 0 ? w->winner : "none", in);
-    if (w->winners_differ)
-        return builder_format(arena, "The best choice%s differs between the %u %s", in,
-                              w->conditions, conditions);
-    if (w->decided == 0)
-        return builder_format(arena, "No variant is clearly best%s for any of the %u %s", in,
-                              w->conditions, conditions);
-    return builder_format(arena, "%s does best%s for %u of %u %s%s", w->winner, in, w->decided,
-                          w->conditions, conditions,
-                          w->decided < w->conditions ? ", and the rest has no clear winner" : "");
-}
-
-bool verdict_is_less_safe(const struct verdict *v, uint32_t group, const uint32_t *others,
-                          uint32_t count)
-{
-    for (uint32_t i = 0; i < count; i++)
-        if (!problems_have(&v->problems[others[i]], PROBLEM_SPLIT_BRAIN))
-            return problems_have(&v->problems[group], PROBLEM_SPLIT_BRAIN);
-    return false;
-}
-
-static bool meet_the_same(const struct contender *a, const struct contender *b, bool by_size)
-{
-    return a->fingerprint.conditions == b->fingerprint.conditions
-           && (!by_size || a->traits.nodes == b->traits.nodes);
-}
-
-/* With `curves`, each of their values is a condition. With a `metric`, that decides alone. Marks
- * the winners in the verdict. */
-static struct answer leaders_answer(struct arena *arena, const struct contenders *grid,
-                                    const struct table *metric, struct verdict *v)
-{
-    const struct curves *curves = &v->curves;
-    const bool by_size = curves->count > 0 && strcmp(curves->key, "cluster.nodes") == 0;
-    bool *taken = arena_array(arena, grid->count, sizeof *taken);
-    struct slice s = {.contenders = arena_array(arena, grid->count, sizeof *s.contenders),
-                      .groups = arena_array(arena, grid->count, sizeof *s.groups),
-                      .names = (const char **) arena_array(arena, grid->count, sizeof *s.names)};
-    struct wins w = {.needs_runs = v->needs_runs};
-    for (uint32_t first = 0; !arena->failed && first < grid->count; first++) {
-        if (taken[first])
-            continue;
-        s.count = 0;
-        for (uint32_t i = first; i < grid->count; i++)
-            if (meet_the_same(&grid->all[first], &grid->all[i], by_size)) {
-                taken[i] = true;
-                s.contenders[s.count] = grid->all[i];
-                s.names[s.count] = grid->all[i].name;
-                s.groups[s.count++] = i;
-            }
-        if (s.count < 2)
-            continue;
-        w.conditions++;
-        const uint32_t best = metric != NULL ? metric_winner(metric, s.groups, s.count)
-                                             : judge_slice(arena, grid, &s, &w);
-        if (best == GROUP_NONE || !checks_admit(&v->checks, s.groups[best]))
-            continue;
-        if (verdict_is_less_safe(v, s.groups[best], s.groups, s.count)) {
-            w.unsafe++;
-            continue;
-        }
-        (void) names_take_common(arena, s.names, s.count);
-        const char *name = caption_variant(arena, s.names[best]);
-        w.winners_differ |= w.winner != NULL && strcmp(w.winner, name) != 0;
-        w.winner = name;
-        w.decided++;
-        v->is_best[s.groups[best]] = true;
-    }
-    struct answer a = {.headline = headline_of(arena, &w, by_size ? "cluster sizes" : "conditions",
-                                               metric != NULL ? metric->metric : grid->preferred)};
-    if (w.trade_offs > 0)
-        a.caveats[CAVEAT_CONDITIONS] = builder_format(
-            arena, "There is a trade-off in %u of %u cases; `compare --prefer METRIC` decides it.",
-            w.trade_offs, w.conditions);
-    if (w.unsafe > 0)
-        a.caveats[CAVEAT_NO_STAR] = builder_format(
-            arena,
-            "In %u of %u cases, the best value comes with split brain, so it does not count.",
-            w.unsafe, w.conditions);
-    if (w.is_fragile)
-        a.caveats[CAVEAT_TIMEOUTS] = SHORTER_TIMEOUTS;
-    if (w.price_decides)
-        a.caveats[CAVEAT_PRICE]
-            = "The choice counts each election as some downtime (`leader_change_cost`).";
-    return a;
-}
-
 /* ---- The answer ------------------------------------------------------------------------------ */
 
 static struct answer refusal(const char *obstacle)
@@ -275,6 +139,25 @@ static struct candidates find_candidates(const struct deciding *d, bool only_adm
     return some;
 }
 
+/* A variant that only has shorter timeouts is not recommended over the present settings. Without
+ * --baseline, these are the first variant, so the order of the variants can decide. */
+static const char *baseline_caveat(const struct deciding *d, const struct candidates *some,
+                                   const struct judgement *j)
+{
+    const struct contenders *c = &some->contenders;
+    const uint32_t today = some->groups[some->baseline];
+    if (c->preferred != NULL || today == group_named(d->groups, d->question->baseline))
+        return NULL;
+    for (size_t i = 0; i < c->count; i++)
+        if (i != j->best && is_only_faster(&c->all[j->best], &c->all[i]))
+            return builder_format(d->arena,
+                                  "The first variant%s, %s, counts as your present settings; see "
+                                  "`compare --baseline`.",
+                                  today > 0 ? " that passes" : "",
+                                  d->groups->groups[today].spoken_name);
+    return NULL;
+}
+
 static struct answer choose(const struct deciding *d, const struct candidates *some,
                             const struct judgement *j)
 {
@@ -293,6 +176,8 @@ static struct answer choose(const struct deciding *d, const struct candidates *s
         const bool is_tested = c->all[j->best].untested.missed == 0;
         v->choice = some->groups[j->best];
         v->decision = a.recommends && is_tested ? VERDICT_CHOOSE : VERDICT_RESERVED;
+        v->messages_decide = c->count > 1 && j->step == STEP_MESSAGES;
+        a.caveats[CAVEAT_BASELINE] = baseline_caveat(d, some, j);
     }
     for (size_t i = 0;
          (j->decision == DECISION_TIE || j->decision == DECISION_UNDECIDED) && i < c->count; i++)
@@ -331,23 +216,36 @@ static bool counts_variants(const struct deciding *d)
     return c->has_objectives || (some_fail && (c->expectation_count > 0 || asks_for_metric));
 }
 
+/* The headline of an answer, to continue a sentence. */
+static const char *as_clause(struct arena *arena, const struct answer *a)
+{
+    const char *const openings[] = {"Choose ", "The ", "There ", "No ", "Less ", "Every "};
+    for (size_t i = 0; i < sizeof openings / sizeof *openings; i++)
+        if (starts_with(a->headline, openings[i]))
+            return builder_format(arena, "%c%s", tolower((unsigned char) *a->headline),
+                                  a->headline + 1);
+    return a->headline;
+}
+
 static struct answer count_variants(const struct deciding *d, bool can_rank)
 {
     struct verdict *v = d->verdict;
     const struct candidates some = find_candidates(d, true);
+    const bool was_asked = d->metric != NULL || d->all->preferred != NULL;
+    const bool has_candidates = can_rank && some.contenders.count > 0;
+    const struct answer best = has_candidates ? rank(d, &some) : (struct answer){0};
+    const bool is_ranked = has_candidates && some.contenders.count > 1 && !d->arena->failed;
     struct answer a = {0};
-    if (can_rank && some.contenders.count > 0) {
-        const struct answer best = rank(d, &some);
-        const bool was_asked = d->metric != NULL || d->all->preferred != NULL;
-        if (some.contenders.count > 1 && (was_asked || best.recommends) && !d->arena->failed) {
-            const bool is_word = best.recommends || strncmp(best.headline, "The", 3) == 0;
-            const int first = (unsigned char) *best.headline;
-            a = best;
-            a.reason
-                = builder_format(d->arena, "of those that %s, %c%s",
-                                 v->checks.variants_with[CHECK_SKIPPED] > 0 ? "fail none" : "do",
-                                 is_word ? tolower(first) : first, best.headline + 1);
-        }
+    if (is_ranked && (was_asked || best.recommends)) {
+        a = best;
+        a.summary = NULL;
+        a.reason = builder_format(d->arena, "of those that %s, %s",
+                                  v->checks.variants_with[CHECK_SKIPPED] > 0 ? "fail none" : "do",
+                                  as_clause(d->arena, &best));
+    } else if (is_ranked && v->decision != VERDICT_EFFECT) {
+        a.caveats[CAVEAT_NO_CHOICE]
+            = builder_format(d->arena, "None is chosen: %s.", as_clause(d->arena, &best));
+        a.caveats[CAVEAT_BASELINE] = best.caveats[CAVEAT_BASELINE];
     }
     if (a.reason == NULL)
         memset(v->is_top, 0, d->groups->count * sizeof *v->is_top);
@@ -365,6 +263,8 @@ static struct answer answer_of(const struct deciding *d)
         v->grid = curves_find_grid(d->groups, d->all, d->arena);
         v->decision = variation == VARIES_SETUP ? VERDICT_OPEN : VERDICT_EFFECT;
     }
+    if (v->grid.count == 0)
+        v->grid = curves_find_named(d->groups, d->all, d->arena);
     const bool can_rank = obstacle == NULL || (d->metric != NULL && d->all->limited == 0);
     const bool is_grid = v->curves.count > 0 || variation == VARIES_GRID;
     if (counts_variants(d))
@@ -372,6 +272,8 @@ static struct answer answer_of(const struct deciding *d)
     const struct candidates all = find_candidates(d, false);
     if (!can_rank || d->arena->failed)
         return refusal(obstacle);
+    if (v->grid.count == 1 && d->metric == NULL && d->all->preferred == NULL)
+        return leaders_of_one_curve(d->arena, v);
     const struct answer overall = rank(d, &all);
     if (!is_grid || (d->metric != NULL && !table_is_stored(d->metric)))
         return overall;
@@ -383,7 +285,7 @@ static struct answer answer_of(const struct deciding *d)
 
 /* ---- Its sentence and caveats ---------------------------------------------------------------- */
 
-static struct phrase runs_of(const struct run_groups *g)
+struct phrase verdict_runs(const struct run_groups *g)
 {
     for (uint32_t i = 1; i < g->count; i++)
         if (g->groups[i].runs != g->groups[0].runs)
@@ -406,7 +308,7 @@ static const char *sentence_of(const struct deciding *d, struct answer *a)
 {
     const char *head = d->groups->count == 1 ? a->headline
                                              : builder_format(d->arena, "%s (%s)", a->headline,
-                                                              runs_of(d->groups).text);
+                                                              verdict_runs(d->groups).text);
     if (a->reason != NULL) {
         const char *whole = builder_format(d->arena, "%s: %s.", head, a->reason);
         if (fits(d->arena, whole))
@@ -451,11 +353,21 @@ static void decide(const struct deciding *d, const char *missing)
     v->answer = missing != NULL ? (struct answer){.headline = SWEEP_INCOMPLETE, .reason = missing}
                                 : answer_of(d);
     v->text = v->sentence = sentence_of(d, &v->answer);
+    if (v->answer.summary != NULL) {
+        const bool needs_runs = caveats[CAVEAT_SIGNIFICANCE] != NULL;
+        v->summary = builder_format(d->arena, "%s (%s)%s.", v->answer.summary,
+                                    verdict_runs(d->groups).text,
+                                    needs_runs ? "; try `sweep --runs auto`" : "");
+    }
     sentences_qualify(d->arena, d->all, d->judgement, &v->answer);
     tell_untested(d);
     if (d->groups->count == 1)
         return;
     caveats[CAVEAT_UNFAIR] = handicaps_sentence(&d->all->handicaps, d->groups, d->arena);
+    const char *guards = guards_words(d->all, d->groups, d->arena);
+    if (guards != NULL)
+        caveats[CAVEAT_OTHER_GUARDS]
+            = builder_format(d->arena, "`workload.guard` differs: %s.", guards);
     v->handicapped = handicaps_subject(&d->all->handicaps, d->groups, d->arena);
     if (d->all->handicaps.transport_note != NULL)
         caveats[CAVEAT_TRANSPORT]
@@ -529,31 +441,30 @@ static void copy_facts(const struct deciding *d)
             /* The upper end of Raft's range would hide that the timeouts are equal. */
             d->all->failure_timeout > 0 ? (double) d->all->failure_timeout / SECOND
                                         : c->traits.election_timeout,
-            c->sums.runs > 0 ? c->sums.runs_checking_writes > 0 : c->traits.replicates};
+            c->sums.runs > 0 ? c->sums.runs_checking_writes > 0 : c->traits.replicates,
+            d->judgement->standings[i].defect};
     }
     v->problems = problems;
     v->sums = sums;
     v->facts = facts;
 }
 
-bool verdict_read(struct database *database, const struct run_groups *groups,
-                  const struct verdict_question *q, struct arena *arena, struct verdict *v,
-                  struct failure *failure)
+bool verdict_judge(struct database *database, const struct run_groups *groups,
+                   const struct contenders *all, const struct verdict_question *q,
+                   struct arena *arena, struct verdict *v, struct failure *failure)
 {
     *v = (struct verdict){.decision = VERDICT_OPEN, .choice = GROUP_NONE};
     if (groups->count == 0) {
         v->text = v->sentence = "The variants cannot be ranked: the database has no runs.";
         return true;
     }
-    struct contenders all;
     struct judgement judgement = {.standings = NULL};
     struct table metric = {0};
     const struct deciding d
-        = {groups, q, &all, &judgement, q->metric != NULL ? &metric : NULL, arena, v};
-    bool good = contenders_read(database, groups, q->prefer, &all, failure)
-                && checks_read(database, groups, &all, q->is_shard, arena, &v->checks, failure)
+        = {groups, q, all, &judgement, q->metric != NULL ? &metric : NULL, arena, v};
+    bool good = checks_read(database, groups, all, q->is_shard, arena, &v->checks, failure)
                 && early_ends_read(database, groups, arena, &v->ends, failure);
-    good = good && (judge_all(&all, &judgement) || failure_set(failure, "out of memory"));
+    good = good && (judge_all(all, &judgement) || failure_set(failure, "out of memory"));
     if (good)
         copy_facts(&d);
     good = good && arena_check(arena, failure);
@@ -561,7 +472,7 @@ bool verdict_read(struct database *database, const struct run_groups *groups,
         good = verdict_table(database, v, &metric_infos[metric_find(q->metric, strlen(q->metric))],
                              &metric, failure);
     else if (good && q->prefer == NULL)
-        good = read_advice(database, groups, &all, arena, v, failure);
+        good = read_advice(database, groups, all, arena, v, failure);
     const char *missing = NULL;
     if (good && !q->is_shard)
         good = missing_runs_read(database, arena, &missing, failure);
@@ -569,8 +480,28 @@ bool verdict_read(struct database *database, const struct run_groups *groups,
         decide(&d, missing);
     table_free(&metric);
     judgement_free(&judgement);
-    contenders_free(&all);
     return good && arena_check(arena, failure);
+}
+
+bool verdict_read(struct database *database, const struct run_groups *groups,
+                  const struct verdict_question *q, struct arena *arena, struct verdict *v,
+                  struct failure *failure)
+{
+    struct contenders all = {0};
+    *v = (struct verdict){.decision = VERDICT_OPEN, .choice = GROUP_NONE};
+    const bool good
+        = (groups->count == 0 || contenders_read(database, groups, q->prefer, &all, failure))
+          && verdict_judge(database, groups, &all, q, arena, v, failure);
+    contenders_free(&all);
+    return good;
+}
+
+bool verdict_lacks_downtime(const struct verdict *v, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++)
+        if (v->sums[i].never_led > 0 || v->sums[i].runs == 0)
+            return true;
+    return false;
 }
 
 bool verdict_table(struct database *database, const struct verdict *v,

@@ -27,6 +27,7 @@ struct variant_facts {
     uint32_t rank;                /* by the judgement; 0 is the best */
     double timeout;               /* see traits.election_timeout */
     bool counts_lost_writes;
+    enum defect defect;
 };
 
 struct verdict {
@@ -34,12 +35,14 @@ struct verdict {
     uint32_t choice; /* a group that has failed no check, or GROUP_NONE */
     struct answer answer;
     const char *sentence; /* above the table: the answer, in at most three lines */
+    const char *summary;  /* without a winner: one line that can replace it; else NULL */
     const char *text;     /* for formats without the table: the sentence and its caveats */
     const char *untested; /* what the runs did not test, in full; or NULL */
     bool is_advice;       /* `sentence` is the whole answer that `tune` has stored */
+    bool messages_decide; /* `choice` only sends fewer messages than its rival */
     struct checks checks;
     struct early_ends ends;
-    struct curves curves, grid; /* see curves_find() and curves_find_grid() */
+    struct curves curves, grid; /* see curves_find(); `grid` can be any kind of curves.h */
     const char *handicapped;    /* see handicaps_subject() */
     /* These have a place for each group. */
     const struct problems *problems;
@@ -55,9 +58,21 @@ bool verdict_read(struct database *database, const struct run_groups *groups,
                   const struct verdict_question *question, struct arena *arena,
                   struct verdict *verdict, struct failure *failure);
 
+/* The same for contenders that are already read, with the question's `prefer`. */
+bool verdict_judge(struct database *database, const struct run_groups *groups,
+                   const struct contenders *contenders, const struct verdict_question *question,
+                   struct arena *arena, struct verdict *verdict, struct failure *failure);
+
+/* "20 runs each", or "70 runs in all". */
+struct phrase verdict_runs(const struct run_groups *groups);
+
 /* Whether the group had split brain, and one of `others` had none. It then gets no star. */
 bool verdict_is_less_safe(const struct verdict *verdict, uint32_t group, const uint32_t *others,
                           uint32_t count);
+
+/* Whether some runs of the `count` groups have no downtime: they never had a leader, or they are of
+ * an early version. Availability then stands in for it, although that includes the start. */
+bool verdict_lacks_downtime(const struct verdict *verdict, uint32_t count);
 
 /* As table_read(), for people: without the runs that ended early. */
 bool verdict_table(struct database *database, const struct verdict *verdict,

@@ -90,7 +90,8 @@ struct chart_panel {
     unsigned dot_count;
     struct chart_bar *bars; /* the script draws them; one that leaves the axes gets an arrowhead */
     unsigned bar_count;
-    const char *metric; /* the name of what the y axis shows; or NULL */
+    const char *metric;        /* the name of what the y axis shows; or NULL */
+    const struct tiles *tiles; /* the panel is this table, and has no axes; or NULL */
 };
 
 struct chart_entry { /* of the legend */
@@ -123,6 +124,8 @@ struct chart {
     const char *title;          /* or NULL */
     const char *notes;          /* sentences, of which one line is drawn; or NULL */
     const char *legend_heading; /* what the names of the variants leave out; or NULL */
+    bool heading_is_title;      /* the legend names the variants, so the heading belongs to it */
+    const char *as_text;        /* what a terminal shows in place of the picture; or NULL */
     struct chart_entry *legend;
     unsigned legend_count;
     struct chart_panel panels[CHART_PANELS_MAX];

@@ -208,10 +208,25 @@ static void draw_nonvoters(const struct drawing *d)
 
 #define FAULT_NAME_MAX 32
 
-/* Writes "crash n1". A name with many nodes ends with dots. */
+/* A long name ends with dots, after a whole character. */
+static void write_own_name(const char *name, char text[FAULT_NAME_MAX])
+{
+    const bool fits = strlen(name) < FAULT_NAME_MAX;
+    size_t length = fits ? strlen(name) : FAULT_NAME_MAX - sizeof "...";
+    while (((unsigned char) name[length] & 0xC0) == 0x80)
+        length--;
+    (void) snprintf(text, FAULT_NAME_MAX, "%.*s%s", (int) length, name, fits ? "" : "...");
+}
+
+/* Writes the user's name, or "crash n1". A name with many nodes ends with dots. */
 static void name_fault(const struct drawing *d, const struct fault_row *f,
                        char text[FAULT_NAME_MAX])
 {
+    const char *own = scenario_fault_name(d->run->scenario, f->spec);
+    if (own != NULL) {
+        write_own_name(own, text);
+        return;
+    }
     char target[FAULT_NAME_MAX + NODE_TEXT_MAX] = "";
     for (uint32_t i = 0; i < f->target_count && strlen(target) < FAULT_NAME_MAX; i++) {
         const node_id id = d->run->result.fault_targets[f->target_begin + i];

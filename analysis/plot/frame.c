@@ -81,24 +81,48 @@ struct line frame_notes(const struct sheet *s, const struct chart *chart)
     return line;
 }
 
-/* Writes the legend with as few rows as fit, and the notes. Returns their height. */
-static double write_below(const struct sheet *s, const struct chart *chart, double top)
+/* The fewest rows with which the legend fits into `room`. Sets its width. */
+static unsigned count_rows(const struct sheet *s, const struct chart *chart, double room,
+                           double *width)
 {
     const struct sheet measure = {NULL, s->width, s->height, s->cells};
+    unsigned rows = (chart->legend_count + COLUMNS_MAX - 1) / COLUMNS_MAX;
+    for (;; rows++) {
+        (void) write_columns(&measure, chart, rows, 0, 0, width);
+        if (*width <= room || rows >= chart->legend_count)
+            return rows;
+    }
+}
+
+/* A title stands at the left of the entries, or else flush left above them. In the middle below an
+ * axis, it would read as a second label of that axis. Returns the height. */
+static double write_legend(const struct sheet *s, const struct chart *chart, double top)
+{
     const double room = s->width - 2 * SHEET_EDGE;
     const struct lines heading = letters_wrap(chart->legend_heading, room, 4, s->cells);
-    double width = 0, height = sheet_put_lines(s, &heading, s->width / 2, top,
-                                               "center textcolor rgb '#444444'");
-    if (chart->legend_count > 0) {
-        unsigned rows = (chart->legend_count + COLUMNS_MAX - 1) / COLUMNS_MAX;
-        for (;; rows++) {
-            (void) write_columns(&measure, chart, rows, 0, 0, &width);
-            if (width <= room || rows >= chart->legend_count)
-                break;
-        }
-        height += write_columns(s, chart, rows, (s->width - width) / 2, top + height, &width)
-                  + sheet_gap(s);
+    const bool is_title = chart->heading_is_title && heading.count > 0;
+    double width = 0, height = 0, indent = 0;
+    if (!is_title)
+        height = sheet_put_lines(s, &heading, s->width / 2, top, "center textcolor rgb '#444444'");
+    if (chart->legend_count == 0)
+        return height;
+    const unsigned rows = count_rows(s, chart, room, &width);
+    const bool is_beside = is_title && heading.width + COLUMN_GAP + width <= room;
+    indent = is_beside ? heading.width + COLUMN_GAP : 0;
+    const double left = is_title && !is_beside ? SHEET_EDGE : (s->width - indent - width) / 2;
+    if (is_title) {
+        const double own = sheet_put_lines(s, &heading, left, top + sheet_gap(s),
+                                           "left textcolor rgb '#444444'");
+        height = sheet_gap(s) + (is_beside ? 0 : own);
     }
+    return height + write_columns(s, chart, rows, left + indent, top + height, &width)
+           + sheet_gap(s);
+}
+
+/* Writes the legend and the notes. Returns their height. */
+static double write_below(const struct sheet *s, const struct chart *chart, double top)
+{
+    double height = write_legend(s, chart, top);
     const struct line line = frame_notes(s, chart);
     const struct lines notes = {{line}, .count = line.length > 0};
     height += sheet_put_lines(s, &notes, SHEET_EDGE, top + height, "left textcolor rgb '#444444'");

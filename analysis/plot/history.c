@@ -7,10 +7,12 @@
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
+#include "analysis/runner/each_fault.h"
 #include "analysis/runner/load_stored.h"
 #include "analysis/runner/summary/fault_words.h"
 #include "analysis/store/read/events.h"
 #include "analysis/store/stored_overlap.h"
+#include "analysis/store/stored_run.h"
 #include "scenarios/language/read/catalog.h"
 #include "sim/cluster/times.h"
 
@@ -130,16 +132,42 @@ static bool hit_leader(const struct history *h, const struct span *fault)
 static void name_by_role(const struct reading *r, const char *kind)
 {
     EACH_SPAN (fault, r->history->faults)
-        if (strcmp(fault->brief, kind) == 0 && !hit_leader(r->history, fault))
+        if (strcmp(fault->brief, kind) == 0 && !fault->is_named && !hit_leader(r->history, fault))
             return;
     EACH_SPAN (fault, r->history->faults)
-        if (strcmp(fault->brief, kind) == 0)
+        if (strcmp(fault->brief, kind) == 0 && !fault->is_named)
             fault->text = builder_format(r->arena, "%s leader", kind);
+}
+
+/* A span for each entry of `faults`, with only its label; none if this program cannot read the
+ * scenario. The labels are a luxury, so that is no error, and missing samples do not matter. */
+static bool read_entries(const struct reading *r, struct spans *entries)
+{
+    struct stored_run run;
+    struct diagnostics d = {0};
+    bool is_complete;
+    if (!stored_run_read(r->database, r->run, &run, r->failure))
+        return false;
+    struct document *document
+        = document_open(&(struct source){"-", run.scenario_text, strlen(run.scenario_text)}, &d);
+    struct scenario *s = contenders_rebuild(document, &run, &is_complete, &d);
+    for (uint32_t i = 0; s != NULL && i < s->fault_count; i++)
+        spans_add(r->arena, entries,
+                  (struct span){.entry = each_fault_label(r->arena, s, i),
+                                .is_named = s->faults[i].name != NULL});
+    r->arena->failed |= d.out_of_memory;
+    scenario_free(s);
+    document_free(document);
+    diagnostics_clear(&d);
+    stored_run_free(&run);
+    return true;
 }
 
 static bool read_faults(struct reading *r)
 {
-    struct spans pauses = {0};
+    struct spans pauses = {0}, entries = {0};
+    if (!read_entries(r, &entries))
+        return false;
     struct stored_fault f;
     struct selection rows = select_faults(r->database, r->run, &f, r->failure);
     while (selection_next(&rows)) {
@@ -149,8 +177,13 @@ static bool read_faults(struct reading *r)
             name = phrase_format("%s%s%s", f.kind,
                                  fault_words_value(scenario_of(r), f.kind, f.entry).text,
                                  name.text + strnlen(name.text, strlen(f.kind)));
-        const struct span fault = {SPAN_FAULT,         f.begin,         f.end,
-                                   keep(r, name.text), keep(r, f.kind), .node = keep(r, f.target)};
+        struct span fault = {SPAN_FAULT,         f.begin,         f.end,
+                             keep(r, name.text), keep(r, f.kind), .node = keep(r, f.target)};
+        if (f.entry >= 0 && f.entry < entries.count) {
+            fault.entry = entries.all[f.entry].entry;
+            fault.is_named = entries.all[f.entry].is_named;
+            fault.text = fault.is_named ? fault.entry : fault.text;
+        }
         spans_add(r->arena, &r->history->faults, fault);
         if (fault_named_does(f.kind, FAULT_PAUSES))
             spans_add(r->arena, &pauses, fault);

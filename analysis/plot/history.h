@@ -35,6 +35,8 @@ struct span {
     int64_t term;             /* of a leader */
     double elected;           /* the begin of a leader's whole leadership */
     double low, high;         /* of a bar of rounds, on its strip's scale */
+    const char *entry;        /* of a fault: see each_fault_label(); or NULL */
+    bool is_named;            /* the user has given that name */
 };
 
 struct spans {
@@ -48,7 +50,7 @@ struct history {
      * do not tell it. */
     struct spans lane;
     struct spans leaders; /* leaderships, cut into SPAN_LEADER, SPAN_PAUSED and SPAN_OVERLAP */
-    struct spans faults;  /* `text` is "crash n2" or "crash leader", and `brief` is the kind */
+    struct spans faults;  /* `text` is a name, "crash n2" or "crash leader"; `brief` is the kind */
     struct spans storms;
     bool has_stale_leaders; /* else each overlap is split brain or a handover */
 };

@@ -67,6 +67,12 @@ static const char *with_own_parts(struct chart *chart, const char *name)
     return builder_close(&b);
 }
 
+const char *names_own_or_given(struct chart *chart, const char *name)
+{
+    const char *whole = own_text_in_any_form(chart, name);
+    return whole != NULL ? whole : with_own_parts(chart, name);
+}
+
 /* "raft, Raft with pre-vote" needs no first part. */
 static const char *without_repetition(const char *name)
 {
@@ -225,8 +231,10 @@ void legend_write(struct chart *chart, const struct plot_runs *runs,
     fprintf(chart->program, "series = %u\narray look[series]\n", runs->series_count);
     for (unsigned i = 0; i < runs->series_count; i++) {
         fprintf(chart->program, "look[%u] = %u\n", i + 1, entries[i].look + 1);
-        if (entries[i].drawn && entries[i].text != NULL)
-            legend_add(chart, entries[i].text, entries[i].look, with_lines);
+        if (!entries[i].drawn || entries[i].text == NULL)
+            continue;
+        legend_add(chart, entries[i].text, entries[i].look, with_lines);
+        chart->heading_is_title = true;
     }
     for (unsigned i = 0; i < runs->series_count; i++)
         if (!entries[i].drawn && ++undrawn <= UNDRAWN_MAX)

@@ -1,17 +1,19 @@
 /* The plot `overview`: how the variants differ, with a panel for each metric. Variants are rows, or
- * curves if a number was varied. */
+ * curves if a number was varied. Conditions with names get the table of failure_table.h. */
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/compare/variants/guards.h"
 #include "analysis/compare/winner/flaws.h"
+#include "analysis/plot/failure_table.h"
 #include "analysis/plot/series.h"
 #include "analysis/plot/spread.h"
 
 #define ROW_PANELS 5u /* only objectives and problems get further panels */
 #define CURVE_PANELS 4u
 
-/* In the order of their panels. */
+/* In the order of their panels. The table of `compare` has the same. */
 static const struct usual_metric {
     const char *name;
     const struct colour *problem; /* any value above 0 is one; or NULL */
@@ -24,7 +26,7 @@ static const struct usual_metric {
     {"storms", &colours[COLOUR_STORM]},
     {"write_outage.total", NULL},
     {"leader_changes", NULL},
-    {"messages_per_second", NULL},
+    {"messages_per_second", NULL}, /* must be the last one */
 };
 #define USUAL (sizeof usual / sizeof *usual)
 
@@ -69,8 +71,10 @@ static void add_metric(struct series_plot *plot, uint32_t metric)
         plot->metrics[plot->metric_count++] = metric;
 }
 
+/* As in the table, messages are shown only if nothing else tells the variants apart. Scripts read
+ * the CSV, so they stay among the metrics: *undrawn becomes 1 if the last one gets no panel. */
 static bool choose_metrics(struct database *database, struct series_plot *plot, unsigned most,
-                           struct chart *chart, struct failure *failure)
+                           unsigned *undrawn, struct chart *chart, struct failure *failure)
 {
     enum rank ranks[USUAL];
     uint32_t metrics[USUAL];
@@ -88,12 +92,15 @@ static bool choose_metrics(struct database *database, struct series_plot *plot, 
         for (size_t i = 0; i < plot->objectives[g].count; i++)
             if (plot->metric_count + counts[RANK_PROBLEM] < PLOT_METRICS_MAX)
                 add_metric(plot, (uint32_t) (plot->objectives[g].all[i].metric - metric_infos));
+    const bool others_differ = counts[RANK_DIFFERENCE] + counts[RANK_PROBLEM] > 1;
     const enum rank wanted = counts[RANK_DIFFERENCE] > 0 ? RANK_DIFFERENCE : RANK_VALUE;
 
     for (size_t i = 0; i < USUAL; i++) {
         const bool has_room = plot->metric_count + counts[RANK_PROBLEM] < most;
+        const unsigned before = plot->metric_count;
         if (ranks[i] == RANK_PROBLEM || (ranks[i] == wanted && has_room))
             add_metric(plot, metrics[i]);
+        *undrawn = i == USUAL - 1 && others_differ ? plot->metric_count - before : 0;
         counts[ranks[i]]--;
     }
     return true;
@@ -213,37 +220,48 @@ static bool build(struct database *database, struct plot_runs *runs,
         return failure_set_user(
             failure,
             "the variants are rows here, so --y and --log y do not apply; --x KEY draws curves");
-    plot.objectives = objectives_read(database, runs->groups, &chart->arena, failure);
+    plot.objectives = runs_objectives(database, runs, &chart->arena, failure);
+    unsigned undrawn = 0;
     bool good = plot.objectives != NULL
                 && (request->metric_count > 0
                     || choose_metrics(database, &plot, key == NULL ? ROW_PANELS : CURVE_PANELS,
-                                      chart, failure));
+                                      &undrawn, chart, failure));
     for (unsigned i = 0; good && i < request->metric_count; i++)
         good = metric_named(request->metrics[i], strlen(request->metrics[i]),
                             &plot.metrics[plot.metric_count++], failure);
-    if (good && plot.metric_count == 0)
+    good = good && failure_table_draw(database, runs, request, chart, failure);
+    const bool is_table = chart->panel_count > 0;
+    if (good && plot.metric_count == 0 && !is_table)
         return chart_empty(chart, "no run has a headline metric");
     for (unsigned i = 0; good && i < plot.metric_count; i++) {
         struct points p = {runs, .objectives = plot.objectives};
         good = points_read(database, &p, plot.metrics[i], chart, failure);
         if (good)
             write_csv(chart, &p);
-        if (good && key == NULL)
+        if (good && key == NULL && !is_table && i + undrawn < plot.metric_count)
             write_rows(chart, &p, request->x_log);
         table_free(&p.table);
     }
-    chart->row_length = plot.metric_count;
-    chart->wide = plot.metric_count > 2;
-    if (!good || key == NULL)
-        return good;
-    return axis_read_varied(&plot.x, runs, key, failure)
-           && series_arrange(&plot, request->y, 1, failure)
-           && series_draw(database, &plot, chart, failure);
+    plot.metric_count -= undrawn;
+    if (!is_table) {
+        chart->row_length = plot.metric_count;
+        chart->wide = plot.metric_count > 2;
+    }
+    if (good && key != NULL && !is_table)
+        good = axis_read_varied(&plot.x, runs, key, failure)
+               && series_arrange(&plot, request->y, 1, failure)
+               && series_draw(database, &plot, chart, failure);
+    const char *guards = guards_words(runs->contenders, runs->groups, &chart->arena);
+    if (guards != NULL)
+        chart_caution(
+            chart, chart_words(chart, "Guard against stale leaders (workload.guard): %s", guards));
+    return good;
 }
 
 const struct plot_kind overview_plot = {
     .name = "overview",
-    .about = "how the variants differ, with a panel for each metric (--metric); the default",
+    .about
+    = "how the variants differ, as a panel for each --metric or a table of failures; the default",
     .metrics_max = PLOT_METRICS_MAX,
     .in_panels = true,
     .takes_x = true,

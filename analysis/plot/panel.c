@@ -5,6 +5,7 @@
 
 #include "analysis/plot/frame.h"
 #include "analysis/plot/scale.h"
+#include "analysis/plot/tiles.h"
 
 #define TICK_ROOM 1.1   /* from an axis to its numbers */
 #define NAME_WIDTH 24.0 /* a longer name below an axis is cut */
@@ -80,11 +81,15 @@ static struct column_names column_names(const struct sheet *s, const struct char
 
 double panel_least_width(const struct chart_panel *p)
 {
+    if (p->tiles != NULL)
+        return tiles_least_width(p->tiles);
     return fmax(p->least_width, p->x.kind == MARKS_NAMES ? 1.2 * fabs(p->x.to - p->x.from) : 0);
 }
 
 double panel_least_height(const struct sheet *s, const struct chart_panel *p, double width)
 {
+    if (p->tiles != NULL)
+        return tiles_write(&(struct sheet){NULL, width, 1, s->cells}, p->tiles, 0, 0);
     double least = 0;
     for (unsigned i = 0; i < p->tag_count; i++)
         least += p->tags[i].place == TAG_MARGIN ? SHEET_LINE : 0;
@@ -255,6 +260,8 @@ static struct lines across(const struct sheet *s, const char *text, const struct
 double panel_left(const struct sheet *s, const struct chart_panel *p, const struct panel_box *box)
 {
     double widest = 0, overhang = 0;
+    if (p->tiles != NULL)
+        return SHEET_EDGE;
     if (p->y.kind == MARKS_NAMES) {
         for (unsigned i = 0; i < p->y.mark_count && !box->hides_left; i++)
             widest = fmax(widest, fmax(row_name(s, p->y.marks[i].text, box->name_room).width,
@@ -285,6 +292,11 @@ static double marks_height(const struct sheet *s, const struct chart_panel *p,
 void panel_margins(const struct sheet *s, const struct chart_panel *p, struct panel_box *box)
 {
     const struct sheet measure = {NULL, s->width, s->height, s->cells};
+    if (p->tiles != NULL) {
+        box->right = SHEET_EDGE;
+        box->bottom = 2 * sheet_gap(s);
+        return;
+    }
     box->right = SHEET_EDGE + p->right + 0.2 + write_margin(&measure, p, box);
     if (p->x.kind != MARKS_NAMES) {
         struct ticks ticks;
@@ -391,6 +403,10 @@ void panel_write(const struct sheet *s, const struct chart_panel *p, const struc
             (box->x + box->left) / s->width, (box->x + box->left + inner_width(box)) / s->width);
     fprintf(s->out, "set tmargin at screen %.4f\nset bmargin at screen %.4f\n", 1 - top / s->height,
             1 - bottom / s->height);
+    if (p->tiles != NULL) {
+        (void) tiles_write(s, p->tiles, top, box->inner);
+        return;
+    }
     fprintf(s->out, "across = %.2f # the width between the axes, in em\n", inner_width(box));
     fprintf(s->out, "em = %.5f # as a share of the plot's width\n", 1 / s->width);
     write_axis(s->out, 'x', &p->x, inner_width(box));

@@ -249,7 +249,11 @@ static void write_faults(struct perfetto *p)
     for (uint32_t i = 0; i < r->fault_count; i++) {
         const struct fault_row *f = &r->faults[i];
         struct builder name;
-        (void) fault_words_write(builder_open(&name, &p->arena), p->run, f);
+        FILE *words = builder_open(&name, &p->arena);
+        const char *own = scenario_fault_name(p->run->scenario, f->spec);
+        if (own != NULL)
+            fprintf(words, "%s: ", own);
+        (void) fault_words_write(words, p->run, f);
         write_span(p, PROCESS_FAULTS, i + UINT64_C(1), f->begin, f->end, builder_close(&name),
                    "fault");
     }

@@ -4,6 +4,7 @@
 #include <strings.h>
 
 #include "analysis/base/array.h"
+#include "analysis/base/text.h"
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/colours.h"
 #include "analysis/plot/frame.h"
@@ -97,63 +98,102 @@ static bool begin_chart(struct database *database, const struct plot_request *re
     return stored_wording_read(database, 0, &chart->wording, failure);
 }
 
-bool plot_build(const struct plot_kind *kind, struct database *database,
-                const struct plot_request *request, struct chart *chart, struct failure *failure)
+static bool build_chart(const struct plot_kind *kind, struct database *database,
+                        const struct plot_request *request, struct plot_runs *runs,
+                        struct chart *chart, struct failure *failure)
 {
-    struct plot_runs runs = {0}, whole = {0};
-    struct run_groups groups = {0}, all = {0};
     const bool is_observed = database_is_observed(database);
     const bool fits_logs
         = kind == &leadership_plot || kind == &storm_plot || kind == &election_time_plot;
-    bool good = begin_chart(database, request, chart, failure);
-    good = good && groups_read(database, request->variants, &groups, failure)
-           && runs_load(database, &groups, request->one_run, &runs, failure)
-           && (request->one_run || runs_find_writers(database, &runs, failure));
-    if (good && !is_observed)
-        good = runs_find_untested(database, &runs, failure);
-    if (good && request->variants != NULL) { /* the chosen variants keep their colours */
-        good = groups_read(database, NULL, &all, failure)
-               && runs_load(database, &all, false, &whole, failure);
-        runs.whole = &whole;
-        runs_order(&runs, request->variants);
-    }
-    chart->left_out = request->one_run ? 0 : groups.twice;
-    const struct plot_run *first = request->one_run ? runs_find(&runs, request->run) : runs.runs;
-    if (good && runs.count == 0)
+    bool good;
+    chart->left_out = request->one_run ? 0 : runs->groups->twice;
+    const struct plot_run *first = request->one_run ? runs_find(runs, request->run) : runs->runs;
+    if (runs->count == 0)
         good = chart_empty(chart, "the database has no runs");
-    else if (good && first == NULL)
+    else if (first == NULL)
         good = failure_set_user(failure,
                                 "the database has no run %lld; it has %u runs, from %lld to %lld",
-                                (long long) request->run, runs.count, (long long) runs.runs[0].id,
-                                (long long) runs.runs[runs.count - 1].id);
-    else if (good && is_observed && !fits_logs)
+                                (long long) request->run, runs->count, (long long) runs->runs[0].id,
+                                (long long) runs->runs[runs->count - 1].id);
+    else if (is_observed && !fits_logs)
         good
             = failure_set_user(failure,
                                "logs lack the metrics that the plot `%s` needs; for observed runs, "
                                "give --kind leadership, storm or election-time",
                                kind->name);
-    else if (good && is_observed && kind->over_time && !(first->duration > 0))
+    else if (is_observed && kind->over_time && !(first->duration > 0))
         good = chart_empty(chart, "the logs cover only one instant");
-    else if (good)
-        good = kind->build(database, &runs, request, chart, failure);
+    else
+        good = kind->build(database, runs, request, chart, failure);
     if (good)
-        note_untested(kind, chart, &runs);
-    if (good && runs.handicapped != NULL && !kind->over_time && chart->empty == NULL)
+        note_untested(kind, chart, runs);
+    if (good && runs->handicapped != NULL && !kind->over_time && chart->empty == NULL)
         chart_caution(chart, chart_words(chart, "May be unfair to %s: see conclave compare",
-                                         runs.handicapped));
+                                         runs->handicapped));
     if (good && chart->empty != NULL && !request->one_run)
-        explain_emptiness(chart, &runs);
-    if (chart->title == NULL && runs.count > 0)
-        chart->title = chart_words(chart, "%s", runs_title(&runs));
+        explain_emptiness(chart, runs);
+    if (chart->title == NULL && runs->count > 0)
+        chart->title = chart_words(chart, "%s", runs_title(runs));
     take_texts(chart, request);
     if (good && chart->empty == NULL)
-        good = names_check_labels(chart, &runs, failure)
+        good = names_check_labels(chart, runs, failure)
                && (kind->over_time || wishes_apply(chart, request, failure));
     note_clipped_bars(chart);
+    return good;
+}
+
+/* What a plot reads itself if its request has no source. */
+struct own_source {
+    struct run_groups groups, all_groups;
+    struct plot_source source;
+    struct plot_runs all_runs;
+};
+
+static bool read_source(struct database *database, const struct plot_request *request,
+                        struct own_source *own, struct failure *failure)
+{
+    if (!groups_read(database, request->variants, &own->groups, failure)
+        || !plot_source_read(database, &own->groups, request->one_run, &own->source, failure))
+        return false;
+    if (request->variants == NULL)
+        return true;
+    own->source.whole = &own->all_runs; /* the chosen variants keep their colours */
+    return groups_read(database, NULL, &own->all_groups, failure)
+           && runs_load(database, &own->all_groups, false, &own->all_runs, failure);
+}
+
+/* Each plot divides the runs into its own series, so it needs copies. */
+static bool copy_runs(const struct plot_source *source, const struct plot_request *request,
+                      struct plot_runs *runs, struct plot_runs *whole)
+{
+    const char *const *some = request->source != NULL ? request->variants : NULL;
+    const struct plot_runs *all = some != NULL ? &source->runs : source->whole;
+    if (!runs_copy(&source->runs, some, runs) || (all != NULL && !runs_copy(all, NULL, whole)))
+        return false;
+    runs->whole = all != NULL ? whole : NULL;
+    if (request->variants != NULL)
+        runs_order(runs, request->variants);
+    return true;
+}
+
+bool plot_build(const struct plot_kind *kind, struct database *database,
+                const struct plot_request *request, struct chart *chart, struct failure *failure)
+{
+    struct own_source own = {0};
+    struct plot_runs runs = {0}, whole = {0};
+    sim_assert(request->source == NULL || request->variants == NULL || kind->over_time);
+    const struct plot_source *source = request->source != NULL ? request->source : &own.source;
+    bool good = begin_chart(database, request, chart, failure)
+                && (request->source != NULL || read_source(database, request, &own, failure));
+    good = good
+           && (copy_runs(source, request, &runs, &whole) || failure_set(failure, "out of memory"));
+    good = good && build_chart(kind, database, request, &runs, chart, failure);
     runs_free(&runs);
     runs_free(&whole);
-    groups_free(&groups);
-    groups_free(&all);
+    runs_free(&own.all_runs);
+    plot_source_free(&own.source);
+    groups_free(&own.groups);
+    groups_free(&own.all_groups);
     if (!chart_finish(chart) && good)
         good = failure_set(failure, "out of memory");
     return good;
@@ -210,6 +250,10 @@ bool plot_draw(const struct plot_kind *kind, const struct chart *chart,
 {
     if (chart->strips != NULL && format->medium == MEDIUM_TERMINAL) {
         strips_print(chart, out);
+        return true;
+    }
+    if (chart->as_text != NULL && format->medium == MEDIUM_TERMINAL) {
+        fputs(chart->as_text, text_out());
         return true;
     }
     struct arena arena = {0};

@@ -5,7 +5,7 @@
 
 #include "analysis/plot/canvas.h"
 #include "analysis/plot/overlay.h"
-#include "analysis/plot/runs.h"
+#include "analysis/plot/source.h"
 
 #define PLOT_METRICS_MAX 6u
 
@@ -33,6 +33,8 @@ struct plot_request {
     unsigned label_count;
     const struct overlay *overlay; /* or NULL */
     bool prefers_seed; /* like `has_seed`, but a variant without that seed shows its first one */
+    /* Runs that are already read; or NULL. With them, only a plot over time takes `variants`. */
+    const struct plot_source *source;
 };
 
 struct plot_kind {

@@ -6,7 +6,6 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
-#include "analysis/compare/variants/contenders.h"
 #include "analysis/plot/colours.h"
 #include "analysis/store/read/figures.h"
 #include "analysis/store/read/runs.h"
@@ -109,6 +108,10 @@ static void assign_colours(struct plot_runs *runs)
     const char *owners[COLOUR_SERIES] = {0};
     for (unsigned i = 0; i < 2 * runs->count; i++) {
         struct plot_run *run = &runs->runs[i % runs->count];
+        if (run > runs->runs && run->algorithm == run[-1].algorithm) {
+            run->colour = run[-1].colour;
+            continue;
+        }
         const unsigned look = (unsigned) colour_look_of_algorithm(run->algorithm);
         const bool must_wait = look >= COLOUR_SERIES && i < runs->count;
         for (unsigned k = 0; k <= COLOUR_SERIES && !must_wait; k++) {
@@ -121,12 +124,8 @@ static void assign_colours(struct plot_runs *runs)
     }
 }
 
-bool runs_load(struct database *database, const struct run_groups *groups, bool all,
-               struct plot_runs *runs, struct failure *failure)
+static void describe(struct plot_runs *runs)
 {
-    *runs = (struct plot_runs){.groups = groups};
-    if (!load_runs(database, all, runs, failure) || !load_parameters(database, runs, failure))
-        return false;
     for (unsigned i = 1; i < runs->count; i++) {
         const struct plot_run *a = &runs->runs[0], *b = &runs->runs[i];
         runs->several_algorithms |= strcmp(a->algorithm, b->algorithm) != 0;
@@ -134,25 +133,63 @@ bool runs_load(struct database *database, const struct run_groups *groups, bool 
     }
     collect_keys(runs);
     assign_colours(runs);
+}
+
+bool runs_load(struct database *database, const struct run_groups *groups, bool all,
+               struct plot_runs *runs, struct failure *failure)
+{
+    *runs = (struct plot_runs){.groups = groups};
+    if (!load_runs(database, all, runs, failure) || !load_parameters(database, runs, failure))
+        return false;
+    describe(runs);
     return arena_check(&runs->arena, failure);
 }
 
-bool runs_find_writers(struct database *database, struct plot_runs *runs, struct failure *failure)
+static bool is_among(const char *name, const char *const *names)
 {
-    struct contenders all = {0};
-    const bool good
-        = runs->count == 0 || contenders_read(database, runs->groups, NULL, &all, failure);
-    for (unsigned i = 0; good && i < runs->count; i++) {
+    while (*names != NULL && strcmp(*names, name) != 0)
+        names++;
+    return *names != NULL;
+}
+
+bool runs_copy(const struct plot_runs *from, const char *const *variants, struct plot_runs *runs)
+{
+    *runs = (struct plot_runs){.runs = calloc((size_t) from->count + 1, sizeof *runs->runs),
+                               .handicapped = from->handicapped,
+                               .untested = from->untested,
+                               .groups = from->groups,
+                               .contenders = from->contenders,
+                               .objectives = from->objectives};
+    if (runs->runs == NULL)
+        return false;
+    for (const struct plot_run *run = from->runs; run < from->runs + from->count; run++)
+        if (variants == NULL || is_among(from->groups->groups[run->group].name, variants))
+            runs->runs[runs->count++] = *run;
+    describe(runs);
+    return !runs->arena.failed;
+}
+
+const struct objective_verdicts *runs_objectives(struct database *database,
+                                                 const struct plot_runs *runs, struct arena *arena,
+                                                 struct failure *failure)
+{
+    return runs->objectives != NULL ? runs->objectives
+                                    : objectives_read(database, runs->groups, arena, failure);
+}
+
+bool runs_find_writers(struct database *database, const struct contenders *all,
+                       struct plot_runs *runs, struct failure *failure)
+{
+    runs->contenders = all;
+    for (unsigned i = 0; i < runs->count; i++) {
         struct plot_run *run = &runs->runs[i];
         if (run->group == GROUP_NONE)
             continue;
-        run->split_brain = problems_have(&all.all[run->group].problems, PROBLEM_SPLIT_BRAIN);
-        run->stays_down = problems_have(&all.all[run->group].problems, PROBLEM_STAYS_DOWN);
+        run->split_brain = problems_have(&all->all[run->group].problems, PROBLEM_SPLIT_BRAIN);
+        run->stays_down = problems_have(&all->all[run->group].problems, PROBLEM_STAYS_DOWN);
     }
-    if (good)
-        runs->handicapped = handicaps_subject(&all.handicaps, runs->groups, &runs->arena);
-    contenders_free(&all);
-    if (!good || !arena_check(&runs->arena, failure))
+    runs->handicapped = handicaps_subject(&all->handicaps, runs->groups, &runs->arena);
+    if (!arena_check(&runs->arena, failure))
         return false;
     struct stored_value value;
     struct selection values = select_values(database, "storms", &value, failure);
@@ -312,6 +349,12 @@ static bool belong(const struct plot_runs *runs, const struct plot_run *a, const
     return true;
 }
 
+static bool differ_only_in_seed(const struct plot_runs *runs, const struct plot_run *a,
+                                const struct plot_run *b)
+{
+    return a->group == b->group && a->group != GROUP_NONE && !runs->groups->groups[a->group].drawn;
+}
+
 /* Puts runs with the same label into the same series. Sets *clear to false if a series then has
  * runs that do not belong together. */
 static bool sort_by_label(struct plot_runs *runs, const char *const *keys, unsigned key_count,
@@ -322,8 +365,12 @@ static bool sort_by_label(struct plot_runs *runs, const char *const *keys, unsig
     runs->labels = NULL;
     runs->series_count = 0;
     *clear = true;
-    for (struct plot_run *run = NULL;
-         !runs->arena.failed && (run = runs_next(runs, run)) != NULL;) {
+    for (struct plot_run *run, *last = NULL;
+         !runs->arena.failed && (run = runs_next(runs, last)) != NULL; last = run) {
+        if (last != NULL && differ_only_in_seed(runs, last, run)) {
+            run->series = last->series;
+            continue;
+        }
         struct arena scratch = {0}; /* only the first run of a series keeps its label */
         struct builder b;
         write_label(builder_open(&b, &scratch), runs, run, keys, key_count, all);

@@ -7,7 +7,8 @@
 #include <stdint.h>
 
 #include "analysis/base/phrase.h"
-#include "analysis/compare/variants/groups.h"
+#include "analysis/compare/objectives/objectives.h"
+#include "analysis/compare/variants/contenders.h"
 #include "analysis/problems/untested.h"
 #include "analysis/store/query.h"
 #include "scenarios/language/text/arena.h"
@@ -49,11 +50,13 @@ struct plot_runs {
     const struct plot_run **firsts; /* the first run of each series */
     unsigned last_rank;
     bool several_algorithms, several_scenarios;
-    const char *handicapped;         /* see handicaps_subject() */
-    struct untested untested;        /* of all runs */
-    const struct run_groups *groups; /* borrowed */
-    struct plot_runs *whole;         /* all runs of the database if these are only some; or NULL */
-    struct arena arena;              /* holds everything but `runs` */
+    const char *handicapped;                     /* see handicaps_subject() */
+    struct untested untested;                    /* of all runs */
+    const struct run_groups *groups;             /* borrowed */
+    const struct contenders *contenders;         /* borrowed; NULL in a plot of one run */
+    const struct objective_verdicts *objectives; /* borrowed; see runs_objectives() */
+    struct plot_runs *whole; /* all runs of the database if these are only some; or NULL */
+    struct arena arena;      /* holds everything but `runs` */
 };
 
 /* Reads the runs that count; with `all`, also those that are stored twice. False: *failure says
@@ -61,9 +64,18 @@ struct plot_runs {
 bool runs_load(struct database *database, const struct run_groups *groups, bool all,
                struct plot_runs *runs, struct failure *failure);
 void runs_free(struct plot_runs *runs);
-/* Sets `split_brain`, `stays_down` and `storms` of each run, and `handicapped`. False: *failure
- * says why. */
-bool runs_find_writers(struct database *database, struct plot_runs *runs, struct failure *failure);
+/* A copy for one more plot, which borrows the texts. With `variants`, which ends with NULL, it has
+ * only their runs; but its groups and sums remain those of all runs. False: out of memory. Call
+ * runs_free() in any case. */
+bool runs_copy(const struct plot_runs *from, const char *const *variants, struct plot_runs *runs);
+/* Sets `split_brain`, `stays_down` and `storms` of each run, and `handicapped`. The runs borrow the
+ * contenders, which are those of their groups. False: *failure says why. */
+bool runs_find_writers(struct database *database, const struct contenders *all,
+                       struct plot_runs *runs, struct failure *failure);
+/* By group. Unless the runs have them, they are read into the arena. NULL: *failure says why. */
+const struct objective_verdicts *runs_objectives(struct database *database,
+                                                 const struct plot_runs *runs, struct arena *arena,
+                                                 struct failure *failure);
 
 /* Sets what the runs did not test. False: *failure says why. */
 bool runs_find_untested(struct database *database, struct plot_runs *runs, struct failure *failure);

@@ -86,7 +86,7 @@ static bool build(struct database *database, struct series_plot *plot,
     if (!good || chart->empty != NULL)
         return good;
     if (!request->one_run) {
-        plot->objectives = objectives_read(database, plot->runs->groups, &chart->arena, failure);
+        plot->objectives = runs_objectives(database, plot->runs, &chart->arena, failure);
         if (plot->objectives == NULL)
             return false;
     }

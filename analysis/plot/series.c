@@ -185,6 +185,16 @@ static void write_limits(const struct curves_panel *c)
                                            phrase_counted(undecided, "point").text));
 }
 
+/* Names that need a heading belong into a legend with that title. So do those that each panel would
+ * repeat, except in an overview, whose panels are far from the legend. */
+static bool names_stand_beside_curves(const struct curves_panel *c)
+{
+    const bool are_short = legend_names_are_short(c->chart, c->p->runs); /* finds the heading */
+    const bool has_heading = c->chart->legend_heading != NULL && *c->chart->legend_heading != '\0';
+    const bool repeats = c->plot->metric_count * c->plot->rows.count > 1 && !c->plot->is_overview;
+    return are_short && !has_heading && (!repeats || c->p->runs->series_count == 1);
+}
+
 static void write_panel(struct curves_panel *c)
 {
     struct chart *chart = c->chart;
@@ -212,7 +222,7 @@ static void write_panel(struct curves_panel *c)
     panel->y.band_text = chart_words(chart, "no leader");
     write_limits(c);
     const bool joined = c->p->x->kind != VALUES_NAMES;
-    const bool is_direct = joined && legend_names_are_short(chart, runs);
+    const bool is_direct = joined && names_stand_beside_curves(c);
     struct legend_entry *legend = arena_array(&chart->arena, runs->series_count, sizeof *legend);
     const struct plot_run *only = NULL; /* a run of the panel, if that has one algorithm's curve */
     if (rows != NULL && runs->series_count == 1 && strcmp(rows->key, "algorithm") == 0)

@@ -218,6 +218,15 @@ static unsigned group_faults(const struct strips *s, struct spans faults, enum n
     return recurring > (naming == BY_TARGET ? 2 : RECURRING_MAX) ? FAULT_NAMES_MAX + 1 : count;
 }
 
+/* Entries with one name that begin together are one failure. */
+static unsigned count_times(const struct fault_group *g)
+{
+    unsigned times = 0;
+    EACH_SPAN (f, g->faults)
+        times += f == g->faults.all || !f->is_named || f->begin != f[-1].begin;
+    return times;
+}
+
 /* A line of names and a line of bars, for those groups that have room beside each other. */
 static void add_fault_row(struct strips *s, struct fault_group *g, const struct fault_group *end,
                           const char *name)
@@ -229,8 +238,8 @@ static void add_fault_row(struct strips *s, struct fault_group *g, const struct 
             continue;
         const struct span *first = g->faults.all;
         struct span label = {SPAN_TEXT, first->begin, s->to, g->name, .brief = first->brief};
-        if (g->faults.count > 1) {
-            label.text = builder_format(arena, "%s, %u times", g->name, g->faults.count);
+        if (count_times(g) > 1) {
+            label.text = builder_format(arena, "%s, %u times", g->name, count_times(g));
             label.brief = g->name;
         }
         if (names.spans.count > 0)
@@ -254,7 +263,16 @@ static bool are_same(struct spans a, struct spans b)
     return a.count == b.count;
 }
 
-/* A fault that hit different nodes in the runs is named by its kind, so that they share its row. */
+/* What two faults of one kind have in common: their entry, such as "crash dc2", or the kind. */
+static const char *common_name(const struct span *a, const struct span *b)
+{
+    const bool have_entries = a->entry != NULL && b->entry != NULL;
+    const bool is_general = strcmp(a->text, a->brief) == 0 || strcmp(b->text, b->brief) == 0;
+    return have_entries && !is_general && strcmp(a->entry, b->entry) == 0 ? a->entry : a->brief;
+}
+
+/* A fault that hit different nodes in the runs gets one name, so that they share its row. Variants
+ * with other entries keep the names that the user gave. */
 static void drop_different_targets(const struct strips *s)
 {
     const struct spans first = s->runs->history.faults;
@@ -263,8 +281,9 @@ static void drop_different_targets(const struct strips *s)
         for (unsigned i = 0; i < first.count && other.count == first.count; i++) {
             struct span *a = &first.all[i], *b = &other.all[i];
             const bool both_hit = *a->node != '\0' && *b->node != '\0';
-            if (both_hit && strcmp(a->brief, b->brief) == 0 && strcmp(a->text, b->text) != 0)
-                a->text = b->text = a->brief;
+            const bool are_alike = strcmp(a->brief, b->brief) == 0 && !a->is_named && !b->is_named;
+            if (both_hit && are_alike && strcmp(a->text, b->text) != 0)
+                a->text = b->text = common_name(a, b);
         }
     }
 }

@@ -248,7 +248,7 @@ static void write_check_hint(char *about, size_t size, const char *name)
 }
 
 static void list_loaded(struct listing *l, const char *name, const struct scenario *scenario,
-                        bool is_users)
+                        bool is_own)
 {
     const struct absent_algorithm *missing = missing_in(name);
     char line[512] = "(yours) ", *about = line + strlen(line);
@@ -261,7 +261,13 @@ static void list_loaded(struct listing *l, const char *name, const struct scenar
         (void) snprintf(about, size, "(variants need %s) %s", missing->name, scenario->title);
     else
         (void) snprintf(about, size, "%s", scenario->title);
-    entry(l, name, "", is_users && l->json == NULL ? line : about);
+    entry(l, name, "", is_own && l->json == NULL ? line : about);
+}
+
+static bool is_users(const char *name, const char *text)
+{
+    const char *ours = shipped_text(phrase_format("shipped:/%s.yaml", name).text);
+    return ours == NULL || text == NULL || strcmp(ours, text) != 0;
 }
 
 static void list_scenario(struct listing *l, const char *name)
@@ -274,9 +280,7 @@ static void list_scenario(struct listing *l, const char *name)
     struct scenario *scenario = NULL;
     if (path != NULL && load_document_into(path, &loaded, &wrong) == EXIT_WELL)
         scenario = load_if_right(&none, &loaded, NULL);
-    const char *ours = shipped_text(phrase_format("shipped:/%s.yaml", name).text);
-    const bool is_ours = ours != NULL && loaded.text != NULL && strcmp(ours, loaded.text) == 0;
-    list_loaded(l, name, scenario, !is_ours);
+    list_loaded(l, name, scenario, is_users(name, loaded.text));
     scenario_free(scenario);
     load_free(&loaded);
     diagnostics_clear(&wrong);
@@ -295,6 +299,52 @@ static void list_stories(struct listing *l)
     shipped_free(&all);
 }
 
+/* The scenarios to start from, the simplest first. */
+static const char *const first_scenarios[] = {
+    "quickstart",       "three-algorithms", "scheduler",        "layouts",
+    "latency-storm",    "rolling-restart",  "quorum-loss",      "kubernetes-controller-manager",
+    "mongodb-failover", "patroni",          "distributed-lock", "swarm",
+};
+#define FIRST_SCENARIOS (sizeof first_scenarios / sizeof *first_scenarios)
+#define SCENARIO_LINES 25u /* with the title and the last line */
+
+static bool names_users_file(const char *name)
+{
+    struct arena arena = {0};
+    struct loaded loaded = {0};
+    struct diagnostics wrong = {0};
+    const char *path = shipped_find(&arena, name);
+    const bool is_file = path != NULL && shipped_text(path) == NULL;
+    if (is_file)
+        (void) load_document_into(path, &loaded, &wrong);
+    const bool is_own = is_file && is_users(name, loaded.text);
+    load_free(&loaded);
+    diagnostics_clear(&wrong);
+    arena_free(&arena);
+    return is_own;
+}
+
+/* The user's own scenarios come first, but leave room for the shipped ones. */
+static void list_few_scenarios(struct listing *l, const struct shipped *all)
+{
+    const unsigned before = l->count, own_max = SCENARIO_LINES - 2 - FIRST_SCENARIOS;
+    unsigned own = 0;
+    bool is_listed[FIRST_SCENARIOS] = {false};
+    for (size_t i = 0; i < all->count; i++) {
+        if (!names_users_file(all->names[i]) || ++own > own_max)
+            continue;
+        list_scenario(l, all->names[i]);
+        for (size_t k = 0; k < FIRST_SCENARIOS; k++)
+            is_listed[k] |= strcmp(first_scenarios[k], all->names[i]) == 0;
+    }
+    for (size_t k = 0; k < FIRST_SCENARIOS; k++)
+        if (!is_listed[k])
+            list_scenario(l, first_scenarios[k]);
+    text_printf("  --all lists %zu more%s, and the conformance suite `stories`.\n",
+                all->count - (l->count - before),
+                own > own_max ? phrase_format(" (%u of them yours)", own - own_max).text : "");
+}
+
 static void list_scenarios(struct listing *l)
 {
     if (shipped_wrong_folder() != NULL && l->json == NULL) {
@@ -302,9 +352,13 @@ static void list_scenarios(struct listing *l)
         l->count++;
     }
     struct shipped all = shipped_scenarios("");
-    for (size_t i = 0; i < all.count; i++)
-        list_scenario(l, all.names[i]);
-    list_stories(l);
+    if (l->json == NULL && !l->all && all.count > 0) {
+        list_few_scenarios(l, &all);
+    } else {
+        for (size_t i = 0; i < all.count; i++)
+            list_scenario(l, all.names[i]);
+        list_stories(l);
+    }
     shipped_free(&all);
 }
 

@@ -256,16 +256,35 @@ static void write_summaries(struct report *r)
 
 #define TABLE_ROWS_MAX 100u /* beyond that, the first table has only the chosen variants */
 
-static bool write_table(struct report *r, const struct verdict *v)
+static void write_caveats(struct report *r, const struct overview *o)
+{
+    const char *lines[CAVEAT_COUNT + REMARK_COUNT];
+    const unsigned count = overview_caveats(o, lines);
+    for (unsigned i = 0; i < count; i++)
+        report_element(r->out, i == 0 ? "<ul class=\"note\">\n<li>" : "<li>", lines[i],
+                       i + 1 == count ? "</li>\n</ul>\n" : "</li>\n");
+}
+
+/* A named grid says more than lanes that each have another fault, so it comes first. */
+static bool write_lanes_and_table(struct report *r, const struct verdict *v)
 {
     if (r->groups.count == 1 && !v->checks.has_objectives) { /* its summary says more */
+        const bool good = report_lanes(r, v);
         if (v->untested != NULL)
             report_element(r->out, "<p class=\"doubt\">", v->untested, "</p>\n");
-        return true;
+        return good;
     }
     struct overview o;
     if (!overview_read(r->database, &r->groups, v, (struct text_list){0}, NULL, &r->arena, &o,
                        r->failure))
+        return false;
+    r->has_named_grid = overview_has_named_grid(&o);
+    if (r->has_named_grid) {
+        overview_write_grid(r->out, &o, GRID_AS_HTML);
+        write_caveats(r, &o);
+        return report_lanes(r, v);
+    }
+    if (!report_lanes(r, v))
         return false;
     if (o.row_count > TABLE_ROWS_MAX) {
         o.row_count = 0;
@@ -274,11 +293,7 @@ static bool write_table(struct report *r, const struct verdict *v)
                 o.rows[o.row_count++] = o.rows[i];
     }
     overview_write_html(r->out, &o);
-    const char *lines[CAVEAT_COUNT + REMARK_COUNT];
-    const unsigned count = overview_caveats(&o, lines);
-    for (unsigned i = 0; i < count; i++)
-        report_element(r->out, i == 0 ? "<ul class=\"note\">\n<li>" : "<li>", lines[i],
-                       i + 1 == count ? "</li>\n</ul>\n" : "</li>\n");
+    write_caveats(r, &o);
     return true;
 }
 
@@ -286,13 +301,14 @@ static bool write_verdict(struct report *r)
 {
     struct verdict *v = arena_array(&r->arena, 1, sizeof *v);
     if (v == NULL
-        || !verdict_read(r->database, &r->groups, &(struct verdict_question){0}, &r->arena, v,
-                         r->failure))
+        || !verdict_judge(r->database, &r->groups, &r->source->contenders,
+                          &(struct verdict_question){0}, &r->arena, v, r->failure))
         return false;
     r->problems = v->problems;
     r->sums = v->sums;
     r->checks = &v->checks;
     r->curves = v->curves;
+    r->source->runs.objectives = v->checks.objectives;
     for (uint32_t i = 0; i < r->groups.count; i++)
         if (objectives_worst(&v->checks.objectives[i]) > r->objectives)
             r->objectives = objectives_worst(&v->checks.objectives[i]);
@@ -301,11 +317,11 @@ static bool write_verdict(struct report *r)
         return false;
     write_title(r);
     write_sentence(r, v);
-    if (!report_lanes(r, v) || !write_table(r, v))
+    if (!write_lanes_and_table(r, v))
         return false;
     if (r->groups.count == 1)
         write_summary(r, 0);
-    const bool good = v->curves.count == 0 || report_curve_picture(r);
+    const bool good = v->curves.count == 0 || report_curve_picture(r, v);
     fputs("</header>\n", r->out);
     write_reason(r, v);
     return good;

@@ -43,6 +43,7 @@ static bool write_plot(struct report *r, const char *kind_name, const char *capt
     struct failure none = {0};
     request.title = "";
     request.path = r->path;
+    request.source = request.source != NULL ? request.source : r->source;
     bool built = plot_build(kind, r->database, &request, &chart, &none);
     /* Leave out a picture that this database has no data for, for example without a varied
      * parameter. */
@@ -64,11 +65,14 @@ bool report_plot(struct report *r, const char *kind, const char *caption, int64_
     return write_plot(r, kind, caption, (struct plot_request){.one_run = run > 0, .run = run});
 }
 
-bool report_curve_picture(struct report *r)
+bool report_curve_picture(struct report *r, const struct verdict *v)
 {
-    static const char *const metric = "availability";
+    const bool lacks_downtime = verdict_lacks_downtime(v, r->groups.count);
+    const char *const metric = lacks_downtime ? "availability" : "downtime.total";
     return write_plot(
-        r, "sensitivity", "Availability of each algorithm; higher is better.",
+        r, "sensitivity",
+        lacks_downtime ? "Availability of each algorithm; higher is better."
+                       : "Downtime of each algorithm; lower is better.",
         (struct plot_request){.x = r->curves.key, .metrics = &metric, .metric_count = 1});
 }
 
@@ -146,11 +150,9 @@ bool report_pictures(struct report *r)
          r->overview.cluster_sizes > 1},
     };
     report_section(r, "More plots", false);
-    const char *names[REPORT_VARIANTS_MAX + 1] = {0};
-    for (uint32_t i = 0; i < variants && i < REPORT_VARIANTS_MAX; i++)
-        names[i] = r->groups.groups[i].name;
-    const struct plot_request shown = {.variants = r->shown != NULL ? names : NULL};
-    const bool has_overview = variants > 1 && variants <= LANES_MAX; /* it grows to a megabyte */
+    const struct plot_request shown = {.source = r->shown_source};
+    /* With more variants, it grows to a megabyte. That of a named grid would repeat the table. */
+    const bool has_overview = variants > 1 && variants <= LANES_MAX && !r->has_named_grid;
     bool good
         = !has_overview || write_plot(r, "overview", "The main metrics of each variant.", shown);
     fputs("<div class=\"pictures\">\n", r->out);

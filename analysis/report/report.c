@@ -10,6 +10,7 @@
 #include "analysis/plot/colours.h"
 #include "analysis/record/origins.h"
 #include "analysis/store/read/events.h"
+#include "analysis/store/read/kept_values.h"
 #include "sim/assert.h"
 
 extern const char page_css[], page_js[]; /* page.css and page.js, by the build */
@@ -122,21 +123,17 @@ static int by_seed(const void *seed, const void *run)
 /* Reads the times for report_writer_time(). */
 static bool report_read_writer_times(struct report *r)
 {
-    struct contenders all = {0};
     struct writer_time *times = arena_array(&r->arena, r->groups.run_count, sizeof *times);
-    const bool good
-        = times != NULL && contenders_read(r->database, &r->groups, NULL, &all, r->failure);
-    for (size_t i = 0; good && i < r->groups.run_count; i++) {
+    for (size_t i = 0; times != NULL && i < r->groups.run_count; i++) {
         const struct grouped_run *run = &r->groups.runs[i];
-        const struct contender *c = &all.all[run->group];
+        const struct contender *c = &r->source->contenders.all[run->group];
         const struct scores *found
             = bsearch(&run->seed, c->runs, c->run_count, sizeof *c->runs, by_seed);
         times[i] = (struct writer_time){run->id, found == NULL ? 0 : found->of[SCORE_SPLIT_BRAIN]};
     }
-    contenders_free(&all);
     r->writer_times = times;
     r->writer_time_count = r->groups.run_count;
-    return good;
+    return times != NULL;
 }
 
 static int by_run(const void *run, const void *time)
@@ -207,6 +204,7 @@ static bool report_observed(struct report *r)
 
 struct few { /* the variants that the page shows */
     struct run_groups groups;
+    struct plot_source source;
     struct problems *problems;
 };
 
@@ -225,8 +223,12 @@ static bool read_few(struct report *r, struct few *few)
         return false;
     few->problems = arena_array(&r->arena, few->groups.count, sizeof *few->problems);
     if (few->problems == NULL
-        || !contenders_read_problems(r->database, &few->groups, few->problems, r->failure))
+        || !plot_source_read(r->database, &few->groups, false, &few->source, r->failure))
         return false;
+    for (uint32_t i = 0; i < few->groups.count; i++)
+        few->problems[i] = few->source.contenders.all[i].problems;
+    few->source.whole = &r->source->runs;
+    r->shown_source = &few->source;
     fprintf(r->out,
             "<p class=\"note\">To stay readable, this report shows %" PRIu32 " of the %" PRIu32
             " variants: the first one, the best ones, and the one with the worst run. Expectations "
@@ -252,7 +254,7 @@ static bool write_section(struct report *r, bool (*section)(struct report *), co
     return written;
 }
 
-bool report_write(struct report *r)
+static bool report_simulated(struct report *r)
 {
     static const struct {
         bool (*write)(struct report *);
@@ -262,15 +264,26 @@ bool report_write(struct report *r)
         {report_variants, false},    {report_pictures, false},  {report_alerts, true},
         {report_origin, false},      {report_player, false},
     };
+    const struct run_groups all = r->groups; /* write_section() changes those of the report */
+    struct plot_source source = {.whole = NULL};
     struct few few = {0};
-    const bool observed = database_is_observed(r->database);
-    bool good
-        = write_head(r)
-          && (observed ? report_observed(r)
-                       : report_read_writer_times(r) && report_answer(r) && read_few(r, &few));
-    for (size_t i = 0; good && !observed && i < sizeof sections / sizeof *sections; i++)
+    r->shown_source = r->source = &source;
+    bool good = kept_values_read(r->database, r->failure)
+                && plot_source_read(r->database, &all, false, &source, r->failure);
+    good = good && report_read_writer_times(r) && report_answer(r) && read_few(r, &few);
+    for (size_t i = 0; good && i < sizeof sections / sizeof *sections; i++)
         good = write_section(r, sections[i].write, sections[i].of_all ? NULL : &few);
+    r->shown_source = r->source = NULL;
+    plot_source_free(&few.source);
+    plot_source_free(&source);
     groups_free(&few.groups);
+    return good;
+}
+
+bool report_write(struct report *r)
+{
+    const bool observed = database_is_observed(r->database);
+    bool good = write_head(r) && (observed ? report_observed(r) : report_simulated(r));
     good = arena_check(&r->arena, r->failure) && good;
     arena_free(&r->arena);
     if (!good || r->failure->set)

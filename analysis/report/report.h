@@ -11,6 +11,7 @@
 #include "analysis/base/grid.h"
 #include "analysis/compare/figures/election_causes.h"
 #include "analysis/compare/layout/overview.h"
+#include "analysis/plot/source.h"
 #include "analysis/problems/problem_table.h"
 #include "analysis/store/read/runs.h"
 
@@ -26,9 +27,13 @@ struct report {
     struct failure *failure;
     const char *playground;   /* the page that plays runs, without a run; or NULL */
     struct run_groups groups; /* the variants; report_write() reads them, the caller frees them */
+    /* All runs, and those of the variants that the page shows. report_write() reads them once. */
+    struct plot_source *source;
+    const struct plot_source *shown_source;
     const struct problem_sums *sums; /* as `problems` */
     const struct problems *problems; /* of each of these variants; report_answer() reads them */
     const struct checks *checks;     /* report_answer() reads them */
+    bool has_named_grid;             /* the first table has a row for each named condition */
     struct curves curves;            /* of all variants; report_answer() finds them */
     /* report_answer() chooses the variants that the page shows: `shown` has a place for each group,
      * or is NULL for all of them. `causes` has a row for each chosen one. */
@@ -55,7 +60,7 @@ bool report_write(struct report *report);
 /* A part of the answer: the lanes of the worst seed. Of many variants, it chooses a sample. */
 bool report_lanes(struct report *r, const struct verdict *v);
 /* Another part, for curves: their plot. */
-bool report_curve_picture(struct report *r);
+bool report_curve_picture(struct report *r, const struct verdict *v);
 bool report_answer(struct report *report);       /* which variant to choose; what was simulated */
 bool report_elections(struct report *report);    /* over time, for the runs of the lanes */
 bool report_variants(struct report *report);     /* compares the figures; marks best and worst */

@@ -8,7 +8,6 @@
 #include "analysis/record/labels.h"
 #include "analysis/report/report.h"
 #include "analysis/statistics/estimate.h"
-#include "analysis/store/stored_untested.h"
 
 /* The figures by which the report compares variants. */
 enum column_part { PART_DOWNTIME, PART_ELECTIONS, PART_PROBLEMS }; /* a table each */
@@ -87,22 +86,20 @@ static bool leave_out_unwritten(struct report *r, struct table *stale)
     return good;
 }
 
-static bool read_untested(struct report *r, struct column_tables *tables)
+static bool count_untested(struct report *r, struct column_tables *tables)
 {
     const struct run_groups *groups = &r->groups;
-    struct stored_untested reader = {0};
+    const struct plot_runs *runs = &r->shown_source->runs;
     tables->untested = arena_array(&r->arena, groups->count, sizeof *tables->untested);
-    const bool good
-        = tables->untested != NULL && stored_untested_open(&reader, r->database, r->failure);
-    for (size_t i = 0; good && i < groups->run_count; i++) {
-        const struct untested one = stored_untested_next(&reader, groups->runs[i].id);
-        tables->untested[groups->runs[i].group] += untested_skips(&one);
-    }
+    if (tables->untested == NULL)
+        return false;
+    for (unsigned i = 0; i < runs->count; i++)
+        tables->untested[runs->runs[i].group] += runs->runs[i].untested;
     tables->usual_untested = 1;
-    for (uint32_t i = 0; good && i < groups->count; i++)
+    for (uint32_t i = 0; i < groups->count; i++)
         tables->usual_untested = fmin(
             tables->usual_untested, (double) tables->untested[i] / (double) groups->groups[i].runs);
-    return stored_untested_close(&reader, r->failure) && good;
+    return true;
 }
 
 /* False: the report has failed. Free the tables in any case. */
@@ -110,7 +107,7 @@ static bool columns_read(struct report *r, struct column_tables *tables)
 {
     *tables = (struct column_tables){.problems = r->problems, .checks = r->checks};
     struct early_ends ends;
-    bool good = read_untested(r, tables)
+    bool good = count_untested(r, tables)
                 && early_ends_read(r->database, &r->groups, &r->arena, &ends, r->failure);
     for (size_t i = 0; good && i < COLUMN_COUNT; i++) {
         const uint32_t metric = metric_find(columns[i].metric, strlen(columns[i].metric));

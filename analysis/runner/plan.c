@@ -6,23 +6,67 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
+#include "analysis/base/distinct.h"
+#include "analysis/base/phrase.h"
+#include "analysis/runner/each_fault.h"
 #include "scenarios/language/read/variants.h"
 #include "scenarios/language/text/limits.h"
+#include "scenarios/language/text/units.h"
 
 /* One --vary: a key and its values. Commas inside brackets do not separate values. */
 struct variation {
     const char *key, **values;
     unsigned count;
+    struct distinct seen; /* the values, while they are read */
 };
 
-static bool add_value(struct arena *arena, struct variation *v, const char *text, size_t length)
+static enum exit_status add_value(struct arena *arena, struct variation *v, const char *text,
+                                  size_t length)
 {
+    const char *value = arena_text(arena, text, length);
+    if (value == NULL || !ARRAY_APPEND(arena, v->values, v->count, value))
+        return cli_fail(EXIT_MACHINE, "out of memory");
+    struct distinct_text *seen = distinct_entry(&v->seen, value, length);
+    if (seen == NULL)
+        return cli_fail(EXIT_MACHINE, "out of memory");
+    if (seen->value++ > 0)
+        return cli_fail(EXIT_USAGE, "--vary %s has the value %s twice", v->key, value);
+    return EXIT_WELL;
+}
+
+/* Reads "3..15". A range of times has units, so it stays one value. */
+static bool read_numbers(const char *text, size_t length, uint64_t *first, uint64_t *last)
+{
+    const char *digits = "0123456789", *why;
+    const size_t dots = strspn(text, digits), rest = dots + strlen("..");
+    if (rest >= length || strncmp(text + dots, "..", 2) != 0
+        || strspn(text + rest, digits) != length - rest)
+        return false;
+    return read_count(text, dots, first, &why) && read_count(text + rest, length - rest, last, &why)
+           && *first < *last;
+}
+
+/* Adds what stands between two commas. */
+static enum exit_status add_item(struct arena *arena, struct variation *v, const char *text,
+                                 size_t length)
+{
+    char limit[LIMIT_TEXT_MAX];
+    uint64_t first, last;
     while (length > 1 && text[0] == ' ') {
         text++;
         length--;
     }
-    const char *value = arena_text(arena, text, length);
-    return value != NULL && ARRAY_APPEND(arena, v->values, v->count, value);
+    if (!read_numbers(text, length, &first, &last))
+        return add_value(arena, v, text, length);
+    const uint64_t most = limit_infos[LIMIT_VARY].most;
+    if (v->count >= most || last - first >= most - v->count)
+        return cli_fail(EXIT_USAGE, "%s", limit_write(limit, LIMIT_VARY));
+    enum exit_status status = EXIT_WELL;
+    for (uint64_t i = 0; status == EXIT_WELL && i <= last - first; i++) {
+        const struct phrase number = phrase_format("%" PRIu64, first + i);
+        status = add_value(arena, v, number.text, strlen(number.text));
+    }
+    return status;
 }
 
 static enum exit_status split(struct arena *arena, const char *text, struct variation *v)
@@ -45,41 +89,46 @@ static enum exit_status split(struct arena *arena, const char *text, struct vari
             continue;
         if (c == begin)
             return cli_fail(EXIT_USAGE, "--vary %s has an empty value", v->key);
-        if (!add_value(arena, v, begin, (size_t) (c - begin)))
-            break;
-        for (unsigned i = 0; i + 1 < v->count; i++)
-            if (strcmp(v->values[i], v->values[v->count - 1]) == 0)
-                return cli_fail(EXIT_USAGE, "--vary %s has the value %s twice", v->key,
-                                v->values[i]);
-        if (*c == '\0')
-            return EXIT_WELL;
+        const enum exit_status status = add_item(arena, v, begin, (size_t) (c - begin));
+        if (status != EXIT_WELL || *c == '\0')
+            return status;
         begin = c + 1;
     }
     return cli_fail(EXIT_MACHINE, "out of memory");
 }
 
-/* The name of a variant: "pre-vote", "network.loss=1%", or "pre-vote, network.loss=1%". */
-static char *name_of(struct arena *arena, const char *variant, const struct override *more,
-                     unsigned count)
+/* The name of a variant: "pre-vote", "network.loss=1%", or "pre-vote, leader crashes,
+ * network.loss=1%". `variant` and `failure` can be NULL. */
+static char *name_of(struct arena *arena, const char *variant, const char *failure,
+                     const struct override *more, unsigned count)
 {
     struct builder b;
     FILE *out = builder_open(&b, arena);
-    fputs(variant == NULL ? "" : variant, out);
-    for (unsigned i = 0; i < count; i++)
-        fprintf(out, "%s%s=%s", variant == NULL && i == 0 ? "" : ", ", more[i].key, more[i].value);
+    const char *const parts[] = {variant, failure}, *comma = "";
+    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
+        if (parts[i] != NULL) {
+            fprintf(out, "%s%s", comma, parts[i]);
+            comma = ", ";
+        }
+    for (unsigned i = 0; i < count; i++, comma = ", ")
+        fprintf(out, "%s%s=%s", comma, more[i].key, more[i].value);
     return (char *) (uintptr_t) builder_close(&b);
 }
 
+/* With a `failure`, `more` has room for one more change. */
 static enum exit_status add_variant(const struct plan_request *request, const struct loaded *loaded,
-                                    const char *variant, const struct override *more,
-                                    unsigned count, struct plan *plan)
+                                    const char *variant, const struct lone_failure *failure,
+                                    struct override *more, unsigned count, struct plan *plan)
 {
     enum exit_status status;
-    char *name = name_of(&plan->arena, variant, more, count);
+    char *name
+        = name_of(&plan->arena, variant, failure != NULL ? failure->name : NULL, more, count);
     unsigned name_count = plan->variant_count;
     if (plan->arena.failed || !ARRAY_APPEND(&plan->arena, plan->names, name_count, name)
         || !ARRAY_APPEND(&plan->arena, plan->scenarios, plan->variant_count, NULL))
         return cli_fail(EXIT_MACHINE, "out of memory");
+    if (failure != NULL)
+        more[count++] = failure->faults;
     struct scenario *s = load_scenario(&request->load, loaded, variant, more, count, &status);
     if (s == NULL)
         return status;
@@ -88,19 +137,58 @@ static enum exit_status add_variant(const struct plan_request *request, const st
     return EXIT_WELL;
 }
 
+/* Each variant takes time, and memory in proportion to the size of the scenario. `is_varied`: the
+ * file alone has fewer variants. */
+static enum exit_status admit_variants(uint64_t count, size_t size, bool is_varied)
+{
+    char text[LIMIT_TEXT_MAX];
+    if (count > limit_infos[LIMIT_VARY].most)
+        return cli_fail(EXIT_USAGE, "%s, not %s%" PRIu64, limit_write(text, LIMIT_VARY),
+                        count == UINT64_MAX ? "more than " : "", count);
+    if (is_varied && count > 1 && count > limit_infos[LIMIT_VARY_SIZE].most / (size + 1))
+        return cli_fail(EXIT_USAGE, "%s; here, %" PRIu64 " variants have %zu bytes each",
+                        limit_write(text, LIMIT_VARY_SIZE), count, size);
+    return EXIT_WELL;
+}
+
+/* A variant and --vary can change the faults, so each combination has its own failures. */
+static enum exit_status add_failures(const struct plan_request *request,
+                                     const struct loaded *loaded, const char *variant,
+                                     struct override *more, unsigned count, struct plan *plan)
+{
+    enum exit_status status;
+    struct lone_failures failures;
+    if (!ARRAY_APPEND(&plan->arena, plan->undivided, plan->undivided_count, NULL))
+        return cli_fail(EXIT_MACHINE, "out of memory");
+    struct scenario *whole = load_scenario(&request->load, loaded, variant, more, count, &status);
+    if (whole == NULL)
+        return status;
+    plan->undivided[plan->undivided_count - 1] = whole;
+    whole->variant = name_of(&plan->arena, variant, NULL, more, count);
+    status = each_fault_divide(whole, &plan->arena, &failures);
+    if (status == EXIT_WELL)
+        status = admit_variants((uint64_t) plan->variant_count + failures.count,
+                                document_expanded_size(loaded->document), true);
+    for (unsigned i = 0; status == EXIT_WELL && i < failures.count; i++)
+        status = add_variant(request, loaded, variant, &failures.all[i], more, count, plan);
+    return status;
+}
+
 /* Adds every combination of the values. The last key changes fastest. */
 static enum exit_status add_product(const struct plan_request *request, const struct loaded *loaded,
                                     const char *variant, const struct variation *all,
                                     unsigned count, struct plan *plan)
 {
-    struct override *more = arena_array(&plan->arena, count, sizeof *more);
+    struct override *more = arena_array(&plan->arena, (size_t) count + 1, sizeof *more);
     unsigned *at = arena_array(&plan->arena, count, sizeof *at);
     if (more == NULL || at == NULL)
         return cli_fail(EXIT_MACHINE, "out of memory");
     for (;;) {
         for (unsigned i = 0; i < count; i++)
             more[i] = (struct override){.key = all[i].key, .value = all[i].values[at[i]]};
-        const enum exit_status status = add_variant(request, loaded, variant, more, count, plan);
+        const enum exit_status status
+            = request->each_fault ? add_failures(request, loaded, variant, more, count, plan)
+                                  : add_variant(request, loaded, variant, NULL, more, count, plan);
         unsigned digit = count;
         while (digit > 0 && ++at[digit - 1] == all[digit - 1].count)
             at[--digit] = 0;
@@ -109,23 +197,15 @@ static enum exit_status add_product(const struct plan_request *request, const st
     }
 }
 
-/* Counts the variants before any of them is made, because each takes time, and memory in proportion
- * to the size of the scenario. */
+/* Counts the variants before any of them is made. */
 static enum exit_status count_variants(const struct variation *all, unsigned count,
                                        unsigned variants, size_t size)
 {
-    char text[LIMIT_TEXT_MAX];
     uint64_t product = variants == 0 ? 1 : variants;
     for (unsigned i = 0; i < count; i++)
         if (__builtin_mul_overflow(product, all[i].count, &product))
             product = UINT64_MAX;
-    if (product > limit_infos[LIMIT_VARY].most)
-        return cli_fail(EXIT_USAGE, "%s, not %s%" PRIu64, limit_write(text, LIMIT_VARY),
-                        product == UINT64_MAX ? "more than " : "", product);
-    if (count > 0 && product > 1 && product > limit_infos[LIMIT_VARY_SIZE].most / (size + 1))
-        return cli_fail(EXIT_USAGE, "%s; here, %" PRIu64 " variants have %zu bytes each",
-                        limit_write(text, LIMIT_VARY_SIZE), product, size);
-    return EXIT_WELL;
+    return admit_variants(product, size, count > 0);
 }
 
 static enum exit_status add_variants(const struct plan_request *request,
@@ -136,6 +216,8 @@ static enum exit_status add_variants(const struct plan_request *request,
     enum exit_status status = all == NULL ? cli_fail(EXIT_MACHINE, "out of memory") : EXIT_WELL;
     for (unsigned i = 0; status == EXIT_WELL && i < vary->count; i++)
         status = split(&plan->arena, vary->texts[i], &all[i]);
+    for (unsigned i = 0; all != NULL && i < vary->count; i++)
+        distinct_free(&all[i].seen);
     unsigned variants = document_variant_count(loaded->document);
     const struct text_list *only = &request->variants;
     unsigned wanted = only->count > 0 ? only->count : variants;
@@ -238,6 +320,8 @@ void plan_free(struct plan *plan)
 {
     for (unsigned i = 0; i < plan->variant_count; i++)
         scenario_free(plan->scenarios[i]);
+    for (unsigned i = 0; i < plan->undivided_count; i++)
+        scenario_free(plan->undivided[i]);
     arena_free(&plan->arena);
     *plan = (struct plan){0};
 }

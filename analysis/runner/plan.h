@@ -1,5 +1,5 @@
-/* The list of runs of a sweep or a hunt: seeds x variants x values of --vary. The number of a run
- * does not depend on jobs, shards or interruptions. */
+/* The list of runs of a sweep or a hunt: seeds x variants x values of --vary x failures. The number
+ * of a run does not depend on jobs, shards or interruptions. */
 #ifndef CONCLAVE_RUNNER_PLAN_H
 #define CONCLAVE_RUNNER_PLAN_H
 
@@ -10,6 +10,10 @@ struct plan {
     struct scenario **scenarios; /* one for each variant; owned */
     char **names;                /* names of the variants, or "" */
     unsigned variant_count;
+    /* With --each-fault: the scenarios before they were divided; owned. Their faults have their
+     * places in the file, so warnings are about these. */
+    struct scenario **undivided;
+    unsigned undivided_count;
     uint64_t seed_first, seed_count;
     uint64_t shard, shard_count; /* this process has the runs with index % shard_count == shard */
     struct arena arena;
@@ -21,6 +25,7 @@ struct plan_request {
     struct text_list vary;     /* KEY=V1,V2,… */
     uint64_t seed_first, seed_count;
     uint64_t shard, shard_count; /* shard_count 0: the environment of an array job decides */
+    bool each_fault;             /* each variant becomes one for each failure; see each_fault.h */
 };
 
 /* Errors go to standard error. */

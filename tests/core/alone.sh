@@ -33,7 +33,8 @@ export CONCLAVE_SCENARIOS=given
 for pair in quickstart:scenarios/quickstart.yaml mine:scenarios/mine.yaml both:given/both.yaml latency-storm:shipped:/latency-storm.yaml; do
     ends_with 0 describe "${pair%%:*}" --json && is file "${pair#*:}"
 done
-ends_with 0 list scenarios && matches '^  mine +\(yours\) ' '^  both +\(yours\) given/both$' '^  quickstart +\(yours\) ' '^  latency-storm ' '^  stories/bully/'
+ends_with 0 list scenarios && matches '^  mine +\(yours\) ' '^  both +\(yours\) given/both$' '^  quickstart +\(yours\) ' '^  latency-storm '
+ends_with 0 list scenarios --all && matches '^  mine +\(yours\) ' '^  stories/bully/'
 [ "$(grep -c '(yours)' "$work/out")" = 3 ] || fail "a shipped scenario is listed as the user's"
 [ "$(grep -c '^  quickstart ' "$work/out")" = 1 ] || fail "a name is listed twice"
 ln -s nowhere scenarios/loop.yaml

@@ -41,13 +41,14 @@ for fault in 'loss: 100%' 'latency: 40s' 'slow: all, by: 1000x'; do
 done
 
 # Too few runs show no tie.
-sweep few 1..2 --vary cluster.nodes=5,7; begins 'The runs cannot tell which of 5 nodes and 7 nodes is best'
-ends_with 0 compare few.db --metric downtime.mean; begins 'The runs cannot tell whether downtime.mean'
-sweep many 1..30 --vary raft.check_quorum=false,true; begins 'The runs show no relevant difference'
+sweep few 1..2 --vary cluster.nodes=5,7; says 'No variant is clearly best (2 runs each); try `sweep --runs auto`.'
+ends_with 0 compare few.db --all; begins 'The runs cannot tell which of 5 nodes and 7 nodes is best'
+ends_with 0 compare few.db --metric downtime.mean --all; begins 'The runs cannot tell whether downtime.mean'
+sweep many 1..30 --vary raft.check_quorum=false,true; says 'The runs show no relevant difference'
 
 # What the names share stands once. Scripts still get whole names.
 sweep long 1..10 --vary raft.election_timeout=150ms..300ms,600ms..900ms --vary cluster.nodes=5
-matches '^  5 nodes, ' '^  raft.election_timeout +availability' '^  600ms..900ms +[0-9.]+ %'
+matches '^  5 nodes, ' '^  raft.election_timeout +downtime' '^  600ms..900ms +[0-9.]+ ms '
 ends_with 0 compare long.db --format csv --metric elections; matches '^elections,"raft.election_timeout=600ms..900ms, cluster.nodes=5"'
 
 # Curves are compared at each value.

@@ -62,6 +62,7 @@ beyond runs sweep base.yaml --seeds 1..2000000000000 --db runs.db
 beyond --jobs sweep base.yaml --jobs 1025 --db runs.db
 beyond --jobs threshold base.yaml --jobs 4294967297 --vary network.loss=1%..9% --for 'elections > 3'
 beyond 'fault name' check base.yaml --set "faults=[{at: 1ms, crash: n1, name: $(many 61 x)}]"
+beyond --each-fault sweep base.yaml --each-fault --set "faults=[$(many 201 '{at: 1ms, crash: n1}, ')]" --db runs.db
 [ ! -e runs.db ] || fail "a refused sweep left a database"
 seq -f '2026-01-01 10:00:00 a%g became leader at term 1' 30001 | beyond 'log names' logs
 # Three of four lines jump back. More would look like a log with its newest line first.

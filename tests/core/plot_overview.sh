@@ -23,8 +23,8 @@ failover() { of_raft '(decided_ns - vacant_ns) / 1e6' "election ON election.outc
 # ---- Rows ----
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8
 draws s.db
-says '"Median failover time"' '"Split brain and' 'handover overlaps per'
-omits Storms
+says '"Median failover time"' '"Split brain and' 'overlaps per run'
+omits Storms Messages
 has 1 '"(split brain)"'
 draws s.db --metric downtime.total --variant raft --csv s.csv
 equal dots "$(marks 0 2)" "$(of_raft '1000 * value' "$downtime" 'ORDER BY value')"

@@ -156,7 +156,7 @@ variants:
   - {name: b, set: {expect: [elections < 5, availability > 10%, split_votes < 0]}}
 END
 "$conclave" sweep "$work/own.yaml" --seeds 1..7 --db "$work/own.db" > "$work/out" 2> "$work/log" && fail "own: passed"
-matches '^  a +PASS +[0-9.]+ %' '^  b +PASS +PASS +FAIL 7/7 '
+matches '^  a +PASS +0 s ' '^  b +PASS +PASS +FAIL 7/7 '
 
 # If the CSV file cannot be written, the picture is not kept.
 if "$conclave" plot "$work/one.db" --kind downtime -o "$work/p.SVG" --csv /nowhere/p.csv 2> "$work/log"; then exit 1; fi

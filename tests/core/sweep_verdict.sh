@@ -112,10 +112,10 @@ cmp "$work/whole.out" "$work/three.out" || fail "figures: by jobs" "$work/three.
 cut_at whole part 7
 go_on part resumed "${figures[@]}"
 cmp "$work/whole.out" "$work/resumed.out" || fail "figures: by --resume" "$work/resumed.out"
-[ "$(grep -A1 '  availability  ' "$work/whole.out" | awk 'NR == 2 { print $1 }')" = plain ] \
+[ "$(grep -A1 '  downtime  ' "$work/whole.out" | awk 'NR == 2 { print $1 }')" = plain ] \
     || fail "figures: no row of the first variant" "$work/whole.out"
 variants=$(sqlite3 "$work/whole.db" 'SELECT count(DISTINCT variant) FROM run')
-[ "$(grep -c '^  .* [0-9.]* %  .* none$' "$work/whole.out")" = "$variants" ] || fail "figures: not a row a variant" "$work/whole.out"
+[ "$(grep -c '^  .* [0-9.]* s  .* none$' "$work/whole.out")" = "$variants" ] || fail "figures: not a row a variant" "$work/whole.out"
 [ "$(tail -1 "$work/whole.out")" = "Next: conclave compare runs.db" ] || fail "figures: no next step" "$work/whole.out"
 # These figures equal those of `compare`.
 outputs=("$work/json.out") # for `is` and `json`

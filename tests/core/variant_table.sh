@@ -69,11 +69,11 @@ strictly 1 --set faults.0.at=1ms
 ends_with 1 report strict.db --strict -o page.html && says 'had no target'
 
 # ---- An incomplete sweep has no winner ----
-ends_with 0 sweep "${four[@]}" --db cut.db && says 'cannot tell which' && omits 'includes the start'
-ends_with 0 compare cut.db --format markdown && says 'Availability includes the start.'
+ends_with 0 sweep "${four[@]}" --db cut.db && says 'none is clearly best' && omits 'includes the start'
+ends_with 0 compare cut.db --format markdown --metric availability && says 'Availability includes the start.'
 ends_with 0 compare cut.db --strict --format markdown --metric downtime.total && omits 'includes the start'
 sqlite3 cut.db 'UPDATE sweep SET variants = 5'
-ends_with 0 compare cut.db && says 'The sweep is incomplete' 'lacks 20 of 100' && omits 'cannot tell which'
+ends_with 0 compare cut.db && says 'The sweep is incomplete' 'lacks 20 of 100' && omits 'clearly best'
 ends_with 1 compare cut.db --strict --format csv && says 'The sweep is incomplete'
 ends_with 1 report cut.db --strict -o page.html && inside page.html says '<p class="lead">The sweep is incomplete'
 
@@ -89,7 +89,7 @@ inside failed.html omits '>150ms..300ms</th>.*<i>best'
 
 # ---- A run that ended early has no values ----
 ends_with 1 sweep s.yaml --runs 2 --vary raft.heartbeat_interval=2ms,50ms --vary cluster.nodes=3,5 --max-events 8000 --db early.db
-matches '^  2ms, 3 nodes( +-)+ +2/2$' '^  50ms, 3 nodes +9[0-9.]+ % '
+matches '^  2ms, 3 nodes( +-)+ +2/2$' '^  50ms, 3 nodes +[0-9.]+ ms '
 says 'No values from 4 runs that ended early, the first at 3.' 'of its messages were AppendEntries'
 ends_with 0 compare early.db --metric availability --format csv && matches '=2ms.*",2,2,,,,' '=50ms.*",2,0,,2,0\.9'
 ends_with 1 sweep s.yaml --seeds 1..2 --vary raft.heartbeat_interval=2ms,50ms --max-events 8000 --until 'availability ± 1%' --db json.db --json
@@ -103,7 +103,7 @@ for kind in storm leadership; do
     ends_with 0 plot early.db --kind "$kind" -o "$kind.gp" && inside "$kind.gp" says 'early, at 3.'
 done
 ends_with 0 report early.db -o page.html
-inside page.html omits '>2ms, 3 nodes</th>.*data-label="availability" data-value="[0-9]'
+inside page.html omits '>2ms, 3 nodes</th>.*data-label="(availability|downtime)" data-value="[0-9]'
 
 # ---- A lease that loses datagrams gets a note ----
 lossy=(s.yaml --runs 2 --vary 'algorithm=raft,lease' --set network.loss=5% --db lossy.db --replace)

@@ -94,7 +94,7 @@ END
 ends_with 0 shrink deaf.yaml --seed 2 && says 'only: heartbeats' && omits 'hold:'
 
 # ---- A newcomer finds the way ----
-ends_with 0 list scenarios && says 'The conformance suite' 'stories/raft/old-vote A vote of an earlier term'
+ends_with 0 list scenarios --all && says 'The conformance suite' 'stories/raft/old-vote A vote of an earlier term'
 refuses 'failed_steps > 0' hunt deaf.yaml
 sed 's/isolate: follower/block: {from: n1, to: n2}/' deaf.yaml >beside.yaml
 refuses 'belongs inside the braces of' check beside.yaml

@@ -17,7 +17,7 @@ if grep -qE "<script>alert|<img src=x|https?://[^w]" "$work/page.html"; then fai
 cmp "$work/page.html" "$work/again.html"
 
 # The page begins with the title, the first clause of `compare`, the lanes and the table. The rest is folded.
-sentence=$("$conclave" compare "$work/it's.db" | sed '/^$/,$d' | tr '\n' ' ' | sed "s/ $//; s/ (20 runs each)//; s/[.:] .*/./; s/&/\&amp;/g; s/</\&lt;/g; s/>/\&gt;/g; s/'/\&#39;/g")
+sentence=$("$conclave" compare "$work/it's.db" --all | sed '/^$/,$d' | tr '\n' ' ' | sed "s/ $//; s/ (20 runs each)//; s/[.:] .*/./; s/&/\&amp;/g; s/</\&lt;/g; s/>/\&gt;/g; s/'/\&#39;/g")
 [ "$(sed -n '/<main>/,$p' "$work/page.html" | sed -n 4p)" = "<p class=\"lead\">$sentence</p>" ] || fail "the page does not begin with: $sentence"
 [ "$(sed -n '/<header>/,/<\/header>/p' "$work/page.html" | grep -oE '<(h1|figure|table|details)' | tr -d '\n')" = '<h1<figure<table' ]
 if grep '<h2>' "$work/page.html" | grep -v '<details class="folded"><summary>'; then fail "a section is not folded"; fi
@@ -71,7 +71,7 @@ marks() { # LATENCIES
     || fail "twice as much time without a leader counts as the same availability"
 
 "$conclave" sweep - --seeds 1 --vary algorithm=raft,lease --quiet --db "$work/digits.db" <<< '{duration: 10m, cluster: {nodes: 3}, algorithm: raft, faults: [{at: 9s, crash: leader}]}'
-[ "$("$conclave" report "$work/digits.db" | grep -cE 'data-label="availability"[^/]*>9[0-9]\.[0-9]{4} %')" = 4 ] || fail "the shares of a column differ in their decimals"
+[ "$("$conclave" report "$work/digits.db" | grep -cE 'data-label="availability"[^/]*>9[0-9]\.[0-9]{4} %')" = 2 ] || fail "the shares of a column differ in their decimals"
 
 # A second writer earns no "best".
 "$conclave" sweep - --seeds 1..5 --quiet --db "$work/writers.db" <<'END'
@@ -85,7 +85,7 @@ flattered=$(grep -m1 '>bully</th>.*data-label="lost time".*data-label="availabil
 said=$(grep -m1 '>bully</th>' "$work/writers.html" | sed -n 's/.*data-label="split brain"[^>]*><mark>5.5<.mark><small>\([0-9.]* s\).*/\1/p')
 grep -q "data-label=\"split-brain time\"[^/]*<b>${said:-nothing}</b>" "$work/writers.html" || fail "the table does not have the ${said:-figure} of the first harm"
 grep -q '<details open><summary>Details: <b>bully' "$work/writers.html" || fail "an outage counts as worse than two writers"
-[[ $(sed -n '/<header>/,/<\/header>/p' "$work/writers.html") == *'data-label="availability"'* ]] || fail "the first table leaves out the availability"
+[[ $(sed -n '/<header>/,/<\/header>/p' "$work/writers.html") == *'data-label="downtime"'* ]] || fail "the first table leaves out the downtime"
 [[ $(grep -m1 '<object' "$work/writers.html" | sed 's/.* data="[^,]*,\([^"]*\)".*/\1/' | base64 -d) == *">split brain for 30 s"* ]] || fail "the diagram misses the split brain"
 front=$("$conclave" plot "$work/writers.db" --kind trade-off --x availability --y availability --csv - | cut -d, -f8,10 | paste -sd ' ')
 [ "$front" = 'best,label 1,"raft" 0,"bully"' ] || fail "two writers are on the Pareto front: $front"

@@ -6,6 +6,7 @@
 
 #include "analysis/base/array.h"
 #include "analysis/compare/figures/election_causes.h"
+#include "analysis/compare/layout/overview_columns.h"
 #include "analysis/compare/variants/captions.h"
 #include "analysis/compare/variants/short_names.h"
 #include "analysis/compare/winner/flaws.h"
@@ -29,9 +30,7 @@ static const char *own_heading(const struct overview *o, const char *label)
     return builder_format(o->arena, "%s", wording_text(words, &o->groups->wording, label));
 }
 
-/* Adds a column, and returns its empty cells. NULL: the arena has failed. */
-static struct overview_cell *overview_add(struct overview *o, const char *heading,
-                                          enum column_need need)
+struct overview_cell *overview_add(struct overview *o, const char *heading, enum column_need need)
 {
     const struct overview_column new
         = {heading, need, .cells = arena_array(o->arena, o->groups->count, sizeof *new.cells)};
@@ -39,9 +38,18 @@ static struct overview_cell *overview_add(struct overview *o, const char *headin
                                                                                         : NULL;
 }
 
-static uint64_t complete_runs(const struct overview *o, uint32_t group)
+uint64_t overview_complete_runs(const struct overview *o, uint32_t group)
 {
     return o->groups->groups[group].runs - o->verdict->facts[group].ended_early;
+}
+
+struct phrase overview_some_runs(const struct overview *o, uint64_t some, uint64_t all)
+{
+    if (some >= all)
+        return (struct phrase){""};
+    if (all * o->groups->count == o->groups->run_count)
+        return phrase_format(" in %s", phrase_counted(some, "run").text);
+    return phrase_format(" in %" PRIu64 " of %" PRIu64 " runs", some, all);
 }
 
 /* ---- Rows, and what tells them apart --------------------------------------------------------- */
@@ -147,8 +155,11 @@ static struct overview_cell metric_cell(const struct overview *o, const struct t
 {
     const struct table_row *row = &t->rows[group];
     const enum metric_unit unit = t->metric->unit;
-    if (row->runs == 0 && complete_runs(o, group) > 0)
+    if (row->runs == 0 && overview_complete_runs(o, group) > 0)
         return (struct overview_cell){"n/a", .order = (double) NAN, .remarks = REMARK(NOT_STORED)};
+    const bool never_led = o->verdict->sums[group].never_led > 0;
+    if (row->count == 0 && never_led && strcmp(t->metric->name, "downtime.total") == 0)
+        return (struct overview_cell){own_heading(o, "no leader"), .order = (double) INFINITY};
     if (row->count == 0)
         return no_value;
     const bool is_count = is_brief && unit == UNIT_COUNT && !row->at_least;
@@ -158,6 +169,45 @@ static struct overview_cell metric_cell(const struct overview *o, const struct t
     if (t->of_elections && row->sample_count < P99_SAMPLES
         && strstr(t->metric->name, ".p99") != NULL)
         cell.remarks |= REMARK(FEW_SAMPLES);
+    return cell;
+}
+
+/* If a failure hurts only some runs, the mean of all runs is a value that no run had. */
+static struct overview_cell failure_cell(const struct overview *o, const struct table *t,
+                                         uint32_t group)
+{
+    const struct table_row *row = &t->rows[group];
+    struct overview_cell cell = metric_cell(o, t, group, true);
+    const bool is_sum = t->kind == ESTIMATE_MEAN && !t->of_elections && t->metric->less_is_better;
+    const uint64_t unfinished = o->verdict->problems[group].of[PROBLEM_OUTAGE].unfinished;
+    if (unfinished > 0 && o->verdict->facts[group].defect == DEFECT_NO_FAILOVER)
+        cell.finding = (struct cell_finding){
+            builder_format(
+                o->arena, "still down at the end%s",
+                overview_some_runs(o, unfinished, overview_complete_runs(o, group)).text),
+            SEVERITY_STAYS_DOWN};
+    uint64_t runs = row->count;
+    const bool is_event = metric_is_outage(t->metric) || metric_is_failover(t->metric);
+    if (runs == 0 && is_event && row->runs > 0 && o->verdict->sums[group].never_led == 0)
+        cell.value = "none";
+    if (runs == 0)
+        return cell;
+    if (is_sum && row->above_zero == 0 && !row->at_least) {
+        cell.value = "none";
+        return cell;
+    }
+    if (is_sum && row->above_zero > 0 && row->above_zero < runs) {
+        const double mean = row->estimate * (double) runs / (double) row->above_zero;
+        const bool is_count = t->metric->unit == UNIT_COUNT && !row->at_least;
+        cell.value = kept(o, is_count ? flaws_number(mean)
+                                      : figure_text(t->metric->unit, mean, row->at_least));
+        runs = row->above_zero;
+    }
+    if (runs < row->runs) {
+        cell.value = builder_format(o->arena, "%s%s", cell.value,
+                                    overview_some_runs(o, runs, row->runs).text);
+        cell.remarks |= REMARK(SOME_RUNS);
+    }
     return cell;
 }
 
@@ -173,7 +223,7 @@ static void add_intervals(struct overview *o, const struct table *t)
 struct metric_column {
     const char *name;
     enum column_need need;
-    bool has_interval;
+    enum { VALUE_BRIEF, VALUE_WITH_INTERVAL, VALUE_OF_FAILURE } form;
 };
 
 static bool add_metric(struct database *d, struct overview *o, struct metric_column column,
@@ -191,10 +241,12 @@ static bool add_metric(struct database *d, struct overview *o, struct metric_col
     struct overview_cell *cells
         = read ? overview_add(o, own_heading(o, label_of_metric(metric).text), column.need) : NULL;
     for (uint32_t i = 0; cells != NULL && i < o->row_count; i++) {
-        cells[i] = metric_cell(o, &t, i, !column.has_interval);
+        cells[i] = column.form == VALUE_OF_FAILURE
+                       ? failure_cell(o, &t, i)
+                       : metric_cell(o, &t, i, column.form == VALUE_BRIEF);
         cells[i].remarks |= mixed;
     }
-    if (read && column.has_interval && t.kind != ESTIMATE_MAX)
+    if (read && column.form == VALUE_WITH_INTERVAL && t.kind != ESTIMATE_MAX)
         add_intervals(o, &t);
     table_free(&t);
     return read;
@@ -213,35 +265,56 @@ static bool writes_suffer_more(const struct overview *o)
     return false;
 }
 
+/* Runs before 0.7.0 have no sums. */
+static bool has_old_runs(const struct overview *o)
+{
+    for (uint32_t i = 0; i < o->row_count; i++)
+        if (o->verdict->sums[i].runs == 0)
+            return true;
+    return false;
+}
+
+/* Availability includes the start, so it stands in only where downtime is missing. */
 static bool add_usual(struct database *d, struct overview *o, struct failure *failure)
 {
     const enum column_need need
         = o->verdict->checks.expectation_count > 0 ? NEED_CONTEXT : NEED_ALWAYS;
-    const struct metric_column usual[] = {{"availability", need, false},
-                                          {"failover_time.p50", NEED_MEDIAN, false},
-                                          {"failover_time.p99", NEED_CONTEXT, false},
-                                          {"leader_changes", NEED_CONTEXT, false}};
-    for (size_t i = 0; i < sizeof usual / sizeof *usual; i++)
-        if (!add_metric(d, o, usual[i], failure))
+    const struct {
+        const char *name;
+        enum column_need need;
+        bool is_shown;
+    } usual[] = {{"downtime.total", need, !has_old_runs(o)},
+                 {"availability", need, verdict_lacks_downtime(o->verdict, o->row_count)},
+                 {"failover_time.p50", NEED_MEDIAN, true},
+                 {"failover_time.p99", NEED_CONTEXT, true},
+                 {"leader_changes", NEED_CONTEXT, true},
+                 {"write_outage.total", need, writes_suffer_more(o)},
+                 {"messages_per_second", need, o->verdict->messages_decide}};
+    for (size_t i = 0; i < sizeof usual / sizeof *usual; i++) {
+        const struct metric_column column = {usual[i].name, usual[i].need, VALUE_BRIEF};
+        if (usual[i].is_shown && !add_metric(d, o, column, failure))
             return false;
-    return !writes_suffer_more(o)
-           || add_metric(d, o, (struct metric_column){"write_outage.total", need, false}, failure);
+    }
+    return true;
 }
 
-/* A grid has room for one metric. A run that never had a leader has no downtime. */
-static bool add_grid(struct database *d, struct overview *o, const char *prefer,
+/* A grid has room for one metric. `asked` can be NULL. Words can say that a run had no leader. */
+static bool add_grid(struct database *d, struct overview *o, const char *asked,
                      struct failure *failure)
 {
+    const bool has_words = curves_are_named(&o->verdict->grid);
     const char *name = writes_suffer_more(o) ? "write_outage.total" : "downtime.total";
-    for (uint32_t i = 0; i < o->row_count; i++)
-        if (o->verdict->sums[i].never_led > 0 || o->verdict->sums[i].runs == 0)
-            name = "availability";
-    name = prefer != NULL ? prefer : name;
+    if (has_words ? has_old_runs(o) : verdict_lacks_downtime(o->verdict, o->row_count))
+        name = "availability";
+    name = asked != NULL ? asked : name;
     const size_t added = o->column_count;
-    if (!add_metric(d, o, (struct metric_column){name, NEED_ALWAYS, false}, failure))
+    const struct metric_column column
+        = {name, NEED_ALWAYS, has_words ? VALUE_OF_FAILURE : VALUE_BRIEF};
+    if (!add_metric(d, o, column, failure))
         return false;
     if (o->column_count > added) {
         o->grid = o->columns[--o->column_count];
+        o->grid_label = o->grid.heading;
         o->grid.heading
             = own_heading(o, caption_metric(&metric_infos[metric_find(name, strlen(name))]).text);
     }
@@ -260,6 +333,14 @@ static struct overview_cell *objective_column(struct overview *o, size_t first, 
     return overview_add(o, text, NEED_ALWAYS);
 }
 
+static struct cell_finding goal_finding(const struct overview *o, bool fails, const char *goal,
+                                        const char *runs)
+{
+    return (struct cell_finding){
+        builder_format(o->arena, "%s %s%s", fails ? "fails" : "undecided:", goal, runs),
+        fails ? SEVERITY_MISSED_GOAL : SEVERITY_DOUBT};
+}
+
 static struct overview_cell objective_cell(const struct overview *o, uint32_t group,
                                            const struct objective_verdict *v)
 {
@@ -276,6 +357,8 @@ static struct overview_cell objective_cell(const struct overview *o, uint32_t gr
         cell.remarks |= REMARK(UNDECIDED);
     if (v->result == OBJECTIVE_NOT_TESTED && v->ended_early == 0)
         cell.remarks |= v->obstacle != NULL ? REMARK(OBSTACLE) : REMARK(NOT_TESTED);
+    if (v->result != OBJECTIVE_PASS)
+        cell.finding = goal_finding(o, cell.is_problem, v->text, "");
     return cell;
 }
 
@@ -318,8 +401,15 @@ static void add_expectation(struct overview *o, const char *heading,
                             const struct expectation_runs *of)
 {
     struct overview_cell *cells = overview_add(o, heading, NEED_ALWAYS);
-    for (uint32_t i = 0; cells != NULL && i < o->row_count; i++)
-        cells[i] = expectation_cell(o->arena, &of[i]);
+    for (uint32_t i = 0; cells != NULL && i < o->row_count; i++) {
+        const struct expectation_runs *r = &of[i];
+        const uint64_t all = r->passed + r->failed + r->undecided;
+        cells[i] = expectation_cell(o->arena, r);
+        if (cells[i].is_problem)
+            cells[i].finding = goal_finding(
+                o, r->result == CHECK_FAILED, heading,
+                overview_some_runs(o, r->failed > 0 ? r->failed : r->undecided, all).text);
+    }
 }
 
 static void add_expectations(struct overview *o)
@@ -346,104 +436,7 @@ static void add_expectations(struct overview *o)
         add_expectation(o, shown > 0 ? "other expectations" : "all expectations", rest);
 }
 
-/* ---- Problems -------------------------------------------------------------------------------- */
-
-static struct overview_cell in_runs(const struct overview *o, uint32_t group, uint64_t some)
-{
-    const uint64_t all = o->groups->groups[group].runs;
-    if (some == 0)
-        return complete_runs(o, group) == 0 ? no_value : (struct overview_cell){.value = "none"};
-    return (struct overview_cell){builder_format(o->arena, "%" PRIu64 "/%" PRIu64, some, all),
-                                  .order = (double) some / (double) all, .remarks = REMARK(PER_RUN),
-                                  .is_problem = true};
-}
-
-static struct overview_cell storms(const struct overview *o, uint32_t group)
-{
-    const struct problem_sums *p = &o->verdict->sums[group];
-    if (p->runs < o->groups->groups[group].runs)
-        return (struct overview_cell){"n/a", .order = (double) NAN, .remarks = REMARK(NOT_STORED)};
-    struct overview_cell cell = in_runs(o, group, p->storms.runs);
-    if (cell.is_problem)
-        cell.detail = builder_format(o->arena, "up to %s",
-                                     phrase_counted((uint64_t) p->storms.worst, "round").text);
-    return cell;
-}
-
-/* A late write of a stale leader is split brain, too, but can have no duration. */
-static struct overview_cell split_brain(const struct overview *o, uint32_t group)
-{
-    const struct problems *problems = &o->verdict->problems[group];
-    const struct problem *h = &problems->of[PROBLEM_SPLIT_BRAIN];
-    struct overview_cell cell = in_runs(o, group, h->runs);
-    if (h->seconds > 0)
-        cell.detail = builder_format(o->arena, "%s per run",
-                                     phrase_seconds(h->seconds / (double) problems->runs).text);
-    return cell;
-}
-
-static struct overview_cell violations(const struct overview *o, uint32_t group)
-{
-    return in_runs(o, group, o->verdict->problems[group].of[PROBLEM_VIOLATION].runs);
-}
-
-static struct overview_cell lost_writes(const struct overview *o, uint32_t group)
-{
-    const uint64_t losing = o->verdict->problems[group].of[PROBLEM_LOST_WRITES].runs;
-    if (losing == 0 && !o->verdict->facts[group].counts_lost_writes)
-        return (struct overview_cell){"n/a", .order = (double) NAN, .remarks = REMARK(NO_LOG)};
-    return in_runs(o, group, losing);
-}
-
-static struct overview_cell stays_down(const struct overview *o, uint32_t group)
-{
-    const struct problems *h = &o->verdict->problems[group];
-    return in_runs(o, group, flaws_stay_down(h) ? h->of[PROBLEM_STAYS_DOWN].runs : 0);
-}
-
-static struct overview_cell missed(const struct overview *o, uint32_t group)
-{
-    return in_runs(o, group, complete_runs(o, group) > 0 ? o->verdict->facts[group].missed : 0);
-}
-
-static struct overview_cell ended_early(const struct overview *o, uint32_t group)
-{
-    return in_runs(o, group, o->verdict->facts[group].ended_early);
-}
-
-/* No choice of objectives or metrics hides a problem. */
-static void add_problems(struct overview *o, bool has_usual)
-{
-    static const struct {
-        const char *heading;
-        struct overview_cell (*cell)(const struct overview *o, uint32_t group);
-        bool is_usual; /* shown even if no variant has the problem */
-        const char *sign;
-    } kinds[] = {
-        {LABEL_STORMS, storms, true, "~"},
-        {LABEL_SPLIT_BRAIN, split_brain, true, SIGN_SPLIT_BRAIN},
-        {"invariant violated", violations, false, "#"},
-        {LABEL_LOST_WRITES, lost_writes, false, "&"},
-        {"stays down", stays_down, false, SIGN_STAYS_DOWN},
-        {"fault had no effect", missed, false, "?"},
-        {"ended early", ended_early, false, NULL},
-    };
-    for (size_t k = 0; k < sizeof kinds / sizeof *kinds; k++) {
-        bool occurs = false;
-        for (uint32_t i = 0; !occurs && i < o->row_count; i++)
-            occurs = kinds[k].cell(o, i).is_problem;
-        if (!occurs && !(has_usual && kinds[k].is_usual))
-            continue;
-        /* Faults without effect also have a line below the table. */
-        const enum column_need need = kinds[k].cell == missed ? NEED_CONTEXT : NEED_ALWAYS;
-        struct overview_cell *cells
-            = overview_add(o, kinds[k].heading, occurs ? need : NEED_ALL_CLEAR);
-        for (uint32_t i = 0; cells != NULL && i < o->row_count; i++)
-            cells[i] = kinds[k].cell(o, i);
-        if (cells != NULL && occurs)
-            o->columns[o->column_count - 1].sign = kinds[k].sign;
-    }
-}
+/* ---- The whole ------------------------------------------------------------------------------- */
 
 /* The preferred metric can be among the others, and users can name one twice. */
 static void drop_repeated_metric(struct overview *o, size_t added)
@@ -478,13 +471,17 @@ bool overview_read(struct database *d, const struct run_groups *groups,
     for (unsigned i = 0; i < metrics.count + (prefer != NULL); i++) {
         const size_t added = o->column_count;
         const char *name = i < metrics.count ? metrics.texts[i] : prefer;
-        if (!add_metric(d, o, (struct metric_column){name, NEED_ALWAYS, true}, failure))
+        if (!add_metric(d, o, (struct metric_column){name, NEED_ALWAYS, VALUE_WITH_INTERVAL},
+                        failure))
             return false;
         drop_repeated_metric(o, added);
     }
-    add_problems(o, has_usual);
-    /* Expectations and objectives need a verdict for each variant. */
-    const bool is_grid = verdict->grid.count > 0 && has_usual && !verdict->is_advice
-                         && verdict->checks.expectation_count == 0;
-    return (!is_grid || add_grid(d, o, prefer, failure)) && arena_check(arena, failure);
+    overview_add_problems(o, has_usual);
+    /* Expectations and objectives need a verdict for each variant, which a sign cannot give. */
+    const bool has_room = curves_are_named(&verdict->grid)
+                              ? metrics.count <= 1
+                              : has_usual && verdict->checks.expectation_count == 0;
+    const bool is_grid = verdict->grid.count > 0 && has_room && !verdict->is_advice;
+    const char *asked = metrics.count > 0 ? metrics.texts[0] : prefer;
+    return (!is_grid || add_grid(d, o, asked, failure)) && arena_check(arena, failure);
 }

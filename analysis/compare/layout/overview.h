@@ -1,6 +1,6 @@
 /* The table with which `sweep`, `compare` and the report answer: a row for each variant, and a line
  * for each kind of caveat. overview.c builds it; overview_write.c lays it out, and
- * overview_grid.c its short form for variants by conditions. */
+ * overview_grid.c its form for variants by conditions. */
 #ifndef CONCLAVE_COMPARE_OVERVIEW_H
 #define CONCLAVE_COMPARE_OVERVIEW_H
 
@@ -10,6 +10,7 @@
 enum cell_remark { /* why a cell needs a line below the table */
                    REMARK_SPLIT_BRAIN,
                    REMARK_START,
+                   REMARK_SOME_RUNS,
                    REMARK_OPEN,
                    REMARK_FEW_SAMPLES,
 
@@ -30,6 +31,22 @@ enum cell_remark { /* why a cell needs a line below the table */
 #define SIGN_SPLIT_BRAIN "!"
 #define SIGN_STAYS_DOWN "^"
 
+enum severity {                  /* the worst first */
+                SEVERITY_UNSAFE, /* a violation, or lost writes */
+                SEVERITY_SPLIT_BRAIN,
+                SEVERITY_STAYS_DOWN,
+                SEVERITY_STORM,
+                SEVERITY_MISSED_GOAL,
+                SEVERITY_DOUBT, /* the runs did not test or decide something */
+                SEVERITY_COUNT
+};
+
+/* What a cell says where it has no column of its own: "split brain 3 s in 4 runs". */
+struct cell_finding {
+    const char *words; /* NULL: there is nothing to say */
+    enum severity severity;
+};
+
 struct overview_cell {
     const char *value;   /* or NULL */
     const char *verdict; /* "PASS", "FAIL" and so on; or NULL */
@@ -37,6 +54,8 @@ struct overview_cell {
     double order;        /* NAN: no value */
     unsigned remarks;
     bool is_problem;
+    uint64_t runs; /* that have the problem */
+    struct cell_finding finding;
 };
 
 /* Text that is too wide leaves out the columns of the last need, then of the one before it. */
@@ -60,12 +79,13 @@ struct overview {
     struct overview_column *columns;
     size_t column_count;
     struct overview_column grid; /* the values of a grid; without cells if the variants form none */
+    const char *grid_label;      /* the words for its metric, such as "downtime" */
     bool has_timeouts;           /* they differ, and the names do not show it */
 };
 
 /* For at least one group. `metrics` are known names; they replace the usual columns, as objectives
- * do. `prefer` adds a column, or is NULL. The result lives in the arena, and borrows from the
- * groups and their verdict. False with *failure. */
+ * do. A named grid can show one of them. `prefer` adds a column, or is NULL. The result lives in
+ * the arena, and borrows from the groups and their verdict. False with *failure. */
 bool overview_read(struct database *database, const struct run_groups *groups,
                    const struct verdict *verdict, struct text_list metrics, const char *prefer,
                    struct arena *arena, struct overview *overview, struct failure *failure);
@@ -75,12 +95,31 @@ void overview_write(FILE *out, const struct overview *whole, enum grid_form form
 /* The same text without the usual footnotes, and with a grid in place of the table if there is one.
  * `has_warned`: the warnings about the scenario stand above it, so it does not repeat them. */
 void overview_write_short(FILE *out, const struct overview *whole, bool has_warned);
-/* Writes only the grid, its title and its legend. */
-void overview_write_grid(FILE *out, const struct overview *overview);
+/* Writes only the grid, its title and its legend. Only a named grid has other forms than text. */
+void overview_write_grid(FILE *out, const struct overview *overview, enum grid_form form);
 /* Writes only the table. */
 void overview_write_html(FILE *out, const struct overview *overview);
 /* The lines below the table, with code in backquotes. Returns their number. */
 unsigned overview_caveats(const struct overview *overview,
                           const char *lines[CAVEAT_COUNT + REMARK_COUNT]);
+
+/* ---- A grid with a row for each named condition, and words in its cells ---------------------- */
+
+static inline bool overview_has_named_grid(const struct overview *o)
+{
+    return o->grid.cells != NULL && curves_are_named(&o->verdict->grid);
+}
+
+#define FINDINGS_MAX 6u /* in one cell; the last one counts any others */
+
+struct cell_findings {
+    struct cell_finding all[FINDINGS_MAX]; /* the worst first */
+    unsigned count;
+};
+struct cell_findings overview_findings(const struct overview *overview, uint32_t group);
+/* The longest timeout of one of the grid's curves, or "-". */
+struct phrase overview_timeout(const struct overview *overview, unsigned curve);
+/* The lines that explain the cells of the grid. Returns their number. */
+unsigned overview_grid_remarks(const struct overview *overview, const char *lines[REMARK_COUNT]);
 
 #endif

@@ -14,6 +14,7 @@
 static const char *const remarks[REMARK_COUNT] = {
     [REMARK_SPLIT_BRAIN] = "Split brain hides outages, so such a variant looks better than it is.",
     [REMARK_START] = "Availability includes the start.",
+    [REMARK_SOME_RUNS] = "in k runs: the value is that of these runs; the others had none.",
     [REMARK_OPEN] = "≥ is a lower bound: a run ended first.",
     [REMARK_FEW_SAMPLES] = "With fewer than 100 samples, p99 is the longest one.",
     [REMARK_UNDECIDED] = "too few runs: the limit lies within the 95 % interval; use --runs auto.",
@@ -41,6 +42,11 @@ static unsigned remarks_of(const struct overview *o, const struct overview_colum
     return needed;
 }
 
+static unsigned remarks_of_grid(const struct overview *o)
+{
+    return remarks_of(o, &o->grid, 1);
+}
+
 static unsigned lines_of(const struct answer *answer, unsigned needed,
                          const char *lines[CAVEAT_COUNT + REMARK_COUNT])
 {
@@ -56,7 +62,19 @@ static unsigned lines_of(const struct answer *answer, unsigned needed,
 
 unsigned overview_caveats(const struct overview *o, const char *lines[CAVEAT_COUNT + REMARK_COUNT])
 {
-    return lines_of(&o->verdict->answer, remarks_of(o, o->columns, o->column_count), lines);
+    const unsigned needed = overview_has_named_grid(o) ? remarks_of_grid(o)
+                                                       : remarks_of(o, o->columns, o->column_count);
+    return lines_of(&o->verdict->answer, needed, lines);
+}
+
+unsigned overview_grid_remarks(const struct overview *o, const char *lines[REMARK_COUNT])
+{
+    unsigned count = 0;
+    const unsigned needed = remarks_of(o, &o->grid, 1) & ~USUAL_REMARKS;
+    for (unsigned i = 0; i < REMARK_COUNT; i++)
+        if ((needed >> i & 1) != 0)
+            lines[count++] = remarks[i];
+    return count;
 }
 
 /* ---- Cells ----------------------------------------------------------------------------------- */
@@ -258,17 +276,24 @@ static void write_line(FILE *out, enum grid_form form, const char *before, const
 }
 
 /* Returns the remarks of the columns that it has room for. */
-static unsigned write_table(FILE *out, const struct overview *whole, enum grid_form form)
+static unsigned write_columns(FILE *out, const struct overview *whole, enum grid_form form)
 {
     const int width = text_columns() == INT_MAX ? PIPE_COLUMNS : text_columns();
     const struct overview o = form == GRID_AS_TEXT ? fitted(whole, width) : *whole;
     const bool wraps
         = form == GRID_AS_TEXT && table_width(&o, false) > text_columns_up_to(NOTED_COLUMNS);
     for (size_t first = 0; first < o.column_count; first += PART_COLUMNS) {
-        fputc('\n', out);
+        fputs(first > 0 ? "\n" : "", out);
         write_part(out, &o, first, form, wraps);
     }
     return remarks_of(&o, o.columns, o.column_count);
+}
+
+/* The same after an empty line. */
+static unsigned write_table(FILE *out, const struct overview *whole, enum grid_form form)
+{
+    fputc('\n', out);
+    return write_columns(out, whole, form);
 }
 
 static void write_caveats(FILE *out, enum grid_form form, const struct answer *answer,
@@ -283,26 +308,57 @@ static void write_caveats(FILE *out, enum grid_form form, const struct answer *a
 
 void overview_write(FILE *out, const struct overview *whole, enum grid_form form)
 {
+    const struct answer *answer = &whole->verdict->answer;
     write_line(out, form, "**", whole->verdict->sentence, "**");
-    write_caveats(out, form, &whole->verdict->answer, write_table(out, whole, form));
+    if (!overview_has_named_grid(whole)) {
+        write_caveats(out, form, answer, write_table(out, whole, form));
+        return;
+    }
+    fputc('\n', out);
+    overview_write_grid(out, whole, form);
+    write_caveats(out, form, answer, remarks_of_grid(whole));
+    write_caveats(out, form, &(struct answer){0}, write_table(out, whole, form));
+}
+
+/* Without a winner and without a failure, the values are the answer, and need no warning. */
+static bool is_plain_curve(const struct overview *o, const struct answer *answer)
+{
+    const unsigned doubts = REMARK(OPEN) | REMARK(MIXED) | REMARK(NOT_STORED);
+    bool is_plain
+        = o->verdict->summary != NULL && (remarks_of(o, o->columns, o->column_count) & doubts) == 0;
+    for (unsigned i = 0; i < CAVEAT_NO_CHOICE; i++)
+        is_plain &= answer->caveats[i] == NULL;
+    for (uint32_t i = 0; is_plain && i < o->row_count; i++)
+        is_plain = overview_findings(o, i).count == 0;
+    return is_plain;
+}
+
+/* Writes the grid if there is one, and else the table. Returns the remarks about what it shows. */
+static unsigned write_values(FILE *out, const struct overview *o)
+{
+    if (o->grid.cells == NULL)
+        return write_columns(out, o, GRID_AS_TEXT);
+    overview_write_grid(out, o, GRID_AS_TEXT);
+    return remarks_of_grid(o);
 }
 
 void overview_write_short(FILE *out, const struct overview *whole, bool has_warned)
 {
     const struct verdict *v = whole->verdict;
     struct answer answer = v->answer;
-    unsigned needed;
-    write_line(out, GRID_AS_TEXT, "", v->sentence, "");
-    if (whole->grid.cells != NULL) {
-        fputc('\n', out);
-        overview_write_grid(out, whole);
-        needed = remarks_of(whole, &whole->grid, 1);
-        answer.caveats[CAVEAT_MISSED] = NULL; /* the grid has a sign for it */
-    } else {
-        needed = write_table(out, whole, GRID_AS_TEXT);
-    }
     if (has_warned)
         answer.caveats[CAVEAT_TRANSPORT] = NULL;
+    if (is_plain_curve(whole, &answer)) {
+        (void) write_values(out, whole);
+        fputc('\n', out);
+        write_line(out, GRID_AS_TEXT, "", v->summary, "");
+        return;
+    }
+    write_line(out, GRID_AS_TEXT, "", v->sentence, "");
+    fputc('\n', out);
+    const unsigned needed = write_values(out, whole);
+    if (whole->grid.cells != NULL)
+        answer.caveats[CAVEAT_MISSED] = NULL; /* the cells say so */
     if (has_warned && v->handicapped != NULL)
         answer.caveats[CAVEAT_UNFAIR]
             = builder_format(whole->arena, UNFAIR_TO "%s: see the warnings.", v->handicapped);

@@ -8,6 +8,7 @@
 #include "analysis/compare/variants/conditions.h"
 #include "analysis/compare/variants/earlier_problems.h"
 #include "analysis/compare/variants/gaps.h"
+#include "analysis/compare/variants/short_names.h"
 #include "analysis/store/stored_problems.h"
 #include "analysis/store/stored_run.h"
 #include "analysis/store/stored_sums.h"
@@ -15,6 +16,7 @@
 #include "scenarios/language/language.h"
 #include "scenarios/language/read/failure_timeout.h"
 #include "scenarios/language/systems/translation.h"
+#include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/yaml.h"
 
 /* A database travels without the files of samples that its scenario names. They hardly matter for
@@ -59,7 +61,30 @@ struct gathering {
 
 /* ---- The scenario of a group ----------------------------------------------------------------- */
 
-/* NULL if this program cannot read it, for example without its plug-in. */
+struct scenario *contenders_rebuild(const struct document *document, const struct stored_run *run,
+                                    bool *is_complete, struct diagnostics *d)
+{
+    const unsigned own = run->override_count;
+    struct override *all = calloc(own + WITHOUT_SAMPLES, sizeof *all);
+    struct scenario *s = NULL;
+    *is_complete = false;
+    d->out_of_memory = d->out_of_memory || all == NULL;
+    if (all != NULL && document != NULL) {
+        for (unsigned i = 0; i < own; i++)
+            all[i] = run->overrides[i];
+        memcpy(all + own, without_samples, sizeof without_samples);
+        s = document_scenario(document, NULL, all, own, &run->seed, d);
+        *is_complete = s != NULL;
+        if (s == NULL && !d->out_of_memory) {
+            diagnostics_clear(d);
+            s = document_scenario(document, NULL, all, own + (unsigned) WITHOUT_SAMPLES, &run->seed,
+                                  d);
+        }
+    }
+    free(all);
+    return s;
+}
+
 static struct scenario *rebuild(struct gathering *g, uint32_t group, const struct stored_run *run,
                                 struct fingerprint *print, struct diagnostics *d)
 {
@@ -69,31 +94,15 @@ static struct scenario *rebuild(struct gathering *g, uint32_t group, const struc
         g->source = (struct source){"-", text, strlen(text)};
         g->document = document_open(&g->source, d);
     }
-    const unsigned own = run->override_count;
-    struct override *all = calloc(own + WITHOUT_SAMPLES, sizeof *all);
-    struct scenario *s = NULL;
-    bool complete = false;
-    d->out_of_memory = d->out_of_memory || all == NULL;
-    if (all != NULL && g->document != NULL) {
-        for (unsigned i = 0; i < own; i++)
-            all[i] = run->overrides[i];
-        memcpy(all + own, without_samples, sizeof without_samples);
-        s = document_scenario(g->document, NULL, all, own, &run->seed, d);
-        complete = s != NULL;
-        if (s == NULL && !d->out_of_memory) {
-            diagnostics_clear(d);
-            s = document_scenario(g->document, NULL, all, own + (unsigned) WITHOUT_SAMPLES,
-                                  &run->seed, d);
-        }
-    }
-    free(all);
+    bool complete;
+    struct scenario *s = contenders_rebuild(g->document, run, &complete, d);
     if (complete && g->several_algorithms
         && !handicaps_add(&g->into->handicaps, g->groups, group, s))
         d->out_of_memory = true;
     if (complete && !handicaps_note_transport(&g->into->handicaps, s))
         d->out_of_memory = true;
     struct fingerprint changes = {0};
-    for (unsigned i = 0; !complete && i < own; i++)
+    for (unsigned i = 0; !complete && i < run->override_count; i++)
         fingerprint_add(&changes, run->overrides[i].key, run->overrides[i].value);
     *print = s != NULL ? fingerprint_of(s)
                        : (struct fingerprint){evidence_mix(changes.setup, text), 0};
@@ -114,6 +123,23 @@ static void note_facts(struct gathering *g, const struct scenario *s, const stru
             const char *text = builder_format(&g->into->arena, "%s", s->expectations[i].text);
             (void) ARRAY_APPEND(&g->into->arena, facts->binding, facts->binding_count, text);
         }
+}
+
+/* Only --each-fault sets `faults` under a name that neither the file nor --vary has given. */
+static bool is_lone_failure(const struct document *document, const struct stored_run *run)
+{
+    bool sets_faults = false;
+    for (unsigned i = 0; i < run->override_count; i++)
+        sets_faults |= strcmp(run->overrides[i].key, "faults") == 0;
+    if (document == NULL || !sets_faults || names_are_settings(run->variant))
+        return false;
+    for (unsigned i = 0; i < document_variant_count(document); i++) {
+        const char *name = document_variant_name(document, i);
+        const char *rest = starts_with(run->variant, name) ? run->variant + strlen(name) : NULL;
+        if (rest != NULL && names_are_settings(rest + strspn(rest, ", ")))
+            return false;
+    }
+    return true;
 }
 
 /* Groups begin in their order. `s` is NULL if the group has no single known scenario. */
@@ -143,6 +169,7 @@ static bool begin_contender(struct gathering *g, const struct grouped_run *first
     struct diagnostics d = {0};
     const bool read = stored_run_read(g->database, first->id, &run, g->failure);
     struct scenario *s = read ? rebuild(g, first->group, &run, &c->fingerprint, &d) : NULL;
+    g->into->are_lone_failures &= read && is_lone_failure(g->document, &run);
     if (s != NULL) {
         c->traits = traits_of(s);
         note_facts(g, s, &c->traits, &g->into->facts[first->group]);
@@ -151,6 +178,7 @@ static bool begin_contender(struct gathering *g, const struct grouped_run *first
     if (group->drawn) { /* other seeds have other clusters */
         c->traits.tolerates = TOLERATES_UNKNOWN;
         c->traits.election_timeout = 0;
+        c->traits.knows_guard = false;
         if (first->seed != g->groups->runs[0].seed) /* its draw does not compare with the first */
             c->fingerprint.conditions = g->into->all[0].fingerprint.conditions;
         struct group_facts *facts = &g->into->facts[first->group];
@@ -369,6 +397,7 @@ bool contenders_read(struct database *database, const struct run_groups *groups,
     if (!arena_check(&into->arena, failure))
         return false;
     into->count = groups->count;
+    into->are_lone_failures = true;
     const bool good = table_z_read(database, &into->z, failure) && read_runs(&g)
                       && (prefer == NULL || read_preferred(&g));
     for (size_t i = 0; good && i < into->count; i++)
@@ -392,17 +421,6 @@ struct judgement_request contenders_request(const struct contenders *c,
                                       .z = c->z,
                                       .prefers = c->preferred != NULL,
                                       .has_own_price = c->has_own_price};
-}
-
-bool contenders_read_problems(struct database *database, const struct run_groups *groups,
-                              struct problems *problems, struct failure *failure)
-{
-    struct contenders c;
-    const bool good = contenders_read(database, groups, NULL, &c, failure);
-    for (size_t i = 0; good && i < c.count; i++)
-        problems[i] = c.all[i].problems;
-    contenders_free(&c);
-    return good;
 }
 
 void contenders_free(struct contenders *c)

@@ -6,6 +6,7 @@
 #include "analysis/compare/variants/evidence.h"
 #include "analysis/compare/variants/fairness.h"
 #include "analysis/compare/winner/judgement.h"
+#include "scenarios/language/language.h"
 
 /* The first expectation that a variant failed. */
 struct failed_expectation {
@@ -28,6 +29,7 @@ struct contenders {
     /* "No partition was tested." NULL if the runs had crashes and partitions. */
     const char *trial;
     bool have_heading;         /* their short names leave out a key or a setting */
+    bool are_lone_failures;    /* all groups come from --each-fault */
     bool has_own_price;        /* every scenario sets leader_change_cost */
     sim_ns failure_timeout;    /* if this one value sets the times of all groups; else 0 */
     struct group_facts *facts; /* one for each group */
@@ -48,10 +50,12 @@ struct judgement_request contenders_request(const struct contenders *contenders,
 bool contenders_is_binding(const struct contenders *contenders, const struct run_groups *groups,
                            uint32_t group, const char *expectation);
 
-/* What went wrong in the runs of each group, in a database of any version, or from logs. `problems`
- * has a place for each group. False with *failure. */
-bool contenders_read_problems(struct database *database, const struct run_groups *groups,
-                              struct problems *problems, struct failure *failure);
+/* The scenario of a stored run, from the `document` of its text, which can be NULL. If its files of
+ * samples are missing, it lacks what they set, and *is_complete is false. NULL if this program
+ * cannot read it, for example without its plug-in. */
+struct stored_run;
+struct scenario *contenders_rebuild(const struct document *document, const struct stored_run *run,
+                                    bool *is_complete, struct diagnostics *diagnostics);
 
 /* The order of a contender's runs, for qsort() and bsearch(). */
 int scores_by_seed(const void *a, const void *b);

@@ -6,6 +6,7 @@
 #include "analysis/compare/variants/captions.h"
 #include "analysis/compare/variants/conditions.h"
 #include "analysis/compare/variants/setting_values.h"
+#include "analysis/compare/variants/short_names.h"
 #include "scenarios/language/text/ascii.h"
 
 uint32_t curves_group(const struct curves *curves, unsigned curve, unsigned at)
@@ -45,44 +46,43 @@ static unsigned find_text(const char *const *texts, unsigned count, const char *
     return i;
 }
 
-/* Collects the names and the values, and writes those of each group into `own`. */
-static bool collect(const struct run_groups *g, struct arena *arena, struct curves *c,
-                    const char **own)
+/* The two parts of a group's name. */
+struct place {
+    const char *curve, *value;
+};
+
+/* Collects the names and the values. False: they cannot fill a grid. */
+static bool collect(const struct place *places, uint32_t count, struct arena *arena,
+                    struct curves *c)
 {
-    for (size_t i = 0; i < g->count; i++) {
-        const char **name = &own[2 * i], **value = &own[2 * i + 1];
-        if (!split_name(arena, &g->groups[i], c->key, value, name))
+    for (const struct place *p = places; p < places + count; p++) {
+        if (find_text(c->names, c->count, p->curve) == c->count
+            && (c->count == CURVES_MAX || !ARRAY_APPEND(arena, c->names, c->count, p->curve)))
             return false;
-        if (find_text(c->names, c->count, *name) == c->count
-            && (c->count == CURVES_MAX || !ARRAY_APPEND(arena, c->names, c->count, *name)))
-            return false;
-        if (find_text(c->values, c->value_count, *value) == c->value_count
+        if (find_text(c->values, c->value_count, p->value) == c->value_count
             && (c->value_count == CURVE_VALUES_MAX
-                || !ARRAY_APPEND(arena, c->values, c->value_count, *value)))
+                || !ARRAY_APPEND(arena, c->values, c->value_count, p->value)))
             return false;
     }
-    double numbers[CURVE_VALUES_MAX];
-    return c->count > 1 && c->value_count > 1 && c->count * c->value_count == g->count
-           && setting_values_sort(c->values, numbers, c->value_count) != VALUES_NAMES;
+    return c->count > 1 && c->value_count > 1 && c->count * c->value_count == count;
 }
 
-static bool fill(const struct run_groups *g, const struct contenders *all, struct arena *arena,
+static bool fill(const struct place *places, const struct contenders *all, struct arena *arena,
                  struct curves *c)
 {
-    const char **own = arena_array(arena, 2 * (size_t) g->count, sizeof *own);
-    bool *taken = arena_array(arena, g->count, sizeof *taken);
-    c->groups = arena_array(arena, g->count, sizeof *c->groups);
-    if (own == NULL || taken == NULL || c->groups == NULL || !collect(g, arena, c, own))
+    bool *taken = arena_array(arena, all->count, sizeof *taken);
+    c->groups = arena_array(arena, all->count, sizeof *c->groups);
+    if (taken == NULL || c->groups == NULL)
         return false;
-    for (size_t i = 0; i < g->count; i++) {
-        const unsigned cell = find_text(c->names, c->count, own[2 * i]) * c->value_count
-                              + find_text(c->values, c->value_count, own[2 * i + 1]);
+    for (size_t i = 0; i < all->count; i++) {
+        const unsigned cell = find_text(c->names, c->count, places[i].curve) * c->value_count
+                              + find_text(c->values, c->value_count, places[i].value);
         if (taken[cell])
             return false;
         taken[cell] = true;
         c->groups[cell] = (uint32_t) i;
     }
-    for (unsigned i = 0; i < g->count; i++) {
+    for (size_t i = 0; i < all->count; i++) {
         const struct contender *one = &all->all[c->groups[i]];
         const struct contender *first = &all->all[c->groups[i % c->value_count]];
         if (one->fingerprint.conditions != first->fingerprint.conditions)
@@ -93,6 +93,19 @@ static bool fill(const struct run_groups *g, const struct contenders *all, struc
     return !arena->failed;
 }
 
+static bool fill_by_key(const struct run_groups *g, const struct contenders *all,
+                        struct arena *arena, struct curves *c)
+{
+    double numbers[CURVE_VALUES_MAX];
+    struct place *places = arena_array(arena, g->count, sizeof *places);
+    for (uint32_t i = 0; places != NULL && i < g->count; i++)
+        if (!split_name(arena, &g->groups[i], c->key, &places[i].value, &places[i].curve))
+            return false;
+    return places != NULL && collect(places, g->count, arena, c)
+           && setting_values_sort(c->values, numbers, c->value_count) != VALUES_NAMES
+           && fill(places, all, arena, c);
+}
+
 struct curves curves_find_grid(const struct run_groups *groups, const struct contenders *contenders,
                                struct arena *arena)
 {
@@ -101,7 +114,7 @@ struct curves curves_find_grid(const struct run_groups *groups, const struct con
          line = line_after(line)) {
         struct curves c = {.key = builder_format(arena, "%.*s", (int) strcspn(line, "=\n"), line)};
         if ((is_condition(c.key) || (sizes_count && strcmp(c.key, "cluster.nodes") == 0))
-            && fill(groups, contenders, arena, &c))
+            && fill_by_key(groups, contenders, arena, &c))
             return c;
     }
     return (struct curves){0};
@@ -112,4 +125,64 @@ struct curves curves_find(const struct run_groups *groups, const struct contende
 {
     return groups_differ_in_algorithm(groups) ? curves_find_grid(groups, contenders, arena)
                                               : (struct curves){0};
+}
+
+/* ---- Conditions with names ------------------------------------------------------------------- */
+
+/* What the names of all groups under the conditions of group `first` share is the name of these
+ * conditions. False: they have no name of their own. `names` has room for all groups. */
+static bool name_conditions(const struct run_groups *g, const struct contenders *all,
+                            uint32_t first, const char **names, struct arena *arena,
+                            struct place *places)
+{
+    const uint64_t conditions = all->all[first].fingerprint.conditions;
+    uint32_t count = 0;
+    for (uint32_t i = first; i < g->count; i++)
+        if (all->all[i].fingerprint.conditions == conditions)
+            names[count++] = g->groups[i].name;
+    const char *common = names_take_common(arena, names, count);
+    if (count < 2 || names_are_settings(common))
+        return false;
+    common = caption_variant(arena, common);
+    for (uint32_t i = g->count; i-- > first;)
+        if (all->all[i].fingerprint.conditions == conditions)
+            places[i] = (struct place){names[--count], common};
+    return true;
+}
+
+static struct curves single_curve(const struct run_groups *g, const char **names,
+                                  struct arena *arena)
+{
+    struct curves c = {.values = names,
+                       .value_count = g->count,
+                       .names = (const char **) arena_array(arena, 1, sizeof *c.names),
+                       .count = 1,
+                       .groups = arena_array(arena, g->count, sizeof *c.groups)};
+    if (c.names == NULL || c.groups == NULL)
+        return (struct curves){0};
+    for (uint32_t i = 0; i < g->count; i++) {
+        names[i] = caption_variant(arena, g->groups[i].name);
+        c.groups[i] = i;
+    }
+    *c.names = g->groups[0].texts[GROUP_ALGORITHM];
+    return c;
+}
+
+struct curves curves_find_named(const struct run_groups *groups,
+                                const struct contenders *contenders, struct arena *arena)
+{
+    struct curves c = {0};
+    struct place *places = arena_array(arena, groups->count, sizeof *places);
+    const char **names = (const char **) arena_array(arena, groups->count, sizeof *names);
+    bool is_grid
+        = places != NULL && names != NULL && groups->count <= CURVES_MAX * CURVE_VALUES_MAX;
+    if (is_grid && contenders->are_lone_failures
+        && variation_of(contenders->all, contenders->count) == VARIES_CONDITIONS)
+        return single_curve(groups, names, arena);
+    for (uint32_t i = 0; is_grid && i < groups->count; i++)
+        is_grid = places[i].value != NULL
+                  || name_conditions(groups, contenders, i, names, arena, places);
+    is_grid = is_grid && collect(places, groups->count, arena, &c)
+              && fill(places, contenders, arena, &c);
+    return is_grid ? c : (struct curves){0};
 }

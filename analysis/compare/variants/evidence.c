@@ -163,6 +163,8 @@ struct traits traits_of(const struct scenario *s)
                            .interval = seconds(s->workload.interval),
                            .asynchronous = !workload_asks_majority(&s->workload),
                            .needs_nobody = needs_of(s).what == NEEDS_NOBODY,
+                           .guard = s->workload.guard,
+                           .knows_guard = true,
                            .fenced = fenced,
                            .change_cost = seconds(s->leader_change_cost),
                            .store_away = store_away(s),

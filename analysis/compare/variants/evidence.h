@@ -53,6 +53,8 @@ struct traits {
     double change_cost; /* leader_change_cost */
     double store_away;  /* the longest fault that takes the whole store away, and then ends */
     uint64_t design;    /* equal for settings that differ at most in their timeouts; 0: unknown */
+    uint32_t guard;     /* enum operation_guard */
+    bool knows_guard;   /* the scenario is known, and has this guard with every seed */
     bool writes;        /* there is a workload */
     bool asynchronous;  /* the leader alone acknowledges them */
     bool needs_nobody;  /* a node can lead without any other */

@@ -6,12 +6,22 @@
 #include "analysis/base/distinct.h"
 #include "analysis/compare/variants/captions.h"
 
+/* The length of a part's key with its equals sign; 0 if the part is no setting. */
+static size_t key_length(const char *part)
+{
+    const size_t length = strspn(part, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
+                                       "0123456789_.-");
+    return length > 0 && part[length] == '=' ? length + 1 : 0;
+}
+
+/* A comma inside of brackets ends no part. A user's name need not close its brackets. */
 static size_t part_length(const char *name)
 {
     size_t length = 0;
-    for (int depth = 0; name[length] != '\0' && (depth > 0 || name[length] != ','); length++)
+    int depth = 0;
+    for (; name[length] != '\0' && (depth > 0 || name[length] != ','); length++)
         depth += (strchr("([{", name[length]) != NULL) - (strchr(")]}", name[length]) != NULL);
-    return length;
+    return depth > 0 ? strcspn(name, ",") : length;
 }
 
 static const char *next_part(const char *name)
@@ -54,12 +64,11 @@ const char *names_take_common(struct arena *arena, const char **names, size_t co
 
 /* ---- Keys ------------------------------------------------------------------------------------ */
 
-/* The length of a part's key with its equals sign; 0 if the part is no setting. */
-static size_t key_length(const char *part)
+bool names_are_settings(const char *name)
 {
-    const size_t length = strspn(part, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
-                                       "0123456789_.-");
-    return length > 0 && part[length] == '=' ? length + 1 : 0;
+    while (*name != '\0' && key_length(name) > 0)
+        name = next_part(name);
+    return *name == '\0';
 }
 
 /* What all keys begin with, up to a dot or the equals sign. "" if a name has no key. */

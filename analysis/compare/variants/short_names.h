@@ -19,6 +19,8 @@ const char *names_shorten(struct arena *arena, const char **names, size_t count)
  * heading: "a=1, b=2" becomes "1, 2" under "a, b". Otherwise NULL. */
 const char *names_take_keys(struct arena *arena, const char **names, size_t count);
 
+/* Whether each part of the name is a setting, such as "network.loss=1%". */
+bool names_are_settings(const char *name);
 /* Whether a sentence can use the short name without its heading: "2" and "true" say nothing. */
 bool name_stands_alone(const char *short_name);
 /* Whether it can be the subject of "has": "3 nodes" cannot. */

@@ -114,6 +114,8 @@ static struct answer words_of(struct arena *arena, const struct lineup *f, struc
         a.headline = builder_format(arena, "The runs cannot tell whether %s is %s with %s or %s",
                                     metric, less ? "lower" : "higher", best, rival);
     const bool is_cut_off = row->figure.is_cut_off || row_at(f, r.rival)->figure.is_cut_off;
+    if (r.finding == FOUND_ALIKE || (r.finding == FOUND_UNCLEAR && !is_cut_off))
+        a.summary = builder_format(arena, NO_CLEAR_WINNER " in %s", metric);
     if (r.finding == FOUND_UNCLEAR)
         a.caveats[CAVEAT_SIGNIFICANCE]
             = is_cut_off ? "Long times were cut off: let the faults or the runs last longer."
@@ -144,9 +146,11 @@ struct answer metric_answer(struct arena *arena, const struct table *t,
     uint32_t missing = 0;
     for (uint32_t i = 0; i < count; i++)
         missing += row_at(&f, i)->count == 0;
-    if (missing > 0)
-        a.headline = builder_format(arena, "%s, but %s had no %s", a.headline,
-                                    phrase_counted(missing, "variant").text,
-                                    metric_is_outage(t->metric) ? "outage" : "value");
+    if (missing == 0)
+        return a;
+    a.headline = builder_format(arena, "%s, but %s had no %s", a.headline,
+                                phrase_counted(missing, "variant").text,
+                                metric_is_outage(t->metric) ? "outage" : "value");
+    a.summary = NULL;
     return a;
 }

@@ -11,6 +11,7 @@
 #define NAMES_MAX 3u  /* in one list */
 #define LIST_MAX 120u /* bytes of these names */
 #define SIZES_MAX 8u
+#define SMALLEST_CLUSTER "the smallest cluster that tolerates as many failures as you need"
 
 struct telling {
     struct arena *arena;
@@ -175,6 +176,14 @@ static void say_that_all_fail(struct telling *t)
     }
 }
 
+static bool all_are_left(const struct telling *t)
+{
+    for (size_t i = 0; i < t->contenders->count; i++)
+        if (t->judgement->standings[i].out_at != STEP_COUNT)
+            return false;
+    return true;
+}
+
 static void say_names_left(struct telling *t)
 {
     size_t left = 0, length = 0;
@@ -258,14 +267,20 @@ static void say_decision(struct telling *t, const struct contender *baseline)
                             : "Less than one failover per run separates ");
         say_names_left(t);
         end_headline(t);
-        if (t->best->traits.nodes != t->other->traits.nodes)
-            SAY(t, "take the smallest cluster that tolerates as many failures as you need");
+        t->answer->summary = all_are_left(t) ? "The runs show no relevant difference"
+                                             : "The top variants show no relevant difference";
+        if (t->best->traits.nodes != t->other->traits.nodes) {
+            SAY(t, "take " SMALLEST_CLUSTER);
+            t->answer->summary = "Take " SMALLEST_CLUSTER;
+        }
         return;
     case DECISION_UNDECIDED:
         SAY(t, "The runs cannot tell which of ");
         say_names_left(t);
         SAY(t, " is best");
         end_headline(t);
+        t->answer->summary
+            = all_are_left(t) ? NO_CLEAR_WINNER : "Of the top variants, none is clearly best";
         t->answer->caveats[CAVEAT_SIGNIFICANCE] = TRY_MORE_RUNS;
         return;
     case DECISION_TRADE:
@@ -305,6 +320,9 @@ static void say_effect(struct telling *t, enum variation variation)
     end_headline(t);
     if (e.clear)
         say_difference(t, c->preferred != NULL ? STEP_PREFERRED : STEP_LOST_TIME, "it");
+    if (variation == VARIES_CONDITIONS && c->preferred == NULL)
+        t->answer->summary
+            = "The variants differ only in conditions, so there is nothing to choose";
     t->answer->caveats[CAVEAT_CONDITIONS]
         = variation == VARIES_CONDITIONS
               ? "The variants differ only in their conditions, so there is nothing to choose."

@@ -13,10 +13,14 @@ enum caveat { /* in the order of their lines */
               CAVEAT_OWN_FLAW, /* of the variant that the answer favours */
               CAVEAT_DEFECT,
               CAVEAT_GUARD,
+              CAVEAT_OTHER_GUARDS,
               CAVEAT_VOID_INVARIANTS,
               CAVEAT_LATE_START,
-              CAVEAT_SIZES,
               CAVEAT_DURATIONS,
+              /* Those above doubt the values in the table. The rest qualifies only a choice. */
+              CAVEAT_NO_CHOICE,
+              CAVEAT_BASELINE,
+              CAVEAT_SIZES,
               CAVEAT_TIMEOUTS,
               CAVEAT_CONDITIONS,
               CAVEAT_NO_STAR,
@@ -29,9 +33,12 @@ enum caveat { /* in the order of their lines */
 #define SHORTER_TIMEOUTS                                                                           \
     "The best variant only has shorter timeouts, so shorter stalls would depose its leader."
 
+#define NO_CLEAR_WINNER "No variant is clearly best"
+
 struct answer {
     const char *headline;              /* without a full stop */
     const char *reason;                /* can follow it after a colon; or NULL */
+    const char *summary;               /* if there is no winner: a few words for that; else NULL */
     bool recommends;                   /* it advises the best contender without a reservation */
     const char *caveats[CAVEAT_COUNT]; /* sentences; NULL: does not apply */
 };

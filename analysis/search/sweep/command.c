@@ -8,6 +8,7 @@
 #include "analysis/base/interrupt.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/progress.h"
+#include "analysis/compare/figures/table.h"
 #include "analysis/explain/tally/finder.h"
 #include "analysis/runner/advise.h"
 #include "analysis/search/sweep/sweep.h"
@@ -200,7 +201,9 @@ static enum exit_status sweep_loaded(const struct sweep_request *request,
         return status;
     status = plan.shard_count > 1 ? until_goes(request, true) : EXIT_WELL;
     if (status == EXIT_WELL) {
-        advise(&request->plan.load, loaded, plan.scenarios, plan.variant_count,
+        const bool is_divided = plan.undivided_count > 0;
+        advise(&request->plan.load, loaded, is_divided ? plan.undivided : plan.scenarios,
+               is_divided ? plan.undivided_count : plan.variant_count,
                (struct advise_options){.quiet = request->quiet, .is_brief = true});
         status = sweep_plan(request, &plan, loaded->source.name);
     }
@@ -208,10 +211,29 @@ static enum exit_status sweep_loaded(const struct sweep_request *request,
     return status;
 }
 
+/* A wrong name must not cost the runs. */
+static enum exit_status check_metrics(const struct sweep_request *request)
+{
+    const struct text_list *names = &request->metrics;
+    struct failure failure = {0};
+    uint32_t metric;
+    if (names->count > 0 && (request->json || request->quiet))
+        return cli_fail(EXIT_USAGE,
+                        "--metric selects what the table shows, and %s prints none; afterwards, "
+                        "use `conclave compare DB --metric METRIC`",
+                        request->json ? "--json" : "--quiet");
+    for (unsigned i = 0; i < names->count; i++)
+        if (!metric_named(names->texts[i], strlen(names->texts[i]), &metric, &failure))
+            return cli_fail_with(&failure);
+    return EXIT_WELL;
+}
+
 enum exit_status sweep_run(const struct sweep_request *request)
 {
     struct loaded loaded;
-    enum exit_status status = load_document(request->plan.load.path, &loaded);
+    enum exit_status status = check_metrics(request);
+    if (status == EXIT_WELL)
+        status = load_document(request->plan.load.path, &loaded);
     if (status != EXIT_WELL)
         return status;
     status = until_goes(request, false);

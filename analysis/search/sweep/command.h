@@ -7,9 +7,10 @@
 struct sweep_request {
     struct plan_request plan;
     struct pool_options pool;
-    const char *db;    /* NULL: named after the scenario */
-    const char *junit; /* a file, or NULL */
-    const char *until; /* METRIC ± SHARE; NULL: run all seeds */
+    const char *db;           /* NULL: named after the scenario */
+    const char *junit;        /* a file, or NULL */
+    const char *until;        /* METRIC ± SHARE; NULL: run all seeds */
+    struct text_list metrics; /* for the table; none: the usual ones */
     bool resume, replace, fail_fast, causes, json, quiet;
     bool is_sequential; /* --runs auto; the plan has the most seeds that it may need */
     bool strict;        /* what was not tested fails */

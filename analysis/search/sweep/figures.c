@@ -98,7 +98,9 @@ static bool read_tables(struct database *d, struct figures *figures, struct fail
 static bool read_answer(const struct sweep *s, struct database *d, struct figures *figures,
                         struct failure *failure)
 {
-    const struct verdict_question question = {.is_shard = s->plan->shard_count > 1};
+    const struct text_list asked = s->request->metrics;
+    const struct verdict_question question
+        = {.metric = asked.count > 0 ? asked.texts[0] : NULL, .is_shard = s->plan->shard_count > 1};
     struct verdict *v = &figures->verdict;
     if (!verdict_read(d, &figures->groups, &question, figures->arena, v, failure))
         return false;
@@ -118,11 +120,11 @@ static bool read_answer(const struct sweep *s, struct database *d, struct figure
         figures->choice = figures->groups.groups[v->choice].texts[GROUP_VARIANT];
     if (s->request->json)
         return read_tables(d, figures, failure);
-    const bool has_table
-        = !s->request->quiet && s->plan->variant_count > 1 && figures->groups.count > 0;
+    const bool has_summary = s->plan->variant_count == 1 && asked.count == 0;
+    const bool has_table = !s->request->quiet && !has_summary && figures->groups.count > 0;
     return !has_table
-           || overview_read(d, &figures->groups, v, (struct text_list){0}, NULL, figures->arena,
-                            &figures->overview, failure);
+           || overview_read(d, &figures->groups, v, asked, NULL, figures->arena, &figures->overview,
+                            failure);
 }
 
 bool figures_init(struct sweep *s, struct figures *f)

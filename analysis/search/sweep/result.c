@@ -269,13 +269,14 @@ static void print_variants(struct sweep *s, const struct figures *figures)
 static void print_text(struct sweep *s, const struct figures *figures, bool has_figures)
 {
     const bool quiet = s->request->quiet, is_scripted = is_scripted_test(s);
+    const bool has_summaries = s->request->metrics.count == 0;
     if (quiet || !has_figures) {
         print_expectations(s, quiet);
         print_untested(s);
         print_objectives(s, figures, quiet);
-    } else if (is_scripted) {
+    } else if (is_scripted && has_summaries) {
         print_scripted_test(s, figures);
-    } else if (s->plan->variant_count == 1 && figures->problems[0].runs > 0) {
+    } else if (s->plan->variant_count == 1 && figures->problems[0].runs > 0 && has_summaries) {
         print_one_variant(s, figures);
     } else {
         print_variants(s, figures);

@@ -38,6 +38,7 @@
     X(RANDOM_FAULTS, "random faults", 1000000, "`chaos.faults` can be at most", "")                \
     X(REPETITIONS, "repetitions", 10000000, "a fault with `every` can begin at most", "times")     \
     X(FAULT_NAME, "fault name", 60, "the `name` of a fault can have at most", "bytes")             \
+    X(EACH_FAULT, "--each-fault", 200, "with --each-fault, `faults` can have at most", "entries")  \
     X(HICCUP_SOURCES, "hiccups", 300000,                                                           \
       "the entries of `hiccups` times the nodes can be at most", "")                               \
     X(HICCUPS, "hiccups in a run", 1000000000, "a run can have at most", "hiccups")                \

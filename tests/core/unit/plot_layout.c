@@ -130,13 +130,13 @@ Test(plot_layout, an_axis_is_logarithmic_if_only_that_keeps_two_curves_apart)
     database_close(d);
 }
 
-Test(plot_layout, several_metrics_have_a_panel_each_and_short_names_need_no_legend)
+Test(plot_layout, several_metrics_have_a_panel_each_and_share_one_legend)
 {
     static const char *const metrics[] = {"lost_time", "elections"};
     struct database *d = plot_database(POINT(1, "a", 1, 5) POINT(2, "a", 2, 9) POINT(3, "b", 1, 9));
     struct chart chart = plot_chart("sensitivity", d,
                                     &(struct plot_request){.metrics = metrics, .metric_count = 2});
-    cr_expect(chart.panel_count == 2 && chart.legend_count == 0);
+    cr_expect(chart.panel_count == 2 && chart.legend_count == 2);
     cr_expect_str_eq(chart.csv_text,
                      "series,x,estimate,low,high,runs,value,label,metric,at_least,untested_runs\n"
                      "1,1,5,,,1,\"1\",\"a\",lost_time,0,0\n1,2,9,,,1,\"2\",\"a\",lost_time,0,0\n"
@@ -148,6 +148,9 @@ Test(plot_layout, several_metrics_have_a_panel_each_and_short_names_need_no_lege
     cr_expect(canvas.frame.boxes[1].x > 20 && canvas.shrunk == 1, "side by side");
     canvas = canvas_make(&chart, MEDIUM_PDF, (struct canvas_size){240, 100, true, 0});
     cr_expect(canvas.shrunk < 0.85 && canvas.frame.lacks_height == 0, "with smaller letters");
+    chart_free(&chart);
+    chart = plot_chart("sensitivity", d, &(struct plot_request){0});
+    cr_expect(chart.panel_count == 1 && chart.legend_count == 0, "short names need no legend");
     chart_free(&chart);
     database_close(d);
 }

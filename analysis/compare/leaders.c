@@ -1,0 +1,193 @@
+#include "analysis/compare/leaders.h"
+
+#include <string.h>
+
+#include "analysis/compare/variants/captions.h"
+#include "analysis/compare/variants/short_names.h"
+#include "analysis/compare/winner/metric_answer.h"
+
+/* In a grid, settings are comparable only under the same conditions. */
+struct slice { /* the variants under one condition */
+    struct contender *contenders;
+    uint32_t *groups;
+    const char **names;
+    uint32_t count;
+};
+
+struct wins {
+    unsigned conditions, decided, trade_offs, unsafe;
+    const char *winner; /* the last one */
+    bool winners_differ, is_fragile, price_decides;
+    bool *needs_runs; /* by group */
+};
+
+bool may_yet_win(const struct judgement *j, size_t contender)
+{
+    return j->decision == DECISION_UNDECIDED && j->standings[contender].out_at == STEP_COUNT;
+}
+
+static uint32_t judge_slice(struct arena *arena, const struct contenders *grid,
+                            const struct slice *s, struct wins *wins)
+{
+    const struct judgement_request request = contenders_request(grid, s->contenders, s->count);
+    struct judgement j;
+    uint32_t best = GROUP_NONE;
+    if (!judge(&request, &j)) {
+        arena->failed = true;
+    } else if (j.decision == DECISION_WINNER && j.step != STEP_MESSAGES
+               && j.standings[j.best].defect == DEFECT_NONE) {
+        best = (uint32_t) j.best;
+        wins->is_fragile |= is_only_faster(&s->contenders[best], &s->contenders[j.rival]);
+        wins->price_decides |= j.price_decides;
+    }
+    for (uint32_t i = 0; !arena->failed && i < s->count; i++)
+        wins->needs_runs[s->groups[i]] |= may_yet_win(&j, i);
+    wins->trade_offs += j.decision == DECISION_PRICE || j.decision == DECISION_TRADE;
+    judgement_free(&j);
+    return best;
+}
+
+static const char *headline_of(struct arena *arena, const struct wins *w, const char *conditions,
+                               const struct metric_info *metric)
+{
+    const char *in = metric == NULL ? "" : builder_format(arena, " in %s", metric->name);
+    if (w->conditions == 1)
+        return builder_format(arena,
+                              "Of the variants with the same conditions, %s does clearly best%s",
+                              w->decided > 0 ? w->winner : "none", in);
+    if (w->winners_differ)
+        return builder_format(arena, "The best choice%s differs between the %u %s", in,
+                              w->conditions, conditions);
+    if (w->decided == 0)
+        return builder_format(arena, "No variant is clearly best%s for any of the %u %s", in,
+                              w->conditions, conditions);
+    return builder_format(arena, "%s does best%s for %u of %u %s%s", w->winner, in, w->decided,
+                          w->conditions, conditions,
+                          w->decided < w->conditions ? ", and the rest has no clear winner" : "");
+}
+
+bool verdict_is_less_safe(const struct verdict *v, uint32_t group, const uint32_t *others,
+                          uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++)
+        if (!problems_have(&v->problems[others[i]], PROBLEM_SPLIT_BRAIN))
+            return problems_have(&v->problems[group], PROBLEM_SPLIT_BRAIN);
+    return false;
+}
+
+static bool meet_the_same(const struct contender *a, const struct contender *b, bool by_size)
+{
+    return a->fingerprint.conditions == b->fingerprint.conditions
+           && (!by_size || a->traits.nodes == b->traits.nodes);
+}
+
+/* Whether the runs of a group show nothing worse than outages, and could have shown more. */
+static bool is_sound(const struct verdict *v, uint32_t group)
+{
+    return problems_worst(&v->problems[group]) >= PROBLEM_OUTAGE
+           && !v->sums[group].hides_split_brain
+           && v->facts[group].ended_early + v->facts[group].missed == 0;
+}
+
+/* A cluster must survive all of its failures, so safety under all of them says more than the
+ * number of wins. NULL unless some curves had split brain, and all others were sound. */
+static const char *safety_headline(struct arena *arena, const struct verdict *v)
+{
+    const struct curves *c = &v->grid;
+    const char *name = NULL;
+    unsigned safe = 0;
+    for (unsigned i = 0; i < c->count; i++) {
+        bool has_split_brain = false, is_always_sound = true;
+        for (unsigned at = 0; at < c->value_count; at++) {
+            const uint32_t group = curves_group(c, i, at);
+            has_split_brain |= problems_have(&v->problems[group], PROBLEM_SPLIT_BRAIN);
+            is_always_sound &= is_sound(v, group);
+        }
+        if (!has_split_brain && !is_always_sound)
+            return NULL;
+        safe += is_always_sound;
+        name = is_always_sound ? c->names[i] : name;
+    }
+    if (safe == 0 || safe == c->count)
+        return NULL;
+    name = safe == 1 ? name : builder_format(arena, "%u of the %u columns", safe, c->count);
+    return builder_format(arena, "Only %s had no split brain under any of the %u conditions", name,
+                          c->value_count);
+}
+
+struct answer leaders_of_one_curve(struct arena *arena, const struct verdict *v)
+{
+    const struct curves *c = &v->grid;
+    unsigned unsafe = 0;
+    for (unsigned at = 0; at < c->value_count; at++)
+        unsafe += problems_have(&v->problems[curves_group(c, 0, at)], PROBLEM_SPLIT_BRAIN);
+    const char *ran = builder_format(arena, "Each of the %u failures ran alone", c->value_count);
+    if (unsafe == 0)
+        return (struct answer){.headline = ran, .summary = ran};
+    return (struct answer){
+        .headline = builder_format(arena, "The cluster had split brain in %u of the %u failures",
+                                   unsafe, c->value_count)};
+}
+
+struct answer leaders_answer(struct arena *arena, const struct contenders *grid,
+                             const struct table *metric, struct verdict *v)
+{
+    const struct curves *curves = &v->curves;
+    const bool by_size = curves->count > 0 && strcmp(curves->key, "cluster.nodes") == 0;
+    bool *taken = arena_array(arena, grid->count, sizeof *taken);
+    struct slice s = {.contenders = arena_array(arena, grid->count, sizeof *s.contenders),
+                      .groups = arena_array(arena, grid->count, sizeof *s.groups),
+                      .names = (const char **) arena_array(arena, grid->count, sizeof *s.names)};
+    struct wins w = {.needs_runs = v->needs_runs};
+    for (uint32_t first = 0; !arena->failed && first < grid->count; first++) {
+        if (taken[first])
+            continue;
+        s.count = 0;
+        for (uint32_t i = first; i < grid->count; i++)
+            if (meet_the_same(&grid->all[first], &grid->all[i], by_size)) {
+                taken[i] = true;
+                s.contenders[s.count] = grid->all[i];
+                s.names[s.count] = grid->all[i].name;
+                s.groups[s.count++] = i;
+            }
+        if (s.count < 2)
+            continue;
+        w.conditions++;
+        const uint32_t best = metric != NULL ? metric_winner(metric, s.groups, s.count)
+                                             : judge_slice(arena, grid, &s, &w);
+        if (best == GROUP_NONE || !checks_admit(&v->checks, s.groups[best]))
+            continue;
+        if (verdict_is_less_safe(v, s.groups[best], s.groups, s.count)) {
+            w.unsafe++;
+            continue;
+        }
+        (void) names_take_common(arena, s.names, s.count);
+        const char *name = caption_variant(arena, s.names[best]);
+        w.winners_differ |= w.winner != NULL && strcmp(w.winner, name) != 0;
+        w.winner = name;
+        w.decided++;
+        v->is_best[s.groups[best]] = true;
+    }
+    struct answer a = {.headline = headline_of(arena, &w, by_size ? "cluster sizes" : "conditions",
+                                               metric != NULL ? metric->metric : grid->preferred)};
+    const bool is_asked = metric != NULL || grid->preferred != NULL;
+    const char *safety = curves_are_named(&v->grid) && !is_asked ? safety_headline(arena, v) : NULL;
+    if (safety != NULL)
+        a.headline = safety;
+    else if (w.decided + w.trade_offs + w.unsafe == 0)
+        a.summary = a.headline;
+    if (w.trade_offs > 0 && safety == NULL)
+        a.caveats[CAVEAT_CONDITIONS] = builder_format(
+            arena, "There is a trade-off in %u of %u cases; `compare --prefer METRIC` decides it.",
+            w.trade_offs, w.conditions);
+    if (w.unsafe > 0)
+        a.caveats[CAVEAT_NO_STAR] = builder_format(
+            arena,
+            "In %u of %u cases, the best value comes with split brain, so it does not count.",
+            w.unsafe, w.conditions);
+    if (w.is_fragile)
+        a.caveats[CAVEAT_TIMEOUTS] = SHORTER_TIMEOUTS;
+    if (w.price_decides)
+        a.caveats[CAVEAT_PRICE] = "The choice counts elections as downtime (`leader_change_cost`).";
+    return a;
+}

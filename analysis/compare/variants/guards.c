@@ -1,0 +1,77 @@
+#include "analysis/compare/variants/guards.h"
+
+#include <string.h>
+
+#include "analysis/compare/variants/captions.h"
+#include "analysis/compare/variants/curves.h"
+
+#define NAMED_MAX 3u /* for each guard */
+
+/* A name for each group. Groups with different guards have different ones. */
+static const char **names_of(const struct contenders *c, const struct run_groups *groups,
+                             struct arena *arena)
+{
+    const char **names = (const char **) arena_array(arena, groups->count, sizeof *names);
+    struct distinct guards = {0}; /* by algorithm */
+    bool algorithm_tells = true;
+    for (uint32_t i = 0; names != NULL && i < groups->count; i++) {
+        names[i] = groups->groups[i].texts[GROUP_ALGORITHM];
+        struct distinct_text *first = distinct_entry(&guards, names[i], strlen(names[i]));
+        arena->failed |= first == NULL;
+        if (first != NULL && first->value == 0)
+            first->value = c->all[i].traits.guard + 1;
+        algorithm_tells &= first != NULL && first->value == c->all[i].traits.guard + 1;
+    }
+    distinct_free(&guards);
+    if (names == NULL || algorithm_tells)
+        return names;
+    for (uint32_t i = 0; i < groups->count; i++)
+        names[i] = caption_variant(arena, groups->groups[i].name);
+    const struct curves grid = curves_find_named(groups, c, arena);
+    for (unsigned i = 0; i < grid.count * grid.value_count; i++)
+        names[grid.groups[i]] = grid.names[i / grid.value_count];
+    return names;
+}
+
+/* "bully and lease"; "" if no group has the guard. */
+static const char *holders_of(const struct contenders *c, const char *const *names, uint32_t guard,
+                              struct arena *arena)
+{
+    struct distinct holders = {0};
+    for (size_t i = 0; i < c->count; i++)
+        if (c->all[i].traits.guard == guard)
+            arena->failed |= distinct_entry(&holders, names[i], strlen(names[i])) == NULL;
+    const char *text = "";
+    for (uint32_t i = 0; i < holders.count && i < NAMED_MAX; i++) {
+        const char *before = i + 1 == holders.count ? " and " : ", ";
+        const char *name = holders.texts[i].text;
+        text = builder_format(arena, strchr(name, ',') != NULL ? "%s%s\"%s\"" : "%s%s%s", text,
+                              i == 0 ? "" : before, name);
+    }
+    if (holders.count > NAMED_MAX)
+        text = builder_format(arena, "%s and %u more", text, holders.count - NAMED_MAX);
+    distinct_free(&holders);
+    return text;
+}
+
+const char *guards_words(const struct contenders *c, const struct run_groups *groups,
+                         struct arena *arena)
+{
+    bool differ = false, has_split_brain = false, are_named = true, are_known = true;
+    for (size_t i = 0; i < c->count; i++) {
+        differ |= c->all[i].traits.guard != c->all[0].traits.guard;
+        has_split_brain |= problems_have(&c->all[i].problems, PROBLEM_SPLIT_BRAIN);
+        are_named &= strstr(c->all[i].name, "workload.guard=") != NULL;
+        are_known &= c->all[i].traits.knows_guard;
+    }
+    if (!differ || !has_split_brain || are_named || !are_known)
+        return NULL;
+    const char *const *names = names_of(c, groups, arena), *list = "";
+    for (uint32_t guard = GUARD_QUORUM + 1; names != NULL && guard-- > 0;) {
+        const char *holders = holders_of(c, names, guard, arena);
+        if (*holders != '\0')
+            list = builder_format(arena, "%s%s%s for %s", list, *list == '\0' ? "" : "; ",
+                                  operation_guard_names[guard], holders);
+    }
+    return list;
+}
