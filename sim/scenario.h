@@ -86,7 +86,7 @@ struct fault_spec {
     struct sim_range lasting; /* `for`; without it until the end of the run */
     struct fault_arguments arguments;
     uint32_t line;         /* in the scenario, 1 is the first */
-    uint32_t stream;       /* names its draws; 0: its place among the faults without a name does */
+    uint32_t stream;       /* selects its draws; 0: its place among the faults without one does */
     uint32_t named_before; /* so many faults with a `stream` are before it, and take no place */
     /* If `every` or `for` is neither a duration nor a range; else NULL. Then `at` holds the mean of
      * `gaps`, and `lasting` goes from 0 to distribution_upper() of `lengths`. */

@@ -280,9 +280,14 @@ static void write_later(FILE *out, const struct missed_entry *e)
     fprintf(out, "%c%s it later, or wait for a leader.", toupper((unsigned char) *verb), verb + 1);
 }
 
-static void write_miss(FILE *out, const struct untested *u, const struct missed_entry *e)
+static void write_miss(FILE *out, const struct untested *u, const struct missed_entry *e,
+                       const struct scenario *s)
 {
+    const bool is_entry = s != NULL && e->entry.list == ENTRY_FAULTS;
+    const char *name = is_entry ? scenario_fault_name(s, e->entry.index) : NULL;
     write_subject(out, e);
+    if (name != NULL)
+        fprintf(out, " (\"%s\")", name);
     if (e->is_idle) {
         fputs(" met no write. Add a `workload` with a shorter `interval` than the fault.\n", out);
         return;
@@ -301,8 +306,9 @@ static void write_miss(FILE *out, const struct untested *u, const struct missed_
     fputc('\n', out);
 }
 
-/* A fault that an early end has prevented needs no sentence of its own. False: there was none. */
-static bool write_misses(FILE *out, const struct untested *u)
+/* A fault that an early end has prevented needs no sentence of its own. `s` has the names of the
+ * faults; it is NULL for a sum, whose runs can have different scenarios. False: there was none. */
+static bool write_misses(FILE *out, const struct untested *u, const struct scenario *s)
 {
     unsigned count = 0;
     for (const struct missed_entry *e = u->entries; e < u->entries + u->entry_count; e++) {
@@ -312,7 +318,7 @@ static bool write_misses(FILE *out, const struct untested *u)
         if (!is_mentioned(u, e) || was_cut_off)
             continue;
         if (count++ < SENTENCES_MAX)
-            write_miss(out, u, e);
+            write_miss(out, u, e, s);
     }
     if (count > SENTENCES_MAX || (u->has_more_entries && u->incomplete > u->ended_early))
         fputs("More faults had no target or no effect; the table `conclave_miss` of a database "
@@ -338,7 +344,7 @@ const char *untested_words(struct arena *arena, const struct untested *u, unsign
     const struct server_example *notes = u->servers.of; /* they say it better */
     if ((topics & UNTESTED_MISSES) != 0) {
         server_tally_write(out, &u->servers, u->runs);
-        (void) write_misses(out, u);
+        (void) write_misses(out, u, NULL);
     }
     const uint64_t leaderless = notes[SERVER_UNMATCHED].runs + notes[SERVER_NOT_STARTED].runs;
     if ((topics & UNTESTED_NEVER_LED) != 0 && leaderless < u->runs)
@@ -368,7 +374,7 @@ bool untested_print_misses(FILE *out, const struct run_record *record)
 {
     const struct untested one = untested_of(record);
     const bool has_notes = server_notes_write(out, record->server_notes);
-    return write_misses(out, &one) || has_notes;
+    return write_misses(out, &one, record->scenario) || has_notes;
 }
 
 void untested_put(struct json *j, const struct untested *u)

@@ -175,7 +175,8 @@ const struct topic language_topics[] = {
      "  a word                 one of the words below\n"
      "\n"
      "A word selects its nodes when the fault begins. Links take only nodes, regions and `all`, "
-     "because they apply from the start of the run.\n",
+     "because they apply from the start of the run. `primary` and `master` mean `leader`, unless "
+     "a region or a machine has that name.\n",
      print_selectors},
     {"units", "durations, ranges, rates, factors and distributions", "", print_units},
     {"expressions", "comparisons of metrics, with `and`, `or`, `not` and arithmetic",

@@ -21,6 +21,7 @@ static const struct {
     {"network", PART_CONDITIONS},
     {"disk", PART_CONDITIONS},
     {"clock", PART_CONDITIONS},
+    {"faults.*.name", PART_NONE},
     {"faults", PART_CONDITIONS},
     {"hiccups", PART_CONDITIONS},
     {"chaos", PART_CONDITIONS},

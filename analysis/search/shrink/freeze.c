@@ -91,6 +91,7 @@ static bool add_fault(struct sketch *s, const struct run_result *result,
     const struct groups *groups = &spec->arguments.groups;
     bool divides = kind->fields[0].type == FIELD_GROUPS;
     struct sketch_fault f = {.kind = row->kind,
+                             .name = scenario_fault_name(s->scenario, row->spec),
                              .at = row->begin,
                              .lasting = row->end - row->begin,
                              .has_for = spec->has_for && row->end > row->begin && row->end < end,

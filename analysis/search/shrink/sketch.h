@@ -24,7 +24,8 @@ struct node_list {
 
 /* A fault that happened, with fixed times and nodes. */
 struct sketch_fault {
-    uint32_t kind; /* index into fault_kinds[] */
+    uint32_t kind;    /* index into fault_kinds[] */
+    const char *name; /* of the entry that it comes from; or NULL */
     sim_ns at, lasting;
     bool has_for;
     const struct fault_arguments *arguments; /* values other than nodes */

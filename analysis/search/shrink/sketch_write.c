@@ -94,8 +94,14 @@ static void write_fault(FILE *out, const struct sketch *s, const struct sketch_f
 {
     const struct fault_kind *kind = fault_kinds[f->kind];
     char text[UNIT_TEXT_MAX];
+    fputs("  - {", out);
+    if (f->name != NULL) {
+        fputs("name: ", out);
+        yaml_write_text(out, f->name);
+        fputs(", ", out);
+    }
     write_duration(text, f->at);
-    fprintf(out, "  - {at: %s", text);
+    fprintf(out, "at: %s", text);
     if (f->has_for) {
         write_duration(text, f->lasting);
         fprintf(out, ", for: %s", text);
