@@ -13,6 +13,8 @@
 #include "scenarios/language/text/limits.h"
 #include "scenarios/language/text/units.h"
 
+#define RANGE_NUMBERS_MAX 100u
+
 /* One --vary: a key and its values. Commas inside brackets do not separate values. */
 struct variation {
     const char *key, **values;
@@ -34,7 +36,8 @@ static enum exit_status add_value(struct arena *arena, struct variation *v, cons
     return EXIT_WELL;
 }
 
-/* Reads "3..15". A range of times has units, so it stays one value. */
+/* Reads "3..15". A range of times has units, so it stays one value. So does "500..2000": nobody
+ * means each of its numbers, and the scenario's reader then says what to write instead. */
 static bool read_numbers(const char *text, size_t length, uint64_t *first, uint64_t *last)
 {
     const char *digits = "0123456789", *why;
@@ -43,7 +46,7 @@ static bool read_numbers(const char *text, size_t length, uint64_t *first, uint6
         || strspn(text + rest, digits) != length - rest)
         return false;
     return read_count(text, dots, first, &why) && read_count(text + rest, length - rest, last, &why)
-           && *first < *last;
+           && *first < *last && *last - *first < RANGE_NUMBERS_MAX;
 }
 
 /* Adds what stands between two commas. */
@@ -58,8 +61,7 @@ static enum exit_status add_item(struct arena *arena, struct variation *v, const
     }
     if (!read_numbers(text, length, &first, &last))
         return add_value(arena, v, text, length);
-    const uint64_t most = limit_infos[LIMIT_VARY].most;
-    if (v->count >= most || last - first >= most - v->count)
+    if (v->count >= limit_infos[LIMIT_VARY].most)
         return cli_fail(EXIT_USAGE, "%s", limit_write(limit, LIMIT_VARY));
     enum exit_status status = EXIT_WELL;
     for (uint64_t i = 0; status == EXIT_WELL && i <= last - first; i++) {

@@ -74,7 +74,7 @@ refuses '`block` needs `to`' check calm.yaml --set 'faults=[{at: 1s, block: {fro
 # A range of times stays one value, and a range of numbers has a limit.
 ends_with 0 sweep calm.yaml --vary raft.election_timeout=1s..2s,2s..3s --runs 1 --db range.db
 [ "$(sqlite3 range.db 'SELECT count(*) FROM run')" = 2 ] || fail "a range of times was expanded"
-refuses 'at most 100000 variants' sweep calm.yaml --vary cluster.nodes=1..18446744073709551615
+refuses 'list the values' sweep calm.yaml --vary cluster.nodes=1..18446744073709551615
 refuses 'has the value 4 twice' sweep calm.yaml --vary cluster.nodes=3..5,4
 
 for word in primary master; do
