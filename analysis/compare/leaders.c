@@ -89,6 +89,16 @@ static bool is_sound(const struct verdict *v, uint32_t group)
            && v->facts[group].ended_early + v->facts[group].missed == 0;
 }
 
+/* The conditions of the grid under which a curve had split brain. */
+static unsigned count_split_brain(const struct verdict *v, unsigned curve)
+{
+    const struct curves *c = &v->grid;
+    unsigned count = 0;
+    for (unsigned at = 0; at < c->value_count; at++)
+        count += problems_have(&v->problems[curves_group(c, curve, at)], PROBLEM_SPLIT_BRAIN);
+    return count;
+}
+
 /* A cluster must survive all of its failures, so safety under all of them says more than the
  * number of wins. NULL unless some curves had split brain, and all others were sound. */
 static const char *safety_headline(struct arena *arena, const struct verdict *v)
@@ -97,13 +107,10 @@ static const char *safety_headline(struct arena *arena, const struct verdict *v)
     const char *name = NULL;
     unsigned safe = 0;
     for (unsigned i = 0; i < c->count; i++) {
-        bool has_split_brain = false, is_always_sound = true;
-        for (unsigned at = 0; at < c->value_count; at++) {
-            const uint32_t group = curves_group(c, i, at);
-            has_split_brain |= problems_have(&v->problems[group], PROBLEM_SPLIT_BRAIN);
-            is_always_sound &= is_sound(v, group);
-        }
-        if (!has_split_brain && !is_always_sound)
+        bool is_always_sound = true;
+        for (unsigned at = 0; at < c->value_count; at++)
+            is_always_sound &= is_sound(v, curves_group(c, i, at));
+        if (count_split_brain(v, i) == 0 && !is_always_sound)
             return NULL;
         safe += is_always_sound;
         name = is_always_sound ? c->names[i] : name;
@@ -115,18 +122,30 @@ static const char *safety_headline(struct arena *arena, const struct verdict *v)
                           c->value_count);
 }
 
-struct answer leaders_of_one_curve(struct arena *arena, const struct verdict *v)
+/* Wins under some conditions must not hide split brain under another one. */
+static const char *with_reservation(struct arena *arena, const struct verdict *v,
+                                    const char *headline)
 {
     const struct curves *c = &v->grid;
-    unsigned unsafe = 0;
-    for (unsigned at = 0; at < c->value_count; at++)
-        unsafe += problems_have(&v->problems[curves_group(c, 0, at)], PROBLEM_SPLIT_BRAIN);
-    const char *ran = builder_format(arena, "Each of the %u failures ran alone", c->value_count);
+    for (unsigned i = 0; i < c->count * c->value_count; i++) {
+        const unsigned curve = i / c->value_count;
+        const unsigned unsafe = v->is_best[c->groups[i]] ? count_split_brain(v, curve) : 0;
+        if (unsafe > 0)
+            return builder_format(arena, "%s; but %s had split brain under %s", headline,
+                                  c->names[curve], phrase_counted(unsafe, "condition").text);
+    }
+    return headline;
+}
+
+struct answer leaders_of_one_curve(struct arena *arena, const struct verdict *v)
+{
+    const unsigned unsafe = count_split_brain(v, 0);
+    const char *ran = "Each failure ran alone";
     if (unsafe == 0)
         return (struct answer){.headline = ran, .summary = ran};
     return (struct answer){
-        .headline = builder_format(arena, "The cluster had split brain in %u of the %u failures",
-                                   unsafe, c->value_count)};
+        .headline = builder_format(arena, "The cluster had split brain under %u of %u conditions",
+                                   unsafe, v->grid.value_count)};
 }
 
 struct answer leaders_answer(struct arena *arena, const struct contenders *grid,
@@ -176,6 +195,8 @@ struct answer leaders_answer(struct arena *arena, const struct contenders *grid,
         a.headline = safety;
     else if (w.decided + w.trade_offs + w.unsafe == 0)
         a.summary = a.headline;
+    else if (curves_are_named(&v->grid) && !w.winners_differ)
+        a.headline = with_reservation(arena, v, a.headline);
     if (w.trade_offs > 0 && safety == NULL)
         a.caveats[CAVEAT_CONDITIONS] = builder_format(
             arena, "There is a trade-off in %u of %u cases; `compare --prefer METRIC` decides it.",

@@ -32,6 +32,10 @@ ends_with 0 timeline one.db 1 --from 0s --to 20s -o one.svg
 inside one.svg says '>n1 down<'
 ends_with 0,1 why three.yaml --election 2
 says '"leader crashes"'
+ends_with 0 run three.yaml --set faults.0.at=1ms
+says 'The crash at 1 ms ("leader crashes") had no target'
+ends_with 0,1 shrink three.yaml --set algorithm=bully --for 'split_brain > 0' -o small.yaml
+inside small.yaml says '{name: leader cut off, at: '
 refuses 'one line of text' check three.yaml --set 'faults.0.name="a\nb"'
 refuses 'at most 60 bytes' check three.yaml --set "faults.0.name=$(printf 'x%.0s' {1..61})"
 refuses 'a step has no `name`' check base.yaml --set 'steps=[{name: a, crash: n1}]'
@@ -68,8 +72,14 @@ ends_with 0 sweep base.yaml --vary algorithm=raft,bully --each-fault --runs 1 --
     --set 'faults=[{at: 5s, crash: [n1, n2]}, {at: 5s, crash: n3}]'
 matches '^  crash \[n1, n2\] +15 s, stays down +none'
 
+# Runs that never had a leader have no downtime, and the cell says so. Wins do not hide split brain.
+with late '{name: late quorum, at: 0s, for: 18700ms, crash: [n1, n2]}' '{name: no quorum, at: 0s, crash: [n1, n2]}' '{name: cut, at: 5s, isolate: leader}'
+ends_with 0 sweep late.yaml --vary algorithm=raft,bully --each-fault --runs 10
+matches '^  late quorum +none, no leader in [1-9] runs? ' '^  no quorum +no leader, stays down '
+says 'but bully had split brain'
+
 ends_with 0 sweep three.yaml --set algorithm=bully --each-fault --runs 2 --db single.db
-matches '^The cluster had split brain in 1 of the 3 failures' '^ +bully$' '^  leader cut off +none, split brain'
+matches '^The cluster had split brain under 1 of 3 conditions' '^ +bully$' '^  leader cut off +none, split brain'
 
 # Named variants that differ in conditions give the same table.
 { cat base.yaml && echo 'variants: [{name: calm}, {name: lossy, set: {network.loss: 5%}}]'; } >named.yaml
@@ -96,9 +106,9 @@ for id in 1 2; do ends_with 0 replay changed.db "$id"; done
 
 # ---- Names are text ----
 name='<b>a|"b", (`touch x`) %s\'
-with text "{name: '$name', at: 4s, for: 5s, isolate: leader}" '{name: =1+1, at: 12s, crash: leader}'
+with text "{name: '$name', at: 4s, for: 5s, isolate: leader}" '{name: =1+1, at: 12s, crash: leader}' '{name: loss=high, at: 15s, for: 1s, loss: 9%}'
 ends_with 0 sweep text.yaml --vary algorithm=raft,bully --each-fault --runs 2
-says "  $name  "
+says "  $name  " '  loss=high  '
 matches '^ +raft +bully$'
 ends_with 0 replay text.db 1
 ends_with 0 compare text.db --format markdown
@@ -108,6 +118,9 @@ says "$name"
 inside text.csv omits '^"?=1'
 ends_with 0 timeline text.db 1 --from 0s --to 20s -o run.svg
 inside run.svg omits '<b>'
+ends_with 0,1 shrink text.yaml --set algorithm=bully --for 'split_brain > 0' -o small-text.yaml
+ends_with 0 run small-text.yaml
+says "$name"
 
 # ---- The picture and the report ----
 needs gnuplot

@@ -45,7 +45,7 @@ END
 . "$root/tests/advice/questions"
 
 for release in "$root"/tests/released/*/; do
-    "$conclave" compare "$release/sweep.db" | sed '/^$/,$d' | tr '\n' ' ' >verdict
+    "$conclave" compare "$release/sweep.db" | tr '\n' ' ' >verdict
     claim "a database of $release gets a verdict" grep -q 'best for .* 2 conditions' verdict
 done
 

@@ -150,6 +150,14 @@ static unsigned overview_remarks(const struct overview *o, uint32_t group,
     return remarks;
 }
 
+/* A scripted test may do without a usable leader, and then does not count as staying down. */
+static bool says_no_leader(const struct overview *o, const struct table *t, uint32_t group)
+{
+    const bool never_led = o->verdict->sums[group].never_led > 0
+                           && problems_have(&o->verdict->problems[group], PROBLEM_STAYS_DOWN);
+    return never_led && t->rows[group].count == 0 && strcmp(t->metric->name, "downtime.total") == 0;
+}
+
 static struct overview_cell metric_cell(const struct overview *o, const struct table *t,
                                         uint32_t group, bool is_brief)
 {
@@ -157,8 +165,7 @@ static struct overview_cell metric_cell(const struct overview *o, const struct t
     const enum metric_unit unit = t->metric->unit;
     if (row->runs == 0 && overview_complete_runs(o, group) > 0)
         return (struct overview_cell){"n/a", .order = (double) NAN, .remarks = REMARK(NOT_STORED)};
-    const bool never_led = o->verdict->sums[group].never_led > 0;
-    if (row->count == 0 && never_led && strcmp(t->metric->name, "downtime.total") == 0)
+    if (says_no_leader(o, t, group))
         return (struct overview_cell){own_heading(o, "no leader"), .order = (double) INFINITY};
     if (row->count == 0)
         return no_value;
@@ -172,6 +179,23 @@ static struct overview_cell metric_cell(const struct overview *o, const struct t
     return cell;
 }
 
+/* What a value leaves out: runs without any leader have none, and an open outage has no length. */
+static struct cell_finding outage_finding(const struct overview *o, const struct table *t,
+                                          uint32_t group)
+{
+    const uint64_t never_led = o->verdict->sums[group].never_led;
+    const uint64_t unfinished = o->verdict->problems[group].of[PROBLEM_OUTAGE].unfinished;
+    const uint64_t all = overview_complete_runs(o, group);
+    const char *words = NULL;
+    if (never_led > 0 && !says_no_leader(o, t, group))
+        words = builder_format(o->arena, "%s%s", own_heading(o, "no leader"),
+                               overview_some_runs(o, never_led, all).text);
+    else if (unfinished > 0 && o->verdict->facts[group].defect == DEFECT_NO_FAILOVER)
+        words = builder_format(o->arena, "still down at the end%s",
+                               overview_some_runs(o, unfinished, all).text);
+    return (struct cell_finding){words, SEVERITY_STAYS_DOWN};
+}
+
 /* If a failure hurts only some runs, the mean of all runs is a value that no run had. */
 static struct overview_cell failure_cell(const struct overview *o, const struct table *t,
                                          uint32_t group)
@@ -179,13 +203,7 @@ static struct overview_cell failure_cell(const struct overview *o, const struct 
     const struct table_row *row = &t->rows[group];
     struct overview_cell cell = metric_cell(o, t, group, true);
     const bool is_sum = t->kind == ESTIMATE_MEAN && !t->of_elections && t->metric->less_is_better;
-    const uint64_t unfinished = o->verdict->problems[group].of[PROBLEM_OUTAGE].unfinished;
-    if (unfinished > 0 && o->verdict->facts[group].defect == DEFECT_NO_FAILOVER)
-        cell.finding = (struct cell_finding){
-            builder_format(
-                o->arena, "still down at the end%s",
-                overview_some_runs(o, unfinished, overview_complete_runs(o, group)).text),
-            SEVERITY_STAYS_DOWN};
+    cell.finding = outage_finding(o, t, group);
     uint64_t runs = row->count;
     const bool is_event = metric_is_outage(t->metric) || metric_is_failover(t->metric);
     if (runs == 0 && is_event && row->runs > 0 && o->verdict->sums[group].never_led == 0)

@@ -130,7 +130,7 @@ struct curves curves_find(const struct run_groups *groups, const struct contende
 /* ---- Conditions with names ------------------------------------------------------------------- */
 
 /* What the names of all groups under the conditions of group `first` share is the name of these
- * conditions. False: they have no name of their own. `names` has room for all groups. */
+ * conditions. False: they share nothing. `names` has room for all groups. */
 static bool name_conditions(const struct run_groups *g, const struct contenders *all,
                             uint32_t first, const char **names, struct arena *arena,
                             struct place *places)
@@ -141,9 +141,8 @@ static bool name_conditions(const struct run_groups *g, const struct contenders 
         if (all->all[i].fingerprint.conditions == conditions)
             names[count++] = g->groups[i].name;
     const char *common = names_take_common(arena, names, count);
-    if (count < 2 || names_are_settings(common))
+    if (count < 2 || *common == '\0')
         return false;
-    common = caption_variant(arena, common);
     for (uint32_t i = g->count; i-- > first;)
         if (all->all[i].fingerprint.conditions == conditions)
             places[i] = (struct place){names[--count], common};
@@ -184,5 +183,10 @@ struct curves curves_find_named(const struct run_groups *groups,
                   || name_conditions(groups, contenders, i, names, arena, places);
     is_grid = is_grid && collect(places, groups->count, arena, &c)
               && fill(places, contenders, arena, &c);
-    return is_grid ? c : (struct curves){0};
+    bool has_name = false; /* one suffices, because a user's name can look like a setting */
+    for (unsigned at = 0; is_grid && at < c.value_count; at++) {
+        has_name |= !names_are_settings(c.values[at]);
+        c.values[at] = caption_variant(arena, c.values[at]);
+    }
+    return has_name ? c : (struct curves){0};
 }
