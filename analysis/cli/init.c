@@ -13,6 +13,7 @@ static const char scenario[]
       "scenario: Failover after a leader crash and a partition\n"
       "duration: 1m          # simulated time\n"
       "seed: 1               # the same seed gives the same run\n"
+      "# runs: auto          # for a test in CI: add seeds until the result is decided\n"
       "\n"
       "cluster:\n"
       "  nodes: 5\n"

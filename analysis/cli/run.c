@@ -36,6 +36,14 @@ static bool names_stored_run(const struct cli *cli, uint64_t *id)
     return digits > 0 && word[digits] == '\0' && *id <= INT64_MAX && !output_exists(word);
 }
 
+/* --trace and --all ask for a single run, and a stored run has its own seed. */
+static bool leaves_seeds_open(const struct cli *cli, const struct run_request *request)
+{
+    const bool needs_one_run = request->trace != NULL || request->all || request->load.run != NULL;
+    const bool selects_seeds = cli_given(cli, &option_seeds) || request->load.seed != NULL;
+    return !needs_one_run && !selects_seeds;
+}
+
 static enum exit_status run(struct cli *cli)
 {
     if (!cli_check_jobs(cli))
@@ -61,6 +69,7 @@ static enum exit_status run(struct cli *cli)
         .quiet = cli_given(cli, &option_quiet),
     };
     request.load.run = is_stored ? &id : NULL;
+    request.leaves_seeds_open = leaves_seeds_open(cli, &request);
     return is_suite ? run_suite(cli, request, arguments) : run_scenario(&request);
 }
 
@@ -77,8 +86,9 @@ const struct command run_command = {
       "DB N repeats run N of a database. With --set, --seed, --seeds or --runs, it makes new runs "
       "of that run's scenario and settings.\n"
       "The output begins with a summary (`conclave describe summary`). The main metrics and the "
-      "expectations follow. --all adds the other metrics and a table of the elections. With --runs "
-      "or --seeds, the summary covers all runs, and names the worst seeds.\n"
+      "expectations follow. --all adds the other metrics and a table of the elections. With "
+      "--runs, "
+      "--seeds or the scenario's `runs`, the summary covers all runs, and names the worst seeds.\n"
       "--strict also fails a run in which a fault had no target or no effect, that never had a "
       "leader, or that ended during an outage.\n"
       "--db adds the runs to a database, which may hold others. Ctrl-C keeps the finished runs.\n"

@@ -10,6 +10,7 @@
 #include "analysis/compare/objectives/checks.h"
 #include "analysis/compare/objectives/objective_runs.h"
 #include "analysis/problems/untested.h"
+#include "analysis/run/suite.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/fault_loop.h"
 #include "analysis/runner/load.h"
@@ -297,7 +298,9 @@ enum exit_status run_scenario(const struct run_request *request)
     struct loaded loaded;
     enum exit_status status;
     struct scenario *scenario = load_asked(&request->load, &loaded, &status);
-    if (scenario != NULL)
+    if (scenario != NULL && suite_takes_runs(request, scenario))
+        status = suite_run_loaded(request, &loaded, scenario);
+    else if (scenario != NULL)
         status = run_loaded(request, &loaded, scenario, NULL);
     scenario_free(scenario);
     load_free(&loaded);

@@ -12,11 +12,12 @@ struct run_request {
     unsigned jobs;                  /* threads for the seeds of a suite */
     const char *db, *junit, *trace; /* files to write, or NULL */
     bool json, quiet, all;
-    bool is_sequential; /* --runs auto, for a suite */
-    bool strict;        /* EXIT_FAILED also if the run left something untested */
+    bool is_sequential;     /* --runs auto, for a suite */
+    bool leaves_seeds_open; /* so the scenario's `runs` counts */
+    bool strict;            /* EXIT_FAILED also if the run left something untested */
 };
 
-/* EXIT_FAILED: see run_record_failed(). */
+/* A scenario with `runs` becomes a suite of its own. EXIT_FAILED: see run_record_failed(). */
 enum exit_status run_scenario(const struct run_request *request);
 /* The command that repeats the run, with the limit of events if that has ended it. */
 const char *run_repeat_command(struct arena *arena, const struct run_request *request,

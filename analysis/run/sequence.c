@@ -19,11 +19,10 @@ bool sequence_goes_on(struct objective_runs *runs, const struct scenario *scenar
     return needs_runs && limit == SEQUENCE_GOES_ON;
 }
 
-bool sequence_record(const struct run_request *request, struct store *store,
-                     struct failure *failure)
+bool sequence_record(bool is_auto, struct store *store, struct failure *failure)
 {
     struct sweep_plan plan;
-    if (!request->is_sequential)
+    if (!is_auto)
         return true;
     if (!store_read_plan(store, &plan, failure))
         return false;

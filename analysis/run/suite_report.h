@@ -14,11 +14,17 @@ struct check_diagnostics;
 
 enum suite_outcome { SUITE_PASSED, SUITE_FAILED, SUITE_SKIPPED, SUITE_WRONG, SUITE_OUTCOME_COUNT };
 
+struct seed_range {
+    uint64_t first, count;
+    bool is_auto; /* `count` is the most that it may need */
+};
+
 /* No text is NULL, unless the scenario did not run. */
 struct suite_case {
     const char *file, *title;
     const char *path; /* tells scenarios apart in JUnit; NULL if there is only one */
     enum suite_outcome outcome;
+    struct seed_range seeds;
     /* Lines that say why it did not pass, or what a passed one left untested. */
     const char *detail;
     const char *reason;         /* why it failed, as one clause; else NULL */

@@ -362,6 +362,12 @@ struct scenario *load_if_right(const struct load_request *request, const struct 
 
 /* ---- Lists of changes ------------------------------------------------------------------------ */
 
+bool load_changes_key(const char *change, const char *key)
+{
+    change += strspn(change, " ");
+    return strcspn(change, " =") == strlen(key) && strncmp(change, key, strlen(key)) == 0;
+}
+
 enum exit_status load_changes(const char *option, const struct text_list *words,
                               struct override **changes, unsigned *count)
 {

@@ -72,6 +72,8 @@ bool load_keeps_seeds(const char *option, const struct override *changes, unsign
 void load_name_changes(const char *option, const struct override *changes, unsigned count,
                        struct diagnostics *wrong);
 
+/* Whether the KEY=VALUE of --set, --vary or --twin has this key. */
+bool load_changes_key(const char *change, const char *key);
 /* Reads the KEY=VALUE of --set or --twin. Errors go to standard error. Call load_changes_free() in
  * any case. */
 enum exit_status load_changes(const char *option, const struct text_list *words,

@@ -40,12 +40,6 @@ static bool has_name(const char *text, const char *name)
     return false;
 }
 
-static bool has_key(const char *change, const char *key)
-{
-    change += strspn(change, " ");
-    return strcspn(change, " =") == strlen(key) && strncmp(change, key, strlen(key)) == 0;
-}
-
 /* Also `hierarchical.regional_election=NAME` chooses an algorithm. */
 static bool command_line_chooses(const char *name)
 {
@@ -53,7 +47,7 @@ static bool command_line_chooses(const char *name)
     for (size_t k = 0; k < sizeof c->changes / sizeof *c->changes; k++)
         for (unsigned i = 0; i < c->changes[k].count; i++) {
             const char *change = c->changes[k].texts[i];
-            if (has_key(change, "algorithm") || has_key(change, "system")
+            if (load_changes_key(change, "algorithm") || load_changes_key(change, "system")
                 || has_name(change + strcspn(change, "="), name))
                 return true;
         }

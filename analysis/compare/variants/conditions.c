@@ -32,6 +32,7 @@ static const struct {
     {"scenario", PART_NONE},
     {"about", PART_NONE},
     {"seed", PART_NONE},
+    {"runs", PART_NONE},
     {"duration", PART_NONE},
     {"expect", PART_NONE},
     {"objectives", PART_NONE},

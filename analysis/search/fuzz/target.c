@@ -22,8 +22,9 @@ static const char *const drawn_sections[] = {"network", "disk", "clock", "worklo
 static const char *const fault_sections[]
     = {"duration", "settle", "heal", "faults", "chaos", "hiccups", "steps", "campaigns", NULL};
 static const char *const other_sections[]
-    = {"scenario", "about",    "seed",    "expect",  "objectives",         "draw",
-       "variants", "observed", "assumed", "cluster", "leader_change_cost", NULL};
+    = {"scenario", "about",    "seed",     "runs",    "expect",  "objectives",
+       "draw",     "variants", "observed", "assumed", "cluster", "leader_change_cost",
+       NULL};
 
 /* `split_brain_time` and `split_brain_events` are missing: they count stale leaders, too. */
 static const char *const safety_metrics[] = {"split_brain",

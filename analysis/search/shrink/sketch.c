@@ -15,8 +15,8 @@
 /* Whether sketch_write() omits this setting, or writes it in its own way. */
 static bool is_own(const char *section, const char *key)
 {
-    static const char *const own[] = {"about", "duration", "seed",    "expect",  "objectives",
-                                      "draw",  "variants", "assumed", "observed"};
+    static const char *const own[] = {"about",      "duration", "seed",     "runs",    "expect",
+                                      "objectives", "draw",     "variants", "assumed", "observed"};
     for (size_t i = 0; i < sizeof own / sizeof *own; i++)
         if (strcmp(section, own[i]) == 0)
             return true;

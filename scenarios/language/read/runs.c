@@ -1,0 +1,36 @@
+#include "scenarios/language/read/runs.h"
+
+#include <string.h>
+
+#include "scenarios/language/read/reader.h"
+#include "scenarios/language/text/units.h"
+
+/* All zero for a wrong value. */
+static struct wanted_runs runs_of(const struct yaml *value)
+{
+    uint64_t count;
+    const char *why;
+    if (value == NULL || value->kind != YAML_SCALAR)
+        return (struct wanted_runs){0};
+    if (read_count(value->text, value->length, &count, &why))
+        return (struct wanted_runs){.count = count};
+    return (struct wanted_runs){.is_auto = strcmp(value->text, "auto") == 0};
+}
+
+struct wanted_runs scenario_runs(const struct scenario *scenario)
+{
+    return runs_of(yaml_find(scenario_tree(scenario), "runs", NULL));
+}
+
+void read_runs(struct reader *r, const struct yaml *value, void *base)
+{
+    (void) base;
+    if (yaml_is_empty(value) || !need_scalar(r, value, "a number of runs, or `auto`"))
+        return;
+    const struct wanted_runs runs = runs_of(value);
+    if (runs.count > 0)
+        (void) keeps_limit(r, value, LIMIT_RUNS, runs.count);
+    else if (!runs.is_auto)
+        complain(r, value, nearly_same(value->text, "auto") ? "did you mean `auto`?" : NULL,
+                 "`runs` must be a number above 0, or `auto`, not `%.80s`", value->text);
+}
