@@ -2,6 +2,7 @@
 
 #include "analysis/base/claims.h"
 #include "analysis/cli/hooks.h"
+#include "analysis/operate/import/base.h"
 #include "analysis/operate/import/import.h"
 #include "analysis/operate/logs/topics.h"
 #include "analysis/patterns/topic.h"
@@ -21,5 +22,6 @@ void operate_register(void)
     file_topic_register(&log_rules_topic);
     file_topic_register(&log_fields_topic);
     not_scenario_recognise_with(import_recognise);
+    bases_read_configurations_with(import_as_base);
     claims_protect_configurations(import_recognise_file);
 }

@@ -9,6 +9,7 @@
 #include "analysis/base/json.h"
 #include "analysis/base/program_path.h"
 #include "analysis/base/text_stream.h"
+#include "scenarios/language/read/inputs.h"
 
 #define FILE_SIZE_MAX ((size_t) 16 << 20)
 #define PATH_SIZE 4096
@@ -68,17 +69,17 @@ static void write_pair(struct json *j, const char *first, const char *second)
 /* Writes the files of samples that a scenario reads. Their names are the keys of `inputs`. */
 static bool write_samples(struct json *j, const struct scenario *scenario, struct failure *failure)
 {
-    const char *slash = strrchr(scenario->file, '/');
-    int folder = slash == NULL ? 0 : (int) (slash - scenario->file) + 1;
     const char *at = scenario->inputs + 1, *end;
     while (*at == '"' && (end = strstr(at, "\":\"")) != NULL) {
-        char path[PATH_SIZE];
-        (void) snprintf(path, sizeof path, "%.*s%.*s", folder, scenario->file, (int) (end - at - 1),
-                        at + 1);
+        char name[PATH_SIZE], path[2 * PATH_SIZE];
+        (void) snprintf(name, sizeof name, "%.*s", (int) (end - at - 1), at + 1);
+        const char *owner = scenario_input_owner(scenario, name), *slash = strrchr(owner, '/');
+        const int folder = slash == NULL ? 0 : (int) (slash - owner) + 1;
+        (void) snprintf(path, sizeof path, "%.*s%s", folder, owner, name);
         char *text = read_file(path, failure);
         if (text == NULL)
             return false;
-        write_pair(j, path + folder, text);
+        write_pair(j, name, text);
         free(text);
         at = strchr(end + 3, '"') + 1; /* behind the digest */
         at += *at == ',';

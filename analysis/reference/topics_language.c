@@ -223,6 +223,28 @@ const struct topic language_topics[] = {
      "Otherwise there are too few runs, which fails only with --strict; use --runs auto. A p99 "
      "needs up to 366 runs, and `< 1/day` four simulated days.\n",
      NULL},
+    {"extends", "a scenario that builds on another one, or on a real configuration",
+     "`extends:` names a base, or a list of bases, of which later ones win. The file wins over "
+     "its bases, and --set over all. `conclave check` says which file gave which setting.\n"
+     "\n"
+     "  extends: ../deployment.yaml\n"
+     "\n"
+     "A scenario as the base: mappings merge key by key. `expect` and `objectives` append; other "
+     "lists and values replace. `null` removes a key. `system` and `algorithm` replace each "
+     "other, with their sections. `scenario`, `about` and `variants` are not inherited.\n"
+     "\n"
+     "A configuration as the base: a file or a folder that `conclave import` reads. It gives the "
+     "system, its settings and the members, and none of the guesses of `import`. The scenario's "
+     "own `system` and `cluster.nodes` stand for --system and --nodes.\n"
+     "\n"
+     "A path is relative to the file that names it. A base must lie in that file's git checkout "
+     "or, without one, below the working folder. `--set extends=FILE` and --vary replace the "
+     "base with any file; that path is relative to the working folder.\n"
+     "\n"
+     "A suite skips a base of its files, unless that is a complete scenario with faults and "
+     "goals. Databases, reports and the files of `shrink` hold the merged scenario, and no other "
+     "text of a configuration.\n",
+     NULL},
     {"variants", "named overrides in one file, to compare them",
      "Each variant has a name. `set` contains the keys that it changes, as dotted paths:\n"
      "\n"

@@ -235,6 +235,9 @@ static enum exit_status take_all(struct suite *s, struct text_list arguments)
 {
     struct suite_files files;
     bool good = suite_find_files(&s->arena, arguments, &files, &s->failure);
+    if (good)
+        s->report.base_count
+            = suite_drop_bases(&s->arena, s->run != NULL ? &s->run->load : &s->check->load, &files);
     for (size_t i = 0; good && i < files.count; i++)
         good = take_file(s, files.paths[i]);
     return finish(s, good);

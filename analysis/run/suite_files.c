@@ -11,7 +11,9 @@
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/claims.h"
+#include "analysis/runner/bases.h"
 #include "analysis/runner/shipped.h"
+#include "scenarios/language/read/variants.h"
 #include "scenarios/language/text/ascii.h"
 
 static bool is_folder(const char *path)
@@ -141,4 +143,83 @@ bool suite_find_files(struct arena *arena, struct text_list arguments, struct su
             return failure_set_user(failure, "%s: this folder has no scenario (*.yaml)", folder);
     }
     return true;
+}
+
+/* ---- Bases ----------------------------------------------------------------------------------- */
+
+/* Says nothing about a wrong file, and leaves a pipe unread: the suite comes to both later. */
+static bool open_quietly(struct arena *arena, const char *path, struct loaded *loaded)
+{
+    struct stat status;
+    struct diagnostics wrong = {0};
+    *loaded = (struct loaded){0};
+    const bool is_file = is_scenario(path) && stat(path, &status) == 0;
+    const bool is_open = is_file && access(path, R_OK) == 0
+                         && load_document_into(path, loaded, &wrong) == EXIT_WELL;
+    arena->failed |= wrong.out_of_memory;
+    diagnostics_clear(&wrong);
+    return is_open;
+}
+
+/* Marks the other files that are bases of the one with this index. */
+static void mark_bases(struct arena *arena, const struct load_request *load,
+                       const struct suite_files *files, size_t index, bool *is_base)
+{
+    struct loaded loaded;
+    struct diagnostics wrong = {0};
+    const struct document *document = open_quietly(arena, files->paths[index], &loaded)
+                                          ? load_with_bases(load, &loaded, NULL, 0, &wrong)
+                                          : NULL;
+    const struct bases bases = document != NULL ? document_bases(document) : (struct bases){0};
+    for (uint32_t k = 0; k < bases.count; k++)
+        for (size_t i = 0; i < files->count; i++)
+            is_base[i] |= i != index && bases_cover(bases.all[k].identity, files->paths[i]);
+    arena->failed |= wrong.out_of_memory;
+    diagnostics_clear(&wrong);
+    load_free(&loaded);
+}
+
+static bool has_any(const struct yaml *root, const char *const *keys)
+{
+    for (; *keys != NULL; keys++) {
+        const struct yaml *value = yaml_find(root, *keys, NULL);
+        if (value != NULL && value->count > 0)
+            return true;
+    }
+    return false;
+}
+
+/* It asks the tree, so that a test with a mistake still counts, and gets its error. */
+static bool is_test(struct arena *arena, const struct load_request *load, const char *path)
+{
+    static const char *const faults[] = {"faults", "hiccups", "chaos", "steps", NULL};
+    static const char *const goals[] = {"expect", "objectives", "steps", NULL};
+    struct loaded loaded;
+    struct diagnostics wrong = {0};
+    const struct document *document = open_quietly(arena, path, &loaded)
+                                          ? load_with_bases(load, &loaded, NULL, 0, &wrong)
+                                          : NULL;
+    const bool is_complete = document != NULL && document_is_complete(document);
+    const bool tests = is_complete && has_any(document_tree(document), faults)
+                       && has_any(document_tree(document), goals);
+    arena->failed |= wrong.out_of_memory;
+    diagnostics_clear(&wrong);
+    load_free(&loaded);
+    return tests;
+}
+
+size_t suite_drop_bases(struct arena *arena, const struct load_request *load,
+                        struct suite_files *files)
+{
+    const size_t count = files->count;
+    bool *is_base = arena_array(arena, count, sizeof *is_base);
+    if (is_base == NULL || count < 2)
+        return 0;
+    for (size_t i = 0; i < count; i++)
+        mark_bases(arena, load, files, i, is_base);
+    files->count = 0;
+    for (size_t i = 0; i < count; i++)
+        if (!is_base[i] || is_test(arena, load, files->paths[i]))
+            files->paths[files->count++] = files->paths[i];
+    return count - files->count;
 }

@@ -4,6 +4,7 @@
 
 #include "analysis/base/failure.h"
 #include "analysis/base/text_list.h"
+#include "analysis/runner/load.h"
 #include "scenarios/language/text/arena.h"
 
 /* Whether the arguments are several, or a folder: one of the user, or a shipped one such as
@@ -20,6 +21,11 @@ struct suite_files {
  * says why; a folder without scenarios is a failure. */
 bool suite_find_files(struct arena *arena, struct text_list arguments, struct suite_files *files,
                       struct failure *failure);
+
+/* Takes out the files that are only bases of other files, and returns their number. A base is a
+ * test of its own if it is complete, and has faults and goals. `load` has the changes of --set. */
+size_t suite_drop_bases(struct arena *arena, const struct load_request *load,
+                        struct suite_files *files);
 
 /* The path from the current folder or from the shipped scenarios, if the file is below one of
  * them. It is the same in every checkout. The result points into `path`. */

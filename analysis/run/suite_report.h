@@ -49,6 +49,7 @@ struct suite_report {
     size_t count;
     bool is_single; /* one scenario with --runs or --seeds, which gets the whole summary */
     size_t counts[SUITE_OUTCOME_COUNT];
+    size_t base_count;    /* files that did not run, because they are only bases */
     bool has_diagnostics; /* the cases keep theirs */
 };
 

@@ -9,6 +9,7 @@
 #include "analysis/runner/advise.h"
 #include "analysis/runner/load.h"
 #include "analysis/runner/model/model.h"
+#include "analysis/runner/not_scenario.h"
 #include "scenarios/language/read/variants.h"
 
 #define SEEDS 300u
@@ -65,6 +66,12 @@ static enum exit_status print_model(const struct scenario *scenario)
 static enum exit_status check_all(const struct check_request *request, const struct loaded *loaded,
                                   unsigned variants, struct finding *finding)
 {
+    const struct document *document
+        = load_with_bases(&request->load, loaded, NULL, 0, &finding->all.errors);
+    if (document == NULL) {
+        not_scenario_hide(&loaded->source, &finding->all.errors);
+        return finding->all.errors.out_of_memory ? EXIT_MACHINE : EXIT_USAGE;
+    }
     struct scenario **all = calloc((size_t) variants + 1, sizeof(struct scenario *));
     if (all == NULL)
         return cli_fail(EXIT_MACHINE, "out of memory");
@@ -74,7 +81,7 @@ static enum exit_status check_all(const struct check_request *request, const str
                                            .strict = request->strict,
                                            .tries = true,
                                            .found = needs_advice ? advice : NULL};
-    const unsigned first = document_needs_variant(loaded->document) ? 1 : 0;
+    const unsigned first = document_needs_variant(document) ? 1 : 0;
     enum exit_status status
         = first == 0 ? check_one(request, loaded, NULL, finding, &all[0]) : EXIT_WELL;
     for (unsigned i = 0; i < variants && status == EXIT_WELL; i++)

@@ -8,6 +8,7 @@
 
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
+#include "analysis/runner/bases.h"
 #include "analysis/runner/load_added.h"
 #include "analysis/runner/not_scenario.h"
 #include "analysis/runner/shipped.h"
@@ -289,6 +290,22 @@ void load_name_changes(const char *option, const struct override *changes, unsig
     }
 }
 
+const struct document *load_with_bases(const struct load_request *request,
+                                       const struct loaded *loaded, const struct override *more,
+                                       unsigned more_count, struct diagnostics *wrong)
+{
+    const char *replacement = NULL;
+    for (unsigned i = 0; i < request->set.count; i++) {
+        const char *equals = strchr(request->set.texts[i], '=');
+        if (equals != NULL && load_changes_key(request->set.texts[i], "extends"))
+            replacement = equals + 1;
+    }
+    for (unsigned i = 0; i < more_count; i++)
+        if (strcmp(more[i].key, "extends") == 0)
+            replacement = more[i].value;
+    return document_extended(loaded->document, replacement, bases_read, wrong);
+}
+
 struct scenario *load_scenario_into(const struct load_request *request, const struct loaded *loaded,
                                     const char *variant, const struct override *more,
                                     unsigned more_count, struct diagnostics *wrong,
@@ -300,16 +317,23 @@ struct scenario *load_scenario_into(const struct load_request *request, const st
         *status = EXIT_USAGE;
         return NULL;
     }
+    const struct document *document = load_with_bases(request, loaded, more, more_count, wrong);
+    if (document == NULL) {
+        load_name_changes(option, more, more_count, wrong);
+        not_scenario_hide(&loaded->source, wrong);
+        *status = status_of(wrong);
+        return NULL;
+    }
     const char *algorithm;
-    if (!load_added_default(&loaded->source, &algorithm)) {
+    if (!load_added_default(document_source(document), &algorithm)) {
         *status = cli_fail(EXIT_MACHINE, "out of memory");
         return NULL;
     }
     struct override *all = gather(request, algorithm, more, more_count, &own, status);
     struct scenario *scenario = NULL;
     if (*status == EXIT_WELL) {
-        scenario = document_scenario(loaded->document, variant, all, own + more_count,
-                                     request->seed, wrong);
+        scenario
+            = document_scenario(document, variant, all, own + more_count, request->seed, wrong);
         load_name_changes(option, more, more_count, wrong);
         not_scenario_hide(&loaded->source, wrong);
         if (scenario == NULL)

@@ -36,6 +36,12 @@ enum exit_status load_read(const char *path, struct loaded *loaded);
 enum exit_status load_open(struct loaded *loaded);
 void load_free(struct loaded *loaded);
 
+/* The document with its bases, which --set and `more` can replace. `loaded` owns it. NULL after a
+ * diagnostic. */
+const struct document *load_with_bases(const struct load_request *request,
+                                       const struct loaded *loaded, const struct override *more,
+                                       unsigned more_count, struct diagnostics *wrong);
+
 /* Builds a scenario with the changes of --set, and then with `more` (may be NULL). Returns NULL and
  * sets *status after errors, which are on standard error. */
 struct scenario *load_scenario(const struct load_request *request, const struct loaded *loaded,

@@ -20,6 +20,13 @@ static struct scenario *rebuild(const struct loaded_run *loaded, const char *opt
 {
     const struct stored_run *run = &loaded->run;
     struct diagnostics d = {0};
+    for (unsigned i = 0; i < count; i++)
+        if (strcmp(changes[i].key, "extends") == 0) {
+            (void) cli_say("%s cannot replace the base of a stored run, whose scenario is merged "
+                           "with it; run the scenario's file",
+                           option);
+            return NULL;
+        }
     struct scenario *s = loaded->scenario == NULL
                              ? document_scenario(loaded->document, NULL, run->overrides,
                                                  run->override_count, &loaded->seed, &d)

@@ -48,14 +48,30 @@ bool not_scenario_is_configuration(const struct source *file, struct diagnostics
     return true;
 }
 
-bool not_scenario_seems_scenario(const struct source *file)
+static struct key_tally keys_of(const struct source *file)
 {
     struct arena arena = {0};
     size_t length = file->length;
     const char *text = text_as_utf8(&arena, file->text, &length);
     const struct key_tally t = own_file_count_keys(text != NULL ? text : file->text, true);
     arena_free(&arena);
-    return own_file_keys_show_scenario(t);
+    return t;
+}
+
+bool not_scenario_seems_scenario(const struct source *file)
+{
+    return own_file_keys_show_scenario(keys_of(file));
+}
+
+bool not_scenario_seems_base(const struct source *file, bool *out_of_memory)
+{
+    const struct key_tally t = keys_of(file);
+    const unsigned own = t.known + t.sections, foreign = t.unknown - t.anchors - t.sections;
+    if (own_file_keys_show_scenario(t) || (own > 0 && foreign == 0))
+        return true;
+    /* The file of Patroni has a key `etcd`, and that of MongoDB a key `net`. */
+    return own > foreign
+           && (recognise == NULL || recognise(file->text, file->length, out_of_memory) == NULL);
 }
 
 /* Messages put the user's text into backquotes. */

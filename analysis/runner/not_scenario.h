@@ -16,6 +16,10 @@ bool not_scenario_is_configuration(const struct source *file, struct diagnostics
 /* Whether the keys of the file are those of a scenario, perhaps one with mistakes. */
 bool not_scenario_seems_scenario(const struct source *file);
 
+/* The same for a base, which may have only a few keys of a scenario. Never clears
+ * *out_of_memory. */
+bool not_scenario_seems_base(const struct source *file, bool *out_of_memory);
+
 /* If the file has mistakes, and its keys show that it is no scenario, this replaces all diagnostics
  * by one that quotes nothing. */
 void not_scenario_hide(const struct source *file, struct diagnostics *wrong);

@@ -3,8 +3,10 @@
 #include <string.h>
 
 #include "analysis/base/phrase.h"
+#include "scenarios/language/read/catalog.h"
 #include "scenarios/language/read/reader.h"
 #include "scenarios/language/samples/stalls.h"
+#include "scenarios/language/systems/system.h"
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/yaml_aliases.h"
 
@@ -12,6 +14,7 @@
 
 static void count_key(struct key_tally *t, const char *at, bool forgiving)
 {
+    static const char *const typical[] = {"duration", "algorithm", "system", "extends"};
     at += strspn(at, "\"'");
     const size_t length = strcspn(at, "\"' :\n");
     const struct phrase key = phrase_format("%.*s", length < 64 ? (int) length : 64, at);
@@ -25,9 +28,11 @@ static void count_key(struct key_tally *t, const char *at, bool forgiving)
     t->known += name != NULL;
     t->unknown += name == NULL;
     t->anchors += yaml_is_anchor_key(key.text);
-    t->typical += name != NULL
-                  && (strcmp(name, "duration") == 0 || strcmp(name, "algorithm") == 0
-                      || strcmp(name, "system") == 0);
+    const bool is_section
+        = catalog_find(key.text) != NULL || system_exists(key.text, strlen(key.text));
+    t->sections += is_section && name == NULL && !yaml_is_anchor_key(key.text);
+    for (size_t i = 0; name != NULL && i < sizeof typical / sizeof *typical; i++)
+        t->typical += strcmp(name, typical[i]) == 0;
 }
 
 /* `{duration: 1m, cluster: {nodes: 3}}` has two keys. */

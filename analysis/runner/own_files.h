@@ -14,6 +14,7 @@ struct key_tally {
     unsigned known, unknown; /* whether a scenario has such a key */
     unsigned typical;        /* those of the known keys that nearly every scenario has */
     unsigned anchors;        /* those of the unknown keys that a scenario ignores */
+    unsigned sections;       /* those of the unknown keys that name an algorithm or a system */
 };
 
 /* With `forgiving`, a misspelt key counts as known. */

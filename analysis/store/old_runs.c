@@ -6,6 +6,7 @@
 
 #include "analysis/base/build.h"
 #include "analysis/base/builder.h"
+#include "analysis/base/distinct.h"
 #include "analysis/base/phrase.h"
 #include "analysis/store/rows.h"
 
@@ -140,6 +141,28 @@ static bool describe(const struct old_runs *old, const char *condition, int64_t 
 
 /* ---- Checks ---------------------------------------------------------------------------------- */
 
+/* The texts of the sweep's scenarios, as a list for SQL. Those of one document are one pointer. */
+static const char *own_texts(const struct old_runs *old)
+{
+    const struct sweep_scope *scope = old->scope;
+    struct distinct seen = {0};
+    sqlite3_str *sql = sqlite3_str_new(old->db);
+    sqlite3_str_appendf(sql, "%Q", scope->scenario->text);
+    for (unsigned i = 0; i < scope->count; i++) {
+        const char *const text[] = {scope->all[i]->text};
+        struct distinct_text *entry = distinct_entry(&seen, text, sizeof text);
+        old->arena->failed |= entry == NULL;
+        if (entry != NULL && entry->value++ == 0 && *text != scope->scenario->text)
+            sqlite3_str_appendf(sql, ", %Q", *text);
+    }
+    distinct_free(&seen);
+    char *list = sqlite3_str_finish(sql);
+    old->arena->failed |= list == NULL;
+    const char *copy = builder_format(old->arena, "%s", list != NULL ? list : "");
+    sqlite3_free(list);
+    return copy;
+}
+
 /* Looks for a run of another text or build, which cannot share a database with the sweep's runs.
  * *words completes "runs of …", or becomes NULL if there is no such run. The text comes first,
  * because it can tell two clusters apart. */
@@ -148,8 +171,11 @@ static bool find_stranger(const struct old_runs *old, const char *condition, con
     const char *text = old->scope->scenario->text;
     struct answer schema, run;
     *words = NULL;
-    if (!ask(old, &run, "SELECT scenario_text FROM run WHERE scenario_text <> %Q AND %s LIMIT 1",
-             text, condition))
+    const char *texts = own_texts(old);
+    if (!arena_check(old->arena, old->failure)
+        || !ask(old, &run,
+                "SELECT scenario_text FROM run WHERE scenario_text NOT IN (%s) AND %s LIMIT 1",
+                texts, condition))
         return false;
     if (run.found) {
         *words = builder_format(old->arena, "a scenario with the same title but another text: %s",

@@ -17,6 +17,9 @@ struct sqlite3;
 struct sweep_scope {
     const struct scenario *scenario;
     struct text_list variants;
+    /* Of all variants, or none. With `--vary extends=…`, their texts differ. */
+    struct scenario *const *all;
+    unsigned count;
 };
 
 struct old_runs {

@@ -15,7 +15,6 @@
 
 #define BUNDLED_MAX 256u /* files in all bundles of an import */
 #define SKIPPED_SHOWN 6u
-#define ENVIRONMENT_FILE ".env" /* of Docker Compose */
 
 static bool complain_about(struct input *input, const char *file, const char *remedy,
                            const char *message)

@@ -5,6 +5,8 @@
 #include "analysis/base/failure.h"
 #include "scenarios/language/text/arena.h"
 
+#define ENVIRONMENT_FILE ".env" /* of Docker Compose */
+
 struct paths {
     const char **list;
     unsigned count;

@@ -28,6 +28,7 @@ struct draft {
     /* For a line whose value goes on behind its first word: the mistake, without that text. */
     const char *discreet[DRAFT_LINES_MAX];
     FILE *assumed; /* takes the entries of `assumed:` */
+    bool omits_guesses;
 };
 
 void draft_line(struct draft *d, const struct item *origin, const char *comment, const char *format,
@@ -164,7 +165,7 @@ static void write_cluster(struct draft *d, const struct cluster *c,
     draft_line(d, NULL, NULL, "\ncluster:");
     if (parts->nodes_origin != NULL)
         draft_line(d, NULL, parts->nodes_origin, "  nodes: %u", c->nodes.count);
-    else
+    else if (!c->nodes_guessed || !d->omits_guesses)
         draft_line(d, c->nodes.item, origin, "  nodes: %u", c->nodes.count);
     if (c->nodes_guessed || parts->nodes_guessed)
         draft_assume(d, "cluster.nodes", phrase_format("%u", c->nodes.count).text);
@@ -226,17 +227,17 @@ static void write_system(struct draft *d, const struct cluster *c)
         const char *name = g->setting->key->text;
         if (g->value != NULL)
             draft_value(d, g->item, g->why, "  ", name, value_of(d, c, g));
-        else if (is_guess(c, g))
+        else if (is_guess(c, g) && !d->omits_guesses)
             draft_value(d, NULL, "a guess: the default", "  ", name, value_of(d, c, g));
         if (is_guess(c, g))
             assume_setting(d, c, name, value_of(d, c, g));
     }
-    if (c->store_nodes.count > 1)
+    if (c->store_nodes.count > 1 && !(c->store_guessed && d->omits_guesses))
         write_store(d, c);
     if (c->last_count > 0)
         draft_line(d, c->members[c->nodes.count - 1].item, NULL, "  %s: %u",
                    profile_key(&c->profile, "last")->entries[0].key->text, c->last_count);
-    if (c->watchers.count == 0)
+    if (c->watchers.count == 0 || (c->watchers_guessed && d->omits_guesses))
         return;
     const char *watchers = profile_key(&c->profile, "counts")->entries[0].key->text;
     draft_line(d, c->watchers.item, c->watchers.why, "  %s: %u", watchers, c->watchers.count);
@@ -406,6 +407,22 @@ static void write_scenario(struct draft *d, const struct cluster *c,
     if (parts->events != NULL)
         parts->events(d, parts->context);
     assume_left_out(d, c);
+}
+
+struct stated cluster_write_stated(struct cluster *c)
+{
+    struct builder b, guesses;
+    struct draft *d = arena_take(&c->arena, sizeof *d);
+    if (d == NULL)
+        return (struct stated){0};
+    *d = (struct draft){&c->arena, builder_open(&b, &c->arena), .line = 1, .omits_guesses = true};
+    d->assumed = builder_open(&guesses, &c->arena);
+    write_system(d, c);
+    write_cluster(d, c, &(struct scenario_parts){0}, &(struct machines){0});
+    const struct mistakes mistakes = cluster_mistakes(c, PLACES_SHORT);
+    write_observed(d, &mistakes, c->open_questions);
+    (void) builder_close(&guesses);
+    return (struct stated){builder_close(&b), d->origins, DRAFT_LINES_MAX - 1};
 }
 
 /* ---- The check ------------------------------------------------------------------------------- */

@@ -29,6 +29,16 @@ struct scenario_parts {
  * Returns false after a diagnostic, or if there is no memory. */
 bool cluster_write(struct cluster *cluster, const struct scenario_parts *parts);
 
+/* A scenario's keys for only what the configuration states: its system, settings and members. */
+struct stated {
+    const char *text;
+    const struct item **origins; /* for each line, from 1; NULL: no single item gives it */
+    unsigned line_count;
+};
+/* Call it after cluster_write(), which checks the values. The result lives in the cluster's arena,
+ * which fails if there is no memory. */
+struct stated cluster_write_stated(struct cluster *cluster);
+
 /* A duration as a scenario writes it. */
 struct phrase draft_time(sim_ns time);
 

@@ -162,6 +162,7 @@ static void write_tests(struct model *m)
         model_line(m, "over all runs: %s", first_tests(m, texts, wanted));
     if (expected + wanted == 0)
         model_line(m, s->step_count > 0 ? "the steps, and the invariants" : "only the invariants");
+    write_key(m, m->root, "runs");
 }
 
 /* ---- Variants -------------------------------------------------------------------------------- */
@@ -236,6 +237,7 @@ const char *model_text(struct arena *arena, const struct scenario *scenario)
     write_writes(&m);
     write_tests(&m);
     write_variants(&m);
+    model_origins(&m);
     const char *text = builder_close(&rows);
     text_fit(builder_open(&fitted, arena), text, MODEL_COLUMNS);
     return builder_close(&fitted);

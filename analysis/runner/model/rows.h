@@ -59,5 +59,6 @@ const char *model_yaml(const struct model *m, const struct yaml *value);
 void model_network(struct model *m);
 void model_settings(struct model *m);
 void model_faults(struct model *m);
+void model_origins(struct model *m);
 
 #endif

@@ -4,6 +4,7 @@
 
 #include "analysis/record/phrase_node.h"
 #include "scenarios/language/read/condition.h"
+#include "scenarios/language/read/extends.h"
 
 const char *steps_outcome_word(enum step_outcome outcome)
 {
@@ -77,8 +78,11 @@ void steps_write_failure_line(FILE *out, const struct run_record *record)
     const struct step_row *row = steps_failed(&record->result);
     const struct scenario_step *step = step_of(record, row);
     const bool is_setup = steps_failed_in_setup(record->scenario, &record->result);
-    fprintf(out, "%s:%" PRIu32 ": %sat %s, `%s` failed: ", record->scenario->file, step->line,
-            is_setup ? "could not set up: " : "", phrase_instant(row->end).text, step->text);
+    const struct scenario *s = record->scenario;
+    const char *base = scenario_base_file(s, yaml_find(scenario_tree(s), "steps", NULL));
+    fprintf(out, "%s:%" PRIu32 ": %sat %s, `%s` failed: ", base != NULL ? base : s->file,
+            step->line, is_setup ? "could not set up: " : "", phrase_instant(row->end).text,
+            step->text);
     steps_write_reason(out, record);
 }
 

@@ -156,6 +156,7 @@ bool findings_tell(FILE *out, const struct shrinker *s, const struct run_record 
     struct diagnostics diagnostics = {0};
     const struct source source = {s->sketch.scenario->file, s->best.text, strlen(s->best.text)};
     struct document *document = document_open(&source, &diagnostics);
+    document_borrow_inputs(document, s->sketch.scenario);
     struct scenario *scenario
         = document == NULL ? NULL : document_scenario(document, NULL, NULL, 0, NULL, &diagnostics);
     struct run_record small = {0};

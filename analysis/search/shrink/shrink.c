@@ -48,6 +48,7 @@ static bool shows(struct shrinker *s, struct attempt *a, struct run_record *reco
     struct diagnostics diagnostics = {0};
     struct source source = {s->sketch.scenario->file, a->text, strlen(a->text)};
     struct document *document = document_open(&source, &diagnostics);
+    document_borrow_inputs(document, s->sketch.scenario);
     struct scenario *scenario
         = document == NULL ? NULL : document_scenario(document, NULL, NULL, 0, NULL, &diagnostics);
     const struct worker_options options

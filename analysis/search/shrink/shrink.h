@@ -11,6 +11,7 @@
 #include "analysis/search/shrink/goal.h"
 #include "analysis/search/shrink/likeness.h"
 #include "analysis/search/shrink/sketch.h"
+#include "scenarios/language/read/inputs.h"
 
 /* A sketch that was written and run. */
 struct attempt {

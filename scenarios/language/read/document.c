@@ -1,11 +1,12 @@
 /* Reads a document once and makes scenarios from it. Each scenario gets its own tree, which
  * combines the document's tree with the overrides. */
+#include "scenarios/language/read/document.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "scenarios/language/read/catalog.h"
-#include "scenarios/language/read/draw.h"
 #include "scenarios/language/read/graft.h"
 #include "scenarios/language/read/inherit.h"
 #include "scenarios/language/read/recordings.h"
@@ -15,51 +16,6 @@
 #include "scenarios/language/systems/translation.h"
 #include "scenarios/language/text/characters.h"
 #include "scenarios/language/text/yaml_aliases.h"
-
-struct variant {
-    const char *name;
-    const struct yaml *set; /* mapping of dotted keys, or NULL */
-};
-
-struct added_file {
-    struct source source;
-    const struct added_file *next;
-};
-
-struct document {
-    struct arena arena;
-    struct source source; /* a copy that ends with a NUL */
-    const struct yaml *root;
-    struct variant *variants;
-    uint32_t variant_count;
-    struct draws draws;
-    const char **sections; /* of the algorithms and systems that the document or a variant names */
-    uint32_t section_count;
-    const struct kept_system *systems;   /* the shipped ones among these */
-    const struct added_file *recordings; /* the newest first */
-};
-
-/* What makes a scenario out of the document. */
-struct making {
-    const struct variant *variant; /* or NULL */
-    const struct override *overrides;
-    uint32_t override_count;
-    uint64_t seed; /* of the random draws */
-};
-
-/* What scenario_free() frees. The scenario must be the first member. */
-struct scenario_owner {
-    struct scenario scenario;
-    struct arena arena;
-    const struct yaml *tree, *written;
-    const struct remark *remarks;
-    const char *inherited;
-    const struct translation *translation;
-    struct provenance provenance;
-    const struct document *document;
-    struct making making; /* the overrides are in the arena */
-    bool shuffles;        /* its priorities depend on the seed */
-};
 
 /* ---- Variants ------------------------------------------------------------------------------ */
 
@@ -118,9 +74,7 @@ static bool read_variants(struct reader *r, struct document *d)
     return good;
 }
 
-/* The section that `algorithm: raft`, `system: etcd 3.4` or `system: ./own.yaml` has. NULL when
- * memory is out. */
-static const char *section_of(struct arena *arena, const struct yaml *name)
+const char *section_of(struct arena *arena, const struct yaml *name)
 {
     const char *slash = strrchr(name->text, '/'), *begin = slash != NULL ? slash + 1 : name->text;
     return arena_text(arena, begin, strcspn(begin, " ."));
@@ -181,20 +135,25 @@ static bool drop_anchor_keys(struct document *d)
     return d->root != NULL;
 }
 
+bool document_complete(struct document *d, struct diagnostics *diagnostics)
+{
+    struct reader r = {.arena = &d->arena, .diagnostics = diagnostics, .root = d->root};
+    return read_variants(&r, d) && read_draws(&r, &d->draws) && note_sections(&r, d)
+           && keep_systems(&r, d) && drop_anchor_keys(d);
+}
+
 static bool read_document(struct document *d, struct diagnostics *diagnostics)
 {
     struct reader r = {.arena = &d->arena, .diagnostics = diagnostics};
     d->root = yaml_read(&d->arena, &d->source, 0, diagnostics);
     if (d->root == NULL)
         return false;
-    r.root = d->root;
     if (yaml_is_empty(d->root)) {
         complain(&r, d->root, "`conclave list scenarios` shows examples", "the scenario is empty");
         return false;
     }
-    return need_kind(&r, d->root, YAML_MAP, "a mapping of keys") && read_variants(&r, d)
-           && read_draws(&r, &d->draws) && note_sections(&r, d) && keep_systems(&r, d)
-           && drop_anchor_keys(d);
+    return need_kind(&r, d->root, YAML_MAP, "a mapping of keys")
+           && document_complete(d, diagnostics);
 }
 
 struct document *document_open(const struct source *source, struct diagnostics *diagnostics)
@@ -226,6 +185,8 @@ void document_free(struct document *document)
 {
     if (document == NULL)
         return;
+    for (const struct extension *e = document->extensions; e != NULL; e = e->next)
+        document_free(e->document);
     arena_free(&document->arena);
     free(document);
 }
@@ -261,27 +222,40 @@ const char *document_variant_name(const struct document *document, unsigned inde
     return document->variants[index].name;
 }
 
-static bool lacks_required(const struct yaml *map, const struct key_map *keys)
+/* With `heeds_steps`, steps can stand for `duration`. */
+static bool lacks_required(const struct yaml *map, const struct key_map *keys, bool heeds_steps)
 {
     for (const struct key *k = keys->keys; k < keys->keys + keys->count; k++) {
         const struct yaml *value = yaml_find(map, k->field.name, NULL);
         if (k->read == read_algorithm && value == NULL)
             value = yaml_find(map, "system", NULL);
-        if (k->inside != NULL ? lacks_required(value, k->inside)
-                              : value == NULL && k->field.default_text == NULL)
+        const bool is_required
+            = heeds_steps ? key_is_required(k, map) : k->field.default_text == NULL;
+        if (k->inside != NULL ? lacks_required(value, k->inside, heeds_steps)
+                              : value == NULL && is_required)
             return true;
     }
     return false;
 }
 
+bool document_is_complete(const struct document *document)
+{
+    return !lacks_required(document->root, &scenario_keys, true);
+}
+
+const struct yaml *document_tree(const struct document *document)
+{
+    return document->root;
+}
+
 bool document_needs_variant(const struct document *document)
 {
-    return document->variant_count > 0 && lacks_required(document->root, &scenario_keys);
+    return document->variant_count > 0 && lacks_required(document->root, &scenario_keys, false);
 }
 
 /* ---- Scenarios ----------------------------------------------------------------------------- */
 
-static const struct yaml *algorithm_or_system(const struct yaml *map)
+const struct yaml *algorithm_or_system(const struct yaml *map)
 {
     const struct yaml *name = yaml_find(map, "algorithm", NULL);
     return name != NULL ? name : yaml_find(map, "system", NULL);
@@ -458,7 +432,9 @@ static struct scenario *make(const struct document *document, const struct makin
                        .seed = making->seed,
                        .other_sections = document->sections,
                        .other_section_count = document->section_count,
-                       .kept_systems = document->systems};
+                       .kept_systems = document->systems,
+                       .bases = &document->bases,
+                       .places = document->places};
     bool good = remember(owner, document, making) && fill(&r, document, making);
     if (owner->arena.failed)
         diagnostics->out_of_memory = true;
@@ -469,6 +445,7 @@ static struct scenario *make(const struct document *document, const struct makin
     owner->inherited = r.inherited;
     owner->translation = r.translation;
     owner->provenance = r.provenance;
+    owner->places = r.places;
     sort_diagnostics(diagnostics, document->source.name, from);
     if (good && !diagnostics->out_of_memory && diagnostics->count + diagnostics->omitted == before)
         return &owner->scenario;

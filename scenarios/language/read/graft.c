@@ -162,6 +162,10 @@ static bool apply(struct reader *r, const struct change *change)
         complain(r, change->key, NULL, "`variants` cannot be overridden");
         return false;
     }
+    /* The document has this base already: see document_extended(). */
+    if (strcmp(change->key->text, "extends") == 0
+        && strcmp(change->key->source->name, "--set") == 0)
+        return true;
     const struct yaml *root = graft(r, r->root, change, 0, 0);
     if (root != NULL)
         r->root = root;

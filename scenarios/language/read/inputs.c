@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "scenarios/language/read/document.h"
 #include "scenarios/language/read/parameters.h"
 #include "scenarios/language/text/digest.h"
 
@@ -13,9 +14,44 @@ void inputs_watch(input_watcher *watcher)
     present_watcher = watcher;
 }
 
+static const struct input_place *place_of(const struct input_place *places, const char *path)
+{
+    while (places != NULL && strcmp(places->path, path) != 0)
+        places = places->next;
+    return places;
+}
+
+static const char *owner_among(const struct input_place *places, const char *path,
+                               const struct scenario *scenario)
+{
+    const struct input_place *known = place_of(places, path);
+    return known != NULL ? known->owner : scenario->file;
+}
+
+const char *input_owner(const struct reader *r, const struct yaml *at, const char *path)
+{
+    if (r->bases == NULL || r->bases->count == 0)
+        return owner_among(r->places, path, r->scenario);
+    for (const struct base *b = r->bases->all; b < r->bases->all + r->bases->count; b++)
+        if (!b->is_configuration && at->source == b->root->source)
+            return b->name;
+    return r->scenario->file;
+}
+
+const char *scenario_input_owner(const struct scenario *scenario, const char *path)
+{
+    return owner_among(((const struct scenario_owner *) scenario)->places, path, scenario);
+}
+
+void document_borrow_inputs(struct document *document, const struct scenario *scenario)
+{
+    if (document != NULL)
+        document->places = ((const struct scenario_owner *) scenario)->places;
+}
+
 static void tell_watcher(struct reader *r, const char *path)
 {
-    const char *file = r->scenario->file, *slash = strrchr(file, '/');
+    const char *file = owner_among(r->places, path, r->scenario), *slash = strrchr(file, '/');
     const char *whole = arena_format(r->arena, "%.*s%s",
                                      slash == NULL ? 0 : (int) (slash + 1 - file), file, path);
     const char *refusal = whole == NULL ? NULL : present_watcher(whole, r->arena);
@@ -52,6 +88,29 @@ void note_input(struct reader *r, const char *path, const char *text, size_t len
 {
     if (add_digest(r, path, text, length) && present_watcher != NULL)
         tell_watcher(r, path);
+}
+
+bool note_input_place(struct reader *r, const struct yaml *at, struct input_place place)
+{
+    const struct input_place *known = place_of(r->places, place.path);
+    const bool is_other_file = known != NULL && strcmp(known->owner, place.owner) != 0;
+    /* The text of the merged scenario has only the path. */
+    if (is_other_file
+        && (known->length != place.length || memcmp(known->text, place.text, place.length) != 0)) {
+        complain(r, at, "rename one of them", "`%.100s` is another file here than in %.200s",
+                 place.path, known->owner);
+        return false;
+    }
+    if (known == NULL) {
+        struct input_place *added = arena_take(r->arena, sizeof *added);
+        if (added == NULL)
+            return false;
+        *added = place;
+        added->next = r->places;
+        r->places = added;
+    }
+    note_input(r, place.path, place.text, place.length);
+    return true;
 }
 
 void note_input_in_memory(struct reader *r, const char *path, const char *text, size_t length)

@@ -10,6 +10,24 @@ void note_input(struct reader *r, const char *path, const char *text, size_t len
 /* The same for a copy in memory. No file was read, so the watcher hears nothing. */
 void note_input_in_memory(struct reader *r, const char *path, const char *text, size_t length);
 
+/* A file that a scenario has read. */
+struct input_place {
+    const char *path;  /* as written */
+    const char *owner; /* the scenario or the base in whose folder it lies */
+    const char *text;
+    size_t length;
+    const struct input_place *next;
+};
+/* The file in whose folder a path lies that stands at `at`. */
+const char *input_owner(const struct reader *r, const struct yaml *at, const char *path);
+/* Notes the file, also as note_input() does. False after a diagnostic, or if memory is out. */
+bool note_input_place(struct reader *r, const struct yaml *at, struct input_place place);
+/* The same as input_owner(), for a key of scenario->inputs. */
+const char *scenario_input_owner(const struct scenario *scenario, const char *path);
+/* For a document whose text was written from the scenario, which must outlive it: it finds the
+ * files that the scenario's bases name. */
+void document_borrow_inputs(struct document *document, const struct scenario *scenario);
+
 /* The watcher hears the path of every such file, from any thread. It returns NULL, or a text that
  * says why the scenario must not use the file. Call this before the first scenario is read. */
 typedef const char *input_watcher(const char *path, struct arena *arena);

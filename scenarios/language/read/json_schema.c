@@ -350,10 +350,10 @@ void language_write_schema(FILE *out)
           "\"additionalProperties\": false,\n"
           "\"patternProperties\": {\"" YAML_ANCHOR_KEY_PATTERN "\": "
           "{\"description\": \"only holds YAML anchors\"}},\n"
-          "\"required\": [\"cluster\"], "
+          "\"if\": {\"required\": [\"extends\"]}, \"else\": {\"required\": [\"cluster\"], "
           "\"if\": {\"required\": [\"steps\"]}, \"else\": {\"required\": [\"duration\"]}, "
           "\"anyOf\": "
-          "[{\"required\": [\"algorithm\"]}, {\"required\": [\"system\"]}], \"properties\": {\n",
+          "[{\"required\": [\"algorithm\"]}, {\"required\": [\"system\"]}]}, \"properties\": {\n",
           out);
     write_keys(out, &scenario_keys, &first);
     for (size_t i = 0; shipped_systems[i] != NULL; i += 2)

@@ -35,6 +35,8 @@ struct reader {
     const struct kept_system *kept_systems; /* files that need no reading; see system_keep() */
     struct written_only *only_values;       /* for finish_demands(); the last one comes first */
     bool has_actor;                         /* the fault that is being read has `when` */
+    const struct bases *bases;              /* of the document; or NULL */
+    const struct input_place *places;       /* of the files that were read */
 };
 
 /* Adds a diagnostic that points at a value. */
@@ -166,6 +168,8 @@ bool read_named(struct reader *r, const struct key_map *keys, const char *name,
 /* The readers of the keys, by file. */
 /* scenario.c */
 read_function read_title, read_about, read_expectations, read_nothing;
+/* extends.c */
+read_function read_extends;
 /* assumed.c */
 read_function read_assumed;
 /* observed.c */

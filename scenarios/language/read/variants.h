@@ -8,6 +8,11 @@
  * scenario without one of them. */
 bool document_needs_variant(const struct document *document);
 
+/* Whether it has all required keys itself. */
+bool document_is_complete(const struct document *document);
+/* Its keys, without any variant. The document owns them. */
+const struct yaml *document_tree(const struct document *document);
+
 /* The title as the document writes it, or else the name of its file. The document owns it. */
 const char *document_title(const struct document *document);
 

@@ -100,9 +100,8 @@ static bool path_is_inside(const char *path)
     return true;
 }
 
-static const char *folder_of_scenario(struct reader *r)
+static const char *folder_of(struct reader *r, const char *file)
 {
-    const char *file = r->scenario->file;
     const char *slash = strrchr(file, '/');
     if (slash == NULL)
         return ".";
@@ -111,7 +110,7 @@ static const char *folder_of_scenario(struct reader *r)
 
 bool read_input_file(struct reader *r, const struct yaml *at, const char *path, struct slice *text)
 {
-    const char *folder = folder_of_scenario(r);
+    const char *owner = input_owner(r, at, path), *folder = folder_of(r, owner);
     if (folder == NULL)
         return false;
     if (!path_is_inside(path)) {
@@ -126,9 +125,10 @@ bool read_input_file(struct reader *r, const struct yaml *at, const char *path, 
     text->text = file >= 0 ? read_all(r->arena, file, &text->length, &why) : NULL;
     if (file >= 0)
         close(file);
-    if (text->text == NULL)
+    if (text->text == NULL) {
         complain(r, at, NULL, "cannot read `%.200s`: %s", path, why);
-    else
-        note_input(r, path, text->text, text->length);
-    return text->text != NULL;
+        return false;
+    }
+    const struct input_place place = {path, owner, text->text, .length = text->length};
+    return note_input_place(r, at, place);
 }

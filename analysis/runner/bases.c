@@ -1,0 +1,211 @@
+#define _XOPEN_SOURCE 700
+
+#include "analysis/runner/bases.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/base/claims.h"
+#include "analysis/base/text.h"
+#include "analysis/runner/not_scenario.h"
+#include "scenarios/language/text/characters.h"
+
+/* Above the limits of the language and of `import`, so that these report theirs. */
+#define BASE_BYTES_MAX ((size_t) 16 << 20)
+
+static configuration_reader *read_configuration;
+
+void bases_read_configurations_with(configuration_reader *reader)
+{
+    read_configuration = reader;
+}
+
+/* ---- Paths ----------------------------------------------------------------------------------- */
+
+/* NULL: errno says why. */
+static const char *real_path(struct arena *arena, const char *path)
+{
+    char real[PATH_MAX];
+    const bool is_found = realpath(path, real) != NULL;
+    arena->failed |= !is_found && errno == ENOMEM;
+    return is_found ? arena_text(arena, real, strlen(real)) : NULL;
+}
+
+/* Both are real paths. */
+static bool lies_in(const char *folder, const char *path)
+{
+    const size_t length = strcmp(folder, "/") == 0 ? 0 : strlen(folder);
+    return strncmp(path, folder, length) == 0 && (path[length] == '/' || path[length] == '\0');
+}
+
+bool bases_cover(const char *identity, const char *path)
+{
+    char real[PATH_MAX];
+    return realpath(path, real) != NULL && lies_in(identity, real);
+}
+
+/* With its last slash; "" for a plain name. */
+static const char *folder_of(struct arena *arena, const char *file)
+{
+    const char *slash = strrchr(file, '/');
+    return builder_format(arena, "%.*s", slash == NULL ? 0 : (int) (slash + 1 - file), file);
+}
+
+/* The real path of the file's git checkout, or else of the working folder; NULL if neither has
+ * one. In a worktree or a submodule, .git is a file. */
+static const char *fence_of(struct arena *arena, const char *file)
+{
+    const char *folder = real_path(arena, builder_format(arena, "%s.", folder_of(arena, file)));
+    for (size_t length = folder == NULL ? 0 : strlen(folder); length > 1; length--) {
+        struct stat status;
+        const bool ends_name = folder[length] == '/' || folder[length] == '\0';
+        if (ends_name
+            && lstat(builder_format(arena, "%.*s/.git", (int) length, folder), &status) == 0)
+            return arena_text(arena, folder, length);
+    }
+    return real_path(arena, ".");
+}
+
+/* "etcd.yml" for "../etcd.yml" in "tests/". Behind a link, that would be another file. */
+static const char *shortened(struct arena *arena, const char *folder, const char *path)
+{
+    size_t length = strlen(folder);
+    for (; length > 1 && strncmp(path, "../", 3) == 0; path += 3)
+        for (length--; length > 0 && folder[length - 1] != '/';)
+            length--;
+    return builder_format(arena, "%.*s%s", (int) length, folder, path);
+}
+
+/* The path from the working folder. */
+static const char *name_of(struct arena *arena, const struct base_request *request)
+{
+    const char *path = request->path->text;
+    const bool is_relative = !request->is_of_command_line && *path != '/';
+    const char *folder = is_relative ? folder_of(arena, request->path->source->name) : "";
+    const char *whole = builder_format(arena, "%s%s", folder, path);
+    const char *brief = shortened(arena, folder, path);
+    const char *real = real_path(arena, whole), *real_brief = real_path(arena, brief);
+    const bool is_same = real != NULL && real_brief != NULL && strcmp(real, real_brief) == 0;
+    const char *name = is_same ? brief : whole;
+    return strcmp(name, "-") == 0 ? "./-" : name; /* never standard input */
+}
+
+static bool cannot_read(struct reader *r, const struct configuration_request *request,
+                        const char *path, const char *why)
+{
+    complain(r, request->asked->path, NULL, "cannot read the base `%.200s`: %s", path, why);
+    return false;
+}
+
+bool bases_allow(struct reader *r, const struct configuration_request *request, const char *path)
+{
+    const char *real = real_path(r->arena, path);
+    if (real == NULL)
+        return cannot_read(r, request, path, strerror(errno));
+    if (request->fence == NULL || lies_in(request->fence, real))
+        return true;
+    complain(r, request->asked->path, "to use it all the same, add --set extends=FILE",
+             "the base `%.200s` must lie in the scenario's git checkout or, without one, below "
+             "the working folder",
+             path);
+    return false;
+}
+
+/* ---- Files ----------------------------------------------------------------------------------- */
+
+/* Returns why it failed, or NULL. A pipe would block, and a device may never end. */
+static const char *read_regular(struct arena *arena, int file, struct source *into)
+{
+    struct stat status;
+    if (fstat(file, &status) != 0 || !S_ISREG(status.st_mode))
+        return "not a regular file";
+    if ((uintmax_t) status.st_size > BASE_BYTES_MAX)
+        return "the file is too large";
+    const size_t size = (size_t) status.st_size;
+    char *text = arena_take(arena, size + 1);
+    if (text == NULL)
+        return "out of memory";
+    into->text = text;
+    for (ssize_t count = 1; count != 0 && into->length < size;) {
+        count = read(file, text + into->length, size - into->length);
+        if (count < 0 && errno != EINTR)
+            return strerror(errno);
+        into->length += count > 0 ? (size_t) count : 0;
+    }
+    return NULL;
+}
+
+/* Sets request->file, unless the base is a folder. */
+static bool open_base(struct reader *r, struct configuration_request *request)
+{
+    struct stat status;
+    struct failure failure = {0};
+    if (stat(request->name, &status) == 0 && S_ISDIR(status.st_mode))
+        return true;
+    struct source *source = arena_take(r->arena, sizeof *source);
+    if (source == NULL)
+        return false;
+    source->name = request->name;
+    request->file = source;
+    const int file = open(request->name, O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
+    const char *why = file < 0 ? strerror(errno) : read_regular(r->arena, file, source);
+    if (file >= 0)
+        (void) close(file);
+    if (why != NULL)
+        return cannot_read(r, request, request->name, why);
+    if (claims_add(CLAIM_READ, request->name, NULL, &failure))
+        return true;
+    r->arena->failed |= !failure.user;
+    complain(r, request->asked->path, NULL, "%s", failure_text(&failure));
+    failure_clear(&failure);
+    return false;
+}
+
+static bool read_scenario(struct reader *r, const struct source *file, struct base *into)
+{
+    struct source *source = arena_take(r->arena, sizeof *source);
+    if (source == NULL)
+        return false;
+    *source = *file;
+    source->text = text_as_utf8(r->arena, file->text, &source->length);
+    into->root = source->text == NULL ? NULL : yaml_read(r->arena, source, 0, r->diagnostics);
+    return into->root != NULL && need_kind(r, into->root, YAML_MAP, "a mapping of keys");
+}
+
+bool bases_refuse(struct reader *r, const struct configuration_request *request)
+{
+    complain(r, request->asked->path, "`conclave import` says more about a configuration",
+             "the base `%.200s` is neither a scenario nor a configuration of %.80s", request->name,
+             request->asked->system != NULL ? request->asked->system->text : "a known system");
+    return false;
+}
+
+bool bases_read(struct reader *r, const struct base_request *request, struct base *into)
+{
+    struct configuration_request c = {request, .name = name_of(r->arena, request)};
+    text_distrust(c.name);
+    if (!request->is_of_command_line) {
+        c.fence = fence_of(r->arena, request->path->source->name);
+        if (c.fence == NULL)
+            return cannot_read(r, &c, c.name, strerror(errno));
+    }
+    if (r->arena->failed || !bases_allow(r, &c, c.name) || !open_base(r, &c))
+        return false;
+    *into = (struct base){.name = c.name, .identity = real_path(r->arena, c.name)};
+    if (into->identity == NULL)
+        return cannot_read(r, &c, c.name, strerror(errno));
+    if (c.file != NULL && not_scenario_seems_base(c.file, &r->arena->failed))
+        return read_scenario(r, c.file, into);
+    into->is_configuration = true;
+    if (read_configuration != NULL)
+        return read_configuration(r, &c, into);
+    complain(r, request->path, "configure with -DCONCLAVE_OPERATE=ON",
+             "the base `%.200s` is no scenario, and this build cannot read configurations", c.name);
+    return false;
+}

@@ -1,0 +1,73 @@
+/* The insides of a document and of its scenarios, for the files of this folder. */
+#ifndef CONCLAVE_LANGUAGE_READ_DOCUMENT_H
+#define CONCLAVE_LANGUAGE_READ_DOCUMENT_H
+
+#include "scenarios/language/read/draw.h"
+#include "scenarios/language/read/extends.h"
+#include "scenarios/language/read/inputs.h"
+
+struct variant {
+    const char *name;
+    const struct yaml *set; /* mapping of dotted keys, or NULL */
+};
+
+struct added_file {
+    struct source source;
+    const struct added_file *next;
+};
+
+struct extension {
+    const char *replacement; /* or NULL */
+    struct document *document;
+    struct extension *next;
+};
+
+struct document {
+    struct arena arena;
+    struct source source; /* a copy that ends with a NUL */
+    const struct yaml *root;
+    struct variant *variants;
+    uint32_t variant_count;
+    struct draws draws;
+    const char **sections; /* of the algorithms and systems that the document or a variant names */
+    uint32_t section_count;
+    const struct kept_system *systems;   /* the shipped ones among these */
+    const struct added_file *recordings; /* the newest first */
+    const struct input_place *places;    /* see document_borrow_inputs() */
+    struct bases bases;
+    struct extension *extensions; /* the documents that document_extended() has made of it */
+};
+
+/* What makes a scenario out of the document. */
+struct making {
+    const struct variant *variant; /* or NULL */
+    const struct override *overrides;
+    uint32_t override_count;
+    uint64_t seed; /* of the random draws */
+};
+
+/* What scenario_free() frees. The scenario must be the first member. */
+struct scenario_owner {
+    struct scenario scenario;
+    struct arena arena;
+    const struct yaml *tree, *written;
+    const struct remark *remarks;
+    const char *inherited;
+    const struct translation *translation;
+    struct provenance provenance;
+    const struct input_place *places;
+    const struct document *document;
+    struct making making; /* the overrides are in the arena */
+    bool shuffles;        /* its priorities depend on the seed */
+};
+
+/* Reads the variants and draws of `root`, which is a mapping. False after a diagnostic, or if there
+ * is no memory. */
+bool document_complete(struct document *d, struct diagnostics *diagnostics);
+/* The section that `algorithm: raft`, `system: etcd 3.4` or `system: ./own.yaml` has. NULL when
+ * memory is out. */
+const char *section_of(struct arena *arena, const struct yaml *name);
+/* The value of whichever of these two keys the mapping has; or NULL. */
+const struct yaml *algorithm_or_system(const struct yaml *map);
+
+#endif

@@ -1,0 +1,21 @@
+/* How a scenario combines with its bases. The trees share all unchanged parts, so each value keeps
+ * its place in its own file. Each function returns NULL if there is no memory. */
+#ifndef CONCLAVE_LANGUAGE_READ_MERGE_H
+#define CONCLAVE_LANGUAGE_READ_MERGE_H
+
+#include "scenarios/language/read/extends.h"
+
+/* `own` over its bases, without `extends`. It can add diagnostics. Beyond merge_maps():
+ * - `expect` and `objectives` append;
+ * - another `system` or `algorithm` removes the earlier one, with its section;
+ * - the titles and variants of a base stay out, and so do sections that only its variants use. */
+const struct yaml *merge_bases(struct reader *r, struct bases bases, const struct yaml *own);
+
+/* Mappings merge key by key. Any other value of `upper` replaces that of `lower`, and `null`
+ * removes the key. `lower` can be NULL. */
+const struct yaml *merge_maps(struct arena *arena, const struct yaml *lower,
+                              const struct yaml *upper);
+/* A copy of the mapping in which this entry replaces the one with its key, or else comes last. */
+const struct yaml *merge_set(struct arena *arena, const struct yaml *map, struct yaml_entry entry);
+
+#endif

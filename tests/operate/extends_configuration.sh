@@ -1,0 +1,61 @@
+#!/usr/bin/env bash
+# extends_configuration.sh CONCLAVE: a scenario builds on a real configuration, and keeps no other text of it.
+source "$(dirname "$0")/../library"
+mkdir -p "$work"/repo/{.git,tests}
+cd "$work/repo"
+
+write() { printf '%s\n' "${@:2}" >"$1"; }
+manifest() { # LEASE-DURATION
+    write deployment.yaml 'apiVersion: apps/v1' 'kind: Deployment' 'metadata: {name: widget}' 'spec:' '  replicas: 2' '  template:' \
+        '    spec:' '      containers:' '        - name: manager' '          image: example/widget:1.4' \
+        "          args: [--leader-elect, --token=sesame, --leader-elect-lease-duration=$1]"
+}
+write tests/crash.yaml 'extends: ../deployment.yaml' 'runs: 3' 'duration: 3m' 'faults: [{at: 30s..40s, crash: leader}]' \
+    'expect: [failover_time.max < 25s]'
+
+# ---- An edit of the real file changes the test ----
+manifest 15s
+ends_with 0 run tests --strict --db runs.db
+sqlite3 runs.db .dump >dump && inside dump omits 'sesame|widget|deployment' && inside dump says 'leader-elect-lease-duration: 15s'
+sqlite3 runs.db 'SELECT scenario_text FROM run LIMIT 1' >merged && inside merged omits 'network|settle|assumed|ReleaseOnCancel|kill'
+ends_with 0 check tests/crash.yaml && matches 'cluster.nodes +deployment.yaml:5' 'lease-duration +deployment.yaml:11' && omits sesame
+manifest 60s
+ends_with 1 run tests --strict
+ends_with 0 run tests --set kubernetes.leader-elect-lease-duration=15s
+ends_with 0 replay runs.db 1
+manifest 1s
+refuses 'deployment.yaml' run tests && omits sesame
+
+# ---- `system` and `cluster.nodes` stand for --system and --nodes ----
+write compose.yaml 'services:' '  etcd:' '    image: quay.io/coreos/etcd:v3.4.27' '    command: etcd --election-timeout 700'
+write etcd.yaml 'extends: compose.yaml' 'system: etcd' 'cluster: {nodes: 5}' 'duration: 5s'
+ends_with 0 run etcd.yaml --db etcd.db
+sqlite3 etcd.db 'SELECT scenario_text FROM run' >merged && inside merged says 'system: etcd 3.4' 'nodes: 5' 'election-timeout: 700'
+sed -i 's/system: etcd/system: etdc/' etcd.yaml
+refuses 'etcd.yaml:2:9: unknown system' run etcd.yaml
+sed -i 's/system: etdc/system: consul/' etcd.yaml
+ends_with 2 run etcd.yaml
+write alone.yml 'name: a' 'data-dir: /var/lib/etcd' 'election-timeout: 900' 'heartbeat-interval: 90'
+write unknown.yaml 'extends: alone.yml' 'duration: 5s'
+refuses cluster run unknown.yaml
+
+# ---- A folder ----
+mkdir members
+for name in a b c; do
+    write "members/$name.yml" "name: $name" "election-timeout: $([ $name = c ] && echo 2000 || echo 1000)" \
+        'initial-cluster: a=http://10.0.0.1:2380,b=http://10.0.0.2:2380,c=http://10.0.0.3:2380'
+done
+write folder.yaml 'extends: members' 'duration: 5s'
+ends_with 0 check folder.yaml && matches 'cluster.overrides.n3.* +members/c.yml:2'
+ends_with 0 run members folder.yaml --json && is outcomes.passed 1
+cp members/a.yml ../outside.yml
+ln -s ../../outside.yml members/link.yml
+refuses 'must lie in' run folder.yaml
+
+# ---- Another file gives no defaults, and is not quoted ----
+write secret.txt 'sesame: [sesame' 'election: sesame'
+write plain.txt 'sesame=sesame'
+for file in secret.txt plain.txt; do
+    write other.yaml "extends: $file" 'system: etcd' 'cluster: {nodes: 3}' 'duration: 5s'
+    refuses 'neither a scenario nor a configuration' run other.yaml && omits sesame
+done
