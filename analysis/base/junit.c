@@ -17,15 +17,26 @@ static void put_class(FILE *out, const char *name)
     xml_escape(out, name);
 }
 
+static void judge(struct junit_case *c, bool strict)
+{
+    if (c->failure == NULL && strict) {
+        c->failure = c->skipped;
+        c->is_undecided = c->skipped != NULL;
+    }
+    if (c->failure != NULL)
+        c->skipped = NULL;
+}
+
 void junit_add(struct junit *tests, struct junit_case c)
 {
-    if (c.failure == NULL && tests->strict) {
-        c.failure = c.skipped;
-        c.is_undecided = c.skipped != NULL;
-    }
-    if (c.failure != NULL)
-        c.skipped = NULL;
+    judge(&c, tests->strict);
     (void) ARRAY_APPEND(tests->arena, tests->cases, tests->count, c);
+}
+
+void junit_make_strict(struct junit *tests)
+{
+    for (size_t i = 0; i < tests->count; i++)
+        judge(&tests->cases[i], true);
 }
 
 static const char *copy_text(struct arena *arena, const char *text)
@@ -45,7 +56,7 @@ static struct junit_case copy_case(struct arena *arena, const struct junit_case 
                                .is_undecided = c->is_undecided};
 }
 
-static struct junit_case *find_case(const struct junit *tests, const char *name)
+struct junit_case *junit_find(const struct junit *tests, const char *name)
 {
     for (size_t i = 0; i < tests->count; i++)
         if (strcmp(tests->cases[i].name, name) == 0)
@@ -62,7 +73,7 @@ void junit_merge(struct junit *tests, const struct junit *run)
 {
     for (size_t i = 0; i < run->count; i++) {
         const struct junit_case *c = &run->cases[i];
-        struct junit_case *known = find_case(tests, c->name);
+        struct junit_case *known = junit_find(tests, c->name);
         if (known == NULL) {
             junit_add(tests, copy_case(tests->arena, c));
             continue;
@@ -85,6 +96,12 @@ static void put_case(FILE *out, const struct junit_case *c)
         fputs(">\n      <skipped message=\"", out);
         xml_escape(out, c->skipped);
         fputs("\"/>\n    </testcase>\n", out);
+        return;
+    }
+    if (c->failure == NULL && c->output != NULL) {
+        fputs(">\n      <system-out>", out);
+        xml_escape(out, c->output);
+        fputs("</system-out>\n    </testcase>\n", out);
         return;
     }
     if (c->failure == NULL) {

@@ -20,6 +20,9 @@ enum prognosis {
     PROGNOSIS_UNSTABLE, /* it serves again and again, but never for long */
 };
 
+/* Whether enough connected nodes were up to elect a leader. */
+enum quorum_state { QUORUM_UNKNOWN, QUORUM_PRESENT, QUORUM_LOST };
+
 enum loss_end {
     LOSS_SUCCEEDED, /* a node won an election, if only the same one after a restart */
     LOSS_RETURNED,  /* the leader could lead again, even if an election went on */
@@ -47,6 +50,7 @@ struct run_record {
     const uint32_t *cause_faults;
     const char *const *cause_names; /* with `causes`: by enum root_cause */
     enum prognosis prognosis;
+    enum quorum_state final_quorum;    /* known only if the run ends in an outage */
     uint64_t prognosis_events;         /* that run_find_prognosis() needed */
     void *block;                       /* the memory of all arrays */
     struct scenario *drawn;            /* the scenario, if the seed has drawn it; owned; or NULL */

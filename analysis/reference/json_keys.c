@@ -5,6 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#define FAILURE_BOUND "95 % upper bound of the share of runs that fail an expectation; or null"
+
 /* `[]` stands for each element of a list, and NAME for a key that is the name of something. */
 static const struct json_key {
     const char *command; /* NULL: the same as above */
@@ -35,6 +37,13 @@ static const struct json_key {
     UNTESTED_KEYS(""),
     SUITE_KEYS,
     SUMMARY_KEYS("scenarios[]."),
+    {NULL, "scenarios[].failed_goals[].text", "an expectation or objective that failed"},
+    {NULL, "scenarios[].failed_goals[].metric", "the metric that fails it, or null"},
+    {NULL, "scenarios[].failed_goals[].seed", "of its worst run, or null"},
+    {NULL, "scenarios[].failed_goals[].cause", "why that run failed, as text; or null"},
+    {NULL, "scenarios[].failed_goals[].command", "explains that run; or null"},
+    {NULL, "scenarios[].failure_bound", FAILURE_BOUND},
+    {NULL, "scenarios[].caveats", "what a pass does not cover, as text; or null"},
     {NULL, "elections[].number", "from 1"},
     {NULL, "elections[].trigger", "what began the election: see `conclave describe summary`"},
     {NULL, "elections[].outcome", "won, failed, or open if the run ended first"},
@@ -107,6 +116,7 @@ static const struct json_key {
     {NULL, "runs", "number of runs"},
     {NULL, "broken_runs", "runs with a violation"},
     {NULL, "limited_runs", "runs that reached a limit on events, memory or real time"},
+    {NULL, "failure_bound", FAILURE_BOUND},
     {NULL, "replaced_runs", "earlier runs that --replace deleted"},
     {NULL, "passed", "whether all expectations passed"},
     {NULL, "verdict", "which variant to choose, as a sentence: see `conclave describe verdict`"},
@@ -356,6 +366,7 @@ static const struct json_key {
     {NULL, "nearest.tested", "as for a match"},
     {NULL, "tested", "number of runs that tested the whole scenario"},
     {NULL, "matched_tested", "number of those in which the condition holds"},
+    {NULL, "match_bound", "without a match: 95 % upper bound of the share of runs that match"},
     UNTESTED_KEYS(""),
 
     {"threshold", "expression", "the condition"},

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <sys/stat.h>
 
+#include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/output.h"
 #include "analysis/base/progress.h"
@@ -10,6 +11,8 @@
 #include "analysis/compare/objectives/checks.h"
 #include "analysis/compare/objectives/objective_runs.h"
 #include "analysis/problems/untested.h"
+#include "analysis/run/caveats.h"
+#include "analysis/run/failed_goal.h"
 #include "analysis/run/suite.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/fault_loop.h"
@@ -21,6 +24,7 @@
 #include "analysis/runner/summary/trace_text.h"
 #include "analysis/store/writer.h"
 #include "scenarios/language/text/limits.h"
+#include "sim/steps/step.h"
 
 /* A finished run with the verdicts on its objectives. */
 struct judged_run {
@@ -62,6 +66,47 @@ const char *run_repeat_command(struct arena *arena, const struct run_request *re
     return builder_format(arena, "%s --max-events %" PRIu64, command, request->events_max);
 }
 
+static bool passes(const struct run_request *request, const struct judged_run *run)
+{
+    return summary_passes(run->record, request->strict)
+           && !objective_fails(objectives_worst(&run->verdicts), request->strict);
+}
+
+static struct caveats caveats_of_run(const struct judged_run *run)
+{
+    const struct problem_table table = problem_table_of_run(run->arena, run->record);
+    return caveats_of(run->arena, run->record->scenario, &table);
+}
+
+/* Gives the case of each failed goal its value and its cause. A failed step says more itself. */
+static bool describe_failures(const struct judged_run *run, struct junit *tests,
+                              struct failure *failure)
+{
+    const struct run_record *record = run->record;
+    const struct scenario *s = record->scenario;
+    const uint32_t expected = steps_failed(&record->result) != NULL ? 0 : scenario_expect_count(s);
+    struct failed_goal *goals = NULL;
+    size_t count = 0;
+    for (uint32_t i = 0; i < expected; i++) {
+        if (s->expectations[i].sometimes || record->expectations[i].truth == TRUTH_TRUE)
+            continue;
+        struct failed_goal goal = failed_expectation(run->arena, s, i, record->result.seed);
+        failed_goal_measure(run->arena, record, &goal);
+        (void) ARRAY_APPEND(run->arena, goals, count, goal);
+    }
+    for (size_t i = 0; i < run->verdicts.count; i++)
+        if (run->verdicts.all[i].result == OBJECTIVE_FAIL)
+            (void) ARRAY_APPEND(run->arena, goals, count,
+                                failed_objective(run->arena, s, &run->verdicts.all[i]));
+    for (size_t i = 0; i < count; i++) {
+        if (i < FAILED_GOALS_EXPLAINED
+            && !failed_goal_explain(run->arena, record, &goals[i], failure))
+            return false;
+        failed_goal_describe(tests, 0, &goals[i]);
+    }
+    return true;
+}
+
 /* Opens the file and writes it. The file appears when the caller closes it. */
 static bool write_junit(const struct run_request *request, const struct judged_run *run,
                         struct output *out, struct failure *failure)
@@ -72,16 +117,13 @@ static bool write_junit(const struct run_request *request, const struct judged_r
         = summary_junit(run->record, &untested, command, request->strict, run->arena);
     if (tests.count > 0)
         objectives_add_cases(&tests, &run->verdicts, tests.cases[0].classname, command);
-    if (!arena_check(run->arena, failure) || !output_open(out, request->junit, failure))
+    if (passes(request, run))
+        caveats_describe(&tests, untested_any(&untested) ? 1 : 0, caveats_of_run(run));
+    if (!describe_failures(run, &tests, failure) || !arena_check(run->arena, failure)
+        || !output_open(out, request->junit, failure))
         return false;
     junit_write(&tests, run->record->scenario->title, out->file);
     return output_flush(out, failure);
-}
-
-static bool passes(const struct run_request *request, const struct judged_run *run)
-{
-    return summary_passes(run->record, request->strict)
-           && !objective_fails(objectives_worst(&run->verdicts), request->strict);
 }
 
 static bool print_json(const struct run_request *request, const struct judged_run *run)
@@ -124,6 +166,8 @@ static bool tell(const struct run_request *request, const struct judged_run *run
         whole = summary_print_brief(run->record, run->endings, text_has_colours(), text_out());
     if (!json && run->verdicts.count > 0)
         print_objectives(request, run);
+    if (!json && quiet && passes(request, run))
+        fputs(caveats_lines(run->arena, caveats_of_run(run), "conclave: "), text_err());
     if (id != 0 && !json && !quiet)
         text_printf("\nStored as run %lld in %s\n", (long long) id, request->db);
     if (run->other_variants > 1 && !json && !quiet)
@@ -181,7 +225,8 @@ static enum exit_status finish(const struct run_request *request, struct judged_
             (double) record->result.ended_at / 1e9, limit_infos[LIMIT_MESSAGES].most);
     if (run->stored != NULL && !stored_repeat_compare(run->stored, record, true, &failure))
         return cli_fail_with(&failure);
-    const bool shows_problems = request->json || request->db != NULL || !request->quiet;
+    const bool shows_problems
+        = request->json || request->db != NULL || request->junit != NULL || !request->quiet;
     const bool needs_prognosis
         = shows_problems || scenario_objectives(run->arena, record->scenario).count > 0;
     if ((needs_prognosis && !run_find_prognosis(record, &failure))

@@ -31,7 +31,7 @@ const char *seeds_expectation_lines(struct arena *arena, struct palette p, bool 
     for (uint32_t i = 0; i < scenario->expectation_count; i++) {
         const struct expectation *e = &scenario->expectations[i];
         const bool has_failed = tallies[i].failures > 0 && !e->sometimes;
-        if (has_failed || (shows_all && e->step == 0))
+        if (e->step != 0 ? has_failed : shows_all && !has_failed)
             tally_print(out, p, verdict_of(e, &tallies[i]), e->sometimes, e->text, tallies[i]);
     }
     return builder_close(&b);
@@ -53,7 +53,7 @@ const char *seeds_untested_lines(struct arena *arena, const struct scenario *sce
     return lines;
 }
 
-const char *seeds_strict_lines(struct arena *arena, const struct run_record *last,
+const char *seeds_strict_lines(struct arena *arena, const struct scenario *scenario,
                                const struct untested *untested, const struct tally *tallies)
 {
     struct builder b;
@@ -61,9 +61,9 @@ const char *seeds_strict_lines(struct arena *arena, const struct run_record *las
     const struct phrase runs = phrase_counted(untested->runs, "run");
     if (untested_never_hit(untested))
         fprintf(out, "--strict: %s\n", untested_words(arena, untested, UNTESTED_MISSES));
-    for (uint32_t i = 0; i < scenario_expect_count(last->scenario); i++) {
-        const struct expectation *e = &last->scenario->expectations[i];
-        const char *reason = untested_expectation(last, i);
+    for (uint32_t i = 0; i < scenario_expect_count(scenario); i++) {
+        const struct expectation *e = &scenario->expectations[i];
+        const char *reason = tallies[i].unmeasured_reason;
         if (is_skipped(&tallies[i]) && e->sometimes)
             fprintf(out, "--strict: `sometimes: %s` held in none of %s.\n", e->text, runs.text);
         else if (is_skipped(&tallies[i]) && reason != NULL)

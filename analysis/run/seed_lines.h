@@ -7,13 +7,14 @@
 #include "analysis/runner/summary/tally.h"
 
 bool seeds_skip_expectation(const struct scenario *scenario, const struct tally *tallies);
-/* Without `shows_all`, only the expectations that failed. */
+/* The steps that failed; with `shows_all`, also the expectations that did not. A failed expectation
+ * is a struct failed_goal. */
 const char *seeds_expectation_lines(struct arena *arena, struct palette p, bool shows_all,
                                     const struct scenario *scenario, const struct tally *tallies);
 const char *seeds_untested_lines(struct arena *arena, const struct scenario *scenario,
                                  const struct untested *untested, const struct tally *tallies);
 /* Why --strict fails, although no single run is to blame. */
-const char *seeds_strict_lines(struct arena *arena, const struct run_record *last,
+const char *seeds_strict_lines(struct arena *arena, const struct scenario *scenario,
                                const struct untested *untested, const struct tally *tallies);
 
 #endif

@@ -2,21 +2,25 @@
 
 #include "analysis/runner/sequence.h"
 
-bool sequence_goes_on(struct objective_runs *runs, const struct scenario *scenario, uint64_t events,
-                      bool has_failed)
+bool sequence_doubles(struct run_sums *sums)
 {
-    const uint64_t most = sequence_events_max(scenario);
-    const enum sequence_limit limit = sequence_limit_of(runs->count, 2 * events, most);
-    if (runs->count < SEQUENCE_FIRST_LOOK && limit == SEQUENCE_GOES_ON)
+    const uint64_t runs = sums->untested.runs, most = sequence_events_max(sums->scenario);
+    const enum sequence_limit limit = sequence_limit_of(runs, 2 * sums->events, most);
+    if (runs < SEQUENCE_FIRST_LOOK && limit == SEQUENCE_GOES_ON)
         return true;
     struct arena arena = {0};
-    const struct objective_verdicts verdicts = objectives_judge(&arena, runs);
-    const bool needs_runs = !has_failed && objectives_need_runs(&verdicts);
-    runs->out_of_memory |= arena.failed;
+    const struct objective_verdicts verdicts = objectives_judge(&arena, &sums->objectives);
+    const struct sequence_state state = {
+        .runs = runs,
+        .has_failed = run_sums_have_failed(sums) || objectives_worst(&verdicts) == OBJECTIVE_FAIL,
+        .is_undecided = objectives_need_runs(&verdicts),
+        .has_expectations = sums->scenario->expectation_count > 0};
+    sums->objectives.out_of_memory |= arena.failed;
     arena_free(&arena);
-    if (needs_runs && limit != SEQUENCE_GOES_ON)
-        sequence_tell_limit(limit, runs->count, most);
-    return needs_runs && limit == SEQUENCE_GOES_ON;
+    /* Without an objective, 0.9.0 went on to the limit, and so found even rarer failures. */
+    const bool takes_all = verdicts.count == 0 && !state.has_failed;
+    return sequence_goes_on(sequence_need_of(state), limit, runs, most)
+           || (takes_all && limit == SEQUENCE_GOES_ON);
 }
 
 bool sequence_record(bool is_auto, struct store *store, struct failure *failure)

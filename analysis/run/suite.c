@@ -136,7 +136,12 @@ static enum exit_status check_file(struct suite *s, const struct loaded *loaded,
 static struct suite_case case_of(const char *path)
 {
     text_distrust(path);
-    return (struct suite_case){.file = path, .title = path, .detail = "", .command = ""};
+    return (struct suite_case){.file = path,
+                               .title = path,
+                               .detail = "",
+                               .command = "",
+                               .detail_command = "",
+                               .caveats = {"", ""}};
 }
 
 /* Takes *found over. False: the machine has failed. s->failure says how, unless standard error has
@@ -157,7 +162,8 @@ static bool add_case(struct suite *s, struct suite_case c, enum exit_status stat
         return false;
     s->report.counts[c.outcome]++;
     const bool is_failure = c.outcome != SUITE_PASSED && (c.outcome != SUITE_SKIPPED || s->strict);
-    if (!s->json && !is_only_error && (!s->quiet || is_failure)) {
+    const bool is_shown = !s->quiet || is_failure || caveats_exist(c.caveats);
+    if (!s->json && !is_only_error && is_shown) {
         suite_print_case(&s->report, suite_stream(s));
         (void) fflush(text_out());
     }
@@ -197,12 +203,14 @@ static enum exit_status conclude(struct suite *s)
     const size_t *counts = s->report.counts;
     const bool is_only_error = s->is_one_file && counts[SUITE_WRONG] > 0;
     if (s->json)
-        suite_print_json(&s->report, stdout);
+        suite_print_json(&s->report, &s->arena, stdout);
     else if (!s->quiet && !is_only_error)
         suite_print_total(&s->report, text_out());
     if (!s->json && !s->quiet && counts[SUITE_WRONG] == 0)
         suite_print_reason(&s->report, &s->arena, text_out());
     (void) fflush(text_out());
+    if (!arena_check(&s->arena, &s->failure))
+        return EXIT_MACHINE;
     if (counts[SUITE_WRONG] > 0)
         return EXIT_USAGE;
     if (counts[SUITE_FAILED] > 0)
@@ -248,6 +256,7 @@ static struct suite suite_of(const struct run_request *request, bool is_one_file
     return (struct suite){.run = request,
                           .is_one_file = is_one_file,
                           .report.is_single = is_one_file && !request->quiet,
+                          .report.is_quiet = request->quiet,
                           .junit = request->junit,
                           .json = request->json,
                           .quiet = request->quiet,

@@ -10,7 +10,8 @@
  * one failed, if all were skipped, or if the request is strict and one was skipped. */
 
 /* Runs each scenario with `seed_count` seeds, from `load.seed` or its own seed on; or as its `runs`
- * says. It writes no trace. With `load.run`, the only scenario is that of this run of the database `load.path`. */
+ * says. It writes no trace. With `load.run`, the only scenario is that of this run of the
+ * database `load.path`. */
 enum exit_status suite_run(const struct run_request *request, struct text_list arguments,
                            uint64_t seed_count);
 /* Whether the scenario's `runs` selects the seeds of this request. */

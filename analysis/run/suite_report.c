@@ -9,6 +9,7 @@
 #include "analysis/base/palette.h"
 #include "analysis/base/phrase.h"
 #include "analysis/runner/check.h"
+#include "analysis/runner/sequence.h"
 #include "analysis/runner/summary/summary.h"
 #include "sim/steps/step.h"
 
@@ -71,21 +72,39 @@ bool suite_has_checks(const struct scenario *s)
     return checks || scenario_expect_count(s) > 0;
 }
 
+static void print_problems(const struct suite_case *c, FILE *out)
+{
+    if (*c->caveats.problems != '\0')
+        fprintf(out, ", but with %s", c->caveats.problems);
+}
+
 /* "PASS" would reassure a reader who has no goal that covers a marked problem. */
 static void print_without_failure(const struct suite_case *c, FILE *out)
 {
     const struct palette p = palette_for(out);
     const struct phrase runs = phrase_counted(c->runs, "run");
+    fputc('\n', out);
+    print_lines(c->caveats.notes, "", out);
     if (objectives_worst(&c->objectives) != OBJECTIVE_PASS)
-        fprintf(out, "\n%sUNDECIDED%s: an objective, after %s; --strict fails for that\n", p.doubt,
+        fprintf(out, "%sUNDECIDED%s: an objective, after %s; --strict fails for that", p.doubt,
                 p.plain, runs.text);
     else if (!c->has_goals && c->summary.problem_count > 0)
         fprintf(out,
-                "\n%sNOT JUDGED%s: %s with the problems above; only `expect:` or `objectives:` "
-                "can fail for them\n",
+                "%sNOT JUDGED%s: %s with the problems above; only `expect:` or `objectives:` "
+                "can fail for them",
                 p.doubt, p.plain, runs.text);
     else
-        fprintf(out, "\n%sPASS%s: %s\n", p.good, p.plain, runs.text);
+        fprintf(out, "%sPASS%s: %s", p.good, p.plain, runs.text);
+    print_problems(c, out);
+    if (c->bounding_runs > 1)
+        fprintf(out, "; %s fail an expectation", sequence_bound_words(c->bounding_runs).text);
+    fputc('\n', out);
+}
+
+/* Whether the case has failed for more than its goals. */
+static bool has_own_failure(const struct suite_case *c)
+{
+    return c->outcome == SUITE_FAILED && *c->detail != '\0' && *c->detail_command != '\0';
 }
 
 static void print_single(const struct suite_case *c, FILE *out)
@@ -95,23 +114,38 @@ static void print_single(const struct suite_case *c, FILE *out)
     fprintf(out, "%s%s\n\n", *c->untested == '\0' ? "" : "\n", c->heading);
     problem_table_print(out, &c->summary, (struct problem_style){.indent = 2});
     fprintf(out, "%s%s", *c->expectations == '\0' ? "" : "\n", c->expectations);
-    fprintf(out, "%s%s", c->objectives.count == 0 ? "" : "\nObjectives\n", c->objective_lines);
+    fprintf(out, "%s%s", *c->objective_lines == '\0' ? "" : "\nObjectives\n", c->objective_lines);
     problem_table_print_hints(out, &c->summary, 0);
-    if (c->outcome == SUITE_PASSED) {
+    if (c->outcome == SUITE_PASSED)
         print_without_failure(c, out);
+    fprintf(out, "%s%s", c->goal_count == 0 ? "" : "\n", c->goal_lines);
+    if (!has_own_failure(c))
         return;
-    }
     fprintf(out, "\n%sFAIL%s: ", p.bad, p.plain);
     if (c->failed_runs > 0)
-        fprintf(out, "%s in %" PRIu64 " of %s. The first failure:\n", verb_of(c), c->failed_runs,
-                phrase_counted(c->runs, "run").text);
+        fprintf(out, "%s in %" PRIu64 " of %s. %s:\n", verb_of(c), c->failed_runs,
+                phrase_counted(c->runs, "run").text,
+                c->goal_count > 0 ? "Also" : "The first failure");
     print_lines(c->detail, c->failed_runs > 0 ? "  " : "", out);
-    fprintf(out, "Repeat it: %s\n", c->command);
+    fprintf(out, "Repeat it: %s\n", c->detail_command);
 }
 
 static bool has_whole_summary(const struct suite_report *r)
 {
     return r->is_single && r->cases[0].runs > 0;
+}
+
+/* A failed goal has told its own problem, so only those remain that no expectation forbids. */
+static void print_summary(const struct suite_case *c, FILE *out)
+{
+    struct problem_table table = c->summary;
+    table.problem_count = 0;
+    for (unsigned i = 0; i < c->summary.problem_count; i++)
+        if (c->goal_count == 0 || c->summary.rows[i].missing_expectation != NULL)
+            table.rows[table.problem_count++] = c->summary.rows[i];
+    problem_table_print(out, &table,
+                        (struct problem_style){.indent = sizeof INDENT - 1, .only_problems = true});
+    problem_table_print_hints(out, &table, sizeof INDENT - 1);
 }
 
 void suite_print_case(const struct suite_report *r, FILE *out)
@@ -126,20 +160,26 @@ void suite_print_case(const struct suite_report *r, FILE *out)
     palette_put_verdict(out, palette_for(out),
                         could_not_set_up(c) ? "SETUP" : outcomes[c->outcome].mark, 6);
     fprintf(out, " %s", c->title);
-    if (c->failed_runs > 0 && c->runs > 1)
+    if (has_own_failure(c) && c->failed_runs > 0 && c->runs > 1)
         fprintf(out, " (%s in %" PRIu64 " of %" PRIu64 " runs)", verb_of(c), c->failed_runs,
                 c->runs);
+    print_problems(c, out);
     fputc('\n', out);
-    problem_table_print(out, &c->summary,
-                        (struct problem_style){.indent = sizeof INDENT - 1, .only_problems = true});
-    problem_table_print_hints(out, &c->summary, sizeof INDENT - 1);
+    print_lines(c->caveats.notes, INDENT, out);
+    if (r->is_quiet && c->outcome == SUITE_PASSED)
+        return;
+    if (c->goal_count > 0) {
+        print_lines(c->goal_lines, INDENT, out);
+        print_lines(has_own_failure(c) ? "" : c->untested, INDENT, out);
+    }
+    print_summary(c, out);
     if (c->runs > 1)
         print_lines(c->expectations, INDENT, out);
     if (c->objectives.count > 0)
         print_lines(c->objective_lines, INDENT, out);
     print_lines(c->detail, INDENT, out);
-    if (*c->command != '\0')
-        fprintf(out, INDENT "Repeat it: %s\n", c->command);
+    if (has_own_failure(c))
+        fprintf(out, INDENT "Repeat it: %s\n", c->detail_command);
 }
 
 void suite_print_total(const struct suite_report *r, FILE *out)
@@ -170,17 +210,37 @@ void suite_print_total(const struct suite_report *r, FILE *out)
     fputs(".\n", out);
 }
 
+/* That of the scenario with the fewest runs. */
+static void print_bound(const struct suite_report *r, FILE *out)
+{
+    const struct suite_case *weakest = NULL;
+    for (const struct suite_case *c = r->cases; c < r->cases + r->count; c++)
+        if (c->bounding_runs > 0 && (weakest == NULL || c->bounding_runs < weakest->bounding_runs))
+            weakest = c;
+    if (weakest != NULL && weakest->bounding_runs == 1)
+        fprintf(out, "One run can miss even a frequent failure; add `runs: auto` to %s.\n",
+                weakest->file);
+    else if (weakest != NULL)
+        fprintf(out, "In each scenario, %s fail an expectation.\n",
+                sequence_bound_words(weakest->bounding_runs).text);
+}
+
 void suite_print_reason(const struct suite_report *r, struct arena *arena, FILE *out)
 {
     const struct suite_case *c = r->cases;
     const size_t failed = r->counts[SUITE_FAILED];
-    if (has_whole_summary(r) || failed == 0)
+    if (has_whole_summary(r))
         return;
+    if (failed == 0) {
+        print_bound(r, out);
+        return;
+    }
     while (c->outcome != SUITE_FAILED)
         c++;
     const struct phrase more = phrase_format(" (and %zu more)", failed - 1);
+    const char *reason = c->goal_count > 0 ? "" : builder_format(arena, ": %s", c->reason);
     summary_print_reason(
-        out, builder_format(arena, "%s: %s%s", c->file, c->reason, failed > 1 ? more.text : ""));
+        out, builder_format(arena, "%s%s%s", c->file, reason, failed > 1 ? more.text : ""));
 }
 
 static const char *or_null(const char *text)
@@ -188,7 +248,18 @@ static const char *or_null(const char *text)
     return *text == '\0' ? NULL : text;
 }
 
-void suite_print_json(const struct suite_report *r, FILE *out)
+static void put_runs(struct json *j, struct arena *arena, const struct suite_case *c)
+{
+    problem_table_write_json(j, &c->summary);
+    json_begin(j, "failed_goals", '[');
+    for (size_t i = 0; i < c->goal_count; i++)
+        failed_goal_put(j, &c->goals[i]);
+    json_end(j, ']');
+    json_real(j, "failure_bound", c->bounding_runs > 0, share_ruled_out(c->bounding_runs));
+    json_text(j, "caveats", or_null(caveats_lines(arena, c->caveats, "")));
+}
+
+void suite_print_json(const struct suite_report *r, struct arena *arena, FILE *out)
 {
     struct json j = {.out = out};
     json_begin(&j, NULL, '{');
@@ -198,13 +269,16 @@ void suite_print_json(const struct suite_report *r, FILE *out)
         json_text(&j, "file", c->file);
         json_text(&j, "title", c->title);
         json_text(&j, "outcome", outcomes[c->outcome].key);
-        json_text(&j, "detail", or_null(c->detail));
+        const char *goals = c->goal_count > 0 ? c->plain_goal_lines : "";
+        json_text(
+            &j, "detail",
+            or_null(*goals == '\0' ? c->detail : builder_format(arena, "%s%s", goals, c->detail)));
         json_text(&j, "command", or_null(c->command));
         json_unsigned(&j, "runs", c->runs);
         json_unsigned(&j, "failed_runs", c->failed_runs);
         json_unsigned(&j, "setup_failures", c->setup_failures);
         if (c->runs > 0)
-            problem_table_write_json(&j, &c->summary);
+            put_runs(&j, arena, c);
         if (c->objectives.count > 0)
             objectives_put(&j, &c->objectives);
         if (c->diagnostics != NULL)

@@ -8,6 +8,8 @@
 
 #include "analysis/compare/objectives/objectives.h"
 #include "analysis/problems/problem_table.h"
+#include "analysis/run/caveats.h"
+#include "analysis/run/failed_goal.h"
 #include "scenarios/language/text/arena.h"
 
 struct check_diagnostics;
@@ -25,15 +27,22 @@ struct suite_case {
     const char *path; /* tells scenarios apart in JUnit; NULL if there is only one */
     enum suite_outcome outcome;
     struct seed_range seeds;
-    /* Lines that say why it did not pass, or what a passed one left untested. */
+    /* Lines that say why it did not pass, besides its goals; or what a passed one left untested. */
     const char *detail;
-    const char *reason;         /* why it failed, as one clause; else NULL */
+    const char *detail_command; /* repeats what a failure's `detail` tells; or "" */
+    const char *reason;         /* that failure as one clause; else NULL */
     const char *command;        /* repeats the first failure */
     uint64_t runs, failed_runs; /* the runs can also fail together, although none has failed */
     uint64_t setup_failures;    /* failed runs that say nothing about the test's rule */
     bool has_goals;             /* an objective, or suite_has_checks() */
+    bool was_stopped;           /* a failure has ended `auto` */
+    struct failed_goal *goals;
+    size_t goal_count;
+    struct caveats caveats; /* of a passed one */
+    uint64_t bounding_runs; /* of a passed one: so many runs passed each expectation; or 0 */
     /* For the text, if it ran. Each is empty, or has whole lines. */
     const char *untested, *heading, *expectations, *objective_lines;
+    const char *goal_lines, *plain_goal_lines; /* the latter have no colours */
     struct objective_verdicts objectives;
     struct problem_table summary;
     struct junit tests; /* of all its runs; empty without --junit, or if it did not run */
@@ -47,7 +56,8 @@ bool suite_has_checks(const struct scenario *s);
 struct suite_report {
     struct suite_case *cases;
     size_t count;
-    bool is_single; /* one scenario with --runs or --seeds, which gets the whole summary */
+    bool is_single; /* one scenario with several seeds, which gets the whole summary */
+    bool is_quiet;  /* a passed case shows only its caveats */
     size_t counts[SUITE_OUTCOME_COUNT];
     size_t base_count;    /* files that did not run, because they are only bases */
     bool has_diagnostics; /* the cases keep theirs */
@@ -62,9 +72,9 @@ void suite_report_clear(struct suite_report *r);
 /* Prints the newest case, under the name of its folder. */
 void suite_print_case(const struct suite_report *r, FILE *out);
 void suite_print_total(const struct suite_report *r, FILE *out);
-/* Why the first failed scenario has failed, if there is one. */
+/* The last line: the first failed scenario, or else the bound that all runs have reached. */
 void suite_print_reason(const struct suite_report *r, struct arena *arena, FILE *out);
-void suite_print_json(const struct suite_report *r, FILE *out);
+void suite_print_json(const struct suite_report *r, struct arena *arena, FILE *out);
 /* Each scenario is one test suite. With `strict`, a skipped one fails. */
 void suite_print_junit(const struct suite_report *r, struct arena *arena, bool strict, FILE *out);
 

@@ -131,6 +131,11 @@ const struct advice_change advice_changes[] = {
     {"0.10.0", "run, sweep, compare, report, plot",
      "unless every run has an event, the upper end of its mean is at least that of runs without "
      "any"},
+    {"0.10.0", "run, sweep, compare",
+     "`--runs auto` gave an expectation as few as 256 runs, and `compare --against` could call a "
+     "significant rise of a rare event the same. An objective on a sum of times or an availability "
+     "passed too soon if every run had a short outage; it now allows for an unseen one of three "
+     "timeouts. Repeat the tests that passed"},
     {"0.10.0", "import, review",
      "backups in a folder, such as dated copies, no longer count as members. ZooKeeper's "
      "cnxTimeout is a setting"},

@@ -87,7 +87,7 @@ bool pool_job_run(struct pool_job *job, const struct scenario *scenario, uint64_
     return good;
 }
 
-static void job_close(struct pool_job *job)
+void pool_job_close(struct pool_job *job)
 {
     worker_free(job->worker);
     run_record_free(&job->record);
@@ -118,7 +118,7 @@ static bool work_here(const struct pool_work *w, struct failure *failure)
         go_on = good && w->consume(w->context, n, &job.record);
         run_record_free(&job.record);
     }
-    job_close(&job);
+    pool_job_close(&job);
     return good;
 }
 
@@ -162,7 +162,7 @@ static void *work(void *context)
     struct pool_job job = {0};
     for (uint64_t n; take(p, &n);)
         give(p, n, &job, produce(p->work, n, &job));
-    job_close(&job);
+    pool_job_close(&job);
     return NULL;
 }
 
@@ -248,7 +248,7 @@ bool pool_work(const struct pool_work *work, struct failure *failure)
     pthread_cond_init(&p->finished, NULL);
     pthread_cond_init(&p->consumed, NULL);
     const bool good = consume_all(p, failure);
-    job_close(&p->failed);
+    pool_job_close(&p->failed);
     pthread_cond_destroy(&p->consumed);
     pthread_cond_destroy(&p->finished);
     pthread_mutex_destroy(&p->lock);

@@ -58,6 +58,8 @@ struct pool_job {
 /* Fills the job's record. False: its failure says why. */
 bool pool_job_run(struct pool_job *job, const struct scenario *scenario, uint64_t seed,
                   const struct pool_options *options);
+/* For a job outside of pool_work(). */
+void pool_job_close(struct pool_job *job);
 
 struct pool_work {
     bool (*produce)(void *context, uint64_t number, struct pool_job *job);

@@ -16,12 +16,14 @@
 #include "analysis/runner/assertion.h"
 #include "analysis/runner/exposure.h"
 #include "analysis/runner/fault_loop.h"
+#include "analysis/runner/quorum.h"
 #include "analysis/runner/runtime.h"
 #include "analysis/runner/summary/trace_text.h"
 #include "analysis/runner/waiting.h"
 #include "sim/metrics.h"
 #include "sim/steps/step.h"
 
+#define QUORUM_NODES_MAX 1000u /* to count the quorum of more would take longer than a run */
 #define CALLERS_OBSERVERS_MAX 7u
 #define SLICE 100u /* events between two checks for signals; one event can send many messages */
 
@@ -355,6 +357,15 @@ static void forget_split_brain(struct run_result *r)
     r->overlap_count = r->stale_write_count = 0;
 }
 
+static enum quorum_state final_quorum(const struct worker *w, const struct run_record *record)
+{
+    const bool can_count = record->result.status == WORLD_ENDED
+                           && w->scenario->nodes + w->scenario->services <= QUORUM_NODES_MAX;
+    if (!can_count || !problems_end_in_outage(record))
+        return QUORUM_UNKNOWN;
+    return quorum_loss_now(w->world).nodes == NULL ? QUORUM_PRESENT : QUORUM_LOST;
+}
+
 bool worker_run(struct worker *w, uint64_t seed, uint64_t events_max, struct run_record *record)
 {
     const double begun = seconds_now();
@@ -383,6 +394,7 @@ bool worker_run(struct worker *w, uint64_t seed, uint64_t events_max, struct run
     if (record->server_notes != NULL && record->server_notes->hides_split_brain)
         forget_split_brain(&record->result);
     evaluate(record);
+    record->final_quorum = final_quorum(w, record);
     record->prognosis = waiting_prognosis(&w->waiting, record);
     if (w->finder == NULL) {
         record->causes = NULL;

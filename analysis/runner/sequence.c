@@ -1,8 +1,20 @@
 #include "analysis/runner/sequence.h"
 
-#include "analysis/base/phrase.h"
+#include <math.h>
+
 #include "analysis/base/status.h"
 #include "analysis/record/origins.h"
+
+struct phrase sequence_bound_words(uint64_t runs)
+{
+    const double percent = 100 * share_ruled_out(runs);
+    int decimals = 0;
+    double scale = 1;
+    for (; percent * scale < 10; decimals++) /* two digits, rounded up */
+        scale *= 10;
+    return phrase_format("with 95 %% confidence, fewer than %.*f %% of all runs", decimals,
+                         ceil(percent * scale - 1e-9) / scale);
+}
 
 uint64_t sequence_events_max(const struct scenario *scenario)
 {
@@ -11,7 +23,7 @@ uint64_t sequence_events_max(const struct scenario *scenario)
                                                      : SEQUENCE_EVENTS_MAX;
 }
 
-void sequence_tell_limit(enum sequence_limit limit, uint64_t seeds, uint64_t events_max)
+static void tell_undecided(enum sequence_limit limit, uint64_t seeds, uint64_t events_max)
 {
     const struct phrase done = phrase_counted(seeds, "seed");
     if (limit == SEQUENCE_OUT_OF_RUNS)
@@ -22,4 +34,19 @@ void sequence_tell_limit(enum sequence_limit limit, uint64_t seeds, uint64_t eve
         (void) cli_say("note: --runs auto cannot tell after %s, and more would exceed its limit of "
                        "%s events; shorten `duration`, or give --runs a number",
                        done.text, phrase_count(events_max).text);
+}
+
+bool sequence_goes_on(enum sequence_need need, enum sequence_limit limit, uint64_t seeds,
+                      uint64_t events_max)
+{
+    if (limit == SEQUENCE_GOES_ON)
+        return need != SEQUENCE_NEEDS_NOTHING;
+    if (need == SEQUENCE_NEEDS_DECISION)
+        tell_undecided(limit, seeds, events_max);
+    else if (need == SEQUENCE_NEEDS_RARE_RUNS)
+        (void) cli_say("note: the limit of %s events ends --runs auto after %s instead of %u, so "
+                       "a rare failure can be missed; shorten `duration`, or give --runs a number",
+                       phrase_count(events_max).text, phrase_counted(seeds, "seed").text,
+                       SEQUENCE_RARE_RUNS);
+    return false;
 }

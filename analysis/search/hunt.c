@@ -14,6 +14,7 @@
 #include "analysis/problems/untested.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/repeat.h"
+#include "analysis/runner/sequence.h"
 
 struct match {
     uint64_t index;
@@ -39,6 +40,7 @@ struct hunt {
     unsigned variant;
     uint64_t skipping, skipping_matches; /* of the searched runs, and of the matches */
     uint64_t storm_runs;
+    uint64_t *tested; /* by variant: runs that tested the whole scenario */
 };
 
 static void count_untested(struct hunt *h, unsigned variant, const struct untested *one)
@@ -64,6 +66,7 @@ static bool consume(void *context, uint64_t index, struct run_record *record)
     h->skipping += m.skips;
     if (record->result.status >= WORLD_UNSUPPORTED) /* its metrics describe a part of a run */
         return true;
+    h->tested[plan_variant(h->plan, index)] += !m.skips;
     h->storm_runs += record->result.storm_count > 0;
     m.has_value = expression_value(h->expression, record->result.metrics, &m.value);
     if (!expression_margin(h->expression, record->result.metrics, &m.strength))
@@ -146,6 +149,24 @@ static void print_storm_hint(const struct hunt *h)
         }
 }
 
+/* The runs that tested the whole scenario, of the variant that has the fewest. */
+static uint64_t bounding_runs(const struct hunt *h)
+{
+    uint64_t fewest = UINT64_MAX;
+    for (unsigned v = 0; v < h->plan->variant_count; v++)
+        fewest = h->tested[v] < fewest ? h->tested[v] : fewest;
+    return fewest;
+}
+
+/* For a search without a match; "" if the runs bound nothing. */
+static struct phrase bound_line(const struct hunt *h)
+{
+    if (bounding_runs(h) == 0)
+        return (struct phrase){""};
+    return phrase_format("So %s%s match.\n", sequence_bound_words(bounding_runs(h)).text,
+                         h->plan->variant_count > 1 ? " of each variant" : "");
+}
+
 /* `command` repeats the strongest run. `nearest` is NULL if there is a match. */
 static void print_text(const struct hunt *h, const char *text, const char *nearest,
                        const char *command)
@@ -161,7 +182,7 @@ static void print_text(const struct hunt *h, const char *text, const char *neare
                     m->skips ? "  (not fully tested)" : "", m->open ? "  (down at the end)" : "");
     }
     if (nearest != NULL)
-        text_printf("No run matches: %s.\n", nearest);
+        text_printf("No run matches: %s.\n%s", nearest, bound_line(h).text);
     else if (!h->searches_all && h->count == h->limit && h->searched < plan_run_count(h->plan))
         text_line("The search stopped here; --strongest looks at all seeds.");
     if (nearest != NULL)
@@ -200,6 +221,7 @@ static void print_json(const struct hunt *h, const char *text, const char *comma
         json_text(&j, "nearest", NULL);
     json_unsigned(&j, "tested", h->searched - h->skipping);
     json_unsigned(&j, "matched_tested", h->count - h->skipping_matches);
+    json_real(&j, "match_bound", h->count == 0, share_ruled_out(bounding_runs(h)));
     untested_put(&j, &h->untested);
     json_end(&j, '}');
 }
@@ -235,6 +257,8 @@ static enum exit_status report(const struct hunt_request *request, struct hunt *
         print_text(h, text, nearest, command);
     else if (h->count == 0)
         cli_say("no match in %" PRIu64 " runs: %s; %s", h->searched, text, nearest);
+    if (request->quiet && !request->json && h->count == 0)
+        fputs(bound_line(h).text, text_err());
     if (end == POOL_INTERRUPTED)
         fprintf(stderr, "interrupted after %" PRIu64 " runs\n", h->searched);
     return h->count > 0 && !fails_strictly ? EXIT_WELL : EXIT_FAILED;
@@ -254,9 +278,14 @@ static enum exit_status hunt(const struct hunt_request *request, const struct pl
     struct pool_options options = request->pool;
     options.without_hash = true;
     interrupt_catch();
-    const enum pool_end end = pool_run(plan, &options, consume, &h);
-    progress_end(&h.progress);
-    status = report(request, &h, end);
+    h.tested = arena_array(&h.arena, plan->variant_count, sizeof *h.tested);
+    if (h.tested == NULL) {
+        status = cli_fail(EXIT_MACHINE, "out of memory");
+    } else {
+        const enum pool_end end = pool_run(plan, &options, consume, &h);
+        progress_end(&h.progress);
+        status = report(request, &h, end);
+    }
     arena_free(&h.arena);
     expression_free(e);
     return status;

@@ -45,7 +45,8 @@ static struct side side_of(const struct figure *f)
 /* What the seeds add to the error of a difference. The additions sum to 0. */
 struct errors {
     double seeds, pairs, squares, least, most;
-    bool are_equal; /* the runs of both sides */
+    size_t rises, falls; /* pairs in which the first side is larger, and smaller */
+    bool are_equal;      /* the runs of both sides */
 };
 
 /* A seed that only one side has adds the error of that side, so unequal seeds are unpaired. */
@@ -69,6 +70,8 @@ static struct errors errors_of(const struct side *a, const struct side *b)
         e.squares += error * error;
         e.least = fmin(e.least, error);
         e.most = fmax(e.most, error);
+        e.rises += takes_a && takes_b && x.value * y.weight > y.value * x.weight;
+        e.falls += takes_a && takes_b && x.value * y.weight < y.value * x.weight;
         e.are_equal &= x.value == y.value && x.weight == y.weight;
     }
     return e;
@@ -123,11 +126,20 @@ static void widen_unpaired(struct figure_change *c, const struct side *new, cons
     c->high = fmax(c->high, paired.high);
 }
 
+static enum ruling ruling_of_change(const struct figure_change *c, double tolerance, double base)
+{
+    const double margin = (tolerance + ROUNDING) * base;
+    if (c->rise > margin && c->low > 0)
+        return RULING_FAIL;
+    return c->rise <= margin && c->high <= 2 * margin ? RULING_PASS : RULING_UNDECIDED;
+}
+
 struct figure_change change_of(const struct figure *new, const struct figure *old, double tolerance,
                                double z)
 {
     const double endless = (double) INFINITY;
-    struct figure_change c = {0, -endless, endless, 0, (double) NAN, RULING_UNDECIDED, false};
+    struct figure_change c
+        = {.low = -endless, .high = endless, .p_value = (double) NAN, .ruling = RULING_UNDECIDED};
     if (new->runs.count == 0 || old->runs.count == 0)
         return c;
     const struct side now = side_of(new), before = side_of(old);
@@ -149,13 +161,10 @@ struct figure_change change_of(const struct figure *new, const struct figure *ol
     c.low = old->is_cut_off ? -endless : c.low;
     c.high = new->is_cut_off ? endless : c.high;
     if (new->more_is_better)
-        c = (struct figure_change){-c.rise, -c.high, -c.low, c.base, c.p_value, c.ruling, false};
-    const double margin = (tolerance + ROUNDING) * c.base;
-    if (c.rise > margin && c.low > 0)
-        c.ruling = RULING_FAIL;
-    if (c.rise <= margin && c.high <= 2 * margin)
-        c.ruling = RULING_PASS;
-    c.is_better = c.rise < -margin && c.high < 0;
+        c = (struct figure_change){-c.rise, -c.high, -c.low, c.base, .p_value = c.p_value};
+    c.ruling = ruling_of_change(&c, tolerance, c.base);
+    c.is_better = c.rise < -(tolerance + ROUNDING) * c.base && c.high < 0;
+    c.is_rare = before.base > before.value;
     return c;
 }
 
@@ -188,11 +197,56 @@ static bool is_worse_in_every_run(const struct figure *new, const struct figure 
     return true;
 }
 
+/* The exact sign test: the chance of at least so many rises, if falls were as likely. */
+static double chance_of_rises(size_t rises, size_t falls)
+{
+    const size_t pairs = rises + falls;
+    double chance = 0, log_term = (double) pairs * log(0.5);
+    for (size_t k = 0; k <= falls; k++) {
+        chance += exp(log_term);
+        if (k < falls)
+            log_term += log((double) (pairs - k) / (double) (k + 1));
+    }
+    return fmin(chance, 1);
+}
+
+/* Judges an event that few old runs have, or none, by the old figure itself. */
+static void judge_rare_event(struct figure_change *c, const struct side *new,
+                             const struct side *old, double tolerance, double z)
+{
+    const struct errors e = errors_of(new, old);
+    const double chance = chance_of_rises(e.rises, e.falls);
+    const bool is_beyond = c->rise > (tolerance + ROUNDING) * old->value;
+    const bool is_never_worse = e.pairs == e.seeds && e.rises == 0 && c->rise <= 0;
+    enum ruling own = ruling_of_change(c, tolerance, old->value);
+    if (is_beyond && chance <= erfc(z / sqrt(2)) / 2) {
+        own = RULING_FAIL;
+        c->p_value = fmin(c->p_value, 2 * chance);
+    }
+    if (own != RULING_UNDECIDED) {
+        c->ruling = own;
+        c->base = old->value;
+    } else if (is_never_worse && c->ruling == RULING_PASS) {
+        c->high = 0; /* as for equal runs, which pass at once */
+    }
+    c->is_rare = own == RULING_UNDECIDED && !is_never_worse;
+}
+
 struct figure_change regression_of(const struct figure *new, const struct figure *old,
-                                   double tolerance, double z)
+                                   double tolerance, double z, bool are_all)
 {
     struct figure_change c = change_of(new, old, tolerance, z);
     const size_t runs = new->runs.count < old->runs.count ? new->runs.count : old->runs.count;
+    const bool counts_events = !new->is_percentile && !new->more_is_better && !old->is_cut_off;
+    if (runs > 0 && counts_events && (c.is_rare || c.base == 0)) {
+        const struct side now = side_of(new), before = side_of(old);
+        judge_rare_event(&c, &now, &before, tolerance, z);
+    }
+    c.is_rare &= c.ruling == RULING_PASS;
+    if (c.is_rare && runs < SEQUENCE_RARE_RUNS && !are_all) {
+        c.ruling = RULING_UNDECIDED;
+        c.is_rare = false;
+    }
     const bool is_suspected = c.ruling == RULING_UNDECIDED && c.rise > tolerance * c.base;
     const bool can_be_shown = runs >= CHANGE_RUNS_MIN && !old->is_cut_off;
     if (is_suspected && can_be_shown && is_worse_in_every_run(new, old, tolerance)) {
@@ -200,6 +254,21 @@ struct figure_change regression_of(const struct figure *new, const struct figure
         c.p_value = new->is_percentile ? c.p_value : fmin(c.p_value, ldexp(1, -(int) runs));
     }
     return c;
+}
+
+double share_ruled_out(uint64_t runs)
+{
+    return runs == 0 ? 1 : 1 - exp(log(0.05) / (double) runs);
+}
+
+enum sequence_need sequence_need_of(struct sequence_state state)
+{
+    if (state.has_failed)
+        return SEQUENCE_NEEDS_NOTHING;
+    if (state.is_undecided)
+        return SEQUENCE_NEEDS_DECISION;
+    const bool may_miss_rare = state.has_expectations && state.runs < SEQUENCE_RARE_RUNS;
+    return may_miss_rare ? SEQUENCE_NEEDS_RARE_RUNS : SEQUENCE_NEEDS_NOTHING;
 }
 
 enum sequence_limit sequence_limit_of(uint64_t runs, uint64_t events, uint64_t events_max)

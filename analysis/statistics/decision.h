@@ -24,22 +24,46 @@ struct figure_change {
      * tolerance, and twice that is ruled out. Equal runs pass. */
     enum ruling ruling;
     bool is_better; /* by more than the tolerance, and significantly */
+    bool is_rare;   /* `base` exceeds the old figure, because few of the old runs have the event */
 };
 /* Runs with the same seed are pairs. Of a ratio, only `runs` and the flags are read. */
 struct figure_change change_of(const struct figure *new, const struct figure *old, double tolerance,
                                double z);
-/* The same for a regression test. Among few runs, the one that was not drawn hides a change of any
- * size. So the ruling is also FAIL if every run is worse by more than the tolerance: a sign test,
- * which errs at most once in 32 times with five runs. */
+/* The same for a regression test, with three more rules.
+ * - Among few runs, the one that was not drawn hides a change of any size. So the ruling is also
+ *   FAIL if every run is worse by more than the tolerance: a sign test, which errs at most once in
+ *   32 times with five runs.
+ * - A rare event fails if it rises by more than the tolerance of its old figure, and significantly.
+ * - Its larger `base` lets it pass only after SEQUENCE_RARE_RUNS, or if the runs `are_all` that the
+ *   limit of events allows. `is_rare` stays set only if that base has decided. */
 struct figure_change regression_of(const struct figure *new, const struct figure *old,
-                                   double tolerance, double z);
+                                   double tolerance, double z, bool are_all);
+
+/* If none of so many runs has an event, then with 95 % confidence, a smaller share of all runs than
+ * this has it. */
+double share_ruled_out(uint64_t runs);
 
 /* `--runs auto` doubles the runs, beginning with one. It looks at the rulings, with Z_SEQUENTIAL,
  * from the first look on, and when a limit ends it. */
 #define SEQUENCE_FIRST_LOOK 256u
+#define SEQUENCE_RARE_RUNS 4096u /* for "never": they rule out a share of 0.1 % */
 #define SEQUENCE_RUNS_MAX 65536u
 #define SEQUENCE_EVENTS_MAX UINT64_C(200000000)
 #define SEQUENCE_PROGRAM_EVENTS_MAX UINT64_C(2000000)
+
+struct sequence_state { /* of one variant */
+    uint64_t runs;
+    bool has_failed;
+    bool is_undecided; /* more runs could decide an objective */
+    bool has_expectations;
+};
+
+enum sequence_need { /* from the weakest to the strongest */
+                     SEQUENCE_NEEDS_NOTHING,
+                     SEQUENCE_NEEDS_RARE_RUNS, /* for an expectation that no run has failed yet */
+                     SEQUENCE_NEEDS_DECISION
+};
+enum sequence_need sequence_need_of(struct sequence_state state);
 
 enum sequence_limit { SEQUENCE_GOES_ON, SEQUENCE_OUT_OF_RUNS, SEQUENCE_OUT_OF_EVENTS };
 /* What forbids doubling `runs`. `events` is what all runs together would then have needed. */

@@ -28,6 +28,12 @@ struct observation observation_in_array(const void *context, size_t i)
     return ((const struct observation *) context)[i];
 }
 
+double unseen_value(struct unseen unseen, double largest)
+{
+    return fmin(fmax(UNSEEN_FACTOR * largest, unseen.least),
+                unseen.is_share ? 1 : (double) INFINITY);
+}
+
 struct estimate estimate_ratio(const struct observations *runs, struct unseen unseen, double z)
 {
     struct sums s = {0};
@@ -44,10 +50,10 @@ struct estimate estimate_ratio(const struct observations *runs, struct unseen un
     if (weighed < 2) /* one run says nothing about the others */
         return (struct estimate){s.y / s.m, -(double) INFINITY, .high = (double) INFINITY};
     const double most = unseen.is_share ? 1 : (double) INFINITY, usual = s.m / weighed;
-    double high = end_of(s, fmin(UNSEEN_FACTOR * largest, most), usual, z);
+    double high = end_of(s, unseen_value(unseen, largest), usual, z);
     /* Small events are no better evidence against a large one than no events are. */
     const struct sums zeros = {.m = s.m, .mm = s.mm};
-    if (largest == 0 || (has_zero && unseen.is_sum))
+    if (unseen.least == 0 && (largest == 0 || (has_zero && unseen.is_sum)))
         high = fmax(high, end_of(zeros, unseen.after_zeros, usual, z));
     return (struct estimate){s.y / s.m, end_of(s, 0, usual, -z), .high = fmin(high, most)};
 }

@@ -1,6 +1,10 @@
 /* Estimates with 95 % confidence intervals. Runs count, not samples, and each interval allows for
  * one bad run that was not drawn. This folder is pure: numbers in, intervals and verdicts out.
- * `./bootstrap calibration` measures its errors. */
+ * `./bootstrap calibration` measures its errors.
+ *
+ * A sum gets the gamma interval of Fay and Feuer (Statistics in Medicine 16(7), 1997), whose upper
+ * end adds one more event. A percentile gets the interval of Woodruff (Journal of the American
+ * Statistical Association 47(260), 1952), which inverts that of the share in its tail. */
 #ifndef CONCLAVE_STATISTICS_ESTIMATE_H
 #define CONCLAVE_STATISTICS_ESTIMATE_H
 
@@ -40,7 +44,12 @@ struct unseen {
     /* A value adds up the events of a run. Unless every run has one, the upper end is then at least
      * that of runs without any. */
     bool is_sum;
+    /* If above 0, it is at least this, whatever the values are; `after_zeros` does not count. */
+    double least;
 };
+
+/* The value of that run, if `largest` is the largest one that was drawn. */
+double unseen_value(struct unseen unseen, double largest);
 
 /* The sum of the values over that of the weights, which must not be 0. */
 struct estimate estimate_ratio(const struct observations *runs, struct unseen unseen, double z);

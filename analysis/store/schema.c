@@ -174,9 +174,10 @@ static const struct schema_column harm_columns[] = {
     {"remaining_ns", COLUMN_INTEGER, .about = "time from the start of that incident to the end"},
     {"by_design", COLUMN_INTEGER, .about = "1 if the system accepts this problem, or 0"},
     {"detail", COLUMN_TEXT,
-     .about = "of stays_down: no_leader, no_writes, never_led or restless; of two_writers with "
-              "late stale writes or a kept address, and of leader_changes if the same leader won "
-              "again: their counts as JSON; else NULL"},
+     .about
+     = "of stays_down: no_leader, no_writes, never_led or restless; of two_writers with "
+       "late stale writes or a kept address, and of leader_changes if the same leader won "
+       "again: their counts as JSON; of an unfinished outage: quorum or no_quorum; else NULL"},
 };
 
 static const struct schema_column miss_columns[] = {

@@ -371,6 +371,10 @@
       "Counts those of `elections` whose trigger is `timeout`, `pause` or `partition`: the "       \
       "leader's process still existed, so a longer timeout might have avoided them. Crashes, "     \
       "stops, transfers and takeovers do not count. Unlike spurious_elections, it includes "       \
-      "leaders that were stalled or cut off." WITHOUT_START)
+      "leaders that were stalled or cut off." WITHOUT_START)                                       \
+    X(UPTIME, "uptime", UNIT_RATIO, false, "share of time with a usable leader, after the start",  \
+      "The time with a usable leader, divided by the time from the first one to the begin of "     \
+      "`settle`. Unlike availability, it is 1 in a run without an outage. " USABLE                 \
+      "If nobody leads before `settle`, it is 0. A fraction from 0 to 1." AFTER_FIRST_LEADER)
 
 #endif

@@ -485,6 +485,22 @@ static void set_totals(struct collector *c, const struct run_result *r)
         c->values[METRIC_WRITE_OUTAGE_TOTAL].unbounded = v->operations > 0;
 }
 
+static void set_uptime(struct collector *c, const struct run_result *r)
+{
+    const struct scenario *s = c->scenario;
+    const sim_ns settles_at = s->ends_with_steps ? r->ended_at - s->settle : s->duration;
+    const sim_ns end = settles_at < r->ended_at ? settles_at : r->ended_at;
+    if (r->outage_count == 0 || r->outages[0].end >= end) {
+        set(c, METRIC_UPTIME, 0);
+        return;
+    }
+    const sim_ns whole = end - r->outages[0].end;
+    sim_ns down = r->harmless.outage_time; /* hiccups end before `settle` */
+    for (uint32_t i = 1; i < r->outage_count && r->outages[i].begin < end; i++)
+        down += (r->outages[i].end < end ? r->outages[i].end : end) - r->outages[i].begin;
+    set(c, METRIC_UPTIME, ratio(down < whole ? whole - down : 0, whole));
+}
+
 static void raise_to(struct collector *c, enum metric metric, sim_ns time)
 {
     struct metric_value *value = &c->values[metric];
@@ -552,6 +568,7 @@ void metrics_compute(struct collector *c, const struct run_result *r)
     set_between_regions(c, r);
     set_lost_time(c, r);
     set_totals(c, r);
+    set_uptime(c, r);
     set_stalls(c, r);
     if (r->step_count > 0)
         set(c, METRIC_FAILED_STEPS, steps_failed(r) != NULL);

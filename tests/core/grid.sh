@@ -66,7 +66,7 @@ ends_in 'FAIL: `availability < 1%` did not hold'
 ends_with 1 run suite/b.yaml --set objectives=[] --max-events 10
 ends_in 'FAIL: the run ended early'
 ends_with 1 run suite --strict
-ends_in 'FAIL: suite/a.yaml: `availability < 1%` did not hold (and 1 more)'
+ends_in 'FAIL: suite/a.yaml (and 1 more)'
 ends_with 1 run suite/b.yaml suite/a.yaml --strict
 matches '^FAIL: suite/b.yaml: .*availability < 1%'
 

@@ -38,9 +38,9 @@ judges failed 'availability > 50% and downtime.total < 10ms' 30 && is 'scenarios
 judges failed 'elections < 1000/h' 30 && is 'scenarios[0].objectives[0].estimate' 1200
 judges too_few_runs 'elections_without_crash < 100/h' 40
 judges passed 'elections_without_crash < 2400/d' 50
-judges passed 'elections_per_hour < 100 and downtime.total < 250ms' 50 --set 'faults=[]'
-# After 50 runs without an outage, 7 % of all runs may still be down for their 3 s.
-judges too_few_runs 'downtime.total < 200ms' 50 --set 'faults=[]'
+judges passed 'elections_per_hour < 100 and downtime.total < 70ms' 50 --set 'faults=[]'
+# After 50 runs without an outage, 7 % of all runs may still be down for three timeouts, or 900 ms.
+judges too_few_runs 'downtime.total < 60ms' 50 --set 'faults=[]'
 
 # What cannot fail is not tested.
 judges not_tested 'availability >= 0%' 5

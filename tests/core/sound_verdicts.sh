@@ -52,7 +52,7 @@ for fault in 'for: 2s, pause: leader' 'for: 10ms, crash: leader'; do
 done
 
 # ---- A small outage in a few runs proves no more than none ----
-scenario 'duration: 1m' 'objectives: [downtime.total < 1m/1h]' 'faults: [{every: "exponential(5m)", for: 2s, crash: leader}]'
+scenario 'duration: 1m' 'objectives: [downtime.total < 3s/1h]' 'faults: [{every: "exponential(5m)", for: 2s, crash: leader}]'
 judges too_few_runs 40 && holds "j ->> '\$[0].variants[0].objectives[0].estimate' > 0"
 
 # ---- `settle` dilutes no rate, and inflates none ----
@@ -63,10 +63,10 @@ judges passed 60
 scenario 'duration: 6s' 'settle: 6s' 'faults: [{at: 2s, for: 1s, pause: majority}]' 'objectives: [availability > 85%]'
 judges not_tested 50
 
-# The outage that was not drawn can fill a run, however small the budget is.
+# The outage that was not drawn lasts three timeouts, or 36 s, however small the budget is.
 scenario "$slow" 'duration: 1m' 'objectives: [downtime.total < 1m/1h]'
-judges too_few_runs 200
-judges passed 250
+judges too_few_runs 120
+judges passed 140
 # If the leader nearly always returns, the few failovers that ended are the fastest ones.
 scenario "$slow" 'duration: 5m' 'settle: 20s' 'faults: [{every: 20s, for: 1500ms, isolate: leader}]' 'objectives: [failover_time.mean < 3s]'
 judges not_tested 100

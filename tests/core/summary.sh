@@ -41,9 +41,9 @@ ends_with 0 run split.yaml --runs 20 --strict
 says '20 runs (seeds 1..20)' 'add `split_brain == 0`'
 matches '^  ! split brain +in 20 of 20 runs; longest 100 s \(seed 12\)'
 ends_with 0 run rare.yaml --seeds 100 --strict && says '1 run (seed 100)' '--runs 100'
-ends_with 1 run rare.yaml --runs 100 && says '(3 of 100 runs failed)'
+ends_with 1 run rare.yaml --runs 100 && says 'downtime.max < 300ms: 377 ms, in 3 of 100 runs'
 ends_with 1 run rare.yaml --runs 20 --set 'expect=[elections == 0, downtime.max < 300ms]'
-says 'elections == 0   (20 of 20 runs failed)' 'downtime.max < 300ms   (1 of 20 runs failed)'
+matches 'elections == 0: .*, in 20 of 20 runs' 'downtime.max < 300ms: .*, in 1 of 20 runs'
 refuses 'either --runs or --seeds' run rare.yaml --runs 2 --seeds 1..2
 refuses 'either --runs or --seed' sweep rare.yaml --runs 2 --seed 1
 refuses 'above 0' hunt rare.yaml --runs 0 --for 'elections > 0'

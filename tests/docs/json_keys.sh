@@ -72,6 +72,7 @@ printed tune broken.yaml
 printed check quickstart
 printed check stories/bully
 printed run stories/bully --set 'objectives=[availability > 50%]'
+printed run quickstart --runs 2 --set 'expect=[elections == 0]'
 sed 's/^duration:.*/duration: 3/' "$root/scenarios/quickstart.yaml" >wrong.yaml
 printed check wrong.yaml
 printed check wrong.yaml quickstart

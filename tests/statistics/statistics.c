@@ -5,7 +5,7 @@
 
 #include "analysis/statistics/decision.h"
 
-#define MOST 1000
+#define MOST 8192
 #define NEAR(actual, expected) cr_expect_float_eq(actual, expected, 1e-4, "%.5f", actual)
 
 struct series {
@@ -209,7 +209,7 @@ Test(statistics, equal_runs_pass_and_fewer_than_five_others_cannot_tell)
 static enum ruling regressed(double share)
 {
     (void) changed(share);
-    return regression_of(&one.figure, &other.figure, 0.1, Z_FIXED).ruling;
+    return regression_of(&one.figure, &other.figure, 0.1, Z_FIXED, false).ruling;
 }
 
 Test(statistics, five_runs_that_are_all_worse_show_a_regression_and_four_do_not)
@@ -220,7 +220,8 @@ Test(statistics, five_runs_that_are_all_worse_show_a_regression_and_four_do_not)
     add(&other, 1, 2, 0, false);
     add(&one, 1, 40, 0, false);
     cr_expect(regressed(0) == RULING_FAIL && regressed(0.9) == RULING_FAIL);
-    cr_expect_eq(regression_of(&other.figure, &one.figure, 0.1, Z_FIXED).ruling, RULING_UNDECIDED);
+    cr_expect_eq(regression_of(&other.figure, &one.figure, 0.1, Z_FIXED, false).ruling,
+                 RULING_UNDECIDED);
     one.all[4].value = 2.1;
     cr_expect_eq(regressed(0), RULING_UNDECIDED);
 }
@@ -244,6 +245,65 @@ Test(statistics, a_rare_event_has_the_tolerance_of_one_in_ten_runs)
     cr_expect_eq(changed(0).ruling, RULING_PASS);
     other.all[0].value = other.all[1].value = 0;
     cr_expect_eq(changed(0).ruling, RULING_UNDECIDED);
+}
+
+/* Of the runs, `falls` have the event only on the old side, `both` on both, and `rises` only on the
+ * new one. */
+static struct figure_change rare_change(size_t runs, size_t falls, size_t both, size_t rises,
+                                        bool are_all)
+{
+    clear();
+    for (size_t i = 0; i < runs; i++) {
+        add_to(&other, i, i < falls + both, false);
+        add_to(&one, i, i >= falls && i < falls + both + rises, false);
+    }
+    (void) changed(0);
+    return regression_of(&one.figure, &other.figure, 0.1, Z_SEQUENTIAL, are_all);
+}
+
+Test(statistics, a_significant_rise_of_a_rare_event_is_a_regression)
+{
+    cr_expect_eq(rare_change(8192, 0, 6, 36, false).ruling, RULING_FAIL);
+    const struct figure_change nine = rare_change(4096, 0, 6, 9, false);
+    cr_expect_eq(nine.ruling, RULING_FAIL);
+    NEAR(nine.p_value, 2.0 / 512);
+    cr_expect_eq(rare_change(4096, 0, 6, 8, false).ruling, RULING_PASS);
+    cr_expect_eq(rare_change(4096, 0, 0, 9, false).ruling, RULING_FAIL);
+    /* This rise is significant, but within the tolerance. */
+    cr_expect_eq(rare_change(4096, 0, 200, 12, false).ruling, RULING_PASS);
+}
+
+Test(statistics, a_rare_event_is_the_same_only_after_4096_runs_or_at_the_limit_of_events)
+{
+    cr_expect_eq(rare_change(2048, 1, 2, 2, false).ruling, RULING_UNDECIDED);
+    const struct figure_change late = rare_change(4096, 1, 2, 2, false);
+    cr_expect(late.ruling == RULING_PASS && late.is_rare);
+    cr_expect_eq(rare_change(2048, 1, 2, 2, true).ruling, RULING_PASS);
+    const struct figure_change never_worse = rare_change(2048, 1, 2, 0, false);
+    cr_expect(never_worse.ruling == RULING_PASS && !never_worse.is_rare);
+}
+
+Test(statistics, the_runs_for_never_rule_out_one_failure_in_a_thousand)
+{
+    NEAR(share_ruled_out(1), 0.95);
+    NEAR(share_ruled_out(100), 0.02951);
+    cr_expect_lt(share_ruled_out(SEQUENCE_RARE_RUNS), 0.001);
+    cr_expect_gt(share_ruled_out(SEQUENCE_RARE_RUNS / 2), 0.001);
+}
+
+Test(statistics, with_a_least_unseen_value_smaller_outages_never_raise_the_upper_end)
+{
+    double before = 0;
+    for (unsigned outages = 0; outages <= 100; outages += 50) {
+        clear();
+        add(&one, outages, 0.01, 0, false);
+        add(&one, 100 - outages, 0, 0, false);
+        (void) measured(&one, 0, Z_FIXED);
+        const struct unseen unseen = {.after_zeros = 600, .is_sum = true, .least = 6};
+        const double high = estimate_ratio(&one.figure.runs, unseen, Z_FIXED).high;
+        cr_expect(high > before && high < 0.25, "%u outages: %f", outages, high);
+        before = high;
+    }
 }
 
 Test(statistics, a_change_of_a_percentile_has_the_errors_of_both_sides)

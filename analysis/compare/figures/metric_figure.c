@@ -11,6 +11,7 @@
 #include "sim/observe/metric_samples.h"
 
 #define RETURNED_MAX 0.95 /* a fault after which the leader returns more often tests no failover */
+#define UNSEEN_TIMEOUTS 3 /* an outage that no seed has produced lasts at least so long */
 
 /* ---- Runs that have just finished ------------------------------------------------------------ */
 
@@ -88,8 +89,23 @@ static bool is_length(const struct metric_info *metric)
     return metric->unit == UNIT_SECONDS && !metric_is_total_time(metric);
 }
 
-static struct unseen unseen_of(const struct metric_info *metric, double duration)
+static bool is_availability(const struct metric_info *metric)
 {
+    return metric->unit == UNIT_RATIO && !metric->less_is_better;
+}
+
+/* The seconds for which 1 of the metric's figure stands, if that adds up outages; else 0. */
+static double seconds_of_unit(const struct metric_info *metric, double duration)
+{
+    if (metric->unit == UNIT_SECONDS)
+        return metric_is_total_time(metric) ? 1 : 0;
+    return is_availability(metric) && strcmp(metric->name, "stability") != 0 ? duration : 0;
+}
+
+static struct unseen unseen_of(const struct metric_info *metric, const struct table_row *row)
+{
+    const double duration = row->duration, unit = seconds_of_unit(metric, duration);
+    const double outage = fmin(UNSEEN_TIMEOUTS * row->timeout, duration);
     const double per_second = 1 / fmax(duration, 1e-9);
     const double after_zeros[] = {[UNIT_SECONDS] = duration,
                                   [UNIT_COUNT] = 1,
@@ -97,12 +113,7 @@ static struct unseen unseen_of(const struct metric_info *metric, double duration
                                   [UNIT_PER_HOUR] = 3600 * per_second,
                                   [UNIT_PER_SECOND] = per_second};
     return (struct unseen){after_zeros[metric->unit], metric->unit == UNIT_RATIO,
-                           .is_sum = !is_length(metric)};
-}
-
-static bool is_availability(const struct metric_info *metric)
-{
-    return metric->unit == UNIT_RATIO && !metric->less_is_better;
+                           .is_sum = !is_length(metric), .least = unit > 0 ? outage / unit : 0};
 }
 
 struct estimate table_row_estimate(const struct table_row *row, const struct metric_info *metric)
@@ -142,7 +153,7 @@ bool table_row_measure(struct table_row *row, const struct metric_info *metric, 
         return false;
     struct figure_request r = {{values, take_values(row, metric, values)},
                                .share = kind == ESTIMATE_QUANTILE ? metric_share(metric) : 0,
-                               .unseen = unseen_of(metric, row->duration),
+                               .unseen = unseen_of(metric, row),
                                .z = z};
     if (row->loss_count > 0 && kind != ESTIMATE_MAX)
         r.censored = (struct samples){values + room, take_losses(row, values + room)};
@@ -160,6 +171,11 @@ bool table_row_measure(struct table_row *row, const struct metric_info *metric, 
     }
     if (row->count == 0 && row->figure.is_percentile) /* of no outage at all */
         row->figure.estimate.high = 0;
+    double largest = 0;
+    for (size_t i = 0; i < r.samples.count; i++)
+        largest = fmax(largest, values[i].value);
+    const double unseen = unseen_value(r.unseen, largest) * seconds_of_unit(metric, row->duration);
+    row->unseen = r.unseen.least > 0 && unseen < row->duration ? unseen : 0;
     row->figure.more_is_better = !metric->less_is_better && !is_availability(metric);
     free(values);
     return good;

@@ -330,8 +330,8 @@ struct difference table_difference(const struct table *t, const struct table_row
 bool metric_gains_from_split_brain(const struct metric_info *metric)
 {
     static const char *const families[]
-        = {"lost_time",     "availability",   "client_availability", "downtime.",
-           "write_outage.", "failover_time.", "recovery_time",       "stability"};
+        = {"lost_time",      "availability",  "client_availability", "downtime.", "write_outage.",
+           "failover_time.", "recovery_time", "stability",           "uptime"};
     for (size_t i = 0; i < sizeof families / sizeof *families; i++)
         if (starts_with(metric->name, families[i]))
             return true;

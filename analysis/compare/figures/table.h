@@ -35,7 +35,7 @@ struct loss_sample {       /* of the leader */
     struct run_value time; /* open unless a successor ended it */
     bool has_returned;
     bool is_unrecorded; /* as in struct stored_loss */
-    char entry[24]; /* of the fault behind it; or "" */
+    char entry[24];     /* of the fault behind it; or "" */
 };
 
 struct table_row {            /* the figures of one group of runs */
@@ -51,6 +51,8 @@ struct table_row {            /* the figures of one group of runs */
     struct loss_sample *losses, longest_cut; /* of a failover time; the list is owned */
     size_t loss_count;
     double duration; /* of the longest run */
+    double timeout;  /* of the cluster, for an objective; 0: an unseen outage can fill a run */
+    double unseen;   /* set with `figure`: the seconds of that outage, if `timeout` limits it */
     /* For comparisons. Of an availability, it is the lost share; of `.max`, the longest per run. */
     struct figure figure;
     bool lacks_samples; /* an earlier release stored too little for this percentile */

@@ -1,12 +1,15 @@
 #include "analysis/compare/objectives/checks.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/compare/variants/gaps.h"
 #include "analysis/store/read/figures.h"
 
 struct counting {
     const struct run_groups *groups;
+    const struct contenders *contenders;
     struct arena *arena;
     struct checks *checks;
     struct distinct texts; /* their numbers are the places of the expectations */
@@ -33,6 +36,14 @@ static struct expectation_runs *runs_of(struct counting *c, int64_t run, const c
     return c->arena->failed ? NULL : &all->expectations[entry->number].of[group];
 }
 
+static bool ends_in_outage(const struct counting *c, const struct stored_expectation *row)
+{
+    const struct contender *own = &c->contenders->all[groups_of(c->groups, row->run)];
+    const struct scores *run = bsearch(&(struct scores){.seed = (uint64_t) row->seed}, own->runs,
+                                       own->run_count, sizeof *run, scores_by_seed);
+    return run != NULL && run->of[SCORE_OPEN] > 0;
+}
+
 static bool count_runs(struct database *database, struct counting *c, struct failure *failure)
 {
     struct stored_expectation row;
@@ -44,6 +55,7 @@ static bool count_runs(struct database *database, struct counting *c, struct fai
         runs->last_run = row.run;
         runs->passed += row.passed;
         runs->undecided += row.undecided;
+        runs->cut_off += row.undecided && ends_in_outage(c, &row);
         runs->failed += !row.passed && !row.undecided;
     }
     if (!selection_close(&rows))
@@ -76,9 +88,15 @@ static void judge_expectation(struct checked_expectation *e, const struct run_gr
         if (runs->passed + runs->failed + runs->undecided == 0)
             continue;
         runs->sometimes = !contenders_is_binding(contenders, groups, i, e->text);
+        const struct contender *own = &contenders->all[i];
+        const bool are_cut_off = runs->cut_off > 0 && runs->cut_off == runs->undecided;
+        const bool others_pass = !runs->sometimes && runs->passed > 0 && runs->failed == 0;
+        runs->is_excused
+            = are_cut_off && others_pass
+              && gaps_end_as_usual(&own->untested, &own->problems, contenders->z == Z_SEQUENTIAL);
         if (runs->sometimes ? !may_be_shown : runs->failed > 0)
             runs->result = CHECK_FAILED;
-        else if (!runs->sometimes && runs->undecided > 0)
+        else if (!runs->sometimes && runs->undecided > 0 && !runs->is_excused)
             runs->result = CHECK_UNDECIDED;
         else
             runs->result = runs->passed > runs->unmeasured ? CHECK_PASSED : CHECK_SKIPPED;
@@ -106,7 +124,8 @@ bool checks_read(struct database *database, const struct run_groups *groups,
 {
     *c = (struct checks){.objectives = objectives_read(database, groups, arena, failure)};
     c->results = arena_array(arena, (size_t) groups->count + 1, sizeof *c->results);
-    struct counting counting = {.groups = groups, .arena = arena, .checks = c};
+    struct counting counting
+        = {.groups = groups, .contenders = contenders, .arena = arena, .checks = c};
     const bool read = c->objectives != NULL && count_runs(database, &counting, failure);
     distinct_free(&counting.texts);
     if (!read || !arena_check(arena, failure))
@@ -120,6 +139,19 @@ bool checks_read(struct database *database, const struct run_groups *groups,
         c->has_violations |= problems_have(&contenders->all[i].problems, PROBLEM_VIOLATION);
     }
     return true;
+}
+
+enum sequence_need checks_need(const struct checks *c, uint32_t group, uint64_t runs)
+{
+    struct sequence_state state = {.runs = runs,
+                                   .has_failed = c->results[group] == CHECK_FAILED,
+                                   .is_undecided = objectives_need_runs(&c->objectives[group])};
+    for (size_t i = 0; i < c->expectation_count; i++) {
+        const enum check_result result = c->expectations[i].of[group].result;
+        state.has_expectations |= result != CHECK_ABSENT;
+        state.has_failed |= result == CHECK_UNDECIDED;
+    }
+    return sequence_need_of(state);
 }
 
 bool checks_admit(const struct checks *c, uint32_t group)

@@ -19,6 +19,8 @@ enum check_result {
 struct expectation_runs { /* of one variant */
     uint64_t passed, failed, undecided;
     uint64_t unmeasured; /* of those that passed */
+    uint64_t cut_off;    /* of the undecided ones: they ended during an outage */
+    bool is_excused;     /* all undecided ones are such; see gaps_end_as_usual() */
     int64_t last_run;
     bool sometimes;
     enum check_result result;
@@ -46,6 +48,8 @@ bool checks_read(struct database *database, const struct run_groups *groups,
                  const struct contenders *contenders, bool is_shard, struct arena *arena,
                  struct checks *checks, struct failure *failure);
 
+/* What `--runs auto` still needs for the checks of a variant with so many runs. */
+enum sequence_need checks_need(const struct checks *checks, uint32_t group, uint64_t runs);
 /* Whether the variant may be called the best one. */
 bool checks_admit(const struct checks *checks, uint32_t group);
 /* "1 of 3 variants meets all objectives" */

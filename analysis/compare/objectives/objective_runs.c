@@ -14,6 +14,7 @@
 #include "analysis/store/sweep_plan.h"
 #include "scenarios/language/advice/unmeasured.h"
 #include "scenarios/language/language.h"
+#include "sim/cluster/times.h"
 
 static bool times_writes(uint32_t metric)
 {
@@ -38,10 +39,20 @@ uint64_t objective_runs_never_wrote(const struct objective_runs *runs, uint32_t 
     return count;
 }
 
+const struct metric_info *objective_metric_without_start(const struct metric_info *metric)
+{
+    static const char name[] = "uptime";
+    return strcmp(metric->name, "availability") == 0
+               ? &metric_infos[metric_find(name, strlen(name))]
+               : NULL;
+}
+
 static bool term_reads(const struct objective_term *t, uint32_t metric)
 {
     if (t->kind == OBJECTIVE_BOUND)
         return t->bound.metric == metric
+               || objective_metric_without_start(&metric_infos[t->bound.metric])
+                      == &metric_infos[metric]
                || (times_writes(t->bound.metric) && metric == share_of_writes());
     return term_reads(t->left, metric) || term_reads(t->right, metric);
 }
@@ -80,6 +91,8 @@ static void note_scenario(struct objective_runs *runs, const struct scenario *s)
 {
     const unsigned own = s != NULL ? scenario_constants(s) : 0;
     runs->constants = runs->count == 0 ? own : runs->constants & own;
+    if (runs->count == 0)
+        runs->timeout = s != NULL ? times_timeout(s) : 0;
     runs->settle = s != NULL ? s->settle : 0;
     runs->write_interval = s != NULL ? s->workload.interval : 0;
 }

@@ -20,7 +20,7 @@ struct objective_runs {
         struct table_row before_settle; /* only values; none if the runs do not show them */
     } * rows;                           /* by metric */
     bool is_sequential, is_shard;
-    sim_ns settle, write_interval; /* 0 if the scenario is unknown */
+    sim_ns settle, write_interval, timeout; /* 0 if the scenario is unknown */
     uint64_t count, never_led, ended_early;
     double seconds;     /* simulated by all runs */
     unsigned constants; /* scenario_constants() of all runs */
@@ -32,6 +32,9 @@ struct objective_runs {
 /* The record needs its prognosis: see run_find_prognosis(). */
 void objective_runs_add(struct objective_runs *runs, const struct run_record *record);
 void objective_runs_free(struct objective_runs *runs);
+
+/* For an objective on `availability`, the runs also have `uptime`. Otherwise this is NULL. */
+const struct metric_info *objective_metric_without_start(const struct metric_info *metric);
 
 /* For an objective on write outages: the runs in which all writes failed. Otherwise 0. */
 uint64_t objective_runs_never_wrote(const struct objective_runs *runs, uint32_t metric);

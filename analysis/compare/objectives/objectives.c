@@ -72,10 +72,12 @@ static struct estimate measure(struct arena *arena, const struct objective_runs 
     const bool is_split = v->per > 0 && rows->before_settle.count > 0;
     struct table_row *row = is_split ? &rows->before_settle : &rows->whole;
     row->duration = whole;
+    row->timeout = (double) runs->timeout / 1e9;
     arena->failed |= !table_row_measure(row, v->metric, z_of(runs));
     const bool is_percentile = metric_estimate(v->metric) == ESTIMATE_QUANTILE;
     v->samples = is_percentile && row->sample_count > 0 ? row->sample_count : row->count;
     v->figure = table_row_estimate(row, v->metric);
+    v->unseen = row->unseen;
     v->figure.at_least &= v->metric->unit == UNIT_SECONDS && !metric_is_total_time(v->metric);
     if (is_percentile && isinf(v->figure.high) && !row->figure.is_cut_off)
         v->runs_needed = percentile_runs_needed(metric_share(v->metric), z_of(runs));
@@ -141,6 +143,37 @@ static enum objective_result judge_figure(struct arena *arena, const struct obje
     return passes ? OBJECTIVE_PASS : OBJECTIVE_TOO_FEW_RUNS;
 }
 
+/* An outage that never ends is worse than any other. */
+static void find_worst(const struct objective_runs *runs, struct objective_verdict *v)
+{
+    const struct table_row *row = &runs->rows[v->metric - metric_infos].whole;
+    double worst = 0;
+    for (size_t i = 0; i < row->count; i++) {
+        const struct run_value *run = &row->values[i];
+        const double own = never_ends(runs, run) ? (double) INFINITY : run->value;
+        const double badness = v->is_upper ? own : -own;
+        if (v->has_worst && badness <= worst)
+            continue;
+        worst = badness;
+        v->has_worst = true;
+        v->worst_seed = run->seed;
+    }
+}
+
+static void find_uptime(const struct objective_runs *runs, struct limit_of_values limit,
+                        struct objective_verdict *v)
+{
+    const struct metric_info *metric = objective_metric_without_start(v->metric);
+    const struct table_row *row = metric != NULL ? &runs->rows[metric - metric_infos].whole : NULL;
+    if (row == NULL || row->count == 0)
+        return;
+    double sum = 0;
+    for (size_t i = 0; i < row->count; i++)
+        sum += row->values[i].value;
+    if (!limit.is_upper && limit_holds(limit, sum / (double) row->count))
+        v->uptime = sum / (double) row->count;
+}
+
 static struct objective_verdict judge_bound(struct arena *arena, const struct objective_runs *runs,
                                             const struct objective_bound *bound)
 {
@@ -167,6 +200,10 @@ static struct objective_verdict judge_bound(struct arena *arena, const struct ob
         v.result = judge_figure(arena, runs, limit, &v);
     if (v.never_led > 0 || v.never_wrote > 0)
         v.result = OBJECTIVE_FAIL;
+    if (v.result == OBJECTIVE_FAIL && runs->rows != NULL) {
+        find_worst(runs, &v);
+        find_uptime(runs, limit, &v);
+    }
     return v;
 }
 

@@ -33,6 +33,10 @@ struct objective_verdict {
     uint64_t never_wrote; /* of a write outage: runs without a successful write, likewise */
     uint64_t endless;     /* times that never end, because the cluster stays down */
     uint64_t runs_needed; /* for an upper end, if these runs give none; else 0 */
+    double unseen;        /* seconds of the outage that the interval allows for; or 0 */
+    double uptime;        /* if that metric meets the limit that `availability` misses; else 0 */
+    bool has_worst;       /* a run has a value */
+    uint64_t worst_seed;
     const char *obstacle; /* why it is not tested, although there may be a figure; or NULL */
 };
 
@@ -61,11 +65,14 @@ const char *objective_result_key(enum objective_result result);
 struct phrase objective_value(const struct objective_verdict *verdict);
 /* "1.34 s, 95 % interval 1.29 s .. 1.41 s, 400 samples", or why there is no figure. */
 const char *objective_evidence(struct arena *arena, const struct objective_verdict *verdict);
+/* The end of that text, if `uptime` meets the limit that `availability` misses. */
+struct phrase objective_uptime_words(double uptime);
 /* An indented line for each objective whose result is `from` or worse. */
 void objectives_print(FILE *out, struct palette p, struct arena *arena,
                       const struct objective_verdicts *verdicts, enum objective_result from);
 /* Writes the key "objectives". */
 void objectives_put(struct json *j, const struct objective_verdicts *verdicts);
+const char *objective_case_name(struct arena *arena, const char *text);
 /* Adds a case for each objective. `classname` and `command`, which can be NULL, are borrowed. */
 void objectives_add_cases(struct junit *tests, const struct objective_verdicts *verdicts,
                           const char *classname, const char *command);

@@ -72,11 +72,22 @@ static struct phrase interval_text(const struct objective_verdict *v)
                          rate_text(v, v->figure.high).text);
 }
 
+struct phrase objective_uptime_words(double uptime)
+{
+    return phrase_format("; `uptime` leaves out the start, and meets the limit with %s",
+                         phrase_metric(UNIT_RATIO, uptime).text);
+}
+
 /* What limits the interval, and what helps; or "". */
 static struct phrase caveat_of(const struct objective_verdict *v)
 {
     if (v->endless > 0)
         return phrase_format("; %" PRIu64 " did not recover", v->endless);
+    if (v->uptime > 0)
+        return objective_uptime_words(v->uptime);
+    if (v->result == OBJECTIVE_PASS && v->unseen > 0)
+        return phrase_format("; assumes that an unseen outage lasts at most %s",
+                             phrase_estimate(v->unseen, ROUND_DOWN).text);
     if (v->result != OBJECTIVE_TOO_FEW_RUNS)
         return (struct phrase){""};
     if (v->is_sequential)
@@ -156,6 +167,12 @@ void objectives_put(struct json *j, const struct objective_verdicts *verdicts)
     json_end(j, ']');
 }
 
+/* An expectation can have the same text, and CI servers keep only one case of a name. */
+const char *objective_case_name(struct arena *arena, const char *text)
+{
+    return builder_format(arena, "objective: %s", text);
+}
+
 void objectives_add_cases(struct junit *tests, const struct objective_verdicts *verdicts,
                           const char *classname, const char *command)
 {
@@ -163,9 +180,8 @@ void objectives_add_cases(struct junit *tests, const struct objective_verdicts *
         const struct objective_verdict *v = &verdicts->all[i];
         const char *message = builder_format(tests->arena, "%s: %s", results[v->result].word,
                                              objective_evidence(tests->arena, v));
-        /* An expectation can have the same text, and CI servers keep only one case of a name. */
         struct junit_case c = {.classname = classname,
-                               .name = builder_format(tests->arena, "objective: %s", v->text),
+                               .name = objective_case_name(tests->arena, v->text),
                                .command = command};
         if (v->result == OBJECTIVE_FAIL)
             c.failure = message;

@@ -102,7 +102,7 @@ void regression_test(const struct regression *r, struct regression_figure *f,
                                         [RULING_UNDECIDED] = SHIFT_UNCLEAR,
                                         [RULING_FAIL] = SHIFT_WORSE};
     const double z = fmax(r->contenders[SIDE_OLD].z, r->contenders[SIDE_NEW].z);
-    f->change = regression_of(new, old, r->request.tolerance, z);
+    f->change = regression_of(new, old, r->request.tolerance, z, r->request.is_at_limit);
     f->shift = f->change.is_better ? SHIFT_BETTER : shifts[f->change.ruling];
 }
 
@@ -313,6 +313,8 @@ static void conclude(const struct regression *r, const struct regression_variant
         f->reason = "old runs ended early";
     else if (f->shift != SHIFT_SAME)
         f->reason = f->shift == SHIFT_BETTER ? doubt_of_gain(r, v, f) : doubt_of_loss(r, v, f);
+    /* A test that has lost faults guards less, which its gains must not hide. */
+    f->is_doubted_gain = f->reason != NULL && f->shift == SHIFT_BETTER && !v->has_lost_faults;
     f->shift = f->reason != NULL ? SHIFT_NOT_COMPARED : f->shift;
 }
 
@@ -322,6 +324,7 @@ static void conclude_all(struct regression *r)
         for (unsigned k = 0; k < r->variants[i].figure_count; k++) {
             conclude(r, &r->variants[i], &r->variants[i].figures[k]);
             r->shifts[r->variants[i].figures[k].shift]++;
+            r->doubted_gains += r->variants[i].figures[k].is_doubted_gain;
         }
 }
 
@@ -377,7 +380,7 @@ bool regression_is_undecided(const struct regression *r)
     for (uint32_t i = 0; i < r->variant_count; i++)
         if (*r->variants[i].untested != '\0')
             return true;
-    return r->shifts[SHIFT_UNCLEAR] + r->shifts[SHIFT_NOT_COMPARED] > 0;
+    return r->shifts[SHIFT_UNCLEAR] + r->shifts[SHIFT_NOT_COMPARED] > r->doubted_gains;
 }
 
 void regression_close(struct regression *r)

@@ -20,6 +20,7 @@ struct regression_request {
     unsigned metric_count; /* 0: safety, outages and elections */
     double tolerance;      /* a share of the old figure */
     bool strict;           /* what was not tested, or cannot be told, fails */
+    bool is_at_limit;      /* the limit of events allows no more runs */
     /* If the databases hold fresh runs of two files: these, and the settings of the new one. */
     const char *files[SIDE_COUNT];
     struct text_list set;
@@ -45,8 +46,9 @@ struct regression_figure {
 
     struct figure_change change;
     enum shift shift;
-    const char *reason; /* of the shift, if the figures do not show it; or NULL */
-    int64_t worst_run;  /* of the new database; or 0 */
+    bool is_doubted_gain; /* it is not compared, because it may only seem better */
+    const char *reason;   /* of the shift, if the figures do not show it; or NULL */
+    int64_t worst_run;    /* of the new database; or 0 */
 };
 
 /* A variant's runs in one database. */
@@ -63,6 +65,7 @@ struct regression_variant {
     unsigned figure_count;
     const char *untested;   /* by the new runs, in sentences; or "" */
     const char *difference; /* between the trials, as "`faults` and `workload`"; or NULL */
+    bool has_lost_faults;   /* the new scenario has other faults, and fewer of them */
     bool is_biased;         /* more of the new runs than before did not test everything */
 };
 
@@ -77,6 +80,7 @@ struct regression {
     uint32_t *successors; /* the variant of each group of the old database */
 
     unsigned shifts[SHIFT_COUNT];  /* number of figures with each result */
+    unsigned doubted_gains;        /* of those that are not compared; a gain fails no test */
     const char *dropped_objective; /* one that only the old runs have; or NULL */
     struct junit_case check;       /* with a `failure`: why a sweep of the new file has status 1 */
 };
@@ -87,14 +91,15 @@ bool regression_read(struct regression *r, const struct regression_request *requ
                      struct failure *failure);
 void regression_close(struct regression *r);
 
-/* Whether a figure is unclear or not compared, or the new runs did not test everything. */
+/* Whether a figure is unclear or not compared, and no gain; or the new runs did not test
+ * everything. */
 bool regression_is_undecided(const struct regression *r);
 
 /* ---- For regression_read() ------------------------------------------------------------------- */
 
 /* Makes `variants` and `successors` from the groups. */
 bool regression_match(struct regression *r, struct failure *failure);
-/* Sets the variant's `difference`. */
+/* Sets the variant's `difference` and `has_lost_faults`. */
 bool regression_compare_trials(struct regression *r, struct regression_variant *v,
                                struct failure *failure);
 /* Sets the figure's change and shift. */

@@ -4,6 +4,7 @@
 
 #include "analysis/compare/regression/regression.h"
 #include "analysis/compare/variants/conditions.h"
+#include "analysis/store/read/run_rows.h"
 #include "analysis/store/stored_run.h"
 #include "scenarios/language/text/yaml.h"
 
@@ -62,6 +63,32 @@ static bool read_trial(struct regression *r, unsigned side, uint32_t group, stru
     return read;
 }
 
+/* In the mean of the variant's runs. */
+static bool count_faults(struct regression *r, unsigned side, const struct regression_runs *own,
+                         double *mean, struct failure *failure)
+{
+    const struct run_groups *groups = &r->groups[side];
+    struct run_rows rows;
+    uint64_t count = 0;
+    const bool good = run_rows_open(&rows, r->databases[side], RUN_ROWS_FAULTS, NULL, failure);
+    for (size_t i = 0; good && i < groups->run_count; i++)
+        while (run_rows_next(&rows, groups->runs[i].id) != NULL)
+            count += groups->runs[i].group == own->group;
+    *mean = (double) count / (double) own->count;
+    return run_rows_close(&rows, failure) && good;
+}
+
+static bool find_lost_faults(struct regression *r, struct regression_variant *v,
+                             struct failure *failure)
+{
+    double faults[SIDE_COUNT];
+    for (unsigned side = 0; side < SIDE_COUNT; side++)
+        if (!count_faults(r, side, &v->runs[side], &faults[side], failure))
+            return false;
+    v->has_lost_faults = faults[SIDE_NEW] < (1 - REGRESSION_TOLERANCE) * faults[SIDE_OLD];
+    return true;
+}
+
 static void add_words(struct regression *r, struct regression_variant *v, const char *words)
 {
     v->difference = v->difference == NULL
@@ -92,6 +119,8 @@ bool regression_compare_trials(struct regression *r, struct regression_variant *
     for (size_t i = 0; i < PART_COUNT; i++)
         if (parts[i].words != NULL && trials[SIDE_OLD].of[i] != trials[SIDE_NEW].of[i])
             add_words(r, v, parts[i].words);
+    if (v->difference != NULL && !find_lost_faults(r, v, failure))
+        return false;
     const struct contender *before = regression_contender(r, v, SIDE_OLD),
                            *now = regression_contender(r, v, SIDE_NEW);
     /* With `draw`, other seeds may have another price and length. */

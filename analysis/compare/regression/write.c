@@ -15,6 +15,7 @@
 #include "analysis/compare/regression/regression.h"
 #include "analysis/compare/variants/gaps.h"
 #include "analysis/record/origins.h"
+#include "analysis/runner/sequence.h"
 
 #define VARIANTS_MAX 3u /* that get a note about their trial */
 
@@ -96,20 +97,61 @@ static void note_differences(const struct regression *r, struct answer *a)
     }
 }
 
+/* The most by which a rare event can have risen, in its own unit. */
+static struct phrase rise_text(const struct regression_figure *f)
+{
+    const double rise = fmax(f->change.high, 0);
+    if (f->unit == UNIT_RATIO)
+        return phrase_format("%.2g points", 100 * rise);
+    return phrase_format("%s per run", f->unit == UNIT_SECONDS
+                                           ? phrase_estimate(rise, ROUND_UP).text
+                                           : phrase_format("%.2g", rise).text);
+}
+
+/* A share of its old figure says nothing about a rare event. */
+static void note_rare(const struct regression *r, struct answer *a)
+{
+    const char *list = "";
+    for (const struct regression_variant *v = r->variants; v < r->variants + r->variant_count; v++)
+        for (unsigned k = 0; k < v->figure_count; k++) {
+            const struct regression_figure *f = &v->figures[k];
+            if (f->shift != SHIFT_SAME || !f->change.is_rare)
+                continue;
+            list = builder_format(a->arena, "%s%s%s in `%s`%s%s", list, *list != '\0' ? ", " : "",
+                                  rise_text(f).text, f->name, r->variant_count > 1 ? " of " : "",
+                                  r->variant_count > 1 ? v->label : "");
+        }
+    if (*list != '\0')
+        add_note(a, builder_format(a->arena,
+                                   "Of rare events, the runs rule out only a rise by more than %s.",
+                                   list));
+}
+
 static void note_ruled_out(const struct regression *r, struct answer *a)
 {
     double most = 0;
-    for (uint32_t i = 0; i < r->variant_count; i++)
-        for (unsigned k = 0; k < r->variants[i].figure_count; k++) {
-            const struct regression_figure *f = &r->variants[i].figures[k];
-            if (f->shift == SHIFT_SAME && f->change.base > 0)
-                most = fmax(most, f->change.high / f->change.base);
+    bool has_rare = false;
+    uint64_t runs = UINT64_MAX;
+    for (const struct regression_variant *v = r->variants; v < r->variants + r->variant_count;
+         v++) {
+        runs = v->runs[SIDE_NEW].count < runs ? v->runs[SIDE_NEW].count : runs;
+        for (unsigned k = 0; k < v->figure_count; k++) {
+            const struct figure_change *change = &v->figures[k].change;
+            if (v->figures[k].shift != SHIFT_SAME)
+                continue;
+            has_rare |= change->is_rare;
+            if (!change->is_rare && change->base > 0)
+                most = fmax(most, change->high / change->base);
         }
+    }
     if (most > 0)
-        add_note(a, builder_format(
-                        a->arena,
-                        "The runs rule out that a compared metric got worse by more than %.0f %%.",
-                        ceil(100 * most)));
+        add_note(a, builder_format(a->arena,
+                                   "The runs rule out that %s got worse by more than %.0f %%.",
+                                   has_rare ? "a metric of frequent events" : "a compared metric",
+                                   ceil(100 * most)));
+    note_rare(r, a);
+    add_note(a, builder_format(a->arena, "For a problem that no new run had: %s have it.",
+                               sequence_bound_words(runs).text));
 }
 
 /* note_untested() has the reasons of the case JUNIT_UNTESTED. */
@@ -124,10 +166,11 @@ static void note_check(const struct junit_case *c, struct answer *a)
 
 static void add_notes(const struct regression *r, struct answer *a)
 {
-    bool versions = false;
+    bool versions = false, has_lost_faults = false;
     for (uint32_t i = 0; i < r->variant_count; i++) {
         if (r->variants[i].runs[SIDE_OLD].group != GROUP_NONE)
             versions |= versions_differ(r, &r->variants[i]);
+        has_lost_faults |= r->variants[i].has_lost_faults;
     }
     note_check(&r->check, a);
     if (r->dropped_objective != NULL)
@@ -135,6 +178,8 @@ static void add_notes(const struct regression *r, struct answer *a)
                                    r->dropped_objective));
     note_untested(r, a);
     note_differences(r, a);
+    if (has_lost_faults)
+        add_note(a, "The new runs have fewer faults, so they guard less.");
     if (r->shifts[SHIFT_UNCLEAR] > 0)
         add_note(a, "The runs cannot tell some changes; `compare NEW.yaml --against OLD.yaml "
                     "--runs auto` adds seeds until they can.");
@@ -155,7 +200,9 @@ static const char *headline_of(const struct regression *r)
         return "Regression";
     if (r->check.failure != NULL && !r->check.is_undecided)
         return "A check fails";
-    if (r->shifts[SHIFT_UNCLEAR] + r->shifts[SHIFT_NOT_COMPARED] > 0 || compared_count(r) == 0)
+    const unsigned open
+        = r->shifts[SHIFT_UNCLEAR] + r->shifts[SHIFT_NOT_COMPARED] - r->doubted_gains;
+    if (open > 0 || compared_count(r) + r->doubted_gains == 0)
         return "Cannot tell";
     if (regression_is_undecided(r))
         return "Not everything was tested";
@@ -363,7 +410,8 @@ static void add_case(const struct regression *r, const struct regression_variant
     const char *message = builder_format(
         arena, "%s: %s was %s, and is %s (%s)", shifts[f->shift].words, f->name,
         value_of(f, SIDE_OLD).text, value_of(f, SIDE_NEW).text, change_text(f, arena));
-    const bool undecided = f->shift == SHIFT_UNCLEAR || f->shift == SHIFT_NOT_COMPARED;
+    const bool undecided
+        = f->shift == SHIFT_UNCLEAR || (f->shift == SHIFT_NOT_COMPARED && !f->is_doubted_gain);
 
     junit_add(tests,
               (struct junit_case){.classname = v->label,

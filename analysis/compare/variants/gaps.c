@@ -60,14 +60,34 @@ bool gaps_read(struct database *database, const struct run_groups *groups, struc
     return good && arena_check(arena, failure);
 }
 
-void gaps_excuse(struct untested *u, const struct problems *problems)
+static bool has_other_gaps(const struct untested *u)
 {
-    const struct problem *outage = &problems->of[PROBLEM_OUTAGE];
     uint64_t others = u->ended_early + u->never_led + u->unwritten + u->unread;
     for (unsigned kind = 0; kind < SERVER_NOTE_KINDS; kind++)
         others += u->servers.of[kind].runs;
-    const bool ends_as_usual
-        = outage->remaining < outage->longest && !problems_have(problems, PROBLEM_STAYS_DOWN);
-    if (others == 0 && 20 * u->missed <= u->runs && (u->open == 0 || ends_as_usual))
+    return others > 0;
+}
+
+bool gaps_end_as_usual(const struct untested *u, const struct problems *problems,
+                       bool is_sequential)
+{
+    const struct problem *outage = &problems->of[PROBLEM_OUTAGE];
+    const bool has_quorum
+        = is_sequential ? outage->without_quorum == 0 : outage->with_quorum == outage->unfinished;
+    const bool will_end = has_quorum && !problems_have(problems, PROBLEM_STAYS_DOWN);
+    return u->runs > 1 && will_end && outage->remaining < outage->longest && !has_other_gaps(u);
+}
+
+void gaps_excuse_open(struct untested *u, const struct problems *problems)
+{
+    const bool are_all_open = u->incomplete == u->open && u->missed < u->runs;
+    if (are_all_open && gaps_end_as_usual(u, problems, false))
+        u->incomplete = 0;
+}
+
+void gaps_excuse(struct untested *u, const struct problems *problems)
+{
+    const bool ends_well = u->open == 0 || gaps_end_as_usual(u, problems, true);
+    if (!has_other_gaps(u) && 20 * u->missed <= u->runs && ends_well)
         u->incomplete = 0;
 }

@@ -18,8 +18,14 @@ struct gap {
  * untested_words(). */
 const char *gaps_words(struct arena *arena, const struct gap *gaps, size_t count, unsigned topics);
 
-/* Among the many runs of `--runs auto`, some have a fault without a target, or end during an
- * ordinary outage. If there is no other gap, these remain notes, but fail no --strict. */
+/* Among several runs, some end during an ordinary outage: one that is shorter than a finished one,
+ * while enough connected nodes are up to elect a leader. Returns whether all open outages are such.
+ * Runs before 0.10.0 do not know their quorum, which only `--runs auto` forgives. */
+bool gaps_end_as_usual(const struct untested *untested, const struct problems *problems,
+                       bool is_sequential);
+/* If there is no other gap, such runs remain notes, but fail no --strict. */
+void gaps_excuse_open(struct untested *untested, const struct problems *problems);
+/* The same for the many runs of `--runs auto`, of which a few can have a fault without a target. */
 void gaps_excuse(struct untested *untested, const struct problems *problems);
 
 /* gaps_words() for the groups of a database. False with *failure. */

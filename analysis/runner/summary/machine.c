@@ -1,6 +1,7 @@
 /* The summary of a run as JSON, and as JUnit's test cases. */
 
 #include <inttypes.h>
+#include <string.h>
 
 #include "analysis/base/build.h"
 #include "analysis/base/builder.h"
@@ -277,7 +278,10 @@ struct junit summary_junit(const struct run_record *record, const struct unteste
     c.seconds = record->took / (s->expectation_count + 1);
     c.name = "promises of the algorithm";
     c.failure = broken > 0 ? "an invariant was violated" : NULL;
-    c.detail = builder_format(arena, "value: %u", broken);
+    struct builder violations;
+    summary_print_violations(record, builder_open(&violations, arena));
+    c.detail = builder_close(&violations);
+    c.detail += strspn(c.detail, "\n");
     junit_add(&tests, c);
     for (uint32_t i = 0; i < s->expectation_count; i++) {
         const struct expectation_outcome *o = &record->expectations[i];

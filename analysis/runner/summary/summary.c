@@ -485,7 +485,12 @@ bool summary_print_brief(const struct run_record *record, const struct endings *
     return print(record, endings, colour, true, out);
 }
 
-void summary_print_failures(const struct run_record *record, FILE *out)
+void summary_print_violations(const struct run_record *record, FILE *out)
+{
+    print_violations(record, palette(false), out);
+}
+
+void summary_print_incidents(const struct run_record *record, FILE *out)
 {
     struct palette p = palette(false);
     print_client_first(record, out);
@@ -494,6 +499,12 @@ void summary_print_failures(const struct run_record *record, FILE *out)
         print_early_end(record, p, out);
     print_violations(record, p, out);
     steps_print_failure(out, record);
+}
+
+void summary_print_failures(const struct run_record *record, FILE *out)
+{
+    const struct palette p = palette(false);
+    summary_print_incidents(record, out);
     for (uint32_t i = 0; i < scenario_expect_count(record->scenario); i++)
         if (!record->scenario->expectations[i].sometimes
             && record->expectations[i].truth != TRUTH_TRUE)

@@ -19,6 +19,10 @@ bool summary_print_brief(const struct run_record *record, const struct endings *
                          bool colour, FILE *out);
 /* Prints only problems: an early end, violations, and expectations that did not pass. */
 void summary_print_failures(const struct run_record *record, FILE *out);
+/* The same without the expectations. */
+void summary_print_incidents(const struct run_record *record, FILE *out);
+/* Of these, only the violations. */
+void summary_print_violations(const struct run_record *record, FILE *out);
 /* False: as above. */
 bool summary_print_json(const struct run_record *record, const struct endings *endings, FILE *out);
 /* The same keys, into an open object. */

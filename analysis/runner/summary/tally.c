@@ -3,6 +3,8 @@
 #include <inttypes.h>
 
 #include "analysis/base/phrase.h"
+#include "analysis/problems/untested.h"
+#include "sim/assert.h"
 
 void tally_add(struct tally *tally, enum truth truth, uint64_t seed)
 {
@@ -21,7 +23,17 @@ void tally_add_expectation(struct tally *tally, const struct run_record *record,
     if (record->scenario->expectations[i].step != 0 && outcome->truth == TRUTH_UNDECIDED)
         return; /* a step counts only the runs that have reached its end */
     tally_add(tally, outcome->truth, record->result.seed);
-    tally->unmeasured += outcome->truth == TRUTH_TRUE && !outcome->measured;
+    if (outcome->truth == TRUTH_TRUE && !outcome->measured) {
+        tally->unmeasured++;
+        tally->unmeasured_reason = untested_expectation(record, i);
+    }
+}
+
+void tally_excuse(struct tally *tally)
+{
+    sim_assert(tally->failures == tally->undecided);
+    tally->excused += tally->failures;
+    tally->failures = tally->undecided = 0;
 }
 
 /* The counts say what they count: runs that passed, or runs that did not. */
@@ -54,5 +66,7 @@ void tally_print(FILE *out, struct palette p, const char *verdict, bool sometime
         fprintf(out, ", %" PRIu64 " undecided", all.undecided);
     if (all.unmeasured > 0 && (sometimes || all.failures == 0))
         fprintf(out, "; %" PRIu64 " had nothing to measure", all.unmeasured);
+    if (all.excused > 0)
+        fprintf(out, "; %" PRIu64 " more ended during an ordinary outage", all.excused);
     fputs(")\n", out);
 }

@@ -51,7 +51,7 @@ static enum exit_status extend(struct sweep *s, uint64_t seeds)
 
 /* A failure ends the comparison of the metrics. The objectives of a variant get runs until they are
  * decided, or until that variant fails a check, as in a sweep. */
-static bool look(const struct regression_request *request, bool *needs_runs,
+static bool look(const struct regression_request *request, enum sequence_need *need,
                  struct failure *failure)
 {
     struct regression r;
@@ -61,10 +61,13 @@ static bool look(const struct regression_request *request, bool *needs_runs,
                                      &r.contenders[SIDE_NEW], true, &r.arena, &checks, failure);
     const bool has_failed
         = !good || r.shifts[SHIFT_WORSE] > 0 || checks.variants_with[CHECK_FAILED] > 0;
-    *needs_runs = !has_failed && r.shifts[SHIFT_UNCLEAR] > 0;
-    for (uint32_t i = 0; good && i < r.variant_count; i++)
-        *needs_runs
-            |= checks.results[i] != CHECK_FAILED && objectives_need_runs(&checks.objectives[i]);
+    const bool is_unclear = !has_failed && r.shifts[SHIFT_UNCLEAR] > 0;
+    *need = is_unclear ? SEQUENCE_NEEDS_DECISION : SEQUENCE_NEEDS_NOTHING;
+    for (uint32_t i = 0; good && i < r.variant_count; i++) {
+        const enum sequence_need own = checks_need(&checks, i, r.variants[i].runs[SIDE_NEW].count);
+        if (own > *need && (own == SEQUENCE_NEEDS_DECISION || !has_failed))
+            *need = own;
+    }
     regression_close(&r);
     return good;
 }
@@ -78,7 +81,7 @@ static enum sequence_limit limit_of(const struct sweep *old, const struct sweep 
 }
 
 static enum exit_status run_both(struct sweep *old, struct sweep *new,
-                                 const struct regression_request *request)
+                                 struct regression_request *request)
 {
     const bool is_sequential = new->request->is_sequential;
     const uint64_t most = sweep_events_max(new);
@@ -89,19 +92,18 @@ static enum exit_status run_both(struct sweep *old, struct sweep *new,
         if (status != EXIT_WELL || !is_sequential)
             return status;
         const enum sequence_limit limit = limit_of(old, new, seeds, most);
-        bool needs_runs = true;
+        enum sequence_need need = SEQUENCE_NEEDS_DECISION;
+        request->is_at_limit = limit != SEQUENCE_GOES_ON;
         const bool looks = seeds >= SEQUENCE_FIRST_LOOK || limit != SEQUENCE_GOES_ON;
-        if (looks && !look(request, &needs_runs, &new->failure))
+        if (looks && !look(request, &need, &new->failure))
             return cli_fail_with(&new->failure);
-        if (needs_runs && limit != SEQUENCE_GOES_ON)
-            sequence_tell_limit(limit, seeds, most);
-        if (!needs_runs || limit != SEQUENCE_GOES_ON)
+        if (!sequence_goes_on(need, limit, seeds, most))
             return EXIT_WELL;
     }
 }
 
 static enum exit_status compare_in(const struct sweep_request *sweep,
-                                   const struct regression_request *request,
+                                   struct regression_request *request,
                                    const struct against_outputs *to)
 {
     struct side_sweep sides[SIDE_COUNT] = {{.request = *sweep}, {.request = *sweep}};

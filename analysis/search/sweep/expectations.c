@@ -55,6 +55,17 @@ bool sweep_add_up(struct sweep *s)
     return good;
 }
 
+void sweep_excuse(struct sweep *s, unsigned variant, uint32_t i)
+{
+    const size_t at = variant * (size_t) s->width + i;
+    struct judged *judged = &s->judged[s->judged_as[at]];
+    judged->all.failures -= s->tallies[at].failures;
+    judged->all.undecided -= s->tallies[at].undecided;
+    judged->all.excused += s->tallies[at].undecided;
+    tally_excuse(&s->tallies[at]);
+    judge(judged, false, s->plan->shard_count > 1);
+}
+
 const struct judged *sweep_judge(const struct sweep *s, unsigned variant, uint32_t i)
 {
     sim_assert(s->judged != NULL);

@@ -1,9 +1,9 @@
 /* The result of a sweep as JSON. */
-#include "analysis/search/sweep/figures.h"
+#include "analysis/search/sweep/goals.h"
 
 static uint64_t runs_of(const struct tally *tally)
 {
-    return tally->shown + tally->failures;
+    return tally->shown + tally->failures + tally->excused;
 }
 
 /* The lowest seed that failed, and the command that repeats its run; null if no run failed. */
@@ -32,7 +32,7 @@ static void begin_expectation(struct json *j, const struct expectation *e, const
     json_text(j, "outcome", outcome);
     json_unsigned(j, "passed_runs", tally->shown);
     json_unsigned(j, "runs", runs_of(tally));
-    json_unsigned(j, "undecided_runs", tally->undecided);
+    json_unsigned(j, "undecided_runs", tally->undecided + tally->excused);
     json_unsigned(j, "unmeasured_runs", tally->unmeasured);
 }
 
@@ -104,6 +104,8 @@ void sweep_print_json(const struct sweep *s, const struct figures *figures, bool
     json_unsigned(&j, "limited_runs", s->limited_runs);
     json_unsigned(&j, "replaced_runs", s->replaced);
     json_bool(&j, "passed", passed);
+    const uint64_t bounding = passed ? sweep_bounding_runs(s) : 0;
+    json_real(&j, "failure_bound", bounding > 0, share_ruled_out(bounding));
     json_text(&j, "verdict", figures->verdict.text);
     json_text(&j, "choice", figures->choice);
     figures_write_problems(figures, &j);

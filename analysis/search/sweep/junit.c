@@ -3,7 +3,7 @@
 #include <inttypes.h>
 
 #include "analysis/base/junit.h"
-#include "analysis/search/sweep/figures.h"
+#include "analysis/search/sweep/goals.h"
 
 static const char *class_of(const struct sweep *s, unsigned variant)
 {
@@ -46,7 +46,7 @@ static void add_variant(const struct sweep *s, unsigned v, struct junit *tests)
 {
     const struct scenario *sc = s->plan->scenarios[v];
     const char *untested = gaps_words(tests->arena, &s->gaps[v], 1, UNTESTED_ALL);
-    if (*untested != '\0')
+    if (*untested != '\0' && untested_any(&s->gaps[v].untested))
         junit_add(tests, (struct junit_case){
                              .classname = class_of(s, v),
                              .name = JUNIT_UNTESTED,
@@ -65,10 +65,26 @@ static void add_variant(const struct sweep *s, unsigned v, struct junit *tests)
                  sweep_tally_of(s, v, i), tests);
 }
 
+/* For the variant's cases, which begin with the index `first`. */
+static void describe_variant(struct sweep *s, const struct figures *figures, unsigned v,
+                             struct junit *tests, size_t first)
+{
+    bool has_failed = false;
+    for (size_t i = 0; i < s->failed_goal_count; i++)
+        if (s->failed_goals[i].variant == v)
+            failed_goal_describe(tests, first, &s->failed_goals[i].goal);
+    for (size_t i = first; i < tests->count; i++)
+        has_failed |= tests->cases[i].failure != NULL;
+    if (first < tests->count && !has_failed)
+        caveats_describe(tests, first + (tests->cases[first].skipped != NULL),
+                         sweep_caveats(s, figures, v));
+}
+
 void sweep_write_junit(struct sweep *s, const struct figures *figures, const char *error, FILE *out)
 {
     struct junit tests = {.arena = &s->arena, .strict = s->request->strict};
     for (unsigned v = 0; v < s->plan->variant_count; v++) {
+        const size_t first = tests.count;
         add_variant(s, v, &tests);
         const struct objective_verdicts *own = &figures->objectives[v];
         /* The other shards may decide what this one leaves open. */
@@ -76,6 +92,7 @@ void sweep_write_junit(struct sweep *s, const struct figures *figures, const cha
             if (s->plan->shard_count == 1 || own->all[i].result == OBJECTIVE_FAIL)
                 objectives_add_cases(&tests, &(struct objective_verdicts){&own->all[i], 1},
                                      class_of(s, v), NULL);
+        describe_variant(s, figures, v, &tests, first);
     }
     if (error != NULL)
         junit_add(&tests, (struct junit_case){.classname = s->plan->scenarios[0]->title,

@@ -80,8 +80,8 @@ static bool keep_reached(const struct sweep *s, struct run_groups *groups, struc
     return *variants != NULL;
 }
 
-/* Sets `is_decided` of each variant. False with s->failure. */
-static bool look(struct sweep *s)
+/* Sets `is_decided` of each variant, and the strongest need. False with s->failure. */
+static bool look(struct sweep *s, enum sequence_need *need)
 {
     struct arena arena = {0};
     struct run_groups groups = {0};
@@ -95,20 +95,19 @@ static bool look(struct sweep *s)
                                       &arena, &verdict, &s->failure);
     for (unsigned v = 0; v < s->plan->variant_count; v++)
         s->shares[v].is_decided = true;
-    for (uint32_t i = 0; good && i < groups.count; i++)
-        s->shares[variants[i]].is_decided &= !verdict.needs_runs[i];
+    *need = SEQUENCE_NEEDS_NOTHING;
+    for (uint32_t i = 0; good && i < groups.count; i++) {
+        struct seed_share *share = &s->shares[variants[i]];
+        const enum sequence_need own = verdict.needs_runs[i]
+                                           ? SEQUENCE_NEEDS_DECISION
+                                           : checks_need(&verdict.checks, i, share->wanted);
+        share->is_decided &= own == SEQUENCE_NEEDS_NOTHING;
+        *need = own > *need ? own : *need;
+    }
     arena_free(&arena);
     groups_free(&groups);
     database_close(d);
     return good;
-}
-
-static bool is_decided(const struct sweep *s)
-{
-    for (unsigned v = 0; v < s->plan->variant_count; v++)
-        if (!s->shares[v].is_decided)
-            return false;
-    return true;
 }
 
 uint64_t sweep_events_max(const struct sweep *s)
@@ -129,15 +128,13 @@ enum pool_end sweep_run_sequence(struct sweep *s)
             return end;
         if (seeds < SEQUENCE_FIRST_LOOK && sweep_next_events(s, seeds) <= most)
             continue;
-        if (!look(s))
+        enum sequence_need need;
+        if (!look(s, &need))
             return POOL_STOPPED;
         const enum sequence_limit limit
             = sequence_limit_of(seeds, sweep_next_events(s, seeds), most);
-        if (!is_decided(s) && limit == SEQUENCE_GOES_ON)
-            continue;
         progress_end(&s->progress);
-        if (!is_decided(s))
-            sequence_tell_limit(limit, seeds, most);
-        return sweep_store_plan(s, SEEDS_CHOSEN) ? POOL_DONE : POOL_STOPPED;
+        if (!sequence_goes_on(need, limit, seeds, most))
+            return sweep_store_plan(s, SEEDS_CHOSEN) ? POOL_DONE : POOL_STOPPED;
     }
 }

@@ -1,13 +1,15 @@
 /* The state of `conclave sweep`, and its parts: command.c runs the plan, and sequence.c that of
  * `--runs auto`; files.c opens the database and replaces its runs; recall.c reads the runs that are
  * already in the database; tally.c counts each finished run; expectations.c judges the
- * expectations; result.c prints the result, json.c prints it as JSON, and junit.c as JUnit XML. */
+ * expectations, and goals.c explains them; result.c prints the result, json.c prints it as JSON,
+ * and junit.c as JUnit XML. */
 #ifndef CONCLAVE_SEARCH_SWEEP_SWEEP_H
 #define CONCLAVE_SEARCH_SWEEP_SWEEP_H
 
 #include "analysis/base/progress.h"
 #include "analysis/compare/variants/gaps.h"
 #include "analysis/explain/tally/causes.h"
+#include "analysis/run/failed_goal.h"
 #include "analysis/runner/pool.h"
 #include "analysis/runner/summary/tally.h"
 #include "analysis/search/sweep/command.h"
@@ -18,6 +20,11 @@
 struct seed_share {          /* of a variant, if the seeds run in steps */
     uint64_t wanted, events; /* its first seeds that the steps have asked for, and their events */
     bool is_decided;         /* it gets no more */
+};
+
+struct sweep_goal {
+    unsigned variant;
+    struct failed_goal goal;
 };
 
 struct sweep {
@@ -41,6 +48,7 @@ struct sweep {
     uint64_t before;   /* runs that were in the database before --resume */
     uint64_t recalled; /* the index of the last of them */
     uint64_t done, wanted, events, failed_runs, broken_runs, limited_runs;
+    uint64_t unsafe_runs; /* of this process, with split brain or lost writes */
     struct progress progress;
     struct store_queue queue;
     struct tally *tallies;    /* for each variant `width` tallies, one for each expectation */
@@ -50,8 +58,10 @@ struct sweep {
     struct tally *invariants; /* for each variant: runs that kept all invariants, or violated one */
     struct gap *gaps;         /* for each variant: what its runs did not test */
     double *took;             /* for each variant: seconds that its runs took */
-    struct cause_tally *causes; /* for each variant; or NULL */
-    struct until *until;        /* or NULL */
+    struct cause_tally *causes;      /* for each variant; or NULL */
+    struct until *until;             /* or NULL */
+    struct sweep_goal *failed_goals; /* see sweep_goals_judge() */
+    size_t failed_goal_count;
 };
 
 /* Opens the database `db`. False with s->failure. Call sweep_end() in any case; see
@@ -108,6 +118,8 @@ struct judged {
 /* Adds up the runs of each expectation. Call it after the last run, before the next functions.
  * False when memory is out. */
 bool sweep_add_up(struct sweep *s);
+/* Calls tally_excuse() for the variant's expectation `i`, and judges that again. */
+void sweep_excuse(struct sweep *s, unsigned variant, uint32_t i);
 /* The variant's tally of this expectation, or NULL if the variant does not have it. */
 const struct tally *sweep_tally_like(const struct sweep *s, unsigned variant,
                                      const struct judged *judged);

@@ -45,6 +45,9 @@ void sweep_count(struct sweep *s, unsigned variant, const struct run_record *rec
     s->failed_runs += run_record_failed(record);
     s->limited_runs += record->result.status == WORLD_EVENT_LIMIT
                        || record->result.status >= WORLD_PROGRAM_TIMEOUT;
+    const struct problems problems = problems_of(record, 0);
+    s->unsafe_runs += problems_have(&problems, PROBLEM_SPLIT_BRAIN)
+                      || problems_have(&problems, PROBLEM_LOST_WRITES);
     if (!kept && s->broken_runs++ < TOLD)
         tell_broken(s, variant, record);
     tally_add(&s->invariants[variant], kept ? TRUTH_TRUE : TRUTH_FALSE, seed);

@@ -299,6 +299,33 @@ bool expression_has_metric(const struct expression *expression, const char *name
     return has_metric(expression->root, name);
 }
 
+/* The first metric in the term that is not `other`, which can be NULL. */
+static const struct metric_info *metric_besides(const struct term *t,
+                                                const struct metric_info *other)
+{
+    if (t == NULL)
+        return NULL;
+    if (t->kind == TERM_METRIC)
+        return &metric_infos[t->metric] == other ? NULL : &metric_infos[t->metric];
+    const struct metric_info *left = metric_besides(t->left, other);
+    return left != NULL ? left : metric_besides(t->right, other);
+}
+
+const struct metric_info *expression_culprit(const struct expression *expression,
+                                             const struct metric_value *metrics, bool *is_alone)
+{
+    const struct term *t = expression->root;
+    for (enum truth wanted = TRUTH_TRUE; !term_compares(t);) {
+        const enum truth truth = decide(t, metrics, wanted);
+        const bool left_decides = t->kind == TERM_NOT || decide(t->left, metrics, wanted) == truth;
+        wanted = t->kind == TERM_NOT ? opposite(wanted) : wanted;
+        t = left_decides ? t->left : t->right;
+    }
+    const struct metric_info *culprit = metric_besides(t, NULL);
+    *is_alone = metric_besides(expression->root, culprit) == NULL;
+    return culprit;
+}
+
 const char *expression_undefined(const struct expression *expression,
                                  const struct metric_value *metrics)
 {

@@ -61,6 +61,10 @@ bool expression_value_unit(const struct expression *expression, enum metric_unit
 bool expression_has_unit(const struct expression *expression, enum metric_unit unit);
 /* Whether the expression reads the metric of this name. */
 bool expression_has_metric(const struct expression *expression, const char *name);
+/* The first metric of the comparison that keeps the expression from being true; NULL if that has
+ * none. *is_alone: the expression reads no other metric. */
+const struct metric_info *expression_culprit(const struct expression *expression,
+                                             const struct metric_value *metrics, bool *is_alone);
 /* The name of the first undefined metric in the expression; NULL if all are defined. */
 const char *expression_undefined(const struct expression *expression,
                                  const struct metric_value *metrics);

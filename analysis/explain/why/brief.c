@@ -1,0 +1,241 @@
+#include "analysis/explain/why/brief.h"
+
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/explain/election/explain.h"
+#include "analysis/explain/election/headline.h"
+#include "analysis/explain/outage/explain.h"
+#include "analysis/problems/problems.h"
+#include "scenarios/language/read/extends.h"
+#include "scenarios/language/systems/system.h"
+#include "scenarios/language/text/wording.h"
+
+enum subject {
+    OF_SPLIT_BRAIN,
+    OF_LOST_WRITES,
+    OF_START,
+    OF_FAILOVER,
+    OF_WRITE_OUTAGE,
+    OF_ANY_OUTAGE, /* the start included */
+    OF_OUTAGE,
+    OF_ELECTION,
+    OF_NOTHING
+};
+
+/* The first row counts whose text is a part of the metric's name. */
+static const struct {
+    const char *part;
+    enum subject subject;
+} subjects[] = {
+    {"split_brain", OF_SPLIT_BRAIN},
+    {"stale_", OF_SPLIT_BRAIN},
+    {"double_grant", OF_SPLIT_BRAIN},
+    {"lost_writes", OF_LOST_WRITES},
+    {"startup_time", OF_START},
+    {"failover_time", OF_FAILOVER},
+    {"election_time", OF_FAILOVER},
+    {"detection_time", OF_FAILOVER},
+    {"write_outage", OF_WRITE_OUTAGE},
+    {"client_availability", OF_WRITE_OUTAGE},
+    {"availability", OF_ANY_OUTAGE},
+    {"downtime", OF_OUTAGE},
+    {"uptime", OF_OUTAGE},
+    {"lost_time", OF_OUTAGE},
+    {"recovery_time", OF_OUTAGE},
+    {"stuck_without_leader", OF_OUTAGE},
+    {"messages", OF_NOTHING},
+    {"election", OF_ELECTION},
+    {"leader_moves", OF_ELECTION},
+    {"storms", OF_ELECTION},
+    {"split_votes", OF_ELECTION},
+    {"term_growth", OF_ELECTION},
+    {"stability", OF_ELECTION},
+};
+
+static enum subject subject_of(const struct metric_info *metric)
+{
+    for (size_t i = 0; i < sizeof subjects / sizeof *subjects; i++)
+        if (strstr(metric->name, subjects[i].part) != NULL)
+            return subjects[i].subject;
+    return OF_NOTHING;
+}
+
+/* ---- Outages --------------------------------------------------------------------------------- */
+
+/* Whether an election replaced a lost leader during it, or it never ended. */
+static bool is_failover(const struct run_result *r, const struct outage *o)
+{
+    const struct election_row *row = outage_election(r, o);
+    return o->open || (row != NULL && row->vacant != TIME_NONE);
+}
+
+static bool belongs_to(const struct run_result *r, const struct outage *o, enum subject subject)
+{
+    if (subject == OF_START || o->number == 0)
+        return o->number == 0 && (o->open || subject == OF_START || subject == OF_ANY_OUTAGE);
+    if ((o->kind == OUTAGE_OF_WRITES) != (subject == OF_WRITE_OUTAGE))
+        return false;
+    return subject != OF_FAILOVER || is_failover(r, o);
+}
+
+/* False: there is none. */
+static bool find_longest(const struct run_record *record, enum subject subject, bool open_first,
+                         struct outage *found)
+{
+    sim_ns longest = -1;
+    for (uint32_t i = 0; i < outage_total(record); i++) {
+        const struct outage o = outage_of(record, i);
+        const sim_ns length = o.open && open_first ? SIM_FOREVER : o.end - o.begin;
+        if (length > longest && belongs_to(&record->result, &o, subject)) {
+            longest = length;
+            *found = o;
+        }
+    }
+    return longest >= 0;
+}
+
+/* NULL if no part has a cause. */
+static const struct outage_part *largest_part(const struct account *account)
+{
+    const struct outage_part *largest = NULL;
+    for (size_t i = 0; i < account->count; i++) {
+        const struct outage_part *part = &account->parts[i];
+        const bool has_cause = part->kind != PART_REST && part->kind != PART_UNDECIDED;
+        if (has_cause && (largest == NULL || part->duration > largest->duration))
+            largest = part;
+    }
+    return largest;
+}
+
+static bool put_outage(FILE *out, const struct run_record *record, const struct outage *o,
+                       struct failure *failure)
+{
+    struct outage_explained e;
+    const bool good = outage_explain(record, o->number, NO_FAULT, &e, failure);
+    const struct outage_part *part = good ? largest_part(&e.account) : NULL;
+    const struct phrase whole = phrase_time(o->end - o->begin);
+    if (part != NULL) {
+        if (strcmp(phrase_time(part->duration).text, whole.text) != 0)
+            fprintf(out, "%s of ", phrase_time(part->duration).text);
+        wording_print(out, &record->scenario->wording,
+                      o->kind == OUTAGE_OF_WRITES ? "%s without writes%s: "
+                                                  : "%s without a leader%s: ",
+                      whole.text, o->number == 0 ? ", at the start" : "");
+        fprintf(out, "%s.", part->what);
+    }
+    for (const char *c = e.summary; good && part == NULL && *c != '\0'; c++)
+        fputc(*c == '\n' ? ' ' : *c, out);
+    outage_explained_clear(&e);
+    return good;
+}
+
+/* ---- Elections ------------------------------------------------------------------------------- */
+
+static bool is_without_crash(const struct election_row *row)
+{
+    return row->trigger == TRIGGER_TIMEOUT || row->trigger == TRIGGER_PAUSE
+           || row->trigger == TRIGGER_PARTITION;
+}
+
+/* No setting avoids the election after a crash, so any other one comes first. NULL: there is none
+ * after the start. */
+static const struct election_row *avoidable_election(const struct run_result *r)
+{
+    const struct election_row *best = NULL;
+    int best_rank = -1;
+    for (uint32_t i = elections_of_start(r); i < r->election_count; i++) {
+        const struct election_row *row = &r->elections[i];
+        const int rank = 2 * is_without_crash(row) + (row->outcome == ELECTION_WON);
+        if (rank > best_rank) {
+            best = row;
+            best_rank = rank;
+        }
+    }
+    return best;
+}
+
+/* The election of the newer leader in the problem's worst case; NULL if the run has none. */
+static const struct election_row *election_behind(const struct run_record *record,
+                                                  enum problem_kind kind)
+{
+    const struct problems problems = problems_of(record, 0);
+    const struct run_result *r = &record->result;
+    const struct election_row *last = NULL;
+    for (uint32_t i = 0; problems_have(&problems, kind) && i < r->election_count; i++)
+        if (r->elections[i].outcome == ELECTION_WON
+            && r->elections[i].decided <= problems.of[kind].at)
+            last = &r->elections[i];
+    return last;
+}
+
+static bool put_election(FILE *out, const struct run_record *record, const struct election_row *row,
+                         struct failure *failure)
+{
+    struct history h = {0};
+    struct explanation e;
+    struct blame blame;
+    const bool good = explain_and_test(record, row, &h, &e, &blame, failure);
+    if (good) {
+        fprintf(out, "The election at %s happened because ", phrase_time(row->started).text);
+        headline_cause(out, record, e.cause, e.fault, row->vacant,
+                       root_cause_about(record->scenario, e.cause));
+        fault_print_aside(out, record, e.fault, NO_FAULT);
+        fputc('.', out);
+        headline_settings(out, " ", &h, record, &e);
+        headline_return(out, " ", &h, record, &e);
+        headline_split_brain(out, " ", record, row);
+    }
+    history_clear(&h);
+    return good;
+}
+
+static const struct election_row *election_of(const struct run_record *record, enum subject subject)
+{
+    const struct election_row *row = NULL;
+    if (subject == OF_SPLIT_BRAIN || subject == OF_LOST_WRITES)
+        row = election_behind(record, subject == OF_SPLIT_BRAIN ? PROBLEM_SPLIT_BRAIN
+                                                                : PROBLEM_LOST_WRITES);
+    return row != NULL ? row : avoidable_election(&record->result);
+}
+
+/* ---- The line -------------------------------------------------------------------------------- */
+
+/* Appends the place of each setting that the text names, if a base gives it. */
+static const char *with_places(struct arena *arena, const struct scenario *s, const char *text)
+{
+    const char *name = *s->system != '\0' ? s->system : s->algorithm->name;
+    const struct yaml *section
+        = yaml_find(scenario_written_tree(s),
+                    builder_format(arena, "%.*s", (int) strcspn(name, " "), name), NULL);
+    const char *line = text;
+    for (uint32_t i = 0; section != NULL && section->kind == YAML_MAP && i < section->count; i++) {
+        const struct yaml *key = section->entries[i].key;
+        const char *file = scenario_base_file(s, key);
+        if (file != NULL && key->line > 0 && strstr(text, key->text) != NULL)
+            line = builder_format(arena, "%s %s:%u sets %s.", line, file, key->line, key->text);
+    }
+    return line;
+}
+
+const char *why_brief(struct arena *arena, const struct run_record *record,
+                      const struct metric_info *metric, bool is_undecided, struct failure *failure)
+{
+    const enum subject subject = subject_of(metric);
+    if (subject == OF_NOTHING || record->result.status != WORLD_ENDED)
+        return "";
+    const bool is_of_election
+        = subject == OF_SPLIT_BRAIN || subject == OF_LOST_WRITES || subject == OF_ELECTION;
+    const struct election_row *row = is_of_election ? election_of(record, subject) : NULL;
+    const bool open_first = is_undecided || record->prognosis == PROGNOSIS_STAYS_DOWN;
+    struct outage outage;
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    bool good = true;
+    if (row != NULL)
+        good = put_election(out, record, row, failure);
+    else if (!is_of_election && find_longest(record, subject, open_first, &outage))
+        good = put_outage(out, record, &outage, failure);
+    const char *text = builder_close(&b);
+    return good ? with_places(arena, record->scenario, text) : NULL;
+}

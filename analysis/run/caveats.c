@@ -1,0 +1,109 @@
+#include "analysis/run/caveats.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/base/phrase.h"
+#include "analysis/problems/mistake.h"
+#include "analysis/run/suite_report.h"
+#include "analysis/runner/shipped.h"
+#include "scenarios/language/advice/advice.h"
+#include "scenarios/language/read/assumed.h"
+#include "scenarios/language/read/objectives.h"
+#include "scenarios/language/text/yaml.h"
+
+static bool is_about(const char *goal, enum problem_topic topic)
+{
+    if (topic == TOPIC_LOST_WRITES)
+        return strstr(goal, "lost_writes") != NULL;
+    return strstr(goal, "split_brain") != NULL || strstr(goal, "stale_writes") != NULL;
+}
+
+static bool has_goal_about(const struct scenario *s, struct objectives objectives,
+                           enum problem_topic topic)
+{
+    bool has = false;
+    for (uint32_t i = 0; i < scenario_expect_count(s); i++)
+        has |= is_about(s->expectations[i].text, topic);
+    for (uint32_t i = 0; i < objectives.count; i++)
+        has |= is_about(objectives.all[i].text, topic);
+    return has;
+}
+
+/* A goal that reads the problem and passes has allowed it, so that is no news. */
+static const char *unwatched_problems(struct arena *arena, const struct scenario *s,
+                                      struct objectives objectives,
+                                      const struct problem_table *table)
+{
+    const char *text = "";
+    for (const struct problem_row *row = table->rows; row < table->rows + table->problem_count;
+         row++) {
+        if (row->missing_expectation == NULL || has_goal_about(s, objectives, row->topic))
+            continue;
+        const struct phrase runs
+            = phrase_format(" in %" PRIu64 " of %" PRIu64 " runs", row->runs, table->runs);
+        text = builder_format(arena, "%s%s%s%s", text, *text != '\0' ? " and " : "",
+                              problem_labels[row->topic], table->runs > 1 ? runs.text : "");
+    }
+    return *text != '\0' ? builder_format(arena, "%s, which no goal covers", text) : text;
+}
+
+static void write_fixed_times(FILE *out, const struct scenario *s)
+{
+    struct advice_list list = {.sums_seeds = true};
+    struct warning advice;
+    list.skipped = shipped_is_ours(scenario_tree(s)->source->name) ? ADVICE_FOR_AUTHOR : 0;
+    advice_add(&list, s, true);
+    for (size_t i = 0; i < list.count; i++) {
+        (void) advice_warning(&list, i, &advice);
+        if (advice.words != NULL && strcmp(advice.kind->name, "fixed_phase") == 0)
+            fprintf(out, "note: %s\n", advice.words);
+    }
+    advice_clear(&list);
+}
+
+struct caveats caveats_of(struct arena *arena, const struct scenario *s,
+                          const struct problem_table *table)
+{
+    const struct objectives objectives = scenario_objectives(arena, s);
+    const struct mistakes *mistakes = &scenario_provenance(s)->observed.mistakes;
+    if (objectives.count == 0 && !suite_has_checks(s))
+        return (struct caveats){"", ""};
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    if (table->runs > 1)
+        write_fixed_times(out, s);
+    for (uint32_t i = 0; i < mistakes->count; i++) {
+        fputs("note: no run has this misconfiguration: ", out);
+        mistake_write(out, &mistakes->list[i]);
+        fputc('\n', out);
+    }
+    const char *notes = builder_close(&b);
+    return (struct caveats){unwatched_problems(arena, s, objectives, table), notes};
+}
+
+bool caveats_exist(struct caveats caveats)
+{
+    return *caveats.problems != '\0' || *caveats.notes != '\0';
+}
+
+const char *caveats_lines(struct arena *arena, struct caveats caveats, const char *before)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    if (*caveats.problems != '\0')
+        fprintf(out, "%spassed with %s\n", before, caveats.problems);
+    for (const char *line = caveats.notes; *line != '\0';) {
+        const int length = (int) strcspn(line, "\n");
+        fprintf(out, "%s%.*s\n", before, length, line);
+        line += length + (line[length] == '\n');
+    }
+    return builder_close(&b);
+}
+
+void caveats_describe(struct junit *tests, size_t index, struct caveats caveats)
+{
+    if (index < tests->count && caveats_exist(caveats))
+        tests->cases[index].output = caveats_lines(tests->arena, caveats, "");
+}

@@ -1,0 +1,24 @@
+/* What a test must say although it passes, also with --quiet. The texts live in the arena. */
+#ifndef CONCLAVE_RUN_CAVEATS_H
+#define CONCLAVE_RUN_CAVEATS_H
+
+#include "analysis/base/junit.h"
+#include "analysis/problems/problem_table.h"
+
+struct caveats {
+    /* "split brain in 708 of 1024 runs, which no goal covers"; or "". */
+    const char *problems;
+    const char *notes; /* whole lines: why the runs may be better than the real cluster; or "" */
+};
+
+/* `table` is the summary of the scenario's runs. A scenario without a goal is no test, and has
+ * none. */
+struct caveats caveats_of(struct arena *arena, const struct scenario *scenario,
+                          const struct problem_table *table);
+bool caveats_exist(struct caveats caveats);
+/* All of them as whole lines, each of which begins with `before`. */
+const char *caveats_lines(struct arena *arena, struct caveats caveats, const char *before);
+/* Adds them as the output of the case with this index. */
+void caveats_describe(struct junit *tests, size_t index, struct caveats caveats);
+
+#endif
