@@ -55,6 +55,7 @@ struct failed_goal failed_expectation(struct arena *arena, const struct scenario
                                 .hint = "",
                                 .cause = "",
                                 .command = command_of(arena, scenario, seed),
+                                .has_seed = true,
                                 .seed = seed};
 }
 
@@ -74,6 +75,7 @@ struct failed_goal failed_objective(struct arena *arena, const struct scenario *
                                 .cause = "",
                                 .command
                                 = v->has_worst ? command_of(arena, scenario, v->worst_seed) : "",
+                                .has_seed = v->has_worst,
                                 .seed = v->worst_seed,
                                 .metric = v->metric};
 }
@@ -151,7 +153,7 @@ bool failed_goal_repeat(struct arena *arena, const struct scenario *scenario,
                         const struct pool_options *limits, struct failed_goal *goal,
                         struct failure *failure)
 {
-    if (*goal->command == '\0' || is_program(scenario))
+    if (!goal->has_seed || is_program(scenario))
         return true;
     const struct pool_options options = {.events_max = limits->events_max,
                                          .memory_max = limits->memory_max,
@@ -195,21 +197,20 @@ void failed_goal_describe(struct junit *tests, size_t first, const struct failed
         if (c->failure == NULL || strcmp(c->name, name) != 0)
             continue;
         c->failure = failed_goal_headline(tests->arena, goal);
-        c->detail = joined(tests->arena, goal->cause, "\n", goal->command);
+        c->detail = joined(tests->arena, goal->cause, "\n", goal->has_seed ? goal->command : "");
     }
 }
 
 void failed_goal_put(struct json *j, const struct failed_goal *goal)
 {
-    const bool has_run = *goal->command != '\0';
     json_begin(j, NULL, '{');
     json_text(j, "text", goal->text);
     json_text(j, "metric", goal->metric != NULL ? goal->metric->name : NULL);
-    if (has_run)
+    if (goal->has_seed)
         json_unsigned(j, "seed", goal->seed);
     else
         json_text(j, "seed", NULL);
     json_text(j, "cause", *goal->cause != '\0' ? goal->cause : NULL);
-    json_text(j, "command", has_run ? goal->command : NULL);
+    json_text(j, "command", goal->has_seed ? goal->command : NULL);
     json_end(j, '}');
 }

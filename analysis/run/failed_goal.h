@@ -22,7 +22,8 @@ struct failed_goal {  /* no text is NULL */
     const char *runs;  /* "in 3 of 50 runs"; "" for an objective, and for a single run */
     const char *hint;  /* ends the first line; or "" */
     const char *cause; /* whole sentences, or "" */
-    const char *command; /* explains the run of `seed`; "" if no run is to blame */
+    const char *command; /* explains the run of `seed`; without one, the caller can set it */
+    bool has_seed;
     uint64_t seed;
     const struct metric_info *metric; /* that fails it; NULL: not known yet */
 };

@@ -167,6 +167,8 @@ static bool explain_goals(const struct run_sums *sums, struct judge_style style,
     struct arena *arena = sums->arena;
     c->goal_lines = c->plain_goal_lines = "";
     for (size_t i = 0; i < c->goal_count; i++) {
+        if (!c->goals[i].has_seed)
+            c->goals[i].command = repeat_all(sums, c);
         if (i < FAILED_GOALS_EXPLAINED
             && !failed_goal_repeat(arena, sums->scenario, &limits, &c->goals[i], failure))
             return false;

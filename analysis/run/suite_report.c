@@ -33,7 +33,7 @@ static int folder_length(const char *path)
 static void print_folder(const struct suite_report *r, FILE *out)
 {
     const char *file = r->cases[r->count - 1].file;
-    const char *before = r->count > 1 ? r->cases[r->count - 2].file : "";
+    const char *before = r->count > 1 && !r->is_quiet ? r->cases[r->count - 2].file : "";
     const int length = folder_length(file);
     if (length != folder_length(before) || strncmp(file, before, (size_t) length) != 0)
         fprintf(out, "%.*s\n", length > 0 ? length : 2, length > 0 ? file : "./");
@@ -259,6 +259,15 @@ static void put_runs(struct json *j, struct arena *arena, const struct suite_cas
     json_text(j, "caveats", or_null(caveats_lines(arena, c->caveats, "")));
 }
 
+static const char *detail_with_goals(const struct suite_case *c, struct arena *arena)
+{
+    if (c->goal_count == 0)
+        return c->detail;
+    const size_t length = strlen(c->detail);
+    const char *gap = length == 0 || c->detail[length - 1] == '\n' ? "" : "\n";
+    return builder_format(arena, "%s%s%s", c->detail, gap, c->plain_goal_lines);
+}
+
 void suite_print_json(const struct suite_report *r, struct arena *arena, FILE *out)
 {
     struct json j = {.out = out};
@@ -269,10 +278,7 @@ void suite_print_json(const struct suite_report *r, struct arena *arena, FILE *o
         json_text(&j, "file", c->file);
         json_text(&j, "title", c->title);
         json_text(&j, "outcome", outcomes[c->outcome].key);
-        const char *goals = c->goal_count > 0 ? c->plain_goal_lines : "";
-        json_text(
-            &j, "detail",
-            or_null(*goals == '\0' ? c->detail : builder_format(arena, "%s%s", goals, c->detail)));
+        json_text(&j, "detail", or_null(detail_with_goals(c, arena)));
         json_text(&j, "command", or_null(c->command));
         json_unsigned(&j, "runs", c->runs);
         json_unsigned(&j, "failed_runs", c->failed_runs);

@@ -26,7 +26,10 @@ void run_sums_close(struct run_sums *sums)
 /* Then the run's own lines say what has happened. */
 static bool is_broken_off(const struct run_record *record)
 {
-    return steps_failed(&record->result) != NULL || record->result.status != WORLD_ENDED;
+    for (uint32_t i = 0; i < record->result.step_count; i++)
+        if (record->result.steps[i].outcome != STEP_PASSED)
+            return true;
+    return record->result.status != WORLD_ENDED;
 }
 
 static bool has_false_expectation(const struct run_record *record)

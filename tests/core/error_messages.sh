@@ -92,8 +92,11 @@ expect 0 "" "$conclave" help run
 grep -q CONCLAVE_SCENARIOS "$work/out" || fail "help run: no word of CONCLAVE_SCENARIOS"
 
 # The example of a test in README.md.
-awk '/^```yaml failover.yaml/ { on = 1; next } /^```/ { on = 0 } on' README.md > "$work/mine.yaml"
-expect 0 "" "$conclave" check "$work/mine.yaml"
+mkdir "$work/tests"
+for file in etcd.conf.yml tests/failover.yaml; do
+    awk -v file=$file '/^```/ { on = $2 == file; next } on' README.md > "$work/$file"
+done
+expect 0 "" env -C "$work" "$conclave" check tests/failover.yaml
 [ ! -s "$work/err" ] || fail "the example of README.md" "$work/err"
 
 # ---- Right, and yet not meant so: a warning, and 0 --------------------------------------------------

@@ -72,7 +72,8 @@ mkdir suite && cp scenario.yaml suite
 for command in 'run scenario.yaml' 'run scenario.yaml --runs 2' 'run suite' 'sweep scenario.yaml --runs 2 --replace'; do
     read -ra words <<<"$command"
     on_terminal "$conclave" "${words[@]}" && says "${green}PASS"
-    on_terminal "$conclave" "${words[@]}" "${split[@]}" && says "${red}FAIL" "$red! split brain"
+    on_terminal "$conclave" "${words[@]}" "${split[@]}" && says "${red}FAIL"
+    [ "$command" = 'run suite' ] || says "$red! split brain"
     NO_COLOR=1 on_terminal "$conclave" "${words[@]}" "${split[@]}" && says FAIL && omits $'\033\\[[0-9]*m'
     ends_with 1 "${words[@]}" "${split[@]}" && omits $'\033'
 done

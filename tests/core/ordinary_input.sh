@@ -13,13 +13,13 @@ per_run=$(json 'scenarios[0].objectives[0].estimate')
 judges failed 'downtime.total < 5m/30d' && is 'scenarios[0].objectives[0].per_seconds' 2592000
 holds "abs(j ->> '\$.scenarios[0].objectives[0].estimate' / ($per_run / 3 * 2592000) - 1) < 1e-6"
 judges passed 'downtime.total < 20 min per hour'
-# 40 runs without an outage show that less than 9 % of all runs are down.
-judges too_few_runs 'downtime.total < 2h/day' --set 'faults=[]'
-judges passed 'downtime.total < 3h/day' --set 'faults=[]'
+# 40 runs without an outage show that less than 9 % of all runs have one, which counts as 0.9 s of 3 s.
+judges too_few_runs 'downtime.total < 30m/day' --set 'faults=[]'
+judges passed 'downtime.total < 1h/day' --set 'faults=[]'
 # A cluster that stays down uses up any budget.
 judges failed 'downtime.total < 23h/day' --set 'faults=[{at: 1s, crash: [n1, n2]}]' --set duration=4s
 ends_with 1 run s.yaml --runs 40 --set 'objectives=[downtime.total < 5m/30d, elections < 1/year, elections < 90/min]'
-matches 'FAIL .*\([0-9.]+ (h|days)/30d, 95 % interval [0-9.]+ (h|days)/30d' '\(10512000/year,' 'PASS .*\(20/min,'
+matches 'FAIL .*: [0-9.]+ (h|days)/30d, 95 % interval [0-9.]+ (h|days)/30d' ': 10512000/year,' 'PASS .*\(20/min,'
 ends_with 0 check s.yaml --set 'expect=[downtime.total < 5m/30d]' && says 'divides two times'
 ends_with 0,1 hunt s.yaml --runs 1 --for 'downtime.total > 5m/30d' && says 'divides two times'
 

@@ -40,7 +40,7 @@ def errors_in(text):
 
 
 def check_scenario(where, text):
-    refusal = program_says(text)
+    refusal = "" if text.startswith("extends:") else program_says(text)  # the base is not here
     if "built without" in refusal or "plug-in" in refusal:
         return
     if refusal:

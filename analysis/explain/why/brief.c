@@ -9,6 +9,7 @@
 #include "analysis/problems/problems.h"
 #include "scenarios/language/read/extends.h"
 #include "scenarios/language/systems/system.h"
+#include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/wording.h"
 
 enum subject {
@@ -109,13 +110,14 @@ static const struct outage_part *largest_part(const struct account *account)
 }
 
 static bool put_outage(FILE *out, const struct run_record *record, const struct outage *o,
-                       struct failure *failure)
+                       bool *lacks_quorum, struct failure *failure)
 {
     struct outage_explained e;
     const bool good = outage_explain(record, o->number, NO_FAULT, &e, failure);
     const struct outage_part *part = good ? largest_part(&e.account) : NULL;
     const struct phrase whole = phrase_time(o->end - o->begin);
     if (part != NULL) {
+        *lacks_quorum = part->kind == PART_NO_QUORUM;
         if (strcmp(phrase_time(part->duration).text, whole.text) != 0)
             fprintf(out, "%s of ", phrase_time(part->duration).text);
         wording_print(out, &record->scenario->wording,
@@ -201,21 +203,42 @@ static const struct election_row *election_of(const struct run_record *record, e
 
 /* ---- The line -------------------------------------------------------------------------------- */
 
-/* Appends the place of each setting that the text names, if a base gives it. */
-static const char *with_places(struct arena *arena, const struct scenario *s, const char *text)
+/* Writes a sentence if a base gives the setting. */
+static void put_place(FILE *out, const struct scenario *s, const char *name,
+                      const struct yaml *value)
+{
+    const char *file = scenario_base_file(s, value);
+    if (file != NULL && value->line > 0 && value->kind == YAML_SCALAR)
+        fprintf(out, " %s:%u sets %s to %s.", file, value->line, name, value->text);
+}
+
+/* For the settings that the text names, in its order. */
+static void put_places(FILE *out, const struct scenario *s, const struct yaml *section,
+                       const char *text)
+{
+    for (const char *at = text; *at != '\0'; at++)
+        for (uint32_t i = 0; section != NULL && section->kind == YAML_MAP && i < section->count;
+             i++) {
+            const struct yaml_entry *e = &section->entries[i];
+            if (starts_with(at, e->key->text) && strstr(text, e->key->text) == at)
+                put_place(out, s, e->key->text, e->value);
+        }
+}
+
+static const char *with_places(struct arena *arena, const struct scenario *s, const char *text,
+                               bool lacks_quorum)
 {
     const char *name = *s->system != '\0' ? s->system : s->algorithm->name;
-    const struct yaml *section
-        = yaml_find(scenario_written_tree(s),
-                    builder_format(arena, "%.*s", (int) strcspn(name, " "), name), NULL);
-    const char *line = text;
-    for (uint32_t i = 0; section != NULL && section->kind == YAML_MAP && i < section->count; i++) {
-        const struct yaml *key = section->entries[i].key;
-        const char *file = scenario_base_file(s, key);
-        if (file != NULL && key->line > 0 && strstr(text, key->text) != NULL)
-            line = builder_format(arena, "%s %s:%u sets %s.", line, file, key->line, key->text);
-    }
-    return line;
+    const char *section = builder_format(arena, "%.*s", (int) strcspn(name, " "), name);
+    const struct yaml *root = scenario_written_tree(s);
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    fputs(text, out);
+    put_places(out, s, yaml_find(root, section, NULL), text);
+    if (lacks_quorum)
+        put_place(out, s, "the number of members",
+                  yaml_find(yaml_find(root, "cluster", NULL), "nodes", NULL));
+    return builder_close(&b);
 }
 
 const char *why_brief(struct arena *arena, const struct run_record *record,
@@ -231,11 +254,11 @@ const char *why_brief(struct arena *arena, const struct run_record *record,
     struct outage outage;
     struct builder b;
     FILE *out = builder_open(&b, arena);
-    bool good = true;
+    bool good = true, lacks_quorum = false;
     if (row != NULL)
         good = put_election(out, record, row, failure);
     else if (!is_of_election && find_longest(record, subject, open_first, &outage))
-        good = put_outage(out, record, &outage, failure);
+        good = put_outage(out, record, &outage, &lacks_quorum, failure);
     const char *text = builder_close(&b);
-    return good ? with_places(arena, record->scenario, text) : NULL;
+    return good ? with_places(arena, record->scenario, text, lacks_quorum) : NULL;
 }

@@ -6,8 +6,8 @@
 #include "scenarios/language/text/arena.h"
 
 /* The largest part of the outage, or the root cause of the election, in sentences; "" if the metric
- * is about neither. With `is_undecided`, an outage that lasts to the end comes first. It repeats the
- * run, which needs its prognosis. NULL: *failure says why. */
+ * is about neither. With `is_undecided`, an outage that lasts to the end comes first. It repeats
+ * the run, which needs its prognosis. NULL: *failure says why. */
 const char *why_brief(struct arena *arena, const struct run_record *record,
                       const struct metric_info *metric, bool is_undecided, struct failure *failure);
 

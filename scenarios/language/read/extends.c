@@ -53,14 +53,14 @@ static const struct yaml *scalar_or_null(const struct yaml *value)
     return value != NULL && value->kind == YAML_SCALAR && !yaml_is_empty(value) ? value : NULL;
 }
 
-/* What the extending files have said wins over `root`. */
+/* The nearest file that says something about the cluster counts. */
 static struct base_request request_below(struct base_request above, const struct yaml *root)
 {
-    if (above.system == NULL)
-        above.system = scalar_or_null(yaml_find(root, "system", NULL));
-    if (above.nodes == NULL)
-        above.nodes = scalar_or_null(yaml_find(yaml_find(root, "cluster", NULL), "nodes", NULL));
-    return (struct base_request){.system = above.system, .nodes = above.nodes};
+    const struct yaml *system = scalar_or_null(yaml_find(root, "system", NULL));
+    const struct yaml *nodes
+        = scalar_or_null(yaml_find(yaml_find(root, "cluster", NULL), "nodes", NULL));
+    return (struct base_request){.system = system != NULL ? system : above.system,
+                                 .nodes = nodes != NULL ? nodes : above.nodes};
 }
 
 /* A base that several files name counts once, below all of them. */
