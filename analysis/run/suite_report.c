@@ -203,7 +203,8 @@ void suite_print_total(const struct suite_report *r, FILE *out)
     }
     if (not_set_up > 0)
         fprintf(out, "%s %zu could not set up", between, not_set_up);
-    fprintf(out, runs > 0 ? " (%s)" : "", phrase_counted(runs, "run").text);
+    if (runs > 0)
+        fprintf(out, " (%s)", phrase_counted(runs, "run").text);
     if (r->base_count > 0)
         fprintf(out, "; %s only %s", phrase_counted(r->base_count, "other file").text,
                 plural(r->base_count, "serves as a base", "serve as bases"));
