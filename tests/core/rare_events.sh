@@ -26,7 +26,7 @@ measure 0.01 0.01 'green >= 90'
 measure 0.01 0.001 'red = 0'
 is_large_sample || exit 0
 measure 0.05 0.05 'green >= 90'
-measure 0.0007 0.005 'red >= 65'
+measure 0.0007 0.005 'red >= 60' # in 28 % of the trials, the first 256 new runs have no event
 
 scenarios=$root/tests/calibration/scenarios
 ends_with 1 sweep "$scenarios/rare-split-brain.yaml" --runs auto --quiet
