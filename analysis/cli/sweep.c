@@ -40,6 +40,7 @@ static enum exit_status run(struct cli *cli)
         .json = cli_given(cli, &option_json),
         .quiet = cli_given(cli, &option_quiet),
         .is_sequential = cli_runs_are_auto(cli),
+        .leaves_seeds_open = !cli_given(cli, &option_seeds) && !cli_given(cli, &option_seed),
         .strict = cli_given(cli, &option_strict),
         .metrics = cli_list(cli, &option_metric),
     };
@@ -55,7 +56,8 @@ const struct command sweep_command = {
     .first_argument = FILE_SCENARIO,
     .about = "run many seeds and variants on all cores",
     .details
-    = "Runs seeds 1..100 (or --runs, or --seeds) of every variant and of every combination of "
+    = "Runs seeds 1..100 (or --runs, --seeds, or the scenario's `runs`) of every variant and of "
+      "every combination of "
       "--vary. One variant gets the summary of `run`. Several get a recommendation (`conclave "
       "describe verdict`) and a table of downtime, failover time, leader changes, storms and "
       "split brain. Each failed expectation comes with a command that reproduces its first "

@@ -72,4 +72,4 @@ ends_with 0 review overlap.yaml && says 'outages are too long. Restart one membe
 
 # For a failed objective, `run` names the seed to ask about.
 ends_with 1 run plain.yaml --set 'objectives=[downtime.p50 < 10s]' --runs 30
-matches '^Explain its worst run: conclave why plain.yaml --seed [0-9]+ '
+matches '^ +conclave why plain.yaml --seed [0-9]+ '

@@ -12,6 +12,8 @@
 #include "analysis/explain/tally/finder.h"
 #include "analysis/runner/advise.h"
 #include "analysis/search/sweep/sweep.h"
+#include "scenarios/language/read/runs.h"
+#include "scenarios/language/text/limits.h"
 #include "sim/assert.h"
 
 #define ROUND UINT64_C(100) /* seeds between two checks of --until */
@@ -192,14 +194,46 @@ static enum exit_status until_goes(const struct sweep_request *request, bool sha
                     "--resume");
 }
 
-static enum exit_status sweep_loaded(const struct sweep_request *request,
-                                     const struct loaded *loaded)
+/* The variants share their seeds, so the one that asks for the most decides. */
+static struct wanted_runs runs_of(const struct plan *plan)
+{
+    struct wanted_runs most = {0};
+    for (unsigned v = 0; v < plan->variant_count; v++) {
+        const struct wanted_runs own = scenario_runs(plan->scenarios[v]);
+        most.count = own.count > most.count ? own.count : most.count;
+        most.is_auto |= own.is_auto;
+    }
+    return most;
+}
+
+/* Lets the scenario's `runs` stand for --runs. */
+static enum exit_status take_runs(struct sweep_request *request, struct plan *plan)
+{
+    char text[LIMIT_TEXT_MAX];
+    const struct wanted_runs runs = runs_of(plan);
+    const bool allows_auto = plan->shard_count == 1 && request->until == NULL;
+    if (runs.is_auto && !allows_auto)
+        (void) cli_say("note: %s ignores `runs: auto`, which decides from all runs when to stop",
+                       request->until != NULL ? "--until" : "a shard");
+    request->is_sequential = runs.is_auto && allows_auto;
+    if (request->is_sequential)
+        plan->seed_count = SEQUENCE_RUNS_MAX;
+    else if (runs.count > 0)
+        plan->seed_count = runs.count;
+    if (plan->seed_count > limit_infos[LIMIT_RUNS].most / plan->variant_count)
+        return cli_fail(EXIT_USAGE, "%s", limit_write(text, LIMIT_RUNS));
+    return EXIT_WELL;
+}
+
+static enum exit_status sweep_loaded(struct sweep_request *request, const struct loaded *loaded)
 {
     struct plan plan;
     enum exit_status status = plan_make(&request->plan, loaded, &plan);
     if (status != EXIT_WELL)
         return status;
     status = plan.shard_count > 1 ? until_goes(request, true) : EXIT_WELL;
+    if (status == EXIT_WELL && request->leaves_seeds_open)
+        status = take_runs(request, &plan);
     if (status == EXIT_WELL) {
         const bool is_divided = plan.undivided_count > 0;
         advise(&request->plan.load, loaded, is_divided ? plan.undivided : plan.scenarios,
@@ -237,8 +271,9 @@ enum exit_status sweep_run(const struct sweep_request *request)
     if (status != EXIT_WELL)
         return status;
     status = until_goes(request, false);
+    struct sweep_request completed = *request;
     if (status == EXIT_WELL)
-        status = sweep_loaded(request, &loaded);
+        status = sweep_loaded(&completed, &loaded);
     load_free(&loaded);
     return status;
 }

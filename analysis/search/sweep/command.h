@@ -12,8 +12,9 @@ struct sweep_request {
     const char *until;        /* METRIC ± SHARE; NULL: run all seeds */
     struct text_list metrics; /* for the table; none: the usual ones */
     bool resume, replace, fail_fast, causes, json, quiet;
-    bool is_sequential; /* --runs auto; the plan has the most seeds that it may need */
-    bool strict;        /* what was not tested fails */
+    bool is_sequential;     /* --runs auto; the plan has the most seeds that it may need */
+    bool leaves_seeds_open; /* so the scenario's `runs` counts */
+    bool strict;            /* what was not tested fails */
 };
 
 /* Prints the result. EXIT_FAILED: the runs did not pass, or a signal interrupted them. */

@@ -10,7 +10,7 @@
 #include "analysis/base/text.h"
 #include "analysis/runner/summary/heading.h"
 #include "analysis/runner/summary/summary.h"
-#include "analysis/search/sweep/figures.h"
+#include "analysis/search/sweep/goals.h"
 #include "scenarios/language/advice/unmeasured.h"
 #include "scenarios/language/read/objectives.h"
 
@@ -281,6 +281,7 @@ static void print_text(struct sweep *s, const struct figures *figures, bool has_
     } else {
         print_variants(s, figures);
     }
+    sweep_print_causes(s);
     for (unsigned v = 0; s->causes != NULL && v < s->plan->variant_count; v++)
         cause_tally_print(&s->causes[v], s->plan->scenarios[v], s->plan->names[v], text_out());
     if (s->until != NULL)
@@ -294,6 +295,8 @@ static bool needs_figures(struct sweep *s)
     for (unsigned v = 0; v < s->plan->variant_count; v++)
         if (scenario_objectives(&s->arena, s->plan->scenarios[v]).count > 0)
             return true;
+    if (sweep_goals_need_figures(s))
+        return true;
     return !s->request->quiet || s->request->json || s->request->is_sequential;
 }
 
@@ -380,7 +383,8 @@ enum exit_status sweep_verdict(struct sweep *s, enum pool_end end)
     struct failure failure = {0};
     if (!sweep_add_up(s) || !figures_init(s, &figures))
         return cli_fail(EXIT_MACHINE, "out of memory");
-    const bool read = !needs_figures(s) || figures_read(s, &figures, &failure);
+    const bool read = (!needs_figures(s) || figures_read(s, &figures, &failure))
+                      && sweep_goals_judge(s, &figures, &failure);
     const char *reason = failure_of(s, &figures);
     const bool passed = reason == NULL;
     const enum exit_status written
@@ -389,6 +393,8 @@ enum exit_status sweep_verdict(struct sweep *s, enum pool_end end)
         print_text(s, &figures, read);
     else if (read)
         sweep_print_json(s, &figures, passed, stdout);
+    if (passed && read && !s->request->json)
+        sweep_print_pass(s, &figures);
     if (!passed && !s->request->json)
         summary_print_reason(text_out(), reason);
     figures_free(&figures);

@@ -1,6 +1,7 @@
 /* Every key of the language. The parser, `--set`, the help and the JSON schema use these tables. */
 #include "scenarios/language/read/objectives.h"
 #include "scenarios/language/read/reader.h"
+#include "scenarios/language/read/runs.h"
 
 #define KEYS(array)                                                                                \
     {                                                                                              \
@@ -367,6 +368,10 @@ static const struct key_map observed_keys = KEYS(observed_array);
 
 static const struct key scenario_array[] = {
     READ("scenario", read_title, "", "text", TEXT_SCHEMA, "title; default: the name of the file"),
+    READ("extends", read_extends, "", "file, or list of files",
+         "\"type\": [\"string\", \"array\", \"null\"], \"items\": {\"type\": \"string\"}",
+         "a scenario, or the configuration of a real system, on which this one builds. See "
+         "`conclave describe extends`"),
     READ("about", read_about, "", "text", TEXT_SCHEMA, "description, printed by `describe`"),
     {.field = FIELD(struct scenario, duration, FIELD_DURATION, NULL,
                     "simulated time, without `settle`. With `steps` it is optional: the run then "
@@ -379,6 +384,9 @@ static const struct key scenario_array[] = {
               "which nodes `settle` heals: all, or core, a majority that the seed draws. The other "
               "nodes stay as they are"),
     IN(seed, "seed", FIELD_UINT64, "1", "seed of all random draws; --seed replaces this value"),
+    READ("runs", read_runs, "", "count | auto",
+         "\"anyOf\": [{\"type\": \"integer\", \"minimum\": 1}, {\"enum\": [\"auto\", null]}]",
+         "the default of --runs for `run` and `sweep`. --seed, --seeds and --runs replace it"),
     {.field = {"algorithm", FIELD_CHOICE, 0, NULL,
                "name of the election algorithm; write its options under this name, such as `raft: "
                "{pre_vote: true}`",
