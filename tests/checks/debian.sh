@@ -50,8 +50,8 @@ write_scripts() {
         echo "$all_tests"
     } >"$work/in_clone"
     {
-        block_with 'sweep three-algorithms'
-        echo "grep -q '<svg' overview.svg"
+        block_with 'sweep scheduler'
+        echo "grep -q '<svg' scheduler.svg"
         block_with 'conclave fuzz' | sed '/^conclave fuzz/s/$/ || [ $? = 1 ]/'
         echo 'test -s my_plain_raft-bug.yaml'
     } >"$work/elsewhere"

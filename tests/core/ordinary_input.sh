@@ -69,6 +69,6 @@ refuses 'did you mean `failover_time.p99`?' hunt s.yaml --for 'p99(failover_time
 refuses 'write --format markdown' compare runs.db --markdown
 refuses 'unknown option' compare runs.db --default
 refuses 'list the values' sweep s.yaml --set system=etcd --vary etcd.election-timeout=500..2000 --db none.db
-for range in network.loss=0%..30% cluster.nodes=3..7 duration=1s..2s; do
+for range in network.loss=0%..30% cluster.nodes=3..103 duration=1s..2s; do
     refuses "list the values: --vary ${range/../,};" sweep s.yaml --vary $range --db none.db
 done
