@@ -210,8 +210,9 @@ static double chance_of_rises(size_t rises, size_t falls)
     return fmin(chance, 1);
 }
 
-/* Judges an event that few old runs have, or none, by the old figure itself. */
-static void judge_rare_event(struct figure_change *c, const struct side *new,
+/* Judges an event that few old runs have, or none, by the old figure itself. Returns whether
+ * each new run has an old one of its seed, and is no worse. */
+static bool judge_rare_event(struct figure_change *c, const struct side *new,
                              const struct side *old, double tolerance, double z)
 {
     const struct errors e = errors_of(new, old);
@@ -226,10 +227,10 @@ static void judge_rare_event(struct figure_change *c, const struct side *new,
     if (own != RULING_UNDECIDED) {
         c->ruling = own;
         c->base = old->value;
-    } else if (is_never_worse && c->ruling == RULING_PASS) {
-        c->high = 0; /* as for equal runs, which pass at once */
     }
-    c->is_rare = own == RULING_UNDECIDED && !is_never_worse;
+    const bool are_equal = is_never_worse && e.falls == 0 && c->high <= 0;
+    c->is_rare = own == RULING_UNDECIDED && !are_equal;
+    return is_never_worse;
 }
 
 struct figure_change regression_of(const struct figure *new, const struct figure *old,
@@ -238,12 +239,13 @@ struct figure_change regression_of(const struct figure *new, const struct figure
     struct figure_change c = change_of(new, old, tolerance, z);
     const size_t runs = new->runs.count < old->runs.count ? new->runs.count : old->runs.count;
     const bool counts_events = !new->is_percentile && !new->more_is_better && !old->is_cut_off;
+    bool is_never_worse = false;
     if (runs > 0 && counts_events && (c.is_rare || c.base == 0)) {
         const struct side now = side_of(new), before = side_of(old);
-        judge_rare_event(&c, &now, &before, tolerance, z);
+        is_never_worse = judge_rare_event(&c, &now, &before, tolerance, z);
     }
     c.is_rare &= c.ruling == RULING_PASS;
-    if (c.is_rare && runs < SEQUENCE_RARE_RUNS && !are_all) {
+    if (c.is_rare && runs < SEQUENCE_RARE_RUNS && !are_all && !is_never_worse) {
         c.ruling = RULING_UNDECIDED;
         c.is_rare = false;
     }

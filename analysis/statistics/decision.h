@@ -34,8 +34,9 @@ struct figure_change change_of(const struct figure *new, const struct figure *ol
  *   FAIL if every run is worse by more than the tolerance: a sign test, which errs at most once in
  *   32 times with five runs.
  * - A rare event fails if it rises by more than the tolerance of its old figure, and significantly.
- * - Its larger `base` lets it pass only after SEQUENCE_RARE_RUNS, or if the runs `are_all` that the
- *   limit of events allows. `is_rare` stays set only if that base has decided. */
+ * - Its larger `base` lets it pass only after SEQUENCE_RARE_RUNS, if the runs `are_all` that the
+ *   limit of events allows, or if no seed got worse. `is_rare` stays set only if that base has
+ *   decided. */
 struct figure_change regression_of(const struct figure *new, const struct figure *old,
                                    double tolerance, double z, bool are_all);
 

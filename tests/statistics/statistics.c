@@ -280,7 +280,8 @@ Test(statistics, a_rare_event_is_the_same_only_after_4096_runs_or_at_the_limit_o
     cr_expect(late.ruling == RULING_PASS && late.is_rare);
     cr_expect_eq(rare_change(2048, 1, 2, 2, true).ruling, RULING_PASS);
     const struct figure_change never_worse = rare_change(2048, 1, 2, 0, false);
-    cr_expect(never_worse.ruling == RULING_PASS && !never_worse.is_rare);
+    cr_expect(never_worse.ruling == RULING_PASS && never_worse.is_rare);
+    cr_expect_gt(never_worse.high, 0);
 }
 
 Test(statistics, the_runs_for_never_rule_out_one_failure_in_a_thousand)
