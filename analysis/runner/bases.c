@@ -175,7 +175,17 @@ static bool read_scenario(struct reader *r, const struct source *file, struct ba
     *source = *file;
     source->text = text_as_utf8(r->arena, file->text, &source->length);
     into->root = source->text == NULL ? NULL : yaml_read(r->arena, source, 0, r->diagnostics);
-    return into->root != NULL && need_kind(r, into->root, YAML_MAP, "a mapping of keys");
+    const bool good = into->root != NULL && need_kind(r, into->root, YAML_MAP, "a mapping of keys");
+    if (!good && source->text != NULL)
+        not_scenario_hide_base(source, r->diagnostics);
+    return good;
+}
+
+void bases_hide(struct bases bases, struct diagnostics *wrong)
+{
+    for (uint32_t i = 0; i < bases.count; i++)
+        if (!bases.all[i].is_configuration)
+            not_scenario_hide_base(bases.all[i].root->source, wrong);
 }
 
 bool bases_refuse(struct reader *r, const struct configuration_request *request)

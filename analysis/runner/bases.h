@@ -28,5 +28,7 @@ bool bases_refuse(struct reader *r, const struct configuration_request *request)
 
 /* Whether the path, which may have links, is this base or lies in its folder. */
 bool bases_cover(const char *identity, const char *path);
+/* Takes the text of those bases out of the diagnostics that may be no scenarios. */
+void bases_hide(struct bases bases, struct diagnostics *wrong);
 
 #endif

@@ -335,6 +335,7 @@ struct scenario *load_scenario_into(const struct load_request *request, const st
         scenario
             = document_scenario(document, variant, all, own + more_count, request->seed, wrong);
         load_name_changes(option, more, more_count, wrong);
+        bases_hide(document_bases(document), wrong);
         not_scenario_hide(&loaded->source, wrong);
         if (scenario == NULL)
             *status = status_of(wrong);

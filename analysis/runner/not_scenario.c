@@ -118,3 +118,25 @@ void not_scenario_hide(const struct source *file, struct diagnostics *wrong)
     arena_free(&arena);
     wrong->out_of_memory |= out_of_memory;
 }
+
+void not_scenario_hide_base(const struct source *file, struct diagnostics *wrong)
+{
+    if (wrong->count == 0 || not_scenario_seems_scenario(file))
+        return;
+    struct diagnostics all = *wrong;
+    *wrong = (struct diagnostics){
+        .omitted = all.omitted, .unfit = all.unfit, .out_of_memory = all.out_of_memory};
+    for (const struct diagnostic *d = all.items; d < all.items + all.count; d++)
+        if (strcmp(d->file, file->name) == 0)
+            diagnostics_add(wrong, d->file, d->line, d->column, NULL, 0,
+                            "a base without a key such as `duration` or `algorithm` may hold "
+                            "secrets, so its text is not shown",
+                            "%s",
+                            quotes_file(d->message, file->text) ? "this is not valid in a scenario"
+                                                                : d->message);
+        else
+            diagnostics_add(wrong, d->file, d->line, d->column, d->line_text,
+                            d->line_text != NULL ? strlen(d->line_text) : 0, d->suggestion, "%s",
+                            d->message);
+    diagnostics_clear(&all);
+}

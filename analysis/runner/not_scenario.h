@@ -23,5 +23,8 @@ bool not_scenario_seems_base(const struct source *file, bool *out_of_memory);
 /* If the file has mistakes, and its keys show that it is no scenario, this replaces all diagnostics
  * by one that quotes nothing. */
 void not_scenario_hide(const struct source *file, struct diagnostics *wrong);
+/* Unless the keys of this base show a scenario, its diagnostics keep only their places, and those
+ * messages that quote nothing. */
+void not_scenario_hide_base(const struct source *file, struct diagnostics *wrong);
 
 #endif

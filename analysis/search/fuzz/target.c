@@ -7,6 +7,7 @@
 #include "analysis/record/origins.h"
 #include "analysis/search/shrink/sketch.h"
 #include "scenarios/language/read/catalog.h"
+#include "scenarios/language/read/inputs.h"
 #include "scenarios/language/read/reader.h"
 #include "scenarios/language/text/units.h"
 #include "sim/cluster/needs.h"
@@ -340,6 +341,7 @@ static bool read_text(struct reading *r, const struct target *t, const char *tex
 {
     struct diagnostics wrong = {0};
     r->document = document_open(&(struct source){t->file, text, strlen(text)}, &wrong);
+    document_borrow_inputs(r->document, t->base);
     r->scenario = r->document == NULL
                       ? NULL
                       : document_scenario(r->document, variant, t->pins, pin_count, NULL, &wrong);
