@@ -365,7 +365,8 @@ const char *untested_words(struct arena *arena, const struct untested *u, unsign
     }
     if ((topics & UNTESTED_OPEN) != 0)
         write_fact(out, u, u->open, "An outage lasted to the end",
-                   ", so its length is only a lower bound. Increase `duration`, or set `settle`.");
+                   ", so its length is only a lower bound. Unless the cluster stays down, increase "
+                   "`duration`, or set `settle`.");
     const char *lines = builder_close(&b);
     return *lines == '\0' ? lines : builder_format(arena, "%.*s", (int) strlen(lines) - 1, lines);
 }

@@ -235,13 +235,14 @@ const struct topic language_topics[] = {
      "\n"
      "A configuration as the base: a file or a folder that `conclave import` reads. It gives the "
      "system, its settings and the members, and none of the guesses of `import`. The scenario's "
-     "own `system` and `cluster.nodes` stand for --system and --nodes.\n"
+     "own `system` and `cluster.nodes` stand for --system and --nodes. If it names a file that was "
+     "not read, a note says so, and `run` and `sweep` fail with --strict.\n"
      "\n"
      "A path is relative to the file that names it. A base must lie in that file's git checkout "
      "or, without one, below the working folder. `--set extends=FILE` and --vary replace the "
      "base with any file; that path is relative to the working folder.\n"
      "\n"
-     "A suite skips a base of its files, unless that is a complete scenario with faults and "
+     "A suite skips a base of its files, unless that is a complete scenario with "
      "goals. Databases, reports and the files of `shrink` hold the merged scenario, and no other "
      "text of a configuration.\n",
      NULL},

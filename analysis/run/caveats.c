@@ -10,6 +10,7 @@
 #include "analysis/runner/shipped.h"
 #include "scenarios/language/advice/advice.h"
 #include "scenarios/language/read/assumed.h"
+#include "scenarios/language/read/extends.h"
 #include "scenarios/language/read/objectives.h"
 #include "scenarios/language/text/yaml.h"
 
@@ -17,7 +18,7 @@ static bool is_about(const char *goal, enum problem_topic topic)
 {
     if (topic == TOPIC_LOST_WRITES)
         return strstr(goal, "lost_writes") != NULL;
-    return strstr(goal, "split_brain") != NULL || strstr(goal, "stale_writes") != NULL;
+    return strstr(goal, "split_brain") != NULL;
 }
 
 static bool has_goal_about(const struct scenario *s, struct objectives objectives,
@@ -63,15 +64,49 @@ static void write_fixed_times(FILE *out, const struct scenario *s)
     advice_clear(&list);
 }
 
+struct caveats caveats_of_bases(struct arena *arena, const struct scenario *s)
+{
+    const struct bases bases = scenario_bases(s);
+    const char *notes = "";
+    for (uint32_t i = 0; i < bases.count; i++)
+        if (bases.all[i].gaps != NULL)
+            notes = builder_format(
+                arena, "%s%s", notes,
+                caveats_lines(arena, (struct caveats){"", bases.all[i].gaps}, "note: "));
+    return (struct caveats){"", notes};
+}
+
+const char *caveats_unread(struct arena *arena, const struct scenario *s)
+{
+    const struct bases bases = scenario_bases(s);
+    for (uint32_t i = 0; i < bases.count; i++)
+        if (bases.all[i].unread != NULL)
+            return builder_format(arena,
+                                  "%s names a file that was not read, so its settings were not "
+                                  "tested. Extend a folder that has both files.",
+                                  bases.all[i].unread);
+    return NULL;
+}
+
+void caveats_add_unread(struct junit *tests, const struct scenario *s, const char *classname,
+                        const char *command)
+{
+    const char *unread = caveats_unread(tests->arena, s);
+    if (unread != NULL)
+        junit_add(tests, (struct junit_case){classname, "the whole configuration was read",
+                                             .failure = unread, .command = command});
+}
+
 struct caveats caveats_of(struct arena *arena, const struct scenario *s,
                           const struct problem_table *table)
 {
     const struct objectives objectives = scenario_objectives(arena, s);
     const struct mistakes *mistakes = &scenario_provenance(s)->observed.mistakes;
     if (objectives.count == 0 && !suite_has_checks(s))
-        return (struct caveats){"", ""};
+        return caveats_of_bases(arena, s);
     struct builder b;
     FILE *out = builder_open(&b, arena);
+    fputs(caveats_of_bases(arena, s).notes, out);
     if (table->runs > 1)
         write_fixed_times(out, s);
     for (uint32_t i = 0; i < mistakes->count; i++) {

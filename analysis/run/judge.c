@@ -86,6 +86,10 @@ static void judge_gaps(const struct run_sums *sums, const struct tally *tallies,
         fail_together(sums,
                       seeds_strict_lines(sums->arena, sums->scenario, &sums->untested, tallies),
                       STRICT_REASON, c);
+    const char *unread = caveats_unread(sums->arena, sums->scenario);
+    if (unread != NULL)
+        fail_together(sums, builder_format(sums->arena, "--strict: %s\n", unread), STRICT_REASON,
+                      c);
 }
 
 /* The fewest runs that passed an expectation; 0 if the scenario has none that each run must pass.
@@ -131,28 +135,40 @@ static void judge_objectives(const struct run_sums *sums, struct judge_style sty
 
 /* ---- The case -------------------------------------------------------------------------------- */
 
+static void add_gaps(const struct run_sums *sums, const char *all, struct junit *tests)
+{
+    if (!untested_any(&sums->untested))
+        return;
+    const char *words = untested_words(sums->arena, &sums->untested, UNTESTED_ALL);
+    junit_add(tests, (struct junit_case){
+                         sums->tests.cases[0].classname, JUNIT_UNTESTED,
+                         .failure = sums->untested.ended_early > 0 ? words : NULL, .skipped = words,
+                         .command = sums->gap_command != NULL ? sums->gap_command : all});
+}
+
 static void make_tests(struct run_sums *sums, const struct tally *tallies, struct suite_case *c)
 {
     struct junit *tests = &c->tests;
     const bool strict = sums->request->strict, has_gaps = untested_any(&sums->untested);
     const char *classname = sums->tests.cases[0].classname, *all = repeat_all(sums, c);
     *tests = (struct junit){.arena = sums->arena};
-    if (has_gaps) {
-        const char *words = untested_words(sums->arena, &sums->untested, UNTESTED_ALL);
-        junit_add(tests,
-                  (struct junit_case){
-                      classname, JUNIT_UNTESTED,
-                      .failure = sums->untested.ended_early > 0 ? words : NULL, .skipped = words,
-                      .command = sums->gap_command != NULL ? sums->gap_command : all});
-    }
+    /* An outage that has failed a goal is the news, and not that it lasted to the end. */
+    const bool is_only_open = sums->untested.missed == 0 && sums->untested.ended_early == 0;
+    const bool are_gaps_last = c->goal_count > 0 && sums->untested.open > 0 && is_only_open;
+    if (!are_gaps_last)
+        add_gaps(sums, all, tests);
     const size_t of_invariants = tests->count;
     for (size_t i = 0; i < sums->tests.count; i++)
         junit_add(tests, sums->tests.cases[i]);
+    if (are_gaps_last)
+        add_gaps(sums, all, tests);
     if (strict && (has_gaps || seeds_skip_expectation(sums->scenario, tallies)))
         junit_make_strict(tests);
     /* An objective that lacks runs only because another goal has failed is no second failure. */
     tests->strict = strict && !c->was_stopped;
     objectives_add_cases(tests, &c->objectives, classname, all);
+    if (strict)
+        caveats_add_unread(tests, sums->scenario, classname, all);
     for (size_t i = 0; i < c->goal_count; i++)
         failed_goal_describe(tests, 0, &c->goals[i]);
     if (c->outcome == SUITE_PASSED)

@@ -66,9 +66,15 @@ const char *run_repeat_command(struct arena *arena, const struct run_request *re
     return builder_format(arena, "%s --max-events %" PRIu64, command, request->events_max);
 }
 
+/* Why --strict fails for a configuration among the bases; or NULL. */
+static const char *unread_of(const struct run_request *request, const struct judged_run *run)
+{
+    return request->strict ? caveats_unread(run->arena, run->record->scenario) : NULL;
+}
+
 static bool passes(const struct run_request *request, const struct judged_run *run)
 {
-    return summary_passes(run->record, request->strict)
+    return summary_passes(run->record, request->strict) && unread_of(request, run) == NULL
            && !objective_fails(objectives_worst(&run->verdicts), request->strict);
 }
 
@@ -117,6 +123,8 @@ static bool write_junit(const struct run_request *request, const struct judged_r
         = summary_junit(run->record, &untested, command, request->strict, run->arena);
     if (tests.count > 0)
         objectives_add_cases(&tests, &run->verdicts, tests.cases[0].classname, command);
+    if (tests.count > 0 && request->strict)
+        caveats_add_unread(&tests, run->record->scenario, tests.cases[0].classname, command);
     if (passes(request, run))
         caveats_describe(&tests, untested_any(&untested) ? 1 : 0, caveats_of_run(run));
     if (!describe_failures(run, &tests, failure) || !arena_check(run->arena, failure)
@@ -168,6 +176,9 @@ static bool tell(const struct run_request *request, const struct judged_run *run
         print_objectives(request, run);
     if (!json && quiet && passes(request, run))
         fputs(caveats_lines(run->arena, caveats_of_run(run), "conclave: "), text_err());
+    const struct caveats of_bases = caveats_of_bases(run->arena, run->record->scenario);
+    if (!json && !quiet && caveats_exist(of_bases))
+        text_printf("\n%s", of_bases.notes);
     if (id != 0 && !json && !quiet)
         text_printf("\nStored as run %lld in %s\n", (long long) id, request->db);
     if (run->other_variants > 1 && !json && !quiet)
@@ -250,6 +261,8 @@ static enum exit_status finish(const struct run_request *request, struct judged_
     const char *unmet = checks_objective_failure(run->arena, &run->verdicts, 1, request->strict);
     (void) fflush(text_out());
     (void) fflush(stdout);
+    if (unread_of(request, run) != NULL)
+        fprintf(text_err(), "--strict: %s\n", unread_of(request, run));
     if (unmet != NULL && reason == NULL && !request->json && !request->quiet)
         return cli_fail(EXIT_FAILED, "%s", unmet);
     return passes(request, run) ? EXIT_WELL : EXIT_FAILED;

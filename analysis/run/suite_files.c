@@ -12,6 +12,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/claims.h"
 #include "analysis/runner/bases.h"
+#include "analysis/runner/not_scenario.h"
 #include "analysis/runner/shipped.h"
 #include "scenarios/language/read/variants.h"
 #include "scenarios/language/text/ascii.h"
@@ -147,18 +148,39 @@ bool suite_find_files(struct arena *arena, struct text_list arguments, struct su
 
 /* ---- Bases ----------------------------------------------------------------------------------- */
 
+static bool is_readable(const char *path)
+{
+    struct stat status;
+    return stat(path, &status) == 0 && S_ISREG(status.st_mode) && access(path, R_OK) == 0;
+}
+
 /* Says nothing about a wrong file, and leaves a pipe unread: the suite comes to both later. */
 static bool open_quietly(struct arena *arena, const char *path, struct loaded *loaded)
 {
-    struct stat status;
     struct diagnostics wrong = {0};
     *loaded = (struct loaded){0};
-    const bool is_file = is_scenario(path) && stat(path, &status) == 0;
-    const bool is_open = is_file && access(path, R_OK) == 0
+    const bool is_open = is_scenario(path) && is_readable(path)
                          && load_document_into(path, loaded, &wrong) == EXIT_WELL;
     arena->failed |= wrong.out_of_memory;
     diagnostics_clear(&wrong);
     return is_open;
+}
+
+/* By its keys alone, so also with mistakes. A file that cannot be read must get its error, too. */
+static bool may_be_scenario(const char *path)
+{
+    struct loaded loaded = {0};
+    const bool may_be = !is_readable(path) || load_read(path, &loaded) != EXIT_WELL
+                        || not_scenario_seems_scenario(&loaded.source);
+    load_free(&loaded);
+    return may_be;
+}
+
+/* A folder gives only its configurations, and the tests can lie among them. */
+static bool is_part_of(const struct base *base, const char *path)
+{
+    return bases_cover(base->identity, path)
+           && !(is_folder(base->identity) && may_be_scenario(path));
 }
 
 /* Marks the other files that are bases of the one with this index. */
@@ -173,7 +195,7 @@ static void mark_bases(struct arena *arena, const struct load_request *load,
     const struct bases bases = document != NULL ? document_bases(document) : (struct bases){0};
     for (uint32_t k = 0; k < bases.count; k++)
         for (size_t i = 0; i < files->count; i++)
-            is_base[i] |= i != index && bases_cover(bases.all[k].identity, files->paths[i]);
+            is_base[i] = is_base[i] || (i != index && is_part_of(&bases.all[k], files->paths[i]));
     arena->failed |= wrong.out_of_memory;
     diagnostics_clear(&wrong);
     load_free(&loaded);
@@ -192,7 +214,6 @@ static bool has_any(const struct yaml *root, const char *const *keys)
 /* It asks the tree, so that a test with a mistake still counts, and gets its error. */
 static bool is_test(struct arena *arena, const struct load_request *load, const char *path)
 {
-    static const char *const faults[] = {"faults", "hiccups", "chaos", "steps", NULL};
     static const char *const goals[] = {"expect", "objectives", "steps", NULL};
     struct loaded loaded;
     struct diagnostics wrong = {0};
@@ -200,8 +221,7 @@ static bool is_test(struct arena *arena, const struct load_request *load, const 
                                           ? load_with_bases(load, &loaded, NULL, 0, &wrong)
                                           : NULL;
     const bool is_complete = document != NULL && document_is_complete(document);
-    const bool tests = is_complete && has_any(document_tree(document), faults)
-                       && has_any(document_tree(document), goals);
+    const bool tests = is_complete && has_any(document_tree(document), goals);
     arena->failed |= wrong.out_of_memory;
     diagnostics_clear(&wrong);
     load_free(&loaded);

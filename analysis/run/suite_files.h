@@ -23,7 +23,7 @@ bool suite_find_files(struct arena *arena, struct text_list arguments, struct su
                       struct failure *failure);
 
 /* Takes out the files that are only bases of other files, and returns their number. A base is a
- * test of its own if it is complete, and has faults and goals. `load` has the changes of --set. */
+ * test of its own if it is complete, and has goals. `load` has the changes of --set. */
 size_t suite_drop_bases(struct arena *arena, const struct load_request *load,
                         struct suite_files *files);
 

@@ -50,6 +50,7 @@ refuses '--vary extends=' check variant.yaml
 # ---- Files that a base names, and results without the base ----
 write common/times.txt 1ms 2ms 3ms
 write common/measured.yaml 'extends: base.yaml' 'network: {latency: empirical(times.txt)}'
+ends_with 0 fuzz tests/a.yaml --set extends=common/measured.yaml --runs 2 --jobs 1
 ends_with 0 shrink tests/a.yaml --set extends=common/measured.yaml --for 'elections > 0' -o ticket.yaml
 write tests/times.txt 5ms
 refuses 'is another file' check tests/a.yaml --set extends=common/measured.yaml --set 'disk.sync=empirical(times.txt)'
@@ -66,7 +67,12 @@ mv away common
 # ---- A suite skips a file that is only a base ----
 rm tests/etcd.yaml
 write tests/b.yaml 'extends: a.yaml' 'seed: 2'
-ends_with 0 run tests common/base.yaml --json && is outcomes.passed 2 && is 'scenarios[0].file' tests/a.yaml
+write tests/c.yaml 'extends: [a.yaml, ../common/five.yaml]'
+ends_with 0 run tests common/five.yaml --json && is outcomes.passed 3 && is 'scenarios[0].file' tests/a.yaml
+# A base with goals is a test, also without faults.
+write calm.yaml 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 2s' 'expect: [elections == 1]'
+write crash.yaml 'extends: calm.yaml' 'faults: [{at: 1s, crash: leader}]'
+ends_with 1 run calm.yaml crash.yaml --json && is outcomes.passed 1 && is outcomes.failed 1
 
 # ---- Errors ----
 write common/wrong.yaml 'extends: base.yaml' 'network: {latncy: 1ms}'
@@ -95,4 +101,13 @@ write secret.txt 'password: sesame' 'user: [sesame'
 for path in pipe secret.txt; do
     write other.yaml "extends: $path"
     ends_with 2 run other.yaml && omits sesame
+done
+# Some keys of these files are also sections of a scenario.
+write secrets.yaml 'vault: {token: sesame}' 'consul: {token: sesame}' 'github_token: sesame'
+write broken.yaml 'vault: {token: sesame}' 'consul: [sesame'
+write values.yaml 'cluster: {nodes: sesame}'
+for path in secrets.yaml broken.yaml values.yaml; do
+    write other.yaml "extends: [plain.yaml, $path]"
+    ends_with 2 run other.yaml && matches "$path:[0-9]" && omits sesame
+    ends_with 2 check other.yaml && omits sesame
 done

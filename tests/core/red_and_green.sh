@@ -48,6 +48,13 @@ high() { ends_with 0 run calm.yaml --runs 20 --json --set "objectives=[$1]" "${@
 without=$(high 'downtime.total < 1m/10m')
 with=$(high 'downtime.total < 1m/10m' --set 'faults=[{at: 2s, for: 10ms, pause: leader}]')
 holds "$without < $with AND $with < 60"
+# `sweep` cannot rebuild this scenario, whose file of samples lies elsewhere. That is no reason to pass.
+mkdir far
+write far/times.txt 1ms 2ms
+write far/budget.yaml "${raft[@]}" 'duration: 4s' 'network: {latency: empirical(times.txt)}' \
+    'faults: [{at: 2s, for: 10ms, pause: leader}]' 'objectives: [downtime.total < 10s/10m]'
+ends_with 1 run far/budget.yaml --runs 20 --strict
+ends_with 1 sweep far/budget.yaml --runs 20 --strict
 
 # ---- A gain never fails a test ----
 write short.yaml "${raft[@]}" 'duration: 2s' 'faults: [{at: 1s, crash: leader}]'
@@ -73,6 +80,10 @@ for command in 'sweep tests/crash.yaml' 'run tests/crash.yaml --seed 2'; do
     # shellcheck disable=SC2086
     ends_with 1 $command --junit r.xml && inside r.xml matches 'message="[^"]* is 6[0-9.]* s[^"]*">.*lease_duration'
 done
+ends_with 1 sweep tests/crash.yaml --replace --junit r.xml && inside r.xml says 'the first is shown'
+# The failed goal comes before the remark that its outage lasted to the end.
+ends_with 1 run tests --strict --set cluster.nodes=1 --junit r.xml
+[[ $(grep -m1 '<failure' r.xml) == *failover_time.max* ]] || fail 'the goal is not the first failure'
 # An objective that lacks runs because another goal has failed is no second failure.
 ends_with 1 run tests --runs auto --strict --set 'objectives=[failover_time.p99 < 5m]' --junit r.xml && inside r.xml says 'failures="1"'
 
@@ -84,6 +95,7 @@ for command in 'run --runs 3' 'sweep --runs 3' run; do
     inside r.xml matches '<system-out>.*split brain'
 done
 ends_with 0 run split.yaml --runs 3 --quiet --set 'expect=[split_brain < 5]' && omits .
+ends_with 0 run split.yaml --runs 3 --quiet --set 'expect=[stale_writes < 1000]' --set 'workload={interval: 100ms}' && says 'split brain' 'no goal covers'
 write fixed.yaml 'system: patroni' 'cluster: {nodes: 3}' 'duration: 2m' 'faults: [{at: 60s, crash: leader}]' 'expect: [failover_time.max < 40s]'
 ends_with 0 run fixed.yaml --runs 2 --quiet && says 'at: 60s..90s'
 ends_with 0 sweep fixed.yaml --runs 2 --quiet && says 'at: 60s..90s'

@@ -59,3 +59,35 @@ for file in secret.txt plain.txt; do
     write other.yaml "extends: $file" 'system: etcd' 'cluster: {nodes: 3}' 'duration: 5s'
     refuses 'neither a scenario nor a configuration' run other.yaml && omits sesame
 done
+
+# ---- A folder as the base hides no test in it ----
+mkdir -p site/tests
+cp members/?.yml site
+write site/tests/good.yaml 'extends: ..' 'duration: 5s' 'expect: [elections == 0]'
+write site/tests/second.yaml 'extends: ..' 'duration: 5s'
+ends_with 0 run site --json && is outcomes.passed 2
+write site/tests/lost.yaml 'extends: missing.yaml' 'duration: 5s' 'expect: [elections == 0]'
+write site/tests/typo.yaml 'extends: ..' 'duraton: 5s' 'expect: [elections == 0]'
+ends_with 2 run site --json && is outcomes.wrong 2
+
+# ---- A configuration without settings keeps those of an earlier base ----
+write slow.yaml 'system: etcd' 'etcd: {election-timeout: 1700}'
+write bare.yaml 'services:' '  etcd:' '    image: bitnami/etcd:3.4' '    command: etcd --name a'
+write kept.yaml 'extends: [slow.yaml, bare.yaml]' 'cluster: {nodes: 3}' 'duration: 9s'
+ends_with 0 run kept.yaml --db kept.db
+sqlite3 kept.db 'SELECT scenario_text FROM run' >merged && inside merged says 'election-timeout: 1700'
+ends_with 0,1 review kept.yaml --jobs 1 -o review.md && inside review.md says "election-timeout: 1700" && inside review.md omits extends:
+
+# ---- A configuration that was only partly read is a caveat, and fails --strict ----
+write consul.yaml 'services:' '  consul:' '    image: hashicorp/consul:1.17' \
+    '    command: consul agent -server -bootstrap-expect=3 -config-file=/etc/consul/server.hcl'
+write part.yaml 'extends: consul.yaml' 'duration: 30s' 'expect: [split_brain == 0]'
+for command in run 'run --quiet' 'run --runs 2' 'run --runs 2 --quiet' 'run kept.yaml --quiet' 'sweep --runs 2' 'sweep --runs 2 --quiet'; do
+    # shellcheck disable=SC2086
+    rm -f part.db && ends_with 0 $command part.yaml --junit r.xml && says 'not among the input' && inside r.xml says 'not among the input'
+    # shellcheck disable=SC2086
+    rm -f part.db && ends_with 1 $command part.yaml --junit r.xml --strict && says 'consul.yaml:4 names a file'
+    inside r.xml matches '<failure message="consul.yaml:4 names a file'
+done
+manifest 15s
+ends_with 0 run tests --strict --quiet && omits note

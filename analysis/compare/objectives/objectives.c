@@ -72,7 +72,8 @@ static struct estimate measure(struct arena *arena, const struct objective_runs 
     const bool is_split = v->per > 0 && rows->before_settle.count > 0;
     struct table_row *row = is_split ? &rows->before_settle : &rows->whole;
     row->duration = whole;
-    row->timeout = (double) runs->timeout / 1e9;
+    /* Without a known timeout, nothing but the end of a run limits an unseen outage. */
+    row->timeout = runs->timeout > 0 ? (double) runs->timeout / 1e9 : whole;
     arena->failed |= !table_row_measure(row, v->metric, z_of(runs));
     const bool is_percentile = metric_estimate(v->metric) == ESTIMATE_QUANTILE;
     v->samples = is_percentile && row->sample_count > 0 ? row->sample_count : row->count;

@@ -89,9 +89,10 @@ static bool take_cluster(struct reader *r, const struct configuration_request *r
     if (root == NULL)
         return false;
     into->root = yaml_without(r->arena, root, "observed");
-    /* Without a stated member, `cluster` is empty, and would remove that of an earlier base. */
-    if (into->root != NULL && yaml_is_empty(yaml_find(root, "cluster", NULL)))
-        into->root = yaml_without(r->arena, into->root, "cluster");
+    /* A section without a stated value is null, which would remove that of an earlier base. */
+    for (uint32_t i = 0; into->root != NULL && i < root->count; i++)
+        if (yaml_is_empty(root->entries[i].value))
+            into->root = yaml_without(r->arena, into->root, root->entries[i].key->text);
     into->observed = yaml_find(root, "observed", NULL) != NULL ? root : NULL;
     for (uint32_t i = 0; into->observed != NULL && i < root->count; i++)
         if (strcmp(root->entries[i].key->text, "observed") != 0)
@@ -156,18 +157,31 @@ static void pass_on(struct reader *r, const struct configuration_request *reques
         (void) bases_refuse(r, request);
 }
 
+/* `is_wanted` selects among the notes; NULL: all. */
 static const char *notes_of(struct reader *r, const struct configuration_request *request,
-                            struct paths folder, const struct diagnostics *notes)
+                            struct paths folder, const struct diagnostics *notes,
+                            const bool *is_wanted)
 {
     struct builder b;
     FILE *out = builder_open(&b, r->arena);
     for (const struct diagnostic *d = notes->items; d < notes->items + notes->count; d++)
-        if (may_show(r, request, folder, d))
+        if ((is_wanted == NULL || is_wanted[d - notes->items]) && may_show(r, request, folder, d))
             fprintf(out, "%s%s: %s\n", d->file,
                     d->line > 0 ? phrase_format(":%u", d->line).text : "",
                     d->message + (starts_with(d->message, NOTE) ? strlen(NOTE) : 0));
     r->arena->failed |= notes->out_of_memory;
     return builder_close(&b);
+}
+
+static const char *unread_place(struct arena *arena, const struct cluster *c)
+{
+    FOR_EACH_PARTICIPANT (participant, c->election) {
+        const struct item *item
+            = participant->role <= PARTICIPANT_UNSTATED ? participant_unread(participant) : NULL;
+        if (item != NULL)
+            return builder_format(arena, "%s:%u", item->file->name, item->line);
+    }
+    return NULL;
 }
 
 /* So that a wrong `system` is reported where it stands. */
@@ -211,8 +225,11 @@ bool import_as_base(struct reader *r, const struct configuration_request *reques
     if (!is_read)
         pass_on(r, request, folder, &wrong);
     const bool good = is_read && take_cluster(r, request, c, into);
-    if (good)
-        into->notes = notes_of(r, request, folder, &notes);
+    if (good) {
+        into->notes = notes_of(r, request, folder, &notes, NULL);
+        into->gaps = notes_of(r, request, folder, &notes, c->is_gap);
+        into->unread = unread_place(r->arena, c);
+    }
     cluster_free(c);
     diagnostics_clear(&wrong);
     diagnostics_clear(&notes);

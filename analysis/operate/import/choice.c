@@ -228,10 +228,12 @@ static bool pick(struct cluster *c, struct election *all)
         }
     list_others(all, best, others);
     if (*others != '\0' && c->request.name == NULL)
-        cluster_note(
+        cluster_note_gap(
             c, NULL,
-            "there are several elections. Conclave takes `%s` of %s; for another one, add %s",
-            best->name, best->profile->system.name, others);
+            builder_format(
+                &c->arena,
+                "there are several elections. Conclave takes `%s` of %s; for another one, add %s",
+                best->name, best->profile->system.name, others));
     c->election = best;
     c->profile = *best->profile;
     if (c->request.system == NULL)

@@ -32,6 +32,14 @@ void cluster_note(struct cluster *c, const struct item *item, const char *format
                     NULL, "%s", message);
 }
 
+void cluster_note_gap(struct cluster *c, const struct item *item, const char *text)
+{
+    const unsigned index = c->input.notes->count;
+    cluster_note(c, item, "%s", text);
+    if (index < c->input.notes->count)
+        c->is_gap[index] = true;
+}
+
 bool cluster_refuse(struct cluster *c, const struct item *item, const char *remedy,
                     const char *format, ...)
 {

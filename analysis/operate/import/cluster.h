@@ -73,7 +73,8 @@ struct cluster {
     struct left_out *left_out;
     uint32_t left_out_count;
     bool settings_elsewhere; /* so the lack of a setting does not prove that its default counts */
-    struct given *given;     /* for all members, in the order of the system's settings */
+    bool is_gap[DIAGNOSTICS_MAX]; /* by note: see cluster_note_gap() */
+    struct given *given;          /* for all members, in the order of the system's settings */
     uint32_t setting_count;
     struct config *configs; /* of the members whose own configuration is known */
     uint32_t config_count;
@@ -116,6 +117,8 @@ const char *clean_name(const char *name);
 /* Adds a note, once. It is about an item, or about the first file if `item` is NULL. */
 void cluster_note(struct cluster *c, const struct item *item, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
+/* A note that a part of the configuration was not read. A test that extends it shows these. */
+void cluster_note_gap(struct cluster *c, const struct item *item, const char *text);
 /* Adds a mistake in the same way. Returns false. */
 bool cluster_refuse(struct cluster *c, const struct item *item, const char *remedy,
                     const char *format, ...) __attribute__((format(printf, 4, 5)));

@@ -20,7 +20,7 @@ static struct member_list gather(struct cluster *c, struct member_list *without)
         unclear = unclear != NULL ? unclear : own->unclear;
         for (const struct listed *e = own->first; own->unclear != NULL && e != NULL; e = e->next)
             if (e->member.priority != NULL && e->member.priority->line == e->member.item->line)
-                cluster_note(
+                cluster_note_gap(
                     c, e->member.priority,
                     "Conclave cannot read this list, so the scenario lacks its priorities");
         if (participant->role == PARTICIPANT_MERGED || own->unclear != NULL)
@@ -265,8 +265,9 @@ bool cluster_find_members(struct cluster *c)
                 : or_empty(with_show(c, "If others have joined it since, add `--nodes N`")));
     if (*profile_text(&c->profile, "own_priority") != '\0' && c->config_count > 0
         && c->config_count < c->nodes.count)
-        cluster_note(c, NULL,
-                     "members whose files are missing get the default priority and the settings of "
-                     "this one");
+        cluster_note_gap(
+            c, NULL,
+            "members whose files are missing get the default priority and the settings of "
+            "this one");
     return input_good(&c->input);
 }

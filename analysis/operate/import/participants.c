@@ -340,9 +340,10 @@ bool participants_check(struct cluster *c)
         item = participant->role <= PARTICIPANT_UNSTATED && !told ? participant_unread(participant)
                                                                   : NULL;
         if (item != NULL)
-            cluster_note(c, item,
-                         "this names a file that is not among the input; if it has settings of the "
-                         "election, import it, too");
+            cluster_note_gap(
+                c, item,
+                "this names a file that is not among the input; if it has settings of the "
+                "election, import it, too");
         told |= item != NULL;
         const bool noted
             = participant->role <= PARTICIPANT_UNSTATED && add_notes(c, &participant->process);
@@ -353,9 +354,10 @@ bool participants_check(struct cluster *c)
               && profile_finds(&c->profile, "elsewhere_if", &participant->process, NULL) != NULL;
         c->settings_elsewhere |= told || has_unknown_image || points_elsewhere;
         if (has_unknown_image && !told && !noted)
-            cluster_note(c, item,
-                         "Conclave does not know what this image sets, or which variables it "
-                         "reads; to be sure, import the configuration from a running container");
+            cluster_note_gap(
+                c, item,
+                "Conclave does not know what this image sets, or which variables it "
+                "reads; to be sure, import the configuration from a running container");
         if (participant->role == PARTICIPANT_OTHER)
             cluster_note(c, process_item(&participant->process, "@program"),
                          "`%s` runs a different program than the servers, so it does not count; if "

@@ -7,6 +7,7 @@
 #include "analysis/operate/import/cluster.h"
 #include "analysis/operate/review/misconfigured.h"
 #include "analysis/operate/review/recovery.h"
+#include "scenarios/language/read/extends.h"
 
 extern const char review_css[];
 
@@ -274,16 +275,20 @@ static void put_commands(const struct writer *w)
     sheet_end_fold(p);
 }
 
-static void put_input(const struct sheet *p, const struct review_input *input)
+static void put_input(const struct sheet *p, const struct review_input *input,
+                      const struct scenario *scenario)
 {
     const struct source *source = &input->loaded.source;
+    const char *text = scenario_bases(scenario).count > 0
+                           ? scenario->text
+                           : builder_format(p->arena, "%.*s", (int) source->length, source->text);
     if (input->is_imported) {
         sheet_begin_fold(p, "What Conclave has read from the configuration");
         sheet_put_code(p, input->imported.summary);
         sheet_end_fold(p);
     }
     sheet_begin_fold(p, "The scenario");
-    sheet_put_code(p, builder_format(p->arena, "%.*s", (int) source->length, source->text));
+    sheet_put_code(p, text);
     sheet_end_fold(p);
     sheet_put(p, SHEET_NOTE,
               "Conclave %s has simulated a model of this cluster, and not its programs. A "
@@ -391,6 +396,6 @@ void review_write_page(struct sheet *sheet, const struct reviews *all)
     } else {
         put_reviews(sheet, all);
     }
-    put_input(sheet, &all->input);
+    put_input(sheet, &all->input, all->list->scenario);
     sheet_end(sheet);
 }

@@ -48,6 +48,8 @@ static void add_failed_goals(struct sweep *s, const struct figures *figures, uns
         struct sweep_goal own
             = {v, failed_expectation(&s->arena, scenario, i, tally->first_failed)};
         failed_goal_count(&s->arena, tally, &own.goal);
+        if (tally->failures > 1) /* unlike `run`, a sweep does not know the worst one */
+            own.goal.runs = builder_format(&s->arena, "%s (the first is shown)", own.goal.runs);
         (void) ARRAY_APPEND(&s->arena, s->failed_goals, s->failed_goal_count, own);
     }
     for (size_t i = 0; i < objectives->count; i++) {
@@ -124,6 +126,8 @@ static void print_caveats(struct sweep *s, const struct figures *figures)
     for (unsigned v = 0; v < s->plan->variant_count; v++) {
         struct caveats own = sweep_caveats(s, figures, v);
         const char *name = s->plan->names[v];
+        if (!s->request->quiet) /* the other notes stand above, among the warnings */
+            own.notes = caveats_of_bases(&s->arena, s->plan->scenarios[v]).notes;
         if (strstr(notes, own.notes) == NULL)
             notes = builder_format(&s->arena, "%s%s", notes, own.notes);
         own.notes = "";
@@ -131,8 +135,7 @@ static void print_caveats(struct sweep *s, const struct figures *figures)
         if (prints_causes(s))
             fputs(caveats_lines(&s->arena, own, before), text_err());
     }
-    if (s->request->quiet) /* else they stand above, among the warnings */
-        fputs(notes, text_err());
+    fputs(notes, text_err());
 }
 
 void sweep_print_pass(struct sweep *s, const struct figures *figures)

@@ -60,7 +60,7 @@ Test(untested, records_and_the_database_tell_the_same)
                  "Crash it later, or wait for a leader.");
     expect_words(HEAD "faults: [{at: 1s, crash: all}]\n",
                  "An outage lasted to the end in 4 of 4 runs, so its length is only a lower bound. "
-                 "Increase `duration`, or set `settle`.");
+                 "Unless the cluster stays down, increase `duration`, or set `settle`.");
     expect_words(HEAD "raft: {election_timeout: 10s}\n",
                  "The cluster never had a usable leader in 4 of 4 runs, so no failover was tested. "
                  "Check the timeouts, or increase `duration`.");
