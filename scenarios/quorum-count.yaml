@@ -49,6 +49,7 @@ variants:
   - name: majority
   - name: count 2
     set:
+      # Two such quorums need not overlap, so `check` warns of it.
       raft.quorum: 2
       expect: [safety_violations > 0, split_brain_time > 5s, stale_writes > 0]
   - name: all

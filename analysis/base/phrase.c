@@ -145,3 +145,14 @@ struct phrase phrase_see(const char *nearest)
     return nearest == NULL ? phrase_format("; see")
                            : phrase_format("; did you mean `%.72s`? See", nearest);
 }
+
+struct phrase phrase_number(double number)
+{
+    if (number >= 1e6)
+        return phrase_format("%s million", phrase_number(number / 1e6).text);
+    double unit = 1;
+    while (number >= 100 * unit)
+        unit *= 10;
+    return number < 10 ? phrase_format("%.2g", number)
+                       : phrase_format("%.0f", round(number / unit) * unit);
+}

@@ -40,6 +40,9 @@ struct phrase phrase_estimate(double seconds, enum rounding rounding);
 
 /* "1 234 567" */
 struct phrase phrase_count(uint64_t count);
+/* A mean of counts, with two digits: "2.5". */
+struct phrase phrase_number(double number);
+
 /* "1 run", "3 runs". The plural of the noun must end in a plain s. */
 struct phrase phrase_counted(uint64_t count, const char *noun);
 /* Chooses the word that suits the count: plural(n, "is", "are"). */

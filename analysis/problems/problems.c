@@ -398,3 +398,16 @@ double problems_time_down(const struct problems *problems)
 {
     return problems->of[PROBLEM_OUTAGE].seconds + problems->of[PROBLEM_STAYS_DOWN].seconds;
 }
+
+struct problem_sizes problem_sizes_of(const struct problems *runs)
+{
+    const struct problem *of = runs->of;
+    const double count = (double) runs->runs;
+    return (struct problem_sizes){
+        {[PROBLEM_VIOLATION] = (double) of[PROBLEM_VIOLATION].runs / count,
+         [PROBLEM_STAYS_DOWN] = (double) of[PROBLEM_STAYS_DOWN].runs / count,
+         [PROBLEM_SPLIT_BRAIN] = of[PROBLEM_SPLIT_BRAIN].seconds / count,
+         [PROBLEM_LOST_WRITES] = of[PROBLEM_LOST_WRITES].seconds / count,
+         [PROBLEM_OUTAGE] = problems_time_down(runs) / count,
+         [PROBLEM_LEADER_CHANGES] = (double) of[PROBLEM_LEADER_CHANGES].count / count}};
+}

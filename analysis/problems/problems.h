@@ -84,6 +84,13 @@ enum problem_kind problems_worst(const struct problems *problems);
 /* The seconds without service in all runs together: outages, and staying down. */
 double problems_time_down(const struct problems *problems);
 
+/* Means over some runs. Violations and staying down are shares of the runs, leader changes are a
+ * count, and the others are seconds. PROBLEM_OUTAGE includes staying down. */
+struct problem_sizes {
+    double of[PROBLEM_COUNT];
+};
+struct problem_sizes problem_sizes_of(const struct problems *runs);
+
 /* Whether the runs have PROBLEM_STAYS_DOWN, but only as DOWN_UNSTABLE. */
 static inline bool problems_are_unstable(const struct problems *problems)
 {

@@ -41,13 +41,12 @@ const struct topic rule_topics[] = {
      "describe storm` defines. `--election N` also numbers the start and failed elections.\n\n"
      "In JSON, `storms` has the measured storms, whereas `storm` groups five or more elections by "
      "root cause.\n\n"
-     "The table of changes judges the problems that the summary marks. Without a mark, these are "
-     "five leader changes, a stale leader for ten timeouts, or any downtime. If a fault names the "
-     "leader, as in `crash: n3`, and a change lets another node lead, the change must also help "
-     "when the fault names that node.\n\n"
-     "There is no verdict if the problem occurs fewer than three times, if the runs lack the "
-     "`observed` incident, or if the best change rests on an `assumed` setting. A violation gets "
-     "no longer timeout, and a scripted test no table.\n",
+     "`why` gives the advice of `tune` if the run fails a goal, has a problem that the summary "
+     "marks, or has five leader changes. If a fault names the leader, as in `crash: n3`, and a "
+     "change lets another node lead, the change must also help when the fault names that node.\n\n"
+     "There is no verdict if too few runs have the problem, if the runs lack the `observed` "
+     "incident, or if the best change rests on an `assumed` setting. A scripted test, a scenario "
+     "with `draw:` and a real server get no advice.\n",
      NULL},
     {"checkup_rules", "when a test of the check-up of `fuzz` fails",
      "T is the election timeout, which code declares as `patience`. Otherwise T is the longest "

@@ -139,9 +139,9 @@ const struct advice_change advice_changes[] = {
     {"0.10.0", "import, review",
      "backups in a folder, such as dated copies, no longer count as members. ZooKeeper's "
      "cnxTimeout is a setting"},
-    {"0.10.0", "why, tune, review",
-     "earlier versions could meet a goal on split brain or lost writes with a timeout that only "
-     "outlasts the scenario's faults, and recommend changes that bring such a problem back. If "
-     "you followed such advice, ask again. A longer timeout now keeps the heartbeat interval"},
+    {"0.10.0", "why, tune, review, survive",
+     "earlier versions could answer split brain or lost writes with a timeout that only outlasts "
+     "the scenario's faults, and call changes compatible that fail together. If you followed such "
+     "advice, ask again. All commands now choose by one rule, so recommended values differ"},
     {NULL, NULL, NULL},
 };

@@ -202,3 +202,9 @@ size_t percentile_runs_needed(double share, double z)
         runs++;
     return runs;
 }
+
+int seconds_ascending(const void *a, const void *b)
+{
+    const double x = *(const double *) a, y = *(const double *) b;
+    return (x > y) - (x < y);
+}

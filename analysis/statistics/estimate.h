@@ -63,6 +63,9 @@ struct run_value {
     int64_t run; /* its id */
     bool open;   /* it was cut off, so the true value is at least `value` */
 };
+/* For qsort() of doubles. */
+int seconds_ascending(const void *a, const void *b);
+
 /* For qsort(): by seed, run and value. */
 int run_value_by_seed(const void *a, const void *b);
 

@@ -45,7 +45,11 @@ remedies:
     how: build the client with connectionStateErrorPolicy(new SessionConnectionStateErrorPolicy())
 
 shortest_timeout: {value: 20000, source: Apache Storm ships it}
+longest_timeout: {value: 180000, source: HBase shipped it up to version 0.94}
 tunable: [sessionTimeoutMs]
+timing:
+  sessionTimeoutMs: {usual: 20000}
+  tickTime: {share: 1/20..1/2}
 change:
   where: in the program, with CuratorFrameworkFactory.builder(); then restart one instance at a time
   each: ".{name}({value})"

@@ -77,6 +77,9 @@ remedies:
 shortest_timeout: {value: 500, source: the etcd documentation uses it in its tuning example}
 longest_timeout: {value: 5000, source: k3s and Kubespray ship it}
 tunable: [heartbeat-interval + election-timeout, heartbeat-interval, pre-vote = true]
+timing:
+  election-timeout: {}
+  heartbeat-interval: {sensible: 50..500, share: 0..1/5}
 change:
   where: in the configuration file of every server
   then: restart one server at a time

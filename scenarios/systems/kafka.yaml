@@ -82,6 +82,9 @@ remedies:
 
 shortest_timeout: {value: 1000, source: Kafka's draft KIP-1236 proposes it as the minimum}
 tunable: [controller.quorum.fetch.timeout.ms + controller.quorum.election.timeout.ms, controller.quorum.fetch.timeout.ms]
+timing:
+  controller.quorum.fetch.timeout.ms: {}
+  controller.quorum.election.timeout.ms: {sensible: 500..5000, share: 0..1/2}
 change:
   where: in server.properties of every controller
   then: restart one controller at a time, the active one last. Before the next one, wait until it has caught up with the active one

@@ -36,6 +36,9 @@ remedies:
 
 shortest_timeout: {value: 6000, source: Kafka shipped it before 2.5}
 tunable: [zookeeper.session.timeout.ms]
+timing:
+  zookeeper.session.timeout.ms: {}
+  tickTime: {share: 1/20..1/2}
 change:
   where: in server.properties of every broker
   then: restart one broker at a time, the controller last

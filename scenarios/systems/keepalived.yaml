@@ -95,6 +95,10 @@ remedies:
 longest_timeout: {value: 3, source: OpenStack's Puppet module for Neutron ships it}
 tunable: [advert_int]
 tunable_on_request: [down_timer_adverts] # VRRP fixes it at 3
+timing:
+  advert_int: {}
+  down_timer_adverts: {sensible: 3..10}
+  vrrp_script.fall: {sensible: 1..10}
 change:
   where: in each vrrp_instance on every machine
   then: reload keepalived on all machines at the same time

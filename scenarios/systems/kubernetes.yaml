@@ -70,6 +70,10 @@ remedies:
 shortest_timeout: {value: 5, source: kube-vip ships it}
 longest_timeout: {value: 270, source: OpenShift's operators ship it for single-node clusters}
 tunable: [leader-elect-lease-duration + leader-elect-renew-deadline, leader-elect-retry-period]
+timing:
+  leader-elect-lease-duration: {}
+  leader-elect-renew-deadline: {sensible: 5..20, share: 2/3..2/3}
+  leader-elect-retry-period: {sensible: 1..5, share: 0..1/5}
 change:
   where: in the flags of every replica, which restarts it (in Go, they are fields of manager.Options)
   each: "--{name}={value}s"

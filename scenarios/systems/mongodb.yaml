@@ -92,6 +92,9 @@ remedies:
     source: MongoDB documentation, "Deploy a Geographically Redundant Replica Set", an odd number of voting members
 
 tunable: [electionTimeoutMillis, heartbeatTimeoutSecs]
+timing:
+  electionTimeoutMillis: {}
+  heartbeatIntervalMillis: {share: 0..1/4}
 change:
   where: in mongosh on the primary
   run_in: mongosh

@@ -83,6 +83,10 @@ remedies:
 shortest_timeout: {value: 20, source: Pigsty ships it for a fast failover}
 longest_timeout: {value: 120, source: Pigsty ships it for wide-area networks}
 tunable: [ttl + retry_timeout, loop_wait, retry_timeout, failsafe_mode = true]
+timing:
+  ttl: {}
+  loop_wait: {sensible: 2..10, share: 0..1/3}
+  retry_timeout: {share: 1/3..1/3}
 change:
   where: on any member
   run_in: shell

@@ -89,6 +89,8 @@ remedies:
 shortest_timeout: {value: 5000, source: Spotahome's Redis operator ships it}
 longest_timeout: {value: 60000, source: Bitnami's image ships it}
 tunable: [down-after-milliseconds]
+timing:
+  down-after-milliseconds: {usual: 5000}
 change:
   where: on every sentinel, with --askpass if it has a password; the sentinel rewrites its own configuration file
   run_in: shell

@@ -75,6 +75,10 @@ shortest_timeout: {value: 2, source: the official image ships it}
 longest_timeout: {value: 10, source: the ClickHouse documentation uses it}
 tunable: [syncLimit]
 tunable_on_request: [tickTime / initLimit]
+timing:
+  syncLimit: {}
+  tickTime: {sensible: 500..6000}
+  initLimit: {sensible: 5..60}
 change:
   where: in zoo.cfg of every server
   then: restart one server at a time, the leader last. Before the next one, wait until it follows the leader again

@@ -159,7 +159,7 @@ def words_of_one_run_agree(q: Inquiry) -> None:
     check_words(q, runs, q.ask("run", FILE))
     why = q.ask("why", FILE)
     # Differences and fixes come from other runs.
-    check_words(q, runs, why, re.split(r"^ *Also\b|^.*\n.* changes? tried, seed|^No verdict", why.text, flags=re.M)[0])
+    check_words(q, runs, why, re.split(r"^ *Also\b|^(?:Fix|Trade|No fix|Unsure|Keep) ", why.text, flags=re.M)[0])
 
 
 def words_of_many_runs_agree(q: Inquiry) -> None:

@@ -1,8 +1,9 @@
-"""Draws scenarios with a problem, and checks the table of changes of `why` against plain runs.
+"""Draws scenarios with a problem, and checks the advice of `why` against plain runs.
 
-Each figure must be the mean that `run --seeds A..B --set ...` stores, and the table must keep its budget of events.
+Each figure in JSON must be the mean that `run --seeds A..B --set ...` stores, and the search must keep its budget of events.
+For every fourth scenario, the text must have the same change, and the counts of the same runs.
 
-95 of 100 cases must hold. A case is one "Fix" row whose problem also occurs, as written, with 20 seeds that the table has
+95 of 100 cases must hold. A case is a change with the verdict `fix` whose problem also occurs, as written, with 20 seeds that `why` has
 not seen. It holds if at most 5 % of the marked runs remain, or if an unmarked mean fell to a tenth. In 90 of 100 cases, not
 one marked run may remain.
 """
@@ -11,6 +12,7 @@ import json
 import math
 import random
 import re
+import shlex
 import sqlite3
 import subprocess
 import sys
@@ -21,9 +23,12 @@ from pathlib import Path
 from typing import Any
 
 FRESH_RUNS = 20
-EVENTS_MAX, RUNS_MAX = 6_000_000, 12
-VERDICTS = {"fix": "Fix", "trade_off": "Trade-off", "helps": "Helps"}
-UNITS = {"": 1, "ns": 1e-9, "us": 1e-6, "µs": 1e-6, "ms": 1e-3, "s": 1, "min": 60, "h": 3600, "%": 0.01}
+FIRST_FRESH_SEED = 5001
+# The budget, and the cells that the last row may still fill: each fix is verified in up to 200 runs.
+EVENTS_MAX = 120_000_000 + 20_000_000
+LABELS = {"fix": ["Fix"], "trade_off": ["Trade"], "helps": ["Fix", "Helps"]}
+# The headings of the text's table that count the runs in which a metric is above 0.
+COUNTED = {"election storm": "storms", "spurious elections": "needless_elections"}
 # Each with about its timeout, in milliseconds.
 CLUSTERS = [
     ("algorithm: raft", 300),
@@ -63,11 +68,9 @@ def draw(rng: random.Random) -> str:
     return "\n".join(lines + [f"  - {{{fault}}}" for fault in rng.sample(faults, rng.choice([1, 1, 2]))]) + "\n"
 
 
-def shows(cell: str, mean: float | None) -> bool:
-    if mean is None:
-        return cell in ("-", "unfinished")
-    number, _, unit = cell.removeprefix("≥ ").replace("none", "0").partition(" ")
-    return math.isclose(float(number) * UNITS[unit], mean, rel_tol=0.01, abs_tol=1e-4 if unit == "%" else 0)
+def cells_of(line: str) -> dict[int, str]:
+    """The cells of a line of a table, by the column in which they begin."""
+    return {cell.start(): cell[0] for cell in re.finditer(r"\S+(?: \S+)*", line)}
 
 
 class Case:
@@ -94,25 +97,35 @@ class Case:
             self.cache[key] = values, json.loads(answer)
         return self.cache[key]
 
-    def check_figures(self, answer: Any, counts: Counter[str]) -> None:
-        rows = [("as written", answer["changes_tried"]["as_written"])]
-        rows += [(f"{VERDICTS[row['verdict']]:11}{row['set'][0]}", row["figures"]) for row in answer["changes"]]
-        text = self.ask("why").split("\n\n")[-1].replace(" (mean)", "")
-        for start, figures in rows:
-            cells = re.split(" {2,}", text.split(start)[1].strip().splitlines()[0])
-            for cell, figure in zip(cells, figures, strict=True):
-                if figure["metric"] == "effective_split_brain_time" and cell == "none":
-                    assert self.marked("split_brain", figure["seeds"], figure["set"]) == 0 or not figure["mean"], f"not none: {figure}"
-                else:
-                    assert shows(cell, figure["mean"]), f"the text has {cell} for {figure}"
-                if cell == "unfinished":
-                    self.check_unfinished(figure)
-                    counts["figures repeated"] += 1
-                if figure["mean"] is not None:
-                    values = self.run(figure["seeds"], figure["set"])[0][figure["metric"]]
-                    mean = sum(values) / len(values)
-                    assert math.isclose(mean, figure["mean"], rel_tol=1e-6, abs_tol=1e-9), f"`run` has {mean} for {figure}"
-                    counts["figures repeated"] += 1
+    def check_figure(self, figure: Any, counts: Counter[str]) -> None:
+        if figure["seeds"] is None:
+            assert figure["mean"] is None, f"no runs for {figure}"
+            return
+        assert int(figure["seeds"].split("..")[1]) < FIRST_FRESH_SEED, f"the fresh seeds are used by {figure}"
+        if figure["mean"] is not None:
+            values = self.run(figure["seeds"], figure["set"])[0][figure["metric"]]
+            mean = sum(values) / len(values)
+            assert math.isclose(mean, figure["mean"], rel_tol=1e-6, abs_tol=1e-9), f"`run` has {mean} for {figure}"
+        elif figure["metric"] in self.run(figure["seeds"], figure["set"])[0]:
+            self.check_unfinished(figure)
+        counts["figures repeated"] += 1
+
+    def check_text(self, row: Any, as_written: Any, counts: Counter[str]) -> None:
+        text = self.ask("why")
+        fix = re.search(r"^(Fix|Trade|Helps) +(--set .*)\n\n(.*)\n(.*)\n(.*)\n(.*)", text, re.M)
+        assert fix and shlex.split(fix[2])[1::2] == row["set"], f"the text lacks {row['set']}"
+        assert fix[1] in LABELS[row["verdict"]], f"the text has {fix[1]} for the verdict {row['verdict']}"
+        if fix[1] == "Fix" and row["verdict"] != "fix":
+            assert re.search("^(Remains|Cost) ", text, re.M), "the text hides that the fix only helps"
+        symptoms, trials, now, changed = (cells_of(fix[line]) for line in (3, 4, 5, 6))
+        for at, symptom in symptoms.items():
+            if symptom not in COUNTED or trials.get(at) != "as written":
+                continue
+            for cell, figure in (now[at], as_written[0]), (changed[at], row["figures"][0]):
+                values = self.run(figure["seeds"], figure["set"])[0][COUNTED[symptom]]
+                counted = f"{sum(value > 0 for value in values)} of {len(values)}"
+                assert cell == counted, f"the text has {symptom} in {cell} runs, and `run` in {counted}"
+                counts["counts repeated"] += 1
 
     def check_unfinished(self, figure: Any) -> None:
         first, last = map(int, figure["seeds"].split(".."))
@@ -127,22 +140,23 @@ class Case:
 
     def fresh_amount(self, tried: Any, settings: list[str]) -> float:
         """With fresh seeds: the runs with the mark, or the sum of an unmarked figure."""
-        first = int(tried["seeds"].split("..")[1]) + 1
-        seeds = f"{first}..{first + FRESH_RUNS - 1}"
+        seeds = f"{FIRST_FRESH_SEED}..{FIRST_FRESH_SEED + FRESH_RUNS - 1}"
         if tried["mark"] is not None:
             return self.marked(tried["mark"], seeds, settings)
         return sum(self.run(seeds, settings)[0][tried["metric"]])
 
-    def check(self, counts: Counter[str]) -> None:
+    def check(self, counts: Counter[str], reads_text: bool) -> None:
         answer = json.loads(self.ask("why", "--json"))
         tried, rows = answer["changes_tried"], answer["changes"]
         counts[f"scenarios: {rows[0]['verdict'] if rows else tried['outcome'].replace('judged', 'nothing helps')}"] += 1
-        assert tried["events"] <= EVENTS_MAX + RUNS_MAX * json.loads(self.ask("run", "--json"))["events"], "over budget"
+        assert tried["events"] <= EVENTS_MAX, f"{tried['events']} events are over the budget"
         cures = [[f"{s['key']}={s['value']}" for s in cure["settings"]] for cure in answer["cures"]]
         assert cures == [row["set"] for row in rows], "`cures` differs from `changes`"
-        if rows:
-            self.check_figures(answer, counts)
         for row in rows:
+            for figure in tried["as_written"] + row["figures"]:
+                self.check_figure(figure, counts)
+            if reads_text:
+                self.check_text(row, tried["as_written"], counts)
             if row["verdict"] != "fix":
                 continue
             before, left = self.fresh_amount(tried, []), self.fresh_amount(tried, row["set"])
@@ -165,7 +179,7 @@ def main() -> int:
         scenario = draw(random.Random(seed))
         with tempfile.TemporaryDirectory() as folder:
             try:
-                Case(arguments.conclave, Path(folder), scenario).check(counts)
+                Case(arguments.conclave, Path(folder), scenario).check(counts, reads_text=seed % 4 == 0)
             except AssertionError as error:
                 counts["failures"] += 1
                 print(f"seed {seed}: {error}\n{scenario}")

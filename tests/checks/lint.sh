@@ -50,7 +50,7 @@ lint_python() {
     local status=0 folder file files strict
     pyflakes3 "$@" || status=1
     while IFS= read -r folder; do
-        [[ $folder != tests/* || $folder =~ ^tests/(agreement|blame|changes|checks|damage|planted|program|textbook)$ ]] || continue
+        [[ $folder != tests/* || $folder =~ ^tests/(agreement|blame|changes|checks|damage|exam|planted|program|textbook)$ ]] || continue
         files=() strict=()
         [[ $folder != */program* ]] || strict=(--strict) # users check their own code against these types
         for file in "$@"; do [ "${file%/*}" != "$folder" ] || files+=("$file"); done

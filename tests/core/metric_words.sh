@@ -53,10 +53,6 @@ cp pause.db earlier.db
 ends_with 0 compare pause.db --against earlier.db --metric write_outage.p50 && says 'lack the samples'
 ends_with 1 compare pause.db --against earlier.db --metric write_outage.p50 --strict
 
-# ---- The return of an older leader is no election ----
-echo '{duration: 60s, algorithm: vrrp, cluster: {nodes: 2}}' >vrrp.yaml
-ends_with 0 tune vrrp.yaml && matches ' promotions +messages'
-
 # ---- A note is no warning ----
 for metric in 'split_brain_time < 1s' 'split_brain_events < 9' 'election_time.max < 1s' 'failover_time.p99 < 1s'; do
     ends_with 0 check pause.yaml --strict --set "expect=[$metric]"

@@ -43,8 +43,14 @@ cp "./$file" "./${db%.db}.yaml"
 prints sweep --runs 2 "./${db%.db}.yaml"
 prints hunt --runs 2 --for 'elections > 0' -- "$file"
 prints shrink --for 'messages > 0' -o '-small one.yaml' -- "$file"
-prints why -- "$file"
-prints why -- "$db" 1
+# `why` prints its fix as options, and `run` takes them for the same scenario or stored run.
+takes_fix() {
+    ends_with 0 why --set 'expect=[]' -- "$@"
+    matches '^(Fix|Trade|Helps) +--set '
+    echo "conclave run $(sed -nE 's/^(Fix|Trade|Helps) +//p' out) -- ${*@Q}" >>waiting
+}
+takes_fix "$file"
+takes_fix "$db" 1
 prints run -- "$db" 2
 prints run --runs 2 --set network.loss=2% -- "$db" 1
 rm written
@@ -67,4 +73,3 @@ done <waiting
 for verb in run why compare replay timeline; do
     grep -q "^conclave $verb " waiting || fail "no command prints \`$verb\`" waiting
 done
-grep -qE "^conclave run .*\.db' 1 --seeds .* --set" waiting || fail "\`why DB N\` repeats no fix" waiting

@@ -33,8 +33,8 @@ run "$raft, faults: [{every: 10s, for: 100ms, crash: leader}]"
 omits '  ! '
 run "$raft, faults: [{every: 600ms, for: 100ms, crash: leader}]"
 says '! downtime' && omits '! leader changes'
-ends_with 0 tune s.yaml --set cluster.nodes=5
-says 'has a problem with downtime' && omits 'Keep your settings'
+ends_with 0 tune s.yaml --set cluster.nodes=5 --json
+holds "j ->> 'ruling' <> 'keep' AND j ->> '\$.findings[0].harm' = 'outage'"
 
 # ---- The leader flaps from ten elections without a crash on, at ten an hour ----
 pauses='algorithm: raft, faults: [{every: 8s, for: 1s, pause: leader}]'

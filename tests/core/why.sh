@@ -19,7 +19,7 @@ ask sweep s.yaml --seeds 1..10 --jobs 1 --causes --db causes.db
 matches '^  disk_stall +10 '
 omits '^  timeout'
 COLUMNS=80 ask why s.yaml --twin etcd.pre-vote=false
-says election-timeout 'Cause  disk_stall'
+says election-timeout 'Cause disk_stall'
 omits '.{81}' tick
 
 # A member that was cut off before the first leader returns with a higher term.
@@ -53,7 +53,7 @@ holds "j ->> '\$.outage.second_share_ns' BETWEEN 22.3e9 AND 27.8e9 AND j ->> '\$
 # Most hiccups are harmless, and have no number.
 scenario 3 10m 'system: etcd' 'hiccups: [{pause: all, every: "exponential(10s)", for: "lognormal(500ms, 1)"}]'
 ask why s.yaml
-says 'Cause  recurring pause (`hiccups.0`)' '`hiccups.0`: pause'
+says 'Cause recurring pause (`hiccups.0`)' '`hiccups.0`: pause'
 why s.yaml
 blames pause 1 confirmed
 is storm.remaining 0
@@ -148,7 +148,7 @@ is storm.remaining 0
 is storm.upgrade 4.0
 ask why s.yaml
 says '11 times'
-matches '^Fix +system=kafka 4.0 '
+matches "^Fix +--set '?system='?kafka 4.0'"
 omits pre_vote
 
 scenario 2 1m 'system: keepalived' 'faults: [{at: 20s, for: 9s, isolate: leader}]'
@@ -178,19 +178,20 @@ omits 'shut down'
 # The holder of a lease sends renewals.
 scenario 2 10m 'system: kubernetes' 'faults: [{every: 1m, for: 25s, latency: 8s}]'
 ask why s.yaml
-matches 'renewals .* arrived too late' 'Cause  latency 8s'
+matches 'renewals .* arrived too late' '^Cause +latency 8s'
 omits heartbeat
 ask sweep s.yaml --seeds 1..2 --causes
 matches ' delay .* renewals '
 omits heartbeat
 
-# The cost of a cure has the system's words, too.
+# The advice has the system's words, too.
 scenario 2 2m 'system: keepalived' 'faults: [{at: 20s, for: 5s, isolate: leader}]'
 ask why s.yaml
-matches ' master .* split brain$' '^Trade-off +keepalived.advert_int=2 +none .* [0-9.]+ (s|min)$'
-# The longer interval only outlasts this fault: a longer one still causes split brain.
+matches '^Problem .* two masters' '^No fix ' && omits leader
+# A longer interval only outlasts this fault: a longer one still causes split brain.
 why s.yaml
-holds "j ->> '\$.cures[0].cost' LIKE '%split brain if isolated%'"
+is changes_tried.outcome judged
+holds "j ->> '\$.changes' NOT LIKE '%advert_int%' AND j ->> '\$.changes' NOT LIKE '%\"fix\"%'"
 
 # Only a cluster to which waiting does not help stays down. No open outage has a length.
 scenario 4 1m 'system: etcd' 'faults: [{at: 20s, crash: [n1, n2]}]'
@@ -222,7 +223,7 @@ is storm.key etcd.pre-vote
 is storm.value true
 holds "j ->> '\$.storm.prevented' = j ->> '\$.storm.elections'"
 ask why s.yaml
-matches '^Fix +etcd.pre-vote=true +0 +none '
+matches '^Fix +--set etcd.pre-vote=true$'
 omits 'Pre-vote would'
 
 # ---- The cause that an operator would name -----------------------------------------------------------

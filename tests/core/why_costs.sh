@@ -4,7 +4,7 @@ source "$(dirname "$0")/../library"
 cd "$work"
 ask() { ends_with 0,1 "$@"; }
 scenario() { printf '%s\n' "cluster: {nodes: $1}" "duration: $2" "${@:3}" >s.yaml; }
-begins() { [[ $(sed -n '2s/^ *//p' out) =~ $1 ]] || fail "the first problem does not match: $1"; }
+begins() { [[ $(sed -n '1s/^Problem *//p' out) =~ $1 ]] || fail "the first problem does not match: $1"; }
 # attributes MEASURE KIND CAUSES
 attributes() {
     holds "(SELECT value ->> 'kind' = '$2' AND value -> 'causes' = '$3' FROM json_each(j, '\$.attributions') WHERE value ->> 'of' = '$1')"
@@ -35,7 +35,7 @@ is 'storm.groups[0].cause' partition
 rounds=$(json 'storms[1].rounds')
 ask why s.yaml
 begins "^Election storms: 2, the largest from 4[0-9.]* s to .*: $rounds rounds"
-matches '^Cause  latency .*`faults.1`.* a round trip takes up to 500 ms' '^ +Also: isolate n3 \(9 times, `faults.0`\) adds .* elections' \
+matches '^Cause +latency .*`faults.1`.* a round trip takes up to 500 ms' '^ +Also: isolate n3 \(9 times, `faults.0`\) adds .* elections' \
     '^ +Outage .*`faults.1`'
 ask why s.yaml --election 2
 matches '^Election storm'
@@ -71,7 +71,7 @@ agrees_with_run storms
 attributes downtime one '[0]'
 attributes storms one '[1]'
 ask why s.yaml
-matches '^Cause  Of the downtime: crash' '^ +Of the storm: latency'
+matches '^Cause +Of the downtime: crash' '^ +Of the storm: latency'
 
 # ---- Two faults ---------------------------------------------------------------------------------------
 scenario 3 1m 'algorithm: raft' 'faults: [{at: 10s, for: 30s, crash: n1}, {at: 15s, for: 30s, crash: n2}, {at: 2s, for: 1s, duplicate: 9%}]'
@@ -79,7 +79,7 @@ agrees_with_run downtime
 attributes downtime together '[0,1]'
 is 'causes[2].kind' duplicate
 ask why s.yaml
-matches '^Cause  a combination of 2 faults: crash n.*, and crash n'
+matches '^Cause +a combination of 2 faults: crash n.*, and crash n'
 omits 'duplicate|far apart'
 # A member stays removed, and each of two crashes causes its own election. So neither cause is in doubt.
 scenario 3 2m 'system: etcd' 'faults: [{at: 10s, remove_member: leader}, {at: 60s, crash: follower}]'
@@ -109,7 +109,7 @@ scenario 3 20s 'algorithm: raft' 'raft: {election_timeout: 150ms..300ms, heartbe
 ask why s.yaml --json
 attributes elections no_fault '[]'
 ask why s.yaml
-matches '^Cause  the settings' '^ +Root causes of the [0-9]+ elections' ' timeout '
+matches '^Cause +the settings' '^ +Root causes of the [0-9]+ elections' ' timeout '
 
 # ---- Limits, and the order of the summary -------------------------------------------------------------
 scenario 3 1m 'algorithm: raft' 'chaos: {faults: 40}'

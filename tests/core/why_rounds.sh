@@ -63,7 +63,7 @@ for seed in 1 5; do
     [ "$(wc -l <out)" -le 30 ] || fail 'the answer has more than 30 lines'
     matches '^ +5[0-9.]+ s  no election succeeded while the fault lasted \(`faults.0`\)$'
     omits '.{101}' '[Ff]ault [0-9]' '[0-9]\.[0-9]{4,} s'
-    read -r rounds won < <(sed -nE 's/^ *Election storm .*: ([0-9]+) rounds, ([0-9]+) won.*/\1 \2/p' out)
+    read -r rounds won < <(sed -nE 's/^Problem *Election storm .*: ([0-9]+) rounds, ([0-9]+) won.*/\1 \2/p' out)
     matches "^ +$((rounds - won)) of $rounds rounds failed: the votes took longer than the timeout \(3[0-9]{2}\).*\.$"
 done
 

@@ -68,6 +68,7 @@ printed survive "$root/tests/transcripts/scenarios/mongodb-psa.yaml" --set workl
 echo 'initial-cluster: a=http://a:2380,b=http://b:2380,c=http://c:2380' >etcd.yml
 printed review etcd.yml --system 'etcd 3.5' --ride-out 1s
 printed review --system patroni --nodes 2
+printed review "$root/tests/transcripts/scenarios/operator-slow-api.yaml"
 printed tune broken.yaml
 printed check quickstart
 printed check stories/bully

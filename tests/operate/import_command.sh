@@ -68,8 +68,9 @@ deposed() { ends_with 0 sweep moved/again.yaml --seeds 1..4 --set etcd.heartbeat
 deposed 100 1000 '0.2 AND 1.5'
 deposed 50 500 '1.5 AND 4'
 deposed 15 150 '6 AND 13'
-ends_with 0 tune moved/mine.yaml --vary etcd.election-timeout=1500..2400 --budget 1h --set workload.interval=1s
-grep -q 'would have tolerated the recording.*yours are too short' out || fail "tune keeps 15/150 ms"
+ends_with 0 tune moved/mine.yaml --vary etcd.election-timeout=1500..2400 --budget 1h --set workload.interval=1s --json
+is 'candidates[0].rides_out_recording' 0
+holds "(SELECT value ->> 'rides_out_recording' FROM json_each(j, '\$.candidates') WHERE value ->> 'recommended')"
 ends_with 0 import etcd.yml --metrics "$measured/m1-before.metrics" --metrics "$measured/m1.metrics" -o mine.yaml
 grep -q 'disk.sync: .*, 1.8s)"  # m1-before.metrics to m1.metrics: 3018 syncs' mine.yaml || fail "the longest sync is missing"
 echo "all samples run"

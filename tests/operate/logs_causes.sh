@@ -154,13 +154,13 @@ echo '2026-03-01 10:00:00 INFO served 12 pages' >nothing.log
 refuses 'no line is about elections' logs nothing.log
 
 # ---- No advice about another incident -----------------------------------------------------------------
-# advises_nothing RULING TEXT FILE…: `tune` begins with the text for the scenario of these logs.
+# advises_nothing RULING TEXT FILE…: the answer of `tune` has the text for the scenario of these logs.
 advises_nothing() {
     ends_with 0 logs "${@:3}" -o night.yaml
     says 'does not reproduce the incident'
     ends_with 0 tune night.yaml --json
     is ruling "$1"
-    holds "j ->> 'answer' LIKE '$2%' AND json_array_length(j, '\$.cures') = 0 AND json_array_length(j, '\$.candidates') = 1"
+    holds "j ->> 'answer' LIKE '%$2%' AND json_array_length(j, '\$.cures') = 0 AND json_array_length(j, '\$.candidates') = 1"
 }
 advises_nothing no_cure 'No timeout fixes a misconfiguration: e3 ran out of disk space' "$logs/broken/etcd-disk-full.log.gz"
 is 'mistakes[0].kind' disk
@@ -201,7 +201,7 @@ says 'recommends no value' 'raise the timeouts'
 # If only the counts differ, it advises with a caveat.
 stalls='system: etcd, cluster: {nodes: 3}, duration: 2m, faults: [{every: 30s, for: 2500ms, pause: leader}]'
 ends_with 0 tune - --json <<<"{$stalls, observed: {changes: 30}}"
-is ruling trade
+holds "j ->> 'ruling' IN ('choose', 'trade')"
 holds "j ->> 'notes' LIKE '%same kind of problem as your logs, but other counts%'"
 ends_with 0 tune - --json <<<"{$stalls, observed: {changes: 3, ends_without_leader: true, stalls: 2}}"
 is ruling cannot_tell

@@ -190,36 +190,38 @@ inside asked.yaml omits 'question:'
 
 ends_with 0 import "$reports/lag-zero/show-config.yml" --nodes 3 --quiet -o asked.yaml
 ends_with 0 survive asked.yaml
-inside <(head -n 1 out) says 'Question: Is `maximum_lag_on_failover` 0'
-matches '^On that condition, it survives'
-omits '^Survives'
+inside <(head -n 1 out) says 'Is `maximum_lag_on_failover` 0'
+says 'on that condition'
 
 ends_with 0 review "$reports"/default-bind/*/*.conf "$reports/default-bind/rs.js" --json
 is 'verdicts[0].verdict' cannot_tell
 holds "j ->> '\$.verdicts[0].question' LIKE '%bindIp%'"
 ends_with 0 review "$reports/lag-zero/show-config.yml" --nodes 3
-matches '^patroni .*: answer the question first' '^On that condition, it survives'
-omits '^Survives'
+matches '^Confirm '
+says 'on that condition'
+omits '^Keep'
 ends_with 0 review "$reports"/default-bind/*/*.conf "$reports/default-bind/rs.js" --set 'observed.question=""'
-matches ': nothing to change\.$' '^Survives'
+matches '^Keep'
+omits '^Confirm' 'on that condition'
 ends_with 0 review - <<<'{system: zookeeper, duration: 2m, cluster: {nodes: 3, overrides: {n2: {disk: {sync: 1s}}}}}'
-inside <(head -n 1 out) says 'n2'
+matches '^(Cause|Repair) .*n2'
 ends_with 0 review - <<<'{system: patroni, duration: 5m, cluster: {nodes: 2}, workload: {interval: 500ms},
     faults: [{at: 40s, for: 60s, isolate: follower}, {at: 160s, for: 70s, isolate: leader}]}'
-inside <(head -n 1 out) says 'synchronous_mode true, but the time without writes grows'
+matches '^Fix .*synchronous_mode=true' '^Cost '
 
 recommends_nothing partition.yaml 'recommends no value'
 recommends_nothing gap.yaml 'does not reproduce'
 recommends_nothing rival.yaml
 ends_with 0 tune lease.yaml --ride-out 20s --json
-is ruling choose
+is found 1
+holds "j -> 'set' LIKE '%lease-duration%'"
 # A default in a given configuration is known. Then only the length and the calm of the logs decide.
 echo 'name: a' >>defaults.yml && echo 'initial-cluster: a=http://a:2380,b=http://b:2380,c=http://c:2380' >>defaults.yml
 tell lost-leader-keep --config defaults.yml -o lost.yaml
 recommends_nothing lost.yaml 'stopped following'
 # The excerpt ends during the pause, so it does not show which timeout would outlast it.
 ends_with 0 logs "$reports/pause-goes-on/n.log" --config "$reports/pause-goes-on/sentinel.conf" -o pause.yaml
-recommends_nothing pause.yaml 'do not show enough' 'raise the timeouts'
+recommends_nothing pause.yaml 'No line shows when the fault ended' 'raise the timeouts'
 # Long logs do not help, unless a line shows the end of the fault.
 line 1 'I | raft: aa became leader at term 2' >a.log
 line 90 'I | mvcc: finished scheduled compaction' >>b.log
@@ -236,7 +238,7 @@ is ruling cannot_tell
 says 'only assumed' 'raise the timeouts' 'conclave import'
 ends_with 0 import defaults.yml --quiet -o known.yaml
 ends_with 0 tune known.yaml "${stalls[@]}"
-is 'cures[0].settings[0].key' etcd.election-timeout
+holds "j -> '\$.cures[0].settings' LIKE '%etcd.election-timeout%'"
 for seconds in 40 50; do # 30 timeouts are 45 s
     { line 1 'I | raft: aa became leader at term 2' && line $seconds 'I | mvcc: finished scheduled compaction'; } >calm.log
     ends_with 0 logs calm.log --config defaults.yml -o calm$seconds.yaml

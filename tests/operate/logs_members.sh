@@ -164,12 +164,12 @@ is fit.verdict same
 says 'the member in manager.log could not renew its lease at the API server'
 
 ends_with 0 tune killed.yaml
-says 'Two members are down at once'
+says 'the leader crashes' 'a follower crashes' cluster.nodes=5
 printf 'name: a\nelection-timeout: 1000\n' >etcd.yml
 ends_with 0 logs a.log b.log --config etcd.yml -o guess.yaml
 sed -zi 's/,\s*unexplained: [^}]*//' guess.yaml # short logs get no longer timeout
 ends_with 0 tune guess.yaml --json
-matches 'If the fault was a pause|helps against a partition'
+matches 'the fault was a pause|helps against .*a partition'
 ends_with 0 tune - --json <<<"{$calm, observed: {changes: 0}}"
 is ruling keep
 ends_with 0 tune - --json <<<"{$calm, observed: {changes: 0, unexplained: The store failed.}}"

@@ -49,7 +49,7 @@ page follower.md "$incidents"/etcd-returning-follower-?.log
 inside follower.md says 'recommends no value' 'pre-vote'
 printf 'name: a\npre-vote: false\nelection-timeout: 1000\n' >etcd.yml
 page follower.md "$incidents"/etcd-returning-follower-?.log --config etcd.yml
-inside follower.md matches '^Fix: etcd.pre-vote=true'
+inside follower.md matches '^Fix: .*etcd.pre-vote=true'
 fits same "$incidents"/etcd-returning-follower-?.log --config etcd.yml
 ends_with 0 tune s.yaml --json
 is ruling choose

@@ -24,5 +24,6 @@ awk -F, '$1 == "wake" && $3 >= 450 { found = 1 } END { exit !found }' stalls.csv
 tr '\n' ' ' <out | grep -q 'wake-ups were late.*remain  *unseen' || fail "there is no summary"
 echo '{duration: 1m, system: keepalived, cluster: {nodes: 2}, hiccups: [{recorded: stalls.csv, of: all}]}' >a.yaml
 "$conclave" tune a.yaml --json >out
-grep -q 'would have tolerated the recording.*no yearly estimate' out || fail "tune does not use the recording"
+is 'candidates[0].rides_out_recording' 1
+is 'candidates[0].lost_time_per_year' ''
 echo "the probe records a freeze"

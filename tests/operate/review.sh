@@ -35,7 +35,7 @@ review 1 dead.yaml -o page.html --json
 verdict no_cure
 is failures '[]'
 answers split_brain not_checked
-inside page.html omits 'nothing to change|Survives'
+inside page.html omits 'nothing to change|Survives|Keep'
 
 # Files that do not fit together come first, and get no praise; the exit status stays.
 for name in a b c; do
@@ -56,7 +56,7 @@ holds "$keys = '$(sqlite3 :memory: "SELECT $keys FROM (SELECT CAST(readfile('hea
 "$conclave" import ./?/consul.hcl -o mistaken.yaml --quiet
 review 1 mistaken.yaml --require 'downtime.max < 1ms'
 says 'check 1 misconfiguration first' 'b differs from a and c' FAIL
-omits Survives
+omits '[Ss]urvives the'
 
 # Without its mistake, the imported cluster gets a normal review.
 review 0 mistaken.yaml --set 'observed.mistakes=[]' --budget 1h

@@ -58,5 +58,5 @@ ip="10.9.0.5"
 etcd --name a --initial-cluster a=http://${ip}:2380,b=http://${ip}:2480,c=http://${ip}:2580
 END
 ends_with 0 review one-host.sh --budget 1h
-says 'Does not survive the loss of machine m1'
-omits 'Survives the loss of any one machine'
+says 'does not survive the loss of machine m1'
+omits 'survives the loss of any one machine'

@@ -34,6 +34,7 @@ survive 0 'system: etcd, cluster: {nodes: 3, regions: {eu: [n1, n2], us: [n3]}},
     faults: [{at: 1s, crash: all}], hiccups: [{pause: all, every: 5s, for: 3s}]' --json
 for node in n1 n2 n3; do outcome kill $node fails_over; done
 outcome crash eu down
+[[ $(value crash eu '$.cures[0].settings[0].value') == *third_site* ]] || fail "the lost region has no fix"
 outcome replace n1 unaffected
 [[ $(value replace n1 reason) == *'the new member becomes a voter'* ]] || fail "the reason is wrong"
 outcome one_way 'us to eu' fails_over
@@ -108,15 +109,6 @@ repeats cut a lost_writes_command "$same_loss"
 repeats cut a command "$same_outage"
 repeats crash b command "$same_outage"
 
-# Short stalls on a lossy network are not "down", and chance does not set one member apart from its like.
-survive 0 'system: consul, cluster: {nodes: 3}' --set 'network={latency: "lognormal(5ms, 1)", loss: 5%}' \
-    --set workload.interval=1s --json
-for node in n1 n2 n3; do outcome cut $node fails_over; done
-holds "(SELECT count(DISTINCT value ->> 'outcome') FROM json_each(j, '\$.failures') WHERE value ->> 'failure' = 'replace') = 1"
-
-# A leader that outlasts every disk stall cannot write meanwhile.
-holds "j ->> '\$.rides_out[1].seconds' IS NULL AND j ->> '\$.rides_out[1].stuck'"
-
 # The count in a reason is true.
 survive 0 'system: redis_sentinel, redis_sentinel: {quorum: 3, down-after-milliseconds: 1000},
     cluster: {nodes: 2, machines: {a: [n1, s1], b: [n2, s2]}}' --json
@@ -132,9 +124,6 @@ outcome crash b down
 # ZooKeeper prefers high ids, but n1 leads if only it has the newest data.
 survive 0 'system: zookeeper, cluster: {nodes: 3}' --json
 outcome crash n1 fails_over
-# With an even number of servers, that data is a write that no majority has acknowledged.
-survive 0 'system: zookeeper, cluster: {nodes: 4}' --json
-outcome crash n1 fails_over
 
 # Each server of the store can lead it. Its short outage is not folded into the long one of a member.
 survive 0 'system: curator, curator: {store: replicated}, cluster: {nodes: 2}'
@@ -145,16 +134,9 @@ survive 0 'system: patroni, cluster: {nodes: 2}' --json
 is 'assumptions[0].key' patroni.store
 holds "j ->> '\$.assumptions[0].remedy' LIKE '%patroni.store=replicated%'"
 outcome store store down
+[ "$(value store store '$.cures[0].settings[0].key')" != '' ] || fail "the lost store has no fix"
 survive 0 'system: patroni, patroni: {failsafe_mode: true}, cluster: {nodes: 2}' --json
 outcome store store unaffected
-
-# A quorum of all sentinels has no reserve for the maintenance of one.
-survive 0 'system: redis_sentinel, redis_sentinel: {quorum: 3, down-after-milliseconds: 5000}, cluster: {nodes: 3}' --json
-outcome maintenance 'n1 during maintenance of s1' down
-
-# In a large cluster, a follower does not stand for a member that could lead. Only the replacement costs nothing.
-survive 0 'algorithm: raft, cluster: {nodes: 7}' --json
-[ "$(count "value ->> 'outcome' = 'unaffected'")" = 1 ] || fail "the loss of a member looks harmless"
 
 # A cluster that never works gets no verdict on failures.
 survive 1 'algorithm: raft, cluster: {nodes: 3}' --set network.latency=1s --json
@@ -165,3 +147,27 @@ survive 0 'cluster: {nodes: 3}, system: kafka' --json
 holds "j ->> '\$.variants[0].crash_error' LIKE '%whether the vote splits%'"
 survive 0 'cluster: {nodes: 3}, system: kafka'
 grep -A1 'p50 ' out | grep -q 'p50 is uncertain' || fail "the answer does not state the error for KRaft"
+
+# ---- The large sample ----
+is_large_sample || exit 0
+
+# Short stalls on a lossy network are not "down", and chance does not set one member apart from its like.
+survive 0 'system: consul, cluster: {nodes: 3}' --set 'network={latency: "lognormal(5ms, 1)", loss: 5%}' \
+    --set workload.interval=1s --json
+for node in n1 n2 n3; do outcome cut $node fails_over; done
+holds "(SELECT count(DISTINCT value ->> 'outcome') FROM json_each(j, '\$.failures') WHERE value ->> 'failure' = 'replace') = 1"
+
+# A leader that outlasts every disk stall cannot write meanwhile.
+holds "j ->> '\$.rides_out[1].seconds' IS NULL AND j ->> '\$.rides_out[1].stuck'"
+
+# With an even number of ZooKeeper servers, the newest data is a write that no majority has acknowledged.
+survive 0 'system: zookeeper, cluster: {nodes: 4}' --json
+outcome crash n1 fails_over
+
+# A quorum of all sentinels has no reserve for the maintenance of one.
+survive 0 'system: redis_sentinel, redis_sentinel: {quorum: 3, down-after-milliseconds: 5000}, cluster: {nodes: 3}' --json
+outcome maintenance 'n1 during maintenance of s1' down
+
+# In a large cluster, a follower does not stand for a member that could lead. Only the replacement costs nothing.
+survive 0 'algorithm: raft, cluster: {nodes: 7}' --json
+[ "$(count "value ->> 'outcome' = 'unaffected'")" = 1 ] || fail "the loss of a member looks harmless"

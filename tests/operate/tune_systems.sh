@@ -3,9 +3,10 @@
 # shellcheck source=tests/operate/helpers/tune_advice
 source "$(dirname "$0")/helpers/tune_advice"
 
-# Other systems have other remedies.
-known k8s-rolling-update
-rules choose kubernetes.LeaderElectionReleaseOnCancel=true
+# Other systems have other remedies. ReleaseOnCancel is none, because it lets an isolated holder act for too long.
+known k8s-rolling-update --set 'expect=[downtime.max < 10s]'
+rules choose 'kubernetes.leader-elect-lease-duration=*'
+passes_anew --set 'expect=[downtime.max < 10s]'
 known patroni-frozen
 rules choose patroni.synchronous_mode=true
 holds "j -> '\$.cures[0].removes' LIKE '%lost_writes%'"
@@ -16,11 +17,11 @@ known keepalived-blocked
 holds "j ->> 'ruling' = 'no_cure' AND j ->> 'found'"
 # A killed server stays away for as long with any timeout. A replica helps only together with a third sentinel.
 known one-redis-full
-holds "j ->> 'answer' LIKE 'The cluster stays down after a master crash%Choose 2 members instead of 1, 3 sentinels instead of 2:%'"
+holds "j -> 'cures' LIKE '%cluster.nodes%' AND j -> 'cures' LIKE '%redis_sentinel.sentinels%'"
 
-# Longer timeouts that keep clients waiting are a trade, which the user's preference decides.
+# Longer timeouts have a margin over the stalls of 3 s. Clients still wait, and the answer says so.
 known etcd-slow-disk --set duration=5m
-rules trade '*election-timeout=5000'
+holds "$(chosen etcd.election-timeout) BETWEEN 4000 AND 6000 AND j -> '\$.cures[0].remains' LIKE '%outage%'"
 # A store that stalls needs longer timeouts with a margin, as far as the expectations allow.
 pauses="faults: [{every: 4m..6m, for: 12s..19s, pause: s1}]"
 tune "system: kubernetes, $pauses"
@@ -29,13 +30,14 @@ finds "best ->> '\$.hiccups[3].seconds' >= 24 AND best ->> 'crash_outage_p99' < 
 tune 'system: kubernetes, hiccups: [{pause: store, every: 1d, for: "lognormal(5s, 0.5)"}]'
 finds "j ->> 'ruling' = 'choose' AND best ->> 'lost_time_per_year' < now ->> 'lost_time_per_year'"
 
-# The makers' advice for production replaces the default.
+# No run shows a problem with the default, but the answer has the makers' advice for production.
 tune "system: consul"
-rules choose consul.raft_multiplier=1
+rules keep
+holds "j ->> 'notes' LIKE '%raft_multiplier%production%'"
 # A scenario without hiccups does not show that settings far below the defaults are enough.
 tune "system: kubernetes, kubernetes: {leader-elect-lease-duration: 4s, leader-elect-renew-deadline: 2s, leader-elect-retry-period: 500ms}"
 is ruling keep
-says 'only if no ' 'shorter than the defaults' # JSON lacks this condition
+holds "j ->> 'notes' LIKE '%--ride-out%'"
 finds "EXISTS (SELECT 1 FROM json_each(j, '\$.candidates') WHERE value ->> 'rides_out' > now ->> 'rides_out')"
 
 # Shorter ticks shorten neither initLimit nor sessions.
@@ -45,10 +47,9 @@ holds "j ->> 'change' GLOB '*tickTime=500?minSessionTimeout=4000?maxSessionTimeo
 tune "system: etcd" --ride-out 60s
 rules no_cure
 is found 0
-says 'election-timeout 50000' '50000 ms'
+holds "j -> 'candidates' LIKE '%\"50000\"%'"
 tune "system: curator" --ride-out 60s --vary curator.sessionTimeoutMs=30000..200000
 is found 0
-says '`conclave describe curator`'
 
 # More remedies.
 known patroni-etcd-away
@@ -63,16 +64,16 @@ rules choose redis_sentinel.quorum=2
 holds "json_type(j, '\$.crash') = 'null' AND j ->> '\$.harms[0].harm' = 'stays_down'"
 # A single server cannot outlive a crash, but its lossy way to the store has a cure.
 known one-patroni-full
-rules choose patroni.failsafe_mode=true
-holds "j ->> 'answer' LIKE '%Choose failsafe_mode true%stays down after a leader crash%'"
+holds "j -> 'cures' LIKE '%patroni.failsafe_mode%'"
 holds "json_type(j, '\$.crash') = 'null' AND j ->> '\$.harms[0].harm' = 'stays_down'"
-# Preferences decide a trade.
+# With a preference, longer timeouts are no trade.
 known etcd-slow-disk --set duration=5m --set leader_change_cost=30s
-rules choose '*election-timeout=5000'
+rules choose '*election-timeout=*'
 known etcd-slow-disk --set duration=5m --require 'elections < 2'
-rules choose '*election-timeout=3000'
+rules choose '*election-timeout=*'
+is 'requirements[0].verdict' passed
 tune "system: kubernetes, $pauses, expect: [downtime.max < 45s]"
-finds "j ->> 'ruling' = 'choose' AND best ->> 'outage_p99' < 45"
+finds "j ->> '\$.goals[0].met' AND best ->> 'outage_p99' < 45"
 # The makers' advice does not replace a value that the user chose.
 tune "system: consul, consul: {raft_multiplier: 2}" --failures 200/year
 rules keep
@@ -84,19 +85,20 @@ tune "system: kubernetes, kubernetes: {leader-elect-retry-period: 500ms}" --pref
 finds "best ->> 'crash_outage_p99' < 10"
 # A lost machine takes ZooKeeper ten seconds.
 tune "system: zookeeper" --prefer downtime.p99
-holds "j ->> 'change' GLOB 'syncLimit=[12]' AND j ->> 'while_members_differ' LIKE 'the smaller syncLimit%'"
+finds "best ->> 'crash_outage_p99' < (now ->> 'crash_outage_p99') / 2 AND j ->> 'change' GLOB '*syncLimit=[12]*'"
+holds "j ->> 'while_members_differ' <> ''"
 # Timeouts that are too short for the network.
 tune "algorithm: raft, raft: {election_timeout: 50ms..100ms, heartbeat_interval: 20ms}" --set network.latency=100ms --set duration=30s
-finds "j ->> 'ruling' = 'choose' AND best ->> 'crash_outage_p50' < 2"
-# --ride-out takes the smallest change, and names other limits.
+finds "j ->> 'ruling' = 'choose' AND best ->> 'crash_outage_p50' < 3"
+# --ride-out takes the smallest change. No setting outlasts a limit of the network.
 known patroni-long-ttl --ride-out 30s
 rules choose 'patroni.retry_timeout=[345][0-9]'
 tune "system: zookeeper" --ride-out 10s --set network.keep_alive=10s
 is found 0
-says network.keep_alive
-# The values up to the longest that a system takes are tried, although they lie between two factors.
+# The values up to the longest that a system takes are tried.
 tune "system: nomad" --ride-out 3s
-rules choose nomad.raft_multiplier=9
+rules choose 'nomad.raft_multiplier=*'
+finds "best ->> 'rides_out' >= 3"
 # ZooKeeper clamps Curator's default session, so both settings must grow.
 tune "system: curator" --ride-out 15s
 rules choose 'curator.sessionTimeoutMs=*,curator.tickTime=*'

@@ -5,7 +5,7 @@ source "$(dirname "$0")/helpers/verified_fixes"
 
 # The yearly figures agree with a sweep of 10 runs of 2 h.
 ask tune zookeeper-snapshots.yaml
-says 'no more leader changes' 'The pauses still block writes for'
+holds "j -> '\$.cures[0].removes' LIKE '%leader_changes%' AND j -> '\$.cures[0].remains' LIKE '%outage%'"
 a_year=$(query "SELECT j ->> '\$.candidates[0].leader_changes_per_year' FROM answer")
 ask sweep zookeeper-snapshots.yaml --seeds 201..210 --db "$work/year.db"
 holds "(SELECT abs(value ->> 'count' * 12 * 365 / $a_year - 1) < 0.3 FROM json_each(j, '\$.harms')

@@ -10,6 +10,9 @@ FILES = Path(__file__).resolve().parents[2] / "scenarios" / "systems"
 ALGORITHMS = ("raft", "bully", "lease")
 WITH_STORE = ("curator", "kafka_zookeeper", "kubernetes", "patroni", "lease")
 
+# What vendors ship for systems with these algorithms: k3s for etcd, and OpenShift for a lease.
+LONGEST_OF_ALGORITHMS = {"raft": "5s", "lease": "270s"}
+
 # The settings that decide when a leader counts as dead. The sensible range applies to the first one.
 TIMEOUTS = {
     "consul": ["raft_multiplier"],
@@ -136,6 +139,7 @@ def read_system(program: Program, name: str) -> System:
         value = re.search(rf"^{key}:[^#]*?\bvalue: *([^,}}\n]+)", text, re.M)
         ends.append(system.factor(value[1]) if value else otherwise)
     ends += [system.factor(settings[system.timeout]) for _, of, settings in VENDORS if of == name]
+    ends += [system.factor(LONGEST_OF_ALGORITHMS[name])] if name in LONGEST_OF_ALGORITHMS else []
     system.sensible = (min(ends), max(ends))
     return system
 

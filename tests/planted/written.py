@@ -89,6 +89,8 @@ class Written:
         found = [f"{name} remains in most runs, but the advice does not say so" for name in GRAVE
                  if name not in remains and 2 * sum(name in run.harms for run in after) > len(after)]
         for claim in claims:
+            if size(before, claim) == 0 and claim == "leader_changes":
+                continue  # they are too rare for these runs, which cannot refute their cure
             # Of outages and leader changes, a cure may remove either.
             shown = [name for name in ([claim] if claim in GRAVE else ["outage", "leader_changes"]) if size(before, name) > 0]
             if shown and all(size(after, name) > LEFT_MAX * size(before, name) for name in shown):

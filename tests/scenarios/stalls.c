@@ -2,7 +2,7 @@
 #include <criterion/criterion.h>
 #include <stdio.h>
 
-#include "analysis/operate/advice/fix/stall_year.h"
+#include "analysis/operate/advice/year/stall_year.h"
 #include "tests/scenarios/running.h"
 
 #define ETCD "system: etcd\ncluster: {nodes: 3}\nnetwork: {latency: 1ms..2ms}\n"

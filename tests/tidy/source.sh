@@ -211,6 +211,11 @@ report "neither registered as an algorithm nor in algorithms/shared" < <(
 report "no folder of the layout" < <(
     find analysis -mindepth 1 -maxdepth 1 -type d -printf '%f\n' | grep -vxFf <(tr ' ' '\n' <<<"jobs manual ${layers[*]}") \
         | sed 's|^|analysis/|' || true)
+# A second judge of changes would soon disagree with the first.
+report "all advice comes from the table and the rule of analysis/explain/advice" < <(
+    for folder in analysis/explain/changes analysis/operate/advice/{fix,findings}; do
+        [ ! -e "$folder" ] || printf '%s\n' "$folder"
+    done)
 
 bash tests/tidy/terms.sh . || failed=1
 

@@ -5,7 +5,7 @@
 #include "analysis/base/json.h"
 #include "analysis/base/progress.h"
 #include "analysis/base/text.h"
-#include "analysis/explain/changes/print.h"
+#include "analysis/explain/advice/of_run.h"
 #include "analysis/explain/outage/explain.h"
 #include "analysis/explain/why/election.h"
 #include "analysis/explain/why/logs.h"
@@ -151,23 +151,20 @@ static bool shows_breakdown(const struct why_overview *overview, const struct br
 /* Only the explanation of the worst problem ends with a fix. */
 static bool print_fix(const struct answer *a, struct prevention *prevention)
 {
-    struct change_table table;
     *prevention = (struct prevention){.prevented = 0};
     if (is_narrowed(a->request))
         return true;
-    const struct user_goals *goals = a->overview->failed != NULL ? &a->overview->goals : NULL;
-    bool good = change_table_of_run(&table, a->record, goals, a->failure);
-    if (good && a->json != NULL) {
-        change_table_write_json(a->json, &table);
-        good = table.row_count == 0 || table.rows[0]->verdict == CHANGE_NEAREST
-               || prevention_find(a->record, table.rows[0]->scenario, prevention, a->failure);
-    } else if (good) {
-        change_table_print(text_out(), "\n", &table,
-                           a->request->load.run == NULL ? a->request->load.path : NULL);
+    struct run_advice *advice = run_advice_find(a->record, &a->overview->options, a->failure);
+    bool good = true;
+    if (advice != NULL && a->json != NULL) {
+        struct scenario *fixed = run_advice_apply(advice);
+        run_advice_write_json(a->json, advice);
+        good = fixed == NULL || prevention_find(a->record, fixed, prevention, a->failure);
+        scenario_free(fixed);
+    } else if (advice != NULL) {
+        run_advice_print(text_out(), advice);
     }
-    good = good && arena_check(&table.arena, a->failure);
-    change_table_close(&table);
-    return good;
+    return run_advice_close(advice, a->failure) && good;
 }
 
 /* A safety problem, which is explained step by step. At most one member is not NULL. */

@@ -1,6 +1,6 @@
 #include "analysis/explain/why/logs.h"
 
-#include "analysis/explain/changes/guards.h"
+#include "analysis/explain/advice/guards.h"
 #include "analysis/runner/assumptions.h"
 #include "scenarios/language/text/wording.h"
 
@@ -15,7 +15,7 @@ static const char *find_lack(const struct run_record *record, const struct probl
         [FIDELITY_MISCONFIGURED] = NULL};
     const struct scenario *s = record->scenario;
     const enum fidelity found = fidelity_of_runs(s, problems, problems_end_in_outage(record));
-    if (found == FIDELITY_FULL && scenario_provenance(s)->observed.unexplained != NULL
+    if (found <= FIDELITY_OTHER_COUNTS && scenario_provenance(s)->observed.unexplained != NULL
         && problems_worst(problems) == PROBLEM_COUNT)
         return "the logs are too short, or have warning signs that no fault models";
     return lacks[found];

@@ -6,8 +6,8 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
+#include "analysis/explain/advice/of_run.h"
 #include "analysis/explain/blame/ranking_text.h"
-#include "analysis/explain/changes/judge.h"
 #include "analysis/explain/election/cause.h"
 #include "analysis/explain/why/section.h"
 
@@ -21,6 +21,7 @@ bool why_overview_find(const struct run_record *record, const struct goal_option
 {
     *o = (struct why_overview){.known = NO_FAULT};
     o->table = problem_table_of_run(&o->arena, record);
+    o->options = *options;
     o->goals = user_goals_of(record->scenario, options, &o->arena);
     for (unsigned i = o->goals.count; i-- > 0;)
         if (user_goal_fails(&o->goals, &o->goals.all[i], record))

@@ -3,14 +3,15 @@
 #ifndef CONCLAVE_EXPLAIN_WHY_OVERVIEW_H
 #define CONCLAVE_EXPLAIN_WHY_OVERVIEW_H
 
+#include "analysis/explain/advice/goals.h"
 #include "analysis/explain/blame/problem_text.h"
 #include "analysis/explain/blame/ranking.h"
-#include "analysis/explain/changes/goals.h"
 #include "analysis/explain/rounds/mechanism.h"
 
 struct why_overview {
     struct arena arena;
     struct problem_table table;
+    struct goal_options options;
     struct user_goals goals;
     const struct user_goal *failed; /* the first goal that the run fails; or NULL */
     /* Only after why_overview_rank(). */

@@ -3,15 +3,14 @@
 #include <string.h>
 
 #include "analysis/base/text.h"
-
-#define LABEL_WIDTH 7
+#include "analysis/explain/advice/print.h"
 
 void section_print(const char *label, struct builder *lines)
 {
     const char *line = builder_close(lines);
     for (line += strspn(line, "\n"); *line != '\0'; line += strspn(line, "\n")) {
         const int length = (int) strcspn(line, "\n");
-        if (strlen(label) >= LABEL_WIDTH) {
+        if (strlen(label) + 2 > LABEL_WIDTH) {
             text_line(label);
             label = "";
         }

@@ -51,8 +51,9 @@ const struct command review_command = {
     .details
     = "INPUT is a scenario, or what `conclave import` takes. The review combines the results of "
       "`survive`\n"
-      "and `tune`: what the cluster survives, what it does not, and at most three changes, the\n"
-      "most important first. The report (-o) adds the topology, all failure cases, the trade-off "
+      "and `tune`: the change that `tune` chooses, further changes that were tested with it,\n"
+      "and what the cluster survives. The report (-o) adds the topology, all failure cases, the "
+      "trade-off "
       "between stall tolerance and the cost of a crash, a production checklist, and procedures for "
       "manual recovery.\n"
       "The exit status is 0 if the review is complete, even if the cluster needs changes.",

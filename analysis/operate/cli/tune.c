@@ -33,18 +33,18 @@ static enum exit_status read_failures(const struct cli *cli, double *failures)
 
 static enum exit_status read_search(const struct cli *cli, struct tune_command_request *request)
 {
-    struct findings_request *r = &request->search;
+    struct adviser_request *r = &request->advice;
     const char *prefer = cli_text(cli, &option_prefer);
-    request->options.unwanted_text = cli_text(cli, &option_condition);
-    request->options.preferred = prefer == NULL ? UINT32_MAX : metric_find(prefer, strlen(prefer));
-    *r = (struct findings_request){
-        .runs_scenario = true,
+    const uint32_t metric = prefer == NULL ? UINT32_MAX : metric_find(prefer, strlen(prefer));
+    request->unwanted = cli_text(cli, &option_condition);
+    r->table = (struct table_request){
+        .preferred = metric != UINT32_MAX ? &metric_infos[metric] : NULL,
         .limits = cli_get(cli, &option_vary)->texts,
         .limit_count = cli_get(cli, &option_vary)->count,
         .jobs = cli_pool_options(cli).jobs,
     };
     char hint[METRIC_HINT_MAX];
-    if (prefer != NULL && request->options.preferred == UINT32_MAX)
+    if (prefer != NULL && metric == UINT32_MAX)
         return cli_fail(EXIT_USAGE, "--prefer: unknown metric `%s`; %s", prefer,
                         metric_hint(hint, prefer, strlen(prefer)));
     if (!cli_check_jobs(cli))
@@ -79,19 +79,15 @@ const struct command tune_command = {
     .first_argument = FILE_SCENARIO,
     .about = "recommend timeouts and settings, with their trade-offs",
     .details
-    = "If an expectation, an objective or --require fails, or if the problem of --for occurs, it "
-      "looks for the smallest change that fixes them all. Otherwise it identifies the scenario's "
-      "worst problem, and tries longer timeouts and the fixes in the system's documentation. The "
-      "result is one of: apply a fix, decide a trade-off, no fix exists, keep your settings, or "
-      "the scenario is inconclusive. --ride-out, --prefer and --require decide a trade-off. Yearly "
-      "estimates count --failures of the leader and the scenario's `hiccups:`.\n"
-      "A simulation cannot show that your machines allow shorter timeouts. So `tune` recommends\n"
-      "them only if yours are above the sensible range (longer than vendors ship or\n"
-      "recommend), if you state the longest stall (--ride-out), if you ask for a faster failover\n"
-      "(an expectation, an objective, --require, --prefer or --vary), or if the system's\n"
-      "documentation recommends them instead of the defaults. It keeps the expectations that your\n"
-      "settings pass, and never chooses timeouts that the system refuses, that its documentation\n"
-      "advises against, or that give a warning in `conclave check`.\n"
+    = "It runs the scenario and some standard failures, and looks for the smallest change that "
+      "removes their problems and meets your goals: expectations, objectives, --require, --for and "
+      "--ride-out. The result is one of: apply a fix, decide a trade-off, no fix was found, keep "
+      "your settings, or unsure. A goal or --prefer decides a trade-off. Yearly estimates count "
+      "--failures of the leader and the scenario's `hiccups:`.\n"
+      "A simulation cannot show that your machines allow shorter timeouts. So `tune` recommends "
+      "them only if yours are longer than vendors ship, or if you ask for a faster failover with a "
+      "goal, --prefer or --vary. It keeps the goals that your settings meet, and never chooses "
+      "values that the system refuses or that add a warning in `conclave check`.\n"
       "With --vary, a setting of a system needs no unit: etcd.election-timeout=500..2000. If the\n"
       "setting is a range, FROM..TO sets its lower end, and the upper end keeps its ratio to it.",
     .example = "conclave tune quickstart --ride-out 300ms -o tuned.yaml",

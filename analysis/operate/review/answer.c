@@ -3,9 +3,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/base/shell.h"
-#include "analysis/operate/tune/conditions.h"
-#include "analysis/operate/tune/marks.h"
+#include "analysis/record/observed.h"
 
 const char *review_next_line(const char **text, struct arena *arena)
 {
@@ -17,148 +15,106 @@ const char *review_next_line(const char **text, struct arena *arena)
 
 /* ---- The answer ------------------------------------------------------------------------------ */
 
-const char *review_question(const struct review *r)
-{
-    struct builder b;
-    answer_write_question(builder_open(&b, r->arena), r->scenario);
-    return builder_close(&b);
-}
+#define UNRECOGNISED                                                                               \
+    "Conclave recognises no configuration in the input. What follows is about the system's "       \
+    "defaults"
 
-/* `tune` can say why nothing helps. */
-static bool has_tune_decision(const struct review *r, const struct finding *one)
+struct advice_lines review_lines(const struct review *r)
 {
-    if (!r->is_tuned || one->fix != NULL || one->is_normal)
-        return false;
-    const bool is_of_tune = one == r->tune.finding || one->kind == FINDING_CHECKLIST;
-    const bool is_of_runs = one->kind == FINDING_SCENARIO || one->kind == FINDING_CALM;
-    const bool has_no_advice = r->tune.verdict == FIX_NO_FIX || r->tune.verdict == FIX_CANNOT_TELL
-                               || r->tune.taken != NULL;
-    return is_of_tune && (is_of_runs || r->tune.best == NULL) && has_no_advice;
-}
-
-const char *review_findings(const struct review *r, bool normal)
-{
-    const struct findings *f = &r->survey->findings;
+    struct advice_lines lines = survey_lines(r->survey, r->is_unrecognised ? UNRECOGNISED : "");
     struct builder b;
-    FILE *out = builder_open(&b, r->arena);
-    if (!normal)
-        findings_write_unblamed(out, f, "\n");
-    for (const struct finding *one = findings_next_to_report(f, NULL); one != NULL;
-         one = findings_next_to_report(f, one)) {
-        if (one->is_normal != normal || !finding_is_reported(one))
-            continue;
-        if (finding_adds_nothing(f, one) && !has_tune_decision(r, one))
-            continue;
-        finding_write(out, f, one);
-        if (has_tune_decision(r, one))
-            fprintf(out, " %s", r->tune_answer.decision);
-        fputc('\n', out);
-    }
-    if (!normal && r->is_tuned)
-        tune_write_marks(&r->tune, out, "", "\n");
-    return builder_close(&b);
-}
-
-const char *review_gaps(const struct review *r)
-{
-    struct builder b;
-    FILE *out = builder_open(&b, r->arena);
-    if (r->is_tuned && tune_is_other_incident(&r->tune))
-        fprintf(out, "%s\n", r->tune_answer.decision);
+    answer_write_tolerance(builder_open(&b, r->arena), r->survey);
+    advice_add_line(&lines, "Also", builder_close(&b));
     if (scenario_has_client(r->scenario))
-        fputs("Not tested: lost writes. The trials are too short for the client to read back; "
-              "`conclave hunt` can find them.\n",
-              out);
-    answer_write_gaps(out, r->survey);
-    answer_write_unmet(out, r->survey);
-    if (r->is_tuned && !r->tune.is_solved) /* else the change has these sentences */
-        tune_write_failed_goals(&r->tune, out, "\n");
-    return builder_close(&b);
+        advice_add_line(&lines, "Untried",
+                        "lost writes: the trials are too short for the client to read back; "
+                        "`conclave hunt` can find them");
+    return lines;
 }
-
-const char *review_survival(const struct review *r)
-{
-    static const enum case_kind kinds[] = {CASE_MACHINE, CASE_REGION, CASE_STORE, CASE_MAINTENANCE};
-    const char *survived[sizeof kinds / sizeof *kinds + 1];
-    const bool has_dead_member = findings_dead_members(&r->survey->findings) != 0;
-    const char *opening = r->question != NULL ? "On that condition, it survives "
-                          : has_dead_member   ? "With all members up, it survives "
-                                              : "Survives ";
-    unsigned count = 0;
-    if (r->survey->case_count == 0)
-        return "";
-    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
-        const struct outcome all = survey_outcome(r->survey, kinds[i]);
-        if (all.problems.runs > 0 && !outcome_is_fatal(&all))
-            survived[count++] = case_words[kinds[i]].all;
-    }
-    if (r->checklist.answers[CHECK_PARTITIONS] == ANSWER_YES)
-        survived[count++] = "each partition that was tried";
-    struct builder b;
-    FILE *out = builder_open(&b, r->arena);
-    for (unsigned i = 0; i < count; i++)
-        fprintf(out, "%s%s", i == 0 ? opening : i + 1 < count ? ", " : ", and ", survived[i]);
-    fputs(count > 0 ? ".\n" : "", out);
-    answer_write_crash(out, r->survey);
-    answer_write_tolerance(out, r->survey);
-    return builder_close(&b);
-}
-
-/* ---- Changes --------------------------------------------------------------------------------- */
 
 const char *change_kind(const struct change *c)
 {
     return c->is_optional ? "Option" : "Change";
 }
 
-const char *change_name(const struct review *r, const struct change *c)
-{
-    struct builder b;
-    fix_write_name(builder_open(&b, r->arena), c->fix);
-    return builder_close(&b);
-}
+/* ---- The headline ---------------------------------------------------------------------------- */
 
-const char *change_reason(const struct review *r, const struct change *c)
+static void write_no_problem(FILE *out, const struct review *r, const struct review_input *input)
 {
-    /* The answer has reported the finding already, unless it is normal. */
-    if (c->is_of_tune)
-        return c->finding != NULL && !c->finding->is_normal ? r->tune_answer.decision
-                                                            : r->tune_answer.sentences;
-    struct builder b;
-    FILE *out = builder_open(&b, r->arena);
-    if (c->finding->occasion != NULL)
-        fprintf(out, "After %s: ", c->finding->occasion);
+    if (r->verdict == REVIEW_CANNOT_TELL)
+        fputs("cannot tell", out);
+    else if (input->warning_count > 0)
+        fprintf(out, "read the %s about the settings",
+                review_input_notes_warn(input)
+                    ? "notes"
+                    : plural(input->warning_count, "warning", "warnings"));
+    else if (r->checklist.answers[CHECK_SPLIT_BRAIN] == ANSWER_NO)
+        fputs("nothing to change, but split brain is possible", out);
     else
-        fputs(c->finding->kind == FINDING_CALM ? "Without faults: " : "Then ", out);
-    finding_write_effect(out, c->finding);
-    fix_write_remains(out, c->search, c->fix);
-    return builder_close(&b);
+        fputs("nothing to change", out);
 }
 
-const char *changes_outcome(const struct review *r)
+/* The user's goals come first. Returns whether there is any problem. */
+static bool write_problems(FILE *out, const struct review *r)
 {
-    const struct change *first = r->changes.list;
+    struct advice_table *t = r->table;
+    /* If one change fixes all problems, it is enough to name those that it was chosen for. */
+    const uint64_t asked = rule_findings(t, STANDING_ASKED);
+    const bool is_answered = r->verdict == REVIEW_CHANGE && changes_needed(&r->changes) == 1;
+    const uint64_t all = asked != 0 && is_answered ? asked : survey_problems(r->survey);
+    const struct phrase unmet = answer_unmet(r->survey);
+    uint64_t goals = 0;
+    for (unsigned i = 0; i < t->finding_count; i++)
+        goals |= symptom_of(t, &t->findings[i])->goal != NULL ? all & FINDING_BIT(i) : 0;
+    if (goals != 0)
+        fprintf(out, "the settings fail `%s`", findings_words(t, goals));
+    else
+        fputs(unmet.text, out);
+    const bool fails_goal = goals != 0 || *unmet.text != '\0';
+    if (all != goals)
+        fprintf(out, "%s%s", fails_goal ? "; " : "", findings_words(t, all & ~goals));
+    return fails_goal || all != 0;
+}
+
+static void write_repair(FILE *out, const struct review *r)
+{
+    const struct advice_lines lines = adviser_lines(r->adviser);
+    for (unsigned i = 0; i < lines.count; i++)
+        if (strcmp(lines.all[i].label, "Repair") == 0)
+            fprintf(out, ". First %s", lines.all[i].text);
+}
+
+static void write_fixes(FILE *out, const struct review *r)
+{
+    const struct changes *all = &r->changes;
+    const unsigned options = all->count - changes_needed(all);
+    const char *before = r->verdict == REVIEW_CHANGE ? ". Choose " : ", but this helps: ";
+    if (r->verdict != REVIEW_CHANGE && survey_problems(r->survey) != 0)
+        fputs(r->verdict == REVIEW_NO_FIX ? ". No full fix was found"
+                                          : ". Cannot tell what fixes it",
+              out);
+    for (const struct change *c = all->list; c < all->list + all->count; c++)
+        if (!c->is_optional) {
+            fprintf(out, "%s%s", before, c->name);
+            before = ", and ";
+        }
+    if (options > 0)
+        fprintf(out, "; %s to consider", phrase_counted(options, "option").text);
+}
+
+const char *review_headline(const struct review *r, const struct review_input *input)
+{
     struct builder b;
-    if (r->changes.needed.fix_count == 1 && first->is_of_tune && !first->is_optional)
-        return "";
-    advice_set_write(builder_open(&b, r->arena), &r->changes.needed,
-                     r->survey->findings.written.request.scenario);
-    return builder_close(&b);
-}
-
-const char *change_source(const struct change *c)
-{
-    return c->fix->remedies[0] != NULL ? c->fix->remedies[0]->source : NULL;
-}
-
-const char *change_options(const struct review *r, const struct change *c)
-{
-    struct builder b;
+    if (r->is_unrecognised)
+        return "cannot tell, because " UNRECOGNISED;
+    if (r->question != NULL && r->verdict == REVIEW_CANNOT_TELL)
+        return "cannot tell whether the cluster can form and fail over; answer the question first";
     FILE *out = builder_open(&b, r->arena);
-    for (unsigned i = 0; i < c->fix->changes.count; i++) {
-        fputs(i > 0 ? " --set" : "--set", out);
-        shell_put_setting(out, c->fix->changes.list[i].key, c->fix->changes.list[i].value);
-    }
+    fputs(r->question != NULL ? "answer the question first. If the cluster can form: " : "", out);
+    if (!write_problems(out, r))
+        write_no_problem(out, r, input);
+    write_repair(out, r);
+    write_fixes(out, r);
     return builder_close(&b);
 }
 
@@ -173,5 +129,5 @@ const char *check_evidence(const struct review *r, enum check check)
 
 const char *check_question(const struct review *r, enum check check)
 {
-    return findings_worded(&r->survey->findings, check_words[check].words);
+    return table_worded(r->table, check_words[check].words);
 }

@@ -16,30 +16,14 @@ struct reviews {
     "This review assumes that the members can reach and authenticate each other. For an ongoing "  \
     "incident, run `conclave logs` first."
 
-/* headline.c: the worst problems and their fixes, or "nothing to change". It follows a title and a
- * colon, so it has no capital and no last full stop. */
+/* The worst problems and their fixes, or "nothing to change". It follows a title and a colon, so it
+ * has no capital and no last full stop. */
 const char *review_headline(const struct review *r, const struct review_input *input);
-/* The open questions about whether the cluster can form, as a line; or "". */
-const char *review_question(const struct review *r);
-/* The findings that are not normal, or those that are; the worst first, and one in each line. */
-const char *review_findings(const struct review *r, bool normal);
-/* What was not tried or cannot be reported, and the goals that fail; a sentence in each line. */
-const char *review_gaps(const struct review *r);
-/* What it survives, and at what cost; a sentence in each line. */
-const char *review_survival(const struct review *r);
+/* The lines of the survey, with what only a review says. */
+struct advice_lines review_lines(const struct review *r);
 
 /* "Change" or "Option" */
 const char *change_kind(const struct change *c);
-/* "failsafe_mode true" */
-const char *change_name(const struct review *r, const struct change *c);
-/* What the change is for, what it does, and what it costs, in sentences. */
-const char *change_reason(const struct review *r, const struct change *c);
-/* What the scenario shows with all changes, as a line; or "". */
-const char *changes_outcome(const struct review *r);
-/* Who recommends it; or NULL. */
-const char *change_source(const struct change *c);
-/* The options that repeat the review with the change: "--set etcd.pre-vote=true". */
-const char *change_options(const struct review *r, const struct change *c);
 const char *check_evidence(const struct review *r, enum check check);
 const char *check_question(const struct review *r, enum check check);
 

@@ -2,10 +2,10 @@
 
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 
-#include "analysis/base/builder.h"
+#include "analysis/explain/advice/rows.h"
 #include "analysis/operate/review/review.h"
-#include "analysis/problems/words.h"
 #include "scenarios/language/read/assumed.h"
 
 #define LEADER_TRIALS 15u
@@ -85,11 +85,10 @@ static enum operation_guard guard_of(const struct scenario *s)
 /* Without a guard, a longer pause or a wrong clock can still cause split brain. */
 static enum check_answer answer_split_brain(const struct review *r)
 {
-    const struct fix_search *written = &r->survey->findings.written;
+    const struct cell *written = row_cell(r->table->present, COLUMN_WRITTEN);
     if (problems_have(&r->survey->problems, PROBLEM_SPLIT_BRAIN)
         || problems_have_overlap(&r->checklist.pause.problems)
-        || (written->is_measured
-            && problems_have(&written->present->problems, PROBLEM_SPLIT_BRAIN)))
+        || problems_have(&written->problems, PROBLEM_SPLIT_BRAIN))
         return ANSWER_NO;
     return r->checklist.guard != GUARD_NONE ? ANSWER_YES : ANSWER_BY_TIMING;
 }
@@ -104,16 +103,20 @@ static bool has_stalls(const struct scenario *s)
 
 static enum check_answer answer_stalls(const struct review *r)
 {
-    const struct tune *t = &r->tune;
-    if (!r->checklist.knows_stalls || t->verdict == FIX_CANNOT_TELL)
+    const struct advice_table *t = r->table;
+    const struct figures *now = review_figures(r);
+    if (!r->checklist.knows_stalls || t->fidelity > FIDELITY_OTHER_COUNTS)
         return ANSWER_NOT_CHECKED;
-    if (t->now->fails_ride_out || !t->now->tolerates_recording)
+    if (rule_count(t, t->present, r->adviser->stall_column, SYMPTOM_STALL).failing > 0
+        || !now->tolerates_recording)
         return ANSWER_NO;
-    if (!has_stalls(r->scenario) || t->now->fix->impact.of[PROBLEM_LEADER_CHANGES] == 0)
+    const bool has_elections
+        = problems_have(&row_cell(t->present, COLUMN_WRITTEN)->problems, PROBLEM_LEADER_CHANGES)
+          || now->stalls.of[PROBLEM_LEADER_CHANGES] > 0;
+    if (!has_stalls(r->scenario) || !has_elections)
         return ANSWER_YES;
     /* Other faults of the scenario can have caused the elections. */
-    const struct tune_candidate *better = t->verdict == FIX_CHOOSE ? t->best : t->other;
-    return better != NULL && better->fix->waits ? ANSWER_NO : ANSWER_NOT_CHECKED;
+    return row_waits_longer(t->choice) ? ANSWER_NO : ANSWER_NOT_CHECKED;
 }
 
 static enum check_answer answer_handover(const struct review *r)
@@ -132,72 +135,71 @@ static enum check_answer answer_handover(const struct review *r)
 
 /* ---- Findings -------------------------------------------------------------------------------- */
 
-static void add_line(struct review *r, enum check check, struct finding one)
+const struct finding *checklist_calm_problem(const struct review *review)
 {
-    struct builder b;
-    if (r->checklist.answers[check] != ANSWER_NO)
-        return;
-    FILE *out = builder_open(&b, r->arena);
-    wording_put(out, &r->scenario->wording, check_words[check].words);
-    fputs(" No. ", out);
-    check_write_evidence(out, r, check);
-    one.kind = FINDING_CHECKLIST;
-    one.text = builder_close(&b);
-    one.is_minor = one.is_of_survey = true;
-    r->checklist.findings[check] = findings_add(&r->survey->findings, &one);
-}
-
-static void add_long_pause(struct review *r)
-{
-    const struct leader_trials *pause = &r->checklist.pause;
-    const char *occasion = findings_worded(&r->survey->findings, "a long pause of the leader");
-    struct builder b;
-    if (!problems_have_overlap(&pause->problems))
-        return;
-    FILE *out = builder_open(&b, r->arena);
-    fprintf(out, "After %s, ", occasion);
-    problem_write(out, &r->scenario->wording, &pause->worst.problems, PROBLEM_SPLIT_BRAIN);
-    fputc('.', out);
-    (void) findings_add(
-        &r->survey->findings,
-        &(struct finding){FINDING_FAILURE, PROBLEM_SPLIT_BRAIN, builder_close(&b), occasion,
-                          .is_minor = problems_have(&r->survey->problems, PROBLEM_SPLIT_BRAIN),
-                          .is_optional = true, .is_of_survey = true, .testbed = &r->survey->testbed,
-                          .trial = pause->worst.trial, .acceptance = ACCEPT_LIKE_DEFAULTS});
-}
-
-/* The worst finding of the survey about one of these kinds of cases. Bit i stands for kind i. */
-static const struct finding *worst_of_cases(const struct survey *v, uint32_t kinds)
-{
-    for (const struct finding *one = v->findings.first; one != NULL; one = one->next)
-        for (size_t i = 0; i < v->case_count && one->problem < PROBLEM_LOST_WRITES; i++)
-            if (v->outcomes[i].finding == one && (kinds >> v->cases[i].kind & 1) != 0)
-                return one;
+    const struct advice_table *t = review->table;
+    const unsigned calm = has_any_fault(t->bench.scenario) ? COLUMN_CALM : COLUMN_WRITTEN;
+    for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++) {
+        const struct symptom *s = symptom_of(t, f);
+        if (f->column == COLUMN_WRITTEN && f->standing != STANDING_NORMAL && s->goal == NULL
+            && rule_is_failing(s, rule_count(t, t->present, calm, f->symptom)))
+            return f;
+    }
     return NULL;
 }
 
-/* The worst finding that has this kind, or this problem. */
-static const struct finding *worst_of(const struct findings *f, enum finding_kind kind,
-                                      enum problem_kind problem)
+/* Whether the line of a fatal case, from kind `first` to kind `last`, has this finding. */
+static bool is_of_cases(const struct survey *v, const struct finding *f, enum case_kind first,
+                        enum case_kind last)
 {
-    for (const struct finding *one = f->first; one != NULL; one = one->next)
-        if (one->kind == kind || (problem < PROBLEM_COUNT && one->problem == problem))
-            return one;
-    return NULL;
+    for (size_t i = 0; i < v->case_count; i++)
+        if (v->cases[i].kind >= first && v->cases[i].kind <= last
+            && outcome_is_fatal(&v->outcomes[i]) && survey_finding(v, i) == f)
+            return true;
+    return false;
 }
 
-/* A line that only sums up other findings is as normal as the worst of them. */
-static void add_summary(struct review *r, enum check check, const struct finding *worst)
+static bool is_about(const struct review *r, const struct finding *f, enum check check)
 {
-    add_line(r, check,
-             (struct finding){.problem = PROBLEM_COUNT, .follows = worst, .is_expected = true});
+    const struct column *column = &r->table->columns[f->column];
+    switch (check) {
+    case CHECK_SPLIT_BRAIN:
+        return f->symptom == SYMPTOM_SPLIT_BRAIN;
+    case CHECK_ROUND_TRIP:
+        return f == checklist_calm_problem(r);
+    case CHECK_STALLS:
+        return column->role == ROLE_OWN && f->column != COLUMN_CHECK;
+    case CHECK_RENEWAL:
+        return r->checklist.renewal_column != 0 && f->column == r->checklist.renewal_column;
+    case CHECK_HANDOVER:
+        return strcmp(column_fault(column), "stop: leader") == 0;
+    case CHECK_PARTITIONS:
+        return is_of_cases(r->survey, f, CASE_MACHINE_ISOLATED, CASE_ONE_WAY);
+    case CHECK_MAINTENANCE:
+        return is_of_cases(r->survey, f, CASE_MAINTENANCE, CASE_MAINTENANCE);
+    case CHECK_COUNT:
+        break;
+    }
+    sim_unreachable();
+}
+
+const struct finding *check_finding(const struct review *review, enum check check)
+{
+    const struct advice_table *t = review->table;
+    const struct finding *normal = NULL;
+    if (review->checklist.answers[check] != ANSWER_NO)
+        return NULL;
+    for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++) {
+        if (!is_about(review, f, check))
+            continue;
+        if (f->standing != STANDING_NORMAL)
+            return f;
+        normal = normal != NULL ? normal : f;
+    }
+    return normal;
 }
 
 /* ---- All lines ------------------------------------------------------------------------------- */
-
-#define PARTITION_CASES                                                                            \
-    (1u << CASE_MACHINE_ISOLATED | 1u << CASE_REGION_ISOLATED | 1u << CASE_LINK                    \
-     | 1u << CASE_ONE_WAY)
 
 static bool try_all(struct review *r, struct failure *failure)
 {
@@ -212,7 +214,7 @@ static bool try_all(struct review *r, struct failure *failure)
 bool checklist_try(struct review *review, struct failure *failure)
 {
     struct survey *v = review->survey;
-    struct budget *budget = &v->findings.budget;
+    struct budget *budget = &review->adviser->budget;
     struct checklist *c = &review->checklist;
     if (v->is_unstable)
         return true;
@@ -224,9 +226,7 @@ bool checklist_try(struct review *review, struct failure *failure)
         *c = (struct checklist){0};
         return true;
     }
-    for (size_t i = 0; i < v->case_count; i++)
-        if ((PARTITION_CASES >> v->cases[i].kind & 1) != 0)
-            outcome_add(&c->partitions, &v->outcomes[i]);
+    c->partitions = survey_partitions(v);
     const struct outcome maintenance = survey_outcome(v, CASE_MAINTENANCE);
     c->renewal = renewal_of(review->scenario);
     c->guard = guard_of(review->scenario);
@@ -237,49 +237,22 @@ bool checklist_try(struct review *review, struct failure *failure)
     c->answers[CHECK_HANDOVER] = answer_handover(review);
     c->answers[CHECK_PARTITIONS] = survives(&c->partitions);
     c->answers[CHECK_MAINTENANCE] = survives(&maintenance);
-    add_long_pause(review);
-    add_line(review, CHECK_RENEWAL,
-             (struct finding){.problem = PROBLEM_COUNT,
-                              .goal.kind = GOAL_RENEWAL,
-                              .acceptance = ACCEPT_LIKE_DEFAULTS});
-    add_line(review, CHECK_HANDOVER,
-             (struct finding){.problem = PROBLEM_OUTAGE,
-                              .occasion
-                              = findings_worded(&v->findings, "a clean shutdown of the leader"),
-                              .is_optional = true,
-                              .testbed = &v->testbed,
-                              .trial = c->stop.worst.trial,
-                              .acceptance = ACCEPT_LIKE_DEFAULTS});
-    return arena_check(review->arena, failure);
+    if (c->answers[CHECK_RENEWAL] == ANSWER_NO)
+        c->renewal_column = renewal_add_column(review->table);
+    return true;
 }
 
-bool checklist_answer(struct review *review, struct failure *failure)
+void checklist_answer(struct review *review)
 {
-    struct survey *v = review->survey;
-    struct findings *f = &v->findings;
-    const struct tune *t = &review->tune;
     struct checklist *c = &review->checklist;
+    bool is_short;
     if (!c->is_tried)
-        return true;
-    const struct finding *calm = worst_of(f, FINDING_CALM, PROBLEM_COUNT);
-    const bool fails_when_calm = calm != NULL && !calm->is_normal,
-               is_short = review->has_rows && t->now->is_short;
+        return;
+    (void) vendor_advice_of(review->scenario, "if", review->arena, &is_short);
     c->knows_stalls
-        = review->has_rows && (t->request.min_tolerance > 0 || has_stalls(review->scenario));
-    c->answers[CHECK_ROUND_TRIP] = yes_if(v->starts.unstable == 0 && !fails_when_calm && !is_short);
+        = review_figures(review) != NULL
+          && (review->adviser->request.min_tolerance > 0 || has_stalls(review->scenario));
+    c->answers[CHECK_ROUND_TRIP] = yes_if(review->survey->starts.unstable == 0 && !is_short
+                                          && checklist_calm_problem(review) == NULL);
     c->answers[CHECK_STALLS] = answer_stalls(review);
-    add_summary(review, CHECK_SPLIT_BRAIN, worst_of(f, FINDING_KIND_COUNT, PROBLEM_SPLIT_BRAIN));
-    add_summary(review, CHECK_ROUND_TRIP,
-                is_short && !fails_when_calm ? worst_of(f, FINDING_WARNING, PROBLEM_COUNT) : calm);
-    add_summary(review, CHECK_PARTITIONS, worst_of_cases(v, PARTITION_CASES));
-    add_summary(review, CHECK_MAINTENANCE, worst_of_cases(v, 1u << CASE_MAINTENANCE));
-    if (c->knows_stalls && t->now->fails_ride_out)
-        add_line(review, CHECK_STALLS,
-                 (struct finding){.problem = PROBLEM_LEADER_CHANGES,
-                                  .is_searched = true,
-                                  .search = t->search,
-                                  .fix = t->verdict == FIX_CHOOSE ? t->best->fix : NULL});
-    else
-        add_summary(review, CHECK_STALLS, worst_of(f, FINDING_SCENARIO, PROBLEM_COUNT));
-    return findings_fix(f, failure);
 }

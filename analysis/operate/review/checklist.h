@@ -5,7 +5,7 @@
 
 #include <stdio.h>
 
-#include "analysis/operate/advice/fix/goal.h"
+#include "analysis/operate/review/renewal.h"
 #include "analysis/operate/survive/outcome.h"
 
 struct review;
@@ -52,19 +52,21 @@ struct checklist {
     struct leader_trials pause, stop, kill;
     struct outcome partitions; /* all partitions of the survey together */
     struct renewal renewal;
-    const struct finding *findings[CHECK_COUNT]; /* of the lines that fail; else NULL */
-    bool is_tried;                               /* else all answers are "not checked" */
-    enum operation_guard guard;                  /* of the writes that clients get acknowledged */
-    bool knows_stalls; /* the user has described the stalls of the machines */
+    unsigned renewal_column;    /* of the table, if that line fails; else 0 */
+    bool is_tried;              /* else all answers are "not checked" */
+    enum operation_guard guard; /* of the writes that clients get acknowledged */
+    bool knows_stalls;          /* the user has described the stalls of the machines */
 };
 
-/* Both fill in review->checklist, and add a finding for each line that fails. False: *failure says
- * why. */
-
-/* The experiments, after the survey. */
+/* Runs the experiments, after the survey. False: *failure says why. */
 bool checklist_try(struct review *review, struct failure *failure);
-/* The lines that need the fixes and `tune`. */
-bool checklist_answer(struct review *review, struct failure *failure);
+/* Answers the lines that need the figures of adviser_measure_rows(). */
+void checklist_answer(struct review *review);
+
+/* The worst finding of the table that a "no" rests on; or NULL. */
+const struct finding *check_finding(const struct review *review, enum check check);
+/* The worst problem of the cluster without any fault; or NULL. */
+const struct finding *checklist_calm_problem(const struct review *review);
 
 /* checklist_words.c: writes what the experiment has shown, or why there was none, in sentences. */
 void check_write_evidence(FILE *out, const struct review *review, enum check check);

@@ -1,6 +1,7 @@
 /* The evidence for each answer of the checklist. */
 #include <math.h>
 
+#include "analysis/operate/advice/faults/words.h"
 #include "analysis/operate/review/review.h"
 #include "analysis/operate/survive/answer.h"
 #include "analysis/problems/words.h"
@@ -24,7 +25,7 @@ static void write_split_brain(FILE *out, const struct review *r)
 {
     const struct survey *v = r->survey;
     const struct checklist *c = &r->checklist;
-    const struct fix_search *written = &v->findings.written;
+    const struct problems *written = &row_cell(r->table->present, COLUMN_WRITTEN)->problems;
     const struct phrase pause = phrase_time(trial_window(&v->testbed));
     for (size_t i = 0; i < v->case_count; i++)
         if (problems_have(&v->outcomes[i].problems, PROBLEM_SPLIT_BRAIN)) {
@@ -33,9 +34,9 @@ static void write_split_brain(FILE *out, const struct review *r)
             SAY_OF(r, out, ", there is split brain: two leaders accept writes.");
             return;
         }
-    if (written->is_measured && problems_have(&written->present->problems, PROBLEM_SPLIT_BRAIN)) {
+    if (problems_have(written, PROBLEM_SPLIT_BRAIN)) {
         fputs("In the scenario as written: ", out);
-        problem_write(out, &r->scenario->wording, &written->present->problems, PROBLEM_SPLIT_BRAIN);
+        problem_write(out, &r->scenario->wording, written, PROBLEM_SPLIT_BRAIN);
         fputc('.', out);
         return;
     }
@@ -55,49 +56,53 @@ static void write_split_brain(FILE *out, const struct review *r)
 static void write_round_trip(FILE *out, const struct review *r)
 {
     const struct starts *starts = &r->survey->starts;
-    const struct tune_candidate *now = r->has_rows ? r->tune.now : NULL;
-    const struct fix_search *calm = &r->survey->findings.calm;
+    const struct figures *now = review_figures(r);
+    const struct finding *calm = checklist_calm_problem(r);
+    bool is_short;
+    const char *advice = vendor_advice_of(r->scenario, "if", r->arena, &is_short);
     fprintf(out, "A slow round trip takes %s. ",
             ABOUT((double) times_round_trip(r->scenario) / 1e9));
     if (starts->unstable > 0)
         fprintf(out, "Without any failure, %u of %u short runs had an outage.", starts->unstable,
                 starts->plain);
-    else if (calm->is_measured && !calm->is_normal)
-        fix_search_write_problems(out, calm);
+    else if (calm != NULL)
+        fprintf(out, "Even without faults: %s.",
+                symptom_words(r->table, calm->column, calm->symptom));
     else if (now == NULL)
         fprintf(out, "None of %u short runs without a failure had an outage.", starts->plain);
     else if (now->year.deposed > 0)
         fprintf(out, "In %s without faults, the cluster had %s.", ABOUT(now->year.quiet_seconds),
-                phrase_counted(now->year.deposed, noun_of_promotions(r->scenario)).text);
+                phrase_counted(now->year.deposed, "election").text);
     else
         SAY_OF(r, out, "In %s without faults, there was no leader change.",
                ABOUT(now->year.quiet_seconds));
-    if (now != NULL && now->is_short)
-        fprintf(out, " The documentation advises: %s.", now->ignored);
+    if (is_short)
+        fprintf(out, " The documentation advises: %s.", advice);
 }
 
 static void write_stalls(FILE *out, const struct review *r)
 {
-    const struct tune *t = &r->tune;
+    const struct figures *now = review_figures(r);
+    const struct adviser *a = r->adviser;
+    const struct count asked
+        = rule_count(r->table, r->table->present, a->stall_column, SYMPTOM_STALL);
     const struct tolerance *tolerance = &r->survey->tolerance;
     const enum check_answer answer = r->checklist.answers[CHECK_STALLS];
     if (!isinf(tolerance_shortest(tolerance)))
         SAY_OF(r, out, "The leader tolerates stalls of %s (%s). ",
                tolerance_phrase(r->survey, tolerance_weakest(tolerance)).text,
                stall_type_words[tolerance_weakest(tolerance)]);
-    if (!r->is_tuned)
-        fputs("The algorithm names no timeouts.", out);
-    else if (!r->has_rows)
+    if (now == NULL)
         fputs("The budget ran out before this check.", out);
     else if (!r->checklist.knows_stalls)
         fputs("The longest stall of your machines is unknown: measure it with `conclave probe`, or "
               "state it with `--ride-out`.",
               out);
-    else if (t->request.min_tolerance > 0 && (answer == ANSWER_YES || t->now->fails_ride_out))
-        fprintf(out, "You have asked for %s.", ABOUT(t->request.min_tolerance));
+    else if (a->request.min_tolerance > 0 && (answer == ANSWER_YES || asked.failing > 0))
+        fprintf(out, "You have asked for %s.", ABOUT(a->request.min_tolerance));
     else if (answer == ANSWER_NOT_CHECKED)
         fputs("The runs do not show whether the stalls cause elections.", out);
-    else if (!t->now->tolerates_recording)
+    else if (!now->tolerates_recording)
         fputs("The recorded stalls are longer.", out);
     else
         fprintf(out, "The stalls of the scenario cause %s.",
@@ -133,7 +138,7 @@ static struct phrase cost_of(const struct review *r, double outage)
     const double interval = (double) trial_interval(&r->survey->testbed) / 1e9;
     if (isinf(outage))
         return phrase_format("leaves the cluster down");
-    const char *stopped = findings_outage_stops(r->scenario);
+    const char *stopped = outage_stops(r->scenario);
     return outage <= interval ? phrase_format("stops %s for at most %s (p50)", stopped,
                                               phrase_estimate(interval, ROUND_UP).text)
                               : phrase_format("stops %s for %s (p50)", stopped, ABOUT(outage));
@@ -146,8 +151,10 @@ static void write_handover(FILE *out, const struct review *r)
     fprintf(out, "A clean shutdown %s, and %s %s.", cost_of(r, c->stop.median).text,
             has_measure ? "a killed process" : "the loss of the machine",
             cost_of(r, has_measure ? c->kill.median : r->survey->crash.median).text);
-    if (c->findings[CHECK_HANDOVER] != NULL)
-        finding_write_fix(out, c->findings[CHECK_HANDOVER]);
+    const struct finding *finding = check_finding(r, CHECK_HANDOVER);
+    const struct change *fix = finding != NULL ? changes_find(&r->changes, finding) : NULL;
+    if (fix != NULL)
+        fprintf(out, " Fix: %s.", fix->name);
     if (c->answers[CHECK_HANDOVER] == ANSWER_NO_NEED)
         fputs(" The other members detect the exit before their timeout.", out);
 }

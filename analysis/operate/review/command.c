@@ -30,7 +30,7 @@ static bool write_files(const struct review_request *request, const struct revie
             all);
     if (files->alerts.file != NULL)
         alert_rules_write(files->alerts.file, &all->list[0].alerts);
-    return arena_check(all->surveys.arena, failure)
+    return surveys_check(&all->surveys, failure)
            && (files->page.file == NULL || output_flush(&files->page, failure))
            && (files->alerts.file == NULL || output_flush(&files->alerts, failure));
 }
@@ -92,7 +92,7 @@ static enum exit_status review_all(const struct review_request *request, struct 
     struct files files = {0};
     unsigned *count = &all->surveys.count;
     all->surveys.path = all->input.path;
-    all->surveys.arena = options->findings.arena;
+    all->surveys.arena = options->arena;
     interrupt_catch();
     bool good = surveys_fit(plan, "review", &failure);
     if (request->alerts != NULL && plan->variant_count > 1)
@@ -104,7 +104,7 @@ static enum exit_status review_all(const struct review_request *request, struct 
         good = review_make(&all->list[*count], plan->scenarios[*count], plan->names[*count],
                            options, &failure);
     }
-    progress_end(options->findings.progress);
+    progress_end(options->adviser.table.progress);
     const bool is_written = good && open_files(request, &files, &failure)
                             && write_files(request, all, &files, &failure);
     const bool is_kept = close_files(&files, is_written, &failure);
@@ -122,13 +122,10 @@ enum exit_status review_cluster(const struct review_request *request)
     struct arena arena = {0};
     struct progress progress = progress_begin(request->quiet);
     struct review_options options
-        = {{.runs_scenario = true,
-            .has_survey = true,
+        = {{{.jobs = request->jobs, .progress = &progress},
             .budget = request->budget,
-            .jobs = request->jobs,
-            .progress = &progress,
-            .arena = &arena,
             .min_tolerance = request->min_tolerance},
+           &arena,
            .only_alerts = request->quiet && !request->json && request->page == NULL};
     struct reviews *all = arena_take(&arena, sizeof *all);
     if (all == NULL)
@@ -136,6 +133,7 @@ enum exit_status review_cluster(const struct review_request *request)
     enum exit_status status = requirements_read(&options.required, &request->require, &arena);
     if (status == EXIT_WELL)
         status = review_input_read(&all->input, &request->import, &request->plan, &arena);
+    options.adviser.table.goals = requirements_as_goals(&options.required);
     options.only_alerts |= all->input.mistakes.count > 0;
     options.cluster = all->input.imported.cluster;
     options.is_unrecognised = all->input.imported.is_unrecognised;

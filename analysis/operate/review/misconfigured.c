@@ -29,7 +29,8 @@ static const char *sentences_of(const struct reviews *all, const struct mistakes
         if (r->survey->is_unstable)
             fprintf(out, "FAIL: the simulated cluster does not work either%s%s.\n",
                     *r->survey->name != '\0' ? " in the variant " : "", r->survey->name);
-        answer_write_unmet(out, r->survey);
+        if (*answer_unmet(r->survey).text != '\0')
+            fprintf(out, "FAIL: %s.\n", answer_unmet(r->survey).text);
     }
     return builder_close(&b);
 }
@@ -65,7 +66,7 @@ static void json_verdict(struct json *j, const struct reviews *all, const struct
     json_text(j, "verdict", review_verdict_keys[REVIEW_CANNOT_TELL]);
     json_text(j, "headline", headline(all));
     json_text(j, "question", r->question);
-    json_text(j, "ruling", fix_verdict_keys[FIX_CANNOT_TELL]);
+    json_text(j, "ruling", advice_verdict_keys[ADVICE_CANNOT_TELL]);
     alert_rules_write_json(j, &r->alerts);
     json_end(j, '}');
 }

@@ -68,9 +68,8 @@ static void put_change(const struct writer *w, unsigned index)
     const struct change *c = &w->review->changes.list[index];
     sheet_put_html(p,
                    c->is_optional ? "<div class=\"change optional\">" : "<div class=\"change\">");
-    sheet_put(p, SHEET_SUBHEADING, "%s %u: %s", change_kind(c), c->number,
-              change_name(w->review, c));
-    sheet_put_marked(p, SHEET_PARAGRAPH, change_reason(w->review, c));
+    sheet_put(p, SHEET_SUBHEADING, "%s %u: %s", change_kind(c), c->number, c->name);
+    sheet_put_marked(p, SHEET_PARAGRAPH, c->reason);
     for (uint32_t i = 0; i < c->steps.count; i++) {
         const struct change_step *s = &c->steps.list[i];
         struct step_part part;
@@ -86,11 +85,42 @@ static void put_change(const struct writer *w, unsigned index)
     }
     if (c->steps.count == 0) {
         sheet_put(p, SHEET_PARAGRAPH, "To try the change in Conclave, add:");
-        sheet_put_code(p, change_options(w->review, c));
+        sheet_put_code(p, changes_options(w->review->table, c->settings));
     }
-    if (change_source(c) != NULL)
-        sheet_put(p, SHEET_NOTE, "Source: %s.", change_source(c));
+    if (c->source != NULL)
+        sheet_put(p, SHEET_NOTE, "Source: %s.", c->source);
     sheet_put_html(p, "</div>\n");
+}
+
+static bool is_among(const char *label, const char *labels)
+{
+    return strstr(labels, label) != NULL;
+}
+
+/* The changes have their own parts, and the table of timeouts comes later. */
+static void put_advice(const struct sheet *p, const struct review *r)
+{
+    const struct advice_lines lines = review_lines(r);
+    for (const struct advice_line *line = lines.all; line < lines.all + lines.count; line++) {
+        const bool is_problem
+            = is_among(line->label, "Confirm, FAIL, Problem, No fix, Unsure, Untried");
+        const unsigned index = (unsigned) (line - lines.all);
+        if (strcmp(line->label, "Also") == 0)
+            sheet_put_marked(p, SHEET_PARAGRAPH,
+                             builder_format(p->arena, "%c%s.", toupper((unsigned char) *line->text),
+                                            line->text + 1));
+        else if (!is_among(line->label, "Fix, Helps, Then, Option"))
+            sheet_put_marked(p, is_problem ? SHEET_PROBLEM : SHEET_PARAGRAPH,
+                             advice_sentences(r->table, &lines, index, index + 1, ""));
+    }
+}
+
+static bool scenario_has_problem(const struct advice_table *t)
+{
+    for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++)
+        if (f->column == COLUMN_WRITTEN && f->standing != STANDING_NORMAL)
+            return true;
+    return false;
 }
 
 static void put_answer(struct writer *w)
@@ -98,17 +128,10 @@ static void put_answer(struct writer *w)
     const struct sheet *p = w->sheet;
     const struct review *r = w->review;
     sheet_put_html(p, "<div class=\"answer\">\n");
-    put_lines(p, SHEET_PROBLEM, review_question(r));
-    put_lines(p, SHEET_PROBLEM, review_findings(r, false));
-    put_lines(p, SHEET_PROBLEM, review_gaps(r));
-    put_lines(p, SHEET_PARAGRAPH, review_survival(r));
-    sheet_put_html(p, "<div class=\"normal\">");
-    put_lines(p, SHEET_PARAGRAPH, review_findings(r, true));
-    sheet_put_html(p, "</div>\n");
+    put_advice(p, r);
     if (w->all->surveys.count == 1)
         put_remarks(p, &w->all->input);
-    put_assumptions(w, COVERS_NO_MORE
-                           | (r->is_tuned && tune_has_problem(&r->tune) ? COVERS_FAULTS : 0));
+    put_assumptions(w, COVERS_NO_MORE | (scenario_has_problem(r->table) ? COVERS_FAULTS : 0));
     sheet_put_marked(p, SHEET_NOTE, REVIEW_PREMISE);
     sheet_put_html(p, "</div>\n");
     for (unsigned i = 0; i < r->changes.count && i < CHANGES_SHOWN; i++)
@@ -119,33 +142,31 @@ static void put_answer(struct writer *w)
         put_change(w, i);
     if (r->changes.count > CHANGES_SHOWN)
         sheet_end_fold(p);
-    put_lines(p, SHEET_PARAGRAPH, changes_outcome(r));
+    if (r->changes.count > 1)
+        sheet_put(p, SHEET_NOTE, "Each change was tested together with those before it.");
 }
 
 /* ---- Failures -------------------------------------------------------------------------------- */
 
 static const char *fix_of_line(const struct review *r, size_t index)
 {
-    const struct finding *one = r->survey->outcomes[index].finding;
-    if (one == NULL || one->search == NULL)
+    const struct finding *one = survey_finding(r->survey, index);
+    const struct change *c = one != NULL ? changes_find(&r->changes, one) : NULL;
+    if (c != NULL)
+        return builder_format(r->arena, "%s (%s %u)", c->name, c->is_optional ? "option" : "change",
+                              c->number);
+    if (one == NULL || one->standing == STANDING_NORMAL)
         return "";
-    const struct fix *fix = one->fix != NULL ? one->fix : one->search->note;
-    if (fix == NULL)
-        return one->search->uncertainty == UNCERTAINTY_NONE ? "none found" : "not known";
-    const char *name = change_name(r, &(struct change){.fix = fix});
-    const struct change *listed = changes_find_fix(&r->changes, fix);
-    if (listed == NULL)
-        return name;
-    return builder_format(r->arena, "%s (%s %u)", name, listed->is_optional ? "option" : "change",
-                          listed->number);
+    return r->verdict == REVIEW_CANNOT_TELL ? "not known" : "none found";
 }
 
 static void add_failure(struct grid *g, const struct review *r, size_t index,
                         const struct outcome *line)
 {
     const struct wording *wording = &r->scenario->wording;
-    const struct finding *finding = r->survey->outcomes[index].finding;
-    const bool bad = (finding != NULL && !finding->is_normal) || line->breaks_requirement;
+    const struct finding *finding = survey_finding(r->survey, index);
+    const bool bad
+        = (finding != NULL && finding->standing != STANDING_NORMAL) || line->breaks_requirement;
     char worded[WORDING_TEXT_MAX];
     struct builder b;
     FILE *out = builder_open(&b, g->arena);
@@ -202,11 +223,11 @@ static void put_checklist(const struct writer *w)
     for (unsigned check = 0; check < CHECK_COUNT; check++) {
         const enum check_answer answer = w->review->checklist.answers[check];
         /* Colour marks what needs attention. A yes that loses writes is not shown as good. */
-        const struct finding *finding = w->review->checklist.findings[check];
+        const struct finding *finding = check_finding(w->review, check);
         const bool loses
             = check == CHECK_PARTITIONS
               && problems_have(&w->review->checklist.partitions.problems, PROBLEM_LOST_WRITES);
-        const bool is_plain = finding != NULL ? finding->is_normal : loses;
+        const bool is_plain = finding != NULL ? finding->standing == STANDING_NORMAL : loses;
         GRID_CELL(&g, .text = check_question(w->review, check),
                   .row_kind = is_plain ? NULL : kinds[answer]);
         GRID_CELL(&g, .text = check_answer_words[answer].words, .bold = true);
@@ -308,7 +329,7 @@ static void put_review(const struct sheet *p, const struct reviews *all, const s
     put_assumptions(&w, COVERS_MACHINES | COVERS_REGIONS);
     if (r->survey->case_count > 0)
         put_failures(&w);
-    if (r->has_rows)
+    if (review_figures(r) != NULL)
         review_put_trade_off(p, r);
     put_assumptions(&w, COVERS_TIMEOUTS);
     put_checklist(&w);

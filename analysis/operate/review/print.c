@@ -1,48 +1,28 @@
 /* The answer of `review` in the terminal, and as JSON. */
 #include <string.h>
 
+#include "analysis/base/builder.h"
 #include "analysis/base/text.h"
 #include "analysis/operate/review/answer.h"
 #include "analysis/operate/review/recovery.h"
 #include "analysis/operate/survive/answer.h"
 #include "analysis/problems/mistake.h"
 
-#define PROBLEMS_SHOWN 4u /* so that the answer fits on one screen */
-
 /* ---- The terminal ---------------------------------------------------------------------------- */
 
-static void print_findings(const struct review *r, bool normal)
+/* With several changes, each one's steps follow its name. */
+static void print_steps(const struct review *r, const struct change *c, const char **label)
 {
-    const char *text = review_findings(r, normal), *line;
-    unsigned count = 0, lines = 0;
-    for (const char *at = text; (at = strchr(at, '\n')) != NULL; at++)
-        lines++;
-    /* The last line can be about lost writes. */
-    while ((line = review_next_line(&text, r->arena)) != NULL) {
-        if (++count < PROBLEMS_SHOWN || count == lines || lines <= PROBLEMS_SHOWN + 1)
-            text_line(line);
-        else if (count == PROBLEMS_SHOWN)
-            text_printf("… and %u more; the report has all of them.\n", lines - PROBLEMS_SHOWN);
-    }
-}
-
-static void print_change(const struct review *r, unsigned index)
-{
-    const struct change *c = &r->changes.list[index];
-    text_printf("%s%s %u:  ", index == 0 ? "\n" : "", change_kind(c), c->number);
-    if (!c->is_of_tune) /* whose answer has the name */
-        text_printf("%s. ", change_name(r, c));
-    text_printf("%s%s", change_reason(r, c), c->steps.count > 0 ? " " : " To try it, add:\n");
-    if (c->steps.count == 0)
-        text_printf("             %s\n", change_options(r, c));
+    const char *name = r->changes.count > 1 ? builder_format(r->arena, "%s: ", c->name) : "";
     for (uint32_t i = 0; i < c->steps.count; i++) {
         struct step_part part;
         for (uint32_t k = 0; change_step_part(&c->steps, &c->steps.list[i], k, &part); k++) {
-            text_printf("%s%s\n", i + k > 0 ? "           " : "", part.say);
+            text_printf("%-*s%s%s\n", LABEL_WIDTH, *label, name, part.say);
+            *label = name = "";
             /* People copy these lines: never break them. */
             for (const char *line;
                  part.lines != NULL && (line = review_next_line(&part.lines, r->arena)) != NULL;)
-                printf("             %s\n", line);
+                printf("           %s\n", line);
         }
     }
 }
@@ -82,20 +62,21 @@ static unsigned changes_with_edits(const struct review *r)
 static void print_one(const struct reviews *all)
 {
     const struct review *r = all->list;
-    text_printf("%s: %s.\n\n", r->scenario->title, review_headline(r, &all->input));
-    text_printf("%s%s", review_question(r), r->question != NULL ? "\n" : "");
-    print_findings(r, false);
-    if (findings_first_problem(&r->survey->findings) != NULL && *review_survival(r) != '\0')
-        text_line("");
-    text_printf("%s", review_survival(r));
-    print_findings(r, true);
-    answer_print(text_out(), "", review_gaps(r));
+    const struct advice_lines lines = review_lines(r);
+    const char *label = "Apply";
+    if (all->input.is_imported) /* the title says what Conclave has made of the files */
+        text_printf("%-*s%s\n", LABEL_WIDTH, "Cluster", r->scenario->title);
+    advice_print_lines(text_out(), &lines);
     for (unsigned i = 0; i < r->changes.count && i < CHANGES_SHOWN; i++)
-        print_change(r, i);
-    if (*changes_outcome(r) != '\0')
-        text_line(changes_outcome(r));
+        print_steps(r, &r->changes.list[i], &label);
     if (changes_with_edits(r) > 1)
         text_line("Each change fits the present files. Review them again after you have made one.");
+}
+
+static bool is_about_gap(const char *label)
+{
+    return strcmp(label, "Confirm") == 0 || strcmp(label, "Unsure") == 0
+           || strcmp(label, "Untried") == 0;
 }
 
 static void print_variants(const struct reviews *all)
@@ -105,15 +86,17 @@ static void print_variants(const struct reviews *all)
     grid_write_text(text_out(), &g, text_columns());
     text_line("");
     for (const struct review *r = all->list; r < all->list + all->surveys.count; r++) {
-        const struct finding *problem = findings_first_problem(&r->survey->findings);
+        const struct advice_lines lines = review_lines(r);
         text_printf("%s: %s.\n", r->survey->name, review_headline(r, &all->input));
-        text_printf("%s", r == all->list ? review_question(r) : "");
-        if (problem != NULL)
-            text_printf("  %s\n", finding_text(&r->survey->findings, problem));
-        answer_print(text_out(), "", review_gaps(r));
-        for (unsigned i = 0; i < r->changes.count && i < CHANGES_SHOWN; i++)
-            text_printf("  %s %u:  %s\n", change_kind(&r->changes.list[i]),
-                        r->changes.list[i].number, change_name(r, &r->changes.list[i]));
+        if (*answer_unmet(r->survey).text != '\0')
+            answer_print(text_out(), "  ",
+                         builder_format(r->arena, "FAIL: %s.", answer_unmet(r->survey).text));
+        /* The table above has what the cluster survives. */
+        for (const struct advice_line *line = lines.all; line < lines.all + lines.count; line++)
+            if (is_about_gap(line->label))
+                text_printf("  %s: %s.\n", line->label, line->text);
+        for (const struct change *c = r->changes.list; c < r->changes.list + r->changes.count; c++)
+            text_printf("  %s %u:  %s\n", change_kind(c), c->number, c->name);
     }
 }
 
@@ -140,7 +123,8 @@ static void json_verdict(struct json *j, const struct reviews *all, const struct
     json_text(j, "verdict", review_verdict_keys[r->verdict]);
     json_text(j, "headline", review_headline(r, &all->input));
     json_text(j, "question", r->question);
-    json_text(j, "ruling", r->is_tuned ? fix_verdict_keys[r->tune.verdict] : NULL);
+    json_text(j, "ruling",
+              r->table->bench.ladders.count > 0 ? advice_verdict_keys[r->table->verdict] : NULL);
     alert_rules_write_json(j, &r->alerts);
     json_end(j, '}');
 }
@@ -150,13 +134,14 @@ static void json_changes(struct json *j, const struct review *r)
     for (const struct change *c = r->changes.list; c < r->changes.list + r->changes.count; c++) {
         json_begin(j, NULL, '{');
         json_text(j, "variant", r->survey->name);
-        json_text(j, "name", change_name(r, c));
+        json_text(j, "name", c->name);
         json_bool(j, "optional", c->is_optional);
         json_text(j, "harm", problem_kind_keys[c->problem]);
-        json_text(j, "reason", change_reason(r, c));
-        json_text(j, "source", change_source(c));
-        fix_changes_write_json(j, &c->fix->changes);
-        fix_write_json_remains(j, c->remains, c->result);
+        json_text(j, "reason", c->reason);
+        json_text(j, "source", c->source);
+        fix_changes_write_json(j, c->settings);
+        row_write_remains(j, r->table, c->is_optional ? c->row : survey_needed_row(r->survey),
+                          COLUMN_WRITTEN);
         change_steps_json(j, &c->steps);
         json_end(j, '}');
     }

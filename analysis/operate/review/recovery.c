@@ -376,7 +376,7 @@ void recovery_put(const struct sheet *sheet, const struct review *review)
         }
         sheet_put_html(sheet, "<div class=\"emergency\">");
         sheet_put(sheet, SHEET_SUBHEADING, "%s",
-                  findings_worded(&review->survey->findings, emergencies[emergency].heading));
+                  table_worded(review->table, emergencies[emergency].heading));
         sheet_put(sheet, SHEET_NOTE, "After %s.", r.failures);
         if (r.step_count == 0)
             sheet_put(sheet, SHEET_PARAGRAPH, "Conclave knows no documented procedure for this.");

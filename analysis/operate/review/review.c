@@ -1,93 +1,77 @@
 #include "analysis/operate/review/review.h"
 
-#include "analysis/base/builder.h"
-#include "analysis/operate/tune/conditions.h"
-#include "analysis/operate/tune/marks.h"
+#include "analysis/operate/survive/answer.h"
 
 #define KEY(name, key) key,
 const char *const review_verdict_keys[] = {REVIEW_VERDICTS(KEY)};
 
-static bool tune_settings(struct review *r, struct failure *failure)
+/* Whether a problem beside the table's question is left. A lesser one yields to a change. */
+static bool leaves_problem(const struct advice_table *t, bool has_change)
 {
-    struct findings *f = &r->survey->findings;
-    if (!tune_has_space(r->scenario))
-        return true;
-    r->is_tuned = true;
-    r->tune.findings = f;
-    r->tune.options = (struct tune_options){.preferred = UINT32_MAX, .shows_trade_off = true};
-    if (!tune_search(&r->tune, failure))
-        return false;
-    r->has_rows = !r->tune.is_over_budget;
-    return tune_answer_make(&r->tune, &r->tune_answer, failure);
-}
-
-/* Whether something is unknown that could hide a finding. */
-static bool is_inconclusive(const struct review *r)
-{
-    const struct findings *f = &r->survey->findings;
-    if (!findings_are_complete(f) || r->survey->is_unstable
-        || f->written.uncertainty == UNCERTAINTY_OBSERVED)
-        return true;
-    return r->is_tuned
-           && (r->tune.verdict == FIX_CANNOT_TELL
-               || (r->tune.other == NULL && tune_is_conditional(&r->tune)));
+    for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++)
+        if (f->standing == STANDING_OTHER && !finding_is_cured(t, f)
+            && (!has_change || symptom_of(t, f)->rank <= RANK_DOWN))
+            return true;
+    return false;
 }
 
 static enum review_verdict verdict_of(const struct review *r)
 {
-    const struct finding *problem = findings_first_problem(&r->survey->findings);
+    const struct advice_table *t = r->table;
+    const struct survey *v = r->survey;
+    const bool has_change = survey_needed_row(v) != t->present;
     if (r->is_unrecognised)
         return REVIEW_CANNOT_TELL;
-    if (r->has_rows && tune_misses_goal(&r->tune) && !r->tune.table.is_spent)
+    if (t->verdict == ADVICE_NO_FIX)
         return REVIEW_NO_FIX;
-    if (problem != NULL)
-        return finding_is_fixed(problem) ? REVIEW_CHANGE : REVIEW_NO_FIX;
-    if (changes_needed(&r->changes) > 0 && findings_are_complete(&r->survey->findings))
+    if (t->verdict == ADVICE_CANNOT_TELL && (!has_change || rule_unmet(t) != 0))
+        return REVIEW_CANNOT_TELL;
+    if (leaves_problem(t, has_change))
+        return budget_left_out(&r->adviser->budget, PART_FIXES) ? REVIEW_CANNOT_TELL
+                                                                : REVIEW_NO_FIX;
+    if (has_change)
         return REVIEW_CHANGE;
-    if (survey_unmet(r->survey) > 0
-        || (r->is_tuned && tune_failed_goal(&r->tune, r->tune.now) != NULL))
-        return REVIEW_CANNOT_TELL; /* no finding explains it */
-    if (r->is_tuned && tune_marks_of(&r->tune).problem_count > 0)
-        return r->tune.marks.outcome == CHANGES_JUDGED && r->tune.marks.row_count == 0
-                   ? REVIEW_NO_FIX
-                   : REVIEW_CANNOT_TELL;
-    return is_inconclusive(r) || r->question != NULL ? REVIEW_CANNOT_TELL : REVIEW_NOTHING;
+    const bool is_sound = survey_is_complete(v) && !v->is_unstable && survey_unmet(v) == 0;
+    return is_sound && r->question == NULL ? REVIEW_NOTHING : REVIEW_CANNOT_TELL;
 }
 
 bool review_make(struct review *review, const struct scenario *scenario, const char *name,
                  const struct review_options *options, struct failure *failure)
 {
     struct survey *v = review->survey;
-    struct findings *f = &v->findings;
-    struct findings_request request = options->findings;
-    review->scenario = request.scenario = scenario;
-    review->arena = request.arena;
+    struct adviser_request request = options->adviser;
+    review->scenario = request.table.scenario = scenario;
+    review->arena = options->arena;
     review->question = scenario_provenance(scenario)->observed.question;
     review->cluster = options->cluster;
     review->is_unrecognised = options->is_unrecognised;
-    findings_open(f, &request);
-    if ((!options->only_alerts && !findings_find(f, failure))
-        || !survey_make(v, name, &options->required, failure)
+    if (!survey_open(v, name, &request, review->arena, failure))
+        return false;
+    review->adviser = v->adviser;
+    review->table = &v->adviser->table;
+    if ((!options->only_alerts && !adviser_choose(v->adviser, failure))
+        || !survey_make(v, &options->required, failure)
         || !alert_rules_plan(&review->alerts, v, review->arena, failure))
         return false;
     if (options->only_alerts)
         return true;
-    survey_add_findings(v);
-    if (!checklist_try(review, failure) || !findings_fix(f, failure))
+    survey_add_columns(v);
+    if (!checklist_try(review, failure) || !adviser_add_moves(v->adviser, failure)
+        || !adviser_measure_rows(v->adviser, true, &v->crash, failure))
         return false;
-    if (!tune_settings(review, failure) || !checklist_answer(review, failure))
-        return false;
-    if (!changes_find(review, failure))
-        return false;
+    checklist_answer(review);
+    changes_list(review);
     review->verdict = verdict_of(review);
-    sim_assert(review->verdict != REVIEW_CHANGE || changes_needed(&review->changes) > 0
-               || review->arena->failed);
-    return arena_check(review->arena, failure);
+    return arena_check(review->arena, failure) && arena_check(&review->table->arena, failure);
 }
 
 void review_close(struct review *review)
 {
-    if (review->is_tuned)
-        tune_close(&review->tune);
     survey_close(review->survey);
+}
+
+const struct figures *review_figures(const struct review *review)
+{
+    const struct figures *now = adviser_figures(review->adviser, review->table->present);
+    return now != NULL && now->is_measured ? now : NULL;
 }

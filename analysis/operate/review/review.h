@@ -1,12 +1,11 @@
-/* The review of one cluster. It joins `survive`, `tune` and the checklist. Their findings decide
- * the verdict. The result is data: answer.h puts it into words. */
+/* The review of one cluster. It joins the choice of `tune`, the survey of `survive` and the
+ * checklist in one table, which decides the verdict. answer.h puts the result into words. */
 #ifndef CONCLAVE_REVIEW_REVIEW_H
 #define CONCLAVE_REVIEW_REVIEW_H
 
 #include "analysis/operate/review/alert_rules.h"
 #include "analysis/operate/review/changes.h"
 #include "analysis/operate/review/checklist.h"
-#include "analysis/operate/tune/answer.h"
 
 /* X(NAME, key in JSON) */
 #define REVIEW_VERDICTS(X)                                                                         \
@@ -22,11 +21,9 @@ extern const char *const review_verdict_keys[REVIEW_VERDICT_COUNT];
 
 struct review {
     const struct scenario *scenario;
-    struct survey *survey; /* borrowed; `survive` prints a list of them */
-    struct tune tune;
-    struct tune_answer tune_answer;
-    bool is_tuned; /* false: the algorithm names no timeouts */
-    bool has_rows; /* `tune` has had the budget for its trials */
+    struct survey *survey;      /* borrowed; `survive` prints a list of them */
+    struct adviser *adviser;    /* the survey's */
+    struct advice_table *table; /* the adviser's */
     bool is_unrecognised;
     const char *question;    /* `observed.question`; or NULL */
     struct cluster *cluster; /* as in the options */
@@ -38,7 +35,8 @@ struct review {
 };
 
 struct review_options {
-    struct findings_request findings; /* but for the scenario */
+    struct adviser_request adviser; /* but for the scenario */
+    struct arena *arena;
     struct requirements required;
     bool only_alerts;     /* the answer needs no trials, so the survey and the alerts are enough */
     bool is_unrecognised; /* the user's files show nothing of the system */
@@ -50,5 +48,8 @@ struct review_options {
 bool review_make(struct review *review, const struct scenario *scenario, const char *name,
                  const struct review_options *options, struct failure *failure);
 void review_close(struct review *review);
+
+/* The figures of the present settings; NULL if the budget has ended before them. */
+const struct figures *review_figures(const struct review *review);
 
 #endif

@@ -10,7 +10,9 @@
 
 struct planning {
     struct change_steps *steps;
-    const struct fix_search *search;
+    struct advice_table *table;
+    const struct move *const *moves;
+    unsigned move_count;
     const char *system;
     const struct yaml *change; /* of the system's file; or NULL */
     struct setting_change settings[SETTINGS_MAX];
@@ -55,7 +57,7 @@ static void add_setting(struct planning *p, const char *key, const char *value)
         p->settings[i].is_for_all |= value == NULL;
         return;
     }
-    if (value == NULL && !tune_setting_read(&now, p->search->request.scenario, name))
+    if (value == NULL && !tune_setting_read(&now, p->table->bench.scenario, name))
         return;
     p->settings[i] = (struct setting_change){
         name, value != NULL ? value : builder_format(p->steps->arena, "%s", now.written),
@@ -64,15 +66,15 @@ static void add_setting(struct planning *p, const char *key, const char *value)
     p->count++;
 }
 
-static void find_settings(struct planning *p, const struct fix *fix)
+static void find_settings(struct planning *p, const struct fix_changes *changes)
 {
-    for (unsigned i = 0; i < fix->changes.count; i++)
-        add_setting(p, fix->changes.list[i].key, fix->changes.list[i].value);
-    if (fix_changes_value(&fix->changes, "cluster.overrides") == NULL)
+    for (unsigned i = 0; i < changes->count; i++)
+        add_setting(p, changes->list[i].key, changes->list[i].value);
+    if (fix_changes_value(changes, "cluster.overrides") == NULL)
         return;
-    for (unsigned k = 0; k < 2 && fix->remedies[k] != NULL; k++)
-        for (unsigned i = 0; i < fix->remedies[k]->replaced.count; i++)
-            add_setting(p, fix->remedies[k]->replaced.list[i].key, NULL);
+    for (unsigned k = 0; k < p->move_count; k++)
+        for (unsigned i = 0; i < p->moves[k]->remedy.replaced.count; i++)
+            add_setting(p, p->moves[k]->remedy.replaced.list[i].key, NULL);
 }
 
 /* ---- Ways ------------------------------------------------------------------------------------ */
@@ -172,22 +174,17 @@ static const char *filled(const struct planning *p, const char *lines)
     return builder_close(&b);
 }
 
-static void add_rollout(struct planning *p, const struct fix *fix)
+static void add_rollout(struct planning *p)
 {
-    struct fix rest = *fix;
-    struct remedy remedies[2];
-    unsigned count = 0;
-    drop_those_with_ways(p, &rest.changes);
-    rest.remedies[0] = rest.remedies[1] = NULL;
-    for (unsigned i = 0; i < 2 && fix->remedies[i] != NULL; i++) {
-        remedies[count] = *fix->remedies[i];
-        drop_those_with_ways(p, &remedies[count].changes);
-        if (remedies[count].changes.count > 0) {
-            rest.remedies[count] = &remedies[count];
-            count++;
-        }
+    struct move moves[ROW_MOVES_MAX];
+    struct row rest = {.move_count = 0};
+    for (unsigned i = 0; i < p->move_count; i++) {
+        moves[i] = *p->moves[i];
+        drop_those_with_ways(p, &moves[i].remedy.changes);
+        if (moves[i].remedy.changes.count > 0)
+            rest.moves[rest.move_count++] = &moves[i];
     }
-    const struct rollout rollout = rollout_of(p->search, &rest, p->steps->arena);
+    const struct rollout rollout = rollout_of(p->table, &rest, 0);
     const char *begin = yaml_text_of(p->change, "begin");
     for (unsigned i = 0; i < rollout.count; i++) {
         struct change_step step = {.words = rollout.steps[i]};
@@ -201,14 +198,14 @@ static void add_rollout(struct planning *p, const struct fix *fix)
 }
 
 /* The rollout has no words for the values that single members lose. */
-static void add_equal_values(struct planning *p, const struct fix *fix)
+static void add_equal_values(struct planning *p, const struct fix_changes *changes)
 {
     struct builder b;
     FILE *out = builder_open(&b, p->steps->arena);
     for (unsigned i = 0, count = 0; i < p->count; i++) {
         const struct setting_change *s = &p->settings[i];
         const char *key = builder_format(p->steps->arena, "%s.%s", p->system, s->name);
-        if (p->ways[i] == NULL && fix_changes_value(&fix->changes, key) == NULL)
+        if (p->ways[i] == NULL && fix_changes_value(changes, key) == NULL)
             fprintf(out, "%s `%s` to %s", count++ == 0 ? "set" : ", and", s->name, s->value);
     }
     const char *text = builder_close(&b);
@@ -217,24 +214,29 @@ static void add_equal_values(struct planning *p, const struct fix *fix)
                                              p->steps->arena, "%s for every member", text)});
 }
 
-struct change_steps change_steps_of(const struct fix_search *search, const struct fix *fix,
-                                    struct cluster *cluster, struct arena *arena)
+struct change_steps change_steps_of(struct advice_table *table, const struct row *row,
+                                    const struct fix_changes *changes, struct cluster *cluster)
 {
-    const struct translation *system = scenario_translation(search->request.scenario);
+    const struct translation *system = scenario_translation(table->bench.scenario);
+    struct arena *arena = &table->arena;
     struct change_steps steps = {.cluster = cluster, .arena = arena};
     if (system == NULL)
         return steps;
     steps.placeholders = yaml_find(system->system->file, "placeholders", NULL);
-    struct planning p = {&steps, search, system->system->name,
+    struct planning p = {&steps,
+                         table,
+                         row->moves,
+                         row->move_count,
+                         system->system->name,
                          .change = yaml_find(system->system->file, "change", NULL)};
-    find_settings(&p, fix);
-    add_rollout(&p, fix);
-    add_equal_values(&p, fix);
+    find_settings(&p, changes);
+    add_rollout(&p);
+    add_equal_values(&p, changes);
     for (unsigned i = 0; i < p.count; i++) {
-        unsigned first = 0;
-        while (p.ways[first] != p.ways[i])
-            first++;
-        if (first == i && p.ways[i] != NULL)
+        unsigned same = 0;
+        while (p.ways[same] != p.ways[i])
+            same++;
+        if (same == i && p.ways[i] != NULL)
             add_way(&p, p.ways[i]);
     }
     arena->failed |= cluster != NULL && cluster->arena.failed;

@@ -3,7 +3,7 @@
 #define CONCLAVE_REVIEW_STEPS_H
 
 #include "analysis/base/json.h"
-#include "analysis/operate/advice/fix/rollout.h"
+#include "analysis/operate/advice/rollout.h"
 #include "analysis/operate/import/ways.h"
 
 struct change_step {
@@ -23,9 +23,10 @@ struct change_steps {
     struct arena *arena;
 };
 
-/* `cluster` can be NULL. The arena records a lack of memory, also that of the cluster's. */
-struct change_steps change_steps_of(const struct fix_search *search, const struct fix *fix,
-                                    struct cluster *cluster, struct arena *arena);
+/* For the row's moves, which make these changes. `cluster` can be NULL. The table's
+ * arena records a lack of memory, also that of the cluster's. */
+struct change_steps change_steps_of(struct advice_table *table, const struct row *row,
+                                    const struct fix_changes *changes, struct cluster *cluster);
 
 /* ---- steps_words.c --------------------------------------------------------------------------- */
 

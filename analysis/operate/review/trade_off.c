@@ -1,5 +1,5 @@
-/* Stall tolerance against failover time, from the rows of `tune`. The plot is inline SVG, so that
- * it needs no gnuplot, and its text keeps its size on a phone. */
+/* Stall tolerance against failover time, from the rows of the adviser. The plot is inline SVG, so
+ * that it needs no gnuplot, and its text keeps its size on a phone. */
 #include <math.h>
 
 #include "analysis/base/builder.h"
@@ -12,14 +12,45 @@ struct axis {
     double end, step; /* it begins at 0 */
 };
 
-static double stall_of(const struct tune_candidate *c)
+/* The measured rows, the shortest timeout first. */
+struct points {
+    const struct figures *rows[SHOWN_ROWS_MAX], *now;
+    unsigned row_count;
+    const struct advice_table *table;
+};
+
+static struct points points_of(const struct review *r)
+{
+    const struct adviser *a = r->adviser;
+    struct points t = {.now = review_figures(r), .table = r->table};
+    for (const struct figures *f = a->rows; f < a->rows + a->row_count; f++) {
+        if (!f->is_measured)
+            continue;
+        unsigned at = t.row_count++;
+        for (; at > 0 && f->row->pace.size < t.rows[at - 1]->row->pace.size; at--)
+            t.rows[at] = t.rows[at - 1];
+        t.rows[at] = f;
+    }
+    return t;
+}
+
+static const char *mark_of(const struct points *t, const struct figures *c)
+{
+    if (c == t->now)
+        return "now";
+    if (c->row != t->table->choice)
+        return "";
+    return t->table->verdict == ADVICE_TRADE ? "option" : "recommended";
+}
+
+static double stall_of(const struct figures *c)
 {
     return tolerance_shortest(&c->tolerance);
 }
 
-static bool is_drawn(const struct tune_candidate *c)
+static bool is_drawn(const struct figures *c)
 {
-    return isfinite(stall_of(c)) && isfinite(c->fix->crash.median);
+    return isfinite(stall_of(c)) && isfinite(c->crash.median);
 }
 
 /* At most five steps of 1, 2 or 5 times a power of ten. */
@@ -65,9 +96,9 @@ static void draw_axes(FILE *out, const struct axis *x, const struct axis *y)
 
 /* A row that the point "now" would hide, such as a fix with the present timeouts, becomes a ring
  * around that point. Its letter moves into its name. */
-static void draw_ring(FILE *out, const struct tune *t, unsigned row, double x, double y)
+static void draw_ring(FILE *out, const struct points *t, unsigned row, double x, double y)
 {
-    const char *mark = tune_row_mark(t, t->rows[row]);
+    const char *mark = mark_of(t, t->rows[row]);
     const bool left = x > WIDTH - 130;
     fprintf(out,
             "<circle cx=\"%.1f\" cy=\"%.1f\" r=\"%d\" class=\"point%s\"/><text x=\"%.1f\" "
@@ -76,10 +107,10 @@ static void draw_ring(FILE *out, const struct tune *t, unsigned row, double x, d
             y + RING + RADIUS, left ? "end" : "start", 'A' + row, *mark != '\0' ? ", " : "", mark);
 }
 
-static void draw_point(FILE *out, const struct tune *t, unsigned row, double x, double y)
+static void draw_point(FILE *out, const struct points *t, unsigned row, double x, double y)
 {
-    const struct tune_candidate *c = t->rows[row];
-    const char *mark = tune_row_mark(t, c);
+    const struct figures *c = t->rows[row];
+    const char *mark = mark_of(t, c);
     /* The points rise to the right. So there is room above them on the left, and below them on the
      * right. */
     const bool left = c == t->now ? x > LEFT + 40 : x > WIDTH - 110;
@@ -97,13 +128,13 @@ static void draw_point(FILE *out, const struct tune *t, unsigned row, double x, 
                 left ? "end" : "start", mark);
 }
 
-static void draw_row(FILE *out, const struct tune *t, unsigned row, const struct axis *x,
+static void draw_row(FILE *out, const struct points *t, unsigned row, const struct axis *x,
                      const struct axis *y)
 {
-    const struct tune_candidate *c = t->rows[row];
-    const double across = x_of(x, stall_of(c)), down = y_of(y, c->fix->crash.median);
+    const struct figures *c = t->rows[row];
+    const double across = x_of(x, stall_of(c)), down = y_of(y, c->crash.median);
     const double dx = across - x_of(x, stall_of(t->now));
-    const double dy = down - y_of(y, t->now->fix->crash.median);
+    const double dy = down - y_of(y, t->now->crash.median);
     const double from_now = sqrt(dx * dx + dy * dy); /* hypot() would need glibc 2.35 */
     if (c != t->now && from_now < RADIUS)
         draw_ring(out, t, row, across, down);
@@ -111,14 +142,14 @@ static void draw_row(FILE *out, const struct tune *t, unsigned row, const struct
         draw_point(out, t, row, across, down);
 }
 
-static void draw(FILE *out, const struct tune *t)
+static void draw(FILE *out, const struct points *t)
 {
     double stall = 0, crash = 0;
     const char *step = "<path class=\"link\" d=\"M";
     for (unsigned i = 0; i < t->row_count; i++)
         if (is_drawn(t->rows[i])) {
             stall = fmax(stall, stall_of(t->rows[i]));
-            crash = fmax(crash, t->rows[i]->fix->crash.median);
+            crash = fmax(crash, t->rows[i]->crash.median);
         }
     const struct axis x = axis_up_to(stall), y = axis_up_to(crash);
     fprintf(out,
@@ -129,7 +160,7 @@ static void draw(FILE *out, const struct tune *t)
     for (unsigned i = 0; i < t->row_count; i++)
         if (is_drawn(t->rows[i])) {
             fprintf(out, "%s%.1f %.1f", step, x_of(&x, stall_of(t->rows[i])),
-                    y_of(&y, t->rows[i]->fix->crash.median));
+                    y_of(&y, t->rows[i]->crash.median));
             step = "L";
         }
     fputs("\"/>", out);
@@ -141,11 +172,11 @@ static void draw(FILE *out, const struct tune *t)
     fputs("</svg></figure>\n", out);
 }
 
-static const char *present_settings(const struct tune *t)
+static const char *present_settings(struct advice_table *table)
 {
-    const struct tune_space *space = &t->search->space;
+    const struct tune_space *space = &table->bench.ladders.space;
     struct builder b;
-    FILE *out = builder_open(&b, t->request.arena);
+    FILE *out = builder_open(&b, &table->arena);
     for (unsigned i = 0; i < space->setting_count; i++)
         fprintf(out, "%s%s %s", i > 0 ? ", " : "", space->settings[i].name,
                 space->settings[i].written);
@@ -154,22 +185,27 @@ static const char *present_settings(const struct tune *t)
 
 void review_put_trade_off(const struct sheet *sheet, const struct review *r)
 {
-    const struct tune *t = &r->tune;
+    const struct points points = points_of(r), *t = &points;
     struct grid g = {sheet->arena, "lll", .heading_count = 1, .labelled = true};
     GRID_ROW(&g, "settings", "tolerates",
              phrase_format("median %s after a crash", noun_of_trial_outage(r->scenario)).text);
     for (unsigned i = 0; i < t->row_count; i++) {
-        const struct tune_candidate *c = t->rows[i];
-        const char *mark = tune_row_mark(t, c);
+        const struct figures *c = t->rows[i];
+        const char *mark = mark_of(t, c);
         const bool is_endless = isinf(stall_of(c));
         GRID_CELL(&g, .row_kind = c == t->now ? "now" : NULL,
-                  .text
-                  = builder_format(sheet->arena, "%c%s%s: %s", 'A' + i, *mark != '\0' ? ", " : "",
-                                   mark, c == t->now ? present_settings(t) : tune_name(t, c)));
-        grid_add(&g, "%s%s%s%s", TIME(stall_of(c)), is_endless ? "" : " (",
+                  .text = builder_format(
+                      sheet->arena, "%c%s%s: %s", 'A' + i, *mark != '\0' ? ", " : "", mark,
+                      c == t->now ? present_settings(r->table) : row_name(r->table, c->row)));
+        grid_add(&g, "%s%s%s%s",
+                 is_endless ? "any stall" : phrase_estimate(stall_of(c), ROUND_DOWN).text,
+                 is_endless ? "" : " (",
                  is_endless ? "" : stall_type_words[tolerance_weakest(&c->tolerance)],
                  is_endless ? "" : ")");
-        grid_add(&g, "%s", tune_time(c->fix->crash.median, "down").text);
+        grid_add(&g, "%s",
+                 crash_stays_down(&c->crash)
+                     ? "down"
+                     : phrase_estimate(c->crash.median, ROUND_NEAREST).text);
     }
     sheet_put(sheet, SHEET_HEADING, "Stall tolerance and the cost of a crash");
     sheet_put(sheet, SHEET_PARAGRAPH,
@@ -178,6 +214,4 @@ void review_put_trade_off(const struct sheet *sheet, const struct review *r)
     if (!sheet->markdown && is_drawn(t->now))
         draw(sheet->out, t);
     sheet_put_table(sheet, &g, "Stall tolerance and the cost of a crash");
-    if (t->verdict == FIX_KEEP && !tune_is_conditional(t))
-        sheet_put(sheet, SHEET_PARAGRAPH, "As for the timeouts: %s", r->tune_answer.sentences);
 }

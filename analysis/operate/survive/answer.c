@@ -33,7 +33,7 @@ struct phrase lost_writes_phrase(const struct outcome *outcome)
 struct phrase tolerance_phrase(const struct survey *survey, enum stall_type kind)
 {
     const double seconds = survey->tolerance.seconds[kind];
-    if (survey->case_count == 0 || budget_left_out(&survey->findings.budget, PART_STALLS)
+    if (survey->case_count == 0 || budget_left_out(&survey->adviser->budget, PART_STALLS)
         || (kind == STALL_STORE && survey_outcome(survey, CASE_STORE).problems.runs == 0))
         return (struct phrase){""};
     if (isinf(seconds))
@@ -151,99 +151,19 @@ size_t case_repeated(const struct survey *survey, size_t index)
     return index;
 }
 
-/* The failover percentiles come from many more trials, so a shorter time from a few would
- * mislead. */
-static void write_survival(FILE *out, const struct survey *v, enum case_kind kind)
-{
-    const struct outcome all = survey_outcome(v, kind);
-    if (all.problems.runs == 0 || outcome_is_fatal(&all))
-        return;
-    const bool has_question = scenario_provenance(v->testbed.source)->observed.question != NULL;
-    fprintf(out, "%s %s", has_question ? "On that condition, it survives" : "Survives",
-            case_words[kind].all);
-    if (outcome_kind(&all) == OUTCOME_UNAFFECTED)
-        fputs(", without an outage", out);
-    else if (kind == CASE_STORE || crash_stays_down(&v->crash)
-             || trial_outage(&all.worst) > v->crash.bound)
-        fprintf(out, "; the longest %s in %s took %s", noun_of_trial_outage(v->testbed.source),
-                phrase_counted(all.problems.runs, "trial").text, outcome_phrase(&all).text);
-    else if (kind != CASE_MACHINE)
-        wording_print(out, &v->testbed.source->wording,
-                      "; in %s, no outage was longer than after the loss of the leader's machine",
-                      phrase_counted(all.problems.runs, "trial").text);
-    fputs(".\n", out);
-}
-
 const char *answer_crash_error(const struct survey *v)
 {
     return yaml_text_of(system_file_of(v->testbed.source), "crash_error");
 }
 
-void answer_write_crash(FILE *out, const struct survey *v)
-{
-    const struct scenario *s = v->testbed.source;
-    if (!crash_is_known(&v->crash) || crash_stays_down(&v->crash))
-        return;
-    wording_put(out, &s->wording, "A crash of the leader's machine ");
-    if (s->workload.kind == WORKLOAD_OPERATIONS)
-        fprintf(out, "stops %s", findings_outage_stops(s));
-    else
-        fputs("causes an outage", out);
-    fprintf(out, ": %s.\n", crash_phrase(&v->crash).text);
-    if (answer_crash_error(v) != NULL)
-        fprintf(out, "%s\n", answer_crash_error(v));
-}
-
-void answer_write_gaps(FILE *out, const struct survey *survey)
-{
-    if (survey->is_unstable)
-        wording_print(out, &survey->testbed.source->wording,
-                      "Cannot tell which failures the cluster survives: even without any, %u of %u "
-                      "short runs had no stable leader that could write. That can mask other "
-                      "problems, so rerun this command after the fix.\n",
-                      survey->starts.unstable, survey->starts.plain);
-    findings_write_budget(out, &survey->findings);
-}
-
-void answer_write_question(FILE *out, const struct scenario *s)
-{
-    const char *question = scenario_provenance(s)->observed.question;
-    if (question != NULL)
-        fprintf(out,
-                "Question: %s What follows holds only if the cluster can form and fail over. If it "
-                "can, add `--set 'observed.question=\"\"'`.\n",
-                question);
-}
-
-void answer_write(FILE *out, const struct survey *survey)
-{
-    answer_write_question(out, survey->testbed.source);
-    for (const struct finding *one = findings_next_to_report(&survey->findings, NULL); one != NULL;
-         one = findings_next_to_report(&survey->findings, one)) {
-        if (!finding_is_reported(one))
-            continue;
-        finding_write(out, &survey->findings, one);
-        finding_write_fix(out, one);
-        fputc('\n', out);
-    }
-    answer_write_gaps(out, survey);
-    if (survey->case_count == 0)
-        return;
-    write_survival(out, survey, CASE_MACHINE);
-    answer_write_crash(out, survey);
-    write_survival(out, survey, CASE_REGION);
-    write_survival(out, survey, CASE_STORE);
-    write_survival(out, survey, CASE_MAINTENANCE);
-    answer_write_unmet(out, survey);
-}
-
-void answer_write_unmet(FILE *out, const struct survey *survey)
+struct phrase answer_unmet(const struct survey *survey)
 {
     if (survey_unmet(survey) > 0)
-        fprintf(out, "FAIL: %zu of %zu cases do not meet --require.\n", survey_unmet(survey),
-                survey->case_count);
-    if (survey->is_undecided)
-        fputs("FAIL: --require is undecided, because not all cases were tried.\n", out);
+        return phrase_format("%zu of %zu cases do not meet --require", survey_unmet(survey),
+                             survey->case_count);
+    return phrase_format("%s", survey->is_undecided
+                                   ? "--require is undecided, because not all cases were tried"
+                                   : "");
 }
 
 void answer_print(FILE *out, const char *indent, const char *text)
@@ -279,7 +199,7 @@ static const char *warning_of(const struct survey *v, enum stall_type kind)
     return NULL;
 }
 
-void answer_write_tolerance(FILE *out, const struct survey *v)
+static unsigned write_tolerance(FILE *out, const struct survey *v, const char *opening)
 {
     const struct wording *wording = &v->testbed.source->wording;
     unsigned kinds[STALL_TYPE_COUNT], count = 0;
@@ -287,14 +207,19 @@ void answer_write_tolerance(FILE *out, const struct survey *v)
         if (*tolerance_phrase(v, kind).text != '\0' && warning_of(v, kind) == NULL)
             kinds[count++] = kind;
     for (unsigned i = 0; i < count; i++) {
-        wording_put(out, wording, i == 0 ? "The leader survives" : i + 1 < count ? "," : " and");
+        wording_put(out, wording, i == 0 ? opening : i + 1 < count ? "," : " and");
         if (v->tolerance.seconds[kinds[i]] == 0)
             fprintf(out, " no %s", stall_type_words[kinds[i]]);
         else
             fprintf(out, " a %s of %s", stall_type_words[kinds[i]],
                     tolerance_phrase(v, kinds[i]).text);
     }
-    fputs(count > 0 ? ".\n" : "", out);
+    return count;
+}
+
+void answer_write_tolerance(FILE *out, const struct survey *v)
+{
+    (void) write_tolerance(out, v, "the leader survives");
 }
 
 static void write_endless_stalls(FILE *out, const struct survey *v)
@@ -331,8 +256,8 @@ static void write_notes(FILE *out, const struct survey *survey, bool with_tolera
     if (problems_have(&survey->problems, PROBLEM_LOST_WRITES))
         fprintf(out, "The trials write every %s, so they can miss a shorter loss of writes.\n",
                 phrase_time(trial_interval(&survey->testbed)).text);
-    if (with_tolerance)
-        answer_write_tolerance(out, survey);
+    if (with_tolerance && write_tolerance(out, survey, "The leader survives") > 0)
+        fputs(".\n", out);
     write_endless_stalls(out, survey);
     if (cluster_is_large(s))
         fputs("Among nodes with the same settings and region, the table shows the worst one.\n",

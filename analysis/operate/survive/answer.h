@@ -1,29 +1,34 @@
-/* What a survey says, in words. Each sentence is a line. */
+/* What a survey says, in words. */
 #ifndef CONCLAVE_SURVIVE_ANSWER_H
 #define CONCLAVE_SURVIVE_ANSWER_H
 
 #include "analysis/base/phrase.h"
-#include "analysis/operate/advice/findings/words.h"
+#include "analysis/operate/advice/answer.h"
 #include "analysis/operate/survive/survey.h"
 
-/* The findings with their fixes, and then what the cluster survives. */
-void answer_write(FILE *out, const struct survey *survey);
-/* The stalls that the cluster tolerates, and the limits of the trials. */
+/* lines.c: the adviser's lines with its additions, and then what the cluster survives. `doubt` says
+ * why the whole answer may be beside the point; or it is "". */
+struct advice_lines survey_lines(const struct survey *survey, const char *doubt);
+/* FINDING_BIT() of the findings that are neither normal nor rare. */
+uint64_t survey_problems(const struct survey *survey);
+/* The choice with all additions that are not optional. */
+const struct row *survey_needed_row(const struct survey *survey);
+/* Whether the budget has sufficed to look for all findings. */
+bool survey_is_complete(const struct survey *survey);
+
+/* The stalls that the cluster tolerates, and the limits of the trials; a sentence in each line. */
 void answer_write_notes(FILE *out, const struct survey *survey);
 
 /* Prints the lines of such a text, each after `indent`. On a terminal, FAIL is red. */
 void answer_print(FILE *out, const char *indent, const char *text);
 
-/* Parts of the first two, for answers with another order. */
-/* The open question about whether the cluster can form; or nothing. */
-void answer_write_question(FILE *out, const struct scenario *s);
-/* What was not tried, and why. */
-void answer_write_gaps(FILE *out, const struct survey *survey);
-void answer_write_crash(FILE *out, const struct survey *v);
-/* The known error of that outage against real clusters, as sentences; or NULL. */
+/* The known error of the outage after a crash against real clusters, as sentences; or NULL. */
 const char *answer_crash_error(const struct survey *v);
-void answer_write_unmet(FILE *out, const struct survey *survey);
+/* "3 of 20 cases do not meet --require"; or "". */
+struct phrase answer_unmet(const struct survey *survey);
+/* "the leader survives a pause of 850 ms and …"; or nothing. */
 void answer_write_tolerance(FILE *out, const struct survey *v);
+/* The notes without these stalls. */
 void answer_write_limits(FILE *out, const struct survey *survey);
 
 /* Cases of one kind whose outcomes agree share a line. If this case is the first of its line, the

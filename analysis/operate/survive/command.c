@@ -28,10 +28,18 @@ bool surveys_fit(const struct plan *plan, const char *command, struct failure *f
     return true;
 }
 
+struct goal_options requirements_as_goals(const struct requirements *required)
+{
+    return (struct goal_options){.required = required->list,
+                                 .required_texts = required->texts,
+                                 .required_count = required->count};
+}
+
 enum exit_status surveys_status(const struct surveys *all)
 {
-    if (all->arena->failed)
-        return cli_fail(EXIT_MACHINE, "out of memory");
+    struct failure failure = {0};
+    if (!surveys_check(all, &failure))
+        return cli_fail_with(&failure);
     for (unsigned i = 0; i < all->count; i++)
         if (all->list[i].is_unstable || all->list[i].is_undecided
             || survey_unmet(&all->list[i]) > 0)
@@ -43,7 +51,7 @@ static enum exit_status conclude(const struct survive_request *request, const st
 {
     if (!request->quiet)
         advise_of_mistakes(request->json || request->markdown ? text_err() : text_out(),
-                           all->list->findings.request.scenario);
+                           all->list->testbed.source);
     if (request->json)
         surveys_print_json(all);
     else if (!request->quiet)
@@ -51,36 +59,43 @@ static enum exit_status conclude(const struct survive_request *request, const st
     return surveys_status(all);
 }
 
-static bool survey_one(struct survey *survey, const struct findings_request *request,
-                       const char *name, const struct requirements *required,
+/* The table of timeouts is the subject of `tune`, so it appears only beside a change. */
+static bool survey_one(struct survey *survey, const struct requirements *required,
                        struct failure *failure)
 {
-    findings_open(&survey->findings, request);
-    if (!findings_find(&survey->findings, failure) || !survey_make(survey, name, required, failure))
+    struct adviser *a = survey->adviser;
+    if (!adviser_choose(a, failure) || !survey_make(survey, required, failure))
         return false;
-    survey_add_findings(survey);
-    return findings_fix(&survey->findings, failure);
+    survey_add_columns(survey);
+    return adviser_add_moves(a, failure)
+           && (a->table.choice == a->table.present
+               || adviser_measure_rows(a, false, &survey->crash, failure));
 }
 
 static enum exit_status survey_all(const struct survive_request *request, const struct plan *plan,
-                                   struct findings_request each,
-                                   const struct requirements *required)
+                                   const struct requirements *required, struct arena *arena)
 {
-    struct surveys *all = arena_take(each.arena, sizeof *all);
+    struct progress progress = progress_begin(request->quiet);
+    struct adviser_request each
+        = {{.goals = requirements_as_goals(required), .jobs = request->jobs, .progress = &progress},
+           .ignores_faults = true,
+           .budget = request->budget};
+    struct surveys *all = arena_take(arena, sizeof *all);
     if (all == NULL)
         return cli_fail(EXIT_MACHINE, "out of memory");
     all->path = request->plan.load.path;
-    all->arena = each.arena;
+    all->arena = arena;
     struct failure failure = {0};
     struct output picture = {0};
     interrupt_catch();
     bool good = surveys_fit(plan, "survive", &failure);
     for (; good && all->count < plan->variant_count; all->count++) {
-        each.scenario = plan->scenarios[all->count];
-        good = survey_one(&all->list[all->count], &each, plan->names[all->count], required,
-                          &failure);
+        struct survey *survey = &all->list[all->count];
+        each.table.scenario = plan->scenarios[all->count];
+        good = survey_open(survey, plan->names[all->count], &each, arena, &failure)
+               && survey_one(survey, required, &failure);
     }
-    progress_end(each.progress);
+    progress_end(&progress);
     enum exit_status status = good ? conclude(request, all) : EXIT_MACHINE;
     if (status != EXIT_MACHINE && request->picture != NULL
         && output_open(&picture, request->picture, &failure)) {
@@ -97,12 +112,6 @@ static enum exit_status survey_all(const struct survive_request *request, const 
 enum exit_status survive_scenario(const struct survive_request *request)
 {
     struct arena arena = {0};
-    struct progress progress = progress_begin(request->quiet);
-    const struct findings_request each = {.has_survey = true,
-                                          .budget = request->budget,
-                                          .jobs = request->jobs,
-                                          .progress = &progress,
-                                          .arena = &arena};
     struct requirements required = {0};
     struct loaded loaded = {0};
     struct plan plan = {0};
@@ -114,7 +123,7 @@ enum exit_status survive_scenario(const struct survive_request *request)
     if (status == EXIT_WELL && !request->quiet)
         advise_on_answer(plan.scenarios, plan.variant_count, false);
     if (status == EXIT_WELL)
-        status = survey_all(request, &plan, each, &required);
+        status = survey_all(request, &plan, &required, &arena);
     plan_free(&plan);
     load_free(&loaded);
     requirements_close(&required);

@@ -18,8 +18,10 @@ enum exit_status survive_scenario(const struct survive_request *request);
 
 /* Whether surveys can be made of these variants. False: *failure says why, and names `command`. */
 bool surveys_fit(const struct plan *plan, const char *command, struct failure *failure);
-/* EXIT_FAILED: a cluster does not work even without failures, or --require is not met. Checks the
- * arena, too. */
+/* The result borrows from *required. */
+struct goal_options requirements_as_goals(const struct requirements *required);
+/* EXIT_FAILED: a cluster does not work even without failures, or --require is not met. It also
+ * calls surveys_check(). */
 enum exit_status surveys_status(const struct surveys *all);
 
 #endif

@@ -17,8 +17,6 @@ enum outcome_kind { OUTCOME_KINDS(OUTCOME_ENUM) OUTCOME_KIND_COUNT };
 #undef OUTCOME_ENUM
 extern const char *const outcome_keys[OUTCOME_KIND_COUNT], *const outcome_words[OUTCOME_KIND_COUNT];
 
-struct finding;
-
 /* All zero: no trials yet. */
 struct outcome {
     struct problems problems;   /* of all trials; `runs` is their number */
@@ -26,7 +24,7 @@ struct outcome {
     struct trial_result losing; /* the one that lost the most writes, if any did */
     struct phrase quorum_loss;  /* why too few nodes are left after `worst`; or "" */
     bool lacks_store, lacks_quorum; /* they are the store; some are left, but no quorum */
-    const struct finding *finding;  /* about the line that this case begins; or NULL */
+    unsigned column;                /* of the adviser's table, for this case's line; 0: none */
     bool breaks_requirement;        /* in any trial */
 };
 

@@ -8,7 +8,6 @@
 #include "analysis/base/json.h"
 #include "analysis/base/markdown.h"
 #include "analysis/base/text.h"
-#include "analysis/operate/advice/fix/words.h"
 #include "analysis/problems/words.h"
 #include "analysis/runner/assumptions.h"
 #include "scenarios/language/text/wording.h"
@@ -26,6 +25,20 @@ static const char *text_of(const struct printer *p, void (*write)(FILE *, const 
     struct builder b;
     write(builder_open(&b, p->all->arena), p->survey);
     return builder_close(&b);
+}
+
+static const char *answer_sentences(const struct survey *v)
+{
+    const struct advice_lines lines = survey_lines(v, "");
+    return advice_sentences(&v->adviser->table, &lines, 0, lines.count, "\n");
+}
+
+bool surveys_check(const struct surveys *all, struct failure *failure)
+{
+    for (const struct survey *v = all->list; v < all->list + all->count; v++)
+        if (v->adviser != NULL && !arena_check(&v->adviser->table.arena, failure))
+            return false;
+    return arena_check(all->arena, failure);
 }
 
 static const char *command_of(const struct printer *p, const struct trial_result *result)
@@ -207,6 +220,16 @@ static void print_name(const struct printer *p)
     }
 }
 
+static void print_answer(const struct printer *p)
+{
+    if (p->markdown) {
+        print_sentences(p, answer_sentences(p->survey));
+        return;
+    }
+    const struct advice_lines lines = survey_lines(p->survey, "");
+    advice_print_lines(p->out, &lines);
+}
+
 void surveys_print(const struct surveys *all, bool markdown, bool details)
 {
     struct printer p = {.all = all, .out = markdown ? stdout : text_out(), .markdown = markdown};
@@ -214,7 +237,7 @@ void surveys_print(const struct surveys *all, bool markdown, bool details)
     for (p.survey = all->list; p.survey < all->list + all->count; p.survey++) {
         if (several)
             print_name(&p);
-        print_sentences(&p, text_of(&p, answer_write));
+        print_answer(&p);
         if (!several)
             print_sentences(&p, assumptions_text(all->list, all->count, all->arena));
         if ((details || !several) && p.survey->case_count > 0)
@@ -241,11 +264,11 @@ static void json_answer(const struct printer *p, struct json *j)
     json_begin(j, NULL, '{');
     json_text(j, "variant", p->survey->name);
     json_text(j, "answer",
-              builder_format(p->all->arena, "%s%s", text_of(p, answer_write),
+              builder_format(p->all->arena, "%s\n%s", answer_sentences(p->survey),
                              assumptions_text(p->survey, 1, p->all->arena)));
     json_bool(j, "complete",
               p->survey->case_count > 0
-                  && !budget_left_out(&p->survey->findings.budget, PART_FAILURES));
+                  && !budget_left_out(&p->survey->adviser->budget, PART_FAILURES));
     json_unsigned(j, "trials", p->survey->problems.runs);
     crash_write_json(j, &p->survey->crash);
     json_text(j, "crash_error", answer_crash_error(p->survey));
@@ -277,11 +300,11 @@ static void json_failures(const struct printer *p, struct json *j)
         json_text(j, "leader", phrase_format("n%u", o->worst.leader + 1).text);
         json_real(j, "at", true, (double) o->worst.trial.at / 1e9);
         json_bool(j, "passed", !o->breaks_requirement);
-        const struct finding *finding = v->outcomes[case_line_of(v, i)].finding;
+        const struct finding *finding = survey_finding(v, i);
+        json_begin(j, "cures", '[');
         if (finding != NULL && finding->fix != NULL)
-            fix_search_write_json(j, finding->search);
-        else
-            json_raw(j, "cures", "[]");
+            row_write_cure(j, &v->adviser->table, finding->fix, finding->column);
+        json_end(j, ']');
         json_text(j, "command", command_of(p, &o->worst));
         json_text(j, "lost_writes_command", loses ? command_of(p, &o->losing) : NULL);
         json_end(j, '}');
@@ -305,12 +328,12 @@ static void json_tolerance(const struct printer *p, struct json *j)
 
 static void json_findings(const struct printer *p, struct json *j)
 {
-    findings_write_json(j, &p->survey->findings, p->survey->name);
+    adviser_write_findings(j, p->survey->adviser, p->survey->name);
 }
 
 static void json_untried(const struct printer *p, struct json *j)
 {
-    findings_write_untried(j, &p->survey->findings, p->survey->name);
+    adviser_write_untried(j, p->survey->adviser, p->survey->name);
 }
 
 static void json_list(struct printer *p, struct json *j, const char *key,

@@ -1,4 +1,4 @@
-/* Writes surveys to standard output. Check their arena afterwards. */
+/* Writes surveys to standard output. Call surveys_check() afterwards. */
 #ifndef CONCLAVE_SURVIVE_PRINT_H
 #define CONCLAVE_SURVIVE_PRINT_H
 
@@ -14,6 +14,9 @@ struct surveys {
     const char *path; /* of the scenario, for commands */
     struct arena *arena;
 };
+
+/* Whether their arenas have had enough memory. False: *failure says why. */
+bool surveys_check(const struct surveys *all, struct failure *failure);
 
 /* Lists the kinds of cases that at least one variant has, and returns their number. */
 unsigned surveys_kinds(const struct surveys *all, enum case_kind kinds[CASE_KIND_COUNT]);

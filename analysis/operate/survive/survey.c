@@ -5,7 +5,6 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/explain/outage/quorum_loss.h"
-#include "analysis/operate/advice/fix/retest.h"
 #include "analysis/operate/survive/answer.h"
 #include "scenarios/language/language.h"
 
@@ -294,22 +293,22 @@ static bool try_stalls(struct survey *v, struct failure *failure)
 
 static bool try_crashes(struct survey *v, struct crash_sample *crashes, struct failure *failure)
 {
-    struct findings *f = &v->findings;
-    return testbed_open(&v->testbed, f->request.scenario, f->request.jobs, &f->budget, failure)
+    const struct table_request *request = &v->adviser->request.table;
+    return testbed_open(&v->testbed, request->scenario, request->jobs, &v->adviser->budget, failure)
            && starts_find(&v->starts, &v->testbed, START_SEEDS, crashes->required, failure)
            && crash_measure_sample(&v->testbed, crashes, &v->crash, failure);
 }
 
 static bool try_cases(struct survey *v, const struct crash_sample *crashes, struct failure *failure)
 {
-    struct findings *f = &v->findings;
-    const bool *leaders = list_cases(v, crashes, f->request.arena);
+    struct adviser *a = v->adviser;
+    const bool *leaders = list_cases(v, crashes, v->arena);
     if (leaders == NULL)
         return failure_set(failure, "out of memory");
     struct work work = {v, .required = crashes->required, .crashes = crashes};
     struct testbed_tasks tasks
-        = {try_case, &work, v->case_count, f->request.progress, .noun = "failure"};
-    if (!budget_optional(&f->budget, PART_FAILURES, testbed_run_tasks(&v->testbed, &tasks, failure),
+        = {try_case, &work, v->case_count, a->request.table.progress, .noun = "failure"};
+    if (!budget_optional(&a->budget, PART_FAILURES, testbed_run_tasks(&v->testbed, &tasks, failure),
                          failure))
         return false;
     /* The output makes claims about all cases of a kind, so a partly tried kind is dropped. */
@@ -319,23 +318,31 @@ static bool try_cases(struct survey *v, const struct crash_sample *crashes, stru
     v->case_count = tasks.done;
     for (size_t i = 0; i < v->case_count; i++)
         problems_add(&v->problems, &v->outcomes[i].problems);
-    if (!cluster_is_large(f->request.scenario))
+    if (!cluster_is_large(v->testbed.source))
         share_among_symmetric(v, leaders);
-    else if (!keep_worst_of_each_class(v, f->request.arena))
+    else if (!keep_worst_of_each_class(v, v->arena))
         return failure_set(failure, "out of memory");
     return true;
 }
 
-bool survey_make(struct survey *survey, const char *name, const struct requirements *required,
+bool survey_open(struct survey *survey, const char *name, const struct adviser_request *request,
+                 struct arena *arena, struct failure *failure)
+{
+    *survey = (struct survey){name, arena_take(arena, sizeof *survey->adviser), arena,
+                              .testbed.source = request->table.scenario};
+    if (survey->adviser == NULL)
+        return failure_set(failure, "out of memory");
+    adviser_open(survey->adviser, request);
+    return true;
+}
+
+bool survey_make(struct survey *survey, const struct requirements *required,
                  struct failure *failure)
 {
-    struct budget *budget = &survey->findings.budget;
-    struct arena *arena = survey->findings.request.arena;
+    struct budget *budget = &survey->adviser->budget;
+    struct arena *arena = survey->arena;
     struct starts *starts = &survey->starts;
     struct crash_sample crashes = {starts, {1, CRASHES_FULL}, required, .arena = arena};
-    survey->name = name;
-    crashes_add(&survey->findings.crashes, NULL, &survey->crash);
-    survey->testbed.source = survey->findings.request.scenario;
     starts->of = arena_array(arena, survey->testbed.source->nodes, sizeof *starts->of);
     if (starts->of == NULL)
         return failure_set(failure, "out of memory");
@@ -364,27 +371,28 @@ static const char *name_of(const struct survey *v, size_t index, struct arena *a
 }
 
 /* A safety setting may reduce the tolerance for two failures at once. So of the maintenance cases,
- * only the finding's own count, and those of new members. */
-static bool is_other_matter(const struct survey *v, const struct finding *one, const char *name,
+ * only the line's own count, and those of new members. */
+static bool is_other_matter(const struct survey *v, size_t line, const char *name,
                             struct arena *arena)
 {
-    const enum case_kind kind = one->trial.failure->kind;
+    const enum case_kind kind = v->cases[line].kind;
+    const enum problem_kind problem = problems_worst(&v->outcomes[line].problems);
     for (size_t i = 0; i < v->case_count; i++) {
         const bool can_be_other
-            = kind == CASE_MAINTENANCE || problems_worst(&v->outcomes[i].problems) <= one->problem;
+            = kind == CASE_MAINTENANCE || problems_worst(&v->outcomes[i].problems) <= problem;
         if (v->cases[i].kind == kind && can_be_other && strcmp(name_of(v, i, arena), name) == 0)
-            return v->outcomes[case_line_of(v, i)].finding != one;
+            return case_line_of(v, i) != line;
     }
     return false;
 }
 
-static void keep_cases_of(struct survey *again, const struct survey *v, const struct finding *one,
+static void keep_cases_of(struct survey *again, const struct survey *v, size_t line,
                           const bool *leaders, struct arena *arena)
 {
     size_t kept = 0;
     for (size_t i = 0; i < again->case_count; i++) {
-        bool is_wanted = again->cases[i].kind == one->trial.failure->kind
-                         && !is_other_matter(v, one, name_of(again, i, arena), arena);
+        bool is_wanted = again->cases[i].kind == v->cases[line].kind
+                         && !is_other_matter(v, line, name_of(again, i, arena), arena);
         for (size_t k = 0; k < kept && is_wanted; k++)
             is_wanted = !cases_are_symmetric(again->testbed.source, leaders, &again->cases[k],
                                              &again->cases[i]);
@@ -394,11 +402,10 @@ static void keep_cases_of(struct survey *again, const struct survey *v, const st
     again->case_count = kept;
 }
 
-static bool retry_cases(struct survey *again, const struct survey *v, const struct finding *one,
+static bool retry_cases(struct survey *again, const struct survey *v, size_t line,
                         struct arena *arena, struct failure *failure)
 {
     const struct crash_sample no_crashes = {0};
-    again->testbed.skipped_seeds = RETEST_SKIPPED_SEEDS;
     again->starts.of = arena_array(arena, again->testbed.source->nodes, sizeof *again->starts.of);
     if (again->starts.of == NULL)
         return failure_set(failure, "out of memory");
@@ -407,34 +414,29 @@ static bool retry_cases(struct survey *again, const struct survey *v, const stru
     const bool *leaders = list_cases(again, &no_crashes, arena);
     if (leaders == NULL)
         return failure_set(failure, "out of memory");
-    keep_cases_of(again, v, one, leaders, arena);
+    keep_cases_of(again, v, line, leaders, arena);
     struct work work = {again, .crashes = &no_crashes};
     struct testbed_tasks tasks = {try_case, &work, .count = again->case_count};
     return arena_check(arena, failure) && testbed_run_tasks(&again->testbed, &tasks, failure);
 }
 
-bool survey_retry_cases(const struct survey *survey, const struct finding *one,
-                        const struct scenario *changed, struct problems *problems,
-                        struct failure *failure)
+bool survey_retry_line(const struct survey *survey, size_t index, const struct testbed *changed,
+                       struct problems *problems, struct failure *failure)
 {
     struct arena arena = {0};
-    struct survey *again = arena_take(&arena, sizeof *again);
-    if (again == NULL)
-        return failure_set(failure, "out of memory");
-    const bool good = testbed_open(&again->testbed, changed, survey->testbed.jobs,
-                                   survey->testbed.budget, failure)
-                      && retry_cases(again, survey, one, &arena, failure);
-    for (size_t i = 0; good && i < again->case_count; i++)
-        problems_add(problems, &again->outcomes[i].problems);
-    testbed_close(&again->testbed);
+    struct survey again = {.arena = &arena, .testbed = *changed};
+    const bool good = retry_cases(&again, survey, index, &arena, failure);
+    for (size_t i = 0; good && i < again.case_count; i++)
+        problems_add(problems, &again.outcomes[i].problems);
     arena_free(&arena);
     return good;
 }
 
 void survey_close(struct survey *survey)
 {
-    findings_close(&survey->findings);
     testbed_close(&survey->testbed);
+    if (survey->adviser != NULL)
+        adviser_close(survey->adviser);
 }
 
 struct outcome survey_outcome(const struct survey *survey, enum case_kind kind)
@@ -443,6 +445,17 @@ struct outcome survey_outcome(const struct survey *survey, enum case_kind kind)
     for (size_t i = 0; i < survey->case_count; i++)
         if (survey->cases[i].kind == kind)
             outcome_add(&all, &survey->outcomes[i]);
+    return all;
+}
+
+struct outcome survey_partitions(const struct survey *survey)
+{
+    struct outcome all = {0};
+    for (size_t i = 0; i < survey->case_count; i++) {
+        const enum case_kind kind = survey->cases[i].kind;
+        if (kind >= CASE_MACHINE_ISOLATED && kind <= CASE_ONE_WAY)
+            outcome_add(&all, &survey->outcomes[i]);
+    }
     return all;
 }
 

@@ -3,14 +3,13 @@
 #ifndef CONCLAVE_SURVIVE_SURVEY_H
 #define CONCLAVE_SURVIVE_SURVEY_H
 
-#include "analysis/operate/advice/findings/findings.h"
-#include "analysis/operate/advice/testbed/crash.h"
-#include "analysis/operate/advice/testbed/tolerance.h"
+#include "analysis/operate/advice/adviser.h"
 #include "analysis/operate/survive/outcome.h"
 
 struct survey {
-    const char *name;         /* of the variant, or "" */
-    struct findings findings; /* the caller opens them, and survey_close() closes them */
+    const char *name;        /* of the variant, or "" */
+    struct adviser *adviser; /* in the arena; its budget also pays for the survey */
+    struct arena *arena;
     struct testbed testbed;
     struct starts starts;
     struct failure_case *cases;
@@ -24,21 +23,31 @@ struct survey {
     bool stops_writes[STALL_TYPE_COUNT]; /* only if the leader outlasts stalls of any length */
 };
 
-/* *survey is zero except for its findings, which say what to try, and get what the trials show. The
- * name must outlive the survey. False: *failure says why. Call survey_close() in any case. */
-bool survey_make(struct survey *survey, const char *name, const struct requirements *required,
+/* These functions return false if *failure says why. */
+
+/* Opens the adviser, and runs nothing. The name must outlive the survey, which must not move. Call
+ * survey_close() in any case. */
+bool survey_open(struct survey *survey, const char *name, const struct adviser_request *request,
+                 struct arena *arena, struct failure *failure);
+bool survey_make(struct survey *survey, const struct requirements *required,
                  struct failure *failure);
-/* findings.c: adds a finding for each line of the cases that has a problem. */
-void survey_add_findings(struct survey *survey);
-/* For `retry_cases` of struct findings. It tries each failure of the finding's kind, because a fix
- * may only move the single point of failure. It skips cases that belong to another finding. */
-bool survey_retry_cases(const struct survey *survey, const struct finding *one,
-                        const struct scenario *changed, struct problems *problems,
-                        struct failure *failure);
+/* Adds up the problems of a changed cluster in the line that this case begins. It tries each
+ * failure of that kind, because a fix may only move the single point of failure. But it skips the
+ * cases of other lines that are as bad. */
+bool survey_retry_line(const struct survey *survey, size_t index, const struct testbed *changed,
+                       struct problems *problems, struct failure *failure);
 void survey_close(struct survey *survey);
+
+/* columns.c: gives each line that is fatal or loses writes a column in the table, after
+ * adviser_choose(). It adds a late one, unless a standard failure has shown the same. */
+void survey_add_columns(struct survey *survey);
+/* The table's finding about the line of this case; or NULL. */
+const struct finding *survey_finding(const struct survey *survey, size_t index);
 
 /* All cases of this kind together; it has no runs if the cluster has no such case. */
 struct outcome survey_outcome(const struct survey *survey, enum case_kind kind);
+/* The same for all kinds of partitions. */
+struct outcome survey_partitions(const struct survey *survey);
 /* The number of cases that break a requirement. */
 size_t survey_unmet(const struct survey *survey);
 

@@ -7,7 +7,7 @@
 #include "analysis/base/output.h"
 #include "analysis/base/shell.h"
 #include "analysis/base/text.h"
-#include "analysis/operate/tune/answer.h"
+#include "analysis/operate/advice/testbed/requirements.h"
 #include "analysis/plot/plot.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/repeat.h"
@@ -58,15 +58,16 @@ static bool may_need_variants(const struct yaml *root)
     return false;
 }
 
-/* Keeps the user's comments and layout where it can. */
-static void copy_scenario(struct arena *arena, const struct loaded *loaded, FILE *out)
+/* Keeps the user's comments and layout where it can. The text includes its bases. */
+static void copy_scenario(struct arena *arena, const char *text, FILE *out)
 {
     struct diagnostics wrong = {0};
-    const struct yaml *root = yaml_read(arena, &loaded->source, 0, &wrong);
+    const struct yaml *root
+        = yaml_read(arena, &(struct source){"-", text, strlen(text)}, 0, &wrong);
     arena->failed |= wrong.out_of_memory;
     diagnostics_clear(&wrong);
     if (root == NULL || !may_need_variants(root)) {
-        copy_text(loaded->text, out);
+        copy_text(text, out);
         return;
     }
     for (const struct yaml_entry *e = root->entries; e < root->entries + root->count; e++)
@@ -106,34 +107,34 @@ static void write_old_variant(const struct tune_command_request *request,
 
 /* A variant with everything that --variant and --set changed, and with the changes. */
 static void write_variant(const char *name, const struct tune_command_request *request,
-                          const struct tune *t, const struct tune_candidate *c, FILE *out)
+                          struct tune *t, const struct row *c, FILE *out)
 {
     const struct fix_changes changes = tune_changes_of(t, c);
     const struct text_list *sets = &request->load.set;
     fprintf(out, "  - name: %s\n", name);
     if (changes.count > 0 || sets->count > 0 || request->load.variant != NULL)
         fputs("    set:\n", out);
-    write_old_variant(request, t->request.scenario, &changes, out);
+    write_old_variant(request, t->adviser.request.table.scenario, &changes, out);
     for (unsigned i = 0; i < sets->count; i++) {
         const char *equals = strchr(sets->texts[i], '=');
         sim_assert(equals != NULL);
-        const char *key = builder_format(t->request.arena, "%.*s", (int) (equals - sets->texts[i]),
-                                         sets->texts[i]);
-        if (fix_changes_value(&changes, key) == NULL)
+        const char *key = builder_format(&t->adviser.table.arena, "%.*s",
+                                         (int) (equals - sets->texts[i]), sets->texts[i]);
+        if (fix_changes_value(&changes, key) == NULL && strcmp(key, "extends") != 0)
             fprintf(out, "      %s: %s\n", key, equals + 1);
     }
     for (unsigned i = 0; i < changes.count; i++)
         fprintf(out, "      %s: %s\n", changes.list[i].key, changes.list[i].value);
 }
 
-static void write_variants(const struct tune *t, const struct tune_command_request *request,
-                           FILE *out)
+static void write_variants(struct tune *t, const struct tune_command_request *request, FILE *out)
 {
     static const char *const names[] = {"present", "recommended", "trade"};
-    const struct tune_candidate *all[] = {t->now, t->best != NULL ? t->best : t->now, t->other};
-    fputs("variants: # conclave sweep compares them\n", out);
-    if (t->verdict == FIX_CHOOSE && t->reason == REASON_OPTIONS && tune_has_options(t))
-        fputs("  # It does not know the options of `tune`, so it can choose otherwise.\n", out);
+    const struct advice_table *table = &t->adviser.table;
+    const struct row *all[] = {table->present, t->best != NULL ? t->best : table->present,
+                               table->verdict == ADVICE_TRADE ? table->choice : NULL};
+    fputs("variants: # conclave sweep compares them. It does not know the options of `tune`.\n",
+          out);
     for (unsigned i = 0; i < 3 && all[i] != NULL; i++)
         write_variant(names[i], request, t, all[i], out);
 }
@@ -151,16 +152,15 @@ static bool is_right(const char *text, size_t size)
     return right;
 }
 
-static enum exit_status write_scenario(const struct tune *t,
-                                       const struct tune_command_request *request,
+static enum exit_status write_scenario(struct tune *t, const struct tune_command_request *request,
                                        const struct loaded *loaded, FILE *file)
 {
     struct builder b;
-    FILE *out = builder_open(&b, t->request.arena);
-    copy_scenario(t->request.arena, loaded, out);
+    FILE *out = builder_open(&b, &t->adviser.table.arena);
+    copy_scenario(&t->adviser.table.arena, t->adviser.request.table.scenario->text, out);
     write_variants(t, request, out);
     const char *text = builder_close(&b);
-    if (t->request.arena->failed)
+    if (t->adviser.table.arena.failed)
         return cli_fail(EXIT_MACHINE, "out of memory");
     if (!is_right(text, b.size))
         return cli_fail(EXIT_USAGE,
@@ -192,7 +192,7 @@ static enum exit_status check_file(const char *path)
 
 /* Writes a plot of the trade-off, or the scenario with the present and the recommended settings as
  * its two variants. The extension of `path` decides. */
-static enum exit_status write_file(const struct tune *t, const struct tune_command_request *request,
+static enum exit_status write_file(struct tune *t, const struct tune_command_request *request,
                                    const struct loaded *loaded, const char *path)
 {
     struct failure failure = {0};
@@ -202,7 +202,8 @@ static enum exit_status write_file(const struct tune *t, const struct tune_comma
     enum exit_status status = EXIT_WELL;
     if (is_scenario(path))
         status = write_scenario(t, request, loaded, out.file);
-    else if (!tune_draw(t, path, out.file, &failure) || !arena_check(t->request.arena, &failure))
+    else if (!tune_draw(t, path, out.file, &failure)
+             || !arena_check(&t->adviser.table.arena, &failure))
         status = cli_fail_with(&failure);
     if (!output_close(&out, status == EXIT_WELL, &failure))
         return cli_fail_with(&failure);
@@ -211,22 +212,9 @@ static enum exit_status write_file(const struct tune *t, const struct tune_comma
 
 /* ---- The command ----------------------------------------------------------------------------- */
 
-static void print_command(const struct tune *t, const struct fix_changes *changes,
-                          const struct tune_command_request *request)
+static void print(const struct tune *t, const struct tune_command_request *request, uint64_t stored)
 {
-    fputs("\nTry them: ", stdout);
-    repeat_write(stdout,
-                 &(struct repeat){t->request.scenario, request->load.path, .changes = changes->list,
-                                  .change_count = changes->count});
-    putchar('\n');
-}
-
-static void print(const struct tune *t, const struct tune_answer *answer,
-                  const struct tune_command_request *request, uint64_t stored)
-{
-    tune_print(t, answer, text_out());
-    if (t->verdict == FIX_CHOOSE || t->verdict == FIX_TRADE_OFF)
-        print_command(t, &(t->verdict == FIX_CHOOSE ? t->best : t->other)->fix->changes, request);
+    tune_print(t, text_out());
     if (stored == 0)
         return;
     printf("\n%llu runs with the settings of the table are in the database: conclave compare",
@@ -236,20 +224,18 @@ static void print(const struct tune *t, const struct tune_answer *answer,
 }
 
 static enum exit_status search(struct tune *t, const struct tune_command_request *request,
-                               const struct loaded *loaded)
+                               const struct adviser_request *asked, const struct loaded *loaded)
 {
     const char *db = request->db, *path = request->output;
+    struct arena *arena = &t->adviser.table.arena;
     struct failure failure = {0};
-    struct tune_answer answer = {0};
     uint64_t stored = 0;
     struct store *store = db != NULL ? store_open(db, &failure) : NULL;
-    const bool good = !failure.set && tune_fits(&t->findings->request, &failure)
-                      && findings_find(t->findings, &failure) && findings_fix(t->findings, &failure)
-                      && tune_search(t, &failure) && tune_answer_make(t, &answer, &failure);
-    const bool is_stored
-        = good && (store == NULL || tune_store(t, &answer, store, &stored, &failure));
+    const bool good
+        = !failure.set && tune_make(t, asked, path != NULL && !is_scenario(path), &failure);
+    const bool is_stored = good && (store == NULL || tune_store(t, store, &stored, &failure));
     store_close(store);
-    progress_end(t->findings->request.progress);
+    progress_end(asked->table.progress);
     enum exit_status status = is_stored ? EXIT_WELL : cli_fail_with(&failure);
     if (!good)
         return status;
@@ -257,19 +243,17 @@ static enum exit_status search(struct tune *t, const struct tune_command_request
         = path == NULL ? EXIT_WELL : write_file(t, request, loaded, path);
     if (status == EXIT_WELL)
         status = written;
-    const bool is_complete = !t->request.arena->failed && !t->search->arena.failed;
-    if (is_complete && request->json)
-        tune_print_json(t, &answer, stdout);
-    else if (is_complete && !request->quiet)
-        print(t, &answer, request, is_stored ? stored : 0);
-    if (status == EXIT_WELL
-        && !(arena_check(t->request.arena, &failure) && arena_check(&t->search->arena, &failure)))
+    if (!arena->failed && request->json)
+        tune_print_json(t, stdout);
+    else if (!arena->failed && !request->quiet)
+        print(t, request, is_stored ? stored : 0);
+    if (status == EXIT_WELL && !arena_check(arena, &failure))
         return cli_fail_with(&failure);
     return status == EXIT_WELL && t->best == NULL ? EXIT_FAILED : status;
 }
 
 static enum exit_status load_and_search(struct tune *t, const struct tune_command_request *request,
-                                        struct findings_request asked)
+                                        struct adviser_request asked)
 {
     struct loaded loaded;
     enum exit_status status;
@@ -278,11 +262,9 @@ static enum exit_status load_and_search(struct tune *t, const struct tune_comman
         if (!request->quiet)
             advise_on_answer(&s, 1, true);
         interrupt_catch();
-        asked.scenario = s;
-        findings_open(t->findings, &asked);
-        status = search(t, request, &loaded);
+        asked.table.scenario = s;
+        status = search(t, request, &asked, &loaded);
         tune_close(t);
-        findings_close(t->findings);
     }
     scenario_free(s);
     load_free(&loaded);
@@ -295,22 +277,18 @@ enum exit_status tune_scenario(const struct tune_command_request *request)
     struct progress progress = progress_begin(request->quiet);
     struct requirements required = {0};
     struct tune *t = arena_take(&arena, sizeof *t);
-    struct findings *findings = arena_take(&arena, sizeof *findings);
-    enum exit_status status = t == NULL || findings == NULL
-                                  ? cli_fail(EXIT_MACHINE, "out of memory")
-                                  : requirements_read(&required, &request->require, &arena);
-    const char *text = request->options.unwanted_text;
+    enum exit_status status = t == NULL ? cli_fail(EXIT_MACHINE, "out of memory")
+                                        : requirements_read(&required, &request->require, &arena);
+    const char *text = request->unwanted;
     struct expression *unwanted
         = status == EXIT_WELL && text != NULL ? load_expression("--for", text, &status) : NULL;
     if (status == EXIT_WELL && request->output != NULL)
         status = check_file(request->output);
     if (status == EXIT_WELL) {
-        struct findings_request asked = request->search;
-        asked.progress = &progress;
-        asked.arena = &arena;
-        *t = (struct tune){findings, .options = request->options};
-        t->options.required = required;
-        t->options.unwanted = unwanted;
+        struct adviser_request asked = request->advice;
+        asked.table.progress = &progress;
+        asked.table.goals
+            = (struct goal_options){unwanted, text, required.list, required.texts, required.count};
         status = load_and_search(t, request, asked);
     }
     expression_free(unwanted);

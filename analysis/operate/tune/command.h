@@ -2,15 +2,15 @@
 #ifndef CONCLAVE_TUNE_COMMAND_H
 #define CONCLAVE_TUNE_COMMAND_H
 
-#include "analysis/operate/tune/search.h"
+#include "analysis/operate/tune/tune.h"
 #include "analysis/runner/load.h"
 
 struct tune_command_request {
     struct load_request load;
-    struct findings_request search; /* without `scenario`, `progress` and `arena` */
-    struct tune_options options;    /* without `required` and `unwanted` */
-    struct text_list require;       /* expressions */
-    const char *db, *output;        /* files to write, or NULL */
+    struct adviser_request advice; /* without the scenario, the goals and the progress */
+    const char *unwanted;          /* --for; or NULL */
+    struct text_list require;      /* expressions */
+    const char *db, *output;       /* files to write, or NULL */
     bool json, quiet;
 };
 

@@ -1,8 +1,8 @@
 /* What `tune --db` stores. The experiments of the search differ between settings, so their runs
  * cannot stand side by side. Runs of the whole scenario can, and `replay` and `why` repeat them. */
 #include "analysis/base/builder.h"
-#include "analysis/explain/changes/probes.h"
-#include "analysis/operate/tune/answer.h"
+#include "analysis/explain/advice/settings/remedies.h"
+#include "analysis/operate/tune/tune.h"
 #include "analysis/store/stored_advice.h"
 
 #define SEEDS 20u
@@ -12,45 +12,45 @@ struct storing {
     struct failure *failure;
 };
 
-static const char *variant_of(const struct tune *t, const struct tune_candidate *c)
-{
-    return c == NULL ? NULL : c == t->now ? "now" : tune_name(t, c);
-}
-
 static bool keep(void *context, const struct run_record *record)
 {
     const struct storing *s = context;
     return store_write(s->store, record, 0, NULL, s->failure);
 }
 
-static bool store_row(const struct tune *t, struct tune_candidate *c, struct storing *s)
+static bool store_row(struct tune *t, unsigned index, struct storing *s)
 {
-    const struct fix_changes changes = tune_changes_of(t, c);
-    const char *variant = variant_of(t, c);
-    if (!arena_check(t->request.arena, s->failure))
-        return false;
-    c->stored = change_apply(t->request.scenario, &changes, t->request.arena);
-    if (c->stored == NULL)
+    struct advice_table *table = &t->adviser.table;
+    const struct row *row = t->adviser.rows[index].row;
+    const struct fix_changes changes = tune_changes_of(t, row);
+    struct scenario *stored
+        = change_apply(t->adviser.request.table.scenario, &changes, &table->arena);
+    t->stored[index] = stored;
+    if (stored == NULL)
         return failure_set(s->failure, "out of memory");
-    c->stored->variant = variant;
-    struct batch batch = {c->stored, {1, SEEDS}, .jobs = t->request.jobs, .with_candidacies = true};
-    return batch_run(&batch, keep, s, s->failure);
+    stored->variant = row_name(table, row);
+    struct batch batch
+        = {stored, {1, SEEDS}, .jobs = table->request.jobs, .with_candidacies = true};
+    return arena_check(&table->arena, s->failure) && batch_run(&batch, keep, s, s->failure);
 }
 
-bool tune_store(struct tune *t, const struct tune_answer *answer, struct store *store,
-                uint64_t *runs, struct failure *failure)
+bool tune_store(struct tune *t, struct store *store, uint64_t *runs, struct failure *failure)
 {
+    struct advice_table *table = &t->adviser.table;
     struct storing s = {store, failure};
-    const struct stored_advice advice = {answer->sentences, variant_of(t, t->best),
-                                         answer->headline, fix_verdict_keys[t->verdict]};
+    const struct advice_line *last = &t->lines.all[t->lines.before_grid - 1];
+    const char *headline
+        = table->verdict == ADVICE_CHANGE
+              ? builder_format(&table->arena, "Choose %s", row_name(table, t->best))
+              : builder_format(&table->arena, "%s: %s", last->label, last->text);
+    const struct stored_advice advice
+        = {t->answer, t->best != NULL ? row_name(table, t->best) : NULL,
+           table->verdict == ADVICE_KEEP ? "Keep the settings" : headline,
+           advice_verdict_keys[table->verdict]};
     /* The first variant is the baseline of a report. */
-    bool good = store_begin(store, failure) && store_row(t, t->now, &s);
-    for (unsigned i = 0; i < t->row_count && good; i++)
-        good = t->rows[i] == t->now || store_row(t, t->rows[i], &s);
-    *runs = (uint64_t) t->row_count * SEEDS;
-    if (t->is_over_budget) {
-        good = good && (t->best == t->now || store_row(t, t->best, &s));
-        *runs = t->best == t->now ? SEEDS : 2 * SEEDS;
-    }
+    bool good = store_begin(store, failure);
+    for (unsigned i = 0; i < t->adviser.row_count && good; i++)
+        good = store_row(t, i, &s);
+    *runs = (uint64_t) t->adviser.row_count * SEEDS;
     return good && store_commit(store, failure) && store_advice(store, &advice, failure);
 }

@@ -1,164 +1,203 @@
-/* The answer of a search as JSON; analysis/reference/json_keys.c explains the keys. */
-#include "analysis/base/json.h"
+/* The answer of `tune` as JSON; analysis/reference/json_keys.c explains the keys. */
+#include "analysis/operate/tune/tune.h"
 
 #include <math.h>
 
-#include "analysis/operate/tune/answer.h"
-#include "analysis/operate/tune/candidate.h"
-#include "analysis/operate/tune/conditions.h"
+#include "analysis/base/builder.h"
 #include "analysis/problems/mistake.h"
 #include "analysis/problems/words.h"
-#include "scenarios/language/read/assumed.h"
+
+/* ---- Candidates ------------------------------------------------------------------------------ */
 
 /* Without the budget for its trials, a candidate has the same keys, but no values. */
-static void put_value(struct json *j, const struct tune *t, const char *key, double value)
+static void put_value(struct json *j, const struct figures *f, const char *key, double value)
 {
-    json_real(j, key, !t->is_over_budget && isfinite(value), value);
+    json_real(j, key, f->is_measured && isfinite(value), value);
 }
 
-static void put_values(struct json *j, const struct tune *t, const struct tune_candidate *c)
+static void put_values(struct json *j, const struct adviser *a, const struct figures *f,
+                       bool has_failures)
 {
     static const struct year none;
-    const bool has_values = !t->is_over_budget, has_years = has_values && tune_knows_years(t);
-    const struct year *y = has_values ? &c->year : &none;
+    const bool has_years = f->is_measured && adviser_knows_years(a);
+    const struct year *y = f->is_measured ? &f->year : &none;
     const struct estimate p99 = lengths_quantile(&y->outages, 0.99);
-    put_value(j, t, "rides_out", tolerance_shortest(&c->tolerance));
+    put_value(j, f, "rides_out", tolerance_shortest(&f->tolerance));
     json_begin(j, "hiccups", '[');
-    for (unsigned i = 0; i < STALL_TYPE_COUNT; i++) {
-        if (!has_values || c->fix->testbed.stalls[i] == NULL)
+    for (unsigned i = 0; i < STALL_TYPE_COUNT && f->is_measured; i++) {
+        if (i == STALL_STORE && !f->has_store)
             continue;
         json_begin(j, NULL, '{');
         json_text(j, "hiccup", stall_type_keys[i]);
-        put_value(j, t, "seconds", c->tolerance.seconds[i]);
+        put_value(j, f, "seconds", f->tolerance.seconds[i]);
         json_end(j, '}');
     }
     json_end(j, ']');
-    put_value(j, t, "crash_outage_p50", c->fix->crash.median);
-    put_value(j, t, "crash_outage_p99", c->fix->crash.bound);
-    json_unsigned(j, "crashes", has_values ? c->fix->crash.problems.runs : 0);
-    if (has_values && !has_years)
-        json_bool(j, "rides_out_recording", c->tolerates_recording);
-    json_real(j, "lost_time_per_year", has_years, tune_lost_time(t, c));
-    json_real(j, "leader_changes_per_year", has_years, tune_changes_a_year(c));
-    if (has_values && tune_misses_elections(c))
+    put_value(j, f, "crash_outage_p50", f->crash.median);
+    put_value(j, f, "crash_outage_p99", f->crash.bound);
+    json_unsigned(j, "crashes", f->is_measured ? f->crash.problems.runs : 0);
+    if (f->is_measured && !has_years)
+        json_bool(j, "rides_out_recording", f->tolerates_recording);
+    json_real(j, "lost_time_per_year", has_years, figures_lost_time(f));
+    json_real(j, "leader_changes_per_year", has_years, figures_changes(f));
+    if (f->is_measured && figures_miss_elections(f))
         json_bool(j, "year_is_lower_bound", true);
-    put_value(j, t, "outage_p50", lengths_quantile(&y->outages, 0.5).value);
-    put_value(j, t, "outage_p99", p99.value);
-    put_value(j, t, "outage_p99_low", p99.low);
-    put_value(j, t, "outage_p99_high", p99.high);
+    put_value(j, f, "outage_p50", lengths_quantile(&y->outages, 0.5).value);
+    put_value(j, f, "outage_p99", p99.value);
+    put_value(j, f, "outage_p99_low", p99.low);
+    put_value(j, f, "outage_p99_high", p99.high);
     json_unsigned(j, "outages", y->outages.count);
     json_unsigned(j, "leaders_deposed", y->deposed);
-    put_value(j, t, "quiet_seconds", y->quiet_seconds);
-    put_value(j, t, "leaders_deposed_per_month_at_most", year_deposed_per_month(y));
-    put_value(j, t, "messages_per_second", y->messages_per_second);
-    if (t->request.failures > 0)
-        json_real(j, "minutes_without_leader_per_year", has_years, tune_time_down(c) / 60);
+    put_value(j, f, "quiet_seconds", y->quiet_seconds);
+    put_value(j, f, "leaders_deposed_per_month_at_most", year_deposed_per_month(y));
+    put_value(j, f, "messages_per_second", y->messages_per_second);
+    if (has_failures)
+        json_real(j, "minutes_without_leader_per_year", has_years, figures_time_down(f) / 60);
 }
 
-static void put_candidate(struct json *j, const struct tune *t, const struct tune_candidate *c)
+static void put_candidate(struct json *j, struct tune *t, const struct figures *f)
 {
-    const struct tune_space *space = &t->search->space;
-    const struct fix_changes *changes = &c->fix->changes;
+    struct advice_table *table = &t->adviser.table;
+    const struct tune_space *space = &table->bench.ladders.space;
+    const struct fix_changes *changes = &f->row->changes;
     json_begin(j, NULL, '{');
     json_begin(j, "settings", '[');
-    for (unsigned i = 0; i < space->setting_count; i++)
-        override_write_json(
-            j, (struct override){space->settings[i].key, tune_value_of(c, &space->settings[i])});
+    for (const struct tune_setting *s = space->settings; s < space->settings + space->setting_count;
+         s++) {
+        const char *changed = fix_changes_value(changes, s->key);
+        override_write_json(j, (struct override){s->key, changed != NULL ? changed : s->written});
+    }
     for (unsigned i = 0; i < changes->count; i++)
         if (tune_setting_of(space, changes->list[i].key) == NULL)
             override_write_json(j, changes->list[i]);
     json_end(j, ']');
-    json_bool(j, "now", c == t->now);
-    json_bool(j, "recommended", c == t->best);
-    json_bool(j, "allowed",
-              !tune_fails_options(t, c) && (c->fix->testbed.elects || t->is_over_budget)
-                  && c->year.deposed == 0);
-    json_text(j, "ignored_advice", c->ignored);
-    put_values(j, t, c);
+    json_bool(j, "now", f->row == table->present);
+    json_bool(j, "recommended", f->row == t->best);
+    const bool is_calm = !f->is_measured || (f->elects && f->year.deposed == 0);
+    json_bool(j, "allowed", is_calm && !tune_fails_options(table, f->row));
+    json_text(j, "ignored_advice", vendor_advice_of(f->scenario, "if", &table->arena, NULL));
+    put_values(j, &t->adviser, f, t->has_failures);
     json_end(j, '}');
 }
 
-/* Those of the scenario. The answer also begins with a crash that leaves the cluster down. */
-static void write_problems(struct json *j, const struct fix *now)
+/* ---- Goals ----------------------------------------------------------------------------------- */
+
+static void put_requirement(struct json *j, const struct user_goal *goal, struct goal_result r)
+{
+    enum objective_result result = r.failed > 0 ? OBJECTIVE_FAIL : OBJECTIVE_PASS;
+    if (r.failed == 0 && r.state != GOAL_HOLDS)
+        result = OBJECTIVE_NOT_TESTED;
+    json_begin(j, NULL, '{');
+    json_text(j, "text", goal->text);
+    json_text(j, "verdict", objective_result_key(result));
+    json_real(j, "worst", r.has_value, r.worst);
+    json_unsigned(j, "runs", r.runs);
+    json_end(j, '}');
+}
+
+static void put_goals(struct json *j, struct advice_table *t, const struct row *row)
+{
+    const struct user_goals *goals = &t->bench.symptoms.goals;
+    struct objective_verdicts objectives
+        = {arena_array(&t->arena, goals->objectives.count + 1, sizeof *objectives.all), 0};
+    json_begin(j, "requirements", '[');
+    for (unsigned i = 0; i < goals->count; i++) {
+        const struct user_goal *goal = &goals->all[i];
+        unsigned column;
+        const struct goal_result result = rule_goal_result(t, row, i, &column);
+        const struct objective_verdicts *judged = &row_cell(row, column)->goals.verdicts;
+        if (goal->kind == USER_REQUIRES)
+            put_requirement(j, goal, result);
+        if (goal->kind == USER_OBJECTIVE && goal->index < judged->count && objectives.all != NULL)
+            objectives.all[objectives.count++] = judged->all[goal->index];
+    }
+    json_end(j, ']');
+    objectives_put(j, &objectives);
+    row_write_goals(j, t, row);
+    json_begin(j, "set", '[');
+    changes_write_set(j, t, &row->changes);
+    json_end(j, ']');
+}
+
+/* ---- The answer ------------------------------------------------------------------------------ */
+
+/* Those of the scenario, and a crash that leaves the cluster down. */
+static void put_problems(struct json *j, const struct problems *written, const struct figures *now)
 {
     json_begin(j, "harms", '[');
     for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++)
-        if (problems_have(&now->problems, kind))
-            problem_write_json(j, &now->problems, kind, NULL);
+        if (problems_have(written, kind))
+            problem_write_json(j, written, kind, NULL);
         else if (kind == PROBLEM_STAYS_DOWN && problems_have(&now->crash.problems, kind))
             problem_write_json(j, &now->crash.problems, kind, NULL);
     json_end(j, ']');
 }
 
-/* What the user's options have chosen comes first. */
-static void write_fixes(struct json *j, struct tune *t)
+/* Each addition has the changes before it, too, because they were verified together. */
+static void put_cures(struct json *j, struct advice_table *t)
 {
-    const struct tune_candidate *named = t->verdict == FIX_CHOOSE ? t->best : t->other;
-    const bool has_fix_of_finding
-        = t->finding != NULL && (t->reason == REASON_FINDING || t->finding->search != t->search);
-    const bool is_of_finding = named != NULL && has_fix_of_finding && t->reason != REASON_OPTIONS;
-    const struct fix *chosen = named != NULL ? named->fix : NULL;
     json_begin(j, "cures", '[');
-    if (is_of_finding)
-        fix_write_json(j, t->finding->search, t->finding->fix);
-    else if (chosen != NULL)
-        fix_write_json(j, t->search, chosen);
-    for (unsigned i = 0; i < t->search->count; i++)
-        if (t->search->list[i] != chosen
-            && !(t->other != NULL && tune_is_like_nearest(t, t->search->list[i])))
-            fix_write_json(j, t->search, t->search->list[i]);
+    if (t->choice != t->present)
+        row_write_cure(j, t, t->choice, COLUMN_WRITTEN);
+    for (const struct addition *one = t->additions; one < t->additions + t->addition_count; one++)
+        if (!addition_is_optional(one))
+            row_write_cure(j, t, one->row, COLUMN_WRITTEN);
     json_end(j, ']');
 }
 
-/* The JSON keys hold only one step. The last one has the timeouts. */
-static void write_change(struct json *j, const struct rollout *rollout)
+static const char *joined(struct arena *arena, const char *first, const char *between,
+                          const char *second)
 {
-    struct rollout_step last = {0};
-    for (unsigned i = 0; i < rollout->count; i++)
-        if (rollout->steps[i].lines != NULL)
-            last = rollout->steps[i];
-    json_text(j, "change", last.lines);
-    json_text(j, "change_where", last.where);
-    json_text(j, "while_members_differ", last.meanwhile);
+    if (first == NULL || second == NULL)
+        return first != NULL ? first : second;
+    return builder_format(arena, "%s%s%s", first, between, second);
 }
 
-void tune_print_json(struct tune *t, const struct tune_answer *answer, FILE *out)
+/* People paste `change`, so it has the lines of all steps. */
+static void put_change(struct json *j, const struct rollout *rollout, struct arena *arena)
+{
+    struct rollout_step all = {0};
+    for (const struct rollout_step *s = rollout->steps; s < rollout->steps + rollout->count; s++) {
+        if (s->lines == NULL)
+            continue;
+        all.lines = joined(arena, all.lines, "\n", s->lines);
+        all.where = joined(arena, all.where, "; and ", s->where);
+        all.meanwhile = joined(arena, all.meanwhile, "; ", s->meanwhile);
+    }
+    json_text(j, "change", all.lines);
+    json_text(j, "change_where", all.where);
+    json_text(j, "while_members_differ", all.meanwhile);
+}
+
+void tune_print_json(struct tune *t, FILE *out)
 {
     struct json j = {.out = out};
-    uint64_t runs = t->search->runs + t->examples.runs;
-    for (const struct fix *c = t->search->present; c != NULL; c = c->next)
-        runs += c->testbed.runs;
-    runs += t->table.written.goals.runs;
-    for (const struct change_row *row = t->table.candidates; row != NULL; row = row->next)
-        runs += row->goals.runs + row->fresh.runs;
+    struct adviser *a = &t->adviser;
+    struct advice_table *table = &a->table;
     json_begin(&j, NULL, '{');
-    json_text(&j, "answer", answer->sentences);
-    json_text(&j, "notes", answer->notes);
-    write_change(&j, &t->rollout);
+    json_text(&j, "answer", t->answer);
+    json_text(&j, "notes", t->notes);
+    put_change(&j, &t->rollout, &table->arena);
     json_bool(&j, "found", t->best != NULL);
-    json_bool(&j, "kills_leaders", tune_adds_kills(t));
-    json_unsigned(&j, "runs", runs);
-    json_text(&j, "ruling", fix_verdict_keys[t->verdict]);
-    mistakes_json(&j, &scenario_provenance(t->request.scenario)->observed.mistakes);
+    json_bool(&j, "kills_leaders", t->kills.count > 0);
+    json_unsigned(&j, "runs", table->bench.runs + a->runs);
+    json_text(&j, "ruling", advice_verdict_keys[table->verdict]);
+    mistakes_json(&j, &scenario_provenance(a->scenario)->observed.mistakes);
     json_begin(&j, "findings", '[');
-    findings_write_json(&j, t->findings, NULL);
+    adviser_write_findings(&j, a, NULL);
     json_end(&j, ']');
     json_begin(&j, "untried", '[');
-    findings_write_untried(&j, t->findings, NULL);
+    adviser_write_untried(&j, a, NULL);
     json_end(&j, ']');
-    tune_put_conditions(&j, t);
-    write_fixes(&j, t);
+    put_goals(&j, table, t->best != NULL ? t->best : table->present);
+    put_cures(&j, table);
     tune_write_other_faults_json(&j, t);
-    write_problems(&j, t->examples.present != NULL ? t->examples.present : t->search->present);
-    crash_write_json(&j, &t->now->fix->crash);
+    put_problems(&j, t->harms, &a->rows[0]);
+    crash_write_json(&j, &a->rows[0].crash);
     assumptions_json(&j, &t->assumptions);
     json_begin(&j, "candidates", '[');
-    put_candidate(&j, t, t->now);
-    if (t->is_over_budget && t->best != t->now)
-        put_candidate(&j, t, t->best);
-    for (unsigned i = 0; i < t->row_count; i++)
-        if (t->rows[i] != t->now)
-            put_candidate(&j, t, t->rows[i]);
+    for (unsigned i = 0; i < a->row_count; i++)
+        put_candidate(&j, t, &a->rows[i]);
     json_end(&j, ']');
     json_end(&j, '}');
 }

@@ -1,30 +1,29 @@
 /* The rows of a search as a picture: what they tolerate against what a crash costs. */
 #include <math.h>
 
-#include "analysis/operate/tune/answer.h"
+#include "analysis/operate/tune/tune.h"
 #include "analysis/plot/plot.h"
 #include "analysis/plot/scatter.h"
 
 /* The rows with finite figures, from left to right. */
-static unsigned find_points(const struct tune *t, struct scatter_point points[TUNE_ROWS_MAX],
-                            struct arena *arena)
+static unsigned find_points(struct tune *t, struct scatter_point points[SHOWN_ROWS_MAX])
 {
+    struct advice_table *table = &t->adviser.table;
     unsigned count = 0;
-    for (unsigned i = 0; i < t->row_count; i++) {
-        const struct tune_candidate *c = t->rows[i];
-        const double x = tolerance_shortest(&c->tolerance), y = c->fix->crash.median;
-        const char *mark = tune_row_mark(t, c);
-        if (isinf(x) || isinf(y))
+    for (const struct figures *f = t->adviser.rows; f < t->adviser.rows + t->adviser.row_count;
+         f++) {
+        const double x = tolerance_shortest(&f->tolerance), y = f->crash.median;
+        const char *mark = f->row == t->best && f->row != table->present ? "recommended: " : "";
+        if (!f->is_measured || isinf(x) || isinf(y))
             continue;
         unsigned at = count++;
         for (; at > 0 && x < points[at - 1].x.estimate; at--)
             points[at] = points[at - 1];
-        points[at] = (struct scatter_point){{x, x, x},
-                                            {y, y, y},
-                                            builder_format(arena, "%s%s%s", mark,
-                                                           *mark != '\0' && c != t->now ? ": " : "",
-                                                           tune_name(t, c)),
-                                            .best = true};
+        points[at] = (struct scatter_point){
+            {x, x, x},
+            {y, y, y},
+            builder_format(&table->arena, "%s%s", mark, row_name(table, f->row)),
+            .best = true};
     }
     return count;
 }
@@ -50,16 +49,16 @@ static void write_chart(struct scatter_point *drawn, unsigned count, struct char
     scatter_write(chart, &(struct scatter){drawn, count, x, y, false});
 }
 
-bool tune_draw(const struct tune *t, const char *path, FILE *file, struct failure *failure)
+bool tune_draw(struct tune *t, const char *path, FILE *file, struct failure *failure)
 {
-    struct scatter_point points[TUNE_ROWS_MAX];
+    struct scatter_point points[SHOWN_ROWS_MAX];
     struct chart chart = {0};
-    const unsigned count = find_points(t, points, t->request.arena);
+    const unsigned count = find_points(t, points);
     if (count == 0)
         return failure_set_user(failure, "there is no trade-off to draw, because the cluster does "
                                          "not recover from a crash; leave out -o");
     bool good = chart_begin(&chart);
-    chart.wording = t->request.scenario->wording;
+    chart.wording = t->adviser.scenario->wording;
     if (good)
         write_chart(points, count, &chart);
     good = chart_finish(&chart) && good

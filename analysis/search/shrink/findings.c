@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/explain/advice/of_run.h"
 #include "analysis/explain/blame/problem_text.h"
 #include "analysis/explain/blame/ranking_text.h"
-#include "analysis/explain/changes/print.h"
 #include "analysis/explain/tally/breakdown.h"
 
 /* ---- The worst problem ----------------------------------------------------------------------- */
@@ -150,6 +150,15 @@ static bool tell(FILE *out, const struct shrinker *s, const struct run_record *s
     return true;
 }
 
+static bool tell_fix(FILE *out, const struct run_record *original, struct failure *failure)
+{
+    struct run_advice *advice = run_advice_find(original, &(struct goal_options){0}, failure);
+    const char *sentences = advice != NULL ? run_advice_sentences(advice) : NULL;
+    if (sentences != NULL)
+        fprintf(out, "The following was tested on the original scenario:\n%s\n", sentences);
+    return run_advice_close(advice, failure);
+}
+
 bool findings_tell(FILE *out, const struct shrinker *s, const struct run_record *original,
                    struct failure *failure)
 {
@@ -166,10 +175,7 @@ bool findings_tell(FILE *out, const struct shrinker *s, const struct run_record 
               ? failure_set(failure, "out of memory")
               : run_once(scenario, scenario->seed, EVENTS_MAX_DEFAULT, NULL, &small, failure)
                     && run_find_prognosis(&small, failure)
-                    && tell(out, s, &small, original, failure)
-                    && change_print_best_of_run(
-                        out, "The following was tested on the original scenario:\n", original,
-                        failure);
+                    && tell(out, s, &small, original, failure) && tell_fix(out, original, failure);
     run_record_free(&small);
     scenario_free(scenario);
     document_free(document);

@@ -13,7 +13,7 @@
 /* ---- What a scenario says -------------------------------------------------------------------- */
 
 /* The key of a mapping; NULL if the mapping does not have this key. */
-static const struct yaml *key_of(const struct yaml *map, const char *name)
+const struct yaml *key_of(const struct yaml *map, const char *name)
 {
     const struct yaml *key = NULL;
     return yaml_find(map, name, &key) == NULL ? NULL : key;
@@ -110,55 +110,6 @@ const struct yaml *warn_about(struct look *l, const struct part *p, const char *
 }
 
 /* ---- What the cluster says of its members ---------------------------------------------------- */
-
-static const struct field *quorum_of(const struct algorithm *a)
-{
-    for (uint32_t i = 0; i < a->option_count; i++)
-        if (a->options[i].type == FIELD_QUORUM)
-            return &a->options[i];
-    return NULL;
-}
-
-static void look_at_weights(struct look *l)
-{
-    const struct yaml *key = key_of(yaml_find(l->root, "cluster", NULL), "weights");
-    const struct technique *quorum = technique_find("quorum");
-    const struct field *weighs = NULL;
-    if (key == NULL)
-        return;
-    for (unsigned i = 0; i < l->part_count; i++) {
-        const struct algorithm *a = l->parts[i].algorithm;
-        const struct technique_answer answer = technique_of(quorum, a);
-        const struct field *f = quorum_of(a);
-        bool always = answer.text != NULL && strstr(answer.text, "cluster.weights") != NULL;
-        if (always || answer.state == TECHNIQUE_UNSAID
-            || (f != NULL && option_is_on(l, &l->parts[i], f, NULL))) {
-            is_used(l, key);
-            return;
-        }
-        weighs = f != NULL ? f : weighs;
-    }
-    const char *name = l->parts[l->part_count - 1].algorithm->name;
-    if (weighs != NULL)
-        tell_idle(l, key, "no node uses weighted votes here; set %s.%s=weighted", name,
-                  weighs->name);
-    else
-        tell_idle(l, key, "`%s` does not use weighted votes", l->parts[0].algorithm->name);
-}
-
-static void look_at_weighted_quorum(struct look *l)
-{
-    if (key_of(yaml_find(l->root, "cluster", NULL), "weights") != NULL)
-        return;
-    for (unsigned i = 0; i < l->part_count; i++) {
-        const struct part *p = &l->parts[i];
-        const struct field *f = quorum_of(p->algorithm);
-        if (f != NULL && option_is_on(l, p, f, NULL))
-            tell(l, warn_about(l, p, f->name, NULL),
-                 "all members have the same weight, so this quorum is a majority; set "
-                 "`cluster.weights`");
-    }
-}
 
 bool technique_works(const struct look *l, const char *name, char *setting, size_t size,
                      const char **why)
@@ -484,6 +435,8 @@ static void look_at_old_names(struct look *l)
       "a key still has the name that it had in an earlier version")                                \
     X(idle_weights, look_at_weights, CLUSTER,                                                      \
       "`cluster.weights` have an effect only if the quorum is weighted")                           \
+    X(small_quorum, look_at_small_quorum, CLUSTER,                                                 \
+      "a quorum of at most half the members allows two leaders")                                   \
     X(equal_weights, look_at_weighted_quorum, CLUSTER,                                             \
       "without `cluster.weights`, a weighted quorum is a majority")                                \
     X(idle_priorities, look_at_priorities, CLUSTER,                                                \

@@ -38,6 +38,9 @@ void tell_briefly(struct look *l, const struct yaml *at, const char *format, ...
 /* Records that this scenario uses the setting, so no warning about it appears. */
 void is_used(struct look *l, const struct yaml *at);
 
+/* The key of this name in a mapping, which can be NULL; or NULL. */
+const struct yaml *key_of(const struct yaml *map, const char *name);
+
 /* NULL: the algorithm has no option of this name. */
 const struct field *option_of(const struct algorithm *a, const char *name);
 /* Whether an option is switched on at any node. An option with choices is on if its value is one of
@@ -91,6 +94,11 @@ void look_at_cut_faults(struct look *l);
 void look_at_phase(struct look *l);
 void look_at_spurious(struct look *l);
 void look_at_sections(struct look *l);
+/* These are in quorums.c. The first returns the algorithm's option for its quorum, or NULL. */
+const struct field *quorum_of(const struct algorithm *a);
+void look_at_weights(struct look *l);
+void look_at_small_quorum(struct look *l);
+void look_at_weighted_quorum(struct look *l);
 /* These are in health.c. */
 void look_at_health_weights(struct look *l);
 void look_at_health_faults(struct look *l);

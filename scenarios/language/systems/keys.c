@@ -290,6 +290,16 @@ static const struct system_key timeout_keys[] = {
     {0},
 };
 
+static const struct system_key timing_keys[] = {
+    {"sensible", SHAPE_TEXT, "FROM..TO: the values that the advice tries", NULL},
+    {"share", SHAPE_TEXT,
+     "FROM..TO as fractions of the main timeout, such as 0..1/5. The setting moves with that "
+     "timeout only if it would leave this range",
+     NULL},
+    {"usual", SHAPE_TEXT, "of the main timeout: what production uses, if not the default", NULL},
+    {0},
+};
+
 static const struct system_key remedy_keys[] = {
     {"set", SHAPE_CHANGES,
      "settings of the system, or keys of a scenario such as `cluster.priorities`. A fix that sets "
@@ -297,7 +307,8 @@ static const struct system_key remedy_keys[] = {
      NULL},
     {"version", SHAPE_TEXT, "a newer version to upgrade to", NULL},
     {"layout", SHAPE_TEXT, "`third_site`: moves one voter out of the larger of two regions", NULL},
-    {"for", SHAPE_TEXTS, "the problems that it can fix (`conclave describe harms`)", NULL},
+    {"for", SHAPE_TEXTS,
+     "for readers: the problems that it is meant for (`conclave describe harms`)", NULL},
     {"if", SHAPE_TEXT,
      "a comparison that must hold. Formulas in a fix also know the numbers of `members`, "
      "`services` and `regions`",
@@ -515,6 +526,10 @@ const struct system_key system_file_keys[] = {
      "the same for settings that vary only if --vary names them, because a standard fixes them "
      "or other limits depend on them",
      NULL},
+    {"timing", SHAPE_SETTINGS,
+     "the numbers that the advice varies, by their names. The main timeout comes first. Without "
+     "this key, those of `tunable`",
+     timing_keys},
     {"shortest_timeout", SHAPE_KEYS,
      "where the range of sensible timeouts begins: the shortest value that vendors ship or the "
      "documentation recommends. It applies to the longest setting in the first entry of `tunable`. "

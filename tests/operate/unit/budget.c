@@ -1,4 +1,4 @@
-#include "analysis/operate/advice/testbed/budget.h"
+#include "analysis/explain/advice/budget.h"
 
 #include <criterion/criterion.h>
 

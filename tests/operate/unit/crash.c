@@ -2,6 +2,7 @@
 
 #include <criterion/criterion.h>
 
+#include "analysis/operate/advice/testbed/cache.h"
 #include "analysis/operate/advice/testbed/tolerance.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/systems/system.h"

@@ -1,14 +1,18 @@
 #include <criterion/criterion.h>
 #include <math.h>
+#include <string.h>
 
-#include "analysis/operate/tune/search.h"
+#include "analysis/explain/advice/settings/ladders.h"
+#include "analysis/operate/advice/testbed/tolerance.h"
+#include "analysis/operate/advice/year/year.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/systems/translation.h"
 
 struct opened {
     struct document *document;
     struct scenario *scenario;
-    struct tune_space space;
+    struct ladders ladders;
+    struct arena arena;
 };
 
 static void open_space_of(struct opened *o, const char *kind, const char *algorithm,
@@ -19,11 +23,12 @@ static void open_space_of(struct opened *o, const char *kind, const char *algori
     struct failure failure = {0};
     (void) snprintf(text, sizeof text, "{duration: 1m, cluster: {nodes: 5}, %s: %s}", kind,
                     algorithm);
+    o->arena = (struct arena){0};
     o->document = document_open(&(struct source){"-", text, strlen(text)}, &wrong);
     cr_assert_not_null(o->document);
     o->scenario = document_scenario(o->document, NULL, NULL, 0, NULL, &wrong);
     cr_assert_not_null(o->scenario, "%s", algorithm);
-    cr_assert(tune_space_open(&o->space, o->scenario, limits, limit_count, &failure), "%s: %s",
+    cr_assert(ladders_open(&o->ladders, o->scenario, limits, limit_count, &failure), "%s: %s",
               algorithm, failure_text(&failure));
 }
 
@@ -35,16 +40,28 @@ static void open_space(struct opened *o, const char *algorithm, const char *cons
 
 static void close_space(struct opened *o)
 {
+    arena_free(&o->arena);
     scenario_free(o->scenario);
     document_free(o->document);
 }
 
-/* The value of a setting if the first dimension is multiplied; NULL if it is beyond its limits. */
-static const char *value(const struct opened *o, double factor, unsigned setting)
+/* The value of a key if the main timeout has this size; NULL if the key stays as it is. */
+static const char *value(struct opened *o, sim_ns timeout, const char *key)
 {
-    static char text[TUNE_VALUE_MAX];
-    return tune_value(&o->space, o->space.dimensions[0].settings, factor, setting, text) ? text
-                                                                                         : NULL;
+    const struct remedy r
+        = ladder_remedy(&o->ladders, o->ladders.all, (double) timeout, false, &o->arena);
+    return fix_changes_value(&r.changes, key);
+}
+
+static bool allows(const struct opened *o, const char *key, const char *text)
+{
+    struct diagnostics wrong = {0};
+    struct scenario *s = scenario_changed(o->scenario, &(struct override){key, text}, 1, &wrong);
+    cr_assert_not_null(s, "%s=%s", key, text);
+    const bool is_allowed = ladders_allow(&o->ladders, s);
+    scenario_free(s);
+    diagnostics_clear(&wrong);
+    return is_allowed;
 }
 
 Test(tune, every_algorithm_that_names_settings_can_be_tuned)
@@ -55,7 +72,7 @@ Test(tune, every_algorithm_that_names_settings_can_be_tuned)
         if ((*a)->tunable == NULL)
             continue;
         open_space(&o, (*a)->name, NULL, 0);
-        cr_expect_gt(o.space.dimension_count, 0, "%s", (*a)->name);
+        cr_expect_gt(o.ladders.count, 0, "%s", (*a)->name);
         close_space(&o);
         tunable++;
     }
@@ -67,7 +84,7 @@ Test(tune, every_system_has_settings_to_tune_and_says_how_people_change_them)
     for (size_t i = 0; shipped_systems[i] != NULL; i += 2) {
         struct opened o;
         open_space_of(&o, "system", shipped_systems[i], NULL, 0);
-        cr_expect_gt(o.space.dimension_count, 0, "%s", shipped_systems[i]);
+        cr_expect_gt(o.ladders.count, 0, "%s", shipped_systems[i]);
         const struct yaml *file = scenario_translation(o.scenario)->system->file;
         const struct yaml *change = yaml_find(file, "change", NULL);
         cr_expect_not_null(yaml_find(change, "where", NULL), "%s", shipped_systems[i]);
@@ -79,48 +96,50 @@ Test(tune, every_system_has_settings_to_tune_and_says_how_people_change_them)
 
 Test(tune, the_values_of_a_system_are_whole_numbers_that_people_type)
 {
-    struct opened o;
-    open_space_of(&o, "system", "etcd", NULL, 0);
-    cr_expect_str_eq(o.space.settings[1].key, "etcd.election-timeout");
-    cr_expect_str_eq(value(&o, 1, 1), "1000");
-    cr_expect_str_eq(value(&o, 0.71, 1), "700");
-    cr_expect_str_eq(value(&o, 0.71, 0), "70");
-    close_space(&o);
-    open_space_of(&o, "system", "consul", NULL, 0);
-    cr_expect_str_eq(value(&o, 0.42, 0), "2");
-    close_space(&o);
+    for (size_t i = 0; shipped_systems[i] != NULL; i += 2) {
+        struct opened o;
+        double rungs[LADDER_RUNGS_MAX];
+        open_space_of(&o, "system", shipped_systems[i], NULL, 0);
+        const struct ladder *timeout = o.ladders.all;
+        const unsigned count = ladder_rungs(timeout, timeout->low, timeout->high, rungs);
+        cr_expect_gt(count, 1, "%s", shipped_systems[i]);
+        for (unsigned k = 0; k < count; k++) {
+            const struct phrase text = ladder_text(timeout, rungs[k]);
+            cr_expect_null(strchr(text.text, '.'), "%s: %s", shipped_systems[i], text.text);
+        }
+        close_space(&o);
+    }
 }
 
 Test(tune, limits_of_a_system_can_do_without_units)
 {
-    static const char *const limits[] = {"etcd.election-timeout=500..2s"};
+    static const char *const limits[] = {"etcd.election-timeout=600..2s"};
     struct opened o;
     open_space_of(&o, "system", "etcd", limits, 1);
-    cr_expect_not_null(value(&o, 1.4, 1));
-    cr_expect_null(value(&o, 4, 1));
-    cr_expect_null(value(&o, 0.25, 1));
+    cr_expect(allows(&o, "etcd.election-timeout", "1400"));
+    cr_expect_not(allows(&o, "etcd.election-timeout", "4000"));
+    cr_expect_not(allows(&o, "etcd.election-timeout", "500"));
     close_space(&o);
 }
 
-Test(tune, a_heartbeat_changes_with_its_timeout)
+Test(tune, a_heartbeat_follows_a_shorter_timeout_but_not_a_longer_one)
 {
     struct opened o;
     open_space(&o, "raft", NULL, 0);
-    cr_expect_str_eq(value(&o, 1, 0), "150ms..300ms");
-    cr_expect_str_eq(value(&o, 2, 0), "300ms..600ms");
-    cr_expect_str_eq(value(&o, 2, 1), "150ms");
+    cr_expect_str_eq(value(&o, 600 * MILLISECOND, "raft.election_timeout"), "600ms..1.2s");
+    cr_expect_null(value(&o, 600 * MILLISECOND, "raft.heartbeat_interval"));
+    cr_expect_not_null(value(&o, 70 * MILLISECOND, "raft.heartbeat_interval"));
     close_space(&o);
 }
 
-Test(tune, limits_leave_out_what_is_beyond_them_and_every_other_setting)
+Test(tune, limits_leave_out_what_is_beyond_them)
 {
     static const char *const limits[] = {"raft.election_timeout=200ms..1s"};
     struct opened o;
     open_space(&o, "raft", limits, 1);
-    cr_expect_eq(o.space.dimension_count, 1);
-    cr_expect_not_null(value(&o, 1.4, 0));
-    cr_expect_null(value(&o, 0.71, 0));
-    cr_expect_null(value(&o, 16, 0));
+    cr_expect(allows(&o, "raft.election_timeout", "210ms..420ms"));
+    cr_expect_not(allows(&o, "raft.election_timeout", "100ms..200ms"));
+    cr_expect_not(allows(&o, "raft.election_timeout", "2s..4s"));
     close_space(&o);
 }
 

@@ -299,10 +299,20 @@ static void repair_disks(const struct fault_groups *all, uint8_t bits, struct sc
     s->machines = machines;
 }
 
+uint8_t faults_of_hardware(const struct fault_groups *all)
+{
+    uint8_t bits = 0;
+    for (unsigned i = 0; i < all->count; i++)
+        if (all->list[i].kind != GROUP_FAULT && all->list[i].kind != GROUP_CHAOS)
+            bits |= (uint8_t) (1u << i);
+    return bits;
+}
+
 void faults_remove(const struct fault_groups *all, uint8_t bits, struct scenario *s,
                    struct arena *arena)
 {
-    remove_faults(all, bits, s, arena);
+    if ((bits & ~faults_of_hardware(all)) != 0)
+        remove_faults(all, bits, s, arena);
     repair_links(all, bits, s, arena);
     repair_disks(all, bits, s, arena);
 }
@@ -341,6 +351,30 @@ uint8_t faults_defects(const struct fault_groups *all, const struct scenario *s)
         if (fault_group_is_defect(&all->list[i], s))
             bits |= (uint8_t) (1u << i);
     return bits;
+}
+
+static bool is_restart(const struct fault_groups *all, uint8_t bits, const struct scenario *s,
+                       uint32_t i)
+{
+    const struct fault_spec *f = &s->faults[i];
+    const bool is_single = f->has_for && !f->recurring;
+    return is_single && (all->of_fault[i] & bits) != 0 && (effects_of(f) & ENDS_PROCESS) != 0;
+}
+
+bool faults_have_overlapping_restarts(const struct fault_groups *all, uint8_t bits,
+                                      const struct scenario *s)
+{
+    sim_ns began = 0, ends = 0;
+    for (uint32_t i = 0; i < s->fault_count; i++) {
+        if (!is_restart(all, bits, s, i))
+            continue;
+        const struct fault_spec *f = &s->faults[i];
+        if (f->at.min > began && f->at.max < ends)
+            return true;
+        began = f->at.max;
+        ends = sim_add(f->at.min, f->lasting.min);
+    }
+    return false;
 }
 
 node_id faults_slow_member(const struct scenario *s, struct arena *arena)

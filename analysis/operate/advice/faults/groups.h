@@ -4,6 +4,7 @@
 #ifndef CONCLAVE_ADVICE_FAULTS_GROUPS_H
 #define CONCLAVE_ADVICE_FAULTS_GROUPS_H
 
+#include "analysis/explain/advice/settings/remedies.h"
 #include "scenarios/language/text/arena.h"
 #include "sim/scenario.h"
 
@@ -34,18 +35,15 @@ struct fault_groups {
     /* The group's bit for each entry of the scenario, or 0. The extra entry after the last link is
      * `network:`, and that after the last disk is `disk:`. */
     uint8_t *of_fault, *of_stall, *of_loss, *of_latency, *of_disk, of_chaos;
-
-    /* Results of the experiments; see fix_blame_faults(). */
-    uint8_t blamed;    /* bit i: list[i]. Removing them all at least halves the problem */
-    bool explains_all; /* without them, the problem is gone */
-    uint8_t real;      /* observed or lasting, so reported even if the cluster tolerates them */
 };
 
 /* Lists the fault groups, which borrow from the scenario. If memory is out, the arena says so. */
 void faults_group(struct fault_groups *all, const struct scenario *s, bool with_faults,
                   struct arena *arena);
-/* Removes the groups with these bits from `s`, a copy of the scenario whose faults may be gone
- * already. The copy then borrows from the arena. */
+/* The bits of the links and the disks. */
+uint8_t faults_of_hardware(const struct fault_groups *all);
+/* Removes the groups with these bits from `s`, a copy of the scenario. If they are only hardware,
+ * the copy may have other faults. It then borrows from the arena. */
 void faults_remove(const struct fault_groups *all, uint8_t bits, struct scenario *s,
                    struct arena *arena);
 
@@ -56,6 +54,9 @@ bool fault_group_is_death(const struct fault_group *h);
 bool fault_group_is_defect(const struct fault_group *h, const struct scenario *s);
 /* The bits of the defects. */
 uint8_t faults_defects(const struct fault_groups *all, const struct scenario *s);
+/* Whether a restart in these groups begins while the one before it in the scenario still lasts. */
+bool faults_have_overlapping_restarts(const struct fault_groups *all, uint8_t bits,
+                                      const struct scenario *s);
 /* The first member whose disk is such a defect; or NODE_NONE. */
 node_id faults_slow_member(const struct scenario *s, struct arena *arena);
 

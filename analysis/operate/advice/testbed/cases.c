@@ -233,13 +233,6 @@ size_t cases_list(const struct scenario *s, const bool *leaders, struct failure_
 
 /* ---- Texts ----------------------------------------------------------------------------------- */
 
-struct phrase exact_time(sim_ns time)
-{
-    struct phrase phrase = {""};
-    write_duration(phrase.text, time);
-    return phrase;
-}
-
 void target_write(FILE *out, const struct scenario *s, struct target target)
 {
     if (target.group != NULL)

@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include "analysis/base/phrase.h"
+#include "analysis/explain/advice/settings/remedies.h"
 #include "sim/scenario.h"
 
 /* X(NAME, failure and scope in JSON, label in tables, all such cases, words before the target,
@@ -83,8 +83,6 @@ bool node_takes_part(const struct scenario *s, node_id id);
  * their own, only the first goes down for maintenance. */
 size_t cases_list(const struct scenario *s, const bool *leaders, struct failure_case *cases);
 
-/* A duration as a scenario takes it: "1500ms". */
-struct phrase exact_time(sim_ns time);
 void target_write(FILE *out, const struct scenario *s, struct target target);
 /* "eu", "eu to us" */
 void case_write_targets(FILE *out, const struct scenario *s, const struct failure_case *c);

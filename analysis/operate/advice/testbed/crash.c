@@ -91,22 +91,6 @@ static size_t list_trials(const struct testbed *testbed, const struct crash_samp
     return count;
 }
 
-int seconds_ascending(const void *a, const void *b)
-{
-    const double x = *(const double *) a, y = *(const double *) b;
-    return (x > y) - (x < y);
-}
-
-static void add_crash(struct crash *crash, const struct trial_result *result)
-{
-    if (problems_have(&result->problems, PROBLEM_STAYS_DOWN)
-        && !problems_have(&crash->problems, PROBLEM_STAYS_DOWN)) {
-        crash->fatal = *result;
-        (void) snprintf(crash->fatal_setup, sizeof crash->fatal_setup, "%s", result->trial.setup);
-    }
-    problems_add(&crash->problems, &result->problems);
-}
-
 static bool find_percentiles(const struct testbed *testbed, const struct crash_sample *sample,
                              struct crash *crash, struct failure *failure)
 {
@@ -153,7 +137,7 @@ bool crash_measure_sample(const struct testbed *testbed, struct crash_sample *sa
             return false;
         for (size_t i = 0; i < tasks.count; i++, done++)
             if (round.results[i].leader != NODE_NONE) {
-                add_crash(&found, &round.results[i]);
+                problems_add(&found.problems, &round.results[i].problems);
                 sample->results[sample->count++] = round.results[i];
             }
     }
@@ -178,18 +162,6 @@ bool crash_measure(const struct testbed *testbed, unsigned crashes, struct crash
     return good;
 }
 
-struct trial crash_fatal_trial(const struct crash *crash, const struct scenario *scenario,
-                               struct failure_case *loss)
-{
-    struct trial trial = crash->fatal.trial;
-    sim_assert(problems_have(&crash->problems, PROBLEM_STAYS_DOWN));
-    *loss = (struct failure_case){
-        CASE_MACHINE, target_machine(scenario, crash->fatal.leader), {NULL, NODE_NONE}};
-    trial.failure = loss;
-    trial.setup = crash->fatal_setup;
-    return trial;
-}
-
 /* ---- Words ----------------------------------------------------------------------------------- */
 
 bool crash_is_known(const struct crash *crash)
@@ -198,11 +170,6 @@ bool crash_is_known(const struct crash *crash)
 }
 
 /* Some seeds have no leader at the time of the crash, and do not count. */
-bool crash_has_p99(const struct crash *crash)
-{
-    return crash->problems.runs >= CRASHES_FULL * 3 / 4;
-}
-
 bool crash_stays_down(const struct crash *crash)
 {
     return isinf(crash->bound);

@@ -7,6 +7,7 @@
 #include "analysis/base/json.h"
 #include "analysis/base/phrase.h"
 #include "analysis/operate/advice/testbed/starts.h"
+#include "analysis/statistics/estimate.h"
 
 /* Sample sizes after a plain start. Each member that rarely or never wins it adds a few trials. */
 #define CRASHES_FULL 300u /* for values that users see */
@@ -19,9 +20,6 @@ struct crash {
      * has a leader to lose. */
     double median; /* the median outage */
     double bound; /* the longest outage plus one write interval; with CRASHES_FULL, it bounds p99 */
-    /* The first crash after which the cluster stayed down; see crash_fatal_trial(). */
-    struct trial_result fatal;
-    char fatal_setup[SETUP_TEXT_MAX];
 };
 
 /* These functions return false if *failure says why. */
@@ -42,19 +40,11 @@ struct crash_sample {
 bool crash_measure_sample(const struct testbed *testbed, struct crash_sample *sample,
                           struct crash *crash, struct failure *failure);
 
-/* Whether the sample is large enough for `bound` to be an upper bound of p99. */
-bool crash_has_p99(const struct crash *crash);
 bool crash_is_known(const struct crash *crash);
-/* A trial that shows PROBLEM_STAYS_DOWN, which the crashes must have. It borrows *crash and
- * *loss. */
-struct trial crash_fatal_trial(const struct crash *crash, const struct scenario *scenario,
-                               struct failure_case *loss);
 bool crash_stays_down(const struct crash *crash);
 /* "p50 1.2 s, at most 3.3 s in 300 trials", or "the cluster stays down". */
 struct phrase crash_phrase(const struct crash *crash);
 /* Writes the key "crash": {"p50", "p99"}, or null if the cluster stays down. Both values are null
  * if they are not known. */
 void crash_write_json(struct json *j, const struct crash *crash);
-int seconds_ascending(const void *a, const void *b); /* for qsort() of doubles */
-
 #endif

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "analysis/operate/advice/testbed/cache.h"
 #include "scenarios/language/text/units.h"
 
 #define SETUP_SEEDS 6u

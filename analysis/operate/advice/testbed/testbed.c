@@ -4,7 +4,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/compare/variants/evidence.h"
-#include "analysis/explain/changes/probes.h"
+#include "analysis/explain/advice/settings/remedies.h"
 #include "analysis/operate/advice/testbed/cases.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/text/units.h"
@@ -17,7 +17,6 @@
 #define WRITES_PER_TIMEOUT 32
 #define TASK_SHARES 4u  /* a task may use 1/4 of the remaining budget */
 #define THREADS_FROM 8u /* fewer runs do not justify starting threads */
-#define SYNCS_APART 2   /* else the writes pile up, and all of them fail */
 
 #define KEY(name, key, words) key,
 #define WORDS(name, key, words) words,
@@ -135,29 +134,6 @@ struct experiment testbed_stall(const struct testbed *testbed, struct fault_spec
     fault->lengths = NULL;
     fault->lasting = (struct sim_range){length, length};
     return testbed_single(testbed, fault);
-}
-
-/* ---- Writes ---------------------------------------------------------------------------------- */
-
-sim_ns writes_interval(const struct scenario *scenario, unsigned per_timeout)
-{
-    const sim_ns wanted = times_timeout(scenario) / per_timeout + 1,
-                 least = sim_times(times_sync(scenario), SYNCS_APART);
-    return wanted > least ? wanted : least;
-}
-
-void writes_add(struct fix_changes *changes, const struct scenario *scenario, sim_ns interval,
-                struct arena *arena)
-{
-    const uint32_t guard = scenario_natural_guard(scenario);
-    if (scenario->workload.kind != WORKLOAD_OPERATIONS)
-        return;
-    const char *text = builder_format(arena, "%s", exact_time(interval).text);
-    fix_changes_set(changes, "workload.interval", text);
-    /* A system's file already sets the guard. */
-    const bool has_guard = scenario->workload.guard_written || *scenario->system != '\0';
-    if (interval != 0 && !has_guard && guard != GUARD_NONE)
-        fix_changes_set(changes, "workload.guard", operation_guard_names[guard]);
 }
 
 /* ---- The testbed ----------------------------------------------------------------------------- */

@@ -3,8 +3,8 @@
 #ifndef CONCLAVE_ADVICE_TESTBED_TESTBED_H
 #define CONCLAVE_ADVICE_TESTBED_TESTBED_H
 
-#include "analysis/explain/changes/remedies.h"
-#include "analysis/operate/advice/testbed/budget.h"
+#include "analysis/explain/advice/budget.h"
+#include "analysis/explain/advice/settings/writes.h"
 #include "sim/cluster/times.h"
 
 /* X(NAME, key in JSON, words): the short faults that every testbed can inject. */
@@ -12,7 +12,7 @@
     X(PAUSE, "pause", "pause")                                                                     \
     X(DISK, "disk_stall", "disk stall")                                                            \
     X(PARTITION, "cut", "partition")                                                               \
-    X(STORE, "store", "store outage")
+    X(STORE, "store", "store pause")
 
 #define STALL_ENUM(name, key, words) STALL_##name,
 enum stall_type { STALL_TYPES(STALL_ENUM) STALL_TYPE_COUNT };
@@ -76,16 +76,5 @@ struct experiment testbed_single(const struct testbed *testbed, struct fault_spe
 /* The same, and it lasts exactly this long. */
 struct experiment testbed_stall(const struct testbed *testbed, struct fault_spec *fault,
                                 sim_ns length);
-
-/* ---- The writes that the advice adds to a scenario */
-
-/* The interval for this many writes per timeout, limited to what the disks can sustain. */
-sim_ns writes_interval(const struct scenario *scenario, unsigned per_timeout);
-
-/* Adds the changes with which clients write at this interval, or not at all with 0. Unless the
- * scenario names a guard, the writes get that of the algorithm. Clients of a lock stay as they are.
- * The arena owns the texts. */
-void writes_add(struct fix_changes *changes, const struct scenario *scenario, sim_ns interval,
-                struct arena *arena);
 
 #endif

@@ -1,4 +1,5 @@
 #include "analysis/operate/advice/testbed/tolerance.h"
+#include "analysis/operate/advice/testbed/cache.h"
 
 #include <inttypes.h>
 #include <math.h>

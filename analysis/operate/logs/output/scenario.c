@@ -4,7 +4,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/output.h"
-#include "analysis/explain/changes/print.h"
+#include "analysis/explain/advice/of_run.h"
 #include "analysis/operate/import/side_files.h"
 #include "analysis/operate/import/write.h"
 #include "analysis/operate/logs/output/words.h"
@@ -459,16 +459,11 @@ bool log_scenario_write(const struct log_timeline *t, const struct logs_request 
 
 static bool find_fix(const struct writer *w, struct failure *failure)
 {
-    struct change_table table;
-    const bool good
-        = change_table_of_scenario(&table, w->cluster->scenario, CHANGE_EVENTS, 0, failure);
-    if (good && table.outcome != CHANGES_NOT_TRIED) {
-        struct builder b;
-        change_table_write_best(builder_open(&b, w->arena), &table);
-        w->fit->fix = builder_close(&b);
-    }
-    change_table_close(&table);
-    return good && arena_check(w->arena, failure);
+    struct run_advice *advice = run_advice_find_for(w->cluster->scenario, failure);
+    const char *sentences = advice != NULL ? run_advice_sentences(advice) : NULL;
+    if (sentences != NULL)
+        w->fit->fix = builder_format(w->arena, "%s", sentences);
+    return run_advice_close(advice, failure) && arena_check(w->arena, failure);
 }
 
 /* This scenario includes the recordings, so the report has the fix that `why` finds for it. */

@@ -6,7 +6,7 @@
 
 /* ---- The system ------------------------------------------------------------------------------ */
 
-struct score {
+struct row_score {
     uint32_t elections, all; /* events */
     uint32_t hints;          /* errors, signs, and events without a time */
 };
@@ -56,11 +56,11 @@ static bool check_foreign(struct log_events *log)
     return true;
 }
 
-static struct score score_of(const struct log_events *log, unsigned system)
+static struct row_score score_of(const struct log_events *log, unsigned system)
 {
     const struct pattern *patterns = log->patterns->list;
     const struct log_remarks *remarks = &log->remarks;
-    struct score score = {.hints = remarks->signs[system]};
+    struct row_score score = {.hints = remarks->signs[system]};
     for (const struct log_event *e = log->list; e < log->list + log->count; e++)
         if ((patterns[e->pattern].systems >> system & 1) != 0) {
             score.all++;
@@ -73,7 +73,7 @@ static struct score score_of(const struct log_events *log, unsigned system)
 }
 
 /* Above 0: the lines fit `a` better. */
-static int64_t compare_scores(struct score a, struct score b)
+static int64_t compare_scores(struct row_score a, struct row_score b)
 {
     if ((a.elections > 0) != (b.elections > 0))
         return a.elections > 0 ? 1 : -1;
@@ -85,7 +85,7 @@ static int64_t compare_scores(struct score a, struct score b)
 static bool choose_system(struct log_events *log)
 {
     const struct patterns *p = log->patterns;
-    struct score scores[LOG_SYSTEMS_MAX] = {0};
+    struct row_score scores[LOG_SYSTEMS_MAX] = {0};
     unsigned best = 0;
     for (unsigned i = 0; i < p->system_count; i++) {
         scores[i] = score_of(log, i);

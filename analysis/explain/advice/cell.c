@@ -1,0 +1,348 @@
+#include "analysis/explain/advice/cell.h"
+
+#include <math.h>
+#include <stdlib.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/explain/advice/thresholds.h"
+#include "analysis/statistics/decision.h"
+#include "analysis/statistics/estimate.h"
+#include "sim/assert.h"
+
+#define TRACE 1e-9 /* the amount of a problem that took no time */
+
+/* The events of a cell, in units of its share of the budget. An objective can need thousands of
+ * runs, and the runs of a standard failure are short. */
+static const double event_shares[]
+    = {[DEPTH_SCREEN] = 0.075, [DEPTH_SAMPLE] = 0.4, [DEPTH_VERIFY] = 1.25};
+#define OBJECTIVE_SHARES 8
+#define FAILURE_SHARE 0.15
+
+struct running {
+    const struct cell_job *job;
+    struct counting counting;
+    uint64_t events_max; /* of the cell; a batch's own limit leaves out the continued runs */
+};
+
+struct cell *cell_create(const struct bench *bench)
+{
+    struct cell *cell = arena_take(bench->arena, sizeof *cell);
+    if (cell == NULL)
+        return NULL;
+    cell->counts = arena_array(bench->arena, bench->symptoms.capacity, sizeof *cell->counts);
+    return cell->counts != NULL ? cell : NULL;
+}
+
+void cell_close(struct cell *cell)
+{
+    goal_sample_free(&cell->goals);
+}
+
+/* ---- One run --------------------------------------------------------------------------------- */
+
+void count_add(struct count *count, double amount)
+{
+    count->runs++;
+    count->failing += amount > 0;
+    count->touched += amount > 0;
+    count->amount += (amount - count->amount) / (double) count->runs;
+}
+
+/* The same, but the run has only a trace of the symptom, unless it `fails`. */
+static void count_add_trace(struct count *count, double amount, bool fails)
+{
+    count_add(count, amount);
+    count->failing -= amount > 0 && !fails;
+}
+
+void cell_take_problems(struct cell *cell, const struct problems *problems)
+{
+    static const enum problem_kind kinds[] = {[SYMPTOM_VIOLATION] = PROBLEM_VIOLATION,
+                                              [SYMPTOM_SPLIT_BRAIN] = PROBLEM_SPLIT_BRAIN,
+                                              [SYMPTOM_LOST_WRITES] = PROBLEM_LOST_WRITES,
+                                              [SYMPTOM_STAYS_DOWN] = PROBLEM_STAYS_DOWN};
+    const struct problem_sizes sizes = problem_sizes_of(problems);
+    cell->problems = *problems;
+    for (unsigned i = 0; i < sizeof kinds / sizeof *kinds; i++) {
+        const uint64_t failing = problems->of[kinds[i]].runs;
+        const double amount = failing > 0 ? fmax(sizes.of[kinds[i]], TRACE) : 0;
+        cell->counts[i] = (struct count){problems->runs, failing, failing, amount};
+    }
+}
+
+static double longest_outage(const struct problems *problems)
+{
+    return fmax(problems->of[PROBLEM_OUTAGE].longest, problems->of[PROBLEM_OUTAGE].remaining);
+}
+
+/* A leader is away for long if even the default timeout would replace it. */
+static sim_ns long_time_of(const struct ladders *l)
+{
+    const double standard = l->count > 0 ? l->all[0].standard * l->unit_time : 0;
+    return (sim_ns) fmax(standard, LONG_TIME);
+}
+
+/* The start is no outage, unless faults have made it longer than `slow` seconds. */
+static double delay_of_start(const struct run_result *r, double slow)
+{
+    const bool is_disturbed = faults_precede_leaders(r) && r->leadership_count > 0;
+    const double start = is_disturbed ? (double) r->leaderships[0].begin / 1e9 : 0;
+    return start > slow ? start : 0;
+}
+
+/* In seconds. Crashes excuse their failovers, unless they recur so often that these add up. */
+static double downtime_allowed(const struct running *x, const struct run_record *record,
+                               struct election_causes causes)
+{
+    const double duration = (double) record->scenario->duration / 1e9;
+    const double failover = MARGIN_FACTOR * x->job->bench->usual_failover;
+    return LOST_SHARE * x->counting.stretch * duration + failover * (double) causes.excused
+           + fmin(failover * (double) causes.repeated,
+                  fmax(OFTEN_SHARE * duration, MUCH * failover))
+           + causes.store_outage;
+}
+
+static void count_scenario(const struct running *x, const struct run_record *record,
+                           const struct problems *problems)
+{
+    const struct bench *bench = x->job->bench;
+    struct count *counts = x->job->cell->counts;
+    const struct election_causes causes
+        = election_causes_of(record, long_time_of(&bench->ladders), x->counting.stretch);
+    x->job->cell->unled_runs += faults_precede_leaders(&record->result);
+    count_add(&counts[SYMPTOM_STORM], record->result.storm_count);
+    count_add(&counts[SYMPTOM_STORE], (double) causes.of_store);
+
+    /* Aim: elect only if the leader is gone. One more election in a run is normal, unless the store
+     * caused it. */
+    count_add_trace(&counts[SYMPTOM_AVOIDABLE], (double) causes.avoidable,
+                    causes.avoidable > 1 || causes.of_stalls > 0);
+
+    /* Aim: never say "keep" if the service often stops for long, or for much of the time. */
+    const double slow = MUCH * bench->usual_failover, start = delay_of_start(&record->result, slow);
+    const double total = problems_time_down(problems) + start;
+    const double allowed = downtime_allowed(x, record, causes);
+    const bool is_long
+        = fmax(longest_outage(problems), start) > fmax(LONG_TIME / 1e9, slow) + causes.store_outage;
+    struct count *outages = &counts[SYMPTOM_LONG_OUTAGE];
+    outages->runs++;
+    outages->touched += is_long || total > allowed;
+    outages->amount += (total - outages->amount) / (double) outages->runs;
+    /* A failover is long now and then. Without one, a clear excess counts even if it is rare. */
+    x->job->cell->unexcused_runs
+        += (is_long || total > MARGIN_FACTOR * allowed) && causes.excused + causes.repeated == 0;
+    const bool is_often = (double) outages->touched > OFTEN_SHARE * (double) outages->runs;
+    outages->failing = is_often ? outages->touched : x->job->cell->unexcused_runs;
+}
+
+static void note_summary(const struct running *x, const struct run_record *record)
+{
+    struct cell *cell = x->job->cell;
+    struct bench *bench = x->job->bench;
+    struct arena arena = {0};
+    const struct problem_table summary = problem_table_of_run(&arena, record);
+    for (unsigned i = 0; i < summary.problem_count; i++)
+        cell->marks[summary.rows[i].topic]++;
+    bench->arena->failed |= arena.failed;
+    arena_free(&arena);
+    const node_id leader = named_leader_before(&record->result, bench->named.at);
+    cell->leader = cell->problems.runs == 0 || leader == cell->leader ? leader : NODE_NONE;
+}
+
+static uint64_t digest_with(uint64_t digest, const struct run_record *record,
+                            const struct problems *problems)
+{
+    const uint64_t prime = 1000003;
+    for (unsigned kind = 0; kind < PROBLEM_COUNT; kind++)
+        digest = digest * prime + problems->of[kind].count;
+    return digest * prime + record->result.events;
+}
+
+static bool add_run(void *context, const struct run_record *record)
+{
+    const struct running *x = context;
+    struct bench *bench = x->job->bench;
+    struct cell *cell = x->job->cell;
+    if (!budget_overdraw(bench->budget, record, x->job->failure))
+        return false;
+    bench->runs++;
+    cell->events += budget_cost_of(record);
+    count_add(&cell->counts[SYMPTOM_TOO_BUSY], !run_record_is_complete(record));
+    if (!run_record_is_complete(record))
+        return false;
+
+    struct problems all = cell->problems;
+    const struct problems own = problems_of(record, 0);
+    count_add(&cell->counts[SYMPTOM_SPURIOUS],
+              metric_of_run(&record->result, "needless_elections")->lo);
+    if (x->counting.is_scenario) {
+        count_scenario(x, record, &own);
+        note_summary(x, record);
+    } else {
+        cell->outages[cell->seeds.count]
+            = problems_have(&own, PROBLEM_STAYS_DOWN) ? (double) INFINITY : longest_outage(&own);
+    }
+    if (x->counting.is_scenario || x->counting.has_goals)
+        goal_sample_add(&cell->goals, &bench->symptoms.goals, record);
+    for (uint32_t i = 0; cell->metrics != NULL && i < metric_count(); i++) {
+        cell->metrics[i].sum
+            += record->result.metrics[i].defined ? record->result.metrics[i].lo : 0;
+        cell->metrics[i].runs += record->result.metrics[i].defined;
+    }
+    if (cell->seeds.count < SCREEN_RUNS)
+        cell->digest = digest_with(cell->digest, record, &own);
+    problems_add(&all, &own);
+    cell_take_problems(cell, &all);
+    cell->seeds.count++;
+    return cell->events < x->events_max;
+}
+
+/* ---- All runs -------------------------------------------------------------------------------- */
+
+/* An objective goes by its estimate, once there are more than a few runs. */
+static struct count count_of_goal(const struct user_goal *goal, struct goal_result r,
+                                  enum depth depth)
+{
+    if (goal->kind == USER_OBJECTIVE) {
+        const bool fails = depth == DEPTH_SCREEN ? r.state == GOAL_FAILS : r.is_beyond;
+        const bool is_close = depth == DEPTH_VERIFY && r.state == GOAL_OPEN;
+        const uint64_t failing = fails ? r.runs : 0, touched = is_close ? r.runs : failing;
+        return (struct count){r.runs, failing, touched, r.has_value ? r.worst : fails};
+    }
+    /* Runs without a failover cannot refute a goal on it. */
+    const bool is_mostly_open = 2 * r.undecided > r.runs && r.measured > 0;
+    const uint64_t failing = r.failed + (is_mostly_open ? r.undecided : 0);
+    return (struct count){r.runs, failing, failing, (double) failing / fmax((double) r.runs, 1)};
+}
+
+static void count_all_runs(const struct running *x)
+{
+    const struct symptoms *symptoms = &x->job->bench->symptoms;
+    struct cell *cell = x->job->cell;
+    goal_sample_judge(&cell->goals, &symptoms->goals);
+    for (unsigned i = 0; i < symptoms->goals.count; i++) {
+        const struct symptom *symptom = &symptoms->all[SYMPTOM_FIRST_GOAL + i];
+        if (x->counting.is_scenario || (x->counting.has_goals && symptom->is_of_failover))
+            cell->counts[SYMPTOM_FIRST_GOAL + i]
+                = count_of_goal(symptom->goal, goal_sample_result(&cell->goals, i), x->job->depth);
+    }
+    const double failover = cell_failover(cell);
+    const uint64_t runs = cell->seeds.count, slow = failover > x->counting.slow ? runs : 0;
+    if (x->counting.slow > 0 && isfinite(failover))
+        cell->counts[SYMPTOM_SLOW] = (struct count){runs, slow, slow, failover};
+}
+
+static bool has_open_objective(const struct cell *cell, const struct symptoms *symptoms)
+{
+    for (unsigned i = 0; i < symptoms->goals.count; i++)
+        if (symptoms->goals.all[i].kind == USER_OBJECTIVE
+            && cell->counts[SYMPTOM_FIRST_GOAL + i].runs > 0
+            && goal_sample_result(&cell->goals, i).state == GOAL_OPEN)
+            return true;
+    return false;
+}
+
+uint64_t cell_run_events(const struct budget *budget)
+{
+    return budget->total / CELL_SHARES / 2;
+}
+
+static bool run_up_to(struct running *x, const struct scenario *s, uint64_t runs, double shares)
+{
+    struct bench *bench = x->job->bench;
+    struct cell *cell = x->job->cell;
+    const uint64_t events = (uint64_t) (shares * (double) bench->budget->total / CELL_SHARES);
+    if (cell->seeds.count >= runs || cell->events >= events
+        || cell->counts[SYMPTOM_TOO_BUSY].failing > 0)
+        return true;
+    double *outages
+        = x->counting.is_scenario ? NULL : arena_array(bench->arena, runs, sizeof(double));
+    for (uint64_t i = 0; outages != NULL && i < cell->seeds.count; i++)
+        outages[i] = cell->outages[i];
+    cell->outages = outages;
+    x->events_max = events;
+    struct batch batch = {s,
+                          {cell->seeds.first + cell->seeds.count, runs - cell->seeds.count},
+                          runs > SCREEN_RUNS ? bench->jobs : 1, /* threads take time to start */
+                          cell_run_events(bench->budget),
+                          budget_memory_max(s),
+                          events - cell->events,
+                          .without_hash = true,
+                          .keeps_draw = true,
+                          .finds_prognoses = true};
+    return arena_check(bench->arena, x->job->failure)
+           && batch_run(&batch, add_run, x, x->job->failure) && !x->job->failure->set;
+}
+
+/* A large cluster or a program has a smaller budget, and --budget gives a larger one. */
+static uint64_t runs_of(enum depth depth, const struct budget *budget)
+{
+    const double factor = budget_factor(budget);
+    switch (depth) {
+    case DEPTH_NONE:
+    case DEPTH_SCREEN:
+        return SCREEN_RUNS;
+    case DEPTH_SAMPLE:
+        return (uint64_t) fmax(SCREEN_RUNS, SAMPLE_RUNS * fmin(factor, 1));
+    case DEPTH_VERIFY:
+        return (uint64_t) fmax(SCREEN_RUNS, VERIFY_RUNS * factor);
+    }
+    sim_unreachable();
+}
+
+struct scenario *cell_scenario(const struct cell_job *job, const struct fix_changes *changes)
+{
+    struct scenario *s = change_apply(job->scenario, changes, job->bench->arena);
+    if (s != NULL && job->alter != NULL)
+        job->alter(job->alter_context, s);
+    return s;
+}
+
+bool cell_run(const struct cell_job *job, const struct scenario *s, struct counting counting)
+{
+    struct running x = {job, .counting = counting};
+    struct cell *cell = job->cell;
+    const struct symptoms *symptoms = &job->bench->symptoms;
+    uint64_t runs = runs_of(job->depth, job->bench->budget);
+    double shares = event_shares[job->depth] * (counting.is_scenario ? 1 : FAILURE_SHARE);
+    if (cell->metrics == NULL)
+        cell->metrics = arena_array(job->bench->arena, metric_count(), sizeof *cell->metrics);
+    cell->seeds.first = job->depth == DEPTH_VERIFY ? FRESH_SEED : 1;
+    cell->goals.objective_runs.is_sequential = job->depth == DEPTH_VERIFY;
+    for (;;) {
+        const uint64_t before = cell->seeds.count;
+        if (!run_up_to(&x, s, runs, shares))
+            return false;
+        count_all_runs(&x);
+        /* The runs double as with `--runs auto`. */
+        runs = runs < SEQUENCE_FIRST_LOOK ? SEQUENCE_FIRST_LOOK : 2 * runs;
+        shares = OBJECTIVE_SHARES;
+        const bool can_go_on = cell->seeds.count > before && runs <= SEQUENCE_RUNS_MAX;
+        if (job->depth != DEPTH_VERIFY || !can_go_on || !has_open_objective(cell, symptoms))
+            return arena_check(job->bench->arena, job->failure);
+    }
+}
+
+void cell_forget_goals(const struct cell_job *job)
+{
+    for (unsigned i = 0; i < job->bench->symptoms.goals.count; i++)
+        job->cell->counts[SYMPTOM_FIRST_GOAL + i] = (struct count){0};
+}
+
+/* ---- Values ---------------------------------------------------------------------------------- */
+
+double cell_mean(const struct cell *cell, const struct metric_info *metric)
+{
+    const struct metric_sum *all
+        = cell->metrics != NULL ? &cell->metrics[metric - metric_infos] : NULL;
+    return all != NULL && all->runs > 0 ? all->sum / (double) all->runs : (double) NAN;
+}
+
+double cell_failover(const struct cell *cell)
+{
+    const uint64_t count = cell->outages != NULL ? cell->seeds.count : 0;
+    if (count == 0)
+        return NAN;
+    qsort(cell->outages, count, sizeof *cell->outages, seconds_ascending);
+    return cell->outages[count / 2];
+}

@@ -1,0 +1,279 @@
+#include "analysis/explain/advice/columns.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/explain/advice/settings/writes.h"
+#include "analysis/explain/advice/thresholds.h"
+#include "sim/assert.h"
+#include "sim/cluster/times.h"
+#include "sim/faults/fault.h"
+
+#define CERTAINTY (UINT64_C(1) << 32) /* of a rate */
+
+/* The column of frequent faults has each fault this often, and so many timeouts between two. */
+#define OCCURRENCES 4
+#define APART_TIMEOUTS 20
+#define WRITES_PER_TIMEOUT 10
+
+/* How a column differs from the scenario as written. */
+struct variation {
+    double stretch; /* of the faults' lengths, the latencies and the losses */
+    bool is_calm, is_frequent;
+};
+
+/* ---- Warnings -------------------------------------------------------------------------------- */
+
+static bool check(const struct cell_job *job, const struct column *column)
+{
+    struct bench *bench = job->bench;
+    struct count *counts = job->cell->counts;
+    struct advice_list list = {.skipped = ADVICE_ON_FILE};
+    struct warning warning;
+    (void) column;
+    advice_add(&list, job->scenario, true);
+    for (size_t i = 0; i < list.count; i++)
+        if (advice_warning(&list, i, &warning))
+            count_add(&counts[symptoms_of_warning(&bench->symptoms, &warning)], 1);
+    advice_clear(&list);
+    count_add(&counts[SYMPTOM_RANGE], ladders_have_absurd(&bench->ladders, job->scenario));
+    count_add(&counts[SYMPTOM_LIMITS], !ladders_allow(&bench->ladders, job->scenario));
+    job->cell->depth = DEPTH_VERIFY;
+    return true;
+}
+
+/* ---- Longer faults --------------------------------------------------------------------------- */
+
+/* A copy in the arena; NULL if that has failed, or if there is nothing to copy. */
+static void *copy_of(struct arena *arena, const void *items, size_t count, size_t size)
+{
+    void *copy = items != NULL && count > 0 ? arena_array(arena, count, size) : NULL;
+    return copy != NULL ? memcpy(copy, items, count * size) : NULL;
+}
+
+static sim_ns stretched(sim_ns time, double factor)
+{
+    return (sim_ns) fmin((double) time * factor, (double) (DISTRIBUTION_MAX / 2));
+}
+
+static void stretch_times(struct distribution *d, double factor, struct arena *arena)
+{
+    int64_t *table = copy_of(arena, d->table, d->table_count, sizeof *table);
+    for (uint32_t i = 0; table != NULL && i < d->table_count; i++)
+        table[i] = stretched(table[i], factor);
+    if (table != NULL)
+        d->table = table;
+    d->a = stretched(d->a, factor);
+    if (d->kind == DISTRIBUTION_UNIFORM || d->kind == DISTRIBUTION_NORMAL)
+        d->b = stretched(d->b, factor);
+}
+
+/* A loss goes at most half way to 100 %. */
+static uint64_t stretched_loss(uint64_t rate, double factor)
+{
+    return (uint64_t) fmin((double) rate * factor, (double) (CERTAINTY + rate) / 2);
+}
+
+static void stretch_link(struct link_conditions *link, double factor, struct arena *arena)
+{
+    stretch_times(&link->latency, factor, arena);
+    link->loss = stretched_loss(link->loss, factor);
+}
+
+static void stretch_fault(struct fault_spec *f, double factor, struct arena *arena)
+{
+    const uint32_t effects = fault_kinds[f->kind]->effects;
+    struct distribution *lengths = copy_of(arena, f->lengths, 1, sizeof *lengths);
+    if (lengths != NULL) {
+        stretch_times(lengths, factor, arena);
+        f->lengths = lengths;
+    }
+    f->lasting
+        = (struct sim_range){stretched(f->lasting.min, factor), stretched(f->lasting.max, factor)};
+    if ((effects & FAULT_DELAYS) != 0)
+        stretch_times(&f->arguments.latency, factor, arena);
+    if ((effects & FAULT_LOSES) != 0)
+        f->arguments.rate = stretched_loss(f->arguments.rate, factor);
+}
+
+static void stretch_recording(struct hiccup_source *source, double factor, struct arena *arena)
+{
+    struct recording *r = copy_of(arena, source->recording, 1, sizeof *r);
+    struct recorded_stall *stalls
+        = r != NULL ? copy_of(arena, r->stalls, r->count, sizeof *stalls) : NULL;
+    if (stalls == NULL)
+        return;
+    for (uint32_t i = 0; i < r->count; i++)
+        stalls[i].length = stretched(stalls[i].length, factor);
+    r->stalls = stalls;
+    source->recording = r;
+}
+
+/* ---- More frequent faults -------------------------------------------------------------------- */
+
+static sim_ns mean_gap(const struct fault_spec *f)
+{
+    return f->at.min / 2 + f->at.max / 2;
+}
+
+/* The entries of `faults` and then of `hiccups`. */
+static const struct fault_spec *entry_of(const struct scenario *s, uint32_t i)
+{
+    return i < s->fault_count ? &s->faults[i] : &s->hiccups[i - s->fault_count].fault;
+}
+
+static const struct recording *recording_of(const struct scenario *s, uint32_t i)
+{
+    return i < s->fault_count ? NULL : s->hiccups[i - s->fault_count].recording;
+}
+
+static bool is_rare(const struct scenario *s, uint32_t i)
+{
+    const struct fault_spec *f = entry_of(s, i);
+    return f->recurring && recording_of(s, i) == NULL && mean_gap(f) > s->duration / 2;
+}
+
+/* The time between two of the rare faults; 0 if there are none. */
+static sim_ns closer_gap(const struct scenario *s)
+{
+    double gap = 0;
+    for (uint32_t i = 0; i < s->fault_count + s->hiccup_count; i++) {
+        const struct fault_spec *f = entry_of(s, i);
+        const double length = f->has_for && f->lengths == NULL ? (double) f->lasting.max : 0;
+        if (is_rare(s, i))
+            gap = fmax(gap, MUCH * length + APART_TIMEOUTS * (double) times_timeout(s));
+    }
+    return (sim_ns) gap;
+}
+
+/* A run must contain the rare faults, and each recording that is too short for a yearly rate. */
+static sim_ns frequent_duration(const struct scenario *s)
+{
+    double duration = fmax((double) s->duration, (OCCURRENCES + 0.5) * (double) closer_gap(s));
+    for (uint32_t i = 0; i < s->fault_count + s->hiccup_count; i++) {
+        const struct recording *r = recording_of(s, i);
+        if (r != NULL && r->count > 0 && r->period < DAY - MINUTE)
+            duration = fmax(duration, (double) r->period);
+    }
+    return (sim_ns) duration;
+}
+
+/* A stalled disk delays only writes. */
+static bool lacks_writes(const struct scenario *s)
+{
+    bool stalls_disk = false;
+    for (uint32_t i = 0; i < s->fault_count + s->hiccup_count; i++)
+        stalls_disk |= (fault_kinds[entry_of(s, i)->kind]->effects & FAULT_STALLS) != 0;
+    return stalls_disk && s->workload.interval == 0;
+}
+
+/* ---- The scenario ---------------------------------------------------------------------------- */
+
+/* The scenario then borrows from the arena. */
+static void vary(struct scenario *s, const struct variation *v, const struct bench *bench,
+                 struct arena *arena)
+{
+    const sim_ns gap = v->is_frequent ? closer_gap(bench->scenario) : 0;
+    struct fault_spec *faults = copy_of(arena, s->faults, s->fault_count, sizeof *faults);
+    struct hiccup_source *stalls = copy_of(arena, s->hiccups, s->hiccup_count, sizeof *stalls);
+    struct link_rule *links = copy_of(arena, s->links, s->link_count, sizeof *links);
+    if (arena->failed)
+        return;
+    for (uint32_t i = 0; i < s->fault_count + s->hiccup_count; i++) {
+        struct fault_spec *f = i < s->fault_count ? &faults[i] : &stalls[i - s->fault_count].fault;
+        stretch_fault(f, v->stretch, arena);
+        if (gap > 0 && is_rare(s, i) && mean_gap(f) > gap) {
+            f->at = (struct sim_range){gap - gap / 8, gap + gap / 8};
+            f->gaps = NULL;
+        }
+    }
+    for (uint32_t i = 0; i < s->hiccup_count; i++)
+        stretch_recording(&stalls[i], v->stretch, arena);
+    for (uint32_t i = 0; i < s->link_count; i++)
+        stretch_link(&links[i].conditions, v->stretch, arena);
+    stretch_link(&s->network, v->stretch, arena);
+    s->faults = faults;
+    s->hiccups = stalls;
+    s->links = links;
+}
+
+/* The caller owns the result, which borrows from the arena; NULL: the arena has failed. */
+static struct scenario *column_scenario(const struct column *column, const struct cell_job *job,
+                                        struct arena *arena)
+{
+    const struct variation *v = column->context;
+    const struct bench *bench = job->bench;
+    struct fix_changes changes = {0};
+    if (v->is_frequent && lacks_writes(job->scenario))
+        writes_add(&changes, job->scenario, writes_interval(bench->scenario, WRITES_PER_TIMEOUT),
+                   arena);
+    struct scenario *s = cell_scenario(job, &changes);
+    arena->failed |= s == NULL;
+    if (s == NULL)
+        return NULL;
+    if (v->is_frequent || v->stretch > 1)
+        vary(s, v, bench, arena);
+    if (v->is_calm)
+        s->fault_count = s->hiccup_count = s->chaos.faults = 0;
+    const bool is_whole = bench->duration == bench->scenario->duration;
+    s->duration = v->is_frequent && is_whole ? frequent_duration(bench->scenario) : bench->duration;
+    return s;
+}
+
+static bool run_scenario(const struct cell_job *job, const struct column *column)
+{
+    const struct variation *v = column->context;
+    struct arena arena = {0};
+    struct scenario *s = column_scenario(column, job, &arena);
+    const bool good = arena_check(&arena, job->failure)
+                      && cell_run(job, s, (struct counting){true, .stretch = v->stretch});
+    /* The user's goals are meant for the faults at their own rate. */
+    if (v->is_frequent)
+        cell_forget_goals(job);
+    if (v->is_frequent && closer_gap(job->bench->scenario) > 0)
+        job->cell->counts[SYMPTOM_LONG_OUTAGE] = (struct count){0};
+    scenario_free(s);
+    arena_free(&arena);
+    return good;
+}
+
+/* ---- The list -------------------------------------------------------------------------------- */
+
+#define OF_SCENARIO(name_, role_, ...)                                                             \
+    {                                                                                              \
+        name_, role_, PART_SCENARIO, run_scenario, .context = &(const struct variation)            \
+        {                                                                                          \
+            __VA_ARGS__                                                                            \
+        }                                                                                          \
+    }
+
+static const struct column first_columns[] = {
+    [COLUMN_CHECK] = {"check", ROLE_STANDARD, PART_SCENARIO, .measure = check},
+    [COLUMN_WRITTEN] = OF_SCENARIO("as written", ROLE_OWN, .stretch = 1),
+    [COLUMN_LONGER] = OF_SCENARIO("longer faults", ROLE_EVIDENCE, .stretch = MARGIN_FACTOR),
+    [COLUMN_CALM] = OF_SCENARIO("no faults", ROLE_EVIDENCE, 1, .is_calm = true),
+};
+static const struct column frequent
+    = OF_SCENARIO("frequent faults", ROLE_OWN, 1, .is_frequent = true);
+
+static const struct variation frequent_and_longer = {MARGIN_FACTOR, .is_frequent = true};
+
+unsigned columns_list(struct column columns[COLUMNS_MAX], const struct bench *bench)
+{
+    const struct scenario *s = bench->scenario;
+    unsigned count = sizeof first_columns / sizeof *first_columns;
+    memcpy(columns, first_columns, sizeof first_columns);
+    sim_assert(count == COLUMN_CRASH);
+    columns_add_failures(columns, &count, bench);
+    if (closer_gap(s) > 0 || frequent_duration(s) > s->duration || lacks_writes(s))
+        columns[count++] = frequent;
+    if (closer_gap(s) > 0 && bench->symptoms.goals.count == 0)
+        columns[COLUMN_LONGER].context = &frequent_and_longer;
+    return count;
+}
+
+bool column_varies_scenario(const struct column *column)
+{
+    return column->measure == run_scenario;
+}

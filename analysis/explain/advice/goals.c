@@ -1,0 +1,204 @@
+#include "analysis/explain/advice/goals.h"
+
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/statistics/decision.h"
+
+/* ---- The goals ------------------------------------------------------------------------------- */
+
+struct user_goals user_goals_of(const struct scenario *s, const struct goal_options *options,
+                                struct arena *arena)
+{
+    struct user_goals g = {.objectives = scenario_objectives(arena, s), .arena = arena};
+    const size_t most = 1 + s->expectation_count + options->required_count + g.objectives.count;
+    g.all = arena_array(arena, most, sizeof *g.all);
+    if (g.all == NULL)
+        return (struct user_goals){.arena = arena};
+    if (options->unwanted != NULL)
+        g.all[g.count++] = (struct user_goal){
+            USER_REJECTS, builder_format(arena, "not (%s)", options->unwanted_text),
+            options->unwanted, 0};
+    for (uint32_t i = 0; i < s->expectation_count; i++) {
+        const struct expectation *e = &s->expectations[i];
+        if (!e->sometimes)
+            g.all[g.count++]
+                = (struct user_goal){USER_EXPECTS, e->text, e->step == 0 ? e->expression : NULL, i};
+    }
+    for (uint32_t i = 0; i < options->required_count; i++)
+        g.all[g.count++] = (struct user_goal){USER_REQUIRES, options->required_texts[i],
+                                              options->required[i], i};
+    for (uint32_t i = 0; i < g.objectives.count; i++)
+        g.all[g.count++] = (struct user_goal){USER_OBJECTIVE, g.objectives.all[i].text, NULL, i};
+    return g;
+}
+
+/* The first bound whose metric's name contains this text, or NULL. */
+static const struct objective_bound *bound_of(const struct objective_term *t, const char *part)
+{
+    if (t->kind == OBJECTIVE_BOUND)
+        return strstr(metric_infos[t->bound.metric].name, part) != NULL ? &t->bound : NULL;
+    const struct objective_bound *left = bound_of(t->left, part);
+    return left != NULL ? left : bound_of(t->right, part);
+}
+
+bool user_goal_reads(const struct user_goals *goals, const struct user_goal *goal, const char *part)
+{
+    if (goal->kind == USER_OBJECTIVE)
+        return bound_of(goals->objectives.all[goal->index].root, part) != NULL;
+    for (uint32_t i = 0; goal->expression != NULL && i < metric_count(); i++)
+        if (strstr(metric_infos[i].name, part) != NULL
+            && expression_has_metric(goal->expression, metric_infos[i].name))
+            return true;
+    return false;
+}
+
+static struct goal_result result_of_verdict(const struct objective *objective,
+                                            const struct objective_verdict *v)
+{
+    static const enum goal_state states[] = {[OBJECTIVE_PASS] = GOAL_HOLDS,
+                                             [OBJECTIVE_TOO_FEW_RUNS] = GOAL_OPEN,
+                                             [OBJECTIVE_NOT_TESTED] = GOAL_UNTESTED,
+                                             [OBJECTIVE_FAIL] = GOAL_FAILS};
+    struct goal_result r = {.state = states[v->result]};
+    const struct objective_bound *b
+        = v->samples > 0 ? bound_of(objective->root, v->metric->name) : NULL;
+    r.runs = v->runs;
+    r.measured = v->samples;
+    r.has_value = b != NULL && b->is_upper;
+    r.worst = v->figure.value;
+    r.is_beyond = r.state == GOAL_FAILS;
+    if (b != NULL && r.state != GOAL_HOLDS)
+        r.is_beyond |= !limit_holds(
+            (struct limit_of_values){v->limit, b->is_upper, b->is_inclusive}, v->figure.value);
+    r.failed = r.state == GOAL_FAILS ? r.runs : 0;
+    return r;
+}
+
+static struct objective_verdict verdict_of_run(const struct user_goals *goals,
+                                               const struct user_goal *goal,
+                                               const struct run_record *record)
+{
+    struct objective_runs runs = {.objectives = {&goals->objectives.all[goal->index], 1}};
+    objective_runs_add(&runs, record);
+    const struct objective_verdicts verdicts = objectives_judge(goals->arena, &runs);
+    objective_runs_free(&runs);
+    return verdicts.count > 0 ? verdicts.all[0]
+                              : (struct objective_verdict){.result = OBJECTIVE_NOT_TESTED};
+}
+
+bool user_goal_fails(const struct user_goals *goals, const struct user_goal *goal,
+                     const struct run_record *record)
+{
+    switch (goal->kind) {
+    case USER_REJECTS:
+        return expression_shows(goal->expression, record->result.metrics);
+    case USER_EXPECTS:
+        return (goal->expression != NULL ? expression_judge(goal->expression, &record->result)
+                                         : record->expectations[goal->index].truth)
+               != TRUTH_TRUE;
+    case USER_REQUIRES: /* undecided only says that a fault came just before the end */
+        return expression_evaluate(goal->expression, record->result.metrics) == TRUTH_FALSE;
+    case USER_OBJECTIVE:
+        break;
+    }
+    const struct objective_verdict verdict = verdict_of_run(goals, goal, record);
+    return result_of_verdict(&goals->objectives.all[goal->index], &verdict).is_beyond;
+}
+
+struct phrase user_goal_value(const struct user_goals *goals, const struct user_goal *goal,
+                              const struct run_record *record)
+{
+    double value;
+    if (goal->kind == USER_OBJECTIVE) {
+        const struct objective_verdict verdict = verdict_of_run(goals, goal, record);
+        return objective_value(&verdict);
+    }
+    return goal->expression != NULL
+                   && expression_value(goal->expression, record->result.metrics, &value)
+               ? phrase_value(goal->expression, value)
+               : phrase_format("-");
+}
+
+/* ---- Runs ------------------------------------------------------------------------------------ */
+
+static enum truth truth_of(const struct user_goal *goal, const struct run_record *record)
+{
+    if (goal->kind == USER_REJECTS)
+        return expression_shows(goal->expression, record->result.metrics) ? TRUTH_FALSE
+                                                                          : TRUTH_TRUE;
+    return goal->expression != NULL ? expression_judge(goal->expression, &record->result)
+                                    : record->expectations[goal->index].truth;
+}
+
+static void add_run(struct goal_result *r, const struct user_goal *goal,
+                    const struct run_record *record)
+{
+    const struct metric_value *metrics = record->result.metrics;
+    const enum truth truth = truth_of(goal, record);
+    double margin;
+    r->runs++;
+    r->failed += truth == TRUTH_FALSE;
+    r->undecided += truth == TRUTH_UNDECIDED;
+    /* A fault just before the end leaves a run undecided. That must not be true of most runs. */
+    r->state = 2 * r->undecided > r->runs ? GOAL_OPEN : GOAL_HOLDS;
+    if (r->failed > 0)
+        r->state = GOAL_FAILS;
+    if (goal->expression == NULL || !expression_margin(goal->expression, metrics, &margin))
+        return;
+    r->measured++;
+    if (goal->kind == USER_REJECTS)
+        margin = -margin;
+    if (!r->has_value || margin < r->margin) {
+        r->has_value = expression_value(goal->expression, metrics, &r->worst);
+        r->margin = margin;
+    }
+}
+
+void goal_sample_add(struct goal_sample *s, const struct user_goals *goals,
+                     const struct run_record *record)
+{
+    if (s->results == NULL)
+        s->results = arena_array(goals->arena, goals->count + 1, sizeof *s->results);
+    if (s->results == NULL)
+        return;
+    s->runs++;
+    for (unsigned i = 0; i < goals->count; i++)
+        if (goals->all[i].kind != USER_OBJECTIVE)
+            add_run(&s->results[i], &goals->all[i], record);
+    s->objective_runs.objectives = goals->objectives;
+    objective_runs_add(&s->objective_runs, record);
+}
+
+void goal_sample_judge(struct goal_sample *s, const struct user_goals *goals)
+{
+    if (s->runs == 0 || goals->objectives.count == 0)
+        return;
+    s->verdicts = objectives_judge(goals->arena, &s->objective_runs);
+    const unsigned first = goals->count - goals->objectives.count;
+    for (size_t i = 0; i < s->verdicts.count; i++)
+        s->results[first + i] = result_of_verdict(&goals->objectives.all[i], &s->verdicts.all[i]);
+}
+
+void goal_sample_free(struct goal_sample *sample)
+{
+    objective_runs_free(&sample->objective_runs);
+}
+
+/* ---- Results --------------------------------------------------------------------------------- */
+
+struct goal_result goal_sample_result(const struct goal_sample *sample, unsigned goal)
+{
+    return sample->runs > 0 ? sample->results[goal] : (struct goal_result){0};
+}
+
+struct phrase goal_sample_value(const struct goal_sample *s, const struct user_goals *goals,
+                                unsigned goal)
+{
+    const struct user_goal *g = &goals->all[goal];
+    if (g->kind == USER_OBJECTIVE && g->index < s->verdicts.count)
+        return objective_value(&s->verdicts.all[g->index]);
+    return s->runs > 0 && s->results[goal].has_value
+               ? phrase_value(g->expression, s->results[goal].worst)
+               : phrase_format("-");
+}

@@ -1,0 +1,27 @@
+/* The parts of a table that several commands write as JSON. analysis/reference/json_keys.c explains
+ * the keys. A lack of memory shows in the table's arena. */
+#ifndef CONCLAVE_EXPLAIN_ADVICE_JSON_H
+#define CONCLAVE_EXPLAIN_ADVICE_JSON_H
+
+#include "analysis/base/json.h"
+#include "analysis/explain/advice/words.h"
+
+/* Writes KEY=VALUE for each change into the open list. */
+void changes_write_set(struct json *j, struct advice_table *table,
+                       const struct fix_changes *changes);
+
+/* Writes the list "goals". */
+void row_write_goals(struct json *j, const struct advice_table *table, const struct row *row);
+
+/* Writes the keys "remains", which includes all problems of the column's runs, and "tried". */
+void row_write_remains(struct json *j, const struct advice_table *table, const struct row *row,
+                       unsigned column);
+
+/* Adds an entry for the row to an open list "cures". */
+void row_write_cure(struct json *j, struct advice_table *table, const struct row *row,
+                    unsigned column);
+
+/* Who recommends the first of the moves from `first` on that has a source; or NULL. */
+const char *row_source(const struct row *row, unsigned first);
+
+#endif

@@ -1,0 +1,39 @@
+/* The advice of `why`, `shrink` and `logs`. It is that of `tune` (table.h), but these commands ask
+ * for it only if a run has a problem. For a program, they try fewer rows, and for a server none. */
+#ifndef CONCLAVE_EXPLAIN_ADVICE_OF_RUN_H
+#define CONCLAVE_EXPLAIN_ADVICE_OF_RUN_H
+
+#include "analysis/base/json.h"
+#include "analysis/explain/advice/goals.h"
+
+#define MANY_LEADER_CHANGES 5 /* in a run are a problem, even without a mark of the summary */
+
+struct run_advice;
+
+/* These two return NULL if *failure says why. The scenario and the goals must outlive the
+ * advice. */
+
+/* The record needs its prognosis. */
+struct run_advice *run_advice_find(const struct run_record *record,
+                                   const struct goal_options *goals, struct failure *failure);
+/* The same for a scenario that is known to have a problem. */
+struct run_advice *run_advice_find_for(const struct scenario *scenario, struct failure *failure);
+
+/* Frees the advice, which can be NULL. Returns false if it is NULL, or if one of the functions
+ * below has lacked memory; then *failure says so. */
+bool run_advice_close(struct run_advice *advice, struct failure *failure);
+
+/* The scenario with the change that it names, which the caller owns; NULL if there is none. */
+struct scenario *run_advice_apply(struct run_advice *advice);
+
+/* Writes an empty line and the advice; nothing if the run has no problem, or nothing can change. */
+void run_advice_print(FILE *out, struct run_advice *advice);
+
+/* The same without the table, as sentences, which the advice owns. NULL if there is no advice, or
+ * if it is to keep the settings. */
+const char *run_advice_sentences(struct run_advice *advice);
+
+/* Writes the keys "changes", "changes_tried" and "cures". */
+void run_advice_write_json(struct json *j, struct run_advice *advice);
+
+#endif

@@ -1,0 +1,59 @@
+/* The one layout of all advice: labelled lines, and a table between them. The table's arena owns
+ * all texts, and records a lack of memory.
+ *
+ *     FAIL     split_brain == 0
+ *     Cause    …
+ *     Fix      --set workload.guard=fencing
+ *                               split_brain == 0  longer faults  failover
+ *                now            200 of 200        40 of 40       16 s
+ *              > guard fencing  0 of 200          0 of 40        16 s
+ *     Cost     …
+ */
+#ifndef CONCLAVE_EXPLAIN_ADVICE_PRINT_H
+#define CONCLAVE_EXPLAIN_ADVICE_PRINT_H
+
+#include "analysis/base/grid.h"
+#include "analysis/explain/advice/words.h"
+
+#define LABEL_WIDTH 9 /* with the two spaces after the longest label */
+#define ADVICE_LINES_MAX 24u
+#define SHOWN_ROWS_MAX 5u
+
+/* All zero: no lines, and no table. */
+struct advice_lines {
+    struct advice_line {
+        const char *label, *text; /* the text has no last full stop, and no line break */
+    } all[ADVICE_LINES_MAX];
+    unsigned count;
+    unsigned before_grid; /* so many lines stand above the table */
+    struct grid grid;
+};
+
+/* A column that a command has measured itself. */
+struct figure_column {
+    const char *heading[2];
+    struct phrase cells[SHOWN_ROWS_MAX]; /* by row */
+};
+
+/* Adds nothing for an empty text. */
+void advice_add_line(struct advice_lines *lines, const char *label, const char *text);
+
+/* What is wrong, or that nothing is. */
+void advice_add_verdict(struct advice_lines *lines, struct advice_table *table);
+/* What to change, or why Conclave names no change. */
+void advice_add_fix(struct advice_lines *lines, struct advice_table *table);
+/* The table of these rows: their problems, and then the figures. */
+void advice_add_grid(struct advice_lines *lines, struct advice_table *table,
+                     struct row *const *rows, unsigned row_count,
+                     const struct figure_column *figures, unsigned figure_count);
+/* What the choice costs and leaves, and what was not tried. */
+void advice_add_caveats(struct advice_lines *lines, struct advice_table *table);
+
+/* `out` is text_out(), or a stream of a builder. */
+void advice_print_lines(FILE *out, const struct advice_lines *lines);
+
+/* The lines from `first` to before `end` as sentences, "Fix: …. Cost: ….", with `between` them. */
+const char *advice_sentences(struct advice_table *table, const struct advice_lines *lines,
+                             unsigned first, unsigned end, const char *between);
+
+#endif

@@ -1,0 +1,247 @@
+#include "analysis/explain/advice/rows.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "analysis/base/array.h"
+#include "analysis/base/builder.h"
+#include "analysis/explain/advice/settings/layouts.h"
+#include "analysis/explain/advice/settings/suspects.h"
+#include "analysis/explain/advice/thresholds.h"
+#include "analysis/record/origins.h"
+#include "sim/assert.h"
+
+/* ---- Moves ----------------------------------------------------------------------------------- */
+
+static bool sets(const struct remedy *r, const char *key)
+{
+    return fix_changes_value(&r->changes, key) != NULL;
+}
+
+static bool is_layout(const struct remedy *r)
+{
+    return r->kind == REMEDY_GROWS || sets(r, "cluster.regions") || sets(r, "cluster.machines");
+}
+
+static void add_move(struct advice_table *t, struct move move)
+{
+    bool is_new = move.remedy.changes.count > 0;
+    for (size_t i = 0; i < t->move_count && is_new; i++)
+        is_new = !fix_changes_are_equal(&t->moves[i].remedy.changes, &move.remedy.changes);
+    if (is_new)
+        (void) ARRAY_APPEND(&t->arena, t->moves, t->move_count, move);
+}
+
+/* Aim: the smallest step. New code, a new version or a lost protection costs more than a
+ * setting. */
+static void add_remedy(struct advice_table *t, const struct remedy *r)
+{
+    const struct ladders *ladders = &t->bench.ladders;
+    const struct plugin_origin *origin = plugin_origin_of(t->bench.scenario);
+    const bool needs_code = sets(r, "workload.guard") && r->kind != REMEDY_RESTORES;
+    /* A program's own files may list the members, and a server has its own clients. */
+    const bool is_program = origin != NULL && origin->program != NULL;
+    if (is_program && (is_layout(r) || (origin->is_server && sets(r, "workload.guard"))))
+        return;
+    if (ladders->count > 0 && sets(r, ladders->all[0].setting.key))
+        return; /* its ladder has that value */
+    const bool is_costly = needs_code || sets(r, "system") || r->kind == REMEDY_WEAKENS;
+    add_move(t, (struct move){*r, is_costly ? MUCH : 1,
+                              .is_heavy = is_layout(r) || r->kind == REMEDY_WEAKENS,
+                              .is_switch = !is_layout(r)});
+}
+
+bool moves_list(struct advice_table *t, struct failure *failure)
+{
+    const struct scenario *s = t->bench.scenario;
+    struct remedies list = {.arena = &t->arena};
+    suspects_list(&list, s);
+    if (!remedies_read(&list, s, &t->bench.ladders.space, failure))
+        return false;
+    layouts_list(&list, s);
+    for (const struct remedy *r = list.first; r != NULL; r = r->next)
+        add_remedy(t, r);
+    return arena_check(&t->arena, failure);
+}
+
+/* Aim: the smallest step. The price is one for the move, and one for each doubling or halving. */
+static struct move rung_of(struct advice_table *t, const struct ladder *ladder, double size)
+{
+    const struct ladders *l = &t->bench.ladders;
+    const bool is_main = ladder == l->all;
+    const double start = is_main ? l->start : ladder->present;
+    return (struct move){ladder_remedy(l, ladder, size, start != ladder->present, &t->arena),
+                         1 + (start > 0 ? fabs(log2(size / start)) : 0),
+                         ladder,
+                         .is_main = is_main,
+                         .is_longer = size > ladder->present,
+                         .is_default = size == ladder->standard};
+}
+
+static void add_ladder(struct advice_table *t, const struct ladder *ladder, double low, double high)
+{
+    double rungs[LADDER_RUNGS_MAX];
+    const unsigned count = ladder_rungs(ladder, low, high, rungs);
+    for (unsigned i = 0; i < count; i++)
+        add_move(t, rung_of(t, ladder, rungs[i]));
+}
+
+/* Aim: runs cannot show that real machines allow a shorter timeout, or that users bear a much
+ * longer one. So only the user's own demands take the timeout there. */
+static void add_main_ladder(struct advice_table *t, struct reach reach)
+{
+    const struct ladders *l = &t->bench.ladders;
+    const struct ladder *main = &l->all[0];
+    double low = reach.is_short ? main->low / MUCH : main->low, high = main->high;
+    if (!reach.is_shorter && !ladders_is_absurd(l, main->present))
+        low = main->present;
+    if (reach.is_longer)
+        high = MUCH * fmax(high, MUCH * (double) t->request.stall / l->unit_time);
+    add_move(t, rung_of(t, main, l->start));
+    add_ladder(t, main, low, high);
+}
+
+void moves_add_rungs(struct advice_table *t, struct reach reach)
+{
+    const struct ladders *l = &t->bench.ladders;
+    if (l->is_limited)
+        t->move_count = 0;
+    for (const struct ladder *one = l->all; one < l->all + l->count; one++) {
+        const struct sim_range limits = one->setting.limits;
+        if (l->is_limited)
+            add_ladder(t, one, (double) limits.min, (double) limits.max);
+        else if (one == l->all)
+            add_main_ladder(t, reach);
+        else
+            add_ladder(t, one, one->low, one->high);
+    }
+}
+
+/* ---- Rows ------------------------------------------------------------------------------------ */
+
+/* Whether none of the moves comes from row_altered(). */
+static bool are_advice(const struct move *const *moves, unsigned count)
+{
+    for (unsigned i = 0; i < count; i++)
+        if (moves[i]->ladder == NULL && !moves[i]->is_switch && !moves[i]->is_heavy)
+            return false;
+    return true;
+}
+
+/* Rows with the same changes are one row, so that they share their cells. */
+static struct row *row_of(struct advice_table *t, const struct move *const *moves, unsigned count)
+{
+    struct fix_changes changes = {0};
+    bool fits = count <= ROW_MOVES_MAX;
+    for (unsigned i = 0; i < count && fits; i++)
+        for (unsigned k = 0; k < moves[i]->remedy.changes.count; k++)
+            fits = fix_changes_add(&changes, moves[i]->remedy.changes.list[k]) && fits;
+    struct row **at = &t->present;
+    while (*at != NULL && !fix_changes_are_equal(&(*at)->changes, &changes))
+        at = &(*at)->next;
+    if (*at == NULL && fits && (*at = arena_take(&t->arena, sizeof **at)) != NULL) {
+        **at = (struct row){.move_count = count, .changes = changes};
+        memcpy((*at)->moves, moves, count * sizeof(const struct move *));
+    }
+    /* Only real moves have a name, a cost and steps, so the reference takes them over. */
+    if (*at != NULL && fits && !are_advice((*at)->moves, (*at)->move_count)
+        && are_advice(moves, count)) {
+        (*at)->move_count = count;
+        memcpy((*at)->moves, moves, count * sizeof(const struct move *));
+    }
+    return *at != NULL && fits ? *at : t->present;
+}
+
+static bool replaces(const struct move *move, const struct move *old)
+{
+    if (move->ladder != NULL || old->ladder != NULL)
+        return move->ladder == old->ladder;
+    return fix_changes_share_keys(&move->remedy.changes, &old->remedy.changes);
+}
+
+struct row *row_with(struct advice_table *t, const struct row *row, const struct move *move)
+{
+    const struct move *moves[ROW_MOVES_MAX + 1];
+    unsigned count = 0;
+    for (unsigned i = 0; i < row->move_count; i++)
+        if (!replaces(move, row->moves[i]))
+            moves[count++] = row->moves[i];
+    moves[count++] = move;
+    return row_of(t, moves, count);
+}
+
+struct row *row_keeping(struct advice_table *t, const struct row *row, unsigned kept)
+{
+    const struct move *moves[ROW_MOVES_MAX];
+    unsigned count = 0;
+    for (unsigned i = 0; i < row->move_count; i++)
+        if ((kept >> i & 1) != 0)
+            moves[count++] = row->moves[i];
+    return row_of(t, moves, count);
+}
+
+static struct row *row_with_copy(struct advice_table *t, const struct row *row, struct move move)
+{
+    struct move *kept = arena_take(&t->arena, sizeof *kept);
+    if (kept == NULL)
+        return t->present;
+    *kept = move;
+    return row_with(t, row, kept);
+}
+
+struct row *row_altered(struct advice_table *t, const struct row *row,
+                        const struct fix_changes *changes)
+{
+    /* Its price keeps it from being chosen in the place of a row with the same changes. */
+    return row_with_copy(t, row, (struct move){{.changes = *changes}, .price = changes->count});
+}
+
+struct row *row_scaled(struct advice_table *t, const struct row *row, double factor)
+{
+    const struct ladders *l = &t->bench.ladders;
+    const double own = row->pace.size, wanted = own * factor;
+    double rungs[LADDER_RUNGS_MAX], nearest = 0;
+    if (l->count == 0 || own == 0)
+        return NULL;
+    const unsigned count = ladder_rungs(l->all, wanted / 2, wanted * 2, rungs);
+    for (unsigned i = 0; i < count; i++)
+        if (rungs[i] != own
+            && (nearest == 0 || fabs(log(rungs[i] / wanted)) < fabs(log(nearest / wanted))))
+            nearest = rungs[i];
+    return nearest > 0 ? row_with_copy(t, row, rung_of(t, l->all, nearest)) : NULL;
+}
+
+struct row *row_of_reference(struct advice_table *t)
+{
+    const struct ladders *l = &t->bench.ladders;
+    struct remedy timing = {0};
+    struct fix_changes all = {0};
+    for (const struct move *m = t->moves; m < t->moves + t->move_count; m++)
+        for (unsigned i = 0; m->remedy.kind == REMEDY_RESTORES && i < m->remedy.changes.count; i++)
+            (void) fix_changes_add(&all, m->remedy.changes.list[i]);
+    if (l->count > 0)
+        timing = ladder_remedy(l, l->all, l->start, true, &t->arena);
+    /* A setting that follows the timeout is right if its default would not be. */
+    for (const struct ladder *one = l->all + 1; one < l->all + l->count; one++)
+        if (one->share_high > 0 && fix_changes_value(&all, one->setting.key) != NULL)
+            fix_changes_set(&all, one->setting.key, one->setting.written);
+    for (unsigned i = 0; i < timing.changes.count; i++)
+        (void) fix_changes_add(&all, timing.changes.list[i]);
+    return row_altered(t, t->present, &all);
+}
+
+bool row_waits_longer(const struct row *row)
+{
+    for (unsigned i = 0; i < row->move_count; i++)
+        if (row->moves[i]->is_longer)
+            return true;
+    return false;
+}
+
+bool row_has_move(const struct row *row, const struct move *move)
+{
+    for (unsigned i = 0; i < row->move_count; i++)
+        if (fix_changes_are_equal(&row->moves[i]->remedy.changes, &move->remedy.changes))
+            return true;
+    return false;
+}

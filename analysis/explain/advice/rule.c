@@ -1,0 +1,470 @@
+#include "analysis/explain/advice/rule.h"
+
+#include <math.h>
+
+#include "analysis/explain/advice/rows.h"
+#include "analysis/explain/advice/rule_parts.h"
+#include "analysis/explain/advice/thresholds.h"
+#include "analysis/statistics/estimate.h"
+#include "sim/assert.h"
+
+/* ---- Counts ---------------------------------------------------------------------------------- */
+
+static struct count count_in(const struct cell *cell, unsigned symptom)
+{
+    return cell != NULL ? cell->counts[symptom] : (struct count){0};
+}
+
+struct count rule_count(const struct advice_table *t, const struct row *row, unsigned column,
+                        unsigned symptom)
+{
+    const struct symptom *s = &t->bench.symptoms.all[symptom];
+    const struct count first = count_in(row->cells[column][0], symptom);
+    const struct count fresh = count_in(row->cells[column][1], symptom);
+    const bool is_objective = s->goal != NULL && s->goal->kind == USER_OBJECTIVE;
+    const bool has_witness = symptom_is_strict(s) && !is_objective && first.failing > 0;
+    return fresh.runs == 0 || (has_witness && fresh.failing == 0) ? first : fresh;
+}
+
+static struct goal_result goal_result_in(const struct advice_table *t, const struct row *row,
+                                         unsigned column, unsigned goal)
+{
+    const struct count count = rule_count(t, row, column, SYMPTOM_FIRST_GOAL + goal);
+    const struct cell *cell = row_cell(row, column);
+    if (count.runs == 0)
+        return (struct goal_result){0};
+    return goal_sample_result(
+        count.runs == cell->goals.runs ? &cell->goals : &row->cells[column][0]->goals, goal);
+}
+
+struct goal_result rule_goal_result(const struct advice_table *t, const struct row *row,
+                                    unsigned goal, unsigned *column)
+{
+    const struct goal_result written = goal_result_in(t, row, COLUMN_WRITTEN, goal);
+    const struct goal_result crash = goal_result_in(t, row, COLUMN_CRASH, goal);
+    const bool is_empty = written.measured == 0 || written.state == GOAL_UNTESTED;
+    const bool says_more = crash.state == GOAL_FAILS || (is_empty && crash.measured > 0);
+    *column = written.state != GOAL_FAILS && says_more ? COLUMN_CRASH : COLUMN_WRITTEN;
+    return *column == COLUMN_CRASH ? crash : written;
+}
+
+static double share_of(uint64_t hits, struct count count)
+{
+    return count.runs > 0 ? (double) hits / (double) count.runs : 0;
+}
+
+/* Aim: luck neither fixes a problem, nor decides between two rows. */
+static bool is_too_rare(struct count count)
+{
+    return count.failing < EVIDENCE_RUNS && share_of(count.failing, count) < OFTEN_SHARE;
+}
+
+bool rule_is_failing(const struct symptom *symptom, struct count count)
+{
+    if (symptom_is_strict(symptom))
+        return count.failing > 0;
+    const bool is_chance = symptom->rank != RANK_DOWN && is_too_rare(count);
+    return share_of(count.failing, count) > NOISE_SHARE && !is_chance;
+}
+
+/* ---- The problems of the present settings ---------------------------------------------------- */
+
+/* Aim: a scenario that demonstrates a problem gets its fix. What holds only because of the faults,
+ * such as `storms > 0`, is no limit that a row must keep. */
+bool rule_expects_problem(const struct advice_table *t, unsigned symptom)
+{
+    const struct user_goal *goal = t->bench.symptoms.all[symptom].goal;
+    return goal != NULL && goal->kind == USER_EXPECTS && fails(t, t->present, COLUMN_CALM, symptom)
+           && !fails(t, t->present, COLUMN_WRITTEN, symptom);
+}
+
+/* A cluster that only flaps has leaders, and needs no less protection to get one. */
+bool rule_is_halted(const struct advice_table *t, const struct finding *f)
+{
+    return f->symptom == SYMPTOM_STAYS_DOWN
+           && !problems_are_unstable(&row_cell(t->present, f->column)->problems);
+}
+
+bool rule_never_works(const struct advice_table *t, const struct row *row)
+{
+    const struct count calm = rule_count(t, row, COLUMN_CALM, SYMPTOM_STAYS_DOWN);
+    return calm.runs > 0 && calm.failing == calm.runs;
+}
+
+/* Aim: no alarm for a healthy cluster. What the reference suffers in a standard failure is normal.
+ * That never excuses staying down after one failure, a slow failover after a crash, or spurious
+ * elections that the scenario has too: a longer timeout would hide them, where a switch removes
+ * them. */
+static bool is_by_design(const struct advice_table *t, const struct finding *f)
+{
+    const struct column *column = &t->columns[f->column];
+    const struct symptom *s = symptom_of(t, f);
+    if (f->column == COLUMN_CHECK && (s->kind == NULL || s->basis != BASIS_MAKERS))
+        return s->is_remark;
+    if (column->role != ROLE_STANDARD || s->goal != NULL)
+        return column->role == ROLE_REMARK;
+    if (f->symptom == SYMPTOM_STAYS_DOWN && !column->is_double)
+        return false;
+    if (f->symptom == SYMPTOM_SLOW && f->column == COLUMN_CRASH)
+        return false;
+    if (f->symptom == SYMPTOM_SPURIOUS && column->is_idle
+        && fails(t, t->present, COLUMN_WRITTEN, f->symptom))
+        return false;
+    const struct count own = present_count(t, f);
+    const struct count usual = rule_count(t, t->reference, f->column, f->symptom);
+    const double noise = s->rank == RANK_SAFETY ? 0 : NOISE_SHARE;
+    return s->is_remark
+           || share_of(own.failing, own) <= MUCH * fmax(share_of(usual.failing, usual), noise);
+}
+
+/* Aim: the user decides. A goal that fails, or one for the service, says which outages and
+ * elections matter. */
+static bool is_accepted(const struct advice_table *t, unsigned symptom)
+{
+    const struct symptoms *all = &t->bench.symptoms;
+    const bool is_default_goal = symptom == SYMPTOM_LONG_OUTAGE || symptom == SYMPTOM_AVOIDABLE
+                                 || symptom == SYMPTOM_STORE;
+    for (unsigned i = SYMPTOM_FIRST_GOAL; i < SYMPTOM_FIRST_GOAL + all->goals.count; i++)
+        if ((all->all[i].rank == RANK_GOAL && !rule_expects_problem(t, i))
+            || fails(t, t->present, COLUMN_WRITTEN, i))
+            return is_default_goal;
+    return false;
+}
+
+static enum finding_standing standing_of(const struct advice_table *t, const struct finding *f)
+{
+    if (is_by_design(t, f) || is_accepted(t, f->symptom))
+        return STANDING_NORMAL;
+    if (!is_too_rare(present_count(t, f)))
+        return STANDING_OTHER;
+    return symptom_is_strict(symptom_of(t, f)) ? STANDING_RARE : STANDING_NORMAL;
+}
+
+bool rule_is_own(const struct advice_table *t, const struct finding *f)
+{
+    const struct symptom *s = symptom_of(t, f);
+    return t->columns[f->column].role == ROLE_OWN || symptom_is_demand(s);
+}
+
+/* Aim: answer the user's question first. Other problems get no heavy move in the choice, unless the
+ * loss of one machine stops the cluster. */
+static void find_question(struct advice_table *t)
+{
+    bool has_own = false;
+    EACH_FINDING (f, t)
+        has_own |= f->standing == STANDING_OTHER && rule_is_own(t, f);
+    for (struct finding *f = t->findings; f < t->findings + t->finding_count; f++) {
+        const bool is_fragile = f->symptom == SYMPTOM_STAYS_DOWN && !t->columns[f->column].is_site;
+        if (f->standing == STANDING_OTHER && (!has_own || rule_is_own(t, f) || is_fragile))
+            f->standing = STANDING_ASKED;
+    }
+}
+
+static void list_of_column(struct advice_table *t, unsigned column, enum rank rank)
+{
+    const struct symptoms *symptoms = &t->bench.symptoms;
+    /* The goals come first in their rank, because they are the user's own words. */
+    for (unsigned k = 0; k < symptoms->count && t->finding_count < FINDINGS_MAX; k++) {
+        struct finding f = {column, .symptom = (k + SYMPTOM_FIRST_GOAL) % symptoms->count};
+        if (symptoms->all[f.symptom].rank != rank || !fails(t, t->present, column, f.symptom))
+            continue;
+        f.standing = standing_of(t, &f);
+        t->findings[t->finding_count++] = f;
+    }
+}
+
+void rule_list_findings(struct advice_table *t, bool late)
+{
+    for (enum rank rank = 0; rank < RANK_COUNT; rank++)
+        for (unsigned column = 0; column < t->column_count; column++)
+            if (t->columns[column].is_late == late && t->columns[column].role != ROLE_EVIDENCE)
+                list_of_column(t, column, rank);
+    if (!late)
+        find_question(t);
+}
+
+uint64_t rule_findings(const struct advice_table *t, enum finding_standing standing)
+{
+    uint64_t bits = 0;
+    EACH_FINDING (f, t)
+        bits |= f->standing == standing ? bit_of(t, f) : 0;
+    return bits;
+}
+
+/* ---- What a row does to them ----------------------------------------------------------------- */
+
+/* Aim: no overfitting. A longer timeout gets no credit for hiding a grave problem until the fault
+ * is over. If the problem needs no fault, there is nothing to outlast. */
+bool rule_doubts_timeouts(const struct advice_table *t, const struct row *row,
+                          const struct finding *f)
+{
+    const struct column *column = &t->columns[f->column];
+    if (!column_varies_scenario(column) || symptom_of(t, f)->rank > RANK_DOWN)
+        return false;
+    const struct count calm = rule_count(t, t->present, COLUMN_CALM, f->symptom);
+    return row_waits_longer(row) && MUCH * calm.amount < present_count(t, f).amount
+           && scenario_has_fault_within(t->bench.scenario, MUCH * (double) row->pace.timeout);
+}
+
+/* Aim: only large differences count. A cluster that stays down less often still stays down. */
+static unsigned own_grade(const struct advice_table *t, const struct row *row,
+                          const struct finding *f)
+{
+    const struct symptom *s = symptom_of(t, f);
+    const struct count count = rule_count(t, row, f->column, f->symptom);
+    if (row->is_refused || fails(t, row, f->column, SYMPTOM_TOO_BUSY))
+        return GRADE_REMAINS;
+    const double before = present_count(t, f).amount;
+    /* Aim: no fix by slipping under a threshold. */
+    const bool has_threshold = f->symptom == SYMPTOM_LONG_OUTAGE || f->symptom == SYMPTOM_SLOW;
+    if (!rule_is_failing(s, count))
+        return has_threshold && TIE_FACTOR * count.amount > before ? GRADE_REMAINS : GRADE_GONE;
+    const double thirds = log(before / count.amount) / log(MUCH);
+    if (s->rank == RANK_DOWN || !(thirds >= 1))
+        return GRADE_REMAINS;
+    return GRADE_REMAINS - 2 - (unsigned) fmin(thirds, MUCH);
+}
+
+unsigned rule_grade(const struct advice_table *t, const struct row *row, const struct finding *f,
+                    bool accepts_outlasting)
+{
+    const struct row *shorter = row->controls[CONTROL_TIMEOUTS];
+    const struct row *renamed = row->controls[CONTROL_LEADER];
+    double grade = own_grade(t, row, f);
+    if (shorter != NULL && !accepts_outlasting && rule_doubts_timeouts(t, row, f))
+        grade = fmax(grade, own_grade(t, shorter, f));
+    if (renamed != NULL && f->column == COLUMN_WRITTEN)
+        grade = fmax(grade, own_grade(t, renamed, f));
+    return (unsigned) grade;
+}
+
+/* ---- What a row adds ------------------------------------------------------------------------- */
+
+bool rule_is_new(const struct advice_table *t, const struct row *row, unsigned column,
+                 unsigned symptom)
+{
+    const struct symptom *s = &t->bench.symptoms.all[symptom];
+    if (t->columns[column].role == ROLE_EVIDENCE || s->is_remark || is_accepted(t, symptom))
+        return false;
+    /* Runs of absurd settings show nothing, so the reference stands in for them. */
+    const bool is_masked
+        = t->present->cells[column][0] == NULL || fails(t, t->present, column, SYMPTOM_TOO_BUSY);
+    const struct count own = rule_count(t, row, column, symptom);
+    const struct count now = rule_count(t, is_masked ? t->reference : t->present, column, symptom);
+    if (!rule_is_failing(s, own) || !rule_is_failing(s, now))
+        return rule_is_failing(s, own);
+    return estimate_share(own.failing, own.runs, Z_FIXED).low
+           > estimate_share(now.failing, now.runs, Z_FIXED).high;
+}
+
+bool rule_has_new(const struct advice_table *t, const struct row *row)
+{
+    for (unsigned column = 0; column < t->column_count; column++)
+        for (unsigned symptom = 0; symptom < t->bench.symptoms.count; symptom++)
+            if (rule_is_new(t, row, column, symptom))
+                return true;
+    return false;
+}
+
+bool rule_lacks_failover(const struct advice_table *t)
+{
+    EACH_FINDING (f, t) {
+        const bool is_blocked = rule_is_halted(t, f) || f->symptom == SYMPTOM_TOO_BUSY;
+        const bool is_poor = f->symptom == SYMPTOM_SLOW
+                             || (f->symptom == SYMPTOM_SPURIOUS && f->column == COLUMN_CRASH);
+        if (f->standing != STANDING_NORMAL && (is_blocked || is_poor))
+            return true;
+    }
+    return false;
+}
+
+/* Aim: a cluster that never fails over is safe in vain, so its repair may bring what the defaults
+ * have. This counts as true until they have run. */
+static bool comes_with_failover(const struct advice_table *t, const struct row *row,
+                                unsigned column, unsigned symptom)
+{
+    const struct symptom *s = &t->bench.symptoms.all[symptom];
+    if (s->rank != RANK_SAFETY || s->goal != NULL || !rule_lacks_failover(t))
+        return false;
+    /* Whoever gives up a protection must not suffer for it in their own scenario. */
+    for (unsigned i = 0; i < row->move_count; i++)
+        if (row->moves[i]->remedy.kind == REMEDY_WEAKENS && t->columns[column].role == ROLE_OWN)
+            return false;
+    if (row->reference == NULL)
+        return true;
+    const bool is_pending
+        = !row->reference->is_refused && !row_has_depth(row->reference, column, DEPTH_SAMPLE);
+    return is_pending || fails(t, row->reference, column, symptom);
+}
+
+/* Aim: a fix brings no warning, breaks no goal, and costs no safety. */
+static bool is_forbidden(const struct advice_table *t, unsigned symptom)
+{
+    const enum rank rank = t->bench.symptoms.all[symptom].rank;
+    return rank == RANK_SAFETY || rank == RANK_GOAL
+           || (rank == RANK_WARNING && symptom != SYMPTOM_RANGE);
+}
+
+/* Aim: no credit for a start that lasts until the faults are over. */
+static bool misses_faults(const struct row *row)
+{
+    const struct cell *cell = row_cell(row, COLUMN_WRITTEN);
+    return 2 * cell->unled_runs > cell->problems.runs;
+}
+
+/* Aim: tell a new problem from a side effect, such as a slower failover or one more election. */
+static bool is_serious(const struct advice_table *t, const struct row *row, unsigned column,
+                       unsigned symptom)
+{
+    const enum rank rank = t->bench.symptoms.all[symptom].rank;
+    if (rank == RANK_ELECTIONS && column == COLUMN_WRITTEN)
+        return mean_of(row, column, "elections") > MUCH * mean_of(t->present, column, "elections");
+    return rank == RANK_DOWN;
+}
+
+/* ---- Prices ---------------------------------------------------------------------------------- */
+
+/* Aim: round up. A fix pays for each trace of its problems, and more if longer faults bring them
+ * back. */
+static double price_of_thin_margin(const struct advice_table *t, const struct row *row,
+                                   uint64_t asked)
+{
+    bool has_trace = false;
+    double longer = 0;
+    for (unsigned symptom = 0; symptom < t->bench.symptoms.count; symptom++) {
+        const bool is_election = t->bench.symptoms.all[symptom].rank == RANK_ELECTIONS;
+        bool is_asked = false;
+        EACH_FINDING (f, t)
+            if ((asked & bit_of(t, f)) != 0 && column_varies_scenario(&t->columns[f->column]))
+                is_asked |= f->symptom == symptom
+                            || (is_election && symptom_of(t, f)->rank == RANK_ELECTIONS);
+        if (!is_asked || fails(t, row, COLUMN_WRITTEN, symptom))
+            continue;
+        const struct count count = rule_count(t, row, COLUMN_LONGER, symptom);
+        /* The faults themselves cause a long outage now and then. */
+        has_trace |= symptom != SYMPTOM_LONG_OUTAGE
+                     && rule_count(t, row, COLUMN_WRITTEN, symptom).touched > 0;
+        longer = fmax(longer, share_of(count.touched, count));
+    }
+    return has_trace + (longer > OFTEN_SHARE) + MUCH * longer;
+}
+
+/* Aim: even for a goal, a timeout that vendors ship is better. */
+static double price_of_range(const struct advice_table *t, const struct row *row)
+{
+    const struct ladder *main = t->bench.ladders.all;
+    const double size = row->pace.size;
+    const bool is_inside = size >= main->low && size <= main->high;
+    const bool is_chosen_by_user = size == main->present || t->bench.ladders.is_limited;
+    return size == 0 || is_inside || is_chosen_by_user ? 0 : MUCH;
+}
+
+/* Less is better. Shares near 100 % would all be ties, so what is missing counts. */
+static double preferred_cost(const struct advice_table *t, const struct row *row)
+{
+    const struct metric_info *metric = t->request.preferred;
+    const double value = cell_mean(row_cell(row, t->preferred_column), metric);
+    if (metric->less_is_better)
+        return value;
+    return metric->unit == UNIT_RATIO ? 1 - value : 1 / value;
+}
+
+/* With --prefer, a move must pay for itself: it costs as much as a tie. */
+static double price_of_moves(const struct advice_table *t, const struct row *row)
+{
+    double price = 0;
+    for (unsigned i = 0; i < row->move_count; i++)
+        price += t->request.preferred != NULL ? 1 : row->moves[i]->price;
+    if (t->request.preferred == NULL || row == t->present)
+        return price;
+    const double most = MUCH * MUCH * MUCH; /* of a gain, so that a value of 0 has a price */
+    if (!row_has_depth(row, t->preferred_column, DEPTH_SCREEN))
+        return price - most;
+    const double own = preferred_cost(t, row), now = preferred_cost(t, t->present);
+    const double change = own == now ? 0 : log(own / now) / log(TIE_FACTOR);
+    return price + (isnan(change) ? most : fmax(change, -most));
+}
+
+/* ---- The order of the rows ------------------------------------------------------------------- */
+
+/* Adds the new problems to the score. `worst` is the rank of the question. */
+static void score_new(const struct advice_table *t, const struct row *row, enum rank worst,
+                      struct row_score *score)
+{
+    double price = 0;
+    for (unsigned column = 0; column < t->column_count; column++)
+        for (unsigned symptom = 0;
+             row->cells[column][0] != NULL && symptom < t->bench.symptoms.count; symptom++) {
+            if (!rule_is_new(t, row, column, symptom) || rule_expects_problem(t, symptom))
+                continue;
+            if (comes_with_failover(t, row, column, symptom)) {
+                price = fmax(price, t->columns[column].role == ROLE_OWN ? MUCH : 0);
+                continue;
+            }
+            const enum rank rank = t->bench.symptoms.all[symptom].rank;
+            const bool is_grave = is_serious(t, row, column, symptom);
+            /* A row that fixes nothing may add nothing. */
+            score->is_out |= worst == RANK_COUNT || is_forbidden(t, symptom);
+            /* Aim: do not trade one problem for another that is as bad. */
+            if (is_grave && rank <= worst)
+                score->asked[rank] += GRADE_REMAINS;
+            price = fmax(price, is_grave ? MUCH : 1);
+        }
+    score->price += price;
+}
+
+struct row_score rule_score(const struct advice_table *t, const struct row *row, struct aim aim)
+{
+    struct row_score score = {.is_out = row->is_refused};
+    enum rank worst = RANK_COUNT;
+    bool helps = row == t->present || t->request.preferred != NULL;
+    bool has_own = false, helps_own = helps;
+    EACH_FINDING (f, t) {
+        if (((aim.asked | aim.others) & bit_of(t, f)) == 0)
+            continue;
+        const enum rank rank = symptom_of(t, f)->rank;
+        const unsigned grade = rule_grade(t, row, f, aim.accepts_outlasting);
+        const bool is_asked = (aim.asked & bit_of(t, f)) != 0;
+        (is_asked ? score.asked : score.others)[rank] += grade;
+        helps |= grade < GRADE_REMAINS;
+        score.is_out |= aim.base != NULL && f->fix != NULL
+                        && grade > rule_grade(t, aim.base, f, aim.accepts_outlasting);
+        has_own |= is_asked && rule_is_own(t, f);
+        helps_own |= is_asked && rule_is_own(t, f) && grade < GRADE_REMAINS;
+        if (is_asked && rank < worst)
+            worst = rank;
+    }
+    for (unsigned i = 0; i < row->move_count; i++)
+        score.heavy += row->moves[i]->is_heavy;
+    /* Aim: an answer to another question is no help. */
+    score.is_out |= has_own ? !helps_own : !helps;
+    score.is_out |= misses_faults(row) && !misses_faults(t->present);
+    score.price = price_of_moves(t, row) + price_of_range(t, row);
+    if (aim.rounds_up)
+        score.price += price_of_thin_margin(t, row, aim.asked);
+    if (row != t->present)
+        score_new(t, row, worst, &score);
+    return score;
+}
+
+static int compare_grades(const unsigned a[RANK_COUNT], const unsigned b[RANK_COUNT])
+{
+    for (enum rank rank = 0; rank < RANK_COUNT; rank++)
+        if (a[rank] != b[rank])
+            return a[rank] < b[rank] ? -1 : 1;
+    return 0;
+}
+
+bool score_is_better(const struct row_score *a, const struct row_score *b)
+{
+    if (a->is_out != b->is_out)
+        return b->is_out;
+    if (compare_grades(a->asked, b->asked) != 0)
+        return compare_grades(a->asked, b->asked) < 0;
+    if (a->heavy != b->heavy)
+        return a->heavy < b->heavy;
+    if (compare_grades(a->others, b->others) != 0)
+        return compare_grades(a->others, b->others) < 0;
+    /* Logarithms differ in their last bits between C libraries. */
+    return round(100 * a->price) < round(100 * b->price);
+}

@@ -1,0 +1,97 @@
+/* The one rule of the advice: what is a problem, and which row is the best. These functions only
+ * read cells. What is not measured yet counts as good, so further runs can only make a score worse.
+ * analysis/manual/tune.md explains the rule, and thresholds.h has its numbers. */
+#ifndef CONCLAVE_EXPLAIN_ADVICE_RULE_H
+#define CONCLAVE_EXPLAIN_ADVICE_RULE_H
+
+#include "analysis/explain/advice/table.h"
+
+#define FINDING_BIT(index) (UINT64_C(1) << (index))
+
+/* What a row does to a finding. Between these two, it leaves a third, a ninth, or less. */
+enum { GRADE_GONE = 0, GRADE_REMAINS = 8 };
+
+/* The findings by which rows are compared. */
+struct aim {
+    uint64_t asked, others;
+    const struct row *base;  /* a row is out if it undoes a part of this one's fixes; or NULL */
+    bool accepts_outlasting; /* a longer timeout may hide a problem until its fault is over */
+    bool rounds_up;          /* a thin margin has a price */
+};
+
+/* Less is better, in the order of the members. */
+struct row_score {
+    bool is_out;
+    unsigned asked[RANK_COUNT]; /* sums of grades */
+    unsigned heavy;             /* moves */
+    unsigned others[RANK_COUNT];
+    double price;
+};
+
+static inline const struct symptom *symptom_of(const struct advice_table *table,
+                                               const struct finding *f)
+{
+    return &table->bench.symptoms.all[f->symptom];
+}
+
+/* The count on which the rule and all output rest: that of the fresh seeds. But a failure of safety
+ * or of a goal counts with any seed. */
+struct count rule_count(const struct advice_table *table, const struct row *row, unsigned column,
+                        unsigned symptom);
+
+/* What the row's runs show about a goal, and in which column: the one in which it fails, or else in
+ * which it was measured. */
+struct goal_result rule_goal_result(const struct advice_table *table, const struct row *row,
+                                    unsigned goal, unsigned *column);
+
+/* Whether so many runs with a symptom are a problem. */
+bool rule_is_failing(const struct symptom *symptom, struct count count);
+
+/* Whether the symptom is an expectation that holds only because of the scenario's faults. */
+bool rule_expects_problem(const struct advice_table *table, unsigned symptom);
+
+/* Whether the present settings stay down in this finding, and do not merely flap. */
+bool rule_is_halted(const struct advice_table *table, const struct finding *finding);
+
+/* Whether runs without faults were made, and none of them had a stable service. */
+bool rule_never_works(const struct advice_table *table, const struct row *row);
+
+/* Adds the findings of the present row in the late columns, or in the others, with their standings.
+ * They need the reference's cells in each standard column that has one. */
+void rule_list_findings(struct advice_table *table, bool late);
+
+/* Whether the finding is about the user's scenario, goals or options. */
+bool rule_is_own(const struct advice_table *table, const struct finding *finding);
+
+/* Whether the present settings fail over far too late, never, or without coming to rest. */
+bool rule_lacks_failover(const struct advice_table *table);
+
+/* The findings with this standing. */
+uint64_t rule_findings(const struct advice_table *table, enum finding_standing standing);
+
+/* Whether the row's longer timeouts must not get the credit for a fix of this finding. */
+bool rule_doubts_timeouts(const struct advice_table *table, const struct row *row,
+                          const struct finding *finding);
+
+unsigned rule_grade(const struct advice_table *table, const struct row *row,
+                    const struct finding *finding, bool accepts_outlasting);
+
+/* Whether the row has this symptom in the column, and the present settings have clearly less. */
+bool rule_is_new(const struct advice_table *table, const struct row *row, unsigned column,
+                 unsigned symptom);
+bool rule_has_new(const struct advice_table *table, const struct row *row);
+
+struct row_score rule_score(const struct advice_table *table, const struct row *row,
+                            struct aim aim);
+bool score_is_better(const struct row_score *a, const struct row_score *b);
+
+/* The findings that were asked about, and that keep table->choice from being a fix. */
+uint64_t rule_unmet(const struct advice_table *table);
+
+/* Whether the row loses more time than the present settings, in the scenario as written. */
+bool rule_loses_time(const struct advice_table *table, const struct row *row);
+
+/* Of table->choice. */
+enum advice_verdict rule_verdict(const struct advice_table *table);
+
+#endif

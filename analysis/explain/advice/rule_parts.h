@@ -1,0 +1,33 @@
+/* What rule.c and verdict.c share. */
+#ifndef CONCLAVE_EXPLAIN_ADVICE_RULE_PARTS_H
+#define CONCLAVE_EXPLAIN_ADVICE_RULE_PARTS_H
+
+#include <string.h>
+
+#include "analysis/explain/advice/rule.h"
+
+#define EACH_FINDING(f, t)                                                                         \
+    for (const struct finding *f = (t)->findings; f < (t)->findings + (t)->finding_count; f++)
+
+static inline uint64_t bit_of(const struct advice_table *t, const struct finding *f)
+{
+    return FINDING_BIT(f - t->findings);
+}
+
+static inline struct count present_count(const struct advice_table *t, const struct finding *f)
+{
+    return rule_count(t, t->present, f->column, f->symptom);
+}
+
+static inline bool fails(const struct advice_table *t, const struct row *row, unsigned column,
+                         unsigned symptom)
+{
+    return rule_is_failing(&t->bench.symptoms.all[symptom], rule_count(t, row, column, symptom));
+}
+
+static inline double mean_of(const struct row *row, unsigned column, const char *metric)
+{
+    return cell_mean(row_cell(row, column), &metric_infos[metric_find(metric, strlen(metric))]);
+}
+
+#endif

@@ -1,0 +1,403 @@
+#include "analysis/explain/advice/settings/remedies.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "algorithms/techniques.h"
+#include "analysis/base/builder.h"
+#include "analysis/explain/advice/settings/algorithm_facts.h"
+#include "analysis/explain/advice/settings/layouts.h"
+#include "scenarios/language/read/catalog.h"
+#include "scenarios/language/read/describe.h"
+#include "scenarios/language/systems/size.h"
+#include "scenarios/language/systems/translation.h"
+
+/* The techniques that fix something. `value` turns on an option that is no switch. */
+static const struct {
+    const char *technique, *value;
+    const char *cost;
+} technique_remedies[] = {
+    {"quorum", "majority", "a minority can no longer elect a leader"},
+    {"randomized_timeouts", NULL, NULL},
+    {"pre_vote", NULL, "each election takes one more round trip"},
+    {"handoff", NULL, NULL},
+    {"fencing", NULL, "the guarded resource must check the term of each operation"},
+};
+
+struct listing {
+    const struct scenario *scenario;
+    const struct translation *system; /* or NULL */
+    struct arena *arena;
+    struct remedies *list;
+    struct failure *failure;
+};
+
+bool fix_changes_add(struct fix_changes *changes, struct override change)
+{
+    unsigned i = 0;
+    while (i < changes->count && strcmp(changes->list[i].key, change.key) != 0)
+        i++;
+    if (i == FIX_CHANGES_MAX)
+        return false;
+    changes->list[i] = change;
+    changes->count += i == changes->count;
+    return true;
+}
+
+void fix_changes_set(struct fix_changes *changes, const char *key, const char *value)
+{
+    (void) fix_changes_add(changes, (struct override){key, value});
+}
+
+void fix_changes_calm(struct fix_changes *changes, const struct scenario *scenario)
+{
+    if (scenario->settle > 0)
+        fix_changes_set(changes, "settle", "0s");
+    if (scenario->chaos.faults > 0)
+        fix_changes_set(changes, "chaos.faults", "0");
+    if (scenario->hiccup_count > 0)
+        fix_changes_set(changes, "hiccups", "[]");
+}
+
+const char *fix_changes_value(const struct fix_changes *changes, const char *key)
+{
+    for (unsigned i = 0; i < changes->count; i++)
+        if (strcmp(changes->list[i].key, key) == 0)
+            return changes->list[i].value;
+    return NULL;
+}
+
+bool fix_changes_share_keys(const struct fix_changes *a, const struct fix_changes *b)
+{
+    for (unsigned i = 0; i < a->count; i++)
+        if (fix_changes_value(b, a->list[i].key) != NULL)
+            return true;
+    return false;
+}
+
+bool fix_changes_are_equal(const struct fix_changes *a, const struct fix_changes *b)
+{
+    for (unsigned i = 0; i < a->count; i++) {
+        const char *value = fix_changes_value(b, a->list[i].key);
+        if (value == NULL || strcmp(value, a->list[i].value) != 0)
+            return false;
+    }
+    return a->count == b->count;
+}
+
+void override_write_json(struct json *j, struct override change)
+{
+    json_begin(j, NULL, '{');
+    json_text(j, "key", change.key);
+    json_text(j, "value", change.value);
+    json_end(j, '}');
+}
+
+void fix_changes_write_json(struct json *j, const struct fix_changes *changes)
+{
+    json_begin(j, "settings", '[');
+    for (unsigned i = 0; i < changes->count; i++)
+        override_write_json(j, changes->list[i]);
+    json_end(j, ']');
+}
+
+struct remedy *remedies_add(struct remedies *list, const struct remedy *remedy)
+{
+    struct remedy *kept = remedy->changes.count > 0 ? arena_take(list->arena, sizeof *kept) : NULL;
+    if (kept == NULL)
+        return NULL;
+    *kept = *remedy;
+    kept->next = NULL;
+    *(list->first == NULL ? &list->first : &list->last->next) = kept;
+    list->last = kept;
+    return kept;
+}
+
+struct phrase exact_time(sim_ns time)
+{
+    struct phrase phrase = {""};
+    write_duration(phrase.text, time);
+    return phrase;
+}
+
+struct scenario *change_apply(const struct scenario *scenario, const struct fix_changes *changes,
+                              struct arena *arena)
+{
+    struct diagnostics wrong = {0};
+    struct scenario *s = scenario_changed(scenario, changes->list, changes->count, &wrong);
+    arena->failed |= wrong.out_of_memory;
+    diagnostics_clear(&wrong);
+    return s;
+}
+
+static bool remedy_allows_split_brain(const struct remedy *remedy)
+{
+    const struct override *change = &remedy->changes.list[0];
+    return strstr(change->key, ".on_disconnect") != NULL && strcmp(change->value, "act") == 0;
+}
+
+/* Whether the scenario has this value of an option, or this guard, already. */
+static bool is_present(const struct listing *l, const struct override *change)
+{
+    const struct scenario *s = l->scenario;
+    const char *name = setting_of_owner(s, change->key);
+    char now[TUNE_VALUE_MAX] = "";
+    if (strcmp(change->key, "workload.guard") == 0)
+        return strcmp(operation_guard_names[s->workload.guard], change->value) == 0;
+    const struct field *option
+        = name != NULL ? catalog_option(s->algorithm, name, strlen(name)) : NULL;
+    if (option != NULL)
+        field_write(now, sizeof now, option, s->config, s);
+    return option != NULL && strcmp(now, change->value) == 0;
+}
+
+/* A suspect can have the same change. It then gets the documented source and instructions. */
+static void append(struct listing *l, const struct remedy *r)
+{
+    if (r->changes.count == 1 && is_present(l, &r->changes.list[0]))
+        return;
+    for (struct remedy *same = l->list->first; same != NULL && r->changes.count == 1;
+         same = same->next) {
+        const char *value = fix_changes_value(&same->changes, r->changes.list[0].key);
+        const bool is_bare_suspect
+            = same->changes.count == 1 && same->how == NULL && same->source == NULL;
+        if (is_bare_suspect && value != NULL && strcmp(value, r->changes.list[0].value) == 0) {
+            same->how = r->how;
+            same->paste = r->paste;
+            same->source = r->source;
+            if (r->cost != NULL && same->kind != REMEDY_WEAKENS)
+                same->cost = r->cost;
+        }
+    }
+    (void) remedies_add(l->list, r);
+}
+
+/* ---- The file of a system -------------------------------------------------------------------- */
+
+const struct yaml *system_file_of(const struct scenario *scenario)
+{
+    const struct translation *system = scenario_translation(scenario);
+    return system != NULL ? system->system->file : NULL;
+}
+
+const char *stated_version(const struct scenario *scenario)
+{
+    const char *rest = scenario->system + strcspn(scenario->system, " ");
+    return rest + strspn(rest, " v");
+}
+
+const char *yaml_text_or(const struct yaml *map, const char *key, const char *otherwise)
+{
+    const struct yaml *value = yaml_find(map, key, NULL);
+    return value != NULL ? value->text : otherwise;
+}
+
+static bool find_name(void *context, const char *name, size_t length, struct formula_value *value)
+{
+    const struct listing *l = context;
+    const struct {
+        const char *name;
+        uint32_t count;
+    } counts[] = {{"members", scenario_first_members(l->scenario)},
+                  {"services", l->scenario->services},
+                  {"regions", l->scenario->region_count}};
+    struct translation own = *l->system; /* find_setting() notes what it reads */
+    for (size_t i = 0; i < sizeof counts / sizeof *counts; i++)
+        if (strlen(counts[i].name) == length && memcmp(counts[i].name, name, length) == 0) {
+            *value = (struct formula_value){FORMULA_NUMBER, counts[i].count, NULL};
+            return true;
+        }
+    return find_setting(&own, name, length, value);
+}
+
+static bool fail_file(const struct listing *l, const struct yaml *at, const char *why)
+{
+    return failure_set_user(l->failure, "%s:%u:%u: in this fix, `%.80s` %s", at->source->name,
+                            at->line, at->column, at->text, why);
+}
+
+/* `for` only tells readers what a remedy is meant for. The runs decide what it does. */
+static bool check_problems(const struct listing *l, const struct yaml *list)
+{
+    for (uint32_t i = 0; i < list->count; i++) {
+        const struct yaml *word = list->entries[i].value;
+        unsigned kind = 0;
+        while (kind < PROBLEM_COUNT && strcmp(problem_kind_keys[kind], word->text) != 0)
+            kind++;
+        if (kind == PROBLEM_COUNT)
+            return fail_file(l, word,
+                             "is no problem that Conclave knows; use broken_promise, stays_down, "
+                             "two_writers, lost_writes, outage or leader_changes");
+    }
+    return true;
+}
+
+/* A key is a setting of the system, or else a key of the scenario. */
+static bool read_change(struct listing *l, const struct yaml_entry *entry, struct fix_changes *to)
+{
+    const char *name = entry->key->text, *why = NULL, *value;
+    struct tune_setting now;
+    if (entry->value->kind == YAML_SCALAR) {
+        value = formula_fill(l->arena, entry->value->text, &(struct formula_names){find_name, l},
+                             &why);
+    } else {
+        struct builder b;
+        yaml_write(builder_open(&b, l->arena), entry->value);
+        value = builder_close(&b);
+    }
+    if (value == NULL)
+        return arena_check(l->arena, l->failure) && fail_file(l, entry->value, why);
+    if (tune_setting_read(&now, l->scenario, name)) {
+        char size[UNIT_TEXT_MAX];
+        if (now.is_size)
+            value = builder_format(
+                l->arena, "%s", size_with_unit(setting_called(l->system, name)->spec, value, size));
+        if (strcmp(now.written, value) == 0)
+            return true;
+        name = builder_format(l->arena, "%s", now.key);
+    }
+    return fix_changes_add(to, (struct override){name, value})
+           || fail_file(l, entry->key, "is one setting too many");
+}
+
+/* A brace before a space belongs to the system's syntax, and any other one begins a formula. */
+static bool read_paste(struct listing *l, const struct yaml *paste, struct remedy *r)
+{
+    r->paste = "";
+    for (const char *at = paste->text, *why = NULL; *at != '\0';) {
+        const bool is_formula = at[0] == '{' && at[1] != ' ' && at[1] != '\n';
+        const size_t length
+            = is_formula ? strcspn(at, "}") + (strchr(at, '}') != NULL) : 1 + strcspn(at + 1, "{");
+        const char *part = builder_format(l->arena, "%.*s", (int) length, at);
+        if (is_formula)
+            part = formula_fill(l->arena, part, &(struct formula_names){find_name, l}, &why);
+        if (part == NULL)
+            return arena_check(l->arena, l->failure) && fail_file(l, paste, why);
+        r->paste = builder_format(l->arena, "%s%s", r->paste, part);
+        at += length;
+    }
+    return r->how != NULL || fail_file(l, paste, "needs `how`, which says where to paste it");
+}
+
+static bool read_remedy(struct listing *l, const struct yaml *entry)
+{
+    const struct system *system = l->system->system;
+    const struct yaml *set = yaml_find(entry, "set", NULL),
+                      *problems = yaml_find(entry, "for", NULL);
+    const struct yaml *condition = yaml_find(entry, "if", NULL);
+    const char *version = yaml_text_of(entry, "version"), *why = NULL;
+    struct remedy r = {.name = yaml_text_of(entry, "say"),
+                       .cost = yaml_text_of(entry, "cost"),
+                       .how = yaml_text_of(entry, "how"),
+                       .source = yaml_text_of(entry, "source"),
+                       .kind = REMEDY_ADDS};
+    if (problems != NULL && !check_problems(l, problems))
+        return false;
+    if (condition != NULL
+        && !formula_is_true(condition->text, &(struct formula_names){find_name, l}, &why))
+        return why == NULL || fail_file(l, condition, why);
+    if (version != NULL && !system_is_older_than(system, version))
+        return true;
+    if (version != NULL)
+        fix_changes_set(&r.changes, "system",
+                        builder_format(l->arena, "%s %s", system->name, version));
+    const struct yaml *layout = yaml_find(entry, "layout", NULL);
+    if (layout != NULL && strcmp(layout->text, "third_site") != 0)
+        return fail_file(l, layout, "is no layout; use third_site");
+    if (layout != NULL)
+        layouts_move_to_third_site(l->scenario, l->arena, &r.changes);
+    for (uint32_t i = 0; set != NULL && i < set->count; i++)
+        if (!read_change(l, &set->entries[i], &r.changes))
+            return false;
+    const struct yaml *paste = yaml_find(entry, "paste", NULL);
+    if (paste != NULL && !read_paste(l, paste, &r))
+        return false;
+    const char *members = fix_changes_value(&r.changes, "cluster.nodes");
+    if (members != NULL)
+        layouts_grow(l->scenario, (uint32_t) strtoul(members, NULL, 10), l->arena, &r);
+    append(l, &r);
+    return true;
+}
+
+/* ---- Plain algorithms ------------------------------------------------------------------------ */
+
+static void add_techniques(struct listing *l)
+{
+    const struct algorithm *a = l->scenario->algorithm;
+    for (size_t i = 0; i < sizeof technique_remedies / sizeof *technique_remedies; i++) {
+        const struct technique *t = technique_find(technique_remedies[i].technique);
+        const struct technique_answer has = technique_of(t, a);
+        struct remedy r = {.changes.count = 1,
+                           .cost = technique_remedies[i].cost,
+                           .source = t->source,
+                           .kind = REMEDY_ADDS};
+        if (has.state != TECHNIQUE_BY_OPTION)
+            continue;
+        if (t->everywhere != NULL) {
+            const int length = (int) strcspn(t->everywhere, ":");
+            r.changes.list[0]
+                = (struct override){builder_format(l->arena, "%.*s", length, t->everywhere),
+                                    t->everywhere + length + 2};
+        } else {
+            const bool is_switch = catalog_option(a, has.key, strlen(has.key))->type == FIELD_BOOL;
+            r.changes.list[0]
+                = (struct override){builder_format(l->arena, "%s.%s", a->name, has.key),
+                                    is_switch          ? "true"
+                                    : has.word != NULL ? has.word
+                                                       : technique_remedies[i].value};
+        }
+        if (r.changes.list[0].value != NULL)
+            append(l, &r);
+    }
+}
+
+/* The entries OPTION=VALUE of the algorithm's `tunable`. */
+static void add_declared(struct listing *l)
+{
+    const struct algorithm *a = l->scenario->algorithm;
+    for (const char *at = a->tunable; at != NULL && *at != '\0'; at += strspn(at, " ")) {
+        const int length = (int) strcspn(at, " "), name = (int) strcspn(at, "= ");
+        if (name < length) {
+            const struct override change
+                = {builder_format(l->arena, "%s.%.*s", a->name, name, at),
+                   builder_format(l->arena, "%.*s", length - name - 1, at + name + 1)};
+            struct remedy r = {{{change}, 1}, .kind = REMEDY_ADDS};
+            r.cost = remedy_allows_split_brain(&r) ? "a partition can cause split brain" : NULL;
+            append(l, &r);
+        }
+        at += length;
+    }
+    for (const struct algorithm_remedy *known = algorithm_remedies; known->algorithm != NULL;
+         known++) {
+        if (strcmp(known->algorithm, a->name) != 0)
+            continue;
+        const struct override change
+            = {builder_format(l->arena, "%s.%s", a->name, known->option), known->value};
+        append(l, &(struct remedy){{{change}, 1}, .cost = known->cost, .kind = REMEDY_ADDS});
+    }
+}
+
+static void add_switches(struct listing *l, const struct tune_space *space)
+{
+    for (const struct tune_setting *t = space->settings; t < space->settings + space->setting_count;
+         t++)
+        if (t->kind == TUNE_SWITCH)
+            append(l, &(struct remedy){{{{t->key, t->other}}, 1}, .kind = REMEDY_ADDS});
+}
+
+bool remedies_read(struct remedies *list, const struct scenario *scenario,
+                   const struct tune_space *space, struct failure *failure)
+{
+    struct listing l = {scenario, scenario_translation(scenario), list->arena, list, failure};
+    const struct yaml *entries = yaml_find(system_file_of(scenario), "remedies", NULL);
+    for (uint32_t i = 0; entries != NULL && i < entries->count; i++)
+        if (!read_remedy(&l, entries->entries[i].value))
+            return false;
+    if (l.system == NULL) {
+        add_techniques(&l);
+        add_declared(&l);
+    }
+    add_switches(&l, space);
+    return arena_check(list->arena, failure);
+}

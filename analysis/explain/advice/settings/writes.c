@@ -1,0 +1,27 @@
+#include "analysis/explain/advice/settings/writes.h"
+
+#include "analysis/base/builder.h"
+#include "sim/cluster/times.h"
+
+#define SYNCS_APART 2 /* else the writes pile up, and all of them fail */
+
+sim_ns writes_interval(const struct scenario *scenario, unsigned per_timeout)
+{
+    const sim_ns wanted = times_timeout(scenario) / per_timeout + 1,
+                 least = sim_times(times_sync(scenario), SYNCS_APART);
+    return wanted > least ? wanted : least;
+}
+
+void writes_add(struct fix_changes *changes, const struct scenario *scenario, sim_ns interval,
+                struct arena *arena)
+{
+    const uint32_t guard = scenario_natural_guard(scenario);
+    if (scenario->workload.kind != WORKLOAD_OPERATIONS)
+        return;
+    const char *text = builder_format(arena, "%s", exact_time(interval).text);
+    fix_changes_set(changes, "workload.interval", text);
+    /* A system's file already sets the guard. */
+    const bool has_guard = scenario->workload.guard_written || *scenario->system != '\0';
+    if (interval != 0 && !has_guard && guard != GUARD_NONE)
+        fix_changes_set(changes, "workload.guard", operation_guard_names[guard]);
+}

@@ -1,0 +1,16 @@
+/* The writes that the advice adds to a scenario. They show lost, stale and refused writes. */
+#ifndef CONCLAVE_EXPLAIN_ADVICE_SETTINGS_WRITES_H
+#define CONCLAVE_EXPLAIN_ADVICE_SETTINGS_WRITES_H
+
+#include "analysis/explain/advice/settings/remedies.h"
+
+/* The interval for this many writes per timeout, limited to what the disks can sustain. */
+sim_ns writes_interval(const struct scenario *scenario, unsigned per_timeout);
+
+/* Adds the changes with which clients write at this interval, or not at all with 0. Unless the
+ * scenario names a guard, the writes get that of the algorithm. Clients of a lock stay as they are.
+ * The arena owns the texts. */
+void writes_add(struct fix_changes *changes, const struct scenario *scenario, sim_ns interval,
+                struct arena *arena);
+
+#endif

@@ -1,0 +1,100 @@
+#include "analysis/explain/advice/symptoms.h"
+
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/explain/advice/settings/remedies.h"
+
+#define SYMPTOM_ROW(name, rank_, problem_, words_)                                                 \
+    {RANK_##rank_, PROBLEM_##problem_, .words = (words_)},
+static const struct symptom known[] = {SYMPTOMS(SYMPTOM_ROW)};
+
+/* A goal is about the first problem here whose part of a metric's name it reads. */
+static const struct {
+    const char *part;
+    enum problem_kind problem;
+} subjects[] = {
+    {"safety_", PROBLEM_VIOLATION},
+    {"split_brain", PROBLEM_SPLIT_BRAIN},
+    {"stale_", PROBLEM_SPLIT_BRAIN},
+    {"double_grant", PROBLEM_SPLIT_BRAIN},
+    {"lost_writes", PROBLEM_LOST_WRITES},
+    {"time", PROBLEM_OUTAGE},
+    {"outage", PROBLEM_OUTAGE},
+    {"availability", PROBLEM_OUTAGE},
+    {"storms", PROBLEM_OUTAGE},
+    {"elections", PROBLEM_LEADER_CHANGES},
+    {"leader_moves", PROBLEM_LEADER_CHANGES},
+};
+
+static enum problem_kind problem_of(const struct user_goals *goals, const struct user_goal *goal)
+{
+    for (size_t i = 0; i < sizeof subjects / sizeof *subjects; i++)
+        if (user_goal_reads(goals, goal, subjects[i].part))
+            return subjects[i].problem;
+    return PROBLEM_COUNT;
+}
+
+/* Counts, shares and sums are meant for the whole scenario. */
+static bool limits_one_time(const struct user_goals *goals, const struct user_goal *goal)
+{
+    static const enum metric_unit others[]
+        = {UNIT_COUNT, UNIT_RATIO, UNIT_PER_HOUR, UNIT_PER_SECOND};
+    for (size_t i = 0; goal->expression != NULL && i < sizeof others / sizeof *others; i++)
+        if (expression_has_unit(goal->expression, others[i]))
+            return false;
+    return !user_goal_reads(goals, goal, ".total");
+}
+
+/* Aim: a goal on the failover gets a failover, even if the scenario has none. */
+static bool is_of_failover(const struct user_goals *goals, const struct user_goal *goal,
+                           const struct scenario *s)
+{
+    const bool reads_outage
+        = user_goal_reads(goals, goal, "downtime.") || user_goal_reads(goals, goal, "outage.");
+    const bool means_any_outage = goal->kind == USER_REQUIRES || !has_any_fault(s);
+    const bool reads_failover = user_goal_reads(goals, goal, "failover_time");
+    return limits_one_time(goals, goal) && (reads_failover || (reads_outage && means_any_outage));
+}
+
+struct symptoms symptoms_of(const struct scenario *scenario, const struct goal_options *options,
+                            struct arena *arena)
+{
+    struct symptoms list = {.goals = user_goals_of(scenario, options, arena)};
+    const struct user_goals *goals = &list.goals;
+    list.capacity = SYMPTOM_FIRST_GOAL + goals->count + SYMPTOM_WARNINGS_MAX;
+    list.all = arena_array(arena, list.capacity, sizeof *list.all);
+    if (list.all == NULL)
+        return list;
+    memcpy(list.all, known, sizeof known);
+    list.count = SYMPTOM_FIRST_GOAL;
+    for (const struct user_goal *goal = goals->all; goal < goals->all + goals->count; goal++) {
+        const enum problem_kind problem = problem_of(goals, goal);
+        const bool is_of_safety = (SAFETY_PROBLEMS & PROBLEM_BIT(problem)) != 0;
+        list.all[list.count++] = (struct symptom){
+            is_of_safety ? RANK_SAFETY : RANK_GOAL, problem, .words = goal->text, .goal = goal,
+            .is_of_failover = is_of_failover(goals, goal, scenario)};
+    }
+    return list;
+}
+
+unsigned symptoms_of_warning(struct symptoms *list, const struct warning *w)
+{
+    struct arena *arena = list->goals.arena;
+    const char *setting = w->setting != NULL ? w->setting : "";
+    for (unsigned i = 0; i < list->count; i++) {
+        const struct symptom *s = &list->all[i];
+        if (s->kind == w->kind && s->basis == w->basis && strcmp(s->setting, setting) == 0)
+            return i;
+    }
+    if (list->count == list->capacity)
+        return list->count - 1;
+    /* The trials show what an unusual number of members costs. */
+    const bool is_remark
+        = w->is_idle || w->basis == BASIS_COUNT || w->kind->topic != ADVICE_ON_CLUSTER;
+    list->all[list->count] = (struct symptom){
+        RANK_WARNING,          PROBLEM_COUNT,     .words = builder_format(arena, "%s", w->words),
+        .kind = w->kind,       .basis = w->basis, .setting = builder_format(arena, "%s", setting),
+        .is_remark = is_remark};
+    return list->count++;
+}

@@ -1,0 +1,56 @@
+/* Every number on which the advice depends. analysis/manual/tune.md explains the rule. */
+#ifndef CONCLAVE_EXPLAIN_ADVICE_THRESHOLDS_H
+#define CONCLAVE_EXPLAIN_ADVICE_THRESHOLDS_H
+
+#include "sim/time.h"
+
+/* ---- Runs of a cell -------------------------------------------------------------------------- */
+
+#define SCREEN_RUNS 4u   /* enough to drop a row that is plainly bad */
+#define SAMPLE_RUNS 40u  /* enough to compare rows */
+#define VERIFY_RUNS 200u /* without a failure, they show that fewer than 1.5 % of all runs fail */
+#define FRESH_SEED 1001u /* the first one of a verification; all other runs begin with seed 1 */
+
+/* A cell may take one such share of the budget, so that long runs leave events for other rows. */
+#define CELL_SHARES 30u
+
+/* The search leaves one such share of the budget for the verification, surveys and figures. */
+#define KEPT_SHARES 3u
+
+/* ---- What is a problem ----------------------------------------------------------------------- */
+
+/* Only differences by this factor matter: much slower, much less, far below the range. */
+#define MUCH 3.0
+
+/* What happens in at most this share of the runs is noise, unless it concerns safety or a goal. */
+#define NOISE_SHARE 0.025
+
+/* A long failover counts if more runs than this share have one. So many are never chance. */
+#define OFTEN_SHARE 0.15
+
+/* A problem in fewer runs could vanish by luck, so no row may claim to fix it. */
+#define EVIDENCE_RUNS 5u
+
+/* So much of a run without service is a problem, however short each outage is. */
+#define LOST_SHARE 0.05
+
+/* A leader that is away for longer should be replaced, and a longer outage is a long one. */
+#define LONG_TIME (10 * SECOND)
+
+/* ---- What is a good fix ---------------------------------------------------------------------- */
+
+/* Real faults are not exactly as written, so rows also run with faults, latencies and losses that
+ * are this many times as large. */
+#define MARGIN_FACTOR 1.5
+
+/* Two values of a metric within this factor are a tie. */
+#define TIE_FACTOR 1.25
+
+/* A sensible timeout lasts at least this many round trips. */
+#define ROUND_TRIPS_MIN 5
+
+/* The sensible range as multiples of the default, if no vendor's values are known. */
+#define RANGE_LOW_FACTOR 0.5
+#define RANGE_HIGH_FACTOR 7.0
+
+#endif

@@ -1,0 +1,112 @@
+/* Labels the row that the rule has chosen. A label never changes the choice. */
+#include "analysis/explain/advice/rule_parts.h"
+#include "analysis/explain/advice/thresholds.h"
+
+bool rule_loses_time(const struct advice_table *t, const struct row *row)
+{
+    return mean_of(row, COLUMN_WRITTEN, "lost_time")
+           > TIE_FACTOR * mean_of(t->present, COLUMN_WRITTEN, "lost_time");
+}
+
+static bool is_helped(const struct advice_table *t, const struct finding *f)
+{
+    return f->standing == STANDING_ASKED && rule_grade(t, t->choice, f, false) < GRADE_REMAINS;
+}
+
+/* Whether the choice only avoids elections, and the cluster waits for its leader instead. */
+static bool trades_time_for_elections(const struct advice_table *t)
+{
+    bool avoids_elections = false;
+    EACH_FINDING (f, t) {
+        const bool is_of_elections
+            = symptom_of(t, f)->rank == RANK_ELECTIONS || f->symptom == SYMPTOM_STORM;
+        if (is_helped(t, f) && !is_of_elections)
+            return false;
+        avoids_elections |= is_helped(t, f);
+    }
+    const bool costs_time = rule_loses_time(t, t->choice)
+                            || rule_is_new(t, t->choice, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE);
+    return avoids_elections && costs_time;
+}
+
+/* Aim: never call a problem fixed that is not. If the row fixes something else, outages may remain,
+ * but must be clearly shorter. */
+uint64_t rule_unmet(const struct advice_table *t)
+{
+    uint64_t unmet = 0, remaining = 0;
+    const uint64_t asked = rule_findings(t, STANDING_ASKED);
+    EACH_FINDING (f, t) {
+        const struct symptom *s = symptom_of(t, f);
+        const unsigned grade = rule_grade(t, t->choice, f, false);
+        if (grade == GRADE_REMAINS)
+            remaining |= bit_of(t, f);
+        const double left = rule_count(t, t->choice, f->column, f->symptom).amount;
+        const bool is_untouched = s->rank == RANK_SERVICE && f->column == COLUMN_WRITTEN
+                                  && TIE_FACTOR * left > present_count(t, f).amount
+                                  && !trades_time_for_elections(t);
+        const bool matters = s->rank <= RANK_DOWN || is_untouched;
+        if (symptom_is_demand(s) ? grade != GRADE_GONE : grade == GRADE_REMAINS && matters)
+            unmet |= bit_of(t, f);
+    }
+    return (asked & ~remaining) == 0 ? asked : asked & unmet;
+}
+
+/* The change has a cost that only the user can weigh. A cluster that is down has nothing to
+ * lose. */
+static bool is_trade(const struct advice_table *t)
+{
+    bool is_demanded = false, is_down = false, tolerates_less = false;
+    EACH_FINDING (f, t)
+        if (is_helped(t, f)) {
+            is_demanded |= symptom_is_demand(symptom_of(t, f));
+            is_down |= symptom_of(t, f)->rank == RANK_DOWN;
+        }
+    /* A goal outweighs a rarer failure, but neither the scenario nor the crash of the leader. */
+    const unsigned end = is_demanded ? COLUMN_CRASH + 1 : t->column_count;
+    for (unsigned column = COLUMN_WRITTEN; column < end; column++)
+        tolerates_less |= !t->columns[column].is_double
+                          && rule_is_new(t, t->choice, column, SYMPTOM_STAYS_DOWN);
+    return (tolerates_less && !is_down) || trades_time_for_elections(t);
+}
+
+static bool has_open_goal(const struct advice_table *t)
+{
+    for (unsigned i = 0; i < t->bench.symptoms.goals.count; i++) {
+        const unsigned symptom = SYMPTOM_FIRST_GOAL + i;
+        if (rule_count(t, t->present, COLUMN_WRITTEN, symptom).touched > 0
+            || rule_count(t, t->present, COLUMN_CRASH, symptom).touched > 0)
+            return true;
+    }
+    return false;
+}
+
+/* The search cannot test a fix for it, but a goal is met only if no run fails it. */
+static bool fails_rare_demand(const struct advice_table *t)
+{
+    EACH_FINDING (f, t)
+        if (f->standing == STANDING_RARE && symptom_is_demand(symptom_of(t, f))
+            && fails(t, t->choice, f->column, f->symptom))
+            return true;
+    return false;
+}
+
+enum advice_verdict rule_verdict(const struct advice_table *t)
+{
+    const uint64_t unmet = rule_unmet(t);
+    const struct budget *budget = t->bench.budget;
+    bool is_unsure = budget_left_out(budget, PART_FIXES);
+    EACH_FINDING (f, t)
+        is_unsure |= (unmet & bit_of(t, f)) != 0 && f->symptom == SYMPTOM_TOO_BUSY;
+    if (t->fidelity == FIDELITY_MISCONFIGURED)
+        return ADVICE_NO_FIX;
+    if (t->fidelity > FIDELITY_OTHER_COUNTS)
+        return ADVICE_CANNOT_TELL;
+    if (unmet != 0)
+        return is_unsure ? ADVICE_CANNOT_TELL : ADVICE_NO_FIX;
+    if (fails_rare_demand(t))
+        return ADVICE_CANNOT_TELL;
+    if (t->choice != t->present)
+        return is_trade(t) ? ADVICE_TRADE : ADVICE_CHANGE;
+    is_unsure |= budget->untried != 0 || rule_findings(t, STANDING_RARE) != 0;
+    return is_unsure || has_open_goal(t) ? ADVICE_CANNOT_TELL : ADVICE_KEEP;
+}

@@ -1,0 +1,234 @@
+#include "analysis/explain/advice/words.h"
+
+#include <inttypes.h>
+#include <math.h>
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/base/shell.h"
+#include "analysis/explain/advice/rows.h"
+#include "scenarios/language/systems/translation.h"
+
+#define CLAUSES_MAX 3u /* of a list of findings; JSON has them all */
+
+const char *table_worded(struct advice_table *t, const char *text)
+{
+    struct builder b;
+    wording_put(builder_open(&b, &t->arena), &t->bench.scenario->wording, text);
+    return builder_close(&b);
+}
+
+/* Adds a clause to a list. */
+static const char *joined(struct advice_table *t, const char *list, const char *between,
+                          const char *clause)
+{
+    if (*clause == '\0' || strstr(list, clause) != NULL)
+        return list;
+    return builder_format(&t->arena, "%s%s%s", list, *list != '\0' ? between : "", clause);
+}
+
+/* ---- Findings -------------------------------------------------------------------------------- */
+
+static const char *range_words(struct advice_table *t)
+{
+    const struct ladder *main = t->bench.ladders.all;
+    const bool is_common = ladders_is_absurd(&t->bench.ladders, main->present);
+    return builder_format(&t->arena, "%s%s is outside the usual %s to %s",
+                          is_common ? "" : "a member's ", main->setting.name,
+                          ladder_text(main, main->low).text, ladder_text(main, main->high).text);
+}
+
+const char *symptom_words(struct advice_table *t, unsigned column, unsigned symptom)
+{
+    const struct symptom *s = &t->bench.symptoms.all[symptom];
+    if (symptom == SYMPTOM_RANGE)
+        return range_words(t);
+    if (symptom == SYMPTOM_STAYS_DOWN
+        && problems_are_unstable(&row_cell(t->present, column)->problems))
+        return "no stable service";
+    return symptom < SYMPTOM_FIRST_GOAL ? table_worded(t, s->words) : s->words;
+}
+
+const char *finding_words(struct advice_table *t, unsigned column, unsigned symptom)
+{
+    const char *words = symptom_words(t, column, symptom);
+    if (column <= COLUMN_WRITTEN)
+        return words;
+    return builder_format(&t->arena, "%s (%s)", words, t->columns[column].name);
+}
+
+/* Whether an earlier one of the findings has the same symptom. */
+static bool is_repeated(const struct advice_table *t, uint64_t findings, unsigned index)
+{
+    for (unsigned i = 0; i < index; i++)
+        if ((findings & FINDING_BIT(i)) != 0
+            && t->findings[i].symptom == t->findings[index].symptom)
+            return true;
+    return false;
+}
+
+const char *findings_words(struct advice_table *t, uint64_t findings)
+{
+    const char *list = "";
+    for (unsigned i = 0, count = 0; i < t->finding_count && count < CLAUSES_MAX; i++) {
+        const struct finding *f = &t->findings[i];
+        if ((findings & FINDING_BIT(i)) == 0 || is_repeated(t, findings, i))
+            continue;
+        list = joined(t, list, "; ", finding_words(t, f->column, f->symptom));
+        count++;
+    }
+    return list;
+}
+
+struct phrase count_words(const struct advice_table *t, const struct row *row, unsigned column,
+                          unsigned symptom)
+{
+    const struct symptoms *symptoms = &t->bench.symptoms;
+    const struct user_goal *goal = symptoms->all[symptom].goal;
+    const struct count count = rule_count(t, row, column, symptom);
+    if (count.runs == 0)
+        return phrase_format("-");
+    if (t->columns[column].words != NULL)
+        return t->columns[column].words(count);
+    if (symptom == SYMPTOM_SLOW)
+        return phrase_estimate(count.amount, ROUND_NEAREST);
+    if (goal == NULL || goal->kind != USER_OBJECTIVE)
+        return phrase_format("%" PRIu64 " of %" PRIu64, count.failing, count.runs);
+    const struct phrase value = goal_sample_value(&row_cell(row, column)->goals, &symptoms->goals,
+                                                  symptom - SYMPTOM_FIRST_GOAL);
+    return phrase_format("%s in %" PRIu64, value.text, count.runs);
+}
+
+/* ---- Rows ------------------------------------------------------------------------------------ */
+
+const char *move_name(struct advice_table *t, const struct move *move)
+{
+    const struct fix_changes *changes = &move->remedy.changes;
+    const char *list = "";
+    if (move->remedy.name != NULL)
+        return move->remedy.name;
+    for (const struct override *o = changes->list; o < changes->list + changes->count; o++) {
+        const char *name = strcmp(o->key, "system") != 0 ? name_in_key(o->key) : "";
+        list
+            = joined(t, list, ", ",
+                     builder_format(&t->arena, "%s%s%s", name, *name != '\0' ? " " : "", o->value));
+    }
+    return list;
+}
+
+const char *row_name(struct advice_table *t, const struct row *row)
+{
+    const char *list = row == t->present ? "now" : "";
+    for (unsigned i = 0; i < row->move_count; i++)
+        list = joined(t, list, ", ", move_name(t, row->moves[i]));
+    return list;
+}
+
+const char *changes_options(struct advice_table *t, const struct fix_changes *changes)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, &t->arena);
+    for (const struct override *o = changes->list; o < changes->list + changes->count; o++) {
+        fputs(" --set", out);
+        shell_put_setting(out, o->key, o->value);
+    }
+    const char *options = builder_close(&b);
+    return options + (*options == ' ');
+}
+
+/* The scenario may not state its version, or may have a model of settings that came later. */
+static const char *needed_version(struct advice_table *t, const struct override *change)
+{
+    const struct scenario *s = t->bench.scenario;
+    const struct translation *system = scenario_translation(s);
+    const struct setting *setting
+        = system != NULL ? setting_called(system, name_in_key(change->key)) : NULL;
+    const char *since = setting != NULL ? yaml_text_of(setting->spec, "since") : NULL;
+    if (since == NULL || system_compare_versions(stated_version(s), since) >= 0)
+        return "";
+    return builder_format(&t->arena, "it needs version %s or later", since);
+}
+
+static const char *new_problems(struct advice_table *t, const struct row *row,
+                                const struct row *before)
+{
+    const char *list = "";
+    for (unsigned symptom = 0; symptom < t->bench.symptoms.count; symptom++) {
+        unsigned column = 0;
+        while (column < t->column_count && !rule_is_new(t, row, column, symptom))
+            column++;
+        /* Each table shows the failover. */
+        if (column == t->column_count || symptom == SYMPTOM_SLOW
+            || rule_is_new(t, before, column, symptom))
+            continue;
+        const struct phrase runs = count_words(t, row, column, symptom);
+        const char *verb = t->bench.symptoms.all[symptom].goal != NULL ? " fails" : "";
+        list = joined(t, list, "; ",
+                      symptom == SYMPTOM_RANGE
+                          ? "the timeout is outside the usual range"
+                          : builder_format(&t->arena, "%s%s in %s runs",
+                                           finding_words(t, column, symptom), verb, runs.text));
+    }
+    return list;
+}
+
+const char *row_cost(struct advice_table *t, const struct row *row, const struct row *before)
+{
+    const char *list = "";
+    for (unsigned i = 0; i < row->move_count; i++) {
+        if (row_has_move(before, row->moves[i]))
+            continue;
+        const struct remedy *r = &row->moves[i]->remedy;
+        list = joined(t, list, "; ", r->cost != NULL ? r->cost : "");
+        for (unsigned k = 0; k < r->changes.count; k++)
+            list = joined(t, list, "; ", needed_version(t, &r->changes.list[k]));
+        if (row->moves[i]->ladder == t->bench.ladders.all
+            && row->pace.timeout < t->present->pace.timeout)
+            list = joined(t, list, "; ", table_worded(t, "shorter stalls depose the leader"));
+    }
+    return joined(t, list, "; ", new_problems(t, row, before));
+}
+
+/* "" if the symptom has no size that people know. */
+static struct phrase amount_words(unsigned symptom, double amount)
+{
+    switch (symptom) {
+    case SYMPTOM_SPLIT_BRAIN:
+    case SYMPTOM_LOST_WRITES:
+    case SYMPTOM_LONG_OUTAGE:
+    case SYMPTOM_SLOW:
+        return phrase_estimate(amount, ROUND_NEAREST);
+    case SYMPTOM_STORM:
+    case SYMPTOM_SPURIOUS:
+    case SYMPTOM_AVOIDABLE:
+        return phrase_number(amount);
+    default:
+        return (struct phrase){""};
+    }
+}
+
+const char *row_remains(struct advice_table *t, const struct row *row)
+{
+    const char *list = "";
+    uint64_t left = 0;
+    for (unsigned i = 0, count = 0; i < t->finding_count && count < CLAUSES_MAX; i++) {
+        const struct finding *f = &t->findings[i];
+        if (f->standing == STANDING_NORMAL || rule_grade(t, row, f, false) == GRADE_GONE)
+            continue;
+        left |= FINDING_BIT(i);
+        if (is_repeated(t, left, i))
+            continue;
+        const struct phrase is
+            = amount_words(f->symptom, rule_count(t, row, f->column, f->symptom).amount);
+        const struct phrase was
+            = amount_words(f->symptom, rule_count(t, t->present, f->column, f->symptom).amount);
+        const char *words = finding_words(t, f->column, f->symptom);
+        if (rule_grade(t, row, f, true) == GRADE_GONE)
+            words = builder_format(&t->arena, "%s, if the faults outlast the timeout", words);
+        else if (strcmp(is.text, was.text) != 0)
+            words = builder_format(&t->arena, "%s, %s instead of %s", words, is.text, was.text);
+        list = joined(t, list, "; ", words);
+        count++;
+    }
+    return list;
+}

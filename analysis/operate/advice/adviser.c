@@ -1,0 +1,76 @@
+#include "analysis/operate/advice/adviser.h"
+
+#include "analysis/base/builder.h"
+#include "analysis/explain/advice/thresholds.h"
+#include "scenarios/language/read/assumed.h"
+
+void adviser_open(struct adviser *a, const struct adviser_request *request)
+{
+    *a = (struct adviser){.request = *request,
+                          .budget = budget_of(request->table.scenario, request->budget),
+                          .scenario = request->table.scenario};
+    a->cache.arena = &a->cache_arena;
+    a->budget.cache = &a->cache;
+    if (a->request.failures == 0)
+        a->request.failures = FAILURES_A_YEAR;
+}
+
+void adviser_close(struct adviser *a)
+{
+    for (struct figures *f = a->rows; f < a->rows + a->row_count; f++) {
+        year_free(&f->year);
+        scenario_free(f->scenario);
+    }
+    stalls_close(&a->stalls);
+    table_close(&a->table);
+    scenario_free(a->own);
+    arena_free(&a->cache_arena);
+}
+
+static bool leave_out_faults(struct adviser *a, struct failure *failure)
+{
+    struct fix_changes changes = {{{"faults", "[]"}}, 1};
+    if (!a->request.ignores_faults && !scenario_faults_are_invented(a->scenario))
+        return true;
+    if (a->request.ignores_faults) {
+        fix_changes_calm(&changes, a->scenario);
+        fix_changes_set(&changes, "expect", "[]");
+        fix_changes_set(&changes, "objectives", "[]");
+    }
+    a->own = change_apply(a->scenario, &changes, &a->cache_arena);
+    if (a->own == NULL)
+        return failure_set(failure, "out of memory");
+    a->scenario = a->own;
+    return true;
+}
+
+bool adviser_choose(struct adviser *a, struct failure *failure)
+{
+    struct table_request request = a->request.table;
+    if (!testbed_accepts(a->scenario, failure) || !leave_out_faults(a, failure))
+        return false;
+    if (!stalls_open(&a->stalls, a->scenario))
+        return failure_set(failure, "out of memory");
+    request.scenario = a->scenario;
+    request.budget = &a->budget;
+    request.stall = (sim_ns) (a->request.min_tolerance * 1e9);
+    a->budget.kept = a->budget.total / KEPT_SHARES;
+    if (!table_open(&a->table, &request, failure))
+        return false;
+    adviser_add_columns(a);
+    const bool good = table_choose(&a->table, failure) && adviser_blame(a, failure);
+    a->budget.kept = 0;
+    return good;
+}
+
+bool adviser_add_moves(struct adviser *a, struct failure *failure)
+{
+    /* The figures come afterwards, and the lack of an option changes no verdict. */
+    a->budget.kept = a->budget.left / 2;
+    const uint32_t untried = a->budget.untried;
+    const bool good = table_add_moves(&a->table, failure);
+    if (rule_findings(&a->table, STANDING_OTHER) == 0)
+        a->budget.untried = (a->budget.untried & ~(1u << PART_FIXES)) | untried;
+    a->budget.kept = 0;
+    return good;
+}

@@ -1,0 +1,131 @@
+/* The advice of `tune`, `review` and `survive`. It is the table of explain/advice, with the columns
+ * that need a testbed, the causes of its findings, and figures for the rows that a command shows.
+ *
+ *     adviser_open(&adviser, &request);
+ *     bool good = adviser_choose(&adviser, failure)
+ *                 && …                                   // a survey adds late columns
+ *                 && adviser_add_moves(&adviser, failure)
+ *                 && adviser_measure_rows(&adviser, false, failure);
+ *     adviser_close(&adviser);
+ *
+ * All texts live in the table's arena, which records a lack of memory. */
+#ifndef CONCLAVE_OPERATE_ADVICE_ADVISER_H
+#define CONCLAVE_OPERATE_ADVICE_ADVISER_H
+
+#include "analysis/explain/advice/json.h"
+#include "analysis/explain/advice/print.h"
+#include "analysis/operate/advice/faults/groups.h"
+#include "analysis/operate/advice/testbed/cache.h"
+#include "analysis/operate/advice/testbed/crash.h"
+#include "analysis/operate/advice/testbed/tolerance.h"
+#include "analysis/operate/advice/year/stalls.h"
+#include "analysis/operate/advice/year/year.h"
+
+#define FAILURES_A_YEAR 12 /* of the leader, without --failures */
+
+struct adviser_request {
+    /* `budget` and `stall` are the adviser's to set. The scenario must have no `draw:`. */
+    struct table_request table;
+    bool ignores_faults;  /* and the scenario's goals; invented faults never count */
+    sim_ns budget;        /* --budget; or 0 */
+    double failures;      /* --failures; or 0 */
+    double min_tolerance; /* --ride-out, in seconds; or 0 */
+};
+
+/* What a command shows of a row. Times are in seconds. */
+struct figures {
+    struct row *row;
+    struct scenario *scenario; /* with the row's changes; owned */
+    bool is_measured;          /* false: the budget has ended, and the rest is zero */
+    bool elects, has_store;
+    struct crash crash;
+    struct tolerance tolerance;
+    bool tolerates_recording;    /* the longest stall of each recording without a rate */
+    struct year year;            /* of the leader's failures and the quiet time */
+    struct problem_sizes stalls; /* what the stalls of a year add to that */
+};
+
+/* It must not move. */
+struct adviser {
+    struct adviser_request request;
+    struct budget budget; /* of the whole command */
+    struct advice_table table;
+    const struct scenario *scenario; /* of the table */
+    unsigned stall_column;           /* of --ride-out; 0: there is none */
+    unsigned slow_column;            /* in which `slow_member` leads; 0: there is none */
+    node_id slow_member;
+    struct fault_groups faults;
+    uint8_t blamed[FINDINGS_MAX]; /* by finding: the fault groups without which it mostly goes */
+    struct figures rows[SHOWN_ROWS_MAX]; /* the present one is the first */
+    unsigned row_count;
+    struct row *nearest; /* to --ride-out, if the choice fails that; or NULL. It is shown, too. */
+    struct stalls stalls;
+    uint64_t runs; /* outside the table */
+    struct cache cache;
+    struct arena cache_arena;
+    struct scenario *own; /* owned; `scenario` if that is not the request's */
+};
+
+/* Prepares the budget, and runs nothing. Call adviser_close() in any case. */
+void adviser_open(struct adviser *adviser, const struct adviser_request *request);
+void adviser_close(struct adviser *adviser);
+
+/* These functions return false if *failure says why. */
+
+/* Makes the table's choice, and finds the causes. It leaves a part of the budget for the rest. */
+bool adviser_choose(struct adviser *adviser, struct failure *failure);
+/* table_add_moves(). */
+bool adviser_add_moves(struct adviser *adviser, struct failure *failure);
+
+/* ---- columns.c */
+
+/* Adds the columns for a leader with a slow disk, for --ride-out, for recordings without a rate,
+ * and for a year of the scenario's stalls. */
+void adviser_add_columns(struct adviser *adviser);
+
+/* Calls `measure` with the column's context, and a testbed of the job's scenario. That has a budget
+ * of its own, so that a cell gets all its runs, even if the command's budget ends meanwhile. */
+bool column_with_testbed(const struct cell_job *job, const struct column *column,
+                         bool (*measure)(const struct cell_job *job, const void *context,
+                                         struct testbed *testbed));
+
+/* Whether the leader outlasts the longest stall of each recording without a rate. */
+bool adviser_try_recordings(const struct adviser *adviser, struct testbed *testbed, unsigned phases,
+                            bool *holds, struct failure *failure);
+/* What the stalls of the testbed's scenario cost in a year. */
+bool adviser_year_of_stalls(const struct adviser *adviser, struct testbed *testbed,
+                            struct problem_sizes *year, struct failure *failure);
+
+/* ---- causes.c */
+
+bool adviser_blame(struct adviser *adviser, struct failure *failure);
+
+/* ---- figures.c */
+
+/* Measures the present row and the choice. A choice with another timeout, and kept settings, also
+ * get a shorter and a longer one beside them; with `shows_trade_off`, any choice does. `crash` is
+ * the full sample of the present settings, if the caller has it; or NULL. */
+bool adviser_measure_rows(struct adviser *adviser, bool shows_trade_off, const struct crash *crash,
+                          struct failure *failure);
+
+/* Whether runs show that the row outlasts the stall of --ride-out. */
+bool adviser_rides_out(const struct adviser *adviser, const struct row *row);
+
+/* NULL if the row is not shown. */
+const struct figures *adviser_figures(const struct adviser *adviser, const struct row *row);
+
+/* False if a recording cannot say how often its stalls come. Then no yearly value is shown. */
+bool adviser_knows_years(const struct adviser *adviser);
+/* In a year of failures and stalls. */
+double figures_time_down(const struct figures *figures);
+double figures_changes(const struct figures *figures);
+double figures_lost_time(const struct figures *figures);
+/* Whether a year can have elections that the quiet runs were too short to count. */
+bool figures_miss_elections(const struct figures *figures);
+
+/* The vendor's advice that a scenario does not follow. `key` is "if", or "differs" for the advice
+ * for production. NULL if there is none. *is_of_round_trip can be NULL. */
+const char *vendor_advice_of(const struct scenario *scenario, const char *key, struct arena *arena,
+                             bool *is_of_round_trip);
+
+#endif

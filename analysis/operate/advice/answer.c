@@ -1,0 +1,287 @@
+#include "analysis/operate/advice/answer.h"
+
+#include <ctype.h>
+#include <math.h>
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/explain/advice/rows.h"
+#include "analysis/operate/advice/faults/words.h"
+#include "analysis/record/labels.h"
+#include "analysis/record/observed.h"
+
+const char *outage_stops(const struct scenario *scenario)
+{
+    return yaml_text_or(system_file_of(scenario), "outage_stops", "writes");
+}
+
+const char *noun_of_trial_outage(const struct scenario *scenario)
+{
+    const bool stops_writes = scenario->workload.kind == WORKLOAD_OPERATIONS
+                              && yaml_text_of(system_file_of(scenario), "outage_stops") == NULL;
+    return stops_writes ? LABEL_WRITE_OUTAGE : "interruption";
+}
+
+/* ---- Causes ---------------------------------------------------------------------------------- */
+
+static const char *faults_words(struct adviser *a, uint8_t bits, bool with_times)
+{
+    struct builder b;
+    faults_write(builder_open(&b, &a->table.arena), &a->faults, bits, a->scenario, with_times);
+    return builder_close(&b);
+}
+
+/* A fault that `logs` has guessed needs no repair. */
+static uint8_t defects_among(const struct adviser *a, uint8_t bits)
+{
+    return has_guessed_fault(a->scenario) ? 0 : bits & faults_defects(&a->faults, a->scenario);
+}
+
+/* The user's own values that the row replaces. */
+static struct fix_changes suspects_of(const struct row *row)
+{
+    struct fix_changes all = {0};
+    for (unsigned i = 0; row != NULL && i < row->move_count; i++) {
+        const struct fix_changes *replaced = &row->moves[i]->remedy.replaced;
+        for (unsigned k = 0; k < replaced->count; k++)
+            (void) fix_changes_add(&all, replaced->list[k]);
+    }
+    return all;
+}
+
+static const char *suspects_words(struct advice_table *t)
+{
+    const struct move present = {.remedy.changes = suspects_of(t->choice)};
+    return move_name(t, &present);
+}
+
+static void add_causes(struct advice_lines *lines, struct adviser *a)
+{
+    struct advice_table *t = &a->table;
+    uint8_t blamed = 0;
+    for (unsigned i = 0; i < t->finding_count; i++)
+        blamed |= t->findings[i].standing == STANDING_ASKED ? a->blamed[i] : 0;
+    const char *suspects = rule_findings(t, STANDING_ASKED) != 0 ? suspects_words(t) : "";
+    if (blamed != 0)
+        advice_add_line(lines, "Cause", faults_words(a, blamed, true));
+    else
+        advice_add_line(lines, "Cause", suspects);
+
+    /* Logs show that members were down, but not that somebody restarted them. */
+    if (!scenario_provenance(a->scenario)->observed.has_changes
+        && faults_have_overlapping_restarts(&a->faults, blamed, a->scenario))
+        advice_add_line(lines, "Repair",
+                        "restart one member at a time, and wait until it has rejoined");
+
+    /* A defect uses up the reserve, even if the cluster tolerates it. */
+    const uint8_t defects = defects_among(a, UINT8_MAX);
+    struct builder b;
+    if (defects == 0)
+        return;
+    faults_write_repairs(builder_open(&b, &t->arena), &a->faults, defects, a->scenario);
+    advice_add_line(lines, "Repair", builder_close(&b));
+}
+
+/* ---- The table ------------------------------------------------------------------------------- */
+
+enum { FIGURE_STALL, FIGURE_FAILOVER, FIGURE_TIME, FIGURE_COLUMNS };
+
+static struct phrase tolerance_cell(const struct figures *f)
+{
+    const double shortest = tolerance_shortest(&f->tolerance);
+    if (!f->elects || isinf(shortest))
+        return phrase_format(f->elects && !crash_stays_down(&f->crash) ? "any" : "-");
+    return phrase_estimate(shortest, ROUND_DOWN);
+}
+
+/* Of the scenario's runs if they have faults, and else of a year. */
+static struct phrase downtime_cell(const struct adviser *a, const struct figures *f)
+{
+    const struct problems *runs = &row_cell(f->row, COLUMN_WRITTEN)->problems;
+    if (a->scenario->fault_count + a->scenario->chaos.faults > 0 || !adviser_knows_years(a))
+        return runs->runs > 0
+                   ? phrase_estimate(problems_time_down(runs) / (double) runs->runs, ROUND_NEAREST)
+                   : phrase_format("-");
+    return phrase_format("%s%s", figures_miss_elections(f) ? "≥ " : "",
+                         phrase_estimate(figures_time_down(f), ROUND_NEAREST).text);
+}
+
+static void add_grid(struct advice_lines *lines, struct adviser *a)
+{
+    const bool is_of_runs
+        = a->scenario->fault_count + a->scenario->chaos.faults > 0 || !adviser_knows_years(a);
+    struct figure_column columns[FIGURE_COLUMNS]
+        = {[FIGURE_STALL] = {.heading = {"tolerates", "any stall"}},
+           [FIGURE_FAILOVER] = {.heading = {"failover", "(median)"}},
+           [FIGURE_TIME] = {.heading = {LABEL_DOWNTIME, is_of_runs ? "per run" : "per year"}}};
+    const struct figures *order[SHOWN_ROWS_MAX];
+    struct row *rows[SHOWN_ROWS_MAX];
+    /* The shortest timeout comes first. */
+    for (unsigned i = 0; i < a->row_count; i++) {
+        unsigned at = i;
+        for (; at > 0 && a->rows[i].row->pace.size < order[at - 1]->row->pace.size; at--)
+            order[at] = order[at - 1];
+        order[at] = &a->rows[i];
+    }
+    for (unsigned i = 0; i < a->row_count; i++) {
+        const struct figures *f = order[i];
+        rows[i] = f->row;
+        if (!f->is_measured)
+            continue;
+        columns[FIGURE_STALL].cells[i] = tolerance_cell(f);
+        columns[FIGURE_FAILOVER].cells[i] = crash_stays_down(&f->crash)
+                                                ? phrase_format("none")
+                                                : phrase_estimate(f->crash.median, ROUND_NEAREST);
+        columns[FIGURE_TIME].cells[i] = downtime_cell(a, f);
+    }
+    advice_add_grid(lines, &a->table, rows, a->row_count, columns, FIGURE_COLUMNS);
+}
+
+/* ---- The lines ------------------------------------------------------------------------------- */
+
+/* Runs cannot show that real machines allow a short timeout. */
+static void add_remarks(struct advice_lines *lines, struct adviser *a)
+{
+    struct advice_table *t = &a->table;
+    const struct ladder *main = t->bench.ladders.all;
+    const struct figures *chosen = adviser_figures(a, t->choice);
+    if (chosen != NULL && chosen->is_measured && !chosen->tolerates_recording)
+        advice_add_line(lines, "Also",
+                        table_worded(t, "the longest recorded stall deposes the leader"));
+    if (a->nearest != NULL && adviser_rides_out(a, a->nearest) && rule_has_new(t, a->nearest))
+        advice_add_line(lines, "Also",
+                        builder_format(&t->arena, "%s tolerates the stall; but %s",
+                                       row_name(t, a->nearest),
+                                       row_cost(t, a->nearest, t->present)));
+    if (t->verdict != ADVICE_KEEP || t->bench.ladders.count == 0)
+        return;
+    if (main->present < main->low && a->request.min_tolerance == 0)
+        advice_add_line(lines, "Also",
+                        builder_format(&t->arena,
+                                       "%s is shorter than usual; state your longest "
+                                       "stall with --ride-out",
+                                       main->setting.name));
+    const char *production = vendor_advice_of(a->scenario, "differs", &t->arena, NULL);
+    if (production != NULL && main->setting.is_default)
+        advice_add_line(lines, "Also",
+                        builder_format(&t->arena, "the documentation advises: %s", production));
+}
+
+struct advice_lines adviser_lines(struct adviser *a)
+{
+    struct advice_lines lines = {.count = 0};
+    advice_add_verdict(&lines, &a->table);
+    add_causes(&lines, a);
+    advice_add_fix(&lines, &a->table);
+    if (a->row_count > 0)
+        add_grid(&lines, a);
+    advice_add_caveats(&lines, &a->table);
+    add_remarks(&lines, a);
+    return lines;
+}
+
+bool addition_is_optional(const struct addition *one)
+{
+    return one->only_outlasts || one->finding->standing == STANDING_NORMAL;
+}
+
+static const char *addition_words(struct adviser *a, const struct addition *one)
+{
+    struct advice_table *t = &a->table;
+    const struct finding *f = one->finding;
+    const char *cost
+        = one->only_outlasts ? "it only outlasts these faults" : row_cost(t, one->row, one->before);
+    return builder_format(
+        &t->arena, "%s: %s instead of %s with %s%s%s", finding_words(t, f->column, f->symptom),
+        count_words(t, one->row, f->column, f->symptom).text,
+        count_words(t, t->present, f->column, f->symptom).text,
+        changes_options(t, &one->move->remedy.changes), *cost != '\0' ? "; but " : "", cost);
+}
+
+void adviser_add_additions(struct advice_lines *lines, struct adviser *a)
+{
+    const struct advice_table *t = &a->table;
+    for (const struct addition *one = t->additions; one < t->additions + t->addition_count; one++) {
+        /* Without a choice, the line "Fix" has named these changes. */
+        const char *needed = t->verdict == ADVICE_KEEP ? "Effect" : "Then";
+        advice_add_line(lines, addition_is_optional(one) ? "Option" : needed,
+                        addition_words(a, one));
+    }
+}
+
+/* ---- JSON ------------------------------------------------------------------------------------ */
+
+bool finding_is_cured(const struct advice_table *t, const struct finding *f)
+{
+    const unsigned grade = f->fix != NULL ? rule_grade(t, f->fix, f, false) : GRADE_REMAINS;
+    return symptom_is_demand(symptom_of(t, f)) ? grade == GRADE_GONE : grade < GRADE_REMAINS;
+}
+
+static const char *finding_sentence(struct adviser *a, const struct finding *f)
+{
+    struct advice_table *t = &a->table;
+    const char *words = finding_words(t, f->column, f->symptom);
+    const char *count = "";
+    const bool is_share = t->columns[f->column].words == NULL && f->symptom != SYMPTOM_SLOW;
+    if (f->column != COLUMN_CHECK)
+        count = builder_format(&t->arena, ": %s%s",
+                               count_words(t, t->present, f->column, f->symptom).text,
+                               is_share ? " runs" : "");
+    if (symptom_of(t, f)->goal != NULL)
+        return builder_format(&t->arena, "Failed goal %s%s.", words, count);
+    return builder_format(&t->arena, "%c%s%s.", toupper((unsigned char) *words),
+                          words + (*words != '\0'), count);
+}
+
+static const char *kind_of(const struct adviser *a, unsigned index)
+{
+    const struct finding *f = &a->table.findings[index];
+    if (f->column == COLUMN_CHECK)
+        return f->symptom == SYMPTOM_RANGE ? "timeout" : "warning";
+    if (a->table.columns[f->column].role != ROLE_OWN)
+        return a->table.columns[f->column].role == ROLE_REMARK ? "checklist" : "failure";
+    return has_any_fault(a->scenario) || f->column != COLUMN_WRITTEN ? "scenario" : "calm";
+}
+
+void adviser_write_findings(struct json *j, struct adviser *a, const char *variant)
+{
+    struct advice_table *t = &a->table;
+    /* The problems come before the normal findings. */
+    for (unsigned k = 0; k < 2 * t->finding_count; k++) {
+        const unsigned i = k % t->finding_count;
+        const struct finding *f = &t->findings[i];
+        const enum problem_kind problem = symptom_of(t, f)->problem;
+        const struct fix_changes suspects
+            = suspects_of(f->standing != STANDING_NORMAL ? f->fix : NULL);
+        if ((f->standing == STANDING_NORMAL) != (k >= t->finding_count))
+            continue;
+        json_begin(j, NULL, '{');
+        if (variant != NULL)
+            json_text(j, "variant", variant);
+        json_text(j, "finding", finding_sentence(a, f));
+        json_text(j, "kind", kind_of(a, i));
+        json_text(j, "harm", problem < PROBLEM_COUNT ? problem_kind_keys[problem] : NULL);
+        json_bool(j, "normal", f->standing == STANDING_NORMAL);
+        json_begin(j, "settings", '[');
+        for (unsigned n = 0; n < suspects.count; n++)
+            json_text(j, NULL, suspects.list[n].key);
+        json_end(j, ']');
+        json_bool(j, "cured", finding_is_cured(t, f));
+        json_text(j, "trouble", a->blamed[i] != 0 ? faults_words(a, a->blamed[i], false) : NULL);
+        json_bool(j, "needs_repair", defects_among(a, a->blamed[i]) != 0);
+        json_end(j, '}');
+    }
+}
+
+void adviser_write_untried(struct json *j, const struct adviser *a, const char *variant)
+{
+    for (unsigned part = 0; part < PART_COUNT; part++) {
+        if (!budget_left_out(&a->budget, part))
+            continue;
+        json_begin(j, NULL, '{');
+        if (variant != NULL)
+            json_text(j, "variant", variant);
+        json_text(j, "part", budget_part_keys[part]);
+        json_end(j, '}');
+    }
+}

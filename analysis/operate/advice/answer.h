@@ -1,0 +1,31 @@
+/* The adviser's answer as lines and as JSON, for `tune`, `review` and `survive`. The table's arena
+ * owns all texts, and records a lack of memory. */
+#ifndef CONCLAVE_OPERATE_ADVICE_ANSWER_H
+#define CONCLAVE_OPERATE_ADVICE_ANSWER_H
+
+#include "analysis/operate/advice/adviser.h"
+
+/* The verdict, the cause, the fix, the table of the measured rows if there are any, and the
+ * caveats. */
+struct advice_lines adviser_lines(struct adviser *adviser);
+
+/* Adds a line for each addition of the table. */
+void adviser_add_additions(struct advice_lines *lines, struct adviser *adviser);
+/* Whether the user must decide: it is no fix, or its finding is normal. */
+bool addition_is_optional(const struct addition *addition);
+
+/* Whether a row of the advice fixes it: it reduces a problem to a third or less, or meets a
+ * goal. */
+bool finding_is_cured(const struct advice_table *table, const struct finding *finding);
+
+/* Each adds entries to an open list: "findings" and "untried". `variant` can be NULL. */
+void adviser_write_findings(struct json *j, struct adviser *adviser, const char *variant);
+void adviser_write_untried(struct json *j, const struct adviser *adviser, const char *variant);
+
+/* What an outage stops: "writes". */
+const char *outage_stops(const struct scenario *scenario);
+/* What trial_outage() measures: "write outage", or "interruption" if the leader's work is something
+ * else than writes. */
+const char *noun_of_trial_outage(const struct scenario *scenario);
+
+#endif

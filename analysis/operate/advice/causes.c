@@ -1,0 +1,117 @@
+/* Finds the fault groups that cause a finding, by running the scenario without some of them. */
+#include "analysis/operate/advice/adviser.h"
+
+#include "analysis/base/builder.h"
+#include "analysis/explain/advice/thresholds.h"
+
+#define BLAMED_MAX 3 /* a longer list is no more useful than "the faults" */
+
+/* The cells of one column of the present row, by the bits of the fault groups that they lack. */
+struct omissions {
+    struct adviser *adviser;
+    unsigned column;
+    uint8_t groups; /* that the column has */
+    struct cell *cells[1u << FAULT_GROUPS_MAX];
+    struct failure *failure;
+};
+
+struct omission {
+    struct adviser *adviser;
+    uint8_t bits;
+};
+
+static void omit(const void *context, struct scenario *scenario)
+{
+    const struct omission *o = context;
+    faults_remove(&o->adviser->faults, o->bits, scenario, &o->adviser->table.arena);
+}
+
+static bool run_without(struct omissions *x, uint8_t bits)
+{
+    struct advice_table *t = &x->adviser->table;
+    const struct column *column = &t->columns[x->column];
+    if (x->cells[bits] != NULL)
+        return true;
+    x->cells[bits] = cell_create(&t->bench);
+    const struct cell_job job = {&t->bench,
+                                 t->bench.scenario,
+                                 &t->present->pace,
+                                 x->cells[bits],
+                                 DEPTH_SAMPLE,
+                                 x->failure,
+                                 omit,
+                                 &(struct omission){x->adviser, bits}};
+    return arena_check(&t->arena, x->failure) && column->measure(&job, column);
+}
+
+/* Adds the bits to *blamed if most of the finding goes without them. */
+static bool try_without(struct omissions *x, const struct finding *f, uint8_t bits, uint8_t *blamed)
+{
+    const struct advice_table *t = &x->adviser->table;
+    if (!run_without(x, bits))
+        return false;
+    /* Both cells have the same seeds, and enough of them must show the problem. */
+    const struct count now = t->present->cells[f->column][0]->counts[f->symptom];
+    const struct count left = x->cells[bits]->counts[f->symptom];
+    const bool is_evident = now.failing >= EVIDENCE_RUNS || 2 * now.failing > now.runs;
+    if (is_evident && left.runs > 0 && (left.failing == 0 || MUCH * left.amount <= now.amount))
+        *blamed |= bits;
+    return true;
+}
+
+/* Either the problem needs each of some groups, or each group causes a part of it. */
+static bool blame(struct omissions *x, const struct finding *f, uint8_t *blamed)
+{
+    uint8_t together = 0;
+    if (!try_without(x, f, x->groups, &together))
+        return false;
+    for (unsigned i = 0; i < FAULT_GROUPS_MAX && together != 0; i++)
+        if ((x->groups >> i & 1) != 0 && !try_without(x, f, (uint8_t) (1u << i), blamed))
+            return false;
+    if (*blamed == 0)
+        *blamed = together;
+    if (__builtin_popcount(*blamed) > BLAMED_MAX)
+        *blamed = 0;
+    return true;
+}
+
+static bool blame_column(struct adviser *a, unsigned column, uint8_t groups,
+                         struct failure *failure)
+{
+    const struct advice_table *t = &a->table;
+    struct omissions x = {a, column, groups, .failure = failure};
+    bool good = true;
+    for (unsigned i = 0; i < t->finding_count && good; i++) {
+        const struct finding *f = &t->findings[i];
+        const bool has_runs = f->symptom != SYMPTOM_TOO_BUSY;
+        const bool matters = f->standing != STANDING_NORMAL || column == COLUMN_WRITTEN;
+        if (f->column == column && matters && has_runs)
+            good = blame(&x, f, &a->blamed[i]);
+    }
+    for (size_t bits = 0; bits < sizeof x.cells / sizeof(struct cell *); bits++)
+        if (x.cells[bits] != NULL)
+            cell_close(x.cells[bits]);
+    return good;
+}
+
+bool adviser_blame(struct adviser *a, struct failure *failure)
+{
+    struct advice_table *t = &a->table;
+    faults_group(&a->faults, a->scenario, true, &t->arena);
+    if (!arena_check(&t->arena, failure))
+        return false;
+    const uint8_t all = (uint8_t) ((1u << a->faults.count) - 1);
+    /* A standard failure replaces the faults, but keeps the links and the disks. */
+    const uint8_t hardware
+        = faults_defects(&a->faults, a->scenario) & faults_of_hardware(&a->faults);
+    for (unsigned column = 0; column < t->column_count; column++) {
+        const bool is_failure = *column_fault(&t->columns[column]) != '\0'
+                                || (column > 0 && column == a->slow_column);
+        uint8_t groups = is_failure ? hardware : 0;
+        if (column_varies_scenario(&t->columns[column]))
+            groups = all;
+        if (groups != 0 && !blame_column(a, column, groups, failure))
+            return false;
+    }
+    return true;
+}

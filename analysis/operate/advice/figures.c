@@ -1,0 +1,233 @@
+/* The figures of the rows that a command shows. They come after the choice, and never change it. */
+#include "analysis/operate/advice/adviser.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/explain/advice/rows.h"
+#include "analysis/explain/advice/thresholds.h"
+#include "analysis/operate/advice/year/stall_year.h"
+#include "scenarios/language/systems/translation.h"
+
+#define NEIGHBOUR_FACTOR 2.0
+#define NEIGHBOUR_SHARE 4u  /* a neighbour gets a quarter of the runs */
+#define COUNTED_DEPOSALS 10 /* with fewer, their yearly rate is only a lower bound */
+
+/* ---- One row --------------------------------------------------------------------------------- */
+
+static bool measure_on(struct adviser *a, struct figures *f, struct testbed *testbed,
+                       struct failure *failure)
+{
+    const bool is_full = f->row == a->table.present || f->row == a->table.choice;
+    const unsigned part = is_full ? 1 : NEIGHBOUR_SHARE, phases = tolerance_phases(testbed) / part;
+    f->has_store = testbed->stalls[STALL_STORE] != NULL;
+    if (!crash_is_known(&f->crash)
+        && !crash_measure(testbed, is_full ? CRASHES_FULL : CRASHES_QUICK, &f->crash, failure))
+        return false;
+    /* Without a stable leader, stalls have nothing to depose, and the whole year is downtime. */
+    f->elects = testbed->elects = testbed->elects && !rule_never_works(&a->table, f->row);
+    const struct year_request year = {a->request.failures, phases, YEARS_MAX / part,
+                                      a->request.budget, crash_stays_down(&f->crash)};
+    return tolerance_measure(testbed, phases, &f->tolerance, failure)
+           && adviser_try_recordings(a, testbed, phases, &f->tolerates_recording, failure)
+           && year_measure(&f->year, testbed, &year, failure)
+           && (!stalls_have_rates(&a->stalls)
+               || adviser_year_of_stalls(a, testbed, &f->stalls, failure));
+}
+
+/* The estimate takes each stall alone. But with regular stalls, the next one of a new leader comes
+ * sooner than on average. So the scenario's own runs decide if they have counted more. */
+static void correct_by_runs(const struct adviser *a, struct figures *f)
+{
+    const struct problems *runs = &row_cell(f->row, COLUMN_WRITTEN)->problems;
+    const double counted = (double) runs->of[PROBLEM_LEADER_CHANGES].count;
+    const double seconds = (double) runs->runs * (double) a->table.bench.duration / 1e9;
+    const double estimated = f->stalls.of[PROBLEM_LEADER_CHANGES] * seconds / YEAR_SECONDS;
+    const bool has_only_stalls = a->scenario->fault_count + a->scenario->chaos.faults == 0
+                                 && !scenario_loses_messages(a->scenario);
+    if (!has_only_stalls || estimated < COUNTED_DEPOSALS || counted < TIE_FACTOR * estimated)
+        return;
+    f->stalls.of[PROBLEM_LEADER_CHANGES] *= counted / estimated;
+    f->stalls.of[PROBLEM_OUTAGE]
+        = fmax(f->stalls.of[PROBLEM_OUTAGE], problems_time_down(runs) / seconds * YEAR_SECONDS);
+}
+
+static bool measure(struct adviser *a, struct figures *f, struct failure *failure)
+{
+    const struct advice_table *t = &a->table;
+    struct testbed testbed;
+    progress_say(t->request.progress, "measuring a timeout of %s",
+                 phrase_time(f->row->pace.timeout).text);
+    f->is_measured = testbed_open(&testbed, f->scenario, t->request.jobs, &a->budget, failure)
+                     && measure_on(a, f, &testbed, failure);
+    a->runs += testbed.runs;
+    testbed_close(&testbed);
+    correct_by_runs(a, f);
+    /* The measured lengths are rounded down, and the user's own length has had its own test. */
+    const struct count stall = rule_count(t, f->row, a->stall_column, SYMPTOM_STALL);
+    for (unsigned i = 0; i < STALL_TYPE_COUNT && stall.runs > 0; i++) {
+        double *seconds = &f->tolerance.seconds[i];
+        *seconds = stall.failing == 0 ? fmax(*seconds, a->request.min_tolerance) : *seconds;
+    }
+    return budget_optional(&a->budget, PART_TIMEOUTS, f->is_measured, failure);
+}
+
+static bool add_row(struct adviser *a, struct row *row, const struct crash *crash,
+                    struct failure *failure)
+{
+    if (adviser_figures(a, row) != NULL)
+        return true;
+    struct figures *f = &a->rows[a->row_count++];
+    *f = (struct figures){row,
+                          .scenario = change_apply(a->scenario, &row->changes, &a->table.arena)};
+    if (crash != NULL)
+        f->crash = *crash;
+    return f->scenario != NULL ? measure(a, f, failure) : failure_set(failure, "out of memory");
+}
+
+/* ---- The rows -------------------------------------------------------------------------------- */
+
+static bool has_new_warning(const struct advice_table *t, const struct row *row)
+{
+    for (unsigned symptom = SYMPTOM_FIRST_GOAL; symptom < t->bench.symptoms.count; symptom++)
+        if (rule_is_new(t, row, COLUMN_CHECK, symptom))
+            return true;
+    return false;
+}
+
+/* It gets the cells that the table shows. */
+static bool add_neighbour(struct adviser *a, double factor, struct failure *failure)
+{
+    struct advice_table *t = &a->table;
+    struct row *row = row_scaled(t, t->choice, factor);
+    if (row == NULL || budget_left_out(&a->budget, PART_TIMEOUTS))
+        return true;
+    if (!table_fill(t, row, COLUMN_CHECK, DEPTH_SCREEN, failure))
+        return false;
+    if (row->is_refused || has_new_warning(t, row)
+        || rule_count(t, row, COLUMN_CHECK, SYMPTOM_LIMITS).failing > 0)
+        return true;
+    for (unsigned column = COLUMN_WRITTEN; column < t->column_count; column++) {
+        bool is_shown
+            = column == a->stall_column || (column == COLUMN_WRITTEN && has_any_fault(a->scenario))
+              || (column == COLUMN_LONGER && row_has_depth(t->choice, column, DEPTH_SAMPLE));
+        for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++)
+            is_shown |= f->column == column && f->standing == STANDING_ASKED;
+        if (is_shown && !table_fill(t, row, column, DEPTH_SAMPLE, failure))
+            return false;
+    }
+    return add_row(a, row, NULL, failure);
+}
+
+bool adviser_rides_out(const struct adviser *a, const struct row *row)
+{
+    const struct count stall = rule_count(&a->table, row, a->stall_column, SYMPTOM_STALL);
+    return stall.runs > 0 && stall.failing == 0;
+}
+
+/* The shortest timeout that outlasts the stall, or else the longest that the system accepts. */
+static bool is_nearer(const struct adviser *a, const struct row *row, const struct row *other)
+{
+    if (adviser_rides_out(a, row) != adviser_rides_out(a, other))
+        return adviser_rides_out(a, row);
+    return adviser_rides_out(a, row) ? row->pace.timeout < other->pace.timeout
+                                     : row->pace.timeout > other->pace.timeout;
+}
+
+/* Aim: if --ride-out is not met, show what is in the way: another goal, or a limit of the
+ * system. */
+static bool add_nearest(struct adviser *a, struct failure *failure)
+{
+    struct advice_table *t = &a->table;
+    struct row *nearest = t->choice;
+    if (a->stall_column == 0 || t->verdict != ADVICE_NO_FIX || adviser_rides_out(a, t->choice))
+        return true;
+    for (struct row *row = t->present->next; row != NULL; row = row->next)
+        if (row_has_depth(row, a->stall_column, DEPTH_SCREEN) && row_waits_longer(row)
+            && !row->is_refused && is_nearer(a, row, nearest))
+            nearest = row;
+    if (nearest == t->choice)
+        return true;
+    a->nearest = nearest;
+    return table_fill(t, nearest, a->stall_column, DEPTH_SAMPLE, failure)
+           && add_row(a, nearest, NULL, failure);
+}
+
+bool adviser_measure_rows(struct adviser *a, bool shows_trade_off, const struct crash *crash,
+                          struct failure *failure)
+{
+    struct advice_table *t = &a->table;
+    if (!add_row(a, t->present, crash, failure) || !add_row(a, t->choice, NULL, failure)
+        || !add_nearest(a, failure))
+        return false;
+    const bool moves_timeout = t->choice->pace.size != t->present->pace.size;
+    if (!shows_trade_off && !moves_timeout && t->verdict != ADVICE_KEEP)
+        return true;
+    return add_neighbour(a, 1 / NEIGHBOUR_FACTOR, failure)
+           && add_neighbour(a, NEIGHBOUR_FACTOR, failure);
+}
+
+const struct figures *adviser_figures(const struct adviser *a, const struct row *row)
+{
+    for (const struct figures *f = a->rows; f < a->rows + a->row_count; f++)
+        if (f->row == row)
+            return f;
+    return NULL;
+}
+
+/* ---- Values ---------------------------------------------------------------------------------- */
+
+bool adviser_knows_years(const struct adviser *a)
+{
+    return stalls_demanded(&a->stalls) == NULL;
+}
+
+double figures_time_down(const struct figures *f)
+{
+    return fmin(f->year.time_down + f->stalls.of[PROBLEM_OUTAGE], YEAR_SECONDS);
+}
+
+double figures_changes(const struct figures *f)
+{
+    return f->year.changes + f->stalls.of[PROBLEM_LEADER_CHANGES];
+}
+
+double figures_lost_time(const struct figures *f)
+{
+    return figures_time_down(f)
+           + figures_changes(f) * (double) f->scenario->leader_change_cost / 1e9;
+}
+
+bool figures_miss_elections(const struct figures *f)
+{
+    return scenario_loses_messages(f->scenario) && f->year.deposed < COUNTED_DEPOSALS;
+}
+
+/* ---- The vendor's advice --------------------------------------------------------------------- */
+
+struct vendor_advice {
+    struct arena *arena;
+    const char *text;
+    bool is_of_round_trip;
+};
+
+static void collect_advice(void *context, const struct yaml *at, const char *say,
+                           bool is_of_round_trip)
+{
+    struct vendor_advice *v = context;
+    (void) at;
+    if (v->text == NULL || is_of_round_trip)
+        v->text = builder_format(v->arena, "%s", say);
+    v->is_of_round_trip |= is_of_round_trip;
+}
+
+const char *vendor_advice_of(const struct scenario *scenario, const char *key, struct arena *arena,
+                             bool *is_of_round_trip)
+{
+    struct vendor_advice v = {arena, NULL, false};
+    (void) advice_of_vendor(scenario, key, collect_advice, &v);
+    if (is_of_round_trip != NULL)
+        *is_of_round_trip = v.is_of_round_trip;
+    return v.text;
+}

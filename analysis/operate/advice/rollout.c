@@ -1,0 +1,170 @@
+#include "analysis/operate/advice/rollout.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "scenarios/language/systems/translation.h"
+#include "scenarios/language/text/units.h"
+
+struct writing {
+    const struct tune_space *space;
+    const struct move *const *moves;
+    unsigned move_count;
+    const struct yaml *change; /* of the system's file */
+};
+
+/* Puts the name and the value of a setting in the place of {name} and {value}. */
+static void write_each(const char *pattern, const char *name, const char *value, FILE *out)
+{
+    static const char name_word[] = "{name}", value_word[] = "{value}";
+    while (*pattern != '\0') {
+        if (strncmp(pattern, name_word, sizeof name_word - 1) == 0) {
+            fputs(name, out);
+            pattern += sizeof name_word - 1;
+        } else if (strncmp(pattern, value_word, sizeof value_word - 1) == 0) {
+            fputs(value, out);
+            pattern += sizeof value_word - 1;
+        } else {
+            fputc(*pattern++, out);
+        }
+    }
+}
+
+/* Limits whose default is a multiple of a setting that shrinks get their present values. */
+static void write_kept(const struct yaml *change, const struct tune_setting *s, const char *between,
+                       FILE *out)
+{
+    const struct yaml *kept = yaml_find(yaml_find(change, "keeps", NULL), s->name, NULL);
+    for (uint32_t i = 0; kept != NULL && kept->kind == YAML_MAP && i < kept->count; i++) {
+        const double factor = strtod(kept->entries[i].value->text, NULL);
+        char value[TUNE_VALUE_MAX];
+        (void) snprintf(value, sizeof value, "%.15g",
+                        factor * (double) s->present.min / (double) s->unit);
+        fputs(between, out);
+        write_each(yaml_text_or(change, "each", ""), kept->entries[i].key->text, value, out);
+    }
+}
+
+/* NULL if the setting stays, or if the step of a remedy changes it. */
+static const char *new_value(const struct writing *w, const struct tune_setting *s)
+{
+    const char *value = NULL;
+    for (unsigned i = 0; i < w->move_count; i++) {
+        const struct remedy *r = &w->moves[i]->remedy;
+        if (fix_changes_value(&r->changes, s->key) != NULL)
+            value = r->paste == NULL ? fix_changes_value(&r->changes, s->key) : NULL;
+    }
+    return value != NULL && strcmp(value, s->written) != 0 ? value : NULL;
+}
+
+/* The system itself takes a size as a plain number of bytes. */
+static const char *for_system(const struct tune_setting *s, const char *value,
+                              char text[UNIT_TEXT_MAX])
+{
+    int64_t bytes;
+    const char *why;
+    if (!s->is_size || !read_size(value, strlen(value), &bytes, &why))
+        return value;
+    (void) snprintf(text, UNIT_TEXT_MAX, "%" PRId64, bytes);
+    return text;
+}
+
+static void write_lines(const struct writing *w, FILE *out)
+{
+    const char *begin = yaml_text_or(w->change, "begin", ""),
+               *end = yaml_text_or(w->change, "end", "");
+    const char *between = yaml_find(w->change, "one_line", NULL) != NULL ? " " : "\n";
+    bool first = *begin == '\0';
+    fputs(begin, out);
+    for (unsigned i = 0; i < w->space->setting_count; i++) {
+        const struct tune_setting *s = &w->space->settings[i];
+        if (new_value(w, s) == NULL)
+            continue;
+        fputs(first ? "" : between, out);
+        char bytes[UNIT_TEXT_MAX];
+        write_each(yaml_text_or(w->change, "each", ""), s->name,
+                   for_system(s, new_value(w, s), bytes), out);
+        const bool shrinks = strtod(new_value(w, s), NULL) < strtod(s->written, NULL);
+        if (s->kind == TUNE_UNITS && shrinks && s->of_default <= 1)
+            write_kept(w->change, s, between, out);
+        first = false;
+    }
+    if (*end != '\0')
+        fprintf(out, "%s%s", between, end);
+}
+
+/* The text for all settings, or that of the first setting that changes; or NULL. */
+static const char *find_meanwhile(const struct writing *w)
+{
+    const struct yaml *texts = yaml_find(w->change, "meanwhile", NULL);
+    if (texts == NULL || texts->kind != YAML_MAP)
+        return texts != NULL ? texts->text : NULL;
+    for (unsigned i = 0; i < w->space->setting_count; i++) {
+        const struct yaml *own = yaml_find(texts, w->space->settings[i].name, NULL);
+        if (own != NULL && new_value(w, &w->space->settings[i]) != NULL)
+            return own->text;
+    }
+    return NULL;
+}
+
+/* The file knows the syntax only for the settings that `tune` varies. Returns "" if that is all. */
+static const char *other_settings(const struct writing *w, const struct remedy *r,
+                                  struct arena *arena)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    for (unsigned i = 0, count = 0; r->how == NULL && i < r->changes.count; i++) {
+        const struct override *o = &r->changes.list[i];
+        const bool has_line = w->change != NULL && tune_setting_of(w->space, o->key) != NULL;
+        if (strncmp(o->key, "cluster.", strlen("cluster.")) != 0 && strcmp(o->key, "system") != 0
+            && !has_line)
+            fprintf(out, "%s `%s` to %s", count++ == 0 ? "set" : ", and", name_in_key(o->key),
+                    o->value);
+    }
+    return builder_close(&b);
+}
+
+const char *rollout_restarts(const struct yaml *change, struct arena *arena)
+{
+    if (*yaml_text_or(change, "wait_for", "") == '\0')
+        return yaml_text_or(change, "then", "");
+    return builder_format(arena, "%s. Before the next one, wait until `%s` %s",
+                          yaml_text_or(change, "then", ""), yaml_text_or(change, "wait_for", ""),
+                          yaml_text_or(change, "until", ""));
+}
+
+struct rollout rollout_of(struct advice_table *table, const struct row *row, unsigned first)
+{
+    struct arena *arena = &table->arena;
+    const struct yaml *system = system_file_of(table->bench.scenario);
+    const struct writing w = {&table->bench.ladders.space, row->moves + first,
+                              row->move_count - first, yaml_find(system, "change", NULL)};
+    struct rollout rollout = {.count = 0};
+    bool any = false;
+    for (unsigned i = 0; i < w.move_count && system != NULL; i++) {
+        const struct remedy *r = &w.moves[i]->remedy;
+        const char *where = r->how != NULL ? r->how : other_settings(&w, r, arena);
+        if (*where != '\0')
+            rollout.steps[rollout.count++] = (struct rollout_step){where, .lines = r->paste};
+    }
+    for (unsigned i = 0; i < w.space->setting_count; i++)
+        any |= new_value(&w, &w.space->settings[i]) != NULL;
+    if (w.change == NULL || !any)
+        return rollout;
+    const char *then = rollout_restarts(w.change, arena);
+    const char *where = builder_format(arena, "%s%s%s", yaml_text_or(w.change, "where", ""),
+                                       *then != '\0' ? ", then " : "", then);
+    struct builder b;
+    write_lines(&w, builder_open(&b, arena));
+    rollout.steps[rollout.count++]
+        = (struct rollout_step){where, builder_close(&b), find_meanwhile(&w)};
+    return rollout;
+}
+
+void rollout_write_step(FILE *out, const struct rollout_step *step)
+{
+    fprintf(out, step->lines != NULL ? "Make the change %s:" : "To make the change, %s.",
+            step->where);
+}

@@ -1,0 +1,32 @@
+/* How people apply a fix to a real cluster, as the system's file in scenarios/systems says. */
+#ifndef CONCLAVE_OPERATE_ADVICE_ROLLOUT_H
+#define CONCLAVE_OPERATE_ADVICE_ROLLOUT_H
+
+#include <stdio.h>
+
+#include "analysis/explain/advice/table.h"
+
+struct rollout_step {
+    const char *where;     /* "on any member"; without `lines`, a clause that says what to do */
+    const char *lines;     /* in the system's own syntax, ready to paste; or NULL */
+    const char *meanwhile; /* what happens while the members differ; or NULL */
+};
+
+/* A step for each remedy that has its own instructions, and then one for the other settings. A
+ * plain algorithm has no steps. */
+struct rollout {
+    struct rollout_step steps[ROW_MOVES_MAX + 1];
+    unsigned count;
+};
+
+/* For the row's moves from `first` on. The table's arena owns the texts. */
+struct rollout rollout_of(struct advice_table *table, const struct row *row, unsigned first);
+
+/* What follows the edit, from `change` in the system's file: "restart one server at a time. Before
+ * the next one, wait until …"; or "". */
+const char *rollout_restarts(const struct yaml *change, struct arena *arena);
+
+/* The sentence before the lines: "Make the change on any member:", or "To make the change, …." */
+void rollout_write_step(FILE *out, const struct rollout_step *step);
+
+#endif

@@ -1,0 +1,43 @@
+/* What failures of the leader and quiet time cost in a year. All settings get the same seeds. Times
+ * are in seconds. */
+#ifndef CONCLAVE_OPERATE_ADVICE_YEAR_YEAR_H
+#define CONCLAVE_OPERATE_ADVICE_YEAR_YEAR_H
+
+#include "analysis/operate/advice/year/stall_year.h"
+#include "analysis/statistics/estimate.h"
+
+struct year_request {
+    double failures;  /* of the leader in a year; half are kills, and half crashes */
+    unsigned crashes; /* to simulate; there are half as many kills */
+    unsigned shares;  /* of the quiet time, out of YEARS_MAX */
+    sim_ns quiet;     /* all shares together; 0: a cheap default */
+    /* A crash is known to leave the cluster down. Perhaps only clients notice it, so they write
+     * during each failure of the leader. */
+    bool crash_is_fatal;
+};
+
+struct lengths {
+    double *seconds; /* owned; in ascending order */
+    size_t count;
+};
+
+/* All zero: not measured. */
+struct year {
+    double time_down, changes;
+    struct lengths outages; /* after the failures */
+    bool unreplaced;        /* the cluster stayed down after one of them */
+    double quiet_seconds, messages_per_second;
+    uint64_t deposed; /* healthy leaders that lost leadership in the quiet time */
+};
+
+/* Replaces *year. False: *failure says why. */
+bool year_measure(struct year *year, struct testbed *testbed, const struct year_request *request,
+                  struct failure *failure);
+void year_free(struct year *year);
+
+/* All zero if there are no lengths. */
+struct estimate lengths_quantile(const struct lengths *lengths, double share);
+/* Healthy leaders that lose leadership in a month, at most, with 95 % confidence. */
+double year_deposed_per_month(const struct year *year);
+
+#endif

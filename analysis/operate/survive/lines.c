@@ -1,0 +1,242 @@
+/* The answer of `survive` and `review`, in the layout of all advice. */
+#include <math.h>
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/operate/survive/answer.h"
+#include "analysis/problems/words.h"
+#include "scenarios/language/text/wording.h"
+
+#define FATAL_LINES_MAX 5u /* so that the answer fits on one screen */
+
+uint64_t survey_problems(const struct survey *survey)
+{
+    const struct advice_table *t = &survey->adviser->table;
+    return rule_findings(t, STANDING_ASKED) | rule_findings(t, STANDING_OTHER);
+}
+
+bool survey_is_complete(const struct survey *survey)
+{
+    const struct advice_table *t = &survey->adviser->table;
+    bool is_complete = (survey->adviser->budget.untried & ((1u << PART_FIXES) - 1)) == 0;
+    for (unsigned column = 0; column < t->column_count; column++)
+        is_complete
+            &= !t->columns[column].is_late || row_has_depth(t->present, column, DEPTH_SCREEN);
+    return is_complete;
+}
+
+static void add_written(struct advice_lines *lines, const char *label, const struct survey *v,
+                        void (*write)(FILE *out, const struct survey *v))
+{
+    struct builder b;
+    write(builder_open(&b, v->arena), v);
+    advice_add_line(lines, label, builder_close(&b));
+}
+
+/* ---- Before the advice ----------------------------------------------------------------------- */
+
+static const char *question_of(const struct survey *v)
+{
+    return scenario_provenance(v->testbed.source)->observed.question;
+}
+
+static void write_question(FILE *out, const struct survey *v)
+{
+    if (question_of(v) != NULL)
+        fprintf(out,
+                "%s What follows holds only if the cluster can form and fail over. If it can, add "
+                "`--set 'observed.question=\"\"'`",
+                question_of(v));
+}
+
+static void write_unmet(FILE *out, const struct survey *v)
+{
+    fputs(answer_unmet(v).text, out);
+}
+
+/* ---- What the cluster survives --------------------------------------------------------------- */
+
+static void write_instability(FILE *out, const struct survey *v)
+{
+    if (v->is_unstable)
+        wording_print(out, &v->testbed.source->wording,
+                      "which failures the cluster survives: even without any, %u of %u short runs "
+                      "had no stable leader that could write; rerun this command after the fix",
+                      v->starts.unstable, v->starts.plain);
+}
+
+static bool survives(const struct outcome *outcome)
+{
+    return outcome->problems.runs > 0 && !outcome_is_fatal(outcome);
+}
+
+static void write_survived(FILE *out, const struct survey *v)
+{
+    static const enum case_kind kinds[] = {CASE_MACHINE, CASE_REGION, CASE_STORE, CASE_MAINTENANCE};
+    const struct outcome partitions = survey_partitions(v);
+    const struct fault_groups *faults = &v->adviser->faults;
+    const char *survived[sizeof kinds / sizeof *kinds + 1], *opening = "survives ";
+    unsigned count = 0;
+    for (unsigned i = 0; i < faults->count; i++)
+        if (fault_group_is_death(&faults->list[i]))
+            opening = "with all members up, it survives ";
+    if (question_of(v) != NULL)
+        opening = "on that condition, it survives ";
+    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
+        const struct outcome all = survey_outcome(v, kinds[i]);
+        if (survives(&all))
+            survived[count++] = case_words[kinds[i]].all;
+    }
+    if (survives(&partitions))
+        survived[count++] = "each partition that was tried";
+    for (unsigned i = 0; i < count; i++)
+        fprintf(out, "%s%s", i == 0 ? opening : i + 1 < count ? ", " : ", and ", survived[i]);
+}
+
+static const char *fatal_words(const struct survey *v, size_t index, const struct outcome *line)
+{
+    const struct wording *wording = &v->testbed.source->wording;
+    const struct problem *worst = &line->problems.of[problems_worst(&line->problems)];
+    struct builder b;
+    FILE *out = builder_open(&b, v->arena);
+    fputs("does not survive ", out);
+    case_write_line(out, v, index);
+    fputs(": ", out);
+    wording_put(out, wording, outcome_reason(line));
+    if (worst->by_design)
+        wording_put(out, wording, phrase_format(", because %s", problem_design(worst)).text);
+    const struct finding *f = survey_finding(v, index);
+    if (f != NULL && f->fix != NULL && finding_is_cured(&v->adviser->table, f))
+        fputs(f->fix->move_count <= survey_needed_row(v)->move_count ? "; with the fix, it does"
+                                                                     : "; with the option, it does",
+              out);
+    return builder_close(&b);
+}
+
+static void add_fatal(struct advice_lines *lines, const struct survey *v)
+{
+    struct outcome line;
+    unsigned count = 0;
+    for (size_t i = 0; i < v->case_count; i++)
+        if (case_begins_line(v, i, &line) && outcome_is_fatal(&line) && case_repeated(v, i) == i
+            && count++ < FATAL_LINES_MAX)
+            advice_add_line(lines, "Also", fatal_words(v, i, &line));
+    if (count > FATAL_LINES_MAX)
+        advice_add_line(lines, "Also",
+                        builder_format(v->arena,
+                                       "does not survive %u more; see the table of failures",
+                                       count - FATAL_LINES_MAX));
+}
+
+/* Of the failures that lose writes, it names the one that loses the most. */
+static void write_lost_writes(FILE *out, const struct survey *v)
+{
+    const struct wording *wording = &v->testbed.source->wording;
+    size_t most = 0;
+    for (size_t i = 0; i < v->case_count; i++)
+        if (outcome_lost_writes(&v->outcomes[i]) > outcome_lost_writes(&v->outcomes[most]))
+            most = i;
+    if (v->case_count == 0 || outcome_lost_writes(&v->outcomes[most]) == 0)
+        return;
+    if (isinf(outcome_lost_writes(&v->outcomes[most]))) {
+        wording_put(out, wording,
+                    "during split brain, the acknowledged writes of one leader are lost");
+        return;
+    }
+    fputs("after ", out);
+    case_write_line(out, v, most);
+    fputs(", ", out);
+    problem_write(out, wording, &v->outcomes[most].losing.problems, PROBLEM_LOST_WRITES);
+}
+
+/* A normal finding can be split brain. The lines above name only the survey's. */
+static void write_unsafe_by_design(FILE *out, const struct survey *v)
+{
+    struct advice_table *t = &v->adviser->table;
+    uint64_t unsafe = 0;
+    for (unsigned i = 0; i < t->finding_count; i++) {
+        const struct symptom *s = symptom_of(t, &t->findings[i]);
+        if (s->rank == RANK_SAFETY && t->findings[i].fix == NULL
+            && !problems_have(&v->problems, s->problem))
+            unsafe |= FINDING_BIT(i) & rule_findings(t, STANDING_NORMAL);
+    }
+    if (unsafe != 0)
+        fprintf(out, "as with the defaults: %s", findings_words(t, unsafe));
+}
+
+static void write_crash(FILE *out, const struct survey *v)
+{
+    const struct scenario *s = v->testbed.source;
+    const char *error = answer_crash_error(v);
+    if (v->case_count == 0 || !crash_is_known(&v->crash) || crash_stays_down(&v->crash))
+        return;
+    wording_put(out, &s->wording, "a crash of the leader's machine ");
+    if (s->workload.kind == WORKLOAD_OPERATIONS)
+        fprintf(out, "stops %s", outage_stops(s));
+    else
+        fputs("causes an outage", out);
+    fprintf(out, ": %s", crash_phrase(&v->crash).text);
+    if (error != NULL)
+        fprintf(out, ". %.*s", (int) strlen(error) - 1, error); /* without its full stop */
+}
+
+/* ---- All lines ------------------------------------------------------------------------------- */
+
+/* The table's verdict is older than the late findings. */
+static void add_late_problems(struct advice_lines *lines, const struct survey *v)
+{
+    struct advice_table *t = &v->adviser->table;
+    uint64_t unfixed = 0;
+    for (unsigned i = 0; i < t->finding_count; i++)
+        unfixed |= t->findings[i].fix == NULL ? FINDING_BIT(i) & survey_problems(v) : 0;
+    advice_add_line(lines, "Problem", findings_words(t, survey_problems(v)));
+    if (t->addition_count > 0 && !addition_is_optional(t->additions))
+        advice_add_line(lines, "Fix", changes_options(t, &survey_needed_row(v)->changes));
+    if (unfixed != 0)
+        advice_add_line(
+            lines, budget_left_out(t->bench.budget, PART_FIXES) ? "Unsure" : "No fix",
+            builder_format(v->arena, "no change that was tried fixes %s",
+                           unfixed == survey_problems(v) ? "this" : findings_words(t, unfixed)));
+}
+
+const struct row *survey_needed_row(const struct survey *survey)
+{
+    const struct advice_table *t = &survey->adviser->table;
+    const struct row *row = t->choice;
+    for (unsigned i = 0; i < t->addition_count && !addition_is_optional(&t->additions[i]); i++)
+        row = t->additions[i].row;
+    return row;
+}
+
+struct advice_lines survey_lines(const struct survey *v, const char *doubt)
+{
+    const struct advice_lines advice = adviser_lines(v->adviser);
+    struct advice_lines lines = {.count = 0};
+    add_written(&lines, "Confirm", v, write_question);
+    advice_add_line(&lines, "Unsure", doubt);
+    add_written(&lines, "FAIL", v, write_unmet);
+    if (v->adviser->table.verdict == ADVICE_KEEP)
+        add_late_problems(&lines, v);
+    const bool may_reassure = lines.count == 0 && !v->is_unstable && survey_is_complete(v);
+    /* The table would mark the present settings as the choice. */
+    const bool is_outdated = v->adviser->table.verdict == ADVICE_KEEP && survey_problems(v) != 0;
+    for (unsigned i = 0; i <= advice.count; i++) {
+        if (i == advice.before_grid && !is_outdated)
+            lines.grid = advice.grid;
+        if (i < advice.count && (may_reassure || strcmp(advice.all[i].label, "Keep") != 0))
+            advice_add_line(&lines, advice.all[i].label, advice.all[i].text);
+    }
+    if (v->adviser->request.ignores_faults && has_any_fault(v->adviser->request.table.scenario))
+        advice_add_line(&lines, "Untried",
+                        "the scenario's own faults; `conclave review` runs them");
+    if (v->adviser->budget.untried != 0)
+        advice_add_line(&lines, "Untried", "--budget 10d allows ten times the runs");
+    adviser_add_additions(&lines, v->adviser);
+    add_written(&lines, "Unsure", v, write_instability);
+    add_written(&lines, "Also", v, write_survived);
+    add_fatal(&lines, v);
+    add_written(&lines, "Also", v, write_lost_writes);
+    add_written(&lines, "Also", v, write_unsafe_by_design);
+    add_written(&lines, "Also", v, write_crash);
+    return lines;
+}

@@ -1,0 +1,176 @@
+#include "analysis/operate/tune/tune.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "sim/cluster/times.h"
+
+#define AWAY_TIMEOUTS 6 /* of a killed or crashed leader in `kills` */
+
+/* ---- The choice ------------------------------------------------------------------------------ */
+
+static bool fits(const struct table_request *request, struct failure *failure)
+{
+    struct tune_space space;
+    if (scenario_draws(request->scenario))
+        return failure_set_user(failure, "`tune` needs fixed settings, but this scenario draws "
+                                         "them for each seed (`draw:`, or shuffled priorities)");
+    return tune_space_open(&space, request->scenario, request->limits, request->limit_count,
+                           failure);
+}
+
+static bool has_row_in_limits(const struct advice_table *t, struct failure *failure)
+{
+    bool has_row = !t->bench.ladders.is_limited
+                   || rule_count(t, t->present, COLUMN_CHECK, SYMPTOM_LIMITS).failing == 0;
+    for (const struct row *row = t->present->next; row != NULL; row = row->next)
+        has_row |= row != t->reference && !row->is_refused;
+    return has_row
+           || failure_set_user(failure, "no other settings can be tried, because the scenario "
+                                        "accepts no value within the limits of --vary");
+}
+
+bool tune_fails_options(const struct advice_table *t, const struct row *row)
+{
+    const struct symptoms *symptoms = &t->bench.symptoms;
+    for (unsigned i = 0; i < symptoms->count; i++) {
+        const struct symptom *s = &symptoms->all[i];
+        const bool is_option
+            = s->goal != NULL ? s->goal->kind != USER_EXPECTS : s->rank == RANK_GOAL;
+        for (unsigned column = 0; column < t->column_count && is_option; column++)
+            if (t->columns[column].role != ROLE_EVIDENCE
+                && rule_count(t, row, column, i).failing > 0)
+                return true;
+    }
+    return false;
+}
+
+static const struct row *best_of(const struct advice_table *t)
+{
+    if (t->verdict == ADVICE_CHANGE)
+        return t->choice;
+    if (!tune_fails_options(t, t->present))
+        return t->present;
+    /* Another problem may remain, but only the options decide whether settings were found. */
+    return tune_fails_options(t, t->choice) ? NULL : t->choice;
+}
+
+/* ---- Files and databases --------------------------------------------------------------------- */
+
+static void plan_kills(struct tune *t)
+{
+    const struct adviser *a = &t->adviser;
+    const struct scenario *s = a->request.table.scenario;
+    struct arena *arena = &t->adviser.table.arena;
+    const double timeout = fmax((double) times_timeout(s) / 1e9, 2 * a->request.min_tolerance);
+    const long long away = (long long) ceil(AWAY_TIMEOUTS * timeout);
+    bool shows_something = s->fault_count + s->chaos.faults > 0;
+    for (const struct finding *f = a->table.findings;
+         f < a->table.findings + a->table.finding_count; f++)
+        shows_something |= f->column == COLUMN_WRITTEN && f->standing != STANDING_NORMAL;
+    if (shows_something)
+        return;
+    fix_changes_set(&t->kills, "faults",
+                    builder_format(arena,
+                                   "[{at: %llds..%llds, for: %llds, kill: leader}, "
+                                   "{at: %llds..%llds, for: %llds, crash: leader}]",
+                                   away, 2 * away, away, 4 * away, 5 * away, away));
+    if (s->duration < 7 * away * SECOND)
+        fix_changes_set(&t->kills, "duration",
+                        builder_format(arena, "%s", exact_time(7 * away * SECOND).text));
+}
+
+struct fix_changes tune_changes_of(const struct tune *t, const struct row *row)
+{
+    struct fix_changes all = t->kills;
+    for (unsigned i = 0; i < row->changes.count; i++)
+        (void) fix_changes_add(&all, row->changes.list[i]);
+    return all;
+}
+
+/* ---- The answer ------------------------------------------------------------------------------ */
+
+/* The table ignores the faults that `import` invents, but `harms` is about the file as written. */
+static bool find_harms(struct tune *t, struct failure *failure)
+{
+    struct adviser *a = &t->adviser;
+    struct advice_table *table = &a->table;
+    const struct scenario *written = a->request.table.scenario;
+    t->harms = &row_cell(table->present, COLUMN_WRITTEN)->problems;
+    if (a->scenario == written)
+        return true;
+    const struct cell_job job
+        = {&table->bench, written,           &table->present->pace, cell_create(&table->bench),
+           DEPTH_SCREEN,  .failure = failure};
+    if (!arena_check(&table->arena, failure))
+        return false;
+    const bool good = cell_run(&job, written, (struct counting){0});
+    t->harms = &job.cell->problems;
+    cell_close(job.cell);
+    return good;
+}
+
+bool tune_make(struct tune *t, const struct adviser_request *request, bool shows_trade_off,
+               struct failure *failure)
+{
+    struct adviser *a = &t->adviser;
+    struct advice_table *table = &a->table;
+    *t = (struct tune){.has_failures = request->failures > 0};
+    adviser_open(a, request);
+    a->request.table.skips_normal = true;
+    if (!fits(&request->table, failure) || !adviser_choose(a, failure)
+        || !has_row_in_limits(table, failure) || !adviser_add_moves(a, failure)
+        || !adviser_measure_rows(a, shows_trade_off, NULL, failure))
+        return false;
+    t->best = best_of(table);
+    t->lines = adviser_lines(a);
+    adviser_add_additions(&t->lines, a);
+    if (!tune_try_other_faults(t, failure) || !find_harms(t, failure))
+        return false;
+    if (a->budget.untried != 0 || table->verdict == ADVICE_CANNOT_TELL)
+        advice_add_line(&t->lines, "Untried",
+                        table->fidelity <= FIDELITY_OTHER_COUNTS
+                            ? "--budget 10d allows ten times the runs"
+                            : "");
+    t->answer = advice_sentences(table, &t->lines, 0, t->lines.before_grid, " ");
+    t->notes = advice_sentences(table, &t->lines, t->lines.before_grid, t->lines.count, "\n");
+    if (t->best != NULL && t->best != table->present)
+        t->rollout = rollout_of(table, table->choice, 0);
+    plan_kills(t);
+    const unsigned faults = has_any_fault(a->scenario) ? COVERS_FAULTS : 0;
+    assumptions_add(&t->assumptions, &table->arena, request->table.scenario,
+                    COVERS_MACHINES | COVERS_WRITES | COVERS_TIMEOUTS | faults);
+    return arena_check(&table->arena, failure);
+}
+
+void tune_close(struct tune *t)
+{
+    for (unsigned i = 0; i < SHOWN_ROWS_MAX; i++)
+        scenario_free(t->stored[i]);
+    adviser_close(&t->adviser);
+}
+
+static void print_indented(FILE *out, const char *text)
+{
+    for (; *text != '\0'; text += *text == '\n') {
+        const size_t length = strcspn(text, "\n");
+        fprintf(out, "           %.*s\n", (int) length, text);
+        text += length;
+    }
+}
+
+void tune_print(const struct tune *t, FILE *out)
+{
+    advice_print_lines(out, &t->lines);
+    for (const struct rollout_step *s = t->rollout.steps; s < t->rollout.steps + t->rollout.count;
+         s++) {
+        fprintf(out, "%-*s%s%s\n", LABEL_WIDTH, s == t->rollout.steps ? "Apply" : "", s->where,
+                s->lines != NULL ? ":" : "");
+        if (s->lines != NULL) /* people copy these lines: never break them */
+            print_indented(stdout, s->lines);
+        if (s->meanwhile != NULL)
+            fprintf(out, "%*smeanwhile, %s\n", LABEL_WIDTH, "", s->meanwhile);
+    }
+    assumptions_print(out, &t->assumptions);
+}

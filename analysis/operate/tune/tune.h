@@ -1,0 +1,85 @@
+/* The answer of `tune`: the adviser's, with the rollout, and what files and databases need. */
+#ifndef CONCLAVE_OPERATE_TUNE_TUNE_H
+#define CONCLAVE_OPERATE_TUNE_TUNE_H
+
+#include "analysis/operate/advice/answer.h"
+#include "analysis/operate/advice/rollout.h"
+#include "analysis/record/observed.h"
+#include "analysis/runner/assumptions.h"
+#include "analysis/store/writer.h"
+
+/* What a change does against a fault that the logs allow: X(IDENTIFIER, key, words) */
+#define FIX_EFFECTS(X)                                                                             \
+    X(HELPS, "helps", "it helps against ")                                                         \
+    X(MITIGATES, "softens", "it only mitigates ")                                                  \
+    X(NO_HELP, "no_help", "it does not help against ")                                             \
+    X(HARMS, "harms", "it worsens ")                                                               \
+    X(UNKNOWN, "unknown", "no run reproduces your incident with ")                                 \
+    X(UNTRIED, "untried", "it is untested against ")
+
+#define FIX_EFFECT_ID(id, key, words) EFFECT_##id,
+enum fix_effect { FIX_EFFECTS(FIX_EFFECT_ID) EFFECT_COUNT };
+#undef FIX_EFFECT_ID
+
+/* Logs can fit several faults, such as a pause or a partition, and their scenario assumes one. */
+struct other_faults {
+    unsigned with[EFFECT_COUNT];          /* a bit for each enum possible_fault with this effect */
+    sim_ns lengths[POSSIBLE_FAULT_COUNT]; /* in the runs */
+};
+
+/* It must not move. The table's arena owns all texts, and records a lack of memory. */
+struct tune {
+    struct adviser adviser;
+    /* The settings to apply: the choice, or the present ones. NULL: no row meets the options. */
+    const struct row *best;
+    const struct problems *harms; /* of the scenario as written, with the present settings */
+    struct advice_lines lines;
+    const char *answer, *notes; /* the lines above and below the table, as sentences */
+    struct rollout rollout;     /* of `best` */
+    struct assumptions assumptions;
+    struct other_faults other_faults;
+    /* A scenario without faults or problems gets a killed and a crashed leader in files and
+     * databases, because it would show nothing. */
+    struct fix_changes kills;
+    bool has_failures;                       /* the user gave --failures */
+    struct scenario *stored[SHOWN_ROWS_MAX]; /* by row: of its runs in the database; owned */
+};
+
+/* A function with a `failure` returns false if *failure says why. */
+
+/* Call tune_close() in any case. */
+bool tune_make(struct tune *t, const struct adviser_request *request, bool shows_trade_off,
+               struct failure *failure);
+void tune_close(struct tune *t);
+
+/* Whether the row fails --ride-out, --vary, or a goal other than an expectation. */
+bool tune_fails_options(const struct advice_table *table, const struct row *row);
+
+/* `kills`, and then the row's own changes. */
+struct fix_changes tune_changes_of(const struct tune *t, const struct row *row);
+
+/* The answer, the table, and how to make the change. `out` is text_out(). */
+void tune_print(const struct tune *t, FILE *out);
+
+/* ---- other_faults.c */
+
+/* Tests the choice with each possible fault alone, and adds a line about the result. */
+bool tune_try_other_faults(struct tune *t, struct failure *failure);
+void tune_write_other_faults_json(struct json *j, const struct tune *t);
+
+/* ---- json.c */
+
+void tune_print_json(struct tune *t, FILE *out);
+
+/* ---- database.c */
+
+/* Runs the whole scenario with the settings of each row, and stores these *runs and the answer.
+ * Close the store before *t. */
+bool tune_store(struct tune *t, struct store *store, uint64_t *runs, struct failure *failure);
+
+/* ---- plot.c */
+
+/* Draws into `file`, in the format of `path`, which plot_format_find() must know. */
+bool tune_draw(struct tune *t, const char *path, FILE *file, struct failure *failure);
+
+#endif
