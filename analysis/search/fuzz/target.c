@@ -341,7 +341,8 @@ static bool read_text(struct reading *r, const struct target *t, const char *tex
 {
     struct diagnostics wrong = {0};
     r->document = document_open(&(struct source){t->file, text, strlen(text)}, &wrong);
-    document_borrow_inputs(r->document, t->base);
+    if (t->base != NULL)
+        document_borrow_inputs(r->document, t->base);
     r->scenario = r->document == NULL
                       ? NULL
                       : document_scenario(r->document, variant, t->pins, pin_count, NULL, &wrong);
