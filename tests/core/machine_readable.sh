@@ -81,7 +81,7 @@ printf 'algorithm: nonsense\n' >scenarios/wrong.yaml
 CONCLAVE_SCENARIOS=$work/scenarios "$conclave" list >list 2>log
 [ ! -s log ] || fail "list prints errors" log
 grep -q '^  wrong  *(yours) has errors: see `conclave check wrong`$' list || fail "list does not mark a scenario with mistakes" list
-CONCLAVE_SCENARIOS=$root/scenarios "$conclave" list >list 2>log
+CONCLAVE_SCENARIOS=$root/scenarios "$conclave" list --all >list 2>log
 [ ! -s log ] || fail "list prints errors" log
 "$conclave" list algorithms | sed -n 's/^  \([a-z_]*\)  *not built in.*/\1/p' | while read -r missing; do
     grep -q "needs\? .*$missing" list || grep -q "variants that need $missing" list || fail "no scenario says that it needs $missing" list
