@@ -54,7 +54,7 @@ static void *copy_of(struct arena *arena, const void *items, size_t count, size_
 
 static sim_ns stretched(sim_ns time, double factor)
 {
-    return (sim_ns) fmin((double) time * factor, (double) (DISTRIBUTION_MAX / 2));
+    return (sim_ns) fmin((double) time * factor, (double) DISTRIBUTION_MAX / 2);
 }
 
 static void stretch_times(struct distribution *d, double factor, struct arena *arena)

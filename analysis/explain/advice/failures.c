@@ -98,10 +98,10 @@ static struct fix_changes changes_of(const struct cell_job *job, const struct co
     const struct scenario *s = job->scenario;
     struct arena *arena = job->bench->arena;
     const double timeout = (double) job->pace->timeout, length = f->timeouts * timeout;
+    const double period = s->services > 0 ? (double) SERVICE_PERIOD : 0;
     const double after
-        = fmax(AFTER_TIMEOUTS * timeout, (MUCH + 1) * job->bench->usual_failover * 1e9)
-          + (s->services > 0 ? SERVICE_PERIOD : 0);
-    double at = (double) job->pace->settled + timeout + (s->services > 0 ? SERVICE_PERIOD : 0);
+        = fmax(AFTER_TIMEOUTS * timeout, (MUCH + 1) * job->bench->usual_failover * 1e9) + period;
+    double at = (double) job->pace->settled + timeout + period;
     struct builder b;
     FILE *out = builder_open(&b, arena);
     fputc('[', out);

@@ -10,12 +10,12 @@
 
 struct run_advice;
 
-/* These two return NULL if *failure says why. The scenario and the goals must outlive the
+/* These two return NULL if *failure says why. The scenario and the options must outlive the
  * advice. */
 
 /* The record needs its prognosis. */
 struct run_advice *run_advice_find(const struct run_record *record,
-                                   const struct goal_options *goals, struct failure *failure);
+                                   const struct goal_options *options, struct failure *failure);
 /* The same for a scenario that is known to have a problem. */
 struct run_advice *run_advice_find_for(const struct scenario *scenario, struct failure *failure);
 

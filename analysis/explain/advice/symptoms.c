@@ -78,23 +78,23 @@ struct symptoms symptoms_of(const struct scenario *scenario, const struct goal_o
     return list;
 }
 
-unsigned symptoms_of_warning(struct symptoms *list, const struct warning *w)
+unsigned symptoms_of_warning(struct symptoms *symptoms, const struct warning *w)
 {
-    struct arena *arena = list->goals.arena;
+    struct arena *arena = symptoms->goals.arena;
     const char *setting = w->setting != NULL ? w->setting : "";
-    for (unsigned i = 0; i < list->count; i++) {
-        const struct symptom *s = &list->all[i];
+    for (unsigned i = 0; i < symptoms->count; i++) {
+        const struct symptom *s = &symptoms->all[i];
         if (s->kind == w->kind && s->basis == w->basis && strcmp(s->setting, setting) == 0)
             return i;
     }
-    if (list->count == list->capacity)
-        return list->count - 1;
+    if (symptoms->count == symptoms->capacity)
+        return symptoms->count - 1;
     /* The trials show what an unusual number of members costs. */
     const bool is_remark
         = w->is_idle || w->basis == BASIS_COUNT || w->kind->topic != ADVICE_ON_CLUSTER;
-    list->all[list->count] = (struct symptom){
+    symptoms->all[symptoms->count] = (struct symptom){
         RANK_WARNING,          PROBLEM_COUNT,     .words = builder_format(arena, "%s", w->words),
         .kind = w->kind,       .basis = w->basis, .setting = builder_format(arena, "%s", setting),
         .is_remark = is_remark};
-    return list->count++;
+    return symptoms->count++;
 }

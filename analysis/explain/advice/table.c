@@ -235,7 +235,8 @@ static bool is_absurd(const struct advice_table *t)
 /* Such settings would spend the budget in this column, and show nothing more. */
 static bool is_masked(const struct advice_table *t, unsigned column)
 {
-    const bool is_other_failure = column > COLUMN_CRASH && t->columns[column].role == ROLE_STANDARD;
+    const bool is_standard = t->columns[column].role == ROLE_STANDARD;
+    const bool is_other_failure = is_standard && column != COLUMN_CHECK && column != COLUMN_CRASH;
     const bool never_works = rule_never_works(t, t->present) && t->reference != t->present;
     const bool shows_nothing = never_works || is_absurd(t) || is_too_busy(t, COLUMN_CRASH);
     return is_too_busy(t, COLUMN_WRITTEN) || (is_other_failure && shows_nothing);

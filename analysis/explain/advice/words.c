@@ -52,7 +52,7 @@ const char *symptom_words(struct advice_table *t, unsigned column, unsigned symp
 const char *finding_words(struct advice_table *t, unsigned column, unsigned symptom)
 {
     const char *words = symptom_words(t, column, symptom);
-    if (column <= COLUMN_WRITTEN)
+    if (column == COLUMN_CHECK || column == COLUMN_WRITTEN)
         return words;
     return builder_format(&t->arena, "%s (%s)", words, t->columns[column].name);
 }

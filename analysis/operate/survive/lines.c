@@ -208,35 +208,38 @@ const struct row *survey_needed_row(const struct survey *survey)
     return row;
 }
 
-struct advice_lines survey_lines(const struct survey *v, const char *doubt)
+struct advice_lines survey_lines(const struct survey *survey, const char *doubt)
 {
-    const struct advice_lines advice = adviser_lines(v->adviser);
+    const struct advice_lines advice = adviser_lines(survey->adviser);
     struct advice_lines lines = {.count = 0};
-    add_written(&lines, "Confirm", v, write_question);
+    add_written(&lines, "Confirm", survey, write_question);
     advice_add_line(&lines, "Unsure", doubt);
-    add_written(&lines, "FAIL", v, write_unmet);
-    if (v->adviser->table.verdict == ADVICE_KEEP)
-        add_late_problems(&lines, v);
-    const bool may_reassure = lines.count == 0 && !v->is_unstable && survey_is_complete(v);
+    add_written(&lines, "FAIL", survey, write_unmet);
+    if (survey->adviser->table.verdict == ADVICE_KEEP)
+        add_late_problems(&lines, survey);
+    const bool may_reassure
+        = lines.count == 0 && !survey->is_unstable && survey_is_complete(survey);
     /* The table would mark the present settings as the choice. */
-    const bool is_outdated = v->adviser->table.verdict == ADVICE_KEEP && survey_problems(v) != 0;
+    const bool is_outdated
+        = survey->adviser->table.verdict == ADVICE_KEEP && survey_problems(survey) != 0;
     for (unsigned i = 0; i <= advice.count; i++) {
         if (i == advice.before_grid && !is_outdated)
             lines.grid = advice.grid;
         if (i < advice.count && (may_reassure || strcmp(advice.all[i].label, "Keep") != 0))
             advice_add_line(&lines, advice.all[i].label, advice.all[i].text);
     }
-    if (v->adviser->request.ignores_faults && has_any_fault(v->adviser->request.table.scenario))
+    if (survey->adviser->request.ignores_faults
+        && has_any_fault(survey->adviser->request.table.scenario))
         advice_add_line(&lines, "Untried",
                         "the scenario's own faults; `conclave review` runs them");
-    if (v->adviser->budget.untried != 0)
+    if (survey->adviser->budget.untried != 0)
         advice_add_line(&lines, "Untried", "--budget 10d allows ten times the runs");
-    adviser_add_additions(&lines, v->adviser);
-    add_written(&lines, "Unsure", v, write_instability);
-    add_written(&lines, "Also", v, write_survived);
-    add_fatal(&lines, v);
-    add_written(&lines, "Also", v, write_lost_writes);
-    add_written(&lines, "Also", v, write_unsafe_by_design);
-    add_written(&lines, "Also", v, write_crash);
+    adviser_add_additions(&lines, survey->adviser);
+    add_written(&lines, "Unsure", survey, write_instability);
+    add_written(&lines, "Also", survey, write_survived);
+    add_fatal(&lines, survey);
+    add_written(&lines, "Also", survey, write_lost_writes);
+    add_written(&lines, "Also", survey, write_unsafe_by_design);
+    add_written(&lines, "Also", survey, write_crash);
     return lines;
 }

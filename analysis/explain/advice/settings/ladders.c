@@ -235,12 +235,12 @@ static double step_of(const struct tune_setting *t)
     return t->unit > 0 ? (double) t->unit : (double) MICROSECOND;
 }
 
-unsigned ladder_rungs(const struct ladder *one, double low, double high,
+unsigned ladder_rungs(const struct ladder *ladder, double low, double high,
                       double rungs[LADDER_RUNGS_MAX])
 {
-    const struct tune_setting *t = &one->setting;
+    const struct tune_setting *t = &ladder->setting;
     double sizes[LADDER_RUNGS_MAX]
-        = {one->standard, one->high, (double) t->limits.min, (double) t->limits.max};
+        = {ladder->standard, ladder->high, (double) t->limits.min, (double) t->limits.max};
     unsigned listed = 4, count = 0;
     for (int power = (int) floor(log10(fmax(low, 1))); pow(10, power) <= high; power++)
         for (size_t i = 0; i < sizeof round_values / sizeof *round_values; i++)
@@ -256,11 +256,11 @@ unsigned ladder_rungs(const struct ladder *one, double low, double high,
     return count;
 }
 
-struct phrase ladder_text(const struct ladder *one, double size)
+struct phrase ladder_text(const struct ladder *ladder, double size)
 {
     struct phrase text = {""};
-    if (one->setting.kind == TUNE_UNITS)
-        return phrase_format("%.15g", size / (double) one->setting.unit);
+    if (ladder->setting.kind == TUNE_UNITS)
+        return phrase_format("%.15g", size / (double) ladder->setting.unit);
     write_duration(text.text, (sim_ns) size);
     return text;
 }
