@@ -278,6 +278,20 @@ bool rule_lacks_failover(const struct advice_table *t)
     return false;
 }
 
+/* Aim: neither a faster failover nor a lost protection may make the user's own scenario unsafe.
+ * Only the repair of a cluster that is down, or has an absurd timeout, may. */
+static bool may_risk_scenario(const struct advice_table *t, const struct row *row)
+{
+    bool is_broken = false;
+    for (unsigned i = 0; i < row->move_count; i++)
+        if (row->moves[i]->remedy.kind == REMEDY_WEAKENS)
+            return false;
+    EACH_FINDING (f, t)
+        is_broken |= f->standing != STANDING_NORMAL
+                     && (rule_is_halted(t, f) || f->symptom == SYMPTOM_RANGE);
+    return is_broken;
+}
+
 /* Aim: a cluster that never fails over is safe in vain, so its repair may bring what the defaults
  * have. This counts as true until they have run. */
 static bool comes_with_failover(const struct advice_table *t, const struct row *row,
@@ -286,10 +300,8 @@ static bool comes_with_failover(const struct advice_table *t, const struct row *
     const struct symptom *s = &t->bench.symptoms.all[symptom];
     if (s->rank != RANK_SAFETY || s->goal != NULL || !rule_lacks_failover(t))
         return false;
-    /* Whoever gives up a protection must not suffer for it in their own scenario. */
-    for (unsigned i = 0; i < row->move_count; i++)
-        if (row->moves[i]->remedy.kind == REMEDY_WEAKENS && t->columns[column].role == ROLE_OWN)
-            return false;
+    if (t->columns[column].role == ROLE_OWN && !may_risk_scenario(t, row))
+        return false;
     if (row->reference == NULL)
         return true;
     const bool is_pending

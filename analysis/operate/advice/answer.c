@@ -214,6 +214,12 @@ void adviser_add_additions(struct advice_lines *lines, struct adviser *a)
 bool finding_is_cured(const struct advice_table *t, const struct finding *f)
 {
     const unsigned grade = f->fix != NULL ? rule_grade(t, f->fix, f, false) : GRADE_REMAINS;
+    /* The harm of a storm is its outage, so a longer outage in its place is no cure. */
+    if (f->fix != NULL && f->symptom == SYMPTOM_STORM
+        && rule_count(t, f->fix, f->column, SYMPTOM_LONG_OUTAGE).failing > 0
+        && rule_count(t, f->fix, f->column, SYMPTOM_LONG_OUTAGE).amount
+               > rule_count(t, t->present, f->column, SYMPTOM_LONG_OUTAGE).amount)
+        return false;
     return symptom_is_demand(symptom_of(t, f)) ? grade == GRADE_GONE : grade < GRADE_REMAINS;
 }
 
