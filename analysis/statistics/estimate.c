@@ -1,9 +1,14 @@
 #include "analysis/statistics/estimate.h"
 
+#include <float.h>
 #include <math.h>
 #include <stdlib.h>
 
 #define QUARTER_RUNS 100u /* from here on, only a quarter of a p99's unseen run is slow */
+#define Z_ONE_SIDED 1.645
+
+/* For more events, exp() would underflow, and the normal distribution is near enough. */
+#define POISSON_EXACT_MAX 200u
 
 /* Over the runs, each with the value y and the weight m. */
 struct sums {
@@ -72,6 +77,31 @@ struct estimate estimate_share(uint64_t hits, uint64_t runs, double z)
     }
     const struct sums s = sums_of_share((double) hits, (double) runs);
     return (struct estimate){s.y / s.m, end_of(s, 0, 1, -z), .high = fmin(end_of(s, 1, 1, z), 1)};
+}
+
+static double poisson_cumulative(double mean, uint64_t count)
+{
+    double term = exp(-mean), sum = term;
+    for (uint64_t k = 1; k <= count; k++) {
+        term *= mean / (double) k;
+        sum += term;
+    }
+    return sum;
+}
+
+double poisson_upper_bound(uint64_t count)
+{
+    double low = (double) count, high = 3 * (double) count + 10;
+    if (count > POISSON_EXACT_MAX)
+        return low + Z_ONE_SIDED * sqrt(low) + 1;
+    for (unsigned step = 0; step < DBL_MANT_DIG; step++) {
+        const double mean = (low + high) / 2;
+        if (poisson_cumulative(mean, count) > 0.05)
+            low = mean;
+        else
+            high = mean;
+    }
+    return high;
 }
 
 /* ---- Percentiles ----------------------------------------------------------------------------- */

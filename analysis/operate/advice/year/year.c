@@ -126,23 +126,9 @@ struct estimate lengths_quantile(const struct lengths *lengths, double share)
                               : (struct estimate){0};
 }
 
-/* The mean of a Poisson distribution for which as few events as `count` have a chance of 5 %. */
-static double most_likely_events(uint64_t count)
-{
-    double low = (double) count, high = 3 * (double) count + 10;
-    if (count > 200) /* exp() would underflow, and the normal distribution is near enough */
-        return low + 1.645 * sqrt(low) + 1;
-    for (int i = 0; i < 60; i++) {
-        double mean = (low + high) / 2, term = exp(-mean), sum = term;
-        for (uint64_t k = 1; k <= count; k++)
-            sum += term *= mean / (double) k;
-        *(sum > 0.05 ? &low : &high) = mean;
-    }
-    return high;
-}
-
 double year_deposed_per_month(const struct year *year)
 {
-    return year->quiet_seconds > 0 ? most_likely_events(year->deposed) / year->quiet_seconds * MONTH
-                                   : INFINITY;
+    if (year->quiet_seconds == 0)
+        return INFINITY;
+    return poisson_upper_bound(year->deposed) / year->quiet_seconds * MONTH;
 }
