@@ -208,7 +208,7 @@ class Readme(unittest.TestCase):
 
     def test_has_the_worst_errors_of_the_page(self) -> None:
         for figure in (r"Killed, frozen.* at most (\d+ % off)", r"Stopped.* (up to \d+ ms off)",
-                       r"elected (.*? times as many)", r"(agree within .* differ in \d+)"):
+                       r"(elected [\d.]+ )", r"agree within .* (in \d+ of \d+ cases)"):
             self.assertIn(re.findall(figure, self.page)[0], self.readme)
 
     def test_and_kafkas_file_have_the_error_of_kraft(self) -> None:
@@ -216,10 +216,10 @@ class Readme(unittest.TestCase):
         self.assertIn(error, self.readme)
         self.assertIn(error, (self.root / "scenarios/systems/kafka.yaml").read_text(encoding="utf8"))
 
-    def test_has_the_worst_error_of_the_90th_percentile(self) -> None:
+    def test_leaves_to_the_page_the_worst_error_of_the_90th_percentile(self) -> None:
         rows = re.findall(r"(?:killed|frozen) \| \d+, (\d+) \(\d+\) \| \d+, (\d+) \|", self.page)
         worst = max(abs(int(ours) / int(real) - 1) for real, ours in rows)
-        self.assertIn(f"the 90th percentile up to {100 * worst:.0f} %", self.readme)
+        self.assertIn(f"the p90 up to {100 * worst:.0f} %", self.page)
 
 
 if __name__ == "__main__":
