@@ -68,7 +68,7 @@ close=(raft-two-faults.yaml --set 'faults=[{at: 10s, crash: leader}]' --set raft
 why "${close[@]}" --seed 12
 no_rows not_tried
 ends_with 0 tune "${close[@]}" --json
-is 'cures[0].settings[0].key' raft.election_timeout
+holds "instr(j ->> '\$.set', '\"raft.election_timeout=150ms..300ms') > 0"
 
 # A change that keeps the leader helps, and the answer says that the pause itself remains as downtime.
 incidents=$root/tests/transcripts/scenarios
@@ -100,6 +100,11 @@ why "${rare[@]}" --seed "$seed"
 no_rows rare
 ends_with 0 why "${rare[@]}" --seed "$seed"
 matches '^Unsure +[0-9] of 200 runs' && omits '^(Fix|Keep)'
+
+# The verdict on a frequent problem is none on the rare split brain of this run.
+why patroni-rare-split-brain.yaml --seed 308
+is 'harms[0].harm' two_writers
+no_rows rare
 
 # The guards.
 why raft-two-faults.yaml --set 'observed={changes: 2, two_leaders: 20s}'

@@ -129,6 +129,12 @@ static bool has_rare_mark(const struct run_advice *a)
            && (double) cell->marks[a->mark] <= NOISE_SHARE * (double) cell->problems.runs;
 }
 
+/* Whether the advice cannot be about the problem that the explanation begins with. */
+static bool misses_problem_of_run(const struct run_advice *a)
+{
+    return has_rare_mark(a) && (!a->fails_goal || a->table.verdict == ADVICE_KEEP);
+}
+
 /* ---- Text ------------------------------------------------------------------------------------ */
 
 static void add_grid(struct advice_lines *lines, struct advice_table *t)
@@ -166,11 +172,12 @@ static struct advice_lines lines_of(struct run_advice *a, bool has_grid)
     const struct scenario *s = t->bench.scenario;
     struct advice_lines lines = {.count = 0};
     sim_assert(a->has_table);
-    if (t->verdict == ADVICE_KEEP && has_rare_mark(a))
+    if (misses_problem_of_run(a))
         advice_add_line(&lines, "Unsure", rarity_words(a));
     else if (t->verdict == ADVICE_KEEP && a->fails_goal)
         advice_add_line(&lines, "Unsure", "too few other runs fail this goal to test a fix");
-    else if (!is_about_scenario(t))
+    const bool is_about_run = is_about_scenario(t) && !misses_problem_of_run(a);
+    if (t->verdict == ADVICE_KEEP ? lines.count == 0 : !is_about_run)
         advice_add_verdict(&lines, t);
     advice_add_fix(&lines, t);
     if (has_grid && run_advice_row(a) != NULL)
@@ -263,7 +270,7 @@ static bool removes_problem_of_run(const struct run_advice *a)
     const struct cell *with = row_cell(a->table.choice, COLUMN_WRITTEN);
     const struct cell *now = row_cell(a->table.present, COLUMN_WRITTEN);
     if (a->mark != TOPIC_COUNT)
-        return with->marks[a->mark] == 0;
+        return with->marks[a->mark] == 0 && !has_rare_mark(a);
     return mean_of(with, "elections") <= UNMARKED_REST * mean_of(now, "elections");
 }
 
@@ -293,9 +300,11 @@ static const char *outcome_of(const struct run_advice *a)
         return "not_tried";
     if (t->fidelity > FIDELITY_OTHER_COUNTS)
         return t->fidelity == FIDELITY_ASSUMED ? "guessed" : "other_incident";
+    if (misses_problem_of_run(a) && run_advice_row(a) == NULL)
+        return "rare";
     if (rule_findings(t, STANDING_ASKED) != 0)
         return "judged";
-    const bool is_rare = rule_findings(t, STANDING_RARE) != 0 || has_rare_mark(a) || a->fails_goal;
+    const bool is_rare = rule_findings(t, STANDING_RARE) != 0 || a->fails_goal;
     return is_rare ? "rare" : "not_tried";
 }
 
