@@ -26,6 +26,11 @@ cp "$work/out" "$work/parallel"
 ask tune etcd-4-two-sites.yaml
 chooses 'cluster.nodes=5,cluster.regions={*third_site: ?n5?}'
 
+# Members that share a machine need other machines, not more members.
+cluster 'system: etcd'
+ask tune "$work/a.yaml" --set 'cluster.machines={m1: [n1, n2], m3: [n3]}'
+chooses 'cluster.machines={m1: ?n1?, m3: ?n3?}'
+
 # Inside the range, a timeout is no finding.
 ask review zookeeper-image-defaults.yaml
 is 'verdicts[0].verdict' nothing_to_change
@@ -117,7 +122,7 @@ problem outage etcd.heartbeat-interval
 
 # In a long scenario, a default with far more heartbeats must not take the budget from the cure.
 ask tune mongodb-micro-partitions --variant plain
-chooses raft.pre_vote=true
+chooses '*raft.pre_vote=true*'
 
 # Two servers of the store share a machine.
 cluster 'system: kubernetes' 'kubernetes: {store: replicated, store_nodes: 3}'

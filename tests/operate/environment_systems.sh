@@ -119,7 +119,8 @@ scenario '{duration: 10m, system: kubernetes, kubernetes: {leader-elect-lease-du
     'workload: {interval: 2s}, faults: [{at: 100s, block: {from: s1, to: n1}}]}'
 ask tune "$work/a.yaml"
 repairs 's1%n1'
-advises leader-elect-lease-duration
+is ruling no_cure
+says 'Untried: shorter timeouts'
 
 # A dead member is named even if the cluster copes with it. A fault that `logs` has guessed is called assumed.
 scenario '{duration: 1m, system: etcd, cluster: {nodes: 3}, faults: [{at: 20s, crash: n1}]}'

@@ -64,7 +64,7 @@ rules choose redis_sentinel.quorum=2
 holds "json_type(j, '\$.crash') = 'null' AND j ->> '\$.harms[0].harm' = 'stays_down'"
 # A single server cannot outlive a crash, but its lossy way to the store has a cure.
 known one-patroni-full
-holds "j -> 'cures' LIKE '%patroni.failsafe_mode%'"
+holds "j -> 'cures' LIKE '%cluster.nodes%' AND j -> '\$.cures[0].removes' LIKE '%outage%'"
 holds "json_type(j, '\$.crash') = 'null' AND j ->> '\$.harms[0].harm' = 'stays_down'"
 # With a preference, longer timeouts are no trade.
 known etcd-slow-disk --set duration=5m --set leader_change_cost=30s

@@ -64,7 +64,7 @@ static void write_guess(FILE *out, const struct advice_table *t)
         fprintf(out,
                 "the present settings are only assumed, so Conclave recommends no value until "
                 "you give their configuration to `conclave %s`",
-                logs_of(t)->has_changes ? "logs" : "import");
+                logs_of(t)->has_changes ? "logs --config" : "import");
     if (t->withheld != NULL)
         write_direction(out, t->withheld);
 }

@@ -33,7 +33,7 @@ static void add_move(struct advice_table *t, struct move move)
 }
 
 /* Aim: the smallest step. New code, a new version or a lost protection costs more than a
- * setting. */
+ * setting, and new members cost more than moving one. */
 static void add_remedy(struct advice_table *t, const struct remedy *r)
 {
     const struct ladders *ladders = &t->bench.ladders;
@@ -46,7 +46,8 @@ static void add_remedy(struct advice_table *t, const struct remedy *r)
     if (ladders->count > 0 && sets(r, ladders->all[0].setting.key))
         return; /* its ladder has that value */
     const bool is_costly = needs_code || sets(r, "system") || r->kind == REMEDY_WEAKENS;
-    add_move(t, (struct move){*r, is_costly ? MUCH : 1,
+    const double price = sets(r, "cluster.nodes") ? TIE_FACTOR : 1;
+    add_move(t, (struct move){*r, is_costly ? MUCH : price,
                               .is_heavy = is_layout(r) || r->kind == REMEDY_WEAKENS,
                               .is_switch = !is_layout(r)});
 }

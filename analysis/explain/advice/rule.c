@@ -246,6 +246,9 @@ bool rule_is_new(const struct advice_table *t, const struct row *row, unsigned c
     const struct symptom *s = &t->bench.symptoms.all[symptom];
     if (t->columns[column].role == ROLE_EVIDENCE || s->is_remark || is_accepted(t, symptom))
         return false;
+    /* A slow failover is no loss where there was none. */
+    if (symptom == SYMPTOM_SLOW && fails(t, t->present, column, SYMPTOM_STAYS_DOWN))
+        return false;
     /* Runs of absurd settings show nothing, so the reference stands in for them. */
     const bool is_masked
         = t->present->cells[column][0] == NULL || fails(t, t->present, column, SYMPTOM_TOO_BUSY);

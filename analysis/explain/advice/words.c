@@ -33,8 +33,8 @@ static const char *range_words(struct advice_table *t)
 {
     const struct ladder *main = t->bench.ladders.all;
     const bool is_common = ladders_is_absurd(&t->bench.ladders, main->present);
-    return builder_format(&t->arena, "%s%s is outside the usual %s to %s",
-                          is_common ? "" : "a member's ", main->setting.name,
+    return builder_format(&t->arena, "%s timeout (%s) is outside the usual %s to %s",
+                          is_common ? "the" : "a member's", main->setting.name,
                           ladder_text(main, main->low).text, ladder_text(main, main->high).text);
 }
 

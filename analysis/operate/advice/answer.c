@@ -158,8 +158,8 @@ static void add_remarks(struct advice_lines *lines, struct adviser *a)
     if (main->present < main->low && a->request.min_tolerance == 0)
         advice_add_line(lines, "Also",
                         builder_format(&t->arena,
-                                       "%s is shorter than usual; state your longest "
-                                       "stall with --ride-out",
+                                       "the timeout (%s) is shorter than usual; state your "
+                                       "longest stall with --ride-out",
                                        main->setting.name));
     const char *production = vendor_advice_of(a->scenario, "differs", &t->arena, NULL);
     if (production != NULL && main->setting.is_default)

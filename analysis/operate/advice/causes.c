@@ -10,8 +10,8 @@
 struct omissions {
     struct adviser *adviser;
     unsigned column;
-    uint8_t groups; /* that the column has */
-    struct cell *cells[1u << FAULT_GROUPS_MAX];
+    uint8_t groups;                                /* that the column has */
+    struct cell *cells[2][1u << FAULT_GROUPS_MAX]; /* [1]: with the fresh seeds */
     struct failure *failure;
 };
 
@@ -26,35 +26,43 @@ static void omit(const void *context, struct scenario *scenario)
     faults_remove(&o->adviser->faults, o->bits, scenario, &o->adviser->table.arena);
 }
 
-static bool run_without(struct omissions *x, uint8_t bits)
+static bool run_without(struct omissions *x, uint8_t bits, bool is_fresh)
 {
     struct advice_table *t = &x->adviser->table;
     const struct column *column = &t->columns[x->column];
-    if (x->cells[bits] != NULL)
+    if (x->cells[is_fresh][bits] != NULL)
         return true;
-    x->cells[bits] = cell_create(&t->bench);
+    x->cells[is_fresh][bits] = cell_create(&t->bench);
     const struct cell_job job = {&t->bench,
                                  t->bench.scenario,
                                  &t->present->pace,
-                                 x->cells[bits],
-                                 DEPTH_SAMPLE,
+                                 x->cells[is_fresh][bits],
+                                 is_fresh ? DEPTH_VERIFY : DEPTH_SAMPLE,
                                  x->failure,
                                  omit,
                                  &(struct omission){x->adviser, bits}};
     return arena_check(&t->arena, x->failure) && column->measure(&job, column);
 }
 
+static bool is_evident(const struct cell *cell, unsigned symptom)
+{
+    const struct count count = cell != NULL ? cell->counts[symptom] : (struct count){0};
+    return count.failing >= EVIDENCE_RUNS || 2 * count.failing > count.runs;
+}
+
 /* Adds the bits to *blamed if most of the finding goes without them. */
 static bool try_without(struct omissions *x, const struct finding *f, uint8_t bits, uint8_t *blamed)
 {
-    const struct advice_table *t = &x->adviser->table;
-    if (!run_without(x, bits))
-        return false;
     /* Both cells have the same seeds, and enough of them must show the problem. */
-    const struct count now = t->present->cells[f->column][0]->counts[f->symptom];
-    const struct count left = x->cells[bits]->counts[f->symptom];
-    const bool is_evident = now.failing >= EVIDENCE_RUNS || 2 * now.failing > now.runs;
-    if (is_evident && left.runs > 0 && (left.failing == 0 || MUCH * left.amount <= now.amount))
+    struct cell *const *present = x->adviser->table.present->cells[f->column];
+    const bool is_fresh = !is_evident(present[0], f->symptom);
+    if (!is_evident(present[is_fresh], f->symptom) || (is_fresh && f->standing == STANDING_NORMAL))
+        return true;
+    if (!run_without(x, bits, is_fresh))
+        return false;
+    const struct count now = present[is_fresh]->counts[f->symptom];
+    const struct count left = x->cells[is_fresh][bits]->counts[f->symptom];
+    if (left.runs > 0 && (left.failing == 0 || MUCH * left.amount <= now.amount))
         *blamed |= bits;
     return true;
 }
@@ -88,9 +96,10 @@ static bool blame_column(struct adviser *a, unsigned column, uint8_t groups,
         if (f->column == column && matters && has_runs)
             good = blame(&x, f, &a->blamed[i]);
     }
-    for (size_t bits = 0; bits < sizeof x.cells / sizeof(struct cell *); bits++)
-        if (x.cells[bits] != NULL)
-            cell_close(x.cells[bits]);
+    for (unsigned fresh = 0; fresh < 2; fresh++)
+        for (unsigned bits = 0; bits < 1u << FAULT_GROUPS_MAX; bits++)
+            if (x.cells[fresh][bits] != NULL)
+                cell_close(x.cells[fresh][bits]);
     return good;
 }
 
