@@ -29,14 +29,18 @@ if [ $slow_parts = due ] && ! git cat-file -e "$last_release^{commit}" 2>/dev/nu
 fi
 [ $slow_parts != due ] || present=$(work_tree)
 
-# Prints the files and folders that a part is about. These include the scripts of the checks that its command calls.
+# Sets `files` to the files and folders that a part is about. These include the scripts of the checks that its command calls.
 about() { # command, files and folders
-    echo "$2" "$(grep -oP '\./bootstrap \K[a-z]+' <<<"$1" | sed 's|.*|tests/checks/&.sh|' | xargs)"
+    local rest=$1
+    files=$2
+    while [[ $rest =~ \./bootstrap\ ([a-z]+)(.*) ]]; do
+        files+=" tests/checks/${BASH_REMATCH[1]}.sh" rest=${BASH_REMATCH[2]}
+    done
 }
 
 part() { # name, command, the files and folders that it is about
     local files
-    files=$(about "$2" "$3")
+    about "$2" "$3"
     [ -z "$reading" ] || [ -n "$(select_inputs "$files" <<<"$reading")" ] || return 0
     parts+=("$1: $2")
     inputs[$1]=$files
@@ -44,7 +48,7 @@ part() { # name, command, the files and folders that it is about
 
 slow_part() { # as for `part`
     local files
-    files=$(about "$2" "$3")
+    about "$2" "$3"
     case $slow_parts in
         none) return 0 ;;
         due) [ "$(list_inputs "$last_release" "$files")" != "$(list_inputs "$present" "$files")" ] || return 0 ;;
