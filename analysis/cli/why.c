@@ -6,6 +6,9 @@ static const struct cli_option option_outage
     = {"--outage", VALUE_NUMBER, FILE_NONE, "N",
        "explain the N-th period without a usable leader or without writes"};
 
+static const struct cli_option option_no_advice = {
+    "--no-advice", VALUE_FLAG, FILE_NONE, NULL, "skip the search for a fix, which takes seconds"};
+
 static enum exit_status run(struct cli *cli)
 {
     if (cli_given(cli, &option_outage)
@@ -28,6 +31,7 @@ static enum exit_status run(struct cli *cli)
         .outage = cli_number(cli, &option_outage),
         .violation = cli_number(cli, &option_violation),
         .unwanted = cli_text(cli, &option_condition),
+        .skips_advice = cli_given(cli, &option_no_advice),
         .json = cli_given(cli, &option_json),
     };
     return why_explain(&request);
@@ -46,7 +50,7 @@ const struct command why_command = {
       "split brain, lost writes, election storms, downtime and leader changes. It repeats the run\n"
       "without each entry of the scenario's faults, and ranks the entries by the downtime that\n"
       "their removal saves. Then it traces one election or outage back through the messages and\n"
-      "timers that led to it. It ends with a table of the changes that help, each tried alone.\n"
+      "timers that led to it. It ends with the fix that `tune` would recommend, and its runs.\n"
       "--election N explains one election, and --violation N one violation of an invariant.\n"
       "--outage N explains a period without a usable leader or without writes, also if there was\n"
       "no election. A number that does not exist lists all outages.\n"
@@ -59,7 +63,7 @@ const struct command why_command = {
         TAKES_AS(option_run, "ID", "explain this run of the database; short form: DB ID"),
         TAKES_AS(option_condition, "EXPRESSION",
                  "the problem to explain, for example 'downtime.max > 1s'"),
-        TAKES(option_twin), TAKES(option_outage), TAKES(option_violation),
+        TAKES(option_twin), TAKES(option_outage), TAKES(option_violation), TAKES(option_no_advice),
         TAKES_AS(option_election, "N", "explain the N-th election of the run"), TAKES_PLUGINS),
     .run = run,
 };

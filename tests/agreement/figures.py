@@ -157,9 +157,9 @@ def check_plot(q: Inquiry, runs: list[Any], kind: str, columns: dict[str, str], 
 def words_of_one_run_agree(q: Inquiry) -> None:
     runs = [q.json("run").data]
     check_words(q, runs, q.ask("run", FILE))
-    why = q.ask("why", FILE)
-    # Differences and fixes come from other runs.
-    check_words(q, runs, why, re.split(r"^ *Also\b|^(?:Fix|Trade|No fix|Unsure|Keep) ", why.text, flags=re.M)[0])
+    why = q.ask("why", FILE, "--no-advice")
+    # Differences come from other runs.
+    check_words(q, runs, why, re.split(r"^ *Also\b", why.text, flags=re.M)[0])
 
 
 def words_of_many_runs_agree(q: Inquiry) -> None:

@@ -60,8 +60,8 @@ def draw_case(seed: int) -> Case:
     return Case(seed, head, tuple(draw_entry(kind, draws, timeout) for kind in kinds))
 
 
-def ask(program: str, command: str, case: Case) -> Any:
-    done = subprocess.run([program, command, "-", "--seed", str(case.seed), "--json"], input=case.text(),
+def ask(program: str, command: str, case: Case, *options: str) -> Any:
+    done = subprocess.run([program, command, "-", "--seed", str(case.seed), "--json", *options], input=case.text(),
                           capture_output=True, text=True, check=False)
     if done.returncode not in (0, 1):
         sys.exit(f"seed {case.seed}: `{command}` ended with status {done.returncode}\n{done.stderr}{case.text()}")
@@ -94,7 +94,7 @@ def main() -> int:
         if index is None:
             continue
         counted += 1
-        named = [cause["entry"] for cause in ask(program, "why", case)["causes"]]
+        named = [cause["entry"] for cause in ask(program, "why", case, "--no-advice")["causes"]]
         if named[:1] == [f"faults.{index}"]:
             right += 1
         else:

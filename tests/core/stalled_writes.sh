@@ -24,7 +24,7 @@ omits 'backed off'
 scenario mongodb 'faults: [{at: 15s, transfer: n1}, {at: 20s, for: 25s, partition: {bridge: n3}}, {at: 72s, pause: n3}]' >chain.yaml
 ends_with 0 why chain.yaml --outage 4
 says 'n2 waited for its sync source' 'chainingAllowed'
-ends_with 0 why chain.yaml
+ends_with 0 why chain.yaml --no-advice
 says 'waited for its sync source'
 
 steps() {
@@ -32,7 +32,7 @@ steps() {
         "- wait: $2" '- end: rebooted' '- wait: 2s' '- {crash: follower, as: dead}' "${@:3}"
 }
 steps stop 25s >reboot.yaml
-ends_with 0 why reboot.yaml
+ends_with 0 why reboot.yaml --no-advice
 says 'also needed a second fault' 'step 3: stop'
 
 # Autopilot has removed the first follower, so the quorum is lost for good.

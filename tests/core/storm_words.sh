@@ -24,7 +24,7 @@ lacks 'stays down|remaining|higher_term'
 says 'isolate n3 \(cannot receive\) until' run deaf.yaml
 says 'needless_elections also counts elections without a winner' run deaf.yaml
 says '"restless_runs": ?1' run deaf.yaml --json
-says 'happened because n3 could send but not receive' why deaf.yaml
+says 'happened because n3 could send but not receive' why deaf.yaml --no-advice
 lacks 'stays down'
 says 'isolate n3 \(cannot send\)' run deaf.yaml --set faults.0.direction=out
 "$conclave" timeline deaf.yaml -o deaf.svg >out
@@ -33,12 +33,12 @@ says 'block n1 \| n2 n3 \(one way\)' run deaf.yaml --set 'faults=[{at: 1s, block
 says 'block n1 n2 \| n1 n2 until' run deaf.yaml --set 'faults=[{at: 1s, block: {from: [n1, n2], to: [n1, n2]}}]'
 
 # The first leader change has another cause than the storm.
-says '^ +Election [0-9]+ happened because n3 could send but not receive \(`faults.1`' why deaf.yaml \
+says '^ +Election [0-9]+ happened because n3 could send but not receive \(`faults.1`' why deaf.yaml --no-advice \
     --set 'faults=[{at: 1s, for: 2s, crash: leader}, {at: 5s, for: 10s, isolate: n3, direction: in}]'
 
 # All links are equally slow, so no node is to blame.
 printf 'duration: 60s\ncluster: {nodes: 3}\nsystem: consul\nconsul: {raft_multiplier: 1}\nnetwork: {latency: 400ms}\n' >far.yaml
-says '13  delay +heartbeats arrived too late' why far.yaml
+says '13  delay +heartbeats arrived too late' why far.yaml --no-advice
 lacks 'stays down'
 
 cat >lossy.yaml <<'YAML'
@@ -52,6 +52,6 @@ faults: [{at: 20s..25s, crash: leader}]
 YAML
 says 'the run ended during an outage' run lossy.yaml
 lacks 'stays down|waiting does not help'
-says 'In a longer run, it does, but never for long' why lossy.yaml
+says 'In a longer run, it does, but never for long' why lossy.yaml --no-advice
 
 says 'the cluster stays down' run deaf.yaml --set 'faults=[{at: 1s, crash: [n1, n2]}]'

@@ -3,8 +3,9 @@
 source "$(dirname "$0")/../library"
 cd "$work"
 ask() { ends_with 0,1 "$@"; }
+explain() { ask why "$@" --no-advice; }
 # why ARGUMENT…: asks for the facts. The JSON also has the steps of the story.
-why() { ask why "$@" --json; }
+why() { explain "$@" --json; }
 # blames CAUSE FAULT EXPERIMENT: the cause of the election, the number of its fault, and what the experiment showed.
 blames() { is cause "$1" && is fault "$2" && is experiment "$3"; }
 # explains NUMBER FAULT EXPERIMENT: the same for an outage.
@@ -18,7 +19,7 @@ blames disk 1 confirmed
 ask sweep s.yaml --seeds 1..10 --jobs 1 --causes --db causes.db
 matches '^  disk_stall +10 '
 omits '^  timeout'
-COLUMNS=80 ask why s.yaml --twin etcd.pre-vote=false
+COLUMNS=80 explain s.yaml --twin etcd.pre-vote=false
 says election-timeout 'Cause disk_stall'
 omits '.{81}' tick
 
@@ -52,7 +53,7 @@ holds "j ->> '\$.outage.second_share_ns' BETWEEN 22.3e9 AND 27.8e9 AND j ->> '\$
 
 # Most hiccups are harmless, and have no number.
 scenario 3 10m 'system: etcd' 'hiccups: [{pause: all, every: "exponential(10s)", for: "lognormal(500ms, 1)"}]'
-ask why s.yaml
+explain s.yaml
 says 'Cause recurring pause (`hiccups.0`)' '`hiccups.0`: pause'
 why s.yaml
 blames pause 1 confirmed
@@ -63,23 +64,23 @@ says '`hiccups.0`: pause'
 
 # Over TCP, a leader that hears no answers cannot send either. Its followers still run.
 scenario 3 30s 'system: etcd' 'faults: [{at: 20s, for: 9s, isolate: leader, direction: in}]'
-ask why s.yaml
+explain s.yaml
 matches 'the leader n[1-3] could send but not receive' 'waited behind a lost message \(`faults.0`'
 omits 'not running|too late'
 # A vote that never arrived elected nobody.
 scenario 3 1m 'system: consul' 'faults: [{at: 40s, isolate: leader, direction: out}]'
-ask why s.yaml
+explain s.yaml
 matches 'with the votes of n., n.$'
 
 scenario 2 2m 'system: kubernetes' 'faults: [{at: 40s, for: 30s, crash: s1}]'
-ask why s.yaml
+explain s.yaml
 matches 'because the store crashed' '^ +n. stepped down because .* leader-elect-renew-deadline' 'the store was unavailable'
-ask why s.yaml --set 'faults=[{at: 40s, for: 25s, disk_stall: s1}]'
+explain s.yaml --set 'faults=[{at: 40s, for: 25s, disk_stall: s1}]'
 omits 'did not arrive'
-ask why s.yaml --set 'faults=[{at: 30s, clock_drift: follower, to: 90%}, {at: 60s, for: 9s, pause: leader}]' --election 2
+explain s.yaml --set 'faults=[{at: 30s, clock_drift: follower, to: 90%}, {at: 60s, for: 9s, pause: leader}]' --election 2
 matches 'the holder was paused' 'a clock whose rate had changed \(`faults.0`'
 scenario 3 4m 'system: curator' 'faults: [{at: 40s, for: 80s, pause: s1}]'
-ask why s.yaml
+explain s.yaml
 omits 's1, the candidate'
 
 # ---- Runs without a failover -------------------------------------------------------------------------
@@ -101,37 +102,37 @@ matches '2 runs never had a usable leader'
 
 # ---- Settings, counts and words ----------------------------------------------------------------------
 scenario 3 3m 'system: patroni' 'faults: [{at: 1m, kill: leader}]'
-ask why s.yaml
+explain s.yaml
 matches 'The leader key expired after ttl \(30 s\)\.'
 omits 'leases|term'
-ask why s.yaml --set 'faults=[{at: 1m, stop: leader}]'
+explain s.yaml --set 'faults=[{at: 1m, stop: leader}]'
 matches 'n. gave up the leader key'
 omits 'expired|a timer'
 
 scenario 2 1m 'system: redis_sentinel' 'redis_sentinel: {sentinels: 2, quorum: 1}' 'faults: [{at: 9s, crash: [n1, s1]}]'
-ask why s.yaml
+explain s.yaml
 matches 'only 1 of 2 sentinels was up and connected: no majority'
 omits startup
 scenario 3 2m 'system: redis_sentinel' 'faults: [{at: 0s, crash: n1}]'
 why s.yaml
 blames crash 1 confirmed
-ask why s.yaml
+explain s.yaml
 matches 'became master of epoch 2 because the sentinel s. promoted it'
 omits candidate
-ask why s.yaml --set redis_sentinel.quorum=3 --set 'faults=[{at: 9s, crash: [n1, s1]}]'
+explain s.yaml --set redis_sentinel.quorum=3 --set 'faults=[{at: 9s, crash: [n1, s1]}]'
 matches 'only 2 of 3 sentinels were up and connected: quorum of 3 not reached'
 omits 'no majority'
 scenario 3 20s 'system: etcd' 'faults: [{at: 9s, crash: [n1, n2]}]'
-ask why s.yaml --outage 1
+explain s.yaml --outage 1
 matches 'there was no quorum: 1 of 3 members was up'
 
 scenario 3 4m 'system: mongodb' 'mongodb: {arbiters: 1}' 'workload: {interval: 1s, acknowledged_by: majority}' \
     'faults: [{at: 60s, for: 2m, kill: leader}]'
-ask why s.yaml --outage 2
+explain s.yaml --outage 2
 matches 'Writes resumed when n. returned at 180'
 omits 'ended when n. won'
 # An outage that is far longer than a failover matters more than the election within it.
-ask why s.yaml
+explain s.yaml
 matches '^ +Outage 2: '
 why s.yaml
 explains 2 1 confirmed
@@ -143,7 +144,7 @@ ask run s.yaml --set workload.acknowledged_by=leader
 omits 'no write succeeded'
 
 scenario 3 3m 'system: kafka 3.6' 'faults: [{every: 15s, for: 6s, isolate: follower}]'
-why s.yaml
+ask why s.yaml --json
 is storm.remaining 0
 is storm.upgrade 4.0
 ask why s.yaml
@@ -152,10 +153,10 @@ matches "^Fix +--set '?system='?kafka 4.0'"
 omits pre_vote
 
 scenario 2 1m 'system: keepalived' 'faults: [{at: 20s, for: 9s, isolate: leader}]'
-ask why s.yaml
+explain s.yaml
 matches 'advert_int \(1 s\)' ' 29\..* stepped down .* ended the split brain'
 omits 'term|vote|nobody'
-ask why s.yaml --election 3
+explain s.yaml --election 3
 matches 'n. stayed master, too.* split brain lasted until 29' '^Split brain: two masters'
 why s.yaml
 is 'harms[0].harm' two_writers
@@ -171,13 +172,13 @@ why s.yaml
 blames unhealthy 1 confirmed
 
 scenario 2 1m 'system: kubernetes' 'kubernetes: {on_loss: exit}' 'faults: [{at: 20s, for: 15s, slow: leader, by: 10000x}]'
-ask why s.yaml --election 2
+explain s.yaml --election 2
 matches 'ended its own process'
 omits 'shut down'
 
 # The holder of a lease sends renewals.
 scenario 2 10m 'system: kubernetes' 'faults: [{every: 1m, for: 25s, latency: 8s}]'
-ask why s.yaml
+explain s.yaml
 matches 'renewals .* arrived too late' '^Cause +latency 8s'
 omits heartbeat
 ask sweep s.yaml --seeds 1..2 --causes
@@ -189,7 +190,7 @@ scenario 2 2m 'system: keepalived' 'faults: [{at: 20s, for: 5s, isolate: leader}
 ask why s.yaml
 matches '^Problem .* two masters' '^No fix ' && omits leader
 # A longer interval only outlasts this fault: a longer one still causes split brain.
-why s.yaml
+ask why s.yaml --json
 is changes_tried.outcome judged
 holds "j ->> '\$.changes' NOT LIKE '%advert_int%' AND j ->> '\$.changes' NOT LIKE '%\"fix\"%'"
 
@@ -198,26 +199,26 @@ scenario 4 1m 'system: etcd' 'faults: [{at: 20s, crash: [n1, n2]}]'
 why s.yaml
 is 'harms[0].harm' stays_down
 is 'harms[0].remaining' 40
-ask why s.yaml
+explain s.yaml
 omits '\(40 s'
 why s.yaml --set faults.0.for=1h
 is 'harms[0].harm' outage
 is 'harms[0].remaining' 40
-ask why s.yaml --set faults.0.for=1h
+explain s.yaml --set faults.0.for=1h
 omits 'stays down|\(40 s'
 
 # A failed candidacy comes first, but the deposal matters.
 scenario 3 5m 'system: etcd 3.4' 'faults: [{every: 60s, for: 4s, isolate: follower}]'
-why s.yaml
+ask why s.yaml --json
 is 'cures[0].settings[0].key' etcd.pre-vote
 is 'cures[0].settings[0].value' true
-ask why s.yaml
+explain s.yaml
 matches 'the leader, stepped down because it learned of a higher term'
 omits 'without a new leader'
 
 # One search finds the cure. The keys of the storm say what that cure does to this run.
 scenario 3 4m 'system: etcd 3.4' 'faults: [{every: 30s, for: 4s, isolate: follower}]'
-why s.yaml
+ask why s.yaml --json
 is storm.technique pre-vote
 is storm.key etcd.pre-vote
 is storm.value true
@@ -225,43 +226,45 @@ holds "j ->> '\$.storm.prevented' = j ->> '\$.storm.elections'"
 ask why s.yaml
 matches '^Fix +--set etcd.pre-vote=true$'
 omits 'Pre-vote would'
+explain s.yaml
+matches '^Cause ' && omits '^Fix '
 
 # ---- The cause that an operator would name -----------------------------------------------------------
 scenario 3 3m 'system: vault' 'faults: [{at: 1m, for: 1m, disk_stall: leader}]'
-ask why s.yaml
+explain s.yaml
 says 'has no writes, so it cannot show' '--set workload.interval=1s'
-ask why s.yaml --set workload.interval=1s
+explain s.yaml --set workload.interval=1s
 says 'no write succeeded'
 omits 'cannot show'
 scenario 3 1m 'algorithm: raft' 'faults: [{at: 20s, for: 20s, disk_stall: leader}]'
-ask why s.yaml
+explain s.yaml
 says '--set workload.interval=1s --set workload.guard=quorum'
 
 scenario 3 3m 'system: redis_sentinel' 'redis_sentinel: {min-replicas-to-write: 2}' \
     'faults: [{at: 30s, for: 20s, crash: n3}]'
-ask why s.yaml
+explain s.yaml
 says 'The master refused writes because it had fewer replicas than min-replicas-to-write (2)'
 omits 'stepped down|won election|election began'
 
 scenario 3 3m 'system: consul' 'consul: {raft_multiplier: 1}' \
     'faults: [{at: 60s, for: 40s, stop: n1}, {at: 80s, for: 40s, stop: n2}, {at: 100s, for: 40s, stop: n3}]'
-ask why s.yaml
+explain s.yaml
 says 'of 2 voters' 'Autopilot had removed n1 at'
 
 # The paused leader steps down only when it wakes up. Until then, the dead member took the majority away.
 scenario 3 1m 'system: nomad' 'faults: [{at: 10s, crash: n3}, {at: 30s, for: 12s, pause: leader}]'
-ask why s.yaml --election 2
+explain s.yaml --election 2
 says 'n3 is dead'
 
 scenario 3 2m 'system: etcd' 'workload: {interval: 100ms}' \
     'faults: [{at: 20s, transfer: n1}, {at: 1m, for: 3s, disk_stall: n1}]'
 why s.yaml
 blames disk 2 confirmed
-ask why s.yaml
+explain s.yaml
 says 'a combination of 2 faults' 'They are far apart'
 
 scenario 5 20s 'algorithm: raft' 'disk: {sync: 200ms..400ms}'
-ask why s.yaml
+explain s.yaml
 says 'Cause: the disks are too slow' 'takes up to 400 ms' 'A counterfactual run confirms'
 omits 'conclave check'
 

@@ -16,7 +16,7 @@ agrees_with_run() {
     is 'summary[0].topic' "$1"
     is 'summary[0].problem_runs' 1
     storms=$(json storms)
-    ask why s.yaml "${@:2}" --json
+    ask why s.yaml --no-advice "${@:2}" --json
     is problem "$1"
     is storms "$storms"
 }
@@ -33,11 +33,11 @@ attributes storms one '[0]'
 is cause delay
 is 'storm.groups[0].cause' partition
 rounds=$(json 'storms[1].rounds')
-ask why s.yaml
+ask why s.yaml --no-advice
 begins "^Election storms: 2, the largest from 4[0-9.]* s to .*: $rounds rounds"
 matches '^Cause +latency .*`faults.1`.* a round trip takes up to 500 ms' '^ +Also: isolate n3 \(9 times, `faults.0`\) adds .* elections' \
     '^ +Outage .*`faults.1`'
-ask why s.yaml --election 2
+ask why s.yaml --no-advice --election 2
 matches '^Election storm'
 
 for condition in 'downtime.max > 10s' 'storms > 0'; do
@@ -54,12 +54,12 @@ scenario 3 3m 'algorithm: raft' 'faults: [{every: 20s, for: 1s, isolate: followe
 agrees_with_run leader_changes
 is storms '[]'
 holds "j ->> '\$.storm.elections' >= 5"
-ask why s.yaml
+ask why s.yaml --no-advice
 omits '[Ss]torm'
 scenario 3 1m 'algorithm: raft' 'workload: {interval: 20ms, guard: quorum}' 'faults: [{every: 5s, for: 2s, isolate: follower}]'
 ask run s.yaml --json
 moves=$(json metrics.leader_moves) elections=$(json metrics.elections)
-ask why s.yaml
+ask why s.yaml --no-advice
 matches "^ +Leader changes: $moves; re-elections of the same leader: $((elections - moves))\."
 ask why s.yaml --json
 is storm.elections "$elections"
@@ -70,7 +70,7 @@ scenario 3 100s 'algorithm: raft' 'faults: [{at: 10s, for: 5s, latency: 400ms..5
 agrees_with_run storms
 attributes downtime one '[0]'
 attributes storms one '[1]'
-ask why s.yaml
+ask why s.yaml --no-advice
 matches '^Cause +Of the downtime: crash' '^ +Of the storm: latency'
 
 # ---- Two faults ---------------------------------------------------------------------------------------
@@ -78,53 +78,53 @@ scenario 3 1m 'algorithm: raft' 'faults: [{at: 10s, for: 30s, crash: n1}, {at: 1
 agrees_with_run downtime
 attributes downtime together '[0,1]'
 is 'causes[2].kind' duplicate
-ask why s.yaml
+ask why s.yaml --no-advice
 matches '^Cause +a combination of 2 faults: crash n.*, and crash n'
 omits 'duplicate|far apart'
 # A member stays removed, and each of two crashes causes its own election. So neither cause is in doubt.
 scenario 3 2m 'system: etcd' 'faults: [{at: 10s, remove_member: leader}, {at: 60s, crash: follower}]'
-ask why s.yaml
+ask why s.yaml --no-advice
 says 'a combination of 2 faults' && omits 'far apart'
 scenario 3 2m 'algorithm: raft' 'faults: [{at: 10s, for: 1s, crash: leader}, {at: 60s, for: 1s, crash: leader}]' 'expect: [elections < 2]'
-ask why s.yaml
+ask why s.yaml --no-advice
 says 'a combination of 2 faults' && omits 'far apart'
 # ZooKeeper limits a session, so both the headline and the account name the tick.
 scenario 3 2m 'system: curator' 'faults: [{at: 30s, crash: leader}]'
-ask why s.yaml
+ask why s.yaml --no-advice
 says 'expired after 40 s (limited by tickTime)' && omits sessionTimeoutMs
 
 scenario 3 1m 'algorithm: raft' 'faults: [{at: 10s, for: 30s, pause: all}, {at: 10s, for: 30s, isolate: all}]'
-ask why s.yaml --json
+ask why s.yaml --no-advice --json
 attributes downtime either '[0,1]'
-ask why s.yaml
+ask why s.yaml --no-advice
 says 'Removing only one of them is not enough. Without both, there is no outage.'
 
 scenario 3 1m 'algorithm: raft' 'faults: [{at: 5s, for: 9s, pause: all}, {at: 20s, for: 11s, pause: all}, {at: 40s, for: 9s, pause: all}]'
-ask why s.yaml --json
+ask why s.yaml --no-advice --json
 is 'causes[0].entry' faults.1
 attributes downtime several '[0]'
 
 # ---- No fault is blamed for what the settings do ------------------------------------------------------
 scenario 3 20s 'algorithm: raft' 'raft: {election_timeout: 150ms..300ms, heartbeat_interval: 200ms}' 'faults: [{at: 0s, duplicate: 50%}]'
-ask why s.yaml --json
+ask why s.yaml --no-advice --json
 attributes elections no_fault '[]'
-ask why s.yaml
+ask why s.yaml --no-advice
 matches '^Cause +the settings' '^ +Root causes of the [0-9]+ elections' ' timeout '
 
 # ---- Limits, and the order of the summary -------------------------------------------------------------
 scenario 3 1m 'algorithm: raft' 'chaos: {faults: 40}'
-ask why s.yaml --json
+ask why s.yaml --no-advice --json
 holds "json_array_length(j, '\$.causes') = 20 AND j ->> '\$.untested_causes' > 0"
 
 scenario 2 2m 'system: keepalived' 'faults: [{at: 20s, for: 20s, isolate: leader}, {at: 1m, crash: all}]'
 agrees_with_run split_brain
-ask why s.yaml
+ask why s.yaml --no-advice
 begins '^Split brain: '
 matches 'stays down' '^ +Of the downtime: crash'
 
 # ---- A dead member leaves a lossy cluster no spare vote -----------------------------------------------
 scenario 3 20m 'system: mongodb' 'faults: [{at: 1m, crash: n3}, {at: 2m, for: 15m, loss: 55%}]'
-ask why s.yaml
+ask why s.yaml --no-advice
 says 'crash n3 at 60 s' 'n3 was down, so a quorum needed every running member'
 
 # ---- Progress -----------------------------------------------------------------------------------------
@@ -140,7 +140,7 @@ fi
 scenario 5 4m 'algorithm: raft' 'raft: {election_timeout: 300ms..400ms, heartbeat_interval: 100ms}' \
     'network: {latency: 10ms..30ms, loss: 0.5%}' \
     'faults: [{at: 90s, for: 45s, loss: 60%}, {every: 40s, for: 200ms, pause: leader}, {at: 30s, for: 10s, crash: n2}]'
-ask why s.yaml --json
+ask why s.yaml --no-advice --json
 holds "j ->> '\$.causes[2].entry' = 'faults.2' AND j ->> '\$.causes[2].elections' > 0"
-ask why s.yaml
+ask why s.yaml --no-advice
 omits 'Also: crash n2'

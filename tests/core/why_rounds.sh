@@ -2,7 +2,7 @@
 # why_rounds.sh CONCLAVE: `why` says why rounds failed, or what happened instead, and says each thing once.
 source "$(dirname "$0")/../library"
 cd "$work"
-ask() { ends_with 0,1 why s.yaml "$@"; }
+ask() { ends_with 0,1 why s.yaml --no-advice "$@"; }
 scenario() { printf '%s\n' "$@" >s.yaml; }
 
 # ---- Each reason in each model. Nodes campaign only on command, so the answer is known. ----
@@ -60,7 +60,7 @@ omits 'did not resign'
 cp "$root/scenarios/latency-storm.yaml" s.yaml
 for seed in 1 5; do
     COLUMNS=100 ask --seed $seed
-    [ "$(wc -l <out)" -le 30 ] || fail 'the answer has more than 30 lines'
+    [ "$(wc -l <out)" -le 22 ] || fail 'the explanation has more than 22 lines'
     matches '^ +5[0-9.]+ s  no election succeeded while the fault lasted \(`faults.0`\)$'
     omits '.{101}' '[Ff]ault [0-9]' '[0-9]\.[0-9]{4,} s'
     read -r rounds won < <(sed -nE 's/^Problem *Election storm .*: ([0-9]+) rounds, ([0-9]+) won.*/\1 \2/p' out)

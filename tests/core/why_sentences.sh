@@ -2,7 +2,7 @@
 # why_sentences.sh CONCLAVE: `why` says nothing that the run contradicts.
 source "$(dirname "$0")/../library"
 cd "$work"
-ask() { ends_with 0,1 why s.yaml "$@"; }
+ask() { ends_with 0,1 why s.yaml --no-advice "$@"; }
 scenario() { printf '%s\n' "$@" >s.yaml; }
 
 # Heartbeats leave every 75 ms, and the timeout is at least 150 ms. So only late ones cause elections.

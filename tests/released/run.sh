@@ -43,7 +43,7 @@ if [ "${CONCLAVE_SAMPLE:-}" != large ]; then
         wrong "This compiled with Conclave ${release%/}:" "$work/new"
     done
     releases=("${releases[-1]}")
-    leave_out='^(review|tune|survive|shrink|threshold|hunt) .* --program |^tune .* (--ride-out|--prefer|--plugin) '
+    leave_out='^(review|tune|survive|shrink|threshold|hunt) .* --program |^why .* --program |^tune .* (--ride-out|--prefer|--plugin) '
 fi
 
 for release in "${releases[@]}"; do

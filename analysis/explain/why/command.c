@@ -152,7 +152,7 @@ static bool shows_breakdown(const struct why_overview *overview, const struct br
 static bool print_fix(const struct answer *a, struct prevention *prevention)
 {
     *prevention = (struct prevention){.prevented = 0};
-    if (is_narrowed(a->request))
+    if (is_narrowed(a->request) || a->request->skips_advice)
         return true;
     struct run_advice *advice = run_advice_find(a->record, &a->overview->options, a->failure);
     bool good = true;

@@ -13,6 +13,7 @@ struct why_request {
     const uint64_t *outage;    /* explain this outage instead; or NULL */
     const uint64_t *violation; /* or this violation, from 1; or NULL */
     const char *unwanted;      /* --for; or NULL */
+    bool skips_advice;
     bool json;
 };
 
