@@ -161,6 +161,12 @@ scenario '{duration: 10m, system: mongodb, cluster: {nodes: 3}, network: {latenc
 ask review "$work/a.yaml"
 repairs 'the disk of n1 stalls'
 
+# A timeout that reduces split brain is not shortened again for a faster failover.
+scenario '{duration: 3m, system: keepalived, keepalived: {track_script: true, down_timer_adverts: 10}, workload: {interval: 300ms},' \
+    'cluster: {nodes: 3, priorities: {n1: 150, n2: 140, n3: 130}}, network: {latency: 1ms, links: [{between: [n2, n1], loss: 40%}]}}'
+ask review "$work/a.yaml"
+avoids down_timer_adverts
+
 # A cluster whose start never ends is down.
 scenario '{duration: 4m, system: kafka, cluster: {nodes: 2}, workload: {interval: 400ms},' \
     'network: {latency: 200us..500us, links: [{between: [n2, n1], loss: 60%}]}}'

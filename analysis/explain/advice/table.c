@@ -421,6 +421,18 @@ static bool try_alone(struct advice_table *t, const struct move *move, bool *is_
     return true;
 }
 
+/* Aim: advice does not go back and forth. While the scenario keeps a problem, a faster failover may
+ * not add another one to it. */
+static bool burdens_scenario(const struct advice_table *t, const struct finding *f,
+                             const struct row *row, const struct row *before)
+{
+    bool adds_problem = false;
+    for (unsigned symptom = 0; symptom < t->bench.symptoms.count; symptom++)
+        adds_problem |= rule_is_new(t, row, COLUMN_WRITTEN, symptom)
+                        && !rule_is_new(t, before, COLUMN_WRITTEN, symptom);
+    return adds_problem && f->symptom == SYMPTOM_SLOW && rule_unmet(t) != 0;
+}
+
 /* Aim: an option passes the same trials as a choice. One for a normal finding may cost nothing. */
 static bool add_move_for(struct advice_table *t, unsigned index, struct row **all,
                          struct failure *failure)
@@ -442,7 +454,9 @@ static bool add_move_for(struct advice_table *t, unsigned index, struct row **al
     if (!search_one_more(t, aim, allowance, &row, failure))
         return false;
     const bool helps = row != *all && rule_grade(t, row, f, is_asked) < GRADE_REMAINS;
-    if (!helps || (is_normal && rule_has_new(t, row) && !rule_has_new(t, *all)))
+    const bool has_cost = is_normal ? rule_has_new(t, row) && !rule_has_new(t, *all)
+                                    : burdens_scenario(t, f, row, *all);
+    if (!helps || has_cost)
         return true;
     unsigned added = row->move_count - 1;
     while (added > 0 && row_has_move(*all, row->moves[added]))
