@@ -163,7 +163,8 @@ repairs 'the disk of n1 stalls'
 
 # A timeout that reduces split brain is not shortened again for a faster failover.
 scenario '{duration: 3m, system: keepalived, keepalived: {track_script: true, down_timer_adverts: 10}, workload: {interval: 300ms},' \
-    'cluster: {nodes: 3, priorities: {n1: 150, n2: 140, n3: 130}}, network: {latency: 1ms, links: [{between: [n2, n1], loss: 40%}]}}'
+    'cluster: {nodes: 3, priorities: {n1: 150, n2: 140, n3: 130}},' \
+    'network: {latency: 2ms..3ms, links: [{between: [n2, n1], loss: 40%}, {between: [n2, n3], loss: 40%}]}}'
 ask review "$work/a.yaml"
 avoids down_timer_adverts
 
