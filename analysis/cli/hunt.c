@@ -41,7 +41,8 @@ const struct command hunt_command = {
     .about = "find seeds for which a condition holds",
     .details
     = "Runs seeds 1..10000 (or --seeds) until 10 runs (or --limit) match the condition --for.\n"
-      "Without a match, it names the run that came nearest.\n"
+      "Without a match, it names the closest run, relative to the limits: `and` counts its\n"
+      "farthest comparison, and `or` its closest. For `storms`, more rounds are closer.\n"
       "Runs are counted separately if a fault had no effect, no leader was elected, or they ended "
       "early.\n"
       "The number of jobs does not change the matches.\n"

@@ -12,16 +12,20 @@
 #include "analysis/base/progress.h"
 #include "analysis/base/text.h"
 #include "analysis/problems/untested.h"
+#include "analysis/record/labels.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/repeat.h"
 #include "analysis/runner/sequence.h"
+#include "scenarios/language/advice/unmeasured.h"
+#include "scenarios/language/expression/reading.h"
 
 struct match {
     uint64_t index;
-    bool has_value;
     bool skips; /* see untested_skips() */
     bool open;  /* an outage lasted to the end */
-    double value, strength;
+    struct comparison_reading reading;
+    double strength;
+    uint64_t rounds; /* of elections; 0 unless the condition is about storms */
 };
 
 struct hunt {
@@ -30,10 +34,12 @@ struct hunt {
     const struct plan *plan;
     const struct expression *expression;
     bool searches_all;
-    struct match nearest; /* the strongest run, also if it is no match */
+    struct match nearest; /* its reading is that of the deciding comparison */
+    bool values_differ;   /* among the runs, in that comparison */
     struct match *matches;
     size_t count;
     uint64_t limit, searched;
+    uint64_t measured; /* of the searched runs: they were not cut short */
     struct untested untested;
     /* The runs of the first variant with a fault that never hit, or else of the newest variant. */
     struct untested of_variant;
@@ -54,6 +60,24 @@ static void count_untested(struct hunt *h, unsigned variant, const struct untest
         untested_add(&h->of_variant, one);
 }
 
+/* A storm is a series of rounds, so among runs without one, more rounds are nearer. */
+static void note_nearest(struct hunt *h, struct match m, const struct run_result *result)
+{
+    const struct match *best = &h->nearest;
+    m.reading = expression_read_deciding(h->expression, result->metrics);
+    if (expression_has_metric(h->expression, "storms"))
+        m.rounds = (uint64_t) metric_of_run(result, "election_rounds")->lo;
+    const bool is_same_value = m.reading.has_value == best->reading.has_value
+                               && m.reading.value == best->reading.value
+                               && m.reading.metric == best->reading.metric;
+    h->values_differ |= h->measured++ > 0 && !is_same_value;
+    const bool is_nearer = m.reading.margin == best->reading.margin
+                               ? m.rounds > best->rounds
+                               : m.reading.margin > best->reading.margin;
+    if (m.reading.has_value && (!best->reading.has_value || is_nearer))
+        h->nearest = m;
+}
+
 static bool consume(void *context, uint64_t index, struct run_record *record)
 {
     struct hunt *h = context;
@@ -68,11 +92,10 @@ static bool consume(void *context, uint64_t index, struct run_record *record)
         return true;
     h->tested[plan_variant(h->plan, index)] += !m.skips;
     h->storm_runs += record->result.storm_count > 0;
-    m.has_value = expression_value(h->expression, record->result.metrics, &m.value);
+    m.reading = expression_read_first(h->expression, record->result.metrics);
     if (!expression_margin(h->expression, record->result.metrics, &m.strength))
         m.strength = -DBL_MAX;
-    if (m.has_value && (!h->nearest.has_value || m.strength > h->nearest.strength))
-        h->nearest = m;
+    note_nearest(h, m, &record->result);
     if (!expression_shows(h->expression, record->result.metrics))
         return true;
     h->skipping_matches += m.skips;
@@ -99,25 +122,49 @@ static const char *command_of(struct hunt *h, const struct match *m)
                           plan_seed(h->plan, m->index));
 }
 
-static struct phrase value_words(const struct hunt *h, const struct match *m)
+static struct phrase value_words(const struct match *m)
 {
-    enum metric_unit unit;
-    if (!expression_value_unit(h->expression, &unit))
-        return phrase_format("%.6g", m->value);
-    return phrase_metric(unit, m->value);
+    if (!m->reading.has_unit)
+        return phrase_format("%.6g", m->reading.value);
+    return phrase_metric(m->reading.unit, m->reading.value);
 }
 
-/* "the closest value on the left side was 23, with seed 5" */
+/* Whether one run is nearer to a match than the others. */
+static bool has_nearest(const struct hunt *h)
+{
+    return h->nearest.reading.has_value
+           && (h->values_differ || h->measured == 1 || h->nearest.rounds > 0);
+}
+
+static bool reads_other_metric(const struct expression *e, const struct metric_info *metric)
+{
+    for (const struct metric_info *m = metric_infos; m < metric_infos + metric_count(); m++)
+        if (m != metric && expression_has_metric(e, m->name))
+            return true;
+    return false;
+}
+
+/* "the closest value was 23, with seed 5" */
 static const char *nearest_words(struct hunt *h)
 {
     const struct match *m = &h->nearest;
-    if (!m->has_value)
-        return "the left side had no value in any run";
-    const struct phrase value = value_words(h, m);
-    return builder_format(&h->arena,
-                          "the closest value on the left side was %s, with seed %" PRIu64 "%s%s",
-                          value.text, plan_seed(h->plan, m->index),
-                          *variant_of(h, m) == '\0' ? "" : " of ", variant_of(h, m));
+    const struct metric_info *metric = m->reading.metric;
+    if (!m->reading.has_value)
+        return "a metric had no value in any run";
+    const bool is_ambiguous = metric != NULL && reads_other_metric(h->expression, metric);
+    const char *of = is_ambiguous ? builder_format(&h->arena, " of `%s`", metric->name) : "";
+    const char *run
+        = builder_format(&h->arena, "seed %" PRIu64 "%s%s", plan_seed(h->plan, m->index),
+                         *variant_of(h, m) == '\0' ? "" : " of ", variant_of(h, m));
+    if (h->values_differ || h->measured == 1)
+        return builder_format(&h->arena, "the closest value%s was %s, with %s", of,
+                              value_words(m).text, run);
+    const char *same
+        = builder_format(&h->arena, "the value%s was %s in every run", of, value_words(m).text);
+    if (!has_nearest(h))
+        return same;
+    return builder_format(&h->arena, "%s; the most election rounds were %" PRIu64 ", with %s", same,
+                          m->rounds, run);
 }
 
 static void print_count(const struct hunt *h, const char *text)
@@ -176,8 +223,8 @@ static void print_text(const struct hunt *h, const char *text, const char *neare
         const struct match *m = &h->matches[i];
         const char *variant = variant_of(h, m);
         text_printf("  seed %-10" PRIu64, plan_seed(h->plan, m->index));
-        if (m->has_value)
-            text_printf(*variant == '\0' ? "  %s" : "  %-12s", value_words(h, m).text);
+        if (m->reading.has_value)
+            text_printf(*variant == '\0' ? "  %s" : "  %-12s", value_words(m).text);
         text_printf("%s%s%s%s\n", *variant == '\0' ? "" : "  ", variant,
                     m->skips ? "  (not fully tested)" : "", m->open ? "  (down at the end)" : "");
     }
@@ -198,7 +245,7 @@ static void print_match(struct json *j, const struct hunt *h, const char *key,
     json_begin(j, key, '{');
     json_unsigned(j, "seed", plan_seed(h->plan, m->index));
     json_text(j, "variant", variant_of(h, m));
-    json_real(j, "value", m->has_value, m->value);
+    json_real(j, "value", m->reading.has_value, m->reading.value);
     json_bool(j, "tested", !m->skips);
     json_end(j, '}');
 }
@@ -215,7 +262,7 @@ static void print_json(const struct hunt *h, const char *text, const char *comma
         print_match(&j, h, NULL, &h->matches[i]);
     json_end(&j, ']');
     json_text(&j, "command", h->count > 0 ? command : NULL);
-    if (h->count == 0 && h->nearest.has_value)
+    if (h->count == 0 && h->nearest.reading.has_value)
         print_match(&j, h, "nearest", &h->nearest);
     else
         json_text(&j, "nearest", NULL);
@@ -236,7 +283,7 @@ static enum exit_status report(const struct hunt_request *request, struct hunt *
     if (h->count > 0) {
         qsort(h->matches, h->count, sizeof *h->matches, strongest_first);
         command = command_of(h, &h->matches[0]);
-    } else if (h->nearest.has_value) {
+    } else if (has_nearest(h)) {
         command = command_of(h, &h->nearest);
     }
     if (!untested_any(&h->untested) && untested_never_hit(&h->of_variant))
@@ -264,12 +311,32 @@ static enum exit_status report(const struct hunt_request *request, struct hunt *
     return h->count > 0 && !fails_strictly ? EXIT_WELL : EXIT_FAILED;
 }
 
+/* Warns of a metric that no run can change. With `draw:`, another seed may have what it needs. */
+static void warn_of_metric(const struct plan *plan, const char *metric)
+{
+    const char *constant = NULL, *valueless = NULL;
+    for (unsigned v = 0; v < plan->variant_count; v++) {
+        const struct scenario *s = plan->scenarios[v];
+        constant = constant_reason(scenario_constants(s), metric);
+        valueless = valueless_reason(s, metric);
+        if (scenario_draws(s) || (constant == NULL && valueless == NULL))
+            return;
+    }
+    if (constant != NULL)
+        (void) cli_say("warning: --for: %s", constant);
+    else if (valueless != NULL)
+        (void) cli_say("warning: --for: `%s` %s", metric, valueless);
+}
+
 static enum exit_status hunt(const struct hunt_request *request, const struct plan *plan)
 {
     enum exit_status status;
     struct expression *e = load_expression("--for", request->condition, &status);
     if (e == NULL)
         return status;
+    for (uint32_t i = 0; !request->quiet && i < metric_count(); i++)
+        if (expression_has_metric(e, metric_infos[i].name))
+            warn_of_metric(plan, metric_infos[i].name);
     struct hunt h = {.progress = progress_begin(request->quiet),
                      .plan = plan,
                      .expression = e,

@@ -50,3 +50,10 @@ closest 'elections == 1' 29s
 closest 'elections == 6' 59s
 closest '20 < elections' 99s
 closest 'not elections > 0' 29s
+closest 'elections >= 0 and elections <= 1' 29s
+closest 'elections > 1000 or elections < 2' 29s
+closest 'not (elections < 20 or downtime.max > 1h)' 99s
+closest 'storms > 0' 99s # no run has one, and this one has the most rounds
+says '"value": 0'
+ends_with 1 hunt s.yaml --runs 1 --set 'faults=[{at: 5s, crash: leader}]' --for '20 < elections' --json && is nearest.value 1
+ends_with 1 hunt s.yaml --runs 2 --for 'stale_writes > 0' && says 'always 0 without a `workload`' '0 in every run' && omits 'seed'

@@ -155,6 +155,12 @@ static const struct need *unmet_need(const struct scenario *s, const char *metri
     return NULL;
 }
 
+const char *valueless_reason(const struct scenario *s, const char *metric)
+{
+    const struct need *need = unmet_need(s, metric);
+    return need != NULL ? need->otherwise : NULL;
+}
+
 void look_at_unmeasured(struct look *l)
 {
     const struct scenario *s = l->scenario;

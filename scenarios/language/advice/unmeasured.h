@@ -15,6 +15,9 @@ unsigned scenario_constants(const struct scenario *s);
 #define CONSTANTS_ALL (~0u)
 /* The same clause for a metric of the set; NULL for any other. */
 const char *constant_reason(unsigned set, const char *metric);
+/* Why the metric has no value in any run of the scenario, as a clause without a subject: "has no
+ * value without a `workload`". NULL: it can have one. */
+const char *valueless_reason(const struct scenario *s, const char *metric);
 #define ALWAYS_TRUE "the condition is true for every value"
 
 #endif

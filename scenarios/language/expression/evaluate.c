@@ -1,6 +1,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "scenarios/language/expression/reading.h"
 #include "scenarios/language/expression/tree.h"
 #include "sim/assert.h"
 
@@ -216,9 +217,9 @@ static const struct term *outermost_left(const struct expression *expression)
     return t->left;
 }
 
-bool expression_value_unit(const struct expression *expression, enum metric_unit *unit)
+static bool unit_of(const struct term *t, enum metric_unit *unit)
 {
-    switch (outermost_left(expression)->dimension) {
+    switch (t->dimension) {
     case DIMENSION_TIME:
         *unit = UNIT_SECONDS;
         return true;
@@ -240,6 +241,11 @@ bool expression_value_unit(const struct expression *expression, enum metric_unit
         break;
     }
     return false;
+}
+
+bool expression_value_unit(const struct expression *expression, enum metric_unit *unit)
+{
+    return unit_of(outermost_left(expression), unit);
 }
 
 static bool unit_in(const struct term *t, enum metric_unit unit)
@@ -267,13 +273,9 @@ bool expression_value(const struct expression *expression, const struct metric_v
     return measured;
 }
 
-bool expression_margin(const struct expression *expression, const struct metric_value *metrics,
-                       double *margin)
+static bool margin_of(const struct term *t, const struct metric_value *metrics, bool is_negated,
+                      double *margin)
 {
-    const struct term *t = expression->root;
-    bool is_negated = false;
-    for (; !term_compares(t); t = t->left)
-        is_negated ^= t->kind == TERM_NOT;
     const struct interval a = measure(t->left, metrics), b = measure(t->right, metrics);
     if (!a.defined || !b.defined || undefined_in(t, metrics) != NULL)
         return false;
@@ -283,6 +285,22 @@ bool expression_margin(const struct expression *expression, const struct metric_
     const double excess = is_equality ? fabs(a.lo - b.lo) : a.lo - b.lo;
     *margin = wants_less != is_negated ? -excess : excess;
     return !isnan(*margin);
+}
+
+static const struct term *first_comparison(const struct expression *expression, bool *is_negated)
+{
+    const struct term *t = expression->root;
+    for (*is_negated = false; !term_compares(t); t = t->left)
+        *is_negated ^= t->kind == TERM_NOT;
+    return t;
+}
+
+bool expression_margin(const struct expression *expression, const struct metric_value *metrics,
+                       double *margin)
+{
+    bool is_negated;
+    const struct term *t = first_comparison(expression, &is_negated);
+    return margin_of(t, metrics, is_negated, margin);
 }
 
 static bool has_metric(const struct term *t, const char *name)
@@ -324,6 +342,54 @@ const struct metric_info *expression_culprit(const struct expression *expression
     const struct metric_info *culprit = metric_besides(t, NULL);
     *is_alone = metric_besides(expression->root, culprit) == NULL;
     return culprit;
+}
+
+static struct comparison_reading
+read_comparison(const struct term *t, const struct metric_value *metrics, bool is_negated)
+{
+    struct comparison_reading r = {.has_value = true};
+    if (!margin_of(t, metrics, is_negated, &r.margin))
+        return (struct comparison_reading){0};
+    const bool is_reversed = metric_besides(t->left, NULL) == NULL;
+    const struct term *side = is_reversed ? t->right : t->left;
+    const double limit = fabs(measure(is_reversed ? t->left : t->right, metrics).lo);
+    const bool helps = (compare(t, metrics, TRUTH_UNDECIDED) == TRUTH_TRUE) != is_negated;
+    r.value = measure(side, metrics).lo;
+    r.has_unit = unit_of(side, &r.unit);
+    r.metric = side->kind == TERM_METRIC ? &metric_infos[side->metric] : NULL;
+    if (limit > 0)
+        r.margin /= limit;
+    else if (r.margin == 0 && !helps)
+        r.margin = -1; /* no storm is as far from `storms > 0` as from `storms >= 1` */
+    return r;
+}
+
+static struct comparison_reading read_deciding(const struct term *t,
+                                               const struct metric_value *metrics, bool is_negated)
+{
+    if (term_compares(t))
+        return read_comparison(t, metrics, is_negated);
+    if (t->kind == TERM_NOT)
+        return read_deciding(t->left, metrics, !is_negated);
+    const struct comparison_reading a = read_deciding(t->left, metrics, is_negated);
+    const struct comparison_reading b = read_deciding(t->right, metrics, is_negated);
+    const bool needs_both = (t->kind == TERM_AND) != is_negated;
+    const bool b_is_less = a.has_value && (!b.has_value || b.margin < a.margin);
+    return b_is_less == needs_both ? b : a;
+}
+
+struct comparison_reading expression_read_first(const struct expression *expression,
+                                                const struct metric_value *metrics)
+{
+    bool is_negated;
+    const struct term *t = first_comparison(expression, &is_negated);
+    return read_comparison(t, metrics, is_negated);
+}
+
+struct comparison_reading expression_read_deciding(const struct expression *expression,
+                                                   const struct metric_value *metrics)
+{
+    return read_deciding(expression->root, metrics, false);
 }
 
 const char *expression_undefined(const struct expression *expression,
