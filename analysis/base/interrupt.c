@@ -5,14 +5,17 @@
 #include <signal.h>
 #include <stdatomic.h>
 #include <stddef.h>
+#include <time.h>
 #include <unistd.h>
 
 #define FILES_MAX 64 /* files that one command writes at the same time */
+#define ECHO_MS 200  /* a signal that follows the first one so soon is a copy of it */
 
 static _Atomic(const char *) unfinished[FILES_MAX];
 static atomic_bool caught;
 static atomic_int deferrals;
 static atomic_int came; /* number of the first signal; 0: none */
+static atomic_uint came_at_ms;
 
 static void end_by(int signal_number)
 {
@@ -25,13 +28,23 @@ static void end_by(int signal_number)
     (void) raise(signal_number); /* in a handler, the signal arrives when that returns */
 }
 
+/* It wraps around, so only differences have a meaning. */
+static unsigned now_ms(void)
+{
+    struct timespec now;
+    (void) clock_gettime(CLOCK_MONOTONIC, &now);
+    return (unsigned) now.tv_sec * 1000u + (unsigned) (now.tv_nsec / 1000000);
+}
+
 static void note(int signal_number)
 {
-    /* timeout(1) sends SIGTERM twice: to the command and to its process group. So only a second
+    /* timeout(1) sends its signal twice: to the command and to its process group. So only a later
      * SIGINT ends the program at once. */
-    const bool is_urgent = came != 0 && signal_number == SIGINT;
-    if (came == 0)
+    const bool is_urgent = came != 0 && signal_number == SIGINT && now_ms() - came_at_ms > ECHO_MS;
+    if (came == 0) {
+        came_at_ms = now_ms();
         came = signal_number;
+    }
     if (is_urgent || (!caught && deferrals == 0))
         end_by(signal_number);
 }

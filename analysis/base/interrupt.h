@@ -1,5 +1,5 @@
-/* Handles SIGINT, SIGTERM and SIGHUP. A sweep catches them and keeps its finished runs. Every other
- * command ends at once and removes incomplete files. */
+/* Handles SIGINT, SIGTERM and SIGHUP. A sweep catches them and keeps its finished runs, and
+ * `shrink` its best file. Most other commands end at once, and remove incomplete files. */
 #ifndef CONCLAVE_BASE_INTERRUPT_H
 #define CONCLAVE_BASE_INTERRUPT_H
 
