@@ -31,18 +31,23 @@ const struct command shrink_command = {
     .details
     = "Writes a smaller scenario that shows the same problem as the run with --seed. The problem\n"
       "is the condition --for, or else the first violation, failed step or failed expectation.\n"
-      "The command first replaces random faults by explicit ones. Then it removes faults, nodes,\n"
-      "time and settings, and rounds values, as long as the run still shows the problem. It keeps\n"
+      "It removes faults, nodes, time and settings, and rounds values. It keeps\n"
+      "  - the main cause of the elections, or the effect of the fault that causes the problem,\n"
+      "  - the end of each fault; for a condition, no fault moves before the first leader,\n"
       "  - the duration, if the problem is a rate or a share of the run (such as availability),\n"
-      "  - three nodes, if the problem is a time or a share: fewer nodes cannot replace a leader,\n"
-      "  - else two nodes, or one if an invariant is violated or two nodes lead at once.\n"
-      "Fewer nodes and earlier faults change all random values. The new scenario can therefore\n"
-      "have another seed; the output then says so.\n"
-      "If the problem is about elections, their main cause stays the same, and so do the\n"
-      "techniques that prevent them. Otherwise, if one fault causes the condition, a fault with\n"
-      "the same effect stays. The output names the cause in both runs, as `why` ranks it.\n"
-      "With --twin, the smaller scenario passes with that change. With --as-test, `conclave run`\n"
-      "fails on the file as long as the problem exists.",
+      "  - three nodes, unless an invariant is violated or two nodes lead at once.\n"
+      "The result can have another seed. With --for, `conclave run` passes while it has the "
+      "problem.\n"
+      "\n"
+      "With --as-test, `conclave run` fails on the file. Almost any change removes the problem "
+      "from\n"
+      "a minimal run, so the test for a condition is the original scenario, with enough `runs` "
+      "for\n"
+      "ten matches. It loses only the faults and the time that these do not need. For a violation\n"
+      "or a failed step, the minimal run is the test.\n"
+      "\n"
+      "The search has a budget of events, for about 20 s. At its end, or at Ctrl-C, the command\n"
+      "writes the best file so far. It names a fix only after running the file with it.",
     .example = "conclave shrink storm.yaml --seed 7 --for 'elections > 20' -o small.yaml --steps",
     .options
     = OPTIONS(TAKES(option_seed), TAKES(option_set), TAKES(option_variant), TAKES(option_condition),

@@ -243,8 +243,8 @@ const struct topic language_topics[] = {
      "base with any file; that path is relative to the working folder.\n"
      "\n"
      "A suite skips a base of its files, unless that is a complete scenario with "
-     "goals. Databases, reports and the files of `shrink` hold the merged scenario, and no other "
-     "text of a configuration.\n",
+     "goals. Databases, reports and the tickets of `shrink` hold the merged scenario, and no other "
+     "text of a configuration. The test of `shrink --as-test` keeps its bases where it can.\n",
      NULL},
     {"variants", "named overrides in one file, to compare them",
      "Each variant has a name. `set` contains the keys that it changes, as dotted paths:\n"

@@ -143,5 +143,8 @@ const struct advice_change advice_changes[] = {
      "earlier versions could answer split brain or lost writes with a timeout that only outlasts "
      "the scenario's faults, and call changes compatible that fail together. If you followed such "
      "advice, ask again. All commands now choose by one rule, so recommended values differ"},
+    {"0.10.0", "shrink",
+     "a test that --as-test wrote for a condition could pass with a change that fixes nothing, "
+     "and fail with the fix. Write such tests again"},
     {NULL, NULL, NULL},
 };

@@ -58,7 +58,9 @@ for signal in TERM KILL; do
         after $signal "$moment" "$conclave" timeline quickstart -o "$work/part.timeline.svg"
         [ ! -e "$work/part.timeline.svg" ] || cmp "$work/part.timeline.svg" "$work/timeline.svg"
         after $signal "$moment" "$conclave" shrink quickstart --for 'elections > 1' -o "$work/part.yaml" --quiet
-        [ ! -e "$work/part.yaml" ] || cmp "$work/part.yaml" "$work/whole.yaml"
+        # After SIGTERM, it is the best file so far.
+        [ ! -e "$work/part.yaml" ] || "$conclave" run "$work/part.yaml" --quiet
+        [ ! -e "$work/part.yaml" ] || [ $signal = TERM ] || cmp "$work/part.yaml" "$work/whole.yaml"
         after $signal "$moment" "$conclave" run "${storm[@]}" --trace "$work/part.trace" --quiet
         if [ $signal = TERM ]; then
             after TERM "$moment" "$conclave" merge "$work/part.again.db" "$work/whole.db"

@@ -4,100 +4,236 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/base/interrupt.h"
 #include "analysis/base/output.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
 #include "analysis/explain/blame/problem_text.h"
-#include "analysis/record/origins.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/load.h"
 #include "analysis/runner/repeat.h"
 #include "analysis/search/shrink/findings.h"
+#include "analysis/search/shrink/test.h"
 
-#define RUNS_MAX 20000u
+/* The run to shrink, with the texts of the request already read. */
+struct subject {
+    const struct shrink_request *request;
+    const struct scenario *scenario;
+    const struct expression *expression; /* of --for, or NULL */
+    struct changes twin;
+    uint64_t seed;
+};
+
+struct job {
+    struct subject subject;
+    const char *path; /* of the output, or "-" */
+    struct run_record first;
+    struct goal goal;
+    struct likeness likeness;
+    struct budget budget;
+    struct progress progress;
+    struct arena arena;
+    struct failure failure;
+
+    /* The result; the texts are in the arena. */
+    FILE *notes;         /* sentences about it */
+    const char *heading; /* its first comment */
+    const char *text;    /* the scenario */
+    const char *size;    /* lines before the notes */
+    struct seeds seeds;  /* that `conclave run` takes for it */
+    const char *refusal; /* why there is no result; or NULL */
+};
+
+#define TWIN_FAILS                                                                                 \
+    "the change of --twin no longer solves the problem when the run is written as a scenario file"
+#define NOT_SHOWN "the run no longer shows the problem when it is written as a scenario file"
+
+/* ---- The regression test for a condition on metrics ------------------------------------------ */
+
+static void make_test(struct job *j)
+{
+    const struct subject *r = &j->subject;
+    struct shrink_test t = {.goal = &j->goal,
+                            .twin = r->twin,
+                            .path = j->path,
+                            .budget = &j->budget,
+                            .progress = &j->progress,
+                            .steps = r->request->steps ? stderr : NULL,
+                            .notes = j->notes,
+                            .failure = &j->failure};
+    if (!sketch_open_as_written(&t.sketch, r->scenario, r->seed,
+                                goal_as_test(&j->arena, &j->goal))) {
+        failure_set(&j->failure, "out of memory");
+    } else if (shrink_test_make(&t)) {
+        j->heading = builder_format(&j->arena, "%s %s", j->goal.text,
+                                    j->goal.kind == GOAL_EXPRESSION ? "holds" : "does not pass");
+        j->text = builder_format(&j->arena, "%s", t.text);
+        j->seeds = t.seeds;
+        j->size = builder_format(&j->arena, "The test has %s; the problem occurs in %" PRIu64 ".\n",
+                                 phrase_counted(t.sums.runs, "run").text, t.sums.matches);
+        if (!t.sums.fails || t.sums.matches == 0)
+            j->refusal = NOT_SHOWN;
+        else if (!t.passes_with_twin)
+            j->refusal = TWIN_FAILS;
+        if (t.passes_with_twin)
+            likeness_tell(j->notes, &j->likeness);
+    }
+    sketch_free(&t.sketch);
+}
+
+/* ---- The minimal run ------------------------------------------------------------------------- */
+
+static const char *size_of(struct job *j, const struct shrinker *s)
+{
+    const struct scenario *was = s->sketch.scenario;
+    const sim_ns duration = was->ends_with_steps ? s->best.ended_at : s->sketch.duration;
+    const uint32_t faults
+        = was->step_count > 0 ? sketch_kept_faults(&s->sketch) : s->best.fault_count;
+    struct builder b;
+    FILE *out = builder_open(&b, &j->arena);
+    fputs("Shrunk to ", out);
+    if (was->step_count > 0)
+        fprintf(out, "%" PRIu32 " of %s, ", s->best.step_count,
+                phrase_counted(was->step_count, "step").text);
+    fprintf(out, "%s, %s, %.9g s (%" PRIu64 " runs).\n", phrase_counted(faults, "fault").text,
+            phrase_counted(s->sketch.nodes, "node").text, (double) duration / 1e9, s->runs);
+    if (goal_is_rate(&s->goal))
+        fputs("The duration did not change, because the goal is a rate or a share of the run.\n",
+              out);
+    if (s->sketch.seed != j->subject.seed)
+        fprintf(out,
+                "It has seed %" PRIu64 ", because seed %" PRIu64
+                " does not show the problem in the smaller scenario.\n",
+                s->sketch.seed, j->subject.seed);
+    return builder_close(&b);
+}
+
+static void take_result(struct job *j, struct shrinker *s)
+{
+    const bool has_best = s->best.text != NULL; /* else a signal came first, or it is refused */
+    struct builder b;
+    goal_tell(builder_open(&b, &j->arena), &j->goal, &j->first);
+    j->heading = builder_close(&b);
+    if (has_best)
+        j->heading = builder_format(&j->arena, "%s", s->best.problem);
+    j->text = builder_format(&j->arena, "%s", has_best ? s->best.text : sketch_text(&s->sketch));
+    j->seeds = (struct seeds){s->sketch.seed, 1};
+    j->size = size_of(j, s);
+    j->arena.failed |= s->sketch.arena.failed;
+    if (!has_best)
+        j->refusal = NOT_SHOWN;
+    else if (s->likeness == NULL && j->subject.twin.count > 0)
+        j->refusal = TWIN_FAILS;
+    if (j->refusal != NULL && !interrupt_came())
+        return;
+    if (!written_copy_files(j->notes, j->subject.scenario, j->path, j->text, &j->failure))
+        return;
+    if (!j->subject.request->quiet && !interrupt_came()
+        && !findings_tell(j->notes, s, &j->first, &j->failure) && interrupt_came())
+        failure_clear(&j->failure);
+}
+
+static void make_minimal(struct job *j)
+{
+    const struct subject *r = &j->subject;
+    const bool as_test = r->request->as_test;
+    const char *expectation = as_test ? goal_as_test(&j->arena, &j->goal)
+                                      : goal_as_ticket(&j->arena, &j->goal, &j->first);
+    struct shrinker s = {.goal = j->goal,
+                         .likeness = &j->likeness,
+                         .steps = r->request->steps ? stderr : NULL,
+                         .runs_max = UINT64_MAX,
+                         .budget = &j->budget,
+                         .original_events = j->first.result.events,
+                         .progress = &j->progress};
+    /* A fix that needs a majority must be able to pass the test. */
+    if (as_test && r->scenario->nodes >= NODES_FOR_FAILOVER)
+        s.nodes_min = NODES_FOR_FAILOVER;
+    s.expects_problem = !as_test && j->goal.kind == GOAL_EXPRESSION;
+    if (j->arena.failed || !sketch_open(&s.sketch, r->scenario, r->seed, expectation)
+        || !shrink(&s))
+        failure_set(&j->failure, "out of memory");
+    else
+        take_result(j, &s);
+    shrink_close(&s);
+}
+
+/* ---- The file -------------------------------------------------------------------------------- */
 
 /* Writes a comment line. Line ends in the user's text would end the comment, so they are replaced.
  */
-static void write_comment(FILE *out, const char *text)
+static void write_comment(FILE *out, const char *label, const char *text)
 {
-    fputs("# ", out);
+    fprintf(out, "# %s", label);
     for (const char *c = text; *c != '\0'; c++)
         fputc((unsigned char) *c < ' ' ? ' ' : *c, out);
     fputc('\n', out);
 }
 
-static void write_result(struct arena *arena, FILE *out, const struct shrinker *s,
-                         const struct run_record *first, bool as_test)
+static const char *file_of(struct job *j)
 {
-    write_comment(out, builder_format(arena, "%s%s", as_test ? "Regression test for: " : "",
-                                      s->best.problem));
-    write_comment(out,
-                  builder_format(arena, "Shrunk from: %s",
-                                 repeat_command(arena, s->sketch.scenario, first->result.seed)));
-    fputs(s->best.text, out);
-    /* The text ends with the list `expect:`. The run with a violation ends right after the
-     * violation, where a correct algorithm may have no leader yet. */
-    if (as_test && s->goal.kind != GOAL_VIOLATION && s->goal.kind != GOAL_STEP)
-        fprintf(out, "  - availability > %d%%   # a cluster without a leader must not pass\n",
-                (int) (100 * s->best.availability / 2));
-}
-
-static void tell_end(const struct shrinker *s, const struct run_record *first, const char *path,
-                     const char *findings, bool as_test)
-{
-    const struct scenario *was = s->sketch.scenario;
-    const sim_ns duration = was->ends_with_steps ? s->best.ended_at : s->sketch.duration;
-    const struct phrase steps = phrase_format("%" PRIu32 " of %s, ", s->best.step_count,
-                                              phrase_counted(was->step_count, "step").text);
-    text_printf(
-        "Shrunk to %s%s, %s, %.9g s (%" PRIu64 " runs).\n", was->step_count > 0 ? steps.text : "",
-        phrase_counted(was->step_count > 0 ? sketch_kept_faults(&s->sketch) : s->best.fault_count,
-                       "fault")
-            .text,
-        phrase_counted(s->sketch.nodes, "node").text, (double) duration / 1e9, s->runs);
-    if (goal_is_rate(&s->goal))
-        text_line("The duration did not change, because the goal is a rate or a share of the run.");
-    if (s->sketch.seed != first->result.seed)
-        text_printf("It has seed %" PRIu64 ", because seed %" PRIu64
-                    " does not show the problem in the smaller scenario.\n",
-                    s->sketch.seed, first->result.seed);
-    text_printf("%s", findings);
-    if (as_test)
-        text_line("This regression test ends with status 1 until the problem is fixed:");
-    repeat_write(
-        text_out(),
-        &(struct repeat){.scenario = s->sketch.scenario, .path = path, .path_has_settings = true});
-    text_line("");
-}
-
-static enum exit_status finish(struct arena *arena, const struct shrink_request *request,
-                               const struct shrinker *s, const struct run_record *first)
-{
-    const char *path = request->output != NULL ? request->output : "-";
-    struct failure failure = {0};
-    struct output out = {0};
+    const struct subject *r = &j->subject;
+    const char *command = repeat_command(&j->arena, r->scenario, r->seed);
     struct builder b;
-    FILE *sentences = builder_open(&b, arena);
-    const bool found = request->quiet || findings_tell(sentences, s, first, &failure);
-    const char *findings = builder_close(&b);
-    if (!found)
-        return cli_fail_with(&failure);
-    write_result(arena, builder_open(&b, arena), s, first, request->as_test);
-    const char *file = builder_close(&b);
-    if (!arena_check(arena, &failure))
-        return cli_fail_with(&failure);
-    if (!output_open(&out, path, &failure) || !output_finish_with(&out, file, &failure)) {
-        const enum exit_status status = cli_fail_with(&failure);
+    FILE *out = builder_open(&b, &j->arena);
+    write_comment(out, r->request->as_test ? "Regression test for: " : "", j->heading);
+    write_comment(out, "Shrunk from: ", command);
+    fputs(j->text, out);
+    return builder_close(&b);
+}
+
+/* The search for a fix can take as long as the whole budget, so it needs some to be left. */
+static void tell_fix(struct job *j)
+{
+    const struct shrink_request *request = j->subject.request;
+    if (request->quiet || interrupt_came() || budget_is_spent(&j->budget))
+        return;
+    j->progress.hidden |= !text_is_terminal(stderr); /* a log hears only of the search */
+    const struct shrink_trial file = {
+        j->subject.scenario,     &j->goal, j->path, j->text, j->seeds, .judges = request->as_test,
+        .progress = &j->progress};
+    if (!findings_tell_fix(j->notes, file, &j->first, &j->failure) && interrupt_came())
+        failure_clear(&j->failure);
+}
+
+static enum exit_status save(struct job *j, const char *notes)
+{
+    const struct shrink_request *request = j->subject.request;
+    const char *file = file_of(j);
+    const bool is_printed = strcmp(j->path, "-") == 0;
+    const char *name = is_printed ? "standard output" : j->path;
+    struct output out = {0};
+    if (!arena_check(&j->arena, &j->failure))
+        return cli_fail_with(&j->failure);
+    if (!output_open(&out, j->path, &j->failure) || !output_finish_with(&out, file, &j->failure)) {
+        const enum exit_status status = cli_fail_with(&j->failure);
         (void) cli_say("the scenario goes to standard output instead");
         fputs(file, stdout);
         return status;
     }
-    if (strcmp(path, "-") == 0)
-        fputs(findings, text_err());
-    else if (!request->quiet)
-        tell_end(s, first, path, findings, request->as_test);
+    if (interrupt_came()) {
+        fputs(notes, text_err());
+        (void) cli_say("interrupted; %s has the best scenario so far%s", name,
+                       request->as_test ? ". Check that it fails" : "");
+        return EXIT_WELL;
+    }
+    if (request->quiet)
+        return EXIT_WELL;
+    if (budget_is_spent(&j->budget))
+        (void) cli_say("the budget of events has ended; %s has the best scenario so far", name);
+    if (is_printed) {
+        fputs(notes, text_err());
+        return EXIT_WELL;
+    }
+    text_printf("%s%s%s", j->size, notes,
+                request->as_test ? "Without a fix, the test ends with status 1:\n" : "");
+    repeat_write(text_out(),
+                 &(struct repeat){j->subject.scenario, j->path, .path_has_settings = true});
+    text_line("");
     return EXIT_WELL;
 }
+
+/* ---- The original run ------------------------------------------------------------------------ */
 
 static enum exit_status refuse_without_goal(const struct run_record *record)
 {
@@ -145,64 +281,69 @@ static enum exit_status choose_goal(const struct shrink_request *request,
     return EXIT_WELL;
 }
 
-/* The run to shrink, with the texts of the request already read. */
-struct subject {
-    const struct scenario *scenario;
-    const struct expression *expression;   /* of --for, or NULL */
-    const struct override *counterfactual; /* changes of --twin */
-    unsigned counterfactual_count;
-    uint64_t seed;
-};
-
-static enum exit_status shrink_goal(const struct shrink_request *request, const struct subject *r,
-                                    struct shrinker *s, const struct run_record *first,
-                                    struct likeness *likeness)
+static bool run_first(struct job *j)
 {
-    if (!likeness_find(likeness, &s->goal, first, r->counterfactual, r->counterfactual_count))
+    struct worker *worker = worker_create(j->subject.scenario, MEMORY_MAX_DEFAULT, NULL, 0);
+    if (worker != NULL)
+        worker_watch(worker, progress_show, &j->progress);
+    const bool has_run
+        = worker != NULL && worker_run(worker, j->subject.seed, EVENTS_MAX_DEFAULT, &j->first);
+    worker_free(worker);
+    return has_run ? run_find_prognosis(&j->first, &j->failure) : run_failed(&j->failure);
+}
+
+/* From here on, a signal leaves the best file so far. */
+static enum exit_status shrink_goal(struct job *j)
+{
+    const struct subject *r = &j->subject;
+    struct builder notes;
+    interrupt_catch();
+    if (!likeness_find(&j->likeness, &j->goal, &j->first, r->twin.all, r->twin.count)
+        && !interrupt_came())
         return cli_fail(
             EXIT_FAILED,
             "the run with seed %" PRIu64
             " shows the problem with the change of --twin, too, or its cluster then does not work",
             r->seed);
-    s->likeness = likeness;
-    /* A fix that needs a majority must be able to pass the test. */
-    if (request->as_test && r->scenario->nodes >= NODES_FOR_FAILOVER)
-        s->nodes_min = NODES_FOR_FAILOVER;
-    struct arena arena = {0};
-    const char *expectation
-        = request->as_test ? goal_as_test(&arena, &s->goal) : goal_expectation(&s->goal);
-    enum exit_status status = EXIT_WELL;
-    if (arena.failed || !sketch_open(&s->sketch, r->scenario, r->seed, expectation) || !shrink(s))
-        status = cli_fail(EXIT_MACHINE, "out of memory");
-    else if (s->best.text == NULL)
-        status
-            = cli_fail(EXIT_FAILED, "the run no longer shows the problem when it is written as a "
-                                    "scenario file");
-    else if (s->likeness == NULL && r->counterfactual_count > 0)
-        status = cli_fail(EXIT_FAILED, "the change of --twin no longer solves the problem when the "
-                                       "run is written as a scenario file");
+    j->notes = builder_open(&notes, &j->arena);
+    /* A violation is a bug in any run, and a failed step ends the run before its metrics do. */
+    if (r->request->as_test && j->goal.expression != NULL && j->goal.end.text == NULL)
+        make_test(j);
     else
-        status = finish(&arena, request, s, first);
-    arena_free(&arena);
-    return status;
+        make_minimal(j);
+    if (!j->failure.set && j->refusal == NULL)
+        tell_fix(j);
+    const char *text = builder_close(&notes);
+    progress_end(&j->progress);
+    if (j->failure.set)
+        return cli_fail_with(&j->failure);
+    if (j->refusal != NULL && !interrupt_came())
+        return cli_fail(EXIT_FAILED, "%s", j->refusal);
+    return save(j, text);
 }
 
-static enum exit_status shrink_run(const struct shrink_request *request, const struct subject *r)
+/* About 20 s. Like that of the adviser, it has fewer events for a program. */
+static struct budget budget_for(const struct scenario *scenario)
 {
-    struct failure failure = {0};
-    struct run_record first = {0};
-    struct likeness likeness;
-    struct shrinker s = {.runs_max = RUNS_MAX, .steps = request->steps ? stderr : NULL};
-    enum exit_status status = EXIT_WELL;
-    if (!run_once(r->scenario, r->seed, EVENTS_MAX_DEFAULT, NULL, &first, &failure)
-        || !run_find_prognosis(&first, &failure))
-        status = cli_fail_with(&failure);
-    else
-        status = choose_goal(request, r->expression, &first, r->seed, &s.goal);
+    const uint64_t events = budget_of(scenario, 0).total / 2;
+    return (struct budget){events, .left = events};
+}
+
+static enum exit_status shrink_run(struct subject subject)
+{
+    const struct shrink_request *request = subject.request;
+    struct job j = {subject, request->output != NULL ? request->output : "-",
+                    .budget = budget_for(subject.scenario), .progress = progress_begin(false)};
+    j.progress.hidden = request->quiet || request->steps; /* a log gets a line now and then, too */
+    const bool has_run = written_check_files(subject.scenario, j.path, &j.failure) && run_first(&j);
+    progress_end(&j.progress);
+    enum exit_status status
+        = has_run ? choose_goal(request, subject.expression, &j.first, subject.seed, &j.goal)
+                  : cli_fail_with(&j.failure);
     if (status == EXIT_WELL)
-        status = shrink_goal(request, r, &s, &first, &likeness);
-    shrink_close(&s);
-    run_record_free(&first);
+        status = shrink_goal(&j);
+    run_record_free(&j.first);
+    arena_free(&j.arena);
     return status;
 }
 
@@ -238,8 +379,8 @@ enum exit_status shrink_scenario(const struct shrink_request *request)
     if (scenario != NULL && status == EXIT_WELL && !request->quiet)
         advise_of_mistakes(text_err(), scenario);
     if (scenario != NULL && status == EXIT_WELL)
-        status = shrink_run(request, &(struct subject){scenario, expression, changes, count,
-                                                       load_seed(&request->load, scenario)});
+        status = shrink_run((struct subject){
+            request, scenario, expression, {changes, count}, load_seed(&request->load, scenario)});
     load_changes_free(changes, count);
     expression_free(expression);
     scenario_free(scenario);

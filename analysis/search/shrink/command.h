@@ -11,7 +11,8 @@ struct shrink_request {
     bool as_test, steps, quiet;
 };
 
-/* EXIT_FAILED: the run does not show the problem, or no scenario file can keep it. */
+/* A signal leaves the best file so far.
+ * EXIT_FAILED: the run does not show the problem, or no scenario file can keep it. */
 enum exit_status shrink_scenario(const struct shrink_request *request);
 
 #endif

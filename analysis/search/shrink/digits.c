@@ -49,17 +49,6 @@ static bool widen(struct shrinker *s, struct sketch_fault *f)
     return false;
 }
 
-static bool drop_for(struct shrinker *s, struct sketch_fault *f)
-{
-    if (!f->has_for || goal_is_lasting(&s->goal))
-        return false;
-    f->has_for = false;
-    if (shrink_try(s, NULL))
-        return true;
-    f->has_for = true;
-    return false;
-}
-
 /* ---- Nodes ----------------------------------------------------------------------------------- */
 
 static bool say_leader(struct shrinker *s, struct sketch_fault *f)
@@ -195,7 +184,6 @@ void shrink_digits(struct shrinker *s)
             continue;
         any |= say_leader(s, f);
         any |= drop_nodes(s, f);
-        any |= drop_for(s, f);
         any |= widen(s, f);
         any |= round_time(s, &f->at, 0);
         any |= f->has_for && f->lasting >= MICROSECOND && round_time(s, &f->lasting, 1);

@@ -1,13 +1,14 @@
 #include "analysis/search/shrink/findings.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/base/shell.h"
 #include "analysis/explain/advice/of_run.h"
 #include "analysis/explain/blame/problem_text.h"
 #include "analysis/explain/blame/ranking_text.h"
 #include "analysis/explain/tally/breakdown.h"
+#include "analysis/runner/repeat.h"
 
 /* ---- The worst problem ----------------------------------------------------------------------- */
 
@@ -150,35 +151,76 @@ static bool tell(FILE *out, const struct shrinker *s, const struct run_record *s
     return true;
 }
 
-static bool tell_fix(FILE *out, const struct run_record *original, struct failure *failure)
-{
-    struct run_advice *advice = run_advice_find(original, &(struct goal_options){0}, failure);
-    const char *sentences = advice != NULL ? run_advice_sentences(advice) : NULL;
-    if (sentences != NULL)
-        fprintf(out, "The following was tested on the original scenario:\n%s\n", sentences);
-    return run_advice_close(advice, failure);
-}
-
 bool findings_tell(FILE *out, const struct shrinker *s, const struct run_record *original,
                    struct failure *failure)
 {
-    struct diagnostics diagnostics = {0};
-    const struct source source = {s->sketch.scenario->file, s->best.text, strlen(s->best.text)};
-    struct document *document = document_open(&source, &diagnostics);
-    document_borrow_inputs(document, s->sketch.scenario);
-    struct scenario *scenario
-        = document == NULL ? NULL : document_scenario(document, NULL, NULL, 0, NULL, &diagnostics);
+    struct written w = written_open(s->sketch.scenario, s->sketch.scenario->file, s->best.text);
     struct run_record small = {0};
     /* The search has read this text before, so only memory can be missing. */
-    const bool good
-        = scenario == NULL
-              ? failure_set(failure, "out of memory")
-              : run_once(scenario, scenario->seed, EVENTS_MAX_DEFAULT, NULL, &small, failure)
-                    && run_find_prognosis(&small, failure)
-                    && tell(out, s, &small, original, failure) && tell_fix(out, original, failure);
+    const bool good = w.scenario == NULL ? failure_set(failure, "out of memory")
+                                         : run_once(w.scenario, w.scenario->seed,
+                                                    EVENTS_MAX_DEFAULT, NULL, &small, failure)
+                                               && run_find_prognosis(&small, failure)
+                                               && tell(out, s, &small, original, failure);
     run_record_free(&small);
-    scenario_free(scenario);
-    document_free(document);
-    diagnostics_clear(&diagnostics);
+    written_close(&w);
     return good;
+}
+
+/* ---- The fix --------------------------------------------------------------------------------- */
+
+/* The changes with which `fixed` was made from the scenario. */
+static struct changes changes_of(const struct scenario *fixed, const struct scenario *scenario)
+{
+    unsigned own, all;
+    (void) scenario_overrides(scenario, &own);
+    const struct override *overrides = scenario_overrides(fixed, &all);
+    sim_assert(all >= own);
+    return (struct changes){overrides + own, all - own};
+}
+
+/* A run that skipped a fault, or never had a leader, lacks the problem for another reason. */
+static bool confirms(const struct trial_sums *with)
+{
+    return with->runs > 0 && with->matches == 0 && !with->fails && with->flawed < with->runs;
+}
+
+static void tell_unconfirmed(FILE *out, const struct run_record *original,
+                             const struct goal_options *options)
+{
+    fputs("This file does not confirm the best change for the original scenario; see\n  ", out);
+    repeat_write(out, &(struct repeat){original->scenario, .seed = &original->result.seed,
+                                       .command = "why"});
+    if (options->unwanted != NULL) {
+        fputs(" --for", out);
+        shell_put_word(out, options->unwanted_text);
+    }
+    fputc('\n', out);
+}
+
+bool findings_tell_fix(FILE *out, struct shrink_trial file, const struct run_record *original,
+                       struct failure *failure)
+{
+    const struct goal *goal = file.goal;
+    struct goal_options options = {0};
+    if (file.judges && goal->kind == GOAL_EXPRESSION)
+        options = (struct goal_options){goal->expression, .unwanted_text = goal->text};
+    progress_say(file.progress, "looking for a fix");
+    struct run_advice *advice = run_advice_find(original, &options, failure);
+    const char *sentences = advice != NULL ? run_advice_sentences(advice) : NULL;
+    struct scenario *fixed = sentences != NULL ? run_advice_apply(advice) : NULL;
+    struct trial_sums with = {0};
+    if (fixed != NULL)
+        file.changes = changes_of(fixed, original->scenario);
+    const bool good = fixed == NULL || shrink_trial_run(&file, &with, failure);
+    if (good && sentences != NULL && (fixed == NULL || confirms(&with)))
+        fprintf(out, "The following was tested on the original scenario:\n%s\n", sentences);
+    if (good && confirms(&with))
+        fprintf(out, "With this change, %s (%s).\n",
+                file.judges ? "the test passes" : "the small scenario does not have the problem",
+                phrase_counted(with.runs, "run").text);
+    else if (good && fixed != NULL)
+        tell_unconfirmed(out, original, &options);
+    scenario_free(fixed);
+    return run_advice_close(advice, failure) && good;
 }

@@ -4,18 +4,19 @@
 #include "sim/faults/schedule/chaos.h"
 
 /* The definition of a fault. A fault of `chaos:` is drawn again from the seed. */
-static const struct fault_spec *spec_of(struct sketch *s, uint32_t number)
+static const struct fault_spec *spec_of(struct sketch *s, const struct scenario *scenario,
+                                        uint32_t number)
 {
-    uint32_t written = s->scenario->fault_count;
+    uint32_t written = scenario->fault_count;
     if (number < written)
-        return &s->scenario->faults[number];
-    if (scenario_hiccup(s->scenario, number) != NULL)
-        return &scenario_hiccup(s->scenario, number)->fault;
+        return &scenario->faults[number];
+    if (scenario_hiccup(scenario, number) != NULL)
+        return &scenario_hiccup(scenario, number)->fault;
     struct fault_spec *spec = arena_take(&s->arena, sizeof *spec);
     struct selector_item *items = arena_array(&s->arena, CHAOS_ITEMS, sizeof *items);
     if (spec == NULL || items == NULL)
         return NULL;
-    chaos_draw(s->scenario, s->seed, number - written, spec, items);
+    chaos_draw(scenario, s->seed, number - written, spec, items);
     return spec;
 }
 
@@ -78,23 +79,26 @@ static bool is_leader(const struct selector *selector)
     return selector->count == 1 && selector->items[0].kind == SELECTOR_LEADER;
 }
 
-static bool add_fault(struct sketch *s, const struct run_result *result,
+static bool add_fault(struct sketch *s, const struct run_record *record,
                       const struct fault_row *row)
 {
-    const struct fault_spec *spec = spec_of(s, row->spec);
+    const struct run_result *result = &record->result;
+    const struct scenario *scenario = record->scenario;
+    const struct fault_spec *spec = spec_of(s, scenario, row->spec);
     const struct fault_kind *kind = fault_kinds[row->kind];
     if (spec == NULL)
         return false;
     if (spec->step != 0)
         return true; /* it stays a step */
-    const sim_ns end = s->scenario->step_count > 0 ? result->ended_at : s->scenario->duration;
+    const sim_ns end = scenario->step_count > 0 ? result->ended_at : scenario->duration;
     const struct groups *groups = &spec->arguments.groups;
     bool divides = kind->fields[0].type == FIELD_GROUPS;
     struct sketch_fault f = {.kind = row->kind,
-                             .name = scenario_fault_name(s->scenario, row->spec),
+                             .name = scenario_fault_name(scenario, row->spec),
                              .at = row->begin,
                              .lasting = row->end - row->begin,
                              .has_for = spec->has_for && row->end > row->begin && row->end < end,
+                             .was_cut = spec->has_for && row->end > row->begin && row->end >= end,
                              .arguments = &spec->arguments,
                              .ring = divides && groups->kind == GROUPS_RING,
                              .hit_leader = is_leader(&spec->arguments.target),
@@ -120,7 +124,7 @@ bool sketch_freeze_faults(struct sketch *s, const struct run_record *record)
     s->fault_count = 0;
     bool good = s->faults != NULL;
     for (uint32_t i = 0; good && i < result->fault_count; i++)
-        good = add_fault(s, result, &result->faults[i]);
+        good = add_fault(s, record, &result->faults[i]);
     sketch_keep(s, "faults", NULL, false);
     sketch_keep(s, "chaos", NULL, false);
     sketch_keep(s, "hiccups", NULL, false);

@@ -135,6 +135,26 @@ bool goal_is_rate(const struct goal *goal)
                || expression_has_unit(goal->expression, UNIT_RATIO));
 }
 
+static bool reads(const struct goal *goal, const char *prefix)
+{
+    for (uint32_t i = 0; goal->expression != NULL && i < metric_count(); i++)
+        if (strncmp(metric_infos[i].name, prefix, strlen(prefix)) == 0
+            && expression_has_metric(goal->expression, metric_infos[i].name))
+            return true;
+    return false;
+}
+
+bool goal_is_diluted(const struct goal *goal)
+{
+    for (const struct metric_info *m = metric_infos; m < metric_infos + metric_count(); m++) {
+        const bool is_per_time
+            = m->unit == UNIT_PER_HOUR || m->unit == UNIT_PER_SECOND || m->unit == UNIT_RATIO;
+        if (is_per_time && strcmp(m->name, "uptime") != 0 && reads(goal, m->name))
+            return true;
+    }
+    return reads(goal, "recovery_time"); /* it would begin with `settle` */
+}
+
 bool goal_is_lasting(const struct goal *goal)
 {
     return goal_is_rate(goal)
@@ -168,6 +188,38 @@ const char *goal_expectation(const struct goal *goal)
     return goal->kind == GOAL_VIOLATION ? "safety_violations == 0" : goal->text;
 }
 
+/* The metrics that have no value in a calm run, and a metric that is 0 then. */
+static const struct {
+    const char *prefix, *witness, *zero;
+    bool needs_election;
+} sampled[] = {
+    {"downtime.m", "downtime.total", "0s", false},
+    {"downtime.p", "downtime.total", "0s", false},
+    {"write_outage.m", "write_outage.total", "0s", false},
+    {"write_outage.p", "write_outage.total", "0s", false},
+    {"failover_time.", "downtime.total", "0s", true},
+    {"detection_time.", "downtime.total", "0s", true},
+    {"reelection_time.", "elections", "0", true},
+    {"agreement_time", "elections", "0", true},
+    {"messages_per_reelection", "elections", "0", true},
+};
+#define SAMPLED_COUNT (sizeof sampled / sizeof *sampled)
+
+const char *goal_as_ticket(struct arena *arena, const struct goal *goal,
+                           const struct run_record *record)
+{
+    const char *text = goal_expectation(goal);
+    for (size_t i = 0; goal->kind == GOAL_EXPRESSION && i < SAMPLED_COUNT; i++) {
+        const char *demand = builder_format(arena, "%s > %s", sampled[i].witness, sampled[i].zero);
+        if (!reads(goal, sampled[i].prefix) || strstr(text, demand) != NULL
+            || metric_of_run(&record->result, sampled[i].witness)->lo <= 0)
+            continue;
+        const bool is_loose = strstr(text, "or ") != NULL || strstr(text, "or(") != NULL;
+        text = builder_format(arena, is_loose ? "(%s) and %s" : "%s and %s", text, demand);
+    }
+    return text;
+}
+
 /* The signs of a comparison and their opposites. Longer signs come first, because `<=` begins with
  * `<`. */
 static const struct {
@@ -198,6 +250,15 @@ const char *goal_as_test(struct arena *arena, const struct goal *goal)
         return goal_expectation(goal);
     const char *text = opposite(arena, goal->text);
     return text != NULL ? text : builder_format(arena, "not (%s)", goal->text);
+}
+
+const char *goal_as_test_without_value(struct arena *arena, const struct goal *goal)
+{
+    const char *text = goal_as_test(arena, goal);
+    for (size_t i = 0; goal->kind == GOAL_EXPRESSION && i < SAMPLED_COUNT; i++)
+        if (sampled[i].needs_election && reads(goal, sampled[i].prefix))
+            return builder_format(arena, "%s or elections == 0", text);
+    return text;
 }
 
 void goal_tell(FILE *out, const struct goal *goal, const struct run_record *record)

@@ -56,6 +56,8 @@ bool goal_rank_causes(const struct goal *goal, const struct run_record *record,
 /* Whether the problem is a rate or a share of the run. Then the duration must stay: in a very short
  * run, one election is already a high number per hour. */
 bool goal_is_rate(const struct goal *goal);
+/* Whether more time without faults would change the problem's value. */
+bool goal_is_diluted(const struct goal *goal);
 /* Whether the problem is a time, a rate or a share of the run. Then an outage without end would
  * show it, but would explain nothing. */
 bool goal_is_lasting(const struct goal *goal);
@@ -70,11 +72,15 @@ bool goal_is_empty(const struct goal *goal, const struct run_record *record, uin
 /* The text for `expect:` that describes the problem: the failed expectation, or the expression that
  * holds. NULL for a failed step. */
 const char *goal_expectation(const struct goal *goal);
-/* The text for `expect:` of a regression test. A run fails it as long as the run has the problem.
- */
+/* The same for a ticket, which must fail when the problem is gone. A comparison without a value is
+ * only skipped. So the text also demands what the value needs, if the run has that. */
+const char *goal_as_ticket(struct arena *arena, const struct goal *goal,
+                           const struct run_record *record);
+/* The same for a regression test. A run fails it as long as the run has the problem. */
 const char *goal_as_test(struct arena *arena, const struct goal *goal);
+/* The same, but a run passes it if it has no value for lack of an election. */
+const char *goal_as_test_without_value(struct arena *arena, const struct goal *goal);
 /* Describes the problem in one line, for example "election_safety is violated at 4.312 s: …". */
-
 void goal_tell(FILE *out, const struct goal *goal, const struct run_record *record);
 
 #endif

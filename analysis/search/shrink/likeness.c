@@ -7,7 +7,6 @@
 #include "analysis/explain/tally/reasons.h"
 
 #define EVENTS_MAX UINT64_C(1000000000)
-#define FURTHER_SEEDS 3u /* with one seed alone, a change may seem to be a fix by chance */
 
 /* ---- The main cause -------------------------------------------------------------------------- */
 
@@ -104,19 +103,10 @@ static bool keeps_fault(const struct likeness *likeness, const struct goal *goal
     return counterfactuals_close(&x, NULL) && needs_faults;
 }
 
-/* ---- Fixes ----------------------------------------------------------------------------------- */
+/* ---- The changes of --twin ------------------------------------------------------------------- */
 
-/* What the judgement says about a change, from one run without it and one with it. */
-enum effect {
-    EFFECT_STOPS_CLUSTER, /* the cluster no longer works */
-    EFFECT_HARMS,         /* it is worse, or seems so */
-    EFFECT_HARMLESS,
-    EFFECT_HELPS /* by more than chance explains */
-};
-
-/* False: out of memory. */
-static bool effect_of(const struct run_record *before, const struct run_record *after,
-                      enum effect *effect)
+/* A cluster that no longer works has no problem either. Also false if memory is out. */
+static bool still_works(const struct run_record *before, const struct run_record *after)
 {
     const struct run_record *records[] = {before, after};
     struct scores scores[2];
@@ -131,57 +121,29 @@ static bool effect_of(const struct run_record *before, const struct run_record *
     struct judgement j;
     if (!judge(&(struct judgement_request){.contenders = both, .count = 2, .z = Z_FIXED}, &j))
         return false;
-    if (j.standings[1].out_at == STEP_WORKS || j.standings[1].defect > j.standings[0].defect
-        || j.standings[1].defect == DEFECT_NO_LEADER)
-        *effect = EFFECT_STOPS_CLUSTER;
-    else if (j.best == 1 && j.standings[0].out_at < STEP_MESSAGES)
-        *effect = EFFECT_HELPS;
-    else if (j.standings[1].out_at < STEP_MESSAGES || (j.step < STEP_MESSAGES && j.favourite == 0))
-        *effect = EFFECT_HARMS;
-    else
-        *effect = EFFECT_HARMLESS;
+    const bool works = j.standings[1].out_at != STEP_WORKS
+                       && j.standings[1].defect <= j.standings[0].defect
+                       && j.standings[1].defect != DEFECT_NO_LEADER;
     judgement_free(&j);
-    return true;
-}
-
-/* Whether the changed scenario does not show the problem, and has at least the effect `least`. Its
- * seed is that of `before` plus `later`. */
-static bool is_fixed(const struct scenario *changed, const struct goal *goal,
-                     const struct run_record *before, uint64_t later, enum effect least,
-                     uint64_t events_max)
-{
-    struct run_record record = {0};
-    struct failure failure = {0};
-    enum effect effect = EFFECT_STOPS_CLUSTER;
-    bool fixed
-        = run_once(changed, before->result.seed + later, events_max, NULL, &record, &failure)
-          && run_record_is_complete(&record) && !goal_met(goal, &record)
-          && steps_failed(&record.result) == NULL
-          && (goal->kind == GOAL_STEP || (effect_of(before, &record, &effect) && effect >= least));
-    run_record_free(&record);
-    failure_clear(&failure);
-    return fixed;
-}
-
-static bool switch_fixes(const struct technique_switch *entry, const struct goal *goal,
-                         const struct run_record *record, uint64_t events_max, unsigned further)
-{
-    struct scenario *changed = switch_apply(entry, record->scenario);
-    bool fixes = changed != NULL && is_fixed(changed, goal, record, 0, EFFECT_HARMLESS, events_max);
-    /* Other seeds have other faults, so their cluster only has to work. */
-    for (uint64_t later = 1; fixes && later <= further; later++)
-        fixes = is_fixed(changed, goal, record, later, EFFECT_HARMS, events_max);
-    scenario_free(changed);
-    return fixes;
+    return works;
 }
 
 static bool counterfactual_fixes(const struct likeness *likeness, const struct goal *goal,
-                                 const struct run_record *record, uint64_t events_max)
+                                 const struct run_record *before, uint64_t events_max)
 {
     struct diagnostics ignored = {0};
-    struct scenario *changed = scenario_changed(record->scenario, likeness->counterfactual,
+    struct run_record after = {0};
+    struct failure failure = {0};
+    struct scenario *changed = scenario_changed(before->scenario, likeness->counterfactual,
                                                 likeness->counterfactual_count, &ignored);
-    bool fixes = changed != NULL && is_fixed(changed, goal, record, 0, EFFECT_HARMS, events_max);
+    const bool has_run
+        = changed != NULL
+          && run_once(changed, before->result.seed, events_max, NULL, &after, &failure)
+          && run_record_is_complete(&after);
+    const bool fixes = has_run && !goal_met(goal, &after) && steps_failed(&after.result) == NULL
+                       && (goal->kind == GOAL_STEP || still_works(before, &after));
+    run_record_free(&after);
+    failure_clear(&failure);
     scenario_free(changed);
     diagnostics_clear(&ignored);
     return fixes;
@@ -204,14 +166,6 @@ bool likeness_find(struct likeness *likeness, const struct goal *goal,
         return true;
     }
     likeness->has_cause = find_cause(original, goal, likeness);
-    if (counterfactual_count > 0 || !likeness->has_cause)
-        return true;
-    struct technique_switch list[SWITCHES_MAX];
-    unsigned count = switches_list(original->scenario, list);
-    for (unsigned i = 0; i < count; i++)
-        if (switch_fixes(&list[i], goal, original, 2 * original->result.events + 10000,
-                         FURTHER_SEEDS))
-            likeness->fixes[likeness->fix_count++] = list[i];
     return true;
 }
 
@@ -226,13 +180,16 @@ bool likeness_holds(const struct likeness *likeness, const struct goal *goal,
     if (likeness->counterfactual_count > 0
         && !counterfactual_fixes(likeness, goal, record, events_max))
         return false;
-    for (unsigned i = 0; i < likeness->fix_count; i++)
-        if (!switch_fixes(&likeness->fixes[i], goal, record, events_max, 0))
-            return false;
     return !likeness->has_cause
            || (find_cause(record, goal, &found)
                && family_of(found.cause) == family_of(likeness->cause)
                && found.role == likeness->role);
+}
+
+unsigned likeness_runs(const struct likeness *likeness)
+{
+    return (unsigned) likeness->has_cause + likeness->has_fault
+           + (likeness->counterfactual_count > 0);
 }
 
 void likeness_tell(FILE *out, const struct likeness *likeness)

@@ -1,9 +1,8 @@
 /* How a smaller run must resemble the original one, besides showing the same problem: it has the
- * same cause, and the settings that fix the original also fix the smaller run. */
+ * same cause, and the changes of --twin fix it. */
 #ifndef CONCLAVE_SEARCH_SHRINK_LIKENESS_H
 #define CONCLAVE_SEARCH_SHRINK_LIKENESS_H
 
-#include "analysis/explain/blame/switches.h"
 #include "analysis/explain/election/cause.h"
 #include "analysis/search/shrink/goal.h"
 #include "scenarios/language/language.h"
@@ -23,10 +22,7 @@ struct likeness {
     enum outage_cause outage;
     bool outage_ends; /* before the run does */
 
-    struct technique_switch fixes[SWITCHES_MAX]; /* with each of them, the problem disappears */
-    unsigned fix_count;
-
-    /* The changes of --twin, which fix the problem together; borrowed. Then `fixes` is empty. */
+    /* The changes of --twin, which fix the problem together; borrowed. */
     const struct override *counterfactual;
     unsigned counterfactual_count;
 };
@@ -40,6 +36,8 @@ bool likeness_find(struct likeness *likeness, const struct goal *goal,
 /* Whether a run that shows the problem also has the likeness. False if memory is out, too. */
 bool likeness_holds(const struct likeness *likeness, const struct goal *goal,
                     const struct run_record *record, uint64_t events_max);
+/* The most runs that likeness_holds() takes. */
+unsigned likeness_runs(const struct likeness *likeness);
 /* Writes a line about --twin, if it was given. */
 void likeness_tell(FILE *out, const struct likeness *likeness);
 

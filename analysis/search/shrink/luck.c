@@ -140,38 +140,37 @@ static bool reduce(struct shrinker *s, uint32_t from)
     return left <= MATTER_MAX;
 }
 
-/* ---- Losses ---------------------------------------------------------------------------------- */
-
-static bool drop_loss(struct sketch *t)
+static bool has_fault(const struct sketch *t, enum fault_effect effect)
 {
-    bool any = sketch_has(t, "network", "loss");
-    sketch_keep(t, "network", "loss", false);
     for (uint32_t i = 0; i < t->fault_count; i++)
-        if (sketch_fault_does(&t->faults[i], FAULT_LOSES)) {
-            t->faults[i].kept = false;
-            any = true;
-        }
-    return any;
+        if (sketch_fault_does(&t->faults[i], effect))
+            return true;
+    return false;
 }
+
+static void drop_faults(struct sketch *t, enum fault_effect effect)
+{
+    for (uint32_t i = 0; i < t->fault_count; i++)
+        t->faults[i].kept &= !sketch_fault_does(&t->faults[i], effect);
+}
+
+/* ---- Losses ---------------------------------------------------------------------------------- */
 
 static void freeze_losses(struct shrinker *s)
 {
     struct sketch *t = &s->sketch;
-    struct sketch_copy before;
+    struct shrink_mark before;
     struct luck luck;
     uint32_t from;
-    if (!sketch_remember(t, &before) || !drop_loss(t))
+    const bool has_loss = sketch_has(t, "network", "loss") || has_fault(t, FAULT_LOSES);
+    if (!has_loss || !watch(s, &luck, false) || !shrink_remember(s, &before))
         return;
-    struct sketch_copy without;
-    bool good = sketch_remember(t, &without);
-    sketch_restore(t, &before);
-    good = good && watch(s, &luck, false);
-    if (good)
-        sketch_restore(t, &without);
-    if (good && write_down(t, &luck, &from) && reduce(s, from))
+    sketch_keep(t, "network", "loss", false);
+    drop_faults(t, FAULT_LOSES);
+    if (write_down(t, &luck, &from) && reduce(s, from))
         shrink_tell(s, "random losses replaced by fixed ones");
     else
-        sketch_restore(t, &before);
+        shrink_restore(s, &before);
 }
 
 /* ---- Delays ---------------------------------------------------------------------------------- */
@@ -198,15 +197,13 @@ static sim_ns usual_delay(const struct sketch *t)
 static void freeze_delays(struct shrinker *s)
 {
     struct sketch *t = &s->sketch;
-    struct sketch_copy before;
+    struct shrink_mark before;
     struct luck luck;
     char text[UNIT_TEXT_MAX];
     uint32_t from;
-    bool delaying = false;
-    for (uint32_t i = 0; i < t->fault_count; i++)
-        delaying |= sketch_fault_does(&t->faults[i], FAULT_DELAYS);
+    const bool delaying = has_fault(t, FAULT_DELAYS);
     const bool constant = sketch_has(t, "network", "latency") && s->best.latency_is_constant;
-    if ((constant && !delaying) || !sketch_remember(t, &before) || !watch(s, &luck, true))
+    if ((constant && !delaying) || !shrink_remember(s, &before) || !watch(s, &luck, true))
         return;
     write_duration(text, usual_delay(t));
     bool good = sketch_set(t, "network", "latency", text);
@@ -214,13 +211,11 @@ static void freeze_delays(struct shrinker *s)
         shrink_tell(s, "latency made constant");
         return;
     }
-    for (uint32_t i = 0; i < t->fault_count; i++)
-        t->faults[i].kept = t->faults[i].kept && !sketch_fault_does(&t->faults[i], FAULT_DELAYS);
+    drop_faults(t, FAULT_DELAYS);
     if (good && write_down(t, &luck, &from) && reduce(s, from))
         shrink_tell(s, "random delays replaced by fixed ones");
-
     else
-        sketch_restore(t, &before);
+        shrink_restore(s, &before);
 }
 
 void shrink_luck(struct shrinker *s)

@@ -4,72 +4,138 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/base/interrupt.h"
 #include "analysis/base/phrase.h"
 #include "analysis/record/labels.h"
-#include "scenarios/language/language.h"
 #include "scenarios/language/read/failure_timeout.h"
 
 #define EVENTS_MAX UINT64_C(20000000) /* of one attempt; a run with more events is not small */
+#define READING_EVENTS 1000u          /* what it costs to write and read a scenario */
 #define ROUNDS_MAX 4
-/* A few fixed faults are clearer than a recurring one that occurs many times as often. */
+/* A few fixed faults are clearer than a recurring one that needs many times the faults or time. */
 #define FEW_FAULTS 5u
 #define MANY_TIMES 10u
 
 bool shrink_is_over(const struct shrinker *s)
 {
-    return s->sketch.arena.failed || s->runs >= s->runs_max;
+    const bool is_spent
+        = s->runs >= s->runs_max || (s->budget != NULL && budget_is_spent(s->budget));
+    return is_spent || s->sketch.arena.failed || interrupt_came();
 }
+
+bool shrink_keeps_mechanism(const struct shrinker *s)
+{
+    return s->likeness != NULL && s->goal.expression != NULL;
+}
+
+bool shrink_remember(struct shrinker *s, struct shrink_mark *mark)
+{
+    mark->best = s->best;
+    return sketch_remember(&s->sketch, &mark->sketch);
+}
+
+void shrink_restore(struct shrinker *s, const struct shrink_mark *mark)
+{
+    s->best = mark->best;
+    sketch_restore(&s->sketch, &mark->sketch);
+}
+
+/* ---- Attempts -------------------------------------------------------------------------------- */
 
 static uint32_t count_entries(const struct scenario *scenario)
 {
     return scenario->fault_count + scenario->chaos.faults;
 }
 
-static void describe(struct attempt *a, const struct goal *goal, const struct run_record *record)
+/* A fault for a single message replaces a loss or a delay that was there before. */
+static uint32_t count_early_faults(const struct sketch *t, const struct run_result *r)
 {
-    struct builder b;
-    goal_tell(builder_open(&b, &a->arena), goal, record);
-    a->problem = builder_close(&b);
-    a->availability = metric_of_run(&record->result, "availability")->lo;
-    a->latency_is_constant = record->scenario->network.latency.kind == DISTRIBUTION_CONSTANT;
-    a->step_count = record->scenario->step_count;
-    a->fault_count = record->result.fault_count;
-    a->entry_count = count_entries(record->scenario);
-    a->nodes = record->scenario->nodes;
-    a->seed = record->result.seed;
-    a->ended_at = record->result.ended_at;
-    a->state = failed_step_state(record);
+    const sim_ns first_leader = r->outage_count > 0 ? r->outages[0].end : 0;
+    uint32_t all = 0, of_messages = 0;
+    for (uint32_t i = 0; i < r->fault_count; i++)
+        all += r->faults[i].begin <= first_leader;
+    for (uint32_t i = 0; i < t->fault_count; i++) {
+        const struct sketch_fault *f = &t->faults[i];
+        of_messages += f->kept && f->arguments == NULL && f->at <= first_leader;
+    }
+    return all > of_messages ? all - of_messages : 0;
 }
 
-/* Whether the text is a valid scenario whose run shows the problem. It can be invalid, for example
- * if a fault names a removed node. */
-static bool shows(struct shrinker *s, struct attempt *a, struct run_record *record)
+static struct attempt describe(struct shrinker *s, const struct run_record *record)
 {
-    struct diagnostics diagnostics = {0};
-    struct source source = {s->sketch.scenario->file, a->text, strlen(a->text)};
-    struct document *document = document_open(&source, &diagnostics);
-    document_borrow_inputs(document, s->sketch.scenario);
-    struct scenario *scenario
-        = document == NULL ? NULL : document_scenario(document, NULL, NULL, 0, NULL, &diagnostics);
+    const struct scenario *scenario = record->scenario;
+    struct attempt a = {
+        .text = sketch_text(&s->sketch),
+        .latency_is_constant = scenario->network.latency.kind == DISTRIBUTION_CONSTANT,
+        .step_count = scenario->step_count,
+        .fault_count = record->result.fault_count,
+        .nodes = scenario->nodes,
+        .early_faults = count_early_faults(&s->sketch, &record->result),
+        .entry_count = count_entries(scenario),
+        .seed = record->result.seed,
+        .ended_at = record->result.ended_at,
+        .state = failed_step_state(record),
+    };
+    struct builder b;
+    goal_tell(builder_open(&b, &s->sketch.arena), &s->goal, record);
+    a.problem = builder_close(&b);
+    return a;
+}
+
+static void charge(struct shrinker *s, uint64_t events)
+{
+    if (s->budget != NULL)
+        budget_take(s->budget, events);
+}
+
+static bool is_acceptable(struct shrinker *s, const struct run_record *record, uint64_t events_max)
+{
+    if (!run_record_is_complete(record) || !goal_met(&s->goal, record)
+        || goal_is_empty(&s->goal, record, s->sketch.scenario->nodes))
+        return false;
+    if (s->expects_problem
+        && !expression_shows(record->scenario->expectations[0].expression, record->result.metrics))
+        return false;
+    if (s->keeps_state && failed_step_state(record) != s->best.state)
+        return false;
+    if (shrink_keeps_mechanism(s) && s->best.text != NULL
+        && count_early_faults(&s->sketch, &record->result) > s->best.early_faults)
+        return false;
+    if (s->likeness == NULL)
+        return true;
+    charge(s, likeness_runs(s->likeness) * budget_cost_of(record));
+    return likeness_holds(s->likeness, &s->goal, record, events_max);
+}
+
+/* It is a worker_watcher. */
+static void show_progress(void *shrinker, const struct world *world)
+{
+    const struct shrinker *s = shrinker;
+    (void) world;
+    if (s->budget == NULL)
+        progress_say(s->progress, "shrinking: %" PRIu64 " runs", s->runs);
+    else
+        progress_say(s->progress, "shrinking: %" PRIu64 " runs, %" PRIu64 " %% of the budget",
+                     s->runs, 100 - 100 * s->budget->left / s->budget->total);
+}
+
+static bool shows(struct shrinker *s, const struct scenario *scenario, struct run_record *record)
+{
+    const uint64_t twice = 2 * s->original_events;
+    const uint64_t events_max = twice > EVENTS_MAX ? twice : EVENTS_MAX;
     const struct worker_options options
         = {MEMORY_MAX_DEFAULT, s->watch, s->watch != NULL, .without_hash = true};
-    struct worker *worker = scenario == NULL ? NULL : worker_create_with(scenario, &options);
-    bool met = false;
-    if (worker != NULL && worker_run(worker, s->sketch.seed, EVENTS_MAX, record))
-        met = run_record_is_complete(record) && goal_met(&s->goal, record)
-              && (!s->keeps_state || failed_step_state(record) == s->best.state)
-              && !goal_is_empty(&s->goal, record, s->sketch.scenario->nodes)
-              && (s->likeness == NULL || likeness_holds(s->likeness, &s->goal, record, EVENTS_MAX));
-    else if (scenario != NULL || diagnostics.out_of_memory)
-        a->arena.failed = true;
-    if (met)
-        describe(a, &s->goal, record);
-    record->scenario = NULL; /* freed below */
+    struct worker *worker = worker_create_with(scenario, &options);
+    if (worker != NULL)
+        worker_watch(worker, show_progress, s);
+    const bool has_run = worker != NULL && worker_run(worker, s->sketch.seed, events_max, record);
     worker_free(worker);
-    scenario_free(scenario);
-    document_free(document);
-    diagnostics_clear(&diagnostics);
-    return met;
+    if (interrupt_came()) /* the signal may have ended a program of this run */
+        return false;
+    s->sketch.arena.failed |= !has_run;
+    if (has_run)
+        charge(s, budget_cost_of(record));
+    return has_run && is_acceptable(s, record, events_max);
 }
 
 bool shrink_try(struct shrinker *s, struct run_record *record)
@@ -80,18 +146,25 @@ bool shrink_try(struct shrinker *s, struct run_record *record)
     if (shrink_is_over(s) || s->sketch.nodes < s->nodes_min)
         return false;
     s->runs++;
-    progress_say(s->progress, "shrinking: %" PRIu64 " runs", s->runs);
-    struct attempt a = {0};
+    charge(s, READING_EVENTS);
+    show_progress(s, NULL);
+    struct arena arena = {0};
     struct builder b;
-    sketch_write(builder_open(&b, &a.arena), &s->sketch);
-    a.text = builder_close(&b);
-    const bool met = !a.arena.failed && shows(s, &a, into);
-    s->sketch.arena.failed |= a.arena.failed;
-    arena_free(met ? &s->best.arena : &a.arena);
-    if (met)
-        s->best = a;
-    if (record == NULL)
-        run_record_free(&own);
+    sketch_write(builder_open(&b, &arena), &s->sketch);
+    /* The text can be invalid, for example if a fault names a removed node. */
+    struct written w
+        = written_open(s->sketch.scenario, s->sketch.scenario->file, builder_close(&b));
+    const bool met = w.scenario != NULL && shows(s, w.scenario, into);
+    if (met) {
+        const struct attempt a = describe(s, into);
+        if (!s->sketch.arena.failed)
+            s->best = a;
+    }
+    s->sketch.arena.failed |= arena.failed || w.out_of_memory;
+    into->scenario = NULL;
+    written_close(&w);
+    arena_free(&arena);
+    run_record_free(&own);
     return met;
 }
 
@@ -153,13 +226,13 @@ void shrink_tell(struct shrinker *s, const char *what)
 
 /* ---- Passes ---------------------------------------------------------------------------------- */
 
-static void shrink_faults(struct shrinker *s)
+static void shrink_faults(struct shrinker *s, uint32_t most)
 {
     struct sketch *t = &s->sketch;
     bool **flags = arena_array(&t->arena, t->fault_count, sizeof *flags);
     for (uint32_t i = 0; flags != NULL && i < t->fault_count; i++)
         flags[i] = &t->faults[i].kept;
-    if (flags != NULL && shrink_flags(s, flags, t->fault_count, UINT32_MAX) > 0)
+    if (flags != NULL && shrink_flags(s, flags, t->fault_count, most) > 0)
         shrink_tell(s, "faults removed");
 }
 
@@ -199,31 +272,44 @@ static void shrink_settings(struct shrinker *s)
         shrink_tell(s, "settings removed");
 }
 
+/* Runs the scenario as it is written. False: it does not show the problem. */
+static bool begin(struct shrinker *s)
+{
+    bool is_shown = shrink_try(s, NULL);
+    if (!is_shown && s->likeness != NULL && !shrink_is_over(s)) {
+        s->likeness = NULL;
+        is_shown = shrink_try(s, NULL);
+    }
+    if (is_shown)
+        shrink_tell(s, "the original run");
+    return is_shown;
+}
+
 /* Replaces random faults by the faults that happened. Keeps the random ones if the new run does not
  * show the problem. */
-static bool freeze(struct shrinker *s)
+static void freeze(struct shrinker *s)
 {
+    struct sketch *t = &s->sketch;
     struct sketch_copy before;
-    struct run_record record;
-    bool shown = shrink_try(s, &record);
-    if (!shown && s->likeness != NULL) {
-        run_record_free(&record);
-        s->likeness = NULL;
-        shown = shrink_try(s, &record);
+    struct run_record record = {0};
+    if (shrink_is_over(s) || !sketch_remember(t, &before))
+        return;
+    s->frozen = written_open(t->scenario, t->scenario->file, s->best.text);
+    t->arena.failed |= s->frozen.scenario == NULL; /* this text was valid before */
+    if (shrink_try(s, &record)) {
+        record.scenario = s->frozen.scenario;
+        t->arena.failed |= !sketch_freeze_faults(t, &record);
+        for (uint32_t i = 0; shrink_keeps_mechanism(s) && i < t->fault_count; i++)
+            if (t->faults[i].was_cut) {
+                t->faults[i].has_for = true;
+                t->faults[i].lasting += SECOND - t->faults[i].lasting % SECOND;
+            }
+        if (shrink_try(s, NULL))
+            shrink_tell(s, "random faults replaced by fixed ones");
+        else
+            sketch_restore(t, &before);
     }
-    if (!shown || !sketch_remember(&s->sketch, &before)) {
-        run_record_free(&record);
-        return false;
-    }
-    shrink_tell(s, "the original run");
-    s->sketch.arena.failed |= !sketch_freeze_faults(&s->sketch, &record);
     run_record_free(&record);
-    if (shrink_try(s, NULL))
-        shrink_tell(s, "random faults replaced by fixed ones");
-
-    else
-        sketch_restore(&s->sketch, &before);
-    return true;
 }
 
 /* A violation is a bug after any steps. */
@@ -243,7 +329,7 @@ static void repeat_passes(struct shrinker *s)
         if (size == before)
             break;
         before = size;
-        shrink_faults(s);
+        shrink_faults(s, UINT32_MAX);
         if (!keeps_time && !steps_decide_end)
             shrink_time(s);
         if (!keeps_time)
@@ -258,58 +344,71 @@ static void repeat_passes(struct shrinker *s)
     }
 }
 
-static bool has_unrolled(const struct shrinker *s)
+static bool has_recurring_fault(const struct scenario *scenario)
 {
-    const struct scenario *original = s->sketch.scenario;
-    bool recurs = false;
-    for (uint32_t i = 0; i < original->fault_count; i++)
-        recurs |= original->faults[i].recurring;
-    return recurs && s->best.entry_count > count_entries(original);
+    for (uint32_t i = 0; i < scenario->fault_count; i++)
+        if (scenario->faults[i].recurring)
+            return true;
+    return false;
 }
 
-/* Shrinks the original again without fixing its faults, and keeps the clearer result. */
-static void shrink_as_written(struct shrinker *s, const struct sketch_copy *original)
+/* Stalls may name files, on which the result should not depend. */
+static bool is_clearer(const struct attempt *fixed, const struct shrinker *as_written)
 {
-    struct sketch_copy fixed_sketch;
-    if (!sketch_remember(&s->sketch, &fixed_sketch))
-        return;
-    struct attempt fixed = s->best;
-    s->best = (struct attempt){.state = fixed.state};
-    sketch_restore(&s->sketch, original);
-    /* They may name files, on which the result must not depend. */
-    sketch_keep(&s->sketch, "hiccups", NULL, false);
-    const bool is_shown = shrink_try(s, NULL);
-    if (is_shown) {
-        shrink_tell(s, "again, with the faults as written");
+    const bool is_far_larger = as_written->best.fault_count > MANY_TIMES * fixed->fault_count
+                               || as_written->best.ended_at / MANY_TIMES > fixed->ended_at;
+    const bool hides_cause = fixed->fault_count <= FEW_FAULTS && is_far_larger;
+    return hides_cause || sketch_has(&as_written->sketch, "hiccups", NULL);
+}
+
+/* A condition on metrics often needs all occurrences of a recurring fault, and it takes long to
+ * find that out. So its entries shrink first. A violation needs few faults, which come first. */
+static void shrink_recurring(struct shrinker *s)
+{
+    const uint32_t entries = count_entries(s->sketch.scenario);
+    const bool has_entries_first = shrink_keeps_mechanism(s);
+    struct shrink_mark as_written, fixed;
+    if (has_entries_first)
         repeat_passes(s);
-    }
-    const bool hides_cause
-        = fixed.fault_count <= FEW_FAULTS && s->best.fault_count > MANY_TIMES * fixed.fault_count;
-    if (is_shown && !hides_cause) {
-        arena_free(&fixed.arena);
+    if (!shrink_remember(s, &as_written))
         return;
-    }
-    arena_free(&s->best.arena);
-    s->best = fixed;
-    sketch_restore(&s->sketch, &fixed_sketch);
+    const bool can_stay = has_entries_first && !sketch_has(&s->sketch, "hiccups", NULL);
+    const uint32_t most = can_stay ? entries + FEW_FAULTS : UINT32_MAX;
+    freeze(s);
+    if (can_stay)
+        shrink_faults(s, most);
+    if (sketch_kept_faults(&s->sketch) <= most)
+        repeat_passes(s);
+    if (s->best.entry_count <= entries || !shrink_remember(s, &fixed))
+        return;
+    if (!has_entries_first && shrink_is_over(s))
+        return;
+    shrink_restore(s, &as_written);
+    shrink_tell(s, "again, with the faults as written");
+    if (!has_entries_first)
+        repeat_passes(s);
+    if (is_clearer(&fixed.best, s))
+        shrink_restore(s, &fixed);
 }
 
 bool shrink(struct shrinker *s)
 {
-    struct sketch_copy original;
-    if (!sketch_remember(&s->sketch, &original) || !freeze(s))
+    if (!begin(s))
         return !s->sketch.arena.failed;
     /* --twin proves that the scripted test can pass. */
     const bool has_counterfactual = s->likeness != NULL && s->likeness->counterfactual_count > 0;
     s->keeps_state = is_of_step(&s->goal) && !has_counterfactual;
-    repeat_passes(s);
-    if (has_unrolled(s))
-        shrink_as_written(s, &original);
+    if (has_recurring_fault(s->sketch.scenario)) {
+        shrink_recurring(s);
+    } else {
+        freeze(s);
+        repeat_passes(s);
+    }
     return !s->sketch.arena.failed;
 }
 
 void shrink_close(struct shrinker *s)
 {
-    arena_free(&s->best.arena);
+    written_close(&s->frozen);
     sketch_free(&s->sketch);
 }

@@ -38,9 +38,13 @@ static bool try_duration(struct shrinker *s, sim_ns duration)
 {
     struct sketch *t = &s->sketch;
     sim_ns before = t->duration;
-    for (uint32_t i = 0; i < t->fault_count; i++)
-        if (t->faults[i].kept && t->faults[i].at > duration)
+    for (uint32_t i = 0; i < t->fault_count; i++) {
+        const struct sketch_fault *f = &t->faults[i];
+        const sim_ns end = f->at + f->lasting;
+        const bool loses_end = f->has_for && end <= before && end > duration;
+        if (f->kept && (f->at > duration || (loses_end && shrink_keeps_mechanism(s))))
             return false;
+    }
     t->duration = duration;
     /* Without fixed faults, the seed decides when the problem occurs. */
     const bool is_worth_seeds
@@ -57,6 +61,19 @@ static void round_duration(struct shrinker *s)
     sim_ns rest = s->sketch.duration % SECOND;
     if (rest > 0 && s->sketch.duration > SECOND)
         (void) try_duration(s, s->sketch.duration - rest + SECOND);
+}
+
+/* The last time at which a fault that begins before `at` begins or ends. */
+static sim_ns idle_since(const struct sketch *t, sim_ns at)
+{
+    sim_ns last = 0;
+    for (uint32_t i = 0; i < t->fault_count; i++) {
+        const struct sketch_fault *f = &t->faults[i];
+        const sim_ns end = f->at + (f->has_for ? f->lasting : 0);
+        if (f->kept && f->at < at && end > last)
+            last = end;
+    }
+    return last;
 }
 
 static sim_ns last_fault(const struct sketch *t)
@@ -80,7 +97,9 @@ void shrink_time(struct shrinker *s)
                 return;
             }
     static const sim_ns after[] = {1, 2, 3, 5, 10, 30, 100};
-    sim_ns last = last_fault(&s->sketch) / SECOND * SECOND + SECOND;
+    const sim_ns busy
+        = shrink_keeps_mechanism(s) ? idle_since(&s->sketch, SIM_FOREVER) : last_fault(&s->sketch);
+    const sim_ns last = busy / SECOND * SECOND + SECOND;
     for (size_t i = 0; last > SECOND && i < sizeof after / sizeof *after; i++)
         if (last + after[i] * SECOND < s->sketch.duration
             && try_duration(s, last + after[i] * SECOND)) {
@@ -113,19 +132,6 @@ static sim_ns first_fault(const struct sketch *t)
         if (t->faults[i].kept && t->faults[i].at < first)
             first = t->faults[i].at;
     return first;
-}
-
-/* The last time at which a fault that begins before `at` begins or ends. */
-static sim_ns idle_since(const struct sketch *t, sim_ns at)
-{
-    sim_ns last = 0;
-    for (uint32_t i = 0; i < t->fault_count; i++) {
-        const struct sketch_fault *f = &t->faults[i];
-        const sim_ns end = f->at + (f->has_for ? f->lasting : 0);
-        if (f->kept && f->at < at && end > last)
-            last = end;
-    }
-    return last;
 }
 
 /* Shortens the idle time before the fault that begins at `at`. */

@@ -65,6 +65,7 @@ static bool add_setting(struct sketch *s, struct setting setting, const struct y
         return true;
     yaml_write(builder_open(&b, &s->arena), value);
     setting.value = builder_close(&b);
+    setting.written = value;
     setting.kept = true;
     s->settings[s->setting_count++] = setting;
     return !s->arena.failed;
@@ -118,14 +119,16 @@ static bool has_its_own(const struct scenario *scenario, const char *algorithm)
     return guest != NULL && guest->kind == YAML_MAP;
 }
 
-/* The name of the scenario's system, without a version; or NULL. A system in a file of the user
- * counts as none, so that the result does not depend on that file. */
-static const char *shipped_system_of(struct sketch *s)
+/* The name of the scenario's system, without a version; or NULL. Unless `takes_own`, a system in a
+ * file of the user counts as none, so that the result does not depend on that file. */
+static const char *system_of(struct sketch *s, bool takes_own)
 {
     const struct yaml *value = yaml_find(scenario_written_tree(s->scenario), "system", NULL);
     const size_t length = value == NULL ? 0 : strcspn(value->text, " ");
-    const bool is_shipped = value != NULL && system_exists(value->text, length);
-    return is_shipped ? arena_text(&s->arena, value->text, length) : NULL;
+    const char *own = s->scenario->system;
+    if (value != NULL && system_exists(value->text, length))
+        return arena_text(&s->arena, value->text, length);
+    return takes_own && *own != '\0' ? arena_text(&s->arena, own, strcspn(own, " ")) : NULL;
 }
 
 static size_t count_values(const struct yaml *value)
@@ -152,15 +155,15 @@ static bool add_guesses(struct sketch *s)
     return !s->arena.failed;
 }
 
-bool sketch_open(struct sketch *s, const struct scenario *scenario, uint64_t seed,
-                 const char *expectation)
+static bool read_scenario(struct sketch *s, const struct scenario *scenario, uint64_t seed,
+                          const char *expectation, bool takes_own_system)
 {
     *s = (struct sketch){.scenario = scenario,
                          .nodes = scenario->nodes,
                          .duration = scenario->duration,
                          .seed = seed,
                          .expectation = expectation};
-    s->system = shipped_system_of(s);
+    s->system = system_of(s, takes_own_system);
     const struct yaml *tree
         = s->system != NULL ? scenario_written_tree(scenario) : scenario_tree(scenario);
     s->settings = arena_array(&s->arena, count_values(tree), sizeof *s->settings);
@@ -171,6 +174,18 @@ bool sketch_open(struct sketch *s, const struct scenario *scenario, uint64_t see
             good = add_section(s, section, tree->entries[i].value);
     }
     return good && add_guesses(s);
+}
+
+bool sketch_open(struct sketch *s, const struct scenario *scenario, uint64_t seed,
+                 const char *expectation)
+{
+    return read_scenario(s, scenario, seed, expectation, false);
+}
+
+bool sketch_open_as_written(struct sketch *s, const struct scenario *scenario, uint64_t seed,
+                            const char *expectation)
+{
+    return read_scenario(s, scenario, seed, expectation, true);
 }
 
 void sketch_free(struct sketch *s)

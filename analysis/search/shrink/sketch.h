@@ -13,7 +13,8 @@
 struct setting {
     const char *section, *key, *entry; /* key and entry may be NULL */
     bool item;
-    const char *value; /* YAML in flow style */
+    const char *value;          /* YAML in flow style */
+    const struct yaml *written; /* where it comes from; NULL: from sketch_set() */
     bool kept;
 };
 
@@ -28,6 +29,7 @@ struct sketch_fault {
     const char *name; /* of the entry that it comes from; or NULL */
     sim_ns at, lasting;
     bool has_for;
+    bool was_cut;                            /* it had a `for`, but `duration` ended first */
     const struct fault_arguments *arguments; /* values other than nodes */
     const struct node_list *lists;           /* the nodes of its fields, or groups of a partition */
     uint32_t list_count;
@@ -46,6 +48,7 @@ struct sketch {
     struct sketch_fault *faults;
     uint32_t fault_count;
     uint32_t nodes;
+    bool omits_nodes; /* a base gives their number */
     sim_ns duration;
     uint64_t seed;
     const char *expectation; /* the one line of `expect:`; NULL: the steps are the test */
@@ -61,10 +64,17 @@ bool sketch_configures(const struct sketch *sketch, const char *section);
  */
 bool sketch_open(struct sketch *sketch, const struct scenario *scenario, uint64_t seed,
                  const char *expectation);
+/* The same, but a system in a file of the user stays a system, so that its settings can change. */
+bool sketch_open_as_written(struct sketch *sketch, const struct scenario *scenario, uint64_t seed,
+                            const char *expectation);
 void sketch_free(struct sketch *sketch);
 
 /* The scenario as YAML, without comments. */
 void sketch_write(FILE *out, const struct sketch *sketch);
+/* The same in the sketch's arena. */
+const char *sketch_text(struct sketch *sketch);
+/* Whether the scenario has the settings of the sketch, and no other ones and no other goals. */
+bool sketch_describes(struct sketch *sketch, const struct scenario *scenario);
 
 /* Keeps or removes the settings of a section, or only those of `key` if it is not NULL. */
 void sketch_keep(struct sketch *sketch, const char *section, const char *key, bool kept);
@@ -72,7 +82,8 @@ bool sketch_has(const struct sketch *sketch, const char *section, const char *ke
 /* Sets or replaces the value of `section.key`. False: out of memory. */
 bool sketch_set(struct sketch *sketch, const char *section, const char *key, const char *value);
 
-/* Replaces `faults:` and `chaos:` by the faults that happened in the run. False: out of memory. */
+/* Replaces `faults:` and `chaos:` by the faults that happened in the run, whose scenario must
+ * outlive the sketch. False: out of memory. */
 bool sketch_freeze_faults(struct sketch *sketch, const struct run_record *record);
 
 /* Index of the fault kind that has only this effect, on messages from some nodes to others. */

@@ -2,6 +2,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "analysis/base/builder.h"
 #include "analysis/search/shrink/sketch.h"
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/text/units.h"
@@ -214,7 +215,9 @@ static void write_cluster(FILE *out, const struct sketch *s)
 {
     const uint32_t members
         = s->nodes - (sketch_has(s, "cluster", "spares") ? s->scenario->spares : 0);
-    if (fits_one_line(s, "cluster")) {
+    if (s->omits_nodes) {
+        write_block(out, s, "cluster", false);
+    } else if (fits_one_line(s, "cluster")) {
         fprintf(out, "cluster: {nodes: %" PRIu32, members);
         write_flow(out, s, "cluster", true);
     } else {
@@ -252,4 +255,40 @@ void sketch_write(FILE *out, const struct sketch *s)
     fputs("expect:\n  - ", out);
     yaml_write_text(out, s->expectation);
     fputc('\n', out);
+}
+
+const char *sketch_text(struct sketch *s)
+{
+    struct builder b;
+    sketch_write(builder_open(&b, &s->arena), s);
+    return builder_close(&b);
+}
+
+/* `runs` is no setting of a sketch that was read. */
+static bool has_settings_of(const struct sketch *s, const struct sketch *other)
+{
+    for (const struct setting *a = other->settings; a < other->settings + other->setting_count;
+         a++) {
+        bool is_found = !a->kept || strcmp(a->section, "runs") == 0;
+        for (const struct setting *b = s->settings; b < s->settings + s->setting_count; b++)
+            is_found |= is_kept_in(b, a->section) && same_text(a->key, b->key)
+                        && same_text(a->entry, b->entry) && same_text(a->value, b->value);
+        if (!is_found)
+            return false;
+    }
+    return true;
+}
+
+bool sketch_describes(struct sketch *s, const struct scenario *scenario)
+{
+    const struct yaml *tree = scenario_tree(scenario);
+    const bool has_more = scenario_expect_count(scenario) != 1
+                          || yaml_find(tree, "objectives", NULL) != NULL
+                          || yaml_find(tree, "draw", NULL) != NULL;
+    struct sketch other;
+    s->arena.failed |= !sketch_open_as_written(&other, scenario, s->seed, NULL);
+    const bool is_same = !s->arena.failed && !has_more && other.nodes == s->nodes
+                         && has_settings_of(s, &other) && has_settings_of(&other, s);
+    sketch_free(&other);
+    return is_same;
 }

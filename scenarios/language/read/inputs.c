@@ -38,15 +38,20 @@ const char *input_owner(const struct reader *r, const struct yaml *at, const cha
     return r->scenario->file;
 }
 
+const struct input_place *scenario_inputs(const struct scenario *scenario)
+{
+    return ((const struct scenario_owner *) scenario)->places;
+}
+
 const char *scenario_input_owner(const struct scenario *scenario, const char *path)
 {
-    return owner_among(((const struct scenario_owner *) scenario)->places, path, scenario);
+    return owner_among(scenario_inputs(scenario), path, scenario);
 }
 
 void document_borrow_inputs(struct document *document, const struct scenario *scenario)
 {
     if (document != NULL)
-        document->places = ((const struct scenario_owner *) scenario)->places;
+        document->places = scenario_inputs(scenario);
 }
 
 static void tell_watcher(struct reader *r, const char *path)

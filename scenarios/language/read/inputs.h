@@ -22,6 +22,8 @@ struct input_place {
 const char *input_owner(const struct reader *r, const struct yaml *at, const char *path);
 /* Notes the file, also as note_input() does. False after a diagnostic, or if memory is out. */
 bool note_input_place(struct reader *r, const struct yaml *at, struct input_place place);
+/* The files that the scenario has read; NULL if there are none. */
+const struct input_place *scenario_inputs(const struct scenario *scenario);
 /* The same as input_owner(), for a key of scenario->inputs. */
 const char *scenario_input_owner(const struct scenario *scenario, const char *path);
 /* For a document whose text was written from the scenario, which must outlive it: it finds the

@@ -353,16 +353,45 @@ Test(shrink, a_counterfactual_that_does_not_solve_the_problem_is_refused)
     unmake(&m);
 }
 
-Test(shrink, the_likeness_names_no_fix_beside_that_of_the_search)
+Test(shrink, at_the_end_of_the_budget_the_best_scenario_so_far_remains)
 {
-    static const struct likeness likeness = {
-        .fixes = {{.option = "pre_vote", .key = "etcd.pre-vote", .value = "true"}}, .fix_count = 1};
-    char *text = NULL;
-    size_t size = 0;
-    FILE *out = open_memstream(&text, &size);
-    likeness_tell(out, &likeness);
-    (void) fclose(out);
-    cr_expect_str_empty(text);
+    struct made m = make(BUSY);
+    struct run_record first;
+    struct diagnostics d = {0};
+    static const char text[] = "elections > 2";
+    struct expression *e
+        = expression_parse(text, strlen(text), "--for", 1, 1, text, strlen(text), &d);
+    run(m.scenario, 3, &first);
+    struct budget budget = {5 * first.result.events, .left = 5 * first.result.events};
+    struct shrinker s = {.goal = {.kind = GOAL_EXPRESSION, .expression = e, .text = text},
+                         .runs_max = UINT64_MAX,
+                         .budget = &budget};
+    cr_assert(sketch_open(&s.sketch, m.scenario, 3, text));
+    cr_assert(shrink(&s));
+    cr_expect(budget_is_spent(&budget));
+    cr_expect_lt(budget.spent, 2 * budget.total);
+    cr_expect_str_eq(s.best.text, sketch_text(&s.sketch));
+    cr_expect_gt(count_with(s.best.text, "elections", NULL), 2, "%s", s.best.text);
+    shrink_close(&s);
+    expression_free(e);
+    run_record_free(&first);
+    unmake(&m);
+}
+
+Test(shrink, a_short_fault_keeps_its_end_and_begins_after_the_first_leader)
+{
+    char *text = shrunk("duration: 2m\ncluster: {nodes: 2}\nsystem: keepalived\n"
+                        "faults: [{at: 1m, for: 9s, partition: [[n1], [n2]]}]\n",
+                        1, "split_brain > 0");
+    struct made m = make(text);
+    struct run_record again;
+    run(m.scenario, m.scenario->seed, &again);
+    cr_assert_eq(again.result.fault_count, 1, "%s", text);
+    cr_expect_gt(again.result.faults[0].begin, again.result.outages[0].end, "%s", text);
+    cr_expect_eq(again.result.faults[0].end - again.result.faults[0].begin, 9 * SECOND, "%s", text);
+    cr_expect_lt(m.scenario->duration, 30 * SECOND, "%s", text);
+    run_record_free(&again);
+    unmake(&m);
     free(text);
 }
 

@@ -1,0 +1,313 @@
+#include "analysis/search/shrink/test.h"
+
+#include <inttypes.h>
+#include <math.h>
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/base/interrupt.h"
+#include "analysis/search/shrink/written.h"
+#include "scenarios/language/text/units.h"
+#include "scenarios/language/text/yaml.h"
+
+#define MATCHES 10u      /* a change that only halves their share passes once in 150 times */
+#define SEEDS_MAX 10000u /* as for `hunt` */
+#define SEARCH_SHARES 3u /* the search for seeds gets one of so many shares of the budget */
+#define QUICK_SHARES 20u /* a test that takes one of so many shares, about a second, is quick */
+#define MATCHES_KEPT 0.8
+#define MARGIN_KEPT 0.75
+#define SETTLE_GROWTH_MAX 1.2
+#define SETTLE_MAX (300 * SECOND)
+
+static struct phrase duration_text(sim_ns duration)
+{
+    char text[UNIT_TEXT_MAX];
+    write_duration(text, duration);
+    return phrase_format("%s", text);
+}
+
+/* ---- Runs ------------------------------------------------------------------------------------ */
+
+static struct shrink_trial trial_of(struct shrink_test *t, const char *text)
+{
+    return (struct shrink_trial){t->sketch.scenario,     t->goal, t->path, text, t->seeds,
+                                 .progress = t->progress};
+}
+
+/* False: the text is no valid scenario, or a failure has ended the search. */
+static bool run(struct shrink_test *t, struct shrink_trial trial, struct trial_sums *sums)
+{
+    *sums = (struct trial_sums){0};
+    const bool good = !t->failure->set && arena_check(&t->sketch.arena, t->failure)
+                      && shrink_trial_run(&trial, sums, t->failure);
+    budget_take(t->budget, sums->events);
+    return good && sums->runs > 0;
+}
+
+/* The text with expectations that a cluster without a leader fails. They allow half of what the
+ * worst run has reached, and `settle` does not count for them. */
+static const char *guarded(struct shrink_test *t, const char *text, const struct trial_sums *sums)
+{
+    const struct sketch *s = &t->sketch;
+    const bool is_scripted = s->scenario->step_count > 0;
+    const double startup = ceil(fmax((double) s->duration / 2e9, 2 * sums->startup_max));
+    struct builder b;
+    FILE *out = builder_open(&b, &t->sketch.arena);
+    fputs(text, out);
+    if (!is_scripted || sums->uptime_min > 0)
+        fprintf(out, "  - uptime > %d%%   # a cluster without a leader must not pass\n",
+                (int) (100 * sums->uptime_min / 2));
+    if (!is_scripted && startup < (double) s->duration / 1e9)
+        fprintf(out, "  - startup_time < %s\n", duration_text((sim_ns) startup * SECOND).text);
+    return builder_close(&b);
+}
+
+/* Also true without --twin. *with receives the runs with it. */
+static bool passes_with_twin(struct shrink_test *t, const char *text, struct trial_sums *with)
+{
+    struct shrink_trial trial = trial_of(t, text);
+    trial.changes = t->twin;
+    trial.judges = true;
+    return t->twin.count == 0 || (run(t, trial, with) && !with->fails);
+}
+
+static void tell_step(const struct shrink_test *t, const char *what)
+{
+    if (t->steps != NULL)
+        fprintf(t->steps, "%6" PRIu64 " of %6" PRIu64 " runs match, %10s  %s\n", t->sums.matches,
+                t->sums.runs, phrase_instant(t->sketch.duration).text, what);
+}
+
+/* Whether the sketch still behaves like the original. The margin keeps a count such as `elections
+ * >= 50` away from its limit, where a change that only lessens the problem would pass. */
+static bool is_like_original(struct shrink_test *t, struct trial_sums *now)
+{
+    const struct trial_sums *was = &t->original;
+    if (!run(t, trial_of(t, sketch_text(&t->sketch)), now))
+        return false;
+    const bool keeps_matches = (double) now->matches >= MATCHES_KEPT * (double) was->matches;
+    const bool keeps_margin = now->margins * (double) was->matches
+                              >= MARGIN_KEPT * was->margins * (double) now->matches;
+    const bool tests_less
+        = now->flawed > was->flawed
+          || (untested_never_hit(&now->untested) && !untested_never_hit(&was->untested));
+    return keeps_matches && keeps_margin && !tests_less;
+}
+
+/* False: the caller must undo its change of the sketch. */
+static bool accept(struct shrink_test *t, const char *what)
+{
+    struct trial_sums now, with;
+    if (!is_like_original(t, &now)
+        || !passes_with_twin(t, guarded(t, sketch_text(&t->sketch), &now), &with))
+        return false;
+    t->sums = now;
+    tell_step(t, what);
+    return true;
+}
+
+/* ---- Steps ----------------------------------------------------------------------------------- */
+
+/* `settle` heals the faults of a fixed cluster, so that no outage is open at the end. */
+static void set_duration(struct shrink_test *t, sim_ns duration)
+{
+    t->sketch.duration = duration;
+    sketch_keep(&t->sketch, "settle", NULL, !t->adds_settle && t->sketch.scenario->settle > 0);
+    if (t->adds_settle)
+        (void) sketch_set(&t->sketch, "settle", NULL,
+                          duration_text(duration < SETTLE_MAX ? duration : SETTLE_MAX).text);
+}
+
+/* Calm time would dilute a share or a rate. It must not add to the problem either, as it does if
+ * the network itself loses messages. */
+static void add_settle(struct shrink_test *t)
+{
+    const struct scenario *s = t->sketch.scenario;
+    struct trial_sums now;
+    if (s->settle > 0 || s->step_count > 0 || goal_is_diluted(t->goal))
+        return;
+    t->adds_settle = true;
+    set_duration(t, t->sketch.duration);
+    t->adds_settle = is_like_original(t, &now)
+                     && (double) now.matches <= SETTLE_GROWTH_MAX * (double) t->sums.matches
+                     && now.values <= SETTLE_GROWTH_MAX * t->sums.values;
+    set_duration(t, t->sketch.duration);
+    if (!t->adds_settle)
+        return;
+    t->sums = now;
+    tell_step(t, "`settle` added");
+}
+
+/* Begins the test with these seeds, or with as many of them as ten matches need. */
+static void choose_seeds(struct shrink_test *t, struct seeds seeds)
+{
+    struct sketch *s = &t->sketch;
+    t->adds_settle = false;
+    set_duration(t, s->duration);
+    sketch_keep(s, "runs", NULL, false);
+    t->seeds = seeds;
+    struct shrink_trial search = trial_of(t, sketch_text(s));
+    search.matches_max = MATCHES;
+    search.events_max = t->budget->total / SEARCH_SHARES;
+    (void) run(t, search, &t->original);
+    t->sums = t->original;
+    if (t->sums.matches == 0)
+        return;
+    t->seeds.count = t->sums.runs;
+    if (seeds.count > 1)
+        (void) sketch_set(s, "runs", NULL, phrase_format("%" PRIu64, t->seeds.count).text);
+    if (!t->sums.matches_without_election)
+        s->expectation = goal_as_test_without_value(&s->arena, t->goal);
+    tell_step(t, "the original scenario");
+    add_settle(t);
+}
+
+/* One seed is a weak test, so it is the last choice. */
+static void begin(struct shrink_test *t)
+{
+    struct sketch *s = &t->sketch;
+    struct trial_sums with = {0};
+    const char *weakness = NULL;
+    /* Among several runs, `run` excuses an expectation that an outage leaves undecided. */
+    if (t->goal->kind == GOAL_EXPECTATION && t->goal->truth == TRUTH_UNDECIDED) {
+        weakness = "the expectation is only undecided";
+    } else {
+        choose_seeds(t, (struct seeds){1, SEEDS_MAX});
+        if (t->sums.matches == 0 && interrupt_came())
+            weakness = "the search for more was interrupted";
+        else if (t->sums.matches == 0)
+            weakness = builder_format(&s->arena, "none of %s has the problem",
+                                      phrase_counted(t->sums.runs, "other seed").text);
+        else if (!passes_with_twin(t, guarded(t, sketch_text(s), &t->sums), &with)
+                 && !t->failure->set)
+            weakness = builder_format(&s->arena,
+                                      "a test with %" PRIu64 " runs fails with the change of "
+                                      "--twin, too; %" PRIu64 " of them still have the problem",
+                                      t->seeds.count, with.matches);
+    }
+    if (weakness == NULL)
+        return;
+    fprintf(t->notes, "The test is weak: it has only seed %" PRIu64 ", because %s.\n", s->seed,
+            weakness);
+    s->expectation = goal_as_test(&s->arena, t->goal);
+    choose_seeds(t, (struct seeds){s->seed, 1});
+}
+
+static bool may_go_on(const struct shrink_test *t)
+{
+    return !t->failure->set && !budget_is_spent(t->budget);
+}
+
+/* An entry is an item of `faults` or `hiccups`, or all of `chaos`. */
+static bool is_disturbance(const struct setting *setting)
+{
+    return strcmp(setting->section, "faults") == 0 || strcmp(setting->section, "hiccups") == 0
+           || strcmp(setting->section, "chaos") == 0;
+}
+
+/* Removes the entry that has this setting, or else all other entries. */
+static void remove_entries(struct sketch *s, uint32_t at, bool removes_others)
+{
+    const struct setting *entry = &s->settings[at];
+    for (uint32_t i = 0; i < s->setting_count; i++) {
+        struct setting *other = &s->settings[i];
+        const bool is_same_chaos
+            = strcmp(entry->section, "chaos") == 0 && strcmp(other->section, "chaos") == 0;
+        if (is_disturbance(other) && (i == at || is_same_chaos) != removes_others)
+            other->kept = false;
+    }
+}
+
+/* A second cause must stay, or the fix for the first one would pass. */
+static bool may_match_alone(struct shrink_test *t, uint32_t at)
+{
+    struct sketch_copy before;
+    struct trial_sums alone;
+    if (!sketch_remember(&t->sketch, &before))
+        return true;
+    remove_entries(&t->sketch, at, true);
+    struct shrink_trial trial = trial_of(t, sketch_text(&t->sketch));
+    trial.matches_max = 1;
+    sketch_restore(&t->sketch, &before);
+    return !run(t, trial, &alone) || alone.matches > 0;
+}
+
+static void remove_idle_entries(struct shrink_test *t)
+{
+    struct sketch *s = &t->sketch;
+    bool has_tried_chaos = false;
+    for (uint32_t i = 0; i < s->setting_count && may_go_on(t); i++) {
+        const struct setting entry = s->settings[i];
+        const bool is_chaos = strcmp(entry.section, "chaos") == 0;
+        struct sketch_copy before;
+        if (!is_disturbance(&entry) || (is_chaos && has_tried_chaos))
+            continue;
+        has_tried_chaos |= is_chaos;
+        if (may_match_alone(t, i) || !sketch_remember(s, &before))
+            continue;
+        remove_entries(s, i, false);
+        if (accept(t, "entry removed"))
+            fprintf(t->notes, "Removed, because the problem does not need it: %s\n",
+                    is_chaos ? "chaos" : entry.value);
+        else
+            sketch_restore(s, &before);
+    }
+}
+
+static void halve_duration(struct shrink_test *t)
+{
+    const uint64_t quick = t->budget->total / QUICK_SHARES;
+    while (t->sums.events > quick && t->sketch.duration > SECOND && may_go_on(t)) {
+        const sim_ns before = t->sketch.duration;
+        set_duration(t, (before / 2 + SECOND - 1) / SECOND * SECOND);
+        if (!accept(t, "duration halved")) {
+            set_duration(t, before);
+            return;
+        }
+    }
+}
+
+/* ---- The test -------------------------------------------------------------------------------- */
+
+static void tell_limits(struct shrink_test *t)
+{
+    struct sketch *s = &t->sketch;
+    const char *misses = untested_words(&s->arena, &t->sums.untested, UNTESTED_MISSES);
+    if (sketch_has(s, "runs", NULL) && t->original.matches < MATCHES)
+        fprintf(t->notes,
+                "The test is weak: with fewer than %u such runs, a change can pass by chance.\n",
+                MATCHES);
+    if (yaml_find(scenario_tree(s->scenario), "draw", NULL) != NULL)
+        fputs("It has the settings that the seed of the original run drew.\n", t->notes);
+    if (*misses != '\0')
+        fprintf(t->notes, "With --strict, it can also fail for this reason: %s\n", misses);
+}
+
+bool shrink_test_make(struct shrink_test *t)
+{
+    struct sketch *s = &t->sketch;
+    struct trial_sums with;
+    begin(t);
+    if (sketch_has(s, "runs", NULL)) {
+        remove_idle_entries(t);
+        if (!s->scenario->ends_with_steps)
+            halve_duration(t);
+        s->seed = t->sums.first_match; /* for `why` */
+    }
+    if (interrupt_came())
+        failure_clear(t->failure);
+    if (t->failure->set
+        || !written_copy_files(t->notes, s->scenario, t->path, sketch_text(s), t->failure))
+        return false;
+    if (t->sums.runs == 0)
+        t->sums.uptime_min = 0;
+    t->text = guarded(t, written_with_bases(t->notes, s, t->path), &t->sums);
+    struct shrink_trial trial = trial_of(t, t->text);
+    trial.judges = true;
+    t->passes_with_twin
+        = !interrupt_came() && run(t, trial, &t->sums) && passes_with_twin(t, t->text, &with);
+    tell_limits(t);
+    if (interrupt_came())
+        failure_clear(t->failure);
+    return !t->failure->set && arena_check(&s->arena, t->failure);
+}

@@ -1,0 +1,91 @@
+#include "analysis/search/shrink/trial.h"
+
+#include <math.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/base/interrupt.h"
+#include "analysis/explain/advice/budget.h"
+#include "analysis/record/labels.h"
+#include "analysis/run/sums.h"
+#include "analysis/search/shrink/written.h"
+#include "scenarios/language/expression/reading.h"
+
+#define MARGIN_MAX 3.0 /* a value of four times the limit is as far from it as any greater one */
+
+struct visit {
+    const struct shrink_trial *trial;
+    struct trial_sums *sums;
+    struct run_sums judged; /* as `conclave run` has them */
+};
+
+static bool add_run(void *context, const struct run_record *record)
+{
+    struct visit *v = context;
+    struct trial_sums *sums = v->sums;
+    const struct run_result *r = &record->result;
+    const struct goal *goal = v->trial->goal;
+    const struct untested untested = untested_of(record);
+    const struct comparison_reading reading
+        = goal->expression != NULL ? expression_read_deciding(goal->expression, r->metrics)
+                                   : (struct comparison_reading){0};
+    if (interrupt_came()) /* the signal may have ended a program of this run */
+        return false;
+    if (v->trial->judges)
+        run_sums_add(&v->judged, record);
+    untested_add(&sums->untested, &untested);
+    sums->runs++;
+    sums->events += budget_cost_of(record);
+    sums->flawed += untested_skips(&untested) || run_record_broken(record) > 0;
+    sums->values += fabs(reading.value);
+    sums->uptime_min = fmin(sums->uptime_min, metric_of_run(r, "uptime")->lo);
+    sums->startup_max = fmax(sums->startup_max, metric_of_run(r, "startup_time")->lo);
+    if (!run_record_is_complete(record) || !goal_met(goal, record))
+        return true;
+    if (sums->matches++ == 0)
+        sums->first_match = r->seed;
+    sums->margins += fmin(fabs(reading.margin), MARGIN_MAX);
+    sums->matches_without_election |= metric_of_run(r, "elections")->lo < 1;
+    return sums->matches != v->trial->matches_max;
+}
+
+static bool run_seeds(const struct shrink_trial *trial, const struct scenario *scenario,
+                      struct trial_sums *sums, struct failure *failure)
+{
+    static const struct run_request request = {.events_max = EVENTS_MAX_DEFAULT};
+    struct arena arena = {0};
+    struct visit v
+        = {trial, sums, {&arena, &request, scenario, .is_single_run = trial->seeds.count == 1}};
+    struct batch batch = {scenario,
+                          trial->seeds,
+                          .budget = trial->events_max,
+                          .progress = trial->progress,
+                          .without_hash = !trial->judges,
+                          .finds_prognoses = trial->judges};
+    run_sums_open(&v.judged);
+    const bool good = arena_check(&arena, failure) && batch_run(&batch, add_run, &v, failure)
+                      && arena_check(&arena, failure) && (!interrupt_came() || run_failed(failure));
+    sums->fails = good && run_sums_have_failed(&v.judged);
+    run_sums_close(&v.judged);
+    arena_free(&arena);
+    return good;
+}
+
+bool shrink_trial_run(const struct shrink_trial *trial, struct trial_sums *sums,
+                      struct failure *failure)
+{
+    struct diagnostics wrong = {0};
+    struct written w = written_open(trial->original, trial->path, trial->text);
+    struct scenario *changed = w.scenario == NULL ? NULL
+                                                  : scenario_changed(w.scenario, trial->changes.all,
+                                                                     trial->changes.count, &wrong);
+    *sums = (struct trial_sums){.uptime_min = 1};
+    bool good = true;
+    if (changed != NULL)
+        good = run_seeds(trial, changed, sums, failure);
+    else if (w.out_of_memory || wrong.out_of_memory)
+        good = failure_set(failure, "out of memory");
+    diagnostics_clear(&wrong);
+    scenario_free(changed);
+    written_close(&w);
+    return good;
+}

@@ -1,0 +1,45 @@
+/* Runs a text that `shrink` has written with several seeds, and sums up what they show. */
+#ifndef CONCLAVE_SEARCH_SHRINK_TRIAL_H
+#define CONCLAVE_SEARCH_SHRINK_TRIAL_H
+
+#include "analysis/problems/untested.h"
+#include "analysis/runner/batch.h"
+#include "analysis/search/shrink/goal.h"
+#include "scenarios/language/language.h"
+
+struct changes {
+    const struct override *all; /* borrowed */
+    unsigned count;
+};
+
+/* Everything is borrowed. The members after `seeds` are optional. */
+struct shrink_trial {
+    const struct scenario *original;
+    const struct goal *goal;
+    const char *path, *text; /* as for written_open() */
+    struct seeds seeds;
+    struct changes changes;
+    uint64_t matches_max, events_max; /* it ends with the run that reaches one of these */
+    bool judges;                      /* find `fails`, which takes longer */
+    struct progress *progress;
+};
+
+/* A match is a run that shows the problem. */
+struct trial_sums {
+    uint64_t runs; /* 0: the text is no valid scenario, or the changes do not fit */
+    uint64_t events, matches;
+    uint64_t first_match; /* its seed */
+    uint64_t flawed;      /* runs that skipped a part of the scenario, or violated an invariant */
+    double values;        /* of the condition, summed over all runs */
+    double margins;       /* relative to the limit, summed over the matches */
+    double uptime_min, startup_max;
+    bool matches_without_election;
+    bool fails; /* `conclave run` would end with status 1 */
+    struct untested untested;
+};
+
+/* False: *failure says why, and the sums are those of the finished runs. */
+bool shrink_trial_run(const struct shrink_trial *trial, struct trial_sums *sums,
+                      struct failure *failure);
+
+#endif

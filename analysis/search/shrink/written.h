@@ -1,0 +1,33 @@
+/* A scenario that `shrink` has written, and the other files that it needs. */
+#ifndef CONCLAVE_SEARCH_SHRINK_WRITTEN_H
+#define CONCLAVE_SEARCH_SHRINK_WRITTEN_H
+
+#include "analysis/search/shrink/sketch.h"
+
+struct written {
+    struct document *document;
+    struct scenario *scenario; /* NULL: the text is no valid scenario, or memory is out */
+    bool out_of_memory;
+};
+
+/* Reads the text as if it were the file `path`. Without `extends`, it finds the files of `original`
+ * where they are. All arguments must outlive the result. */
+struct written written_open(const struct scenario *original, const char *path, const char *text);
+void written_close(struct written *written);
+
+/* Whether the output has a folder. Standard output, a device and a pipe have none. */
+bool written_has_folder(const char *path);
+
+/* A scenario can name only measurements in its own folder. So the files that `original` reads need
+ * copies beside `path`. False: *failure says why, such as another file with the same name. */
+bool written_check_files(const struct scenario *original, const char *path,
+                         struct failure *failure);
+/* Makes the copies that `text` needs, and tells `out` of each. It replaces no file. */
+bool written_copy_files(FILE *out, const struct scenario *original, const char *path,
+                        const char *text, struct failure *failure);
+
+/* The sketch as YAML for the file `path`. It names the bases of the original instead of their
+ * settings, as far as that gives the same scenario. `out` hears of bases that it had to merge. */
+const char *written_with_bases(FILE *out, struct sketch *sketch, const char *path);
+
+#endif
