@@ -68,6 +68,7 @@ try database sweep quickstart --seeds 1..2 --jobs 1 --db MADE --quiet & tries+=(
 try text run quickstart --quiet --trace MADE & tries+=($!)
 try text timeline quickstart -o MADE.svg & tries+=($!)
 try story shrink quickstart --for 'elections > 0' -o MADE & tries+=($!)
+try story shrink quickstart --for 'elections > 0' --as-test --quiet -o MADE & tries+=($!)
 try database merge MADE "$work/three.db" & tries+=($!)
 try text report "$work/three.db" -o MADE.html & tries+=($!)
 try text timeline quickstart --format perfetto -o MADE.json & tries+=($!)
