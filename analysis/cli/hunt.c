@@ -42,7 +42,7 @@ const struct command hunt_command = {
     .details
     = "Runs seeds 1..10000 (or --seeds) until 10 runs (or --limit) match the condition --for.\n"
       "Without a match, it names the closest run, relative to the limits: `and` counts its\n"
-      "farthest comparison, and `or` its closest. For `storms`, more rounds are closer.\n"
+      "farthest comparison, and `or` its closest. For `storms`, the rounds break a tie.\n"
       "Runs are counted separately if a fault had no effect, no leader was elected, or they ended "
       "early.\n"
       "The number of jobs does not change the matches.\n"

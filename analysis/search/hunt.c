@@ -3,6 +3,7 @@
 #include <float.h>
 #include <inttypes.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
@@ -21,11 +22,17 @@
 
 struct match {
     uint64_t index;
-    bool skips; /* see untested_skips() */
-    bool open;  /* an outage lasted to the end */
-    struct comparison_reading reading;
+    bool skips;                        /* see untested_skips() */
+    bool open;                         /* an outage lasted to the end */
+    struct comparison_reading reading; /* of the first comparison */
     double strength;
-    uint64_t rounds; /* of elections; 0 unless the condition is about storms */
+};
+
+/* The run that is closest to a match. */
+struct nearest {
+    struct match run;
+    struct comparison_reading deciding; /* without a value: there is no such run */
+    uint64_t rounds;                    /* of elections */
 };
 
 struct hunt {
@@ -33,9 +40,10 @@ struct hunt {
     struct progress progress;
     const struct plan *plan;
     const struct expression *expression;
+    const struct expression_part *first; /* of its comparisons */
     bool searches_all;
-    struct match nearest; /* its reading is that of the deciding comparison */
-    bool values_differ;   /* among the runs, in that comparison */
+    struct nearest nearest;
+    bool values_differ; /* among the runs, in the deciding comparison */
     struct match *matches;
     size_t count;
     uint64_t limit, searched;
@@ -60,22 +68,32 @@ static void count_untested(struct hunt *h, unsigned variant, const struct untest
         untested_add(&h->of_variant, one);
 }
 
-/* A storm is a series of rounds, so among runs without one, more rounds are nearer. */
+static bool is_of_storms(const struct comparison_reading *reading)
+{
+    return reading->metric != NULL && strcmp(reading->metric->name, "storms") == 0;
+}
+
+/* A storm is a series of rounds, so their number decides between runs with as many storms. */
+static bool is_nearer(const struct nearest *a, const struct nearest *b)
+{
+    if (!a->deciding.has_value || !b->deciding.has_value)
+        return a->deciding.has_value;
+    if (a->deciding.margin != b->deciding.margin)
+        return a->deciding.margin > b->deciding.margin;
+    return is_of_storms(&a->deciding) && is_of_storms(&b->deciding)
+           && (a->deciding.wants_more ? a->rounds > b->rounds : a->rounds < b->rounds);
+}
+
 static void note_nearest(struct hunt *h, struct match m, const struct run_result *result)
 {
-    const struct match *best = &h->nearest;
-    m.reading = expression_read_deciding(h->expression, result->metrics);
-    if (expression_has_metric(h->expression, "storms"))
-        m.rounds = (uint64_t) metric_of_run(result, "election_rounds")->lo;
-    const bool is_same_value = m.reading.has_value == best->reading.has_value
-                               && m.reading.value == best->reading.value
-                               && m.reading.metric == best->reading.metric;
+    const struct nearest run = {m, expression_read_deciding(h->expression, result->metrics),
+                                (uint64_t) metric_of_run(result, "election_rounds")->lo};
+    const struct comparison_reading *own = &run.deciding, *best = &h->nearest.deciding;
+    const bool is_same_value = own->has_value == best->has_value && own->value == best->value
+                               && own->metric == best->metric;
     h->values_differ |= h->measured++ > 0 && !is_same_value;
-    const bool is_nearer = m.reading.margin == best->reading.margin
-                               ? m.rounds > best->rounds
-                               : m.reading.margin > best->reading.margin;
-    if (m.reading.has_value && (!best->reading.has_value || is_nearer))
-        h->nearest = m;
+    if (is_nearer(&run, &h->nearest))
+        h->nearest = run;
 }
 
 static bool consume(void *context, uint64_t index, struct run_record *record)
@@ -92,7 +110,7 @@ static bool consume(void *context, uint64_t index, struct run_record *record)
         return true;
     h->tested[plan_variant(h->plan, index)] += !m.skips;
     h->storm_runs += record->result.storm_count > 0;
-    m.reading = expression_read_first(h->expression, record->result.metrics);
+    m.reading = expression_read_deciding(h->first->expression, record->result.metrics);
     if (!expression_margin(h->expression, record->result.metrics, &m.strength))
         m.strength = -DBL_MAX;
     note_nearest(h, m, &record->result);
@@ -122,49 +140,35 @@ static const char *command_of(struct hunt *h, const struct match *m)
                           plan_seed(h->plan, m->index));
 }
 
-static struct phrase value_words(const struct match *m)
+static struct phrase value_words(const struct comparison_reading *reading)
 {
-    if (!m->reading.has_unit)
-        return phrase_format("%.6g", m->reading.value);
-    return phrase_metric(m->reading.unit, m->reading.value);
-}
-
-/* Whether one run is nearer to a match than the others. */
-static bool has_nearest(const struct hunt *h)
-{
-    return h->nearest.reading.has_value
-           && (h->values_differ || h->measured == 1 || h->nearest.rounds > 0);
-}
-
-static bool reads_other_metric(const struct expression *e, const struct metric_info *metric)
-{
-    for (const struct metric_info *m = metric_infos; m < metric_infos + metric_count(); m++)
-        if (m != metric && expression_has_metric(e, m->name))
-            return true;
-    return false;
+    if (!reading->has_unit)
+        return phrase_format("%.6g", reading->value);
+    return phrase_metric(reading->unit, reading->value);
 }
 
 /* "the closest value was 23, with seed 5" */
 static const char *nearest_words(struct hunt *h)
 {
-    const struct match *m = &h->nearest;
-    const struct metric_info *metric = m->reading.metric;
-    if (!m->reading.has_value)
+    const struct match *m = &h->nearest.run;
+    const struct comparison_reading *r = &h->nearest.deciding;
+    if (!r->has_value)
         return "a metric had no value in any run";
-    const bool is_ambiguous = metric != NULL && reads_other_metric(h->expression, metric);
-    const char *of = is_ambiguous ? builder_format(&h->arena, " of `%s`", metric->name) : "";
+    const bool is_ambiguous = r->metric != NULL && h->first->next != NULL;
+    const char *of = is_ambiguous ? builder_format(&h->arena, " of `%s`", r->metric->name) : "";
     const char *run
         = builder_format(&h->arena, "seed %" PRIu64 "%s%s", plan_seed(h->plan, m->index),
                          *variant_of(h, m) == '\0' ? "" : " of ", variant_of(h, m));
     if (h->values_differ || h->measured == 1)
         return builder_format(&h->arena, "the closest value%s was %s, with %s", of,
-                              value_words(m).text, run);
+                              value_words(r).text, run);
     const char *same
-        = builder_format(&h->arena, "the value%s was %s in every run", of, value_words(m).text);
-    if (!has_nearest(h))
-        return same;
-    return builder_format(&h->arena, "%s; the most election rounds were %" PRIu64 ", with %s", same,
-                          m->rounds, run);
+        = builder_format(&h->arena, "the value%s was %s in every run", of, value_words(r).text);
+    if (!is_of_storms(r))
+        return builder_format(&h->arena, "%s, such as that with %s", same, run);
+    return builder_format(&h->arena, "%s%s; the %s election rounds were %" PRIu64 ", with %s", same,
+                          r->value == 0 ? ", because no ten rounds came in quick succession" : "",
+                          r->wants_more ? "most" : "fewest", h->nearest.rounds, run);
 }
 
 static void print_count(const struct hunt *h, const char *text)
@@ -224,7 +228,7 @@ static void print_text(const struct hunt *h, const char *text, const char *neare
         const char *variant = variant_of(h, m);
         text_printf("  seed %-10" PRIu64, plan_seed(h->plan, m->index));
         if (m->reading.has_value)
-            text_printf(*variant == '\0' ? "  %s" : "  %-12s", value_words(m).text);
+            text_printf(*variant == '\0' ? "  %s" : "  %-12s", value_words(&m->reading).text);
         text_printf("%s%s%s%s\n", *variant == '\0' ? "" : "  ", variant,
                     m->skips ? "  (not fully tested)" : "", m->open ? "  (down at the end)" : "");
     }
@@ -262,8 +266,8 @@ static void print_json(const struct hunt *h, const char *text, const char *comma
         print_match(&j, h, NULL, &h->matches[i]);
     json_end(&j, ']');
     json_text(&j, "command", h->count > 0 ? command : NULL);
-    if (h->count == 0 && h->nearest.reading.has_value)
-        print_match(&j, h, "nearest", &h->nearest);
+    if (h->count == 0 && h->nearest.deciding.has_value)
+        print_match(&j, h, "nearest", &h->nearest.run);
     else
         json_text(&j, "nearest", NULL);
     json_unsigned(&j, "tested", h->searched - h->skipping);
@@ -283,8 +287,8 @@ static enum exit_status report(const struct hunt_request *request, struct hunt *
     if (h->count > 0) {
         qsort(h->matches, h->count, sizeof *h->matches, strongest_first);
         command = command_of(h, &h->matches[0]);
-    } else if (has_nearest(h)) {
-        command = command_of(h, &h->nearest);
+    } else if (h->nearest.deciding.has_value) {
+        command = command_of(h, &h->nearest.run);
     }
     if (!untested_any(&h->untested) && untested_never_hit(&h->of_variant))
         h->untested = h->of_variant; /* the hits of other variants would hide it */
@@ -346,7 +350,8 @@ static enum exit_status hunt(const struct hunt_request *request, const struct pl
     options.without_hash = true;
     interrupt_catch();
     h.tested = arena_array(&h.arena, plan->variant_count, sizeof *h.tested);
-    if (h.tested == NULL) {
+    h.first = expression_comparisons(&h.arena, e);
+    if (h.tested == NULL || h.arena.failed) {
         status = cli_fail(EXIT_MACHINE, "out of memory");
     } else {
         const enum pool_end end = pool_run(plan, &options, consume, &h);

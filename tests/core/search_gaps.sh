@@ -56,4 +56,10 @@ closest 'not (elections < 20 or downtime.max > 1h)' 99s
 closest 'storms > 0' 99s # no run has one, and this one has the most rounds
 says '"value": 0'
 ends_with 1 hunt s.yaml --runs 1 --set 'faults=[{at: 5s, crash: leader}]' --for '20 < elections' --json && is nearest.value 1
-ends_with 1 hunt s.yaml --runs 2 --for 'stale_writes > 0' && says 'always 0 without a `workload`' '0 in every run' && omits 'seed'
+ends_with 1 hunt s.yaml --runs 2 --for 'stale_writes > 0' && says 'always 0 without a `workload`' '0 in every run'
+# `value` is that of the first comparison, whichever one decides.
+ends_with 1 hunt s.yaml --runs 1 --for 'storms > 5 or elections > 1000 or messages < 1' --json && is nearest.value 0
+# For fewer storms, fewer rounds are closer.
+ends_with 1 hunt s.yaml --runs 1 --set raft.election_timeout=150ms..300ms --set 'faults=[{every: 1s..2s, for: 0.6s..1s, isolate: leader}]' \
+    --vary duration=59s,29s --for 'storms == 0' --json
+holds "j ->> '\$.nearest.variant' LIKE '%29s%'"

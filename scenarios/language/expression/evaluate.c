@@ -287,19 +287,13 @@ static bool margin_of(const struct term *t, const struct metric_value *metrics, 
     return !isnan(*margin);
 }
 
-static const struct term *first_comparison(const struct expression *expression, bool *is_negated)
-{
-    const struct term *t = expression->root;
-    for (*is_negated = false; !term_compares(t); t = t->left)
-        *is_negated ^= t->kind == TERM_NOT;
-    return t;
-}
-
 bool expression_margin(const struct expression *expression, const struct metric_value *metrics,
                        double *margin)
 {
-    bool is_negated;
-    const struct term *t = first_comparison(expression, &is_negated);
+    const struct term *t = expression->root;
+    bool is_negated = false;
+    for (; !term_compares(t); t = t->left)
+        is_negated ^= t->kind == TERM_NOT;
     return margin_of(t, metrics, is_negated, margin);
 }
 
@@ -344,21 +338,67 @@ const struct metric_info *expression_culprit(const struct expression *expression
     return culprit;
 }
 
+/* As in `20 < elections`. */
+static bool is_reversed(const struct term *t)
+{
+    return metric_besides(t->left, NULL) == NULL;
+}
+
+static bool has_upper_limit(const struct term *t, bool is_negated)
+{
+    if (t->kind == TERM_EQUAL || t->kind == TERM_NOT_EQUAL)
+        return (t->kind == TERM_EQUAL) != is_negated;
+    const bool says_less = t->kind == TERM_LESS || t->kind == TERM_LESS_EQUAL;
+    return (says_less != is_reversed(t)) != is_negated;
+}
+
+/* Puts the parts of the term before `rest`. */
+static const struct expression_part *parts_of(struct arena *arena, struct term *t, bool only_and,
+                                              bool is_negated, const struct expression_part *rest)
+{
+    if (t->kind == TERM_NOT && !only_and)
+        return parts_of(arena, t->left, only_and, !is_negated, rest);
+    if (t->kind == TERM_AND || (t->kind == TERM_OR && !only_and))
+        return parts_of(arena, t->left, only_and, is_negated,
+                        parts_of(arena, t->right, only_and, is_negated, rest));
+    struct expression *expression = arena_array(arena, 1, sizeof *expression);
+    struct expression_part *part = arena_array(arena, 1, sizeof *part);
+    if (expression == NULL || part == NULL)
+        return rest;
+    expression->root = t;
+    *part = (struct expression_part){expression, t->begin, t->end, is_negated, .next = rest};
+    part->has_upper_limit = term_compares(t) && has_upper_limit(t, is_negated);
+    return part;
+}
+
+const struct expression_part *expression_comparisons(struct arena *arena,
+                                                     const struct expression *expression)
+{
+    return parts_of(arena, expression->root, false, false, NULL);
+}
+
+const struct expression_part *expression_conjuncts(struct arena *arena,
+                                                   const struct expression *expression)
+{
+    return parts_of(arena, expression->root, true, false, NULL);
+}
+
 static struct comparison_reading
 read_comparison(const struct term *t, const struct metric_value *metrics, bool is_negated)
 {
     struct comparison_reading r = {.has_value = true};
     if (!margin_of(t, metrics, is_negated, &r.margin))
         return (struct comparison_reading){0};
-    const bool is_reversed = metric_besides(t->left, NULL) == NULL;
-    const struct term *side = is_reversed ? t->right : t->left;
-    const double limit = fabs(measure(is_reversed ? t->left : t->right, metrics).lo);
+    const struct term *side = is_reversed(t) ? t->right : t->left;
+    const double limit = measure(is_reversed(t) ? t->left : t->right, metrics).lo;
+    const bool is_equality = t->kind == TERM_EQUAL || t->kind == TERM_NOT_EQUAL;
     const bool helps = (compare(t, metrics, TRUTH_UNDECIDED) == TRUTH_TRUE) != is_negated;
     r.value = measure(side, metrics).lo;
     r.has_unit = unit_of(side, &r.unit);
     r.metric = side->kind == TERM_METRIC ? &metric_infos[side->metric] : NULL;
-    if (limit > 0)
-        r.margin /= limit;
+    r.wants_more = has_upper_limit(t, is_negated) == (is_equality && r.value < limit);
+    if (limit != 0)
+        r.margin /= fabs(limit);
     else if (r.margin == 0 && !helps)
         r.margin = -1; /* no storm is as far from `storms > 0` as from `storms >= 1` */
     return r;
@@ -376,14 +416,6 @@ static struct comparison_reading read_deciding(const struct term *t,
     const bool needs_both = (t->kind == TERM_AND) != is_negated;
     const bool b_is_less = a.has_value && (!b.has_value || b.margin < a.margin);
     return b_is_less == needs_both ? b : a;
-}
-
-struct comparison_reading expression_read_first(const struct expression *expression,
-                                                const struct metric_value *metrics)
-{
-    bool is_negated;
-    const struct term *t = first_comparison(expression, &is_negated);
-    return read_comparison(t, metrics, is_negated);
 }
 
 struct comparison_reading expression_read_deciding(const struct expression *expression,

@@ -439,6 +439,18 @@ static bool take_comparison(struct parser *p, enum term_kind *kind)
     return false;
 }
 
+/* Notes the text of a term that ends here. In parentheses, it has its text already. */
+static struct term *with_text(const struct parser *p, size_t begin, struct term *t)
+{
+    if (t == NULL || t->end > 0)
+        return t;
+    t->begin = begin;
+    t->end = p->at;
+    while (t->end > begin && p->text[t->end - 1] == ' ')
+        t->end--;
+    return t;
+}
+
 static struct term *parse_comparison(struct parser *p)
 {
     struct term *t = parse_sum(p);
@@ -472,7 +484,7 @@ static struct term *parse_not(struct parser *p)
     skip_space(p);
     size_t at = p->at;
     if (!take_word(p, "not") && !take_sign(p, "!"))
-        return parse_comparison(p);
+        return with_text(p, at, parse_comparison(p));
     struct term *t = enter(p) ? parse_not(p) : NULL;
     p->depth--;
     if (t == NULL)
@@ -481,7 +493,8 @@ static struct term *parse_not(struct parser *p)
         fail(p, at, NULL, "`not` needs a comparison");
         return NULL;
     }
-    return new_term(p, (struct term){.kind = TERM_NOT, .dimension = DIMENSION_TRUTH, .left = t});
+    t = new_term(p, (struct term){.kind = TERM_NOT, .dimension = DIMENSION_TRUTH, .left = t});
+    return with_text(p, at, t);
 }
 
 static struct term *parse_and(struct parser *p)
@@ -494,10 +507,11 @@ static struct term *parse_and(struct parser *p)
 
 static struct term *parse_or(struct parser *p)
 {
+    const size_t begin = p->at;
     struct term *t = parse_and(p);
     for (size_t at = p->at; !p->failed && (take_word(p, "or") || take_sign(p, "||")); at = p->at)
         t = join(p, at, TERM_OR, t, parse_and(p));
-    return t;
+    return with_text(p, begin, t);
 }
 
 struct expression *expression_parse(const char *text, size_t length, const char *file,

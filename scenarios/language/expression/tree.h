@@ -43,6 +43,7 @@ struct term {
     double per; /* of a number that is written as a rate: the seconds of its unit; otherwise 0 */
     uint32_t metric; /* index into metric_infos */
     struct term *left, *right;
+    size_t begin, end; /* in the text, of a comparison, `not` and `or` */
 };
 
 struct expression {
