@@ -4,32 +4,69 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/statistics/decision.h"
+#include "scenarios/language/expression/reading.h"
 
 /* ---- The goals ------------------------------------------------------------------------------- */
+
+/* Whether the expression is false if each metric that has a best value has that value. */
+static bool needs_problem(struct arena *arena, const struct expression *expression)
+{
+    struct metric_value *best = arena_array(arena, metric_count(), sizeof *best);
+    for (uint32_t i = 0; best != NULL && i < metric_count(); i++) {
+        const struct metric_info *m = &metric_infos[i];
+        const double value = m->less_is_better ? 0 : 1;
+        best[i] = m->less_is_better || m->unit == UNIT_RATIO
+                      ? (struct metric_value){.defined = true, .lo = value, .hi = value}
+                      : (struct metric_value){.unbounded = true};
+    }
+    return best != NULL && expression_evaluate(expression, best) == TRUTH_FALSE;
+}
+
+/* In `downtime.max > 1s and split_brain == 0`, only the first part states a problem. */
+static void add_expectation(struct user_goals *g, const struct expectation *e, uint32_t index)
+{
+    if (e->step > 0 || !needs_problem(g->arena, e->expression)) {
+        g->all[g->count++] = (struct user_goal){
+            USER_EXPECTS, e->text, e->step == 0 ? e->expression : NULL, .index = index};
+        return;
+    }
+    const struct expression_part *first = expression_conjuncts(g->arena, e->expression);
+    for (const struct expression_part *p = first; p != NULL; p = p->next) {
+        const char *text
+            = first->next == NULL
+                  ? e->text
+                  : builder_format(g->arena, "%.*s", (int) (p->end - p->begin), e->text + p->begin);
+        g->all[g->count++] = (struct user_goal){USER_EXPECTS, text, p->expression, index,
+                                                needs_problem(g->arena, p->expression)};
+    }
+}
 
 struct user_goals user_goals_of(const struct scenario *s, const struct goal_options *options,
                                 struct arena *arena)
 {
     struct user_goals g = {.objectives = scenario_objectives(arena, s), .arena = arena};
-    const size_t most = 1 + s->expectation_count + options->required_count + g.objectives.count;
+    size_t most = 1 + options->required_count + g.objectives.count;
+    for (uint32_t i = 0; i < s->expectation_count; i++) {
+        const struct expression_part *p
+            = expression_conjuncts(arena, s->expectations[i].expression);
+        for (; p != NULL; p = p->next)
+            most++;
+    }
     g.all = arena_array(arena, most, sizeof *g.all);
-    if (g.all == NULL)
+    if (g.all == NULL || arena->failed)
         return (struct user_goals){.arena = arena};
     if (options->unwanted != NULL)
         g.all[g.count++] = (struct user_goal){
             USER_REJECTS, builder_format(arena, "not (%s)", options->unwanted_text),
-            options->unwanted, 0};
-    for (uint32_t i = 0; i < s->expectation_count; i++) {
-        const struct expectation *e = &s->expectations[i];
-        if (!e->sometimes)
-            g.all[g.count++]
-                = (struct user_goal){USER_EXPECTS, e->text, e->step == 0 ? e->expression : NULL, i};
-    }
+            .expression = options->unwanted};
+    for (uint32_t i = 0; i < s->expectation_count; i++)
+        if (!s->expectations[i].sometimes)
+            add_expectation(&g, &s->expectations[i], i);
     for (uint32_t i = 0; i < options->required_count; i++)
         g.all[g.count++] = (struct user_goal){USER_REQUIRES, options->required_texts[i],
-                                              options->required[i], i};
+                                              options->required[i], .index = i};
     for (uint32_t i = 0; i < g.objectives.count; i++)
-        g.all[g.count++] = (struct user_goal){USER_OBJECTIVE, g.objectives.all[i].text, NULL, i};
+        g.all[g.count++] = (struct user_goal){USER_OBJECTIVE, g.objectives.all[i].text, .index = i};
     return g;
 }
 

@@ -17,6 +17,7 @@ struct user_goal {
     const char *text;                    /* what must hold */
     const struct expression *expression; /* NULL for a step or an objective */
     uint32_t index;                      /* among the goals of its kind */
+    bool needs_problem; /* an expectation that a perfect run fails; see rule_expects_problem() */
 };
 
 /* The goals of the command line. All are optional and borrowed. */

@@ -74,8 +74,10 @@ bool rule_is_failing(const struct symptom *symptom, struct count count)
 bool rule_expects_problem(const struct advice_table *t, unsigned symptom)
 {
     const struct user_goal *goal = t->bench.symptoms.all[symptom].goal;
-    return goal != NULL && goal->kind == USER_EXPECTS && fails(t, t->present, COLUMN_CALM, symptom)
-           && !fails(t, t->present, COLUMN_WRITTEN, symptom);
+    if (goal == NULL || goal->kind != USER_EXPECTS || fails(t, t->present, COLUMN_WRITTEN, symptom))
+        return false;
+    /* A calm run passes `downtime.max > 3s`, because it has no outage to measure. */
+    return goal->needs_problem || fails(t, t->present, COLUMN_CALM, symptom);
 }
 
 /* A cluster that only flaps has leaders, and needs no less protection to get one. */

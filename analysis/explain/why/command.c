@@ -13,7 +13,6 @@
 #include "analysis/explain/why/overview.h"
 #include "analysis/explain/why/print.h"
 #include "analysis/explain/why/section.h"
-#include "analysis/explain/why/stated.h"
 #include "analysis/explain/why/step.h"
 #include "analysis/explain/why/violation.h"
 #include "analysis/problems/problems.h"
@@ -155,13 +154,8 @@ static bool print_fix(const struct answer *a, struct prevention *prevention)
     *prevention = (struct prevention){.prevented = 0};
     if (is_narrowed(a->request) || a->request->skips_advice)
         return true;
-    struct scenario *rest;
-    bool good = stated_problem_remove(a->record, a->options->unwanted, &rest, a->failure);
-    struct run_record asked = *a->record; /* it borrows everything */
-    if (rest != NULL)
-        asked.scenario = rest;
-    struct run_advice *advice
-        = good ? run_advice_find(&asked, &a->overview->options, a->failure) : NULL;
+    struct run_advice *advice = run_advice_find(a->record, &a->overview->options, a->failure);
+    bool good = true;
     if (advice != NULL && a->json != NULL) {
         struct scenario *fixed = run_advice_apply(advice);
         run_advice_write_json(a->json, advice);
@@ -170,9 +164,7 @@ static bool print_fix(const struct answer *a, struct prevention *prevention)
     } else if (advice != NULL) {
         run_advice_print(text_out(), advice);
     }
-    good &= run_advice_close(advice, a->failure);
-    scenario_free(rest);
-    return good;
+    return run_advice_close(advice, a->failure) && good;
 }
 
 /* A safety problem, which is explained step by step. At most one member is not NULL. */
