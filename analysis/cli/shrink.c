@@ -33,7 +33,7 @@ const struct command shrink_command = {
       "is the condition --for, or else the first violation, failed step or failed expectation.\n"
       "It removes faults, nodes, time and settings, and rounds values. It keeps\n"
       "  - the main cause of the elections, or the effect of the fault that causes the problem,\n"
-      "  - the end of each fault; for a condition, no fault moves before the first leader,\n"
+      "  - for a condition, the end of each fault; and no fault moves before the first leader,\n"
       "  - the duration, if the problem is a rate or a share of the run (such as availability),\n"
       "  - three nodes, unless an invariant is violated or two nodes lead at once.\n"
       "The result can have another seed. With --for, `conclave run` passes while it has the "
@@ -46,8 +46,10 @@ const struct command shrink_command = {
       "ten matches. It loses only the faults and the time that these do not need. For a violation\n"
       "or a failed step, the minimal run is the test.\n"
       "\n"
-      "The search has a budget of events, for about 20 s. At its end, or at Ctrl-C, the command\n"
-      "writes the best file so far. It names a fix only after running the file with it.",
+      "The search has a budget of events, for about 20 s. At its end, or at Ctrl-C after the "
+      "first\n"
+      "run, the command writes the best file so far. The original run, the last check and the\n"
+      "search for a fix take further time. It names a fix only after running the file with it.",
     .example = "conclave shrink storm.yaml --seed 7 --for 'elections > 20' -o small.yaml --steps",
     .options
     = OPTIONS(TAKES(option_seed), TAKES(option_set), TAKES(option_variant), TAKES(option_condition),

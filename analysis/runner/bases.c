@@ -50,8 +50,7 @@ bool bases_cover(const char *identity, const char *path)
     return realpath(path, real) != NULL && lies_in(identity, real);
 }
 
-/* With its last slash; "" for a plain name. */
-static const char *folder_of(struct arena *arena, const char *file)
+const char *bases_folder_of(struct arena *arena, const char *file)
 {
     const char *slash = strrchr(file, '/');
     return builder_format(arena, "%.*s", slash == NULL ? 0 : (int) (slash + 1 - file), file);
@@ -61,7 +60,8 @@ static const char *folder_of(struct arena *arena, const char *file)
  * one. In a worktree or a submodule, .git is a file. */
 static const char *fence_of(struct arena *arena, const char *file)
 {
-    const char *folder = real_path(arena, builder_format(arena, "%s.", folder_of(arena, file)));
+    const char *folder
+        = real_path(arena, builder_format(arena, "%s.", bases_folder_of(arena, file)));
     for (size_t length = folder == NULL ? 0 : strlen(folder); length > 1; length--) {
         struct stat status;
         const bool ends_name = folder[length] == '/' || folder[length] == '\0';
@@ -87,7 +87,7 @@ static const char *name_of(struct arena *arena, const struct base_request *reque
 {
     const char *path = request->path->text;
     const bool is_relative = !request->is_of_command_line && *path != '/';
-    const char *folder = is_relative ? folder_of(arena, request->path->source->name) : "";
+    const char *folder = is_relative ? bases_folder_of(arena, request->path->source->name) : "";
     const char *whole = builder_format(arena, "%s%s", folder, path);
     const char *brief = shortened(arena, folder, path);
     const char *real = real_path(arena, whole), *real_brief = real_path(arena, brief);

@@ -26,6 +26,8 @@ bool bases_allow(struct reader *r, const struct configuration_request *request, 
 /* Reports that the base is neither a scenario nor a configuration. Returns false. */
 bool bases_refuse(struct reader *r, const struct configuration_request *request);
 
+/* The folder of a file, with its last slash; "" for a plain name. */
+const char *bases_folder_of(struct arena *arena, const char *file);
 /* Whether the path, which may have links, is this base or lies in its folder. */
 bool bases_cover(const char *identity, const char *path);
 /* Takes the text of those bases out of the diagnostics that may be no scenarios. */

@@ -13,77 +13,11 @@
 #include "analysis/runner/load.h"
 #include "analysis/runner/repeat.h"
 #include "analysis/search/shrink/findings.h"
-#include "analysis/search/shrink/test.h"
-
-/* The run to shrink, with the texts of the request already read. */
-struct subject {
-    const struct shrink_request *request;
-    const struct scenario *scenario;
-    const struct expression *expression; /* of --for, or NULL */
-    struct changes twin;
-    uint64_t seed;
-};
-
-struct job {
-    struct subject subject;
-    const char *path; /* of the output, or "-" */
-    struct run_record first;
-    struct goal goal;
-    struct likeness likeness;
-    struct budget budget;
-    struct progress progress;
-    struct arena arena;
-    struct failure failure;
-
-    /* The result; the texts are in the arena. */
-    FILE *notes;         /* sentences about it */
-    const char *heading; /* its first comment */
-    const char *text;    /* the scenario */
-    const char *size;    /* lines before the notes */
-    struct seeds seeds;  /* that `conclave run` takes for it */
-    const char *refusal; /* why there is no result; or NULL */
-};
-
-#define TWIN_FAILS                                                                                 \
-    "the change of --twin no longer solves the problem when the run is written as a scenario file"
-#define NOT_SHOWN "the run no longer shows the problem when it is written as a scenario file"
-
-/* ---- The regression test for a condition on metrics ------------------------------------------ */
-
-static void make_test(struct job *j)
-{
-    const struct subject *r = &j->subject;
-    struct shrink_test t = {.goal = &j->goal,
-                            .twin = r->twin,
-                            .path = j->path,
-                            .budget = &j->budget,
-                            .progress = &j->progress,
-                            .steps = r->request->steps ? stderr : NULL,
-                            .notes = j->notes,
-                            .failure = &j->failure};
-    if (!sketch_open_as_written(&t.sketch, r->scenario, r->seed,
-                                goal_as_test(&j->arena, &j->goal))) {
-        failure_set(&j->failure, "out of memory");
-    } else if (shrink_test_make(&t)) {
-        j->heading = builder_format(&j->arena, "%s %s", j->goal.text,
-                                    j->goal.kind == GOAL_EXPRESSION ? "holds" : "does not pass");
-        j->text = builder_format(&j->arena, "%s", t.text);
-        j->seeds = t.seeds;
-        j->size = builder_format(&j->arena, "The test has %s; the problem occurs in %" PRIu64 ".\n",
-                                 phrase_counted(t.sums.runs, "run").text, t.sums.matches);
-        if (!t.sums.fails || t.sums.matches == 0)
-            j->refusal = NOT_SHOWN;
-        else if (!t.passes_with_twin)
-            j->refusal = TWIN_FAILS;
-        if (t.passes_with_twin)
-            likeness_tell(j->notes, &j->likeness);
-    }
-    sketch_free(&t.sketch);
-}
+#include "analysis/search/shrink/job.h"
 
 /* ---- The minimal run ------------------------------------------------------------------------- */
 
-static const char *size_of(struct job *j, const struct shrinker *s)
+static const char *size_of(struct shrink_job *j, const struct shrinker *s)
 {
     const struct scenario *was = s->sketch.scenario;
     const sim_ns duration = was->ends_with_steps ? s->best.ended_at : s->sketch.duration;
@@ -95,20 +29,25 @@ static const char *size_of(struct job *j, const struct shrinker *s)
     if (was->step_count > 0)
         fprintf(out, "%" PRIu32 " of %s, ", s->best.step_count,
                 phrase_counted(was->step_count, "step").text);
+    if (was->step_count == 0 && faults > s->best.entry_count
+        && sketch_has(&s->sketch, "faults", NULL))
+        fprintf(out, "%" PRIu32 " %s of `faults` as written, which %s ", s->best.entry_count,
+                s->best.entry_count == 1 ? "entry" : "entries",
+                s->best.entry_count == 1 ? "makes" : "make");
     fprintf(out, "%s, %s, %.9g s (%" PRIu64 " runs).\n", phrase_counted(faults, "fault").text,
             phrase_counted(s->sketch.nodes, "node").text, (double) duration / 1e9, s->runs);
     if (goal_is_rate(&s->goal))
         fputs("The duration did not change, because the goal is a rate or a share of the run.\n",
               out);
-    if (s->sketch.seed != j->subject.seed)
+    if (s->sketch.seed != j->seed)
         fprintf(out,
                 "It has seed %" PRIu64 ", because seed %" PRIu64
                 " does not show the problem in the smaller scenario.\n",
-                s->sketch.seed, j->subject.seed);
+                s->sketch.seed, j->seed);
     return builder_close(&b);
 }
 
-static void take_result(struct job *j, struct shrinker *s)
+static void take_result(struct shrink_job *j, struct shrinker *s)
 {
     const bool has_best = s->best.text != NULL; /* else a signal came first, or it is refused */
     struct builder b;
@@ -117,40 +56,39 @@ static void take_result(struct job *j, struct shrinker *s)
     if (has_best)
         j->heading = builder_format(&j->arena, "%s", s->best.problem);
     j->text = builder_format(&j->arena, "%s", has_best ? s->best.text : sketch_text(&s->sketch));
-    j->seeds = (struct seeds){s->sketch.seed, 1};
     j->size = size_of(j, s);
+    j->is_cut = budget_is_spent(&j->budget);
+    written_tell_files(j->remarks, &s->sketch, j->path, j->text);
     j->arena.failed |= s->sketch.arena.failed;
     if (!has_best)
         j->refusal = NOT_SHOWN;
-    else if (s->likeness == NULL && j->subject.twin.count > 0)
+    else if (s->likeness == NULL && j->twin.count > 0)
         j->refusal = TWIN_FAILS;
-    if (j->refusal != NULL && !interrupt_came())
-        return;
-    if (!written_copy_files(j->notes, j->subject.scenario, j->path, j->text, &j->failure))
-        return;
-    if (!j->subject.request->quiet && !interrupt_came()
-        && !findings_tell(j->notes, s, &j->first, &j->failure) && interrupt_came())
+    const bool tells = j->refusal == NULL && !j->request->quiet && !interrupt_came();
+    if (tells && !findings_tell(j->notes, s, &j->first, &j->failure) && interrupt_came())
         failure_clear(&j->failure);
 }
 
-static void make_minimal(struct job *j)
+static void make_minimal(struct shrink_job *j)
 {
-    const struct subject *r = &j->subject;
-    const bool as_test = r->request->as_test;
-    const char *expectation = as_test ? goal_as_test(&j->arena, &j->goal)
-                                      : goal_as_ticket(&j->arena, &j->goal, &j->first);
+    const bool as_test = j->request->as_test;
+    const char *expectation = goal_expectation(&j->goal);
+    if (as_test)
+        expectation = goal_as_test(&j->arena, &j->goal, expectation);
+    else if (!goal_lacks_witness(&j->goal, &j->first))
+        expectation = goal_with_witnesses(&j->arena, &j->goal, NULL);
     struct shrinker s = {.goal = j->goal,
                          .likeness = &j->likeness,
-                         .steps = r->request->steps ? stderr : NULL,
+                         .steps = j->request->steps ? stderr : NULL,
                          .runs_max = UINT64_MAX,
                          .budget = &j->budget,
                          .original_events = j->first.result.events,
                          .progress = &j->progress};
     /* A fix that needs a majority must be able to pass the test. */
-    if (as_test && r->scenario->nodes >= NODES_FOR_FAILOVER)
+    if (as_test && j->scenario->nodes >= NODES_FOR_FAILOVER)
         s.nodes_min = NODES_FOR_FAILOVER;
     s.expects_problem = !as_test && j->goal.kind == GOAL_EXPRESSION;
-    if (j->arena.failed || !sketch_open(&s.sketch, r->scenario, r->seed, expectation)
+    if (j->arena.failed || !sketch_open(&s.sketch, j->scenario, j->seed, expectation)
         || !shrink(&s))
         failure_set(&j->failure, "out of memory");
     else
@@ -160,46 +98,51 @@ static void make_minimal(struct job *j)
 
 /* ---- The file -------------------------------------------------------------------------------- */
 
-/* Writes a comment line. Line ends in the user's text would end the comment, so they are replaced.
- */
-static void write_comment(FILE *out, const char *label, const char *text)
+/* Each line becomes a comment. Other control characters in the user's text could end one. */
+static void write_comments(FILE *out, const char *lines)
 {
-    fprintf(out, "# %s", label);
-    for (const char *c = text; *c != '\0'; c++)
-        fputc((unsigned char) *c < ' ' ? ' ' : *c, out);
-    fputc('\n', out);
+    for (const char *c = lines; *c != '\0'; c++) {
+        if (c == lines || c[-1] == '\n')
+            fputs("# ", out);
+        fputc((unsigned char) *c < ' ' && *c != '\n' ? ' ' : *c, out);
+    }
 }
 
-static const char *file_of(struct job *j)
+static const char *file_of(struct shrink_job *j, const char *remarks)
 {
-    const struct subject *r = &j->subject;
-    const char *command = repeat_command(&j->arena, r->scenario, r->seed);
+    const char *head
+        = builder_format(&j->arena, "%s%s\nShrunk from: %s\n%s",
+                         j->request->as_test ? "Regression test against this problem: " : "",
+                         j->heading, repeat_command(&j->arena, j->scenario, j->seed), remarks);
     struct builder b;
     FILE *out = builder_open(&b, &j->arena);
-    write_comment(out, r->request->as_test ? "Regression test for: " : "", j->heading);
-    write_comment(out, "Shrunk from: ", command);
+    write_comments(out, head);
     fputs(j->text, out);
     return builder_close(&b);
 }
 
 /* The search for a fix can take as long as the whole budget, so it needs some to be left. */
-static void tell_fix(struct job *j)
+static void tell_fix(struct shrink_job *j)
 {
-    const struct shrink_request *request = j->subject.request;
+    const struct shrink_request *request = j->request;
     if (request->quiet || interrupt_came() || budget_is_spent(&j->budget))
         return;
     j->progress.hidden |= !text_is_terminal(stderr); /* a log hears only of the search */
-    const struct shrink_trial file = {
-        j->subject.scenario,     &j->goal, j->path, j->text, j->seeds, .judges = request->as_test,
-        .progress = &j->progress};
+    const struct shrink_trial file = {j->scenario,
+                                      &j->goal,
+                                      j->path,
+                                      j->text,
+                                      .judges = request->as_test,
+                                      .progress = &j->progress};
     if (!findings_tell_fix(j->notes, file, &j->first, &j->failure) && interrupt_came())
         failure_clear(&j->failure);
 }
 
-static enum exit_status save(struct job *j, const char *notes)
+static enum exit_status save(struct shrink_job *j, const char *remarks, const char *more)
 {
-    const struct shrink_request *request = j->subject.request;
-    const char *file = file_of(j);
+    const struct shrink_request *request = j->request;
+    const char *file = file_of(j, remarks);
+    const char *notes = builder_format(&j->arena, "%s%s", remarks, more);
     const bool is_printed = strcmp(j->path, "-") == 0;
     const char *name = is_printed ? "standard output" : j->path;
     struct output out = {0};
@@ -213,13 +156,12 @@ static enum exit_status save(struct job *j, const char *notes)
     }
     if (interrupt_came()) {
         fputs(notes, text_err());
-        (void) cli_say("interrupted; %s has the best scenario so far%s", name,
-                       request->as_test ? ". Check that it fails" : "");
+        (void) cli_say("interrupted; %s has the best scenario so far", name);
         return EXIT_WELL;
     }
     if (request->quiet)
         return EXIT_WELL;
-    if (budget_is_spent(&j->budget))
+    if (j->is_cut)
         (void) cli_say("the budget of events has ended; %s has the best scenario so far", name);
     if (is_printed) {
         fputs(notes, text_err());
@@ -227,8 +169,7 @@ static enum exit_status save(struct job *j, const char *notes)
     }
     text_printf("%s%s%s", j->size, notes,
                 request->as_test ? "Without a fix, the test ends with status 1:\n" : "");
-    repeat_write(text_out(),
-                 &(struct repeat){j->subject.scenario, j->path, .path_has_settings = true});
+    repeat_write(text_out(), &(struct repeat){j->scenario, j->path, .path_has_settings = true});
     text_line("");
     return EXIT_WELL;
 }
@@ -275,71 +216,57 @@ static enum exit_status choose_goal(const struct shrink_request *request,
         return refuse_without_goal(record);
     if (!goal_met(goal, record))
         return cli_fail(EXIT_FAILED,
-                        "`%s` does not hold with seed %" PRIu64 "; `conclave hunt` finds seeds for "
-                        "which it holds",
+                        "`%s` does not hold with seed %" PRIu64
+                        ". --for names the problem, such as 'storms > 0', not the goal. "
+                        "`conclave hunt` finds seeds with the problem",
                         text, seed);
     return EXIT_WELL;
 }
 
-static bool run_first(struct job *j)
-{
-    struct worker *worker = worker_create(j->subject.scenario, MEMORY_MAX_DEFAULT, NULL, 0);
-    if (worker != NULL)
-        worker_watch(worker, progress_show, &j->progress);
-    const bool has_run
-        = worker != NULL && worker_run(worker, j->subject.seed, EVENTS_MAX_DEFAULT, &j->first);
-    worker_free(worker);
-    return has_run ? run_find_prognosis(&j->first, &j->failure) : run_failed(&j->failure);
-}
-
 /* From here on, a signal leaves the best file so far. */
-static enum exit_status shrink_goal(struct job *j)
+static enum exit_status shrink_goal(struct shrink_job *j)
 {
-    const struct subject *r = &j->subject;
-    struct builder notes;
+    struct builder remarks, notes;
     interrupt_catch();
-    if (!likeness_find(&j->likeness, &j->goal, &j->first, r->twin.all, r->twin.count)
+    if (!likeness_find(&j->likeness, &j->goal, &j->first, j->twin.all, j->twin.count)
         && !interrupt_came())
         return cli_fail(
             EXIT_FAILED,
             "the run with seed %" PRIu64
             " shows the problem with the change of --twin, too, or its cluster then does not work",
-            r->seed);
+            j->seed);
+    j->remarks = builder_open(&remarks, &j->arena);
     j->notes = builder_open(&notes, &j->arena);
     /* A violation is a bug in any run, and a failed step ends the run before its metrics do. */
-    if (r->request->as_test && j->goal.expression != NULL && j->goal.end.text == NULL)
-        make_test(j);
+    if (j->request->as_test && j->goal.expression != NULL && j->goal.end.text == NULL)
+        shrink_make_test(j);
     else
         make_minimal(j);
     if (!j->failure.set && j->refusal == NULL)
         tell_fix(j);
-    const char *text = builder_close(&notes);
+    const char *remark_text = builder_close(&remarks), *note_text = builder_close(&notes);
     progress_end(&j->progress);
     if (j->failure.set)
         return cli_fail_with(&j->failure);
     if (j->refusal != NULL && !interrupt_came())
         return cli_fail(EXIT_FAILED, "%s", j->refusal);
-    return save(j, text);
+    return save(j, remark_text, note_text);
 }
 
-/* About 20 s. Like that of the adviser, it has fewer events for a program. */
-static struct budget budget_for(const struct scenario *scenario)
+/* The job has its request, scenario, seed and twin. */
+static enum exit_status shrink_run(struct shrink_job j, const struct expression *expression)
 {
-    const uint64_t events = budget_of(scenario, 0).total / 2;
-    return (struct budget){events, .left = events};
-}
-
-static enum exit_status shrink_run(struct subject subject)
-{
-    const struct shrink_request *request = subject.request;
-    struct job j = {subject, request->output != NULL ? request->output : "-",
-                    .budget = budget_for(subject.scenario), .progress = progress_begin(false)};
+    const struct shrink_request *request = j.request;
+    /* About 20 s. Like that of the adviser, it has fewer events for a program. */
+    j.budget.total = j.budget.left = budget_of(j.scenario, 0).total / 2;
+    j.path = request->output != NULL ? request->output : "-";
+    j.progress = progress_begin(false);
     j.progress.hidden = request->quiet || request->steps; /* a log gets a line now and then, too */
-    const bool has_run = written_check_files(subject.scenario, j.path, &j.failure) && run_first(&j);
-    progress_end(&j.progress);
-    enum exit_status status
-        = has_run ? choose_goal(request, subject.expression, &j.first, subject.seed, &j.goal)
-                  : cli_fail_with(&j.failure);
+    const bool has_run
+        = run_once(j.scenario, j.seed, EVENTS_MAX_DEFAULT, NULL, &j.first, &j.failure)
+          && run_find_prognosis(&j.first, &j.failure);
+    enum exit_status status = has_run ? choose_goal(request, expression, &j.first, j.seed, &j.goal)
+                                      : cli_fail_with(&j.failure);
     if (status == EXIT_WELL)
         status = shrink_goal(&j);
     run_record_free(&j.first);
@@ -379,8 +306,10 @@ enum exit_status shrink_scenario(const struct shrink_request *request)
     if (scenario != NULL && status == EXIT_WELL && !request->quiet)
         advise_of_mistakes(text_err(), scenario);
     if (scenario != NULL && status == EXIT_WELL)
-        status = shrink_run((struct subject){
-            request, scenario, expression, {changes, count}, load_seed(&request->load, scenario)});
+        status
+            = shrink_run((struct shrink_job){request, scenario, load_seed(&request->load, scenario),
+                                             .twin = {changes, count}},
+                         expression);
     load_changes_free(changes, count);
     expression_free(expression);
     scenario_free(scenario);

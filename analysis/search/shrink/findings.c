@@ -115,6 +115,14 @@ static bool tell_condition_cause(FILE *out, const char *where, const struct goal
         return true;
     fprintf(out, "Cause in the %s: ", where);
     ranking_print_cause(out, record, &ranking, MEASURE_CONDITION);
+    /* `why` names this cause, too. One fault can decide whether there is a storm, and another one
+     * how large it is. */
+    const struct attribution *rounds = &ranking.of[MEASURE_STORM_ROUNDS];
+    if (expression_has_metric(goal->expression, "storms") && rounds->kind != ATTRIBUTION_NONE
+        && rounds->entries != ranking.of[MEASURE_CONDITION].entries) {
+        fputs("  Of the size of its storms: ", out);
+        ranking_print_cause(out, record, &ranking, MEASURE_STORM_ROUNDS);
+    }
     return true;
 }
 
@@ -179,10 +187,11 @@ static struct changes changes_of(const struct scenario *fixed, const struct scen
     return (struct changes){overrides + own, all - own};
 }
 
-/* A run that skipped a fault, or never had a leader, lacks the problem for another reason. */
+/* A run that skipped a fault, or never had a leader, lacks the problem for another reason. Among
+ * many runs, a few do so by chance. */
 static bool confirms(const struct trial_sums *with)
 {
-    return with->runs > 0 && with->matches == 0 && !with->fails && with->flawed < with->runs;
+    return with->runs > 0 && with->matches == 0 && !with->fails && with->flawed <= with->runs / 10;
 }
 
 static void tell_unconfirmed(FILE *out, const struct run_record *original,

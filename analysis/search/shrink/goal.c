@@ -7,6 +7,7 @@
 #include "analysis/record/labels.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/steps.h"
+#include "scenarios/language/expression/reading.h"
 #include "sim/observe/properties.h"
 
 /* ---- A failed step --------------------------------------------------------------------------- */
@@ -127,32 +128,32 @@ bool goal_rank_causes(const struct goal *goal, const struct run_record *record,
     return ranking_find(record, &(struct ranking_condition){is_met, goal}, ranking, failure);
 }
 
-bool goal_is_rate(const struct goal *goal)
+static bool is_per_time(const struct expression *e)
 {
-    return goal->expression != NULL
-           && (expression_has_unit(goal->expression, UNIT_PER_HOUR)
-               || expression_has_unit(goal->expression, UNIT_PER_SECOND)
-               || expression_has_unit(goal->expression, UNIT_RATIO));
+    return expression_has_unit(e, UNIT_PER_HOUR) || expression_has_unit(e, UNIT_PER_SECOND)
+           || expression_has_unit(e, UNIT_RATIO);
 }
 
-static bool reads(const struct goal *goal, const char *prefix)
+bool goal_is_rate(const struct goal *goal)
 {
-    for (uint32_t i = 0; goal->expression != NULL && i < metric_count(); i++)
-        if (strncmp(metric_infos[i].name, prefix, strlen(prefix)) == 0
-            && expression_has_metric(goal->expression, metric_infos[i].name))
+    return goal->expression != NULL && is_per_time(goal->expression);
+}
+
+bool goal_is_shortage(struct arena *arena, const struct goal *goal)
+{
+    const struct expression_part *c = expression_comparisons(arena, goal->expression);
+    for (; c != NULL; c = c->next)
+        if (c->has_upper_limit == (goal->kind == GOAL_EXPRESSION) && !is_per_time(c->expression))
             return true;
     return false;
 }
 
-bool goal_is_diluted(const struct goal *goal)
+bool goal_reads(const struct expression *e, const char *prefix)
 {
-    for (const struct metric_info *m = metric_infos; m < metric_infos + metric_count(); m++) {
-        const bool is_per_time
-            = m->unit == UNIT_PER_HOUR || m->unit == UNIT_PER_SECOND || m->unit == UNIT_RATIO;
-        if (is_per_time && strcmp(m->name, "uptime") != 0 && reads(goal, m->name))
+    for (const struct metric_info *m = metric_infos; m < metric_infos + metric_count(); m++)
+        if (strncmp(m->name, prefix, strlen(prefix)) == 0 && expression_has_metric(e, m->name))
             return true;
-    }
-    return reads(goal, "recovery_time"); /* it would begin with `settle` */
+    return false;
 }
 
 bool goal_is_lasting(const struct goal *goal)
@@ -189,76 +190,57 @@ const char *goal_expectation(const struct goal *goal)
 }
 
 /* The metrics that have no value in a calm run, and a metric that is 0 then. */
-static const struct {
+static const struct sampled {
     const char *prefix, *witness, *zero;
-    bool needs_election;
 } sampled[] = {
-    {"downtime.m", "downtime.total", "0s", false},
-    {"downtime.p", "downtime.total", "0s", false},
-    {"write_outage.m", "write_outage.total", "0s", false},
-    {"write_outage.p", "write_outage.total", "0s", false},
-    {"failover_time.", "downtime.total", "0s", true},
-    {"detection_time.", "downtime.total", "0s", true},
-    {"reelection_time.", "elections", "0", true},
-    {"agreement_time", "elections", "0", true},
-    {"messages_per_reelection", "elections", "0", true},
+    {"downtime.m", "downtime.total", "0s"},         {"downtime.p", "downtime.total", "0s"},
+    {"write_outage.m", "write_outage.total", "0s"}, {"write_outage.p", "write_outage.total", "0s"},
+    {"failover_time.", "elections", "0"},           {"detection_time.", "elections", "0"},
+    {"reelection_time.", "elections", "0"},         {"agreement_time", "elections", "0"},
+    {"messages_per_reelection", "elections", "0"},
 };
-#define SAMPLED_COUNT (sizeof sampled / sizeof *sampled)
+#define SAMPLED_END (sampled + sizeof sampled / sizeof *sampled)
 
-const char *goal_as_ticket(struct arena *arena, const struct goal *goal,
-                           const struct run_record *record)
+bool goal_lacks_witness(const struct goal *goal, const struct run_record *record)
 {
-    const char *text = goal_expectation(goal);
-    for (size_t i = 0; goal->kind == GOAL_EXPRESSION && i < SAMPLED_COUNT; i++) {
-        const char *demand = builder_format(arena, "%s > %s", sampled[i].witness, sampled[i].zero);
-        if (!reads(goal, sampled[i].prefix) || strstr(text, demand) != NULL
-            || metric_of_run(&record->result, sampled[i].witness)->lo <= 0)
-            continue;
-        const bool is_loose = strstr(text, "or ") != NULL || strstr(text, "or(") != NULL;
-        text = builder_format(arena, is_loose ? "(%s) and %s" : "%s and %s", text, demand);
-    }
-    return text;
+    const struct run_result *r = &record->result;
+    for (uint32_t i = 0; goal->expression != NULL && i < metric_count(); i++)
+        for (const struct sampled *m = sampled; r->metrics[i].defined && m < SAMPLED_END; m++)
+            if (strncmp(metric_infos[i].name, m->prefix, strlen(m->prefix)) == 0
+                && expression_has_metric(goal->expression, metric_infos[i].name)
+                && metric_of_run(r, m->witness)->lo <= 0)
+                return true;
+    return false;
 }
 
-/* The signs of a comparison and their opposites. Longer signs come first, because `<=` begins with
- * `<`. */
-static const struct {
-    const char *sign, *opposite;
-} signs[] = {{"<=", ">"}, {">=", "<"}, {"==", "!="}, {"!=", "=="}, {"<", ">="}, {">", "<="}};
-
-/* The opposite of one comparison. NULL: the text has other logical operators. */
-static const char *opposite(struct arena *arena, const char *text)
-{
-    size_t at = strcspn(text, "<>=!");
-    if (text[at] == '\0' || text[0] == '(' || strncmp(text, "not ", 4) == 0)
-        return NULL;
-    for (size_t i = 0; i < sizeof signs / sizeof *signs; i++) {
-        size_t length = strlen(signs[i].sign);
-        if (strncmp(text + at, signs[i].sign, length) != 0)
-            continue;
-        const char *rest = text + at + length;
-        if (strpbrk(rest, "<>=!") != NULL)
-            return NULL;
-        return builder_format(arena, "%.*s%s%s", (int) at, text, signs[i].opposite, rest);
-    }
-    return NULL;
-}
-
-const char *goal_as_test(struct arena *arena, const struct goal *goal)
+const char *goal_with_witnesses(struct arena *arena, const struct goal *goal, const char *only)
 {
     if (goal->kind != GOAL_EXPRESSION)
         return goal_expectation(goal);
-    const char *text = opposite(arena, goal->text);
-    return text != NULL ? text : builder_format(arena, "not (%s)", goal->text);
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    size_t done = 0;
+    const struct expression_part *c = expression_comparisons(arena, goal->expression);
+    for (; c != NULL; c = c->next) {
+        const struct sampled *m = sampled;
+        while (m < SAMPLED_END && !goal_reads(c->expression, m->prefix))
+            m++;
+        if (m == SAMPLED_END || (only != NULL && strcmp(m->witness, only) != 0))
+            continue;
+        const bool is_part = c->begin > 0 || goal->text[c->end] != '\0';
+        fprintf(out, "%.*s%s%.*s %s %s %s %s%s", (int) (c->begin - done), goal->text + done,
+                is_part ? "(" : "", (int) (c->end - c->begin), goal->text + c->begin,
+                c->is_negated ? "or" : "and", m->witness, c->is_negated ? "==" : ">", m->zero,
+                is_part ? ")" : "");
+        done = c->end;
+    }
+    fputs(goal->text + done, out);
+    return builder_close(&b);
 }
 
-const char *goal_as_test_without_value(struct arena *arena, const struct goal *goal)
+const char *goal_as_test(struct arena *arena, const struct goal *goal, const char *text)
 {
-    const char *text = goal_as_test(arena, goal);
-    for (size_t i = 0; goal->kind == GOAL_EXPRESSION && i < SAMPLED_COUNT; i++)
-        if (sampled[i].needs_election && reads(goal, sampled[i].prefix))
-            return builder_format(arena, "%s or elections == 0", text);
-    return text;
+    return goal->kind == GOAL_EXPRESSION ? builder_format(arena, "not (%s)", text) : text;
 }
 
 void goal_tell(FILE *out, const struct goal *goal, const struct run_record *record)

@@ -56,8 +56,11 @@ bool goal_rank_causes(const struct goal *goal, const struct run_record *record,
 /* Whether the problem is a rate or a share of the run. Then the duration must stay: in a very short
  * run, one election is already a high number per hour. */
 bool goal_is_rate(const struct goal *goal);
-/* Whether more time without faults would change the problem's value. */
-bool goal_is_diluted(const struct goal *goal);
+/* Whether the problem, which has an expression, can be too little of something, as in `lock_grants
+ * < 5000`. Then a shorter run has it even with the fix, and a longer one loses it without. */
+bool goal_is_shortage(struct arena *arena, const struct goal *goal);
+/* Whether the expression reads a metric whose name begins like this. */
+bool goal_reads(const struct expression *expression, const char *prefix);
 /* Whether the problem is a time, a rate or a share of the run. Then an outage without end would
  * show it, but would explain nothing. */
 bool goal_is_lasting(const struct goal *goal);
@@ -72,14 +75,14 @@ bool goal_is_empty(const struct goal *goal, const struct run_record *record, uin
 /* The text for `expect:` that describes the problem: the failed expectation, or the expression that
  * holds. NULL for a failed step. */
 const char *goal_expectation(const struct goal *goal);
-/* The same for a ticket, which must fail when the problem is gone. A comparison without a value is
- * only skipped. So the text also demands what the value needs, if the run has that. */
-const char *goal_as_ticket(struct arena *arena, const struct goal *goal,
-                           const struct run_record *record);
-/* The same for a regression test. A run fails it as long as the run has the problem. */
-const char *goal_as_test(struct arena *arena, const struct goal *goal);
-/* The same, but a run passes it if it has no value for lack of an election. */
-const char *goal_as_test_without_value(struct arena *arena, const struct goal *goal);
+/* The same, but false in a calm run, which only skips a comparison without a value. Each such
+ * comparison also demands its witness: `failover_time.max > 1s and elections > 0`. If `only` is not
+ * NULL, no other witness is added. */
+const char *goal_with_witnesses(struct arena *arena, const struct goal *goal, const char *only);
+/* Whether the run has a value without its witness, such as a failover that never ends. */
+bool goal_lacks_witness(const struct goal *goal, const struct run_record *record);
+/* The text for `expect:` of a regression test. `text` is one of the two above. */
+const char *goal_as_test(struct arena *arena, const struct goal *goal, const char *text);
 /* Describes the problem in one line, for example "election_safety is violated at 4.312 s: …". */
 void goal_tell(FILE *out, const struct goal *goal, const struct run_record *record);
 

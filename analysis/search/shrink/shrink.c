@@ -10,7 +10,6 @@
 #include "scenarios/language/read/failure_timeout.h"
 
 #define EVENTS_MAX UINT64_C(20000000) /* of one attempt; a run with more events is not small */
-#define READING_EVENTS 1000u          /* what it costs to write and read a scenario */
 #define ROUNDS_MAX 4
 /* A few fixed faults are clearer than a recurring one that needs many times the faults or time. */
 #define FEW_FAULTS 5u
@@ -146,7 +145,6 @@ bool shrink_try(struct shrinker *s, struct run_record *record)
     if (shrink_is_over(s) || s->sketch.nodes < s->nodes_min)
         return false;
     s->runs++;
-    charge(s, READING_EVENTS);
     show_progress(s, NULL);
     struct arena arena = {0};
     struct builder b;
@@ -273,43 +271,40 @@ static void shrink_settings(struct shrinker *s)
 }
 
 /* Runs the scenario as it is written. False: it does not show the problem. */
-static bool begin(struct shrinker *s)
+static bool begin(struct shrinker *s, struct run_record *record)
 {
-    bool is_shown = shrink_try(s, NULL);
+    bool is_shown = shrink_try(s, record);
     if (!is_shown && s->likeness != NULL && !shrink_is_over(s)) {
+        run_record_free(record);
         s->likeness = NULL;
-        is_shown = shrink_try(s, NULL);
+        is_shown = shrink_try(s, record);
     }
     if (is_shown)
         shrink_tell(s, "the original run");
     return is_shown;
 }
 
-/* Replaces random faults by the faults that happened. Keeps the random ones if the new run does not
- * show the problem. */
-static void freeze(struct shrinker *s)
+/* Replaces random faults by those that happened in the run of `best`. Keeps the random ones if the
+ * new run does not show the problem. */
+static void freeze(struct shrinker *s, struct run_record *record)
 {
     struct sketch *t = &s->sketch;
     struct sketch_copy before;
-    struct run_record record = {0};
-    if (shrink_is_over(s) || !sketch_remember(t, &before))
-        return;
     s->frozen = written_open(t->scenario, t->scenario->file, s->best.text);
     t->arena.failed |= s->frozen.scenario == NULL; /* this text was valid before */
-    if (shrink_try(s, &record)) {
-        record.scenario = s->frozen.scenario;
-        t->arena.failed |= !sketch_freeze_faults(t, &record);
-        for (uint32_t i = 0; shrink_keeps_mechanism(s) && i < t->fault_count; i++)
-            if (t->faults[i].was_cut) {
-                t->faults[i].has_for = true;
-                t->faults[i].lasting += SECOND - t->faults[i].lasting % SECOND;
-            }
-        if (shrink_try(s, NULL))
-            shrink_tell(s, "random faults replaced by fixed ones");
-        else
-            sketch_restore(t, &before);
-    }
-    run_record_free(&record);
+    if (shrink_is_over(s) || !sketch_remember(t, &before))
+        return;
+    record->scenario = s->frozen.scenario;
+    t->arena.failed |= !sketch_freeze_faults(t, record);
+    for (uint32_t i = 0; shrink_keeps_mechanism(s) && i < t->fault_count; i++)
+        if (t->faults[i].was_cut) {
+            t->faults[i].has_for = true;
+            t->faults[i].lasting += SECOND - t->faults[i].lasting % SECOND;
+        }
+    if (shrink_try(s, NULL))
+        shrink_tell(s, "random faults replaced by fixed ones");
+    else
+        sketch_restore(t, &before);
 }
 
 /* A violation is a bug after any steps. */
@@ -352,58 +347,52 @@ static bool has_recurring_fault(const struct scenario *scenario)
     return false;
 }
 
-/* Stalls may name files, on which the result should not depend. */
-static bool is_clearer(const struct attempt *fixed, const struct shrinker *as_written)
+static bool is_clearer(const struct attempt *fixed, const struct attempt *as_written)
 {
-    const bool is_far_larger = as_written->best.fault_count > MANY_TIMES * fixed->fault_count
-                               || as_written->best.ended_at / MANY_TIMES > fixed->ended_at;
-    const bool hides_cause = fixed->fault_count <= FEW_FAULTS && is_far_larger;
-    return hides_cause || sketch_has(&as_written->sketch, "hiccups", NULL);
+    const bool is_far_larger = as_written->fault_count > MANY_TIMES * fixed->fault_count
+                               || as_written->ended_at / MANY_TIMES > fixed->ended_at;
+    return fixed->fault_count <= FEW_FAULTS && is_far_larger;
 }
 
-/* A condition on metrics often needs all occurrences of a recurring fault, and it takes long to
- * find that out. So its entries shrink first. A violation needs few faults, which come first. */
+/* A problem often needs all occurrences of a recurring fault, and it takes long to find that out.
+ * So the entries shrink first as they are written. */
 static void shrink_recurring(struct shrinker *s)
 {
     const uint32_t entries = count_entries(s->sketch.scenario);
-    const bool has_entries_first = shrink_keeps_mechanism(s);
-    struct shrink_mark as_written, fixed;
-    if (has_entries_first)
-        repeat_passes(s);
-    if (!shrink_remember(s, &as_written))
-        return;
-    const bool can_stay = has_entries_first && !sketch_has(&s->sketch, "hiccups", NULL);
+    struct shrink_mark as_written;
+    struct run_record record = {0};
+    repeat_passes(s);
+    /* Stalls may name files, on which the result should not depend. */
+    const bool can_stay = !sketch_has(&s->sketch, "hiccups", NULL);
     const uint32_t most = can_stay ? entries + FEW_FAULTS : UINT32_MAX;
-    freeze(s);
-    if (can_stay)
-        shrink_faults(s, most);
+    const bool has_run = shrink_remember(s, &as_written) && shrink_try(s, &record);
+    if (has_run)
+        freeze(s, &record);
+    run_record_free(&record);
+    shrink_faults(s, most);
     if (sketch_kept_faults(&s->sketch) <= most)
         repeat_passes(s);
-    if (s->best.entry_count <= entries || !shrink_remember(s, &fixed))
-        return;
-    if (!has_entries_first && shrink_is_over(s))
-        return;
-    shrink_restore(s, &as_written);
-    shrink_tell(s, "again, with the faults as written");
-    if (!has_entries_first)
-        repeat_passes(s);
-    if (is_clearer(&fixed.best, s))
-        shrink_restore(s, &fixed);
+    const bool has_unrolled = has_run && s->best.entry_count > entries;
+    if (has_unrolled && can_stay && !is_clearer(&s->best, &as_written.best)) {
+        shrink_restore(s, &as_written);
+        shrink_tell(s, "back to the faults as written");
+    }
 }
 
 bool shrink(struct shrinker *s)
 {
-    if (!begin(s))
-        return !s->sketch.arena.failed;
+    struct run_record record;
+    const bool is_shown = begin(s, &record), recurs = has_recurring_fault(s->sketch.scenario);
+    if (is_shown && !recurs)
+        freeze(s, &record);
+    run_record_free(&record);
     /* --twin proves that the scripted test can pass. */
     const bool has_counterfactual = s->likeness != NULL && s->likeness->counterfactual_count > 0;
     s->keeps_state = is_of_step(&s->goal) && !has_counterfactual;
-    if (has_recurring_fault(s->sketch.scenario)) {
+    if (is_shown && recurs)
         shrink_recurring(s);
-    } else {
-        freeze(s);
+    else if (is_shown)
         repeat_passes(s);
-    }
     return !s->sketch.arena.failed;
 }
 

@@ -1,8 +1,8 @@
 /* Finds the smallest scenario that still shows the problem of a run. First it replaces random
  * faults by fixed ones and removes faults by halves (delta debugging: Zeller and Hildebrandt, TSE
  * 28(2), 2002). Then it removes time, settings and nodes, replaces random losses and delays by
- * faults for single messages, and rounds the values. It also shrinks recurring faults as they are
- * written, and keeps the clearer result. */
+ * faults for single messages, and rounds the values. Recurring faults first shrink as they are
+ * written, and stay so unless fixed ones are clearer. */
 #ifndef CONCLAVE_SEARCH_SHRINK_SHRINK_H
 #define CONCLAVE_SEARCH_SHRINK_SHRINK_H
 

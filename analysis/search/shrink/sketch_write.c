@@ -282,9 +282,10 @@ static bool has_settings_of(const struct sketch *s, const struct sketch *other)
 bool sketch_describes(struct sketch *s, const struct scenario *scenario)
 {
     const struct yaml *tree = scenario_tree(scenario);
-    const bool has_more = scenario_expect_count(scenario) != 1
-                          || yaml_find(tree, "objectives", NULL) != NULL
-                          || yaml_find(tree, "draw", NULL) != NULL;
+    const bool has_more
+        = scenario_expect_count(scenario) != 1 || yaml_find(tree, "objectives", NULL) != NULL
+          || yaml_find(tree, "draw", NULL) != NULL
+          || (yaml_find(tree, "runs", NULL) != NULL && !sketch_has(s, "runs", NULL));
     struct sketch other;
     s->arena.failed |= !sketch_open_as_written(&other, scenario, s->seed, NULL);
     const bool is_same = !s->arena.failed && !has_more && other.nodes == s->nodes

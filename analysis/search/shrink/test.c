@@ -1,13 +1,15 @@
-#include "analysis/search/shrink/test.h"
-
+/* The regression test for a condition on metrics. A minimal run lies at the edge of its condition,
+ * so almost any change would pass it. This test is the original scenario instead, with enough seeds
+ * for ten matches. It loses only the faults and the time that these matches do not need. */
 #include <inttypes.h>
 #include <math.h>
 #include <string.h>
 
 #include "analysis/base/builder.h"
 #include "analysis/base/interrupt.h"
-#include "analysis/search/shrink/written.h"
-#include "scenarios/language/text/units.h"
+#include "analysis/explain/advice/settings/remedies.h"
+#include "analysis/search/shrink/job.h"
+#include "analysis/statistics/decision.h"
 #include "scenarios/language/text/yaml.h"
 
 #define MATCHES 10u      /* a change that only halves their share passes once in 150 times */
@@ -19,28 +21,29 @@
 #define SETTLE_GROWTH_MAX 1.2
 #define SETTLE_MAX (300 * SECOND)
 
-static struct phrase duration_text(sim_ns duration)
-{
-    char text[UNIT_TEXT_MAX];
-    write_duration(text, duration);
-    return phrase_format("%s", text);
-}
+struct shrink_test {
+    struct shrink_job *job;
+    struct sketch sketch;
+    struct trial_sums sums;     /* of the runs of the sketch */
+    struct trial_sums original; /* of the unchanged scenario with the same seeds */
+    bool adds_settle;
+};
 
 /* ---- Runs ------------------------------------------------------------------------------------ */
 
 static struct shrink_trial trial_of(struct shrink_test *t, const char *text)
 {
-    return (struct shrink_trial){t->sketch.scenario,     t->goal, t->path, text, t->seeds,
-                                 .progress = t->progress};
+    return (struct shrink_trial){t->sketch.scenario, &t->job->goal, t->job->path, text,
+                                 .progress = &t->job->progress};
 }
 
 /* False: the text is no valid scenario, or a failure has ended the search. */
 static bool run(struct shrink_test *t, struct shrink_trial trial, struct trial_sums *sums)
 {
     *sums = (struct trial_sums){0};
-    const bool good = !t->failure->set && arena_check(&t->sketch.arena, t->failure)
-                      && shrink_trial_run(&trial, sums, t->failure);
-    budget_take(t->budget, sums->events);
+    const bool good = !t->job->failure.set && arena_check(&t->sketch.arena, &t->job->failure)
+                      && shrink_trial_run(&trial, sums, &t->job->failure);
+    budget_take(&t->job->budget, sums->events);
     return good && sums->runs > 0;
 }
 
@@ -55,10 +58,13 @@ static const char *guarded(struct shrink_test *t, const char *text, const struct
     FILE *out = builder_open(&b, &t->sketch.arena);
     fputs(text, out);
     if (!is_scripted || sums->uptime_min > 0)
-        fprintf(out, "  - uptime > %d%%   # a cluster without a leader must not pass\n",
+        fprintf(out,
+                "  - uptime > %d%%   # a cluster without a leader must not pass; half of the worst "
+                "run\n",
                 (int) (100 * sums->uptime_min / 2));
     if (!is_scripted && startup < (double) s->duration / 1e9)
-        fprintf(out, "  - startup_time < %s\n", duration_text((sim_ns) startup * SECOND).text);
+        fprintf(out, "  - startup_time < %s   # nor one that gets its first leader very late\n",
+                exact_time((sim_ns) startup * SECOND).text);
     return builder_close(&b);
 }
 
@@ -66,15 +72,15 @@ static const char *guarded(struct shrink_test *t, const char *text, const struct
 static bool passes_with_twin(struct shrink_test *t, const char *text, struct trial_sums *with)
 {
     struct shrink_trial trial = trial_of(t, text);
-    trial.changes = t->twin;
+    trial.changes = t->job->twin;
     trial.judges = true;
-    return t->twin.count == 0 || (run(t, trial, with) && !with->fails);
+    return t->job->twin.count == 0 || (run(t, trial, with) && !with->fails);
 }
 
 static void tell_step(const struct shrink_test *t, const char *what)
 {
-    if (t->steps != NULL)
-        fprintf(t->steps, "%6" PRIu64 " of %6" PRIu64 " runs match, %10s  %s\n", t->sums.matches,
+    if (t->job->request->steps)
+        fprintf(stderr, "%6" PRIu64 " of %6" PRIu64 " runs match, %10s  %s\n", t->sums.matches,
                 t->sums.runs, phrase_instant(t->sketch.duration).text, what);
 }
 
@@ -115,7 +121,7 @@ static void set_duration(struct shrink_test *t, sim_ns duration)
     sketch_keep(&t->sketch, "settle", NULL, !t->adds_settle && t->sketch.scenario->settle > 0);
     if (t->adds_settle)
         (void) sketch_set(&t->sketch, "settle", NULL,
-                          duration_text(duration < SETTLE_MAX ? duration : SETTLE_MAX).text);
+                          exact_time(duration < SETTLE_MAX ? duration : SETTLE_MAX).text);
 }
 
 /* Calm time would dilute a share or a rate. It must not add to the problem either, as it does if
@@ -124,7 +130,11 @@ static void add_settle(struct shrink_test *t)
 {
     const struct scenario *s = t->sketch.scenario;
     struct trial_sums now;
-    if (s->settle > 0 || s->step_count > 0 || goal_is_diluted(t->goal))
+    const struct goal *goal = &t->job->goal;
+    /* `uptime` ends where `settle` begins, and `recovery_time` begins there. */
+    const bool is_diluted = (goal_is_rate(goal) && !goal_reads(goal->expression, "uptime"))
+                            || goal_reads(goal->expression, "recovery_time");
+    if (s->settle > 0 || s->step_count > 0 || is_diluted)
         return;
     t->adds_settle = true;
     set_duration(t, t->sketch.duration);
@@ -138,27 +148,56 @@ static void add_settle(struct shrink_test *t)
     tell_step(t, "`settle` added");
 }
 
-/* Begins the test with these seeds, or with as many of them as ten matches need. */
-static void choose_seeds(struct shrink_test *t, struct seeds seeds)
+/* Call it only before a step. */
+static bool may_go_on(const struct shrink_test *t)
+{
+    t->job->is_cut = budget_is_spent(&t->job->budget);
+    return !t->job->failure.set && !t->job->is_cut;
+}
+
+static void halve_duration(struct shrink_test *t)
+{
+    const uint64_t quick = t->job->budget.total / QUICK_SHARES;
+    while (t->sums.events > quick && t->sketch.duration > SECOND && may_go_on(t)) {
+        const sim_ns before = t->sketch.duration;
+        set_duration(t, (before / 2 + SECOND - 1) / SECOND * SECOND);
+        if (!accept(t, "duration halved")) {
+            set_duration(t, before);
+            return;
+        }
+    }
+}
+
+/* Begins the test with as many seeds as ten matches need, or with that of the original run. Time
+ * goes first, because it makes all later steps cheap. */
+static void choose_seeds(struct shrink_test *t, bool has_runs)
 {
     struct sketch *s = &t->sketch;
+    const struct goal *goal = &t->job->goal;
     t->adds_settle = false;
-    set_duration(t, s->duration);
-    sketch_keep(s, "runs", NULL, false);
-    t->seeds = seeds;
+    set_duration(t, s->scenario->duration);
+    s->expectation = goal_as_test(&s->arena, goal, goal->text);
+    (void) sketch_set(s, "runs", NULL, phrase_format("%u", SEEDS_MAX).text);
+    if (!has_runs)
+        sketch_keep(s, "runs", NULL, false);
     struct shrink_trial search = trial_of(t, sketch_text(s));
     search.matches_max = MATCHES;
-    search.events_max = t->budget->total / SEARCH_SHARES;
+    search.events_max = t->job->budget.total / SEARCH_SHARES;
     (void) run(t, search, &t->original);
     t->sums = t->original;
     if (t->sums.matches == 0)
         return;
-    t->seeds.count = t->sums.runs;
-    if (seeds.count > 1)
-        (void) sketch_set(s, "runs", NULL, phrase_format("%" PRIu64, t->seeds.count).text);
-    if (!t->sums.matches_without_election)
-        s->expectation = goal_as_test_without_value(&s->arena, t->goal);
+    if (has_runs)
+        (void) sketch_set(s, "runs", NULL, phrase_format("%" PRIu64, t->sums.runs).text);
+    /* --strict accepts a run without an outage to measure, but not one without an election. */
+    if (!t->sums.lacks_witness)
+        s->expectation
+            = goal_as_test(&s->arena, goal, goal_with_witnesses(&s->arena, goal, "elections"));
     tell_step(t, "the original scenario");
+    if (goal_is_shortage(&s->arena, goal))
+        return;
+    if (has_runs && !s->scenario->ends_with_steps)
+        halve_duration(t);
     add_settle(t);
 }
 
@@ -169,33 +208,27 @@ static void begin(struct shrink_test *t)
     struct trial_sums with = {0};
     const char *weakness = NULL;
     /* Among several runs, `run` excuses an expectation that an outage leaves undecided. */
-    if (t->goal->kind == GOAL_EXPECTATION && t->goal->truth == TRUTH_UNDECIDED) {
+    if (t->job->goal.kind == GOAL_EXPECTATION && t->job->goal.truth == TRUTH_UNDECIDED) {
         weakness = "the expectation is only undecided";
     } else {
-        choose_seeds(t, (struct seeds){1, SEEDS_MAX});
+        choose_seeds(t, true);
         if (t->sums.matches == 0 && interrupt_came())
             weakness = "the search for more was interrupted";
         else if (t->sums.matches == 0)
             weakness = builder_format(&s->arena, "none of %s has the problem",
                                       phrase_counted(t->sums.runs, "other seed").text);
         else if (!passes_with_twin(t, guarded(t, sketch_text(s), &t->sums), &with)
-                 && !t->failure->set)
+                 && !t->job->failure.set)
             weakness = builder_format(&s->arena,
                                       "a test with %" PRIu64 " runs fails with the change of "
                                       "--twin, too; %" PRIu64 " of them still have the problem",
-                                      t->seeds.count, with.matches);
+                                      t->sums.runs, with.matches);
     }
     if (weakness == NULL)
         return;
-    fprintf(t->notes, "The test is weak: it has only seed %" PRIu64 ", because %s.\n", s->seed,
-            weakness);
-    s->expectation = goal_as_test(&s->arena, t->goal);
-    choose_seeds(t, (struct seeds){s->seed, 1});
-}
-
-static bool may_go_on(const struct shrink_test *t)
-{
-    return !t->failure->set && !budget_is_spent(t->budget);
+    fprintf(t->job->remarks, "The test is weak: it has only seed %" PRIu64 ", because %s.\n",
+            s->seed, weakness);
+    choose_seeds(t, false);
 }
 
 /* An entry is an item of `faults` or `hiccups`, or all of `chaos`. */
@@ -236,78 +269,93 @@ static void remove_idle_entries(struct shrink_test *t)
 {
     struct sketch *s = &t->sketch;
     bool has_tried_chaos = false;
-    for (uint32_t i = 0; i < s->setting_count && may_go_on(t); i++) {
+    for (uint32_t i = 0; i < s->setting_count; i++) {
         const struct setting entry = s->settings[i];
         const bool is_chaos = strcmp(entry.section, "chaos") == 0;
         struct sketch_copy before;
         if (!is_disturbance(&entry) || (is_chaos && has_tried_chaos))
             continue;
         has_tried_chaos |= is_chaos;
-        if (may_match_alone(t, i) || !sketch_remember(s, &before))
+        if (!may_go_on(t) || may_match_alone(t, i) || !sketch_remember(s, &before))
             continue;
         remove_entries(s, i, false);
         if (accept(t, "entry removed"))
-            fprintf(t->notes, "Removed, because the problem does not need it: %s\n",
+            fprintf(t->job->notes, "Removed, because the problem does not need it: %s\n",
                     is_chaos ? "chaos" : entry.value);
         else
             sketch_restore(s, &before);
     }
 }
 
-static void halve_duration(struct shrink_test *t)
-{
-    const uint64_t quick = t->budget->total / QUICK_SHARES;
-    while (t->sums.events > quick && t->sketch.duration > SECOND && may_go_on(t)) {
-        const sim_ns before = t->sketch.duration;
-        set_duration(t, (before / 2 + SECOND - 1) / SECOND * SECOND);
-        if (!accept(t, "duration halved")) {
-            set_duration(t, before);
-            return;
-        }
-    }
-}
-
 /* ---- The test -------------------------------------------------------------------------------- */
 
-static void tell_limits(struct shrink_test *t)
+/* `has_run`: the sums are those of the written file. */
+static void tell_limits(struct shrink_test *t, bool has_run)
 {
     struct sketch *s = &t->sketch;
+    FILE *out = t->job->remarks;
     const char *misses = untested_words(&s->arena, &t->sums.untested, UNTESTED_MISSES);
-    if (sketch_has(s, "runs", NULL) && t->original.matches < MATCHES)
-        fprintf(t->notes,
-                "The test is weak: with fewer than %u such runs, a change can pass by chance.\n",
-                MATCHES);
+    const bool has_runs = sketch_has(s, "runs", NULL);
+    if (!has_run)
+        fputs("The test is unchecked, because `shrink` was interrupted. Check that it fails.\n",
+              out);
+    if (has_runs && t->original.matches < MATCHES)
+        fprintf(out, "The test is weak: only %s had the problem.\n",
+                phrase_counted(t->original.matches, "run").text);
+    if (has_runs)
+        fprintf(out,
+                "A change that leaves the problem in up to %.2g %% of the runs can pass; "
+                "raise `runs` in the file to lower this bound.\n",
+                100 * share_ruled_out(t->sums.runs));
+    else
+        fputs("A change can pass by chance; add `runs` to the file to test more seeds.\n", out);
+    if (t->adds_settle)
+        fputs("`settle` adds time without faults, so that no outage is open at the end.\n", out);
     if (yaml_find(scenario_tree(s->scenario), "draw", NULL) != NULL)
-        fputs("It has the settings that the seed of the original run drew.\n", t->notes);
+        fputs("It has the settings that the seed of the original run drew.\n", out);
     if (*misses != '\0')
-        fprintf(t->notes, "With --strict, it can also fail for this reason: %s\n", misses);
+        fprintf(out, "With --strict, it can also fail for this reason: %s\n", misses);
 }
 
-bool shrink_test_make(struct shrink_test *t)
+/* Writes the test, and runs what it has written. */
+static void finish(struct shrink_test *t)
 {
-    struct sketch *s = &t->sketch;
-    struct trial_sums with;
-    begin(t);
-    if (sketch_has(s, "runs", NULL)) {
-        remove_idle_entries(t);
-        if (!s->scenario->ends_with_steps)
-            halve_duration(t);
-        s->seed = t->sums.first_match; /* for `why` */
+    struct shrink_job *j = t->job;
+    struct trial_sums own = {0}, with;
+    const char *text = written_with_bases(j->remarks, &t->sketch, j->path);
+    /* The limits of the guards need runs. */
+    j->text = builder_format(&j->arena, "%s", t->sums.runs > 0 ? guarded(t, text, &t->sums) : text);
+    written_tell_files(j->remarks, &t->sketch, j->path, text);
+    struct shrink_trial trial = trial_of(t, j->text);
+    trial.judges = true;
+    if (interrupt_came() || !run(t, trial, &own) || !own.fails || own.matches == 0)
+        j->refusal = NOT_SHOWN;
+    else if (!passes_with_twin(t, j->text, &with))
+        j->refusal = TWIN_FAILS;
+    if (j->refusal == NULL) {
+        t->sums = own;
+        likeness_tell(j->notes, &j->likeness);
+    }
+    tell_limits(t, j->refusal == NULL);
+    j->heading = builder_format(&j->arena, "%s%s", j->goal.text,
+                                j->goal.kind == GOAL_EXPRESSION ? "" : " does not pass");
+    j->size = builder_format(&j->arena, "The test has %s; the problem occurs in %" PRIu64 ".\n",
+                             phrase_counted(own.runs, "run").text, own.matches);
+}
+
+void shrink_make_test(struct shrink_job *j)
+{
+    struct shrink_test t = {.job = j};
+    if (sketch_open_as_written(&t.sketch, j->scenario, j->seed, NULL)) {
+        begin(&t);
+        if (sketch_has(&t.sketch, "runs", NULL)) {
+            remove_idle_entries(&t);
+            t.sketch.seed = t.sums.first_match; /* for `why` */
+        }
+        finish(&t);
     }
     if (interrupt_came())
-        failure_clear(t->failure);
-    if (t->failure->set
-        || !written_copy_files(t->notes, s->scenario, t->path, sketch_text(s), t->failure))
-        return false;
-    if (t->sums.runs == 0)
-        t->sums.uptime_min = 0;
-    t->text = guarded(t, written_with_bases(t->notes, s, t->path), &t->sums);
-    struct shrink_trial trial = trial_of(t, t->text);
-    trial.judges = true;
-    t->passes_with_twin
-        = !interrupt_came() && run(t, trial, &t->sums) && passes_with_twin(t, t->text, &with);
-    tell_limits(t);
-    if (interrupt_came())
-        failure_clear(t->failure);
-    return !t->failure->set && arena_check(&s->arena, t->failure);
+        failure_clear(&j->failure);
+    (void) arena_check(&t.sketch.arena, &j->failure);
+    sketch_free(&t.sketch);
 }

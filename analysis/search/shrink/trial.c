@@ -9,6 +9,7 @@
 #include "analysis/run/sums.h"
 #include "analysis/search/shrink/written.h"
 #include "scenarios/language/expression/reading.h"
+#include "scenarios/language/read/runs.h"
 
 #define MARGIN_MAX 3.0 /* a value of four times the limit is as far from it as any greater one */
 
@@ -35,16 +36,19 @@ static bool add_run(void *context, const struct run_record *record)
     untested_add(&sums->untested, &untested);
     sums->runs++;
     sums->events += budget_cost_of(record);
-    sums->flawed += untested_skips(&untested) || run_record_broken(record) > 0;
+    /* The run of a violation can end before a correct algorithm has a leader. */
+    const bool skips = goal->kind == GOAL_VIOLATION ? untested.missed + untested.ended_early > 0
+                                                    : untested_skips(&untested);
+    sums->flawed += skips || run_record_broken(record) > 0;
     sums->values += fabs(reading.value);
     sums->uptime_min = fmin(sums->uptime_min, metric_of_run(r, "uptime")->lo);
     sums->startup_max = fmax(sums->startup_max, metric_of_run(r, "startup_time")->lo);
+    sums->lacks_witness |= goal_lacks_witness(goal, record);
     if (!run_record_is_complete(record) || !goal_met(goal, record))
         return true;
     if (sums->matches++ == 0)
         sums->first_match = r->seed;
     sums->margins += fmin(fabs(reading.margin), MARGIN_MAX);
-    sums->matches_without_election |= metric_of_run(r, "elections")->lo < 1;
     return sums->matches != v->trial->matches_max;
 }
 
@@ -53,10 +57,11 @@ static bool run_seeds(const struct shrink_trial *trial, const struct scenario *s
 {
     static const struct run_request request = {.events_max = EVENTS_MAX_DEFAULT};
     struct arena arena = {0};
-    struct visit v
-        = {trial, sums, {&arena, &request, scenario, .is_single_run = trial->seeds.count == 1}};
+    const uint64_t runs = scenario_runs(scenario).count;
+    const struct seeds seeds = {runs > 0 ? 1 : scenario->seed, runs > 0 ? runs : 1};
+    struct visit v = {trial, sums, {&arena, &request, scenario, .is_single_run = seeds.count == 1}};
     struct batch batch = {scenario,
-                          trial->seeds,
+                          seeds,
                           .budget = trial->events_max,
                           .progress = trial->progress,
                           .without_hash = !trial->judges,

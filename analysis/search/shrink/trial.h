@@ -1,4 +1,4 @@
-/* Runs a text that `shrink` has written with several seeds, and sums up what they show. */
+/* Runs a text that `shrink` has written with its own seeds, and sums up what they show. */
 #ifndef CONCLAVE_SEARCH_SHRINK_TRIAL_H
 #define CONCLAVE_SEARCH_SHRINK_TRIAL_H
 
@@ -12,12 +12,11 @@ struct changes {
     unsigned count;
 };
 
-/* Everything is borrowed. The members after `seeds` are optional. */
+/* Everything is borrowed. The members after `text` are optional. */
 struct shrink_trial {
     const struct scenario *original;
     const struct goal *goal;
     const char *path, *text; /* as for written_open() */
-    struct seeds seeds;
     struct changes changes;
     uint64_t matches_max, events_max; /* it ends with the run that reaches one of these */
     bool judges;                      /* find `fails`, which takes longer */
@@ -33,8 +32,8 @@ struct trial_sums {
     double values;        /* of the condition, summed over all runs */
     double margins;       /* relative to the limit, summed over the matches */
     double uptime_min, startup_max;
-    bool matches_without_election;
-    bool fails; /* `conclave run` would end with status 1 */
+    bool lacks_witness; /* in some run; see goal_lacks_witness() */
+    bool fails;         /* `conclave run` would end with status 1 */
     struct untested untested;
 };
 

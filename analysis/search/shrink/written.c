@@ -7,7 +7,6 @@
 #include <sys/stat.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/base/output.h"
 #include "analysis/runner/bases.h"
 #include "scenarios/language/read/inputs.h"
 
@@ -32,109 +31,22 @@ void written_close(struct written *w)
     document_free(w->document);
 }
 
-bool written_has_folder(const char *path)
+/* Standard output, a device and a pipe have none. */
+static bool has_folder(const char *path)
 {
     struct stat status;
     const bool is_special = stat(path, &status) == 0 && !S_ISREG(status.st_mode);
     return strcmp(path, "-") != 0 && strncmp(path, "/dev/", strlen("/dev/")) != 0 && !is_special;
 }
 
-/* The path of `name` in the folder of `path`. */
-static char *beside(struct arena *arena, const char *path, const char *name)
-{
-    const char *slash = strrchr(path, '/');
-    return arena_format(arena, "%.*s%s", slash == NULL ? 0 : (int) (slash + 1 - path), path, name);
-}
-
-/* ---- Measurements ---------------------------------------------------------------------------- */
-
-static bool has_text(const char *path, const struct input_place *place)
-{
-    struct stat status;
-    if (stat(path, &status) != 0 || !S_ISREG(status.st_mode))
-        return false;
-    FILE *file = fopen(path, "rb");
-    if (file == NULL)
-        return false;
-    size_t same = 0;
-    while (same < place->length && fgetc(file) == (unsigned char) place->text[same])
-        same++;
-    const bool is_equal = same == place->length && fgetc(file) == EOF;
-    (void) fclose(file);
-    return is_equal;
-}
-
-/* A scenario is untrusted, so it must not make files such as those of .git. */
-static bool is_hidden(const char *path)
-{
-    return (path[0] == '.' && path[1] != '/') || strstr(path, "/.") != NULL;
-}
-
-bool written_check_files(const struct scenario *original, const char *path, struct failure *failure)
-{
-    struct arena arena = {0};
-    const struct input_place *p = written_has_folder(path) ? scenario_inputs(original) : NULL;
-    for (; p != NULL && !failure->set; p = p->next) {
-        const char *copy = beside(&arena, path, p->path);
-        if (!arena_check(&arena, failure) || has_text(copy, p))
-            continue;
-        if (output_exists(copy) || is_hidden(p->path))
-            failure_set_user(failure,
-                             "%s needs a copy of `%s`, but %s is %s; write it to the folder of %s",
-                             path, p->path, copy,
-                             output_exists(copy) ? "another file" : "a hidden file", p->owner);
-    }
-    arena_free(&arena);
-    return !failure->set;
-}
-
-/* The folders in the last `own` characters of the path are made, too. */
-static bool copy_file(char *path, size_t own, const struct input_place *place,
-                      struct failure *failure)
-{
-    for (char *slash = path + strlen(path) - own; (slash = strchr(slash, '/')) != NULL; slash++) {
-        *slash = '\0';
-        (void) mkdir(path, 0777); /* if it fails, so does the file */
-        *slash = '/';
-    }
-    struct output out = {0};
-    if (!output_open_new(&out, path, failure))
-        return false;
-    (void) fwrite(place->text, 1, place->length, out.file);
-    return output_close(&out, true, failure);
-}
-
-bool written_copy_files(FILE *out, const struct scenario *original, const char *path,
-                        const char *text, struct failure *failure)
-{
-    struct arena arena = {0};
-    for (const struct input_place *p = scenario_inputs(original); p != NULL; p = p->next) {
-        char *copy = beside(&arena, path, p->path);
-        const bool may_be_escaped = strpbrk(p->path, "\"'\\") != NULL;
-        if (failure->set || !arena_check(&arena, failure))
-            break;
-        if (!may_be_escaped && strstr(text, p->path) == NULL)
-            continue;
-        if (!written_has_folder(path))
-            fprintf(out, "It needs the file %s in its folder.\n", p->path);
-        else if (!has_text(copy, p) && copy_file(copy, strlen(p->path), p, failure))
-            fprintf(out, "It needs %s, a copy of the file beside %s.\n", copy, p->owner);
-    }
-    arena_free(&arena);
-    return !failure->set;
-}
-
-/* ---- Bases ----------------------------------------------------------------------------------- */
-
 /* The path of `file` from the folder of `from`; NULL if one of them does not exist. */
 static const char *relative_path(struct arena *arena, const char *from, const char *file)
 {
-    const char *here = beside(arena, from, "."), *there = beside(arena, file, ".");
-    if (here == NULL || there == NULL)
-        return NULL;
+    const char *here = bases_folder_of(arena, from), *there = bases_folder_of(arena, file);
+    char *real_here = realpath(builder_format(arena, "%s.", here), NULL);
+    char *real_there = realpath(builder_format(arena, "%s.", there), NULL);
     /* The file's own name stays, because it may be a link that the user moves. */
-    char *real_here = realpath(here, NULL), *real_there = realpath(there, NULL);
-    const char *result = NULL, *name = file + strlen(there) - strlen(".");
+    const char *result = NULL, *name = file + strlen(there);
     if (real_here != NULL && real_there != NULL) {
         const char *a = builder_format(arena, "%s/", real_here);
         const char *b = builder_format(arena, "%s/%s", real_there, name);
@@ -148,6 +60,17 @@ static const char *relative_path(struct arena *arena, const char *from, const ch
     free(real_here);
     free(real_there);
     return result;
+}
+
+void written_tell_files(FILE *out, struct sketch *s, const char *path, const char *text)
+{
+    for (const struct input_place *p = scenario_inputs(s->scenario); p != NULL; p = p->next) {
+        const bool may_be_named
+            = strstr(text, p->path) != NULL || strpbrk(p->path, "\"'\\") != NULL;
+        const char *owner = has_folder(path) ? relative_path(&s->arena, path, p->owner) : NULL;
+        if (may_be_named && (owner == NULL || strchr(owner, '/') != NULL))
+            fprintf(out, "It needs the file %s in its folder.\n", p->path);
+    }
 }
 
 static bool comes_from(const struct yaml *value, const struct base *base)
@@ -201,7 +124,7 @@ static const char *try_bases(struct sketch *s, const char *path, bool only_confi
 const char *written_with_bases(FILE *out, struct sketch *s, const char *path)
 {
     const struct bases bases = scenario_bases(s->scenario);
-    const bool may_link = bases.count > 0 && written_has_folder(path);
+    const bool may_link = bases.count > 0 && has_folder(path);
     const char *text = may_link ? try_bases(s, path, false) : NULL;
     if (text != NULL)
         return text;

@@ -15,16 +15,9 @@ struct written {
 struct written written_open(const struct scenario *original, const char *path, const char *text);
 void written_close(struct written *written);
 
-/* Whether the output has a folder. Standard output, a device and a pipe have none. */
-bool written_has_folder(const char *path);
-
-/* A scenario can name only measurements in its own folder. So the files that `original` reads need
- * copies beside `path`. False: *failure says why, such as another file with the same name. */
-bool written_check_files(const struct scenario *original, const char *path,
-                         struct failure *failure);
-/* Makes the copies that `text` needs, and tells `out` of each. It replaces no file. */
-bool written_copy_files(FILE *out, const struct scenario *original, const char *path,
-                        const char *text, struct failure *failure);
+/* A scenario can name only files in its own folder. Tells `out` of those that `text`, as the file
+ * `path`, would miss. */
+void written_tell_files(FILE *out, struct sketch *sketch, const char *path, const char *text);
 
 /* The sketch as YAML for the file `path`. It names the bases of the original instead of their
  * settings, as far as that gives the same scenario. `out` hears of bases that it had to merge. */

@@ -395,22 +395,26 @@ Test(shrink, a_short_fault_keeps_its_end_and_begins_after_the_first_leader)
     free(text);
 }
 
-Test(shrink, a_regression_test_expects_the_opposite_of_the_problem)
+Test(shrink, only_a_comparison_that_can_lack_a_value_gets_a_witness)
 {
     static const char *const cases[][2] = {
-        {"needless_elections > 0", "needless_elections <= 0"},
-        {"availability<99%", "availability>=99%"},
-        {"elections == 3", "elections != 3"},
-        {"elections > 3 and downtime.max > 1s", "not (elections > 3 and downtime.max > 1s)"},
-        {"not elections < 3", "not (not elections < 3)"},
+        {"elections == 3", "elections == 3"},
+        {"failover_time.max > 1s", "failover_time.max > 1s and elections > 0"},
+        {"storms > 0 or (downtime.max>1s) or storms > 1",
+         "storms > 0 or ((downtime.max>1s and downtime.total > 0s)) or storms > 1"},
+        {"not detection_time.max < 1s", "not (detection_time.max < 1s or elections == 0)"},
     };
     struct arena arena = {0};
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        const struct goal goal = {.kind = GOAL_EXPRESSION, .text = cases[i][0]};
-        cr_expect_str_eq(goal_as_test(&arena, &goal), cases[i][1]);
+        struct diagnostics d = {0};
+        const char *text = cases[i][0];
+        struct expression *e = expression_parse(text, strlen(text), "--for", 1, 1, NULL, 0, &d);
+        const struct goal goal = {.kind = GOAL_EXPRESSION, .expression = e, .text = text};
+        cr_expect_str_eq(goal_with_witnesses(&arena, &goal, NULL), cases[i][1]);
+        expression_free(e);
     }
     const struct goal expectation = {.kind = GOAL_EXPECTATION, .text = "elections < 3"};
-    cr_expect_str_eq(goal_as_test(&arena, &expectation), "elections < 3",
+    cr_expect_str_eq(goal_as_test(&arena, &expectation, expectation.text), "elections < 3",
                      "an expectation that fails stays as it is");
     arena_free(&arena);
 }

@@ -1,0 +1,41 @@
+/* The state of one `conclave shrink`, which makes either a minimal run or a test. */
+#ifndef CONCLAVE_SEARCH_SHRINK_JOB_H
+#define CONCLAVE_SEARCH_SHRINK_JOB_H
+
+#include "analysis/search/shrink/command.h"
+#include "analysis/search/shrink/shrink.h"
+#include "analysis/search/shrink/trial.h"
+
+struct shrink_job {
+    const struct shrink_request *request;
+    const struct scenario *scenario;
+    uint64_t seed;
+    struct changes twin;
+    const char *path; /* of the output, or "-" */
+    struct run_record first;
+    struct goal goal;
+    struct likeness likeness;
+    struct budget budget;
+    struct progress progress;
+    struct arena arena;
+    struct failure failure;
+
+    /* The result; the texts are in the arena. */
+    const char *heading; /* its first comment */
+    const char *text;    /* the scenario */
+    const char *size;    /* lines before the remarks */
+    FILE *remarks;       /* what a reader of the file must know; they are also its comments */
+    FILE *notes;         /* other sentences about it */
+    bool is_cut;         /* the end of the budget has prevented a step */
+    const char *refusal; /* why there is no result; or NULL */
+};
+
+#define TWIN_FAILS                                                                                 \
+    "the change of --twin no longer solves the problem when the run is written as a scenario file"
+#define NOT_SHOWN "the run no longer shows the problem when it is written as a scenario file"
+
+/* Makes the regression test for a condition on metrics, and runs it. After interrupt_came(), the
+ * result is the best one so far. */
+void shrink_make_test(struct shrink_job *job);
+
+#endif
