@@ -49,7 +49,7 @@ ends_with 0 run latency-only.yaml --seed 5 --db runs.db
 [ "$(sqlite3 runs.db 'SELECT sum(rounds - 1) = (SELECT count(*) FROM conclave_round) FROM election')" = 1 ] || fail "conclave_round is wrong"
 ends_with 0 hunt storm.yaml --runs 3 --for 'storms > 0' && says '3 of 3 runs'
 ends_with 1 hunt storm.yaml --runs 3 --for 'elections > 20' && says "--for 'storms > 0'"
-ends_with 1 hunt quickstart --runs 3 --for 'elections > 20' && omits storm
+ends_with 1 hunt quickstart --runs 3 --for 'elections > 20' && omits 'election storm' 'storms > 0'
 ends_with 0 describe storm && says 'ten or more election rounds'
 
 # ---- Writes resume after a storm in which more leaders committed nothing than a log has room for ----
