@@ -248,6 +248,8 @@ bool rule_is_new(const struct advice_table *t, const struct row *row, unsigned c
     const struct symptom *s = &t->bench.symptoms.all[symptom];
     if (t->columns[column].role == ROLE_EVIDENCE || s->is_remark || is_accepted(t, symptom))
         return false;
+    if (rule_expects_problem(t, symptom))
+        return false;
     /* A slow failover is no loss where there was none. */
     if (symptom == SYMPTOM_SLOW && fails(t, t->present, column, SYMPTOM_STAYS_DOWN))
         return false;
@@ -412,7 +414,7 @@ static void score_new(const struct advice_table *t, const struct row *row, enum 
     for (unsigned column = 0; column < t->column_count; column++)
         for (unsigned symptom = 0;
              row->cells[column][0] != NULL && symptom < t->bench.symptoms.count; symptom++) {
-            if (!rule_is_new(t, row, column, symptom) || rule_expects_problem(t, symptom))
+            if (!rule_is_new(t, row, column, symptom))
                 continue;
             if (comes_with_failover(t, row, column, symptom)) {
                 price = fmax(price, t->columns[column].role == ROLE_OWN ? MUCH : 0);
