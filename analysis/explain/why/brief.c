@@ -21,6 +21,7 @@ enum subject {
     OF_ANY_OUTAGE, /* the start included */
     OF_OUTAGE,
     OF_ELECTION,
+    OF_STORM,
     OF_NOTHING
 };
 
@@ -48,7 +49,7 @@ static const struct {
     {"messages", OF_NOTHING},
     {"election", OF_ELECTION},
     {"leader_moves", OF_ELECTION},
-    {"storms", OF_ELECTION},
+    {"storms", OF_STORM},
     {"split_votes", OF_ELECTION},
     {"term_growth", OF_ELECTION},
     {"stability", OF_ELECTION},
@@ -140,16 +141,33 @@ static bool is_without_crash(const struct election_row *row)
            || row->trigger == TRIGGER_PARTITION;
 }
 
-/* No setting avoids the election after a crash, so any other one comes first. NULL: there is none
- * after the start. */
-static const struct election_row *avoidable_election(const struct run_result *r)
+/* NULL if the run has none. */
+static const struct storm_row *largest_storm(const struct run_result *r)
+{
+    const struct storm_row *largest = NULL;
+    for (uint32_t i = 0; i < r->storm_count; i++)
+        if (largest == NULL || r->storms[i].rounds > largest->rounds)
+            largest = &r->storms[i];
+    return largest;
+}
+
+static bool overlaps(const struct election_row *row, const struct storm_row *storm)
+{
+    const bool ends_before = row->decided != TIME_NONE && row->decided < storm->begin;
+    return row->started <= storm->end && !ends_before;
+}
+
+/* No setting avoids the election after a crash, so any other one comes first. Only those of `storm`
+ * count, unless that is NULL. NULL: there is none after the start. */
+static const struct election_row *avoidable_election(const struct run_result *r,
+                                                     const struct storm_row *storm)
 {
     const struct election_row *best = NULL;
     int best_rank = -1;
     for (uint32_t i = elections_of_start(r); i < r->election_count; i++) {
         const struct election_row *row = &r->elections[i];
         const int rank = 2 * is_without_crash(row) + (row->outcome == ELECTION_WON);
-        if (rank > best_rank) {
+        if (rank > best_rank && (storm == NULL || overlaps(row, storm))) {
             best = row;
             best_rank = rank;
         }
@@ -198,7 +216,8 @@ static const struct election_row *election_of(const struct run_record *record, e
     if (subject == OF_SPLIT_BRAIN || subject == OF_LOST_WRITES)
         row = election_behind(record, subject == OF_SPLIT_BRAIN ? PROBLEM_SPLIT_BRAIN
                                                                 : PROBLEM_LOST_WRITES);
-    return row != NULL ? row : avoidable_election(&record->result);
+    const struct storm_row *storm = subject == OF_STORM ? largest_storm(&record->result) : NULL;
+    return row != NULL ? row : avoidable_election(&record->result, storm);
 }
 
 /* ---- The line -------------------------------------------------------------------------------- */
@@ -247,8 +266,8 @@ const char *why_brief(struct arena *arena, const struct run_record *record,
     const enum subject subject = subject_of(metric);
     if (subject == OF_NOTHING || record->result.status != WORLD_ENDED)
         return "";
-    const bool is_of_election
-        = subject == OF_SPLIT_BRAIN || subject == OF_LOST_WRITES || subject == OF_ELECTION;
+    const bool is_of_safety = subject == OF_SPLIT_BRAIN || subject == OF_LOST_WRITES;
+    const bool is_of_election = is_of_safety || subject == OF_ELECTION || subject == OF_STORM;
     const struct election_row *row = is_of_election ? election_of(record, subject) : NULL;
     const bool open_first = is_undecided || record->prognosis == PROGNOSIS_STAYS_DOWN;
     struct outage outage;
