@@ -12,6 +12,8 @@
 #define PAUSE 0.2       /* seconds between two messages */
 #define LOG_PAUSE 10.0  /* the same for both, if standard error is no terminal */
 
+static _Thread_local struct progress *current;
+
 double seconds_now(void)
 {
     struct timespec now;
@@ -73,6 +75,16 @@ void progress_show(void *progress, const struct world *world)
                      phrase_seconds(took / share - took).text);
     else
         progress_say(p, "0 %% simulated, end unknown");
+}
+
+void progress_set_current(struct progress *p)
+{
+    current = p;
+}
+
+struct progress *progress_current(void)
+{
+    return current;
 }
 
 void progress_end(const struct progress *p)

@@ -24,6 +24,10 @@ void progress_say(struct progress *p, const char *format, ...)
 void progress_count_runs(struct progress *p, uint64_t done, uint64_t wanted, uint64_t failed);
 /* Shows how far one run is. It is a worker_watcher; `progress` is a struct progress. */
 void progress_show(void *progress, const struct world *world);
+/* Code that waits long, and knows no command, reports to the progress that its thread has set. Both
+ * can be NULL. */
+void progress_set_current(struct progress *p);
+struct progress *progress_current(void);
 /* Removes the message from the terminal. */
 void progress_end(const struct progress *p);
 

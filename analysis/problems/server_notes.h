@@ -36,6 +36,25 @@ struct server_note {
 #define SERVER_UNUSED_MAX 16u
 #define SERVER_CAUSES_SIZE 4096u
 
+/* A member has waited for another one, from which no data came meanwhile. */
+struct peer_wait {
+    int64_t length; /* 0: there is no such wait */
+    int64_t until;
+    uint32_t node, peer;
+    bool connects; /* else it receives */
+};
+
+/* What has kept the members from exchanging any data, according to the simulated kernel. */
+enum server_obstacle {
+    OBSTACLE_NONE,
+    OBSTACLE_NAME,    /* a host name is unknown */
+    OBSTACLE_PORT,    /* several members have bound one port of the shared localhost */
+    OBSTACLE_TERMINAL /* a member waits for input */
+};
+
+#define SERVER_NAME_SIZE 72u
+#define SERVER_MEMBERS_MAX 32u
+
 struct server_notes {
     struct server_note of[SERVER_NOTE_KINDS];
     char causes[SERVER_CAUSES_SIZE]; /* lines that may explain the first note; or "" */
@@ -48,6 +67,14 @@ struct server_notes {
     bool hides_split_brain; /* the log does not show each step-down */
     /* Why the roles at the end of the run may not be the true ones, as clauses; or "". */
     char hidden_leader[SERVER_LINE_SIZE], hidden_follower[SERVER_LINE_SIZE];
+    char misplaced_leader[SERVER_LINE_SIZE], named_successor[SERVER_LINE_SIZE];
+    char absent_peer[SERVER_LINE_SIZE]; /* why the cluster may lack members, as a clause; or "" */
+    /* The longest wait given up since the last election, and the longest unfinished one. */
+    struct peer_wait ended_wait, open_wait;
+    enum server_obstacle obstacle;
+    char hostname[SERVER_NAME_SIZE]; /* a value of that key for OBSTACLE_NAME; or "" */
+    char log_files[SERVER_MEMBERS_MAX][SERVER_NAME_SIZE]; /* the likeliest of each member; or "" */
+    bool has_no_winner;          /* lines and traffic show only elections that fail */
     bool lists_own_lines;        /* SERVER_UNMATCHED has lines that only one node printed */
     bool has_unmatched_claim;    /* one of these says that its node leads */
     bool has_doubtful_step_down; /* a leader followed an unknown {peer}, which may be itself */

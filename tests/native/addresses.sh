@@ -51,7 +51,7 @@ tries 0 "${two[@]}" && says 'n2 hears Connection refused and Connection refused'
 
 # ---- Fixed names ----
 serves "$asks"' :7 ${peers:raft-${index}.lab:7}'
-tries 1 "${two[@]}" --set 'steps=[{wait: leaders == 1, within: 5s}]' && says '`hostname: node${number}`'
+tries 1 "${two[@]}" --set 'steps=[{wait: leaders == 1, within: 5s}]' && says '`hostname: raft-${index}.lab`'
 echo 'hostname: raft-${index}.lab' >>trial.yaml
 tries 0 "${two[@]}" && says 'raft-0.lab hears raft-1.lab@10.0.0.2 and raft-1.lab@10.0.0.2'
 

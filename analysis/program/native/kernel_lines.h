@@ -13,6 +13,17 @@
 /* In the refusal of a port that only another node has. */
 #define KERNEL_LINE_LOCALHOST " through localhost"
 
+#define KERNEL_SIGN "the program " /* follows KERNEL_LINE, and begins the next five */
+/* The path of a file that may be its log follows. */
+#define KERNEL_SIGN_LOG KERNEL_SIGN "appends to "
+/* An address follows, which a further member would have. */
+#define KERNEL_SIGN_ADDRESS KERNEL_SIGN "finds no node at the address "
+/* A host name follows. */
+#define KERNEL_SIGN_NAME KERNEL_SIGN "looks up the unknown name "
+/* A number follows. Its node may only be late. */
+#define KERNEL_SIGN_PORT KERNEL_SIGN "finds no node at localhost:"
+#define KERNEL_SIGN_TERMINAL KERNEL_SIGN "reads the terminal, where nobody types"
+
 #define KERNEL_LINE_SETUP KERNEL_LINE "setup " /* begins the next three */
 /* A line that the command has printed follows. */
 #define KERNEL_LINE_SETUP_PRINTS KERNEL_LINE_SETUP "prints: "

@@ -1,4 +1,6 @@
 /* The loader runs this before any other code of a program, after each execve of a node. */
+#include <dlfcn.h>
+#include <netdb.h>
 #include <pthread.h>
 
 #include "analysis/program/native/calls/exec.h"
@@ -8,6 +10,7 @@
 #include "analysis/program/native/core/processor.h"
 #include "analysis/program/native/core/trap.h"
 #include "analysis/program/native/go/goroutines.h"
+#include "analysis/program/native/network/host.h"
 
 /* std::random_device of C++ prefers the processor's generator, which no kernel sees. */
 __attribute__((visibility("default"))) unsigned
@@ -29,6 +32,33 @@ __attribute__((visibility("default"))) int pthread_mutex_unlock(pthread_mutex_t 
     if (++trap_turns >= 50000)
         trap_sleep(MILLISECOND);
     return result;
+}
+
+/* The C library looks names up in /etc/hosts, so no system call has them. The parameters have its
+ * names. */
+typedef int address_finder(const char *, const char *, const struct addrinfo *, struct addrinfo **);
+typedef struct hostent *host_finder(const char *);
+
+__attribute__((visibility("default"))) int getaddrinfo(const char *name, const char *service,
+                                                       const struct addrinfo *req,
+                                                       struct addrinfo **pai)
+{
+    address_finder *of_library = (address_finder *) dlsym(RTLD_NEXT, "getaddrinfo");
+    const int error = of_library(name, service, req, pai);
+    const bool takes_no_name
+        = req != NULL && ((req->ai_flags & AI_NUMERICHOST) != 0 || req->ai_family == AF_INET6);
+    if (error == EAI_NONAME && !takes_no_name)
+        host_note_unknown_name(name);
+    return error;
+}
+
+__attribute__((visibility("default"))) struct hostent *gethostbyname(const char *name)
+{
+    host_finder *of_library = (host_finder *) dlsym(RTLD_NEXT, "gethostbyname");
+    struct hostent *found = of_library(name);
+    if (found == NULL)
+        host_note_unknown_name(name);
+    return found;
 }
 
 __attribute__((constructor)) static void join_machine(int count, char **words, char **environment)

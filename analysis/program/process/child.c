@@ -21,6 +21,7 @@
 
 #define DESCRIPTORS 5 /* of a child: input, output, error, answers; of a launcher, the lifeline */
 #define PRINTED_MAX ((size_t) 64 * 1024)
+#define SLOW_START_SECONDS 2.0
 #define LOOK_MS 100 /* between two looks at signals and at the time */
 
 extern char **environ;
@@ -240,6 +241,15 @@ static double wait_and_receive(struct child *c, bool wants_to_write)
     return took < LOOK_MS / 1e3 ? took : LOOK_MS / 1e3;
 }
 
+static void tell_of_slow_start(struct child *c, double waited)
+{
+    c->start_seconds = c->starting_node != 0 ? c->start_seconds + waited : 0;
+    if (c->start_seconds >= SLOW_START_SECONDS)
+        progress_say(progress_current(),
+                     "n%u is still starting after %.0f s; each run starts all nodes again",
+                     c->starting_node, c->start_seconds);
+}
+
 bool child_ask(struct child *c, const char *line, size_t length, double timeout,
                struct failure *failure)
 {
@@ -269,7 +279,9 @@ bool child_ask(struct child *c, const char *line, size_t length, double timeout,
             = written < length ? write(c->events[WRITE], line + written, length - written) : 0;
         written += more > 0 ? (size_t) more : 0;
         const size_t seen = c->answer.length;
-        waited += wait_and_receive(c, written < length);
+        const double took = wait_and_receive(c, written < length);
+        waited += took;
+        tell_of_slow_start(c, took);
         if (c->answer.out_of_memory || c->printed.out_of_memory)
             return failure_set(failure, "out of memory");
         if (c->answer.length > limit_infos[longest].most)

@@ -18,11 +18,13 @@ struct child {
     /* Of a server's output we keep as much as a line may have, because it tells the role. After
      * SIGURG, a server prints the stack that does not wait, and fails. */
     bool is_server;
-    bool is_late;       /* it has got that signal since the last question */
-    bool has_crashed;   /* it has ended by itself, or has answered with `error` */
-    bool has_run;       /* it has hosted the nodes of an earlier run */
-    unsigned core;      /* to which core_share() has bound it, counted from 1; 0: none */
-    struct child *next; /* in a list of idle children */
+    bool is_late;           /* it has got that signal since the last question */
+    bool has_crashed;       /* it has ended by itself, or has answered with `error` */
+    bool has_run;           /* it has hosted the nodes of an earlier run */
+    uint32_t starting_node; /* the number of its node while that starts; else 0 */
+    double start_seconds;   /* for which we have waited meanwhile */
+    unsigned core;          /* to which core_share() has bound it, counted from 1; 0: none */
+    struct child *next;     /* in a list of idle children */
 };
 
 /* Starts a shell command. NULL: *failure says what the machine lacks. */

@@ -71,6 +71,15 @@ static bool replace_child(struct hosting *h, struct child **child)
            || failure_set_user(&h->failure, "began with another first line than before");
 }
 
+/* Computing takes no simulated time, so even the slowest start ends within this much of it. */
+#define START_LENGTH SECOND
+
+static bool is_starting(const struct hosting *h)
+{
+    return h->turn.node < world_scenario(h->run->world)->nodes
+           && h->turn.at - h->lives[h->turn.node].began_at < START_LENGTH;
+}
+
 bool hosting_exchange(struct hosting *h)
 {
     char limit[LIMIT_TEXT_MAX];
@@ -89,6 +98,7 @@ bool hosting_exchange(struct hosting *h)
         return false;
     h->asked = *child;
     core_share(h->asked);
+    h->asked->starting_node = is_starting(h) ? h->turn.node + 1u : 0;
     return child_ask(h->asked, h->event.at, h->event.length, h->program->timeout, &h->failure)
            && mishaps_is_supported(h);
 }
@@ -126,8 +136,10 @@ static const struct bytes *ask_node(struct hosting *h, node_id node, bool is_sta
                             .life = h->lives[node].number,
                             .has_own_process = h->lives[node].has_own_process,
                             .is_start = is_start};
-    if (is_start)
+    if (is_start) {
         h->turn.power_loss = world_power_loss(h->run->world, node);
+        h->lives[node].began_at = h->turn.at;
+    }
     h->losses.length = 0;
     const bool answered = h->model != NULL ? repetition_recall(h) : hosting_exchange(h);
     if (h->asked == NULL || !mishaps_watch_output(h))

@@ -12,6 +12,7 @@
 #include "analysis/program/server_file/addressing.h"
 #include "analysis/program/server_file/conduct.h"
 #include "analysis/program/server_file/mishaps.h"
+#include "analysis/program/server_file/peers.h"
 #include "analysis/program/server_file/ports.h"
 #include "analysis/record/message_fields.h"
 #include "analysis/record/origins.h"
@@ -53,6 +54,7 @@ struct life {
     uint32_t number;     /* from 1 */
     bool has_own_process;
     bool awaits_end;   /* the program still expects the event `end` */
+    sim_ns began_at;   /* in true time */
     sim_ns now;        /* of its last event */
     uint64_t led_term; /* of its last leadership, also in an earlier life */
     struct unsynced unsynced;
@@ -90,6 +92,7 @@ struct hosting {
     struct child recalled; /* holds only the answer and the output of the model's node */
     struct mishaps mishaps;
     struct conduct conduct;
+    struct peers peers;
     struct ports ports;
     struct json_span first_answer; /* if the repetition gave another one */
     bool repeats;                  /* the run is over, and new processes get its events */

@@ -155,6 +155,8 @@ static bool obey(struct hosting *h, struct member *m, struct node *self, const s
         POLLED,
         POLLS_WITH,
         BOUND,
+        WAITED,
+        WAITS,
         WAKE,
         SEND,
         VIEW,
@@ -166,8 +168,8 @@ static bool obey(struct hosting *h, struct member *m, struct node *self, const s
         COUNT
     };
     static const char *const keys[COUNT + 1]
-        = {"polled", "polls_with", "bound",  "wake", "send", "view",
-           "store",  "requests",   "writes", "exit", "error"};
+        = {"polled", "polls_with", "bound",    "waited", "waits", "wake", "send",
+           "view",   "store",      "requests", "writes", "exit",  "error"};
     const unsigned first = h->program->server != NULL ? POLLED : WAKE; /* keys of kernels */
     struct json_span all, v[COUNT] = {{0}};
     sim_ns wake;
@@ -184,7 +186,7 @@ static bool obey(struct hosting *h, struct member *m, struct node *self, const s
     if (!m->is_client
         && !(mishaps_watch(h, exits) && mishaps_note_polling(h, v[POLLED], v[POLLS_WITH])))
         return false;
-    if (!ports_note_bound(h, v[BOUND]))
+    if (!ports_note_bound(h, v[BOUND]) || !peers_note_waits(h, v[WAITED], v[WAITS]))
         return false;
     if (json_span_is_null(v[STORE]))
         v[STORE] = (struct json_span){0};

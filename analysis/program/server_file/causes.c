@@ -72,7 +72,8 @@ static bool is_refusal(struct span line)
 
 bool causes_is_remark(struct span line)
 {
-    return begins_with(line, KERNEL_LINE_SETUP) || is_refusal(line);
+    return begins_with(line, KERNEL_LINE_SETUP) || begins_with(line, KERNEL_LINE KERNEL_SIGN)
+           || is_refusal(line);
 }
 
 void causes_watch_line(struct bytes *refusals, struct span line)
@@ -120,6 +121,13 @@ static void add_hint(struct bytes *out, const char *advice)
 static void add_hints(const struct hosting *h, struct bytes *out)
 {
     const char *install = h->program->server->install;
+    /* What the kernel has seen needs no guess beside it. */
+    if (peers_obstacle(h) != OBSTACLE_NONE) {
+        bytes_add_text(out, "Likely cause: ");
+        peers_explain(h, peers_obstacle(h), out);
+        bytes_add_text(out, "\n");
+        return;
+    }
     for (size_t i = 0; i < sizeof hints / sizeof *hints; i++)
         if (applies(h, &hints[i]))
             add_hint(out, hints[i].advice);

@@ -8,7 +8,7 @@
 struct hosting;
 struct span;
 
-/* Whether the kernel has printed the line, as a refusal or for `setup`. Patterns skip these. */
+/* Whether the line is a refusal or a sign of the kernel, or for `setup`. Patterns skip these. */
 bool causes_is_remark(struct span line);
 /* Adds the line to `refusals` if it is a new one. */
 void causes_watch_line(struct bytes *refusals, struct span line);

@@ -1,5 +1,7 @@
 #include "analysis/program/server_file/conduct.h"
 
+#include <string.h>
+
 #include "analysis/program/process/hosting.h"
 #include "analysis/program/server_file/server.h"
 #include "sim/observer.h"
@@ -7,9 +9,10 @@
 #define WINDOW_MAX (15 * SECOND)    /* longer than the pause between two heartbeats */
 #define OVERLAP_MIN SECOND          /* a true stale leader learns of its successor sooner */
 #define CANDIDACY_MAX (10 * SECOND) /* a true candidate tries again sooner */
+#define AT_ONCE (20 * MILLISECOND)
+#define CANDIDACIES_MIN 10u /* fewer can be split votes */
 
-/* 0 inside another algorithm, where the members are in groups. */
-static node_id count_members(const struct hosting *h)
+node_id conduct_count_members(const struct hosting *h)
 {
     const uint32_t nodes = world_scenario(h->run->world)->nodes;
     return h->groups == NULL && nodes <= CONDUCT_NODES_MAX ? (node_id) nodes : 0;
@@ -25,7 +28,7 @@ static bool is(const struct hosting *h, node_id id, enum role role)
 static bool is_steady(const struct hosting *h)
 {
     unsigned leaders = 0;
-    for (node_id id = 0; id < count_members(h); id++) {
+    for (node_id id = 0; id < conduct_count_members(h); id++) {
         if (world_now(h->run->world) - h->conduct.members[id].role_since < OVERLAP_MIN)
             return false;
         leaders += is(h, id, ROLE_LEADER);
@@ -33,20 +36,64 @@ static bool is_steady(const struct hosting *h)
     return leaders == 1;
 }
 
+static unsigned count_listeners(const struct hosting *h, node_id id, sim_ns since)
+{
+    unsigned count = 0;
+    for (node_id other = 0; other < conduct_count_members(h); other++)
+        count += h->conduct.members[other].heard_at[id] > since;
+    return count;
+}
+
+static void count_broadcast(struct hosting *h, node_id from)
+{
+    struct member_conduct *m = &h->conduct.members[from];
+    const sim_ns now = world_now(h->run->world);
+    if (now - m->broadcast_at > AT_ONCE
+        && count_listeners(h, from, now - AT_ONCE) + 1 == conduct_count_members(h)) {
+        m->broadcast_at = now;
+        h->conduct.broadcasts++;
+    }
+}
+
 void conduct_note_data(struct hosting *h, node_id from, node_id to)
 {
     struct conduct *c = &h->conduct;
-    if (from == to || from >= count_members(h) || to >= count_members(h))
+    if (from == to || from >= conduct_count_members(h) || to >= conduct_count_members(h))
         return;
     c->members[to].heard_at[from] = world_now(h->run->world);
     c->has_traffic = true;
+    if (!h->mishaps.has_seen_leader)
+        count_broadcast(h, from);
     if (!c->followers_talk && is(h, from, ROLE_FOLLOWER) && is(h, to, ROLE_FOLLOWER))
         c->followers_talk = is_steady(h);
 }
 
+void conduct_note_candidacy(struct hosting *h)
+{
+    struct member_conduct *m = &h->conduct.members[h->turn.node % CONDUCT_NODES_MAX];
+    h->conduct.candidacies += h->turn.at - m->stood_at > AT_ONCE;
+    m->stood_at = h->turn.at;
+}
+
 char *conduct_note_claim(struct hosting *h)
 {
-    return h->conduct.members[h->turn.node % CONDUCT_NODES_MAX].claim;
+    struct member_conduct *m = &h->conduct.members[h->turn.node % CONDUCT_NODES_MAX];
+    m->claims_in_reply = false;
+    for (node_id id = 0; id < conduct_count_members(h); id++)
+        m->claims_in_reply |= is(h, id, ROLE_LEADER) && h->turn.at - m->heard_at[id] <= AT_ONCE;
+    return m->claim;
+}
+
+char *conduct_note_name(struct hosting *h, struct span name)
+{
+    struct conduct *c = &h->conduct;
+    char text[sizeof c->named_leader];
+    (void) snprintf(text, sizeof text, "%.*s", (int) name.length, name.text);
+    if (strcmp(text, c->named_leader) == 0)
+        return NULL;
+    memcpy(c->named_leader, text, sizeof text);
+    c->named_at = h->turn.at;
+    return c->naming_line;
 }
 
 /* ---- Traffic --------------------------------------------------------------------------------- */
@@ -58,19 +105,11 @@ static sim_ns recently(const struct hosting *h, sim_ns changed_at)
     return now - (half < WINDOW_MAX ? half : WINDOW_MAX);
 }
 
-static unsigned count_listeners(const struct hosting *h, node_id id, sim_ns since)
-{
-    unsigned count = 0;
-    for (node_id other = 0; other < count_members(h); other++)
-        count += h->conduct.members[other].heard_at[id] > since;
-    return count;
-}
-
 /* A follower that answers two leaders has two listeners, too. */
 static bool talks_to_followers(const struct hosting *h, node_id id, sim_ns since)
 {
     bool does = h->conduct.followers_talk;
-    for (node_id other = 0; other < count_members(h); other++)
+    for (node_id other = 0; other < conduct_count_members(h); other++)
         does |= !is(h, other, ROLE_LEADER) && h->conduct.members[other].heard_at[id] > since;
     return does && count_listeners(h, id, since) > 1;
 }
@@ -79,7 +118,7 @@ static bool talks_to_followers(const struct hosting *h, node_id id, sim_ns since
  * other, the traffic shows no role. */
 static bool talks_like_leader(const struct hosting *h, node_id id, sim_ns since)
 {
-    for (node_id other = 0; other < count_members(h); other++)
+    for (node_id other = 0; other < conduct_count_members(h); other++)
         if (other != id && is(h, other, ROLE_FOLLOWER) && talks_to_followers(h, other, since))
             return false;
     return count_listeners(h, id, since) > 1;
@@ -89,7 +128,7 @@ static bool talks_like_leader(const struct hosting *h, node_id id, sim_ns since)
 static node_id leader_heard_by(const struct hosting *h, node_id id)
 {
     const struct member_conduct *m = &h->conduct.members[id];
-    for (node_id other = 0; other < count_members(h); other++)
+    for (node_id other = 0; other < conduct_count_members(h); other++)
         if (other != id && is(h, other, ROLE_LEADER) && m->heard_at[other] > m->role_since)
             return other;
     return NODE_NONE;
@@ -104,10 +143,10 @@ static void find_silent_leader(const struct hosting *h, char text[SERVER_LINE_SI
     node_id silent = NODE_NONE;
     sim_ns since = 0;
     unsigned others = 0;
-    for (node_id id = 0; id < count_members(h); id++)
+    for (node_id id = 0; id < conduct_count_members(h); id++)
         if (is(h, id, ROLE_LEADER) && members[id].role_since > since)
             since = members[id].role_since;
-    for (node_id id = 0; id < count_members(h); id++) {
+    for (node_id id = 0; id < conduct_count_members(h); id++) {
         if (!is(h, id, ROLE_LEADER))
             continue;
         if (leader_heard_by(h, id) == NODE_NONE || talks_like_leader(h, id, recently(h, since)))
@@ -123,14 +162,35 @@ static void find_silent_leader(const struct hosting *h, char text[SERVER_LINE_SI
             silent + 1u, leader_heard_by(h, silent) + 1u);
 }
 
-void conduct_note_role(struct hosting *h, bool has_led)
+void conduct_note_role(struct hosting *h, bool has_led, enum role role)
 {
-    if (h->turn.node >= count_members(h))
+    if (h->turn.node >= conduct_count_members(h))
         return;
     if (has_led && h->program->server->patterns.system == NULL)
         find_silent_leader(h, h->conduct.silent_leader);
+    if (role == ROLE_LEADER)
+        h->conduct.elected_at = h->turn.at;
     h->conduct.members[h->turn.node].role_since = h->turn.at;
     *h->conduct.members[h->turn.node].claim = '\0';
+}
+
+/* A line that several members print when they hear from the leader is about that leader. */
+static bool is_hearsay(const struct hosting *h, node_id id)
+{
+    const struct member_conduct *members = h->conduct.members;
+    unsigned count = 0;
+    for (node_id other = 0; other < conduct_count_members(h); other++)
+        count += members[other].claims_in_reply && *members[other].claim != '\0';
+    return members[id].claims_in_reply && count > 1;
+}
+
+/* To answer each of two candidates is no traffic of a leader. */
+static bool has_recent_candidate(const struct hosting *h, sim_ns since)
+{
+    for (node_id id = 0; id < conduct_count_members(h); id++)
+        if (is(h, id, ROLE_CANDIDATE) && h->conduct.members[id].role_since > since)
+            return true;
+    return false;
 }
 
 static void judge_member(struct hosting *h, node_id id)
@@ -139,10 +199,12 @@ static void judge_member(struct hosting *h, node_id id)
     const struct member_conduct *m = &c->members[id];
     const bool is_settled = world_now(h->run->world) - m->role_since >= CANDIDACY_MAX;
     const bool has_store = world_scenario(h->run->world)->services > 0;
-    if (*m->claim != '\0')
+    const sim_ns since = recently(h, m->role_since);
+    if (*m->claim != '\0' && !is_hearsay(h, id))
         (void) snprintf(c->hidden_leader, SERVER_LINE_SIZE,
                         "n%u printed `%s`, which no pattern `leads` matches", id + 1u, m->claim);
-    else if (is_settled && !has_store && talks_like_leader(h, id, recently(h, m->role_since)))
+    else if (is_settled && !has_store && talks_like_leader(h, id, since)
+             && talks_to_followers(h, id, since) && !has_recent_candidate(h, since))
         (void) snprintf(c->hidden_leader, SERVER_LINE_SIZE,
                         "n%u sends the traffic of a leader, but no line says that it leads",
                         id + 1u);
@@ -153,9 +215,54 @@ static void judge_member(struct hosting *h, node_id id)
                         id + 1u, leader_heard_by(h, id) + 1u);
 }
 
+/* The only leader of the log talks to one member at most, while a follower talks to several. */
+static void find_misplaced_leader(struct hosting *h)
+{
+    node_id leader = 0;
+    if (!is_steady(h) || world_scenario(h->run->world)->services > 0)
+        return;
+    while (!is(h, leader, ROLE_LEADER))
+        leader++;
+    const sim_ns since = recently(h, h->conduct.members[leader].role_since);
+    for (node_id id = 0; id < conduct_count_members(h); id++)
+        if (count_listeners(h, leader, since) <= 1 && talks_like_leader(h, id, since))
+            (void) snprintf(h->conduct.misplaced_leader, SERVER_LINE_SIZE,
+                            "the log says that n%u leads, but n%u sends the traffic of a leader",
+                            leader + 1u, id + 1u);
+}
+
+/* A winner would send heartbeats, and so address all others more often than it asks for votes. */
+static bool has_no_winner(const struct hosting *h)
+{
+    const struct conduct *c = &h->conduct;
+    const sim_ns lately = world_now(h->run->world) / 2;
+    unsigned candidates = 0;
+    for (node_id id = 0; id < conduct_count_members(h); id++) {
+        if (count_listeners(h, id, lately) == 0)
+            return false;
+        candidates += c->members[id].stood_at > lately;
+    }
+    return !h->mishaps.has_seen_leader && *c->naming_line == '\0' && candidates > 1
+           && c->candidacies >= CANDIDACIES_MIN && 2 * c->broadcasts <= 3 * c->candidacies;
+}
+
+/* A member has learned of a new leader, but none has claimed the lead at about that time. */
+static void find_named_successor(struct hosting *h)
+{
+    struct conduct *c = &h->conduct;
+    const bool is_news = !h->mishaps.has_seen_leader || c->named_at > c->elected_at + OVERLAP_MIN;
+    if (*c->naming_line != '\0' && is_news)
+        (void) snprintf(c->named_successor, SERVER_LINE_SIZE,
+                        "a node printed `%s`, but no pattern `leads` shows that leader",
+                        c->naming_line);
+}
+
 void conduct_judge(struct hosting *h)
 {
-    for (node_id id = 0; id < count_members(h); id++)
+    find_named_successor(h);
+    find_misplaced_leader(h);
+    h->conduct.has_no_winner = has_no_winner(h);
+    for (node_id id = 0; id < conduct_count_members(h); id++)
         if (world_is_running(h->run->world, id)
             && world_view(h->run->world, id).role != ROLE_LEADER)
             judge_member(h, id);

@@ -6,10 +6,11 @@
 #include "analysis/problems/server_notes.h"
 #include "sim/algorithm.h"
 
-#define CONDUCT_NODES_MAX 32u
+#define CONDUCT_NODES_MAX SERVER_MEMBERS_MAX
 #define CONDUCT_LINE_SIZE 160u
 
 struct hosting;
+struct span;
 
 /* Zeroed at the start of a run. */
 struct conduct {
@@ -17,20 +18,36 @@ struct conduct {
         sim_ns role_since;                  /* its last change of role, candidacy or start */
         sim_ns heard_at[CONDUCT_NODES_MAX]; /* the last data from each member; or 0 */
         char claim[CONDUCT_LINE_SIZE];      /* since then: an unmatched line that says it leads */
+        bool claims_in_reply;               /* it printed that line when data of a leader arrived */
+        sim_ns stood_at, broadcast_at; /* the last time that all others heard from it at once */
     } members[CONDUCT_NODES_MAX];
-    bool has_traffic;    /* a member has sent data to another one */
-    bool followers_talk; /* to each other, while one leader was undisputed */
+    sim_ns elected_at; /* when a member last became leader */
+    /* The last unmatched line that has named another leader than the one before it. */
+    char named_leader[32], naming_line[CONDUCT_LINE_SIZE];
+    sim_ns named_at;
+    uint32_t candidacies, broadcasts; /* before the first leader */
+    bool has_traffic;                 /* a member has sent data to another one */
+    bool followers_talk;              /* to each other, while one leader was undisputed */
     /* Clauses; or "". The first is about any time of the run, the others about its end. */
     char silent_leader[SERVER_LINE_SIZE];
     char hidden_leader[SERVER_LINE_SIZE], hidden_follower[SERVER_LINE_SIZE];
+    char named_successor[SERVER_LINE_SIZE];
+    char misplaced_leader[SERVER_LINE_SIZE];
+    bool has_no_winner; /* elections go on until the end, and there is no other traffic */
 };
 
+/* 0 if there are too many, and inside another algorithm, where the members are in groups. */
+node_id conduct_count_members(const struct hosting *h);
 /* A packet with data has arrived. */
 void conduct_note_data(struct hosting *h, node_id from, node_id to);
 /* The present member is about to change its role, or to begin another candidacy. */
-void conduct_note_role(struct hosting *h, bool has_led);
+void conduct_note_role(struct hosting *h, bool has_led, enum role role);
+/* Before the first leader: a line of the present member says that it is a candidate. */
+void conduct_note_candidacy(struct hosting *h);
 /* Returns the place for a line in which the present member says that it leads. */
 char *conduct_note_claim(struct hosting *h);
+/* Returns the place for a line that names a leader; or NULL if the last one has named the same. */
+char *conduct_note_name(struct hosting *h, struct span name);
 /* At the end of the run: writes the clauses. */
 void conduct_judge(struct hosting *h);
 

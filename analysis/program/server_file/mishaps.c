@@ -239,6 +239,7 @@ bool mishaps_watch_output(struct hosting *h)
         if (causes_is_remark(line)) {
             causes_watch_line(&m->refusals, line);
             watch_setup(&m->setup, line);
+            peers_watch_line(h, line);
         } else {
             keep_line(tail, line);
             m->has_output |= is_member;
@@ -406,8 +407,17 @@ bool mishaps_watch_line(struct hosting *h, struct span line, const struct line_e
         return false;
     if (patterns->system != NULL)
         return true;
+    if (!m->has_seen_leader
+        && (count > 0 ? events->kind == LINE_STANDS : role_words_read(line).stands))
+        conduct_note_candidacy(h);
     if (count == 0 && role_words_claim(line) && !line_patterns_ignore(patterns, line))
         (void) put_cut(conduct_note_claim(h), line, CONDUCT_LINE_SIZE - sizeof "…");
+    const struct span name = count == 0 ? role_words_named_leader(line) : (struct span){0};
+    char *naming_line = name.length > 0 && !line_patterns_ignore(patterns, line)
+                            ? conduct_note_name(h, name)
+                            : NULL;
+    if (naming_line != NULL)
+        (void) put_cut(naming_line, line, CONDUCT_LINE_SIZE - sizeof "…");
     if (m->uses == NULL && (m->uses = calloc(patterns->count, sizeof *m->uses)) == NULL)
         return false;
     for (int i = 0; i < count; i++)
@@ -490,7 +500,7 @@ static void note_causes(const struct hosting *h, struct server_notes *notes)
         causes_write(h, notes->causes, sizeof notes->causes);
 }
 
-static void note_step_downs(struct hosting *h)
+static void note_conduct(struct hosting *h)
 {
     const struct line_patterns *patterns = &h->program->server->patterns;
     const bool are_hidden = !line_patterns_show_step_down(patterns);
@@ -498,9 +508,7 @@ static void note_step_downs(struct hosting *h)
     const struct conduct *c = &h->conduct;
     if (patterns->system == NULL && !h->failure.set)
         conduct_judge(h);
-    const bool has_doubt
-        = *c->silent_leader != '\0' || *c->hidden_leader != '\0' || *c->hidden_follower != '\0';
-    if (!(are_hidden || is_doubtful || has_doubt) || open_notes(h) == NULL)
+    if (open_notes(h) == NULL)
         return;
     struct server_notes *notes = h->mishaps.notes;
     struct server_note *note
@@ -513,6 +521,12 @@ static void note_step_downs(struct hosting *h)
     notes->has_doubtful_step_down = is_doubtful;
     memcpy(notes->hidden_leader, c->hidden_leader, sizeof notes->hidden_leader);
     memcpy(notes->hidden_follower, c->hidden_follower, sizeof notes->hidden_follower);
+    memcpy(notes->named_successor, c->named_successor, sizeof notes->named_successor);
+    memcpy(notes->misplaced_leader, c->misplaced_leader, sizeof notes->misplaced_leader);
+    /* A winner with an unknown line would be the only one to print it. */
+    notes->has_no_winner
+        = c->has_no_winner && own_lines_choose(&h->mishaps.own_lines, &(struct span){0}, 1) == 0;
+    peers_judge(h, notes);
 }
 
 bool mishaps_end(struct hosting *h)
@@ -532,7 +546,7 @@ bool mishaps_end(struct hosting *h)
     if (*h->mishaps.garbled != '\0' && client_is_garbled(h->run->world))
         note_garbled(h);
     if (h->program->server != NULL)
-        note_step_downs(h);
+        note_conduct(h);
     if (h->mishaps.notes != NULL)
         note_causes(h, h->mishaps.notes);
     free(h->mishaps.uses);

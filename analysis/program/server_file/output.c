@@ -109,7 +109,7 @@ bool output_show_role(struct hosting *h, struct announcer *a, struct node *self)
         s.view
             = (struct node_view){.term = life->term, .leader = NODE_NONE, .voted_for = NODE_NONE};
         life->transfers = false;
-        conduct_note_role(h, false);
+        conduct_note_role(h, false, ROLE_FOLLOWER);
     }
     for (struct span line = {0}; child_next_line(h->asked, &line);) {
         struct line_event events[PATTERNS_PER_LINE_MAX];
@@ -123,7 +123,7 @@ bool output_show_role(struct hosting *h, struct announcer *a, struct node *self)
             const enum role before = s.view.role;
             concerns_role |= follow(h, self, &events[i], &s);
             if (s.view.role != before || events[i].kind == LINE_STANDS)
-                conduct_note_role(h, before == ROLE_LEADER);
+                conduct_note_role(h, before == ROLE_LEADER, s.view.role);
         }
         hosting_note_line(h, &line, !concerns_role);
         has_changed |= concerns_role;

@@ -1,5 +1,7 @@
 #include "analysis/program/server_file/ports.h"
 
+#include <stdlib.h>
+
 #include "analysis/program/process/hosting.h"
 #include "analysis/program/protocol/reading.h"
 #include "analysis/program/server_file/server.h"
@@ -21,6 +23,27 @@ bool ports_note_bound(struct hosting *h, struct json_span bound)
         port->value = owner;
     }
     return true;
+}
+
+static uint32_t port_of(const struct distinct_text *entry)
+{
+    return (uint32_t) (strtoull(entry->text, NULL, 10) & UINT16_MAX);
+}
+
+bool ports_have(const struct ports *p, uint32_t port)
+{
+    for (uint32_t i = 0; i < p->owners.count; i++)
+        if (port_of(&p->owners.texts[i]) == port)
+            return true;
+    return false;
+}
+
+uint32_t ports_bound_by_several(const struct ports *p)
+{
+    for (uint32_t i = 0; i < p->owners.count; i++)
+        if (p->owners.texts[i].value == SEVERAL)
+            return port_of(&p->owners.texts[i]);
+    return 0;
 }
 
 static uint32_t count_owned(const struct distinct *owners, uint32_t owner, uint32_t among_first)

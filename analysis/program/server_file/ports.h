@@ -27,6 +27,10 @@ struct ports {
 
 /* Takes the value of `bound`, if the present answer has one. False: h->failure says why. */
 bool ports_note_bound(struct hosting *h, struct json_span bound);
+/* Whether any node has bound this port of localhost. */
+bool ports_have(const struct ports *p, uint32_t port);
+/* The first port of localhost that several nodes have bound; or 0. */
+uint32_t ports_bound_by_several(const struct ports *p);
 /* Adds the key `ports` to h->event, unless the node's kernel knows them. */
 void ports_tell(struct hosting *h, node_id node, bool is_start);
 

@@ -152,21 +152,27 @@ static unsigned senses_of_clause(const struct sentence *s, unsigned index)
 }
 
 /* "leader 2", "the leader is node B" */
-static bool has_name(const struct sentence *s, unsigned role)
+static struct span name_of(const struct sentence *s, unsigned role)
 {
     unsigned next = role + 1;
     while (has(s, next, FILLER | CHANGE))
         next++;
-    return has(s, next, VALUE) && s->words[next].clause == s->words[role].clause;
+    const bool is_name = has(s, next, VALUE) && s->words[next].clause == s->words[role].clause;
+    return is_name ? s->words[next].span : (struct span){0};
 }
 
-/* "from the leader", "leader election" */
+static bool has_name(const struct sentence *s, unsigned role)
+{
+    return name_of(s, role).length > 0;
+}
+
+/* "from the leader", "leader election"; but not "won election" */
 static bool is_of_others(const struct sentence *s, unsigned role)
 {
     unsigned before = role - 1;
     while (has(s, before, FILLER))
         before--;
-    return has(s, before, OTHER | EARLIER) || has(s, role + 1, ELECTION);
+    return has(s, before, OTHER | EARLIER) || (has(s, role + 1, ELECTION) && !has(s, role, WINS));
 }
 
 /* The word for the role that the line ends with, as in "candidate -> leader"; or s->count. */
@@ -228,6 +234,7 @@ static void find_term(struct role_words *r, const struct sentence *s)
         const struct span number = s->words[i + 1].span;
         if (has(s, i, TERM) && !has(s, i - 1, EARLIER) && isdigit((unsigned char) *number.text)) {
             r->term = number;
+            r->term_word = s->words[i].span.text;
             cover(r, s, i);
             cover(r, s, i + 1);
         }
@@ -247,6 +254,7 @@ struct role_words role_words_read(struct span line)
         r.names_leader = r.leads > 0 && r.leads < LEADS_SCORE_MAX && is_plain;
         r.stands = has(&s, role, CANDIDATE) && !has_name(&s, role) && is_plain;
         r.subject = find_subject(&s, role);
+        r.name = name_of(&s, role);
         r.names_leader |= r.leads > 0 && r.subject.length > 0;
         cover(&r, &s, role);
     }
@@ -259,18 +267,30 @@ struct role_words role_words_read(struct span line)
         if (resigns || stands)
             cover(&r, &s, i);
     }
-    if (r.end > 0)
-        find_term(&r, &s);
+    find_term(&r, &s);
     return r;
 }
 
-bool role_words_claim(struct span line)
+static bool may_be_about_leader(struct span line)
 {
     static const char *const stems[] = {"lead", "coord", "master", "primary", "won"};
     for (size_t at = 0; at < line.length; at++)
         for (size_t i = 0; i < sizeof stems / sizeof *stems; i++)
             if ((line.text[at] | ' ') == *stems[i] && line.length - at >= strlen(stems[i])
                 && strncasecmp(line.text + at, stems[i], strlen(stems[i])) == 0)
-                return role_words_read(line).leads == LEADS_SCORE_MAX;
+                return true;
     return false;
+}
+
+bool role_words_claim(struct span line)
+{
+    return may_be_about_leader(line) && role_words_read(line).leads == LEADS_SCORE_MAX;
+}
+
+struct span role_words_named_leader(struct span line)
+{
+    if (!may_be_about_leader(line))
+        return (struct span){0};
+    const struct role_words words = role_words_read(line);
+    return words.names_leader ? words.name : (struct span){0};
 }

@@ -20,6 +20,8 @@ static enum device_kind kind_of(const struct file *f)
 static long read_device(struct file *f, char *into, long size, struct transfer *t)
 {
     (void) t;
+    if (kind_of(f) == DEVICE_KEYBOARD)
+        note(KERNEL_SIGN_TERMINAL);
     if (kind_of(f) == DEVICE_ZERO)
         memset(into, 0, size);
     else if (kind_of(f) == DEVICE_RANDOM)

@@ -13,6 +13,7 @@
 #include "analysis/program/native/calls/snapshots.h"
 #include "analysis/program/native/calls/users.h"
 #include "analysis/program/native/core/trap.h"
+#include "analysis/program/native/kernel_lines.h"
 
 /* Only fifo_open() waits, and no call uses these afterwards. */
 static struct place place, other_place;
@@ -231,6 +232,15 @@ static long open_real(int flags, int mode)
     return disk_adopt(fd, flags, place_is_own(&place), place_is_in_root(&place));
 }
 
+/* The program starts in the folder of the server file, so a path within it is relative. */
+static void note_log(const char *name)
+{
+    const size_t length = strlen(machine->beneath);
+    const bool is_within
+        = length > 0 && strncmp(name, machine->beneath, length) == 0 && name[length] == '/';
+    note(KERNEL_SIGN_LOG "%s", is_within ? name + length + 1 : name);
+}
+
 static long sys_openat(int folder, const char *path, int flags, int mode)
 {
     const bool follows = (flags & O_NOFOLLOW) == 0 && (~flags & (O_CREAT | O_EXCL)) != 0;
@@ -248,6 +258,8 @@ static long sys_openat(int folder, const char *path, int flags, int mode)
         if (result < 0 || (result = path_resolve(AT_FDCWD, other_place.name, 0, &place)) < 0)
             return result;
     }
+    if ((flags & (O_ACCMODE | O_APPEND)) == (O_WRONLY | O_APPEND) && place_is_own(&place))
+        note_log(place.name);
     return snapshot_can_open(place.real, flags) ? snapshot_open(flags) : open_real(flags, mode);
 }
 

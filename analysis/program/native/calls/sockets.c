@@ -86,6 +86,7 @@ static long read_socket(struct file *f, char *into, long size, struct transfer *
     if (stream->in.length == 0) {
         if (stream->got_fin || stream->reads_no_more || size == 0)
             return 0;
+        stream->was_read = true;
         return stream->state == STREAM_ENDED ? socket_take_error(s) : -EAGAIN;
     }
     const long count = MIN(size, stream->in.length);

@@ -11,6 +11,7 @@
 #include "analysis/program/native/kernel_lines.h"
 #include "analysis/program/native/network/host.h"
 #include "analysis/program/native/network/localhost.h"
+#include "analysis/program/native/network/waits.h"
 
 #define STOP_EVENT "stop"
 #define PIECE (64L << 10) /* a pipe holds as much */
@@ -104,6 +105,7 @@ static void answer(long wake)
         buffer_add_text(b, "]");
         buffer_free(&machine->bound);
     }
+    waits_write(b);
     buffer_add_text(b, machine->has_exited ? ",\"exit\":true}\n" : "}\n");
     machine->syncs_asked += machine->wants_sync;
     machine->wants_sync = machine->has_exited = false;

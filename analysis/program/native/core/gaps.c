@@ -8,8 +8,6 @@
 #include "analysis/program/native/core/trap.h"
 #include "analysis/program/native/kernel_lines.h"
 
-#define NOTES_MAX (16L << 10) /* bytes in a life; a program can try any number of paths */
-
 void gap_end_run(const char *format, ...)
 {
     char reason[512];
@@ -30,8 +28,7 @@ long gap_refuse(int error, const char *what, ...)
     va_end(arguments);
     for (char *at = text; (at = strchr(at, '\n')) != NULL;) /* a path can have one */
         *at = '?';
-    if (machine->notes.length < NOTES_MAX)
-        note("%s" KERNEL_LINE_REFUSAL "%s", text, strerrorname_np(error));
+    note("%s" KERNEL_LINE_REFUSAL "%s", text, strerrorname_np(error));
     return -error;
 }
 

@@ -9,6 +9,8 @@
 #include "analysis/program/native/core/gaps.h"
 #include "analysis/program/native/kernel_lines.h"
 
+#define NOTES_MAX (16L << 10) /* bytes in a life; a program can try any number of paths */
+
 struct thread *self;
 
 /* The build puts this section last, at a fixed address. So the kernel always takes the same room,
@@ -77,6 +79,8 @@ void note(const char *format, ...)
     va_end(arguments);
     const long length = strlen(line);
     struct buffer *notes = &machine->notes;
+    if (notes->length >= NOTES_MAX)
+        return;
     if (notes->length > 0 && memmem(notes->at, notes->length, line, length + 1) != NULL)
         return;
     buffer_add(notes, line, length + 1);

@@ -111,6 +111,13 @@ struct thread {
     stack_t signal_stack;
 };
 
+/* See network/waits.h. */
+struct silence {
+    long length; /* 0: none */
+    uint32_t peer;
+    bool connects;
+};
+
 struct machine {
     _Alignas(16) struct heap heap;
     uint64_t random, order; /* generators: for the programs, and for the scheduler */
@@ -156,6 +163,7 @@ struct machine {
     struct stream *streams;
     struct packet *loopback;
     struct buffer bound, owners, senders; /* see localhost.c */
+    struct silence ended_wait;            /* the longest one since the last answer */
     struct epoll *epolls;
     struct pipe_end *unix_sockets; /* those that are bound */
     struct timer *timers;
@@ -187,7 +195,7 @@ void machine_draw_bytes(void *into, long size);
 _Noreturn void machine_end_run(const char *key, char *reason);
 /* Ends the run for a fault of the program. gaps.h has the faults of Conclave. */
 __attribute__((noreturn, format(printf, 1, 2))) void fail(const char *format, ...);
-/* Adds a line to the node's output, unless this life has already written it. */
+/* Adds a line to the node's output, unless this life has already written it, or very many. */
 void note(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
 #endif

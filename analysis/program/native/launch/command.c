@@ -21,6 +21,14 @@ static const char *const variables[][2] = {
     {"PATH", "/usr/local/bin:/usr/bin:/bin"},
     {"TZ", "UTC"},
     {"PYTHONUNBUFFERED", "1"},
+    /* Runtimes do not sync their caches of compiled code, so a crash would tear them. */
+    {"PYTHONDONTWRITEBYTECODE", "1"},
+    {"NODE_DISABLE_COMPILE_CACHE", "1"},
+    {"DISABLE_V8_COMPILE_CACHE", "1"},
+    {"TSX_DISABLE_CACHE", "1"},
+    {"BABEL_DISABLE_CACHE", "1"},
+    {"BUN_RUNTIME_TRANSPILER_CACHE_PATH", "0"},
+    {"DISABLE_BOOTSNAP", "1"},
     /* For processors whose cpuid cannot fault: OpenSSL must not use rdrand and rdseed. */
     {"OPENSSL_ia32cap", "~0x4000000000000000:~0x40000"},
 };

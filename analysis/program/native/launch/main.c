@@ -111,7 +111,12 @@ static void write_settings(struct json_span start)
     (void) snprintf(line, sizeof line, "%s\n", machine->host_name);
     write_file((char[]){"etc/hosts"}, hosts.at);
     write_file((char[]){"etc/hostname"}, line);
-    write_file((char[]){"etc/nsswitch.conf"}, "hosts: files\npasswd: files\ngroup: files\n");
+    /* Nodes without names of their own may well look others up in vain. No server answers a query,
+     * but it shows the name, even if the program has its own resolver, as those in Go do. */
+    write_file((char[]){"etc/nsswitch.conf"},
+               strcmp(machine->host_name, "localhost") == 0
+                   ? "hosts: files dns\npasswd: files\ngroup: files\n"
+                   : "hosts: files\npasswd: files\ngroup: files\n");
     write_file((char[]){"etc/resolv.conf"}, "");
 }
 

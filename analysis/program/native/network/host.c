@@ -7,6 +7,7 @@
 
 #include "analysis/program/native/core/events.h"
 #include "analysis/program/native/core/gaps.h"
+#include "analysis/program/native/kernel_lines.h"
 #include "analysis/program/native/network/localhost.h"
 
 /* Without it, time would stand while a program talks to itself. */
@@ -35,6 +36,15 @@ static bool exists(uint32_t address)
         if (machine->hosts[i] == address)
             return true;
     return false;
+}
+
+void host_note_unknown_name(const char *name)
+{
+    static const char letters[]
+        = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.";
+    const bool is_name = name != NULL && *name != '\0' && name[strspn(name, letters)] == '\0';
+    if (is_name && strcmp(name, "localhost") != 0)
+        note(KERNEL_SIGN_NAME "%.*s", HOST_NAME_MAX, name);
 }
 
 static bool is_at(const struct socket *s, bool is_stream, struct endpoint e)
@@ -134,6 +144,8 @@ long host_route(const struct socket *s, struct endpoint *from, struct endpoint *
     /* To learn their own address, programs connect a socket for UDP to any other one. */
     const bool has_route = exists(to->address) || !s->is_stream;
     const uint32_t a = to->address;
+    if (a >> 8 == machine->address >> 8 && !exists(a))
+        note(KERNEL_SIGN_ADDRESS "%u.%u.%u.%u", a >> 24, a >> 16 & 255, a >> 8 & 255, a & 255);
     if (!host_owns(a) && !has_route)
         return gap_refuse(ENETUNREACH, "the address %u.%u.%u.%u", a >> 24, a >> 16 & 255,
                           a >> 8 & 255, a & 255);
@@ -223,6 +235,27 @@ static void refuse(struct socket *s)
     file_changed(&s->file);
 }
 
+/* Notes the name of a query for an IPv4 address (RFC 1035, section 4.1). */
+static void note_query(const struct packet *p)
+{
+    enum { HEADER_SIZE = 12, TYPE_A = 1 };
+    char name[HOST_NAME_MAX + 1];
+    long at = HEADER_SIZE, length = 0;
+    while (at < p->length && p->bytes[at] != 0) {
+        const long size = (unsigned char) p->bytes[at++];
+        if (at + size > p->length || length + size >= (long) sizeof name)
+            return;
+        memcpy(name + length, p->bytes + at, size);
+        name[length + size] = '.';
+        length += size + 1;
+        at += size;
+    }
+    if (length == 0 || at + 2 >= p->length || p->bytes[at + 2] != TYPE_A)
+        return;
+    name[length - 1] = '\0';
+    host_note_unknown_name(name);
+}
+
 void host_send_datagram(struct socket *s, struct packet p)
 {
     const uint32_t to = p.to.address;
@@ -244,6 +277,8 @@ void host_send_datagram(struct socket *s, struct packet p)
     }
     p.other_node = host_other_node(s, p.to);
     const bool stays = p.other_node == 0 && host_owns(to);
+    if (stays && p.to.port == DNS_PORT && receiver_of(&p) == NULL)
+        note_query(&p);
     if (s->is_connected && stays && receiver_of(&p) == NULL) {
         refuse(s);
         return;

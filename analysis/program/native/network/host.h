@@ -5,6 +5,7 @@
 #include "analysis/program/native/calls/descriptors.h"
 #include "analysis/program/native/network/stream.h"
 
+#define DNS_PORT 53
 #define GROUPS_MAX 20 /* of multicast, for one socket */
 
 /* The options that have an effect. calls/options.c knows more, which a socket only remembers. */
@@ -56,6 +57,9 @@ struct interface {
 };
 /* The index begins with 1. */
 struct interface host_interface(int index);
+
+/* Tells Conclave of a lookup that has failed. `name` can be NULL. */
+void host_note_unknown_name(const char *name);
 
 struct socket *host_add_socket(bool is_stream);
 void host_close_socket(struct socket *s);

@@ -2,6 +2,7 @@
 
 #include "analysis/program/native/core/events.h"
 #include "analysis/program/native/kernel_lines.h"
+#include "analysis/program/native/network/host.h"
 
 struct route {
     long port; /* see number_of() */
@@ -60,6 +61,8 @@ uint32_t localhost_node_of(struct endpoint to)
     if (!address_is_loopback(to.address))
         return 0;
     const struct route *owner = find(&machine->owners, to), *sender = find(&machine->senders, to);
+    if (owner == NULL && sender == NULL && to.port != DNS_PORT)
+        note(KERNEL_SIGN_PORT "%d", to.port);
     if (owner == NULL)
         return sender != NULL ? sender->node : 0;
     if (owner->is_shared)

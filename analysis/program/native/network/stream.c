@@ -1,6 +1,7 @@
 #include "analysis/program/native/network/stream.h"
 
 #include "analysis/program/native/network/host.h"
+#include "analysis/program/native/network/waits.h"
 
 #define ISN_MAX 99991
 
@@ -101,6 +102,8 @@ static void retry(struct stream *s)
     const bool is_too_late
         = user_timeout(s) > 0 && machine->now >= s->waiting_since + user_timeout(s);
     if (++s->retries > most || is_too_late) {
+        if (!s->socket->is_closed)
+            waits_note_end(s);
         end(s, ETIMEDOUT);
     } else if (s->state == STREAM_ESTABLISHED) {
         go_back(s);
@@ -143,6 +146,7 @@ static void finish(struct stream *s)
 static void probe(struct stream *s)
 {
     if (has_probed_enough(s)) {
+        waits_note_end(s);
         stream_abort(s, ETIMEDOUT);
         return;
     }
@@ -311,6 +315,7 @@ void stream_close(struct stream *s)
 {
     const long *options = s->socket->options;
     const bool resets = options[OPTION_LINGERS] != 0 && options[OPTION_LINGER_TIME] == 0;
+    waits_note_end(s);
     if (s->state == STREAM_CONNECTING) {
         end(s, 0);
     } else if (s->in.length > 0 || resets) {

@@ -36,6 +36,7 @@ struct stream {
     long received;
     struct packet *early; /* behind a gap, by offset */
     bool got_fin;
+    bool was_read; /* while it had no bytes */
     long ack_at, heard_at;
     int probes;
 };
