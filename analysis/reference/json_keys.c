@@ -347,6 +347,7 @@ static const struct json_key {
     {NULL, "checkup[].remark", "the reason for that result; null if it is ok"},
     {NULL, "checkup[].runs", "number of its runs"},
     {NULL, "checkup[].longest_outage_ns", "the longest outage in them, or null"},
+    {NULL, "not_checked[]", "an inconclusive test, or another gap; none if all was conclusive"},
     {NULL, "bug", "the first of `bugs`; null if no run failed"},
     BUG_KEYS("bug"),
     BUG_KEYS("bugs[]"),

@@ -57,7 +57,7 @@ omits 'Warning' 'stuck_without_leader' ' members '
 ends_with 0 fuzz "${votes[@]}" --runs 42 --shard 0/2 --json
 results() { query "SELECT group_concat(value ->> 'result', ' ') FROM answer, json_each(j, '\$.checkup')"; }
 checks_up() { [ "$(results)" = "$1" ] || fail "the check-up has: $(results)"; }
-checks_up 'ok ok ok note note ok ok ok'
+checks_up 'ok ok note note ok ok ok ok'
 first=$(json runs)
 ends_with 0 fuzz "${votes[@]}" --runs 42 --shard 1/2 --json
 is runs $((42 - first))
@@ -67,7 +67,7 @@ checks_up ''
 ends_with 0 fuzz --set algorithm=raft --set raft.pre_vote=true --set raft.check_quorum=true --runs 8 --json
 checks_up 'ok ok ok ok ok ok ok ok'
 ends_with 0 fuzz --set algorithm=raft --set cluster.nodes=2 --runs 8 --json
-checks_up 'ok ok skipped skipped skipped skipped skipped ok'
+checks_up 'ok skipped skipped skipped skipped skipped ok ok'
 # A leader may resume the term that it has stored.
 ends_with 0 fuzz --set algorithm=ballot_leader_election --set ballot_leader_election.takeover=alone --runs 8
 
@@ -75,7 +75,7 @@ ends_with 0 fuzz --set algorithm=ballot_leader_election --set ballot_leader_elec
 edited() { sed "$1" "$root/tests/plugin/votes.c" >edited.c && plug_in edited.c edited.so; }
 edited 's/^    if (timer == BEAT) {/if (timer != BEAT \&\& s->leader != NODE_NONE) return;\n&/'
 ends_with 1 fuzz --plugin ./edited.so --runs 8 -o waits.yaml --json --junit waits.xml
-checks_up 'ok ok fail fail ok fail fail ok'
+checks_up 'ok fail fail ok fail fail ok ok'
 is bug.check no_leader && is bug.test 'crash leader' && is 'bugs[1]' ''
 inside waits.xml says 'name="restart each"' 'no usable leader'
 ends_with 1 run waits.yaml --plugin ./edited.so

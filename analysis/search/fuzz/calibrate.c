@@ -10,15 +10,22 @@
 #include "analysis/runner/run_one.h"
 #include "analysis/search/fuzz/draft.h"
 #include "analysis/search/shrink/goal.h"
+#include "sim/cluster/needs.h"
 #include "sim/steps/step.h"
 
 #define PROBE_SEEDS 3u
+#define START_SEEDS 10u /* for a server that does not elect with each */
 #define TIMEOUT_MIN (10 * MILLISECOND)
 #define BURSTS_MIN 4u
 #define BURSTS_MAX 16u
 #define BURST_LENGTH (5 * MILLISECOND)
 #define SLOW_FAILOVER (30 * SECOND)
 #define SLOW_FACTOR 10
+/* A crash that takes so many times as long as a kill is notable. Split votes can do that, too, so
+ * without a wait that explains it, it must also exceed several starts. */
+#define NOTABLE_FACTOR 3
+#define UNEXPLAINED_FACTOR 5
+#define NO_WINNER_TIMEOUTS 30
 #define PROBE_LIMIT "5m"
 #define PROBE_LIMIT_FIRST "30s" /* most servers have a leader by then */
 
@@ -48,8 +55,12 @@ struct probe {
         uint32_t count;
     } bursts[TARGET_NODES_MIN]; /* when the first nodes have campaigned, or sent in vain */
     bool has_failed_start;
-    bool has_exit;  /* a server ended by itself */
-    bool has_claim; /* a node seems to lead, but no pattern matches its line */
+    bool has_candidate, has_no_winner;
+    struct phrase rivals;               /* before the fault; or "" */
+    struct phrase ended_wait, any_wait; /* of at least half of the failover; or "" */
+    const char *absent_peer;            /* or NULL */
+    bool has_exit;                      /* a server ended by itself */
+    bool has_claim;                     /* a node seems to lead, but no pattern matches its line */
 };
 
 static sim_ns time_of_step(const struct run_result *r, uint32_t step)
@@ -70,12 +81,32 @@ static void watch_probe(void *context, const struct world *w, const struct recor
     struct probe *p = context;
     if (r->kind == RECORD_LED)
         p->leaders |= UINT64_C(1) << r->node % 64;
+    p->has_candidate |= r->kind == RECORD_CAMPAIGNED;
     if ((r->kind == RECORD_LOST || r->kind == RECORD_CAMPAIGNED) && r->node < TARGET_NODES_MIN)
         add_burst(&p->bursts[r->node], r->at);
     if (progress_is_due(p->progress))
         progress_say(p->progress, "calibrating with %s: %s simulated",
                      phrase_counted(world_scenario(w)->nodes, "node").text,
                      phrase_time(r->at).text);
+}
+
+static void read_server_notes(struct target *t, struct probe *p, const struct run_record *record)
+{
+    const struct server_notes *notes = record->server_notes;
+    const struct run_result *r = &record->result;
+    if (notes == NULL)
+        return;
+    p->has_exit = notes->of[SERVER_EXITED].count > 0;
+    p->has_claim = notes->has_unmatched_claim;
+    if (suspect_absent_peer(record) != NULL)
+        p->absent_peer = builder_format(&t->arena, "%s", suspect_absent_peer(record));
+    p->has_no_winner = notes->has_no_winner && p->has_candidate && p->absent_peer == NULL;
+    if (r->fault_count == 0)
+        return;
+    const sim_ns fault = r->faults[0].begin, half = (r->ended_at - fault) / 2;
+    p->rivals = suspect_rivals(record, fault);
+    p->ended_wait = suspect_wait(record, fault, half, false);
+    p->any_wait = suspect_wait(record, fault, half, true);
 }
 
 static bool probe(struct target *t, uint32_t nodes, const char *rest, uint64_t seed,
@@ -113,12 +144,11 @@ static bool probe(struct target *t, uint32_t nodes, const char *rest, uint64_t s
     p->has_failed_start = suspect_failed_start(&record) != NULL;
     for (uint32_t i = 0; i < record.result.traffic_count; i++)
         p->sent |= (uint64_t) (record.result.traffic[i].sent > 0) << i % 64;
-    p->has_exit = record.server_notes != NULL && record.server_notes->of[SERVER_EXITED].count > 0;
-    p->has_claim = record.server_notes != NULL && record.server_notes->has_unmatched_claim;
+    read_server_notes(t, p, &record);
     const bool is_last_try
         = p->has_claim || p->has_failed_start || record.result.ended_at >= MINUTE;
     if (good && p->leaders == 0 && record.result.step_count > STEP_NEXT_LEADER
-        && nodes == t->sizes[0] && is_last_try)
+        && nodes == t->sizes[0] && is_last_try && !p->has_no_winner && t->startup == 0)
         (void) server_notes_write(stderr, record.server_notes);
     run_record_free(&record);
     reading_close(&reading);
@@ -183,67 +213,161 @@ static bool check_seeding(struct target *t, struct probe *apart, struct failure 
 static bool probe_failover(struct target *t, uint64_t seed, struct probe *p,
                            struct failure *failure)
 {
-    if (t->kind == TARGET_SERVER && t->startup == 0) {
+    if (t->kind == TARGET_SERVER) {
         if (!probe(t, t->sizes[0], failover(t, PROBE_LIMIT_FIRST, "crash: leader"), seed, p,
                    failure))
             return false;
-        if (p->startup != TIME_NONE || p->has_claim || p->has_failed_start)
+        const bool is_hopeless = p->has_no_winner || t->has_leaderless_start;
+        if (p->startup != TIME_NONE || p->has_claim || p->has_failed_start || is_hopeless)
             return true;
     }
     return probe(t, t->sizes[0], failover(t, PROBE_LIMIT, "crash: leader"), seed, p, failure);
 }
 
-/* Code that calls a crashed peer without a timeout fails over only when TCP gives up. Faults of
- * that scale would take long, and miss the election. A killed peer refuses at once, which shows the
- * code's own timeout. */
-static bool look_past_dead_peer(struct target *t, uint64_t seed, sim_ns *failover_time,
-                                struct failure *failure)
+static bool is_slow(sim_ns failover_time, sim_ns usual)
+{
+    return failover_time >= SLOW_FAILOVER && failover_time >= SLOW_FACTOR * usual;
+}
+
+/* Whether a crash has taken longer than another one, after which a leader may never have come. */
+static bool is_slower(const struct probe *p, const struct probe *other)
+{
+    return other->failover != TIME_NONE
+           && (p->failover == TIME_NONE || p->failover > other->failover);
+}
+
+struct phrase target_failover_time(sim_ns time)
+{
+    return time != TIME_NONE ? phrase_time(time) : phrase_format("more than 5 min");
+}
+
+static const char *explain_slow_crash(struct target *t, const struct probe *crash, sim_ns kill)
+{
+    const bool never_ends = crash->failover == TIME_NONE;
+    const sim_ns own = kill > t->startup ? kill : t->startup;
+    const char *wait = NULL;
+    if (kill == TIME_NONE && never_ends)
+        return NULL;
+    const bool is_notable
+        = never_ends || crash->failover >= NOTABLE_FACTOR * (kill != TIME_NONE ? kill : own);
+    if (*crash->ended_wait.text != '\0' && is_notable)
+        wait = crash->ended_wait.text;
+    else if (never_ends || crash->failover >= UNEXPLAINED_FACTOR * own)
+        wait = crash->any_wait.text;
+    if (wait == NULL || *wait == '\0')
+        return NULL;
+    return builder_format(&t->arena, "a failover takes %s after a crash, but %s after a kill: %s",
+                          target_failover_time(crash->failover).text,
+                          target_failover_time(kill).text, wait);
+}
+
+/* Code that calls a crashed peer without a timeout fails over only when TCP gives up. A killed peer
+ * refuses at once, which shows the code's own timeout. Faults of the longer scale would take long,
+ * and miss the election. */
+static bool compare_with_kill(struct target *t, uint64_t seed, const struct probe *crash,
+                              sim_ns *failover_time, struct failure *failure)
 {
     struct probe p;
-    const bool is_slow
-        = *failover_time >= SLOW_FAILOVER && *failover_time >= SLOW_FACTOR * t->startup;
-    if (t->kind != TARGET_SERVER || t->timeout > 0 || t->base->services > 0 || !is_slow)
-        return true;
     if (!probe(t, t->sizes[0], failover(t, PROBE_LIMIT, "kill: leader"), seed, &p, failure))
         return false;
+    t->failovers = (struct failovers){true, crash->failover, p.failover,
+                                      explain_slow_crash(t, crash, p.failover)};
     const sim_ns own = p.failover > t->startup ? p.failover : t->startup;
-    if ((p.failover != TIME_NONE || p.has_exit) && SLOW_FACTOR * own <= *failover_time) {
+    const bool may_scale = t->kind == TARGET_SERVER && t->timeout == 0 && t->base->services == 0;
+    if (is_slow(*failover_time, own) && may_scale && (p.failover != TIME_NONE || p.has_exit)) {
         t->slow_failover = *failover_time;
         *failover_time = own;
     }
     return true;
 }
 
-static bool measure_failover(struct target *t, struct failure *failure)
+static bool refuse_start(const struct target *t, const struct probe *p, struct failure *failure)
 {
     const char *name = t->base->algorithm->name;
-    const uint64_t seeds = t->timeout > 0 ? 1 : PROBE_SEEDS;
-    sim_ns longest = TIME_NONE;
-    for (uint64_t seed = 1; seed <= seeds; seed++) {
-        struct probe p;
+    if (p->has_claim)
+        return failure_set_user(
+            failure, "no pattern of `%s` shows its leader, so `fuzz` cannot test it", name);
+    if (p->has_failed_start)
+        return failure_set_user(failure, "`%s` did not start, so `fuzz` cannot test it", name);
+    return failure_set_user(failure,
+                            "`%s` had no leader within 5 min without any fault, so `fuzz` cannot "
+                            "test it; %s",
+                            name,
+                            p->absent_peer != NULL ? p->absent_peer
+                                                   : "`conclave run quickstart` with the same "
+                                                     "options and `--trace -` shows what it does");
+}
+
+/* The crashes of the leader with several seeds. */
+struct crashes {
+    uint32_t starts;       /* that have had a leader */
+    sim_ns longest;        /* failover; or TIME_NONE */
+    uint64_t slowest_seed; /* 0: no crash has hit the only leader */
+    struct probe slowest;
+};
+
+static void count_crash(struct target *t, struct crashes *c, uint64_t seed, const struct probe *p)
+{
+    c->starts++;
+    t->startup = rounded_up(p->startup > t->startup ? p->startup : t->startup);
+    t->absent_peer = p->absent_peer;
+    /* The other one would pass for the successor. */
+    if (*p->rivals.text != '\0') {
+        if (plugin_origin_of(t->base)->hides_step_downs)
+            t->rivals = builder_format(&t->arena, "%s", p->rivals.text);
+        return;
+    }
+    c->longest = p->failover > c->longest ? p->failover : c->longest;
+    if (c->slowest_seed == 0 || is_slower(p, &c->slowest)) {
+        c->slowest = *p;
+        c->slowest_seed = seed;
+    }
+}
+
+static bool crash_leaders(struct target *t, struct crashes *c, struct failure *failure)
+{
+    const uint32_t wanted = t->timeout > 0 ? 1 : PROBE_SEEDS;
+    struct probe p, first = {0};
+    for (uint64_t seed = 1; c->starts < wanted && seed <= START_SEEDS; seed++) {
         if (!probe_failover(t, seed, &p, failure))
             return false;
-        if (p.has_claim)
-            return failure_set_user(
-                failure, "no pattern of `%s` shows its leader, so `fuzz` cannot test it", name);
-        if (p.has_failed_start && p.startup == TIME_NONE)
-            return failure_set_user(failure, "`%s` did not start, so `fuzz` cannot test it", name);
-        if (p.startup == TIME_NONE)
-            return failure_set_user(failure,
-                                    "`%s` had no leader within 5 min without any fault, so `fuzz` "
-                                    "cannot test it; `conclave run quickstart` with the same "
-                                    "options and `--trace -` shows what it does",
-                                    name);
-        t->startup = rounded_up(p.startup > t->startup ? p.startup : t->startup);
-        longest = p.failover > longest ? p.failover : longest;
-        if (!look_past_dead_peer(t, seed, &longest, failure))
-            return false;
-        if (t->slow_failover > 0)
-            break;
+        if (seed == 1)
+            first = p;
+        /* If another seed elects, the patterns are right, and this start is the code's fault. */
+        const bool may_elect
+            = t->kind == TARGET_SERVER && !p.has_failed_start && (p.has_candidate || c->starts > 0);
+        if (p.has_claim || (p.startup == TIME_NONE && !may_elect))
+            return refuse_start(t, &p, failure);
+        t->has_leaderless_start |= p.startup == TIME_NONE;
+        if (p.startup != TIME_NONE)
+            count_crash(t, c, seed, &p);
+        if (t->kind == TARGET_SERVER && is_slow(c->longest, t->startup))
+            break; /* further seeds would take long, and add little */
     }
+    t->never_elects = c->starts == 0;
+    if (t->never_elects)
+        t->startup = rounded_up(first.length / NO_WINNER_TIMEOUTS);
+    return !t->never_elects || first.has_no_winner || refuse_start(t, &first, failure);
+}
+
+static bool measure_failover(struct target *t, struct failure *failure)
+{
+    struct crashes c = {.longest = TIME_NONE};
+    if (!crash_leaders(t, &c, failure))
+        return false;
+    sim_ns longest = c.longest;
+    const bool can_fail_over = t->sizes[0] > 2 || needs_of(t->base).what != NEEDS_MAJORITY;
+    if (t->kind >= TARGET_SERVER && c.slowest_seed != 0 && can_fail_over
+        && !compare_with_kill(t, c.slowest_seed, &c.slowest, &longest, failure))
+        return false;
     t->is_measured = t->timeout == 0;
-    t->lacks_failover = longest == TIME_NONE;
-    if (t->lacks_failover)
+    /* Beside a crash after which no leader came, a very slow failover was only luck. */
+    const bool is_luck = t->kind == TARGET_SERVER && c.slowest.failover == TIME_NONE
+                         && is_slow(longest, t->startup);
+    t->is_scaled_to_start = longest == TIME_NONE || is_luck;
+    t->lacks_failover
+        = longest == TIME_NONE && c.slowest_seed != 0 && (can_fail_over || t->kind < TARGET_SERVER);
+    if (t->is_scaled_to_start)
         longest = t->startup;
     /* A failover shows the shortest timeout of the followers, less the time since a heartbeat. A
      * start of about that length has a whole timeout, and delays that are too short miss races. */
@@ -333,7 +457,7 @@ static bool check_cluster(struct target *t, struct probe *apart, struct failure 
     /* Nodes that are not told the members, and join nobody, count on a majority of three. */
     const bool knows_size
         = !needs_votes || t->bootstraps || plugin_origin_of(t->base)->lists_members;
-    if (t->lacks_failover || !knows_size)
+    if (t->is_scaled_to_start || !knows_size)
         t->size_count = 1;
     if (t->size_count > 1 && !check_sizes(t, failure))
         return false;

@@ -29,8 +29,10 @@ struct trial {
     struct checkup_row row;
     enum demand agreement; /* that its script demands */
     enum demand missed;    /* DEMAND_NOTHING: none */
+    uint32_t candidacies;
     bool omits_pins;
-    bool has_exit; /* expected or not */
+    bool has_exit;                         /* expected or not */
+    const char *rivals, *misplaced_leader; /* of TEST_START, as in struct checkup */
 };
 
 /* ---- The verdict of one run ------------------------------------------------------------------ */
@@ -70,10 +72,18 @@ static void decide(struct trial *trial, enum checkup_result result, const char *
     trial->row.is_open = result == CHECKUP_SKIPPED;
 }
 
+/* The test can neither pass nor fail. */
+static void leave_open(struct trial *trial, const char *remark)
+{
+    decide(trial, CHECKUP_NOTE, NULL, remark);
+    trial->row.is_open = true;
+}
+
 /* The start counts only in the tests that are about it. */
 static sim_ns longest_outage(enum checkup_test test, const struct run_result *r)
 {
-    const bool is_of_start = test <= TEST_SLOW_START || test == TEST_ONE_MISSING;
+    const bool is_of_start
+        = test == TEST_START || test == TEST_SLOW_START || test == TEST_ONE_MISSING;
     sim_ns longest = 0;
     for (uint32_t i = is_of_start ? 0 : 1; i < r->outage_count; i++)
         if (r->outages[i].end - r->outages[i].begin > longest)
@@ -113,6 +123,76 @@ static bool keeps_majority(enum checkup_test test, const struct run_record *reco
     return needs_of(record->scenario).what == NEEDS_MAJORITY && healthy > members / 2;
 }
 
+/* ---- Whether the roles of a server's log make sense ------------------------------------------ */
+
+/* Several leaders before a fault, or at the end of `start`, as a clause; or NULL. */
+static const char *find_rivals(struct trial *trial, const struct checkup *c,
+                               const struct run_record *record)
+{
+    const struct run_result *r = &record->result;
+    struct phrase rivals = {""};
+    if (c->row_count == TEST_START)
+        rivals = suspect_rivals(record, r->ended_at);
+    for (uint32_t i = 0; i < r->fault_count && *rivals.text == '\0'; i++)
+        rivals = suspect_rivals(record, r->faults[i].begin);
+    if (*rivals.text != '\0')
+        return builder_format(&trial->arena, "%s", rivals.text);
+    return c->rivals != NULL ? c->rivals : c->target->rivals;
+}
+
+/* If they make none, a leader of the log need not be a true one. So the test does not pass, and
+ * its outages have no known length. Returns whether that has decided it. */
+static bool doubt_roles(struct trial *trial, const struct checkup *c,
+                        const struct run_record *record, bool has_missed_demand)
+{
+    trial->rivals = find_rivals(trial, c, record);
+    trial->misplaced_leader = c->misplaced_leader;
+    if (c->row_count == TEST_START && suspect_misplaced_leader(record) != NULL)
+        trial->misplaced_leader
+            = builder_format(&trial->arena, "%s", suspect_misplaced_leader(record));
+    /* If the log shows step-downs, a second leader can be the bug that the test has found. */
+    const bool is_finding = has_missed_demand && !hides_step_downs(c->target);
+    if (trial->misplaced_leader != NULL)
+        leave_open(trial, trial->misplaced_leader);
+    else if (trial->rivals != NULL && !is_finding)
+        leave_open(trial,
+                   builder_format(&trial->arena, "by the log, %s before a fault", trial->rivals));
+    else
+        return false;
+    trial->row.longest_outage = TIME_NONE;
+    return true;
+}
+
+/* A leader that needs nobody stays usable while it is isolated, but not for the other nodes. */
+static void judge_succession(struct trial *trial, const struct run_record *record)
+{
+    const struct run_result *r = &record->result;
+    const struct fault_row *isolation = &r->faults[0];
+    for (const struct leadership_row *row = r->leaderships;
+         row < r->leaderships + r->leadership_count; row++)
+        if (row->begin > isolation->begin && row->begin <= isolation->end) {
+            if (row->begin - isolation->begin > trial->row.longest_outage)
+                trial->row.longest_outage = row->begin - isolation->begin;
+            return;
+        }
+    trial->row.longest_outage = TIME_NONE;
+    decide(trial, CHECKUP_NOTE, NULL, "no line says that another node takes over meanwhile");
+}
+
+/* ---- Demands --------------------------------------------------------------------------------- */
+
+/* The call in which a node has waited during the last outage, after a semicolon; or "". */
+static struct phrase blocked_call(const struct target *t, const struct run_record *record)
+{
+    const struct run_result *r = &record->result;
+    /* A killed peer refuses at once. If no leader comes then either, no wait is the cause. */
+    if (t->failovers.are_measured && t->failovers.after_kill == TIME_NONE)
+        return (struct phrase){""};
+    const struct phrase wait
+        = suspect_wait(record, r->outages[r->outage_count - 1].begin, t->timeout, true);
+    return phrase_format("%s%s", *wait.text != '\0' ? "; " : "", wait.text);
+}
+
 static void judge_step(struct trial *trial, const struct checkup *c, struct checkup_step step,
                        const struct run_record *record)
 {
@@ -128,9 +208,7 @@ static void judge_step(struct trial *trial, const struct checkup *c, struct chec
     }
     if (record->server_notes != NULL && record->server_notes->has_doubtful_step_down
         && step.demand != DEMAND_NAMED_LEADER) {
-        decide(trial, CHECKUP_NOTE, NULL,
-               "a leader follows an unknown {peer}; add a line such as `id: ${index}`");
-        trial->row.is_open = true;
+        leave_open(trial, "a leader follows an unknown {peer}; add a line such as `id: ${index}`");
         return;
     }
     if (c->row_count > TEST_START && record->result.fault_count == 0
@@ -141,21 +219,52 @@ static void judge_step(struct trial *trial, const struct checkup *c, struct chec
     }
     const char *doubt = is_of_leader ? suspect_hidden_leader(record) : suspect_hidden_role(record);
     if (doubt != NULL) {
-        decide(trial, CHECKUP_NOTE, NULL, doubt);
-        trial->row.is_open = true;
+        leave_open(trial, doubt);
+        return;
+    }
+    /* Another seed has printed the leader's line, so this one may have taken another way. */
+    const bool has_no_sign = record->result.leadership_count == 0
+                             && trial->candidacies <= t->sizes[0] && !t->never_elects;
+    if (is_of_leader && t->has_leaderless_start && has_no_sign) {
+        leave_open(trial, "with some seeds, the log shows neither a leader nor repeated elections");
+        return;
+    }
+    if (is_of_leader && t->absent_peer != NULL) {
+        leave_open(trial, builder_format(&trial->arena,
+                                         "no leader, but the cluster may need more nodes: %s",
+                                         t->absent_peer));
         return;
     }
     const bool is_required = is_of_leader ? must_elect(t) : must_agree(c);
     trial->missed = step.demand;
     decide(trial, is_required ? CHECKUP_FAIL : CHECKUP_NOTE,
            is_of_leader ? CHECK_NO_LEADER : CHECK_NO_AGREEMENT,
-           builder_format(&trial->arena, "%s %s after %s", unmet[step.demand],
-                          phrase_time(checkup_limit(t)).text, step.after));
+           builder_format(&trial->arena, "%s %s after %s%s", unmet[step.demand],
+                          phrase_time(checkup_limit(t)).text, step.after,
+                          is_of_leader ? blocked_call(t, record).text : ""));
     trial->row.failed.problem = trial->row.remark;
     trial->row.is_open = is_of_leader && !is_required && t->kind != TARGET_MODEL;
     if (t->kind >= TARGET_SERVER && !is_of_leader)
         trial->row.failed.hint = "Conclave knows a role only from the log. If the node has changed "
                                  "its role, add a pattern for that line to `logs`.";
+}
+
+/* All steps have passed. */
+static void judge_pass(struct trial *trial, const struct checkup *c,
+                       const struct run_record *record)
+{
+    const enum checkup_test test = c->row_count;
+    const struct target *t = c->target;
+    const bool needs_nobody = t->kind >= TARGET_SERVER && needs_of(t->base).what == NEEDS_NOBODY;
+    if (test == TEST_START && hides_step_downs(t))
+        decide(trial, CHECKUP_NOTE, NULL,
+               "without a pattern `steps_down`, no test checks agreement");
+    else if (test == TEST_CRASH_LEADER && t->failovers.dead_peer != NULL)
+        decide(trial, CHECKUP_NOTE, NULL, t->failovers.dead_peer);
+    else if (test == TEST_ISOLATE_LEADER && needs_nobody)
+        judge_succession(trial, record);
+    else if (!hides_step_downs(t) && availability_note(test, record) != NULL)
+        decide(trial, CHECKUP_NOTE, NULL, availability_note(test, record));
 }
 
 static void judge(struct trial *trial, const struct checkup *c, const struct checkup_script *script,
@@ -190,23 +299,24 @@ static void judge(struct trial *trial, const struct checkup *c, const struct che
         trial->row.failed.signature = suspect_signature(record);
     } else if (!run_record_is_complete(record)) {
         decide(trial, CHECKUP_SKIPPED, NULL, "a limit of events or memory ended a run");
-    } else if (test == TEST_START && hides_step_downs(c->target) && step == NULL) {
-        decide(trial, CHECKUP_NOTE, NULL,
-               "without a pattern `steps_down`, no test checks agreement");
+    } else if (doubt_roles(trial, c, record, step != NULL)) {
+        return;
     } else if (step != NULL) {
         judge_step(trial, c, *step, record);
-    } else if (!hides_step_downs(c->target) && availability_note(test, record) != NULL) {
-        decide(trial, CHECKUP_NOTE, NULL, availability_note(test, record));
+    } else {
+        judge_pass(trial, c, record);
     }
 }
 
 /* ---- Runs ------------------------------------------------------------------------------------ */
 
-/* No test has the fault `stop`, so such a process has ended by itself. */
-static void watch_exits(void *has_exit, const struct world *w, const struct record *r)
+static void watch_run(void *context, const struct world *w, const struct record *r)
 {
+    struct trial *trial = context;
     (void) w;
-    *(bool *) has_exit |= r->detail == CRASH_STOP;
+    /* No test has the fault `stop`, so such a process has ended by itself. */
+    trial->has_exit |= r->kind == RECORD_CRASHED && r->detail == CRASH_STOP;
+    trial->candidacies += r->kind == RECORD_CAMPAIGNED;
 }
 
 static bool run_script(struct trial *trial, const struct checkup *c, uint64_t seed,
@@ -215,14 +325,16 @@ static bool run_script(struct trial *trial, const struct checkup *c, uint64_t se
     struct checkup_script script;
     struct reading reading = {0};
     struct run_record record = {0};
-    const struct observer exits
-        = {&trial->has_exit, UINT64_C(1) << RECORD_CRASHED, watch_exits, NULL};
-    const struct worker_options options = {DRAFT_MEMORY_MAX, &exits, 1, .without_hash = true};
+    const struct observer watch
+        = {trial, INTEREST(CRASHED) | INTEREST(CAMPAIGNED), watch_run, NULL};
+    const struct worker_options options = {DRAFT_MEMORY_MAX, &watch, 1, .without_hash = true};
     checkup_test_write(&script, &trial->arena, c->target, c->row_count, seed, trial->agreement);
     trial->row = (struct checkup_row){.longest_outage = TIME_NONE,
                                       .failed = {.text = script.text, .seed = seed}};
     trial->missed = DEMAND_NOTHING;
     trial->has_exit = false;
+    trial->candidacies = 0;
+    trial->rivals = trial->misplaced_leader = NULL;
     bool good = arena_check(&trial->arena, failure)
                 && (trial->omits_pins
                         ? reading_open_saved(&reading, c->target, script.text, NULL, failure)
@@ -253,11 +365,9 @@ static bool confirm_without_pins(struct trial *trial, const struct checkup *c, u
         return true;
     struct trial plain = {.agreement = trial->missed, .omits_pins = true};
     const bool good = run_script(&plain, c, seed, failure);
-    if (plain.row.result != CHECKUP_FAIL) {
-        decide(trial, CHECKUP_NOTE, NULL,
-               builder_format(&trial->arena, "%s, but only with --set", trial->row.remark));
-        trial->row.is_open = true;
-    }
+    if (plain.row.result != CHECKUP_FAIL)
+        leave_open(trial,
+                   builder_format(&trial->arena, "%s, but only with --set", trial->row.remark));
     arena_free(&plain.arena);
     return good && arena_check(&trial->arena, failure);
 }
@@ -341,6 +451,23 @@ static bool count_trial(void *context, size_t number)
     return row->result < CHECKUP_SKIPPED;
 }
 
+/* What the runs without faults have shown holds for all later tests. */
+static void conclude_start(struct checkup *c, const struct test_runs *runs)
+{
+    struct checkup_row *row = &c->rows[TEST_START];
+    for (const struct trial *trial = runs->trials; trial < runs->trials + row->runs; trial++) {
+        if (trial->rivals != NULL)
+            c->rivals = kept(c, trial->rivals);
+        if (trial->misplaced_leader != NULL)
+            c->misplaced_leader = kept(c, trial->misplaced_leader);
+    }
+    if (c->target->has_leaderless_start && row->result < CHECKUP_SKIPPED && !row->is_open) {
+        row->result = CHECKUP_NOTE;
+        row->remark = "an earlier start had no leader, but these seeds did not repeat that";
+        row->is_open = true;
+    }
+}
+
 bool checkup_run_next(struct checkup *c, struct failure *failure)
 {
     const enum checkup_test test = c->row_count;
@@ -353,6 +480,8 @@ bool checkup_run_next(struct checkup *c, struct failure *failure)
     c->rows[test] = (struct checkup_row){skip_reason != NULL ? CHECKUP_SKIPPED : CHECKUP_OK,
                                          skip_reason, .longest_outage = TIME_NONE};
     const bool good = skip_reason != NULL || batch_run_tasks(&tasks, failure);
+    if (test == TEST_START)
+        conclude_start(c, &runs);
     for (size_t i = 0; i < tasks.count; i++)
         arena_free(&runs.trials[i].arena);
     c->row_count += good;

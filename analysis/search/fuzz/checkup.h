@@ -23,7 +23,8 @@ struct checkup {
     uint64_t seed;
     unsigned jobs;
 
-    enum demand agreement; /* the level that the code has reached without faults */
+    enum demand agreement;                 /* the level that the code has reached without faults */
+    const char *rivals, *misplaced_leader; /* what `start` has shown of a server; or NULL */
     struct checkup_row rows[TEST_COUNT];
     uint32_t row_count;
 };

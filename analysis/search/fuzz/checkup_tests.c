@@ -225,13 +225,13 @@ static const struct {
     uint32_t traits;
 } tests[TEST_COUNT] = {
     [TEST_START] = {"start", start, 0},
-    [TEST_SLOW_START] = {"slow start", slow_start, CUTS},
     [TEST_CRASH_LEADER] = {"crash leader", crash_leader, LOSES_ONE | RESTARTS},
     [TEST_ISOLATE_LEADER] = {"isolate leader", isolate_leader, CUTS | LOSES_ONE},
     [TEST_ISOLATE_FOLLOWER] = {"isolate follower", isolate_follower, CUTS | LOSES_ONE},
     [TEST_ONE_MISSING] = {"one missing", one_missing, LOSES_ONE},
     [TEST_RESTART_EACH] = {"restart each", restart_each, LOSES_ONE | RESTARTS},
     [TEST_RESTART_ALL] = {"restart all", restart_all, RESTARTS},
+    [TEST_SLOW_START] = {"slow start", slow_start, CUTS},
 };
 
 const enum checkup_test checkup_simplest[TEST_COUNT]
@@ -253,11 +253,18 @@ bool checkup_test_cuts(enum checkup_test test)
     return (tests[test].traits & CUTS) != 0;
 }
 
+bool checkup_test_needs_more_nodes(enum checkup_test test, const struct target *t)
+{
+    return (tests[test].traits & LOSES_ONE) != 0 && !can_lose_one(t);
+}
+
 const char *checkup_test_skip_reason(enum checkup_test test, const struct target *t)
 {
+    if (test != TEST_START && t->never_elects)
+        return "no node leads even without faults";
     if (checkup_test_cuts(test) && !target_can(t, CAN_CUT))
         return "the code assumes synchrony";
-    if ((tests[test].traits & LOSES_ONE) != 0 && !can_lose_one(t))
+    if (checkup_test_needs_more_nodes(test, t))
         return "the cluster is too small to lose a node";
     if (test == TEST_ONE_MISSING && !needs_majority(t))
         return "leaders need no majority, so the first one may be configured";
@@ -272,6 +279,8 @@ uint32_t checkup_test_runs(enum checkup_test test, const struct target *t)
     const bool is_failover = test == TEST_CRASH_LEADER || test == TEST_ISOLATE_LEADER;
     const bool is_costly
         = t->kind == TARGET_SLOW_STARTER || (t->kind == TARGET_SERVER && !is_failover);
+    if (test == TEST_START && t->has_leaderless_start)
+        return CHECKUP_RUNS_MAX;
     /* Its many seeds are for races that only an invariant reveals. */
     if (test == TEST_SLOW_START && (t->promises & ~NOT_OF_SAFETY) != 0)
         return t->kind == TARGET_SLOW_STARTER ? 3 : CHECKUP_RUNS_MAX;

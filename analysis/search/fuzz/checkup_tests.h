@@ -6,13 +6,13 @@
 
 enum checkup_test {
     TEST_START,
-    TEST_SLOW_START,
     TEST_CRASH_LEADER,
     TEST_ISOLATE_LEADER,
     TEST_ISOLATE_FOLLOWER,
     TEST_ONE_MISSING,
     TEST_RESTART_EACH,
     TEST_RESTART_ALL,
+    TEST_SLOW_START, /* it takes longest */
     TEST_COUNT
 };
 
@@ -44,6 +44,8 @@ struct checkup_script {
 const char *checkup_test_name(enum checkup_test test);
 /* Why the test does not apply to the target, as a clause; or NULL. */
 const char *checkup_test_skip_reason(enum checkup_test test, const struct target *t);
+/* Whether that reason hides bugs which a larger cluster would show. */
+bool checkup_test_needs_more_nodes(enum checkup_test test, const struct target *t);
 uint32_t checkup_test_runs(enum checkup_test test, const struct target *t);
 /* Whether nodes start again with what they have stored. */
 bool checkup_test_restarts(enum checkup_test test);

@@ -264,7 +264,9 @@ static enum exit_status fuzz_scenario(const struct fuzz_request *request, const 
     bool good = arena_check(arena, &z.failure)
                 && target_open(&z.target, base, file, request->plan.load.path != NULL, &z.failure);
     z.target.progress = &progress;
+    progress_set_current(&progress);
     good = good && find_bugs(&z);
+    progress_set_current(NULL);
     progress_end(&progress);
     r->interrupted = interrupt_came();
     r->seconds = seconds_now() - progress.begun;

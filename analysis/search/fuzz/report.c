@@ -8,6 +8,7 @@
 #include "analysis/base/junit.h"
 #include "analysis/base/text.h"
 #include "analysis/record/origins.h"
+#include "analysis/search/fuzz/verdict.h"
 #include "sim/observe/properties.h"
 
 #define FAULTS_SHOWN 8u
@@ -23,12 +24,6 @@ static bool is_lab(const struct target *t)
 {
     const struct plugin_origin *origin = plugin_origin_of(t->base);
     return origin != NULL && origin->is_lab;
-}
-
-static int invariant_count(const struct search *s)
-{
-    return __builtin_popcount(s->done.properties & ~NOT_OF_SAFETY)
-           + (int) s->target->expectation_count;
 }
 
 typedef void check_visitor(void *context, const char *name);
@@ -50,10 +45,16 @@ static void visit_checks(const struct search *s, check_visitor *visit, void *con
 
 void fuzz_tell_plan(const struct target *t)
 {
-    const char *measured = t->lacks_failover ? "the measured start" : "the measured failover";
+    const char *measured = t->is_scaled_to_start ? "the measured start" : "the measured failover";
     text_printf("Fuzzing %s, with faults scaled to %s of %s.\n", name_of(t),
                 t->is_measured ? measured : "the election timeout", phrase_time(t->timeout).text);
-    if (t->size_count == 1 && !t->keeps_cluster && t->kind >= TARGET_SERVER && !t->lacks_failover)
+    if (t->failovers.are_measured)
+        text_printf("A failover took %s after a kill of the leader's process, and %s after a crash "
+                    "of its machine.\n",
+                    target_failover_time(t->failovers.after_kill).text,
+                    target_failover_time(t->failovers.after_crash).text);
+    if (t->size_count == 1 && !t->keeps_cluster && t->kind >= TARGET_SERVER
+        && !t->is_scaled_to_start)
         text_line(plugin_origin_of(t->base)->lists_members
                       ? "Larger clusters are left out, because a trial with five nodes failed; the "
                         "file seems to list three members. Errors of that trial are no bugs."
@@ -193,47 +194,29 @@ void fuzz_tell_bug(const struct finding *f, bool quiet)
     (void) fflush(stdout);
 }
 
-/* Whether any run of the search could have failed in another way than by a crash. */
-static bool has_checked(const struct search *s)
-{
-    const struct coverage_of_runs *c = &s->done;
-    const bool has_check = invariant_count(s) > 0 || (c->properties & OF_LIVENESS) != 0
-                           || c->checked_quorum || c->checked_stuck;
-    return has_check && c->led > 0 && c->unfinished < c->runs;
-}
-
 static void tell_check(void *count, const char *name)
 {
     text_printf("%s %s", ++*(unsigned *) count > 1 ? "," : "", name);
 }
 
-static bool has_open_test(const struct checkup *c)
-{
-    for (uint32_t i = 0; i < c->row_count; i++)
-        if (c->rows[i].is_open)
-            return true;
-    return false;
-}
-
 static void tell_coverage(const struct fuzz_result *r)
 {
     const struct search *s = &r->search;
-    const bool is_partial
-        = s->target->lacks_failover || has_open_test(&r->checkup) || s->done.doubted > 0;
+    const bool is_partial = verdict_of(r).gap_count > 0;
     const char *verdict = r->bug_count > 0 ? "No further bug found"
                           : is_partial     ? "Inconclusive, with no failure"
                                            : "No bug found";
     const struct coverage_of_runs *c = &s->done;
     unsigned checks = 0;
     text_printf("\n%s in %s: %s, %s, %s of simulated time.\n",
-                has_checked(s) ? verdict : "Only crashes were checked",
+                verdict_has_checked(s) ? verdict : "Only crashes were checked",
                 phrase_counted(c->runs, "run").text, phrase_counted(c->faults, "fault").text,
                 phrase_counted(c->elections, "election").text, phrase_seconds(c->seconds).text);
     for (uint32_t i = 0; i < STRATEGY_COUNT; i++)
         if (s->runs_of[i] > 0)
             text_printf("  %-10s %7s  %s\n", strategies[i]->name, phrase_count(s->runs_of[i]).text,
                         strategies[i]->about);
-    if (has_checked(s)) {
+    if (verdict_has_checked(s)) {
         text_printf("Checked:");
         visit_checks(s, tell_check, &checks);
         text_line(".");
@@ -243,13 +226,13 @@ static void tell_coverage(const struct fuzz_result *r)
                   "synchrony.");
     else if (!target_can(s->target, CAN_PAUSE))
         text_line("Not tried: pauses, because the code assumes that there are none.");
-    text_line("This is no proof. --runs N searches longer, and --seed N draws other scenarios.");
+    text_line("--runs N searches longer, and --seed N draws other scenarios.");
 }
 
 static void tell_warnings(const struct fuzz_result *r)
 {
     const struct search *s = &r->search;
-    const int invariants = invariant_count(s);
+    const int invariants = verdict_invariant_count(s);
     for (enum checkup_test test = 0; test < r->checkup.row_count; test++)
         if (r->checkup.rows[test].is_open)
             text_printf("Warning: the test `%s` is inconclusive: %s.\n", checkup_test_name(test),
@@ -297,25 +280,20 @@ void fuzz_tell(const struct fuzz_result *r, bool quiet)
     if (!has_new_bug && !done->failed.exists) {
         if (!quiet && done->runs > 0)
             tell_coverage(r);
-        else if (!quiet && r->bug_count == 0 && r->checkup.row_count == TEST_COUNT)
-            text_line(has_open_test(&r->checkup)
-                          ? "Inconclusive, with no failure in the check-up."
-                          : "No bug found in the check-up. This is no proof.");
         tell_warnings(r);
     }
     if (r->unsupported.text != NULL)
         text_printf("Warning: Conclave could not simulate run %s: %s. Repeat it: %s\n",
                     phrase_count(r->unsupported.suspect.run).text, r->unsupported.problem,
                     r->unsupported.command);
-    if (quiet || r->bug_count == (has_new_bug ? 1u : 0u))
+    const bool has_tested = done->runs > 0 || r->checkup.row_count == TEST_COUNT;
+    const bool is_told = has_new_bug && r->bug_count == 1; /* its report is the last one */
+    if (quiet || is_told || (r->bug_count == 0 && (!has_tested || r->interrupted)))
         return;
     if (!has_new_bug && done->failed.exists)
         text_printf("It ended in run %s, which failed `%s` as the check-up did.\n",
                     phrase_count(done->failed.run).text, done->check);
-    text_printf("\nFAIL:");
-    for (uint32_t i = 0; i < r->bug_count; i++)
-        text_printf("%s %s (%s)", i > 0 ? "," : "", r->bugs[i].check, r->bugs[i].file);
-    text_line("");
+    verdict_tell(r);
 }
 
 /* ---- JSON and JUnit -------------------------------------------------------------------------- */
@@ -386,8 +364,13 @@ void fuzz_put_json(const struct fuzz_result *r)
     json_begin(&j, "checked", '[');
     visit_checks(s, put_check, &j);
     json_end(&j, ']');
-    json_bool(&j, "few_invariants", invariant_count(s) <= FEW_INVARIANTS);
+    json_bool(&j, "few_invariants", verdict_invariant_count(s) <= FEW_INVARIANTS);
     put_checkup(&j, &r->checkup);
+    const struct verdict verdict = verdict_of(r);
+    json_begin(&j, "not_checked", '[');
+    for (uint32_t i = 0; i < verdict.gap_count; i++)
+        json_text(&j, NULL, verdict.gaps[i].text);
+    json_end(&j, ']');
     if (r->bug_count > 0)
         put_bug(&j, "bug", &r->bugs[0]);
     else
@@ -429,7 +412,7 @@ bool fuzz_write_junit(const struct fuzz_result *r, FILE *out, struct failure *fa
         c.skipped = "the search could only have found crashes";
     } else if (r->interrupted || r->search.done.led == 0) {
         c.skipped = r->interrupted ? "the search was interrupted" : "no run had a leader";
-    } else if (!has_checked(&r->search)) {
+    } else if (!verdict_has_checked(&r->search)) {
         c.skipped = "only crashes were checked";
     }
     junit_add(&tests, c);

@@ -44,14 +44,67 @@ const char *suspect_early_end(const struct run_record *record)
 const char *suspect_hidden_leader(const struct run_record *record)
 {
     const struct server_notes *notes = record->server_notes;
-    return notes != NULL && *notes->hidden_leader != '\0' ? notes->hidden_leader : NULL;
+    if (notes == NULL)
+        return NULL;
+    const char *doubt
+        = *notes->hidden_leader != '\0' ? notes->hidden_leader : notes->named_successor;
+    return *doubt != '\0' ? doubt : NULL;
 }
 
+/* Nodes that name different leaders do not excuse a cluster that has several. */
 const char *suspect_hidden_role(const struct run_record *record)
 {
     const struct server_notes *notes = record->server_notes;
-    return notes != NULL && *notes->hidden_follower != '\0' ? notes->hidden_follower
-                                                            : suspect_hidden_leader(record);
+    if (notes == NULL)
+        return NULL;
+    const char *doubt
+        = *notes->hidden_follower != '\0' ? notes->hidden_follower : notes->hidden_leader;
+    return *doubt != '\0' ? doubt : NULL;
+}
+
+const char *suspect_misplaced_leader(const struct run_record *record)
+{
+    const struct server_notes *notes = record->server_notes;
+    return notes != NULL && *notes->misplaced_leader != '\0' ? notes->misplaced_leader : NULL;
+}
+
+const char *suspect_absent_peer(const struct run_record *record)
+{
+    const struct server_notes *notes = record->server_notes;
+    return notes != NULL && *notes->absent_peer != '\0' ? notes->absent_peer : NULL;
+}
+
+struct phrase suspect_rivals(const struct run_record *record, sim_ns at)
+{
+    const struct run_result *r = &record->result;
+    node_id first = NODE_NONE;
+    for (uint32_t i = 0; record->server_notes != NULL && i < r->leadership_count; i++) {
+        const struct leadership_row *row = &r->leaderships[i];
+        if (row->begin >= at || row->end < at)
+            continue;
+        if (first != NODE_NONE && first != row->node)
+            return phrase_format("n%u and n%u both lead", first + 1u, row->node + 1u);
+        first = row->node;
+    }
+    return (struct phrase){""};
+}
+
+struct phrase suspect_wait(const struct run_record *record, sim_ns since, sim_ns least,
+                           bool counts_open)
+{
+    const struct server_notes *notes = record->server_notes;
+    if (notes == NULL)
+        return (struct phrase){""};
+    struct peer_wait wait
+        = notes->ended_wait.until > since ? notes->ended_wait : (struct peer_wait){0};
+    const bool is_open = counts_open && notes->open_wait.length > wait.length;
+    if (is_open)
+        wait = notes->open_wait;
+    if (wait.length == 0 || wait.length < least)
+        return (struct phrase){""};
+    return phrase_format("n%u %s %s in %s n%u", wait.node + 1u, is_open ? "has waited" : "waited",
+                         phrase_time(wait.length).text,
+                         wait.connects ? "connect() to" : "recv() from", wait.peer + 1u);
 }
 
 const char *suspect_exit(const struct run_record *record)

@@ -2,6 +2,7 @@
 #ifndef CONCLAVE_SEARCH_FUZZ_SUSPECT_H
 #define CONCLAVE_SEARCH_FUZZ_SUSPECT_H
 
+#include "analysis/base/phrase.h"
 #include "analysis/record/run_record.h"
 
 #define CHECK_ASSERTION "assertion"
@@ -37,6 +38,16 @@ const char *suspect_early_end(const struct run_record *record);
 const char *suspect_hidden_leader(const struct run_record *record);
 /* The same for any role. */
 const char *suspect_hidden_role(const struct run_record *record);
+/* Why the only leader at the end of the run may be the wrong node; likewise. */
+const char *suspect_misplaced_leader(const struct run_record *record);
+/* Why the cluster may have more members than the run; likewise. */
+const char *suspect_absent_peer(const struct run_record *record);
+/* Which nodes of a server lead together just before this time, as a clause; or "". */
+struct phrase suspect_rivals(const struct run_record *record, sim_ns at);
+/* The longest wait of a server for a silent peer that has lasted beyond this time, and at least
+ * `least`, as a clause; or "". `counts_open`: also one that has not ended. */
+struct phrase suspect_wait(const struct run_record *record, sim_ns since, sim_ns least,
+                           bool counts_open);
 /* Which server has exited later, although its file does not expect that; or NULL. */
 const char *suspect_exit(const struct run_record *record);
 /* The first violated property, or else CHECK_EXIT, or else NULL. The text is constant. */

@@ -68,8 +68,18 @@ struct target {
 
     sim_ns timeout; /* 0: not known until target_calibrate() */
     bool is_measured;
-    bool lacks_failover;   /* then a measured `timeout` is the longest start */
-    sim_ns slow_failover;  /* after a crash, if `timeout` is a much shorter time; else 0 */
+    bool is_scaled_to_start; /* no failover was measured, so a measured `timeout` is a start */
+    bool lacks_failover;     /* no node has replaced a crashed leader */
+    sim_ns slow_failover;    /* after a crash, if `timeout` is a much shorter time; else 0 */
+    /* Of a server, with the same seed. */
+    struct failovers {
+        bool are_measured;
+        sim_ns after_crash, after_kill; /* TIME_NONE: no leader came */
+        const char *dead_peer;          /* why the crash takes much longer, as a clause; or NULL */
+    } failovers;
+    /* What runs of a server without faults have shown, as clauses; or NULL. */
+    const char *rivals, *absent_peer;
+    bool has_leaderless_start, never_elects; /* with some seed, and with all */
     const char **messages; /* with CAN_FILTER: the kinds that the code sends with its options */
     uint32_t message_count;
     sim_ns startup;               /* of a server: until the first leader, without faults */
@@ -85,6 +95,8 @@ bool target_open(struct target *t, const struct scenario *base, const char *file
 /* Measures in a few runs what the code does not declare. False: *failure says why; `failed_probe`
  * may have a bug then. */
 bool target_calibrate(struct target *t, struct failure *failure);
+/* Words for a time of `failovers`. */
+struct phrase target_failover_time(sim_ns time);
 void target_close(struct target *t);
 
 static inline bool target_can(const struct target *t, uint32_t abilities)

@@ -1,0 +1,79 @@
+#include "analysis/search/fuzz/verdict.h"
+
+#include "analysis/base/text.h"
+#include "analysis/record/origins.h"
+#include "sim/observe/properties.h"
+
+int verdict_invariant_count(const struct search *s)
+{
+    return __builtin_popcount(s->done.properties & ~NOT_OF_SAFETY)
+           + (int) s->target->expectation_count;
+}
+
+bool verdict_has_checked(const struct search *s)
+{
+    const struct coverage_of_runs *c = &s->done;
+    const bool has_check = verdict_invariant_count(s) > 0 || (c->properties & OF_LIVENESS) != 0
+                           || c->checked_quorum || c->checked_stuck;
+    return has_check && c->led > 0 && c->unfinished < c->runs;
+}
+
+static void add_gap(struct verdict *v, struct phrase gap)
+{
+    sim_assert(v->gap_count < VERDICT_GAPS_MAX);
+    v->gaps[v->gap_count++] = gap;
+}
+
+/* A test that does not apply to the algorithm leaves no gap. */
+struct verdict verdict_of(const struct fuzz_result *r)
+{
+    const struct search *s = &r->search;
+    const struct target *t = s->target;
+    struct verdict v = {0};
+    if (t->kind >= TARGET_SERVER && plugin_origin_of(t->base)->hides_step_downs)
+        add_gap(&v, phrase_format("agreement on one leader"));
+    if (t->lacks_failover)
+        add_gap(&v, phrase_format("failover"));
+    for (enum checkup_test test = 0; test < r->checkup.row_count; test++)
+        if (r->checkup.rows[test].is_open || checkup_test_needs_more_nodes(test, t))
+            add_gap(&v, phrase_format("`%s`", checkup_test_name(test)));
+    if (s->done.doubted > 0)
+        add_gap(&v, phrase_format("the roles in %s",
+                                  phrase_counted(s->done.doubted, "random run").text));
+    if (s->done.runs > 0 && !verdict_has_checked(s))
+        add_gap(&v, phrase_format("anything but crashes in the random search"));
+    return v;
+}
+
+static void tell_bugs(const struct fuzz_result *r)
+{
+    text_printf("\nFAIL:");
+    for (uint32_t i = 0; i < r->bug_count; i++)
+        text_printf("%s %s (%s)", i > 0 ? "," : "", r->bugs[i].check, r->bugs[i].file);
+}
+
+static void tell_pass(const struct fuzz_result *r)
+{
+    const bool has_checkup = r->checkup.row_count > 0, has_search = r->search.done.runs > 0;
+    text_printf("No bug found in %s%s%s. This is no proof.", has_checkup ? "the check-up" : "",
+                has_checkup && has_search ? " and " : "",
+                has_search ? phrase_counted(r->search.done.runs, "random run").text : "");
+}
+
+void verdict_tell(const struct fuzz_result *r)
+{
+    const struct verdict v = verdict_of(r);
+    const char *dead_peer = r->search.target->failovers.dead_peer;
+    if (r->bug_count > 0) {
+        tell_bugs(r);
+    } else if (v.gap_count == 0) {
+        tell_pass(r);
+    } else {
+        for (uint32_t i = 0; i < v.gap_count; i++)
+            text_printf("%s %s", i == 0 ? "Not checked:" : ",", v.gaps[i].text);
+        text_printf(". Inconclusive, with no failure.");
+    }
+    if (dead_peer != NULL)
+        text_printf("%s Note: %s.", r->bug_count > 0 ? "." : "", dead_peer);
+    text_line("");
+}
