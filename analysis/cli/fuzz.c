@@ -13,6 +13,12 @@ const struct cli_option option_node
 const struct cli_option option_server_file
     = {"--server-file", VALUE_TEXT, FILE_READ, "FILE",
        "the server file that --node writes, or uses if it exists; default my_PROGRAM.yaml"};
+const struct cli_option option_leads
+    = {"--leads", VALUE_LIST, FILE_NONE, "TEXT",
+       "with --node: a part of the line that a node prints when it becomes leader; repeatable"};
+const struct cli_option option_steps_down
+    = {"--steps-down", VALUE_LIST, FILE_NONE, "TEXT",
+       "the same for the line that it prints when it stops being leader or candidate"};
 
 static enum exit_status run(struct cli *cli)
 {
@@ -33,8 +39,9 @@ static enum exit_status run(struct cli *cli)
         return cli_fail(EXIT_USAGE, "%s", limit_write(limit, LIMIT_RUNS));
     if (request.output != NULL && strcmp(request.output, "-") == 0)
         return cli_fail(EXIT_USAGE, "-o needs a file, because `fuzz` writes it more than once");
-    if (program_hooks == NULL
-        && (cli_given(cli, &option_node) || cli_given(cli, &option_server_file)))
+    const bool has_nodes = cli_given(cli, &option_node) || cli_given(cli, &option_server_file)
+                           || cli_given(cli, &option_leads) || cli_given(cli, &option_steps_down);
+    if (program_hooks == NULL && has_nodes)
         return cli_fail(EXIT_USAGE, "--node is " WITHOUT_REAL_CODE);
     const enum exit_status status = fuzz_code(&request);
     if (status == EXIT_FAILED && program_hooks != NULL)
@@ -60,7 +67,8 @@ const struct command fuzz_command = {
       "The number of jobs does not change the result. Ctrl-C keeps what it has found.",
     .example = "conclave fuzz --node 'python3 server.py {1..3}'",
     .options = OPTIONS(
-        TAKES(option_node), TAKES(option_server_file),
+        TAKES(option_node), TAKES(option_leads), TAKES(option_steps_down),
+        TAKES(option_server_file),
         TAKES_AS(
             option_runs, "N",
             "stop after N random runs; default 50000 for a model or a plug-in, 300 for a program, "

@@ -14,7 +14,8 @@ void command_register(const struct command *command);
  * clearly a result or a scenario. False after *failure. */
 bool cli_may_replace(const char *path, struct failure *failure);
 
-extern const struct cli_option option_node, option_server_file; /* of `fuzz` */
+extern const struct cli_option option_node, option_server_file, option_leads,
+    option_steps_down; /* of `fuzz` */
 
 /* The code behind --program and --node. */
 struct program_hooks {

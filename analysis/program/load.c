@@ -147,8 +147,8 @@ static void explain(const struct program *p, const struct child *c, const struct
             failure_text(cause));
     quote_child(out, c, (struct json_span){0});
     fputs(p->is_lab ? "  See program-labs.md for what a lab must keep of the course's code."
-                         : "  A program begins with one line of JSON on file descriptor 3; "
-                           "conclave.run() writes it.",
+                    : "  A program begins with one line of JSON on file descriptor 3; "
+                      "conclave.run() writes it.",
           out);
     if (!p->is_lab)
         fputs("\n  Or, " SERVER_NODE_HINT, out);
@@ -348,6 +348,11 @@ void programs_forget_unsupported(void)
 const char *program_only_name(void)
 {
     return programs != NULL && programs->next == NULL ? programs->hello.algorithm.name : NULL;
+}
+
+const struct server *program_only_server(void)
+{
+    return programs != NULL && programs->next == NULL ? programs->server : NULL;
 }
 
 enum exit_status programs_end(enum exit_status status)

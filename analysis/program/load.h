@@ -25,6 +25,10 @@ bool program_print_go_module(struct failure *failure);
 /* The name of the algorithm, if exactly one program is loaded; else NULL. */
 const char *program_only_name(void);
 
+struct server;
+/* The same for its server file. */
+const struct server *program_only_server(void);
+
 /* Ends all processes, after the last run. Takes the status of the command so far, and returns a
  * worse one if a program was not deterministic, or a run was unsupported. */
 enum exit_status programs_end(enum exit_status status);

@@ -23,6 +23,11 @@ static enum exit_status load_programs(const struct cli *cli)
     if (!nodes->given && cli_given(cli, &option_server_file))
         return cli_fail(EXIT_USAGE,
                         "--server-file needs --node; to test a server file, give it to --program");
+    const struct option_value *leads = cli_get(cli, &option_leads),
+                              *steps_down = cli_get(cli, &option_steps_down);
+    if (!nodes->given && (leads->given || steps_down->given))
+        return cli_fail(EXIT_USAGE, "%s needs --node; a server file has its lines under `logs`",
+                        leads->given ? "--leads" : "--steps-down");
     if (limit->given && !programs->given && !nodes->given)
         return cli_fail(EXIT_USAGE, "--program-timeout needs --program");
     if (limit->given
@@ -31,12 +36,16 @@ static enum exit_status load_programs(const struct cli *cli)
                         "--program-timeout needs a duration above 0, such as 30s, not `%s`",
                         limit->text);
     if (nodes->given)
-        return learn_server(&(struct learn_request){.commands = nodes->texts,
-                                                    .command_count = nodes->count,
-                                                    .file = cli_text(cli, &option_server_file),
-                                                    .timeout = (double) timeout / 1e9,
-                                                    .json = cli_given(cli, &option_json),
-                                                    .quiet = cli_given(cli, &option_quiet)});
+        return learn_server(
+            &(struct learn_request){.commands = nodes->texts,
+                                    .command_count = nodes->count,
+                                    .leads = {leads->texts, leads->count},
+                                    .steps_down = {steps_down->texts, steps_down->count},
+                                    .timeout_text = limit->given ? limit->text : NULL,
+                                    .file = cli_text(cli, &option_server_file),
+                                    .timeout = (double) timeout / 1e9,
+                                    .json = cli_given(cli, &option_json),
+                                    .quiet = cli_given(cli, &option_quiet)});
     for (unsigned i = 0; i < programs->count; i++)
         if (!program_load(programs->texts[i], (double) timeout / 1e9, &failure))
             return cli_fail_with(&failure);

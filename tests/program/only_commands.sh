@@ -49,7 +49,7 @@ variant hearsay 'pass'
 sed -i 's/elif kind == "heartbeat":/&\n            print("node", sender, "became leader"); time.sleep(9999)/; s/0\.3, 0\.6/9, 18/' hearsay.py
 sed -i 's/time.monotonic() + 0.1/time.monotonic() + 9/' hearsay.py
 learns 2 --node 'python3 -S hearsay.py {1..3}'
-says 'no line showed which node leads' 'became leader in term 3' 'became follower in term 4'
+says 'no node claimed the lead' "hearsay.py {1..3}' --leads"
 [ ! -e my_hearsay.yaml ] || fail 'a file without a leader was written'
 
 # Bully needs no quorum, and a search could not fail.

@@ -3,56 +3,20 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define NO_STATEMENT STATEMENTS_MAX
-#define REPEATS_MIN 5u  /* lines of one node: the statement belongs to a loop, not to a change */
-#define SAME_WIN SECOND /* lines so close together tell of one event */
-
-#define EACH_LINE(line, probe)                                                                     \
-    for (const struct heard_line *line = (probe)->lines; (line) != NULL; (line) = (line)->next)
-
-static uint32_t bit(node_id node)
-{
-    return UINT32_C(1) << node;
-}
+#define SAME_WIN SECOND    /* lines so close together tell of one event */
+#define ONE_LEADER_RANK 20 /* more than all other reasons together */
 
 static bool is_of(const struct heard_line *line, const struct statements *set)
 {
-    uint64_t common = 0;
-    for (size_t i = 0; i < sizeof set->bits / sizeof *set->bits; i++)
-        common |= line->matches.bits[i] & set->bits[i];
-    return common != 0;
+    return statements_overlap(&line->matches, set);
 }
 
-/* Who has printed a statement in a part of a probe. */
-struct printing {
-    const struct heard_line *first, *last; /* NULL: nobody */
-    uint32_t nodes;
-    unsigned count;
-};
-
-static struct printing printing_of(const struct probe *probe, unsigned statement, sim_ns from,
-                                   sim_ns to, uint32_t nodes)
+/* A plain text proposes no role, whatever its lines say. */
+static const struct role_words *words_of(const struct probes *p, unsigned statement)
 {
-    struct printing p = {0};
-    EACH_LINE(line, probe)
-    {
-        const bool is_wanted = line->at >= from && line->at < to && (nodes & bit(line->node)) != 0;
-        if (is_wanted && statements_have(&line->matches, statement))
-            p = (struct printing){p.first != NULL ? p.first : line, line, p.nodes | bit(line->node),
-                                  p.count + 1};
-    }
-    return p;
-}
-
-static struct printing printing_in(const struct probes *p, enum probe_kind kind, unsigned statement)
-{
-    return printing_of(&p->of[kind], statement, 0, SIM_FOREVER, UINT32_MAX);
-}
-
-static struct printing printing_of_successors(const struct probes *p, unsigned statement)
-{
-    const struct probe *f = &p->of[PROBE_FAILOVER];
-    return printing_of(f, statement, f->isolated_at, f->healed_at, ~bit(f->isolated));
+    static const struct role_words none;
+    const struct statement *s = &p->statements[statement];
+    return s->text == NULL ? &s->example->words : &none;
 }
 
 /* ---- The leader ------------------------------------------------------------------------------ */
@@ -96,7 +60,7 @@ static bool is_printed_together(const struct probe *probe, unsigned statement)
  * led in turn, but then the words must be clear. */
 static bool suits_leader(const struct probes *p, unsigned statement)
 {
-    const struct role_words *words = &p->examples[statement]->words;
+    const struct role_words *words = words_of(p, statement);
     if (words->leads == 0 || is_hearsay(p, statement))
         return false;
     if (__builtin_popcount(printing_in(p, PROBE_CALM, statement).nodes) <= 1
@@ -106,28 +70,44 @@ static bool suits_leader(const struct probes *p, unsigned statement)
            && (words->subject.length > 0 || !is_printed_together(&p->of[PROBE_CALM], statement));
 }
 
+/* Whether at most one node still claims to lead at the end of the calm probe. Any later line about
+ * another role, or about another leader, may withdraw a claim. */
+static bool leaves_one_leader(const struct probes *p, unsigned statement)
+{
+    uint32_t leaders = 0;
+    EACH_LINE(line, &p->of[PROBE_CALM])
+    {
+        if (statements_have(&line->matches, statement))
+            leaders |= node_bit(line->node);
+        else if (line->words.steps_down || line->words.stands || line->words.names_leader)
+            leaders &= ~node_bit(line->node);
+    }
+    return __builtin_popcount(leaders) <= 1;
+}
+
 /* 0: it is not the statement of the calm probe's last leader. */
 static int rank_of(const struct probes *p, unsigned statement)
 {
-    const struct role_words *words = &p->examples[statement]->words;
+    const struct role_words *words = words_of(p, statement);
     const struct printing calm = printing_in(p, PROBE_CALM, statement);
     const node_id hub = p->of[PROBE_CALM].hub;
     if (calm.last == NULL || !suits_leader(p, statement)
         || (hub != NODE_NONE && calm.last->node != hub))
         return 0;
-    const bool is_once = calm.count < REPEATS_MIN * (unsigned) __builtin_popcount(calm.nodes);
     const bool needs_others = printing_in(p, PROBE_APART, statement).count == 0;
-    return 2 * words->leads + 3 * is_once + 3 * (words->term.length > 0) + needs_others;
+    return ONE_LEADER_RANK * leaves_one_leader(p, statement) + 2 * words->leads
+           + 3 * !printing_repeats(calm) + 3 * (words->term.length > 0) + needs_others;
 }
 
 static bool is_confirmed(const struct probes *p, unsigned statement)
 {
-    const bool is_clear = p->examples[statement]->words.leads >= LEADS_SCORE_CLEAR;
-    const bool has_witness = p->of[PROBE_CALM].hub != NODE_NONE || choice_sees_failover(p)
+    const bool is_clear = words_of(p, statement)->leads >= LEADS_SCORE_CLEAR;
+    /* Of two nodes, none has other traffic than its peer, and none may win alone. */
+    const bool has_witness = p->commands->count == 2 || p->of[PROBE_CALM].hub != NODE_NONE
+                             || choice_sees_failover(p)
                              || printing_in(p, PROBE_APART, statement).count > 0;
     /* "Elected leader 2" could be hearsay, but only the node with a leader's traffic says it. */
-    const bool is_of_hub = p->of[PROBE_CALM].hub != NODE_NONE
-                           && p->examples[statement]->words.leads > 1
+    const bool is_of_hub = p->of[PROBE_CALM].hub != NODE_NONE && words_of(p, statement)->leads > 1
                            && printing_in(p, PROBE_CALM, statement).count == 1;
     return printing_of_successors(p, statement).count > 0 || (is_clear && has_witness) || is_of_hub;
 }
@@ -146,29 +126,53 @@ static unsigned best_statement(const struct probes *p, bool needs_confirmation)
     return best;
 }
 
-const struct heard_line *choice_guess(const struct probes *p)
+/* The given statements, or else the best one; or none. */
+static struct statements leading_statements(const struct probes *p, bool needs_confirmation)
 {
-    const unsigned best = best_statement(p, false);
-    return best != NO_STATEMENT ? printing_in(p, PROBE_CALM, best).last : NULL;
+    struct statements set = p->given_leads;
+    const unsigned best
+        = statements_exist(&set) ? NO_STATEMENT : best_statement(p, needs_confirmation);
+    if (best != NO_STATEMENT)
+        statements_add(&set, best);
+    return set;
 }
 
-sim_ns choice_guess_time(const struct probes *p)
+/* A given text such as "leader" can be a part of the line for a step-down, which then counts. */
+static bool is_claim(const struct probes *p, const struct heard_line *line,
+                     const struct statements *leads)
 {
-    const unsigned best = best_statement(p, false);
-    return best != NO_STATEMENT ? printing_in(p, PROBE_CALM, best).first->at : SIM_FOREVER;
+    return is_of(line, leads) && !is_of(line, &p->given_steps_down);
+}
+
+struct printing choice_guess(const struct probes *p)
+{
+    const struct statements leads = leading_statements(p, false);
+    struct printing claims = {0};
+    EACH_LINE(line, &p->of[PROBE_CALM])
+    {
+        if (is_claim(p, line, &leads))
+            claims = (struct printing){claims.first != NULL ? claims.first : line, line,
+                                       claims.nodes | node_bit(line->node), claims.count + 1};
+    }
+    return claims;
 }
 
 /* A node can win in another way than the calm probe's leader, as in Bully. */
 static bool is_other_win(const struct probes *p, unsigned statement)
 {
-    return p->examples[statement]->words.leads == LEADS_SCORE_MAX && suits_leader(p, statement);
+    return words_of(p, statement)->leads == LEADS_SCORE_MAX && suits_leader(p, statement)
+           && leaves_one_leader(p, statement);
 }
 
 bool choice_sees_failover(const struct probes *p)
 {
-    for (unsigned i = 0; i < p->patterns.count; i++)
-        if (printing_of_successors(p, i).count > 0 && (is_other_win(p, i) || rank_of(p, i) > 0))
+    for (unsigned i = 0; i < p->patterns.count; i++) {
+        const bool may_lead = statements_exist(&p->given_leads)
+                                  ? statements_have(&p->given_leads, i)
+                                  : is_other_win(p, i) || rank_of(p, i) > 0;
+        if (may_lead && printing_of_successors(p, i).count > 0)
             return true;
+    }
     return false;
 }
 
@@ -202,7 +206,7 @@ static void judge_leaders(struct choice *c, const struct probes *p)
     bool has_grown = false, lacks_term = false;
     EACH_LINE(line, f)
     {
-        if (!is_of(line, &c->leads) || line->at >= f->healed_at)
+        if (!is_claim(p, line, &c->leads) || line->at >= f->healed_at)
             continue;
         lacks_term |= line->words.term.length == 0;
         if (line->at < f->isolated_at) {
@@ -214,8 +218,12 @@ static void judge_leaders(struct choice *c, const struct probes *p)
     }
     EACH_LINE(line, &p->of[PROBE_APART])
     {
-        c->needs_nobody |= is_of(line, &c->leads);
+        c->needs_nobody |= is_claim(p, line, &c->leads) && line->at < p->of[PROBE_APART].healed_at;
     }
+    /* No words vouch for a given text, and followers would print it with their leader's term. */
+    for (unsigned i = 0; i < p->patterns.count; i++)
+        lacks_term
+            |= statements_have(&p->given_leads, i) && is_printed_together(&p->of[PROBE_CALM], i);
     /* Without a quorum, two sides of a partition can rightly choose the same term. */
     c->has_terms = has_grown && !lacks_term && !c->needs_nobody;
 }
@@ -224,46 +232,63 @@ static void judge_leaders(struct choice *c, const struct probes *p)
 
 /* What a statement does to the roles of a probe, if it is taken for the end of a leadership. */
 struct effect {
-    bool ends_leadership, ends_candidacy; /* after the isolation, and not told by another one */
+    bool ends_leadership, ends_candidacy; /* and no chosen statement tells that */
     bool leaves_no_leader;                /* when the cluster should have one */
 };
 
-static struct effect effect_of(const struct choice *c, const struct probe *probe,
-                               unsigned statement)
+static void add_effect(struct effect *e, const struct choice *c, const struct probes *p,
+                       enum probe_kind kind, unsigned statement)
 {
-    const sim_ns checks[]
+    enum { ISOLATION, HEAL, RESTART, END, CHECK_COUNT };
+    const struct probe *probe = &p->of[kind];
+    const sim_ns checks[CHECK_COUNT]
         = {probe->isolated_at, probe->healed_at, probe->restarted_at, probe->length};
+    const uint32_t isolated = kind == PROBE_APART ? ALL_NODES : node_bit(probe->isolated);
     const struct heard_line *line = probe->lines;
     uint32_t leaders = 0, leaders_without = 0, candidates = 0;
-    struct effect e = {0};
-    for (size_t i = 0; i < sizeof checks / sizeof *checks; i++) {
-        for (; line != NULL && line->at < checks[i]; line = line->next) {
-            const uint32_t node = bit(line->node);
+    for (int check = ISOLATION; check < CHECK_COUNT; check++) {
+        for (; line != NULL && line->at < checks[check]; line = line->next) {
+            const uint32_t node = node_bit(line->node);
             const bool is_it = statements_have(&line->matches, statement);
-            if (is_of(line, &c->leads)) {
-                e.leaves_no_leader |= is_it;
+            if (is_claim(p, line, &c->leads)) {
+                e->leaves_no_leader |= is_it;
                 leaders |= node;
                 leaders_without |= node;
                 candidates &= ~node;
             } else if (is_of(line, &c->steps_down) || is_it) {
                 const bool is_new = !is_of(line, &c->steps_down);
-                e.ends_leadership |= is_new && i > 0 && (leaders & node) != 0;
-                e.ends_candidacy |= is_new && (candidates & node) != 0;
+                e->ends_leadership |= is_new && (leaders & node) != 0;
+                e->ends_candidacy |= is_new && (candidates & node) != 0;
                 leaders &= ~node;
                 candidates &= ~node;
-                leaders_without &= is_new ? UINT32_MAX : ~node;
+                leaders_without &= is_new ? ALL_NODES : ~node;
             } else if (is_of(line, &c->stands)) {
                 candidates |= node;
             }
         }
-        const uint32_t reachable = i == 1 ? ~bit(probe->isolated) : UINT32_MAX;
-        e.leaves_no_leader |= (leaders_without & reachable) != 0 && (leaders & reachable) == 0;
-        const uint32_t kept = i == 2 ? ~bit(probe->isolated) : UINT32_MAX; /* it restarts */
+        const uint32_t reachable = check == HEAL ? ~isolated : ALL_NODES;
+        e->leaves_no_leader |= (leaders_without & reachable) != 0 && (leaders & reachable) == 0;
+        const bool restarts = check == RESTART && probe->restarted_at < probe->length;
+        const uint32_t kept = restarts ? ~isolated : ALL_NODES;
         leaders &= kept;
         leaders_without &= kept;
         candidates &= kept;
     }
+}
+
+static struct effect effect_of(const struct choice *c, const struct probes *p, unsigned statement)
+{
+    struct effect e = {0};
+    add_effect(&e, c, p, PROBE_FAILOVER, statement);
+    if (!c->needs_nobody) /* else its nodes can all go on leading after the heal */
+        add_effect(&e, c, p, PROBE_APART, statement);
     return e;
+}
+
+bool choice_may_step_down(const struct choice *c, const struct probes *p, unsigned statement)
+{
+    const struct effect e = effect_of(c, p, statement);
+    return e.ends_leadership && !e.leaves_no_leader;
 }
 
 /* An isolated candidate tries again and again, and the winner was one just before. */
@@ -272,52 +297,99 @@ static void choose_stands(struct choice *c, const struct probes *p)
     const struct probe *f = &p->of[PROBE_FAILOVER];
     unsigned best = NO_STATEMENT;
     for (unsigned i = 0; i < p->patterns.count && !c->needs_nobody; i++) {
-        const struct role_words *words = &p->examples[i]->words;
-        const bool is_better
-            = best == NO_STATEMENT
-              || (words->term.length > 0 && p->examples[best]->words.term.length == 0);
-        const bool is_seen = printing_in(p, PROBE_APART, i).count > 0
-                             && printing_of(f, i, 0, f->isolated_at, bit(f->isolated)).count > 0;
-        if (words->stands && is_better && is_seen && !effect_of(c, f, i).leaves_no_leader)
+        const struct role_words *words = words_of(p, i);
+        const bool is_better = best == NO_STATEMENT
+                               || (words->term.length > 0 && words_of(p, best)->term.length == 0);
+        const bool is_seen
+            = printing_in(p, PROBE_APART, i).count > 0
+              && printing_of(f, i, 0, f->isolated_at, node_bit(f->isolated)).count > 0;
+        if (words->stands && is_better && is_seen && !effect_of(c, p, i).leaves_no_leader)
             best = i;
     }
     if (best != NO_STATEMENT)
         statements_add(&c->stands, best);
 }
 
+/* "The leader is 3", or the "I have a new leader" of a node that has never led. */
+static bool speaks_of_other_leader(const struct choice *c, const struct probes *p,
+                                   unsigned statement)
+{
+    const struct role_words *words = words_of(p, statement);
+    const struct printing leaders = choice_guess(p);
+    const uint32_t others
+        = printing_in(p, PROBE_CALM, statement).nodes & ~node_bit(leaders.last->node);
+    const bool is_of_followers = words->leads >= LEADS_SCORE_CLEAR && others != 0
+                                 && printing_in(p, PROBE_APART, statement).count == 0;
+    return !statements_have(&c->leads, statement) && (words->names_leader || is_of_followers);
+}
+
+/* The line of a candidate counts even if no leader has printed it, because that may be the bug. */
 static void choose_steps_down(struct choice *c, const struct probes *p)
 {
     enum { OF_LEADERS, NAMING_A_LEADER, OF_CANDIDATES, ROUND_COUNT };
     for (int round = OF_LEADERS; round < ROUND_COUNT; round++)
         for (unsigned i = 0; i < p->patterns.count; i++) {
-            const struct role_words *words = &p->examples[i]->words;
             /* With terms, the leader that a node names can be a stale one. */
-            const bool is_proposed = round == NAMING_A_LEADER
-                                         ? words->names_leader && c->needs_nobody
-                                         : words->steps_down && !statements_have(&c->stands, i);
-            const struct effect e = effect_of(c, &p->of[PROBE_FAILOVER], i);
-            const bool is_useful = round == OF_CANDIDATES ? c->has_steps_down && e.ends_candidacy
-                                                          : e.ends_leadership;
-            if (is_proposed && is_useful && !e.leaves_no_leader) {
+            const bool is_proposed
+                = round == NAMING_A_LEADER
+                      ? c->needs_nobody && speaks_of_other_leader(c, p, i)
+                      : words_of(p, i)->steps_down && !statements_have(&c->stands, i);
+            if (!is_proposed)
+                continue;
+            const struct effect e = effect_of(c, p, i);
+            const bool is_useful = round == OF_CANDIDATES ? e.ends_candidacy : e.ends_leadership;
+            if (is_useful && !e.leaves_no_leader)
                 statements_add(&c->steps_down, i);
-                c->has_steps_down = true;
-            }
         }
+}
+
+/* Each failover would seem to end with the first candidacy. */
+static bool is_given_for_candidates(const struct probes *p)
+{
+    for (unsigned i = 0; i < p->patterns.count; i++)
+        if (statements_have(&p->given_leads, i) && printing_retries_alone(p, i)
+            && printing_in(p, PROBE_APART, i).last->words.stands)
+            return true;
+    return false;
 }
 
 struct choice choice_make(const struct probes *p)
 {
-    struct choice c = {0};
-    const unsigned best = best_statement(p, true);
-    if (best == NO_STATEMENT)
-        return c;
-    c.has_leads = true;
-    statements_add(&c.leads, best);
-    for (unsigned i = 0; i < p->patterns.count; i++)
+    struct choice c = {leading_statements(p, true), .steps_down = p->given_steps_down};
+    if (!statements_exist(&c.leads) || choice_guess(p).count == 0 || is_given_for_candidates(p))
+        return (struct choice){0};
+    for (unsigned i = 0; i < p->patterns.count && !statements_exist(&p->given_leads); i++)
         if (is_other_win(p, i) && adds_leader(p, i, &c.leads))
             statements_add(&c.leads, i);
     judge_leaders(&c, p);
     choose_stands(&c, p);
-    choose_steps_down(&c, p);
+    if (!statements_exist(&p->given_steps_down))
+        choose_steps_down(&c, p);
     return c;
+}
+
+/* ---- Without a leader ------------------------------------------------------------------------ */
+
+struct choice choice_without_winner(const struct probes *p)
+{
+    const struct probe *calm = &p->of[PROBE_CALM];
+    struct choice c = {p->given_leads, p->given_steps_down, .has_no_winner = true};
+    for (unsigned i = 0; i < p->patterns.count; i++)
+        if (words_of(p, i)->stands
+            && printing_of(calm, i, calm->length / 2, SIM_FOREVER, ALL_NODES).count > 0)
+            statements_add(&c.stands, i);
+    return c;
+}
+
+const struct heard_line *choice_only_successor(const struct probes *p)
+{
+    for (unsigned i = 0; i < p->patterns.count; i++) {
+        const struct printing after = printing_of_successors(p, i);
+        const bool is_own = __builtin_popcount(after.nodes) == 1
+                            || !is_printed_together(&p->of[PROBE_FAILOVER], i);
+        if (words_of(p, i)->leads >= LEADS_SCORE_CLEAR && after.count > 0 && is_own
+            && printing_in(p, PROBE_CALM, i).count == 0)
+            return after.first;
+    }
+    return NULL;
 }

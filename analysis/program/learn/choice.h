@@ -1,5 +1,5 @@
 /* Chooses the statements that show a node's role. Words propose a statement, and it is chosen only
- * if the probes confirm it. */
+ * if the probes confirm it. What the user has given needs no confirmation. */
 #ifndef CONCLAVE_LEARN_CHOICE_H
 #define CONCLAVE_LEARN_CHOICE_H
 
@@ -7,19 +7,24 @@
 
 struct choice {
     struct statements leads, steps_down, stands;
-    bool has_leads, has_steps_down;
+    bool has_no_winner; /* then `leads` has only what is given */
     bool has_terms;     /* each statement of `leads` has one, and it grew at the failover */
     bool needs_nobody;  /* a node led while all were isolated */
     bool has_successor; /* of the isolated leader */
 };
 
-/* After the calm probe: the last line of the likeliest statement of a leader; or NULL. */
-const struct heard_line *choice_guess(const struct probes *p);
-/* When a node first printed a line of that statement. */
-sim_ns choice_guess_time(const struct probes *p);
+/* After the calm probe: its lines of the given statements of a leader, or of the likeliest one. */
+struct printing choice_guess(const struct probes *p);
 /* Whether another node has claimed to lead while the leader was isolated. */
 bool choice_sees_failover(const struct probes *p);
-/* After all probes. */
+/* After all probes. `leads` is empty if they have confirmed no statement. */
 struct choice choice_make(const struct probes *p);
+/* Whether a further statement would end a leadership, and still leave the cluster a leader. */
+bool choice_may_step_down(const struct choice *c, const struct probes *p, unsigned statement);
+
+/* After a calm probe without a leader. `stands` has the candidacies that go on until its end. */
+struct choice choice_without_winner(const struct probes *p);
+/* A clear claim that nodes print only after the loss of another, and not at once; or NULL. */
+const struct heard_line *choice_only_successor(const struct probes *p);
 
 #endif

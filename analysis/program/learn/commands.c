@@ -174,13 +174,22 @@ static bool has_part(const struct node_command *c, unsigned index, const char *p
     return false;
 }
 
+/* A script that only some nodes have is full of words that name no node. */
+static bool is_script_of_some(const struct commands *c, unsigned index)
+{
+    unsigned scripts = 0;
+    for (const struct node_command *one = c->of; one < c->of + c->count; one++)
+        scripts += index < one->count && strchr(one->words[index], ' ') != NULL;
+    return scripts > 0 && scripts < c->count;
+}
+
 bool commands_differ_in(const struct commands *c, const char *word, size_t length)
 {
     for (unsigned index = 0; index < c->of[0].count; index++) {
         unsigned with = 0;
         for (unsigned i = 0; i < c->count; i++)
             with += has_part(&c->of[i], index, word, length);
-        if (with > 0 && with < c->count)
+        if (with > 0 && with < c->count && !is_script_of_some(c, index))
             return true;
     }
     return false;

@@ -196,6 +196,19 @@ static void write_command(FILE *out, struct arena *arena, const char *program,
     fputs("]\n", out);
 }
 
+/* As in a container, the variable HOSTNAME is the name under which the others reach the node. */
+static void write_hostname(FILE *out, struct arena *arena, const char *heading,
+                           const struct node_command *c)
+{
+    static const char key[] = "HOSTNAME=";
+    for (unsigned i = 0; i < c->variable_count; i++)
+        if (strncmp(c->words[i], key, strlen(key)) == 0 && !sets_variable(c, i + 1, key)) {
+            fprintf(out, "%s    hostname: ", heading);
+            write_text(out, arena, c->words[i] + strlen(key));
+            fputc('\n', out);
+        }
+}
+
 const char *file_write_nodes(struct arena *arena, const struct commands *c, const char *folder,
                              struct failure *failure)
 {
@@ -211,8 +224,15 @@ const char *file_write_nodes(struct arena *arena, const struct commands *c, cons
             program = find_program(arena, name = one->words[one->variable_count], failure);
         if (program == NULL)
             break;
-        if (i > 0)
-            fprintf(out, "%s  n%u:\n    ", i == 1 ? "overrides:\n" : "", i + 1);
+        if (i == 1) {
+            fputs("overrides:\n", out);
+            write_hostname(out, arena, "  n1:\n", &c->of[0]);
+        }
+        if (i > 0) {
+            fprintf(out, "  n%u:\n", i + 1);
+            write_hostname(out, arena, "", one);
+            fputs("    ", out);
+        }
         write_command(out, arena, program, one);
         if (i == 0)
             fprintf(out, "environment:%s\n", common);
@@ -227,7 +247,7 @@ const char *file_write_nodes(struct arena *arena, const struct commands *c, cons
 /* ---- The roles ------------------------------------------------------------------------------- */
 
 /* A comment gets only ASCII, because the line need not be valid UTF-8. */
-static void write_example(FILE *out, struct span line, bool is_comment)
+void file_write_example(FILE *out, struct span line, bool is_comment)
 {
     for (size_t i = 0; i < line.length && i < EXAMPLE_MAX; i++) {
         const size_t colour = colour_code_length(line.text + i, line.length - i);
@@ -255,6 +275,26 @@ static void write_pattern(FILE *out, const char *pattern, bool keeps_term)
     fputc('\'', out);
 }
 
+static void write_statement(FILE *out, const struct probes *p, unsigned number, bool has_terms,
+                            bool is_file)
+{
+    const struct statement *s = &p->statements[number];
+    const char *pattern = p->patterns.texts[number].text;
+    if (s->text != NULL && s->example != NULL && has_terms && !s->lacks_term) {
+        struct builder b;
+        shape_write_with_term(builder_open(&b, p->arena), s->text, s->example->text,
+                              &s->example->words);
+        pattern = builder_close(&b);
+    }
+    write_pattern(out, pattern, has_terms);
+    if (s->example == NULL) {
+        fputs(is_file ? "\n" : "\n    No probe has shown such a line.\n", out);
+        return;
+    }
+    fputs(is_file ? "\n    # " : "\n    | ", out);
+    file_write_example(out, s->example->text, is_file);
+}
+
 static void write_statements(FILE *out, const struct probes *p, const struct choice *c,
                              bool is_file)
 {
@@ -267,9 +307,7 @@ static void write_statements(FILE *out, const struct probes *p, const struct cho
         for (unsigned i = 0; i < p->patterns.count; i++)
             if (statements_have(events[k].set, i)) {
                 fprintf(out, "  %s%s: ", is_file ? "- " : "", line_kinds[events[k].kind].key);
-                write_pattern(out, p->patterns.texts[i].text, c->has_terms);
-                fputs(is_file ? "\n    # " : "\n    | ", out);
-                write_example(out, p->examples[i]->text, is_file);
+                write_statement(out, p, i, c->has_terms, is_file);
             }
 }
 
@@ -280,6 +318,10 @@ const char *file_write_roles(const struct probes *p, const struct choice *c)
     fprintf(out, "%sinvariants: [%s]\nlogs:\n", c->needs_nobody ? "needs: nobody\n" : "",
             c->has_terms ? "election_safety" : "");
     write_statements(out, p, c, true);
+    if (!statements_exist(&c->leads))
+        fputs("  - leads: '" FILE_NO_LINE
+              "'\n    # No node has led. Put a part of the leader's line here.\n",
+              out);
     return builder_close(&b);
 }
 

@@ -6,29 +6,15 @@
 
 #include "analysis/base/claims.h"
 #include "analysis/base/output.h"
-#include "analysis/base/phrase.h"
-#include "analysis/base/shell.h"
 #include "analysis/base/text.h"
-#include "analysis/program/learn/file.h"
+#include "analysis/program/learn/refusal.h"
 #include "analysis/program/load.h"
+#include "analysis/program/server_file/server.h"
 #include "analysis/program/server_file/source.h"
 
-/* The program's timeouts are unknown, so a probe that shows nothing is repeated for longer. */
-#define LENGTH_FIRST (4 * SECOND)
-#define LENGTH_FACTOR 4
-#define LENGTH_LAST (64 * SECOND)
-
-#define NO_ROLES "invariants: []\nlogs: [leads: '(?!)']\n"
-
-struct learning {
-    const struct learn_request *request;
-    struct arena arena;
-    struct commands commands;
-    const char *path;
-    const char *heading, *keys; /* the file without its roles */
-    struct probes probes;
-    struct failure failure;
-};
+#define NO_ROLES "invariants: []\nlogs: [leads: '" FILE_NO_LINE "']\n"
+#define GIVEN_MAX 16u /* texts of one option */
+#define GIVEN_LENGTH_MAX 300u
 
 static struct arena paths; /* they stay with the program */
 
@@ -103,70 +89,94 @@ static bool save(struct learning *l, const struct choice *c)
            && program_reload(&l->failure);
 }
 
-/* ---- The probes ------------------------------------------------------------------------------ */
+/* ---- Given lines ----------------------------------------------------------------------------- */
 
-static bool has_ended_early(const struct probe *p)
+static bool add_given(struct learning *l, const char *option, struct learn_texts given,
+                      struct statements *set)
 {
-    const struct server_note *notes = p->notes.of;
-    return notes[SERVER_NOT_STARTED].count + notes[SERVER_STUCK].count
-               + notes[SERVER_UNSUPPORTED].count
-           > 0;
-}
-
-static bool probe_calm(struct learning *l)
-{
-    struct probes *p = &l->probes;
-    for (sim_ns length = LENGTH_FIRST; length <= LENGTH_LAST; length *= LENGTH_FACTOR) {
-        if (!probes_run(p, PROBE_CALM, &(struct probe){.length = length}, &l->failure))
+    if (given.count > GIVEN_MAX)
+        return failure_set_user(&l->failure, "%s can be given at most %u times", option, GIVEN_MAX);
+    for (unsigned i = 0; i < given.count; i++) {
+        const struct span text = {given.texts[i], strlen(given.texts[i])};
+        if (strspn(text.text, " ") == text.length || strchr(text.text, '\n') != NULL
+            || text.length > GIVEN_LENGTH_MAX)
+            return failure_set_user(&l->failure,
+                                    "%s needs a part of one line, of at most %u bytes, such as "
+                                    "'became leader'",
+                                    option, GIVEN_LENGTH_MAX);
+        const unsigned statement = probes_add_text(&l->probes, text);
+        if (!arena_check(&l->arena, &l->failure))
             return false;
-        const struct heard_line *guess = choice_guess(p);
-        const bool is_convincing
-            = guess != NULL && (guess->words.leads >= LEADS_SCORE_CLEAR || length > LENGTH_FIRST);
-        const bool have_all_exited
-            = p->of[PROBE_CALM].notes.of[SERVER_EXITED].count >= p->commands->count;
-        if (has_ended_early(&p->of[PROBE_CALM]) || have_all_exited
-            || (is_convincing && choice_guess_time(p) < length / 4 * 3))
-            break;
+        statements_add(set, statement);
     }
     return true;
 }
 
-static bool probe_faults(struct learning *l, node_id leader)
+static bool read_given(struct learning *l)
 {
     struct probes *p = &l->probes;
-    const sim_ns calm = p->of[PROBE_CALM].length;
-    sim_ns length = calm;
-    for (;; length *= LENGTH_FACTOR) {
-        /* TCP's backoff can take as long after the heal as the isolation did. */
-        const sim_ns end = calm + length * 5 / 2;
-        const struct probe plan = {end, leader, calm, calm + length, .restarted_at = end};
-        if (!probes_run(p, PROBE_FAILOVER, &plan, &l->failure))
+    return add_given(l, "--leads", l->request->leads, &p->given_leads)
+           && add_given(l, "--steps-down", l->request->steps_down, &p->given_steps_down)
+           && (!statements_overlap(&p->given_leads, &p->given_steps_down)
+               || failure_set_user(&l->failure, "--leads and --steps-down have the same text"));
+}
+
+/* Whether each of the file's patterns for the event has a given text, and each text is in one. */
+static bool has_given_lines(const struct probes *p, enum line_kind kind,
+                            const struct statements *given)
+{
+    const struct line_patterns *patterns = &program_only_server()->patterns;
+    struct statements found = {0};
+    for (uint32_t k = 0; k < patterns->count && statements_exist(given); k++) {
+        const struct line_pattern_facts pattern = line_pattern_at(patterns, k);
+        bool is_given = false;
+        for (unsigned i = 0; i < p->patterns.count && pattern.kind == kind; i++)
+            if (statements_have(given, i)
+                && strstr(pattern.text, p->patterns.texts[i].text) != NULL) {
+                statements_add(&found, i);
+                is_given = true;
+            }
+        if (pattern.kind == kind && !is_given)
             return false;
-        if (choice_sees_failover(p) || length > LENGTH_FIRST)
-            break;
     }
-    if (!probes_run(p, PROBE_APART, &(struct probe){.length = length}, &l->failure))
+    return memcmp(&found, given, sizeof found) == 0;
+}
+
+static bool load_existing(struct learning *l)
+{
+    const struct probes *p = &l->probes;
+    if (!claims_add(CLAIM_READ, l->path, "--server-file", &l->failure)
+        || !program_load_server(l->path, NULL, l->request->timeout, &l->failure))
         return false;
-    const struct choice c = choice_make(p);
-    if (!c.needs_nobody || !c.has_successor || c.has_steps_down)
-        return true;
-    /* Bully keeps two leaders after a heal. The successor yields when the old leader restarts. */
-    const struct probe *f = &p->of[PROBE_FAILOVER];
-    const struct probe plan
-        = {f->length + calm, leader, calm, f->healed_at, .restarted_at = f->length};
-    return probes_run(p, PROBE_FAILOVER, &plan, &l->failure);
+    const bool has_leads = has_given_lines(p, LINE_LEADS, &p->given_leads);
+    return (has_leads && has_given_lines(p, LINE_STEPS_DOWN, &p->given_steps_down))
+           || failure_set_user(&l->failure,
+                               "%s exists, and has other lines than %s. Delete it, or name another "
+                               "file with --server-file",
+                               l->path, has_leads ? "--steps-down" : "--leads");
 }
 
 /* ---- Answers --------------------------------------------------------------------------------- */
 
-static void tell_assumptions(FILE *out, const struct learning *l, const struct choice *c)
+static void tell_assumptions(FILE *out, struct learning *l, const struct choice *c)
 {
-    fprintf(out, "Learned these lines from three probes, and wrote %s:\n", l->path);
+    const bool is_given = l->request->leads.count + l->request->steps_down.count > 0;
+    fprintf(out, "%s, and wrote %s:\n",
+            is_given ? "Took the given lines, learned the rest from probes"
+                     : "Learned these lines from probes",
+            l->path);
     file_tell_roles(out, &l->probes, c);
     fprintf(out,
             "Assumed:\n  The cluster has %u nodes. They share localhost, and see this folder, but "
             "each writes to its own disk.\n",
             l->commands.count);
+    if (c->has_no_winner) {
+        fprintf(out,
+                "  No node wins, because the elections went on with every seed, and no node sent "
+                "heartbeats.\nAfter a fix, delete %s, so that the leader's line is learned.\n\n",
+                l->path);
+        return;
+    }
     fputs(c->needs_nobody
               ? "  A leader needs no quorum, because a node led while all were isolated.\n"
               : "  A leader needs a majority, because no node led while all were isolated.\n",
@@ -177,95 +187,58 @@ static void tell_assumptions(FILE *out, const struct learning *l, const struct c
         fprintf(out, "  Two leaders in one term cannot be found, because %s.\n",
                 c->has_successor ? "the leader's line has no term that grows"
                                  : "no failover confirmed a term");
-    if (!c->has_steps_down)
+    if (!statements_exist(&c->steps_down))
         fputs("  Split brain and agreement are not checked, because no line showed a step-down.\n",
               out);
-    fprintf(out, "If any of this is wrong, correct %s, and run the same command again.\n\n",
-            l->path);
+    fprintf(out, "If any of this is wrong, correct %s, and run the same command again.\n", l->path);
+    if (!statements_exist(&c->steps_down))
+        refusal_tell_step_down(out, l, c);
+    fputc('\n', out);
 }
 
-static void tell_statements_to_add(FILE *out, const struct learning *l)
+/* False: l->failure says why. *c has no statement if the log cannot be learned. */
+static bool choose(struct learning *l, struct choice *c)
 {
-    const struct probe *calm = &l->probes.of[PROBE_CALM];
-    const struct heard_line *guess = choice_guess(&l->probes);
-    const char *lines = calm->notes.of[SERVER_UNMATCHED].lines;
-    if (guess != NULL)
-        fprintf(out,
-                "The likeliest line was this one, but the probes did not confirm it:\n  | %s\n",
-                guess->text.text);
-    else if (*lines != '\0')
-        fputs(calm->notes.lists_own_lines ? "Only one node printed each of these lines:\n"
-                                          : "The last lines of n1 were:\n",
-              out);
-    for (const char *at = lines; guess == NULL && *at != '\0'; at += strcspn(at, "\n") + 1)
-        fprintf(out, "  | %.*s\n", (int) strcspn(at, "\n"), at);
-    fputs("If the nodes do elect a leader, print these two lines to standard output, with the term "
-          "if there is one:\n"
-          "  | became leader in term 3      when this node becomes leader\n"
-          "  | became follower in term 4    whenever it stops being leader or candidate\n",
-          out);
-}
-
-static enum exit_status refuse(struct learning *l)
-{
-    struct probe *calm = &l->probes.of[PROBE_CALM];
-    struct server_notes *notes = &calm->notes;
-    FILE *out = text_err();
-    if (has_ended_early(calm))
-        (void) cli_say("the first probe ended early, so there is nothing to test");
-    else
-        (void) cli_say("in %s without a fault, no line showed which node leads",
-                       phrase_time(calm->length).text);
-    notes->of[SERVER_UNMATCHED].count = 0; /* that note is about the draft's pattern */
-    if (!server_notes_write(out, notes) && choice_guess(&l->probes) == NULL)
-        fputs(notes->causes, out);
-    if (!has_ended_early(calm))
-        tell_statements_to_add(out, l);
-    const enum exit_status status
-        = notes->of[SERVER_UNSUPPORTED].count > 0 ? EXIT_MACHINE : EXIT_USAGE;
-    if (has_ended_early(calm) && strstr(notes->causes, "Likely cause") == NULL)
-        return status; /* no key of a server file is known to help */
-    fprintf(out,
-            "No server file was written. For other keys or your own patterns, save this as %s, "
-            "and run `conclave fuzz --program",
-            l->path);
-    shell_put_path(out, l->path);
-    fputs("`:\n", out);
-    (void) fflush(out);
-    fprintf(stderr, "%sinvariants: []\nlogs: [leads: 'became leader']\n", l->keys);
-    return status;
+    const struct server_notes *notes = &l->probes.of[PROBE_CALM].notes;
+    if (!learning_probe_calm(l))
+        return false;
+    if (learning_has_ended_early(l) || notes->obstacle != OBSTACLE_NONE)
+        return true;
+    if (choice_guess(&l->probes).count > 0) {
+        if (!learning_probe_faults(l))
+            return false;
+        *c = choice_make(&l->probes);
+    } else if (notes->has_no_winner && *notes->absent_peer == '\0') {
+        *c = choice_without_winner(&l->probes);
+    }
+    return true;
 }
 
 static enum exit_status learn(struct learning *l)
 {
     const struct learn_request *r = l->request;
     FILE *out = r->json ? text_err() : text_out();
+    struct choice c = {0};
     if (!commands_read(&l->commands, &l->arena, r->commands, r->command_count, &l->failure))
         return cli_fail_with(&l->failure);
     l->probes.name = file_name_algorithm(&l->arena, &l->commands);
     l->heading = file_write_heading(&l->arena, &l->commands);
-    if (!choose_path(l))
+    if (!read_given(l) || !choose_path(l))
         return cli_fail_with(&l->failure);
     if (output_exists(l->path)) {
+        if (!load_existing(l))
+            return cli_fail_with(&l->failure);
         if (!r->quiet)
             fprintf(out,
                     "Using %s, which was written for these commands. To learn the lines "
                     "again, delete it.\n",
                     l->path);
-        const bool good = claims_add(CLAIM_READ, l->path, "--server-file", &l->failure)
-                          && program_load_server(l->path, NULL, r->timeout, &l->failure);
-        return good ? EXIT_WELL : cli_fail_with(&l->failure);
+        return EXIT_WELL;
     }
-    if (!load_draft(l) || !probe_calm(l))
+    if (!load_draft(l) || !choose(l, &c))
         return cli_fail_with(&l->failure);
-    const struct heard_line *guess = choice_guess(&l->probes);
-    if (guess == NULL || has_ended_early(&l->probes.of[PROBE_CALM]))
-        return refuse(l);
-    if (!probe_faults(l, guess->node))
-        return cli_fail_with(&l->failure);
-    const struct choice c = choice_make(&l->probes);
-    if (!c.has_leads)
-        return refuse(l);
+    if (!statements_exist(&c.leads) && !statements_exist(&c.stands))
+        return refusal_tell(l);
     if (!save(l, &c))
         return cli_fail_with(&l->failure);
     if (!r->quiet)
@@ -284,7 +257,10 @@ enum exit_status learn_server(const struct learn_request *request)
     l->probes.arena = &l->arena;
     l->probes.commands = &l->commands;
     l->probes.progress = &progress;
+    l->probes.seed = 1;
+    progress_set_current(&progress);
     const enum exit_status status = learn(l);
+    progress_set_current(NULL);
     probes_free(&l->probes);
     arena_free(&l->arena);
     free(l);

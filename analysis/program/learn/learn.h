@@ -4,11 +4,18 @@
 
 #include "analysis/base/status.h"
 
+struct learn_texts {
+    const char *const *texts;
+    unsigned count;
+};
+
 struct learn_request {
     const char *const *commands;
     unsigned command_count;
-    const char *file; /* or NULL */
-    double timeout;   /* as for program_load() */
+    struct learn_texts leads,
+        steps_down;                  /* plain parts of lines; those of a role are not learned */
+    const char *file, *timeout_text; /* or NULL */
+    double timeout;                  /* as for program_load() */
     bool json, quiet;
 };
 

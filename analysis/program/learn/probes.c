@@ -13,14 +13,15 @@
 #include "sim/observer.h"
 
 #define EVENTS_MAX UINT64_C(2000000)
-#define LINES_MAX 100000u /* of one probe */
+#define LINES_MAX 100000u /* of one probe, with words about roles and without */
 #define LINE_LENGTH_MAX 1000u
+#define REPEATS_MIN 5u /* lines of one node */
 
 struct listener {
     struct probes *probes;
-    const struct probe *probe;
+    struct probe *probe;
     struct heard_line **end;
-    uint32_t count;
+    uint32_t role_line_count, other_line_count;
     uint32_t peers[COMMANDS_MAX]; /* a bit for each node that has exchanged data with this one */
 };
 
@@ -31,8 +32,10 @@ static void hear_line(void *context, const struct program_note *note)
     struct listener *l = context;
     struct arena *arena = l->probes->arena;
     const struct span text = {note->value.at, note->value.length};
-    if (note->kind != NOTE_LINE_PRINTED || l->count == LINES_MAX || text.length > LINE_LENGTH_MAX
-        || role_words_read(text).end == 0)
+    if (note->kind != NOTE_LINE_PRINTED || text.length == 0 || text.length > LINE_LENGTH_MAX)
+        return;
+    uint32_t *count = role_words_read(text).end > 0 ? &l->role_line_count : &l->other_line_count;
+    if (*count == LINES_MAX)
         return;
     struct heard_line *line = arena_take(arena, sizeof *line);
     const struct span copy = {arena_text(arena, text.text, text.length), text.length};
@@ -42,14 +45,18 @@ static void hear_line(void *context, const struct program_note *note)
         .at = note->at, .node = note->node, .text = copy, .words = role_words_read(copy)};
     *l->end = line;
     l->end = &line->next;
-    l->count++;
+    ++*count;
 }
 
-static void watch_packet(void *context, const struct world *w, const struct record *r)
+static void watch_run(void *context, const struct world *w, const struct record *r)
 {
     struct listener *l = context;
-    const struct message_kind *kind = &world_scenario(w)->algorithm->messages[r->detail];
-    if (r->at > l->probe->length / 3 * 2 && r->node != r->peer && message_has_data(kind, r->body)) {
+    const struct message_kind *kinds = world_scenario(w)->algorithm->messages;
+    const bool has_data = r->kind == RECORD_DELIVERED && r->node != r->peer
+                          && message_has_data(&kinds[r->detail], r->body);
+    if (has_data && r->at < l->probe->talks_from)
+        l->probe->talks_from = r->at;
+    if (has_data && r->at > l->probe->length / 3 * 2) {
         l->peers[r->node] |= UINT32_C(1) << r->peer;
         l->peers[r->peer] |= UINT32_C(1) << r->node;
     }
@@ -69,25 +76,33 @@ static node_id find_hub(const struct listener *l)
     return hub;
 }
 
+/* A program that seeds its timeouts from the time of day may need clocks that are far apart. */
+static const char *clock_offset(const struct probes *p)
+{
+    return p->seed % 2 == 0 ? "0s..24h" : "0s..100ms";
+}
+
 static const char *scenario_of(const struct probes *p, enum probe_kind kind)
 {
     const struct probe *probe = &p->of[kind];
+    const struct phrase victim
+        = kind == PROBE_APART ? phrase_format("all") : phrase_format("n%u", probe->isolated + 1u);
     struct builder b;
     FILE *out = builder_open(&b, p->arena);
     fprintf(out,
             "algorithm: %s\ncluster: {nodes: %u}\nduration: %" PRId64 "ns\nsettle: 0s\n"
-            "network: {latency: 500us..1ms}\nclock: {offset: 0s..100ms}\n",
-            p->name, p->commands->count, probe->length);
-    if (kind == PROBE_FAILOVER)
-        fprintf(out, "faults: [{at: %" PRId64 "ns, for: %" PRId64 "ns, isolate: n%u}",
-                probe->isolated_at, probe->healed_at - probe->isolated_at, probe->isolated + 1u);
-    if (kind == PROBE_FAILOVER && probe->restarted_at < probe->length)
-        fprintf(out, ", {at: %" PRId64 "ns, for: 1ms, crash: n%u}", probe->restarted_at,
-                probe->isolated + 1u);
-    if (kind == PROBE_FAILOVER)
-        fputs("]\n", out);
-    if (kind == PROBE_APART)
-        fputs("faults: [{at: 0s, isolate: all}]\n", out);
+            "network: {latency: 500us..1ms}\nclock: {offset: %s}\n",
+            p->name, p->commands->count, probe->length, clock_offset(p));
+    if (kind == PROBE_CALM)
+        return builder_close(&b);
+    fprintf(out, "faults:\n  - {at: %" PRId64 "ns, %s: %s", probe->isolated_at,
+            probe->kills ? "kill" : "isolate", victim.text);
+    if (probe->healed_at < probe->length)
+        fprintf(out, ", for: %" PRId64 "ns", probe->healed_at - probe->isolated_at);
+    fputs("}\n", out);
+    if (probe->restarted_at < probe->length)
+        fprintf(out, "  - {at: %" PRId64 "ns, for: 1ms, crash: %s}\n", probe->restarted_at,
+                victim.text);
     return builder_close(&b);
 }
 
@@ -95,7 +110,7 @@ static bool listen_to_run(struct probes *p, enum probe_kind kind, struct failure
 {
     struct probe *probe = &p->of[kind];
     struct listener l = {p, probe, .end = &probe->lines};
-    const struct observer packets = {&l, INTEREST(DELIVERED), watch_packet, NULL};
+    const struct observer packets = {&l, UINT64_MAX, watch_run, NULL};
     const char *text = scenario_of(p, kind);
     struct diagnostics wrong = {0};
     struct run_record record = {0};
@@ -105,7 +120,7 @@ static bool listen_to_run(struct probes *p, enum probe_kind kind, struct failure
         = document != NULL ? document_scenario(document, NULL, NULL, 0, NULL, &wrong) : NULL;
     program_notes_read(hear_line, &l);
     const bool good = scenario != NULL
-                          ? run_once(scenario, 1, EVENTS_MAX, &packets, &record, failure)
+                          ? run_once(scenario, p->seed, EVENTS_MAX, &packets, &record, failure)
                           : failure_set(failure, "out of memory");
     program_notes_read(NULL, NULL);
     progress_end(p->progress);
@@ -122,21 +137,35 @@ static bool listen_to_run(struct probes *p, enum probe_kind kind, struct failure
 
 /* ---- Statements ------------------------------------------------------------------------------ */
 
-static bool add_statement(struct probes *p, const struct heard_line *line)
+/* `line` NULL: the statement of the plain text. */
+static unsigned add_statement(struct probes *p, const struct heard_line *line, struct span text)
 {
-    const struct role_words *w = &line->words;
     struct arena arena = {0};
     struct builder b;
-    if (p->patterns.count == STATEMENTS_MAX || !(w->leads > 0 || w->steps_down || w->stands))
-        return true;
-    shape_write(builder_open(&b, &arena), line->text, w, p->commands);
+    const uint32_t known = p->patterns.count;
+    if (known == STATEMENTS_MAX)
+        return NO_STATEMENT;
+    if (line != NULL)
+        shape_write(builder_open(&b, &arena), text, &line->words, p->commands);
+    else
+        shape_write_plain(builder_open(&b, &arena), text);
     const char *pattern = builder_close(&b);
     const struct distinct_text *entry
         = arena.failed ? NULL : distinct_entry(&p->patterns, pattern, strlen(pattern));
-    if (entry != NULL && p->examples[entry->number] == NULL)
-        p->examples[entry->number] = line;
     arena_free(&arena);
-    return entry != NULL;
+    p->arena->failed |= entry == NULL;
+    if (p->patterns.count > known)
+        p->statements[known] = (struct statement){
+            line == NULL ? arena_text(p->arena, text.text, text.length) : NULL, .example = line};
+    return p->arena->failed ? NO_STATEMENT : entry->number;
+}
+
+static void note_match(struct probes *p, unsigned number, struct heard_line *line)
+{
+    struct statement *s = &p->statements[number];
+    statements_add(&line->matches, number);
+    s->example = s->example != NULL ? s->example : line;
+    s->lacks_term |= line->words.term.length == 0;
 }
 
 /* A pattern can also match the lines of other statements, as it will in the server file. */
@@ -158,32 +187,91 @@ static bool match_statement(struct probes *p, unsigned number, pcre2_match_data 
             const int found = pcre2_match(code, (PCRE2_SPTR) line->text.text, line->text.length, 0,
                                           PCRE2_NOTEMPTY, data, NULL);
             if (found >= 0)
-                statements_add(&line->matches, number);
-            line->tried++;
+                note_match(p, number, line);
+            line->tried = number + 1;
             good = found != PCRE2_ERROR_NOMEMORY;
         }
     pcre2_code_free(code);
     return good;
 }
 
+static void match_statements(struct probes *p, unsigned first)
+{
+    pcre2_match_data *data = pcre2_match_data_create(1, NULL);
+    bool good = data != NULL;
+    for (unsigned i = first; good && i < p->patterns.count; i++)
+        good = match_statement(p, i, data);
+    pcre2_match_data_free(data);
+    p->arena->failed |= !good;
+}
+
 bool probes_run(struct probes *p, enum probe_kind kind, const struct probe *plan,
                 struct failure *failure)
 {
     p->of[kind] = *plan;
+    p->of[kind].talks_from = SIM_FOREVER;
     if (!listen_to_run(p, kind, failure))
         return false;
-    pcre2_match_data *data = pcre2_match_data_create(1, NULL);
-    bool good = data != NULL;
-    for (const struct heard_line *line = p->of[kind].lines; good && line != NULL; line = line->next)
-        good = add_statement(p, line);
-    for (unsigned i = 0; good && i < p->patterns.count; i++)
-        good = match_statement(p, i, data);
-    pcre2_match_data_free(data);
-    p->arena->failed |= !good;
+    EACH_LINE(line, &p->of[kind])
+    {
+        if (line->words.leads > 0 || line->words.steps_down || line->words.stands)
+            (void) add_statement(p, line, line->text);
+    }
+    match_statements(p, 0);
     return arena_check(p->arena, failure);
+}
+
+unsigned probes_add_text(struct probes *p, struct span text)
+{
+    const uint32_t known = p->patterns.count;
+    const unsigned number = add_statement(p, NULL, text);
+    if (p->patterns.count > known)
+        match_statements(p, known);
+    return number;
 }
 
 void probes_free(struct probes *p)
 {
     distinct_free(&p->patterns);
+}
+
+/* ---- Who prints what ------------------------------------------------------------------------- */
+
+struct printing printing_of(const struct probe *probe, unsigned statement, sim_ns from, sim_ns to,
+                            uint32_t nodes)
+{
+    struct printing p = {0};
+    EACH_LINE(line, probe)
+    {
+        const uint32_t node = node_bit(line->node);
+        const bool is_wanted = line->at >= from && line->at < to && (nodes & node) != 0;
+        if (is_wanted && statements_have(&line->matches, statement))
+            p = (struct printing){p.first != NULL ? p.first : line, line, p.nodes | node,
+                                  p.count + 1};
+    }
+    return p;
+}
+
+struct printing printing_in(const struct probes *p, enum probe_kind kind, unsigned statement)
+{
+    const sim_ns end = kind == PROBE_CALM ? SIM_FOREVER : p->of[kind].healed_at;
+    return printing_of(&p->of[kind], statement, 0, end, ALL_NODES);
+}
+
+struct printing printing_of_successors(const struct probes *p, unsigned statement)
+{
+    const struct probe *f = &p->of[PROBE_FAILOVER];
+    return printing_of(f, statement, f->isolated_at, f->healed_at, ~node_bit(f->isolated));
+}
+
+bool printing_repeats(struct printing printing)
+{
+    return printing.count >= REPEATS_MIN * (unsigned) __builtin_popcount(printing.nodes);
+}
+
+bool printing_retries_alone(const struct probes *p, unsigned statement)
+{
+    const struct printing apart = printing_in(p, PROBE_APART, statement);
+    return apart.count > (unsigned) __builtin_popcount(apart.nodes)
+           && !printing_repeats(printing_in(p, PROBE_CALM, statement));
 }

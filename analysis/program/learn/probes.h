@@ -1,4 +1,4 @@
-/* The runs from which the log of a program is learned, and the lines about roles in them. */
+/* The runs from which the log of a program is learned, and the lines in them. */
 #ifndef CONCLAVE_LEARN_PROBES_H
 #define CONCLAVE_LEARN_PROBES_H
 
@@ -7,11 +7,13 @@
 #include "analysis/problems/server_notes.h"
 #include "analysis/program/learn/shape.h"
 
-#define STATEMENTS_MAX 256u
+#define STATEMENTS_MAX 512u
+#define NO_STATEMENT STATEMENTS_MAX
+#define ALL_NODES UINT32_MAX
 
 enum probe_kind {
     PROBE_CALM,
-    PROBE_FAILOVER, /* the leader is isolated, and then healed */
+    PROBE_FAILOVER, /* the leader is isolated, and then healed; or killed */
     PROBE_APART,    /* all nodes are isolated from the start */
     PROBE_COUNT
 };
@@ -31,6 +33,19 @@ static inline void statements_add(struct statements *s, unsigned number)
     s->bits[number / 64] |= UINT64_C(1) << number % 64;
 }
 
+static inline bool statements_overlap(const struct statements *a, const struct statements *b)
+{
+    uint64_t common = 0;
+    for (size_t i = 0; i < sizeof a->bits / sizeof *a->bits; i++)
+        common |= a->bits[i] & b->bits[i];
+    return common != 0;
+}
+
+static inline bool statements_exist(const struct statements *s)
+{
+    return statements_overlap(s, s);
+}
+
 struct heard_line {
     struct heard_line *next;
     sim_ns at;
@@ -41,31 +56,72 @@ struct heard_line {
     unsigned tried; /* the number of statements that `matches` covers */
 };
 
+#define EACH_LINE(line, probe)                                                                     \
+    for (const struct heard_line *line = (probe)->lines; (line) != NULL; (line) = (line)->next)
+
+/* A time of `length` or more means never. PROBE_CALM needs only the length. */
 struct probe {
     sim_ns length;
-    node_id isolated; /* these four are of PROBE_FAILOVER */
+    node_id isolated; /* of PROBE_FAILOVER, like `restarted_at` and `kills` */
     sim_ns isolated_at, healed_at;
-    sim_ns restarted_at;      /* of the isolated node; `length`: never */
-    struct heard_line *lines; /* those that have words about roles, in order */
+    sim_ns restarted_at;
+    bool kills; /* instead of the isolation */
+
+    struct heard_line *lines; /* in order */
     node_id hub;              /* all others talked only to it at the end; or NODE_NONE */
+    sim_ns talks_from;        /* the first data between nodes; or SIM_FOREVER */
     struct server_notes notes;
 };
 
-/* Set the first four members, and zero the others. */
+/* What prints the lines of one shape, or all lines that have a plain text. */
+struct statement {
+    const char *text;                 /* NULL: it is a shape, whose words are about roles */
+    const struct heard_line *example; /* NULL: no line has had the text */
+    bool lacks_term;                  /* in any of its lines */
+};
+
+/* Set the first five members, and zero the others. */
 struct probes {
     struct arena *arena;
     const struct commands *commands;
     const char *name; /* of the loaded program */
     struct progress *progress;
+    uint64_t seed;
     struct probe of[PROBE_COUNT];
-    /* A statement is what prints lines of one shape. */
-    struct distinct patterns;
-    const struct heard_line *examples[STATEMENTS_MAX];
+    struct distinct patterns; /* by the number of their statement */
+    struct statement statements[STATEMENTS_MAX];
+    struct statements given_leads, given_steps_down;
 };
 
 /* Replaces a probe by a run with the times of `plan`. False: *failure says why. */
 bool probes_run(struct probes *p, enum probe_kind kind, const struct probe *plan,
                 struct failure *failure);
+/* Returns the statement of a plain text. NO_STATEMENT: there are too many, or the arena has failed.
+ */
+unsigned probes_add_text(struct probes *p, struct span text);
 void probes_free(struct probes *p);
+
+/* Who has printed a statement in a part of a probe. */
+struct printing {
+    const struct heard_line *first, *last; /* NULL: nobody */
+    uint32_t nodes;                        /* a bit for each */
+    unsigned count;
+};
+
+static inline uint32_t node_bit(node_id node)
+{
+    return UINT32_C(1) << node;
+}
+
+struct printing printing_of(const struct probe *probe, unsigned statement, sim_ns from, sim_ns to,
+                            uint32_t nodes);
+/* Of all nodes: in the whole calm probe, or in another one until its heal. */
+struct printing printing_in(const struct probes *p, enum probe_kind kind, unsigned statement);
+/* Of the other nodes, while the leader was isolated. */
+struct printing printing_of_successors(const struct probes *p, unsigned statement);
+/* Whether it belongs to a loop, and not to a change of role. */
+bool printing_repeats(struct printing printing);
+/* Whether an isolated node prints the statement again and again, as a candidate does. */
+bool printing_retries_alone(const struct probes *p, unsigned statement);
 
 #endif

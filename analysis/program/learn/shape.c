@@ -2,6 +2,7 @@
 
 #include <ctype.h>
 #include <string.h>
+#include <strings.h>
 
 #include "analysis/base/colour_code.h"
 
@@ -122,4 +123,63 @@ void shape_write(FILE *out, struct span line, const struct role_words *words,
             return;
     }
     fputs("\\s*$", out);
+}
+
+/* ---- Plain texts ----------------------------------------------------------------------------- */
+
+void shape_write_plain(FILE *out, struct span text)
+{
+    for (size_t at = 0; at < text.length;) {
+        const unsigned char c = byte_at(text, at);
+        const struct token t = c >= 0x80 ? wide_at(text, at) : (struct token){TOKEN_SIGN, 1, NULL};
+        if (t.pattern == NULL && !iscntrl(c))
+            write_token(out, text.text + at, t);
+        else
+            for (size_t i = 0; i < t.length; i++)
+                fprintf(out, "\\x%02x", byte_at(text, at + i));
+        at += t.length;
+    }
+}
+
+void shape_write_with_term(FILE *out, const char *text, struct span example,
+                           const struct role_words *words)
+{
+    const struct span plain = {text, strlen(text)};
+    const char *begin = example.text, *key = words->term_word, *digits = words->term.text;
+    while (*begin != '\0' && strncasecmp(begin, text, plain.length) != 0)
+        begin++;
+    const char *end = begin + plain.length;
+    /* The key is the whole name, so that `term` does not match `lastTerm`. */
+    while (key > example.text && (isalnum((unsigned char) key[-1]) || key[-1] == '_'))
+        key--;
+    if (digits < end) {
+        fputs("(?=.*", out); /* the text can have the digits, too */
+        shape_write_plain(out, plain);
+        fputs(").*?\\b", out);
+    } else {
+        shape_write_plain(out, plain);
+        fputs(key < end ? "" : ".*?\\b", out);
+        key = key < end ? end : key;
+    }
+    shape_write_plain(out, (struct span){key, (size_t) (digits - key)});
+    fputs("{term}", out);
+}
+
+struct span shape_next_part(struct span line, size_t *at, const struct commands *commands)
+{
+    struct span part = {0};
+    while (*at < line.length) {
+        const struct token t = token_at(line, *at, commands);
+        const char *text = line.text + *at;
+        *at += t.length;
+        /* A shell cannot take a colour or a tab from the terminal. */
+        const bool is_plain = t.pattern == NULL || (t.kind == TOKEN_SPACE && *text == ' ');
+        if (!is_plain && part.length > 0)
+            break;
+        if (is_plain && t.kind == TOKEN_WORD) {
+            part.text = part.length > 0 ? part.text : text;
+            part.length = (size_t) (text + t.length - part.text);
+        }
+    }
+    return part;
 }

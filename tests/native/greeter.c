@@ -1,0 +1,121 @@
+/* greeter NUMBER [QUIRK…]: a Bully of three nodes over UDP on localhost. All nodes greet all, and
+ * the highest one that is heard leads. */
+#include <arpa/inet.h>
+#include <netdb.h>
+#include <poll.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/time.h>
+#include <time.h>
+#include <unistd.h>
+
+#define NODES 3
+#define PAUSE 250    /* ms between two greetings */
+#define TIMEOUT 1000 /* ms */
+
+static char **quirks;
+static int me;
+
+static bool has(const char *quirk)
+{
+    for (char **q = quirks; *q != NULL; q++)
+        if (strcmp(*q, quirk) == 0)
+            return true;
+    return false;
+}
+
+static long now(void)
+{
+    struct timespec t;
+    clock_gettime(CLOCK_MONOTONIC, &t);
+    return t.tv_sec * 1000 + t.tv_nsec / 1000000;
+}
+
+static struct sockaddr_in address_of(int node)
+{
+    return (struct sockaddr_in){AF_INET, htons((uint16_t) (7000 + node)), {htonl(INADDR_LOOPBACK)}};
+}
+
+static int open_port(int type)
+{
+    const struct sockaddr_in own = address_of(has("takes-first-port") ? 1 : me);
+    const int fd = socket(AF_INET, type, 0);
+    if (bind(fd, (const struct sockaddr *) &own, sizeof own) != 0)
+        exit(1);
+    return fd;
+}
+
+static void call(int node)
+{
+    const struct sockaddr_in to = address_of(node);
+    const int fd = socket(AF_INET, SOCK_STREAM, 0);
+    const struct timeval limit = {has("calls-forever") ? 0 : 8, 0};
+    setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &limit, sizeof limit);
+    (void) connect(fd, (const struct sockaddr *) &to, sizeof to);
+    close(fd);
+}
+
+static void prepare(const char *number)
+{
+    char name[32];
+    struct addrinfo *found;
+    snprintf(name, sizeof name, "peer-%s", number);
+    if (has("resolves") && getaddrinfo(name, NULL, NULL, &found) != 0)
+        exit(1);
+    if (has("prompts") && getchar() == EOF)
+        exit(1);
+    if (has("logs-to-file") && freopen("greeter.log", "a", stdout) == NULL)
+        exit(1);
+    setlinebuf(stdout);
+    listen(open_port(SOCK_STREAM), 100);
+}
+
+static void follow(int former, int leader)
+{
+    const bool calls = has("calls") || has("calls-forever");
+    if (leader < former && calls)
+        call(former);
+    if (has("is-silent-at-first") && former == 0)
+        return;
+    if (has("speaks-german"))
+        puts(leader == me ? "bin jetzt Chef (endlich)" : "ordne mich unter");
+    else if (has("names-successor") && former != 0)
+        printf("the leader is %d\n", leader);
+    else
+        puts(leader == me ? "I am the leader" : "I have a new leader");
+}
+
+int main(int count, char **words)
+{
+    long heard[NODES + 1] = {0};
+    if (count < 2)
+        return 1;
+    me = words[1][0] - '0';
+    quirks = words + 2;
+    prepare(words[1]);
+    const int network = open_port(SOCK_DGRAM);
+    const long ready = now() + TIMEOUT;
+    long due = 0;
+    for (int leader = 0;;) {
+        int peer = 0, best = me;
+        if (poll(&(struct pollfd){network, POLLIN}, 1, PAUSE) > 0
+            && recv(network, &peer, sizeof peer, 0) > 0)
+            heard[peer] = now();
+        for (int i = 1; i <= NODES && now() >= due; i++) {
+            const struct sockaddr_in to = address_of(i);
+            if (i != me)
+                sendto(network, &me, sizeof me, 0, (const struct sockaddr *) &to, sizeof to);
+        }
+        due = now() >= due ? now() + PAUSE : due;
+        for (int i = me + 1; i <= NODES; i++)
+            if (heard[i] > 0 && (now() - heard[i] < TIMEOUT || has("never-suspects")))
+                best = i;
+        const bool waits_for_leader = best != me && peer != best;
+        if (now() < ready + (best != me ? PAUSE : 0) || best == leader || waits_for_leader)
+            continue;
+        follow(leader, best);
+        leader = best;
+    }
+}

@@ -1,0 +1,102 @@
+#!/usr/bin/env bash
+# sensible_roles.sh CONCLAVE: `fuzz --node` passes only what it has seen, and each of its errors names a cause and a command.
+# shellcheck disable=SC2016
+source "$(dirname "$0")/../native/library"
+mkdir mine && cd mine
+${CC:-cc} "$root/tests/native/greeter.c" -o greeter
+slow=(--program-timeout 120s)
+
+# fuzzes STATUS COMMAND OPTION…: only the check-up, or with an invariant one further run.
+fuzzes() { rm -f my_*; ends_with "$1" fuzz --node "$2" "${@:3}" "${slow[@]}"; }
+# pastes STATUS OPTION…: runs the command with which the error has ended.
+pastes() { eval "ends_with $1 $(tail -n 1 "$work/err" | sed 's/^  conclave //') ${*:2}"; }
+# row TEST RESULT
+row() { holds "(SELECT value ->> 'result' FROM json_each(j, '\$.checkup') WHERE value ->> 'test' = '$1') = '$2'"; }
+no_row_is_ok() { holds "NOT EXISTS (SELECT 1 FROM json_each(j, '\$.checkup') WHERE value ->> 'result' IN ('ok', 'fail'))"; }
+last_line() { tail -n 1 "$work/out" >"$work/last" && inside "$work/last" matches "$@"; }
+# elector SCRIPT: builds that Raft with usual lines, after this edit.
+elector() {
+    sed -e 's/"%s %d\\n"/"became %s in term %d\\n"/' -e "$1" "$root/tests/native/elector.c" | ${CC:-cc} -x c - -o elector
+}
+learning=(--runs 1 --shard 1/2)
+
+# ---- Roles must make sense ----
+
+# The followers' line has the words of a claim, but it would leave two leaders.
+fuzzes 0 './greeter {1..3}' --json
+inside my_greeter.yaml matches 'leads: .*I am the leader' 'steps_down: .*I have a new leader'
+row 'crash leader' ok && is 'checkup[7].test' 'slow start' && is not_checked '[]'
+holds "j ->> '\$.checkup[2].longest_outage_ns' > 5e8" # the others wait for an isolated leader, too
+refuses 'has other lines than --leads' fuzz --node './greeter {1..3}' --leads 'a new leader'
+fuzzes 0 './greeter {1..3}' --leads 'a new leader' --json
+no_row_is_ok && is 'checkup[1].longest_outage_ns' ''
+ends_with 0 fuzz --program my_greeter.yaml "${slow[@]}"
+last_line '^Not checked: .*`crash leader`' && omits 'No bug found'
+
+fuzzes 1 './greeter {1..3} never-suspects' --leads 'am the leader' --steps-down 'steps down' --json
+row 'crash leader' fail && is bug.check no_leader
+# These nodes do fail over, but only name the successor.
+fuzzes 2 './greeter {1..3} names-successor' --leads 'am the leader' --json
+row 'crash leader' note && is bug ''
+
+# A leader that ignores all messages prints no step-down, but a candidate does.
+elector 's/^static void receive(struct message m)/static void take(struct message m);\n& { if (role != LEADER) take(m); }\nstatic void take(struct message m)/'
+fuzzes 1 './elector {0..2}' --runs 1 --json
+row 'isolate leader' fail && is bug.check no_agreement
+
+elector 's/m.kind == GRANT && role == CANDIDATE/false/; s/if (next != role)/if (next != role || next == CANDIDATE)/'
+fuzzes 1 './elector {0..2}' --json
+row start fail && row 'crash leader' skipped
+# Nodes that miss a member may only lack a quorum.
+elector 's/m.kind == GRANT && role == CANDIDATE/false/; s/if (next != role)/if (next != role || next == CANDIDATE)/; s/node % 3/node % 4/; s/i < 3/i < 4/'
+fuzzes 2 './elector {0..2}' && says 'may need more nodes' 10.0.0.4
+
+# ---- A dead peer ----
+
+fuzzes 0 './greeter {1..3} calls'
+matches 'crash leader +note' && last_line '^No bug found.* after a crash, but .* after a kill: n[12] waited 8 s in connect\(\) to n3'
+fuzzes 1 './greeter {1..3} calls-forever' --json
+holds "j ->> '\$.bug.problem' LIKE '%n_ has waited % in connect() to n3'"
+
+# ---- The author knows the lines ----
+
+fuzzes 2 './greeter {1..3} speaks-german' && says "--leads 'bin jetzt Chef (endlich' --steps-down 'ordne mich unter'"
+[ ! -e my_greeter.yaml ] || fail 'a file without a leader was written'
+pastes 0 --json && row 'crash leader' ok && is not_checked '[]'
+inside my_greeter.yaml says "leads: 'bin jetzt Chef \\(endlich'"
+
+elector 's/"leader"}/"chief"}/; s/if (next != role)/if (next != role || next == CANDIDATE)/'
+fuzzes 0 './elector {0..2}' --leads 'became chief' "${learning[@]}"
+inside my_elector.yaml says 'term {term}' election_safety 'steps_down: '
+ends_with 0 fuzz --node './elector {0..2}' --leads 'became chief' "${learning[@]}" && says 'Using my_elector.yaml'
+fuzzes 2 './elector {0..2}' --leads 'became boss' && says 'no line had the text' "--leads 'became chief in term'"
+fuzzes 2 './elector {0..2}' --leads 'became candidate' && says 'the line of a candidate' "--leads 'became chief in term'"
+refuses 'needs --node' fuzz --leads x
+refuses 'needs a part of one line' fuzz --node './elector {0..2}' --steps-down ''
+refuses 'the same text' fuzz --node './elector {0..2}' --leads x --steps-down x
+
+# Two nodes cannot fail over, and "won election" speaks of no other node.
+elector 's/"became %s in term/"%s in term/; s/"leader"}/"won election"}/; s/node % 3/node % 2/; s/i < 3/i < 2/'
+fuzzes 0 './elector {0..1}'
+inside my_elector.yaml matches 'leads: .*won election' && last_line '^Not checked: .*`crash leader`'
+
+# ---- Errors name their cause ----
+
+fuzzes 2 './greeter {1..3} is-silent-at-first' && says 'after n3 was killed' && omits buffer
+pastes 0 "${learning[@]}" && inside my_greeter.yaml says "leads: '^I am the leader"
+fuzzes 2 './greeter {1..3} resolves' && says 'looks up the host name peer-' 'hostname: peer-${number}'
+pastes 0 "${learning[@]}"
+fuzzes 2 './greeter {1..3} prompts' && says 'reads the terminal'
+pastes 0 "${learning[@]}"
+fuzzes 2 './greeter {1..3} logs-to-file' && says 'appends to the file greeter.log'
+pastes 0 "${learning[@]}"
+fuzzes 2 './greeter {1..3} takes-first-port' && says 'have bound the port 7001'
+# A program can have its own resolver.
+printf 'import socket\ns = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)\ns.sendto(bytes(12) + b"\\6node07\\0\\0\\1\\0\\1", ("127.0.0.1", 53))\nexit(1)\n' >asks.py
+fuzzes 2 'python3 -S asks.py {1..3}' && says 'looks up the host name node07'
+
+# A crash would tear the cache of an imported module.
+echo 'import os, time; print("I lead", os.path.exists("__pycache__")); time.sleep(99)' >main.py && touch module.py
+serves "python3 -S -c exec('import\\x20module,main')" 'folder: .'
+ends_with 0 run ../one.yaml --program trial.yaml --trace - "${slow[@]}" && says 'I lead False'
+echo "roles make sense"
