@@ -42,6 +42,7 @@ printed why bully-partition --variant textbook
 ${CC:-cc} -std=c17 -shared -fPIC -I"$root" -I"$(dirname "$conclave")/generated/headers" "$root/tests/plugin/votes.c" -o votes.so
 printed why contested-elections --plugin ./votes.so --set algorithm=votes --set votes.mistake=never_writes --set duration=1m --violation 1
 printed fuzz --plugin ./votes.so --runs 4
+printed fuzz --set algorithm=vrrp --runs 1
 printed fuzz --plugin ./votes.so --set votes.mistake=never_writes
 printed hunt quickstart --seeds 1..20 --for 'elections > 1'
 printed hunt quickstart --seeds 1..3 --for 'elections > 100'
