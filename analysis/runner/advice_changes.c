@@ -136,6 +136,10 @@ const struct advice_change advice_changes[] = {
      "significant rise of a rare event the same. An objective on a sum of times or an availability "
      "passed too soon if every run had a short outage; it now allows for an unseen one of three "
      "timeouts. Repeat the tests that passed"},
+    {"0.10.0", "fuzz",
+     "tests of a server could pass with the followers' line for the leader's, or without any "
+     "failover or step-down. Repeat them. `No bug found` now needs every test to be conclusive, "
+     "and JUnit marks the others as skipped"},
     {"0.10.0", "import, review",
      "backups in a folder, such as dated copies, no longer count as members. ZooKeeper's "
      "cnxTimeout is a setting"},

@@ -459,6 +459,10 @@ const struct version_change version_changes[] = {
      "from 3.2 on, the higher of `cluster.priorities` wins among equally recent replicas; "
      "`failover_priority: false` is the old rule",
      NULL},
+    {"0.10.0", NULL, EVERY_PROGRAM,
+     "a server gets variables that turn off caches of compiled code, and with `hostname: "
+     "localhost` it asks DNS for an unknown name, so its seeds can give other runs",
+     NULL},
     {"0.10.0", NULL, "kraft",
      "with `system: kafka 4.2` or later, BeginQuorumEpoch goes only to voters that have not "
      "fetched; `begin_epoch_to_all: true` is the old rule",

@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <sys/time.h>
 #include <time.h>
 #include <unistd.h>
@@ -57,6 +58,15 @@ static void call(int node)
     close(fd);
 }
 
+static void greet_all(int network)
+{
+    for (int i = 1; i <= NODES; i++) {
+        const struct sockaddr_in to = address_of(i);
+        if (i != me)
+            sendto(network, &me, sizeof me, 0, (const struct sockaddr *) &to, sizeof to);
+    }
+}
+
 static void prepare(const char *number)
 {
     char name[32];
@@ -66,10 +76,20 @@ static void prepare(const char *number)
         exit(1);
     if (has("prompts") && getchar() == EOF)
         exit(1);
-    if (has("logs-to-file") && freopen("greeter.log", "a", stdout) == NULL)
+    mkdir("logs", 0777);
+    if (has("logs-to-file") && freopen("logs/greeter.log", "a+", stdout) == NULL)
+        exit(1);
+    if (has("appends-data") && freopen("greeter.wal", "a", stderr) == NULL)
         exit(1);
     setlinebuf(stdout);
     listen(open_port(SOCK_STREAM), 100);
+    if (has("sends-metrics"))
+        call(9);
+    if (has("lacks-file")) {
+        sleep(1);
+        puts("greeter.conf: No such file or directory");
+        exit(1);
+    }
 }
 
 static void follow(int former, int leader)
@@ -79,12 +99,30 @@ static void follow(int former, int leader)
         call(former);
     if (has("is-silent-at-first") && former == 0)
         return;
-    if (has("speaks-german"))
+    if (has("counts-in-german") && leader == me)
+        printf("Knoten %d ist jetzt Chef\n", me);
+    else if (has("speaks-german") || has("counts-in-german"))
         puts(leader == me ? "bin jetzt Chef (endlich)" : "ordne mich unter");
+    else if (has("names-itself") && leader == me)
+        printf("Node %d became leader\n", me);
     else if (has("names-successor") && former != 0)
         printf("the leader is %d\n", leader);
     else
         puts(leader == me ? "I am the leader" : "I have a new leader");
+}
+
+/* An election every two seconds, and no other traffic. */
+static void hold_elections(int network)
+{
+    for (;;) {
+        int peer, best = me;
+        puts("Starting election");
+        greet_all(network);
+        sleep(2);
+        while (recv(network, &peer, sizeof peer, MSG_DONTWAIT) > 0)
+            best = peer > best ? peer : best;
+        printf("Winner: %d\n", best);
+    }
 }
 
 int main(int count, char **words)
@@ -96,6 +134,8 @@ int main(int count, char **words)
     quirks = words + 2;
     prepare(words[1]);
     const int network = open_port(SOCK_DGRAM);
+    if (has("elects-always"))
+        hold_elections(network);
     const long ready = now() + TIMEOUT;
     long due = 0;
     for (int leader = 0;;) {
@@ -103,15 +143,19 @@ int main(int count, char **words)
         if (poll(&(struct pollfd){network, POLLIN}, 1, PAUSE) > 0
             && recv(network, &peer, sizeof peer, 0) > 0)
             heard[peer] = now();
-        for (int i = 1; i <= NODES && now() >= due; i++) {
-            const struct sockaddr_in to = address_of(i);
-            if (i != me)
-                sendto(network, &me, sizeof me, 0, (const struct sockaddr *) &to, sizeof to);
-        }
+        if (now() >= due)
+            greet_all(network);
         due = now() >= due ? now() + PAUSE : due;
         for (int i = me + 1; i <= NODES; i++)
             if (heard[i] > 0 && (now() - heard[i] < TIMEOUT || has("never-suspects")))
                 best = i;
+        if (has("exits-as-successor") && best == me && leader > me)
+            return 0;
+        if (has("re-elects") && leader == me && heard[1] > 0 && now() - heard[1] > TIMEOUT) {
+            puts("steps down");
+            usleep(1000);
+            heard[1] = leader = 0;
+        }
         const bool waits_for_leader = best != me && peer != best;
         if (now() < ready + (best != me ? PAUSE : 0) || best == leader || waits_for_leader)
             continue;

@@ -27,14 +27,21 @@ fuzzes 0 './greeter {1..3}' --json
 inside my_greeter.yaml matches 'leads: .*I am the leader' 'steps_down: .*I have a new leader'
 row 'crash leader' ok && is 'checkup[7].test' 'slow start' && is not_checked '[]'
 holds "j ->> '\$.checkup[2].longest_outage_ns' > 5e8" # the others wait for an isolated leader, too
-refuses 'has other lines than --leads' fuzz --node './greeter {1..3}' --leads 'a new leader'
+refuses 'has other lines than --leads' fuzz --node './greeter {1..3}' --leads 'the leader' # a part of the learned line
 fuzzes 0 './greeter {1..3}' --leads 'a new leader' --json
 no_row_is_ok && is 'checkup[1].longest_outage_ns' ''
-ends_with 0 fuzz --program my_greeter.yaml "${slow[@]}"
+ends_with 0 fuzz --program my_greeter.yaml --junit open.xml "${slow[@]}"
 last_line '^Not checked: .*`crash leader`' && omits 'No bug found'
+[ "$(grep -c '<skipped' open.xml)" = 9 ] || fail 'JUnit passes an inconclusive test'
+fuzzes 0 './greeter {1..3} speaks-german' --leads 'ordne mich unter' --steps-down x --json && no_row_is_ok
+fuzzes 2 './greeter {1..3} elects-always' && omits 'No node wins'
+fuzzes 2 './greeter {1..3} exits-as-successor' --leads 'am the leader' --steps-down 'new leader' --json
+holds "j ->> '\$.not_checked' LIKE '%restart each%'"
 
-fuzzes 1 './greeter {1..3} never-suspects' --leads 'am the leader' --steps-down 'steps down' --json
+# A call to a port that is no peer's excuses nothing.
+fuzzes 1 './greeter {1..3} never-suspects sends-metrics re-elects' --leads 'am the leader' --steps-down 'steps down' --json
 row 'crash leader' fail && is bug.check no_leader
+holds "j ->> '\$.not_checked' LIKE '%isolate leader%'" # its own re-election is no takeover
 # These nodes do fail over, but only name the successor.
 fuzzes 2 './greeter {1..3} names-successor' --leads 'am the leader' --json
 row 'crash leader' note && is bug ''
@@ -71,6 +78,13 @@ inside my_elector.yaml says 'term {term}' election_safety 'steps_down: '
 ends_with 0 fuzz --node './elector {0..2}' --leads 'became chief' "${learning[@]}" && says 'Using my_elector.yaml'
 fuzzes 2 './elector {0..2}' --leads 'became boss' && says 'no line had the text' "--leads 'became chief in term'"
 fuzzes 2 './elector {0..2}' --leads 'became candidate' && says 'the line of a candidate' "--leads 'became chief in term'"
+fuzzes 2 './greeter {1..3} counts-in-german' --leads 'Knoten 3 ist jetzt Chef' && says 'not its successor' "--leads 'ist jetzt Chef'"
+pastes 0 "${learning[@]}" && sed -i "s/leads: 'ist/leads: '3 ist/" my_greeter.yaml
+ends_with 2 fuzz --program my_greeter.yaml --json "${slow[@]}" && row 'crash leader' note && is bug ''
+elector 's/"became %s in term/"%s in term/; s/"follower"/"no longer leader"/; s/"leader"}/"became leader"}/'
+fuzzes 2 './elector {0..2}' --leads 'leader in term' && says 'a part of a step-down'
+elector 's/"became %s in term/"%s in term/; s/"follower"/"ex-chief"/; s/"leader"}/"chief"}/'
+fuzzes 0 './elector {0..2}' --leads 'chief in term' "${learning[@]}" && inside my_elector.yaml omits election_safety
 refuses 'needs --node' fuzz --leads x
 refuses 'needs a part of one line' fuzz --node './elector {0..2}' --steps-down ''
 refuses 'the same text' fuzz --node './elector {0..2}' --leads x --steps-down x
@@ -82,15 +96,20 @@ inside my_elector.yaml matches 'leads: .*won election' && last_line '^Not checke
 
 # ---- Errors name their cause ----
 
-fuzzes 2 './greeter {1..3} is-silent-at-first' && says 'after n3 was killed' && omits buffer
-pastes 0 "${learning[@]}" && inside my_greeter.yaml says "leads: '^I am the leader"
+fuzzes 2 './greeter {1..3} is-silent-at-first names-itself' && says 'after n3 was killed' && omits buffer
+pastes 0 "${learning[@]}" && inside my_greeter.yaml says "leads: 'became leader'"
 fuzzes 2 './greeter {1..3} resolves' && says 'looks up the host name peer-' 'hostname: peer-${number}'
 pastes 0 "${learning[@]}"
 fuzzes 2 './greeter {1..3} prompts' && says 'reads the terminal'
 pastes 0 "${learning[@]}"
-fuzzes 2 './greeter {1..3} logs-to-file' && says 'appends to the file greeter.log'
+fuzzes 2 './greeter {1..3} logs-to-file' && says 'appends to the file logs/greeter.log'
 pastes 0 "${learning[@]}"
+fuzzes 2 './greeter {1..3} speaks-german never-suspects appends-data' && says 'likeliest lines' && omits 'ln -sf'
 fuzzes 2 './greeter {1..3} takes-first-port' && says 'have bound the port 7001'
+fuzzes 2 './greeter {1..3} takes-first-port lacks-file' && says 'have bound the port 7001' 'A file is missing'
+for name in 0.0.0.0 same; do
+    fuzzes 0 "HOSTNAME=$name ./greeter {1..3}" "${learning[@]}" && inside my_greeter.yaml omits "hostname: .?$name"
+done
 # A program can have its own resolver.
 printf 'import socket\ns = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)\ns.sendto(bytes(12) + b"\\6node07\\0\\0\\1\\0\\1", ("127.0.0.1", 53))\nexit(1)\n' >asks.py
 fuzzes 2 'python3 -S asks.py {1..3}' && says 'looks up the host name node07'

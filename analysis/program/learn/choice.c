@@ -3,6 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/program/server_file/own_lines.h"
+
 #define SAME_WIN SECOND    /* lines so close together tell of one event */
 #define ONE_LEADER_RANK 20 /* more than all other reasons together */
 
@@ -199,6 +201,25 @@ static uint64_t term_of(const struct heard_line *line)
     return line->words.term.length > 0 ? strtoull(line->words.term.text, NULL, 10) : 0;
 }
 
+/* Whether two nodes claim one term in different words. Then a text is a part of another line. */
+static bool confuses_terms(const struct choice *c, const struct probes *p)
+{
+    for (const struct probe *probe = p->of; probe < p->of + PROBE_COUNT; probe++) {
+        const struct heard_line *last[COMMANDS_MAX] = {0};
+        EACH_LINE(line, probe)
+        {
+            if (!is_claim(p, line, &c->leads))
+                continue;
+            last[line->node] = line;
+            for (node_id id = 0; id < p->commands->count; id++)
+                if (last[id] != NULL && term_of(last[id]) == term_of(line)
+                    && own_lines_shape(last[id]->text) != own_lines_shape(line->text))
+                    return true;
+        }
+    }
+    return false;
+}
+
 static void judge_leaders(struct choice *c, const struct probes *p)
 {
     const struct probe *f = &p->of[PROBE_FAILOVER];
@@ -224,6 +245,7 @@ static void judge_leaders(struct choice *c, const struct probes *p)
     for (unsigned i = 0; i < p->patterns.count; i++)
         lacks_term
             |= statements_have(&p->given_leads, i) && is_printed_together(&p->of[PROBE_CALM], i);
+    lacks_term |= statements_exist(&p->given_leads) && confuses_terms(c, p);
     /* Without a quorum, two sides of a partition can rightly choose the same term. */
     c->has_terms = has_grown && !lacks_term && !c->needs_nobody;
 }
@@ -343,20 +365,79 @@ static void choose_steps_down(struct choice *c, const struct probes *p)
         }
 }
 
+/* ---- Given texts ----------------------------------------------------------------------------- */
+
 /* Each failover would seem to end with the first candidacy. */
-static bool is_given_for_candidates(const struct probes *p)
+static const struct heard_line *find_given_candidacy(const struct probes *p)
 {
-    for (unsigned i = 0; i < p->patterns.count; i++)
-        if (statements_have(&p->given_leads, i) && printing_retries_alone(p, i)
-            && printing_in(p, PROBE_APART, i).last->words.stands)
-            return true;
-    return false;
+    for (unsigned i = 0; i < p->patterns.count; i++) {
+        if (!statements_have(&p->given_leads, i) || !printing_retries_alone(p, i))
+            continue;
+        const struct heard_line *last = printing_in(p, PROBE_APART, i).last;
+        if (last->words.stands)
+            return last;
+    }
+    return NULL;
 }
+
+/* The words prove nothing if they misread the first leader's line, too. */
+static const struct heard_line *find_given_step_down(const struct probes *p,
+                                                     const struct heard_line *first)
+{
+    for (const struct probe *probe = p->of; probe < p->of + PROBE_COUNT; probe++) {
+        EACH_LINE(line, probe)
+        {
+            if (is_claim(p, line, &p->given_leads) && line->words.steps_down
+                && line->words.leads == 0 && !first->words.steps_down)
+                return line;
+        }
+    }
+    return NULL;
+}
+
+/* The leader's line with other numbers or names, after the loss of the leader. */
+static const struct heard_line *find_missed_successor(const struct probes *p,
+                                                      const struct heard_line *claim)
+{
+    const struct probe *f = &p->of[PROBE_FAILOVER];
+    EACH_LINE(line, f)
+    {
+        if (line->at < f->isolated_at || line->at >= f->healed_at || line->node == f->isolated
+            || is_of(line, &p->given_steps_down))
+            continue;
+        if (is_of(line, &claim->matches)
+            || own_lines_shape(line->text) == own_lines_shape(claim->text))
+            return line;
+    }
+    return NULL;
+}
+
+struct objection choice_object(const struct probes *p)
+{
+    const struct printing claims = choice_guess(p);
+    if (!statements_exist(&p->given_leads) || claims.count == 0)
+        return (struct objection){0};
+    const struct objection all[]
+        = {{"an isolated node prints the text of --leads again and again, so that is the line of a "
+            "candidate",
+            find_given_candidacy(p)},
+           {"the text of --leads is also a part of a step-down, which no --steps-down names",
+            find_given_step_down(p, claims.first)},
+           {"the text of --leads fits the first leader, but not its successor",
+            choice_sees_failover(p) ? NULL : find_missed_successor(p, claims.last)}};
+    for (size_t i = 0; i < sizeof all / sizeof *all; i++)
+        if (all[i].line != NULL)
+            return all[i];
+    return (struct objection){0};
+}
+
+/* ---- All roles ------------------------------------------------------------------------------- */
 
 struct choice choice_make(const struct probes *p)
 {
     struct choice c = {leading_statements(p, true), .steps_down = p->given_steps_down};
-    if (!statements_exist(&c.leads) || choice_guess(p).count == 0 || is_given_for_candidates(p))
+    if (!statements_exist(&c.leads) || choice_guess(p).count == 0
+        || choice_object(p).reason != NULL)
         return (struct choice){0};
     for (unsigned i = 0; i < p->patterns.count && !statements_exist(&p->given_leads); i++)
         if (is_other_win(p, i) && adds_leader(p, i, &c.leads))

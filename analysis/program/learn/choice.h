@@ -13,12 +13,19 @@ struct choice {
     bool has_successor; /* of the isolated leader */
 };
 
+/* Why the probes speak against the texts of --leads. */
+struct objection {
+    const char *reason; /* a clause about the line; NULL: nothing does */
+    const struct heard_line *line;
+};
+
 /* After the calm probe: its lines of the given statements of a leader, or of the likeliest one. */
 struct printing choice_guess(const struct probes *p);
 /* Whether another node has claimed to lead while the leader was isolated. */
 bool choice_sees_failover(const struct probes *p);
 /* After all probes. `leads` is empty if they have confirmed no statement. */
 struct choice choice_make(const struct probes *p);
+struct objection choice_object(const struct probes *p);
 /* Whether a further statement would end a leadership, and still leave the cluster a leader. */
 bool choice_may_step_down(const struct choice *c, const struct probes *p, unsigned statement);
 

@@ -3,11 +3,13 @@
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <unistd.h>
 
 #include "analysis/base/colour_code.h"
 #include "analysis/base/shell.h"
 #include "analysis/program/process/capture.h"
+#include "analysis/program/server_file/addressing.h"
 #include "analysis/program/server_file/source.h"
 #include "scenarios/language/text/yaml.h"
 
@@ -196,17 +198,44 @@ static void write_command(FILE *out, struct arena *arena, const char *program,
     fputs("]\n", out);
 }
 
-/* As in a container, the variable HOSTNAME is the name under which the others reach the node. */
-static void write_hostname(FILE *out, struct arena *arena, const char *heading,
-                           const struct node_command *c)
+/* The value of the variable HOSTNAME; or NULL. */
+static const char *hostname_of(const struct node_command *c)
 {
     static const char key[] = "HOSTNAME=";
-    for (unsigned i = 0; i < c->variable_count; i++)
-        if (strncmp(c->words[i], key, strlen(key)) == 0 && !sets_variable(c, i + 1, key)) {
-            fprintf(out, "%s    hostname: ", heading);
-            write_text(out, arena, c->words[i] + strlen(key));
-            fputc('\n', out);
+    for (unsigned i = c->variable_count; i-- > 0;)
+        if (strncmp(c->words[i], key, strlen(key)) == 0)
+            return c->words[i] + strlen(key);
+    return NULL;
+}
+
+/* As in a container, HOSTNAME can be the name under which the others reach the node. But many
+ * programs take the address on which they listen from it. */
+static bool names_nodes(const struct commands *c)
+{
+    for (unsigned i = 0; i < c->count; i++) {
+        const char *name = hostname_of(&c->of[i]);
+        if (name == NULL)
+            continue;
+        if (!addressing_is_hostname(name, strlen(name)))
+            return false;
+        for (unsigned k = 0; k < i; k++) {
+            const char *other = hostname_of(&c->of[k]);
+            if (other != NULL && strcasecmp(name, other) == 0)
+                return false;
         }
+    }
+    return true;
+}
+
+static void write_hostname(FILE *out, struct arena *arena, const char *heading,
+                           const struct commands *c, unsigned node)
+{
+    const char *name = hostname_of(&c->of[node]);
+    if (name == NULL || !names_nodes(c))
+        return;
+    fprintf(out, "%s    hostname: ", heading);
+    write_text(out, arena, name);
+    fputc('\n', out);
 }
 
 const char *file_write_nodes(struct arena *arena, const struct commands *c, const char *folder,
@@ -226,11 +255,11 @@ const char *file_write_nodes(struct arena *arena, const struct commands *c, cons
             break;
         if (i == 1) {
             fputs("overrides:\n", out);
-            write_hostname(out, arena, "  n1:\n", &c->of[0]);
+            write_hostname(out, arena, "  n1:\n", c, 0);
         }
         if (i > 0) {
             fprintf(out, "  n%u:\n", i + 1);
-            write_hostname(out, arena, "", one);
+            write_hostname(out, arena, "", c, i);
             fputs("    ", out);
         }
         write_command(out, arena, program, one);

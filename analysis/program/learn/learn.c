@@ -121,7 +121,7 @@ static bool read_given(struct learning *l)
                || failure_set_user(&l->failure, "--leads and --steps-down have the same text"));
 }
 
-/* Whether each of the file's patterns for the event has a given text, and each text is in one. */
+/* Whether each of the file's patterns for the event is that of a given text, and vice versa. */
 static bool has_given_lines(const struct probes *p, enum line_kind kind,
                             const struct statements *given)
 {
@@ -132,7 +132,7 @@ static bool has_given_lines(const struct probes *p, enum line_kind kind,
         bool is_given = false;
         for (unsigned i = 0; i < p->patterns.count && pattern.kind == kind; i++)
             if (statements_have(given, i)
-                && strstr(pattern.text, p->patterns.texts[i].text) != NULL) {
+                && shape_is_of_text(pattern.text, p->patterns.texts[i].text)) {
                 statements_add(&found, i);
                 is_given = true;
             }

@@ -47,6 +47,12 @@ static void write_program(FILE *out, struct learning *l, const struct proposal *
         shell_put_word(script, p->first_line);
         fputs("; ", script);
     }
+    const char *slash = strrchr(log, '/');
+    if (slash != NULL && slash > log) { /* the program may create the folder itself */
+        fputs("mkdir -p", script);
+        shell_put_path(script, builder_format(&l->arena, "%.*s", (int) (slash - log), log));
+        fputs("; ", script);
+    }
     if (*log != '\0') {
         fputs("ln -sf /dev/stdout", script);
         shell_put_path(script, log);
@@ -220,8 +226,25 @@ static bool kill_in_turn(struct learning *l, struct suggestions *s)
     return true;
 }
 
+/* The part of a line that says best that a node leads, without numbers, names and colours. */
+static const char *plain_claim(struct learning *l, struct span line)
+{
+    struct span best = {"", 0};
+    int best_score = 0;
+    for (size_t at = 0; at < line.length;) {
+        const struct span part = shape_next_part(line, &at, &l->commands);
+        const int score = role_words_read(part).leads;
+        if (score > best_score || (score == best_score && part.length > best.length)) {
+            best = part;
+            best_score = score;
+        }
+    }
+    return builder_format(&l->arena, "%.*s", (int) best.length, best.text);
+}
+
 static void tell_silent_leader(struct learning *l, const struct heard_line *successor)
 {
+    const char *claim = plain_claim(l, successor->text);
     const node_id first = l->probes.of[PROBE_FAILOVER].isolated;
     (void) cli_say("no node claimed the lead at the start, but after n%u was killed, n%u printed:",
                    first + 1u, successor->node + 1u);
@@ -231,15 +254,14 @@ static void tell_silent_leader(struct learning *l, const struct heard_line *succ
                            "n%u seems to lead from its start without a line. Print that line there "
                            "too, or let this command do so",
                            first + 1u),
-            &(struct proposal){.first_line = successor->text.text, .first_leader = first});
+            &(struct proposal){.leads = claim, .first_line = claim, .first_leader = first});
 }
 
-static void tell_missing_line(const struct learning *l, bool has_claims)
+static void tell_missing_line(const struct learning *l, struct objection objection)
 {
     const struct probe *calm = &l->probes.of[PROBE_CALM];
-    if (l->request->leads.count > 0 && has_claims)
-        (void) cli_say("an isolated node prints the text of --leads again and again, so that is "
-                       "the line of a candidate");
+    if (objection.reason != NULL)
+        (void) cli_say("%s:", objection.reason);
     else if (l->request->leads.count > 0)
         (void) cli_say("in %s without a fault, no line had the text of --leads, such as `%s`",
                        phrase_time(calm->length).text, l->request->leads.texts[0]);
@@ -247,6 +269,8 @@ static void tell_missing_line(const struct learning *l, bool has_claims)
         (void) cli_say("in %s without a fault, no node claimed the lead in a line that Conclave "
                        "understands",
                        phrase_time(calm->length).text);
+    if (objection.reason != NULL)
+        quote(text_err(), objection.line);
     if (!server_notes_write(text_err(), &calm->notes) && calm->lines == NULL)
         fputs(calm->notes.causes, text_err());
     if (*calm->notes.absent_peer != '\0')
@@ -264,7 +288,7 @@ static void tell_last_lines(const struct server_note *unmatched)
 static enum exit_status refuse_lines(struct learning *l)
 {
     const struct probes *p = &l->probes;
-    const bool has_claims = choice_guess(p).count > 0;
+    const struct objection objection = choice_object(p);
     struct suggestions s = {0};
     if (!find_texts(l, &s))
         return cli_fail_with(&l->failure);
@@ -277,14 +301,16 @@ static enum exit_status refuse_lines(struct learning *l)
         return EXIT_USAGE;
     }
     const char *log = p->of[PROBE_CALM].notes.log_files[0];
-    if (!s.is_confirmed && *log != '\0') {
+    if (s.count == 0 && *log != '\0') {
         (void) cli_say(
             "no line of the output shows which node leads, but n1 appends to the file %s", log);
         propose(l, "If that is its log, this command leads it to the output",
                 &(struct proposal){.shows_log_files = true});
         return EXIT_USAGE;
     }
-    tell_missing_line(l, has_claims);
+    tell_missing_line(l, objection);
+    if (!s.is_confirmed && *log != '\0')
+        fprintf(text_err(), "n1 also appends to the file %s, which Conclave does not read.\n", log);
     if (s.count == 0) {
         tell_last_lines(&p->of[PROBE_CALM].notes.of[SERVER_UNMATCHED]);
         propose(l,

@@ -141,6 +141,8 @@ void shape_write_plain(FILE *out, struct span text)
     }
 }
 
+#define LOOKAHEAD "(?=.*"
+
 void shape_write_with_term(FILE *out, const char *text, struct span example,
                            const struct role_words *words)
 {
@@ -153,7 +155,7 @@ void shape_write_with_term(FILE *out, const char *text, struct span example,
     while (key > example.text && (isalnum((unsigned char) key[-1]) || key[-1] == '_'))
         key--;
     if (digits < end) {
-        fputs("(?=.*", out); /* the text can have the digits, too */
+        fputs(LOOKAHEAD, out); /* the text can have the digits, too */
         shape_write_plain(out, plain);
         fputs(").*?\\b", out);
     } else {
@@ -163,6 +165,18 @@ void shape_write_with_term(FILE *out, const char *text, struct span example,
     }
     shape_write_plain(out, (struct span){key, (size_t) (digits - key)});
     fputs("{term}", out);
+}
+
+bool shape_is_of_text(const char *pattern, const char *plain)
+{
+    const bool looks_ahead = strncmp(pattern, LOOKAHEAD, strlen(LOOKAHEAD)) == 0;
+    pattern += looks_ahead ? strlen(LOOKAHEAD) : 0;
+    if (strncmp(pattern, plain, strlen(plain)) != 0)
+        return false;
+    const char *rest = pattern + strlen(plain), *term = strstr(rest, "{term}");
+    if (looks_ahead && *rest != ')')
+        return false;
+    return *rest == '\0' || (term != NULL && strcmp(term, "{term}") == 0);
 }
 
 struct span shape_next_part(struct span line, size_t *at, const struct commands *commands)

@@ -14,6 +14,8 @@ void shape_write_plain(FILE *out, struct span text);
 /* The same, but it takes the term from where the example has it. */
 void shape_write_with_term(FILE *out, const char *text, struct span example,
                            const struct role_words *words);
+/* Whether one of these two has written the pattern for the text whose plain pattern is `plain`. */
+bool shape_is_of_text(const char *pattern, const char *plain);
 /* The next part of the line, from *at on, that has no number and no name of a node. It begins and
  * ends with a word, and is empty at the end of the line. */
 struct span shape_next_part(struct span line, size_t *at, const struct commands *commands);

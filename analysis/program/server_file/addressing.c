@@ -9,13 +9,13 @@
 #include "analysis/program/server_file/source.h"
 #include "scenarios/language/text/units.h"
 
-static bool is_hostname(const struct bytes *name)
+bool addressing_is_hostname(const char *name, size_t length)
 {
-    for (size_t i = 0; i < name->length; i++)
-        if (!isalnum((unsigned char) name->at[i]) && strchr("-_.", name->at[i]) == NULL)
+    for (size_t i = 0; i < length; i++)
+        if (!isalnum((unsigned char) name[i]) && strchr("-_.", name[i]) == NULL)
             return false;
-    return name->length > 0 && name->length < HOSTNAME_SIZE - 1 /* a number can have two digits */
-           && strspn(name->at, "0123456789.") < name->length;
+    return length > 0 && length < HOSTNAME_SIZE - 1 /* a number can have two digits */
+           && strspn(name, "0123456789.") < length;
 }
 
 static bool need_native(struct reader *r, const struct yaml *at, bool is_native)
@@ -44,7 +44,7 @@ bool addressing_read_hostname(struct reader *r, const struct yaml *value, const 
     placeholders_fill(&sample, 1, value, &second);
     if (first.out_of_memory || second.out_of_memory)
         r->arena->failed = true;
-    else if (!is_hostname(&first))
+    else if (!addressing_is_hostname(first.at, first.length))
         complain(r, value, help, "expected a host name, but found `%.80s`", value->text);
     else if (is_common && strcmp(first.at, second.at) == 0 && strcmp(first.at, "localhost") != 0)
         complain(r, value, help, "several nodes would have the name `%.80s`", value->text);

@@ -4,6 +4,7 @@
 #define CONCLAVE_PROGRAM_ADDRESSING_H
 
 #include <stdbool.h>
+#include <stddef.h>
 
 #define HOSTNAME_SIZE 65u /* as in Linux */
 
@@ -13,6 +14,8 @@ struct server;
 struct server_part;
 struct yaml;
 
+/* Whether a node can have this name, which ends in a null byte. An address is none. */
+bool addressing_is_hostname(const char *name, size_t length);
 /* `is_common`: several nodes can have this part. */
 bool addressing_read_hostname(struct reader *r, const struct yaml *value, const struct hello *hello,
                               bool is_common, struct server_part *part);

@@ -24,15 +24,17 @@ static const struct hint {
     {{"read-only file system"},
      "A node can write only to ${folder}, /tmp, /run and /dev/shm. Move the server's data and logs "
      "there."},
-    {{"Name or service not known", "failure in name resolution", "no such host", "UnknownHost",
-      "getaddrinfo E", "DNS resolution failed"},
-     "A host name does not resolve. The nodes are n1, n2 and so on. For other names, add a line "
-     "such as `hostname: node${number}` to the server file."},
     {{"No module named", "command not found", ": not found", "cannot open shared object",
       "Could not find or load main class"},
      "A program or a library is missing. A server inherits no variable, so set PATH and the like "
      "under `environment`."},
 };
+
+static const struct hint unknown_name
+    = {{"Name or service not known", "failure in name resolution", "no such host", "UnknownHost",
+        "getaddrinfo E", "DNS resolution failed"},
+       "A host name does not resolve. The nodes are n1, n2 and so on. For other names, add a line "
+       "such as `hostname: node${number}` to the server file."};
 
 #define FIXED_PATH "A fixed path for data must be changed to one in ${folder} or /tmp."
 
@@ -118,16 +120,19 @@ static void add_hint(struct bytes *out, const char *advice)
     bytes_add_text(out, "\n");
 }
 
-static void add_hints(const struct hosting *h, struct bytes *out)
+static bool has_ended_node(const struct hosting *h)
 {
-    const char *install = h->program->server->install;
-    /* What the kernel has seen needs no guess beside it. */
-    if (peers_obstacle(h) != OBSTACLE_NONE) {
-        bytes_add_text(out, "Likely cause: ");
-        peers_explain(h, peers_obstacle(h), out);
-        bytes_add_text(out, "\n");
-        return;
-    }
+    const struct server_notes *notes = h->mishaps.notes;
+    return h->failure.set
+           || (notes != NULL
+               && notes->of[SERVER_EXITED].count + notes->of[SERVER_NOT_STARTED].count > 0);
+}
+
+/* What the output of the nodes suggests. */
+static void add_printed_hints(const struct hosting *h, struct bytes *out)
+{
+    if (peers_obstacle(h) != OBSTACLE_NAME && applies(h, &unknown_name))
+        add_hint(out, unknown_name.advice);
     for (size_t i = 0; i < sizeof hints / sizeof *hints; i++)
         if (applies(h, &hints[i]))
             add_hint(out, hints[i].advice);
@@ -140,6 +145,11 @@ static void add_hints(const struct hosting *h, struct bytes *out)
                           ? missing_file.advice
                           : "A file is missing. Check that it exists, and is not among the files "
                             "of /tmp that a node cannot see. " FIXED_PATH);
+}
+
+/* What the silence of the nodes suggests. */
+static void add_guesses(const struct hosting *h, struct bytes *out)
+{
     if (has_text(&h->mishaps.refusals, KERNEL_LINE_LOCALHOST))
         add_hint(out, "A node has tried a port of localhost that only another node had. If it "
                       "should reach that node, add `localhost: shared` to the server file.");
@@ -159,7 +169,23 @@ static void add_hints(const struct hosting *h, struct bytes *out)
         add_hint(out, "No node has sent a packet to another one. For fixed host names, add a line "
                       "such as `hostname: node${number}`. Fixed addresses must be 10.0.0.1, "
                       "10.0.0.2 and so on, or localhost.");
-    if (install != NULL) {
+}
+
+static void add_hints(const struct hosting *h, struct bytes *out)
+{
+    const char *install = h->program->server->install;
+    const enum server_obstacle obstacle = peers_obstacle(h);
+    /* An obstacle explains why nodes stay apart, but not always why one has ended. */
+    if (obstacle == OBSTACLE_NONE || has_ended_node(h))
+        add_printed_hints(h, out);
+    if (obstacle != OBSTACLE_NONE) {
+        bytes_add_text(out, "Likely cause: ");
+        peers_explain(h, obstacle, out);
+        bytes_add_text(out, "\n");
+    } else if (!h->mishaps.has_seen_leader) {
+        add_guesses(h, out);
+    }
+    if (install != NULL && !h->mishaps.has_seen_leader) {
         bytes_add_text(out, "This server file needs: ");
         bytes_add_text(out, install);
         bytes_add_text(out, "\n");

@@ -1,8 +1,10 @@
 #include "analysis/program/server_file/conduct.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/program/process/hosting.h"
+#include "analysis/program/server_file/role_words.h"
 #include "analysis/program/server_file/server.h"
 #include "sim/observer.h"
 
@@ -11,6 +13,7 @@
 #define CANDIDACY_MAX (10 * SECOND) /* a true candidate tries again sooner */
 #define AT_ONCE (20 * MILLISECOND)
 #define CANDIDACIES_MIN 10u /* fewer can be split votes */
+#define TERM_RISES_MIN 3u
 
 node_id conduct_count_members(const struct hosting *h)
 {
@@ -68,11 +71,33 @@ void conduct_note_data(struct hosting *h, node_id from, node_id to)
         c->followers_talk = is_steady(h);
 }
 
-void conduct_note_candidacy(struct hosting *h)
+void conduct_note_early_line(struct hosting *h, struct span line, const struct line_event *event)
 {
-    struct member_conduct *m = &h->conduct.members[h->turn.node % CONDUCT_NODES_MAX];
-    h->conduct.candidacies += h->turn.at - m->stood_at > AT_ONCE;
+    struct conduct *c = &h->conduct;
+    struct member_conduct *m = &c->members[h->turn.node % CONDUCT_NODES_MAX];
+    const struct role_words words = role_words_read(line);
+    const bool stands = event != NULL ? event->kind == LINE_STANDS : words.stands;
+    if (!stands) {
+        c->has_other_line |= m->stood_at > 0 && event == NULL && !words.steps_down;
+        return;
+    }
+    c->candidacies += h->turn.at - m->stood_at > AT_ONCE;
     m->stood_at = h->turn.at;
+    char digits[24] = "";
+    if (words.term.length > 0)
+        (void) snprintf(digits, sizeof digits, "%.*s", (int) words.term.length, words.term.text);
+    const uint64_t term = strtoull(digits, NULL, 10);
+    if (term > c->candidate_term) {
+        c->candidate_term = term;
+        c->term_rises++;
+    }
+}
+
+bool conduct_resembles_leader(const struct hosting *h, struct span line)
+{
+    const struct conduct *c = &h->conduct;
+    return c->leader_shape != 0 && h->turn.at - c->elected_at > AT_ONCE
+           && own_lines_shape(line) == c->leader_shape;
 }
 
 char *conduct_note_claim(struct hosting *h)
@@ -231,7 +256,36 @@ static void find_misplaced_leader(struct hosting *h)
                             leader + 1u, id + 1u);
 }
 
-/* A winner would send heartbeats, and so address all others more often than it asks for votes. */
+/* Whether the member does not lead, and all leaders have heard from it. */
+static bool may_lead_leaders(const struct hosting *h, node_id id)
+{
+    for (node_id other = 0; other < conduct_count_members(h); other++)
+        if (is(h, other, ROLE_LEADER) && h->conduct.members[other].heard_at[id] == 0)
+            return false;
+    return !is(h, id, ROLE_LEADER);
+}
+
+/* Followers learn of a leader together, and from a node that does not print their line. */
+static void find_misread_followers(struct hosting *h)
+{
+    struct conduct *c = &h->conduct;
+    bool has_other_leader = false;
+    for (node_id id = 0; id < conduct_count_members(h); id++)
+        has_other_leader |= may_lead_leaders(h, id);
+    for (node_id a = 0; a < conduct_count_members(h) && c->has_traffic; a++)
+        for (node_id b = a + 1; b < conduct_count_members(h); b++) {
+            const bool are_rivals = is(h, a, ROLE_LEADER) && is(h, b, ROLE_LEADER);
+            const sim_ns apart = llabs(c->members[a].role_since - c->members[b].role_since);
+            if (are_rivals && (has_other_leader || apart < OVERLAP_MIN))
+                (void) snprintf(c->misplaced_leader, SERVER_LINE_SIZE,
+                                "by the log, n%u and n%u both lead, but that may be the line of a "
+                                "follower",
+                                a + 1u, b + 1u);
+        }
+}
+
+/* A winner would send heartbeats, and so address all others more often than it asks for votes. Or
+ * the program elects at intervals by design, and prints the result in unknown words. */
 static bool has_no_winner(const struct hosting *h)
 {
     const struct conduct *c = &h->conduct;
@@ -242,6 +296,8 @@ static bool has_no_winner(const struct hosting *h)
             return false;
         candidates += c->members[id].stood_at > lately;
     }
+    if (c->has_other_line && c->term_rises < TERM_RISES_MIN)
+        return false;
     return !h->mishaps.has_seen_leader && *c->naming_line == '\0' && candidates > 1
            && c->candidacies >= CANDIDACIES_MIN && 2 * c->broadcasts <= 3 * c->candidacies;
 }
@@ -261,6 +317,7 @@ void conduct_judge(struct hosting *h)
 {
     find_named_successor(h);
     find_misplaced_leader(h);
+    find_misread_followers(h);
     h->conduct.has_no_winner = has_no_winner(h);
     for (node_id id = 0; id < conduct_count_members(h); id++)
         if (world_is_running(h->run->world, id)

@@ -10,6 +10,7 @@
 #define CONDUCT_LINE_SIZE 160u
 
 struct hosting;
+struct line_event;
 struct span;
 
 /* Zeroed at the start of a run. */
@@ -21,11 +22,15 @@ struct conduct {
         bool claims_in_reply;               /* it printed that line when data of a leader arrived */
         sim_ns stood_at, broadcast_at; /* the last time that all others heard from it at once */
     } members[CONDUCT_NODES_MAX];
-    sim_ns elected_at; /* when a member last became leader */
+    sim_ns elected_at;     /* when a member last became leader */
+    uint64_t leader_shape; /* of the last line that a pattern `leads` has matched; or 0 */
     /* The last unmatched line that has named another leader than the one before it. */
     char named_leader[32], naming_line[CONDUCT_LINE_SIZE];
     sim_ns named_at;
     uint32_t candidacies, broadcasts; /* before the first leader */
+    uint32_t term_rises;              /* in these candidacies */
+    uint64_t candidate_term;          /* the highest one */
+    bool has_other_line;              /* a candidate has printed what may be the result */
     bool has_traffic;                 /* a member has sent data to another one */
     bool followers_talk;              /* to each other, while one leader was undisputed */
     /* Clauses; or "". The first is about any time of the run, the others about its end. */
@@ -42,8 +47,10 @@ node_id conduct_count_members(const struct hosting *h);
 void conduct_note_data(struct hosting *h, node_id from, node_id to);
 /* The present member is about to change its role, or to begin another candidacy. */
 void conduct_note_role(struct hosting *h, bool has_led, enum role role);
-/* Before the first leader: a line of the present member says that it is a candidate. */
-void conduct_note_candidacy(struct hosting *h);
+/* Takes a line of the present member before the first leader, and its first event or NULL. */
+void conduct_note_early_line(struct hosting *h, struct span line, const struct line_event *event);
+/* Whether an unmatched line is that of an earlier leader, but with other numbers. */
+bool conduct_resembles_leader(const struct hosting *h, struct span line);
 /* Returns the place for a line in which the present member says that it leads. */
 char *conduct_note_claim(struct hosting *h);
 /* Returns the place for a line that names a leader; or NULL if the last one has named the same. */

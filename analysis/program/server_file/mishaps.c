@@ -407,10 +407,13 @@ bool mishaps_watch_line(struct hosting *h, struct span line, const struct line_e
         return false;
     if (patterns->system != NULL)
         return true;
-    if (!m->has_seen_leader
-        && (count > 0 ? events->kind == LINE_STANDS : role_words_read(line).stands))
-        conduct_note_candidacy(h);
-    if (count == 0 && role_words_claim(line) && !line_patterns_ignore(patterns, line))
+    if (!m->has_seen_leader)
+        conduct_note_early_line(h, line, count > 0 ? events : NULL);
+    if (count > 0 && events[count - 1].kind == LINE_LEADS)
+        h->conduct.leader_shape = own_lines_shape(line);
+    const bool may_claim
+        = count == 0 && (role_words_claim(line) || conduct_resembles_leader(h, line));
+    if (may_claim && !line_patterns_ignore(patterns, line))
         (void) put_cut(conduct_note_claim(h), line, CONDUCT_LINE_SIZE - sizeof "…");
     const struct span name = count == 0 ? role_words_named_leader(line) : (struct span){0};
     char *naming_line = name.length > 0 && !line_patterns_ignore(patterns, line)

@@ -42,6 +42,15 @@ unsigned own_lines_choose(const struct own_lines *o, struct span *lines, unsigne
     return count;
 }
 
+uint64_t own_lines_shape(struct span line)
+{
+    uint64_t hash = 1;
+    for (size_t i = 0; i < line.length; i++)
+        if (!isdigit((unsigned char) line.text[i]))
+            hash = (hash ^ (unsigned char) line.text[i]) * UINT64_C(0x100000001b3);
+    return hash;
+}
+
 void own_lines_free(struct own_lines *o)
 {
     distinct_free(&o->shapes);

@@ -19,4 +19,7 @@ bool own_lines_add(struct own_lines *o, node_id node, struct span line);
 unsigned own_lines_choose(const struct own_lines *o, struct span *lines, unsigned most);
 void own_lines_free(struct own_lines *o);
 
+/* A hash that is the same for lines that differ only in their numbers. */
+uint64_t own_lines_shape(struct span line);
+
 #endif

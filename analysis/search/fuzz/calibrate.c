@@ -350,6 +350,19 @@ static bool crash_leaders(struct target *t, struct crashes *c, struct failure *f
     return !t->never_elects || first.has_no_winner || refuse_start(t, &first, failure);
 }
 
+/* An absent peer explains a missing leader only if a quorum can lack it. After any failover, the
+ * call was for something else, such as a collector of metrics. */
+static void weigh_absent_peer(struct target *t, const struct crashes *c)
+{
+    const bool has_failover
+        = c->longest != TIME_NONE
+          || (t->failovers.are_measured && t->failovers.after_kill != TIME_NONE);
+    if (has_failover || needs_of(t->base).what != NEEDS_MAJORITY)
+        t->absent_peer = NULL;
+    if (t->absent_peer != NULL)
+        t->can &= ~(uint32_t) (CAN_RECOVER | CAN_SETTLE);
+}
+
 static bool measure_failover(struct target *t, struct failure *failure)
 {
     struct crashes c = {.longest = TIME_NONE};
@@ -360,6 +373,7 @@ static bool measure_failover(struct target *t, struct failure *failure)
     if (t->kind >= TARGET_SERVER && c.slowest_seed != 0 && can_fail_over
         && !compare_with_kill(t, c.slowest_seed, &c.slowest, &longest, failure))
         return false;
+    weigh_absent_peer(t, &c);
     t->is_measured = t->timeout == 0;
     /* Beside a crash after which no leader came, a very slow failover was only luck. */
     const bool is_luck = t->kind == TARGET_SERVER && c.slowest.failover == TIME_NONE

@@ -168,15 +168,17 @@ static void judge_succession(struct trial *trial, const struct run_record *recor
 {
     const struct run_result *r = &record->result;
     const struct fault_row *isolation = &r->faults[0];
+    const node_id isolated = r->fault_targets[isolation->target_begin];
     for (const struct leadership_row *row = r->leaderships;
          row < r->leaderships + r->leadership_count; row++)
-        if (row->begin > isolation->begin && row->begin <= isolation->end) {
+        if (row->node != isolated && row->begin > isolation->begin
+            && row->begin <= isolation->end) {
             if (row->begin - isolation->begin > trial->row.longest_outage)
                 trial->row.longest_outage = row->begin - isolation->begin;
             return;
         }
     trial->row.longest_outage = TIME_NONE;
-    decide(trial, CHECKUP_NOTE, NULL, "no line says that another node takes over meanwhile");
+    leave_open(trial, "no line says that another node takes over meanwhile");
 }
 
 /* ---- Demands --------------------------------------------------------------------------------- */
@@ -203,7 +205,7 @@ static void judge_step(struct trial *trial, const struct checkup *c, struct chec
     }
     const bool is_of_leader = step.demand == DEMAND_LEADER;
     if (trial->has_exit && !(is_of_leader && keeps_majority(c->row_count, record))) {
-        decide(trial, CHECKUP_NOTE, NULL, "a node exits on purpose, and nothing restarts it");
+        leave_open(trial, "a node exits on purpose, and nothing restarts it");
         return;
     }
     if (record->server_notes != NULL && record->server_notes->has_doubtful_step_down

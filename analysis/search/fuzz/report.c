@@ -385,9 +385,10 @@ void fuzz_put_json(const struct fuzz_result *r)
 static struct junit_case case_of_row(const struct fuzz_result *r, enum checkup_test test)
 {
     const struct checkup_row *row = &r->checkup.rows[test];
+    const bool is_skipped = row->result == CHECKUP_SKIPPED || row->is_open;
     struct junit_case c = {name_of(r->search.target), checkup_test_name(test),
                            .failure = row->result == CHECKUP_FAIL ? row->remark : NULL,
-                           .skipped = row->result == CHECKUP_SKIPPED ? row->remark : NULL};
+                           .skipped = is_skipped ? row->remark : NULL};
     for (const struct finding *f = r->bugs; f < r->bugs + r->bug_count; f++)
         if (suspect_equals(&row->failed, &f->suspect)) {
             c.detail = f->text;
@@ -400,6 +401,7 @@ bool fuzz_write_junit(const struct fuzz_result *r, FILE *out, struct failure *fa
 {
     struct arena arena = {0};
     struct junit tests = {.arena = &arena};
+    const struct verdict verdict = verdict_of(r);
     struct junit_case c = {name_of(r->search.target), "fuzz finds no bug", .seconds = r->seconds};
     for (enum checkup_test test = 0; test < r->checkup.row_count; test++)
         junit_add(&tests, case_of_row(r, test));
@@ -414,6 +416,10 @@ bool fuzz_write_junit(const struct fuzz_result *r, FILE *out, struct failure *fa
         c.skipped = r->interrupted ? "the search was interrupted" : "no run had a leader";
     } else if (!verdict_has_checked(&r->search)) {
         c.skipped = "only crashes were checked";
+    } else if (verdict.gap_count > 0) {
+        struct builder b;
+        verdict_write_gaps(builder_open(&b, &arena), &verdict);
+        c.skipped = builder_close(&b);
     }
     junit_add(&tests, c);
     const bool good = arena_check(&arena, failure);

@@ -38,7 +38,7 @@ const char *suspect_early_end(const struct run_record *record);
 const char *suspect_hidden_leader(const struct run_record *record);
 /* The same for any role. */
 const char *suspect_hidden_role(const struct run_record *record);
-/* Why the only leader at the end of the run may be the wrong node; likewise. */
+/* Why the leaders at the end of the run may be the wrong nodes; likewise. */
 const char *suspect_misplaced_leader(const struct run_record *record);
 /* Why the cluster may have more members than the run; likewise. */
 const char *suspect_absent_peer(const struct run_record *record);

@@ -34,15 +34,25 @@ struct verdict verdict_of(const struct fuzz_result *r)
         add_gap(&v, phrase_format("agreement on one leader"));
     if (t->lacks_failover)
         add_gap(&v, phrase_format("failover"));
-    for (enum checkup_test test = 0; test < r->checkup.row_count; test++)
-        if (r->checkup.rows[test].is_open || checkup_test_needs_more_nodes(test, t))
+    const uint32_t due = r->interrupted && s->shard == 0 ? TEST_COUNT : r->checkup.row_count;
+    for (enum checkup_test test = 0; test < due; test++)
+        if (test >= r->checkup.row_count || r->checkup.rows[test].is_open
+            || checkup_test_needs_more_nodes(test, t))
             add_gap(&v, phrase_format("`%s`", checkup_test_name(test)));
     if (s->done.doubted > 0)
         add_gap(&v, phrase_format("the roles in %s",
                                   phrase_counted(s->done.doubted, "random run").text));
     if (s->done.runs > 0 && !verdict_has_checked(s))
         add_gap(&v, phrase_format("anything but crashes in the random search"));
+    if (r->interrupted)
+        add_gap(&v, phrase_format("the rest of the random search"));
     return v;
+}
+
+void verdict_write_gaps(FILE *out, const struct verdict *v)
+{
+    for (uint32_t i = 0; i < v->gap_count; i++)
+        fprintf(out, "%s %s", i == 0 ? "Not checked:" : ",", v->gaps[i].text);
 }
 
 static void tell_bugs(const struct fuzz_result *r)
@@ -69,8 +79,7 @@ void verdict_tell(const struct fuzz_result *r)
     } else if (v.gap_count == 0) {
         tell_pass(r);
     } else {
-        for (uint32_t i = 0; i < v.gap_count; i++)
-            text_printf("%s %s", i == 0 ? "Not checked:" : ",", v.gaps[i].text);
+        verdict_write_gaps(text_out(), &v);
         text_printf(". Inconclusive, with no failure.");
     }
     if (dead_peer != NULL)

@@ -4,7 +4,7 @@
 
 #include "analysis/search/fuzz/report.h"
 
-#define VERDICT_GAPS_MAX (TEST_COUNT + 4)
+#define VERDICT_GAPS_MAX (TEST_COUNT + 5)
 
 struct verdict {
     struct phrase gaps[VERDICT_GAPS_MAX]; /* what was not checked, each as a noun */
@@ -12,6 +12,8 @@ struct verdict {
 };
 
 struct verdict verdict_of(const struct fuzz_result *r);
+/* Writes "Not checked: " and the gaps. */
+void verdict_write_gaps(FILE *out, const struct verdict *v);
 /* The number of safety invariants and expectations that the search has checked. */
 int verdict_invariant_count(const struct search *s);
 /* Whether any run of the search could have failed in another way than by a crash. */

@@ -258,7 +258,7 @@ static long sys_openat(int folder, const char *path, int flags, int mode)
         if (result < 0 || (result = path_resolve(AT_FDCWD, other_place.name, 0, &place)) < 0)
             return result;
     }
-    if ((flags & (O_ACCMODE | O_APPEND)) == (O_WRONLY | O_APPEND) && place_is_own(&place))
+    if ((flags & O_APPEND) != 0 && (flags & O_ACCMODE) != O_RDONLY && place_is_own(&place))
         note_log(place.name);
     return snapshot_can_open(place.real, flags) ? snapshot_open(flags) : open_real(flags, mode);
 }
