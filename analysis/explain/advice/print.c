@@ -290,10 +290,15 @@ static const char *untried_words(struct advice_table *t)
 static bool leaves_long_outages(const struct advice_table *t)
 {
     const uint64_t unmet = rule_unmet(t);
-    bool are_all = unmet != 0 && t->bench.ladders.count > 0 && !t->bench.ladders.is_limited;
-    for (unsigned i = 0; i < t->finding_count; i++)
-        are_all &= (unmet & FINDING_BIT(i)) == 0 || t->findings[i].symptom == SYMPTOM_LONG_OUTAGE;
-    return are_all;
+    bool leaves = false;
+    for (unsigned i = 0; i < t->finding_count; i++) {
+        if ((unmet & FINDING_BIT(i)) == 0)
+            continue;
+        if (symptom_of(t, &t->findings[i])->rank <= RANK_DOWN)
+            return false; /* a shorter timeout is no answer to that */
+        leaves |= t->findings[i].symptom == SYMPTOM_LONG_OUTAGE;
+    }
+    return leaves && t->bench.ladders.count > 0 && !t->bench.ladders.is_limited;
 }
 
 void advice_add_caveats(struct advice_lines *lines, struct advice_table *t)
@@ -318,7 +323,8 @@ void advice_add_caveats(struct advice_lines *lines, struct advice_table *t)
         advice_add_line(lines, "Also", fidelity_words(t));
     advice_add_line(lines, "Untried", untried_words(t));
     if (t->verdict == ADVICE_NO_FIX && leaves_long_outages(t) && !t->reach.is_shorter)
-        advice_add_line(lines, "Untried", "shorter timeouts; a goal on the downtime allows them");
+        advice_add_line(lines, "Untried",
+                        "shorter timeouts; `tune --prefer downtime.total` tries them");
 }
 
 /* ---- Output ---------------------------------------------------------------------------------- */
