@@ -368,6 +368,9 @@ static void decide(const struct deciding *d, const char *missing)
     if (guards != NULL)
         caveats[CAVEAT_OTHER_GUARDS]
             = builder_format(d->arena, "`workload.guard` differs: %s.", guards);
+    if (guards_hide_late_writes(d->all, d->groups))
+        caveats[CAVEAT_LATE_WRITES]
+            = LATE_WRITES_NOTE "; add `workload: {interval: 100ms, guard: auto}`.";
     v->handicapped = handicaps_subject(&d->all->handicaps, d->groups, d->arena);
     if (d->all->handicaps.transport_note != NULL)
         caveats[CAVEAT_TRANSPORT]

@@ -255,6 +255,8 @@ static bool build(struct database *database, struct plot_runs *runs,
     if (guards != NULL)
         chart_caution(
             chart, chart_words(chart, "Guard against stale leaders (workload.guard): %s", guards));
+    if (guards_hide_late_writes(runs->contenders, runs->groups))
+        chart_caution(chart, LATE_WRITES_NOTE);
     return good;
 }
 

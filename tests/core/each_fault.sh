@@ -134,3 +134,12 @@ ends_with 0 report text.db -o text.html
 inside text.html matches '<th scope="row">&lt;b&gt;a' 'data-label="bully">none<br><mark>split brain'
 inside text.html omits '<b>a\|'
 [ ! -e x ] || fail "a name ran as a command"
+
+# ---- A table without split brain says if it could not see it ----
+with paused '{name: pause, at: 5s, for: 10s, pause: leader}' '{name: crash, at: 5s, crash: leader}'
+sed -i /failure_timeout/d paused.yaml
+recipe=(sweep paused.yaml --vary 'algorithm=raft,zookeeper_recipe' --each-fault --runs 3 --replace)
+ends_with 0 "${recipe[@]}"
+says 'late writes of a paused leader are not measured'
+ends_with 0 "${recipe[@]}" --set 'workload={interval: 100ms, guard: auto}'
+says 'split brain' && omits 'not measured'

@@ -122,12 +122,17 @@ static uint64_t design_of(const struct scenario *s)
     return mix(mix(hash, s->services), tolerated_failures(s)) | 1;
 }
 
+static bool has_fault_that(uint32_t effect, const struct scenario *s)
+{
+    for (uint32_t i = 0; i < s->fault_count; i++)
+        if ((fault_kinds[s->faults[i].kind]->effects & effect) != 0)
+            return true;
+    return false;
+}
+
 static bool voids_invariants(const struct scenario *s)
 {
-    uint32_t effects = 0;
-    for (uint32_t i = 0; i < s->fault_count; i++)
-        effects |= fault_kinds[s->faults[i].kind]->effects;
-    return (effects & FAULT_ERASES) != 0
+    return has_fault_that(FAULT_ERASES, s)
            && (s->algorithm->assumptions & ASSUMES_DURABLE_STORAGE) != 0;
 }
 
@@ -170,6 +175,7 @@ struct traits traits_of(const struct scenario *s)
                            .store_away = store_away(s),
                            .design = design_of(s),
                            .writes = writes,
+                           .pauses = has_fault_that(FAULT_PAUSES, s),
                            .replicates = a->on_operation != NULL || a->has_client,
                            .guard_left_out = scenario_leaves_guard_out(s),
                            .voids_invariants = voids_invariants(s)};

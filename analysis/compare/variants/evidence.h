@@ -56,6 +56,7 @@ struct traits {
     uint32_t guard;     /* enum operation_guard */
     bool knows_guard;   /* the scenario is known, and has this guard with every seed */
     bool writes;        /* there is a workload */
+    bool pauses;        /* a fault pauses processes */
     bool asynchronous;  /* the leader alone acknowledges them */
     bool needs_nobody;  /* a node can lead without any other */
     bool fenced;        /* its guard is fencing */

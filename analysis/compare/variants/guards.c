@@ -75,3 +75,25 @@ const char *guards_words(const struct contenders *c, const struct run_groups *gr
     }
     return list;
 }
+
+static bool algorithm_has_split_brain(const struct contenders *c, const struct run_groups *groups,
+                                      const char *algorithm)
+{
+    for (size_t i = 0; i < c->count; i++)
+        if (strcmp(groups->groups[i].texts[GROUP_ALGORITHM], algorithm) == 0
+            && problems_have(&c->all[i].problems, PROBLEM_SPLIT_BRAIN))
+            return true;
+    return false;
+}
+
+bool guards_hide_late_writes(const struct contenders *c, const struct run_groups *groups)
+{
+    for (size_t i = 0; i < c->count; i++) {
+        const struct traits *t = &c->all[i].traits;
+        const bool is_exposed = t->pauses && t->knows_guard && t->guard == GUARD_NONE;
+        if (is_exposed && !t->writes
+            && !algorithm_has_split_brain(c, groups, groups->groups[i].texts[GROUP_ALGORITHM]))
+            return true;
+    }
+    return false;
+}

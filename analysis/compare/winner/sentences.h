@@ -14,6 +14,7 @@ enum caveat { /* in the order of their lines */
               CAVEAT_DEFECT,
               CAVEAT_GUARD,
               CAVEAT_OTHER_GUARDS,
+              CAVEAT_LATE_WRITES,
               CAVEAT_VOID_INVARIANTS,
               CAVEAT_LATE_START,
               CAVEAT_DURATIONS,
