@@ -17,7 +17,7 @@ learns 0 --node 'python3 -S plain_raft.py {1..3}' --server-file "$odd/s.yaml"
 
 # ---- The command that a refusal prints has the name as one word ----
 learns 2 --node 'python3 -S missing.py {1..3}' --server-file "$odd.yaml"
-eval "set -- $(tr '\n' ' ' <err | sed -n 's/.*run `conclave fuzz --program \(.*\)`: .*/\1/p')"
+eval "set -- $(sed -n 's/^  conclave fuzz --program //p' err)"
 [[ $# = 1 && $1 = "$odd.yaml" ]] || fail "the printed command names: $*"
 
 # ---- --program takes a program, a server file or a misspelled one in such a folder ----

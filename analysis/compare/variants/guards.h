@@ -10,8 +10,8 @@
 const char *guards_words(const struct contenders *contenders, const struct run_groups *groups,
                          struct arena *arena);
 
-/* Whether an algorithm may lack split brain only because there is no workload: a paused leader without a
- * guard makes a late write, even if it then steps down at once. */
+/* Whether an algorithm may lack split brain only because there is no workload: a paused leader
+ * without a guard makes a late write, even if it then steps down at once. */
 bool guards_hide_late_writes(const struct contenders *contenders, const struct run_groups *groups);
 #define LATE_WRITES_NOTE "Without a workload, late writes of a paused leader are not measured"
 
