@@ -68,6 +68,7 @@ struct server_notes {
     /* Why the roles at the end of the run may not be the true ones, as clauses; or "". */
     char hidden_leader[SERVER_LINE_SIZE], hidden_follower[SERVER_LINE_SIZE];
     char misplaced_leader[SERVER_LINE_SIZE], named_successor[SERVER_LINE_SIZE];
+    char sign_of_leader[SERVER_LINE_SIZE]; /* too weak to doubt a line that successors print */
     char absent_peer[SERVER_LINE_SIZE]; /* why the cluster may lack members, as a clause; or "" */
     /* The longest wait given up since the last election, and the longest unfinished one. */
     struct peer_wait ended_wait, open_wait;

@@ -58,11 +58,12 @@ static void call(int node)
     close(fd);
 }
 
-static void greet_all(int network)
+static void greet_all(int network, int leader)
 {
+    const bool only_answers = has("answers-leader") && leader > me;
     for (int i = 1; i <= NODES; i++) {
         const struct sockaddr_in to = address_of(i);
-        if (i != me)
+        if (i != me && (!only_answers || i == leader))
             sendto(network, &me, sizeof me, 0, (const struct sockaddr *) &to, sizeof to);
     }
 }
@@ -99,7 +100,11 @@ static void follow(int former, int leader)
         call(former);
     if (has("is-silent-at-first") && former == 0)
         return;
-    if (has("counts-in-german") && leader == me)
+    if (has("mentions-leader") && leader != me)
+        printf("entering follower state: [Follower] leader-address=%d\n", 7000 + leader);
+    else if (has("tags-lines") && leader == me)
+        puts(former == 0 ? "[fresh] takes over" : "[seasoned] takes over");
+    else if (has("counts-in-german") && leader == me)
         printf("Knoten %d ist jetzt Chef\n", me);
     else if (has("speaks-german") || has("counts-in-german"))
         puts(leader == me ? "bin jetzt Chef (endlich)" : "ordne mich unter");
@@ -117,7 +122,7 @@ static void hold_elections(int network)
     for (;;) {
         int peer, best = me;
         puts("Starting election");
-        greet_all(network);
+        greet_all(network, 0);
         sleep(2);
         while (recv(network, &peer, sizeof peer, MSG_DONTWAIT) > 0)
             best = peer > best ? peer : best;
@@ -137,6 +142,7 @@ int main(int count, char **words)
     if (has("elects-always"))
         hold_elections(network);
     const long ready = now() + TIMEOUT;
+    const long patience = has("is-patient") ? 40 * TIMEOUT : TIMEOUT;
     long due = 0;
     for (int leader = 0;;) {
         int peer = 0, best = me;
@@ -144,10 +150,10 @@ int main(int count, char **words)
             && recv(network, &peer, sizeof peer, 0) > 0)
             heard[peer] = now();
         if (now() >= due)
-            greet_all(network);
+            greet_all(network, leader);
         due = now() >= due ? now() + PAUSE : due;
         for (int i = me + 1; i <= NODES; i++)
-            if (heard[i] > 0 && (now() - heard[i] < TIMEOUT || has("never-suspects")))
+            if (heard[i] > 0 && (now() - heard[i] < patience || has("never-suspects")))
                 best = i;
         if (has("exits-as-successor") && best == me && leader > me)
             return 0;
@@ -159,7 +165,9 @@ int main(int count, char **words)
         const bool waits_for_leader = best != me && peer != best;
         if (now() < ready + (best != me ? PAUSE : 0) || best == leader || waits_for_leader)
             continue;
-        follow(leader, best);
+        const bool hears_highest = me == NODES || now() - heard[NODES] < TIMEOUT;
+        if (hears_highest || !has("is-silent-without-highest"))
+            follow(leader, best);
         leader = best;
     }
 }

@@ -33,6 +33,7 @@ done
 answers "$(printf '[%.0s' {1..70})" 'nested at most 64 deep'
 answers $'{}\n{}' 'more than one line'
 answers '[]' 'expected an object'
+ends_with 2 fuzz --program "$hello; cat answer >&3; read -r end" && says 'ended early' && omits 'had no leader'
 answers '{}' 'left out `view`'
 answers '{"view": {"role": "Leader", "term": 1}}' 'did you mean `leader`?'
 answers '{"view": {"role": "leader", "term": -1}}' '`-1` as `term`'

@@ -38,13 +38,22 @@ fuzzes 2 './greeter {1..3} elects-always' && omits 'No node wins'
 fuzzes 2 './greeter {1..3} exits-as-successor' --leads 'am the leader' --steps-down 'new leader' --json
 holds "j ->> '\$.not_checked' LIKE '%restart each%'"
 
+# The key `leader-address` is no role.
+fuzzes 0 './greeter {1..3} mentions-leader' "${learning[@]}"
+inside my_greeter.yaml matches 'steps_down: .*entering follower' && inside my_greeter.yaml omits "leader-address=\\d"
+
 # A call to a port that is no peer's excuses nothing.
 fuzzes 1 './greeter {1..3} never-suspects sends-metrics re-elects' --leads 'am the leader' --steps-down 'steps down' --json
-row 'crash leader' fail && is bug.check no_leader
+row 'crash leader' fail && is bug.check no_leader && holds "j ->> '\$.checkup[1].longest_outage_ns' >= 300e9"
 holds "j ->> '\$.not_checked' LIKE '%isolate leader%'" # its own re-election is no takeover
 # These nodes do fail over, but only name the successor.
 fuzzes 2 './greeter {1..3} names-successor' --leads 'am the leader' --json
 row 'crash leader' note && is bug ''
+# No successor prints the first leader's line. One shows only in the traffic, and one comes after 40 s.
+fuzzes 2 './greeter {1..3} answers-leader is-silent-without-highest' --json && says "--leads 'LEADER TEXT'"
+row 'crash leader' note && is bug '' && is 'checkup[1].longest_outage_ns' ''
+fuzzes 2 './greeter {1..3} tags-lines is-patient' --leads '[fresh] takes over'
+matches 'crash leader +note' && says 'showed no failover' && omits FAIL 'A failover took'
 
 # A leader that ignores all messages prints no step-down, but a candidate does.
 elector 's/^static void receive(struct message m)/static void take(struct message m);\n& { if (role != LEADER) take(m); }\nstatic void take(struct message m)/'
@@ -104,7 +113,7 @@ fuzzes 2 './greeter {1..3} prompts' && says 'reads the terminal'
 pastes 0 "${learning[@]}"
 fuzzes 2 './greeter {1..3} logs-to-file' && says 'appends to the file logs/greeter.log'
 pastes 0 "${learning[@]}"
-fuzzes 2 './greeter {1..3} speaks-german never-suspects appends-data' && says 'likeliest lines' && omits 'ln -sf'
+fuzzes 2 './greeter {1..3} speaks-german never-suspects appends-data' && says 'likeliest lines' "--leads 'LEADER TEXT'" && omits 'ln -sf'
 fuzzes 2 './greeter {1..3} takes-first-port' && says 'have bound the port 7001'
 fuzzes 2 './greeter {1..3} takes-first-port lacks-file' && says 'have bound the port 7001' 'A file is missing'
 for name in 0.0.0.0 same; do

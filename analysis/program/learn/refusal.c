@@ -322,10 +322,12 @@ static enum exit_status refuse_lines(struct learning *l)
     fputs("The likeliest lines of a new leader are:\n", text_err());
     for (unsigned i = 0; i < s.count; i++)
         quote(text_err(), printing_in(p, PROBE_CALM, s.leads[i]).first);
-    propose(l,
-            s.is_confirmed ? "A successor printed the first one, too. If it is right, run"
-                           : "No failover confirmed the first one. If it is right, run",
-            &(struct proposal){p->statements[s.leads[0]].text, .steps_down = s.steps_down});
+    if (s.is_confirmed)
+        propose(l, "A successor printed the first one, too. If it is right, run",
+                &(struct proposal){p->statements[s.leads[0]].text, .steps_down = s.steps_down});
+    else
+        propose(l, "No failover confirmed the first one. Name a part of the right line",
+                &(struct proposal){.leads = "LEADER TEXT"});
     return EXIT_USAGE;
 }
 

@@ -11,6 +11,7 @@
 #define WINDOW_MAX (15 * SECOND)    /* longer than the pause between two heartbeats */
 #define OVERLAP_MIN SECOND          /* a true stale leader learns of its successor sooner */
 #define CANDIDACY_MAX (10 * SECOND) /* a true candidate tries again sooner */
+#define ELECTIONS_END MINUTE        /* even a slow candidate tries again sooner */
 #define AT_ONCE (20 * MILLISECOND)
 #define CANDIDACIES_MIN 10u /* fewer can be split votes */
 #define TERM_RISES_MIN 3u
@@ -313,8 +314,39 @@ static void find_named_successor(struct hosting *h)
                         c->naming_line);
 }
 
+/* By the log, it neither leads nor has stood for election since that time. */
+static bool is_at_rest(const struct hosting *h, node_id id, sim_ns since)
+{
+    return is(h, id, ROLE_FOLLOWER)
+           || (is(h, id, ROLE_CANDIDATE) && h->conduct.members[id].role_since < since);
+}
+
+/* Of two survivors, the leader has no other traffic than its follower. So this asks only whether
+ * they do anything but hold elections that they did not do under the last leader of the log. */
+static void find_sign_of_leader(struct hosting *h)
+{
+    struct conduct *c = &h->conduct;
+    const sim_ns settled = c->elected_at + OVERLAP_MIN;
+    const sim_ns last_minute = world_now(h->run->world) - ELECTIONS_END;
+    const sim_ns lately = last_minute > settled ? last_minute : settled;
+    for (node_id from = 0; from < conduct_count_members(h); from++)
+        for (node_id to = 0; to < conduct_count_members(h); to++) {
+            const sim_ns heard_at = c->members[to].heard_at[from];
+            const bool has_printed
+                = c->members[from].printed_at > settled || c->members[to].printed_at > settled;
+            const bool may_be_heartbeat = heard_at > lately && !c->followers_talk;
+            const bool may_be_announcement = heard_at > settled && has_printed;
+            if ((may_be_heartbeat || may_be_announcement) && is_at_rest(h, from, lately)
+                && is_at_rest(h, to, lately))
+                (void) snprintf(c->sign_of_leader, SERVER_LINE_SIZE,
+                                "n%u has sent data to n%u, so one of them may lead", from + 1u,
+                                to + 1u);
+        }
+}
+
 void conduct_judge(struct hosting *h)
 {
+    find_sign_of_leader(h);
     find_named_successor(h);
     find_misplaced_leader(h);
     find_misread_followers(h);

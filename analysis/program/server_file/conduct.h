@@ -21,6 +21,7 @@ struct conduct {
         char claim[CONDUCT_LINE_SIZE];      /* since then: an unmatched line that says it leads */
         bool claims_in_reply;               /* it printed that line when data of a leader arrived */
         sim_ns stood_at, broadcast_at; /* the last time that all others heard from it at once */
+        sim_ns printed_at;             /* its last line */
     } members[CONDUCT_NODES_MAX];
     sim_ns elected_at;     /* when a member last became leader */
     uint64_t leader_shape; /* of the last line that a pattern `leads` has matched; or 0 */
@@ -36,7 +37,7 @@ struct conduct {
     /* Clauses; or "". The first is about any time of the run, the others about its end. */
     char silent_leader[SERVER_LINE_SIZE];
     char hidden_leader[SERVER_LINE_SIZE], hidden_follower[SERVER_LINE_SIZE];
-    char named_successor[SERVER_LINE_SIZE];
+    char named_successor[SERVER_LINE_SIZE], sign_of_leader[SERVER_LINE_SIZE];
     char misplaced_leader[SERVER_LINE_SIZE];
     bool has_no_winner; /* elections go on until the end, and there is no other traffic */
 };

@@ -407,6 +407,7 @@ bool mishaps_watch_line(struct hosting *h, struct span line, const struct line_e
         return false;
     if (patterns->system != NULL)
         return true;
+    h->conduct.members[h->turn.node % CONDUCT_NODES_MAX].printed_at = h->turn.at;
     if (!m->has_seen_leader)
         conduct_note_early_line(h, line, count > 0 ? events : NULL);
     if (count > 0 && events[count - 1].kind == LINE_LEADS)
@@ -525,6 +526,7 @@ static void note_conduct(struct hosting *h)
     memcpy(notes->hidden_leader, c->hidden_leader, sizeof notes->hidden_leader);
     memcpy(notes->hidden_follower, c->hidden_follower, sizeof notes->hidden_follower);
     memcpy(notes->named_successor, c->named_successor, sizeof notes->named_successor);
+    memcpy(notes->sign_of_leader, c->sign_of_leader, sizeof notes->sign_of_leader);
     memcpy(notes->misplaced_leader, c->misplaced_leader, sizeof notes->misplaced_leader);
     /* A winner with an unknown line would be the only one to print it. */
     notes->has_no_winner

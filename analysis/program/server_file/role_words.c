@@ -175,13 +175,21 @@ static bool is_of_others(const struct sentence *s, unsigned role)
     return has(s, before, OTHER | EARLIER) || (has(s, role + 1, ELECTION) && !has(s, role, WINS));
 }
 
+/* "leader-address" */
+static bool begins_compound(const struct sentence *s, unsigned index)
+{
+    const char *end = s->words[index].span.text + s->words[index].span.length;
+    return index + 1 < s->count && s->words[index + 1].span.text == end + 1 && *end == '-';
+}
+
 /* The word for the role that the line ends with, as in "candidate -> leader"; or s->count. */
 static unsigned find_role(const struct sentence *s)
 {
     unsigned found = s->count;
     for (unsigned i = 0; i < s->count; i++) {
         const bool is_role = has(s, i, LEADER | FOLLOWER | CANDIDATE | WINS) && !is_of_others(s, i);
-        if (is_role && (found == s->count || !has_name(s, i)))
+        const bool is_detail = has_name(s, i) || begins_compound(s, i);
+        if (is_role && (found == s->count || !is_detail))
             found = i;
     }
     return found;

@@ -26,22 +26,23 @@
 #define NOTABLE_FACTOR 3
 #define UNEXPLAINED_FACTOR 5
 #define NO_WINNER_TIMEOUTS 30
-#define PROBE_LIMIT "5m"
-#define PROBE_LIMIT_FIRST "30s" /* most servers have a leader by then */
+#define PROBE_LIMIT_FIRST (30 * SECOND) /* most servers have a leader by then */
 
 enum { STEP_FIRST_LEADER = 0, STEP_NEXT_LEADER = 4 }; /* in failover() */
 
-static const char *failover(struct target *t, const char *start_limit, const char *fault)
+static const char *failover(struct target *t, sim_ns start_limit, const char *fault)
 {
+    const struct phrase limit = draft_duration(TARGET_LONGEST_WAIT);
     const bool is_ready = t->kind >= TARGET_SERVER && !target_discovers(t);
     return builder_format(&t->arena,
                           "steps:\n"
                           "  - {wait: usable_leaders >= 1, within: %s}\n"
                           "  - {wait: %s}\n"
-                          "  - {wait: leaders >= 1, within: " PROBE_LIMIT "}\n"
+                          "  - {wait: leaders >= 1, within: %s}\n"
                           "  - {%s}\n"
-                          "  - {wait: usable_leaders >= 1, within: " PROBE_LIMIT "}\n",
-                          start_limit, is_ready ? "3s..4s" : "15s..20s", fault);
+                          "  - {wait: usable_leaders >= 1, within: %s}\n",
+                          draft_duration(start_limit).text, is_ready ? "3s..4s" : "15s..20s",
+                          limit.text, fault, limit.text);
 }
 
 struct probe {
@@ -55,6 +56,7 @@ struct probe {
         uint32_t count;
     } bursts[TARGET_NODES_MIN]; /* when the first nodes have campaigned, or sent in vain */
     bool has_failed_start;
+    bool has_waited_in_vain; /* for the first leader, until its limit */
     bool has_candidate, has_no_winner;
     struct phrase rivals;               /* before the fault; or "" */
     struct phrase ended_wait, any_wait; /* of at least half of the failover; or "" */
@@ -141,6 +143,8 @@ static bool probe(struct target *t, uint32_t nodes, const char *rest, uint64_t s
     p->length = record.result.ended_at;
     p->startup = time_of_step(&record.result, STEP_FIRST_LEADER);
     p->failover = time_of_step(&record.result, STEP_NEXT_LEADER);
+    p->has_waited_in_vain = record.result.step_count > STEP_FIRST_LEADER
+                            && record.result.steps[STEP_FIRST_LEADER].outcome == STEP_TIMED_OUT;
     p->has_failed_start = suspect_failed_start(&record) != NULL;
     for (uint32_t i = 0; i < record.result.traffic_count; i++)
         p->sent |= (uint64_t) (record.result.traffic[i].sent > 0) << i % 64;
@@ -221,7 +225,8 @@ static bool probe_failover(struct target *t, uint64_t seed, struct probe *p,
         if (p->startup != TIME_NONE || p->has_claim || p->has_failed_start || is_hopeless)
             return true;
     }
-    return probe(t, t->sizes[0], failover(t, PROBE_LIMIT, "crash: leader"), seed, p, failure);
+    return probe(t, t->sizes[0], failover(t, TARGET_LONGEST_WAIT, "crash: leader"), seed, p,
+                 failure);
 }
 
 static bool is_slow(sim_ns failover_time, sim_ns usual)
@@ -236,9 +241,10 @@ static bool is_slower(const struct probe *p, const struct probe *other)
            && (p->failover == TIME_NONE || p->failover > other->failover);
 }
 
-struct phrase target_failover_time(sim_ns time)
+static struct phrase failover_words(sim_ns time)
 {
-    return time != TIME_NONE ? phrase_time(time) : phrase_format("more than 5 min");
+    return time != TIME_NONE ? phrase_format("takes %s", phrase_time(time).text)
+                             : phrase_format("was not seen");
 }
 
 static const char *explain_slow_crash(struct target *t, const struct probe *crash, sim_ns kill)
@@ -256,9 +262,10 @@ static const char *explain_slow_crash(struct target *t, const struct probe *cras
         wait = crash->any_wait.text;
     if (wait == NULL || *wait == '\0')
         return NULL;
-    return builder_format(&t->arena, "a failover takes %s after a crash, but %s after a kill: %s",
-                          target_failover_time(crash->failover).text,
-                          target_failover_time(kill).text, wait);
+    return builder_format(
+        &t->arena, "a failover %s after a crash, but %s after a kill: %s",
+        failover_words(crash->failover).text,
+        (never_ends || kill == TIME_NONE ? failover_words(kill) : phrase_time(kill)).text, wait);
 }
 
 /* Code that calls a crashed peer without a timeout fails over only when TCP gives up. A killed peer
@@ -268,7 +275,7 @@ static bool compare_with_kill(struct target *t, uint64_t seed, const struct prob
                               sim_ns *failover_time, struct failure *failure)
 {
     struct probe p;
-    if (!probe(t, t->sizes[0], failover(t, PROBE_LIMIT, "kill: leader"), seed, &p, failure))
+    if (!probe(t, t->sizes[0], failover(t, TARGET_LONGEST_WAIT, "kill: leader"), seed, &p, failure))
         return false;
     t->failovers = (struct failovers){true, crash->failover, p.failover,
                                       explain_slow_crash(t, crash, p.failover)};
@@ -289,10 +296,15 @@ static bool refuse_start(const struct target *t, const struct probe *p, struct f
             failure, "no pattern of `%s` shows its leader, so `fuzz` cannot test it", name);
     if (p->has_failed_start)
         return failure_set_user(failure, "`%s` did not start, so `fuzz` cannot test it", name);
+    if (!p->has_waited_in_vain)
+        return failure_set_user(failure,
+                                "a run of `%s` without any fault ended early, after %s, so `fuzz` "
+                                "cannot test it",
+                                name, phrase_time(p->length).text);
     return failure_set_user(failure,
-                            "`%s` had no leader within 5 min without any fault, so `fuzz` cannot "
+                            "`%s` had no leader within %s without any fault, so `fuzz` cannot "
                             "test it; %s",
-                            name,
+                            name, phrase_time(p->length).text,
                             p->absent_peer != NULL ? p->absent_peer
                                                    : "`conclave run quickstart` with the same "
                                                      "options and `--trace -` shows what it does");
@@ -352,12 +364,9 @@ static bool crash_leaders(struct target *t, struct crashes *c, struct failure *f
 
 /* An absent peer explains a missing leader only if a quorum can lack it. After any failover, the
  * call was for something else, such as a collector of metrics. */
-static void weigh_absent_peer(struct target *t, const struct crashes *c)
+static void weigh_absent_peer(struct target *t)
 {
-    const bool has_failover
-        = c->longest != TIME_NONE
-          || (t->failovers.are_measured && t->failovers.after_kill != TIME_NONE);
-    if (has_failover || needs_of(t->base).what != NEEDS_MAJORITY)
+    if (t->has_successor || needs_of(t->base).what != NEEDS_MAJORITY)
         t->absent_peer = NULL;
     if (t->absent_peer != NULL)
         t->can &= ~(uint32_t) (CAN_RECOVER | CAN_SETTLE);
@@ -373,7 +382,9 @@ static bool measure_failover(struct target *t, struct failure *failure)
     if (t->kind >= TARGET_SERVER && c.slowest_seed != 0 && can_fail_over
         && !compare_with_kill(t, c.slowest_seed, &c.slowest, &longest, failure))
         return false;
-    weigh_absent_peer(t, &c);
+    t->has_successor = c.longest != TIME_NONE
+                       || (t->failovers.are_measured && t->failovers.after_kill != TIME_NONE);
+    weigh_absent_peer(t);
     t->is_measured = t->timeout == 0;
     /* Beside a crash after which no leader came, a very slow failover was only luck. */
     const bool is_luck = t->kind == TARGET_SERVER && c.slowest.failover == TIME_NONE
@@ -381,6 +392,9 @@ static bool measure_failover(struct target *t, struct failure *failure)
     t->is_scaled_to_start = longest == TIME_NONE || is_luck;
     t->lacks_failover
         = longest == TIME_NONE && c.slowest_seed != 0 && (can_fail_over || t->kind < TARGET_SERVER);
+    /* Only the check-up can tell a missing successor from one whose line is unknown. */
+    if (t->lacks_failover && !t->has_successor && t->kind >= TARGET_SERVER)
+        t->can &= ~(uint32_t) (CAN_RECOVER | CAN_SETTLE);
     if (t->is_scaled_to_start)
         longest = t->startup;
     /* A failover shows the shortest timeout of the followers, less the time since a heartbeat. A
@@ -399,7 +413,7 @@ static bool measure_failover(struct target *t, struct failure *failure)
 static bool check_sizes(struct target *t, struct failure *failure)
 {
     struct probe p;
-    if (!probe(t, 5, failover(t, PROBE_LIMIT, "crash: [n1, n2]"), 1, &p, failure))
+    if (!probe(t, 5, failover(t, TARGET_LONGEST_WAIT, "crash: [n1, n2]"), 1, &p, failure))
         return false;
     const bool has_new_leader = p.failover != TIME_NONE && p.leaders >> 2 != 0;
     if (p.has_exit || !has_new_leader)

@@ -195,6 +195,18 @@ static struct phrase blocked_call(const struct target *t, const struct run_recor
     return phrase_format("%s%s", *wait.text != '\0' ? "; " : "", wait.text);
 }
 
+/* Why a server may have a leader that its log does not show, as a clause; or NULL. The first leader
+ * can have a line of its own, so any sign counts until a failover has confirmed that line. */
+static const char *doubt_missing_leader(struct trial *trial, const struct target *t,
+                                        const struct run_record *record)
+{
+    const char *sign = suspect_sign_of_leader(record);
+    const bool needs_successor = record->result.fault_count > 0 && !t->has_successor;
+    if (suspect_hidden_leader(record) != NULL || sign == NULL || !needs_successor)
+        return suspect_hidden_leader(record);
+    return builder_format(&trial->arena, "%s; no failover has confirmed the pattern `leads`", sign);
+}
+
 static void judge_step(struct trial *trial, const struct checkup *c, struct checkup_step step,
                        const struct run_record *record)
 {
@@ -219,8 +231,11 @@ static void judge_step(struct trial *trial, const struct checkup *c, struct chec
         trial->row.is_open = false;
         return;
     }
-    const char *doubt = is_of_leader ? suspect_hidden_leader(record) : suspect_hidden_role(record);
+    const char *doubt
+        = is_of_leader ? doubt_missing_leader(trial, t, record) : suspect_hidden_role(record);
     if (doubt != NULL) {
+        if (is_of_leader)
+            trial->row.longest_outage = TIME_NONE;
         leave_open(trial, doubt);
         return;
     }

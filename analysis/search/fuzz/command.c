@@ -143,12 +143,17 @@ static enum exit_status report(const struct fuzz_request *request, const struct 
     if (is_void && !result->interrupted)
         return cli_fail(EXIT_USAGE, "the search tested nothing: no run %s",
                         done->led == 0 ? "had a leader" : "finished");
+    static const char other_line[]
+        = ". If a successor prints another line than the first leader, add a pattern `leads` for "
+          "it to the server file; with --node, remove that file, and name a part that both lines "
+          "have with --leads 'LEADER TEXT'";
     const struct target *t = result->search.target;
     if (t->lacks_failover && t->is_measured && !result->interrupted)
         return cli_fail(EXIT_USAGE,
                         "%sno node replaced a crashed leader within 5 min; if that is "
-                        "right with these settings, declare the election timeout as `patience`",
-                        t->kind >= TARGET_SERVER ? "according to the log, " : "");
+                        "right with these settings, declare the election timeout as `patience`%s",
+                        t->kind >= TARGET_SERVER ? "according to the log, " : "",
+                        t->kind >= TARGET_SERVER && !t->has_successor ? other_line : "");
     return EXIT_WELL;
 }
 

@@ -43,16 +43,29 @@ static void visit_checks(const struct search *s, check_visitor *visit, void *con
 
 /* ---- Text ------------------------------------------------------------------------------------ */
 
+static void tell_failovers(const struct failovers *f)
+{
+    static const char kill[] = "a kill of the leader's process";
+    static const char crash[] = "a crash of the leader's machine";
+    const bool has_kill = f->after_kill != TIME_NONE, has_crash = f->after_crash != TIME_NONE;
+    if (has_kill && has_crash)
+        text_printf("A failover took %s after %s, and %s after a crash of its machine.\n",
+                    phrase_time(f->after_kill).text, kill, phrase_time(f->after_crash).text);
+    else if (has_kill || has_crash)
+        text_printf("A failover took %s after %s, but the log showed none after %s.\n",
+                    phrase_time(has_kill ? f->after_kill : f->after_crash).text,
+                    has_kill ? kill : crash, has_kill ? crash : kill);
+    else
+        text_printf("The log showed no failover after %s, or a crash of its machine.\n", kill);
+}
+
 void fuzz_tell_plan(const struct target *t)
 {
     const char *measured = t->is_scaled_to_start ? "the measured start" : "the measured failover";
     text_printf("Fuzzing %s, with faults scaled to %s of %s.\n", name_of(t),
                 t->is_measured ? measured : "the election timeout", phrase_time(t->timeout).text);
     if (t->failovers.are_measured)
-        text_printf("A failover took %s after a kill of the leader's process, and %s after a crash "
-                    "of its machine.\n",
-                    target_failover_time(t->failovers.after_kill).text,
-                    target_failover_time(t->failovers.after_crash).text);
+        tell_failovers(&t->failovers);
     if (t->size_count == 1 && !t->keeps_cluster && t->kind >= TARGET_SERVER
         && !t->is_scaled_to_start)
         text_line(plugin_origin_of(t->base)->lists_members
@@ -220,6 +233,8 @@ static void tell_coverage(const struct fuzz_result *r)
         text_printf("Checked:");
         visit_checks(s, tell_check, &checks);
         text_line(".");
+    } else if (c->led == 0) {
+        text_line("No run had a leader, so no invariant was put to the test.");
     }
     if (!target_can(s->target, CAN_CUT))
         text_line("Not tried: partitions, loss, delays and pauses, because the code assumes "

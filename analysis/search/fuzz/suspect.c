@@ -51,6 +51,12 @@ const char *suspect_hidden_leader(const struct run_record *record)
     return *doubt != '\0' ? doubt : NULL;
 }
 
+const char *suspect_sign_of_leader(const struct run_record *record)
+{
+    const struct server_notes *notes = record->server_notes;
+    return notes != NULL && *notes->sign_of_leader != '\0' ? notes->sign_of_leader : NULL;
+}
+
 /* Nodes that name different leaders do not excuse a cluster that has several. */
 const char *suspect_hidden_role(const struct run_record *record)
 {

@@ -36,7 +36,9 @@ const char *suspect_failed_start(const struct run_record *record);
 const char *suspect_early_end(const struct run_record *record);
 /* Why the log of a server may hide a leader at the end of the run, as a clause; or NULL. */
 const char *suspect_hidden_leader(const struct run_record *record);
-/* The same for any role. */
+/* A weaker reason for that, which counts only if no successor has printed the line; likewise. */
+const char *suspect_sign_of_leader(const struct run_record *record);
+/* Why the log may hide any role; likewise. */
 const char *suspect_hidden_role(const struct run_record *record);
 /* Why the leaders at the end of the run may be the wrong nodes; likewise. */
 const char *suspect_misplaced_leader(const struct run_record *record);

@@ -304,6 +304,8 @@ void target_close(struct target *t)
 /* A failover that waits until TCP gives up is no design. Any shorter one may be. */
 sim_ns target_least_wait(const struct target *t)
 {
+    if (t->lacks_failover && t->kind >= TARGET_SERVER)
+        return TARGET_LONGEST_WAIT;
     return t->slow_failover < TCP_CONNECT_TIMEOUT ? SLOW_FAILOVERS * t->slow_failover : 0;
 }
 

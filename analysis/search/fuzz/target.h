@@ -12,6 +12,7 @@
 #define TARGET_NODES_MIN 3u
 #define TARGET_NODES_MAX 6u
 #define TCP_CONNECT_TIMEOUT (127 * SECOND)
+#define TARGET_LONGEST_WAIT (5 * MINUTE) /* for a leader, if the timeout is unknown */
 #define OF_LIVENESS ((uint32_t) (EVENTUAL_LEADER | EVENTUAL_AGREEMENT | HIGHEST_LEADS))
 /* These hold for nearly any code, or are about liveness. */
 #define NOT_OF_SAFETY ((uint32_t) (LEGAL_CALLS | FENCING_MONOTONIC) | OF_LIVENESS)
@@ -70,6 +71,7 @@ struct target {
     bool is_measured;
     bool is_scaled_to_start; /* no failover was measured, so a measured `timeout` is a start */
     bool lacks_failover;     /* no node has replaced a crashed leader */
+    bool has_successor;      /* one has replaced a crashed or killed leader, so its line is known */
     sim_ns slow_failover;    /* after a crash, if `timeout` is a much shorter time; else 0 */
     /* Of a server, with the same seed. */
     struct failovers {
@@ -95,8 +97,6 @@ bool target_open(struct target *t, const struct scenario *base, const char *file
 /* Measures in a few runs what the code does not declare. False: *failure says why; `failed_probe`
  * may have a bug then. */
 bool target_calibrate(struct target *t, struct failure *failure);
-/* Words for a time of `failovers`. */
-struct phrase target_failover_time(sim_ns time);
 void target_close(struct target *t);
 
 static inline bool target_can(const struct target *t, uint32_t abilities)
@@ -110,7 +110,7 @@ bool target_has_checks(const struct target *t);
 bool target_discovers(const struct target *t);
 /* Whether its safety may depend on clocks, as that of a lease does. */
 bool target_trusts_clocks(const struct target *t);
-/* No wait for a leader may be shorter, because of `slow_failover`. */
+/* No wait for a leader may be shorter, because of `slow_failover` or `lacks_failover`. */
 sim_ns target_least_wait(const struct target *t);
 /* An outage with a healthy quorum is a bug if it lasts so long. */
 sim_ns target_outage_limit(const struct target *t, uint32_t nodes);
