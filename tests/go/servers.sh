@@ -71,9 +71,10 @@ runs 0 exit && says 'n1 prints passed' 'n2 prints conclave: the process exits wi
 runs 1 usage && says 'did not start: n1 exited at its start with status 2' '| a wrong flag' && omits legal_calls
 runs 0 torn '{at: 2s, for: 1s, crash: n1}' && says 'n1 exited with status 3 at 3 s' && omits 'at its start'
 runs 0 fatal && says 'A server ended by itself: n1 exited with status 1 at 1 s. 1 more exit followed' '00:00:01 cannot join'
-for loop in spin yield; do
-    runs 1 $loop '' --program-timeout 1s && says 'A server did not answer' 'main.spin(' && omits legal_calls
-done
+runs 1 spin '' --program-timeout 1s && says 'A server did not answer' 'main.spin(' && omits legal_calls
+# If the signal finds the loop inside Go's scheduler, the runtime prints only the place that started it.
+runs 1 yield '' --program-timeout 1s && says 'A server did not answer' && omits legal_calls
+matches 'main\.spin\(|created by main\.init\.func'
 passes refusal && says 'is not simulated, and fails: too many open files'
 runs 3 unknown && says '(syscall.Nanosleep, called by main.' 'is not simulated'
 
