@@ -304,7 +304,7 @@ static enum exit_status refuse_lines(struct learning *l)
     if (s.count == 0 && *log != '\0') {
         (void) cli_say(
             "no line of the output shows which node leads, but n1 appends to the file %s", log);
-        propose(l, "If that is its log, this command leads it to the output",
+        propose(l, "If that is its log, this command redirects it to the output",
                 &(struct proposal){.shows_log_files = true});
         return EXIT_USAGE;
     }

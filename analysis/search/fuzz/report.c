@@ -234,7 +234,7 @@ static void tell_coverage(const struct fuzz_result *r)
         visit_checks(s, tell_check, &checks);
         text_line(".");
     } else if (c->led == 0) {
-        text_line("No run had a leader, so no invariant was put to the test.");
+        text_line("No run had a leader, so no invariant was tested.");
     }
     if (!target_can(s->target, CAN_CUT))
         text_line("Not tried: partitions, loss, delays and pauses, because the code assumes "
