@@ -22,6 +22,8 @@ grep -q '^interrupted: [0-9]* of 20 runs are stored; repeat the command with --r
 ends_by TERM 143 sweep "${long[@]}" --seeds 1..10 --db "$work/b.db"
 ends_by HUP 129 hunt "${long[@]}" --for 'elections > 9'
 ends_by INT 130 run "${long[@]}"
+ends_by INT 130 fuzz --set algorithm=raft --runs 100000000 -o "$work/bug.yaml"
+tail -n 1 "$work/out" | grep -q '^Not checked:.* the rest of the random search' || fail "no verdict" "$work/out"
 
 # A shell loop stops after Ctrl-C.
 cat >"$work/loop" <<'END'

@@ -302,8 +302,9 @@ void fuzz_tell(const struct fuzz_result *r, bool quiet)
                     phrase_count(r->unsupported.suspect.run).text, r->unsupported.problem,
                     r->unsupported.command);
     const bool has_tested = done->runs > 0 || r->checkup.row_count == TEST_COUNT;
+    const bool has_verdict = has_tested || r->bug_count > 0 || r->interrupted;
     const bool is_told = has_new_bug && r->bug_count == 1; /* its report is the last one */
-    if (quiet || is_told || (r->bug_count == 0 && (!has_tested || r->interrupted)))
+    if (quiet || is_told || !has_verdict)
         return;
     if (!has_new_bug && done->failed.exists)
         text_printf("It ended in run %s, which failed `%s` as the check-up did.\n",
