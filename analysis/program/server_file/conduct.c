@@ -14,7 +14,6 @@
 #define ELECTIONS_END MINUTE        /* even a slow candidate tries again sooner */
 #define AT_ONCE (20 * MILLISECOND)
 #define CANDIDACIES_MIN 10u /* fewer can be split votes */
-#define TERM_RISES_MIN 3u
 
 node_id conduct_count_members(const struct hosting *h)
 {
@@ -84,14 +83,6 @@ void conduct_note_early_line(struct hosting *h, struct span line, const struct l
     }
     c->candidacies += h->turn.at - m->stood_at > AT_ONCE;
     m->stood_at = h->turn.at;
-    char digits[24] = "";
-    if (words.term.length > 0)
-        (void) snprintf(digits, sizeof digits, "%.*s", (int) words.term.length, words.term.text);
-    const uint64_t term = strtoull(digits, NULL, 10);
-    if (term > c->candidate_term) {
-        c->candidate_term = term;
-        c->term_rises++;
-    }
 }
 
 bool conduct_resembles_leader(const struct hosting *h, struct span line)
@@ -297,10 +288,10 @@ static bool has_no_winner(const struct hosting *h)
             return false;
         candidates += c->members[id].stood_at > lately;
     }
-    if (c->has_other_line && c->term_rises < TERM_RISES_MIN)
-        return false;
-    return !h->mishaps.has_seen_leader && *c->naming_line == '\0' && candidates > 1
-           && c->candidacies >= CANDIDACIES_MIN && 2 * c->broadcasts <= 3 * c->candidacies;
+    const bool may_tell_result = c->has_other_line || *c->naming_line != '\0';
+    const bool only_campaigns = candidates > 1 && c->candidacies >= CANDIDACIES_MIN
+                                && 2 * c->broadcasts <= 3 * c->candidacies;
+    return !h->mishaps.has_seen_leader && !may_tell_result && only_campaigns;
 }
 
 /* A member has learned of a new leader, but none has claimed the lead at about that time. */

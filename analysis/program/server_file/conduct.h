@@ -29,8 +29,6 @@ struct conduct {
     char named_leader[32], naming_line[CONDUCT_LINE_SIZE];
     sim_ns named_at;
     uint32_t candidacies, broadcasts; /* before the first leader */
-    uint32_t term_rises;              /* in these candidacies */
-    uint64_t candidate_term;          /* the highest one */
     bool has_other_line;              /* a candidate has printed what may be the result */
     bool has_traffic;                 /* a member has sent data to another one */
     bool followers_talk;              /* to each other, while one leader was undisputed */
