@@ -58,6 +58,7 @@ enum server_obstacle {
 struct server_notes {
     struct server_note of[SERVER_NOTE_KINDS];
     char causes[SERVER_CAUSES_SIZE]; /* lines that may explain the first note; or "" */
+    bool has_likely_cause;           /* among these lines */
     /* The first patterns of the server file that matched no line. That is no mishap, because their
      * events need not happen in every run. The texts stay until the process ends. */
     struct unused_pattern {

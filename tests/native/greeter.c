@@ -84,6 +84,8 @@ static void prepare(const char *number)
         exit(1);
     setlinebuf(stdout);
     listen(open_port(SOCK_STREAM), 100);
+    for (const long end = now() + TIMEOUT; has("spins") && now() < end;)
+        continue;
     if (has("sends-metrics"))
         call(9);
     if (has("lacks-file")) {
@@ -119,9 +121,9 @@ static void follow(int former, int leader)
 /* An election every two seconds, and no other traffic. */
 static void hold_elections(int network)
 {
-    for (;;) {
+    for (int term = 1;; term++) {
         int peer, best = me;
-        puts("Starting election");
+        printf("Starting election for term %d\n", term);
         greet_all(network, 0);
         sleep(2);
         while (recv(network, &peer, sizeof peer, MSG_DONTWAIT) > 0)

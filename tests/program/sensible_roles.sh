@@ -115,6 +115,7 @@ fuzzes 2 './greeter {1..3} logs-to-file' && says 'appends to the file logs/greet
 pastes 0 "${learning[@]}"
 fuzzes 2 './greeter {1..3} speaks-german never-suspects appends-data' && says 'likeliest lines' "--leads 'LEADER TEXT'" && omits 'ln -sf'
 fuzzes 2 './greeter {1..3} takes-first-port' && says 'have bound the port 7001'
+fuzzes 2 './greeter {1..3} takes-first-port spins' && says 'have bound the port 7001'
 fuzzes 2 './greeter {1..3} takes-first-port lacks-file' && says 'have bound the port 7001' 'A file is missing'
 for name in 0.0.0.0 same; do
     fuzzes 0 "HOSTNAME=$name ./greeter {1..3}" "${learning[@]}" && inside my_greeter.yaml omits "hostname: .?$name"

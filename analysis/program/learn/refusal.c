@@ -162,7 +162,7 @@ static enum exit_status refuse_nodes(struct learning *l)
     else if (notes->obstacle == OBSTACLE_TERMINAL)
         propose(l, "This command presses Enter; put any other input after `echo`",
                 &(struct proposal){.input = "echo; sleep infinity"});
-    else if (notes->obstacle != OBSTACLE_PORT && strstr(notes->causes, "Likely cause") != NULL)
+    else if (notes->obstacle != OBSTACLE_PORT && notes->has_likely_cause)
         offer_draft(l);
     return notes->of[SERVER_UNSUPPORTED].count > 0 ? EXIT_MACHINE : EXIT_USAGE;
 }

@@ -173,7 +173,6 @@ static void add_guesses(const struct hosting *h, struct bytes *out)
 
 static void add_hints(const struct hosting *h, struct bytes *out)
 {
-    const char *install = h->program->server->install;
     const enum server_obstacle obstacle = peers_obstacle(h);
     /* An obstacle explains why nodes stay apart, but not always why one has ended. */
     if (obstacle == OBSTACLE_NONE || has_ended_node(h))
@@ -185,11 +184,16 @@ static void add_hints(const struct hosting *h, struct bytes *out)
     } else if (!h->mishaps.has_seen_leader) {
         add_guesses(h, out);
     }
-    if (install != NULL && !h->mishaps.has_seen_leader) {
-        bytes_add_text(out, "This server file needs: ");
-        bytes_add_text(out, install);
-        bytes_add_text(out, "\n");
-    }
+}
+
+static void add_needs(const struct hosting *h, struct bytes *out)
+{
+    const char *install = h->program->server->install;
+    if (install == NULL || h->mishaps.has_seen_leader)
+        return;
+    bytes_add_text(out, "This server file needs: ");
+    bytes_add_text(out, install);
+    bytes_add_text(out, "\n");
 }
 
 /* The latest refusals are the likeliest causes, so the earliest ones make room. */
@@ -208,12 +212,15 @@ static void add_refusals(const struct bytes *refusals, size_t size, struct bytes
     bytes_add_text(out, first);
 }
 
-void causes_write(const struct hosting *h, char *text, size_t size)
+bool causes_write(const struct hosting *h, char *text, size_t size)
 {
     struct bytes all = {0};
     add_hints(h, &all);
+    const bool has_hint = all.length > 0;
+    add_needs(h, &all);
     if (h->mishaps.refusals.length > 0)
         add_refusals(&h->mishaps.refusals, size, &all);
     (void) snprintf(text, size, "%s", all.length > 0 ? all.at : "");
     bytes_free(&all);
+    return has_hint;
 }

@@ -12,7 +12,8 @@ struct span;
 bool causes_is_remark(struct span line);
 /* Adds the line to `refusals` if it is a new one. */
 void causes_watch_line(struct bytes *refusals, struct span line);
-/* Writes whole lines about the run so far, as many as fit; or an empty text. */
-void causes_write(const struct hosting *h, char *text, size_t size);
+/* Writes whole lines about the run so far, as many as fit; or an empty text. Returns whether
+ * they name a likely cause. */
+bool causes_write(const struct hosting *h, char *text, size_t size);
 
 #endif

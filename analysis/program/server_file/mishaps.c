@@ -254,7 +254,7 @@ void mishaps_explain(FILE *out, const struct hosting *h)
     char causes[SERVER_CAUSES_SIZE];
     quote_begin(out, "  answer | ", h->asked->answer.at, h->asked->answer.length);
     quote_output(out, &h->lives[h->turn.node].tail);
-    causes_write(h, causes, sizeof causes);
+    (void) causes_write(h, causes, sizeof causes);
     quote_lines(out, "  ", causes, strlen(causes));
 }
 
@@ -501,7 +501,7 @@ static void note_causes(const struct hosting *h, struct server_notes *notes)
         = notes->of[SERVER_NOT_STARTED].count + notes->of[SERVER_SETUP_FAILED].count
           + notes->of[SERVER_EXITED].count + notes->of[SERVER_UNMATCHED].count;
     if (unexplained > 0)
-        causes_write(h, notes->causes, sizeof notes->causes);
+        notes->has_likely_cause = causes_write(h, notes->causes, sizeof notes->causes);
 }
 
 static void note_conduct(struct hosting *h)
@@ -534,6 +534,16 @@ static void note_conduct(struct hosting *h)
     peers_judge(h, notes);
 }
 
+/* A busy loop only makes a run slow, so it explains no missing leader. */
+static bool has_mishap(const struct hosting *h)
+{
+    const struct server_notes *notes = h->mishaps.notes;
+    for (enum server_note_kind kind = 0; notes != NULL && kind < SERVER_NOTE_KINDS; kind++)
+        if (kind != SERVER_POLLED && notes->of[kind].count > 0)
+            return true;
+    return false;
+}
+
 bool mishaps_end(struct hosting *h)
 {
     const struct scenario *s = world_scenario(h->run->world);
@@ -541,7 +551,7 @@ bool mishaps_end(struct hosting *h)
     if (has_setup && !h->mishaps.setup.has_succeeded && !h->failure.set)
         note_setup(h);
     const bool wants_leader = s->step_count == 0 || world_first_step_timed_out(h->run->world);
-    const bool has_other_reason = h->failure.set || h->mishaps.notes != NULL || !wants_leader;
+    const bool has_other_reason = h->failure.set || has_mishap(h) || !wants_leader;
     const bool is_unmatched
         = h->program->server != NULL && !h->mishaps.has_seen_leader && !has_other_reason;
     if (is_unmatched)
