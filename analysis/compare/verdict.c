@@ -120,9 +120,25 @@ struct candidates {
     size_t baseline;
 };
 
+/* The group with the present settings: that of --baseline, or else the first one with the
+ * scenario's own timeouts, if the groups vary them. GROUP_NONE: it is unknown. */
+static uint32_t present_group(const struct deciding *d)
+{
+    const struct traits *own = &d->all->unvaried;
+    if (d->question->baseline != NULL || own->design == 0
+        || own->design != d->all->all[0].traits.design)
+        return group_named(d->groups, d->question->baseline);
+    for (uint32_t i = 0; i < d->groups->count; i++) {
+        const struct traits *traits = &d->all->all[i].traits;
+        if (traits->design == own->design && traits->election_timeout == own->election_timeout)
+            return i;
+    }
+    return GROUP_NONE;
+}
+
 static struct candidates find_candidates(const struct deciding *d, bool only_admitted)
 {
-    const uint32_t today = group_named(d->groups, d->question->baseline), count = d->groups->count;
+    const uint32_t today = present_group(d), count = d->groups->count;
     struct candidates some = {*d->all, arena_array(d->arena, count, sizeof *some.groups), 0};
     struct contenders *c = &some.contenders;
     c->all = arena_array(d->arena, count, sizeof *c->all);
@@ -139,14 +155,14 @@ static struct candidates find_candidates(const struct deciding *d, bool only_adm
     return some;
 }
 
-/* A variant that only has shorter timeouts is not recommended over the present settings. Without
- * --baseline, these are the first variant, so the order of the variants can decide. */
+/* A variant that only has shorter timeouts is not recommended over the present settings. If these
+ * are unknown, the first variant stands for them, so the order of the variants can decide. */
 static const char *baseline_caveat(const struct deciding *d, const struct candidates *some,
                                    const struct judgement *j)
 {
     const struct contenders *c = &some->contenders;
     const uint32_t today = some->groups[some->baseline];
-    if (c->preferred != NULL || today == group_named(d->groups, d->question->baseline))
+    if (c->preferred != NULL || today == present_group(d))
         return NULL;
     for (size_t i = 0; i < c->count; i++)
         if (i != j->best && is_only_faster(&c->all[j->best], &c->all[i]))

@@ -24,11 +24,14 @@ inside guard.gp says 'quorum for raft'
 ends_with 0 sweep "${pause[@]}" --set workload.guard=none
 omits workload.guard
 
-# Several variants pass. If none is chosen, a line says why; and the answer says that their order counts.
+# Several variants pass. If none is chosen, a line says why. Their order does not matter.
 passing=(calm.yaml "${crash[@]}" --set 'objectives=[downtime.total < 9s]' --runs 30 --replace --db order.db)
-ends_with 0 sweep "${passing[@]}" --vary failure_timeout=1s,300ms
-says 'None is chosen: failure_timeout=300ms fails over faster' 'The first variant, 1s, counts as your present settings'
-ends_with 0 sweep "${passing[@]}" --vary failure_timeout=300ms,1s
+for order in 1s,300ms 300ms,1s; do
+    ends_with 0 sweep "${passing[@]}" --vary failure_timeout=$order
+    says 'None is chosen: failure_timeout=300ms fails over faster' && omits 'present settings'
+done
+# If no variant has the file's timeout, the answer says that their order counts.
+ends_with 0 sweep "${passing[@]}" --vary failure_timeout=300ms,2s
 says 'choose failure_timeout=300ms' 'The first variant, 300ms, counts as your present settings'
 ends_with 0 compare order.db --baseline failure_timeout=300ms
 omits 'present settings'

@@ -151,6 +151,35 @@ static void note_failure_timeout(struct contenders *c, uint32_t group, const str
     c->failure_timeout = group == 0 || timeout == c->failure_timeout ? timeout : 0;
 }
 
+static bool is_in_every_group(struct gathering *g, struct override setting)
+{
+    const char *line = builder_format(&g->into->arena, "\n%s=%s\n", setting.key, setting.value);
+    for (uint32_t i = 0; i < g->groups->count; i++) {
+        const char *settings = g->groups->groups[i].texts[GROUP_SETTINGS];
+        if (!starts_with(settings, line + (*line == '\n')) && strstr(settings, line) == NULL)
+            return false;
+    }
+    return true;
+}
+
+/* `run` is of the first group, and loses the settings that the groups vary. */
+static void note_unvaried(struct gathering *g, struct stored_run *run, struct diagnostics *d)
+{
+    for (uint32_t i = 0; i < g->groups->count; i++)
+        if (g->groups->groups[i].texts[GROUP_SCENARIO_TEXT] != g->source.text)
+            return;
+    unsigned shared = 0;
+    for (unsigned i = 0; i < run->override_count; i++)
+        if (is_in_every_group(g, run->overrides[i]))
+            run->overrides[shared++] = run->overrides[i];
+    run->override_count = shared;
+    bool is_complete;
+    struct scenario *s = contenders_rebuild(g->document, run, &is_complete, d);
+    if (s != NULL)
+        g->into->unvaried = traits_of(s);
+    scenario_free(s);
+}
+
 /* Begins a contender with its first run, whose row is `row`. */
 static bool begin_contender(struct gathering *g, const struct grouped_run *first,
                             const struct database_row *row)
@@ -184,8 +213,11 @@ static bool begin_contender(struct gathering *g, const struct grouped_run *first
         struct group_facts *facts = &g->into->facts[first->group];
         *facts = (struct group_facts){.priced = facts->priced};
     }
-    const bool has_memory = !d.out_of_memory && !g->into->arena.failed;
+    const bool has_rivals = s != NULL && g->groups->count > 1 && !group->drawn;
     scenario_free(s);
+    if (first->group == 0 && has_rivals)
+        note_unvaried(g, &run, &d);
+    const bool has_memory = !d.out_of_memory && !g->into->arena.failed;
     diagnostics_clear(&d);
     stored_run_free(&run);
     return read && (has_memory || failure_set(g->failure, "out of memory"));

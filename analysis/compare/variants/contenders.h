@@ -28,10 +28,12 @@ struct contenders {
     struct handicaps handicaps; /* none if all groups have the same algorithm */
     /* "No partition was tested." NULL if the runs had crashes and partitions. */
     const char *trial;
-    bool have_heading;         /* their short names leave out a key or a setting */
-    bool are_lone_failures;    /* all groups come from --each-fault */
-    bool has_own_price;        /* every scenario sets leader_change_cost */
-    sim_ns failure_timeout;    /* if this one value sets the times of all groups; else 0 */
+    bool have_heading;      /* their short names leave out a key or a setting */
+    bool are_lone_failures; /* all groups come from --each-fault */
+    bool has_own_price;     /* every scenario sets leader_change_cost */
+    sim_ns failure_timeout; /* if this one value sets the times of all groups; else 0 */
+    /* Of the scenario without what the groups vary. Its `design` is 0 if there is no such one. */
+    struct traits unvaried;
     struct group_facts *facts; /* one for each group */
     struct arena arena;
 };
