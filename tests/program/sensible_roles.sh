@@ -39,7 +39,8 @@ fuzzes 2 './greeter {1..3} exits-as-successor' --leads 'am the leader' --steps-d
 holds "j ->> '\$.not_checked' LIKE '%restart each%'"
 
 # The key `leader-address` is no role.
-fuzzes 0 './greeter {1..3} mentions-leader' "${learning[@]}"
+LANG=C.UTF-8 fuzzes 0 './greeter {1..3} mentions-leader' "${learning[@]}"
+inside my_greeter.yaml matches 'LANG: .?C.UTF-8'
 inside my_greeter.yaml matches 'steps_down: .*entering follower' && inside my_greeter.yaml omits "leader-address=\\d"
 
 # A call to a port that is no peer's excuses nothing.
@@ -59,6 +60,12 @@ matches 'crash leader +note' && says 'showed no failover' && omits FAIL 'A failo
 elector 's/^static void receive(struct message m)/static void take(struct message m);\n& { if (role != LEADER) take(m); }\nstatic void take(struct message m)/'
 fuzzes 1 './elector {0..2}' --runs 1 --json
 row 'isolate leader' fail && is bug.check no_agreement
+
+# This leader resigns once for each follower that has stopped answering.
+elector 's/^static long due;/& static long heard[3];/; s/^    if (m.term > stored.term)/heard[m.sender] = now();\n&/
+    s/^        due += has("waits").*/tell(m.sender, GRANT);/
+    s/^        exit_if(role == LEADER && ++beats.*/for (int i = 0; i < 3; i++) if (role == LEADER \&\& heard[i] > now() - 4000 \&\& heard[i] < now() - 3000) become(FOLLOWER, stored.term, me);/'
+fuzzes 0 './elector {0..2}' --runs 1 && matches 'isolate follower +note .* steps down while'
 
 elector 's/m.kind == GRANT && role == CANDIDATE/false/; s/if (next != role)/if (next != role || next == CANDIDATE)/'
 fuzzes 1 './elector {0..2}' --json

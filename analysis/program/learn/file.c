@@ -41,9 +41,9 @@ static const struct {
     {"docker-compose", "give the commands that the containers run"},
 };
 
-/* A program may need these to find its libraries. */
-static const char *const inherited[]
-    = {"PATH", "PYTHONPATH", "NODE_PATH", "CLASSPATH", "JAVA_HOME", "LD_LIBRARY_PATH", "GEM_PATH"};
+/* A program may need these to find its libraries. Without LANG, Java prints only ASCII. */
+static const char *const inherited[] = {"PATH",      "PYTHONPATH",      "NODE_PATH", "CLASSPATH",
+                                        "JAVA_HOME", "LD_LIBRARY_PATH", "GEM_PATH",  "LANG"};
 
 static const char *base_name(const char *path)
 {

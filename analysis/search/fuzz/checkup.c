@@ -99,12 +99,14 @@ static const char *availability_note(enum checkup_test test, const struct run_re
         return NULL;
     for (uint32_t i = 0; i < r->leadership_count; i++) {
         const struct leadership_row *row = &r->leaderships[i];
-        if (row->begin > r->faults[0].begin || row->end < r->faults[0].end)
+        if (row->begin > r->faults[0].begin || row->end <= r->faults[0].begin)
             continue;
-        if (test == TEST_ISOLATE_LEADER)
+        const bool outlasts_fault = row->end >= r->faults[0].end;
+        if (test == TEST_ISOLATE_LEADER && outlasts_fault)
             return "the isolated leader does not resign";
         if (test == TEST_ISOLATE_FOLLOWER && row->end_reason != LEADERSHIP_RUN_ENDED)
-            return "the returning follower deposes the leader";
+            return outlasts_fault ? "the returning follower deposes the leader"
+                                  : "the leader steps down while a follower is isolated";
     }
     return NULL;
 }
