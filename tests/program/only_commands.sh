@@ -41,7 +41,7 @@ inside my_styled.yaml omits 'leader is' 'leads: .*Jan'
 variant partial 'print("I am leader, term 7" if role == "leader" else "")'
 sed -i '1a print("starting as follower")' partial.py
 learns 0 --node 'python3 -S partial.py {1..3}' --server-file "$work/elsewhere.yaml"
-says 'no term that grows' 'no line showed a step-down'
+says 'no term that grows' 'no step-down line is known'
 inside "$work/elsewhere.yaml" omits election_safety steps_down
 
 # All nodes print this line, so it shows no role.

@@ -187,13 +187,13 @@ static void add_voter(struct search *s, const struct win wins[2], node_id voter)
     add_support(s, second, voter);
     const struct phrase between
         = add_between(s, first->of[voter].given, second->of[voter].given, first->led);
-    (void) snprintf(
-        s->explained->cause, sizeof s->explained->cause,
-        "%.20s %.40s and then %.40s, and both candidates won term %" PRIu64
-        ". In between, it %s. The code reports no votes: either %.20s voted twice, or a "
-        "leader won without its vote.%s",
-        name.text, part_in(s, first, voter).text, part_in(s, second, voter).text, first->led->term,
-        between.text, name.text, other_suspects(s, wins, voter).text);
+    (void) snprintf(s->explained->cause, sizeof s->explained->cause,
+                    "%.20s %.40s and then %.40s, and both candidates won term %" PRIu64
+                    ". In between, it %s. Conclave does not see the votes of this code: either "
+                    "%.20s voted twice, or a "
+                    "leader won without its vote.%s",
+                    name.text, part_in(s, first, voter).text, part_in(s, second, voter).text,
+                    first->led->term, between.text, name.text, other_suspects(s, wins, voter).text);
 }
 
 bool violation_voter_add(struct search *s, const struct violation_row *v)

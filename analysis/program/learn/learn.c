@@ -188,7 +188,7 @@ static void tell_assumptions(FILE *out, struct learning *l, const struct choice 
                 c->has_successor ? "the leader's line has no term that grows"
                                  : "no failover confirmed a term");
     if (!statements_exist(&c->steps_down))
-        fputs("  Split brain and agreement are not checked, because no line showed a step-down.\n",
+        fputs("  Split brain and agreement are not checked, because no step-down line is known.\n",
               out);
     fprintf(out, "If any of this is wrong, correct %s, and run the same command again.\n", l->path);
     if (!statements_exist(&c->steps_down))
