@@ -121,7 +121,8 @@ struct candidates {
 };
 
 /* The group with the present settings: that of --baseline, or else the first one with the
- * scenario's own timeouts, if the groups vary them. GROUP_NONE: it is unknown. */
+ * scenario's own timeouts, if the groups vary them. GROUP_NONE: it is unknown. The own timeouts can
+ * be mere defaults, so they do not count if the first group has longer ones. */
 static uint32_t present_group(const struct deciding *d)
 {
     const struct traits *own = &d->all->unvaried;
@@ -131,7 +132,7 @@ static uint32_t present_group(const struct deciding *d)
     for (uint32_t i = 0; i < d->groups->count; i++) {
         const struct traits *traits = &d->all->all[i].traits;
         if (traits->design == own->design && traits->election_timeout == own->election_timeout)
-            return i;
+            return is_only_faster(&d->all->all[i], &d->all->all[0]) ? GROUP_NONE : i;
     }
     return GROUP_NONE;
 }

@@ -30,6 +30,9 @@ for order in 1s,300ms 300ms,1s; do
     ends_with 0 sweep "${passing[@]}" --vary failure_timeout=$order
     says 'None is chosen: failure_timeout=300ms fails over faster' && omits 'present settings'
 done
+# The file's timeout is not the present one if the first variant has a longer one.
+ends_with 0 sweep "${passing[@]}" --vary failure_timeout=3s,1s
+says 'None is chosen: failure_timeout=1s fails over faster'
 # If no variant has the file's timeout, the answer says that their order counts.
 ends_with 0 sweep "${passing[@]}" --vary failure_timeout=300ms,2s
 says 'choose failure_timeout=300ms' 'The first variant, 300ms, counts as your present settings'
