@@ -61,6 +61,11 @@ elector 's/^static void receive(struct message m)/static void take(struct messag
 fuzzes 1 './elector {0..2}' --runs 1 --json
 row 'isolate leader' fail && is bug.check no_agreement
 
+# Without a line for the step-down, the outage after a follower's return has no known length.
+elector 's/if (next != role)/if (next != role \&\& next != FOLLOWER)/'
+fuzzes 0 './elector {0..2}' --runs 1 --json
+row 'isolate follower' note && is 'checkup[3].longest_outage_ns' '' && row 'crash leader' ok
+
 # This leader resigns once for each follower that has stopped answering.
 elector 's/^static long due;/& static long heard[3];/; s/^    if (m.term > stored.term)/heard[m.sender] = now();\n&/
     s/^        due += has("waits").*/tell(m.sender, GRANT);/

@@ -165,6 +165,20 @@ static bool doubt_roles(struct trial *trial, const struct checkup *c,
     return true;
 }
 
+/* Whether a leader was elected while the log still showed a usable one. */
+static bool has_unseen_outage(const struct run_result *r)
+{
+    for (uint32_t i = 0; i < r->leadership_count; i++) {
+        const sim_ns elected = r->leaderships[i].begin;
+        bool ends_outage = false;
+        for (uint32_t k = 0; k < r->outage_count; k++)
+            ends_outage |= r->outages[k].begin <= elected && elected <= r->outages[k].end;
+        if (!ends_outage)
+            return true;
+    }
+    return false;
+}
+
 /* A leader that needs nobody stays usable while it is isolated, but not for the other nodes. */
 static void judge_succession(struct trial *trial, const struct run_record *record)
 {
@@ -284,6 +298,13 @@ static void judge_pass(struct trial *trial, const struct checkup *c,
         judge_succession(trial, record);
     else if (!hides_step_downs(t) && availability_note(test, record) != NULL)
         decide(trial, CHECKUP_NOTE, NULL, availability_note(test, record));
+    if (hides_step_downs(t) && !needs_nobody && has_unseen_outage(&record->result)) {
+        if (trial->row.result == CHECKUP_OK)
+            decide(trial, CHECKUP_NOTE, NULL,
+                   "a leader is deposed; without `steps_down`, that outage is not measured");
+        if (trial->row.longest_outage == 0)
+            trial->row.longest_outage = TIME_NONE;
+    }
 }
 
 static void judge(struct trial *trial, const struct checkup *c, const struct checkup_script *script,
