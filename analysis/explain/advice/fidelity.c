@@ -58,12 +58,13 @@ static void write_guess(FILE *out, const struct advice_table *t)
     const char *unexplained = logs_of(t)->unexplained;
     const bool lacks_settings
         = change_rests_on_guess(t->bench.scenario, &t->bench.ladders.space, NULL, false);
-    if (unexplained != NULL && !lacks_settings)
+    const bool is_unexplained = unexplained != NULL && !lacks_settings;
+    if (is_unexplained)
         fprintf(out, "%s So Conclave recommends no value", unexplained);
     else
-        fprintf(out,
-                "the present settings are only assumed, so Conclave recommends no value until "
-                "you give their configuration to `conclave %s`",
+        fputs("the present settings are only assumed, so Conclave recommends no value", out);
+    if (!is_unexplained && !t->is_for_document)
+        fprintf(out, " until you give their configuration to `conclave %s`",
                 logs_of(t)->has_changes ? "logs --config" : "import");
     if (t->withheld != NULL)
         write_direction(out, t->withheld);

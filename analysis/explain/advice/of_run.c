@@ -205,6 +205,7 @@ const char *run_advice_sentences(struct run_advice *a)
 {
     if (!a->has_table || a->table.verdict == ADVICE_KEEP)
         return NULL;
+    a->table.is_for_document = true;
     const struct advice_lines lines = lines_of(a, false);
     return advice_sentences(&a->table, &lines, 0, lines.count, " ");
 }

@@ -29,8 +29,8 @@ struct scenario *run_advice_apply(struct run_advice *advice);
 /* Writes an empty line and the advice; nothing if the run has no problem, or nothing can change. */
 void run_advice_print(FILE *out, struct run_advice *advice);
 
-/* The same without the table, as sentences, which the advice owns. NULL if there is no advice, or
- * if it is to keep the settings. */
+/* The same without the table, as sentences for a document, which the advice owns. NULL if there is
+ * no advice, or if it is to keep the settings. */
 const char *run_advice_sentences(struct run_advice *advice);
 
 /* Writes the keys "changes", "changes_tried" and "cures". */

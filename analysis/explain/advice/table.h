@@ -124,6 +124,8 @@ struct advice_table {
     struct addition additions[ADDITIONS_MAX];
     unsigned addition_count;
 
+    bool is_for_document; /* its reader has no terminal, so the words name no command */
+
     struct table_request request;
     struct bench bench;
     struct column columns[COLUMNS_MAX];
