@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # threads: run the commands that use several threads under ThreadSanitizer
+# `why` and `shrink` take one thread for each core, so they need two cores.
 source tests/checks/library
 
 need "${test_packages[@]}"
@@ -21,9 +22,9 @@ threshold quickstart --vary network.loss=0%..60% --seeds 1..40 --jobs 4 --for sp
 run scenarios/stories/raft --runs 2 --jobs 4 --quiet
 compare quickstart --against quickstart --runs 20 --jobs 4
 fuzz --set algorithm=raft --runs 40 --jobs 4 -o $folder/bug.yaml
-why latency-storm --jobs 4
-shrink latency-storm --for storms>0 --jobs 4 -o $folder/ticket.yaml
-tune quickstart --budget 10m --jobs 4
-review tests/import/samples/keepalived.conf --nodes 2 --budget 10m --jobs 4
+why latency-storm
+shrink latency-storm --for storms>0 -o $folder/ticket.yaml
+tune quickstart --budget 1h --jobs 4
+review tests/import/samples/keepalived.conf --nodes 2 --budget 1h --jobs 4
 END
 say "ThreadSanitizer finds nothing"
