@@ -278,6 +278,19 @@ static bool stays_isolated(const struct log_timeline *t, const struct leadership
     return all != NULL && all[member].joined < old->at;
 }
 
+/* Whether the leader's log shows that it still ran when a member lost it. An earlier line can be
+ * the leader's side of that loss, unless the leader had lost another member. */
+static bool runs_at_onset(const struct log_timeline *t, const struct leadership *c)
+{
+    const sim_ns last_line = t->histories->of[c->predecessor].last_line;
+    const sim_ns from = later(c->onset - NEAR, earlier(c->old->at + HANDOVER, c->onset - HANDOVER));
+    if (last_line < from || last_line >= c->onset)
+        return last_line >= from;
+    const struct log_event *timeout = LAST(c, KIND(TIMES_OUT), ANYONE, c->onset, c->at);
+    const struct log_event *loss = log_last(t->log, KIND(CLOSED), c->predecessor, 0, from, c->at);
+    return timeout == NULL || loss == NULL || event_is_about(loss, timeout->who);
+}
+
 static bool leaderless_end(const struct log_timeline *t, const struct leadership *c)
 {
     const struct history *h = &t->histories->of[c->predecessor];
@@ -288,9 +301,8 @@ static bool leaderless_end(const struct log_timeline *t, const struct leadership
         return true;
     /* If the leader logged at that time, or the member had just started, only this member lacks a
      * leader. Otherwise the other logs may simply end early. */
-    const bool runs = h->last_line >= later(c->onset - NEAR,
-                                            earlier(c->old->at + HANDOVER, c->onset - HANDOVER));
-    if ((runs || has(c, KIND(STARTS), ANYONE, c->onset - HANDOVER)) && most_stay(t))
+    const bool has_started = has(c, KIND(STARTS), ANYONE, c->onset - HANDOVER);
+    if ((runs_at_onset(t, c) || has_started) && most_stay(t))
         return false;
     const sim_ns last = t->members[c->predecessor].last, from = later(c->onset, last) + HANDOVER;
     const struct log_event *e

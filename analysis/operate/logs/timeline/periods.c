@@ -93,6 +93,11 @@ static void add_change(struct log_timeline *t, const struct leadership *c)
         p.from = c->vacant;
     else if (c->old != NULL && c->timed)
         p.from = c->at; /* the old leader stayed until its successor began */
+    /* A leader whose log is silent since a member lost it is not known to have led on. */
+    const bool is_silent
+        = c->predecessor != 0 && t->histories->of[c->predecessor].last_line < last_sign;
+    if (p.open && p.state == PERIOD_UNKNOWN && is_silent)
+        p.from = earlier(p.from, last_sign);
     if (c->predecessor == 0 && last_sign < p.from)
         period_add(t, (struct period){PERIOD_UNKNOWN, PERIOD_OF_GAP, last_sign, .to = p.from});
     cite(&p.evidence, c->decisive);
