@@ -278,8 +278,8 @@ static bool stays_isolated(const struct log_timeline *t, const struct leadership
     return all != NULL && all[member].joined < old->at;
 }
 
-/* Whether the leader's log shows that it still ran when a member lost it. An earlier line can be
- * the leader's side of that loss, unless the leader had lost another member. */
+/* Whether the leader's log shows that it still ran when a member lost it. An earlier line also
+ * counts, because it can report the same disconnection, unless it names another member. */
 static bool runs_at_onset(const struct log_timeline *t, const struct leadership *c)
 {
     const sim_ns last_line = t->histories->of[c->predecessor].last_line;

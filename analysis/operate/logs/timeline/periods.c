@@ -93,7 +93,7 @@ static void add_change(struct log_timeline *t, const struct leadership *c)
         p.from = c->vacant;
     else if (c->old != NULL && c->timed)
         p.from = c->at; /* the old leader stayed until its successor began */
-    /* A leader whose log is silent since a member lost it is not known to have led on. */
+    /* If the leader's log ends before a member lost it, nothing shows that it remained leader. */
     const bool is_silent
         = c->predecessor != 0 && t->histories->of[c->predecessor].last_line < last_sign;
     if (p.open && p.state == PERIOD_UNKNOWN && is_silent)
