@@ -25,6 +25,7 @@ logs:
   - stops: 'osutil: received \w+ signal, shutting down'
   - runs: '"msg":"closed etcd server"' # a shutdown waits up to 7 s for a transfer
   - runs: 'rafthttp: stopped peer '
+  - runs: '{me} \[logterm[^]]*\] ignored MsgPreVote from .*lease is not expired' # often the only line of a healthy voter
   - transfer: '{me} \[term \d+\] received MsgTimeoutNow from'
   - transfer: '{me} sen(?:ds|t) MsgTimeoutNow to'
   - removed: '"local-member-id":"{me}","removed-remote-peer-id":"(?P=me)"'

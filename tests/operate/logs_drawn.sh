@@ -35,5 +35,31 @@ sed -i '/^12291:/s/00:00:47\./00:00:40./' "$work/returns.log"
 ends_with 0 logs "$work/returns.log"
 says 'two masters ran at once for' 'from 00:00:42 (n1 and n3)'
 
+# The lines of an incident between two times. The log of MEMBER ends at a third time.
+cut_logs() { # incident, from, to, then MEMBER and its end
+    zcat "$root/tests/logs/drawn/$1.log.gz" | sed '/truth.json/,$d' | awk -v from="$2" -v to="$3" -v short="${4:-}" -v early="${5:-}" '
+        /^==>/ { end = $2 == short ".log" ? early : to; print; next }
+        match($0, /T00:00:[0-9.]+/) { at = substr($0, RSTART + 7, RLENGTH - 7) + 0 }
+        at >= from && at <= end' >"$work/cut.log"
+}
+reports_no_outage() {
+    ends_with 0 logs "$work/cut.log" --json
+    holds "NOT EXISTS (SELECT 1 FROM json_each(j, '\$.harms') WHERE value ->> 'harm' = 'outage')"
+    omits 'quorum was lost'
+}
+
+# Two of five members are blocked from the leader. The other two followers log only that they ignore their pre-votes.
+cut_logs etcd-11064 10 49.5
+reports_no_outage
+# With only the logs of the blocked two, the size of the cluster is unknown.
+sed -i '/^==> n[135]/,/^==> n[24]/{/^==> n[24]/!d}' "$work/cut.log"
+reports_no_outage
+# n2 is isolated, and the log of the leader n3 was collected earlier than the others.
+cut_logs etcd-3017 0 39 n3 17
+reports_no_outage
+# The same with the log of the other follower. So nothing shows that the leader is lost, or that most members are.
+cut_logs etcd-9076 0 30 n1 16
+reports_no_outage
+
 python3 -B "$root/tests/damage/excerpts.py" "$conclave" 100 "$root"/tests/logs/drawn/*.log.gz
 python3 -B "$root/tests/damage/lies.py" "$conclave" "$root"/tests/logs/drawn/*.log.gz

@@ -248,14 +248,15 @@ static bool may_have_had_no_leader(const struct leadership *c, const struct log_
     return e->peer == 0 && (timeout == NULL || timeout->peer == 0);
 }
 
-/* Repeated candidacies while the majority did not time out suggest an isolated candidate. */
+/* Unless the majority timed out, the member may be isolated if it campaigns repeatedly, or if most
+ * voters still have a leader. */
 static bool may_be_alone(const struct leadership *c)
 {
     const struct log_event *end = log_seek(c->log, c->at + 1);
     unsigned candidacies = 0;
     for (const struct log_event *e = log_seek(c->log, c->onset); e < end; e++)
         candidacies += e->kind == LINE_STANDS;
-    return candidacies > 2 && c->majority_lost == TIME_NONE;
+    return (candidacies > 2 || c->most_stay) && c->majority_lost == TIME_NONE;
 }
 
 /* The line that shows another member losing contact with the old leader; or NULL. */

@@ -302,7 +302,7 @@ static bool leaderless_end(const struct log_timeline *t, const struct leadership
     /* If the leader logged at that time, or the member had just started, only this member lacks a
      * leader. Otherwise the other logs may simply end early. */
     const bool has_started = has(c, KIND(STARTS), ANYONE, c->onset - HANDOVER);
-    if ((runs_at_onset(t, c) || has_started) && most_stay(t))
+    if ((runs_at_onset(t, c) || has_started) && c->most_stay)
         return false;
     const sim_ns last = t->members[c->predecessor].last, from = later(c->onset, last) + HANDOVER;
     const struct log_event *e
@@ -328,6 +328,7 @@ static void explain_ending(struct log_timeline *t, struct leadership *c)
     /* Lines with the timestamp of the last election led to it, and show no later loss. */
     if (c->old != NULL && c->old->exact && c->old->at == c->at && c->loss == NULL)
         return;
+    c->most_stay = most_stay(t);
     const bool is_proven = c->old == NULL || c->loss != NULL || vacancy_proven(c) != TIME_NONE;
     t->leaderless = is_proven || (USES(t->log, leaderless_end) && leaderless_end(t, c));
     if (!t->leaderless)
@@ -340,7 +341,7 @@ static void explain_ending(struct log_timeline *t, struct leadership *c)
         c->decisive = c->decisive != NULL ? c->decisive : e;
     }
     const bool rests_on_search = !is_proven && c->down == NULL && c->decisive != NULL;
-    t->sole_reporter = rests_on_search && most_stay(t) ? c->decisive->who : 0;
+    t->sole_reporter = rests_on_search && c->most_stay ? c->decisive->who : 0;
 }
 
 /* A winner may have to catch up or to sync first, and clients may ask voters for its name. */

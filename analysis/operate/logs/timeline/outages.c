@@ -279,7 +279,7 @@ static void lapse(struct log_timeline *t, const struct leadership *c)
             continue;
         struct window w = {outage_last_sign(c, first->at), last->at, .latest = last->at};
         timeout_before(&w, t, c->member, first, last, last->at);
-        struct period p = {PERIOD_NO_LEADER,
+        struct period p = {knows_majority(t) ? PERIOD_NO_LEADER : PERIOD_UNKNOWN,
                            PERIOD_OF_LAPSE,
                            .to = e->at,
                            .leadership = c,

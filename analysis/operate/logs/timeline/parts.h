@@ -71,6 +71,11 @@ static inline sim_ns period_certain_from(const struct log_timeline *t, const str
         return p->from;
     return later(p->from, p->to - p->outage.min - log_rounding(t->log) - LINE_DELAY);
 }
+/* Without a member list and with logs missing, the members that timed out may be a minority. */
+static inline bool knows_majority(const struct log_timeline *t)
+{
+    return !t->log->needs_majority || t->log->listed > 0 || !t->partial;
+}
 /* For a period without a known leader. NULL: enough voters ran, or the histories do not tell. */
 const struct quorum_loss *quorum_loss_in(const struct log_timeline *t, const struct period *p);
 

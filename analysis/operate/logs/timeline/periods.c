@@ -54,9 +54,8 @@ static bool is_vacant(const struct log_timeline *t, const struct leadership *c)
     if (c->outage.estimate == TIME_NONE || c->member != 0)
         return c->outage.estimate != TIME_NONE;
     const bool is_listed = t->log->listed > 0;
-    const bool knows_voters = !t->log->needs_majority || is_listed || !t->partial;
     const bool fails = FIRST(c, KIND(FAILS), ANYONE, c->onset, c->at) != NULL;
-    const bool is_certain = c->proven ? knows_voters || fails : is_listed && !t->partial;
+    const bool is_certain = c->proven ? knows_majority(t) || fails : is_listed && !t->partial;
     return is_certain && search_goes_on(t, c);
 }
 
@@ -176,7 +175,8 @@ static void find_reasons(struct log_timeline *t, struct period *p)
         find_refusal(t, p);
     for (unsigned i = 0; i < c->evidence.count && p->kind == PERIOD_OF_CHANGE; i++)
         cite(&p->evidence, c->evidence.list[i]);
-    if (!is_change || !(p->open || p->state == PERIOD_NO_LEADER) || !USES(t->log, shortage))
+    const bool lacks_leader = p->open ? t->sole_reporter == 0 : p->state == PERIOD_NO_LEADER;
+    if (!is_change || !lacks_leader || !USES(t->log, shortage))
         return;
     const sim_ns longest
         = t->without_quorum != NULL ? t->without_quorum->to - t->without_quorum->from : -1;

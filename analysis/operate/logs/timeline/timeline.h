@@ -69,6 +69,7 @@ struct leadership {
     bool vacant_late;                       /* the outage began before any line shows it */
     bool timed;       /* the lines show when the outage ended, and no leader came between */
     bool proven;      /* a majority, or the store, had no leader */
+    bool most_stay;   /* at the end: by their own logs, most voters still lead or follow */
     bool is_seamless; /* the old leader never left, so there was no outage */
     struct outage outage;
 
