@@ -2,10 +2,11 @@
 # Install: micromamba install -c conda-forge opensearch=3; mkdir "$CONDA_PREFIX/libexec/opensearch/plugins"
 # The leader is the cluster manager. With the defaults, its crash goes unnoticed for 33 s, so a fault must last longer.
 # The script `opensearch` starts four more JVMs, so this file takes `java` of the same environment, which must be first in the PATH.
+# Without -Xbatch, a spin-wait can hang: the interpreter counts its iterations, and the compiler's thread never runs.
 name: real_opensearch
 options: {check_interval: 1s, check_timeout: 10s, check_retries: 3}
 command: >
-  java -XX:TieredStopAtLevel=1 -XX:+UseParallelGC -Xms512m -Xmx512m -Xmn256m -XX:-UsePerfData
+  java -XX:TieredStopAtLevel=1 -Xbatch -XX:+UseParallelGC -Xms512m -Xmx512m -Xmn256m -XX:-UsePerfData
   -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
   -javaagent:${bin}/../libexec/opensearch/agent/opensearch-agent.jar -cp ${bin}/../libexec/opensearch/lib/*
   -Dopensearch.path.home=${bin}/../libexec/opensearch -Dopensearch.path.conf=/run/config -Dlog4j2.disable.jmx=true
