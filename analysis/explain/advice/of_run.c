@@ -135,6 +135,31 @@ static bool misses_problem_of_run(const struct run_advice *a)
     return has_rare_mark(a) && (!a->fails_goal || a->table.verdict == ADVICE_KEEP);
 }
 
+static double mean_of(const struct cell *cell, const char *metric)
+{
+    return cell_mean(cell, &metric_infos[metric_find(metric, strlen(metric))]);
+}
+
+static bool has_goal_that(enum goal_state state, const struct advice_table *t,
+                          const struct row *row)
+{
+    unsigned column;
+    for (unsigned i = 0; i < t->bench.symptoms.goals.count; i++)
+        if (rule_goal_result(t, row, i, &column).state == state
+            && !rule_expects_problem(t, SYMPTOM_FIRST_GOAL + i))
+            return true;
+    return false;
+}
+
+static bool removes_problem_of_run(const struct run_advice *a)
+{
+    const struct cell *with = row_cell(a->table.choice, COLUMN_WRITTEN);
+    const struct cell *now = row_cell(a->table.present, COLUMN_WRITTEN);
+    if (a->mark != TOPIC_COUNT)
+        return with->marks[a->mark] == 0 && !has_rare_mark(a);
+    return mean_of(with, "elections") <= UNMARKED_REST * mean_of(now, "elections");
+}
+
 /* ---- Text ------------------------------------------------------------------------------------ */
 
 static void add_grid(struct advice_lines *lines, struct advice_table *t)
@@ -155,6 +180,28 @@ static const char *rarity_words(struct run_advice *a)
     return builder_format(
         &a->table.arena, "%" PRIu64 " of %" PRIu64 " runs have this problem, too few to test a fix",
         cell->marks[a->mark], cell->problems.runs);
+}
+
+/* A change can remove each finding, and yet leave a part of the run's own problem. */
+static void add_rest(struct advice_lines *lines, struct run_advice *a)
+{
+    struct advice_table *t = &a->table;
+    bool is_named = false;
+    for (unsigned i = 0; i < lines->count; i++)
+        is_named |= strcmp(lines->all[i].label, "Remains") == 0;
+    if (is_named || has_goal_that(GOAL_FAILS, t, t->present) || removes_problem_of_run(a))
+        return;
+    const struct cell *with = row_cell(t->choice, COLUMN_WRITTEN);
+    const struct cell *now = row_cell(t->present, COLUMN_WRITTEN);
+    if (a->mark == TOPIC_COUNT)
+        advice_add_line(lines, "Remains",
+                        builder_format(&t->arena, "elections, %.1f per run instead of %.1f",
+                                       mean_of(with, "elections"), mean_of(now, "elections")));
+    else if (with->marks[a->mark] > 0)
+        advice_add_line(lines, "Remains",
+                        builder_format(&t->arena,
+                                       "this problem, in %" PRIu64 " of %" PRIu64 " runs",
+                                       with->marks[a->mark], with->problems.runs));
 }
 
 /* If not, the advice is about another problem than the explanation above it, and must name it. */
@@ -184,6 +231,8 @@ static struct advice_lines lines_of(struct run_advice *a, bool has_grid)
         add_grid(&lines, t);
     if (t->verdict != ADVICE_KEEP)
         advice_add_caveats(&lines, t);
+    if (t->verdict == ADVICE_CHANGE)
+        add_rest(&lines, a);
     if (a->is_brief && budget_left_out(&a->budget, PART_FIXES))
         advice_add_line(&lines, "Untried", "`conclave tune` tries more changes");
     if (has_grid && (s->hiccup_count > 0 || s->machines != NULL))
@@ -219,11 +268,6 @@ static void put_seeds(struct json *j, struct seeds seeds)
     json_text(j, "seeds", seeds.count > 0 ? text.text : NULL);
 }
 
-static double mean_of(const struct cell *cell, const char *metric)
-{
-    return cell_mean(cell, &metric_infos[metric_find(metric, strlen(metric))]);
-}
-
 static void put_figure(struct json *j, struct advice_table *t, const struct row *row,
                        unsigned column, const char *metric)
 {
@@ -253,26 +297,6 @@ static void put_figures(struct json *j, const char *key, struct run_advice *a,
         put_figure(j, &a->table, row, COLUMN_CRASH, "failover_time.mean");
     }
     json_end(j, ']');
-}
-
-static bool has_goal_that(enum goal_state state, const struct advice_table *t,
-                          const struct row *row)
-{
-    unsigned column;
-    for (unsigned i = 0; i < t->bench.symptoms.goals.count; i++)
-        if (rule_goal_result(t, row, i, &column).state == state
-            && !rule_expects_problem(t, SYMPTOM_FIRST_GOAL + i))
-            return true;
-    return false;
-}
-
-static bool removes_problem_of_run(const struct run_advice *a)
-{
-    const struct cell *with = row_cell(a->table.choice, COLUMN_WRITTEN);
-    const struct cell *now = row_cell(a->table.present, COLUMN_WRITTEN);
-    if (a->mark != TOPIC_COUNT)
-        return with->marks[a->mark] == 0 && !has_rare_mark(a);
-    return mean_of(with, "elections") <= UNMARKED_REST * mean_of(now, "elections");
 }
 
 /* A fix meets the goals that failed. Without such goals, it must remove the run's own problem. */
