@@ -61,5 +61,10 @@ reports_no_outage
 cut_logs etcd-9076 0 30 n1 16
 reports_no_outage
 
+# Both followers have lost the leader by 00:00:32, and go on timing out until the logs end.
+cut_logs etcd-31046 0 42 n2 17
+ends_with 0 logs "$work/cut.log"
+says 'By 00:00:32,'
+
 python3 -B "$root/tests/damage/excerpts.py" "$conclave" 100 "$root"/tests/logs/drawn/*.log.gz
 python3 -B "$root/tests/damage/lies.py" "$conclave" "$root"/tests/logs/drawn/*.log.gz

@@ -215,8 +215,10 @@ static void find_vacancy(const struct log_timeline *t, struct leadership *c)
 static const struct log_event *find_timeout(const struct log_timeline *t,
                                             const struct leadership *c)
 {
+    /* Without a winner, the timeouts go on long after the majority has lost the leader. */
+    const sim_ns until = c->member == 0 ? earlier(c->majority_lost, c->at) : c->at;
     const struct log_event *own = LAST(c, KIND(TIMES_OUT), c->member, c->onset, c->at);
-    const struct log_event *any = LAST(c, KIND(TIMES_OUT), ANYONE, c->onset, c->at);
+    const struct log_event *any = LAST(c, KIND(TIMES_OUT), ANYONE, c->onset, until);
     if (own != NULL || any == NULL)
         return own;
     const bool is_appointed = c->member != 0 && !t->members[c->member].is_voter;
