@@ -104,7 +104,7 @@ query compare compare @-elections.db --all
 query "compare --against" compare @-elections.db --against @-elections.db
 query merge merge @-merged.db @-elections.db
 query replay replay @-elections.db 1
-query why why @-elections.db 1
+query why why @-elections.db 1 --no-advice # the budget of the advice would hide the growth
 if command -v gnuplot >/dev/null; then
     for metric in {election,reelection,detection,failover}_time downtime; do
         query "plot $metric.p50" plot @-elections.db --kind sensitivity --metric "$metric.p50" -o @.svg

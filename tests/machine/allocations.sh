@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # allocations.sh CONCLAVE [STEP [COMMAND]]: lets every allocation of whole commands fail, one in
 # each run. With STEP, only every STEP-th one, and at most $FAILURES (60) for each command; with COMMAND, only for
-# this command. Outside of CI, only a third of a given $FAILURES counts.
+# this command.
 # A run must end normally, or with status 3 and a message. Files must be complete or missing.
 source "$(dirname "$0")/../library"
 set +e # most commands here are meant to fail
