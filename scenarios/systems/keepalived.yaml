@@ -101,7 +101,7 @@ timing:
   vrrp_script.fall: {sensible: 1..10}
 change:
   where: in each vrrp_instance on every machine
-  then: reload keepalived on all machines at the same time
+  then: reload keepalived on all machines at the same time. With vrrp_strict, down_timer_adverts also needs strict_mode off
   each: "{name} {value}"
   meanwhile:
     advert_int: with version 2, there are two masters until the last machine has the new advert_int
