@@ -161,22 +161,32 @@ def curator_rollout(trial: Trial, cluster: Curator) -> None:
     restart_clients(cluster, change)
 
 
-@drill("keepalived", "rollout", "`advert_int` in keepalived.conf; a reload", Keepalived)
-def keepalived_rollout(trial: Trial, cluster: Keepalived) -> None:
-    change, since = Change(trial, "advert_int", *files(cluster, ".conf"), "--ride-out=5s"), len(cluster.log.lines)
+def reload_keepalived(trial: Trial, cluster: Keepalived, setting: str, stall: int, label: str) -> None:
+    """`label` names the setting in the state that keepalived writes."""
+    change, since = Change(trial, setting, *files(cluster, ".conf"), f"--ride-out={stall}s"), len(cluster.log.lines)
     change.edit()
     change.says("reload keepalived on all machines at the same time")
     core.send([cluster.processes[server].pid for server in cluster.servers], signal.SIGHUP)
-    require(not cluster.log.wait_for("Entering (MASTER|FAULT) STATE", since, {"n2", "n3"}, 5 * float(change.value))
+    require(not cluster.log.wait_for("Entering (MASTER|FAULT) STATE", since, {"n2", "n3"}, 2.5 * stall)
             and cluster.leader(), "the address has moved")
 
-    def interval(server: str) -> str | None:
+    def value(server: str) -> str | None:
         trial.do("rm -f keepalived.data")
         cluster.processes[server].send_signal(signal.SIGUSR1)  # it writes its state into this file
         time.sleep(1)
-        return trial.shell(r"sed -n 's/^ *Advert interval = \([0-9]*\) sec/\1/p' keepalived.data")[1].strip()
+        return trial.shell(rf"sed -n 's/^ *{label} = \([0-9]*\).*/\1/p' keepalived.data")[1].strip()
 
-    change.has_effect(interval)
+    change.has_effect(value)
+
+
+@drill("keepalived", "rollout", "`advert_int` in keepalived.conf; a reload", Keepalived)
+def keepalived_rollout(trial: Trial, cluster: Keepalived) -> None:
+    reload_keepalived(trial, cluster, "advert_int", 12, "Advert interval")
+
+
+@drill("keepalived", "rollout", "`down_timer_adverts`, likewise", Keepalived)
+def down_timer_rollout(trial: Trial, cluster: Keepalived) -> None:
+    reload_keepalived(trial, cluster, "down_timer_adverts", 5, "Down timer adverts")
 
 
 class RedisWithHighQuorum(Redis):
