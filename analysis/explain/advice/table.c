@@ -2,6 +2,7 @@
 
 #include <math.h>
 
+#include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/explain/advice/rows.h"
 #include "analysis/explain/advice/search.h"
@@ -149,6 +150,8 @@ bool table_open(struct advice_table *t, const struct table_request *request,
     t->bench.arena = &t->arena;
     t->bench.symptoms = symptoms_of(s, &request->goals, &t->arena);
     t->choice = t->present = arena_take(&t->arena, sizeof *t->present);
+    /* Loops add the count to the list, which C forbids for NULL even with 0. */
+    (void) array_make_room(&t->arena, &t->moves, 0, sizeof *t->moves);
     if (!arena_check(&t->arena, failure)
         || !ladders_open(&t->bench.ladders, s, request->limits, request->limit_count, failure))
         return false;
