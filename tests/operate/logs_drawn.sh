@@ -39,7 +39,7 @@ says 'two masters ran at once for' 'from 00:00:42 (n1 and n3)'
 cut_logs() { # incident, from, to, then MEMBER and its end
     zcat "$root/tests/logs/drawn/$1.log.gz" | sed '/truth.json/,$d' | awk -v from="$2" -v to="$3" -v short="${4:-}" -v early="${5:-}" '
         /^==>/ { end = $2 == short ".log" ? early : to; print; next }
-        match($0, /T00:00:[0-9.]+/) { at = substr($0, RSTART + 7, RLENGTH - 7) + 0 }
+        match($0, /[T ]00:00:[0-9.]+/) { at = substr($0, RSTART + 7, RLENGTH - 7) + 0 }
         at >= from && at <= end' >"$work/cut.log"
 }
 reports_no_outage() {
@@ -60,6 +60,51 @@ reports_no_outage
 # The same with the log of the other follower. So nothing shows that the leader is lost, or that most members are.
 cut_logs etcd-9076 0 30 n1 16
 reports_no_outage
+# n3 found the leader again after its log was collected, so only n2 lacks one.
+cut_logs etcd-2009 0 45.5 n3 33.3
+ends_with 0 logs "$work/cut.log"
+omits 'No leader from 00:00:3'
+# The isolated n4 steps down after n2 has replaced it. Only the loss of n2 shows that it led.
+cut_logs etcd-11070 21.8 44.7
+reports_no_outage
+
+# The same with Sentinel: n3 was promoted before the logs begin.
+cut_logs sentinel-7056 27.5 60
+ends_with 0 logs "$work/cut.log"
+omits 'stopped hearing from n1'
+
+# After its restart, n3 names a leader that has already stepped down. That is no further election.
+cut_logs etcd-12781883 25.1 36
+ends_with 0 logs "$work/cut.log" --json
+holds "json_array_length(j, '\$.leaders') = 2"
+
+# The first line of n1 is its restart, so it can have crashed.
+cut_logs sentinel-9008 13.6 38.8
+ends_with 0 logs "$work/cut.log" --json
+holds "j ->> '\$.leaders[1].possible_faults' LIKE '%crash%'"
+
+shows_nobody_down() {
+    ends_with 0 logs "$work/cut.log" --json
+    holds "NOT EXISTS (SELECT 1 FROM json_each(j, '\$.member_states') WHERE value ->> 'state' = 'down')"
+}
+# One connection over a blocked link is refused.
+cut_logs sentinel-3068 35.5 56.8
+shows_nobody_down
+# The logs end while the leader shuts down.
+cut_logs etcd-1049 0 18.5
+shows_nobody_down
+# A refused connection shows that the shutdown has ended.
+cut_logs etcd-2005 0 30.8
+ends_with 0 logs "$work/cut.log"
+says 'n2 was down from 00:00:19'
+
+# The master hung for 4 s before it was killed. Only the line that shows the timeout reveals that.
+cut_logs sentinel-3001 0 38.8
+ends_with 0 logs "$work/cut.log"
+says 'assume that no master hung'
+cut_logs sentinel-3001 0 60
+ends_with 0 logs "$work/cut.log"
+omits 'assume that no master hung'
 
 # Both followers have lost the leader by 00:00:32, and go on timing out until the logs end.
 cut_logs etcd-31046 0 42 n2 17

@@ -64,7 +64,7 @@ decides step_down resigned a.log b.log
 etcd a "$leads" '18 raft: newRaft aa [peers'
 decides restart crash a.log b.log
 etcd a "$leads"
-etcd b "$follows" "19 ${refusal/bb/aa}" "${wins[@]}"
+etcd b "$follows" "18 ${refusal/bb/aa}" "19 ${refusal/bb/aa}" "${wins[@]}"
 decides leader_down exit a.log b.log
 decides refused_port exit b.log
 etcd b "$follows" '21 raft: bb [term 2] received MsgTimeoutNow from aa' "${wins[1]}"

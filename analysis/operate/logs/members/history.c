@@ -55,6 +55,15 @@ static bool may_be_of_next(const struct walk *w, const struct process *p, const 
     return s->kind == SEEN_LINE && before < STARTING;
 }
 
+/* The first sighting of this kind from `s` on; or the end of the process. */
+static const struct sighting *next_of_kind(const struct process *p, const struct sighting *s,
+                                           enum sighting_kind kind)
+{
+    while (s < p->end && s->kind != kind)
+        s++;
+    return s;
+}
+
 static struct process process_at(const struct walk *w, const struct sighting *begin,
                                  const struct sighting *end)
 {
@@ -271,7 +280,8 @@ static bool is_refusal(const struct process *p, const struct sighting *refusal)
     return true;
 }
 
-/* Whether the reporter of this refusal had reached the member before. */
+/* Whether the reporter of this refusal had reached the member before. If no line tells, a second
+ * refusal must confirm it. */
 static bool port_worked(const struct process *p, const struct sighting *refusal)
 {
     if (closing_before(p, refusal) != refusal)
@@ -280,7 +290,7 @@ static bool port_worked(const struct process *p, const struct sighting *refusal)
          s--)
         if (s->reporter == refusal->reporter && s->kind != SEEN_SILENCE)
             return s->kind != SEEN_REFUSAL || is_stale(p, s);
-    return !refusal->is_first_try;
+    return !refusal->is_first_try && next_of_kind(p, refusal + 1, SEEN_REFUSAL) < p->end;
 }
 
 /* Without a later start, the log can simply end too early. So only refusals count as proof. */
@@ -342,14 +352,16 @@ static void logged_exit(struct walk *w, const struct process *p)
     }
     if (exit == NULL)
         return;
+    /* A process can outlive its last line. Its closed connections show when it exited. */
+    const struct sighting *sign = next_of_kind(p, exit, SEEN_CLOSING);
+    const bool is_seen_gone
+        = sign < p->end || next_of_kind(p, exit, SEEN_REFUSAL) < p->end || p->next_start != NULL;
     /* If the logs end while the process shuts down, they do not show that it ever exited. */
     const struct sighting *final = p->after_alive - 1;
-    if (event_is(exit->event, KIND(STOPS)) && final->at >= w->log->end)
+    const bool hands_over = w->log->system->slow_stop && event_is(last->event, KIND(TRANSFER));
+    const bool may_linger = hands_over && !is_seen_gone;
+    if (event_is(exit->event, KIND(STOPS)) && final->at + (may_linger ? STALE : 0) >= w->log->end)
         return;
-    /* A process can outlive its last line. Its closed connections show when it exited. */
-    const struct sighting *sign = exit;
-    while (sign < p->end && sign->kind != SEEN_CLOSING)
-        sign++;
     if (sign < p->end && sign > last && sign->at - last->at < STALE)
         last = sign;
     /* If a peer hears the member later, its log lacks the next start. */

@@ -105,6 +105,9 @@ static void note_times(struct writer *w, const struct log_timeline *t)
     if (t->total.guessed && outage_has_estimate(t, &t->total))
         NOTE(NULL, "The downtime is about %s if you have the default timeouts",
              words_length(t->total.estimate, ROUND_NEAREST).text);
+    if (t->total.excludes_hang)
+        NOTE("give --config", "The timeouts are unknown, so the upper bounds assume that no leader "
+                              "hung before it exited");
     for (const struct leadership *c = t->ending; c != NULL && timing->origin != TIMING_KNOWN;
          c = c->old)
         if (change_ran_while_failing(c)) {

@@ -97,6 +97,16 @@ static bool has_all_logs(const struct leadership *c)
     return c->log->logs >= 2 && c->log->listed > 0;
 }
 
+/* Whether the last line about a lost leader names another one than the old leader. Only the winner
+ * and the voters that depose a leader are sure to be up to date. */
+static bool lost_other_leader(const struct leadership *c)
+{
+    const sim_ns from = c->old->at + HANDOVER;
+    const struct log_event *e = log_last(c->log, KIND(LEAVES), c->member, 0, from, c->at);
+    e = e != NULL ? e : log_last(c->log, KIND(DEPOSES), ANYONE, 0, from, c->at);
+    return e != NULL && !event_is_about(e, c->predecessor);
+}
+
 /* Whether an unseen leader can have come in between. If so, the way in which the old leader was
  * lost does not explain this election. */
 static bool hidden_leader(const struct leadership *c)
@@ -105,7 +115,7 @@ static bool hidden_leader(const struct leadership *c)
     if (c->old == NULL || c->member == 0 || change_has_next_term(c) || has_all_logs(c))
         return false;
     /* A stale candidate uses up terms that nobody wins. */
-    if (skips_term(c) && change_find_rejection(c) == NULL)
+    if ((skips_term(c) && change_find_rejection(c) == NULL) || lost_other_leader(c))
         return true;
     const struct log_event *shown = c->old->shown;
     if (!change_ended_before(c, c->at))
@@ -152,6 +162,18 @@ static uint32_t count_down(const struct log_timeline *t, const struct leadership
     return count;
 }
 
+/* Whether one of these followers can have found the leader again by this time, because its log
+ * ended before, and nothing shows that it is down. */
+static bool may_have_returned(const struct log_timeline *t, const struct timed_out *all, sim_ns at)
+{
+    uint32_t sure = all->stopped;
+    for (uint32_t i = 0; i < all->count; i++) {
+        const struct history *h = &t->histories->of[all->timeouts[i]->who];
+        sure += h->last_line + HANDOVER >= at || history_span_in(h, MEMBER_DOWN, at, at) != NULL;
+    }
+    return t->log->needs_majority && sure < t->log->majority;
+}
+
 /* When a majority had timed out; or TIME_NONE. At the end of the logs, that counts only if the
  * followers have found no leader since. */
 static sim_ns find_majority_lost(const struct log_timeline *t, const struct leadership *c)
@@ -165,7 +187,8 @@ static sim_ns find_majority_lost(const struct log_timeline *t, const struct lead
         if (is_lost && c->member != 0)
             break;
     }
-    return since;
+    const bool is_open = c->member == 0 && since != TIME_NONE;
+    return is_open && may_have_returned(t, &timed_out, since) ? TIME_NONE : since;
 }
 
 /* The first time at which the lines prove that there was no leader; or TIME_NONE. */

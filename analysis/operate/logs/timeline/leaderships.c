@@ -291,6 +291,17 @@ static bool was_outbid(const struct leadership *c)
            && log_last(c->log, KIND(REJECTS), e->who, 0, e->at - MOMENT, e->at) != NULL;
 }
 
+/* Whether a line that names this leader can only be about the same leadership: it comes at once, or
+ * the leader's own log would show a further victory. */
+static bool is_same_leadership(const struct leadership *c, const struct log_event *e)
+{
+    if (e->at - c->at < SECOND)
+        return !was_outbid(c);
+    const struct log_event *next = log_first(c->log, KIND(LEADS), c->member, 0, e->at, c->log->end);
+    const bool log_covers = c->shown->who == c->member && c->log->members[c->member].last > e->at;
+    return log_covers && (next == NULL || next->number > e->number);
+}
+
 static void followed_peer(struct walk *w, const struct log_event *e)
 {
     const bool announces = event_is(e, KIND(ANNOUNCES) | KIND(PROMOTES));
@@ -298,7 +309,7 @@ static void followed_peer(struct walk *w, const struct log_event *e)
     w->states[e->who].followed = e->peer;
     if (e->number != NO_TERM) {
         const bool lacks_term = is_of(w->now, e->peer) && w->now->term == NO_TERM;
-        if (lacks_term && !w->now->exact && e->at - w->now->at < SECOND && !was_outbid(w->now))
+        if (lacks_term && !w->now->exact && is_same_leadership(w->now, e))
             w->now->term = e->number;
         if (of_term(w->timeline, e->peer, e->number) == NULL)
             (void) add(w, e->peer, e, e->number);

@@ -12,6 +12,7 @@ struct window {
     sim_ns earliest, likely, latest;
     bool guessed; /* `likely` rests on a timeout that is not known */
     bool ambiguous;
+    bool excludes_hang; /* `earliest` assumes that the leader served until it exited */
 };
 
 /* Of the lines that others wrote about the old leader. */
@@ -107,18 +108,22 @@ static void timeout_before(struct window *w, const struct log_timeline *t, name_
 
 /* A leader can hang or be isolated before it exits at `end`. Only its followers' timeouts bound
  * that time. If the timeout is unknown, assume that it served until it exited. */
-static sim_ns earliest_loss(const struct log_timeline *t, const struct leadership *c, sim_ns end)
+static void exit_before(struct window *w, const struct log_timeline *t, const struct leadership *c,
+                        sim_ns end)
 {
     const struct log_event *timeout = first_of(c, KIND(TIMES_OUT), c->onset);
-    if (timeout == NULL && c->cause == LOG_CAUSE_STOP)
-        return end; /* its shutdown reached the others */
+    if (timeout == NULL && c->cause == LOG_CAUSE_STOP) { /* its shutdown reached the others */
+        w->earliest = later(w->earliest, end);
+        return;
+    }
     const sim_ns missed = timeout != NULL ? timeout->at : end;
     const name_id follower = timeout != NULL ? timeout->who : c->member;
     sim_ns most = timing_at(t, follower, c->predecessor, missed).most;
     const sim_ns whole = t->log->measured_wait;
     if (most == TIME_NONE && whole != TIME_NONE && whole < t->system->max_gap)
         most = whole + PROBE_TAKES;
-    return most != TIME_NONE ? earlier(end, missed - most) : end;
+    w->excludes_hang = most == TIME_NONE && end > w->earliest;
+    w->earliest = later(w->earliest, most != TIME_NONE ? earlier(end, missed - most) : end);
 }
 
 static void narrow_unannounced(struct window *w, const struct log_timeline *t,
@@ -155,9 +160,9 @@ static void narrow_unannounced(struct window *w, const struct log_timeline *t,
         /* A follower whose whole timeout began earlier was isolated, or else the leader hung. */
         const sim_ns ended = closing->at - LINE_DELAY;
         const bool may_be_late = w->latest < ended - log_rounding(t->log);
-        const sim_ns earliest = may_be_late ? TIME_NONE : earliest_loss(t, c, ended);
-        *w = (struct window){later(w->earliest, earliest), closing->at, closing->at,
-                             .ambiguous = may_be_late};
+        *w = (struct window){w->earliest, closing->at, closing->at, .ambiguous = may_be_late};
+        if (!may_be_late)
+            exit_before(w, t, c, ended);
     } else if (c->stall != NULL && USES(t->log, measured_stall)) {
         /* A timer is late only from the time at which it was due. */
         w->likely = c->stall->at - c->stall->number - (c->stall->kind == LINE_LATE ? interval : 0);
@@ -200,7 +205,8 @@ static struct outage outage_in(const struct log_timeline *t, struct window w, si
                            w.earliest != TIME_NONE ? max : TIME_NONE,
                            ready,
                            w.guessed,
-                           .ambiguous = w.ambiguous};
+                           .ambiguous = w.ambiguous,
+                           .excludes_hang = w.excludes_hang};
 }
 
 static struct window find_window(const struct log_timeline *t, const struct leadership *c)
@@ -210,12 +216,13 @@ static struct window find_window(const struct log_timeline *t, const struct lead
     const bool stops = c->cause == LOG_CAUSE_STOP;
     struct window w
         = {old != NULL ? outage_last_sign(old, shown) : TIME_NONE, shown, .latest = shown};
-    if (!c->vacant_late)
-        w.earliest = later(w.earliest,
-                           stops ? earliest_loss(t, c, shown - STOP_DELAY) : shown - LINE_DELAY);
-    else if (stops) /* the leader was lost at some time of its handover */
-        w = (struct window){earliest_loss(t, c, shown - STOP_DELAY), shown,
-                            earlier(shown + t->system->max_gap, c->at), .ambiguous = true};
+    if (stops && c->vacant_late) /* the leader was lost at some time of its handover */
+        w = (struct window){TIME_NONE, shown, earlier(shown + t->system->max_gap, c->at),
+                            .ambiguous = true};
+    if (stops)
+        exit_before(&w, t, c, shown - STOP_DELAY);
+    else if (!c->vacant_late)
+        w.earliest = later(w.earliest, shown - LINE_DELAY);
     else if (is_unannounced(c))
         narrow_unannounced(&w, t, c);
     else if (change_gave_up(c) && USES(t->log, lease_before))
@@ -252,10 +259,13 @@ static void estimate(const struct log_timeline *t, struct leadership *c)
     /* Without the winner's own line, its election was shortly before the announcement. */
     if (event_is(c->shown, KIND(ANNOUNCES)))
         o->min = later(o->min - LINE_DELAY, 0);
-    if (c->is_seamless)
+    if (c->is_seamless) {
         *o = (struct outage){0, 0, o->max, o->end, .ambiguous = o->ambiguous};
-    else if (USES(t->log, former_leader) && former_leader(t, c))
-        *o = (struct outage){0, o->estimate, o->max, o->end, o->guessed, true, c->old->old->member};
+    } else if (USES(t->log, former_leader) && former_leader(t, c)) {
+        o->min = 0;
+        o->ambiguous = true;
+        o->ran_on = c->old->old->member;
+    }
 }
 
 static void lapse(struct log_timeline *t, const struct leadership *c)

@@ -205,6 +205,7 @@ static void add_to_totals(struct log_timeline *t, const struct period *p)
     total->estimate += p->to - p->from;
     total->ambiguous |= p->outage.ambiguous;
     total->guessed |= p->outage.guessed;
+    total->excludes_hang |= p->outage.excludes_hang;
     total->min += earlier(p->outage.min, p->to - p->from);
     total->max = is_bounded && total->max < 100000 * HOUR ? total->max + p->outage.max : TIME_NONE;
 }

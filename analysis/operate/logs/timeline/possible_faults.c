@@ -152,9 +152,10 @@ void change_find_possible_faults(const struct log_timeline *t, struct leadership
     /* Systems log only very slow syncs, so the lack of such a line rules nothing out. */
     allow(c, POSSIBLE_DISK_STALL, may_stall && !change_gave_up(c) && t->log->needs_majority);
     allow(c, POSSIBLE_OTHERS_LOST, c->cause == LOG_CAUSE_QUORUM && !others_stay_together(t, c));
-    /* A lost machine closes no connection. Only a later line of the process rules it out. */
+    /* A lost machine closes no connection. Only a later line of the process rules it out. A log
+     * that begins just before the timeouts can begin with the restart. */
     const bool would_show_start
-        = !t->system->quiet_start && t->members[c->predecessor].first < c->noticed;
+        = !t->system->quiet_start && t->members[c->predecessor].first + HANDOVER < c->noticed;
     const bool ran_on = would_show_start && event_is(c->loss, ~STARTING_KINDS);
     allow(c, POSSIBLE_CRASH, may_stall && is_silence && !ran_on);
 }

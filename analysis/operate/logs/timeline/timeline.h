@@ -34,10 +34,11 @@ struct evidence {
  * the logs do not tell. The bounds rest on lines, and on timeouts that are known for that time. */
 struct outage {
     sim_ns min, estimate, max;
-    sim_ns end;     /* the outage began `estimate` before this instant */
-    bool guessed;   /* the estimate rests on a timeout that is not known */
-    bool ambiguous; /* the lines allow a much longer or a much shorter outage */
-    name_id ran_on; /* a former leader that can have served some clients meanwhile; or 0 */
+    sim_ns end;         /* the outage began `estimate` before this instant */
+    bool guessed;       /* the estimate rests on a timeout that is not known */
+    bool ambiguous;     /* the lines allow a much longer or a much shorter outage */
+    name_id ran_on;     /* a former leader that can have served some clients meanwhile; or 0 */
+    bool excludes_hang; /* `max` assumes that the leader served until it exited */
 };
 
 /* The unavailable voters that left the rest without a majority. */
