@@ -171,11 +171,12 @@ class Case:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("conclave")
-    parser.add_argument("seeds", help="FIRST..LAST; each draws one scenario")
+    parser.add_argument("seeds", nargs="+", help="FIRST..LAST; each seed draws one scenario")
     arguments = parser.parse_args()
-    first, last = map(int, arguments.seeds.split(".."))
+    ranges = [map(int, text.split("..")) for text in arguments.seeds]
+    seeds = [seed for first, last in ranges for seed in range(first, last + 1)]
     counts: Counter[str] = Counter()
-    for seed in range(first, last + 1):
+    for seed in seeds:
         scenario = draw(random.Random(seed))
         with tempfile.TemporaryDirectory() as folder:
             try:
@@ -183,7 +184,7 @@ def main() -> int:
             except AssertionError as error:
                 counts["failures"] += 1
                 print(f"seed {seed}: {error}\n{scenario}")
-    print(f"seeds {arguments.seeds}", *(f"{count:6}  {name}" for name, count in sorted(counts.items())), sep="\n")
+    print("seeds " + " ".join(arguments.seeds), *(f"{count:6}  {name}" for name, count in sorted(counts.items())), sep="\n")
     fixes_hold = counts["cases"] > 0 and 100 * counts["cases that hold"] >= 95 * counts["cases"]
     fixes_hold &= 100 * counts["cases that hold without a marked run"] >= 90 * counts["cases"]
     return 0 if fixes_hold and not counts["failures"] else 1

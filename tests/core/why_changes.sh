@@ -132,8 +132,5 @@ tune raft-two-faults.yaml --set 'faults=[]' --set duration=2s --set 'objectives=
 is ruling cannot_tell
 omits Keep
 
-if installed python3; then
-    python3 -B ../changes.py "$conclave" 9..12
-    # This fix removes each avoidable election, but the crashes still cause a third of all.
-    python3 -B ../changes.py "$conclave" 132102536..132102536
-fi
+# With the last seed, the fix removes each avoidable election, but the crashes still cause a third of all.
+if installed python3; then python3 -B ../changes.py "$conclave" 9..12 132102536..132102536; fi
