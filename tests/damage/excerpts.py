@@ -50,8 +50,17 @@ def run(conclave: str, *arguments: str, text: str = "") -> str | None:
     return None if done.returncode == 2 else done.stdout
 
 
+def split_logs(incident: Incident) -> dict[str, str]:
+    return dict(re.findall(r"^==> (\w+)\.log <==\n(.*?)(?=^==> |\Z)", incident.logs, re.MULTILINE | re.DOTALL))
+
+
+def with_ids(text: str) -> str:
+    """ZooKeeper's ids become the names that the judge knows."""
+    return re.sub(r"(myid=|channel to |for id |My id = +|n\.sid:)(\d)", r"\1n\2", text)
+
+
 def cut(incident: Incident, chance: random.Random) -> str:
-    logs = dict(re.findall(r"^==> (\w+)\.log <==\n(.*?)(?=^==> |\Z)", incident.logs, re.MULTILINE | re.DOTALL))
+    logs = split_logs(incident)
     at = chance.choice(incident.faults).begin + chance.uniform(0, 2 * incident.detection)
     member = chance.choice(sorted(logs))
     lines = logs[member].splitlines(keepends=True)
@@ -59,9 +68,7 @@ def cut(incident: Incident, chance: random.Random) -> str:
     middle = min(times, key=lambda one: abs(one[1] - at))[0]
     count = chance.randint(5, 20)
     first = max(0, min(middle - chance.randrange(count), len(lines) - count))
-    # ZooKeeper's ids become the names that the judge knows.
-    text = re.sub(r"(myid=|channel to |for id |My id = +|n\.sid:)(\d)", r"\1n\2", "".join(lines[first:first + count]))
-    return f"==> {member}.log <==\n{text}"
+    return f"==> {member}.log <==\n" + with_ids("".join(lines[first:first + count]))
 
 
 def with_names(incident: Incident, text: str) -> str:

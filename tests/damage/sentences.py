@@ -26,7 +26,8 @@ FAULTS = {"a pause": ["pause"], "a partition": CUTS, "a slow disk": ["disk_stall
           "the loss of the other members": ["pause", *CUTS, *ENDS_PROCESS]}
 # These say what the logs have or lack, or what would hold under a condition. The run cannot refute them.
 NOT_ABOUT_THE_RUN = [
-    r"stdin:\d+", r"MEMBER logged \d+ warnings? about", r"If it ran all the time, .*? lasted LENGTH",
+    r"stdin:\d+", r"MEMBER logged \d+ warnings? about", r"(?:By TIME, )?MEMBER stopped hearing from (?:MEMBER|the LEADER)",
+    r"If it ran all the time, .*? lasted LENGTH",
     r"MEMBER did not log a step-down; .*? while MEMBER led", r"Two LEADERs may have run .*? paused",
     r"about LENGTH if you have the default timeouts", r"nor (?:is|are) \d+ changes? whose", r"MEMBERS restarted, but no later line",
     r"MEMBERS (?:could not connect to|could not reach|got no valid answer from) .*? PLACE", r"\d+ lines, the first",

@@ -101,15 +101,56 @@ says 'n2 was down from 00:00:19'
 # The master hung for 4 s before it was killed. Only the line that shows the timeout reveals that.
 cut_logs sentinel-3001 0 38.8
 ends_with 0 logs "$work/cut.log"
-says 'assume that no master hung'
+says 'assume that each master served'
 cut_logs sentinel-3001 0 60
 ends_with 0 logs "$work/cut.log"
-omits 'assume that no master hung'
+omits 'assume that each master served'
 
 # Both followers have lost the leader by 00:00:32, and go on timing out until the logs end.
 cut_logs etcd-31046 0 42 n2 17
 ends_with 0 logs "$work/cut.log"
 says 'By 00:00:32,'
 
+# The leader waits in vain for a follower to catch up, so it has not exited.
+cut_logs etcd-12781883 25.1 39.8
+ends_with 0 logs "$work/cut.log"
+omits 'n1 was down'
+
+# Only the timeout of n3 names the leader, which had crashed before.
+cut_logs etcd-592903042 12.9 42.1
+ends_with 0 logs "$work/cut.log" --json
+holds "NOT EXISTS (SELECT 1 FROM json_each(j, '\$.periods') WHERE value ->> 'state' = 'leader')"
+
+# The sentinels time out 0.7 s after the restart of n1, which they have not heard yet. Their timeout is 5 s.
+cut_logs sentinel-9008 10.3 41
+ends_with 0 logs "$work/cut.log" --json
+holds "j ->> '\$.timeout.max' >= 5"
+
+# Only the isolated n1 times out.
+cut_logs etcd-31046 14 30.6
+ends_with 0 logs "$work/cut.log" --json
+holds "j ->> '\$.leaderless.possible_faults' LIKE '%follower_cut%'"
+omits 'the followers stopped hearing'
+# The leader logs its lost quorum later, so it had its role until then.
+cut_logs etcd-31046 14 42.3
+ends_with 0 logs "$work/cut.log" --json
+holds "j ->> '\$.periods[0].state' = 'leader'"
+
+# After its restart, n3 wins with outdated votes, and no follower comes.
+cut_logs zookeeper-3046 33 41.5
+ends_with 0 logs "$work/cut.log" --json
+holds "json_array_length(j, '\$.leaders') = 0"
+# Filtered logs end with the election, and have no terms. But n1 follows.
+cut_logs zookeeper-2002 0 60
+grep -E '^==>|LEADING|FOLLOWING|LOOKING' "$work/cut.log" | grep -v Notification >"$work/filtered.log"
+ends_with 0 logs "$work/filtered.log" --json
+holds "json_array_length(j, '\$.leaders') > 0"
+
+# The log of s3 was collected before the replica n3 came back.
+cut_logs sentinel-22012 0 45.4 s3 22.2
+ends_with 0 logs "$work/cut.log" --json
+holds "j ->> '\$.notes' LIKE '%The log%s3%no later lines are missing%'"
+
+python3 -B "$root/tests/damage/partial.py" "$conclave" 200 "$root"/tests/logs/drawn/*.log.gz
 python3 -B "$root/tests/damage/excerpts.py" "$conclave" 100 "$root"/tests/logs/drawn/*.log.gz
 python3 -B "$root/tests/damage/lies.py" "$conclave" "$root"/tests/logs/drawn/*.log.gz

@@ -358,7 +358,10 @@ static void logged_exit(struct walk *w, const struct process *p)
         = sign < p->end || next_of_kind(p, exit, SEEN_REFUSAL) < p->end || p->next_start != NULL;
     /* If the logs end while the process shuts down, they do not show that it ever exited. */
     const struct sighting *final = p->after_alive - 1;
-    const bool hands_over = w->log->system->slow_stop && event_is(last->event, KIND(TRANSFER));
+    const uint64_t leading = KIND(LEADS) | KIND(TRANSFER);
+    const struct log_event *role = log_last(w->log, leading | (ENDING_KINDS & ~KIND(STOPS)),
+                                            exit->member, 0, p->begin->at, last->at);
+    const bool hands_over = w->log->system->slow_stop && event_is(role, leading);
     const bool may_linger = hands_over && !is_seen_gone;
     if (event_is(exit->event, KIND(STOPS)) && final->at + (may_linger ? STALE : 0) >= w->log->end)
         return;

@@ -76,6 +76,40 @@ static void note_files(struct writer *w, const struct log_timeline *t)
                    "members' logs, leader changes and causes may be missing");
 }
 
+/* The last time at which a leader or a member was missing, or two members led. */
+static sim_ns incident_end(const struct log_timeline *t)
+{
+    sim_ns end = 0;
+    for (const struct period *p = t->periods; p < t->periods + t->period_count; p++)
+        if (p->state != PERIOD_LEADER)
+            end = later(end, p->to);
+    for (uint32_t i = 0; i < t->histories->count; i++)
+        if (t->histories->spans[i].state > MEMBER_UP)
+            end = later(end, t->histories->spans[i].to);
+    return end;
+}
+
+/* A file that was collected early looks like that of a quiet or a failed member. */
+static void note_early_ends(struct writer *w, const struct log_timeline *t)
+{
+    const sim_ns end = incident_end(t);
+    sim_ns earliest = end;
+    struct listing early = {0};
+    for (uint32_t m = 1; m <= t->log->member_count; m++) {
+        const sim_ns last_line = t->histories->of[m].last_line;
+        if (last_line == 0 || last_line + SECOND >= end)
+            continue;
+        listing_add(&early, t->members[m].title, NAMED_MAX);
+        earliest = earlier(earliest, last_line);
+    }
+    if (early.count > 0)
+        NOTE(NULL,
+             "The %s of %s %s %s before the incident does. Conclave assumes that no later "
+             "lines are missing; otherwise, states and outages can be wrong",
+             plural(early.count, "log", "logs"), early.text,
+             plural(early.count, "ends", "end up to"), words_length(end - earliest, ROUND_UP).text);
+}
+
 static void note_times(struct writer *w, const struct log_timeline *t)
 {
     const struct log_events *log = t->log;
@@ -106,8 +140,8 @@ static void note_times(struct writer *w, const struct log_timeline *t)
         NOTE(NULL, "The downtime is about %s if you have the default timeouts",
              words_length(t->total.estimate, ROUND_NEAREST).text);
     if (t->total.excludes_hang)
-        NOTE("give --config", "The timeouts are unknown, so the upper bounds assume that no leader "
-                              "hung before it exited");
+        NOTE("give --config", "The timeouts are unknown, so the upper bounds assume that each "
+                              "leader served until it exited");
     for (const struct leadership *c = t->ending; c != NULL && timing->origin != TIMING_KNOWN;
          c = c->old)
         if (change_ran_while_failing(c)) {
@@ -137,6 +171,7 @@ struct notes describe_notes(const struct log_timeline *t, bool names_options)
     if (!t->log->is_excerpt) {
         note_leaders(w, t);
         note_files(w, t);
+        note_early_ends(w, t);
         note_times(w, t);
     }
     return writer.notes;

@@ -184,7 +184,10 @@ static void say_ending(struct sentence *s, const struct log_timeline *t)
         say(s, t, "The logs end before they name the %ssuccessor.", t->changes > 1 ? "last " : "");
     } else if (end->cause != LOG_CAUSE_UNKNOWN) {
         say(s, t, "%s %s, ", end->inferred ? "By" : "At", words_second(t, end->noticed).text);
-        add_cause(s, t, end->cause, end->predecessor);
+        if (change_is_minority_timeout(end))
+            say_on(s, t, "%s.", words_change(t, end).text);
+        else
+            add_cause(s, t, end->cause, end->predecessor);
     } else if (end->decisive != NULL && t->last->refusal == NULL && end->quorum_loss == NULL) {
         say(s, t, "At %s, %s.", words_second(t, end->decisive->at).text,
             words_event(t, end->decisive).text);

@@ -285,6 +285,16 @@ struct sentence words_stale_candidate(const struct log_timeline *t, name_id cand
                 t->members[candidate].title, about(t, "deposed @", leader).text);
 }
 
+struct sentence words_change(const struct log_timeline *t, const struct leadership *c)
+{
+    if (change_stale_candidate(c) != 0)
+        return words_stale_candidate(t, change_stale_candidate(c), c->predecessor);
+    if (change_is_minority_timeout(c))
+        return said(t, "%s %s", t->members[c->decisive->who].title,
+                    about(t, "stopped hearing from @", c->predecessor).text);
+    return words_cause(t, c->cause, c->predecessor);
+}
+
 struct sentence words_faults(const struct log_timeline *t, unsigned possible)
 {
     struct builder b;
@@ -304,10 +314,8 @@ struct sentence describe_cause(const struct log_timeline *t, const struct leader
         return words_own(t, c->old == NULL && c->member != 0 && !c->exact
                                 ? "The logs do not show this election."
                                 : "Conclave found no cause.");
-    const name_id stale = change_stale_candidate(c);
-    const struct sentence cause = stale != 0 ? words_stale_candidate(t, stale, c->predecessor)
-                                             : words_cause(t, c->cause, c->predecessor);
-    struct sentence s = said(t, "%s: %s", c->inferred ? "Inferred" : "Logged", cause.text);
+    struct sentence s
+        = said(t, "%s: %s", c->inferred ? "Inferred" : "Logged", words_change(t, c).text);
     if (c->stall != NULL)
         say_on(&s, t, "; its log measures a stall of %s", phrase_time(c->stall->number).text);
     say_on(&s, t, ".");

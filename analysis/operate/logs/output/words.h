@@ -43,6 +43,8 @@ struct sentence words_members(const struct log_timeline *t, const struct member_
 struct sentence words_event(const struct log_timeline *t, const struct log_event *e);
 struct sentence words_refusal(const struct log_timeline *t, const struct log_event *e);
 struct sentence words_cause(const struct log_timeline *t, enum log_cause cause, name_id leader);
+/* The cause of one change, with the member that it rests on if there is only one. */
+struct sentence words_change(const struct log_timeline *t, const struct leadership *c);
 struct sentence words_stale_candidate(const struct log_timeline *t, name_id candidate,
                                       name_id leader);
 struct sentence words_span(const struct log_timeline *t, const struct member_span *span,

@@ -451,6 +451,14 @@ static void put_in_order(struct log_timeline *t)
         qsort(t->leaderships, count, sizeof *t->leaderships, by_term);
 }
 
+/* Whether another member became a follower at the time of this election, or later. */
+static bool has_follower(const struct leadership *c)
+{
+    const struct log_event *e
+        = log_last(c->log, KIND(STEPS_DOWN), ANYONE, 0, c->at - HANDOVER, c->log->end);
+    return e != NULL && e->who != c->member;
+}
+
 bool leaderships_find(struct log_timeline *t)
 {
     const struct log_events *log = t->log;
@@ -467,7 +475,7 @@ bool leaderships_find(struct log_timeline *t)
         take_event(&w, e);
     bool logs_show_terms = false; /* if they do not, the last winner may have found followers */
     for (const struct leadership *c = t->leaderships; c < t->ending; c++) {
-        const bool may_yet_fail = log->logs <= 1 && log->end - c->at < log->system->max_gap;
+        const bool may_yet_fail = log->end - c->at < log->system->max_gap && !has_follower(c);
         const bool is_unconfirmed
             = is_provisional(c) && (c + 1 < t->ending || logs_show_terms || may_yet_fail);
         logs_show_terms |= c->exact && c->term != NO_TERM;

@@ -123,6 +123,18 @@ static const struct log_event *last_naming(const struct log_timeline *t, const s
     return log_last(t->log, JOINING_KINDS, ANYONE, c->member, from + 1, miss ? miss->at : to);
 }
 
+/* From when on the lines show that the member leads. A line about its loss shows only that it had
+ * led, so then it must log the end of its leadership, or a later line must name it. */
+static sim_ns leads_from(const struct leadership *c, sim_ns to)
+{
+    const bool is_shown_by_loss
+        = event_is(c->shown, KIND(TIMES_OUT) | KIND(LEAVES) | KIND(DEPOSES));
+    if (!is_shown_by_loss || event_is(c->end, ~STARTING_KINDS))
+        return c->at;
+    const struct log_event *e = log_first(c->log, JOINING_KINDS, ANYONE, c->member, c->at, to);
+    return e != NULL ? e->at : to;
+}
+
 /* Fills the time from `now` to `to` with the leaderships from *c on. */
 static void fill(struct log_timeline *t, const struct leadership **c, sim_ns now, sim_ns to)
 {
@@ -134,7 +146,9 @@ static void fill(struct log_timeline *t, const struct leadership **c, sim_ns now
         const bool is_scarce = is_in_gap || (t->log->logs <= 1 && timeline_is_short(t));
         const struct log_event *sign = is_scarce ? last_naming(t, *c, now, end) : NULL;
         end = sign != NULL ? sign->at : end;
-        period_add(t, (struct period){is_scarce && sign == NULL ? PERIOD_UNKNOWN : PERIOD_LEADER,
+        const sim_ns proven = is_scarce && sign == NULL ? end : leads_from(*c, end);
+        end = now < proven ? proven : end;
+        period_add(t, (struct period){now < proven ? PERIOD_UNKNOWN : PERIOD_LEADER,
                                       PERIOD_OF_LEADERSHIP, now, end, *c, end == t->log->end,
                                       .evidence = {{(*c)->shown}, .count = 1}});
         now = end;

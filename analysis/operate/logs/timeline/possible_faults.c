@@ -152,6 +152,7 @@ void change_find_possible_faults(const struct log_timeline *t, struct leadership
     /* Systems log only very slow syncs, so the lack of such a line rules nothing out. */
     allow(c, POSSIBLE_DISK_STALL, may_stall && !change_gave_up(c) && t->log->needs_majority);
     allow(c, POSSIBLE_OTHERS_LOST, c->cause == LOG_CAUSE_QUORUM && !others_stay_together(t, c));
+    allow(c, POSSIBLE_FOLLOWER_CUT, change_is_minority_timeout(c));
     /* A lost machine closes no connection. Only a later line of the process rules it out. A log
      * that begins just before the timeouts can begin with the restart. */
     const bool would_show_start

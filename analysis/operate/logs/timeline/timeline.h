@@ -229,6 +229,12 @@ static inline name_id change_stale_candidate(const struct leadership *c)
 {
     return c->rejection != NULL ? c->rejection->peer : 0;
 }
+/* Whether only a minority timed out, and no successor is known. Then the leader can be healthy. */
+static inline bool change_is_minority_timeout(const struct leadership *c)
+{
+    const bool is_silence = c->cause == LOG_CAUSE_SILENCE && c->stall == NULL;
+    return is_silence && c->member == 0 && c->majority_lost == TIME_NONE;
+}
 static inline bool timeline_has_problem(const struct log_timeline *t)
 {
     return problems_worst(&t->problems) != PROBLEM_COUNT || t->leaderless;

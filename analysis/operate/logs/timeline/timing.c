@@ -133,14 +133,22 @@ struct waits {
     uint32_t count; /* of the waits after the end of a process */
 };
 
+/* A member that starts as leader had no election, so its start does not reset anybody's timer. */
+static sim_ns last_heard(const struct leadership *c, sim_ns until)
+{
+    const sim_ns sign = outage_last_sign(c, until), report = c->log->last_report;
+    if (c->shown->kind != LINE_BEGINS || sign != c->at)
+        return sign;
+    return report < until ? report : TIME_NONE;
+}
+
 static void add_wait(struct waits *w, const struct leadership *c, sim_ns rounding)
 {
     const struct log_event *timeout = outage_timeout(c), *closing = outage_closing(c);
     if (c->predecessor == 0 || !outage_has_waited(c))
         return;
     /* The first timeout can be that of a follower that never heard this leader. */
-    const sim_ns until = later(c->vacant, timeout->at),
-                 sign = outage_last_sign(c->old, timeout->at);
+    const sim_ns until = later(c->vacant, timeout->at), sign = last_heard(c->old, timeout->at);
     if (sign != TIME_NONE)
         w->after_sign = earlier(w->after_sign, until - sign + rounding);
     if (closing == NULL || timeout->kind != LINE_TIMES_OUT)
