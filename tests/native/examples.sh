@@ -20,7 +20,8 @@ declare -A plans=(
     [mongodb]='6s 12s 8s election_timeout=3s'
     [patroni]='15s 40s 10s ttl=20 loop_wait=2 retry_timeout=5'
     [kafka]='4s 12s 0s'
-    [kafka-writes]='6s 14s 10s session_timeout=3s'
+    # With a short session, a new controller fences all brokers. If the crashed one is last, it returns as leader, without its writes.
+    [kafka-writes]='6s 20s 10s'
     [rabbitmq]='35s 50s 10s'
     [opensearch]='5s 10s 8s check_timeout=1s check_retries=1'
 )
