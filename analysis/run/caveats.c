@@ -14,6 +14,8 @@
 #include "scenarios/language/read/objectives.h"
 #include "scenarios/language/text/yaml.h"
 
+#define NO_RUN_HAS "no run has this misconfiguration: "
+
 static bool is_about(const char *goal, enum problem_topic topic)
 {
     if (topic == TOPIC_LOST_WRITES)
@@ -76,25 +78,47 @@ struct caveats caveats_of_bases(struct arena *arena, const struct scenario *s)
     return (struct caveats){"", notes};
 }
 
-const char *caveats_unread(struct arena *arena, const struct scenario *s)
+/* Why the real cluster may not form or fail over; or NULL. */
+static const char *untested_precondition(struct arena *arena, const struct scenario *s)
+{
+    const struct mistakes *mistakes = &scenario_provenance(s)->observed.mistakes;
+    const char *question = scenario_provenance(s)->observed.question;
+    if (mistakes->count > 0) {
+        struct builder b;
+        mistake_write(builder_open(&b, arena), &mistakes->list[0]);
+        return builder_format(arena, NO_RUN_HAS "%s", builder_close(&b));
+    }
+    if (question == NULL)
+        return NULL;
+    return builder_format(arena,
+                          "%s The runs assume that the cluster can form and fail over. If it can, "
+                          "add `observed: {question: \"\"}` to the scenario.",
+                          question);
+}
+
+const char *caveats_untested(struct arena *arena, const struct scenario *s)
 {
     const struct bases bases = scenario_bases(s);
-    for (uint32_t i = 0; i < bases.count; i++)
+    bool is_in_doubt = false;
+    for (uint32_t i = 0; i < bases.count; i++) {
         if (bases.all[i].unread != NULL)
             return builder_format(arena,
                                   "%s names a file that was not read, so its settings were not "
                                   "tested. Extend a folder that has both files.",
                                   bases.all[i].unread);
-    return NULL;
+        is_in_doubt |= bases.all[i].observed != NULL;
+    }
+    /* A scenario's own `observed` is older than `extends`, and has always passed --strict. */
+    return is_in_doubt ? untested_precondition(arena, s) : NULL;
 }
 
-void caveats_add_unread(struct junit *tests, const struct scenario *s, const char *classname,
-                        const char *command)
+void caveats_add_untested(struct junit *tests, const struct scenario *s, const char *classname,
+                          const char *command)
 {
-    const char *unread = caveats_unread(tests->arena, s);
-    if (unread != NULL)
-        junit_add(tests, (struct junit_case){classname, "the whole configuration was read",
-                                             .failure = unread, .command = command});
+    const char *untested = caveats_untested(tests->arena, s);
+    if (untested != NULL)
+        junit_add(tests, (struct junit_case){classname, "the whole configuration was tested",
+                                             .failure = untested, .command = command});
 }
 
 struct caveats caveats_of(struct arena *arena, const struct scenario *s,
@@ -110,7 +134,7 @@ struct caveats caveats_of(struct arena *arena, const struct scenario *s,
     if (table->runs > 1)
         write_fixed_times(out, s);
     for (uint32_t i = 0; i < mistakes->count; i++) {
-        fputs("note: no run has this misconfiguration: ", out);
+        fputs("note: " NO_RUN_HAS, out);
         mistake_write(out, &mistakes->list[i]);
         fputc('\n', out);
     }

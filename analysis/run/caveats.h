@@ -15,14 +15,14 @@ struct caveats {
  * only those of its bases. */
 struct caveats caveats_of(struct arena *arena, const struct scenario *scenario,
                           const struct problem_table *table);
-/* Those of its notes that say why a configuration among the bases was only partly read. */
+/* Those of its notes that say what the runs lack of a configuration among the bases. */
 struct caveats caveats_of_bases(struct arena *arena, const struct scenario *scenario);
-/* A sentence if such a configuration names a file that was not read, so that --strict fails; or
- * NULL. */
-const char *caveats_unread(struct arena *arena, const struct scenario *scenario);
+/* Why --strict fails for such a configuration: it names a file that was not read, is misconfigured,
+ * or has an open question. NULL otherwise. */
+const char *caveats_untested(struct arena *arena, const struct scenario *scenario);
 /* With --strict: adds the failed case for that sentence, if there is one. */
-void caveats_add_unread(struct junit *tests, const struct scenario *scenario, const char *classname,
-                        const char *command);
+void caveats_add_untested(struct junit *tests, const struct scenario *scenario,
+                          const char *classname, const char *command);
 bool caveats_exist(struct caveats caveats);
 /* All of them as whole lines, each of which begins with `before`. */
 const char *caveats_lines(struct arena *arena, struct caveats caveats, const char *before);

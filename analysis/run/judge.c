@@ -86,9 +86,9 @@ static void judge_gaps(const struct run_sums *sums, const struct tally *tallies,
         fail_together(sums,
                       seeds_strict_lines(sums->arena, sums->scenario, &sums->untested, tallies),
                       STRICT_REASON, c);
-    const char *unread = caveats_unread(sums->arena, sums->scenario);
-    if (unread != NULL)
-        fail_together(sums, builder_format(sums->arena, "--strict: %s\n", unread), STRICT_REASON,
+    const char *untested = caveats_untested(sums->arena, sums->scenario);
+    if (untested != NULL)
+        fail_together(sums, builder_format(sums->arena, "--strict: %s\n", untested), STRICT_REASON,
                       c);
 }
 
@@ -168,7 +168,7 @@ static void make_tests(struct run_sums *sums, const struct tally *tallies, struc
     tests->strict = strict && !c->was_stopped;
     objectives_add_cases(tests, &c->objectives, classname, all);
     if (strict)
-        caveats_add_unread(tests, sums->scenario, classname, all);
+        caveats_add_untested(tests, sums->scenario, classname, all);
     for (size_t i = 0; i < c->goal_count; i++)
         failed_goal_describe(tests, 0, &c->goals[i]);
     if (c->outcome == SUITE_PASSED)

@@ -67,14 +67,14 @@ const char *run_repeat_command(struct arena *arena, const struct run_request *re
 }
 
 /* Why --strict fails for a configuration among the bases; or NULL. */
-static const char *unread_of(const struct run_request *request, const struct judged_run *run)
+static const char *untested_base(const struct run_request *request, const struct judged_run *run)
 {
-    return request->strict ? caveats_unread(run->arena, run->record->scenario) : NULL;
+    return request->strict ? caveats_untested(run->arena, run->record->scenario) : NULL;
 }
 
 static bool passes(const struct run_request *request, const struct judged_run *run)
 {
-    return summary_passes(run->record, request->strict) && unread_of(request, run) == NULL
+    return summary_passes(run->record, request->strict) && untested_base(request, run) == NULL
            && !objective_fails(objectives_worst(&run->verdicts), request->strict);
 }
 
@@ -124,7 +124,7 @@ static bool write_junit(const struct run_request *request, const struct judged_r
     if (tests.count > 0)
         objectives_add_cases(&tests, &run->verdicts, tests.cases[0].classname, command);
     if (tests.count > 0 && request->strict)
-        caveats_add_unread(&tests, run->record->scenario, tests.cases[0].classname, command);
+        caveats_add_untested(&tests, run->record->scenario, tests.cases[0].classname, command);
     if (passes(request, run))
         caveats_describe(&tests, untested_any(&untested) ? 1 : 0, caveats_of_run(run));
     if (!describe_failures(run, &tests, failure) || !arena_check(run->arena, failure)
@@ -261,8 +261,8 @@ static enum exit_status finish(const struct run_request *request, struct judged_
     const char *unmet = checks_objective_failure(run->arena, &run->verdicts, 1, request->strict);
     (void) fflush(text_out());
     (void) fflush(stdout);
-    if (unread_of(request, run) != NULL)
-        fprintf(text_err(), "--strict: %s\n", unread_of(request, run));
+    if (untested_base(request, run) != NULL)
+        fprintf(text_err(), "--strict: %s\n", untested_base(request, run));
     if (unmet != NULL && reason == NULL && !request->json && !request->quiet)
         return cli_fail(EXIT_FAILED, "%s", unmet);
     return passes(request, run) ? EXIT_WELL : EXIT_FAILED;

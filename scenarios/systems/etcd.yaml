@@ -214,6 +214,10 @@ import:
     - {not_loopback: [listen-peer-urls], default: {"initial-advertise-peer-urls & !@image": "http://localhost:2380"}, kind: address}
     - {not_loopback: [initial-advertise-peer-urls], kind: address, if_new: true}
     - {not_loopback: [initial-cluster], kind: address, if_new: true}
+  questions:
+    force-new-cluster:
+      default: false
+      does: will you remove `force-new-cluster` before the next restart? Otherwise this member then forms a separate cluster
   left_out:
     force-new-cluster: {default: false, does: this member removes all other members at startup}
     unsafe-no-fsync: {default: false, does: "a crash can lose votes and writes, and a slow disk does not stall the member"}

@@ -303,6 +303,10 @@ import:
       provided: this is Valkey, or Redis 7 or newer
       say: "`protected-mode` without a password"
       kind: address
+  questions:
+    replica-priority:
+      if: [replica-priority=0, slave-priority=0]
+      does: do the other servers have a priority above 0? Sentinels never promote a replica with priority 0
   left_out:
     replica-priority: {default: 100, does: "sentinels prefer the lowest number, and never promote a replica with priority 0"}
     slave-priority: {default: 100, does: "sentinels prefer the lowest number, and never promote a replica with priority 0"}

@@ -197,6 +197,7 @@ import:
         - "ZOO_SERVERS=server.#=#.#.#.#:* & @bridged & !ZOO_SERVERS=*0.0.0.0* & !*LISTEN_ALLIPS* & !*=*quorumListenOnAllIPs*"
       does: does each container have the address that the server list gives it? A container cannot bind its host's address, so its
         own entry needs 0.0.0.0, or set quorumListenOnAllIPs
+    electionAlg: {default: 3, does: "is ZooKeeper older than 3.6? Later versions do not start with this `electionAlg`"}
   left_out:
     group: {if: ["group.#", "weight.#"], does: "the quorum is hierarchical, with groups and weights, and not a simple majority"}
     oraclePath: an oracle file decides whether one of two servers may continue alone

@@ -91,3 +91,44 @@ for command in run 'run --quiet' 'run --runs 2' 'run --runs 2 --quiet' 'run kept
 done
 manifest 15s
 ends_with 0 run tests --strict --quiet && omits note
+
+# ---- A cluster that may not form or fail over is a caveat, and fails --strict ----
+write paused.yml 'scope: main' 'name: a' 'etcd3: {hosts: "e1:2379"}' 'bootstrap:' '  dcs:' '    ttl: 30' '    pause: true'
+write forced.yml 'name: a' 'election-timeout: 900' 'force-new-cluster: true'
+write zoo.cfg 'tickTime=2000' 'initLimit=10' 'syncLimit=5' 'electionAlg=0'
+for place in paused.yml:7 forced.yml:3 zoo.cfg:4; do
+    write open.yaml "extends: ${place%:*}" 'cluster: {nodes: 3}' 'duration: 1m' 'expect: [split_brain == 0]'
+    for command in run 'run --runs 2 --quiet' 'run kept.yaml --quiet' 'sweep --runs 2 --quiet' 'compare --against open.yaml --runs 5'; do
+        # shellcheck disable=SC2086
+        rm -f open.db && ends_with 0 $command open.yaml && matches "note: $place: .*\?"
+        # shellcheck disable=SC2086
+        rm -f open.db && ends_with 1 $command open.yaml --strict --junit r.xml && inside r.xml matches "<failure message=.*$place"
+    done
+    # The answer also covers later questions, so these stay visible.
+    echo 'observed: {question: ""}' >>open.yaml
+    ends_with 0 run open.yaml --strict --quiet && matches "note: $place: .*\?"
+done
+ends_with 0 review forced.yml --nodes 3 --json && is 'verdicts[0].verdict' cannot_tell
+write open.yaml 'extends: case.yml' 'cluster: {nodes: 3}' 'duration: 1m' 'expect: [split_brain == 0]'
+for word in True yes On; do
+    sed "s/true/$word/" paused.yml >case.yml && ends_with 1 run open.yaml --strict && says case.yml:7
+done
+for word in False no 0; do
+    sed "s/true/$word/" forced.yml >case.yml && ends_with 0 run open.yaml --strict --quiet && omits note
+done
+mkdir redis
+write redis/replica.conf 'port 6379' 'protected-mode no' 'replicaof 10.0.0.1 6379' 'replica-priority 0'
+write redis/sentinel.conf 'port 26379' 'sentinel monitor m 10.0.0.1 6379 2'
+ends_with 1 run open.yaml --set extends=redis --strict && says replica.conf:4
+write local.yml 'name: a' 'initial-cluster: a=http://127.0.0.1:1380,b=http://127.0.0.1:2380,c=http://127.0.0.1:3380'
+ends_with 0 run open.yaml --set extends=local.yml --quiet && matches 'note: local.yml:2: .*loopback'
+rm members/link.yml
+for name in a b c; do echo "initial-cluster-token: $name" >>"members/$name.yml"; done
+ends_with 0 run folder.yaml
+ends_with 1 run folder.yaml --strict --junit r.xml && inside r.xml matches '<failure message=.*initial-cluster-token'
+ends_with 0 run folder.yaml --strict --set 'observed.mistakes=[]'
+
+# ---- A setting without a model is a caveat ----
+write unsafe.yml 'name: a' 'election-timeout: 900' 'unsafe-no-fsync: true'
+write unsafe.yaml 'extends: unsafe.yml' 'cluster: {nodes: 3}' 'duration: 9s' 'expect: [split_brain == 0]'
+ends_with 0 run unsafe.yaml --strict --quiet --junit r.xml && matches 'unsafe.yml:3: .*unsafe-no-fsync' && inside r.xml says unsafe-no-fsync

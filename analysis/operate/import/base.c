@@ -173,6 +173,17 @@ static const char *notes_of(struct reader *r, const struct configuration_request
     return builder_close(&b);
 }
 
+/* `import` lists these settings in its summary, which the user of a base never sees. */
+static void note_left_out(struct cluster *c)
+{
+    for (uint32_t i = 0; i < c->left_out_count; i++) {
+        const struct left_out *setting = &c->left_out[i];
+        cluster_note_gap(c, setting->item,
+                         builder_format(&c->arena, "Conclave has no model of `%s`: %s",
+                                        setting->name, setting->effect));
+    }
+}
+
 static const char *unread_place(struct arena *arena, const struct cluster *c)
 {
     FOR_EACH_PARTICIPANT (participant, c->election) {
@@ -226,6 +237,8 @@ bool import_as_base(struct reader *r, const struct configuration_request *reques
         pass_on(r, request, folder, &wrong);
     const bool good = is_read && take_cluster(r, request, c, into);
     if (good) {
+        note_left_out(c);
+        r->arena->failed |= c->arena.failed;
         into->notes = notes_of(r, request, folder, &notes, NULL);
         into->gaps = notes_of(r, request, folder, &notes, c->is_gap);
         into->unread = unread_place(r->arena, c);

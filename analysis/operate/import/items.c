@@ -357,6 +357,15 @@ struct phrase value_shown(const char *value)
 
 /* ---- Paths and words ----------------------------------------------------------------------- */
 
+const char *value_spelt_like(const char *expected, const char *value)
+{
+    if (!is_one_of(expected, "true false"))
+        return value;
+    if (is_one_of(value, "True TRUE yes Yes YES on On ON 1"))
+        return "true";
+    return is_one_of(value, "False FALSE no No NO off Off OFF 0") ? "false" : value;
+}
+
 bool path_matches(const char *pattern, const char *path)
 {
     const char *behind_star = NULL, *retry = NULL;

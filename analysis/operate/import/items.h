@@ -242,6 +242,8 @@ const char *base_name(const char *path);
 const char *path_tell_apart(const char *path, const char *end, const char *other);
 /* Whether the word is in the list, in which blanks separate the words. */
 bool is_one_of(const char *word, const char *list);
+/* "true" or "false" for their usual spellings, if `expected` is one of these two; else `value`. */
+const char *value_spelt_like(const char *expected, const char *value);
 bool is_capitals(const char *name);
 
 #endif

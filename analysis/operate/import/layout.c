@@ -270,9 +270,9 @@ static bool share_loopback(struct cluster *c)
         return false;
     for (uint32_t i = 0; i < c->nodes.count + c->watchers.count; i++)
         c->machines[i] = c->machine_count = 1;
-    cluster_note(c, c->together,
-                 "all members have loopback addresses, so they share one machine, or cannot form a "
-                 "cluster. If production has other addresses, give its files");
+    cluster_note_gap(c, c->together,
+                     "all members have loopback addresses, so they share one machine, or cannot "
+                     "form a cluster. If production has other addresses, give its files");
     return true;
 }
 

@@ -131,7 +131,7 @@ static void ask(struct cluster *c, const struct item *item, const char *question
     const char *before = c->open_questions;
     if (*question == '\0')
         return;
-    cluster_note(c, item, "%s", question);
+    cluster_note_gap(c, item, question);
     c->open_questions
         = builder_format(&c->arena, "%s%s%c%s (%s:%u).", or_empty(before),
                          before != NULL ? " " : "", toupper((unsigned char) *question),

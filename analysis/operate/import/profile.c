@@ -99,8 +99,12 @@ bool item_is(const struct profile *profile, const char *form, const struct item 
         return false;
     memcpy(path, form, length);
     path[length] = '\0';
-    return (path_matches(path, item->path) || is_variable_for(profile, item, path))
-           && (form[length] == '\0' || path_matches(form + length + 1, item->value));
+    if (!path_matches(path, item->path) && !is_variable_for(profile, item, path))
+        return false;
+    if (form[length] == '\0')
+        return true;
+    const char *wanted = form + length + 1;
+    return path_matches(wanted, value_spelt_like(wanted, item->value));
 }
 
 bool profile_lists(const struct profile *profile, const char *key, const struct item *item)

@@ -190,10 +190,7 @@ bool given_read(struct cluster *c, struct given *g)
         return true;
     }
     if (!is_number(c, g->setting)) {
-        if (is_one_of(setting_default(&c->profile, g->setting), "true false"))
-            g->value = is_one_of(g->value, "True TRUE yes on 1")     ? "true"
-                       : is_one_of(g->value, "False FALSE no off 0") ? "false"
-                                                                     : g->value;
+        g->value = value_spelt_like(setting_default(&c->profile, g->setting), g->value);
         return true;
     }
     if (strcmp(g->value, "0") == 0 && strcmp(profile_text(&c->profile, "zero"), "default") == 0) {

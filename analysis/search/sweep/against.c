@@ -6,7 +6,9 @@
 #include <unistd.h>
 
 #include "analysis/base/interrupt.h"
+#include "analysis/base/text.h"
 #include "analysis/compare/objectives/checks.h"
+#include "analysis/run/caveats.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/sequence.h"
 #include "analysis/search/sweep/sweep.h"
@@ -102,9 +104,24 @@ static enum exit_status run_both(struct sweep *old, struct sweep *new,
     }
 }
 
+/* Runs cannot show a change that only concerns what they lack of a configuration. */
+static void check_bases(const struct plan *plan, const struct regression_request *request,
+                        struct junit *checks)
+{
+    const char *notes = "";
+    for (unsigned v = 0; v < plan->variant_count; v++) {
+        const char *own = caveats_of_bases(checks->arena, plan->scenarios[v]).notes;
+        if (strstr(notes, own) == NULL)
+            notes = builder_format(checks->arena, "%s%s", notes, own);
+        if (request->strict && checks->count == 0)
+            caveats_add_untested(checks, plan->scenarios[v], request->files[SIDE_NEW], NULL);
+    }
+    fputs(notes, text_err());
+}
+
 static enum exit_status compare_in(const struct sweep_request *sweep,
                                    struct regression_request *request,
-                                   const struct against_outputs *to)
+                                   const struct against_outputs *to, struct junit *checks)
 {
     struct side_sweep sides[SIDE_COUNT] = {{.request = *sweep}, {.request = *sweep}};
     struct side_sweep *new = &sides[SIDE_NEW];
@@ -119,6 +136,7 @@ static enum exit_status compare_in(const struct sweep_request *sweep,
     if (status == EXIT_WELL) {
         advise(&new->request.plan.load, &new->loaded, new->plan.scenarios, new->plan.variant_count,
                (struct advise_options){0});
+        check_bases(&new->plan, request, checks);
         status = run_both(&sides[SIDE_OLD].sweep, &new->sweep, request);
     }
     for (unsigned i = 0; i < SIDE_COUNT; i++) {
@@ -128,6 +146,8 @@ static enum exit_status compare_in(const struct sweep_request *sweep,
         }
         load_free(&sides[i].loaded);
     }
+    if (status == EXIT_WELL && checks->arena->failed)
+        return cli_fail(EXIT_MACHINE, "out of memory");
     return status == EXIT_WELL ? compare_against(request, to) : status;
 }
 
@@ -148,8 +168,10 @@ enum exit_status sweep_against(const struct sweep_request *sweep, struct regress
     }
     request.paths[SIDE_OLD] = builder_format(&arena, "%s/old.db", folder);
     request.paths[SIDE_NEW] = builder_format(&arena, "%s/new.db", folder);
-    const enum exit_status status
-        = arena.failed ? cli_fail(EXIT_MACHINE, "out of memory") : compare_in(sweep, &request, to);
+    struct junit checks = {.arena = &arena};
+    request.checks = &checks;
+    const enum exit_status status = arena.failed ? cli_fail(EXIT_MACHINE, "out of memory")
+                                                 : compare_in(sweep, &request, to, &checks);
     for (size_t i = 0; i < SIDE_COUNT * (sizeof endings / sizeof *endings); i++)
         (void) unlink(builder_format(&arena, "%s/%s.db%s", folder,
                                      i % SIDE_COUNT == SIDE_OLD ? "old" : "new",

@@ -322,9 +322,9 @@ static const char *failure_of(struct sweep *s, const struct figures *figures)
     if (s->request->strict && sweep_is_untested(s))
         return "--strict: not everything was tested";
     for (unsigned v = 0; s->request->strict && v < s->plan->variant_count; v++) {
-        const char *unread = caveats_unread(&s->arena, s->plan->scenarios[v]);
-        if (unread != NULL)
-            return builder_format(&s->arena, "--strict: not everything was tested: %s", unread);
+        const char *untested = caveats_untested(&s->arena, s->plan->scenarios[v]);
+        if (untested != NULL)
+            return builder_format(&s->arena, "--strict: not everything was tested: %s", untested);
     }
     return s->until == NULL || until_reached(s->until)
                ? NULL
