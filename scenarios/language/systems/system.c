@@ -289,6 +289,8 @@ static bool add_direct(struct translation *t, const struct yaml *direct, const c
             return complain_twice(t, entry->key, t->origins[at]->given_name);
         at = at < translated ? at : t->option_count++;
         t->options[at] = (struct yaml_entry){text_at(t->reader, entry->key, name), entry->value};
+        if (t->options[at].key == NULL)
+            return false;
     }
     return true;
 }
@@ -297,7 +299,8 @@ static struct yaml *map_of(struct reader *r, const struct yaml *place, struct ya
                            uint32_t count)
 {
     struct yaml *map = arena_take(r->arena, sizeof *map);
-    if (map == NULL || entries == NULL)
+    /* After any failed allocation, a key or a value of the entries may be NULL. */
+    if (map == NULL || entries == NULL || r->arena->failed)
         return NULL;
     *map = *place;
     map->kind = YAML_MAP;
