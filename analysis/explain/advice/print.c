@@ -263,13 +263,18 @@ static const char *marks_words(struct advice_table *t)
 /* A move can be there for a problem that the verdict does not name. */
 static const char *other_gains(struct advice_table *t)
 {
-    uint64_t fixed = 0;
-    for (unsigned i = 0; i < t->finding_count; i++)
+    uint64_t fixed = 0, warnings = 0;
+    for (unsigned i = 0; i < t->finding_count; i++) {
         fixed |= t->findings[i].fix == t->choice ? FINDING_BIT(i) : 0;
+        warnings |= t->findings[i].column == COLUMN_CHECK ? FINDING_BIT(i) : 0;
+    }
     fixed &= rule_findings(t, STANDING_OTHER);
     if (fixed == 0 || t->choice->move_count < 2)
         return "";
-    return builder_format(&t->arena, "it helps against: %s", findings_words(t, fixed));
+    const uint64_t problems = fixed & ~warnings;
+    if (problems == 0)
+        return builder_format(&t->arena, "it resolves the warning: %s", findings_words(t, fixed));
+    return builder_format(&t->arena, "it helps against: %s", findings_words(t, problems));
 }
 
 static const char *untried_words(struct advice_table *t)
