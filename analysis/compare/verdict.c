@@ -360,6 +360,8 @@ static void tell_untested(const struct deciding *d)
             d->arena, most == least ? "%.*s" : "%.*s Most affected: %s.",
             (int) strcspn(missed, "\n"), missed, d->groups->groups[most].spoken_name);
     v->answer.caveats[CAVEAT_ENDED_EARLY] = v->ends.words;
+    const char *configuration = gaps_words(d->arena, gaps, c->count, UNTESTED_CONFIGURATION);
+    v->answer.caveats[CAVEAT_CONFIGURATION] = *configuration == '\0' ? NULL : configuration;
 }
 
 /* `missing` is the clause of missing_runs_read(). The best variant may be one without runs. */

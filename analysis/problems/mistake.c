@@ -2,8 +2,7 @@
 
 #include "scenarios/language/text/yaml.h"
 
-/* Sentences about what to check. */
-static const char *mistake_check(const struct mistake *m)
+const char *mistake_check(const struct mistake *m)
 {
     return m->check != NULL ? m->check : mistake_kinds[m->kind].check;
 }

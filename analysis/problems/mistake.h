@@ -5,6 +5,9 @@
 #include "analysis/base/json.h"
 #include "scenarios/language/read/mistake.h"
 
+/* Sentences about what to check. */
+const char *mistake_check(const struct mistake *m);
+
 /* Writes the key "mistakes". */
 void mistakes_json(struct json *j, const struct mistakes *mistakes);
 

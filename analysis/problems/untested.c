@@ -113,6 +113,7 @@ struct untested untested_of(const struct run_record *record)
         if (note->count > 0)
             untested_note_server(&one, kind, r->seed, note->text, note->lines);
     }
+    one.configuration = configuration_note_of(record->scenario);
     return one;
 }
 
@@ -128,6 +129,9 @@ void untested_add(struct untested *sum, const struct untested *more)
     sum->unread += more->unread;
     sum->incomplete += more->incomplete;
     server_tally_add(&sum->servers, &more->servers);
+    if (configuration_note_exists(&more->configuration)
+        && !configuration_note_exists(&sum->configuration))
+        sum->configuration = more->configuration;
     sum->has_more_entries |= more->has_more_entries;
     for (uint32_t i = 0; i < more->entry_count; i++)
         add_entry(sum, &more->entries[i]);
@@ -148,7 +152,8 @@ bool untested_never_hit(const struct untested *u)
 
 bool untested_any(const struct untested *u)
 {
-    return u->incomplete > 0 || untested_never_hit(u);
+    return u->incomplete > 0 || untested_never_hit(u)
+           || configuration_note_exists(&u->configuration);
 }
 
 bool untested_skips(const struct untested *one)
@@ -342,6 +347,8 @@ const char *untested_words(struct arena *arena, const struct untested *u, unsign
     struct builder b;
     FILE *out = builder_open(&b, arena);
     const struct server_example *notes = u->servers.of; /* they say it better */
+    if ((topics & UNTESTED_CONFIGURATION) != 0 && configuration_note_exists(&u->configuration))
+        fprintf(out, "%s\n", u->configuration.text);
     if ((topics & UNTESTED_MISSES) != 0) {
         server_tally_write(out, &u->servers, u->runs);
         (void) write_misses(out, u, NULL);
@@ -401,5 +408,7 @@ void untested_put(struct json *j, const struct untested *u)
     }
     json_end(j, ']');
     server_tally_put(j, &u->servers);
+    json_text(j, "configuration",
+              configuration_note_exists(&u->configuration) ? u->configuration.text : NULL);
     json_end(j, '}');
 }

@@ -1,12 +1,13 @@
 /* The reasons why a run, or a group of runs, tested less than its scenario says, and the words for
  * them. --strict and JUnit fail for exactly these: untested_any() and untested_expectation(). Every
- * command that reports on runs asks this module; `check` warns of those that need no run.
+ * command that reports on runs asks this module; `check` warns of many that need no run.
  * analysis/store/stored_untested.h reads the same from a database. */
 #ifndef CONCLAVE_PROBLEMS_UNTESTED_H
 #define CONCLAVE_PROBLEMS_UNTESTED_H
 
 #include "analysis/base/json.h"
 #include "analysis/base/phrase.h"
+#include "analysis/problems/configuration_note.h"
 #include "analysis/problems/server_notes.h"
 #include "analysis/record/run_record.h"
 #include "scenarios/language/text/arena.h"
@@ -39,6 +40,7 @@ struct untested {
     uint32_t entry_count;
     bool has_more_entries;       /* that found no room */
     struct server_tally servers; /* a run with a note also counts as incomplete */
+    struct configuration_note configuration; /* of the first run that has one */
 };
 
 /* One run. */
@@ -68,7 +70,8 @@ enum untested_topic {
     UNTESTED_ENDED_EARLY = 4,
     UNTESTED_OPEN = 8,
     UNTESTED_CLIENT = 16,
-    UNTESTED_ALL = 31
+    UNTESTED_CONFIGURATION = 32,
+    UNTESTED_ALL = 63
 };
 /* A line for each fact of these topics, with its reason and what to do: "The crash at 5 s hit
  * nobody in 50 of 50 runs, because no leader existed yet. Crash it later, or wait for a leader."

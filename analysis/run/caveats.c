@@ -14,8 +14,6 @@
 #include "scenarios/language/read/objectives.h"
 #include "scenarios/language/text/yaml.h"
 
-#define NO_RUN_HAS "no run has this misconfiguration: "
-
 static bool is_about(const char *goal, enum problem_topic topic)
 {
     if (topic == TOPIC_LOST_WRITES)
@@ -78,47 +76,22 @@ struct caveats caveats_of_bases(struct arena *arena, const struct scenario *s)
     return (struct caveats){"", notes};
 }
 
-/* Why the real cluster may not form or fail over; or NULL. */
-static const char *untested_precondition(struct arena *arena, const struct scenario *s)
+const char *caveats_join_notes(struct arena *arena, const char *notes, const char *more)
 {
-    const struct mistakes *mistakes = &scenario_provenance(s)->observed.mistakes;
-    const char *question = scenario_provenance(s)->observed.question;
-    if (mistakes->count > 0) {
-        struct builder b;
-        mistake_write(builder_open(&b, arena), &mistakes->list[0]);
-        return builder_format(arena, NO_RUN_HAS "%s", builder_close(&b));
-    }
-    if (question == NULL)
-        return NULL;
-    return builder_format(arena,
-                          "%s The runs assume that the cluster can form and fail over. If it can, "
-                          "add `observed: {question: \"\"}` to the scenario.",
-                          question);
+    return strstr(notes, more) != NULL ? notes : builder_format(arena, "%s%s", notes, more);
 }
 
-const char *caveats_untested(struct arena *arena, const struct scenario *s)
+/* The notes of a base have its questions already. */
+static void write_own_question(FILE *out, const struct scenario *s)
 {
     const struct bases bases = scenario_bases(s);
-    bool is_in_doubt = false;
-    for (uint32_t i = 0; i < bases.count; i++) {
-        if (bases.all[i].unread != NULL)
-            return builder_format(arena,
-                                  "%s names a file that was not read, so its settings were not "
-                                  "tested. Extend a folder that has both files.",
-                                  bases.all[i].unread);
-        is_in_doubt |= bases.all[i].observed != NULL;
-    }
-    /* A scenario's own `observed` is older than `extends`, and has always passed --strict. */
-    return is_in_doubt ? untested_precondition(arena, s) : NULL;
-}
-
-void caveats_add_untested(struct junit *tests, const struct scenario *s, const char *classname,
-                          const char *command)
-{
-    const char *untested = caveats_untested(tests->arena, s);
-    if (untested != NULL)
-        junit_add(tests, (struct junit_case){classname, "the whole configuration was tested",
-                                             .failure = untested, .command = command});
+    const char *question = scenario_provenance(s)->observed.question;
+    for (uint32_t i = 0; i < bases.count; i++)
+        if (bases.all[i].observed != NULL)
+            return;
+    if (question != NULL)
+        fprintf(out, "note: the runs assume that the cluster can form and fail over. %s\n",
+                question);
 }
 
 struct caveats caveats_of(struct arena *arena, const struct scenario *s,
@@ -133,8 +106,9 @@ struct caveats caveats_of(struct arena *arena, const struct scenario *s,
     fputs(caveats_of_bases(arena, s).notes, out);
     if (table->runs > 1)
         write_fixed_times(out, s);
+    write_own_question(out, s);
     for (uint32_t i = 0; i < mistakes->count; i++) {
-        fputs("note: " NO_RUN_HAS, out);
+        fputs("note: the runs do not simulate this misconfiguration: ", out);
         mistake_write(out, &mistakes->list[i]);
         fputc('\n', out);
     }

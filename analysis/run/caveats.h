@@ -17,12 +17,8 @@ struct caveats caveats_of(struct arena *arena, const struct scenario *scenario,
                           const struct problem_table *table);
 /* Those of its notes that say what the runs lack of a configuration among the bases. */
 struct caveats caveats_of_bases(struct arena *arena, const struct scenario *scenario);
-/* Why --strict fails for such a configuration: it names a file that was not read, is misconfigured,
- * or has an open question. NULL otherwise. */
-const char *caveats_untested(struct arena *arena, const struct scenario *scenario);
-/* With --strict: adds the failed case for that sentence, if there is one. */
-void caveats_add_untested(struct junit *tests, const struct scenario *scenario,
-                          const char *classname, const char *command);
+/* The notes of several variants: `more` is appended unless `notes` has it already. */
+const char *caveats_join_notes(struct arena *arena, const char *notes, const char *more);
 bool caveats_exist(struct caveats caveats);
 /* All of them as whole lines, each of which begins with `before`. */
 const char *caveats_lines(struct arena *arena, struct caveats caveats, const char *before);

@@ -82,14 +82,10 @@ static void judge_gaps(const struct run_sums *sums, const struct tally *tallies,
                       builder_format(sums->arena, "--strict: %s\n",
                                      untested_words(sums->arena, &sums->untested, UNTESTED_ALL)),
                       STRICT_REASON, c);
-    if (skips || untested_never_hit(&sums->untested))
+    if (skips || untested_any(&sums->untested))
         fail_together(sums,
                       seeds_strict_lines(sums->arena, sums->scenario, &sums->untested, tallies),
                       STRICT_REASON, c);
-    const char *untested = caveats_untested(sums->arena, sums->scenario);
-    if (untested != NULL)
-        fail_together(sums, builder_format(sums->arena, "--strict: %s\n", untested), STRICT_REASON,
-                      c);
 }
 
 /* The fewest runs that passed an expectation; 0 if the scenario has none that each run must pass.
@@ -167,8 +163,6 @@ static void make_tests(struct run_sums *sums, const struct tally *tallies, struc
     /* An objective that lacks runs only because another goal has failed is no second failure. */
     tests->strict = strict && !c->was_stopped;
     objectives_add_cases(tests, &c->objectives, classname, all);
-    if (strict)
-        caveats_add_untested(tests, sums->scenario, classname, all);
     for (size_t i = 0; i < c->goal_count; i++)
         failed_goal_describe(tests, 0, &c->goals[i]);
     if (c->outcome == SUITE_PASSED)

@@ -66,15 +66,9 @@ const char *run_repeat_command(struct arena *arena, const struct run_request *re
     return builder_format(arena, "%s --max-events %" PRIu64, command, request->events_max);
 }
 
-/* Why --strict fails for a configuration among the bases; or NULL. */
-static const char *untested_base(const struct run_request *request, const struct judged_run *run)
-{
-    return request->strict ? caveats_untested(run->arena, run->record->scenario) : NULL;
-}
-
 static bool passes(const struct run_request *request, const struct judged_run *run)
 {
-    return summary_passes(run->record, request->strict) && untested_base(request, run) == NULL
+    return summary_passes(run->record, request->strict)
            && !objective_fails(objectives_worst(&run->verdicts), request->strict);
 }
 
@@ -123,8 +117,6 @@ static bool write_junit(const struct run_request *request, const struct judged_r
         = summary_junit(run->record, &untested, command, request->strict, run->arena);
     if (tests.count > 0)
         objectives_add_cases(&tests, &run->verdicts, tests.cases[0].classname, command);
-    if (tests.count > 0 && request->strict)
-        caveats_add_untested(&tests, run->record->scenario, tests.cases[0].classname, command);
     if (passes(request, run))
         caveats_describe(&tests, untested_any(&untested) ? 1 : 0, caveats_of_run(run));
     if (!describe_failures(run, &tests, failure) || !arena_check(run->arena, failure)
@@ -193,8 +185,8 @@ static void tell_strictly(const struct run_request *request, const struct run_re
 {
     struct arena arena = {0};
     (void) fflush(text_out());
-    summary_print_strict(record, request->json ? UNTESTED_ALL : UNTESTED_NEVER_LED | UNTESTED_OPEN,
-                         &arena, text_err());
+    const unsigned unseen = UNTESTED_NEVER_LED | UNTESTED_OPEN | UNTESTED_CONFIGURATION;
+    summary_print_strict(record, request->json ? UNTESTED_ALL : unseen, &arena, text_err());
     arena_free(&arena);
 }
 
@@ -261,8 +253,6 @@ static enum exit_status finish(const struct run_request *request, struct judged_
     const char *unmet = checks_objective_failure(run->arena, &run->verdicts, 1, request->strict);
     (void) fflush(text_out());
     (void) fflush(stdout);
-    if (untested_base(request, run) != NULL)
-        fprintf(text_err(), "--strict: %s\n", untested_base(request, run));
     if (unmet != NULL && reason == NULL && !request->json && !request->quiet)
         return cli_fail(EXIT_FAILED, "%s", unmet);
     return passes(request, run) ? EXIT_WELL : EXIT_FAILED;

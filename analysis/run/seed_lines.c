@@ -59,6 +59,8 @@ const char *seeds_strict_lines(struct arena *arena, const struct scenario *scena
     struct builder b;
     FILE *out = builder_open(&b, arena);
     const struct phrase runs = phrase_counted(untested->runs, "run");
+    if (configuration_note_exists(&untested->configuration))
+        fprintf(out, "--strict: %s\n", untested->configuration.text);
     if (untested_never_hit(untested))
         fprintf(out, "--strict: %s\n", untested_words(arena, untested, UNTESTED_MISSES));
     for (uint32_t i = 0; i < scenario_expect_count(scenario); i++) {

@@ -48,8 +48,9 @@ static void note_detail(struct run_sums *sums, const struct run_record *record,
     FILE *out = builder_open(&b, sums->arena);
     summary_print_incidents(record, out);
     if (!run_record_failed(record))
-        summary_print_strict(record, UNTESTED_NEVER_LED | UNTESTED_OPEN | UNTESTED_CLIENT,
-                             sums->arena, out);
+        summary_print_strict(
+            record, UNTESTED_NEVER_LED | UNTESTED_OPEN | UNTESTED_CLIENT | UNTESTED_CONFIGURATION,
+            sums->arena, out);
     f->detail = builder_close(&b);
     f->reason = run_record_failed(record) ? summary_failure(sums->arena, record) : STRICT_REASON;
     f->detail_command = run_repeat_command(sums->arena, sums->request, record);

@@ -309,6 +309,12 @@ static const struct schema_column leader_loss_columns[] = {
     {"entry", COLUMN_TEXT, .about = "of the fault behind the loss, as in `fault`; or NULL"},
 };
 
+static const struct schema_column configuration_note_columns[] = {
+    RUN_ID,
+    {"text", COLUMN_TEXT, .about = "the unread file, misconfiguration or open question",
+     .required = true},
+};
+
 #define COLUMNS(columns) columns, sizeof(columns) / sizeof *(columns)
 const struct schema_table schema_tables[TABLE_COUNT] = {
     [TABLE_RUN] = {"run", "a row for each run", COLUMNS(run_columns), .since = 1, .key = "id"},
@@ -362,6 +368,9 @@ const struct schema_table schema_tables[TABLE_COUNT] = {
     [TABLE_LEADER_LOSS]
     = {"conclave_leader_loss", "a row for each loss of the leader", COLUMNS(leader_loss_columns),
        .since = 8, .key = "run_id, number", .without_rowid = true},
+    [TABLE_CONFIGURATION_NOTE] = {"conclave_configuration_note",
+                                  "a row for each run whose extended configuration fails --strict",
+                                  COLUMNS(configuration_note_columns), .since = 9, .key = "run_id"},
 };
 
 unsigned schema_base_column_count(enum table_id id)

@@ -23,9 +23,20 @@ static void write_server_notes(struct rows *rows, const struct server_notes *not
     }
 }
 
+static void write_configuration_note(struct rows *rows, const struct scenario *scenario)
+{
+    const struct configuration_note note = configuration_note_of(scenario);
+    if (!configuration_note_exists(&note))
+        return;
+    struct row row = row_begin(rows, TABLE_CONFIGURATION_NOTE);
+    row_copied_text(&row, note.text);
+    row_end(&row);
+}
+
 void stored_untested_write(struct rows *rows, const struct run_record *record)
 {
     write_server_notes(rows, record->server_notes);
+    write_configuration_note(rows, record->scenario);
     for (uint32_t i = 0; i < record->result.miss_count; i++) {
         const struct miss_row *m = &record->result.misses[i];
         struct row row = row_begin(rows, TABLE_MISS);
@@ -49,6 +60,8 @@ bool stored_untested_open(struct stored_untested *reader, struct database *d,
     *reader = (struct stored_untested){0};
     return run_rows_open(&reader->ends, d, RUN_ROWS_ENDS, NULL, failure)
            && run_rows_open(&reader->server_notes, d, RUN_ROWS_SERVER_NOTES, NULL, failure)
+           && run_rows_open(&reader->configuration_notes, d, RUN_ROWS_CONFIGURATION_NOTES, NULL,
+                            failure)
            && run_rows_open(&reader->misses, d, RUN_ROWS_MISSES, NULL, failure);
 }
 
@@ -118,6 +131,10 @@ struct untested stored_untested_next(struct stored_untested *reader, int64_t run
         note_row(&one, row);
     while ((row = run_rows_next(&reader->server_notes, run)) != NULL)
         note_server_row(&one, row);
+    row = run_rows_next(&reader->configuration_notes, run);
+    const char *note = row != NULL ? row_text(row, RUN_ROWS_TEXT) : NULL;
+    if (note != NULL)
+        one.configuration = configuration_note_from(note);
     return one;
 }
 
@@ -125,5 +142,6 @@ bool stored_untested_close(struct stored_untested *reader, struct failure *failu
 {
     bool good = run_rows_close(&reader->ends, failure);
     good = run_rows_close(&reader->server_notes, failure) && good;
+    good = run_rows_close(&reader->configuration_notes, failure) && good;
     return run_rows_close(&reader->misses, failure) && good;
 }

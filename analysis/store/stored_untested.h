@@ -1,4 +1,4 @@
-/* What stored runs did not test: the rows of `conclave_miss`, and how each run ended. */
+/* What stored runs did not test: their misses, their notes, and how each run ended. */
 #ifndef CONCLAVE_STORE_STORED_UNTESTED_H
 #define CONCLAVE_STORE_STORED_UNTESTED_H
 
@@ -9,7 +9,7 @@
 void stored_untested_write(struct rows *rows, const struct run_record *record);
 
 struct stored_untested {
-    struct run_rows ends, misses, server_notes;
+    struct run_rows ends, misses, server_notes, configuration_notes;
 };
 
 /* Reads a database of any version. False with *failure; close the reader in any case. */

@@ -86,8 +86,8 @@ for command in run 'run --quiet' 'run --runs 2' 'run --runs 2 --quiet' 'run kept
     # shellcheck disable=SC2086
     rm -f part.db && ends_with 0 $command part.yaml --junit r.xml && says 'not among the input' && inside r.xml says 'not among the input'
     # shellcheck disable=SC2086
-    rm -f part.db && ends_with 1 $command part.yaml --junit r.xml --strict && says 'consul.yaml:4 names a file'
-    inside r.xml matches '<failure message="consul.yaml:4 names a file'
+    rm -f part.db && ends_with 1 $command part.yaml --junit r.xml --strict && says consul.yaml:4
+    inside r.xml matches '<failure message=.*consul.yaml:4'
 done
 manifest 15s
 ends_with 0 run tests --strict --quiet && omits note
@@ -104,10 +104,32 @@ for place in paused.yml:7 forced.yml:3 zoo.cfg:4; do
         # shellcheck disable=SC2086
         rm -f open.db && ends_with 1 $command open.yaml --strict --junit r.xml && inside r.xml matches "<failure message=.*$place"
     done
+    # The database keeps the question, also through `merge`.
+    rm -f open.db merged.db && ends_with 0 sweep open.yaml --runs 2 --quiet && ends_with 0 merge merged.db open.db
+    for command in compare 'compare --against open.db' 'report -o r.html'; do
+        # shellcheck disable=SC2086
+        ends_with 0 $command merged.db && ends_with 1 $command merged.db --strict && says "$place"
+    done
+    ends_with 0 compare merged.db && says "$place"
+    ends_with 1 run kept.yaml open.yaml --strict && says "$place"
+    ends_with 0 run open.yaml --json && says '"configuration": "The'
+    ends_with 0 run open.yaml --junit r.xml && inside r.xml matches "<skipped message=.*$place"
     # The answer also covers later questions, so these stay visible.
     echo 'observed: {question: ""}' >>open.yaml
     ends_with 0 run open.yaml --strict --quiet && matches "note: $place: .*\?"
 done
+write open.yaml 'extends: case.yml' 'cluster: {nodes: 3}' 'duration: 1m' 'expect: [stale_writes == 0]'
+for change in 'false true' 'true false'; do
+    sed "s/true/${change% *}/" paused.yml >case.yml && rm -f open.db && ends_with 0 sweep open.yaml --runs 2 --quiet
+    sed "s/true/${change#* }/" paused.yml >case.yml && ends_with 2 sweep open.yaml --runs 2 --resume --strict
+done
+cp paused.yml case.yml && ends_with 1 run open.yaml --runs 3 --strict --quiet && says case.yml:7 && says 'tested `stale_writes'
+for start in a ab; do # a long question is cut between two characters, and leaves room for the remedy
+    ends_with 1 run open.yaml --strict --json --set "observed.question=$start$(printf 'é%.0s' {1..600})"
+    says 'é… If the cluster'
+done
+ends_with 0 import paused.yml --nodes 3 -o imported.yaml
+ends_with 0 run imported.yaml --strict --quiet && matches 'note: .*paused.yml:7'
 ends_with 0 review forced.yml --nodes 3 --json && is 'verdicts[0].verdict' cannot_tell
 write open.yaml 'extends: case.yml' 'cluster: {nodes: 3}' 'duration: 1m' 'expect: [split_brain == 0]'
 for word in True yes On; do
@@ -125,7 +147,7 @@ ends_with 0 run open.yaml --set extends=local.yml --quiet && matches 'note: loca
 rm members/link.yml
 for name in a b c; do echo "initial-cluster-token: $name" >>"members/$name.yml"; done
 ends_with 0 run folder.yaml
-ends_with 1 run folder.yaml --strict --junit r.xml && inside r.xml matches '<failure message=.*initial-cluster-token'
+ends_with 1 run folder.yaml --strict --junit r.xml && inside r.xml matches '<failure message=.*initial-cluster-token.*c.yml.*Check'
 ends_with 0 run folder.yaml --strict --set 'observed.mistakes=[]'
 
 # ---- A setting without a model is a caveat ----

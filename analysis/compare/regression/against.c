@@ -34,8 +34,6 @@ static enum exit_status answer(struct regression *r, const struct against_output
     if (r->request.files[SIDE_NEW] != NULL
         && !test_cases_read(r->databases[SIDE_NEW], &r->groups[SIDE_NEW], &tests, failure))
         return cli_fail_with(failure);
-    for (size_t i = 0; r->request.checks != NULL && i < r->request.checks->count; i++)
-        junit_add(&tests, r->request.checks->cases[i]);
     const struct junit_case *failed = test_cases_failure(&tests);
     if (failed != NULL)
         r->check = *failed;

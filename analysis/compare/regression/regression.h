@@ -24,7 +24,6 @@ struct regression_request {
     /* If the databases hold fresh runs of two files: these, and the settings of the new one. */
     const char *files[SIDE_COUNT];
     struct text_list set;
-    const struct junit *checks; /* of the new file, beside those that its runs decide; or NULL */
 };
 
 enum shift {

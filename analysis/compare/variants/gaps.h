@@ -7,7 +7,7 @@
 #include "analysis/problems/untested.h"
 
 /* What an answer says first. It tells of open outages and of missing leaders in its own words. */
-#define GAPS_FIRST (UNTESTED_MISSES | UNTESTED_ENDED_EARLY)
+#define GAPS_FIRST (UNTESTED_MISSES | UNTESTED_ENDED_EARLY | UNTESTED_CONFIGURATION)
 
 struct gap {
     const char *variant;

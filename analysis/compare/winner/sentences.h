@@ -6,6 +6,7 @@
 #include "analysis/compare/winner/judgement.h"
 
 enum caveat { /* in the order of their lines */
+              CAVEAT_CONFIGURATION,
               CAVEAT_ENDED_EARLY,
               CAVEAT_MISSED,
               CAVEAT_UNFAIR,

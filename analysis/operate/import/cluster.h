@@ -117,7 +117,7 @@ const char *clean_name(const char *name);
 /* Adds a note, once. It is about an item, or about the first file if `item` is NULL. */
 void cluster_note(struct cluster *c, const struct item *item, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
-/* A note about a part of the configuration that no run has. A test that extends it shows these. */
+/* A note about a part that is not simulated. A test that extends the configuration shows it. */
 void cluster_note_gap(struct cluster *c, const struct item *item, const char *text);
 /* Adds a mistake in the same way. Returns false. */
 bool cluster_refuse(struct cluster *c, const struct item *item, const char *remedy,

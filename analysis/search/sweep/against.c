@@ -104,24 +104,23 @@ static enum exit_status run_both(struct sweep *old, struct sweep *new,
     }
 }
 
-/* Runs cannot show a change that only concerns what they lack of a configuration. */
-static void check_bases(const struct plan *plan, const struct regression_request *request,
-                        struct junit *checks)
+/* Runs cannot show a change in a part of the configuration that is not simulated. */
+static bool print_notes_of_bases(const struct plan *plan)
 {
+    struct arena arena = {0};
     const char *notes = "";
-    for (unsigned v = 0; v < plan->variant_count; v++) {
-        const char *own = caveats_of_bases(checks->arena, plan->scenarios[v]).notes;
-        if (strstr(notes, own) == NULL)
-            notes = builder_format(checks->arena, "%s%s", notes, own);
-        if (request->strict && checks->count == 0)
-            caveats_add_untested(checks, plan->scenarios[v], request->files[SIDE_NEW], NULL);
-    }
+    for (unsigned v = 0; v < plan->variant_count; v++)
+        notes
+            = caveats_join_notes(&arena, notes, caveats_of_bases(&arena, plan->scenarios[v]).notes);
     fputs(notes, text_err());
+    const bool is_complete = !arena.failed;
+    arena_free(&arena);
+    return is_complete;
 }
 
 static enum exit_status compare_in(const struct sweep_request *sweep,
                                    struct regression_request *request,
-                                   const struct against_outputs *to, struct junit *checks)
+                                   const struct against_outputs *to)
 {
     struct side_sweep sides[SIDE_COUNT] = {{.request = *sweep}, {.request = *sweep}};
     struct side_sweep *new = &sides[SIDE_NEW];
@@ -136,8 +135,9 @@ static enum exit_status compare_in(const struct sweep_request *sweep,
     if (status == EXIT_WELL) {
         advise(&new->request.plan.load, &new->loaded, new->plan.scenarios, new->plan.variant_count,
                (struct advise_options){0});
-        check_bases(&new->plan, request, checks);
-        status = run_both(&sides[SIDE_OLD].sweep, &new->sweep, request);
+        status = print_notes_of_bases(&new->plan)
+                     ? run_both(&sides[SIDE_OLD].sweep, &new->sweep, request)
+                     : cli_fail(EXIT_MACHINE, "out of memory");
     }
     for (unsigned i = 0; i < SIDE_COUNT; i++) {
         if (sides[i].has_plan) {
@@ -146,8 +146,6 @@ static enum exit_status compare_in(const struct sweep_request *sweep,
         }
         load_free(&sides[i].loaded);
     }
-    if (status == EXIT_WELL && checks->arena->failed)
-        return cli_fail(EXIT_MACHINE, "out of memory");
     return status == EXIT_WELL ? compare_against(request, to) : status;
 }
 
@@ -168,10 +166,8 @@ enum exit_status sweep_against(const struct sweep_request *sweep, struct regress
     }
     request.paths[SIDE_OLD] = builder_format(&arena, "%s/old.db", folder);
     request.paths[SIDE_NEW] = builder_format(&arena, "%s/new.db", folder);
-    struct junit checks = {.arena = &arena};
-    request.checks = &checks;
-    const enum exit_status status = arena.failed ? cli_fail(EXIT_MACHINE, "out of memory")
-                                                 : compare_in(sweep, &request, to, &checks);
+    const enum exit_status status
+        = arena.failed ? cli_fail(EXIT_MACHINE, "out of memory") : compare_in(sweep, &request, to);
     for (size_t i = 0; i < SIDE_COUNT * (sizeof endings / sizeof *endings); i++)
         (void) unlink(builder_format(&arena, "%s/%s.db%s", folder,
                                      i % SIDE_COUNT == SIDE_OLD ? "old" : "new",

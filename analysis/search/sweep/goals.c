@@ -128,8 +128,7 @@ static void print_caveats(struct sweep *s, const struct figures *figures)
         const char *name = s->plan->names[v];
         if (!s->request->quiet) /* the other notes stand above, among the warnings */
             own.notes = caveats_of_bases(&s->arena, s->plan->scenarios[v]).notes;
-        if (strstr(notes, own.notes) == NULL)
-            notes = builder_format(&s->arena, "%s%s", notes, own.notes);
+        notes = caveats_join_notes(&s->arena, notes, own.notes);
         own.notes = "";
         const char *before = *name != '\0' ? builder_format(&s->arena, "%s: ", name) : "conclave: ";
         if (prints_causes(s))

@@ -73,8 +73,6 @@ static void describe_variant(struct sweep *s, const struct figures *figures, uns
     for (size_t i = 0; i < s->failed_goal_count; i++)
         if (s->failed_goals[i].variant == v)
             failed_goal_describe(tests, first, &s->failed_goals[i].goal);
-    if (first < tests->count && s->request->strict)
-        caveats_add_untested(tests, s->plan->scenarios[v], tests->cases[first].classname, NULL);
     for (size_t i = first; i < tests->count; i++)
         has_failed |= tests->cases[i].failure != NULL;
     if (first < tests->count && !has_failed)

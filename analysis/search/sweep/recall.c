@@ -31,6 +31,21 @@ static bool recall_kept_run(struct sweep *s, const struct named_run *row)
     return true;
 }
 
+/* A stored scenario lacks the settings without a model, so it does not show such a change. */
+static bool check_configuration(struct sweep *s, int64_t run,
+                                const struct configuration_note *before,
+                                const struct scenario *scenario)
+{
+    const struct configuration_note now = configuration_note_of(scenario);
+    if (configuration_note_exists(before) == configuration_note_exists(&now))
+        return true;
+    return failure_set_user(&s->failure,
+                            "%s: the extended configuration has changed since run %" PRId64
+                            ", and --resume needs the same; "
+                            "nothing was written (use --replace, or give --db another file)",
+                            s->db, run);
+}
+
 /* Runs are stored in the order of their numbers, without gaps. */
 static bool recall_run(struct sweep *s, const struct named_run *row, struct stored_untested *reader)
 {
@@ -51,6 +66,8 @@ static bool recall_run(struct sweep *s, const struct named_run *row, struct stor
         || row->seed != (int64_t) plan_seed(s->plan, index))
         return refuse(s, row);
     const struct untested untested = stored_untested_next(reader, row->id);
+    if (!check_configuration(s, row->id, &untested.configuration, sc))
+        return false;
     untested_add(&s->gaps[variant].untested, &untested);
     if (scenario_draws(sc) || strcmp(row->parameters, sc->parameters) == 0)
         return true;

@@ -321,11 +321,6 @@ static const char *failure_of(struct sweep *s, const struct figures *figures)
         return objective;
     if (s->request->strict && sweep_is_untested(s))
         return "--strict: not everything was tested";
-    for (unsigned v = 0; s->request->strict && v < s->plan->variant_count; v++) {
-        const char *untested = caveats_untested(&s->arena, s->plan->scenarios[v]);
-        if (untested != NULL)
-            return builder_format(&s->arena, "--strict: not everything was tested: %s", untested);
-    }
     return s->until == NULL || until_reached(s->until)
                ? NULL
                : "the interval of --until is still too wide";

@@ -39,6 +39,8 @@ static const char *const queries[] = {
     [RUN_ROWS_MISSES] = "SELECT * FROM conclave_miss ORDER BY run_id",
     [RUN_ROWS_SERVER_NOTES] = ("SELECT run_id, kind, seed, text, lines FROM conclave_server_note"
                                " JOIN run ON run.id = run_id ORDER BY run_id"),
+    [RUN_ROWS_CONFIGURATION_NOTES]
+    = "SELECT run_id, text FROM conclave_configuration_note ORDER BY run_id",
     /* Before 0.6.0, an outage that ends with its run counts as open. 0.1.0 had no outages. */
     [RUN_ROWS_ENDS]
     = ("SELECT id, outcome <> 'observed' AND start.open IS NOT NULL,"

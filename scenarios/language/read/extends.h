@@ -17,7 +17,7 @@ struct base {
      * the text of the merged scenario lacks it. */
     const struct yaml *observed;
     const char *notes; /* of a configuration: whole lines about how it was read; or NULL */
-    const char *gaps;  /* those of the notes that say what no run has; or NULL */
+    const char *gaps;  /* those of the notes that say what is not simulated; or NULL */
     /* "FILE:LINE" that names a further file of the configuration, which was not read; or NULL. */
     const char *unread;
 };

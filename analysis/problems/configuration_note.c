@@ -1,0 +1,99 @@
+#include "analysis/problems/configuration_note.h"
+
+#include <string.h>
+
+#include "analysis/problems/mistake.h"
+#include "scenarios/language/read/assumed.h"
+#include "scenarios/language/read/extends.h"
+
+#define ELLIPSIS "…"
+#define REMEDY_ROOM 200u /* bytes that a long reason leaves for the remedy */
+
+static bool continues_character(char byte)
+{
+    return ((unsigned char) byte & 0xc0) == 0x80;
+}
+
+/* Appends as much of the text as leaves `reserved` bytes free. */
+static void append(struct configuration_note *note, const char *text, size_t reserved)
+{
+    const size_t used = strlen(note->text), end = sizeof note->text - reserved - sizeof ELLIPSIS;
+    if (used > end)
+        return;
+    size_t length = strlen(text);
+    const bool is_cut = length > end - used;
+    if (is_cut)
+        for (length = end - used; length > 0 && continues_character(text[length]);)
+            length--;
+    memcpy(note->text + used, text, length);
+    note->text[used + length] = '\0';
+    if (is_cut)
+        memcpy(note->text + used + length, ELLIPSIS, sizeof ELLIPSIS);
+}
+
+static void describe_unread(struct configuration_note *note, const char *place)
+{
+    append(note, "The file that ", 0);
+    append(note, place, REMEDY_ROOM);
+    append(note,
+           " names was not read, so its settings were not tested. Extend a folder that has both "
+           "files.",
+           0);
+}
+
+static void describe_mistake(struct configuration_note *note, const struct mistake *m)
+{
+    append(note, "The runs do not simulate this misconfiguration: ", 0);
+    append(note, m->says, REMEDY_ROOM);
+    for (uint32_t i = 0; i < m->evidence.count; i++) {
+        append(note, i == 0 ? " (" : ", ", REMEDY_ROOM);
+        append(note, m->evidence.list[i], REMEDY_ROOM);
+    }
+    append(note, m->evidence.count > 0 ? "). " : ". ", 0);
+    append(note, mistake_check(m), 0);
+}
+
+static void describe_question(struct configuration_note *note, const char *question)
+{
+    append(note, "The configuration has an open question. ", 0);
+    append(note, question, REMEDY_ROOM);
+    append(note,
+           " If the cluster can form and fail over, add `observed: {question: \"\"}` to the "
+           "scenario.",
+           0);
+}
+
+struct configuration_note configuration_note_of(const struct scenario *s)
+{
+    const struct bases bases = scenario_bases(s);
+    struct configuration_note note = {""};
+    /* A scenario's own `observed` is older than `extends`, and has always passed --strict. */
+    bool is_in_doubt = false;
+    for (uint32_t i = 0; i < bases.count; i++) {
+        if (bases.all[i].unread != NULL) {
+            describe_unread(&note, bases.all[i].unread);
+            return note;
+        }
+        is_in_doubt |= bases.all[i].observed != NULL;
+    }
+    if (!is_in_doubt)
+        return note;
+    const struct observed *observed = &scenario_provenance(s)->observed;
+    if (observed->mistakes.count > 0)
+        describe_mistake(&note, &observed->mistakes.list[0]);
+    else if (observed->question != NULL)
+        describe_question(&note, observed->question);
+    return note;
+}
+
+struct configuration_note configuration_note_from(const char *text)
+{
+    struct configuration_note note = {""};
+    append(&note, text, 0);
+    return note;
+}
+
+bool configuration_note_exists(const struct configuration_note *note)
+{
+    return *note->text != '\0';
+}

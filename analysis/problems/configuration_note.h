@@ -1,0 +1,17 @@
+/* Says why runs may not match the configuration that their scenario extends: it names a file that
+ * was not read, is misconfigured, or has an open question. --strict fails for each of these. */
+#ifndef CONCLAVE_PROBLEMS_CONFIGURATION_NOTE_H
+#define CONCLAVE_PROBLEMS_CONFIGURATION_NOTE_H
+
+#include "sim/scenario.h"
+
+struct configuration_note {
+    char text[1024]; /* sentences: the first such reason, and what to do; "" if there is none */
+};
+
+struct configuration_note configuration_note_of(const struct scenario *scenario);
+/* From a database. A text that is too long is cut between two characters. */
+struct configuration_note configuration_note_from(const char *text);
+bool configuration_note_exists(const struct configuration_note *note);
+
+#endif
