@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # release [--all | --full] [--restart] [--reading FILE] [--list | PART…]: run the checks of a release, or some of them
-# It takes at most an hour on two cores. --all adds the slow parts that are due: those whose files changed since the last release.
+# tests/README.md has their times. --all adds the slow parts that are due: those whose files changed since the last release.
 # --full runs every part, due or not, and everything instead of a sample. That takes many hours. A named part always counts.
 # The release skips a part that has passed since its files last changed. --restart runs it again.
 # --reading keeps only the parts that a change of FILE repeats, also the slow ones.
