@@ -118,7 +118,9 @@ const char *caveats_bound(struct chart *chart, bool at_least)
 
 const char *caveats_reasons(struct chart *chart, const struct untested *untested)
 {
-    const char *lines = untested_words(&chart->arena, untested, UNTESTED_ALL & ~UNTESTED_OPEN);
+    /* Neither of these explains why a chart lacks data. */
+    const unsigned unrelated = UNTESTED_OPEN | UNTESTED_CONFIGURATION;
+    const char *lines = untested_words(&chart->arena, untested, UNTESTED_ALL & ~unrelated);
     struct builder b;
     FILE *out = builder_open(&b, &chart->arena);
     for (const char *before = ""; *lines != '\0'; before = ". ") {

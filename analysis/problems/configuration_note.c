@@ -65,6 +65,8 @@ static void describe_question(struct configuration_note *note, const char *quest
 
 struct configuration_note configuration_note_of(const struct scenario *s)
 {
+    if (scenario_stored_note(s) != NULL)
+        return configuration_note_from(scenario_stored_note(s));
     const struct bases bases = scenario_bases(s);
     struct configuration_note note = {""};
     /* A scenario's own `observed` is older than `extends`, and has always passed --strict. */

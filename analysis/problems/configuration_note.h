@@ -9,6 +9,7 @@ struct configuration_note {
     char text[1024]; /* sentences: the first such reason, and what to do; "" if there is none */
 };
 
+/* The scenario of a stored run has the note of that run, whatever --set changes. */
 struct configuration_note configuration_note_of(const struct scenario *scenario);
 /* From a database. A text that is too long is cut between two characters. */
 struct configuration_note configuration_note_from(const char *text);

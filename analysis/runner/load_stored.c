@@ -7,6 +7,7 @@
 #include "analysis/base/text.h"
 #include "analysis/runner/run_one.h"
 #include "analysis/store/stored_recordings.h"
+#include "analysis/store/stored_untested.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/read/variants.h"
 
@@ -84,7 +85,8 @@ static enum exit_status load(const char *path, int64_t id, const uint64_t *seed,
     if (read)
         loaded->document = read_document(&loaded->run, path, &status);
     if (loaded->document != NULL)
-        read = stored_recordings_read(d, id, loaded->document, &failure);
+        read = stored_recordings_read(d, id, loaded->document, &failure)
+               && stored_untested_read_note(d, id, loaded->document, &failure);
     database_close(d);
     if (!read)
         return cli_fail_with(&failure);

@@ -3,6 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "scenarios/language/read/extends.h"
+
 /* The places of the columns in schema_tables[], and in the query of RUN_ROWS_ENDS. */
 enum { ENTRY = 1, KIND, TIMED, REASON, AT, MISSED, HIT };
 enum { TOLD = 1, OPEN, EARLY, NEVER_LED, HAS_STEPS, ACKNOWLEDGED, LOST };
@@ -52,6 +54,23 @@ void stored_untested_write(struct rows *rows, const struct run_record *record)
         row_integer(&row, m->hit);
         row_end(&row);
     }
+}
+
+static const char *next_note(struct run_rows *notes, int64_t run)
+{
+    const struct database_row *row = run_rows_next(notes, run);
+    return row != NULL ? row_text(row, RUN_ROWS_TEXT) : NULL;
+}
+
+bool stored_untested_read_note(struct database *d, int64_t run, struct document *document,
+                               struct failure *failure)
+{
+    struct run_rows notes = {0};
+    bool good = run_rows_open(&notes, d, RUN_ROWS_CONFIGURATION_NOTES, NULL, failure);
+    const char *note = good ? next_note(&notes, run) : NULL;
+    if (note != NULL && !document_set_stored_note(document, note))
+        good = failure_set(failure, "out of memory");
+    return run_rows_close(&notes, failure) && good;
 }
 
 bool stored_untested_open(struct stored_untested *reader, struct database *d,
@@ -131,8 +150,7 @@ struct untested stored_untested_next(struct stored_untested *reader, int64_t run
         note_row(&one, row);
     while ((row = run_rows_next(&reader->server_notes, run)) != NULL)
         note_server_row(&one, row);
-    row = run_rows_next(&reader->configuration_notes, run);
-    const char *note = row != NULL ? row_text(row, RUN_ROWS_TEXT) : NULL;
+    const char *note = next_note(&reader->configuration_notes, run);
     if (note != NULL)
         one.configuration = configuration_note_from(note);
     return one;

@@ -6,7 +6,12 @@
 #include "analysis/store/read/run_rows.h"
 #include "analysis/store/rows.h"
 
+struct document;
+
 void stored_untested_write(struct rows *rows, const struct run_record *record);
+/* Gives the configuration note of a run to the document of its scenario. False with *failure. */
+bool stored_untested_read_note(struct database *d, int64_t run, struct document *document,
+                               struct failure *failure);
 
 struct stored_untested {
     struct run_rows ends, misses, server_notes, configuration_notes;

@@ -101,17 +101,16 @@ static void print_expectations(const struct sweep *s, bool quiet)
         }
 }
 
-/* With --strict, says why the sweep fails. The answer has said the rest, unless it was left out. */
-static void print_untested(struct sweep *s)
+/* With --strict, says why the sweep fails. `said`: the topics that the output has already. */
+static void print_untested(struct sweep *s, unsigned said)
 {
     bool any = false;
     for (unsigned v = 0; v < s->plan->variant_count; v++)
         any |= untested_any(&s->gaps[v].untested);
     if (!s->request->strict || !any)
         return;
-    const unsigned topics
-        = s->request->quiet ? UNTESTED_ALL : UNTESTED_ALL & ~(unsigned) GAPS_FIRST;
-    const char *words = gaps_words(&s->arena, s->gaps, s->plan->variant_count, topics);
+    const char *words
+        = gaps_words(&s->arena, s->gaps, s->plan->variant_count, UNTESTED_ALL & ~said);
     const struct palette p = palette_for(text_out());
     text_printf("  %sFAIL%s  --strict: the runs did not test everything\n", p.bad, p.plain);
     if (*words != '\0')
@@ -188,7 +187,7 @@ static void print_scripted_test(struct sweep *s, const struct figures *figures)
     }
     print_expectations(s, false);
     print_objectives(s, figures, false);
-    print_untested(s);
+    print_untested(s, 0);
     problem_table_print_hints(text_out(), &with_hints, 0);
 }
 
@@ -227,7 +226,7 @@ static void print_one_variant(struct sweep *s, const struct figures *figures)
         text_line("");
     print_expectations(s, false);
     print_objectives(s, figures, false);
-    print_untested(s);
+    print_untested(s, GAPS_FIRST);
     problem_table_print_hints(text_out(), &table, 0);
 }
 
@@ -261,7 +260,7 @@ static void print_variants(struct sweep *s, const struct figures *figures)
         text_printf("No runs of %s.\n",
                     phrase_counted(s->plan->variant_count - rows, "more variant").text);
     print_first_failure(s);
-    print_untested(s);
+    print_untested(s, GAPS_FIRST);
 }
 
 /* The figures need memory for the time of every election. If memory runs out, the expectations are
@@ -272,7 +271,7 @@ static void print_text(struct sweep *s, const struct figures *figures, bool has_
     const bool has_summaries = s->request->metrics.count == 0;
     if (quiet || !has_figures) {
         print_expectations(s, quiet);
-        print_untested(s);
+        print_untested(s, 0);
         print_objectives(s, figures, quiet);
     } else if (is_scripted && has_summaries) {
         print_scripted_test(s, figures);
@@ -431,7 +430,7 @@ enum exit_status sweep_verdict_unstored(struct sweep *s, bool is_complete)
         sweep_print_json(s, &none, false, stdout);
     } else if (is_complete) {
         print_expectations(s, s->request->quiet);
-        print_untested(s);
+        print_untested(s, 0);
     } else {
         print_certain_failures(s);
     }

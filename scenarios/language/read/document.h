@@ -35,6 +35,7 @@ struct document {
     const struct added_file *recordings; /* the newest first */
     const struct input_place *places;    /* see document_borrow_inputs() */
     struct bases bases;
+    const char *stored_note;      /* see document_set_stored_note() */
     struct extension *extensions; /* the documents that document_extended() has made of it */
 };
 

@@ -250,3 +250,16 @@ const char *scenario_base_file(const struct scenario *scenario, const struct yam
             return part->source->name;
     return NULL;
 }
+
+/* ---- Stored scenarios ------------------------------------------------------------------------ */
+
+bool document_set_stored_note(struct document *document, const char *note)
+{
+    document->stored_note = arena_text(&document->arena, note, strlen(note));
+    return document->stored_note != NULL;
+}
+
+const char *scenario_stored_note(const struct scenario *scenario)
+{
+    return ((const struct scenario_owner *) scenario)->document->stored_note;
+}

@@ -50,4 +50,10 @@ struct bases scenario_bases(const struct scenario *scenario);
 /* The name of the base's file in which this part of the scenario's tree stands; or NULL. */
 const char *scenario_base_file(const struct scenario *scenario, const struct yaml *part);
 
+/* A stored scenario is merged with its bases, so the database holds the note on their
+ * configuration. The document keeps a copy; false if there is no memory. */
+bool document_set_stored_note(struct document *document, const char *note);
+/* That note of the scenario's document; or NULL. */
+const char *scenario_stored_note(const struct scenario *scenario);
+
 #endif
