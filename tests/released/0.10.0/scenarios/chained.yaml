@@ -1,0 +1,1 @@
+../../0.7.0/scenarios/chained.yaml

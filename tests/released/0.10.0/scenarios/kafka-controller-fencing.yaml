@@ -1,0 +1,1 @@
+../../0.9.0/scenarios/kafka-controller-fencing.yaml

@@ -1,0 +1,1 @@
+../../../../0.7.0/scenarios/stories/lease/late-release.yaml

@@ -1,0 +1,81 @@
+# `conclave describe log_patterns` explains this format.
+logs:
+  - timeout: 3 * election-timeout / 2
+  - {timeout_min: election-timeout - heartbeat-interval, timeout_max: 2 * election-timeout + heartbeat-interval}
+  - {interval: heartbeat-interval, lease_timeout: 3 * election-timeout / 2}
+  - {bring: "the log of each server, at log level info: `journalctl -u etcd`", patience: 10s, names_lost_leader: true}
+  - slow_stop: true
+  - ignore: '"msg":"(?:apply request took|request stats|trace\[)'
+  - names: '"starting an etcd server".*?"name":"(?!default"){my_name}"'
+  - names: 'etcdserver: name = (?!default$){my_name}'
+  - names: '"local-member-id":"{me}","local-member-attributes":"\{Name:(?!default ){my_name} '
+  - names: 'starting member {me} in cluster {group}'
+  - names: '"cluster-id":"{group}","local-member-id":"{me}"'
+  - member: '(?:"added-peer-id":"(?=\w)|"remote-peer-id":"){peer}","(?:added-peer|remote)-peer-urls"'
+  - member: 'membership: added member {peer} '
+  - {setting: 'etcd[- ]version\W+(?<value>\d\.\d+)', name: version}
+  - {setting: '"heartbeat-interval":"{value}"', name: heartbeat-interval}
+  - {setting: 'etcdserver: heartbeat = {value}', name: heartbeat-interval}
+  - {setting: '"election-timeout":"{value}"', name: election-timeout}
+  - {setting: 'etcdserver: election = {value}', name: election-timeout}
+  - {setting: '"pre-vote":{value}', name: pre-vote}
+  - {setting: '"initial-election-tick-advance":{value}', name: initial-election-tick-advance}
+  - starts: 'newRaft {me} \[peers'
+  - stops: 'received signal; shutting down'
+  - stops: 'osutil: received \w+ signal, shutting down'
+  - runs: '"msg":"closed etcd server"' # a shutdown waits up to 7 s for a transfer
+  - runs: 'rafthttp: stopped peer '
+  - runs: '{me} \[logterm[^]]*\] ignored MsgPreVote from .*lease is not expired' # often the only line of a healthy voter
+  - transfer: '{me} \[term \d+\] received MsgTimeoutNow from'
+  - transfer: '{me} sen(?:ds|t) MsgTimeoutNow to'
+  - removed: '"local-member-id":"{me}","removed-remote-peer-id":"(?P=me)"'
+  - removed: '(?:etcdserver: |"error":")the member has been permanently removed'
+  - {times_out: '{me} is starting a new election at term', reason: votes}
+  - stands: '{me} became candidate at term {term}'
+  - leads: '{me} became leader at term {term}'
+  - leaves: 'raft\.node: {me} (?:lost leader|changed leader from) {peer}'
+  - follows: 'raft\.node: {me} (?:elected leader|changed leader from \w+ to) {peer} at term {term}'
+  - lost_quorum: '{me} stepped down to follower since quorum is not active'
+  - outbid: '{me} \[term: \d+\] received a \w+ message with higher term from(?: {peer})?'
+  # With another vote, or in a pre-vote, a rejection does not show that a stale candidate raised the term.
+  - rejects: '{me} \[logterm: \d+, index: \d+, vote: 0\] rejected (?:Msg)?Vote from {peer} \[logterm: \d+, index: \d+\] at term {term}'
+  - steps_down: '{me} became follower at term'
+  - refused: 'failed to dial {peer} on .*connection refused'
+  - closed: 'failed to read {peer} on stream .*unexpected EOF'
+  - closed: 'lost TCP streaming connection with remote peer.*"remote-peer-id":"{peer}","error":"(?:unexpected EOF|[^"]*connection reset by peer)'
+  - no_answer: 'failed to (?:dial|read) {peer} on stream .*i/o timeout'
+  - refused: 'prober detected unhealthy status.*"remote-peer-id":"{peer}".*connection refused'
+  - refused: 'health check for peer {peer} could not connect.*connection refused'
+  - no_answer: 'prober detected unhealthy status.*"remote-peer-id":"{peer}".*(?:i/o timeout|no route to host)'
+  - no_answer: 'failed to reach the peer URL.*"remote-member-id":"{peer}".*(?:i/o timeout|no route to host)'
+  - no_answer: 'health check for peer {peer} could not connect.*(?:i/o timeout|no route to host)'
+  - returns: '"peer became active","peer-id":"{peer}"'
+  - returns: 'rafthttp: peer {peer} became active'
+  - action: 'applied a configuration change through raft'
+  - action: '(?:membership: |"msg":")(?:added|removed|updated) member'
+  - slow_disk: 'slow fdatasync\W+took\W+{length}'
+  - slow_disk: 'wal: sync duration of {length}'
+  - late: 'failed to send out heartbeat on time.*(?:exceeded-duration\W+|timeout for ){length}'
+  - sign: 'rafthttp|\betcd\[\d+\]: |:\d\d \S+ etcd: |etcdmain|etcdserver[/:] ?(?:api|membership|server|raft|starting|publish)|"local-member-id"|raft\S*:? [\da-f]{14,16} '
+  - member: '"remote-peer-id":"{peer}","remote-peer-urls":\["https?://(?<value>[\w.:-]+)'
+  - about_members: '"(?:remote-)?(?:peer|member)-id":"{peer}"'
+  - about_members: 'rafthttp: (?:health check for peer|failed to dial) {peer}'
+  - about_members: 'rafthttp[:/]|on peer endpoint|etcdserver: (?:failed to reach|cannot get the version)|"failed to (?:reach the peer|get cluster resp)|cluster_util'
+  - about_clients: 'on client endpoint|v3rpc/|"logger":"etcd-client"|grpc: (?:addrConn|Server)|\[core\]|invalid password|"msg":"authentication'
+  - {error: 'cluster ID mismatch', kind: identity, says: reported a cluster ID mismatch with a peer,
+     hint: "The members were started with different initial-cluster or initial-cluster-token, or one has the data directory of another cluster."}
+  - {error: 'has already been bootstrapped', kind: membership, says: started as a new member with an ID that is already bootstrapped,
+     hint: "A member that has lost its data must be removed, and added again with initial-cluster-state existing."}
+  - {error: 'member count is unequal', kind: membership, says: had a member list that differs from the cluster's}
+  - {error: 'unmatched member while checking PeerURLs', kind: membership, says: had a member list that differs from the cluster's}
+  - {error: 'PeerURLs: no match found for existing member', kind: membership, says: had a member list that differs from the cluster's}
+  - {error: 'in the initial cluster configuration', kind: membership, says: had a name that initial-cluster does not list}
+  - {error: 'but missing from --initial-(?:advertise|cluster)', kind: address, says: advertised a peer URL that does not match initial-cluster}
+  - {error: 'advertise-peer-urls (?:must include|has )', kind: address, says: advertised a peer URL that does not match initial-cluster}
+  - {error: 'out of range \[lastIndex\(\d+\)\]\. Was the raft log', kind: disk, says: had lost Raft log entries that the cluster relies on,
+     hint: "Remove this member from the cluster, and add it again with an empty data directory."}
+  - {error: 'walpb: crc mismatch', kind: disk, says: found a corrupt WAL}
+  - {error: 'failed to find database snapshot file', kind: disk, says: found a corrupt data directory}
+  - {error: 'failed to recover v3 backend from snapshot', kind: disk, says: found a corrupt data directory}
+  - {error: 'does not match any of DNSNames', kind: tls, says: rejected a peer whose certificate does not match its address,
+     hint: "Check that each peer certificate has the member's address, or a name that resolves to it."}

@@ -1,0 +1,1 @@
+../../../0.5.0/scenarios/systems/others.logs.yaml

@@ -1,0 +1,1 @@
+../../0.8.0/scenarios/zookeeper-herd.yaml
