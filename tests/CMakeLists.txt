@@ -5,7 +5,7 @@ set(engine conclave_algorithms conclave_sim conclave_algorithms)
 
 # ---- Labels ----
 
-# Sets tests_quick, tests_release and tests_large from the file `labels`.
+# Sets tests_quick, tests_release, tests_explore and tests_large from the file `labels`.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS labels)
 file(STRINGS labels rows REGEX "^[a-z]")
 foreach(row ${rows})
@@ -17,7 +17,8 @@ endforeach()
 # The time limits, in seconds. They leave room for a busy machine that is four times slower.
 set(limit_quick 120)
 set(limit_ci 600)
-set(limit_release 3600)
+set(limit_release 1200)
+set(limit_explore 3600)
 set(slowdown 1)
 if(CMAKE_C_FLAGS MATCHES "-fsanitize|--coverage")
   set(instrumented ON)
@@ -27,7 +28,7 @@ endif()
 # Adds the test NAME with its label and time limit, and NAME_large if it has a large sample. The command follows.
 function(conclave_test name folder)
   set(label ci)
-  foreach(listed quick release)
+  foreach(listed quick release explore)
     if(name IN_LIST tests_${listed})
       set(label ${listed})
     endif()
@@ -43,7 +44,7 @@ function(conclave_test name folder)
     math(EXPR limit "${limit_${label}} * ${slowdown}")
     set_tests_properties(${test} PROPERTIES LABELS ${label} TIMEOUT ${limit} SKIP_RETURN_CODE 77)
     set(sample large)
-    set(label release)
+    set(label explore)
   endforeach()
 endfunction()
 
@@ -153,15 +154,12 @@ file(GLOB scripts CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} core/*.
 list(REMOVE_ITEM scripts core/transcripts.sh core/gallery.sh core/growth.sh) # the last two are commands of ./bootstrap
 
 if(instrumented)
-  list(FILTER scripts EXCLUDE REGEX "^tooling/|/(planted|conformance_finds_bugs)\\.sh$")
+  list(FILTER scripts EXCLUDE REGEX "^tooling/|/conformance_finds_bugs\\.sh$")
 else()
   # Sanitizers and coverage add data, calls and address space, which these would report. Go does not run beside sanitizers.
   conclave_test_script(foreign_etcd_raft foreign/etcd_raft.sh ${program})
   conclave_test_script(hostile machine/hostile.sh ${program})
   conclave_test_script(pure_line tidy/objects.sh $<TARGET_FILE:conclave_sim> $<TARGET_FILE:conclave_algorithms>)
-  set(environment FAILURES=6) # `./bootstrap allocations` lets many more fail
-  conclave_test_script(allocations machine/allocations.sh ${program} 40)
-  set(environment "")
   # These read sources, or mostly run other programs.
   conclave_test_script(tidy tidy/source.sh)
   conclave_test_script(mutants_apply mutants/applies.sh)

@@ -32,5 +32,6 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - run: ./bootstrap package deb native aarch64
+      - run: ./bootstrap wheels --built
       - run: .ci/attach "$GITHUB_REF_NAME"
         env: {GH_TOKEN: '${{ github.token }}', GH_REPO: '${{ github.repository }}'}

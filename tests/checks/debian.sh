@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# debian 12|13 [--all] [--full]: follow the README in a minimal Debian
+# debian 12|13 [--all]: follow the README in a minimal Debian
 # It runs the README's first lines. Then, outside the clone, it runs the sweep of three algorithms, its plot, and `fuzz`.
-# --all adds `./bootstrap test --all`. --full uses nothing from the cache; otherwise the system gets ccache with our objects,
+# --all adds `./bootstrap test --all`. Unless $CONCLAVE_CACHE is empty, the system gets ccache with our objects,
 # and its base is installed only once a month.
 # This needs root. The system is installed into a temporary root folder, from $CONCLAVE_DEBIAN_MIRROR if that is set.
 source tests/checks/library
-source tests/checks/inputs
+source tests/checks/work_tree
 
 case ${1:-} in
     12) suite=bookworm ;;
@@ -13,13 +13,11 @@ case ${1:-} in
     *) die "name the release of Debian: 12 or 13" ;;
 esac
 all_tests='' cache=$CONCLAVE_CACHE
-for option in "${@:2}"; do
-    case $option in
-        --all) all_tests='./bootstrap test --all' ;;
-        --full) cache='' ;;
-        *) die "this check knows only the options --all and --full" ;;
-    esac
-done
+case ${*:2} in
+    '') ;;
+    --all) all_tests='./bootstrap test --all' ;;
+    *) die "this check knows only the option --all" ;;
+esac
 [ "$(id -u)" -eq 0 ] || die "only root can install a system into a folder"
 need "debootstrap:a minimal Debian" "debian-archive-keyring:a minimal Debian" "git:the list of files"
 

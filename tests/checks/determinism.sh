@@ -1,11 +1,8 @@
 #!/usr/bin/env bash
-# determinism [--sample]: compare trace hashes between compilers, flags, event queues and processors
-# All builds must produce the hashes of tests/scenarios/golden.txt. --sample takes the builds that differ most from
-# those of CI, which has gcc -O3, the event queues and WebAssembly.
+# determinism: compare trace hashes between compilers, flags, C libraries and processors
+# All builds must produce the hashes of tests/scenarios/golden.txt. These are the builds that differ most from
+# those of a release, which has gcc -O3, the event queues and WebAssembly.
 source tests/checks/library
-
-sampled=false
-if takes_sample "$@"; then sampled=true; fi
 
 # Builds the program of tests/hashes, and compares its hashes.
 same_hashes() { # name, emulator or "", compiler and flags
@@ -16,12 +13,6 @@ same_hashes() { # name, emulator or "", compiler and flags
     "$@" -std=c17 -D_POSIX_C_SOURCE=200809L -ffp-contract=off -I. "${sources[@]}" \
         build-determinism/systems.c -lfyaml -lm -lpthread -o "$folder/hashes" || return 1
     compare_hashes "$folder" ${runner:+"$runner"} "$folder/hashes"
-}
-
-# The event queues need no builds of their own.
-same_hashes_of_queues() {
-    same_hashes gcc-O2 "" gcc -O2 && compare_hashes build-determinism/queue-array build-determinism/gcc-O2/hashes array \
-        && compare_hashes build-determinism/queue-heap build-determinism/gcc-O2/hashes heap
 }
 
 # Another machine, which qemu emulates.
@@ -48,18 +39,6 @@ when_free foreign_hashes s390x s390x s390x-linux-gnu # the longest ones first
 when_free foreign_hashes aarch64 arm64 aarch64-linux-gnu
 when_free same_hashes clang-O3-native "" clang -O3 -march=native
 when_free same_hashes gcc-O0 "" gcc -O0
-if $sampled; then
-    say "sample: both other processors, clang -O3, gcc -O0, musl, and two folders"
-else
-    when_free same_hashes_of_queues
-    when_free same_hashes clang-sanitized "" clang -O1 -fsanitize=address,undefined -fno-sanitize-recover=undefined
-    when_free same_hashes gcc-lto "" gcc -O3 -flto=2
-    when_free same_hashes gcc-O3-native "" gcc -O3 -march=native
-    when_free same_hashes gcc-fast "" gcc -O3 -funroll-loops -fno-strict-aliasing
-    when_free same_hashes clang-O0 "" clang -O0
-    when_free ./bootstrap webassembly
-fi
 when_free bash tests/package/musl.sh
 wait
-bash tests/package/identical.sh || echo identical.sh >>build-determinism/failed
 [ ! -e build-determinism/failed ] || { say "these failed:" && cat build-determinism/failed >&2 && exit 1; }

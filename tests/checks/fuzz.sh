@@ -1,16 +1,15 @@
 #!/usr/bin/env bash
-# fuzz [--sample | --seed N]: test the parsers with random texts, from seed 1
-# Each fuzzer tries a fixed number of inputs: with --sample a fifteenth of them. --seed takes a sample from another seed.
+# fuzz [--seed N]: test the parsers with random texts, by default from seed 1
+# Each fuzzer tries a fixed number of inputs.
 # Inputs that fail are kept in build-fuzz.
 source tests/checks/library
 
-declare -A sample_inputs=([scenario]=80000 [expression]=200000 [import]=4000 [logs]=3000)
-failed=0 running=() seed=1 factor=1
+declare -A inputs=([scenario]=80000 [expression]=200000 [import]=4000 [logs]=3000)
+failed=0 running=() seed=1
 case $* in
-    '') factor=15 ;;
-    --sample) say "sample: a fifteenth of the inputs" ;;
+    '') ;;
     '--seed '[1-9]*) seed=$2 ;;
-    *) die "fuzz knows only the options --sample and --seed N" ;;
+    *) die "fuzz knows only the option --seed N" ;;
 esac
 need "${test_packages[@]}" "${sanitizer_packages[@]}"
 rm -rf build-fuzz/{scenario,expression,import,logs} # the inputs of an earlier run would change this one
@@ -35,7 +34,7 @@ for name in scenario expression import logs; do
 done
 for name in scenario expression import logs; do
     LSAN_OPTIONS=suppressions=tests/fuzz/leaks.supp:print_suppressions=0 "build-fuzz/fuzz_$name" \
-        -seed=$seed -runs=$((sample_inputs[$name] * factor)) -reload=0 -timeout=5 -rss_limit_mb=400 -max_len=20000 -print_final_stats=1 \
+        -seed=$seed -runs="${inputs[$name]}" -reload=0 -timeout=5 -rss_limit_mb=400 -max_len=20000 -print_final_stats=1 \
         -artifact_prefix="build-fuzz/$name-" "build-fuzz/$name" >"build-fuzz/$name.log" 2>&1 &
     running+=($!)
 done

@@ -1,19 +1,8 @@
 #!/usr/bin/env bash
-# lint [--medium | --deep [--sample]] [PATH…]: check all C, shell, Python, Go, JavaScript and TypeScript with their linters
-# A path, from the root folder, limits the check to a file or folder. --medium adds clang's analyzer, and with --deep it follows more paths.
-# --sample limits --deep to every 8th C file of each folder, but at least one, and leaves out the other languages.
+# lint [PATH…]: check all C, shell, Python, Go, JavaScript and TypeScript with their linters
+# A path, from the root folder, limits the check to a file or folder.
 source tests/checks/library
 
-# The analyzer's time goes into the few functions that use up their steps. 225000 is clang's default.
-steps=0 sampled=false
-if [ "${1:-}" = --deep ]; then
-    steps=225000
-    shift
-    if [ "${1:-}" = --sample ]; then sampled=true && shift; fi
-elif [ "${1:-}" = --medium ]; then
-    steps=10000
-    shift
-fi
 [ $# -gt 0 ] || set -- bootstrap .ci algorithms analysis cmake results scenarios sim tests
 for path in "$@"; do [ -e "$path" ] || die "there is no file or folder \`$path'"; done
 need "${test_packages[@]}" "${lint_packages[@]}"
@@ -32,15 +21,10 @@ while IFS= read -r file; do
         analysis/playground/*) page+=("$file") ;;
     esac
 done < <(find "$@" \( -name node_modules -o -name __pycache__ \) -prune -o -type f -print | LC_ALL=C sort)
-if $sampled; then
-    all=${#c[@]} shell=() python=() go=() page=() node=()
-    mapfile -t c < <(for file in "${c[@]}"; do echo "${file%/*} $file"; done | sample 8)
-    say "sample: ${#c[@]} of $all C files, from every folder: ${c[*]}"
-fi
 
 lint_c() {
     configure build-lint -DCMAKE_C_COMPILER=clang -DCMAKE_BUILD_TYPE=Debug -DCMAKE_EXPORT_COMPILE_COMMANDS=ON \
-        && python3 tests/checks/lint_c.py build-lint $steps "$@"
+        && python3 tests/checks/lint_c.py build-lint "$@"
 }
 
 lint_shell() { shellcheck --severity=warning --shell=bash --external-sources "$@"; }

@@ -1,6 +1,6 @@
-"""lint_c.py BUILD STEPS FILE…: runs clang-tidy and cppcheck on C files, on all processors.
+"""lint_c.py BUILD FILE…: runs clang-tidy and cppcheck on C files, on all processors.
 
-BUILD has compile_commands.json. STEPS limits clang's analyzer in each function; 0 leaves it out.
+BUILD has compile_commands.json.
 
 $CONCLAVE_CACHE remembers the checks that found nothing. The key is the tool's version, its
 arguments, its settings, and the contents of the file and of every header that the file includes.
@@ -116,17 +116,15 @@ def compiler_flags(build: str) -> dict[str, list[str]]:
     return flags
 
 
-def main(build: str, steps: str, *files: str) -> int:
+def main(build: str, *files: str) -> int:
     flags = compiler_flags(build)
-    depth = ["-Xclang", "-analyzer-config", "-Xclang", f"max-nodes={steps}"]
-    without = ["--checks=-clang-analyzer-*"] if steps == "0" else []
 
     def checks_of(file: str) -> list[Check]:
         inputs = includes(file, flags.get(file, FLAGS))
         checks = [Check(Tool(tuple(CPPCHECK)), file, inputs)]
         if file in flags:
             settings = [str(folder / ".clang-tidy") for folder in Path(file).parents]
-            tidy = Tool(("clang-tidy", "--quiet", *without), ("--", *flags[file], *depth))
+            tidy = Tool(("clang-tidy", "--quiet"), ("--", *flags[file]))
             checks.append(Check(tidy, file, inputs and inputs + settings))
         return checks
 

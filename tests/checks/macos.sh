@@ -1,10 +1,8 @@
 #!/usr/bin/env bash
-# macos [--sample]: check the syntax of the program and the unit tests against Apple's headers
-# It links and runs nothing. --sample takes only the files that include a header of the system beyond standard C.
+# macos: check the syntax of the program and the unit tests against Apple's headers
+# It links and runs nothing.
 source tests/checks/library
 
-sampled=false
-if takes_sample "$@"; then sampled=true; fi
 need "${build_packages[@]}" "libcriterion-dev:the unit tests" "clang:a compiler for macOS"
 zig=$(from_pypi ziglang==0.13.0) # Zig comes with the headers of macOS
 apple=$zig/ziglang/lib/libc/include/any-macos-any
@@ -25,12 +23,6 @@ mapfile -t files < <({
     grep -rlE '^#include <criterion/|^Test\(' --include='*.c' tests | xargs dirname | sort -u | xargs -I{} find {} -maxdepth 1 -name '*.c'
 } | grep -vE '^analysis/(playground/wasm|program/servers)/|/native/([a-z]+/[a-z]+|preload)\.c$|foreign/(.*/)?(libraft|etcd_raft)|^tests/(plugin|released)/' \
     | LC_ALL=C sort)
-if $sampled; then
-    standard='assert|ctype|errno|float|inttypes|limits|math|setjmp|std[a-z]+|strings?|criterion/[a-z]+|sqlite3|libfyaml'
-    all=${#files[@]}
-    mapfile -t files < <(grep -lP "^# *(include <(?!($standard)\\.h>)|define _[A-Z]+_SOURCE)" "${files[@]}")
-    say "sample: ${#files[@]} of $all files"
-fi
 
 printf '%s\n' "${files[@]}" | xargs -n 20 -P "$(nproc)" clang --target=arm64-apple-macos12 -fsyntax-only -std=c17 -nostdlibinc \
     -isystem "$apple" -isystem $folder/include -I. -D_POSIX_C_SOURCE=200809L -D_DARWIN_C_SOURCE '-DCONCLAVE_VERSION="0.0.0"' \

@@ -95,8 +95,11 @@ case ${1:-} in
         results/real/make-writes --sample sentinel zookeeper
         ;;
     shipped)
-        is_sample=false
-        if takes_sample "${@:2}"; then is_sample=true; fi
+        case ${*:2} in
+            '') is_sample=false ;;
+            --sample) is_sample=true ;;
+            *) die "this check knows only the option --sample" ;;
+        esac
         command -v micromamba >/dev/null \
             || die "micromamba is not in the PATH; install it, because Consul, Kubernetes, MongoDB and OpenSearch come from conda-forge"
         need "etcd-server:etcd" "patroni:Patroni" "postgresql:Patroni" "python3-etcd:Patroni" "python3-pymongo:the client of MongoDB" \

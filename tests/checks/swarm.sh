@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# swarm [RUNS]: check all invariants and liveness under random scenarios and faults, by default in 3000 runs, and 300 each of systems and members
+# swarm [RUNS]: check all invariants and liveness under random scenarios and faults, by default in 3000 runs, and a tenth as many each of systems and members
 source tests/checks/library
 
 need_program

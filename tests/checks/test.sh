@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # test [--all] [OPTION…]: build, and run the tests
 # It runs the tests with the label `quick`. --all adds those with the label `ci`; tests/labels has the list.
-# The options are for ctest. `-R sweep` chooses by name among both, and `-L release` runs the tests with that label.
+# The options are for ctest. `-R sweep` chooses by name among both, and `-L release` or `-L explore` runs the tests with that label.
 # On a Mac, it runs the unit tests, because the scripts among the tests need Linux.
 source tests/checks/library
 

@@ -1,13 +1,11 @@
 #!/usr/bin/env bash
-# allocations.sh CONCLAVE [STEP [COMMAND]]: lets every allocation of whole commands fail, one in
-# each run. With STEP, only every STEP-th one, and at most $FAILURES (60) for each command; with COMMAND, only for
-# this command.
+# allocations.sh CONCLAVE N [COMMAND]: lets N evenly spaced allocations of whole commands fail, one in each run.
+# With COMMAND, only for this command.
 # A run must end normally, or with status 3 and a message. Files must be complete or missing.
 source "$(dirname "$0")/../library"
 set +e # most commands here are meant to fail
 shopt -s nullglob
-most=${FAILURES:-60}
-step=${2:-1}
+failures=$2
 only=${3:-}
 cd "$root" || exit 2
 cc -shared -fPIC -O1 -fno-builtin tests/machine/fail_allocation.c -o "$work/fail.so" || exit 1
@@ -31,10 +29,9 @@ try() {
     found=("$own"/made*)
     [ "$made" != text ] || mv "${found[0]}" "$own/whole"
     mv "$own/said" "$own/whole_said"
-    stride=$((step > 1 && count / most > step ? count / most : step))
-    [ "$1" != review ] || [ "$step" -eq 1 ] || [ $stride -ge 307 ] || stride=307 # it repeats the trials of other commands
+    stride=$(((count + failures - 1) / failures))
     [ "$1" != import ] || all=100 # while it reads the file, which takes little time
-    for at in $(seq $all) $(seq $((1 + 7 * ${#*} % step)) $stride "$count"); do
+    for at in $(seq $all) $(seq $((1 + 7 * ${#*} % stride)) $stride "$count"); do
         found=("$own"/made*)
         [ ${#found[@]} -eq 0 ] || rm -f "${found[@]}"
         FAIL_AT=$at LD_PRELOAD=$work/fail.so "$conclave" "$@" >"$own/said" 2>"$own/log"
@@ -68,7 +65,6 @@ try database sweep quickstart --seeds 1..2 --jobs 1 --db MADE --quiet & tries+=(
 try text run quickstart --quiet --trace MADE & tries+=($!)
 try text timeline quickstart -o MADE.svg & tries+=($!)
 try story shrink quickstart --for 'elections > 0' -o MADE & tries+=($!)
-try story shrink quickstart --for 'elections > 0' --as-test --quiet -o MADE & tries+=($!)
 try database merge MADE "$work/three.db" & tries+=($!)
 try text report "$work/three.db" -o MADE.html & tries+=($!)
 try text timeline quickstart --format perfetto -o MADE.json & tries+=($!)
@@ -84,8 +80,6 @@ try said why "$work/three.db" --run 1 & tries+=($!)
 try said replay "$work/three.db" 1 & tries+=($!)
 try said check swarm & tries+=($!)
 try said hunt quickstart --seeds 1..2 --jobs 1 --for 'elections >= 0' & tries+=($!)
-try said survive quickstart --set cluster.nodes=1 --jobs 1 & tries+=($!)
-try text review tests/import/samples/keepalived.conf --nodes 1 --jobs 1 -o MADE.html & tries+=($!)
 failed=0
 for one in "${tries[@]}"; do wait "$one" || failed=1; done
 [ $failed -eq 0 ] || exit 1

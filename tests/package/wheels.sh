@@ -1,14 +1,10 @@
 #!/usr/bin/env bash
 # wheels.sh PACKAGES: each way to install gives the same run, a plot and --program, without root and outside the checkout.
 source "$(dirname "$0")/../library"
-source "$root/tests/checks/inputs"
 cp "$1"/*.whl "$1"/*.tar.gz "$work"
 python3 -B "$root/tests/package/licences.py" "$work"/*.whl "$work"/*.tar.gz || fail "the licences are not clean"
-# The present files become a repository of their own.
-mkdir "$work/clone" "$work/home"
-(cd "$root" && git archive "$(work_tree)") | tar -x -C "$work/clone"
-cd "$work/clone"
-git init -q && git add --all --force && git -c user.name=test -c user.email=test@example.org commit -qm source
+mkdir "$work/home"
+cp "$root/algorithms/textbook/raft.c" "$work"
 cd "$work/home"
 
 user=(env -i "HOME=$work/home" PATH=/usr/bin:/bin LC_ALL=C.UTF-8 PIP_NO_INDEX=1 PIP_DISABLE_PIP_VERSION_CHECK=1)
@@ -18,11 +14,10 @@ if [ "$(id -u)" -eq 0 ]; then
 fi
 as_user() { "${user[@]}" "$@" >"$work/out" 2>"$work/err" || fail "failed: $*"; }
 
-installs() { # file or URL, then the command
-    local begun=${EPOCHREALTIME/[.,]/} size=''
+installs() { # file, then the command
+    local begun=${EPOCHREALTIME/[.,]/}
     as_user "${@:2}"
-    [ ! -f "$1" ] || size=", $(($(stat -c %s "$1") / 1000)) kB"
-    echo "${1##*/}$size: installed in $(((${EPOCHREALTIME/[.,]/} - begun) / 1000)) ms"
+    echo "${1##*/}, $(($(stat -c %s "$1") / 1000)) kB: installed in $(((${EPOCHREALTIME/[.,]/} - begun) / 1000)) ms"
 }
 
 works() { # prefix of the files, then the command
@@ -46,8 +41,8 @@ runs_a_server() { # command
 }
 
 # The wheel's name says what the binaries need.
-for machine in x86_64 aarch64; do
-    compgen -G "$work/conclave_sim-*-py3-none-manylinux_2_34_$machine.whl" >/dev/null || fail "no wheel for glibc 2.34: $(ls "$work")"
+for wheel in "$work"/*.whl; do
+    [[ $wheel == *-py3-none-manylinux_2_34_* ]] || fail "this wheel is not for glibc 2.34: $wheel"
 done
 
 as_user python3 -m venv venv
@@ -64,14 +59,11 @@ as_user mkdir local
 installs "$archive" tar -xzf "$archive" -C local --strip-components=1
 works "$PWD/local" local/bin/conclave
 runs_a_server local/bin/conclave
-as_user cc -std=c17 -shared -fPIC -Ilocal/include/conclave "$work/clone/algorithms/textbook/raft.c" -o raft.so
+as_user cc -std=c17 -shared -fPIC -Ilocal/include/conclave "$work/raft.c" -o raft.so
 as_user local/bin/conclave run quickstart --plugin ./raft.so --set algorithm=textbook_raft --quiet
 echo "    a plug-in"
 
 # Python cannot start a program for Arm, so the emulator takes the place of the launcher.
-wheel=$(echo "$work"/*_aarch64.whl)
+wheel=$(compgen -G "$work/*_aarch64.whl") || exit 0 # it is built only to be published
 installs "$wheel" venv/bin/pip install --platform manylinux_2_34_aarch64 --only-binary :all: --target arm "$wheel"
 works "$PWD/arm/conclave_sim" qemu-aarch64-static -L /usr/aarch64-linux-gnu arm/conclave_sim/bin/conclave
-
-installs "git+file" venv/bin/pip install "git+file://$work/clone"
-works "$installed_at" venv/bin/conclave

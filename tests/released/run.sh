@@ -5,6 +5,7 @@
 # Its small sample is the last release, whose commands include those of all earlier ones,
 # without the searches that run an algorithm in Python, and without three calls of `tune`. Of the earlier releases,
 # it only compiles headers.c: they have names that the last release no longer counts as public.
+# With CONCLAVE_SAMPLE=last, it runs all commands of the last release.
 set -euo pipefail
 build=$(realpath "$1")
 cd "$(dirname "$0")"
@@ -43,7 +44,8 @@ if [ "${CONCLAVE_SAMPLE:-}" != large ]; then
         wrong "This compiled with Conclave ${release%/}:" "$work/new"
     done
     releases=("${releases[-1]}")
-    leave_out='^(review|tune|survive|shrink|threshold|hunt) .* --program |^why .* --program |^tune .* (--ride-out|--prefer|--plugin) '
+    [ "${CONCLAVE_SAMPLE:-}" = last ] \
+        || leave_out='^(review|tune|survive|shrink|threshold|hunt) .* --program |^why .* --program |^tune .* (--ride-out|--prefer|--plugin) '
 fi
 
 for release in "${releases[@]}"; do

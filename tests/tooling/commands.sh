@@ -8,7 +8,7 @@ for_users=$(./bootstrap help | awk '/^  / { print $1 }' | xargs)
 listed=$(./bootstrap help --all | awk '/^  / { print $1 }')
 [ "$(sort <<<"$listed")" = "$(basename -s .sh cmake/commands/*.sh tests/checks/*.sh | sort)" ] || fail "the whole help lists: $listed"
 named=$({
-    .ci/run --list && ./bootstrap release --list &&
+    .ci/run --list && ./bootstrap release --list && cat tests/checks/explore.sh &&
         find . \( -path './build*' -o -name node_modules \) -prune -o -name '*.md' -exec cat {} +
 } | grep -oP '\./bootstrap \K(?!help)[a-z]+' | sort -u)
 for command in $listed $named; do
@@ -16,8 +16,13 @@ for command in $listed $named; do
 done
 for script in cmake/commands/*.sh tests/checks/*.sh; do bash -n "$script"; done
 
-for mistake in "./bootstrap nothing" "./bootstrap release "{,"--full "}nothing ".ci/run nothing"; do
+for mistake in "./bootstrap nothing" "./bootstrap release nothing" ".ci/run nothing"; do
     status=0
     said=$($mistake 2>&1) || status=$?
     [[ $status = 2 && $said == *unknown*nothing* ]] || fail "$mistake: status $status: $said"
 done
+
+# The caps of the parts fit into the budgets.
+caps() { "$@" --list | awk '{ sum += $2 } END { print sum }'; }
+[ "$(caps .ci/run)" -le 900 ] || fail "the caps of CI exceed its budget"
+[ "$(caps ./bootstrap release)" -le 4000 ] || fail "the caps of the release exceed its budget"

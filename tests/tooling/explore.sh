@@ -22,3 +22,17 @@ command=$(tail -1 out)
 [ "$(tail -1 out)" != "$command" ] || fail "the seeds are not fresh"
 ! ./bootstrap explore 0 plant >out || fail "an unknown kind passes"
 says 'unknown kind' planted
+
+# Without a kind, a randomised check and a slow one each get a turn. All of them fail here, because they are missing.
+echo 'configure_release() { :; }; ctest() { printf "  Test #%s: test%s\n" 1 1 2 2 3 3 4 4 5 5 6 6; }' >>tests/checks/library
+mkdir tests/mutants
+printf 'mutant %s file\n' one two >tests/mutants/list
+./bootstrap explore 0 >out
+says '2 of 2 turns failed'
+matches '^build/conclave run swarm' '^./bootstrap '
+
+# The command names the tests and the bugs that were drawn.
+./bootstrap explore 0 sanitizers >out
+matches "^./bootstrap sanitizers -R '\^\((test[1-6]\|){4}test[1-6]\)"
+./bootstrap explore 0 mutants >out
+matches '^./bootstrap mutants (one two|two one) '

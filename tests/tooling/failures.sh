@@ -14,7 +14,10 @@ expect() { # status, words, command…
 cat >run <<END
 set -euo pipefail
 source '$tests/checks/parts'
-parts=("first: false" "second: true" "third: exit 3" "beside: false")
+part first 1 false
+part second 20 true
+part third 300 'exit 3'
+part beside 4000 false
 beside=(beside)
 choose_parts "\$@"
 run_parts
@@ -22,15 +25,18 @@ END
 expect 1 "failed: first third beside" bash run
 expect 1 "failed: beside" bash run beside
 expect 0 "failed: none" bash run second
+expect 0 " 20 s  passed" bash run second
+expect 1 " 4321 s" bash run
 
-# The second sequence starts after the parts before it, runs beside the next ones, and ends before a part that runs alone.
+# The second sequence starts after the parts before it, and runs beside the next ones.
 mkfifo meeting
 cat >sequences <<END
 set -euo pipefail
 source '$tests/checks/parts'
-parts=("first: touch first" "left: test -e first && timeout 20 cat meeting && sleep 0.2 && touch left"
-    "right: timeout 20 tee meeting </dev/null" "last: test -e left")
-beside=(left) alone=(last)
+part first 0 'touch first'
+part left 0 'test -e first && timeout 20 cat meeting'
+part right 0 'timeout 20 tee meeting </dev/null'
+beside=(left)
 run_parts
 END
 expect 0 "failed: none" bash sequences
@@ -69,7 +75,7 @@ done
 lint() { # folder
     cd "$1"
     printf '[{"file": "%s/a.c", "command": "clang -I%s -o a.o -c a.c"}]' "$PWD" "$PWD" >compile_commands.json
-    CONCLAVE_CACHE=$work/cache python3 "$tests/checks/lint_c.py" . 1000 a.c
+    CONCLAVE_CACHE=$work/cache python3 "$tests/checks/lint_c.py" . a.c
 }
 mkdir one
 printf '#include "a.h"\nint share(int all, int unused) { return all / PARTS; }\n' >one/a.c

@@ -7,17 +7,17 @@ ctest --test-dir "$work/tests" --show-only=json-v1 >"$work/out"
 
 property() { echo "(SELECT p.value -> 'value' FROM json_each(t.value, '\$.properties') AS p WHERE p.value ->> 'name' = '$1')"; }
 query "SELECT t.value ->> 'name', $(property LABELS), $(property TIMEOUT) FROM answer, json_each(j, '\$.tests') AS t" >"$work/rows"
-! grep -vE '^\w+\|\["(quick|ci|release)"\]\|[1-9]' "$work/rows" || fail "these tests lack their one label or their limit" /dev/null
+! grep -vE '^\w+\|\["(quick|ci|release|explore)"\]\|[1-9]' "$work/rows" || fail "these tests lack their one label or their limit" /dev/null
 
 while read -r label names; do
     for name in $names; do
         row="$name|[\"$label\"]|"
-        [ "$label" != large ] || row="${name}_large|[\"release\"]|"
+        [ "$label" != large ] || row="${name}_large|[\"explore\"]|"
         grep -qF "$row" "$work/rows" || fail "tests/labels has \`$label $name', but there is no such test" /dev/null
     done
 done < <(grep '^[a-z]' "$root/tests/labels")
 
-# No large sample is out of the release's reach.
+# No large sample is out of the reach of `explore`.
 cd "$root/tests"
 for file in $(grep -rlE --include='*.sh' --include='*.c' --exclude-dir=tooling 'is_large_sample|sample_size\(|sample_step\(' .); do
     folder=$(dirname "${file#./}") name=$(basename "$file" .sh)
