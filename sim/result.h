@@ -264,6 +264,7 @@ struct overlap_row {
     sim_ns begin, end;
     node_id older, newer; /* of the leaders at its begin, those with the lowest and highest term */
     bool open;            /* the run ended first: `end` is the run's end */
+    bool separated;       /* a partition or a lost message kept the leaders apart */
 };
 
 /* The stale writes that one old leader made after one new leader had begun. */

@@ -12,6 +12,7 @@
 #include "analysis/compare/variants/guards.h"
 #include "analysis/compare/winner/flaws.h"
 #include "analysis/compare/winner/metric_answer.h"
+#include "analysis/runner/version_changes.h"
 #include "analysis/store/stored_advice.h"
 #include "analysis/store/sweep_plan.h"
 #include "scenarios/language/text/ascii.h"
@@ -382,6 +383,10 @@ static void decide(const struct deciding *d, const char *missing)
     tell_untested(d);
     if (d->groups->count == 1)
         return;
+    for (uint32_t i = 1; i < d->groups->count; i++)
+        if (versions_differ_in_split_brain(d->groups->groups[0].texts[GROUP_VERSION],
+                                           d->groups->groups[i].texts[GROUP_VERSION]))
+            caveats[CAVEAT_VERSIONS] = SPLIT_BRAIN_RULES_DIFFER;
     caveats[CAVEAT_UNFAIR] = handicaps_sentence(&d->all->handicaps, d->groups, d->arena);
     const char *guards = guards_words(d->all, d->groups, d->arena);
     if (guards != NULL)

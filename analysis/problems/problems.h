@@ -11,7 +11,7 @@
     X(VIOLATION, "broken_promise", "the algorithm violated an invariant or a liveness property")   \
     X(STAYS_DOWN, "stays_down",                                                                    \
       "the cluster stays down, or its leader keeps changing, and waiting does not help")           \
-    X(SPLIT_BRAIN, "two_writers", "two leaders could write for longer than a handover takes")      \
+    X(SPLIT_BRAIN, "two_writers", "two leaders could write, and not only during a handover")       \
     X(LOST_WRITES, "lost_writes", "acknowledged writes are lost")                                  \
     X(OUTAGE, "outage", "after the start, there was no usable leader, or writes failed")           \
     X(LEADER_CHANGES, "leader_changes", "elections after the first one had a winner")

@@ -467,6 +467,22 @@ const struct version_change version_changes[] = {
      "with `system: kafka 4.2` or later, BeginQuorumEpoch goes only to voters that have not "
      "fetched; `begin_epoch_to_all: true` is the old rule",
      NULL},
+    {"0.11.0", "split_brain", NULL,
+     "an overlap of less than four round trips now counts if a partition or a lost message kept "
+     "the two leaders apart, except with fencing. Before, a slow network could hide split brain",
+     NULL},
+    {"0.11.0", NULL, "bully",
+     "with `require_majority`, a coordinator tolerates lost heartbeats as far as detection_timeout "
+     "allows, instead of resigning after one round; `quorum_grace: false` is the old rule",
+     NULL},
+    {"0.11.0", NULL, "patroni",
+     "a wiped member releases the leader key, and cannot lead until it has copied a leader's "
+     "data; `check_data_directory: false` is the old rule",
+     NULL},
+    {"0.11.0", NULL, "kraft",
+     "with a `system: kafka` before 3.9, a voter gets BeginQuorumEpoch only until it answers or "
+     "fetches; `repeat_begin_epoch: true` is the old rule",
+     NULL},
     {0},
 };
 
@@ -498,4 +514,10 @@ const struct version_change *version_change_find(const struct version_change *ch
             && concerns(c, algorithm) && system_compare_versions(stored, c->version) < 0)
             return c;
     return NULL;
+}
+
+bool versions_differ_in_split_brain(const char *one, const char *other)
+{
+    return version_change_find(version_changes, one, "split_brain", NULL)
+           != version_change_find(version_changes, other, "split_brain", NULL);
 }

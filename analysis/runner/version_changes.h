@@ -3,6 +3,8 @@
 #ifndef CONCLAVE_RUNNER_VERSION_CHANGES_H
 #define CONCLAVE_RUNNER_VERSION_CHANGES_H
 
+#include <stdbool.h>
+
 #define EVERY_ALGORITHM "*"           /* the engine changed, not one algorithm */
 #define EVERY_PROGRAM "real programs" /* the machine of real programs changed, and no model */
 #define ENDS_WITH_STEPS "scenarios with steps" /* of any algorithm, and without `duration` */
@@ -34,5 +36,10 @@ extern const struct advice_change advice_changes[];
 const struct version_change *version_change_find(const struct version_change *changes,
                                                  const char *stored, const char *metric,
                                                  const char *algorithm);
+
+/* Whether two versions count split brain by different rules. */
+bool versions_differ_in_split_brain(const char *one, const char *other);
+#define SPLIT_BRAIN_RULES_DIFFER                                                                   \
+    "Runs before 0.11.0 can miss a short split brain that later runs count; repeat the old runs."
 
 #endif

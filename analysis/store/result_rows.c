@@ -114,7 +114,7 @@ static void write_split_brains(struct rows *rows, const struct run_record *recor
             write_split_brain(rows, record, "overlap", &r->overlaps[i]);
     for (uint32_t i = 0; i < r->stale_write_count; i++) {
         const struct stale_write_row *s = &r->stale_writes[i];
-        const struct overlap_row period = {s->begin, s->end, s->older, s->newer, false};
+        const struct overlap_row period = {s->begin, s->end, .older = s->older, .newer = s->newer};
         if (split_brain_is_stale_write(record->scenario, r, s))
             write_split_brain(rows, record, "stale_write", &period);
     }

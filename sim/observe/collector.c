@@ -2,11 +2,12 @@
 
 #include <string.h>
 
-#include "sim/cluster/membership.h"
 #include "sim/cluster/times.h"
 #include "sim/metrics.h"
 #include "sim/observe/collector_state.h"
 #include "sim/observe/minority_wins.h"
+#include "sim/observe/recovery.h"
+#include "sim/observe/separation.h"
 
 /* ---- Times that something held --------------------------------------------------------------- */
 
@@ -17,6 +18,7 @@ static void note_overlap(struct collector *c, sim_ns now)
     c->effective_split_time += now - c->since;
     if (c->overlap_count > 0 && rows[c->overlap_count - 1].end == c->since) {
         rows[c->overlap_count - 1].end = now;
+        rows[c->overlap_count - 1].separated |= c->are_separated;
         return;
     }
     if (!memory_reserve(c->memory, &c->overlaps, &c->overlap_capacity, sizeof *rows,
@@ -25,8 +27,11 @@ static void note_overlap(struct collector *c, sim_ns now)
         return;
     }
     rows = c->overlaps;
-    rows[c->overlap_count++] = (struct overlap_row){
-        .begin = c->since, .end = now, .older = c->older.node, .newer = c->newer.node};
+    rows[c->overlap_count++] = (struct overlap_row){.begin = c->since,
+                                                    .end = now,
+                                                    .older = c->older.node,
+                                                    .newer = c->newer.node,
+                                                    .separated = c->are_separated};
 }
 
 static void account(struct collector *c, sim_ns now)
@@ -105,7 +110,8 @@ static void look(struct collector *c, const struct world *w, const struct record
     c->acting = c->effective = 0;
     c->available = false;
     for (uint32_t i = 0; i < c->leading_count; i++) {
-        const struct leading_member *m = &c->leading[i];
+        struct leading_member *m = &c->leading[i];
+        m->is_effective = false;
         if (!world_serves(w, m->node))
             continue;
         c->acting++;
@@ -113,11 +119,13 @@ static void look(struct collector *c, const struct world *w, const struct record
         c->available = c->available || world_is_usable(w, m->node);
         if (c->leading_count > 1 && !is_effective(c, w, m))
             continue;
+        m->is_effective = true;
         if (c->effective == 0 || m->term < c->older.term)
             c->older = *m;
         if (c->effective++ == 0 || m->term >= c->newer.term)
             c->newer = *m;
     }
+    c->are_separated = c->effective >= 2 && separation_exists(c, w);
     look_at_newest(c, newest_serves, r->at);
     c->split = c->split && c->acting >= 2;
     sim_assert(c->acting <= c->leading_count);
@@ -128,64 +136,6 @@ static void look(struct collector *c, const struct world *w, const struct record
         outages_begin(&c->outages, outage_cause(c, w, r), r->at);
         stuck_begin(&c->stuck, r->at);
     }
-}
-
-/* ---- Recovery -------------------------------------------------------------------------------- */
-
-/* The node that leads the cluster as it should: it acts, reaches what it needs, and if it needs
- * members, these follow it. Or NODE_NONE. */
-static node_id accepted_leader(const struct collector *c, const struct world *w)
-{
-    for (uint32_t i = 0; c->available && i < c->leading_count; i++) {
-        node_id leader = c->leading[i].node;
-        sim_assert(leader < c->scenario->nodes);
-        if (world_acts(w, leader) && world_is_usable(w, leader) && world_is_followed(w, leader))
-            return leader;
-    }
-    return NODE_NONE;
-}
-
-static bool all_follow(const struct collector *c, const struct world *w, node_id leader)
-{
-    sim_assert(leader < c->scenario->nodes);
-    for (node_id id = 0; id < c->scenario->nodes; id++)
-        if (world_is_running(w, id) && !world_is_paused(w, id) && world_view(w, id).leader != leader
-            && membership_has(w, id) && world_passes_both_ways(w, leader, id))
-            return false;
-    return true;
-}
-
-/* A node that comes back with a higher term deposes the leader. The heal is the reason for that
- * outage, so the cluster has not recovered before. The node can no longer do this once it follows
- * the leader. */
-static bool is_undone(const struct collector *c)
-{
-    uint32_t last = c->outages.count;
-    sim_assert(c->healed);
-    if (c->available || last == 0)
-        return false;
-    const struct outage_row *row = (const struct outage_row *) c->outages.rows + (last - 1);
-    return row->cause == OUTAGE_TIMEOUT || row->cause == OUTAGE_TAKEOVER;
-}
-
-static void look_for_recovery(struct collector *c, const struct world *w, sim_ns now)
-{
-    sim_assert(now >= c->healed_at);
-    /* Several records tell of one heal. Only after the last of them are all nodes connected. */
-    if (!c->healed || (c->recovered_for_good && now > c->healed_at))
-        return;
-    if (c->recovered && !c->available) {
-        c->recovered = !is_undone(c);
-        c->recovered_for_good = c->recovered;
-        return;
-    }
-    node_id leader = accepted_leader(c, w);
-    if (leader == NODE_NONE)
-        return;
-    if (!c->recovered)
-        c->recovered_at = now;
-    c->recovered = true;
-    c->recovered_for_good = all_follow(c, w, leader);
 }
 
 /* ---- Records --------------------------------------------------------------------------------- */
@@ -220,21 +170,35 @@ static void note_win(struct collector *c, const struct world *w, const struct re
     h->led_term = r->term;
 }
 
-static void stop_leading(struct collector *c, node_id node)
+/* Returns since when the node had led; TIME_NONE if it did not. */
+static sim_ns stop_leading(struct collector *c, node_id node)
 {
     sim_assert(node < c->scenario->nodes);
     for (uint32_t i = 0; i < c->leading_count; i++)
         if (c->leading[i].node == node) {
+            const sim_ns since = c->leading[i].since;
             c->leading[i] = c->leading[--c->leading_count];
-            return;
+            return since;
         }
+    return TIME_NONE;
+}
+
+/* Only its end shows which leader of an overlap had to hear from the other one. */
+static void note_step_down(struct collector *c, const struct record *r)
+{
+    account(c, r->at);
+    if (c->overlap_count == 0)
+        return;
+    struct overlap_row *last = (struct overlap_row *) c->overlaps + (c->overlap_count - 1);
+    if (last->end == r->at && separation_delayed(c, r->node, last->begin))
+        last->separated = true;
 }
 
 static void start_leading(struct collector *c, const struct world *w, const struct record *r)
 {
-    const uint32_t leaders = c->leading_count;
-    stop_leading(c, r->node);
-    note_win(c, w, r, c->leading_count < leaders);
+    const sim_ns since = stop_leading(c, r->node);
+    const bool had_led = since != TIME_NONE;
+    note_win(c, w, r, had_led);
     void *leading = c->leading;
     if (!memory_reserve(c->memory, &leading, &c->leading_capacity, sizeof *c->leading,
                         c->leading_count + 1)) {
@@ -243,7 +207,8 @@ static void start_leading(struct collector *c, const struct world *w, const stru
     }
     c->leading = leading;
     sim_assert(c->leading_count < c->scenario->nodes); /* each member occurs once */
-    c->leading[c->leading_count++] = (struct leading_member){.term = r->term, .node = r->node};
+    c->leading[c->leading_count++] = (struct leading_member){
+        .term = r->term, .node = r->node, .since = had_led ? since : r->at};
     if (c->first_term == 0)
         c->first_term = r->term;
     if (r->node != c->newest && world_newest_leader(w) == r->node) {
@@ -375,7 +340,7 @@ static void on_service(struct collector *c, const struct world *w, const struct 
     if (r->kind == RECORD_STARTED)
         note_start(c, w, r);
     look(c, w, r);
-    look_for_recovery(c, w, r->at);
+    recovery_look(c, w, r->at);
 }
 
 /* The guard may accept another leader from now on. */
@@ -384,7 +349,7 @@ static void on_new_role(struct collector *c, const struct world *w, const struct
     if (c->leading_count > 1 && c->scenario->workload.guard == GUARD_QUORUM)
         look(c, w, r);
     if (r->kind == RECORD_FOLLOWED) {
-        look_for_recovery(c, w, r->at);
+        recovery_look(c, w, r->at);
         return;
     }
     history_of(c, r->node)->campaigned_at = r->at;
@@ -400,6 +365,10 @@ static void on_record(void *context, const struct world *w, const struct record 
     }
     if (r->kind == RECORD_LOCK) {
         on_lock(c, w, r);
+        return;
+    }
+    if (r->kind == RECORD_LOST) {
+        separation_note_loss(c, r);
         return;
     }
     c->disturbances += is_disturbance(r);
@@ -423,8 +392,10 @@ static void on_record(void *context, const struct world *w, const struct record 
             note_start(c, w, r);
         if (r->kind == RECORD_CRASHED)
             history_of(c, r->node)->crashed_at = r->at;
+        if (c->effective >= 2)
+            note_step_down(c, r);
         if (!world_serves(w, r->node))
-            stop_leading(c, r->node);
+            (void) stop_leading(c, r->node);
         break;
     case RECORD_FAULT_ENDED:
     case RECORD_SETTLED:
@@ -445,7 +416,7 @@ static void on_record(void *context, const struct world *w, const struct record 
         break;
     }
     look(c, w, r);
-    look_for_recovery(c, w, r->at);
+    recovery_look(c, w, r->at);
 }
 
 static void on_end(void *context, const struct world *w, sim_ns at)
@@ -477,7 +448,9 @@ struct collector *collector_create(const struct sim_memory *memory, const struct
     c->stuck.timeout = times_timeout(scenario);
     outages_open(&c->outages, memory);
     c->values = memory_zeroed(memory, metric_count() * sizeof *c->values);
-    if (c->values == NULL) {
+    c->lost_from = memory_zeroed(memory, scenario->nodes * sizeof *c->lost_from);
+    c->lost_at = memory_zeroed(memory, scenario->nodes * sizeof *c->lost_at);
+    if (c->values == NULL || c->lost_from == NULL || c->lost_at == NULL) {
         collector_destroy(c);
         return NULL;
     }
@@ -498,10 +471,14 @@ void collector_reset(struct collector *c)
                             .stale_writes = c->stale_writes,
                             .stale_write_capacity = c->stale_write_capacity,
                             .values = c->values,
+                            .lost_from = c->lost_from,
+                            .lost_at = c->lost_at,
                             .elections = c->elections,
                             .outages = c->outages,
                             .counts_minority_wins = c->counts_minority_wins,
                             .stuck.timeout = c->stuck.timeout};
+    for (node_id id = 0; id < c->scenario->nodes; id++)
+        c->lost_from[id] = NODE_NONE;
     stuck_begin(&c->stuck, 0);
     outages_reset(&c->outages);
 }
@@ -518,6 +495,8 @@ void collector_destroy(struct collector *c)
         return;
     memory_release(c->memory, c->leading, c->leading_capacity * sizeof *c->leading);
     memory_release(c->memory, c->values, metric_count() * sizeof *c->values);
+    memory_release(c->memory, c->lost_from, c->scenario->nodes * sizeof *c->lost_from);
+    memory_release(c->memory, c->lost_at, c->scenario->nodes * sizeof *c->lost_at);
     memory_release(c->memory, c->sorted, c->sorted_capacity * sizeof *c->sorted);
     memory_release(c->memory, c->overlaps, c->overlap_capacity * sizeof(struct overlap_row));
     memory_release(c->memory, c->stale_writes,
@@ -529,13 +508,13 @@ void collector_destroy(struct collector *c)
 struct observer collector_observer(struct collector *c)
 {
     return (struct observer){.context = c,
-                             .interest = INTEREST(CAMPAIGNED) | INTEREST(LED) | INTEREST(FOLLOWED)
-                                         | INTEREST(STEPPED_DOWN) | INTEREST(STARTED)
-                                         | INTEREST(CRASHED) | INTEREST(PAUSED) | INTEREST(RESUMED)
-                                         | INTEREST(CONNECTIVITY) | INTEREST(OPERATION)
-                                         | INTEREST(HELD) | INTEREST(CLOCK_JUMPED)
-                                         | INTEREST(FAULT_ENDED) | INTEREST(SETTLED)
-                                         | INTEREST(LOCK) | INTEREST(MEMBER) | INTEREST_SILENCE,
+                             .interest
+                             = INTEREST(CAMPAIGNED) | INTEREST(LED) | INTEREST(FOLLOWED)
+                               | INTEREST(STEPPED_DOWN) | INTEREST(STARTED) | INTEREST(CRASHED)
+                               | INTEREST(PAUSED) | INTEREST(RESUMED) | INTEREST(CONNECTIVITY)
+                               | INTEREST(OPERATION) | INTEREST(HELD) | INTEREST(CLOCK_JUMPED)
+                               | INTEREST(FAULT_ENDED) | INTEREST(SETTLED) | INTEREST(LOCK)
+                               | INTEREST(MEMBER) | INTEREST(LOST) | INTEREST_SILENCE,
                              .on_record = on_record,
                              .on_end = on_end};
 }

@@ -9,6 +9,8 @@
 struct leading_member {
     uint64_t term; /* in which it leads */
     node_id node;
+    bool is_effective; /* the guard would accept its operations */
+    sim_ns since;      /* it has led without a break, perhaps in earlier terms */
 };
 
 struct collector {
@@ -56,6 +58,11 @@ struct collector {
     uint64_t minority_wins;
     struct stuck stuck;
     struct member_history histories[HISTORY_NODES_MAX]; /* in a larger cluster, nobody reads them */
+
+    bool are_separated; /* two of the effective leaders, from `since` on */
+    /* By receiver: the sender of a lost message, or NODE_NONE, and its time. See separation.h. */
+    node_id *lost_from;
+    sim_ns *lost_at;
 };
 
 /* Computes c->values from the collector and the rows of the result. */

@@ -338,7 +338,8 @@
       "periods of split brain: two leaders could commit",                                          \
       "Counts the periods in which the guard would accept writes of two leaders for longer than "  \
       "a handover takes: four long round trips, and with fencing one interval of the workload. A " \
-      "write that an old leader completes later than that counts, too. Unlike "                    \
+      "write that an old leader completes later than that counts, too. Without fencing, so does "  \
+      "a shorter period if a partition or a lost message kept the two leaders apart. Unlike "      \
       "split_brain_events, it leaves out stale leaders that cannot commit, so it is 0 for a "      \
       "correct Raft." WITH_START)                                                                  \
     X(ELECTED_WITHOUT_QUORUM, "elected_without_quorum", UNIT_COUNT, true,                          \

@@ -2,14 +2,17 @@
 
 #include "sim/cluster/times.h"
 
-static bool outlasts(const struct overlap_row *overlap, sim_ns handover)
+/* With fencing, the new leader's first write ends the overlap, so the two need no contact. */
+static bool is_no_handover(const struct scenario *scenario, const struct overlap_row *overlap,
+                           sim_ns handover)
 {
-    return overlap->end - overlap->begin > handover;
+    const bool is_kept_apart = overlap->separated && scenario->workload.guard != GUARD_FENCING;
+    return is_kept_apart || overlap->end - overlap->begin > handover;
 }
 
 bool split_brain_is_overlap(const struct scenario *scenario, const struct overlap_row *overlap)
 {
-    return outlasts(overlap, times_handover(scenario));
+    return is_no_handover(scenario, overlap, times_handover(scenario));
 }
 
 bool split_brain_is_stale_write(const struct scenario *scenario, const struct run_result *result,
@@ -34,7 +37,7 @@ uint32_t split_brain_count(const struct scenario *scenario, const struct run_res
     uint32_t count = 0;
     const sim_ns handover = result->overlap_count > 0 ? times_handover(scenario) : 0;
     for (uint32_t i = 0; i < result->overlap_count; i++)
-        count += outlasts(&result->overlaps[i], handover);
+        count += is_no_handover(scenario, &result->overlaps[i], handover);
     for (uint32_t i = 0; i < result->stale_write_count; i++)
         count += split_brain_is_stale_write(scenario, result, &result->stale_writes[i]);
     return count;

@@ -5,7 +5,7 @@
 #include "sim/result.h"
 #include "sim/scenario.h"
 
-/* Whether the overlap is longer than a handover. */
+/* Whether the overlap is longer than a handover, or a fault kept its leaders apart. */
 bool split_brain_is_overlap(const struct scenario *scenario, const struct overlap_row *overlap);
 /* Whether these writes are an incident of their own: they came later than a handover explains,
  * although the two leaders did not overlap. An old leader does so if it is paused between its check

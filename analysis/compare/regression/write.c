@@ -16,6 +16,7 @@
 #include "analysis/compare/variants/gaps.h"
 #include "analysis/record/origins.h"
 #include "analysis/runner/sequence.h"
+#include "analysis/runner/version_changes.h"
 
 #define VARIANTS_MAX 3u /* that get a note about their trial */
 
@@ -44,11 +45,15 @@ static unsigned compared_count(const struct regression *r)
            + r->shifts[SHIFT_SAME];
 }
 
-/* The digest of the build, behind a plus sign, does not count. */
-static bool versions_differ(const struct regression *r, const struct regression_variant *v)
+static const char *version_of(const struct regression *r, const struct regression_variant *v,
+                              unsigned side)
 {
-    const char *old = r->groups[SIDE_OLD].groups[v->runs[SIDE_OLD].group].texts[GROUP_VERSION];
-    const char *new = r->groups[SIDE_NEW].groups[v->runs[SIDE_NEW].group].texts[GROUP_VERSION];
+    return r->groups[side].groups[v->runs[side].group].texts[GROUP_VERSION];
+}
+
+/* The digest of the build, behind a plus sign, does not count. */
+static bool versions_differ(const char *old, const char *new)
+{
     const size_t length = strcspn(old, "+");
     return length != strcspn(new, "+") || strncmp(old, new, length) != 0;
 }
@@ -166,11 +171,15 @@ static void note_check(const struct junit_case *c, struct answer *a)
 
 static void add_notes(const struct regression *r, struct answer *a)
 {
-    bool versions = false, has_lost_faults = false;
-    for (uint32_t i = 0; i < r->variant_count; i++) {
-        if (r->variants[i].runs[SIDE_OLD].group != GROUP_NONE)
-            versions |= versions_differ(r, &r->variants[i]);
-        has_lost_faults |= r->variants[i].has_lost_faults;
+    bool versions = false, rules_differ = false, has_lost_faults = false;
+    for (const struct regression_variant *v = r->variants; v < r->variants + r->variant_count;
+         v++) {
+        has_lost_faults |= v->has_lost_faults;
+        if (v->runs[SIDE_OLD].group == GROUP_NONE)
+            continue;
+        const char *old = version_of(r, v, SIDE_OLD), *new = version_of(r, v, SIDE_NEW);
+        versions |= versions_differ(old, new);
+        rules_differ |= versions_differ_in_split_brain(old, new);
     }
     note_check(&r->check, a);
     if (r->dropped_objective != NULL)
@@ -188,6 +197,8 @@ static void add_notes(const struct regression *r, struct answer *a)
     if (versions)
         add_note(a, "Different versions of Conclave made the runs, so a corrected model can cause "
                     "a difference.");
+    if (rules_differ)
+        add_note(a, SPLIT_BRAIN_RULES_DIFFER);
     if (r->variant_count > r->groups[SIDE_OLD].count)
         add_note(
             a,

@@ -7,6 +7,7 @@
 
 enum caveat { /* in the order of their lines */
               CAVEAT_CONFIGURATION,
+              CAVEAT_VERSIONS,
               CAVEAT_ENDED_EARLY,
               CAVEAT_MISSED,
               CAVEAT_UNFAIR,

@@ -1,0 +1,57 @@
+#include "sim/observe/separation.h"
+
+#include "sim/cluster/needs.h"
+#include "sim/cluster/times.h"
+
+/* NULL if the member is no effective leader. */
+static const struct leading_member *effective_leader(const struct collector *c, node_id node)
+{
+    for (uint32_t i = 0; i < c->leading_count; i++)
+        if (c->leading[i].node == node && c->leading[i].is_effective)
+            return &c->leading[i];
+    return NULL;
+}
+
+bool separation_exists(const struct collector *c, const struct world *w)
+{
+    sim_assert(c->effective >= 2);
+    const bool meet_in_store = needs_of(c->scenario).what == NEEDS_STORE;
+    for (uint32_t i = 0; i < c->leading_count; i++) {
+        const node_id node = c->leading[i].node;
+        if (!c->leading[i].is_effective || node == c->newer.node)
+            continue;
+        if (!world_passes_both_ways(w, node, c->newer.node))
+            return true;
+        if (meet_in_store && !world_can_lead(w, node))
+            return true;
+    }
+    return false;
+}
+
+void separation_note_loss(struct collector *c, const struct record *r)
+{
+    sim_assert(r->kind == RECORD_LOST);
+    const bool is_of_network = r->flags == LOSS_CHANCE || r->flags == LOSS_CUT;
+    if (!is_of_network || r->node >= c->scenario->nodes || r->peer >= c->scenario->nodes)
+        return;
+    /* Any sender counts at first, because a winner may send before it reports that it leads. */
+    const struct leading_member *earlier = effective_leader(c, c->lost_from[r->peer]);
+    const bool was_of_leader = earlier != NULL && c->lost_at[r->peer] >= earlier->since;
+    if (was_of_leader && effective_leader(c, r->node) == NULL)
+        return;
+    c->lost_from[r->peer] = r->node;
+    c->lost_at[r->peer] = r->at;
+}
+
+bool separation_delayed(const struct collector *c, node_id node, sim_ns begin)
+{
+    sim_assert(node < c->scenario->nodes);
+    const struct leading_member *loser = effective_leader(c, node);
+    const struct leading_member *winner = effective_leader(c, c->lost_from[node]);
+    if (loser == NULL || winner == NULL || c->lost_at[node] < winner->since)
+        return false;
+    /* If the later leader steps down, nobody took over. The loss of an earlier message, such as the
+     * winner's announcement, then caused the overlap, unless it is older than a timeout. */
+    const sim_ns before = loser->since > winner->since ? times_timeout(c->scenario) : 0;
+    return c->lost_at[node] >= begin - before;
+}
