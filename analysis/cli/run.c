@@ -36,12 +36,11 @@ static bool names_stored_run(const struct cli *cli, uint64_t *id)
     return digits > 0 && word[digits] == '\0' && *id <= INT64_MAX && !output_exists(word);
 }
 
-/* --trace and --all ask for a single run, and a stored run has its own seed. */
+/* A stored run has its own seed. */
 static bool leaves_seeds_open(const struct cli *cli, const struct run_request *request)
 {
-    const bool needs_one_run = request->trace != NULL || request->all || request->load.run != NULL;
     const bool selects_seeds = cli_given(cli, &option_seeds) || request->load.seed != NULL;
-    return !needs_one_run && !selects_seeds;
+    return request->load.run == NULL && !selects_seeds;
 }
 
 static enum exit_status run(struct cli *cli)

@@ -23,8 +23,13 @@
 #include "analysis/runner/summary/summary.h"
 #include "analysis/runner/summary/trace_text.h"
 #include "analysis/store/writer.h"
+#include "scenarios/language/read/runs.h"
 #include "scenarios/language/text/limits.h"
 #include "sim/steps/step.h"
+
+#define DROPPED_RUNS                                                                               \
+    "--trace makes one run, so the scenario's other `runs` were not tested; choose that run with " \
+    "--seed, or leave out --trace"
 
 /* A finished run with the verdicts on its objectives. */
 struct judged_run {
@@ -66,8 +71,16 @@ const char *run_repeat_command(struct arena *arena, const struct run_request *re
     return builder_format(arena, "%s --max-events %" PRIu64, command, request->events_max);
 }
 
+static bool drops_runs(const struct run_request *request, const struct scenario *scenario)
+{
+    const struct wanted_runs runs = scenario_runs(scenario);
+    return suite_takes_runs(request, scenario) && (runs.is_auto || runs.count > 1);
+}
+
 static bool passes(const struct run_request *request, const struct judged_run *run)
 {
+    if (request->strict && drops_runs(request, run->record->scenario))
+        return false;
     return summary_passes(run->record, request->strict)
            && !objective_fails(objectives_worst(&run->verdicts), request->strict);
 }
@@ -117,6 +130,9 @@ static bool write_junit(const struct run_request *request, const struct judged_r
         = summary_junit(run->record, &untested, command, request->strict, run->arena);
     if (tests.count > 0)
         objectives_add_cases(&tests, &run->verdicts, tests.cases[0].classname, command);
+    if (tests.count > 0 && drops_runs(request, run->record->scenario))
+        junit_add(&tests, (struct junit_case){tests.cases[0].classname, "all runs were made",
+                                              .skipped = DROPPED_RUNS, .command = command});
     if (passes(request, run))
         caveats_describe(&tests, untested_any(&untested) ? 1 : 0, caveats_of_run(run));
     if (!describe_failures(run, &tests, failure) || !arena_check(run->arena, failure)
@@ -253,6 +269,8 @@ static enum exit_status finish(const struct run_request *request, struct judged_
     const char *unmet = checks_objective_failure(run->arena, &run->verdicts, 1, request->strict);
     (void) fflush(text_out());
     (void) fflush(stdout);
+    if (drops_runs(request, record->scenario))
+        (void) cli_say("%s: " DROPPED_RUNS, request->strict ? "--strict" : "note");
     if (unmet != NULL && reason == NULL && !request->json && !request->quiet)
         return cli_fail(EXIT_FAILED, "%s", unmet);
     return passes(request, run) ? EXIT_WELL : EXIT_FAILED;
@@ -346,7 +364,7 @@ enum exit_status run_scenario(const struct run_request *request)
     struct loaded loaded;
     enum exit_status status;
     struct scenario *scenario = load_asked(&request->load, &loaded, &status);
-    if (scenario != NULL && suite_takes_runs(request, scenario))
+    if (scenario != NULL && request->trace == NULL && suite_takes_runs(request, scenario))
         status = suite_run_loaded(request, &loaded, scenario);
     else if (scenario != NULL)
         status = run_loaded(request, &loaded, scenario, NULL);

@@ -17,7 +17,8 @@ struct run_request {
     bool strict;            /* EXIT_FAILED also if the run left something untested */
 };
 
-/* A scenario with `runs` becomes a suite of its own. EXIT_FAILED: see run_record_failed(). */
+/* A scenario with `runs` becomes a suite of its own, unless it is traced.
+ * EXIT_FAILED: see run_record_failed(). */
 enum exit_status run_scenario(const struct run_request *request);
 /* The command that repeats the run, with the limit of events if that has ended it. */
 const char *run_repeat_command(struct arena *arena, const struct run_request *request,

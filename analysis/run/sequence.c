@@ -14,13 +14,11 @@ bool sequence_doubles(struct run_sums *sums)
         .runs = runs,
         .has_failed = run_sums_have_failed(sums) || objectives_worst(&verdicts) == OBJECTIVE_FAIL,
         .is_undecided = objectives_need_runs(&verdicts),
-        .has_expectations = sums->scenario->expectation_count > 0};
+        /* Without any goal, the runs look for a violated invariant. */
+        .has_expectations = sums->scenario->expectation_count > 0 || verdicts.count == 0};
     sums->objectives.out_of_memory |= arena.failed;
     arena_free(&arena);
-    /* Without an objective, 0.9.0 went on to the limit, and so found even rarer failures. */
-    const bool takes_all = verdicts.count == 0 && !state.has_failed;
-    return sequence_goes_on(sequence_need_of(state), limit, runs, most)
-           || (takes_all && limit == SEQUENCE_GOES_ON);
+    return sequence_goes_on(sequence_need_of(state), limit, runs, most);
 }
 
 bool sequence_record(bool is_auto, struct store *store, struct failure *failure)

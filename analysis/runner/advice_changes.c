@@ -150,5 +150,14 @@ const struct advice_change advice_changes[] = {
     {"0.10.0", "shrink",
      "a test that --as-test wrote for a condition could pass with a change that fixes nothing, "
      "and fail with the fix. Write such tests again"},
+    {"0.11.0", "run",
+     "--all and --trace dropped the scenario's `runs`, so a test could pass with one seed. Now "
+     "--all keeps them, and --trace without --seed fails --strict. `--runs auto` stops after 4096 "
+     "runs unless an objective is undecided"},
+    {"0.11.0", "compare --against",
+     "automatic runs could miss a rare regression after 256 runs. They now make 4096 before they "
+     "report none"},
+    {"0.11.0", "import, review",
+     "a key of zoo.cfg that begins with `zookeeper.` has no effect, as in ZooKeeper"},
     {NULL, NULL, NULL},
 };

@@ -20,6 +20,7 @@
 #include "analysis/runner/runtime.h"
 #include "analysis/runner/summary/trace_text.h"
 #include "analysis/runner/waiting.h"
+#include "sim/engine/inspect.h"
 #include "sim/metrics.h"
 #include "sim/steps/step.h"
 
@@ -357,12 +358,23 @@ static void forget_split_brain(struct run_result *r)
     r->overlap_count = r->stale_write_count = 0;
 }
 
+/* Nodes whose pause ends within an election timeout still count for the quorum. */
+static bool ends_in_short_pause(const struct world *world, const struct run_result *r)
+{
+    const struct outage_row *last = &r->outages[r->outage_count - 1];
+    const sim_ns end = world_faults_end(world);
+    return last->open && last->cause == OUTAGE_PAUSE && end >= r->ended_at
+           && end - last->begin <= world_patience(world);
+}
+
 static enum quorum_state final_quorum(const struct worker *w, const struct run_record *record)
 {
     const bool can_count = record->result.status == WORLD_ENDED
                            && w->scenario->nodes + w->scenario->services <= QUORUM_NODES_MAX;
     if (!can_count || !problems_end_in_outage(record))
         return QUORUM_UNKNOWN;
+    if (ends_in_short_pause(w->world, &record->result))
+        return QUORUM_PRESENT;
     return quorum_loss_now(w->world).nodes == NULL ? QUORUM_PRESENT : QUORUM_LOST;
 }
 

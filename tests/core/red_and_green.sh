@@ -12,7 +12,7 @@ ends_with 0 sweep never.yaml --json && is runs 4096 && holds "j ->> '\$.failure_
 ends_with 0 run never.yaml --set 'objectives=[availability > 1%]'
 [[ $(tail -1 out) == PASS*'0.074 %'* ]] || fail 'the last line has no bound'
 ends_with 1 run never.yaml --set 'expect=[elections == 1]' --json && is 'scenarios[0].runs' 256
-ends_with 0 run never.yaml --json && is 'scenarios[0].runs' 65536
+ends_with 0 run never.yaml --json && is 'scenarios[0].runs' 4096
 ends_with 0 compare never.yaml --against never.yaml --json && is 'variants[0].new_runs' 4096
 ends_with 1 hunt never.yaml --runs 100 --for 'elections > 0' --json && holds "j ->> '\$.match_bound' BETWEEN 0.029 AND 0.03"
 

@@ -115,7 +115,7 @@ scenario 'duration: 5s' 'faults: [{at: 2s..3s, for: "lognormal(200ms, 0.6)", pau
 { echo 'scenario: renamed'; cat s.yaml; } >new.yaml
 mkdir temporary
 export TMPDIR=$work/temporary
-ends_with 0 compare new.yaml --against s.yaml --strict && says 'No regression found' '256 old, 256 new'
+ends_with 0 compare new.yaml --against s.yaml --strict && says 'No regression found' '4096 old, 4096 new'
 # Failovers become rarer, but each takes twice as long.
 ends_with 1 compare new.yaml --against s.yaml --set raft.election_timeout=300ms..600ms --metric failover_time.mean --junit r.xml
 matches 'WORSE +failover_time.mean' && inside r.xml says 'conclave run new.yaml --seed'

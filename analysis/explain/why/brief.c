@@ -6,6 +6,7 @@
 #include "analysis/explain/election/explain.h"
 #include "analysis/explain/election/headline.h"
 #include "analysis/explain/outage/explain.h"
+#include "analysis/explain/why/culprit.h"
 #include "analysis/problems/problems.h"
 #include "scenarios/language/read/extends.h"
 #include "scenarios/language/systems/system.h"
@@ -190,7 +191,7 @@ static const struct election_row *election_behind(const struct run_record *recor
 }
 
 static bool put_election(FILE *out, const struct run_record *record, const struct election_row *row,
-                         struct failure *failure)
+                         bool names_timeouts, struct failure *failure)
 {
     struct history h = {0};
     struct explanation e;
@@ -202,7 +203,8 @@ static bool put_election(FILE *out, const struct run_record *record, const struc
                        root_cause_about(record->scenario, e.cause));
         fault_print_aside(out, record, e.fault, NO_FAULT);
         fputc('.', out);
-        headline_settings(out, " ", &h, record, &e);
+        if (names_timeouts)
+            headline_settings(out, " ", &h, record, &e);
         headline_return(out, " ", &h, record, &e);
         headline_split_brain(out, " ", record, row);
     }
@@ -231,33 +233,67 @@ static void put_place(FILE *out, const struct scenario *s, const char *name,
         fprintf(out, " %s:%u sets %s to %s.", file, value->line, name, value->text);
 }
 
-/* For the settings that the text names, in its order. */
-static void put_places(FILE *out, const struct scenario *s, const struct yaml *section,
-                       const char *text)
+/* For the settings that the text names, in its order. With `needs_test`, only for those that a
+ * counterfactual run blames. */
+static void put_places(FILE *out, const struct culprit_search *search, const char *text,
+                       bool needs_test)
 {
-    for (const char *at = text; *at != '\0'; at++)
-        for (uint32_t i = 0; section != NULL && section->kind == YAML_MAP && i < section->count;
-             i++) {
-            const struct yaml_entry *e = &section->entries[i];
-            if (starts_with(at, e->key->text) && strstr(text, e->key->text) == at)
+    const struct scenario *s = search->record->scenario;
+    for (const char *at = text; *at != '\0' && search->settings != NULL; at++)
+        for (uint32_t i = 0; i < search->settings->count; i++) {
+            const struct yaml_entry *e = &search->settings->entries[i];
+            const bool is_named = starts_with(at, e->key->text) && strstr(text, e->key->text) == at;
+            if (!is_named || scenario_base_file(s, e->value) == NULL)
+                continue;
+            if (!needs_test || culprit_is_too_low(search, e))
                 put_place(out, s, e->key->text, e->value);
         }
 }
 
-static const char *with_places(struct arena *arena, const struct scenario *s, const char *text,
-                               bool lacks_quorum)
+/* The account has measured how long the cluster waited for each setting, which is evidence enough.
+ */
+static void put_outage_line(FILE *out, const struct culprit_search *search, const struct outage *o)
 {
-    const char *name = *s->system != '\0' ? s->system : s->algorithm->name;
-    const char *section = builder_format(arena, "%.*s", (int) strcspn(name, " "), name);
-    const struct yaml *root = scenario_written_tree(s);
+    const struct scenario *s = search->record->scenario;
     struct builder b;
-    FILE *out = builder_open(&b, arena);
+    bool lacks_quorum = false;
+    (void) put_outage(builder_open(&b, search->arena), search->record, o, &lacks_quorum,
+                      search->failure);
+    const char *text = builder_close(&b);
     fputs(text, out);
-    put_places(out, s, yaml_find(root, section, NULL), text);
+    put_places(out, search, text, false);
     if (lacks_quorum)
         put_place(out, s, "the number of members",
-                  yaml_find(yaml_find(root, "cluster", NULL), "nodes", NULL));
-    return builder_close(&b);
+                  yaml_find(yaml_find(scenario_written_tree(s), "cluster", NULL), "nodes", NULL));
+}
+
+/* A timeout expires before nearly every election, so that alone does not make it the cause. */
+static void put_election_line(FILE *out, const struct culprit_search *search,
+                              const struct election_row *row)
+{
+    const char *name = culprit_switch(search);
+    struct builder b;
+    (void) put_election(builder_open(&b, search->arena), search->record, row, name == NULL,
+                        search->failure);
+    const char *text = builder_close(&b);
+    fputs(text, out);
+    if (name == NULL) {
+        put_places(out, search, text, true);
+        return;
+    }
+    fprintf(out, " With `%s: true`, this run and others do better.", name);
+    const struct yaml *value = yaml_find(search->settings, name, NULL);
+    if (value != NULL)
+        put_place(out, search->record->scenario, name, value);
+}
+
+static void put_guard_line(FILE *out, const struct culprit_search *search, enum subject subject)
+{
+    fprintf(out, "workload.guard is %s, so %s. With `guard: auto`, %s is 0 in this run.",
+            operation_guard_names[search->record->scenario->workload.guard],
+            subject == OF_LOST_WRITES ? "a leader acknowledges writes on its own"
+                                      : "a stale leader can commit",
+            search->metric->name);
 }
 
 const char *why_brief(struct arena *arena, const struct run_record *record,
@@ -270,14 +306,16 @@ const char *why_brief(struct arena *arena, const struct run_record *record,
     const bool is_of_election = is_of_safety || subject == OF_ELECTION || subject == OF_STORM;
     const struct election_row *row = is_of_election ? election_of(record, subject) : NULL;
     const bool open_first = is_undecided || record->prognosis == PROGNOSIS_STAYS_DOWN;
+    const struct culprit_search search = culprit_search_of(arena, record, metric, failure);
     struct outage outage;
     struct builder b;
     FILE *out = builder_open(&b, arena);
-    bool good = true, lacks_quorum = false;
-    if (row != NULL)
-        good = put_election(out, record, row, failure);
+    if (is_of_safety && culprit_is_guard(&search))
+        put_guard_line(out, &search, subject);
+    else if (row != NULL)
+        put_election_line(out, &search, row);
     else if (!is_of_election && find_longest(record, subject, open_first, &outage))
-        good = put_outage(out, record, &outage, &lacks_quorum, failure);
+        put_outage_line(out, &search, &outage);
     const char *text = builder_close(&b);
-    return good ? with_places(arena, record->scenario, text, lacks_quorum) : NULL;
+    return failure->set ? NULL : text;
 }

@@ -53,7 +53,7 @@ static enum exit_status extend(struct sweep *s, uint64_t seeds)
 
 /* A failure ends the comparison of the metrics. The objectives of a variant get runs until they are
  * decided, or until that variant fails a check, as in a sweep. */
-static bool look(const struct regression_request *request, enum sequence_need *need,
+static bool look(const struct regression_request *request, uint64_t seeds, enum sequence_need *need,
                  struct failure *failure)
 {
     struct regression r;
@@ -63,8 +63,11 @@ static bool look(const struct regression_request *request, enum sequence_need *n
                                      &r.contenders[SIDE_NEW], true, &r.arena, &checks, failure);
     const bool has_failed
         = !good || r.shifts[SHIFT_WORSE] > 0 || checks.variants_with[CHECK_FAILED] > 0;
-    const bool is_unclear = !has_failed && r.shifts[SHIFT_UNCLEAR] > 0;
-    *need = is_unclear ? SEQUENCE_NEEDS_DECISION : SEQUENCE_NEEDS_NOTHING;
+    /* "No regression" is an expectation, too: that no rare failure is new. */
+    *need = sequence_need_of((struct sequence_state){.runs = seeds,
+                                                     .has_failed = has_failed,
+                                                     .is_undecided = r.shifts[SHIFT_UNCLEAR] > 0,
+                                                     .has_expectations = true});
     for (uint32_t i = 0; good && i < r.variant_count; i++) {
         const enum sequence_need own = checks_need(&checks, i, r.variants[i].runs[SIDE_NEW].count);
         if (own > *need && (own == SEQUENCE_NEEDS_DECISION || !has_failed))
@@ -97,7 +100,7 @@ static enum exit_status run_both(struct sweep *old, struct sweep *new,
         enum sequence_need need = SEQUENCE_NEEDS_DECISION;
         request->is_at_limit = limit != SEQUENCE_GOES_ON;
         const bool looks = seeds >= SEQUENCE_FIRST_LOOK || limit != SEQUENCE_GOES_ON;
-        if (looks && !look(request, &need, &new->failure))
+        if (looks && !look(request, seeds, &need, &new->failure))
             return cli_fail_with(&new->failure);
         if (!sequence_goes_on(need, limit, seeds, most))
             return EXIT_WELL;
