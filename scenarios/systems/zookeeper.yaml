@@ -156,6 +156,7 @@ import:
   variables: [ZOO_, ZOOKEEPER_, ZK_]
   names: {tick_time: tickTime, init_limit: initLimit, sync_limit: syncLimit}
   not_beside: {"ZOOKEEPER_*": "@image=zookeeper", "ZOO_*": "@image=*cp-zookeeper"}
+  adds_prefix: {zookeeper.: initLimit}
   off: {peerType: observer}
   members: {"server.#": address, "server.$*": address, ZOO_SERVERS: name=address, ZOOKEEPER_SERVERS: name=address}
   without: {"server.#": "*:observer*", ZOO_SERVERS: "*:observer*", ZOOKEEPER_SERVERS: "*:observer*"}

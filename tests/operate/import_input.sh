@@ -111,3 +111,7 @@ done <<'END'
 cnxTimeout=1000 1s
 cnxTimeout=0 127s
 END
+
+# ZooKeeper adds `zookeeper.` to the keys of its file, but not to a property of the JVM.
+sed -i 's/^cnxTimeout=.*/zookeeper.cnxTimeout=500/' zoo.cfg
+ends_with 0 import zoo.cfg && omits 'cnxTimeout: 500\b' && matches 'zoo.cfg:4.*ignores'

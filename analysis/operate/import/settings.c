@@ -14,13 +14,32 @@ static struct given *no_settings(struct cluster *c)
     return given;
 }
 
+/* ZooKeeper turns `zookeeper.cnxTimeout` of its file into `zookeeper.zookeeper.cnxTimeout`. Returns
+ * such a prefix of the item; or NULL. */
+static const char *doubled_prefix(const struct cluster *c, const struct process *p,
+                                  const struct item *item)
+{
+    const struct yaml *rules = profile_key(&c->profile, "adds_prefix");
+    for (uint32_t i = 0; item->kind <= ITEM_QUOTED && i < rules->count; i++) {
+        const char *prefix = rules->entries[i].key->text;
+        if (!starts_with(item->path, prefix))
+            continue;
+        const struct item *mark = process_item(p, or_empty(rules->entries[i].value->text));
+        if (mark != NULL && mark->file == item->file)
+            return prefix;
+    }
+    return NULL;
+}
+
 /* The entry of `all` that the item sets in this process; or NULL. */
 static struct given *target_of(const struct cluster *c, const struct process *p,
                                const struct item *item, struct given *all)
 {
     const struct yaml_entry *setting = setting_for(&c->profile, item);
-    const struct yaml *rules = setting != NULL ? profile_key(&c->profile, "not_beside") : NULL;
-    for (uint32_t i = 0; rules != NULL && i < rules->count; i++) {
+    if (setting == NULL || doubled_prefix(c, p, item) != NULL)
+        return NULL;
+    const struct yaml *rules = profile_key(&c->profile, "not_beside");
+    for (uint32_t i = 0; i < rules->count; i++) {
         const struct item *other
             = item_is(&c->profile, rules->entries[i].key->text, item)
                   ? process_has(&c->profile, or_empty(rules->entries[i].value->text), p)
@@ -28,7 +47,7 @@ static struct given *target_of(const struct cluster *c, const struct process *p,
         if (other != NULL && (other->file == item->file || other->kind == ITEM_FACT))
             return NULL;
     }
-    return setting != NULL ? &all[setting - c->profile.settings->entries] : NULL;
+    return &all[setting - c->profile.settings->entries];
 }
 
 /* ---- Settings of the whole cluster --------------------------------------------------------- */
@@ -196,8 +215,14 @@ static bool fill_missing(struct cluster *c, const struct process *p, struct give
     return true;
 }
 
-static bool mention_misspelt(struct cluster *c, const struct item *item)
+static bool mention_misspelt(struct cluster *c, const struct process *p, const struct item *item)
 {
+    const char *prefix = doubled_prefix(c, p, item);
+    if (prefix != NULL && setting_for(&c->profile, item) != NULL) {
+        item_use(item);
+        cluster_note(c, item, "%s ignores `%.60s`, because it adds `%s` itself; write `%.60s`",
+                     c->profile.system.name, item->path, prefix, item->path + strlen(prefix));
+    }
     const struct yaml_entry *near
         = setting_for(&c->profile, item) == NULL ? misspelt_setting(&c->profile, item) : NULL;
     if (near == NULL)
@@ -389,7 +414,7 @@ bool cluster_read_settings(struct cluster *c)
     FOR_EACH_PARTICIPANT (participant, c->election)
         for (uint32_t i = 0;
              participant->role <= PARTICIPANT_UNSTATED && i < participant->process.count; i++)
-            if (!mention_misspelt(c, participant->process.items[i]))
+            if (!mention_misspelt(c, &participant->process, participant->process.items[i]))
                 return false;
     find_shared(c, shared);
     if (profile_key(&c->profile, "counts")->count > 0)

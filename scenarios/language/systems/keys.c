@@ -214,6 +214,10 @@ const struct system_key system_import_keys[] = {
      "that `review` asks first",
      left_out_keys},
     {"left_out_of_store", SHAPE_LEFT_OUT, "the same for the settings of its store", left_out_keys},
+    {"adds_prefix", SHAPE_VALUES,
+     "a prefix that the system adds to the keys of its file, so that a key with it has no effect; "
+     "and a key that identifies this file",
+     NULL},
     {"below_nodes", SHAPE_VALUES,
      "settings that the model limits to fewer than the nodes, each with what the real system "
      "does beyond that",
