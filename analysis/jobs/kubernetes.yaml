@@ -4,6 +4,7 @@
 #     kubectl wait --for=condition=complete --timeout=24h job/conclave-sweep
 #     kubectl patch job/conclave-merge -p '{"spec": {"suspend": false}}'
 # No shard fails for an objective or an expectation. The job conclave-merge has the status of `compare --strict`.
+# To repeat the sweep, delete both jobs first. The earlier all.db stays on the volume, with a suffix.
 apiVersion: batch/v1
 kind: Job
 metadata: {name: conclave-sweep}
@@ -46,5 +47,6 @@ spec:
           command: [sh, -ec]
           args:
             - |
+              [ ! -e all.db ] || mv all.db "$(mktemp all.db.XXXXXX)"
               conclave merge --quiet all.db all.shard*.db
               conclave compare all.db --strict

@@ -62,14 +62,14 @@ ends_with 0 merge unmet.db unmet0.db unmet1.db && matches 'FAIL +failover_time.p
 ends_with 0 merge quiet.db unmet0.db unmet1.db --quiet && omits .
 ends_with 1 merge half.db unmet0.db && omits 'failover_time'
 
-# The jobs for Kubernetes: this runs the script of each pod, with fewer seeds.
+# The jobs for Kubernetes: this runs the script of each pod, with fewer seeds. All sweeps share one volume.
 pod() { # NUMBER-OF-THE-JOB
     local script
     script=$(awk -v job="$1" '/^kind: Job/ { n++ } n == job && sub(/^              /, "")' "$jobs/kubernetes.yaml")
     PATH=$(dirname "$conclave"):$PATH sh -ec "${script/1..100000/1..24}" >"$work/out" 2>"$work/err"
 }
 kubernetes() ( # SCENARIO STATUS
-    mkdir "pods-$1" && cp "$1" "pods-$1/mine.yaml" && cd "pods-$1"
+    mkdir -p volume && cp "$1" volume/mine.yaml && cd volume
     for i in {0..7}; do JOB_COMPLETION_INDEX=$i JOB_COMPLETION_COUNT=8 pod 1 || fail "pod $i failed"; done
     status=0
     pod 2 || status=$?
@@ -79,6 +79,7 @@ kubernetes() ( # SCENARIO STATUS
 kubernetes mine.yaml 0
 kubernetes unmet.yaml 1
 kubernetes unexpected.yaml 1
+[ "$(compgen -G 'volume/all.db.*' | wc -l)" = 2 ] || fail "the results of the earlier sweeps are lost"
 
 # The jobs for Slurm: a mock of sbatch runs each job at once, on one of several clusters.
 mkdir bin
