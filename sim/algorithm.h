@@ -73,6 +73,9 @@ struct initial_state {
 /* For on_start(). All zero if the scenario gives none, if the node has a durable state of its own,
  * or after a wipe. Only for algorithms that declare OBEYS_INITIAL_TERM. */
 struct initial_state node_initial_state(const struct node *n);
+/* Whether a fault has erased this node's disk. It is for models of programs that notice an empty
+ * data directory, which the first start does not have. */
+bool node_was_wiped(const struct node *n);
 
 /* The time on this node's monotonic clock, in nanoseconds. It never goes back, but may run too fast
  * or too slow. Measure all waiting times with it. Do not compare the clocks of different nodes. */

@@ -15,7 +15,7 @@ struct bully_config {
     sim_ns message_delay, processing_delay;
     sim_ns heartbeat_interval, detection_timeout;
     uint32_t rules, detection, rank;
-    bool takeover, require_majority, handoff;
+    bool takeover, require_majority, quorum_grace, handoff;
     struct detector_options detector;
 };
 
@@ -108,6 +108,8 @@ struct bully {
     uint64_t term; /* counter of the leadership that this node follows or leads */
     uint32_t supporter_count;
     uint64_t *supporters; /* bits by member, while gathering or coordinating */
+    sim_ns counted_since; /* a coordinator's supporters have answered after this */
+    sim_ns grace_until;   /* it keeps leading without a majority until then */
     struct bully_paper paper;
     struct detector detector;
     sim_ns room[]; /* memory that `detector` uses */
@@ -131,7 +133,7 @@ void bully_paper_stop(struct bully *b, struct node *self);
 struct node_view bully_paper_view(const struct bully *b);
 
 /* timing.c: options, and the times that follow from them */
-#define BULLY_OPTIONS 18
+#define BULLY_OPTIONS 19
 extern const struct field bully_options[BULLY_OPTIONS];
 const char *bully_check(const void *config, unsigned nodes, const char **option);
 uint32_t bully_promises_with(const void *config, unsigned nodes);
@@ -146,6 +148,8 @@ sim_ns bully_coordinator_timeout(const struct bully_config *c);
 sim_ns bully_detection_timeout(const struct bully_config *c);
 /* How long a coordinator leads without acknowledgements from a majority. */
 sim_ns bully_quorum_timeout(const struct bully_config *c);
+/* How long a coordinator may lead after the start of a period in which a majority answered. */
+sim_ns bully_quorum_grace(const struct bully_config *c, bool all_answered);
 /* How long a member waits for the next heartbeat, or for the answer to a probe. */
 sim_ns bully_detection_wait(const struct bully *b);
 

@@ -131,6 +131,7 @@ static void coordinate(struct bully *b, struct node *self, uint64_t counter)
     node_set_timer(self, TIMER_HEARTBEAT, b->config->heartbeat_interval);
     if (!b->config->require_majority)
         return;
+    b->counted_since = b->grace_until = node_monotonic(self);
     node_set_timer(self, TIMER_QUORUM, bully_quorum_timeout(b->config));
     bully_send_to_others(b, self, HEARTBEAT); /* tells those that acknowledged that it won */
 }
@@ -233,14 +234,23 @@ void bully_on_quorum_timer(struct bully *b, struct node *self)
 {
     sim_assert(b->config->require_majority);
     sim_assert(b->phase == BULLY_COORDINATOR);
-    if (!bully_is_majority(self, b->supporter_count)) {
+    const sim_ns now = node_monotonic(self);
+    sim_ns wait = bully_quorum_timeout(b->config);
+    if (bully_is_majority(self, b->supporter_count)) {
+        const bool all_answered = b->supporter_count == node_count(self);
+        const sim_ns until = sim_add(b->counted_since, bully_quorum_grace(b->config, all_answered));
+        b->grace_until = until > b->grace_until ? until : b->grace_until;
+    } else if (now < b->grace_until) {
+        wait = b->grace_until - now < wait ? b->grace_until - now : wait;
+    } else {
         b->fails_back = b->config->takeover;
         bully_become_follower(b, self, STEP_DOWN_LOST_QUORUM);
         bully_wait_for_coordinator(b, self);
         return;
     }
     bully_begin_supporters(b, self);
-    node_set_timer(self, TIMER_QUORUM, bully_quorum_timeout(b->config));
+    b->counted_since = now;
+    node_set_timer(self, TIMER_QUORUM, wait);
 }
 
 /* ---- Stopping -------------------------------------------------------------------------------- */

@@ -41,6 +41,11 @@ const struct field bully_options[BULLY_OPTIONS] = {
           "a coordinator leads only while a majority acknowledges it; not in the paper: prevents "
           "two coordinators in a partition",
           NULL),
+    FIELD(struct bully_config, quorum_grace, FIELD_BOOL, "true",
+          "with require_majority, a coordinator that loses its majority resigns just before "
+          "detection_timeout, or after half of it if a member was silent already; false, or with "
+          "phi accrual or the paper's rules: after one round without a majority",
+          NULL),
     FIELD(struct bully_config, handoff, FIELD_BOOL, "false",
           "a coordinator that is stopped tells the others, and the node that ranks next leads at "
           "once; not in the paper",
@@ -87,6 +92,17 @@ sim_ns bully_detection_timeout(const struct bully_config *c)
 sim_ns bully_quorum_timeout(const struct bully_config *c)
 {
     return sim_add(c->heartbeat_interval, sim_times(bully_answer_timeout(c), 2));
+}
+
+/* An isolated coordinator must resign before a member times out. A member heard the coordinator at
+ * most T_m + T_p before its answer arrived. One that did not answer may have missed heartbeats, so
+ * half of the timeout is left for these. An estimated timeout is unknown to the coordinator. */
+sim_ns bully_quorum_grace(const struct bully_config *c, bool all_answered)
+{
+    if (!c->quorum_grace || detector_adapts(&c->detector))
+        return 0;
+    const sim_ns timeout = bully_detection_timeout(c);
+    return (all_answered ? timeout : timeout / 2) - sim_add(c->message_delay, c->processing_delay);
 }
 
 /* The estimate includes the heartbeat interval that passes between an answer and the next probe;

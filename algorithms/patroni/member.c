@@ -40,8 +40,9 @@ static void on_writes(struct patroni_member *m, struct node *self, const struct 
 {
     sim_assert(!m->leads);
     m->heard_at = node_monotonic(self);
-    if (lagging_is_same(m->durable.position, w->position))
+    if (!m->is_empty && lagging_is_same(m->durable.position, w->position))
         return;
+    m->is_empty = false;
     m->durable.position = w->position;
     node_persist(self, &m->durable);
     acknowledge(m, self, false);
@@ -51,7 +52,8 @@ static void on_replication(struct patroni_member *m, struct node *self)
 {
     node_set_timer(self, PATRONI_TIMER_REPLICATION, PATRONI_REPLICATION_PERIOD);
     if (!m->leads)
-        acknowledge(m, self, node_monotonic(self) - m->heard_at >= REPLICATION_SILENCE);
+        acknowledge(m, self,
+                    m->is_empty || node_monotonic(self) - m->heard_at >= REPLICATION_SILENCE);
     sim_assert(!m->leads || m->primary == NODE_NONE);
 }
 
@@ -135,6 +137,23 @@ void patroni_end_loop(struct patroni_member *m, struct node *self)
         node_set_timer(self, PATRONI_TIMER_LOOP, 0);
 }
 
+/* bootstrap(): without data, a member can only copy that of a leader. It creates a new database
+ * only if the store knows no cluster. */
+static void bootstrap(struct patroni_member *m, struct node *self)
+{
+    sim_assert(!m->leads);
+    if (m->cluster.term == 0) {
+        m->is_empty = false;
+        node_persist(self, &m->durable);
+        patroni_race(m, self);
+        return;
+    }
+    if (m->cluster.leader == m->self)
+        patroni_tell_store(m, self, PATRONI_RELEASE, NODE_NONE);
+    patroni_follow(m, self);
+    patroni_end_loop(m, self);
+}
+
 static void begin_loop(struct patroni_member *m, struct node *self)
 {
     sim_assert(m->step == PATRONI_IDLE);
@@ -145,6 +164,8 @@ static void begin_loop(struct patroni_member *m, struct node *self)
         = m->cluster.leader == NODE_NONE && node_monotonic(self) < m->failsafe_until;
     if (m->cluster.revision == 0 || key_is_implied) { /* 0: it has not read the store yet */
         patroni_end_loop(m, self);
+    } else if (m->is_empty) {
+        bootstrap(m, self);
     } else if (m->cluster.leader == m->self) {
         patroni_ask_store(m, self, PATRONI_RENEW, NODE_NONE);
     } else if (m->cluster.leader == NODE_NONE) {
@@ -228,10 +249,10 @@ static void on_status(struct patroni_member *m, struct node *self, node_id from,
 {
     if (question->failsafe && !m->leads)
         m->failsafe_until = sim_add(node_monotonic(self), m->config->ttl);
+    const uint64_t index = m->is_empty ? PATRONI_NO_POSITION : m->durable.position.index;
     node_send(self, from, PATRONI_STATUS_REPLY,
-              &(struct patroni_status_reply){.request = question->request,
-                                             .index = m->durable.position.index,
-                                             .is_primary = m->leads});
+              &(struct patroni_status_reply){
+                  .request = question->request, .index = index, .is_primary = m->leads});
 }
 
 /* ---- Handing over ---------------------------------------------------------------------------- */
@@ -416,6 +437,7 @@ void patroni_member_start(struct patroni_member *m, struct node *self,
     m->cluster.sync_leader = m->cluster.sync_standby = NODE_NONE;
     if (durable != NULL)
         m->durable = *durable;
+    m->is_empty = config->check_data_directory && durable == NULL && node_was_wiped(self);
     m->request = 1 + node_random(self, UINT32_MAX); /* no answer to an earlier process counts */
     m->request <<= 20;
     node_set_timer(self, PATRONI_TIMER_REPLICATION, PATRONI_REPLICATION_PERIOD);

@@ -1,5 +1,6 @@
 /* Differs from Patroni:
- * - Patroni and its PostgreSQL live and die together. Crash recovery and promotions take no time.
+ * - Patroni and its PostgreSQL live and die together. Crash recovery, base backups and promotions
+ *   take no time.
  * - In a store of several etcd servers, renewals pass through the log, and the leader serves all
  *   watches.
  * - Positions count writes, not bytes.
@@ -55,6 +56,10 @@ static const struct field options[] = {
     FIELD(struct patroni_config, synchronous_mode_strict, FIELD_BOOL, "false",
           "in synchronous_mode, a leader without a replica acknowledges no writes",
           "synchronous_mode_strict"),
+    FIELD(struct patroni_config, check_data_directory, FIELD_BOOL, "true",
+          "a wiped member releases the leader key, and cannot lead until it has copied a leader's "
+          "data; false: it acts like a member that has no writes yet",
+          "ha.py, _run_cycle() and bootstrap()"),
     OBJECT_STORE_OPTIONS(struct patroni_config),
 };
 

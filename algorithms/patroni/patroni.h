@@ -11,12 +11,13 @@ extern const struct algorithm patroni_algorithm;
 
 #define PATRONI_REPLICATION_PERIOD SECOND /* a replica tells its position */
 #define PATRONI_SYNCHRONOUS_MAX 32u       /* members in synchronous_mode: each has a bit */
+#define PATRONI_NO_POSITION UINT64_MAX    /* the status of a member without data */
 
 struct patroni_config {
     sim_ns ttl, loop_wait, retry_timeout;
     uint32_t maximum_lag_on_failover;
     bool failsafe_mode, compare_leader_key, nofailover, failover_priority, ignore_former_leader;
-    bool synchronous_mode, synchronous_mode_strict;
+    bool synchronous_mode, synchronous_mode_strict, check_data_directory;
     uint32_t store, store_nodes;
     struct sim_range store_election_timeout;
     sim_ns store_heartbeat_interval;
@@ -162,6 +163,7 @@ struct patroni_member {
     struct patroni_cluster cluster; /* as the member saw it last */
     node_id self, count;
     bool leads;       /* PostgreSQL is a primary */
+    bool is_empty;    /* its data directory, after a wipe */
     uint64_t led;     /* the term in which it leads, or has led */
     node_id primary;  /* whom it replicates, or NODE_NONE */
     sim_ns heard_at;  /* of that primary */

@@ -55,6 +55,8 @@ const char *patroni_obstacle(const struct patroni_member *m, const struct node *
         return m->config->synchronous_mode_strict && m->standby == NODE_NONE
                    ? "synchronous_mode_strict needs a replica, and there is none"
                    : NULL;
+    if (m->is_empty)
+        return "the data directory is empty";
     if (patroni_has_nofailover(m, self, m->self))
         return "the tag nofailover is set";
     if (!patroni_may_lead(m, self, m->self))
@@ -137,7 +139,8 @@ static bool goes_first(const struct patroni_member *m, const struct node *self, 
 {
     const struct patroni_cluster *c = &m->cluster;
     sim_assert(m->step == PATRONI_ASKING);
-    if (!patroni_may_lead(m, self, from) || from == c->released_by || from == c->sync_leader)
+    const bool can_lead = index != PATRONI_NO_POSITION && patroni_may_lead(m, self, from);
+    if (!can_lead || from == c->released_by || from == c->sync_leader)
         return false;
     return index > m->durable.position.index || from == c->candidate || m->self == c->released_by
            || is_preferred(m, self, from, index);

@@ -48,11 +48,11 @@ static void send_request(struct patroni_member *m, struct node *self, enum patro
     const struct patroni_request r
         = {.request = m->request,
            .term = m->cluster.term,
-           .last_index = m->durable.position.index,
+           .last_index = m->is_empty ? m->cluster.last_index : m->durable.position.index,
            .revision = m->retry.revision,
            .candidate = candidate,
            .lease_lost = m->renewed_at == 0 || now - m->renewed_at > m->config->ttl,
-           .hands_over = kind == PATRONI_RELEASE && !m->exits,
+           .hands_over = kind == PATRONI_RELEASE && !m->exits && !m->is_empty,
            .is_primary = m->leads};
     sim_assert(kind < PATRONI_CLUSTER);
     if (!m->unanswered)

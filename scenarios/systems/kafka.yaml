@@ -45,6 +45,7 @@ options:
   connections: true
   request_failures: true
   update_voter: {"3.3": false, "4.1": true}
+  repeat_begin_epoch: {"3.3": false, "3.9": true}
   begin_epoch_to_all: {"3.3": true, "4.2": false}
   millisecond_clock: true
   handling_time: 0ms..10ms

@@ -58,6 +58,11 @@ struct initial_state node_initial_state(const struct node *n)
     return initial[n->id];
 }
 
+bool node_was_wiped(const struct node *n)
+{
+    return n->was_wiped;
+}
+
 bool node_is_service(const struct node *n)
 {
     return n->id >= n->world->node_count;

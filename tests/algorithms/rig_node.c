@@ -103,6 +103,13 @@ bool node_may_campaign(const struct node *n)
     return true;
 }
 
+/* Only whole scenarios wipe a disk. */
+bool node_was_wiped(const struct node *n)
+{
+    (void) n;
+    return false;
+}
+
 struct initial_state node_initial_state(const struct node *n)
 {
     (void) n;

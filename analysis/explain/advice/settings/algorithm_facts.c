@@ -63,6 +63,7 @@ const struct algorithm_remedy algorithm_remedies[] = {
 
 static const char *const facts[] = {
     "arbiters",
+    "check_data_directory",
     "clients_use_wait",
     "drift_bound",
     "enforce_deadline",
@@ -70,8 +71,10 @@ static const char *const facts[] = {
     "handling_time",
     "initial_log",
     "initial_zxid",
+    "quorum_grace",
     "reaction_time",
     "region_size",
+    "repeat_begin_epoch",
     "replication",
     "retransmission",
     "rules",
