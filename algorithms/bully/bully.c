@@ -79,6 +79,9 @@ static void on_election(struct bully *b, struct node *self, node_id from)
         bully_confirm_leadership(b, self, from);
     else if (b->phase == BULLY_FOLLOWER)
         bully_start_election(b, self, CAMPAIGN_TIMEOUT);
+    else if (b->phase == BULLY_GATHERING && bully_lease_duration(b->config) > 0)
+        bully_announce(b, self,
+                       b->term); /* this phase is long then, and the sender has missed it */
 }
 
 static void on_answer(struct bully *b, struct node *self)
@@ -129,6 +132,8 @@ static void on_coordinator(struct bully *b, struct node *self, node_id from, uin
         b->term = counter;
         bully_wait_for_coordinator(b, self);
     }
+    if (accepted && bully_defers_vote(b, self, from))
+        return;
     bully_acknowledge(self, from, accepted ? counter : b->durable.counter, accepted);
 }
 
@@ -191,6 +196,8 @@ static void on_election_timer(struct bully *b, struct node *self)
         sim_assert(b->supporters != NULL);
         bully_become_follower(b, self, STEP_DOWN_LOST_QUORUM);
         bully_wait_for_coordinator(b, self);
+        if (bully_lease_duration(b->config) > 0) /* it has waited for a lease already */
+            node_set_timer(self, TIMER_DETECTION, b->config->heartbeat_interval);
         return;
     case BULLY_FOLLOWER:
     case BULLY_COORDINATOR:
@@ -235,6 +242,8 @@ static void bully_on_start(void *state, struct node *self, const void *config, c
     else
         node_persist(self, &b->durable); /* so that a restart is recognized as one */
     b->term = b->durable.counter;
+    if (restarted) /* it has forgotten its last grant */
+        bully_grant_lease(b, self, NODE_NONE, b->term);
     sim_assert(b->durable.supported == NODE_NONE || b->durable.supported < node_count(self));
     detector_begin(&b->detector, &b->config->detector, b->config->heartbeat_interval, b->room);
 
@@ -282,6 +291,9 @@ static void bully_on_message(void *state, struct node *self, const struct messag
     case RESIGNATION:
         on_resignation(b, self, message->from, m->counter);
         return;
+    case RELEASE:
+        bully_on_release(b, self, m->counter);
+        return;
     case HALT: /* this and the others come from a node with `rules: paper` */
     case NEW_COORDINATOR:
     case READY:
@@ -311,7 +323,10 @@ static void bully_on_timer(void *state, struct node *self, unsigned timer)
         campaign_or_wait(b, self);
         return;
     case TIMER_QUORUM:
-        bully_on_quorum_timer(b, self);
+        if (b->phase == BULLY_COORDINATOR)
+            bully_on_quorum_timer(b, self);
+        else
+            bully_end_grant(b, self);
         return;
     }
     sim_unreachable();
@@ -404,11 +419,12 @@ static const struct message_kind messages[] = {
     [DONE] = MESSAGE("Done", struct bully_return, return_fields, true),
     [ARE_YOU_NORMAL] = MESSAGE("AreYouNormal", struct bully_call, call_fields, false),
     [NORMAL_ANSWER] = MESSAGE("NormalAnswer", struct bully_return, return_fields, false),
+    [RELEASE] = MESSAGE("Release", struct bully_message, counter_fields, true),
 };
 
 static const char *const timers[] = {"election", "heartbeat", "detection", "quorum"};
 _Static_assert(sizeof timers / sizeof *timers == TIMER_QUORUM + 1, "each timer has a name");
-_Static_assert(sizeof messages / sizeof *messages == NORMAL_ANSWER + 1, "each message has a row");
+_Static_assert(sizeof messages / sizeof *messages == RELEASE + 1, "each message has a row");
 _Static_assert(sizeof(struct bully_durable) % 8 == 0, "durable states lie side by side");
 
 static struct leader_needs bully_needs(const void *config, unsigned nodes)

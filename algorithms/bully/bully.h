@@ -15,7 +15,7 @@ struct bully_config {
     sim_ns message_delay, processing_delay;
     sim_ns heartbeat_interval, detection_timeout;
     uint32_t rules, detection, rank;
-    bool takeover, require_majority, quorum_grace, handoff;
+    bool takeover, require_majority, leader_lease, handoff;
     struct detector_options detector;
 };
 
@@ -35,7 +35,8 @@ enum bully_kind {
     READY,
     DONE,
     ARE_YOU_NORMAL,
-    NORMAL_ANSWER
+    NORMAL_ANSWER,
+    RELEASE /* from a coordinator that has stepped down: its lease is over (lease.c) */
 };
 enum bully_timer { TIMER_ELECTION, TIMER_HEARTBEAT, TIMER_DETECTION, TIMER_QUORUM };
 
@@ -92,6 +93,16 @@ struct bully_paper {
     sim_ns next_check;
 };
 
+/* See lease.c. Times are those of the node's own clock. */
+struct bully_lease {
+    sim_ns counted_since; /* of a coordinator: its supporters have answered after this */
+    sim_ns held_until;    /* it keeps leading without a majority until then */
+    sim_ns granted_until; /* of a member: until then, its vote counts only for `holder` */
+    uint64_t term;        /* of that grant */
+    node_id holder;       /* NODE_NONE after a restart */
+    node_id waiting;      /* the candidate whose ACKNOWLEDGE waits for the end of the grant */
+};
+
 struct bully_durable {
     uint64_t counter;  /* highest that this node has heard of or used */
     node_id supported; /* the coordinator of that term; this node acknowledges no other in it */
@@ -108,8 +119,7 @@ struct bully {
     uint64_t term; /* counter of the leadership that this node follows or leads */
     uint32_t supporter_count;
     uint64_t *supporters; /* bits by member, while gathering or coordinating */
-    sim_ns counted_since; /* a coordinator's supporters have answered after this */
-    sim_ns grace_until;   /* it keeps leading without a majority until then */
+    struct bully_lease lease;
     struct bully_paper paper;
     struct detector detector;
     sim_ns room[]; /* memory that `detector` uses */
@@ -148,8 +158,8 @@ sim_ns bully_coordinator_timeout(const struct bully_config *c);
 sim_ns bully_detection_timeout(const struct bully_config *c);
 /* How long a coordinator leads without acknowledgements from a majority. */
 sim_ns bully_quorum_timeout(const struct bully_config *c);
-/* How long a coordinator may lead after the start of a period in which a majority answered. */
-sim_ns bully_quorum_grace(const struct bully_config *c, bool all_answered);
+/* How long a lease lasts (see lease.c); 0 if there is none. */
+sim_ns bully_lease_duration(const struct bully_config *c);
 /* How long a member waits for the next heartbeat, or for the answer to a probe. */
 sim_ns bully_detection_wait(const struct bully *b);
 
@@ -184,6 +194,10 @@ void bully_beat(struct bully *b, struct node *self);
 void bully_on_probe(struct bully *b, struct node *self, node_id from);
 void bully_on_acknowledge(struct bully *b, struct node *self, node_id from,
                           const struct bully_acknowledge *m);
+/* Sends COORDINATOR with this counter. */
+void bully_announce(struct bully *b, struct node *self, uint64_t counter);
+/* A candidate begins to lead if it has a majority. */
+void bully_count_votes(struct bully *b, struct node *self);
 void bully_on_quorum_timer(struct bully *b, struct node *self);
 /* Stops leading, or leaves an election. Afterwards the node is a follower and no timer is armed. */
 void bully_become_follower(struct bully *b, struct node *self, enum step_down_reason why);
@@ -196,5 +210,18 @@ void bully_wait_for_coordinator(struct bully *b, struct node *self);
 void bully_on_heartbeat(struct bully *b, struct node *self, node_id from, uint64_t counter);
 void bully_probe(struct bully *b, struct node *self);
 void bully_on_probe_answer(struct bully *b, struct node *self, node_id from, uint64_t counter);
+
+/* ---- lease.c. Without a lease, the functions do nothing. ------------------------------------- */
+
+/* A member confirms its coordinator, or has restarted: then `holder` is NODE_NONE. */
+void bully_grant_lease(struct bully *b, struct node *self, node_id holder, uint64_t term);
+/* Whether this node's vote for the candidate, which can be itself, must wait for the end of its
+ * grant. If so, bully_end_grant() casts it. */
+bool bully_defers_vote(struct bully *b, struct node *self, node_id candidate);
+/* For TIMER_QUORUM of a node that does not lead. */
+void bully_end_grant(struct bully *b, struct node *self);
+/* The coordinator steps down. */
+void bully_release_lease(struct bully *b, struct node *self);
+void bully_on_release(struct bully *b, struct node *self, uint64_t term);
 
 #endif

@@ -103,7 +103,7 @@ void bully_begin_supporters(struct bully *b, struct node *self)
 
 /* COORDINATOR goes only to nodes that rank lower: the higher ones did not answer, so they are down.
  * With `require_majority` it leaves only when this node's own promise is durable. */
-static void announce(struct bully *b, struct node *self, uint64_t counter)
+void bully_announce(struct bully *b, struct node *self, uint64_t counter)
 {
     sim_assert(counter <= b->durable.counter); /* a restart cannot use this term again */
     for (node_id id = 0; id < node_count(self); id++) {
@@ -131,9 +131,19 @@ static void coordinate(struct bully *b, struct node *self, uint64_t counter)
     node_set_timer(self, TIMER_HEARTBEAT, b->config->heartbeat_interval);
     if (!b->config->require_majority)
         return;
-    b->counted_since = b->grace_until = node_monotonic(self);
+    b->lease = (struct bully_lease){.counted_since = node_monotonic(self)};
+    if (bully_lease_duration(b->config) > 0)
+        bully_begin_supporters(b, self); /* a vote grants no lease */
     node_set_timer(self, TIMER_QUORUM, bully_quorum_timeout(b->config));
     bully_send_to_others(b, self, HEARTBEAT); /* tells those that acknowledged that it won */
+}
+
+void bully_count_votes(struct bully *b, struct node *self)
+{
+    sim_assert(b->phase == BULLY_GATHERING);
+    const bool lacks_own_vote = bully_defers_vote(b, self, node_self(self));
+    if (bully_is_majority(self, b->supporter_count - lacks_own_vote))
+        coordinate(b, self, b->term);
 }
 
 void bully_win_round(struct bully *b, struct node *self)
@@ -144,7 +154,7 @@ void bully_win_round(struct bully *b, struct node *self)
     if (!b->config->require_majority) {
         bully_hear_term(b, self, counter, node_self(self));
         coordinate(b, self, counter);
-        announce(b, self, counter);
+        bully_announce(b, self, counter);
         return;
     }
     b->phase = BULLY_GATHERING;
@@ -152,11 +162,12 @@ void bully_win_round(struct bully *b, struct node *self)
     bool supported = bully_support(b, self, counter, node_self(self));
     sim_assert(supported);
     bully_begin_supporters(b, self);
-    announce(b, self, counter);
-    if (bully_is_majority(self, b->supporter_count))
-        coordinate(b, self, counter);
-    else
-        node_set_timer(self, TIMER_ELECTION, bully_coordinator_timeout(b->config));
+    bully_announce(b, self, counter);
+    bully_count_votes(b, self);
+    if (b->phase == BULLY_GATHERING) /* votes can wait for the end of a lease */
+        node_set_timer(
+            self, TIMER_ELECTION,
+            sim_add(bully_coordinator_timeout(b->config), bully_lease_duration(b->config)));
 }
 
 /* ---- Leading --------------------------------------------------------------------------------- */
@@ -226,22 +237,20 @@ void bully_on_acknowledge(struct bully *b, struct node *self, node_id from,
     if (b->supporters == NULL || m->counter != b->term)
         return;
     bully_add_supporter(b, from);
-    if (b->phase == BULLY_GATHERING && bully_is_majority(self, b->supporter_count))
-        coordinate(b, self, b->term);
+    if (b->phase == BULLY_GATHERING)
+        bully_count_votes(b, self);
 }
 
 void bully_on_quorum_timer(struct bully *b, struct node *self)
 {
     sim_assert(b->config->require_majority);
     sim_assert(b->phase == BULLY_COORDINATOR);
-    const sim_ns now = node_monotonic(self);
+    const sim_ns now = node_monotonic(self), rest = b->lease.held_until - now;
     sim_ns wait = bully_quorum_timeout(b->config);
     if (bully_is_majority(self, b->supporter_count)) {
-        const bool all_answered = b->supporter_count == node_count(self);
-        const sim_ns until = sim_add(b->counted_since, bully_quorum_grace(b->config, all_answered));
-        b->grace_until = until > b->grace_until ? until : b->grace_until;
-    } else if (now < b->grace_until) {
-        wait = b->grace_until - now < wait ? b->grace_until - now : wait;
+        b->lease.held_until = sim_add(b->lease.counted_since, bully_lease_duration(b->config));
+    } else if (rest > 0) {
+        wait = rest < wait ? rest : wait;
     } else {
         b->fails_back = b->config->takeover;
         bully_become_follower(b, self, STEP_DOWN_LOST_QUORUM);
@@ -249,7 +258,7 @@ void bully_on_quorum_timer(struct bully *b, struct node *self)
         return;
     }
     bully_begin_supporters(b, self);
-    b->counted_since = now;
+    b->lease.counted_since = now;
     node_set_timer(self, TIMER_QUORUM, wait);
 }
 
@@ -258,8 +267,10 @@ void bully_on_quorum_timer(struct bully *b, struct node *self)
 void bully_become_follower(struct bully *b, struct node *self, enum step_down_reason why)
 {
     sim_assert(b->phase != BULLY_COORDINATOR || b->leader == node_self(self));
-    if (b->phase == BULLY_COORDINATOR)
+    if (b->phase == BULLY_COORDINATOR) {
         node_step_down(self, b->term, why);
+        bully_release_lease(b, self);
+    }
     bully_forget_supporters(b, self);
     b->phase = BULLY_FOLLOWER;
     node_clear_timer(self, TIMER_ELECTION);

@@ -74,14 +74,17 @@ void bully_on_heartbeat(struct bully *b, struct node *self, node_id from, uint64
     if (from != b->leader && !bully_accepts(b, self, from))
         return;
     bully_follow_and_tell(b, self, from, counter);
-    if (majority)
-        bully_acknowledge(self, from, counter, true);
+    if (!majority)
+        return;
+    bully_grant_lease(b, self, from, counter);
+    bully_acknowledge(self, from, counter, true);
 }
 
 void bully_probe(struct bully *b, struct node *self)
 {
     sim_assert(b->phase == BULLY_FOLLOWER);
     sim_assert(b->leader != NODE_NONE);
+    bully_grant_lease(b, self, b->leader, b->term);
     bully_send_counter(b, self, b->leader, ARE_YOU_THERE);
     node_set_timer(self, TIMER_DETECTION, bully_detection_wait(b));
 }

@@ -41,10 +41,10 @@ const struct field bully_options[BULLY_OPTIONS] = {
           "a coordinator leads only while a majority acknowledges it; not in the paper: prevents "
           "two coordinators in a partition",
           NULL),
-    FIELD(struct bully_config, quorum_grace, FIELD_BOOL, "true",
-          "with require_majority, a coordinator that loses its majority resigns just before "
-          "detection_timeout, or after half of it if a member was silent already; false, or with "
-          "phi accrual or the paper's rules: after one round without a majority",
+    FIELD(struct bully_config, leader_lease, FIELD_BOOL, "true",
+          "with require_majority, a member lets no other candidate win for detection_timeout, so "
+          "its coordinator tolerates lost heartbeats for nearly as long; false, or with "
+          "phi accrual or the paper's rules: it resigns after one round without a majority",
           NULL),
     FIELD(struct bully_config, handoff, FIELD_BOOL, "false",
           "a coordinator that is stopped tells the others, and the node that ranks next leads at "
@@ -94,15 +94,16 @@ sim_ns bully_quorum_timeout(const struct bully_config *c)
     return sim_add(c->heartbeat_interval, sim_times(bully_answer_timeout(c), 2));
 }
 
-/* An isolated coordinator must resign before a member times out. A member heard the coordinator at
- * most T_m + T_p before its answer arrived. One that did not answer may have missed heartbeats, so
- * half of the timeout is left for these. An estimated timeout is unknown to the coordinator. */
-sim_ns bully_quorum_grace(const struct bully_config *c, bool all_answered)
+/* A member granted the lease at most T_m + T_p before its answer arrived. An estimated timeout is
+ * unknown to the coordinator, and a lease of two rounds would outlast no lost round. */
+sim_ns bully_lease_duration(const struct bully_config *c)
 {
-    if (!c->quorum_grace || detector_adapts(&c->detector))
+    const bool is_wanted = c->require_majority && c->leader_lease;
+    if (!is_wanted || c->rules == BULLY_RULES_PAPER || detector_adapts(&c->detector))
         return 0;
-    const sim_ns timeout = bully_detection_timeout(c);
-    return (all_answered ? timeout : timeout / 2) - sim_add(c->message_delay, c->processing_delay);
+    const sim_ns lease
+        = bully_detection_timeout(c) - sim_add(c->message_delay, c->processing_delay);
+    return lease > sim_times(bully_quorum_timeout(c), 2) ? lease : 0;
 }
 
 /* The estimate includes the heartbeat interval that passes between an answer and the next probe;

@@ -1,0 +1,58 @@
+/* Not in the paper: the leader lease of `require_majority` (option `leader_lease`). A member that
+ * confirms its coordinator lets no other candidate win for the detection timeout. So the
+ * coordinator can tolerate lost heartbeats for nearly that long, and still resigns before it has a
+ * successor. When it steps down earlier, it releases its members, so that a takeover need not wait.
+ */
+#include "algorithms/bully/bully.h"
+
+void bully_grant_lease(struct bully *b, struct node *self, node_id holder, uint64_t term)
+{
+    if (bully_lease_duration(b->config) == 0 || node_count(self) == 1)
+        return;
+    b->lease.granted_until = sim_add(node_monotonic(self), bully_detection_timeout(b->config));
+    b->lease.term = term;
+    b->lease.holder = holder;
+    b->lease.waiting = NODE_NONE;
+}
+
+bool bully_defers_vote(struct bully *b, struct node *self, node_id candidate)
+{
+    sim_assert(b->phase != BULLY_COORDINATOR);
+    if (b->lease.granted_until == 0 || candidate == b->lease.holder)
+        return false;
+    const sim_ns rest = b->lease.granted_until - node_monotonic(self);
+    if (rest <= 0)
+        return false;
+    b->lease.waiting = candidate;
+    node_set_timer(self, TIMER_QUORUM, rest);
+    return true;
+}
+
+void bully_end_grant(struct bully *b, struct node *self)
+{
+    const node_id candidate = b->lease.waiting;
+    if (candidate == NODE_NONE)
+        return; /* a new grant has replaced the one that set the timer */
+    b->lease.granted_until = 0;
+    b->lease.waiting = NODE_NONE;
+    if (b->phase == BULLY_GATHERING)
+        bully_count_votes(b, self);
+    else if (candidate != node_self(self) && candidate == b->durable.supported)
+        bully_acknowledge(self, candidate, b->durable.counter, true);
+}
+
+void bully_release_lease(struct bully *b, struct node *self)
+{
+    sim_assert(b->phase == BULLY_COORDINATOR);
+    if (bully_lease_duration(b->config) > 0)
+        bully_send_to_others(b, self, RELEASE);
+}
+
+/* A coordinator of a later term could win only after the leases of earlier terms had ended. */
+void bully_on_release(struct bully *b, struct node *self, uint64_t term)
+{
+    if (b->lease.granted_until == 0 || term < b->lease.term)
+        return;
+    b->lease.granted_until = 0;
+    bully_end_grant(b, self);
+}
