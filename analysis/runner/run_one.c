@@ -362,7 +362,7 @@ static void forget_split_brain(struct run_result *r)
 static bool ends_in_short_pause(const struct world *world, const struct run_result *r)
 {
     const struct outage_row *last = &r->outages[r->outage_count - 1];
-    const sim_ns end = world_faults_end(world);
+    const sim_ns end = world_pauses_end(world);
     return last->open && last->cause == OUTAGE_PAUSE && end >= r->ended_at
            && end - last->begin <= world_patience(world);
 }

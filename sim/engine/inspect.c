@@ -210,3 +210,16 @@ const struct violation_row *world_violations(const struct world *w, uint32_t *co
 {
     return invariants_rows(w->invariants, count);
 }
+
+sim_ns world_pauses_end(const struct world *w)
+{
+    return w->pauses_end;
+}
+
+bool world_all_disks_are_wiped(const struct world *w)
+{
+    for (node_id id = 0; id < w->node_count; id++)
+        if (!w->nodes[id].was_wiped || world_has_durable(w, id))
+            return false;
+    return true;
+}

@@ -21,6 +21,13 @@ bool world_store_lacks_leader(const struct world *w);
  * say. */
 sim_ns world_patience(const struct world *w);
 
+/* The latest planned end of the pauses that have begun: SIM_FOREVER if one has none, 0 without any.
+ */
+sim_ns world_pauses_end(const struct world *w);
+
+/* Whether faults have erased the disks of all members, and none has stored anything since. */
+bool world_all_disks_are_wiped(const struct world *w);
+
 /* Whether the first step of the scenario has waited in vain. */
 bool world_first_step_timed_out(const struct world *w);
 

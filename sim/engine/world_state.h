@@ -171,6 +171,7 @@ struct world {
 
     struct run_result result;
 
+    sim_ns pauses_end;     /* see world_pauses_end() */
     sim_ns faults_end;     /* see world_faults_end() */
     uint32_t faults_begun; /* stalls too; so there can be fewer `fault_rows` */
     struct hiccup_ledger hiccups;

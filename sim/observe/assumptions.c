@@ -83,6 +83,22 @@ void assumptions_note_rivals(struct assumptions *a, const struct world *w, node_
     a->broken = paused ? a->broken | ASSUMES_NO_PAUSE : a->broken & ~(uint32_t) ASSUMES_NO_PAUSE;
 }
 
+/* Members that keep data beside a store, as Patroni's do, can only copy it from each other. */
+static bool has_lost_all_copies(const struct scenario *s, const struct world *w)
+{
+    if (s->services == 0 || s->algorithm->on_operation == NULL)
+        return false;
+    bool has_empty_member = false;
+    for (node_id id = 0; id < s->nodes; id++) {
+        if (!world_in_core(w, id) || node_priority(&w->nodes[id], id) < 0)
+            continue;
+        if (!w->nodes[id].was_wiped || world_has_durable(w, id))
+            return false;
+        has_empty_member = true;
+    }
+    return has_empty_member;
+}
+
 void assumptions_settle(struct assumptions *a, const struct world *w)
 {
     const struct scenario *s = a->scenario;
@@ -91,6 +107,7 @@ void assumptions_settle(struct assumptions *a, const struct world *w)
         with_log
             += membership_votes(w, id) && world_in_core(w, id) && world_view(w, id).last_index > 0;
     a->broken_since_settle &= ASSUMES_BOUNDED_DRIFT;
+    a->store_lost |= has_lost_all_copies(s, w);
     if (with_log < membership_majority(w))
         a->broken_since_settle |= ASSUMES_KNOWN_MEMBERS;
     if (!clean_cut(w, s->nodes, s->nodes + s->services))

@@ -11,7 +11,7 @@ struct assumptions {
     uint32_t promises;                    /* of the algorithm with its options */
     uint32_t broken, broken_since_settle; /* sets of enum assumption */
     int64_t drift_bound;                  /* parts of 10^9 */
-    bool store_lost;                      /* a service has lost data that it had confirmed */
+    bool store_lost;                      /* a service has lost data, or all members have */
 };
 
 /* The scenario is borrowed. */

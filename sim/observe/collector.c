@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "sim/cluster/times.h"
+#include "sim/engine/inspect.h"
 #include "sim/metrics.h"
 #include "sim/observe/collector_state.h"
 #include "sim/observe/minority_wins.h"
@@ -431,6 +432,7 @@ static void on_end(void *context, const struct world *w, sim_ns at)
         overlaps[c->overlap_count - 1].open = c->effective >= 2;
     change_lock_holders(c, at, 0);
     c->disturbances += world_delayed_messages(w);
+    c->ends_wiped = world_all_disks_are_wiped(w);
     c->ended_at = at;
     sim_assert(c->healed_at <= at);
 }

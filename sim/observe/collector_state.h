@@ -59,6 +59,7 @@ struct collector {
     struct stuck stuck;
     struct member_history histories[HISTORY_NODES_MAX]; /* in a larger cluster, nobody reads them */
 
+    bool ends_wiped;    /* no member has any data left */
     bool are_separated; /* two of the effective leaders, from `since` on */
     /* By receiver: the sender of a lost message, or NODE_NONE, and its time. See separation.h. */
     node_id *lost_from;

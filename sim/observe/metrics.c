@@ -355,6 +355,8 @@ static void set_clients(struct collector *c, const struct run_result *r)
             c->values[m].unbounded = true;
     if (r->knows_the_log || r->client.read_back == READ_BACK_COMPLETE)
         set(c, METRIC_LOST_WRITES, (double) r->lost_writes);
+    if (r->knows_the_log && c->ends_wiped) /* only the log of a next leader would show the loss */
+        set_at_least(c, METRIC_LOST_WRITES, (double) r->lost_writes);
     if (r->client.read_back == READ_BACK_NO_CLIENT)
         return;
     set(c, METRIC_ACKNOWLEDGED_WRITES, (double) r->client.acknowledged);

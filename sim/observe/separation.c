@@ -28,19 +28,27 @@ bool separation_exists(const struct collector *c, const struct world *w)
     return false;
 }
 
+/* Any peer counts at first, because a winner may send before it reports that it leads. */
+static void remember(struct collector *c, node_id node, node_id peer, sim_ns at)
+{
+    const struct leading_member *earlier = effective_leader(c, c->lost_from[node]);
+    const bool was_of_leader = earlier != NULL && c->lost_at[node] >= earlier->since;
+    if (was_of_leader && effective_leader(c, peer) == NULL)
+        return;
+    c->lost_from[node] = peer;
+    c->lost_at[node] = at;
+}
+
 void separation_note_loss(struct collector *c, const struct record *r)
 {
     sim_assert(r->kind == RECORD_LOST);
     const bool is_of_network = r->flags == LOSS_CHANCE || r->flags == LOSS_CUT;
     if (!is_of_network || r->node >= c->scenario->nodes || r->peer >= c->scenario->nodes)
         return;
-    /* Any sender counts at first, because a winner may send before it reports that it leads. */
-    const struct leading_member *earlier = effective_leader(c, c->lost_from[r->peer]);
-    const bool was_of_leader = earlier != NULL && c->lost_at[r->peer] >= earlier->since;
-    if (was_of_leader && effective_leader(c, r->node) == NULL)
-        return;
-    c->lost_from[r->peer] = r->node;
-    c->lost_at[r->peer] = r->at;
+    remember(c, r->peer, r->node, r->at);
+    /* A lost question to a leader also loses its answer. */
+    if (effective_leader(c, r->peer) != NULL && effective_leader(c, r->node) == NULL)
+        remember(c, r->node, r->peer, r->at);
 }
 
 bool separation_delayed(const struct collector *c, node_id node, sim_ns begin)

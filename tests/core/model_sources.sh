@@ -9,7 +9,7 @@ write bully.yaml 'algorithm: bully' 'cluster: {nodes: 3}' 'runs: 40' 'duration: 
     'bully: {heartbeat_interval: 1s, detection_timeout: 10s, message_delay: 50ms, require_majority: true}' \
     'expect: [elections_without_crash == 0]'
 ends_with 0 run bully.yaml
-ends_with 1 run bully.yaml --set bully.quorum_grace=false
+ends_with 1 run bully.yaml --set bully.leader_lease=false
 ends_with 0 run bully.yaml --set network.loss=0 --set 'faults=[{at: 60s..70s, for: 6s, isolate: leader}]'
 for nodes in 3 5; do
     for detection in heartbeat probe; do
@@ -17,7 +17,12 @@ for nodes in 3 5; do
             --set 'faults=[{at: 60s..63s, isolate: leader}, {at: 59s, block: {from: leader, to: n1}}]' \
             --set 'expect=[split_brain_time == 0, leader_changes == 1]'
     done
+    # Members that restart, or that have missed heartbeats, campaign early.
+    ends_with 0 run bully.yaml --set cluster.nodes=$nodes --set network.loss=10% --set 'expect=[split_brain == 0]' \
+        --set 'faults=[{every: 50s..70s, for: 5s..30s, isolate: leader}, {every: 5s..20s, for: 1s, crash: follower}]'
 done
+ends_with 0 run bully.yaml --set network.loss=0 --set 'faults=[{at: 60s..70s, for: 30s..40s, crash: leader}]' \
+    --set 'expect=[leader_changes == 2, downtime.total < 10.5s]' # the takeover waits for no lease
 
 # ---- A Patroni without data releases the key, and leads again only after a copy ----
 write patroni.yaml 'system: patroni' 'patroni: {synchronous_mode: true}' 'cluster: {nodes: 3}' 'runs: 10' 'duration: 4m' \
@@ -27,7 +32,9 @@ ends_with 1 run patroni.yaml --set patroni.check_data_directory=false
 ends_with 0 run patroni.yaml --set workload.interval=0s --set patroni.synchronous_mode=false
 ends_with 0 run patroni.yaml --strict --set cluster.nodes=2 --set 'faults=[{at: 1m, wipe: leader}, {at: 2m, crash: leader}]' \
     --set 'expect=[lost_writes == 0, leader_changes == 2]'
-ends_with 0 run patroni.yaml --set 'faults=[{at: 1m, wipe: [n1, n2, n3]}]' --set 'expect=[downtime.total > 170s]'
+ends_with 0 run patroni.yaml --set 'faults=[{at: 1m, wipe: [n1, n2, n3]}]' --set settle=3m --set patroni.synchronous_mode=false \
+    --set 'expect=[downtime.total > 170s]'
+ends_with 1 run patroni.yaml --set 'faults=[{at: 1m, wipe: [n1, n2, n3]}]' --set 'expect=[lost_writes == 0]'
 
 # ---- Kafka repeats BeginQuorumEpoch only since 3.9 ----
 write kafka.yaml 'system: kafka 3.7' 'cluster: {nodes: 3}' 'duration: 60s'

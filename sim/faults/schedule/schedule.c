@@ -164,7 +164,7 @@ void schedule_reset(struct world *w)
     misses_reset(w);
     reactions_reset(w);
     w->faults_begun = 0;
-    w->faults_end = 0;
+    w->faults_end = w->pauses_end = 0;
     w->hiccups = (struct hiccup_ledger){0};
     for (uint32_t spec = spec_count(w) - w->scenario->hiccup_count; spec < spec_count(w); spec++) {
         w->occurrences[spec] = 0;
@@ -392,6 +392,8 @@ static sim_ns begin_occurrence(struct world *w, uint32_t spec, struct rng *strea
     silence_review(w);
     w->fault = 0;
     sim_ns end = sim_add(w->now, lasting);
+    if ((kind->effects & FAULT_PAUSES) != 0 && end > w->pauses_end)
+        w->pauses_end = end;
     if (lasts && end != SIM_FOREVER) {
         world_push(w, end, EVENT_FAULT_END, fault);
         w->faults_end = end > w->faults_end ? end : w->faults_end;
