@@ -28,6 +28,7 @@ static const struct json_key {
      "not_started"},
     {NULL, "events", "number of simulated events"},
     {NULL, "messages", "number of messages that the algorithm sent"},
+    {NULL, "runs_dropped", "only if --trace made one run instead of the scenario's `runs`"},
     {NULL, "trace_hash", "16 hexadecimal digits; equal hashes mean equal runs"},
     {NULL, "passed", "whether all expectations passed"},
     STORED_RUN_KEYS,

@@ -149,6 +149,8 @@ static bool print_json(const struct run_request *request, const struct judged_ru
     const bool whole = summary_put_json(&j, run->record, run->endings, passes(request, run));
     if (run->verdicts.count > 0)
         objectives_put(&j, &run->verdicts);
+    if (drops_runs(request, run->record->scenario))
+        json_bool(&j, "runs_dropped", true);
     stored_repeat_put_json(&j, run->record->scenario);
     json_end(&j, '}');
     return whole;
@@ -357,6 +359,14 @@ static enum exit_status run_stored(struct run_request request)
     return status;
 }
 
+/* Only a single run has a trace, or all details. */
+static bool needs_suite(const struct run_request *request, const struct scenario *scenario)
+{
+    if (request->trace != NULL)
+        return false;
+    return request->all ? drops_runs(request, scenario) : suite_takes_runs(request, scenario);
+}
+
 enum exit_status run_scenario(const struct run_request *request)
 {
     if (request->load.run != NULL)
@@ -364,7 +374,7 @@ enum exit_status run_scenario(const struct run_request *request)
     struct loaded loaded;
     enum exit_status status;
     struct scenario *scenario = load_asked(&request->load, &loaded, &status);
-    if (scenario != NULL && request->trace == NULL && suite_takes_runs(request, scenario))
+    if (scenario != NULL && needs_suite(request, scenario))
         status = suite_run_loaded(request, &loaded, scenario);
     else if (scenario != NULL)
         status = run_loaded(request, &loaded, scenario, NULL);

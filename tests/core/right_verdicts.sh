@@ -10,7 +10,7 @@ write runs.yaml 'system: etcd' 'etcd: {election-timeout: 700}' 'cluster: {nodes:
 ends_with 1 run runs.yaml --strict --all --json && is 'scenarios[0].runs' 20
 ends_with 0 run runs.yaml --strict --all --seed 1
 ends_with 0 run runs.yaml --trace t.txt && says '--seed'
-ends_with 1 run runs.yaml --trace t.txt --strict --junit r.xml && inside r.xml says '<failure'
+ends_with 1 run runs.yaml --trace t.txt --strict --junit r.xml --json && is runs_dropped 1 && inside r.xml says '<failure'
 ends_with 0 run runs.yaml --trace t.txt --strict --seed 1
 ends_with 0 run runs.yaml --trace t.txt --strict --set runs=1
 
@@ -22,6 +22,7 @@ ends_with 0 compare calm.yaml --against calm.yaml --json && is 'variants[0].new_
 write pauses.yaml 'system: zookeeper' 'cluster: {nodes: 3}' 'duration: 20s' 'expect: [downtime.max < 10s]' \
     'hiccups: [{pause: all, every: "exponential(1s)", for: 100ms..300ms}]'
 ends_with 0 run pauses.yaml --runs 100 --strict
+ends_with 0 run pauses.yaml --runs 100 --strict --set 'faults=[{at: 5s, for: 10m, latency: 2ms}]'
 ends_with 1 run pauses.yaml --runs 100 --strict --set 'faults=[{every: 19900ms..20100ms, for: 1m, pause: majority}]'
 
 # ---- A setting is blamed only if a counterfactual run supports that ----

@@ -13,6 +13,7 @@ printed() {
             s/causes\..*/causes.CAUSE/' | sed "s/^/$1 /" >>printed.txt
 }
 
+printed run quickstart --set runs=2 --trace /dev/null
 printed run quickstart --set network.loss=1% --set 'objectives=[availability > 50%]'
 printed run quickstart --set faults.0.at=1ms
 printed run quickstart --set 'faults=[{at: 1s, wipe: n1}]'

@@ -281,7 +281,8 @@ static void put_election_line(FILE *out, const struct culprit_search *search,
         put_places(out, search, text, true);
         return;
     }
-    fprintf(out, " With `%s: true`, this run and others do better.", name);
+    fprintf(out, " With `%s: true`, %s is %s in this run and in others.", name,
+            search->metric->name, search->metric->less_is_better ? "lower" : "higher");
     const struct yaml *value = yaml_find(search->settings, name, NULL);
     if (value != NULL)
         put_place(out, search->record->scenario, name, value);

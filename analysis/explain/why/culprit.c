@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/explain/advice/settings/algorithm_facts.h"
 #include "analysis/problems/untested.h"
 #include "analysis/runner/run_one.h"
 #include "scenarios/language/read/extends.h"
@@ -93,7 +94,7 @@ static bool helps_if_on(const struct culprit_search *search, const char *name)
 {
     const struct run_result *result = &search->record->result;
     const struct override change = change_of_setting(search, name, "true");
-    if (!improves_run(search, &change))
+    if (option_is_fact(name) || !improves_run(search, &change))
         return false;
     unsigned improved = 1;
     for (uint64_t i = 1; i < SEEDS_MAX && i * result->events < EVENTS_MAX; i++) {
