@@ -31,14 +31,13 @@ static void append(struct configuration_note *note, const char *text, size_t res
         memcpy(note->text + used + length, ELLIPSIS, sizeof ELLIPSIS);
 }
 
-static void describe_unread(struct configuration_note *note, const char *place)
+/* A long reason is cut, because the remedy must stay whole. */
+static void describe(struct configuration_note *note, const char *reason, const char *remedy)
 {
-    append(note, "The file that ", 0);
-    append(note, place, REMEDY_ROOM);
-    append(note,
-           " names was not read, so its settings were not tested. Extend a folder that has both "
-           "files.",
-           0);
+    const size_t room = strlen(remedy) + sizeof ELLIPSIS, most = sizeof note->text - REMEDY_ROOM;
+    append(note, reason, room < most ? room : most);
+    append(note, "\n", 0);
+    append(note, remedy, 0);
 }
 
 static void describe_mistake(struct configuration_note *note, const struct mistake *m)
@@ -53,38 +52,25 @@ static void describe_mistake(struct configuration_note *note, const struct mista
     append(note, mistake_check(m), 0);
 }
 
-static void describe_question(struct configuration_note *note, const char *question)
-{
-    append(note, "The configuration has an open question. ", 0);
-    append(note, question, REMEDY_ROOM);
-    append(note,
-           " If the cluster can form and fail over, add `observed: {question: \"\"}` to the "
-           "scenario.",
-           0);
-}
-
 struct configuration_note configuration_note_of(const struct scenario *s)
 {
     if (scenario_stored_note(s) != NULL)
         return configuration_note_from(scenario_stored_note(s));
     const struct bases bases = scenario_bases(s);
     struct configuration_note note = {""};
-    /* A scenario's own `observed` is older than `extends`, and has always passed --strict. */
-    bool is_in_doubt = false;
-    for (uint32_t i = 0; i < bases.count; i++) {
-        if (bases.all[i].unread != NULL) {
-            describe_unread(&note, bases.all[i].unread);
-            return note;
-        }
-        is_in_doubt |= bases.all[i].observed != NULL;
-    }
-    if (!is_in_doubt)
-        return note;
     const struct observed *observed = &scenario_provenance(s)->observed;
-    if (observed->mistakes.count > 0)
+    /* A scenario's own `observed` is older than `extends`, and has always passed --strict. */
+    const bool is_in_doubt = bases.observed != NULL;
+    if (is_in_doubt && observed->mistakes.count > 0) {
         describe_mistake(&note, &observed->mistakes.list[0]);
-    else if (observed->question != NULL)
-        describe_question(&note, observed->question);
+    } else if (bases.unread != NULL) {
+        describe(&note, bases.unread, bases.remedy);
+    } else if (is_in_doubt && observed->question != NULL) {
+        append(&note, "The configuration has an open question. ", 0);
+        describe(&note, observed->question,
+                 bases.remedy != NULL ? bases.remedy
+                                      : "Remove it from `observed` when it is answered.");
+    }
     return note;
 }
 

@@ -1,12 +1,12 @@
-/* Says why runs may not match the configuration that their scenario extends: it names a file that
- * was not read, is misconfigured, or has an open question. --strict fails for each of these. */
+/* Says why runs may not match the configuration that their scenario extends: a part of it was not
+ * read, it is misconfigured, or it has an open question. --strict fails for each of these. */
 #ifndef CONCLAVE_PROBLEMS_CONFIGURATION_NOTE_H
 #define CONCLAVE_PROBLEMS_CONFIGURATION_NOTE_H
 
 #include "sim/scenario.h"
 
 struct configuration_note {
-    char text[1024]; /* sentences: the first such reason, and what to do; "" if there is none */
+    char text[2048]; /* sentences: the first such reason, and what to do; "" if there is none */
 };
 
 /* The scenario of a stored run has the note of that run, whatever --set changes. */

@@ -66,14 +66,10 @@ static void write_fixed_times(FILE *out, const struct scenario *s)
 
 struct caveats caveats_of_bases(struct arena *arena, const struct scenario *s)
 {
-    const struct bases bases = scenario_bases(s);
-    const char *notes = "";
-    for (uint32_t i = 0; i < bases.count; i++)
-        if (bases.all[i].gaps != NULL)
-            notes = builder_format(
-                arena, "%s%s", notes,
-                caveats_lines(arena, (struct caveats){"", bases.all[i].gaps}, "note: "));
-    return (struct caveats){"", notes};
+    const char *gaps = scenario_bases(s).gaps;
+    if (gaps == NULL)
+        return (struct caveats){"", ""};
+    return (struct caveats){"", caveats_lines(arena, (struct caveats){"", gaps}, "note: ")};
 }
 
 const char *caveats_join_notes(struct arena *arena, const char *notes, const char *more)
@@ -84,12 +80,8 @@ const char *caveats_join_notes(struct arena *arena, const char *notes, const cha
 /* The notes of a base have its questions already. */
 static void write_own_question(FILE *out, const struct scenario *s)
 {
-    const struct bases bases = scenario_bases(s);
     const char *question = scenario_provenance(s)->observed.question;
-    for (uint32_t i = 0; i < bases.count; i++)
-        if (bases.all[i].observed != NULL)
-            return;
-    if (question != NULL)
+    if (question != NULL && scenario_bases(s).observed == NULL)
         fprintf(out, "note: the runs assume that the cluster can form and fail over. %s\n",
                 question);
 }

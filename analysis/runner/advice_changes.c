@@ -159,5 +159,8 @@ const struct advice_change advice_changes[] = {
      "report none"},
     {"0.11.0", "import, review",
      "a key of zoo.cfg that begins with `zookeeper.` has no effect, as in ZooKeeper"},
+    {"0.11.0", "run, sweep",
+     "`extends` took only the last member's settings from a list, and --strict passed a "
+     "configuration with unread settings. Repeat such tests"},
     {NULL, NULL, NULL},
 };

@@ -14,16 +14,17 @@
 #include "analysis/base/claims.h"
 #include "analysis/base/text.h"
 #include "analysis/runner/not_scenario.h"
+#include "analysis/runner/shipped.h"
 #include "scenarios/language/text/characters.h"
 
 /* Above the limits of the language and of `import`, so that these report theirs. */
 #define BASE_BYTES_MAX ((size_t) 16 << 20)
 
-static configuration_reader *read_configuration;
+static configuration_reader *importer;
 
 void bases_read_configurations_with(configuration_reader *reader)
 {
-    read_configuration = reader;
+    importer = reader;
 }
 
 /* ---- Paths ----------------------------------------------------------------------------------- */
@@ -56,9 +57,10 @@ const char *bases_folder_of(struct arena *arena, const char *file)
     return builder_format(arena, "%.*s", slash == NULL ? 0 : (int) (slash + 1 - file), file);
 }
 
-/* The real path of the file's git checkout, or else of the working folder; NULL if neither has
- * one. In a worktree or a submodule, .git is a file. */
-static const char *fence_of(struct arena *arena, const char *file)
+/* The real path of the file's git checkout. Without one, that of the working folder if it has the
+ * base, or else of the file's folder. NULL: errno says why. In a worktree or a submodule, .git is a
+ * file. */
+static const char *fence_of(struct arena *arena, const char *file, const char *base)
 {
     const char *folder
         = real_path(arena, builder_format(arena, "%s.", bases_folder_of(arena, file)));
@@ -69,7 +71,9 @@ static const char *fence_of(struct arena *arena, const char *file)
             && lstat(builder_format(arena, "%.*s/.git", (int) length, folder), &status) == 0)
             return arena_text(arena, folder, length);
     }
-    return real_path(arena, ".");
+    const char *working = real_path(arena, ".");
+    const bool has_base = working != NULL && lies_in(working, base);
+    return has_base || folder == NULL ? working : folder;
 }
 
 /* "etcd.yml" for "../etcd.yml" in "tests/". Behind a link, that would be another file. */
@@ -96,23 +100,23 @@ static const char *name_of(struct arena *arena, const struct base_request *reque
     return strcmp(name, "-") == 0 ? "./-" : name; /* never standard input */
 }
 
-static bool cannot_read(struct reader *r, const struct configuration_request *request,
-                        const char *path, const char *why)
+static bool cannot_read(struct reader *r, const struct base *base, const char *path,
+                        const char *why)
 {
-    complain(r, request->asked->path, NULL, "cannot read the base `%.200s`: %s", path, why);
+    complain(r, base->path, NULL, "cannot read the base `%.200s`: %s", path, why);
     return false;
 }
 
-bool bases_allow(struct reader *r, const struct configuration_request *request, const char *path)
+bool bases_allow(struct reader *r, const struct base *base, const char *path)
 {
     const char *real = real_path(r->arena, path);
     if (real == NULL)
-        return cannot_read(r, request, path, strerror(errno));
-    if (request->fence == NULL || lies_in(request->fence, real))
+        return cannot_read(r, base, path, strerror(errno));
+    if (base->fence == NULL || lies_in(base->fence, real))
         return true;
-    complain(r, request->asked->path, "to use it all the same, add --set extends=FILE",
+    complain(r, base->path, "to use it all the same, add --set extends=FILE",
              "the base `%.200s` must lie in the scenario's git checkout or, without one, below "
-             "the working folder",
+             "the scenario's folder or the working folder",
              path);
     return false;
 }
@@ -141,28 +145,28 @@ static const char *read_regular(struct arena *arena, int file, struct source *in
     return NULL;
 }
 
-/* Sets request->file, unless the base is a folder. */
-static bool open_base(struct reader *r, struct configuration_request *request)
+/* Sets base->file, unless the base is a folder. */
+static bool open_base(struct reader *r, struct base *base)
 {
     struct stat status;
     struct failure failure = {0};
-    if (stat(request->name, &status) == 0 && S_ISDIR(status.st_mode))
+    if (stat(base->name, &status) == 0 && S_ISDIR(status.st_mode))
         return true;
     struct source *source = arena_take(r->arena, sizeof *source);
     if (source == NULL)
         return false;
-    source->name = request->name;
-    request->file = source;
-    const int file = open(request->name, O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
+    source->name = base->name;
+    base->file = source;
+    const int file = open(base->name, O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
     const char *why = file < 0 ? strerror(errno) : read_regular(r->arena, file, source);
     if (file >= 0)
         (void) close(file);
     if (why != NULL)
-        return cannot_read(r, request, request->name, why);
-    if (claims_add(CLAIM_READ, request->name, NULL, &failure))
+        return cannot_read(r, base, base->name, why);
+    if (claims_add(CLAIM_READ, base->name, NULL, &failure))
         return true;
     r->arena->failed |= !failure.user;
-    complain(r, request->asked->path, NULL, "%s", failure_text(&failure));
+    complain(r, base->path, NULL, "%s", failure_text(&failure));
     failure_clear(&failure);
     return false;
 }
@@ -188,34 +192,51 @@ void bases_hide(struct bases bases, struct diagnostics *wrong)
             not_scenario_hide_base(bases.all[i].root->source, wrong);
 }
 
-bool bases_refuse(struct reader *r, const struct configuration_request *request)
+/* A name that no file has can be that of a shipped scenario. NULL if it is not. */
+static const char *shipped_base(struct arena *arena, const struct base *base)
 {
-    complain(r, request->asked->path, "`conclave import` says more about a configuration",
-             "the base `%.200s` is neither a scenario nor a configuration of %.80s", request->name,
-             request->asked->system != NULL ? request->asked->system->text : "a known system");
+    struct stat status;
+    if (lstat(base->name, &status) == 0)
+        return NULL;
+    const char *path = builder_format(arena, "shipped:/%s.yaml", base->path->text);
+    return shipped_text(path) != NULL ? path : NULL;
+}
+
+static bool read_base(struct reader *r, const struct base_request *request, struct base *into)
+{
+    *into = (struct base){.name = name_of(r->arena, request), .path = request->path};
+    text_distrust(into->name);
+    const char *shipped = shipped_base(r->arena, into);
+    if (shipped != NULL) {
+        const char *text = shipped_text(shipped);
+        into->name = into->identity = shipped;
+        return read_scenario(r, &(struct source){shipped, text, strlen(text)}, into);
+    }
+    into->identity = real_path(r->arena, into->name);
+    if (into->identity == NULL)
+        return cannot_read(r, into, into->name, strerror(errno));
+    if (!request->is_of_command_line) {
+        into->fence = fence_of(r->arena, request->path->source->name, into->identity);
+        if (into->fence == NULL)
+            return cannot_read(r, into, into->name, strerror(errno));
+    }
+    if (r->arena->failed || !bases_allow(r, into, into->name) || !open_base(r, into))
+        return false;
+    if (into->file != NULL && not_scenario_seems_base(into->file, &r->arena->failed))
+        return read_scenario(r, into->file, into);
+    into->is_configuration = true;
+    return true;
+}
+
+static bool read_configurations(struct reader *r, const struct configuration_request *request,
+                                struct bases *bases)
+{
+    if (importer != NULL)
+        return importer(r, request, bases);
+    complain(r, request->last.path, "configure with -DCONCLAVE_OPERATE=ON",
+             "the base `%.200s` is no scenario, and this build cannot read configurations",
+             request->last.path->text);
     return false;
 }
 
-bool bases_read(struct reader *r, const struct base_request *request, struct base *into)
-{
-    struct configuration_request c = {request, .name = name_of(r->arena, request)};
-    text_distrust(c.name);
-    if (!request->is_of_command_line) {
-        c.fence = fence_of(r->arena, request->path->source->name);
-        if (c.fence == NULL)
-            return cannot_read(r, &c, c.name, strerror(errno));
-    }
-    if (r->arena->failed || !bases_allow(r, &c, c.name) || !open_base(r, &c))
-        return false;
-    *into = (struct base){.name = c.name, .identity = real_path(r->arena, c.name)};
-    if (into->identity == NULL)
-        return cannot_read(r, &c, c.name, strerror(errno));
-    if (c.file != NULL && not_scenario_seems_base(c.file, &r->arena->failed))
-        return read_scenario(r, c.file, into);
-    into->is_configuration = true;
-    if (read_configuration != NULL)
-        return read_configuration(r, &c, into);
-    complain(r, request->path, "configure with -DCONCLAVE_OPERATE=ON",
-             "the base `%.200s` is no scenario, and this build cannot read configurations", c.name);
-    return false;
-}
+const struct base_readers bases_readers = {read_base, read_configurations};

@@ -294,16 +294,25 @@ const struct document *load_with_bases(const struct load_request *request,
                                        const struct loaded *loaded, const struct override *more,
                                        unsigned more_count, struct diagnostics *wrong)
 {
-    const char *replacement = NULL;
-    for (unsigned i = 0; i < request->set.count; i++) {
-        const char *equals = strchr(request->set.texts[i], '=');
-        if (equals != NULL && load_changes_key(request->set.texts[i], "extends"))
-            replacement = equals + 1;
+    struct arena arena = {0};
+    struct override *changes
+        = arena_array(&arena, request->set.count + more_count + 1, sizeof *changes);
+    unsigned count = 0;
+    for (unsigned i = 0; changes != NULL && i < request->set.count; i++) {
+        const char *text = request->set.texts[i], *equals = strchr(text, '=');
+        text += strspn(text, " ");
+        if (equals != NULL) /* gather() reports the others */
+            changes[count++]
+                = (struct override){arena_text(&arena, text, strcspn(text, " =")), equals + 1};
     }
-    for (unsigned i = 0; i < more_count; i++)
-        if (strcmp(more[i].key, "extends") == 0)
-            replacement = more[i].value;
-    return document_extended(loaded->document, replacement, bases_read, wrong);
+    for (unsigned i = 0; changes != NULL && i < more_count; i++)
+        changes[count++] = more[i];
+    wrong->out_of_memory |= arena.failed;
+    const struct document *document
+        = arena.failed ? NULL
+                       : document_extended(loaded->document, changes, count, &bases_readers, wrong);
+    arena_free(&arena);
+    return document;
 }
 
 struct scenario *load_scenario_into(const struct load_request *request, const struct loaded *loaded,

@@ -201,6 +201,10 @@ import:
   elections: ["*.extraArgs.leader-elect*", "*-arg.leader-elect*", "*.leaderElection.*"]
   named_by: ["@workload", "@program"]
   off: {"*leader-elect": false, "*leader-election": false, "*leaderElection.leaderElect": false, "*leaderElection.enabled": false}
+  on_if: ["*leader-elect=true", "*leader-election=true", "*leaderElect=true", "*leaderElection.enabled=true", "*LEADER_ELECT=true",
+    "*LEADER_ELECTION=true", "*LEADER_ELECTION_ENABLED=true", vip_leaderelection=true, "*-arg.leader-elect*", kind=KubeSchedulerConfiguration,
+    "@program=kube-scheduler", "@program=kube-controller-manager", "@image=*kube-scheduler*", "@image=*kube-controller-manager*",
+    "@image=*/cert-manager-controller"]
   count: [spec.replicas, replicaCount]
   nodes_are: replicas
   show: "`kubectl get pods` lists them"

@@ -125,8 +125,8 @@ for change in 'false true' 'true false'; do
 done
 cp paused.yml case.yml && ends_with 1 run open.yaml --runs 3 --strict --quiet && says case.yml:7 && says 'tested `stale_writes'
 for start in a ab; do # a long question is cut between two characters, and leaves room for the remedy
-    ends_with 1 run open.yaml --strict --json --set "observed.question=$start$(printf 'é%.0s' {1..600})"
-    says 'é… If the cluster'
+    ends_with 1 run open.yaml --strict --json --set "observed.question=$start$(printf 'é%.0s' {1..1200})"
+    says 'é… If the' 'ignore: [pause]'
 done
 ends_with 0 import paused.yml --nodes 3 -o imported.yaml
 ends_with 0 run imported.yaml --strict --quiet && matches 'note: .*paused.yml:7'

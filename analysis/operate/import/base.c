@@ -2,16 +2,31 @@
 
 #include <string.h>
 
+#include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/operate/import/election.h"
 #include "analysis/operate/import/folder.h"
 #include "analysis/operate/import/import.h"
+#include "analysis/operate/import/unread.h"
 #include "analysis/operate/import/write.h"
+#include "scenarios/language/read/merge.h"
 #include "scenarios/language/systems/system.h"
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/units.h"
 
 #define NOTE "note: "
+
+/* The configurations among the bases of one scenario. */
+struct reading {
+    struct reader *r;
+    const struct configuration_request *request;
+    struct bases *bases;
+    struct base *configurations[EXTENDS_FILES_MAX];
+    const char *paths[EXTENDS_FILES_MAX];
+    struct cluster_request wanted;
+    struct diagnostics wrong, notes;
+    bool has_system;
+};
 
 /* ---- The tree -------------------------------------------------------------------------------- */
 
@@ -30,6 +45,9 @@ static void place(const struct placing *p, struct yaml *node)
     const struct input *input = &p->cluster->input;
     const struct item *item
         = node->line <= p->stated.line_count ? p->stated.origins[node->line] : NULL;
+    while (item != NULL && item->variable != NULL
+           && strcmp(item->variable->value, item->value) == 0)
+        item = item->variable; /* the line to edit */
     node->line = node->column = 0;
     node->uses_anchors = true; /* its text has comments, which no stored setting may take */
     for (unsigned i = 0; item != NULL && i < input->file_count; i++)
@@ -57,81 +75,116 @@ static const struct yaml *placed(const struct placing *p, const struct yaml *nod
     return p->arena->failed ? NULL : copy;
 }
 
-static const struct yaml *stated_tree(struct reader *r, struct cluster *c, const char *name)
+/* The index of the base that gave the value. The first one gives what no single file does. */
+static unsigned argument_of(const struct placing *p, const struct yaml *value)
+{
+    return value->source == p->whole ? 0
+                                     : p->cluster->input.files[value->source - p->files]->argument;
+}
+
+/* The values of one base, so that a scenario between two configurations wins over the first only.
+ * An empty section stays out, because null would remove that of an earlier base. */
+static const struct yaml *part_of(const struct placing *p, const struct yaml *map,
+                                  unsigned argument)
+{
+    const struct yaml *part = map;
+    for (uint32_t i = 0; part != NULL && i < map->count; i++) {
+        const struct yaml *key = map->entries[i].key, *value = map->entries[i].value;
+        const bool is_map = value->kind == YAML_MAP;
+        value = is_map ? part_of(p, value, argument) : value;
+        if (value == NULL)
+            return NULL;
+        const bool is_own = argument_of(p, value) == argument || strcmp(key->text, "system") == 0;
+        const bool stays = is_map ? value->count > 0 : is_own && !yaml_is_empty(value);
+        part = stays ? merge_set(p->arena, part, (struct yaml_entry){key, value})
+                     : yaml_without(p->arena, part, key->text);
+    }
+    return part;
+}
+
+/* NULL if there is no memory. */
+static const struct yaml *stated_tree(struct reader *r, struct cluster *c, const char *name,
+                                      struct placing *p)
 {
     struct source *whole = arena_take(r->arena, sizeof *whole);
-    const struct placing p = {r->arena, c, cluster_write_stated(c), whole,
-                              arena_array(r->arena, c->input.file_count, sizeof *p.files)};
+    *p = (struct placing){r->arena, c, cluster_write_stated(c), whole,
+                          arena_array(r->arena, c->input.file_count, sizeof *p->files)};
     r->arena->failed |= c->arena.failed;
     if (r->arena->failed)
         return NULL;
-    const size_t length = strlen(p.stated.text);
-    *whole = (struct source){name, arena_text(r->arena, p.stated.text, length), length};
+    const size_t length = strlen(p->stated.text);
+    *whole = (struct source){name, arena_text(r->arena, p->stated.text, length), length};
     for (unsigned i = 0; i < c->input.file_count; i++)
-        p.files[i] = (struct source){builder_format(r->arena, "%s", c->input.files[i]->name),
-                                     whole->text, length};
+        p->files[i] = (struct source){builder_format(r->arena, "%s", c->input.files[i]->name),
+                                      whole->text, length};
     const struct yaml *root
         = r->arena->failed ? NULL : yaml_read(r->arena, whole, 0, r->diagnostics);
-    return root == NULL ? NULL : placed(&p, root);
+    return root == NULL ? NULL : placed(p, root);
 }
 
-static bool take_cluster(struct reader *r, const struct configuration_request *request,
-                         struct cluster *c, struct base *into)
+/* A number that `import` infers must not replace one that a scenario or the command line states. */
+static const struct yaml *without_inferred_nodes(const struct reading *g, const struct cluster *c,
+                                                 const struct yaml *root)
 {
-    if (c->election->participants == NULL && c->store == NULL)
-        return bases_refuse(r, request);
-    if (c->unreachable != NULL) {
-        diagnostics_add(r->diagnostics, c->unreachable->file->name, c->unreachable->line, 0, NULL,
-                        0, NULL, "members have the same address and port, so no quorum can form");
-        return false;
-    }
-    const struct yaml *root = stated_tree(r, c, request->name);
-    if (root == NULL)
-        return false;
-    into->root = yaml_without(r->arena, root, "observed");
-    /* A section without a stated value is null, which would remove that of an earlier base. */
-    for (uint32_t i = 0; into->root != NULL && i < root->count; i++)
-        if (yaml_is_empty(root->entries[i].value))
-            into->root = yaml_without(r->arena, into->root, root->entries[i].key->text);
-    into->observed = yaml_find(root, "observed", NULL) != NULL ? root : NULL;
-    for (uint32_t i = 0; into->observed != NULL && i < root->count; i++)
-        if (strcmp(root->entries[i].key->text, "observed") != 0)
-            into->observed = yaml_without(r->arena, into->observed, root->entries[i].key->text);
-    return !r->arena->failed;
+    const struct yaml *own
+        = yaml_find(yaml_find(g->request->scenario, "cluster", NULL), "nodes", NULL);
+    const bool is_asked = c->request.nodes > 0 && c->nodes.item == NULL;
+    if (!is_asked && !(c->nodes_guessed && own != NULL))
+        return root;
+    const struct yaml *key, *cluster = yaml_find(root, "cluster", &key);
+    cluster = yaml_without(g->r->arena, cluster, "nodes");
+    return cluster == NULL ? NULL : merge_set(g->r->arena, root, (struct yaml_entry){key, cluster});
 }
 
-/* ---- Reading --------------------------------------------------------------------------------- */
+static bool take_values(struct reading *g, struct cluster *c)
+{
+    struct arena *arena = g->r->arena;
+    struct placing p;
+    const struct yaml *root = stated_tree(g->r, c, g->paths[0], &p);
+    root = root == NULL ? NULL : without_inferred_nodes(g, c, root);
+    const struct yaml *values = root == NULL ? NULL : yaml_without(arena, root, "observed");
+    if (values == NULL)
+        return false;
+    for (unsigned i = 0; i < g->wanted.file_count; i++)
+        g->configurations[i]->root = part_of(&p, values, i);
+    const struct yaml *observed = root->count > values->count ? root : NULL;
+    for (uint32_t i = 0; observed != NULL && i < values->count; i++)
+        observed = yaml_without(arena, observed, values->entries[i].key->text);
+    g->bases->observed = observed;
+    return !arena->failed;
+}
 
-/* Lists the files of a folder. A link among them must not lead where a path must not. */
-static bool list_folder(struct reader *r, const struct configuration_request *request,
-                        struct paths *files)
+/* ---- Messages -------------------------------------------------------------------------------- */
+
+static bool refuse_base(const struct reading *g)
+{
+    const struct base *base = g->configurations[g->wanted.file_count - 1];
+    complain(g->r, base->path,
+             "to take settings from any file, add `system: NAME` and `configuration: {read: "
+             "{SETTING: NAME}}`; `conclave import` says more about a configuration",
+             "the base `%.200s` is neither a scenario nor a configuration of %.80s", base->name,
+             g->wanted.system != NULL ? g->wanted.system : "a known system");
+    return false;
+}
+
+static bool is_recognised(const struct reading *g, const char *path)
 {
     struct failure failure = {0};
-    bool good = folder_expand(files, request->name, ENVIRONMENT_FILE, r->arena, &failure);
-    r->arena->failed |= !good && !failure.user;
-    if (!good && failure.user)
-        complain(r, request->asked->path, NULL, "%s", failure_text(&failure));
-    failure_clear(&failure);
-    for (unsigned i = 0; good && i < files->count; i++)
-        good = bases_allow(r, request, files->list[i]);
-    return good;
-}
-
-/* The messages of `import` can quote their file, which here a stranger may have chosen. */
-static bool may_show(struct reader *r, const struct configuration_request *request,
-                     struct paths folder, const struct diagnostic *d)
-{
-    const struct source *file = request->file;
-    if (file != NULL)
-        return import_recognise(file->text, file->length, &r->arena->failed) != NULL;
-    struct failure failure = {0};
-    bool is_configuration = false;
-    for (unsigned i = 0; i < folder.count; i++)
-        if (strcmp(folder.list[i], d->file) == 0)
-            is_configuration = import_recognise_file(d->file, &failure) != NULL;
-    r->arena->failed |= failure.set && !failure.user;
+    const bool is_configuration = import_recognise_file(path, &failure) != NULL;
+    g->r->arena->failed |= failure.set && !failure.user;
     failure_clear(&failure);
     return is_configuration;
+}
+
+/* The messages of `import` can quote their file, which here a stranger may have chosen. Once a
+ * system is found, they quote only its settings. */
+static bool may_show(const struct reading *g, const struct diagnostic *d)
+{
+    bool is_of_base = false;
+    for (unsigned i = 0; i < g->wanted.file_count; i++)
+        is_of_base |= bases_cover(g->configurations[i]->identity, d->file);
+    const bool is_of_scenario = d->line_text != NULL || (!is_of_base && d->line == 0);
+    return is_of_scenario || g->has_system || (is_of_base && is_recognised(g, d->file));
 }
 
 /* A remedy of `import` speaks of its options. */
@@ -144,55 +197,103 @@ static const char *remedy_of(struct arena *arena, const char *remedy)
     return remedy;
 }
 
-static void pass_on(struct reader *r, const struct configuration_request *request,
-                    struct paths folder, const struct diagnostics *wrong)
+static void pass_on(const struct reading *g)
 {
+    struct reader *r = g->r;
     const unsigned before = r->diagnostics->count;
-    for (const struct diagnostic *d = wrong->items; d < wrong->items + wrong->count; d++)
-        if (may_show(r, request, folder, d))
+    for (const struct diagnostic *d = g->wrong.items; d < g->wrong.items + g->wrong.count; d++)
+        if (may_show(g, d))
             diagnostics_add(r->diagnostics, d->file, d->line, d->column, NULL, 0,
                             remedy_of(r->arena, d->suggestion), "%s", d->message);
-    r->arena->failed |= wrong->out_of_memory;
-    if (r->diagnostics->count == before && !wrong->out_of_memory)
-        (void) bases_refuse(r, request);
+    r->arena->failed |= g->wrong.out_of_memory;
+    if (r->diagnostics->count == before && !g->wrong.out_of_memory)
+        (void) refuse_base(g);
 }
 
-/* `is_wanted` selects among the notes; NULL: all. */
-static const char *notes_of(struct reader *r, const struct configuration_request *request,
-                            struct paths folder, const struct diagnostics *notes,
-                            const bool *is_wanted)
+static bool is_of_unread(const struct cluster *c, const char *text)
+{
+    for (uint32_t i = 0; i < c->unread_count; i++)
+        if (strcmp(c->unread[i].text, text) == 0)
+            return true;
+    return false;
+}
+
+/* The name for `ignore` follows in brackets, unless the text has it. */
+static void write_unread(FILE *out, const struct unread *u)
+{
+    fprintf(out, "%s:%u: %s", u->item->file->name, u->item->line, u->text);
+    if (strstr(u->text, u->name) == NULL)
+        fprintf(out, " [%s]", u->name);
+}
+
+static const char *notes_of(const struct reading *g, const struct cluster *c, bool only_gaps)
 {
     struct builder b;
-    FILE *out = builder_open(&b, r->arena);
-    for (const struct diagnostic *d = notes->items; d < notes->items + notes->count; d++)
-        if ((is_wanted == NULL || is_wanted[d - notes->items]) && may_show(r, request, folder, d))
+    FILE *out = builder_open(&b, g->r->arena);
+    for (const struct unread *u = c->unread; u < c->unread + c->unread_count; u++) {
+        write_unread(out, u);
+        fputc('\n', out);
+    }
+    for (unsigned i = 0; i < g->notes.count; i++) {
+        const struct diagnostic *d = &g->notes.items[i];
+        const char *text = d->message + (starts_with(d->message, NOTE) ? strlen(NOTE) : 0);
+        if ((c->is_gap[i] || !only_gaps) && !is_of_unread(c, text))
             fprintf(out, "%s%s: %s\n", d->file,
-                    d->line > 0 ? phrase_format(":%u", d->line).text : "",
-                    d->message + (starts_with(d->message, NOTE) ? strlen(NOTE) : 0));
-    r->arena->failed |= notes->out_of_memory;
+                    d->line > 0 ? phrase_format(":%u", d->line).text : "", text);
+    }
     return builder_close(&b);
 }
 
-/* `import` lists these settings in its summary, which the user of a base never sees. */
-static void note_left_out(struct cluster *c)
+/* NULL if only questions are open that `observed` has, too. */
+static const char *unread_words(struct arena *arena, const struct cluster *c)
 {
+    bool has_own_reason = false;
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    fputs("The configuration was not tested completely:", out);
+    for (uint32_t i = 0; i < c->unread_count; i++) {
+        const struct unread *u = &c->unread[i];
+        has_own_reason |= !u->yields_to_observed;
+        fputs(i == 0 ? " " : "\n", out);
+        write_unread(out, u);
+        fputc('.', out);
+    }
+    const char *text = builder_close(&b);
+    return has_own_reason ? text : NULL;
+}
+
+static void take_notes(struct reading *g, struct cluster *c)
+{
+    /* `import` lists these settings in its summary, which the user of a base never sees. */
     for (uint32_t i = 0; i < c->left_out_count; i++) {
         const struct left_out *setting = &c->left_out[i];
         cluster_note_gap(c, setting->item,
                          builder_format(&c->arena, "Conclave has no model of `%s`: %s",
                                         setting->name, setting->effect));
     }
+    g->bases->notes = notes_of(g, c, false);
+    g->bases->gaps = notes_of(g, c, true);
+    g->bases->unread = unread_words(g->r->arena, c);
+    if (c->unread_count > 0)
+        g->bases->remedy = builder_format(g->r->arena, "%s", unread_remedy(c));
+    g->r->arena->failed |= c->arena.failed || g->notes.out_of_memory;
 }
 
-static const char *unread_place(struct arena *arena, const struct cluster *c)
+/* ---- Reading --------------------------------------------------------------------------------- */
+
+/* A link in a folder must not lead where a path must not. */
+static bool check_folder(struct reader *r, const struct base *base)
 {
-    FOR_EACH_PARTICIPANT (participant, c->election) {
-        const struct item *item
-            = participant->role <= PARTICIPANT_UNSTATED ? participant_unread(participant) : NULL;
-        if (item != NULL)
-            return builder_format(arena, "%s:%u", item->file->name, item->line);
-    }
-    return NULL;
+    struct failure failure = {0};
+    struct paths files = {0};
+    bool good = folder_expand(&files, base->name, ENVIRONMENT_FILE, r->arena, &failure);
+    r->arena->failed |= !good && !failure.user;
+    if (!good && failure.user)
+        complain(r, base->path, NULL, "%s", failure_text(&failure));
+    failure_clear(&failure);
+    for (unsigned i = 0; good && i < files.count; i++)
+        good = bases_allow(r, base, files.list[i]);
+    return good;
 }
 
 /* So that a wrong `system` is reported where it stands. */
@@ -205,46 +306,104 @@ static bool knows_system(const struct reader *r, const struct yaml *name)
 }
 
 /* 0 for a wrong value, which the reader of the scenario reports. */
-static uint32_t nodes_of(const struct yaml *nodes)
+static uint32_t nodes_of(const char *text)
 {
     uint64_t count;
     const char *why;
-    const bool is_count = nodes != NULL && read_count(nodes->text, nodes->length, &count, &why);
+    const bool is_count = read_count(text, strlen(text), &count, &why);
     return is_count && count <= limit_infos[LIMIT_NODES].most ? (uint32_t) count : 0;
 }
 
-bool import_as_base(struct reader *r, const struct configuration_request *request,
-                    struct base *into)
+/* Completes the request with the values of the scenario and of the command line. */
+static void add_fallbacks(struct reading *g)
 {
-    const struct yaml *system = request->asked->system;
-    const struct cluster_request wanted = {.files = &request->name,
-                                           .file_count = 1,
-                                           .first = request->file,
-                                           .system = system != NULL ? system->text : NULL,
-                                           .nodes = nodes_of(request->asked->nodes),
-                                           .output = system != NULL ? system->source->name : NULL};
-    struct paths folder = {0};
+    struct arena *arena = g->r->arena;
+    const struct yaml *root = g->request->scenario;
+    struct override *all = NULL;
+    unsigned count = 0;
+    for (uint32_t i = 0; root != NULL && i < root->count; i++) {
+        const struct yaml *key = root->entries[i].key, *section = root->entries[i].value;
+        if (section->kind == YAML_SCALAR)
+            (void) ARRAY_APPEND(arena, all, count, (struct override){key->text, section->text});
+        for (uint32_t k = 0; section->kind == YAML_MAP && k < section->count; k++) {
+            const struct yaml_entry *e = &section->entries[k];
+            const char *name = builder_format(arena, "%s.%s", key->text, e->key->text);
+            if (e->value->kind == YAML_SCALAR)
+                (void) ARRAY_APPEND(arena, all, count, (struct override){name, e->value->text});
+        }
+    }
+    for (unsigned i = 0; i < g->request->change_count; i++)
+        (void) ARRAY_APPEND(arena, all, count, g->request->changes[i]);
+    for (unsigned i = 0; i < count; i++) {
+        if (g->request->last.nodes == NULL && strcmp(all[i].key, "cluster.nodes") == 0)
+            g->wanted.nodes = nodes_of(all[i].value);
+        if (g->request->last.system == NULL && strcmp(all[i].key, "system") == 0)
+            g->wanted.system = all[i].value;
+    }
+    g->wanted.fallbacks = all;
+    g->wanted.fallback_count = count;
+    g->bases->needs_changes = g->request->change_count > 0;
+}
+
+/* NULL: g->wrong says why. */
+static struct cluster *read_cluster(struct reading *g)
+{
+    diagnostics_clear(&g->wrong);
+    diagnostics_clear(&g->notes);
+    struct cluster *c = cluster_read(&g->wanted, &g->wrong, &g->notes);
+    if (c != NULL && cluster_write(c, &(struct scenario_parts){0}) && !diagnostics_any(&g->wrong))
+        return c;
+    g->wrong.out_of_memory |= !diagnostics_any(&g->wrong);
+    cluster_free(c);
+    return NULL;
+}
+
+static bool take_cluster(struct reading *g, struct cluster *c)
+{
+    if (!g->has_system)
+        return refuse_base(g);
+    if (c->unreachable != NULL) {
+        diagnostics_add(g->r->diagnostics, c->unreachable->file->name, c->unreachable->line, 0,
+                        NULL, 0, NULL,
+                        "members have the same address and port, so no quorum can form");
+        return false;
+    }
+    take_notes(g, c);
+    return take_values(g, c);
+}
+
+bool import_as_base(struct reader *r, const struct configuration_request *request,
+                    struct bases *bases)
+{
+    const struct yaml *system = request->last.system, *nodes = request->last.nodes;
+    struct reading g = {r, request, .bases = bases};
+    g.wanted = (struct cluster_request){.files = g.paths,
+                                        .system = system != NULL ? system->text : NULL,
+                                        .nodes = nodes != NULL ? nodes_of(nodes->text) : 0,
+                                        .output = system != NULL ? system->source->name : NULL,
+                                        .rules = bases->rules,
+                                        .has_system = &g.has_system};
     if (system != NULL && !knows_system(r, system))
         return false;
-    if (request->file == NULL && !list_folder(r, request, &folder))
-        return false;
-    struct diagnostics wrong = {0}, notes = {0};
-    struct cluster *c = cluster_read(&wanted, &wrong, &notes);
-    const bool is_read
-        = c != NULL && cluster_write(c, &(struct scenario_parts){0}) && !diagnostics_any(&wrong);
-    wrong.out_of_memory |= !is_read && !diagnostics_any(&wrong);
-    if (!is_read)
-        pass_on(r, request, folder, &wrong);
-    const bool good = is_read && take_cluster(r, request, c, into);
-    if (good) {
-        note_left_out(c);
-        r->arena->failed |= c->arena.failed;
-        into->notes = notes_of(r, request, folder, &notes, NULL);
-        into->gaps = notes_of(r, request, folder, &notes, c->is_gap);
-        into->unread = unread_place(r->arena, c);
+    for (struct base *base = bases->all; base < bases->all + bases->count; base++) {
+        if (!base->is_configuration)
+            continue;
+        if (base->file == NULL && !check_folder(r, base))
+            return false;
+        g.configurations[g.wanted.file_count] = base;
+        g.paths[g.wanted.file_count++] = base->name;
     }
+    /* Files that stand alone are read once for all variants of a sweep. */
+    struct cluster *c = read_cluster(&g);
+    if (c == NULL && !g.wrong.out_of_memory) {
+        add_fallbacks(&g);
+        c = read_cluster(&g);
+    }
+    if (c == NULL)
+        pass_on(&g);
+    const bool good = c != NULL && take_cluster(&g, c);
     cluster_free(c);
-    diagnostics_clear(&wrong);
-    diagnostics_clear(&notes);
+    diagnostics_clear(&g.wrong);
+    diagnostics_clear(&g.notes);
     return good;
 }

@@ -1,4 +1,4 @@
-/* Reads a configuration as the base of a scenario. */
+/* Reads configurations as the bases of a scenario. */
 #ifndef CONCLAVE_IMPORT_BASE_H
 #define CONCLAVE_IMPORT_BASE_H
 

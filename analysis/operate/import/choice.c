@@ -5,6 +5,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/operate/import/fit.h"
+#include "analysis/operate/import/unread.h"
 #include "analysis/patterns/patterns.h"
 
 #define LIST_MAX 400
@@ -141,8 +142,39 @@ static void list_others(const struct election *all, const struct election *chose
     }
 }
 
-static bool is_wanted(const struct cluster *c, const struct election *e)
+/* For `configuration.ignore`. */
+static const char *short_name(struct cluster *c, const struct election *e)
 {
+    return builder_format(&c->arena, "election/%s", e->name);
+}
+
+/* A scenario tests one election. Its `system` dismisses those of other systems. */
+static void add_untested(struct cluster *c, const struct election *all, const struct election *best)
+{
+    for (const struct election *e = all; e != NULL; e = e->next) {
+        const bool is_relevant = e != best && e->profile == best->profile;
+        const struct participant *off = participant_with(e, PARTICIPANT_OFF);
+        if (!is_relevant || (substance_of(e) == 0 && off == NULL))
+            continue;
+        const struct process *p = &e->participants->process;
+        const struct item *place = p->items[0];
+        for (uint32_t i = 0; place->part == NULL && i < p->count; i++)
+            place = p->items[i]->part != NULL ? p->items[i] : place;
+        unread_add(
+            c,
+            (struct unread){
+                place, short_name(c, e),
+                .text = builder_format(
+                    &c->arena,
+                    "the runs test the election `%s`, and not `%s`. To test that one, ignore `%s`",
+                    best->name, e->name, short_name(c, best))});
+    }
+}
+
+static bool is_wanted(struct cluster *c, const struct election *e)
+{
+    if (unread_is_ignored(c, short_name(c, e)))
+        return false;
     return (c->request.system == NULL || e->profile == &c->profile)
            && (c->request.name == NULL || strcmp(c->request.name, e->name) == 0);
 }
@@ -227,13 +259,13 @@ static bool pick(struct cluster *c, struct election *all)
                                   "this can be imported as several systems");
         }
     list_others(all, best, others);
-    if (*others != '\0' && c->request.name == NULL)
-        cluster_note_gap(
+    if (c->request.rules != NULL)
+        add_untested(c, all, best);
+    else if (*others != '\0' && c->request.name == NULL)
+        cluster_note(
             c, NULL,
-            builder_format(
-                &c->arena,
-                "there are several elections. Conclave takes `%s` of %s; for another one, add %s",
-                best->name, best->profile->system.name, others));
+            "there are several elections. Conclave takes `%s` of %s; for another one, add %s",
+            best->name, best->profile->system.name, others);
     c->election = best;
     c->profile = *best->profile;
     if (c->request.system == NULL)

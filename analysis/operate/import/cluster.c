@@ -7,8 +7,10 @@
 #include <string.h>
 #include <strings.h>
 
+#include "analysis/operate/import/chosen.h"
 #include "analysis/operate/import/fit.h"
 #include "analysis/operate/import/mistakes.h"
+#include "analysis/operate/import/unread.h"
 #include "sim/scenario.h"
 
 static const char *file_of(const struct cluster *c, const struct item *item)
@@ -103,8 +105,13 @@ static bool read_all(struct cluster *c)
     scenario->inputs = "{}";
     c->reader
         = (struct reader){.arena = &c->arena, .diagnostics = c->input.wrong, .scenario = scenario};
-    if (!input_read(&c->input, c->request.files, c->request.file_count) || !election_choose(c)
-        || !cluster_check_fit(c))
+    if (!input_read(&c->input, c->request.files, c->request.file_count) || !chosen_find(c)
+        || !election_choose(c))
+        return false;
+    if (c->request.has_system != NULL)
+        *c->request.has_system
+            = c->election->participants != NULL || c->store != NULL || c->chosen[0] != NULL;
+    if (!cluster_check_fit(c))
         return false;
     cluster_note_questions(c);
     election_note_idle_files(c);
@@ -112,6 +119,7 @@ static bool read_all(struct cluster *c)
         || !cluster_find_layout(c))
         return false;
     cluster_find_left_out(c);
+    unread_find(c);
     cluster_note_unused(c);
     return input_good(&c->input) && !c->input.notes->out_of_memory;
 }
@@ -122,8 +130,11 @@ struct cluster *cluster_read(const struct cluster_request *request, struct diagn
     struct cluster *c = calloc(1, sizeof *c);
     if (c != NULL) {
         c->request = *request;
-        c->input = (struct input){
-            .arena = &c->arena, .wrong = wrong, .notes = notes, .known = request->first};
+        c->input = (struct input){.arena = &c->arena,
+                                  .wrong = wrong,
+                                  .notes = notes,
+                                  .known = request->first,
+                                  .rules = request->rules};
         if (read_all(c))
             return c;
         note_mistakes(c);

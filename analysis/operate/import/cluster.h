@@ -16,6 +16,13 @@ struct cluster_request {
     unsigned set_count;
     const char *set_origin; /* where these settings come from, for comments; NULL: `--set` */
     const char *output; /* where the scenario will be, because a system's own file is beside it */
+    /* Only for `extends`. Then of two paths that configure one member, the later one wins. */
+    const struct configuration_rules *rules;
+    /* Values of that scenario, for the settings to which the files give none. A key is as in --set.
+     */
+    const struct override *fallbacks;
+    unsigned fallback_count;
+    bool *has_system; /* is set if the files show a system, even if reading fails later; or NULL */
 };
 
 struct member {
@@ -83,6 +90,9 @@ struct cluster {
     struct misfit *questions; /* mistakes, unless something outside the input prevents them */
     uint32_t question_count;
     const char *open_questions; /* all questions as sentences, with short places; or NULL */
+    struct unread *unread;      /* see unread.h */
+    uint32_t unread_count;
+    const struct item **chosen; /* for each entry of `configuration.read`; see chosen.h */
     uint32_t misnamed_count;    /* members whose mistake is another name for the cluster */
 
     struct cluster_request request;

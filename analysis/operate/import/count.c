@@ -5,7 +5,10 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
+#include "analysis/operate/import/chosen.h"
 #include "analysis/operate/import/election.h"
+#include "analysis/operate/import/mistakes.h"
+#include "analysis/operate/import/unread.h"
 
 const char *with_show(struct cluster *c, const char *remedy)
 {
@@ -22,7 +25,11 @@ static const char *nodes_called(const struct cluster *c)
 
 static bool ask(struct cluster *c, const struct item *item, const char *why)
 {
-    return cluster_refuse(c, item, with_show(c, "add their number, for example `--nodes 3`"),
+    const char *remedy = c->request.rules == NULL
+                             ? "add their number, for example `--nodes 3`"
+                             : "add their number, for example `cluster: {nodes: 3}`, or name the "
+                               "line that has it: `configuration: {read: {nodes: NAME}}`";
+    return cluster_refuse(c, item, with_show(c, remedy),
                           "this is %s, but it does not say how many %s the cluster has%s%s",
                           c->profile.system.name, nodes_called(c), why != NULL ? ": " : "",
                           or_empty(why));
@@ -387,6 +394,68 @@ static bool count_watched(struct cluster *c)
     return true;
 }
 
+/* The number that the input states beyond doubt; without an item, it states none. */
+static struct counted stated_plainly(struct cluster *c)
+{
+    if (c->nodes.item != NULL)
+        return c->nodes;
+    const struct counted number = stated(c, "count");
+    if (number.item != NULL)
+        return path_matches("#", number.item->value) ? number : (struct counted){0};
+    const struct participant *voter = participant_with(c->election, PARTICIPANT_VOTER);
+    if (voter == NULL || profile_key(&c->profile, "counts")->count > 0)
+        return (struct counted){0};
+    /* A workload of Kubernetes has one replica by default. */
+    const struct process *p = &voter->process;
+    const struct item *item
+        = p->replicas_item != NULL ? p->replicas_item : process_item(p, "@workload");
+    const bool is_known
+        = p->replicas_item != NULL ? path_matches("#", item->value) : p->replicas > 0;
+    return (struct counted){tally_of(c, PARTICIPANT_VOTER).containers.count, is_known ? item : NULL,
+                            NULL};
+}
+
+/* A scenario's `cluster.nodes` hides edits of the real number. */
+static void note_override(struct cluster *c)
+{
+    const struct counted real = stated_plainly(c);
+    if (real.item == NULL || real.count == c->request.nodes)
+        return;
+    const char *text
+        = builder_format(&c->arena, "the configuration has %s, but `cluster.nodes` is %u",
+                         phrase_counted(real.count, "member").text, c->request.nodes);
+    if (real.count > 1)
+        cluster_note_gap(c, real.item, text);
+    else
+        unread_add(
+            c, (struct unread){
+                   real.item, "single_member",
+                   .text = builder_format(
+                       &c->arena,
+                       "%s. The real cluster cannot fail over, unless more members run elsewhere",
+                       text)});
+}
+
+/* One container often stands for one of several machines, but several are the whole cluster. */
+static void ask_about_missing(struct cluster *c, const struct member_list *listed)
+{
+    const struct tally voters = tally_of(c, PARTICIPANT_VOTER);
+    const struct tally others = tally_of(c, PARTICIPANT_UNSTATED);
+    const bool is_exact = !voters.open && voters.doubtful == NULL && others.unread == NULL;
+    const bool is_whole = voters.containers.count > 1 || voters.containers.item != NULL;
+    const uint32_t running = voters.containers.count + voters.commands + voters.files;
+    if (!is_exact || !is_whole || running >= listed->count)
+        return;
+    cluster_ask(
+        c,
+        (struct unread){
+            listed->first->member.item, "missing_members",
+            .text = builder_format(
+                &c->arena,
+                "do the other members run elsewhere? The list has %u, but the files start only %u",
+                listed->count, running)});
+}
+
 bool cluster_count(struct cluster *c, const struct member_list *listed)
 {
     const struct yaml *watchers = profile_key(&c->profile, "counts");
@@ -395,13 +464,22 @@ bool cluster_count(struct cluster *c, const struct member_list *listed)
         count_watchers(c, &watchers->entries[0]);
     if (complete)
         c->nodes = (struct counted){listed->count, listed->first->member.item, NULL};
+    if (complete && watchers->count == 0)
+        ask_about_missing(c, listed);
+    const struct item *chosen = chosen_nodes(c);
+    if (chosen != NULL)
+        c->nodes = (struct counted){item_number(chosen), chosen, NULL};
     if (c->request.nodes > 0 && c->request.nodes != c->nodes.count) {
-        if (complete)
+        if (c->request.rules != NULL)
+            note_override(c);
+        else if (complete)
             cluster_note(c, c->nodes.item, "this lists %u %s, but --nodes says %u", listed->count,
                          watchers->count > 0 ? nodes_called(c)
                                              : plural(listed->count, "voter", "voters"),
                          c->request.nodes);
         c->nodes = (struct counted){c->request.nodes, NULL, "--nodes"};
+    } else if (chosen != NULL) {
+        return true;
     } else if (c->input.file_count == 0) {
         c->nodes = (struct counted){3, NULL, "an assumption; see `--nodes`"};
         c->nodes_guessed = true;

@@ -66,6 +66,8 @@ const struct participant *participant_with(const struct election *election,
                                            enum participant_role role);
 /* The item that names a configuration which is not among the input; or NULL. */
 const struct item *participant_unread(const struct participant *participant);
+/* The same for each item of a participant's process. */
+bool names_unread_file(const struct item *item, bool has_own_file);
 /* Whether a file configures the process, and not only flags and variables. */
 bool has_file(const struct process *process);
 /* Says what the system's file has to say about the chosen election. Refuses one without voters. */

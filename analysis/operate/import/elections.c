@@ -205,7 +205,7 @@ static void hand_down_variables(struct search *s)
 static bool says_something(const struct profile *profile, const struct process *p)
 {
     for (uint32_t i = 0; i < p->count; i++)
-        if (setting_for(profile, p->items[i]) != NULL
+        if (p->items[i]->is_chosen || setting_for(profile, p->items[i]) != NULL
             || profile_lists(profile, "members", p->items[i])
             || profile_lists(profile, "count", p->items[i]))
             return true;

@@ -121,6 +121,23 @@ static const char *below(const char *folder, const char *path)
     return path + (*path == '/');
 }
 
+/* An entry of `ignore` names a file by the end of its path, or a folder with a final slash. */
+static bool is_ignored(const struct input *input, const char *path)
+{
+    for (uint32_t i = 0; input->rules != NULL && i < input->rules->ignored_count; i++) {
+        const char *entry = input->rules->ignored[i];
+        while (starts_with(entry, "./") || starts_with(entry, "../"))
+            entry = strchr(entry, '/') + 1;
+        const size_t length = strlen(entry);
+        for (const char *at = path; length > 0 && (at = strstr(at, entry)) != NULL; at++) {
+            const bool begins_name = at == path || at[-1] == '/';
+            if (begins_name && (at[length] == '\0' || entry[length - 1] == '/'))
+                return true;
+        }
+    }
+    return false;
+}
+
 /* Appends the path, or the configurations in a folder. A note names what a folder has besides. */
 static bool add_paths(struct input *input, struct paths *into, const char *path)
 {
@@ -140,7 +157,8 @@ static bool add_paths(struct input *input, struct paths *into, const char *path)
     }
     bool *is_read = arena_array(arena, found.count, sizeof *is_read);
     for (unsigned i = 0; is_read != NULL && i < found.count; i++)
-        is_read[i] = !is_folder || folder_may_configure(found.list[i]);
+        is_read[i] = !is_folder
+                     || (folder_may_configure(found.list[i]) && !is_ignored(input, found.list[i]));
     if (is_read == NULL || (is_folder && !backups_skip(arena, path, &found, is_read)))
         return false;
     for (unsigned i = 0; i < found.count; i++)
@@ -209,16 +227,27 @@ static bool add_parts(struct input *input, struct file_list *list, const struct 
 static bool open_all(struct input *input, const char *const *paths, unsigned count,
                      struct file_list *list)
 {
-    list->room = count + BUNDLED_MAX;
-    list->files = arena_array(input->arena, list->room, sizeof(struct import_file *));
-    for (unsigned i = 0; i < count && list->files != NULL; i++) {
-        const struct import_file *file = input_open(input, paths[i], IMPORT_BYTES_MAX);
-        const unsigned before = list->count;
-        if (file == NULL || !add_parts(input, list, file))
+    struct paths *found = arena_array(input->arena, count + 1, sizeof *found);
+    list->room = BUNDLED_MAX;
+    for (unsigned i = 0; i < count; i++) {
+        if (found == NULL || !add_paths(input, &found[i], paths[i]))
             return false;
-        if (list->count == before)
-            return complain_about(input, file->name, NULL, "the files in it are empty");
+        list->room += found[i].count;
     }
+    list->files = arena_array(input->arena, list->room, sizeof(struct import_file *));
+    for (unsigned i = 0; i < count && list->files != NULL; i++)
+        for (unsigned k = 0; k < found[i].count; k++) {
+            struct import_file *file = input_open(input, found[i].list[k], IMPORT_BYTES_MAX);
+            const unsigned before = list->count;
+            if (file == NULL)
+                return false;
+            file->argument = i;
+            file->is_of_folder = strcmp(found[i].list[k], paths[i]) != 0;
+            if (!add_parts(input, list, file))
+                return false;
+            if (list->count == before)
+                return complain_about(input, file->name, NULL, "the files in it are empty");
+        }
     return list->files != NULL;
 }
 
@@ -379,11 +408,7 @@ static unsigned pass_of(const struct import_file *file)
 bool input_read(struct input *input, const char *const *paths, unsigned count)
 {
     struct file_list list = {0};
-    struct paths all = {0};
-    for (unsigned i = 0; i < count; i++)
-        if (!add_paths(input, &all, paths[i]))
-            return false;
-    if (!open_all(input, all.list, all.count, &list))
+    if (!open_all(input, paths, count, &list))
         return false;
     input->files = arena_array(input->arena, list.count + 1, sizeof(struct import_file *));
     for (unsigned pass = 0; pass <= LAST_PASS; pass++)

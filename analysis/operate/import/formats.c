@@ -4,6 +4,7 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "analysis/operate/import/import.h"
 #include "analysis/operate/import/pasted.h"
 #include "analysis/operate/import/tree.h"
 #include "scenarios/language/text/ascii.h"
@@ -84,6 +85,19 @@ static struct text without_prompts(const struct text *text)
     return rest;
 }
 
+/* A folder can have other files that only look like YAML, such as a Makefile. unused.c still looks
+ * for settings in them. */
+static void report_invalid_yaml(const struct text *text)
+{
+    const struct import_file *file = text->file;
+    const bool may_skip = text->depth == 0 && file->is_of_folder;
+    if (may_skip && import_recognise(file->text, file->length, &text->input->arena->failed) == NULL)
+        diagnostics_add(text->input->notes, file->name, 0, 0, NULL, 0, NULL,
+                        "note: Conclave cannot parse this file, and skips it");
+    else
+        (void) tree_parse(text, false, true);
+}
+
 void read_any(const struct text *given)
 {
     if (!input_good(given->input))
@@ -110,7 +124,7 @@ void read_any(const struct text *given)
         const bool is_mostly_keys
             = looks.keys > looks.others || (looks.first_is_key && 4 * looks.keys > looks.others);
         if (documents == NULL && !script && is_mostly_keys && before == text->input->process_count)
-            (void) tree_parse(text, false, true);
+            report_invalid_yaml(text);
         else
             read_lines(&rest);
     }

@@ -9,6 +9,7 @@
 
 #include "analysis/base/phrase.h"
 #include "scenarios/language/language.h"
+#include "scenarios/language/read/configuration.h"
 #include "scenarios/language/text/arena.h"
 
 #define IMPORT_BYTES_MAX ((size_t) 4 * 1024 * 1024) /* of one file */
@@ -42,6 +43,8 @@ struct import_file {
     bool *used;           /* for each line, from 1: whether the result accounts for it */
     struct flow *flows;   /* for each line of a template with blocks; otherwise NULL */
     unsigned line_count;
+    unsigned argument; /* the index of the path that led to it */
+    bool is_of_folder; /* nobody named it, so it need not be a configuration */
 };
 
 struct item {
@@ -54,6 +57,8 @@ struct item {
     struct flow flow;
     enum item_kind kind;
     bool joined;                 /* this item names a file that was read, too */
+    bool is_chosen;              /* `configuration.read` names it */
+    bool is_replaced;            /* a later base gives its member another value */
     bool fallback;               /* the value is the default in `${NAME:-default}` */
     const struct item *variable; /* the last one that was filled into the value; or NULL */
 };
@@ -84,7 +89,8 @@ struct process {
 struct input {
     struct arena *arena;
     struct diagnostics *wrong, *notes;
-    const struct source *known; /* a file that the caller has read; or NULL */
+    const struct source *known;              /* a file that the caller has read; or NULL */
+    const struct configuration_rules *rules; /* of a scenario that extends the input; or NULL */
     struct import_file **files;
     unsigned file_count;
     struct process *first, *last;

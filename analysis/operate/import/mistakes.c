@@ -126,16 +126,23 @@ struct mistakes cluster_mistakes(struct cluster *c, enum place_form form)
     return (struct mistakes){list, count};
 }
 
-static void ask(struct cluster *c, const struct item *item, const char *question)
+void cluster_ask(struct cluster *c, struct unread asked)
 {
-    const char *before = c->open_questions;
-    if (*question == '\0')
+    const char *before = c->open_questions, *question = asked.text;
+    const struct item *item = asked.item;
+    if (*question == '\0' || unread_is_ignored(c, asked.name))
         return;
+    unread_add(c, asked);
     cluster_note_gap(c, item, question);
     c->open_questions
         = builder_format(&c->arena, "%s%s%c%s (%s:%u).", or_empty(before),
                          before != NULL ? " " : "", toupper((unsigned char) *question),
                          question + 1, input_short_name(&c->input, item->file), item->line);
+}
+
+static void ask(struct cluster *c, const struct item *item, const char *name, const char *question)
+{
+    cluster_ask(c, (struct unread){item, name, question, .yields_to_observed = true});
 }
 
 void cluster_note_questions(struct cluster *c)
@@ -155,7 +162,7 @@ void cluster_note_questions(struct cluster *c)
         sim_assert(unsure->doubt != DOUBT_NONE);
         struct mistake mistake;
         if (describe(c, m, PLACES_AS_GIVEN, &mistake))
-            ask(c, unsure->item,
+            ask(c, unsure->item, m->form,
                 builder_format(&c->arena, "%s%s%s? Otherwise this is a misconfiguration: %s",
                                questions[unsure->doubt][0], setting_name(c, m),
                                questions[unsure->doubt][1], mistake.says));
@@ -167,6 +174,6 @@ void cluster_note_questions(struct cluster *c)
         const struct item *item
             = election_finds(c, c->election, &c->profile, rule->key->text, rule->value);
         if (item != NULL)
-            ask(c, item, or_empty((does != NULL ? does : rule->value)->text));
+            ask(c, item, rule->key->text, or_empty((does != NULL ? does : rule->value)->text));
     }
 }

@@ -3,7 +3,7 @@
 #ifndef CONCLAVE_IMPORT_MISTAKES_H
 #define CONCLAVE_IMPORT_MISTAKES_H
 
-#include "analysis/operate/import/cluster.h"
+#include "analysis/operate/import/unread.h"
 #include "scenarios/language/read/mistake.h"
 
 enum place_form {
@@ -18,5 +18,7 @@ struct mistakes cluster_mistakes(struct cluster *c, enum place_form form);
 /* Asks about each misconfiguration that something outside the input can prevent, and about the
  * system's `questions`: adds a note for each, and sets c->open_questions. */
 void cluster_note_questions(struct cluster *c);
+/* Adds an open question, unless the scenario ignores its name. */
+void cluster_ask(struct cluster *c, struct unread asked);
 
 #endif

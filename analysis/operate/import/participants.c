@@ -45,13 +45,18 @@ static bool names_configuration(const struct item *item)
            && is_one_of(ending, "conf cfg properties yml yaml hcl json js");
 }
 
+bool names_unread_file(const struct item *item, bool has_own_file)
+{
+    return !item->joined
+           && (strcmp(item->path, "@include") == 0 || (!has_own_file && names_configuration(item)));
+}
+
 const struct item *participant_unread(const struct participant *participant)
 {
     const bool has_one = has_file(&participant->process);
     for (uint32_t i = 0; i < participant->process.count; i++) {
         const struct item *item = participant->process.items[i];
-        if (!item->joined
-            && (strcmp(item->path, "@include") == 0 || (!has_one && names_configuration(item))))
+        if (names_unread_file(item, has_one))
             return item;
     }
     return NULL;
@@ -197,6 +202,88 @@ static void merge_variables(struct cluster *c, const struct election *e)
     }
 }
 
+/* Whether the two configure one member, or one of them gives settings to all members. */
+static bool are_layers(const struct profile *profile, const struct participant *lower,
+                       const struct participant *upper)
+{
+    const struct process *a = &lower->process, *b = &upper->process;
+    const struct item *left = profile_finds(profile, "own_name", a, NULL);
+    const struct item *right = profile_finds(profile, "own_name", b, NULL);
+    if (left != NULL && right != NULL)
+        return strcmp(left->value, right->value) == 0 && !is_placeholder(left->value);
+    if (a->kind != PROCESS_FILE)
+        return process_item(a, "@workload") != NULL && strcmp(a->name, b->name) == 0;
+    /* Without names, whole files are those of two members. */
+    if (*profile_text(profile, "own_priority") != '\0' || profile_key(profile, "counts")->count > 0)
+        return false;
+    const bool names_differ = left != NULL || right != NULL;
+    const bool lists_differ = (lower->listed.count > 0) != (upper->listed.count > 0);
+    return names_differ || lists_differ || profile_key(profile, "own_name")->count == 0;
+}
+
+static void keep_unless_replaced(struct cluster *c, struct participant *into, struct item *item,
+                                 const struct process *other)
+{
+    const struct item *rival = process_item(other, item->path);
+    if (rival != NULL && rival->file->argument > item->file->argument)
+        item->is_replaced = true;
+    else if (rival != item || process_item(&into->process, item->path) != item)
+        process_add(&c->input, &into->process, item);
+}
+
+/* `into` gets the items of both. Of two with the same path, that of the later file stays. */
+static void overlay(struct cluster *c, const struct election *e, struct participant *into,
+                    struct process lower, struct process upper)
+{
+    const struct text place = {.input = &c->input, .file = upper.file};
+    into->process.count = into->process.capacity = 0;
+    for (uint32_t i = 0; i < lower.count && input_spend(&place, upper.count); i++)
+        keep_unless_replaced(c, into, lower.items[i], &upper);
+    for (uint32_t i = 0; i < upper.count && input_spend(&place, lower.count); i++)
+        keep_unless_replaced(c, into, upper.items[i], &lower);
+    const struct process *counting = upper.replicas_item != NULL ? &upper : &lower;
+    into->process.replicas = counting->replicas;
+    into->process.replicas_item = counting->replicas_item;
+    into->listed = list_read(c, e->profile, "members", &into->process);
+    find_role(e, into);
+}
+
+/* How much the participant says about its identity. Of two layers, the one that says more stays. */
+static unsigned identity_of(const struct profile *profile, const struct participant *participant)
+{
+    const bool has_name = profile_finds(profile, "own_name", &participant->process, NULL) != NULL;
+    return 2u * has_name + (participant->listed.count > 0);
+}
+
+/* Gives the layer to each participant that it configures. Returns whether there is one. */
+static bool spread_layer(struct cluster *c, const struct election *e,
+                         const struct participant *layer)
+{
+    bool is_spread = false;
+    for (struct participant *o = e->participants; o != NULL; o = o->next) {
+        const unsigned own = layer->process.file->argument, other = o->process.file->argument;
+        const bool may_take = own != other && o->process.kind == layer->process.kind
+                              && identity_of(e->profile, o) >= identity_of(e->profile, layer);
+        if (!may_take || !are_layers(e->profile, layer, o))
+            continue;
+        o->evidence |= layer->evidence;
+        overlay(c, e, o, own < other ? layer->process : o->process,
+                own < other ? o->process : layer->process);
+        is_spread = true;
+    }
+    return is_spread;
+}
+
+/* In the list of `extends`, a later file wins over an earlier one for the same member. */
+static void merge_layers(struct cluster *c, struct election *e)
+{
+    for (struct participant **at = &e->participants; *at != NULL && input_good(&c->input);)
+        if (spread_layer(c, e, *at))
+            *at = (*at)->next;
+        else
+            at = &(*at)->next;
+}
+
 /* A file that contradicts no other counts for all members, like a second file in consul.d. */
 static void merge_fragments(struct cluster *c, const struct election *e)
 {
@@ -254,6 +341,8 @@ void participants_settle(struct cluster *c, struct election *e)
          participant = participant->next)
         find_role(e, participant);
     drop_useless(e);
+    if (c->request.rules != NULL)
+        merge_layers(c, e);
     merge_variables(c, e);
     merge_fragments(c, e);
     merge_with_processes(c, e);
@@ -339,11 +428,10 @@ bool participants_check(struct cluster *c)
                                   c->profile.system.name);
         item = participant->role <= PARTICIPANT_UNSTATED && !told ? participant_unread(participant)
                                                                   : NULL;
-        if (item != NULL)
-            cluster_note_gap(
-                c, item,
-                "this names a file that is not among the input; if it has settings of the "
-                "election, import it, too");
+        if (item != NULL && c->request.rules == NULL) /* unread.c names each for a scenario */
+            cluster_note(c, item,
+                         "this names a file that is not among the input; if it has settings of the "
+                         "election, import it, too");
         told |= item != NULL;
         const bool noted
             = participant->role <= PARTICIPANT_UNSTATED && add_notes(c, &participant->process);

@@ -257,6 +257,14 @@ const struct yaml_entry *setting_for(const struct profile *profile, const struct
     return NULL;
 }
 
+const struct yaml_entry *setting_named(const struct profile *profile, const char *name)
+{
+    for (uint32_t i = 0; i < profile->settings->count; i++)
+        if (strcmp(profile->settings->entries[i].key->text, name) == 0)
+            return &profile->settings->entries[i];
+    return setting_for(profile, &(struct item){name, name, "", .kind = ITEM_FLAG});
+}
+
 const struct yaml_entry *misspelt_setting(const struct profile *profile, const struct item *item)
 {
     const char *name = item->kind == ITEM_VARIABLE ? without_prefix(profile, item) : item->name;

@@ -52,6 +52,8 @@ bool starts_two_programs(const struct profile *profile, const struct process *pr
 
 /* The setting that the item sets, by its name or another name; NULL if it sets none. */
 const struct yaml_entry *setting_for(const struct profile *profile, const struct item *item);
+/* The setting with this name or other name; or NULL. */
+const struct yaml_entry *setting_named(const struct profile *profile, const char *name);
 /* The setting whose name the item misses by a letter or two; or NULL. */
 const struct yaml_entry *misspelt_setting(const struct profile *profile, const struct item *item);
 const char *setting_default(const struct profile *profile, const struct yaml_entry *setting);

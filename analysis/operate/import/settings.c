@@ -3,7 +3,9 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/operate/import/chosen.h"
 #include "analysis/operate/import/election.h"
+#include "analysis/operate/import/unread.h"
 #include "scenarios/language/text/ascii.h"
 
 static struct given *no_settings(struct cluster *c)
@@ -77,6 +79,14 @@ static void take_shared(struct cluster *c, struct given *g, const struct item *i
                      "%s for all",
                      g->setting->key->text, value_shown(item->value).text,
                      value_shown(g->item->value).text);
+        unread_add(
+            c,
+            (struct unread){
+                item, chosen_name_of(&c->arena, item),
+                .text = builder_format(
+                    &c->arena,
+                    "the runs take `%s` from %s:%u for all members, but it has another value here",
+                    g->setting->key->text, g->item->file->name, g->item->line)});
     }
 }
 
@@ -159,7 +169,7 @@ static void complete_watchers(struct cluster *c)
     const bool has_enough = c->watchers.count >= least && c->watchers.count > 0;
     const bool is_number_stated
         = c->watchers.item != NULL
-          && (c->watchers.item->file->text == NULL
+          && (c->watchers.item->file->text == NULL || c->watchers.item->is_chosen
               || profile_lists(&c->profile, "voter_count", c->watchers.item));
     if (counts->count == 0 || least > MEMBERS_MAX || has_enough || is_number_stated)
         return;
@@ -225,7 +235,7 @@ static bool mention_misspelt(struct cluster *c, const struct process *p, const s
     }
     const struct yaml_entry *near
         = setting_for(&c->profile, item) == NULL ? misspelt_setting(&c->profile, item) : NULL;
-    if (near == NULL)
+    if (near == NULL || item->is_chosen || unread_is_ignored(c, chosen_name_of(&c->arena, item)))
         return true;
     const char *system = c->profile.system.name, *name = near->key->text;
     item_use(item);
@@ -333,7 +343,27 @@ static bool find_own(struct cluster *c, const struct process *p, struct given *a
     return true;
 }
 
-/* For each setting, the item that counts in this process. NULL after a failure. */
+/* The last fallback of a setting counts. */
+static void take_fallbacks(const struct cluster *c, struct given *all)
+{
+    static const struct import_file scenario = {.name = "scenario", .shown = "scenario"};
+    static const struct item origin = {"", "", "", .file = &scenario};
+    const char *system = c->profile.system.name;
+    for (unsigned i = c->request.fallback_count; i > 0; i--) {
+        const struct override *o = &c->request.fallbacks[i - 1];
+        if (!starts_with(o->key, system) || o->key[strlen(system)] != '.')
+            continue;
+        const struct yaml_entry *setting = setting_named(&c->profile, o->key + strlen(system) + 1);
+        struct given *g = setting != NULL ? &all[setting - c->profile.settings->entries] : NULL;
+        if (g == NULL || g->value != NULL)
+            continue;
+        if (g->item == NULL || item_is_unfilled(g->item))
+            *g = (struct given){setting, o->value, &origin, NULL};
+    }
+}
+
+/* For each setting, the item that counts in this process. Only `read` and the fallbacks set a
+ * value, which has the form of a scenario already. NULL after a failure. */
 static struct given *choose_items(struct cluster *c, const struct process *p,
                                   const struct given *shared)
 {
@@ -341,7 +371,8 @@ static struct given *choose_items(struct cluster *c, const struct process *p,
     if (all == NULL || !find_own(c, p, all))
         return NULL;
     for (uint32_t i = 0; i < c->setting_count; i++)
-        all[i].item = shared[i].item != NULL ? shared[i].item : all[i].item;
+        all[i] = shared[i].item != NULL ? shared[i] : all[i];
+    take_fallbacks(c, all);
     return all;
 }
 
@@ -350,7 +381,8 @@ static bool add_unfilled(struct cluster *c, const struct process *p, const struc
 {
     const struct given *all = choose_items(c, p, shared);
     for (uint32_t i = 0; all != NULL && i < c->setting_count; i++)
-        if (unfilled[i].item == NULL && all[i].item != NULL && item_is_unfilled(all[i].item))
+        if (unfilled[i].item == NULL && all[i].item != NULL && all[i].value == NULL
+            && item_is_unfilled(all[i].item))
             unfilled[i].item = all[i].item;
     return all != NULL;
 }
@@ -374,7 +406,7 @@ static struct given *read_process(struct cluster *c, const struct process *p,
         return NULL;
     for (uint32_t i = 0; i < c->setting_count; i++) {
         item_use(all[i].item);
-        if (all[i].item != NULL && !given_read(c, &all[i]))
+        if (all[i].item != NULL && all[i].value == NULL && !given_read(c, &all[i]))
             return NULL;
     }
     apply_implied(c, p, all);
@@ -423,7 +455,7 @@ bool cluster_read_settings(struct cluster *c)
     const struct process *first = c->config_count > 0 ? c->configs[0].process
                                   : voter != NULL     ? &voter->process
                                                       : &nothing;
-    if (!take_options(c, shared) || !check_filled(c, first, shared))
+    if (!take_options(c, shared) || !chosen_apply(c, shared) || !check_filled(c, first, shared))
         return false;
     c->given = read_process(c, first, shared);
     if (c->given == NULL)

@@ -4,7 +4,11 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "analysis/base/array.h"
+#include "analysis/base/builder.h"
+#include "analysis/operate/import/chosen.h"
 #include "analysis/operate/import/election.h"
+#include "analysis/operate/import/unread.h"
 #include "scenarios/language/text/ascii.h"
 
 #define LINES_SHOWN 6u
@@ -48,8 +52,122 @@ static bool line_differs(const char *line, size_t length, const char *name, cons
     return false;
 }
 
-static void look_for(struct cluster *c, const struct import_file *file, const char *name,
-                     const char *value)
+/* A name that belongs to the election. */
+struct sought {
+    const char *name;
+    const char *value;           /* that counts; or NULL */
+    const struct given *setting; /* NULL: the name is no setting */
+};
+
+/* ---- For a scenario that extends the files --------------------------------------------------- */
+
+/* Whether the chosen election reads the item, or knows why it has no effect. */
+static bool is_understood(const struct cluster *c, const struct item *item)
+{
+    const struct yaml_entry *setting = setting_for(&c->profile, item);
+    if (setting == NULL)
+        return false;
+    const struct item *winner = c->given[setting - c->profile.settings->entries].item;
+    if (winner == item)
+        return true;
+    const bool is_settled = winner != NULL && (winner->is_chosen || winner->file->text == NULL);
+    if (item_is_unfilled(item))
+        return is_settled;
+    return !is_settled && item->flow.branch == 0;
+}
+
+/* The items of another election are left to the note about that election. */
+static bool is_accounted_for(struct cluster *c, const struct item *item)
+{
+    const struct text place = {.input = &c->input, .file = item->file};
+    bool is_own = false, is_foreign = false;
+    for (const struct election *e = c->elections; e != NULL; e = e->next)
+        FOR_EACH_PARTICIPANT (participant, e) {
+            const struct process *p = &participant->process;
+            const bool takes_part = e == c->election && participant->role != PARTICIPANT_OFF;
+            for (uint32_t i = 0; i < p->count && input_spend(&place, 1); i++) {
+                if (p->items[i]->variable == item
+                    && (p->items[i]->is_chosen || is_understood(c, p->items[i])))
+                    return true;
+                is_own |= p->items[i] == item && takes_part;
+                is_foreign |= p->items[i] == item && !takes_part;
+            }
+        }
+    if (item->is_chosen || item->is_replaced)
+        return true;
+    return is_own ? is_understood(c, item) : is_foreign;
+}
+
+static void add_unread_item(struct cluster *c, const struct item *item, struct sought sought)
+{
+    const char *name = chosen_name_of(&c->arena, item);
+    const bool has_same_value = sought.value != NULL && strcmp(item->value, sought.value) == 0;
+    const bool is_given = sought.setting == NULL || sought.setting->item != NULL;
+    if ((has_same_value && is_given) || is_accounted_for(c, item))
+        return;
+    const bool can_read = !is_given && chosen_accepts(item->value);
+    unread_add(c, (struct unread){
+                      item, name,
+                      builder_format(&c->arena, "`%s` was not read, but resembles `%s`", name,
+                                     sought.setting != NULL ? sought.setting->setting->key->text
+                                                            : sought.name),
+                      .setting = can_read ? sought.setting : NULL});
+}
+
+struct item_list {
+    const struct item **all;
+    uint32_t count;
+};
+
+static struct item_list items_at(struct cluster *c, const struct item *place)
+{
+    const struct text text = {.input = &c->input, .file = place->file};
+    struct item_list list = {0};
+    for (const struct process *p = c->input.first; p != NULL; p = p->next)
+        for (uint32_t i = 0; i < p->count && input_spend(&text, 1); i++)
+            if (p->items[i]->file == place->file && p->items[i]->line == place->line)
+                (void) ARRAY_APPEND(&c->arena, list.all, list.count, p->items[i]);
+    return list;
+}
+
+/* A line can have several flags or keys, of which only some were read. So its items decide, if it
+ * has any with the name. */
+static void add_unread_line(struct cluster *c, struct item place, const char *line,
+                            struct sought sought)
+{
+    const struct item_list items = items_at(c, &place);
+    bool *is_used = &place.file->used[place.line], is_shared = false, has_item = false;
+    for (uint32_t i = 1; i < items.count && sought.setting != NULL; i++)
+        is_shared |= strcmp(items.all[i]->path, items.all[0]->path) != 0;
+    for (uint32_t i = 0; i < items.count && (is_shared || !*is_used); i++) {
+        const char *path = clean_name(items.all[i]->path);
+        if (!line_differs(path, strlen(path), sought.name, NULL))
+            continue;
+        has_item = true;
+        add_unread_item(c, items.all[i], sought);
+    }
+    if (has_item || *is_used || !line_differs(line, code_length(line), sought.name, sought.value))
+        return;
+    *is_used = true;
+    unread_add(c, (struct unread){
+                      &place, builder_format(&c->arena, "%s/%s", place.file->shown, sought.name),
+                      .text = builder_format(&c->arena, "this line names `%s`, but was not read",
+                                             sought.name)});
+}
+
+static void add_unread_lines(struct cluster *c, const struct import_file *file,
+                             struct sought sought)
+{
+    unsigned number = 1;
+    for (const char *line = file->text; *line != '\0'; line = line_after(line), number++)
+        if (file->own_kind == NULL && line_differs(line, code_length(line), sought.name, NULL))
+            add_unread_line(c, (struct item){.file = file, .line = number}, line, sought);
+}
+
+/* ---- For `import` ---------------------------------------------------------------------------- */
+
+static void note_lines(struct cluster *c, const struct import_file *file, const char *name,
+                       const char *value)
 {
     struct item first = {.file = file};
     char others[128] = "";
@@ -72,6 +190,14 @@ static void look_for(struct cluster *c, const struct import_file *file, const ch
                         name, others, count > LINES_SHOWN ? " and others" : "");
 }
 
+static void look_for(struct cluster *c, const struct import_file *file, struct sought sought)
+{
+    if (c->request.rules != NULL)
+        add_unread_lines(c, file, sought);
+    else
+        note_lines(c, file, sought.name, sought.value);
+}
+
 void cluster_note_unused(struct cluster *c)
 {
     const struct yaml *words = profile_key(&c->profile, "mentions");
@@ -81,15 +207,17 @@ void cluster_note_unused(struct cluster *c)
             const struct given *g = &c->given[i];
             const struct yaml *others = yaml_find(g->setting->value, "other_names", NULL);
             if (!profile_has(&c->profile, "common_words", g->setting->key->text))
-                look_for(c, c->input.files[f], g->setting->key->text, given_value(c, g));
+                look_for(c, c->input.files[f],
+                         (struct sought){g->setting->key->text, given_value(c, g), g});
             for (uint32_t k = 0; others != NULL && k < others->count; k++)
-                look_for(c, c->input.files[f], others->entries[k].value->text, given_value(c, g));
+                look_for(c, c->input.files[f],
+                         (struct sought){others->entries[k].value->text, given_value(c, g), g});
         }
         for (uint32_t i = 0; i < words->count; i++) {
             const char *word = words->entries[i].value->text;
             const bool counts = profile_has(&c->profile, "count", word);
             if (!counts || c->request.nodes == 0)
-                look_for(c, c->input.files[f], word, counts ? nodes : NULL);
+                look_for(c, c->input.files[f], (struct sought){word, counts ? nodes : NULL, NULL});
         }
     }
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/operate/import/chosen.h"
 #include "analysis/operate/import/election.h"
 
 static bool is_number(const struct cluster *c, const struct yaml_entry *setting)
@@ -88,8 +89,13 @@ static bool read_with_unit(struct cluster *c, const struct given *g)
     if (*setting_unit(g->setting) == '\0' || strcmp(value, "0") == 0
         || profile_lists(&c->profile, "without_unit", g->item) || has_unit)
         return true;
-    return cluster_refuse(c, g->item,
-                          remedy_for(g->item, "write a duration with its unit, for example `15s`"),
+    const char *remedy = "write a duration with its unit, for example `15s`";
+    if (c->request.rules != NULL)
+        remedy = builder_format(&c->arena,
+                                "%s. If your program takes seconds here, add `configuration: "
+                                "{read: {%s: {from: %s, unit: s}}}`",
+                                remedy, g->setting->key->text, chosen_name_of(&c->arena, g->item));
+    return cluster_refuse(c, g->item, remedy_for(g->item, remedy),
                           "%s does not start: `%s` needs a unit, not `%s`", c->profile.system.name,
                           g->setting->key->text, value_shown(value).text);
 }
@@ -147,7 +153,7 @@ static const char *place_beside(struct cluster *c, const struct item *item,
 bool given_refuse_unfilled(struct cluster *c, const struct given *all)
 {
     const struct given *first = NULL;
-    const char *names = "", *options = "";
+    const char *names = "", *options = "", *reads = "";
     unsigned count = 0, empty = 0;
     for (const struct given *g = all; g < all + c->setting_count; g++) {
         if (g->item == NULL)
@@ -158,6 +164,7 @@ bool given_refuse_unfilled(struct cluster *c, const struct given *all)
                                place_beside(c, g->item, first->item));
         options
             = builder_format(&c->arena, "%s%s--set %s=VALUE", options, count > 0 ? " " : "", name);
+        reads = builder_format(&c->arena, "%s%s%s: NAME", reads, count > 0 ? ", " : "", name);
         empty += *g->item->value == '\0';
         count++;
     }
@@ -167,6 +174,13 @@ bool given_refuse_unfilled(struct cluster *c, const struct given *all)
                                         "fill in the template first, or add `%s`; if another file "
                                         "defines %s value, import it, too",
                                         options, count > 1 ? "a" : "the");
+    if (c->request.rules != NULL)
+        remedy = builder_format(
+            &c->arena,
+            "extend the rendered file, such as the output of `helm template`. Or add the file with "
+            "the value to `extends`, and if necessary name it: `configuration: {read: {%s}}`. A "
+            "fixed value goes into the scenario's section `%s`",
+            reads, c->profile.system.name);
     const char *found = empty == 0       ? "a placeholder"
                         : empty == count ? "nothing"
                                          : "a placeholder or nothing";

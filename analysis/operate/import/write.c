@@ -165,7 +165,7 @@ static void write_cluster(struct draft *d, const struct cluster *c,
     draft_line(d, NULL, NULL, "\ncluster:");
     if (parts->nodes_origin != NULL)
         draft_line(d, NULL, parts->nodes_origin, "  nodes: %u", c->nodes.count);
-    else if (!c->nodes_guessed || !d->omits_guesses)
+    else
         draft_line(d, c->nodes.item, origin, "  nodes: %u", c->nodes.count);
     if (c->nodes_guessed || parts->nodes_guessed)
         draft_assume(d, "cluster.nodes", phrase_format("%u", c->nodes.count).text);
@@ -225,6 +225,8 @@ static void write_system(struct draft *d, const struct cluster *c)
         draft_line(d, NULL, NULL, "%s:", c->profile.system.name);
     for (const struct given *g = c->given; g < c->given + c->setting_count; g++) {
         const char *name = g->setting->key->text;
+        if (d->omits_guesses && g->item != NULL && g->item->file->text == NULL)
+            continue; /* the scenario has this value itself */
         if (g->value != NULL)
             draft_value(d, g->item, g->why, "  ", name, value_of(d, c, g));
         else if (is_guess(c, g) && !d->omits_guesses)
@@ -232,7 +234,7 @@ static void write_system(struct draft *d, const struct cluster *c)
         if (is_guess(c, g))
             assume_setting(d, c, name, value_of(d, c, g));
     }
-    if (c->store_nodes.count > 1 && !(c->store_guessed && d->omits_guesses))
+    if (c->store_nodes.count > 1)
         write_store(d, c);
     if (c->last_count > 0)
         draft_line(d, c->members[c->nodes.count - 1].item, NULL, "  %s: %u",

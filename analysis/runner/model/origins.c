@@ -58,10 +58,9 @@ void model_origins(struct model *m)
     m->label = "origins";
     model_pairs(m, o.pairs, o.count);
     m->label = "notes";
-    for (uint32_t i = 0; i < bases.count; i++)
-        for (const char *line = bases.all[i].notes; line != NULL && *line != '\0';) {
-            const int length = (int) strcspn(line, "\n");
-            model_line(m, "%.*s", length, line);
-            line += length + (line[length] == '\n');
-        }
+    for (const char *line = bases.notes; line != NULL && *line != '\0';) {
+        const int length = (int) strcspn(line, "\n");
+        model_line(m, "%.*s", length, line);
+        line += length + (line[length] == '\n');
+    }
 }

@@ -17,7 +17,8 @@ struct written written_open(const struct scenario *original, const char *path, c
     struct written w = {.document = document_open(&source, &wrong)};
     document_borrow_inputs(w.document, original);
     const struct document *whole
-        = w.document == NULL ? NULL : document_extended(w.document, NULL, bases_read, &wrong);
+        = w.document == NULL ? NULL
+                             : document_extended(w.document, NULL, 0, &bases_readers, &wrong);
     if (whole != NULL)
         w.scenario = document_scenario(whole, NULL, NULL, 0, NULL, &wrong);
     w.out_of_memory = wrong.out_of_memory;
@@ -108,6 +109,10 @@ static const char *try_bases(struct sketch *s, const char *path, bool only_confi
         inherit(out, s, base, path);
     }
     fputs("]\n", out);
+    if (bases.rules->key != NULL) {
+        configuration_write(out, bases.rules);
+        fputc('\n', out);
+    }
     sketch_write(out, s);
     const char *text = builder_close(&b);
     sketch_restore(s, &whole);

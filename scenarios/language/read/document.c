@@ -458,6 +458,11 @@ struct scenario *document_scenario(const struct document *document, const char *
                                    const uint64_t *seed, struct diagnostics *diagnostics)
 {
     struct making making = {.overrides = overrides, .override_count = override_count};
+    const struct yaml *extends = yaml_find(document->root, "extends", NULL);
+    if (extends != NULL) { /* any other error may only be a consequence */
+        read_extends(&(struct reader){.diagnostics = diagnostics}, extends, NULL);
+        return NULL;
+    }
     if (variant_name != NULL) {
         making.variant = find_variant(document, variant_name, diagnostics);
         if (making.variant == NULL)

@@ -7,8 +7,8 @@
 
 /* Keys that cannot be drawn: they are the same for all runs of a scenario, or the draw depends on
  * them. */
-static const char *const fixed[]
-    = {"scenario", "about", "seed", "runs", "expect", "objectives", "variants", "draw", "extends"};
+static const char *const fixed[] = {"scenario",   "about",    "seed", "runs",    "expect",
+                                    "objectives", "variants", "draw", "extends", "configuration"};
 
 static bool may_be_drawn(struct reader *r, const struct yaml *key)
 {

@@ -12,7 +12,8 @@ void read_extends(struct reader *r, const struct yaml *value, void *base)
 {
     (void) base;
     complain(r, value,
-             "write it at the top level of a file that the program `conclave` reads; to compare "
+             "write it at the top level of a file that the program `conclave` reads, because the C "
+             "library reads no bases; to compare "
              "bases, use --vary extends=A,B",
              "`extends` cannot read a base here");
 }
@@ -21,13 +22,12 @@ void read_extends(struct reader *r, const struct yaml *value, void *base)
 
 struct search {
     struct reader *r;
-    base_reader *read;
+    const struct base_readers *read;
     struct bases *found;
     const char
         *open[EXTENDS_FILES_MAX]; /* the identities of the bases whose bases are being read */
     uint32_t open_count;
-    /* The `system` that a configuration was read with, and the one that it gave. */
-    const struct yaml *asked_system, *given_system;
+    struct configuration_request configurations;
 };
 
 static bool add_bases(struct search *s, const struct yaml *value, struct base_request request);
@@ -67,7 +67,8 @@ static struct base_request request_below(struct base_request above, const struct
 static bool add_base(struct search *s, struct base_request request)
 {
     struct base base = {0};
-    if (!need_scalar(s->r, request.path, "the path of a file") || !s->read(s->r, &request, &base))
+    if (!need_scalar(s->r, request.path, "the path of a file")
+        || !s->read->base(s->r, &request, &base))
         return false;
     if (is_open(s, base.identity)) {
         complain(s->r, request.path, NULL, "the bases form a circle: `%.200s` extends itself",
@@ -81,10 +82,8 @@ static bool add_base(struct search *s, struct base_request request)
                  EXTENDS_FILES_MAX);
         return false;
     }
-    if (base.is_configuration) {
-        s->asked_system = request.system;
-        s->given_system = yaml_find(base.root, "system", NULL);
-    }
+    if (base.is_configuration)
+        s->configurations.last = request;
     s->open[s->open_count++] = base.identity;
     const bool good
         = add_bases(s, yaml_find(base.root, "extends", NULL), request_below(request, base.root));
@@ -111,19 +110,54 @@ static bool add_bases(struct search *s, const struct yaml *value, struct base_re
     return true;
 }
 
+static bool read_configurations(struct search *s, const struct yaml *own)
+{
+    struct base scenarios[EXTENDS_FILES_MAX];
+    uint32_t count = 0;
+    struct configuration_rules *rules = arena_take(s->r->arena, sizeof *rules);
+    if (rules == NULL)
+        return false;
+    s->found->rules = rules;
+    for (const struct base *b = s->found->all; b < s->found->all + s->found->count; b++) {
+        if (!configuration_add(s->r, b->root, rules))
+            return false;
+        if (!b->is_configuration)
+            scenarios[count++] = *b;
+    }
+    if (!configuration_add(s->r, own, rules))
+        return false;
+    if (count == s->found->count) {
+        if (rules->key != NULL)
+            complain(s->r, rules->key, "remove it, or extend the files of a real system",
+                     "`configuration` has no effect, because no base is a configuration");
+        return rules->key == NULL;
+    }
+    /* The final merge reports the errors. */
+    struct diagnostics ignored = {0};
+    struct reader quiet = {.arena = s->r->arena, .diagnostics = &ignored};
+    s->configurations.scenario
+        = merge_bases(&quiet, (struct bases){.all = scenarios, .count = count}, own);
+    diagnostics_clear(&ignored);
+    return !s->r->arena->failed && s->read->configurations(s->r, &s->configurations, s->found);
+}
+
 /* ---- The merged document --------------------------------------------------------------------- */
 
 /* `system: etcd` only says what to read, so the configuration's `etcd 3.4` stays. */
 static const struct yaml *with_version(const struct search *s, const struct yaml *root)
 {
     const struct yaml *key, *system = yaml_find(root, "system", &key);
-    if (system == NULL || system != s->asked_system || s->given_system == NULL)
+    const struct yaml *given = NULL;
+    for (uint32_t i = 0; i < s->found->count; i++)
+        if (s->found->all[i].is_configuration)
+            given = yaml_find(s->found->all[i].root, "system", NULL);
+    if (system == NULL || system != s->configurations.last.system || given == NULL)
         return root;
-    const bool adds_version = strncmp(s->given_system->text, system->text, system->length) == 0
-                              && s->given_system->text[system->length] == ' ';
+    const bool adds_version = strncmp(given->text, system->text, system->length) == 0
+                              && given->text[system->length] == ' ';
     if (!adds_version || strchr(system->text, '/') != NULL)
         return root;
-    return merge_set(s->r->arena, root, (struct yaml_entry){key, s->given_system});
+    return merge_set(s->r->arena, root, (struct yaml_entry){key, given});
 }
 
 static void write_entry(FILE *out, const struct yaml_entry *entry)
@@ -170,10 +204,11 @@ static const struct yaml *read_replacement(struct reader *r, const char *replace
 }
 
 static bool extend(struct document *d, const struct document *own, const char *replacement,
-                   base_reader *read, struct diagnostics *diagnostics)
+                   struct search s, struct diagnostics *diagnostics)
 {
     struct reader r = {.arena = &d->arena, .diagnostics = diagnostics};
-    struct search s = {.r = &r, .read = read, .found = &d->bases};
+    s.r = &r;
+    s.found = &d->bases;
     struct base_request request = request_below((struct base_request){0}, own->root);
     request.is_of_command_line = replacement != NULL;
     const unsigned errors = diagnostics->count + diagnostics->omitted;
@@ -181,7 +216,8 @@ static bool extend(struct document *d, const struct document *own, const char *r
                                                    : yaml_find(own->root, "extends", NULL);
     d->source.name = own->source.name;
     d->bases.all = arena_array(&d->arena, EXTENDS_FILES_MAX, sizeof *d->bases.all);
-    if (value == NULL || d->bases.all == NULL || !add_bases(&s, value, request))
+    if (value == NULL || d->bases.all == NULL || !add_bases(&s, value, request)
+        || !read_configurations(&s, own->root))
         return false;
     d->root = merge_bases(&r, d->bases, own->root);
     if (d->root != NULL)
@@ -190,9 +226,8 @@ static bool extend(struct document *d, const struct document *own, const char *r
         return false;
     if (!document_complete(d, diagnostics) || !write_text(&r, d))
         return false;
-    for (uint32_t i = 0; d->root != NULL && i < d->bases.count; i++)
-        if (d->bases.all[i].observed != NULL)
-            d->root = merge_maps(&d->arena, d->bases.all[i].observed, d->root);
+    if (d->bases.observed != NULL)
+        d->root = merge_maps(&d->arena, d->bases.observed, d->root);
     return !d->arena.failed;
 }
 
@@ -201,20 +236,27 @@ static bool is_same_text(const char *a, const char *b)
     return a == NULL || b == NULL ? a == b : strcmp(a, b) == 0;
 }
 
-const struct document *document_extended(struct document *document, const char *replacement,
-                                         base_reader *read, struct diagnostics *diagnostics)
+const struct document *document_extended(struct document *document, const struct override *changes,
+                                         unsigned change_count, const struct base_readers *read,
+                                         struct diagnostics *diagnostics)
 {
+    const struct search search
+        = {.read = read, .configurations = {.changes = changes, .change_count = change_count}};
+    const char *replacement = NULL;
+    for (unsigned i = 0; i < change_count; i++)
+        if (strcmp(changes[i].key, "extends") == 0)
+            replacement = changes[i].value;
     if (replacement == NULL && yaml_find(document->root, "extends", NULL) == NULL)
         return document;
     for (const struct extension *e = document->extensions; e != NULL; e = e->next)
-        if (is_same_text(e->replacement, replacement))
+        if (is_same_text(e->replacement, replacement) && !e->document->bases.needs_changes)
             return e->document;
     struct extension *made = arena_take(&document->arena, sizeof *made);
     const char *copy = replacement == NULL
                            ? NULL
                            : arena_text(&document->arena, replacement, strlen(replacement));
     struct document *d = document->arena.failed ? NULL : calloc(1, sizeof *d);
-    if (d != NULL && extend(d, document, replacement, read, diagnostics)) {
+    if (d != NULL && extend(d, document, replacement, search, diagnostics)) {
         *made = (struct extension){copy, d, document->extensions};
         document->extensions = made;
         return d;

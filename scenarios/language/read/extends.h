@@ -3,28 +3,35 @@
 #ifndef CONCLAVE_LANGUAGE_READ_EXTENDS_H
 #define CONCLAVE_LANGUAGE_READ_EXTENDS_H
 
-#include "scenarios/language/read/reader.h"
+#include "scenarios/language/read/configuration.h"
 
 #define EXTENDS_FILES_MAX 16u /* a scenario and all its bases */
 
 /* Everything lives in the arena of the reader. */
 struct base {
-    const char *name;     /* its path from the working folder */
-    const char *identity; /* equal for all paths of one file */
-    const struct yaml *root;
+    const char *name;        /* its path from the working folder */
+    const char *identity;    /* equal for all paths of one file */
+    const struct yaml *root; /* of a configuration: the values that its files give */
     bool is_configuration;
-    /* Of a configuration: a mapping with its `observed`, or NULL. That quotes the configuration, so
-     * the text of the merged scenario lacks it. */
-    const struct yaml *observed;
-    const char *notes; /* of a configuration: whole lines about how it was read; or NULL */
-    const char *gaps;  /* those of the notes that say what is not simulated; or NULL */
-    /* "FILE:LINE" that names a further file of the configuration, which was not read; or NULL. */
-    const char *unread;
+    const struct yaml *path;   /* where it is named */
+    const struct source *file; /* NULL: it is a folder */
+    const char *fence;         /* the real path of the folder that no link may leave; or NULL */
 };
 
 struct bases { /* later ones win */
     struct base *all;
     uint32_t count;
+    const struct configuration_rules *rules;
+
+    /* The rest is about all configurations together. Each is NULL if there is nothing to say. */
+
+    /* A mapping with their `observed`. That quotes them, so the merged scenario's text lacks it. */
+    const struct yaml *observed;
+    const char *notes;  /* whole lines about how they were read */
+    const char *gaps;   /* those of the notes that say what is not simulated */
+    const char *unread; /* sentences about what may affect the election, but was not read */
+    const char *remedy; /* settles that and the open questions; ends with a line to paste */
+    bool needs_changes; /* they cannot be read without the changes of the command line */
 };
 
 struct base_request {
@@ -34,15 +41,30 @@ struct base_request {
     const struct yaml *system, *nodes;
 };
 
-/* Returns false after a diagnostic, or if there is no memory. */
+struct configuration_request {
+    struct base_request last;    /* of the last configuration */
+    const struct yaml *scenario; /* the file, merged with those bases that are scenarios */
+    const struct override *changes;
+    unsigned change_count;
+};
+
+/* Both return false after a diagnostic, or if there is no memory. The first leaves the `root` of a
+ * configuration NULL. The second then reads all configurations together. */
 typedef bool base_reader(struct reader *r, const struct base_request *request, struct base *into);
+typedef bool configuration_reader(struct reader *r, const struct configuration_request *request,
+                                  struct bases *bases);
+struct base_readers {
+    base_reader *base;
+    configuration_reader *configurations;
+};
 
 /* The document with its bases, as one document whose text stands alone; `document` itself if it has
- * none. `replacement` is the value of `--set extends=…`, or NULL; as an override, that key changes
- * nothing else. `document` owns the result, and reads each replacement once, so only one thread may
- * call this. NULL after a diagnostic. */
-const struct document *document_extended(struct document *document, const char *replacement,
-                                         base_reader *read, struct diagnostics *diagnostics);
+ * none. Of the changes, `extends` replaces the bases. The others only complete a configuration that
+ * cannot be read without them, and the caller must still apply them. `document` owns the result, so
+ * only one thread may call this. NULL after a diagnostic. */
+const struct document *document_extended(struct document *document, const struct override *changes,
+                                         unsigned change_count, const struct base_readers *read,
+                                         struct diagnostics *diagnostics);
 
 const struct source *document_source(const struct document *document);
 struct bases document_bases(const struct document *document);

@@ -1,4 +1,5 @@
 /* Every key of the language. The parser, `--set`, the help and the JSON schema use these tables. */
+#include "scenarios/language/read/configuration.h"
 #include "scenarios/language/read/objectives.h"
 #include "scenarios/language/read/reader.h"
 #include "scenarios/language/read/runs.h"
@@ -372,6 +373,12 @@ static const struct key scenario_array[] = {
          "\"type\": [\"string\", \"array\", \"null\"], \"items\": {\"type\": \"string\"}",
          "a scenario, or the configuration of a real system, on which this one builds. See "
          "`conclave describe extends`"),
+    READ("configuration", read_configuration, "", "{read: {SETTING: NAME}, ignore: [NAME]}",
+         "\"type\": [\"object\", \"null\"], \"additionalProperties\": false, \"properties\": {"
+         "\"read\": {\"type\": [\"object\", \"null\"]}, "
+         "\"ignore\": {\"type\": [\"array\", \"null\"]}}",
+         "connects names in the configuration that `extends` reads to settings, or dismisses "
+         "them. See `conclave describe extends`"),
     READ("about", read_about, "", "text", TEXT_SCHEMA, "description, printed by `describe`"),
     {.field = FIELD(struct scenario, duration, FIELD_DURATION, NULL,
                     "simulated time, without `settle`. With `steps` it is optional: the run then "

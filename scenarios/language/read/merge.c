@@ -215,6 +215,7 @@ static const struct yaml *merge_file(struct reader *r, const struct yaml *lower,
 {
     static const char *const goals[] = {"expect", "objectives"};
     upper = upper == NULL ? NULL : yaml_without(r->arena, upper, "extends");
+    upper = upper == NULL ? NULL : yaml_without(r->arena, upper, "configuration");
     upper = tree_today(r, upper);
     for (size_t i = 0; upper != NULL && i < sizeof goals / sizeof *goals; i++)
         upper = with_goals(r->arena, lower, upper, goals[i]);

@@ -5,7 +5,8 @@
 
 #include "scenarios/language/read/extends.h"
 
-/* `own` over its bases, without `extends`. It can add diagnostics. Beyond merge_maps():
+/* `own` over its bases, without `extends` and `configuration`. It can add diagnostics.
+ * Beyond merge_maps():
  * - `expect` and `objectives` append;
  * - another `system` or `algorithm` removes the earlier one, with its section;
  * - the titles and variants of a base stay out, and so do sections that only its variants use. */

@@ -214,6 +214,9 @@ const struct system_key system_import_keys[] = {
      "that `review` asks first",
      left_out_keys},
     {"left_out_of_store", SHAPE_LEFT_OUT, "the same for the settings of its store", left_out_keys},
+    {"on_if", SHAPE_TEXTS,
+     "a program holds no election unless one of these conditions is true; `extends` checks that",
+     NULL},
     {"adds_prefix", SHAPE_VALUES,
      "a prefix that the system adds to the keys of its file, so that a key with it has no effect; "
      "and a key that identifies this file",
