@@ -92,7 +92,7 @@ run_page() {
     while IFS= read -r line; do
         number=$((number + 1))
         case $inside:$line in
-            :'```yaml '*) inside=${line#'```yaml '} && : >"$folder/$inside" ;;
+            :'```yaml '*) inside=${line#'```yaml '} && mkdir -p "$(dirname "$folder/$inside")" && : >"$folder/$inside" ;;
             :'```python '*) inside=${line#'```python '} ;;
             :'```console') inside=console ;;
             :*) ;;
