@@ -29,7 +29,7 @@ ends_with 0 run slow.yaml --set network.loss=0 --set 'faults=[{at: 60s, for: 6s,
 # A takeover on a healthy network is no split brain, nor is an overlap that a guard makes harmless.
 grep -v failure_timeout slow.yaml >healthy.yaml
 for algorithm in bully vrrp; do
-    ends_with 0 run healthy.yaml --runs 10 --strict --set algorithm=$algorithm --set 'network={latency: 2ms}' --set faults.0.for=30s \
+    ends_with 0 run healthy.yaml --runs 10 --strict --set algorithm=$algorithm --set 'network={latency: 2ms, loss: 0}' --set faults.0.for=30s \
         --set 'expect=[split_brain == 0, sometimes: effective_split_brain_time > 0]'
 done
 ends_with 0 run slow.yaml --seed 16 --set 'workload={interval: 500ms, guard: fencing}'
