@@ -234,16 +234,15 @@ static void bully_on_start(void *state, struct node *self, const void *config, c
     struct bully *b = state;
     b->config = config;
     b->leader = NODE_NONE;
-    b->durable
-        = (struct bully_durable){.counter = node_initial_state(self).term, .supported = NODE_NONE};
+    b->durable = (struct bully_durable){
+        .counter = node_initial_state(self).term, .supported = NODE_NONE, .granted_to = NODE_NONE};
     bool restarted = durable != NULL;
     if (restarted)
         b->durable = *(const struct bully_durable *) durable;
     else
         node_persist(self, &b->durable); /* so that a restart is recognized as one */
     b->term = b->durable.counter;
-    if (restarted) /* it has forgotten its last grant */
-        bully_grant_lease(b, self, NODE_NONE, b->term);
+    bully_restore_grant(b, self, !restarted && node_was_wiped(self));
     sim_assert(b->durable.supported == NODE_NONE || b->durable.supported < node_count(self));
     detector_begin(&b->detector, &b->config->detector, b->config->heartbeat_interval, b->room);
 
@@ -289,10 +288,9 @@ static void bully_on_message(void *state, struct node *self, const struct messag
         bully_on_probe_answer(b, self, message->from, m->counter);
         return;
     case RESIGNATION:
-        on_resignation(b, self, message->from, m->counter);
-        return;
-    case RELEASE:
         bully_on_release(b, self, m->counter);
+        if (b->config->handoff || bully_lease_duration(b->config) == 0)
+            on_resignation(b, self, message->from, m->counter);
         return;
     case HALT: /* this and the others come from a node with `rules: paper` */
     case NEW_COORDINATOR:
@@ -419,12 +417,11 @@ static const struct message_kind messages[] = {
     [DONE] = MESSAGE("Done", struct bully_return, return_fields, true),
     [ARE_YOU_NORMAL] = MESSAGE("AreYouNormal", struct bully_call, call_fields, false),
     [NORMAL_ANSWER] = MESSAGE("NormalAnswer", struct bully_return, return_fields, false),
-    [RELEASE] = MESSAGE("Release", struct bully_message, counter_fields, true),
 };
 
 static const char *const timers[] = {"election", "heartbeat", "detection", "quorum"};
 _Static_assert(sizeof timers / sizeof *timers == TIMER_QUORUM + 1, "each timer has a name");
-_Static_assert(sizeof messages / sizeof *messages == RELEASE + 1, "each message has a row");
+_Static_assert(sizeof messages / sizeof *messages == NORMAL_ANSWER + 1, "each message has a row");
 _Static_assert(sizeof(struct bully_durable) % 8 == 0, "durable states lie side by side");
 
 static struct leader_needs bully_needs(const void *config, unsigned nodes)

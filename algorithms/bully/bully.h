@@ -27,7 +27,7 @@ enum bully_kind {
     HEARTBEAT,
     ARE_YOU_THERE,
     I_AM_THERE,
-    RESIGNATION, /* from a coordinator that is stopped (option `handoff`) */
+    RESIGNATION, /* from a coordinator that is stopped (option `handoff`), or that ends its lease */
     /* Only with `rules: paper`: calls, and the answers to them. There, ELECTION is the call
      * AreYouThere to a node that ranks higher. */
     HALT,
@@ -35,8 +35,7 @@ enum bully_kind {
     READY,
     DONE,
     ARE_YOU_NORMAL,
-    NORMAL_ANSWER,
-    RELEASE /* from a coordinator that has stepped down: its lease is over (lease.c) */
+    NORMAL_ANSWER
 };
 enum bully_timer { TIMER_ELECTION, TIMER_HEARTBEAT, TIMER_DETECTION, TIMER_QUORUM };
 
@@ -99,13 +98,14 @@ struct bully_lease {
     sim_ns held_until;    /* it keeps leading without a majority until then */
     sim_ns granted_until; /* of a member: until then, its vote counts only for `holder` */
     uint64_t term;        /* of that grant */
-    node_id holder;       /* NODE_NONE after a restart */
+    node_id holder;       /* NODE_NONE: a wipe has erased it */
     node_id waiting;      /* the candidate whose ACKNOWLEDGE waits for the end of the grant */
 };
 
 struct bully_durable {
-    uint64_t counter;  /* highest that this node has heard of or used */
-    node_id supported; /* the coordinator of that term; this node acknowledges no other in it */
+    uint64_t counter;   /* highest that this node has heard of or used */
+    node_id supported;  /* the coordinator of that term; this node acknowledges no other in it */
+    node_id granted_to; /* the holder of its last grant of a lease, or NODE_NONE; see lease.c */
 };
 
 struct bully {
@@ -160,6 +160,8 @@ sim_ns bully_detection_timeout(const struct bully_config *c);
 sim_ns bully_quorum_timeout(const struct bully_config *c);
 /* How long a lease lasts (see lease.c); 0 if there is none. */
 sim_ns bully_lease_duration(const struct bully_config *c);
+/* How long a member honours it, so that a candidate may wait so long for a vote. */
+sim_ns bully_grant_duration(const struct bully_config *c);
 /* How long a member waits for the next heartbeat, or for the answer to a probe. */
 sim_ns bully_detection_wait(const struct bully *b);
 
@@ -196,8 +198,6 @@ void bully_on_acknowledge(struct bully *b, struct node *self, node_id from,
                           const struct bully_acknowledge *m);
 /* Sends COORDINATOR with this counter. */
 void bully_announce(struct bully *b, struct node *self, uint64_t counter);
-/* A candidate begins to lead if it has a majority. */
-void bully_count_votes(struct bully *b, struct node *self);
 void bully_on_quorum_timer(struct bully *b, struct node *self);
 /* Stops leading, or leaves an election. Afterwards the node is a follower and no timer is armed. */
 void bully_become_follower(struct bully *b, struct node *self, enum step_down_reason why);
@@ -213,15 +213,19 @@ void bully_on_probe_answer(struct bully *b, struct node *self, node_id from, uin
 
 /* ---- lease.c. Without a lease, the functions do nothing. ------------------------------------- */
 
-/* A member confirms its coordinator, or has restarted: then `holder` is NODE_NONE. */
+/* A node that starts does not know when it made its last grant, so that begins anew. */
+void bully_restore_grant(struct bully *b, struct node *self, bool is_wiped);
+/* A member confirms its coordinator. */
 void bully_grant_lease(struct bully *b, struct node *self, node_id holder, uint64_t term);
 /* Whether this node's vote for the candidate, which can be itself, must wait for the end of its
  * grant. If so, bully_end_grant() casts it. */
 bool bully_defers_vote(struct bully *b, struct node *self, node_id candidate);
 /* For TIMER_QUORUM of a node that does not lead. */
 void bully_end_grant(struct bully *b, struct node *self);
+/* The node begins to lead. */
+void bully_begin_lease(struct bully *b, struct node *self);
 /* The coordinator steps down. */
-void bully_release_lease(struct bully *b, struct node *self);
+void bully_release_lease(struct bully *b, struct node *self, enum step_down_reason why);
 void bully_on_release(struct bully *b, struct node *self, uint64_t term);
 
 #endif

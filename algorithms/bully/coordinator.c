@@ -8,7 +8,8 @@ void bully_hear_counter(struct bully *b, struct node *self, uint64_t counter)
 {
     if (counter <= b->durable.counter)
         return;
-    b->durable = (struct bully_durable){.counter = counter, .supported = NODE_NONE};
+    b->durable.counter = counter;
+    b->durable.supported = NODE_NONE;
     node_persist(self, &b->durable);
 }
 
@@ -18,7 +19,8 @@ void bully_hear_term(struct bully *b, struct node *self, uint64_t counter, node_
     bool known = counter == b->durable.counter && b->durable.supported != NODE_NONE;
     if (counter < b->durable.counter || known)
         return;
-    b->durable = (struct bully_durable){.counter = counter, .supported = coordinator};
+    b->durable.counter = counter;
+    b->durable.supported = coordinator;
     node_persist(self, &b->durable);
 }
 
@@ -36,7 +38,8 @@ bool bully_support(struct bully *b, struct node *self, uint64_t counter, node_id
     sim_assert(candidate < node_count(self));
     if (counter == b->durable.counter && b->durable.supported != NODE_NONE)
         return b->durable.supported == candidate;
-    b->durable = (struct bully_durable){.counter = counter, .supported = candidate};
+    b->durable.counter = counter;
+    b->durable.supported = candidate;
     node_persist(self, &b->durable);
     node_vote(self, counter, candidate);
     sim_assert(!bully_is_outdated(b, counter, candidate));
@@ -131,14 +134,12 @@ static void coordinate(struct bully *b, struct node *self, uint64_t counter)
     node_set_timer(self, TIMER_HEARTBEAT, b->config->heartbeat_interval);
     if (!b->config->require_majority)
         return;
-    b->lease = (struct bully_lease){.counted_since = node_monotonic(self)};
-    if (bully_lease_duration(b->config) > 0)
-        bully_begin_supporters(b, self); /* a vote grants no lease */
+    bully_begin_lease(b, self);
     node_set_timer(self, TIMER_QUORUM, bully_quorum_timeout(b->config));
     bully_send_to_others(b, self, HEARTBEAT); /* tells those that acknowledged that it won */
 }
 
-void bully_count_votes(struct bully *b, struct node *self)
+static void count_votes(struct bully *b, struct node *self)
 {
     sim_assert(b->phase == BULLY_GATHERING);
     const bool lacks_own_vote = bully_defers_vote(b, self, node_self(self));
@@ -163,11 +164,11 @@ void bully_win_round(struct bully *b, struct node *self)
     sim_assert(supported);
     bully_begin_supporters(b, self);
     bully_announce(b, self, counter);
-    bully_count_votes(b, self);
-    if (b->phase == BULLY_GATHERING) /* votes can wait for the end of a lease */
+    count_votes(b, self);
+    if (b->phase == BULLY_GATHERING)
         node_set_timer(
             self, TIMER_ELECTION,
-            sim_add(bully_coordinator_timeout(b->config), bully_lease_duration(b->config)));
+            sim_add(bully_coordinator_timeout(b->config), bully_grant_duration(b->config)));
 }
 
 /* ---- Leading --------------------------------------------------------------------------------- */
@@ -238,7 +239,7 @@ void bully_on_acknowledge(struct bully *b, struct node *self, node_id from,
         return;
     bully_add_supporter(b, from);
     if (b->phase == BULLY_GATHERING)
-        bully_count_votes(b, self);
+        count_votes(b, self);
 }
 
 void bully_on_quorum_timer(struct bully *b, struct node *self)
@@ -269,7 +270,7 @@ void bully_become_follower(struct bully *b, struct node *self, enum step_down_re
     sim_assert(b->phase != BULLY_COORDINATOR || b->leader == node_self(self));
     if (b->phase == BULLY_COORDINATOR) {
         node_step_down(self, b->term, why);
-        bully_release_lease(b, self);
+        bully_release_lease(b, self, why);
     }
     bully_forget_supporters(b, self);
     b->phase = BULLY_FOLLOWER;

@@ -513,7 +513,6 @@ void bully_paper_message(struct bully *b, struct node *self, const struct messag
     case COORDINATOR: /* this and the others come from a node with `rules: textbooks` */
     case ACKNOWLEDGE:
     case HEARTBEAT:
-    case RELEASE:
         return;
     }
     sim_unreachable();

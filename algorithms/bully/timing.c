@@ -94,16 +94,22 @@ sim_ns bully_quorum_timeout(const struct bully_config *c)
     return sim_add(c->heartbeat_interval, sim_times(bully_answer_timeout(c), 2));
 }
 
-/* A member granted the lease at most T_m + T_p before its answer arrived. An estimated timeout is
- * unknown to the coordinator, and a lease of two rounds would outlast no lost round. */
+/* A member granted the lease at most T_m + T_p before its answer arrived, and their clocks may
+ * differ by 5 %. An estimated timeout is unknown to the coordinator, and a lease of two rounds
+ * would outlast no lost round. */
 sim_ns bully_lease_duration(const struct bully_config *c)
 {
     const bool is_wanted = c->require_majority && c->leader_lease;
     if (!is_wanted || c->rules == BULLY_RULES_PAPER || detector_adapts(&c->detector))
         return 0;
-    const sim_ns lease
-        = bully_detection_timeout(c) - sim_add(c->message_delay, c->processing_delay);
+    const sim_ns timeout = bully_detection_timeout(c), drift = timeout / 20;
+    const sim_ns lease = timeout - drift - sim_add(c->message_delay, c->processing_delay);
     return lease > sim_times(bully_quorum_timeout(c), 2) ? lease : 0;
+}
+
+sim_ns bully_grant_duration(const struct bully_config *c)
+{
+    return bully_lease_duration(c) > 0 ? bully_detection_timeout(c) : 0;
 }
 
 /* The estimate includes the heartbeat interval that passes between an answer and the next probe;
