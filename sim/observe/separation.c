@@ -60,6 +60,7 @@ bool separation_delayed(const struct collector *c, node_id node, sim_ns begin)
         return false;
     /* If the later leader steps down, nobody took over. The loss of an earlier message, such as the
      * winner's announcement, then caused the overlap, unless it is older than a timeout. */
-    const sim_ns before = loser->since > winner->since ? times_timeout(c->scenario) : 0;
+    const bool is_newcomer = loser->since > winner->since && loser->since >= begin;
+    const sim_ns before = is_newcomer ? times_timeout(c->scenario) : 0;
     return c->lost_at[node] >= begin - before;
 }
