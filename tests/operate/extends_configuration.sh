@@ -126,7 +126,7 @@ done
 cp paused.yml case.yml && ends_with 1 run open.yaml --runs 3 --strict --quiet && says case.yml:7 && says 'tested `stale_writes'
 for start in a ab; do # a long question is cut between two characters, and leaves room for the remedy
     ends_with 1 run open.yaml --strict --json --set "observed.question=$start$(printf 'é%.0s' {1..1200})"
-    says 'é… If the' 'ignore: [pause]'
+    says 'é… Correct this' 'ignore: [pause]'
 done
 ends_with 0 import paused.yml --nodes 3 -o imported.yaml
 ends_with 0 run imported.yaml --strict --quiet && matches 'note: .*paused.yml:7'

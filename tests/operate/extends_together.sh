@@ -37,6 +37,9 @@ write between.yaml 'etcd: {election-timeout: 3300, heartbeat-interval: 330}'
 write beat.yml 'name: a' 'heartbeat-interval: 125'
 merged '[a.yml, between.yaml, beat.yml]' && says 3300 125
 
+for lease in 120 16; do write $lease.yaml 'kind: KubeSchedulerConfiguration' "leaderElection: {leaseDuration: ${lease}s}"; done
+merged '[120.yaml, 16.yaml]' && says 120s 16s
+
 # ---- The files count the members, unless a scenario does ----
 for i in 1 2; do write pair/$i.conf 'vrrp_instance web {' 'virtual_router_id 7' "priority 1${i}0" "advert_int $i" '}'; done
 write pair/Makefile '.PHONY: up' 'up:' $'\techo up'

@@ -24,6 +24,8 @@ ends_with 0 run test.yaml --db runs.db && sqlite3 runs.db .dump >dump
 inside dump says 'renew-deadline: 12000ms' && inside dump omits 'sesame|RENEW_'
 sed -i s/20s/120s/ k/op.yaml
 ends_with 1 run test.yaml --runs 2 && says k/op.yaml:10
+{ cat test.yaml && echo 'kubernetes: {leader-elect-lease-duration: 15s}'; } >hidden.yaml
+ends_with 1 run hidden.yaml --strict && says k/op.yaml:10 hidden.yaml:7
 sed -i s/--lease-duration=120s/--lease-durations=20s/ k/op.yaml
 refuses 'did you mean `--lease-durations`' run test.yaml && says test.yaml:6:
 sed -i 's/--lease-durations=20s/--lease-duration=20s, --lease-duration=30s/' k/op.yaml
@@ -40,6 +42,13 @@ is_settled op.yaml:9
 manifest k/op.yaml 3 '--leader-elect, --metrics-port=80'
 test_of k 'cluster: {nodes: 2}'
 ends_with 0 run test.yaml --strict && says op.yaml:5
+
+# ---- Neither an earlier file nor an unmounted ConfigMap turns the election on ----
+manifest later/op.yaml 2 --leader-elect-lease-duration=15s
+test_of '[k, later]' && is_unread election_off
+manifest later/op.yaml 2 --leader-elect=false --- 'kind: ConfigMap' 'metadata: {name: unused}' 'data:' '  config.yaml: |' \
+    '    leaderElection:' '      leaderElect: true'
+test_of later 'cluster: {nodes: 2}' && is_unread election_off
 
 # ---- A second election, and a patch ----
 manifest k/samples/slow.yaml 2 '--leader-elect, --leader-elect-lease-duration=90s'
@@ -60,6 +69,17 @@ test_of compose.yaml 'observed: {question: ""}' && is_settled compose.yaml:4
 ends_with 0 import compose.yaml && matches '^  question: .*compose.yaml:4'
 etcd c >>compose.yaml
 test_of compose.yaml && ends_with 0 run test.yaml --strict
+write compose.override.yaml 'services: {a: {environment: {ETCD_ELECTION_TIMEOUT: 50000}}}'
+is_settled compose.override.yaml
+sed -i '$s/--initial-cluster=/--initial-clusters=/' compose.yaml && is_unread compose.yaml:10
+for name in a b c; do write etcd/$name.yml "name: $name" 'initial-cluster: a=http://a:2380,b=http://b:2380,c=http://c:2380'; done
+echo 'x: [' >>etcd/b.yml
+test_of etcd && ends_with 1,2 run test.yaml --strict && says b.yml:
+for i in 1 2; do write lb/$i.conf 'vrrp_instance web {' 'virtual_router_id 7' "priority 1${i}0" 'virtual_ipaddress {' 192.0.2.$i '}' '}'; done
+test_of lb && is_settled 2.conf:5
+watcher='{image: "redis:7", command: redis-server --sentinel monitor shop main 6379 3}'
+write redis.yaml services: "  one: $watcher" "  two: $watcher"
+test_of redis.yaml 'cluster: {nodes: 2}' && is_unread missing_members
 write patroni.yml.j2 'scope: shop' 'name: {{ inventory_hostname }}' 'bootstrap: {dcs: {ttl: 30}}' 'tags: {nofailover: true}'
 test_of patroni.yml.j2 'cluster: {nodes: 3}' && is_settled patroni.yml.j2:4
 write zk/zoo.cfg tickTime=2000 initLimit=10 syncLimit=5 server.1=a:2888:3888 server.2=b:2888:3888 server.3=c:2888:3888

@@ -262,8 +262,38 @@ static const char *unread_words(struct arena *arena, const struct cluster *c)
     return has_own_reason ? text : NULL;
 }
 
+/* Whether the key stands in a scenario over which the item's base wins. */
+static bool comes_before(const struct reading *g, const struct yaml *key, const struct item *item)
+{
+    for (const struct base *b = g->bases->all; b < g->configurations[item->file->argument]; b++)
+        if (!b->is_configuration && b->root->source == key->source)
+            return true;
+    return false;
+}
+
+/* A value of the scenario hides all edits of the real one. Beside `read`, that cannot be meant. */
+static void note_hidden_values(const struct reading *g, struct cluster *c)
+{
+    const struct yaml *section = yaml_find(g->request->scenario, c->profile.system.name, NULL);
+    for (uint32_t i = 0; section != NULL && section->kind == YAML_MAP && i < section->count; i++) {
+        const struct yaml *key = section->entries[i].key;
+        const struct yaml_entry *setting = setting_named(&c->profile, key->text);
+        const struct item *item
+            = setting != NULL ? c->given[setting - c->profile.settings->entries].item : NULL;
+        if (item == NULL || item->file->text == NULL || comes_before(g, key, item))
+            continue;
+        const char *text = builder_format(&c->arena, "%s:%u replaces this value of `%s`",
+                                          key->source->name, key->line, key->text);
+        if (item->is_chosen)
+            unread_add(c, (struct unread){item, key->text, .text = text});
+        else
+            cluster_note_gap(c, item, text);
+    }
+}
+
 static void take_notes(struct reading *g, struct cluster *c)
 {
+    note_hidden_values(g, c);
     /* `import` lists these settings in its summary, which the user of a base never sees. */
     for (uint32_t i = 0; i < c->left_out_count; i++) {
         const struct left_out *setting = &c->left_out[i];

@@ -15,6 +15,8 @@
 
 static const char *file_of(const struct cluster *c, const struct item *item)
 {
+    if (item == NULL && c->election != NULL && c->election->participants != NULL)
+        return c->election->participants->process.file->name;
     return item != NULL              ? item->file->name
            : c->input.file_count > 0 ? c->input.files[0]->name
                                      : "import";
@@ -50,6 +52,8 @@ bool cluster_refuse(struct cluster *c, const struct item *item, const char *reme
     va_start(arguments, format);
     vsnprintf(message, sizeof message, format, arguments);
     va_end(arguments);
+    if (c->request.rules != NULL && unread_render_remedy(c) != NULL)
+        remedy = unread_render_remedy(c);
     if (input_good(&c->input))
         diagnostics_add(c->input.wrong, file_of(c, item), item != NULL ? item->line : 0, 0, NULL, 0,
                         remedy, "%s", message);

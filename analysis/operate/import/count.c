@@ -345,7 +345,7 @@ static void count_watchers(struct cluster *c, const struct yaml_entry *rule)
     const uint32_t given = t.files > t.commands ? t.files : t.commands;
     if (!t.open && t.doubtful == NULL)
         c->watchers = t.containers;
-    if (given > 1 && t.doubtful == NULL && given > c->watchers.count)
+    if (given > 1 && t.doubtful == NULL && c->watchers.count <= 1)
         c->watchers = (struct counted){given, NULL, "one for each configuration"};
     if (stated(c, "voter_count").count > 0)
         c->watchers = stated(c, "voter_count");
@@ -440,10 +440,13 @@ static void note_override(struct cluster *c)
 static void ask_about_missing(struct cluster *c, const struct member_list *listed)
 {
     const struct tally voters = tally_of(c, PARTICIPANT_VOTER);
-    const struct tally others = tally_of(c, PARTICIPANT_UNSTATED);
-    const bool is_exact = !voters.open && voters.doubtful == NULL && others.unread == NULL;
+    const bool is_exact = !voters.open && voters.doubtful == NULL;
     const bool is_whole = voters.containers.count > 1 || voters.containers.item != NULL;
-    const uint32_t running = voters.containers.count + voters.commands + voters.files;
+    uint32_t running = voters.containers.count + voters.commands + voters.files;
+    FOR_EACH_PARTICIPANT (other, c->election)
+        for (const struct listed *e = listed->first; e != NULL; e = e->next)
+            running
+                += other->role == PARTICIPANT_UNSTATED && is_own(c, &other->process, &e->member);
     if (!is_exact || !is_whole || running >= listed->count)
         return;
     cluster_ask(

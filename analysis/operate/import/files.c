@@ -382,6 +382,7 @@ static void read_file(struct input *input, struct import_file *file)
     for (const char *at = file->text; *at != '\0'; at++)
         file->line_count += *at == '\n';
     file->used = arena_array(input->arena, file->line_count + 1, sizeof *file->used);
+    file->is_invalid = arena_take(input->arena, sizeof *file->is_invalid);
     file->own_kind = own_file_kind(file->text);
     if (file->own_kind != NULL)
         return;

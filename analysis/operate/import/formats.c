@@ -4,6 +4,7 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "analysis/operate/import/folder.h"
 #include "analysis/operate/import/import.h"
 #include "analysis/operate/import/pasted.h"
 #include "analysis/operate/import/tree.h"
@@ -90,12 +91,17 @@ static struct text without_prompts(const struct text *text)
 static void report_invalid_yaml(const struct text *text)
 {
     const struct import_file *file = text->file;
-    const bool may_skip = text->depth == 0 && file->is_of_folder;
-    if (may_skip && import_recognise(file->text, file->length, &text->input->arena->failed) == NULL)
+    const bool claims_yaml = path_has_ending(file->name, ".yml .yaml .json .j2");
+    /* A scenario can dismiss such a file, and fails --strict until it does. */
+    const bool may_skip = file->is_of_folder && (!claims_yaml || text->input->rules != NULL);
+    if (text->depth > 0 || !may_skip
+        || import_recognise(file->text, file->length, &text->input->arena->failed) != NULL)
+        (void) tree_parse(text, false, true);
+    else if (claims_yaml)
+        *file->is_invalid = true;
+    else
         diagnostics_add(text->input->notes, file->name, 0, 0, NULL, 0, NULL,
                         "note: Conclave cannot parse this file, and skips it");
-    else
-        (void) tree_parse(text, false, true);
 }
 
 void read_any(const struct text *given)

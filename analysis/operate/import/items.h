@@ -44,6 +44,7 @@ struct import_file {
     struct flow *flows;   /* for each line of a template with blocks; otherwise NULL */
     unsigned line_count;
     unsigned argument; /* the index of the path that led to it */
+    bool *is_invalid;  /* it claims to be YAML or JSON, but was skipped */
     bool is_of_folder; /* nobody named it, so it need not be a configuration */
 };
 

@@ -26,11 +26,13 @@ bool has_file(const struct process *p)
 
 static bool may_be_configuration(const char *mount)
 {
-    static const char *const signs[] = {"conf", ".cfg", ".properties", ".hcl", ".js", ".sh", ".d"};
+    static const char *const signs[] = {"conf", ".cfg", ".properties", ".hcl", ".js", ".sh"};
     for (size_t i = 0; i < sizeof signs / sizeof *signs; i++)
         if (strstr(mount, signs[i]) != NULL)
             return true;
-    return path_matches("*.y*ml*", mount);
+    const bool is_folder_of_parts = path_matches("*.d", mount) || strstr(mount, ".d/") != NULL
+                                    || strstr(mount, ".d:") != NULL;
+    return is_folder_of_parts || path_matches("*.y*ml*", mount);
 }
 
 static bool names_configuration(const struct item *item)
@@ -202,6 +204,15 @@ static void merge_variables(struct cluster *c, const struct election *e)
     }
 }
 
+/* Each whole file of a watcher does. */
+static bool states_quorum(const struct profile *profile, const struct process *p)
+{
+    for (uint32_t i = 0; i < p->count; i++)
+        if (strcmp(p->items[i]->name, profile_text(profile, "at_least")) == 0)
+            return true;
+    return false;
+}
+
 /* Whether the two configure one member, or one of them gives settings to all members. */
 static bool are_layers(const struct profile *profile, const struct participant *lower,
                        const struct participant *upper)
@@ -214,17 +225,33 @@ static bool are_layers(const struct profile *profile, const struct participant *
     if (a->kind != PROCESS_FILE)
         return process_item(a, "@workload") != NULL && strcmp(a->name, b->name) == 0;
     /* Without names, whole files are those of two members. */
-    if (*profile_text(profile, "own_priority") != '\0' || profile_key(profile, "counts")->count > 0)
+    if (*profile_text(profile, "own_priority") != '\0')
         return false;
+    if (profile_key(profile, "counts")->count > 0)
+        return lower->role == upper->role && states_quorum(profile, a) != states_quorum(profile, b);
+    const bool are_values
+        = profile_key(profile, "own_name")->count == 0 && process_item(b, "kind") == NULL;
     const bool names_differ = left != NULL || right != NULL;
     const bool lists_differ = (lower->listed.count > 0) != (upper->listed.count > 0);
-    return names_differ || lists_differ || profile_key(profile, "own_name")->count == 0;
+    return names_differ || lists_differ || are_values;
 }
 
-static void keep_unless_replaced(struct cluster *c, struct participant *into, struct item *item,
+static const struct item *any_flag(const struct process *p)
+{
+    for (uint32_t i = 0; i < p->count; i++)
+        if (p->items[i]->kind == ITEM_FLAG)
+            return p->items[i];
+    return NULL;
+}
+
+static void keep_unless_replaced(struct cluster *c, const struct profile *profile,
+                                 struct participant *into, struct item *item,
                                  const struct process *other)
 {
     const struct item *rival = process_item(other, item->path);
+    /* Kubernetes replaces all arguments together, so a later list can turn the election off. */
+    if (rival == NULL && item->kind == ITEM_FLAG && profile_lists(profile, "on_if", item))
+        rival = any_flag(other);
     if (rival != NULL && rival->file->argument > item->file->argument)
         item->is_replaced = true;
     else if (rival != item || process_item(&into->process, item->path) != item)
@@ -238,9 +265,9 @@ static void overlay(struct cluster *c, const struct election *e, struct particip
     const struct text place = {.input = &c->input, .file = upper.file};
     into->process.count = into->process.capacity = 0;
     for (uint32_t i = 0; i < lower.count && input_spend(&place, upper.count); i++)
-        keep_unless_replaced(c, into, lower.items[i], &upper);
+        keep_unless_replaced(c, e->profile, into, lower.items[i], &upper);
     for (uint32_t i = 0; i < upper.count && input_spend(&place, lower.count); i++)
-        keep_unless_replaced(c, into, upper.items[i], &lower);
+        keep_unless_replaced(c, e->profile, into, upper.items[i], &lower);
     const struct process *counting = upper.replicas_item != NULL ? &upper : &lower;
     into->process.replicas = counting->replicas;
     into->process.replicas_item = counting->replicas_item;
@@ -252,7 +279,8 @@ static void overlay(struct cluster *c, const struct election *e, struct particip
 static unsigned identity_of(const struct profile *profile, const struct participant *participant)
 {
     const bool has_name = profile_finds(profile, "own_name", &participant->process, NULL) != NULL;
-    return 2u * has_name + (participant->listed.count > 0);
+    return 2u * has_name
+           + (participant->listed.count > 0 || states_quorum(profile, &participant->process));
 }
 
 /* Gives the layer to each participant that it configures. Returns whether there is one. */

@@ -73,6 +73,11 @@ static void take_shared(struct cluster *c, struct given *g, const struct item *i
         item_use(item);
     } else if (!same_process && strcmp(item->path, g->item->path) == 0
                && *clean_name(item->value) != '\0') {
+        if (c->request.rules != NULL && item->file->argument > g->item->file->argument) {
+            const struct item *later = item; /* of two bases */
+            item = g->item;
+            g->item = later;
+        }
         item_use(item);
         cluster_note(c, item,
                      "the members' configurations conflict: `%s` is %s here, but the scenario has "
@@ -162,10 +167,11 @@ static bool take_options(struct cluster *c, struct given *shared)
 static void complete_watchers(struct cluster *c)
 {
     const struct yaml *counts = profile_key(&c->profile, "counts");
-    unsigned long least = 1;
+    const struct given *quorum = NULL;
     for (uint32_t i = 0; i < c->setting_count; i++)
         if (strcmp(c->given[i].setting->key->text, profile_text(&c->profile, "at_least")) == 0)
-            least = strtoul(given_value(c, &c->given[i]), NULL, 10);
+            quorum = &c->given[i];
+    const unsigned long least = quorum != NULL ? strtoul(given_value(c, quorum), NULL, 10) : 1;
     const bool has_enough = c->watchers.count >= least && c->watchers.count > 0;
     const bool is_number_stated
         = c->watchers.item != NULL
@@ -174,6 +180,12 @@ static void complete_watchers(struct cluster *c)
     if (counts->count == 0 || least > MEMBERS_MAX || has_enough || is_number_stated)
         return;
     const char *name = counts->entries[0].key->text;
+    if (c->watchers.count > 1 && quorum != NULL && quorum->item != NULL)
+        unread_add(c,
+                   (struct unread){quorum->item, "missing_members",
+                                   .text = builder_format(
+                                       &c->arena, "this needs %lu %s, but the files have only %u",
+                                       least, name, c->watchers.count)});
     c->watchers = (struct counted){least < 3 ? 3 : (uint32_t) least | 1, NULL, "an assumption"};
     c->watchers_guessed = true;
     cluster_note(c, NULL,

@@ -1,6 +1,7 @@
 #include "analysis/operate/import/unread.h"
 
 #include <string.h>
+#include <unistd.h>
 
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
@@ -52,27 +53,93 @@ static bool is_chart_template(const struct import_file *file)
            && strstr(file->name, "templates/") != NULL;
 }
 
-const char *unread_renderer(const struct import_file *file)
-{
-    if (is_kustomization(file))
-        return "kustomize build FOLDER";
-    return is_chart_template(file) ? "helm template CHART" : NULL;
-}
-
-static void find_patches(struct cluster *c, const struct import_file *file)
+/* The next key of a kustomization that changes resources, from *line on; or NULL. */
+static const char *next_patch(struct cluster *c, const char **line, unsigned *number)
 {
     static const char keys[]
         = "patches patchesStrategicMerge patchesJson6902 replicas replacements "
           "components helmCharts transformers";
-    unsigned number = 1;
-    for (const char *line = file->text; *line != '\0'; line = line_after(line), number++) {
-        const char *key = text_copy(&c->arena, line, strspn(line, NAME_LETTERS));
-        if (*key != '\0' && is_one_of(key, keys))
-            unread_add(c, (struct unread){
-                              &(struct item){.file = file, .line = number}, key,
-                              .text = builder_format(
-                                  &c->arena, "Conclave does not apply Kustomize's `%s`", key)});
+    while (**line != '\0') {
+        const char *at = *line + strspn(*line, " ");
+        const char *key = text_copy(&c->arena, at, strspn(at, NAME_LETTERS));
+        *line = line_after(*line);
+        ++*number;
+        if (*key != '\0' && is_one_of(key, keys) && !starts_with(at + strlen(key), ": []"))
+            return key;
     }
+    return NULL;
+}
+
+/* The command that renders a Kustomize patch or a Helm template; NULL for another file. */
+static const char *renderer_of(const struct import_file *file)
+{
+    if (is_kustomization(file))
+        return "kustomize build OVERLAY";
+    return is_chart_template(file) ? "helm template CHART" : NULL;
+}
+
+static const char *render_words(struct cluster *c, const struct import_file *file)
+{
+    return builder_format(&c->arena,
+                          "Render what you deploy before the test, as in `%s > rendered.yaml`, and "
+                          "extend that file:\nextends: rendered.yaml",
+                          renderer_of(file));
+}
+
+const char *unread_render_remedy(struct cluster *c)
+{
+    for (unsigned i = c->input.file_count; i > 0; i--) {
+        const struct import_file *file = c->input.files[i - 1];
+        const char *line = file->text;
+        const char *name = is_chart_template(file) ? "helm_templates" : NULL;
+        if (is_kustomization(file))
+            name = next_patch(c, &line, &(unsigned){0});
+        if (name != NULL && !unread_is_ignored(c, name))
+            return builder_format(
+                &c->arena,
+                "these files are not rendered; extend what you deploy, such as the output of `%s`",
+                renderer_of(file));
+    }
+    return NULL;
+}
+
+static void find_patches(struct cluster *c, const struct import_file *file)
+{
+    struct item place = {.file = file};
+    for (const char *line = file->text, *key; (key = next_patch(c, &line, &place.line)) != NULL;)
+        unread_add(
+            c, (struct unread){&place, key,
+                               .text = builder_format(
+                                   &c->arena, "Conclave does not apply Kustomize's `%s`", key)});
+}
+
+/* Docker Compose loads compose.override.yaml by itself. */
+static void find_override(struct cluster *c, const struct import_file *file, const char *ending)
+{
+    if (file->is_of_folder || !path_matches("*compose.y*ml", file->shown))
+        return;
+    const int stem = (int) (strrchr(file->name, '.') - file->name);
+    const char *path = builder_format(&c->arena, "%.*s.override.%s", stem, file->name, ending);
+    for (unsigned i = 0; i < c->input.file_count; i++)
+        if (strcmp(c->input.files[i]->shown, base_name(path)) == 0)
+            return;
+    if (access(path, F_OK) == 0)
+        unread_add(c, (struct unread){&(struct item){.file = file, .line = 1}, base_name(path),
+                                      .text = builder_format(
+                                          &c->arena, "Compose also loads %s; add it to `extends`",
+                                          base_name(path))});
+}
+
+static void find_in_file(struct cluster *c, const struct import_file *file)
+{
+    if (is_kustomization(file))
+        find_patches(c, file);
+    if (*file->is_invalid)
+        unread_add(c, (struct unread){&(struct item){.file = file, .line = 1},
+                                      input_short_name(&c->input, file),
+                                      .text = "this file is not valid YAML, so it was not read"});
+    find_override(c, file, "yml");
+    find_override(c, file, "yaml");
 }
 
 /* ---- Members --------------------------------------------------------------------------------- */
@@ -85,7 +152,8 @@ static void find_named_files(struct cluster *c, const struct process *p)
         if (!names_unread_file(item, has_own_file))
             continue;
         const char *path = text_copy(&c->arena, item->value, strcspn(item->value, ":"));
-        if (*path == '\0' || path[strspn(path, NAME_LETTERS "-./*")] != '\0')
+        if (*path == '\0' || strstr(item->value, "://") != NULL
+            || path[strspn(path, NAME_LETTERS "-./*")] != '\0')
             path = builder_format(&c->arena, "%s:%u", item->file->shown, item->line);
         unread_add(c,
                    (struct unread){item, path,
@@ -96,13 +164,74 @@ static void find_named_files(struct cluster *c, const struct process *p)
 
 static void find_missing_switch(struct cluster *c, const struct process *p)
 {
-    const bool needs_switch
-        = profile_key(&c->profile, "on_if")->count > 0 && p->kind != PROCESS_FILE;
-    if (needs_switch && profile_finds(&c->profile, "on_if", p, NULL) == NULL)
+    const bool is_whole_file = p->kind == PROCESS_FILE && strcmp(p->name, p->file->name) == 0;
+    if (profile_key(&c->profile, "on_if")->count == 0 || is_whole_file)
+        return;
+    /* A ConfigMap that none of the containers mounts turns nothing on. */
+    bool is_unused = false;
+    for (const struct process *o = c->input.first; o != NULL; o = o->next)
+        is_unused |= p->kind == PROCESS_FILE && o->kind == PROCESS_CONTAINER;
+    const bool lacks_switch
+        = p->kind != PROCESS_FILE && profile_finds(&c->profile, "on_if", p, NULL) == NULL;
+    if (is_unused || lacks_switch)
         unread_add(c,
                    (struct unread){&(struct item){.file = p->file, .line = p->line}, "election_off",
                                    .text = "nothing here turns the leader election on, and this "
                                            "program is not known to do so by default"});
+}
+
+static void find_misspelt_lists(struct cluster *c, const struct process *p)
+{
+    const struct yaml *forms = profile_key(&c->profile, "members");
+    for (uint32_t i = 0; i < p->count; i++)
+        for (uint32_t k = 0; p->items[i]->kind == ITEM_FLAG && k < forms->count; k++) {
+            const struct item *item = p->items[i];
+            const char *form = forms->entries[k].key->text;
+            if (profile_lists(&c->profile, "members", item) || !nearly_same(item->name, form))
+                continue;
+            const char *name = builder_format(&c->arena, "--%s", clean_name(item->name));
+            unread_add(c, (struct unread){
+                              item, name,
+                              .text = builder_format(
+                                  &c->arena, "`%s` was not read, but resembles `%s`", name, form)});
+        }
+}
+
+static bool share_value(struct cluster *c, const char *form, const struct process *a,
+                        const struct process *b)
+{
+    const struct text place = {.input = &c->input, .file = a->file};
+    for (uint32_t i = 0; i < a->count && input_spend(&place, b->count); i++)
+        for (uint32_t k = 0; k < b->count && item_is(&c->profile, form, a->items[i]); k++)
+            if (item_is(&c->profile, form, b->items[k])
+                && strcmp(item_meaning(&c->arena, &c->profile, a->items[i]),
+                          item_meaning(&c->arena, &c->profile, b->items[k]))
+                       == 0)
+                return true;
+    return false;
+}
+
+/* `must_fit` compares only members that share a value of `among`, such as a virtual IP, because
+ * others can be of two clusters. But a test takes them for one. */
+static void find_strangers(struct cluster *c, const struct process *first, const struct process *p)
+{
+    const struct yaml *rules = profile_key(&c->profile, "must_fit");
+    for (uint32_t i = 0; i < rules->count; i++) {
+        const struct yaml *among = yaml_find(rules->entries[i].value, "among", NULL);
+        const bool must_agree = yaml_find(rules->entries[i].value, "equal", NULL) != NULL;
+        if (!must_agree || among == NULL || among->count != 1)
+            continue;
+        const char *form = among->entries[0].value->text;
+        const struct item *item = process_has(&c->profile, form, p);
+        if (item != NULL && process_has(&c->profile, form, first) != NULL
+            && !share_value(c, form, first, p))
+            unread_add(c, (struct unread){
+                              item, "different_clusters",
+                              .text = builder_format(
+                                  &c->arena,
+                                  "%s has another value here, so the two may not form one cluster",
+                                  first->file->name)});
+    }
 }
 
 /* A template serves all hosts, but a member's own settings go to one node only. */
@@ -143,12 +272,14 @@ void unread_find(struct cluster *c)
                            "helm_templates", .text = "Conclave does not render Helm's templates"});
         find_named_files(c, p);
         find_missing_switch(c, p);
+        find_misspelt_lists(c, p);
     }
+    for (uint32_t i = 1; i < c->config_count; i++)
+        find_strangers(c, c->configs[0].process, c->configs[i].process);
     for (uint32_t i = 0; c->config_count < c->nodes.count && i < c->config_count; i++)
         find_shared_settings(c, &c->configs[i]);
     for (unsigned i = 0; i < c->input.file_count; i++)
-        if (is_kustomization(c->input.files[i]))
-            find_patches(c, c->input.files[i]);
+        find_in_file(c, c->input.files[i]);
 }
 
 /* ---- The remedy ------------------------------------------------------------------------------ */
@@ -185,12 +316,8 @@ const char *unread_remedy(struct cluster *c)
     const struct configuration_rules *now = c->request.rules;
     struct configuration_rules rules = *now;
     for (const struct unread *u = c->unread; u < c->unread + c->unread_count; u++) {
-        const char *renderer = unread_renderer(u->item->file);
-        if (renderer != NULL)
-            return builder_format(&c->arena,
-                                  "Run `%s > rendered.yaml` before the test, and extend that "
-                                  "file:\nextends: rendered.yaml",
-                                  renderer);
+        if (renderer_of(u->item->file) != NULL)
+            return render_words(c, u->item->file);
         if (u->setting != NULL && rules.read_count < CONFIGURATION_ENTRIES_MAX)
             rules.reads[rules.read_count++] = (struct configuration_read){
                 u->setting->setting->key, scalar_of(c, u->name), scalar_of(c, likely_unit(u))};
@@ -203,7 +330,7 @@ const char *unread_remedy(struct cluster *c)
     const bool ignores = rules.ignored_count > now->ignored_count;
     struct builder b;
     FILE *out = builder_open(&b, &c->arena);
-    fputs("If ", out);
+    fputs(reads ? "If " : "Correct this. Or, if ", out);
     if (reads)
         fprintf(out, "`read` below names the right settings%s", ignores ? ", and " : "");
     if (ignores)

@@ -20,8 +20,8 @@ void unread_add(struct cluster *c, struct unread unread);
 /* Adds those that the other steps of cluster_read() do not come across. */
 void unread_find(struct cluster *c);
 
-/* The command that renders a Kustomize patch or a Helm template; NULL for another file. */
-const char *unread_renderer(const struct import_file *file);
+/* For an error in files that Kustomize patches or Helm renders, the remedy; otherwise NULL. */
+const char *unread_render_remedy(struct cluster *c);
 /* Sentences that say how to settle all of c->unread, and end with a line to paste. */
 const char *unread_remedy(struct cluster *c);
 

@@ -101,17 +101,20 @@ static bool is_accounted_for(struct cluster *c, const struct item *item)
 static void add_unread_item(struct cluster *c, const struct item *item, struct sought sought)
 {
     const char *name = chosen_name_of(&c->arena, item);
+    if (item->is_replaced && sought.setting != NULL)
+        cluster_note_gap(c, item,
+                         builder_format(&c->arena, "a later base replaces this `%s`", name));
     const bool has_same_value = sought.value != NULL && strcmp(item->value, sought.value) == 0;
     const bool is_given = sought.setting == NULL || sought.setting->item != NULL;
     if ((has_same_value && is_given) || is_accounted_for(c, item))
         return;
     const bool can_read = !is_given && chosen_accepts(item->value);
-    unread_add(c, (struct unread){
-                      item, name,
-                      builder_format(&c->arena, "`%s` was not read, but resembles `%s`", name,
-                                     sought.setting != NULL ? sought.setting->setting->key->text
-                                                            : sought.name),
-                      .setting = can_read ? sought.setting : NULL});
+    const char *meant = sought.setting != NULL ? sought.setting->setting->key->text : sought.name;
+    const char *text
+        = strcmp(name + strspn(name, "-"), meant) == 0
+              ? builder_format(&c->arena, "this `%s` was not read", name)
+              : builder_format(&c->arena, "`%s` was not read, but resembles `%s`", name, meant);
+    unread_add(c, (struct unread){item, name, text, .setting = can_read ? sought.setting : NULL});
 }
 
 struct item_list {

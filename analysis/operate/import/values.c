@@ -150,6 +150,24 @@ static const char *place_beside(struct cluster *c, const struct item *item,
     return builder_format(&c->arena, "%s:%u", input_short_name(&c->input, item->file), item->line);
 }
 
+/* The shortest name that ends with the setting's, and has a value; or else "NAME". */
+static const char *likely_source(struct cluster *c, const char *setting)
+{
+    const struct item *best = NULL;
+    for (const struct process *p = c->input.first; p != NULL; p = p->next)
+        for (uint32_t i = 0; i < p->count; i++) {
+            const struct item *item = p->items[i];
+            const bool is_shorter = best == NULL || strlen(item->path) < strlen(best->path);
+            if (!is_shorter || !chosen_accepts(item->value))
+                continue;
+            for (const char *at = clean_name(item->path); *at != '\0'; at++) {
+                const char *rest = behind_name(at, setting);
+                best = rest != NULL && *rest == '\0' ? item : best;
+            }
+        }
+    return best != NULL ? chosen_name_of(&c->arena, best) : "NAME";
+}
+
 bool given_refuse_unfilled(struct cluster *c, const struct given *all)
 {
     const struct given *first = NULL;
@@ -164,7 +182,8 @@ bool given_refuse_unfilled(struct cluster *c, const struct given *all)
                                place_beside(c, g->item, first->item));
         options
             = builder_format(&c->arena, "%s%s--set %s=VALUE", options, count > 0 ? " " : "", name);
-        reads = builder_format(&c->arena, "%s%s%s: NAME", reads, count > 0 ? ", " : "", name);
+        reads = builder_format(&c->arena, "%s%s%s: %s", reads, count > 0 ? ", " : "", name,
+                               likely_source(c, name));
         empty += *g->item->value == '\0';
         count++;
     }
@@ -177,10 +196,9 @@ bool given_refuse_unfilled(struct cluster *c, const struct given *all)
     if (c->request.rules != NULL)
         remedy = builder_format(
             &c->arena,
-            "extend the rendered file, such as the output of `helm template`. Or add the file with "
-            "the value to `extends`, and if necessary name it: `configuration: {read: {%s}}`. A "
-            "fixed value goes into the scenario's section `%s`",
-            reads, c->profile.system.name);
+            "extend the rendered file, or write a fixed value into the scenario's section `%s`. If "
+            "a file of `extends` has the value, check and add `configuration: {read: {%s}}`",
+            c->profile.system.name, reads);
     const char *found = empty == 0       ? "a placeholder"
                         : empty == count ? "nothing"
                                          : "a placeholder or nothing";
