@@ -27,7 +27,21 @@ lint_c() {
         && python3 tests/checks/lint_c.py build-lint "$@"
 }
 
-lint_shell() { shellcheck --severity=warning --shell=bash --external-sources "$@"; }
+# Like lint_c.py, it remembers the clean files. A script can source the libraries, so these are a part of each key.
+lint_shell() {
+    local command=(shellcheck --severity=warning --shell=bash --external-sources) shared digest file due=() entries=()
+    [ -n "$CONCLAVE_CACHE" ] || { "${command[@]}" "$@"; return; }
+    shared=$({
+        shellcheck --version && echo "${command[*]}"
+        grep -rlI --exclude-dir=node_modules '^# shellcheck shell=' analysis cmake results tests | LC_ALL=C sort | xargs cat
+    } | sha256sum)
+    while read -r digest file; do
+        digest=$CONCLAVE_CACHE/lint/${shared:0:32}-$digest
+        [ -e "$digest" ] || due+=("$file") entries+=("$digest")
+    done < <(sha256sum "$@")
+    [ ${#due[@]} -gt 0 ] || return 0
+    "${command[@]}" "${due[@]}" && mkdir -p "$CONCLAVE_CACHE/lint" && touch "${entries[@]}"
+}
 
 # mypy takes one folder at a time, because scripts of different folders may have the same name.
 lint_python() {

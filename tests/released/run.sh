@@ -3,7 +3,7 @@
 # release's file `accepted`, below a line with the reason. An expectation may have another outcome only if
 # `conclave describe changes` names its metric or its algorithm, in a version after that release.
 # Its small sample is the last release, whose commands include those of all earlier ones,
-# without the searches that run an algorithm in Python, and without three calls of `tune`. Of the earlier releases,
+# without the searches that run an algorithm in Python, and most of those for advice. Of the earlier releases,
 # it only compiles headers.c: they have names that the last release no longer counts as public.
 # With CONCLAVE_SAMPLE=last, it runs all commands of the last release.
 set -euo pipefail
@@ -45,7 +45,7 @@ if [ "${CONCLAVE_SAMPLE:-}" != large ]; then
     done
     releases=("${releases[-1]}")
     [ "${CONCLAVE_SAMPLE:-}" = last ] \
-        || leave_out='^(review|tune|survive|shrink|threshold|hunt) .* --program |^why .* --program |^tune .* (--ride-out|--prefer|--plugin) '
+        || leave_out='^(review|survive|fuzz) |^(tune|shrink|threshold|hunt|why) .* --program |^(tune|why) .*--json|^tune .* (--ride-out|--prefer|--plugin) |^(shrink|run) (.* )?small.yaml'
 fi
 
 for release in "${releases[@]}"; do
@@ -65,6 +65,8 @@ for release in "${releases[@]}"; do
     # The status of a command that did not run counts as an accepted difference.
     awk 'FILENAME == ARGV[1] { out[$0]; next } substr($0, index($0, " ") + 1) in out { print "statuses: " $0 }' \
         "$now/left_out" "$release/answers/statuses" | tee "$work/unknown" >>"$work/differences"
+    # So do the keys of its JSON.
+    awk 'FILENAME == ARGV[1] { if (/ --json/) out[$1]; next } $1 == "keys:" && $2 in out' "$now/left_out" "$work/differences" >>"$work/unknown"
     grep -wFf "$work/absent" "$work/differences" >>"$work/unknown" || true
 
     sed '/^#/d; /^$/d' "$release/accepted" | cat - "$work/unknown" >"$work/accepted"
