@@ -58,9 +58,11 @@ bool separation_delayed(const struct collector *c, node_id node, sim_ns begin)
     const struct leading_member *winner = effective_leader(c, c->lost_from[node]);
     if (loser == NULL || winner == NULL || c->lost_at[node] < winner->since)
         return false;
-    /* If the later leader steps down, nobody took over. The loss of an earlier message, such as the
-     * winner's announcement, then caused the overlap, unless it is older than a timeout. */
+    if (c->lost_at[node] >= begin)
+        return true;
+    /* If the later leader steps down, nobody took over. A recent loss, such as that of the winner's
+     * announcement, then caused the overlap. Only the round trip that ends it is forgiven. */
     const bool is_newcomer = loser->since > winner->since && loser->since >= begin;
-    const sim_ns before = is_newcomer ? times_timeout(c->scenario) : 0;
-    return c->lost_at[node] >= begin - before;
+    return is_newcomer && begin - c->lost_at[node] <= times_timeout(c->scenario)
+           && c->since - begin > times_round_trip(c->scenario);
 }

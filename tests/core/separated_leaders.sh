@@ -32,6 +32,9 @@ for algorithm in bully vrrp; do
     ends_with 0 run healthy.yaml --runs 10 --strict --set algorithm=$algorithm --set 'network={latency: 2ms, loss: 0}' --set faults.0.for=30s \
         --set 'expect=[split_brain == 0, sometimes: effective_split_brain_time > 0]'
 done
+# Nor is a needless takeover that the master's first answer ends.
+ends_with 0 run healthy.yaml --set algorithm=vrrp --set cluster.nodes=2 --set 'network={latency: 2ms, loss: 0}' \
+    --set 'faults=[{at: 59.9s, for: 2.9s, block: {from: leader, to: all}}]' --set 'expect=[split_brain == 0, effective_split_brain_time > 0]'
 ends_with 0 run slow.yaml --seed 16 --set 'workload={interval: 500ms, guard: fencing}'
 ends_with 0 run slow.yaml --runs 20 --set algorithm=raft --set 'faults=[{every: 40s, for: 5s..15s, isolate: leader}]'
 
