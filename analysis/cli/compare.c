@@ -103,10 +103,21 @@ static enum exit_status run_against(const struct cli *cli, bool markdown)
     return compare_against(&request, &to);
 }
 
+/* The option whose output has a fixed layout and fixed intervals; or NULL. */
+static const char *obstacle_to_view(const struct cli *cli, enum table_form form)
+{
+    if (cli_given(cli, &option_against))
+        return "--against";
+    if (cli_given(cli, &option_json))
+        return "--json";
+    return form == TABLE_AS_CSV ? "--format csv" : NULL;
+}
+
 static enum exit_status run(struct cli *cli)
 {
     enum table_form form;
-    if (!form_of(cli, &form))
+    struct view view;
+    if (!form_of(cli, &form) || !cli_read_view(cli, obstacle_to_view(cli, form), &view))
         return EXIT_USAGE;
     static const struct cli_option *const of_runs[]
         = {&option_runs,   &option_seeds,      &option_set,
@@ -128,6 +139,7 @@ static enum exit_status run(struct cli *cli)
     const struct compare_request request = {
         .db = cli->arguments[0],
         .form = form,
+        .view = view,
         .metrics = cli_list(cli, &option_metric),
         .variants = cli_list(cli, &option_variant),
         .baseline = cli_text(cli, &option_baseline),
@@ -180,8 +192,8 @@ const struct command compare_command = {
     .options = OPTIONS(
         TAKES(option_variant), TAKES(option_json), TAKES(option_junit), TAKES(option_metric),
         TAKES_AS(option_format, "FORMAT", "text, markdown, csv or latex; default text"),
-        TAKES(option_baseline), TAKES(option_against), TAKES(option_tolerance),
-        TAKES(option_prefer), TAKES(option_strict),
+        TAKES(option_series), TAKES(option_x_axis), TAKES(option_interval), TAKES(option_baseline),
+        TAKES(option_against), TAKES(option_tolerance), TAKES(option_prefer), TAKES(option_strict),
         TAKES_AS(option_all, NULL, "also print a table for each metric"),
         TAKES_AS(option_runs, "N", "with two scenarios: run the seeds 1..N; default auto"),
         TAKES_AS(option_seeds, "A..B", "with two scenarios: run these seeds"), TAKES(option_set),

@@ -3,7 +3,7 @@
 
 #include "analysis/base/output.h"
 #include "analysis/base/phrase.h"
-#include "analysis/cli/command.h"
+#include "analysis/cli/requests.h"
 #include "analysis/plot/command.h"
 #include "scenarios/language/diagnostic.h"
 
@@ -17,8 +17,6 @@ static const struct cli_option option_csv
        "write the data of the plot as CSV, in seconds and fractions of 1"};
 static const struct cli_option option_terminal
     = {"--terminal", VALUE_FLAG, FILE_NONE, NULL, "draw in the terminal"};
-static const struct cli_option option_x_axis
-    = {"--x", VALUE_TEXT, FILE_NONE, "KEY", "metric or varied parameter on the x axis"};
 static const struct cli_option option_y_axis
     = {"--y", VALUE_TEXT, FILE_NONE, "KEY", "metric or varied parameter on the y axis"};
 static const struct cli_option option_title = {"--title", VALUE_TEXT, FILE_NONE, "TEXT",
@@ -178,6 +176,8 @@ static enum exit_status refuse_looks(const struct cli *cli, const struct plot_ki
                  {&option_y_range, kind->has_scales || kind == plot_find("storm")},
                  {&option_overlay, kind->has_scales},
                  {&option_style, kind->takes_style},
+                 {&option_series, kind->takes_series},
+                 {&option_interval, kind->has_intervals},
                  {&option_run, !kind->needs_all_runs},
                  {&option_label, kind->names_variants}};
     for (size_t i = 0; i < sizeof looks / sizeof *looks; i++)
@@ -216,9 +216,14 @@ static enum exit_status run(struct cli *cli)
     enum exit_status status = choose_format(cli, &to.picture, &to.format);
     if (status != EXIT_WELL)
         return status;
+    struct view view;
+    if (!cli_read_view(cli, NULL, &view))
+        return EXIT_USAGE;
     struct plot_request request = {.metrics = cli_get(cli, &option_metric)->texts,
                                    .metric_count = cli_get(cli, &option_metric)->count,
-                                   .x = cli_text(cli, &option_x_axis),
+                                   .series = view.series,
+                                   .interval = view.interval,
+                                   .x = view.x,
                                    .y = cli_text(cli, &option_y_axis),
                                    .variants = cli_get(cli, &option_variant)->texts,
                                    .has_seed = cli_given(cli, &option_seed),
@@ -250,6 +255,8 @@ const struct command plot_command = {
       "A plot fits one column of a paper, 8.5 cm. An axis is logarithmic if its values are\n"
       "positive and span more than a factor of 30. In a heatmap, --log y sets the colour scale.\n"
       "`overview`, `sensitivity`, `messages` and `heatmap` draw a panel for each --metric.\n"
+      "The first three have a curve for each value of --series over --x, and up to 16 panels for\n"
+      "the other varied keys.\n"
       "`messages` and `election-time` exclude the first election if a run has a re-election. "
       "Their\n"
       "CSV includes it, and has the plotted values in its last columns, `drawn_*`.\n"
@@ -262,10 +269,12 @@ const struct command plot_command = {
     .example = "conclave plot results.db -o overview.svg --csv overview.csv",
     .options = OPTIONS(
         TAKES(option_variant), TAKES(option_output), TAKES(option_kind), TAKES(option_csv),
-        TAKES(option_terminal), TAKES(option_metric), TAKES(option_x_axis), TAKES(option_y_axis),
-        TAKES(option_title), TAKES(option_x_label), TAKES(option_y_label), TAKES(option_x_range),
-        TAKES(option_y_range), TAKES(option_label), TAKES(option_overlay), TAKES(option_log),
-        TAKES(option_style), TAKES(option_size), TAKES(option_no_notes),
+        TAKES(option_terminal), TAKES(option_metric), TAKES(option_series),
+        TAKES_AS(option_x_axis, "KEY", "metric or varied parameter on the x axis"),
+        TAKES(option_y_axis), TAKES(option_interval), TAKES(option_title), TAKES(option_x_label),
+        TAKES(option_y_label), TAKES(option_x_range), TAKES(option_y_range), TAKES(option_label),
+        TAKES(option_overlay), TAKES(option_log), TAKES(option_style), TAKES(option_size),
+        TAKES(option_no_notes),
         TAKES_AS(option_seed, "N", "seed for a plot over time; default: that of the first run"),
         TAKES_AS(option_run, "ID", "draw only this run of the database; short form: DB ID"),
         TAKES_AS(option_format, "FORMAT", "svg, png or pdf; default: by the extension of -o"),

@@ -2,7 +2,7 @@
 #include <stdlib.h>
 
 #include "analysis/base/output.h"
-#include "analysis/cli/command.h"
+#include "analysis/cli/requests.h"
 #include "analysis/compare/test_cases.h"
 #include "analysis/playground/web_page.h"
 #include "analysis/report/report.h"
@@ -33,6 +33,8 @@ static enum exit_status run(struct cli *cli)
         return cli_fail_with(&failure);
     struct output out = {0};
     struct report report = {.path = cli->arguments[0], .failure = &failure};
+    if (!cli_read_view(cli, NULL, &report.view))
+        return EXIT_USAGE;
     report.database = database_open_any(report.path, &failure);
     bool good = report.database != NULL;
     char *playground = NULL;
@@ -63,17 +65,18 @@ const struct command report_command = {
     .first_argument = FILE_READ,
     .about = "write an HTML report with a recommendation, plots and tables",
     .details = "The report begins with the sentence and the table of `compare`; "
-               "a single variant gets the summary of `run`. It then shows elections over time, "
+               "a single variant gets the summary of `run`, and a study with several factors its "
+               "panels. It then shows elections over time, "
                "outage durations, each variant's metrics, the expectations, the alerts, more "
                "plots, the worst run with a space-time diagram, and the commands that reproduce "
                "the runs. It is one file, and needs no network. A failed objective gives status 1, "
                "after the report is written.\n\n"
                "This command needs gnuplot.",
     .example = "conclave report results.db -o report.html",
-    .options
-    = OPTIONS(TAKES_AS(option_output, "FILE", "write the report to this HTML file"),
-              TAKES(option_playground),
-              TAKES_AS(option_strict, NULL, "exit with status 1 if `compare --strict` does"),
-              TAKES_PLUGINS),
+    .options = OPTIONS(
+        TAKES_AS(option_output, "FILE", "write the report to this HTML file"), TAKES(option_series),
+        TAKES(option_x_axis), TAKES(option_interval), TAKES(option_playground),
+        TAKES_AS(option_strict, NULL, "exit with status 1 if `compare --strict` does"),
+        TAKES_PLUGINS),
     .run = run,
 };

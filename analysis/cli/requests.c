@@ -1,6 +1,7 @@
 #include "analysis/cli/requests.h"
 
 #include "scenarios/language/text/limits.h"
+#include <string.h>
 
 struct text_list cli_list(const struct cli *cli, const struct cli_option *option)
 {
@@ -78,4 +79,26 @@ bool cli_check_jobs(const struct cli *cli)
         return true;
     (void) cli_say("%s", limit_write(text, LIMIT_JOBS));
     return false;
+}
+
+bool cli_read_view(const struct cli *cli, const char *obstacle, struct view *view)
+{
+    const struct cli_option *const options[] = {&option_series, &option_x_axis, &option_interval};
+    for (size_t i = 0; obstacle != NULL && i < sizeof options / sizeof *options; i++)
+        if (cli_given(cli, options[i])) {
+            cli_fail(EXIT_USAGE, "%s has no effect with %s; remove one of them",
+                     options[i]->spelling, obstacle);
+            return false;
+        }
+    const char *interval = cli_text(cli, &option_interval);
+    *view = (struct view){.series = cli_text(cli, &option_series),
+                          .x = cli_text(cli, &option_x_axis)};
+    if (interval == NULL || strcmp(interval, "conservative") == 0)
+        return true;
+    if (strcmp(interval, "standard") != 0) {
+        cli_fail(EXIT_USAGE, "--interval takes conservative or standard, not `%s`", interval);
+        return false;
+    }
+    view->interval = INTERVAL_STANDARD;
+    return true;
 }

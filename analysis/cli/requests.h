@@ -4,6 +4,7 @@
 #define CONCLAVE_CLI_REQUESTS_H
 
 #include "analysis/cli/command.h"
+#include "analysis/compare/variants/view.h"
 #include "analysis/runner/pool.h"
 
 struct text_list cli_list(const struct cli *cli, const struct cli_option *option);
@@ -19,5 +20,8 @@ struct pool_options cli_pool_options(const struct cli *cli);
 bool cli_check_jobs(const struct cli *cli);
 /* The same for --nodes. */
 bool cli_check_nodes(const struct cli *cli);
+/* Reads --series, --x and --interval. `obstacle` names a given option with which they would have no
+ * effect, or is NULL. Returns false after a message. */
+bool cli_read_view(const struct cli *cli, const char *obstacle, struct view *view);
 
 #endif

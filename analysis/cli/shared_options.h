@@ -38,6 +38,12 @@
       "output file; its ending selects the format")                                                \
     X(metric, "--metric", VALUE_LIST, FILE_NONE, "METRIC",                                         \
       "metric to show; repeatable where several make sense")                                       \
+    X(series, "--series", VALUE_TEXT, FILE_NONE, "KEY",                                            \
+      "varied key for the curves, or a table's columns; default: the algorithm")                   \
+    X(x_axis, "--x", VALUE_TEXT, FILE_NONE, "KEY",                                                 \
+      "varied key for the x axis, or a table's rows; default: the number with most values")        \
+    X(interval, "--interval", VALUE_TEXT, FILE_NONE, "KIND",                                       \
+      "confidence intervals of means: conservative (default), or standard for Student's t")        \
     X(run, "--run", VALUE_NUMBER, FILE_NONE, "ID", "use this run of the database")                 \
     X(format, "--format", VALUE_TEXT, FILE_NONE, "FORMAT", "output format")                        \
     X(prefer, "--prefer", VALUE_TEXT, FILE_NONE, "METRIC",                                         \

@@ -45,6 +45,9 @@ static enum exit_status run(struct cli *cli)
         .metrics = cli_list(cli, &option_metric),
     };
     request.plan.each_fault = cli_given(cli, &option_each_fault);
+    const char *obstacle = request.quiet ? "--quiet" : NULL;
+    if (!cli_read_view(cli, request.json ? "--json" : obstacle, &request.view))
+        return EXIT_USAGE;
     return sweep_run(&request);
 }
 
@@ -65,7 +68,10 @@ const struct command sweep_command = {
       "With --each-fault, the table has a row for each failure, and a column for each algorithm or "
       "setting. The network, `hiccups`, `chaos` and `steps` stay in all rows. An entry without a "
       "`name` that needs another one, such as a `restart`, stays with it. A cell has the mean "
-      "downtime of the runs that had any, and their problems.\n\n"
+      "downtime of all runs, and their problems.\n\n"
+      "With three or more varied keys, the table has a column for each value of --series, a row "
+      "for each value of --x, and a block of rows for the other keys. `variant` and `fault` are "
+      "keys, too. Blocks that exceed 50 lines are left to `compare --all`.\n\n"
       "The runs are stored in --db, or else in a database named after the scenario: storm.db for "
       "storm.yaml, storm.shard1.db for shard 1. The database must be new. With --resume, it must "
       "hold the first runs of the same sweep. With --replace, it may hold runs of this scenario, "
@@ -84,10 +90,11 @@ const struct command sweep_command = {
                  "run the seeds 1..N; `auto` adds seeds until the answer is decided"),
         TAKES(option_set), TAKES(option_vary), TAKES(option_variant), TAKES(option_each_fault),
         TAKES_AS(option_metric, "METRIC", "show this metric instead of the usual ones; repeatable"),
-        TAKES(option_db), TAKES(option_jobs), TAKES(option_shard), TAKES(option_resume),
-        TAKES(option_replace), TAKES(option_fail_fast), TAKES(option_max_events),
-        TAKES(option_max_memory), TAKES(option_json), TAKES(option_quiet), TAKES(option_junit),
-        TAKES(option_until), TAKES(option_causes), TAKES(option_strict), TAKES_PLUGINS),
+        TAKES(option_series), TAKES(option_x_axis), TAKES(option_db), TAKES(option_jobs),
+        TAKES(option_shard), TAKES(option_resume), TAKES(option_replace), TAKES(option_fail_fast),
+        TAKES(option_max_events), TAKES(option_max_memory), TAKES(option_json), TAKES(option_quiet),
+        TAKES(option_junit), TAKES(option_until), TAKES(option_causes), TAKES(option_strict),
+        TAKES_PLUGINS),
     .many_variants = true,
     .chooses_runs = true,
     .has_verdicts = true,

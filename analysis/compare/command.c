@@ -146,7 +146,8 @@ static bool read_answer(struct comparison *c, struct failure *failure)
     const struct verdict_question question
         = {.prefer = r->prefer,
            .metric = asks_for_figures(r) ? r->metrics.texts[0] : NULL,
-           .baseline = r->baseline};
+           .baseline = r->baseline,
+           .view = r->view};
     c->is_for_people = c->json == NULL && r->form != TABLE_AS_CSV;
     if (!c->is_for_people
         && !early_ends_read(c->database, &c->groups, &c->arena, &c->ends, failure))
@@ -214,12 +215,17 @@ static enum exit_status print_latex(struct comparison *c)
     const char *const few[] = {"lost_time", usual_downtime(c), "downtime.mean", "leader_moves"};
     const struct compare_request *r = c->request;
     struct failure failure = {0};
-    const unsigned count = r->metrics.count > 0 ? r->metrics.count : sizeof few / sizeof *few;
+    const char *const downtime = usual_downtime(c);
+    struct text_list metrics = r->metrics;
+    if (metrics.count == 0 && latex_has_blocks(&c->verdict, r->baseline))
+        metrics = (struct text_list){&downtime, 1};
+    else if (metrics.count == 0)
+        metrics = (struct text_list){few, sizeof few / sizeof *few};
+    const unsigned count = metrics.count;
     struct table *tables = arena_array(&c->arena, count, sizeof *tables);
     bool good = arena_check(&c->arena, &failure);
     for (unsigned i = 0; good && i < count; i++)
-        good = read_shown(c, r->metrics.count > 0 ? r->metrics.texts[i] : few[i], &tables[i],
-                          &failure);
+        good = read_shown(c, metrics.texts[i], &tables[i], &failure);
     if (good)
         latex_print(stdout, &c->arena, &c->verdict, tables, count, r->baseline);
     for (unsigned i = 0; tables != NULL && i < count; i++)

@@ -11,6 +11,7 @@ struct compare_request {
     struct text_list metrics;      /* none: the usual ones */
     struct text_list variants;     /* none: all */
     const char *baseline, *prefer; /* see verdict_read() */
+    struct view view;
     enum table_form form;
     const char *junit; /* a file for the objectives; or NULL */
     bool strict;       /* every case of test_cases.h must pass */

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "analysis/compare/variants/captions.h"
+#include "analysis/compare/variants/conditions.h"
 #include "analysis/compare/variants/short_names.h"
 #include "analysis/compare/winner/metric_answer.h"
 
@@ -81,12 +82,14 @@ static bool meet_the_same(const struct contender *a, const struct contender *b, 
            && (!by_size || a->traits.nodes == b->traits.nodes);
 }
 
-/* Whether the runs of a group show nothing worse than outages, and could have shown more. */
+/* Whether the runs of a group show nothing worse than outages, and could have shown more. A named
+ * failure must have taken effect in every run; under other conditions, in most runs. */
 static bool is_sound(const struct verdict *v, uint32_t group)
 {
-    return problems_worst(&v->problems[group]) >= PROBLEM_OUTAGE
-           && !v->sums[group].hides_split_brain
-           && v->facts[group].ended_early + v->facts[group].missed == 0;
+    const uint64_t may_miss = curves_are_named(&v->grid) ? 0 : v->problems[group].runs / 2;
+    const bool is_tested = v->facts[group].ended_early == 0 && v->facts[group].missed <= may_miss;
+    return is_tested && problems_worst(&v->problems[group]) >= PROBLEM_OUTAGE
+           && !v->sums[group].hides_split_brain;
 }
 
 /* The conditions of the grid under which a curve had split brain. */
@@ -113,11 +116,13 @@ static const char *safety_headline(struct arena *arena, const struct verdict *v)
         if (count_split_brain(v, i) == 0 && !is_always_sound)
             return NULL;
         safe += is_always_sound;
-        name = is_always_sound ? c->names[i] : name;
+        if (is_always_sound)
+            name = safe == 1 ? c->names[i] : builder_format(arena, "%s and %s", name, c->names[i]);
     }
     if (safe == 0 || safe == c->count)
         return NULL;
-    name = safe == 1 ? name : builder_format(arena, "%u of the %u columns", safe, c->count);
+    if (safe > 2 || (safe == 2 && strchr(name, ',') != NULL))
+        name = builder_format(arena, "%u of the %u variants", safe, c->count);
     return builder_format(arena, "Only %s had no split brain under any of the %u conditions", name,
                           c->value_count);
 }
@@ -139,20 +144,117 @@ static const char *with_reservation(struct arena *arena, const struct verdict *v
 
 struct answer leaders_of_one_curve(struct arena *arena, const struct verdict *v)
 {
-    const unsigned unsafe = count_split_brain(v, 0);
+    unsigned unsafe = 0;
+    for (unsigned i = 0; i < v->grid.count; i++)
+        unsafe += count_split_brain(v, i);
     const char *ran = "Each failure ran alone";
     if (unsafe == 0)
         return (struct answer){.headline = ran, .summary = ran};
     return (struct answer){
         .headline = builder_format(arena, "The cluster had split brain under %u of %u conditions",
-                                   unsafe, v->grid.value_count)};
+                                   unsafe, v->grid.count * v->grid.value_count)};
+}
+
+/* Whether a curve beats its rival under some condition, and neither loses nor has a trade-off under
+ * any. As for a star, messages alone decide nothing. */
+static bool dominates(struct arena *arena, const struct contenders *grid, const struct curves *c,
+                      unsigned curve, unsigned rival)
+{
+    bool wins = false, loses = false;
+    for (unsigned at = 0; !loses && at < c->value_count; at++) {
+        const struct contender pair[]
+            = {grid->all[curves_group(c, curve, at)], grid->all[curves_group(c, rival, at)]};
+        const struct judgement_request request = contenders_request(grid, pair, 2);
+        struct judgement j;
+        if (!judge(&request, &j)) {
+            arena->failed = loses = true;
+        } else if (j.standings[0].defect != DEFECT_NONE) {
+            loses = true;
+        } else if (j.decision != DECISION_WINNER) {
+            loses = j.decision != DECISION_TIE && j.decision != DECISION_UNDECIDED;
+        } else if (j.step != STEP_MESSAGES) {
+            wins = j.best == 0;
+            loses = !wins;
+        }
+        judgement_free(&j);
+    }
+    return wins && !loses;
+}
+
+/* The name of the curve without split brain that dominates all others; or NULL. */
+static const char *find_dominant(struct arena *arena, const struct contenders *grid,
+                                 const struct verdict *v)
+{
+    const struct curves *c = &v->grid;
+    for (unsigned i = 0; i < c->count; i++) {
+        bool is_dominant = count_split_brain(v, i) == 0;
+        for (unsigned at = 0; at < c->value_count; at++)
+            is_dominant &= is_sound(v, curves_group(c, i, at));
+        for (unsigned rival = 0; is_dominant && rival < c->count; rival++)
+            is_dominant = rival == i || dominates(arena, grid, c, i, rival);
+        if (is_dominant)
+            return c->names[i];
+    }
+    return NULL;
+}
+
+bool leaders_compare_sizes(const struct verdict *v, const struct contenders *grid)
+{
+    if (v->curves.count > 0)
+        return strcmp(v->curves.key, "cluster.nodes") == 0;
+    const struct factor *series = factors_first(&v->factors, FACTOR_SERIES);
+    const bool of_designs = v->grid.count > 1 && series != NULL && factor_is_design(series);
+    return of_designs && factors_find(&v->factors, "cluster.nodes") != NULL
+           && variation_of(grid->all, grid->count) == VARIES_GRID;
+}
+
+static struct answer answer_of(struct arena *arena, const struct contenders *grid,
+                               const struct metric_info *asked, const struct verdict *v,
+                               const struct wins *w)
+{
+    const bool has_only_sizes = v->curves.count > 0 && leaders_compare_sizes(v, grid);
+    const char *conditions = has_only_sizes ? "cluster sizes" : "conditions";
+    struct answer a = {.headline = headline_of(arena, w, conditions, asked)};
+    const bool compete = curves_compete(&v->grid, grid);
+    const bool has_columns = compete && (curves_are_named(&v->grid) || v->grid.has_blocks);
+    /* If the panels are a choice, too, a curve is no single variant. */
+    const bool ranks_curves = has_columns && asked == NULL && w->conditions == v->grid.value_count;
+    const bool has_open_cases = !w->winners_differ && w->decided < w->conditions;
+    const char *safety = ranks_curves ? safety_headline(arena, v) : NULL;
+    const char *dominant = ranks_curves && has_open_cases ? find_dominant(arena, grid, v) : NULL;
+    if (safety != NULL) {
+        a.headline = safety;
+    } else if (dominant != NULL) {
+        a.headline = builder_format(arena, "%s does best", dominant);
+        a.reason = builder_format(arena,
+                                  "it beats each other variant under some of the %u conditions, "
+                                  "and is clearly worse under none",
+                                  w->conditions);
+    } else if (w->decided + w->trade_offs + w->unsafe == 0) {
+        a.summary = a.headline;
+    } else if (has_columns && !w->winners_differ) {
+        a.headline = with_reservation(arena, v, a.headline);
+    }
+    if (w->trade_offs > 0 && safety == NULL)
+        a.caveats[CAVEAT_CONDITIONS] = builder_format(
+            arena, "There is a trade-off in %u of %u cases; `compare --prefer METRIC` decides it.",
+            w->trade_offs, w->conditions);
+    if (w->unsafe > 0)
+        a.caveats[CAVEAT_NO_STAR] = builder_format(
+            arena,
+            "In %u of %u cases, the best value comes with split brain, so it does not count.",
+            w->unsafe, w->conditions);
+    if (w->is_fragile)
+        a.caveats[CAVEAT_TIMEOUTS] = SHORTER_TIMEOUTS;
+    if (w->price_decides)
+        a.caveats[CAVEAT_PRICE] = "The choice counts elections as downtime (`leader_change_cost`).";
+    return a;
 }
 
 struct answer leaders_answer(struct arena *arena, const struct contenders *grid,
                              const struct table *metric, struct verdict *v)
 {
-    const struct curves *curves = &v->curves;
-    const bool by_size = curves->count > 0 && strcmp(curves->key, "cluster.nodes") == 0;
+    const bool by_size = leaders_compare_sizes(v, grid);
     bool *taken = arena_array(arena, grid->count, sizeof *taken);
     struct slice s = {.contenders = arena_array(arena, grid->count, sizeof *s.contenders),
                       .groups = arena_array(arena, grid->count, sizeof *s.groups),
@@ -187,28 +289,5 @@ struct answer leaders_answer(struct arena *arena, const struct contenders *grid,
         w.decided++;
         v->is_best[s.groups[best]] = true;
     }
-    struct answer a = {.headline = headline_of(arena, &w, by_size ? "cluster sizes" : "conditions",
-                                               metric != NULL ? metric->metric : grid->preferred)};
-    const bool is_asked = metric != NULL || grid->preferred != NULL;
-    const char *safety = curves_are_named(&v->grid) && !is_asked ? safety_headline(arena, v) : NULL;
-    if (safety != NULL)
-        a.headline = safety;
-    else if (w.decided + w.trade_offs + w.unsafe == 0)
-        a.summary = a.headline;
-    else if (curves_are_named(&v->grid) && !w.winners_differ)
-        a.headline = with_reservation(arena, v, a.headline);
-    if (w.trade_offs > 0 && safety == NULL)
-        a.caveats[CAVEAT_CONDITIONS] = builder_format(
-            arena, "There is a trade-off in %u of %u cases; `compare --prefer METRIC` decides it.",
-            w.trade_offs, w.conditions);
-    if (w.unsafe > 0)
-        a.caveats[CAVEAT_NO_STAR] = builder_format(
-            arena,
-            "In %u of %u cases, the best value comes with split brain, so it does not count.",
-            w.unsafe, w.conditions);
-    if (w.is_fragile)
-        a.caveats[CAVEAT_TIMEOUTS] = SHORTER_TIMEOUTS;
-    if (w.price_decides)
-        a.caveats[CAVEAT_PRICE] = "The choice counts elections as downtime (`leader_change_cost`).";
-    return a;
+    return answer_of(arena, grid, metric != NULL ? metric->metric : grid->preferred, v, &w);
 }

@@ -4,12 +4,14 @@
 
 #include "analysis/compare/verdict.h"
 
-/* With the verdict's `curves`, each of their values is a condition. With a `metric`, that decides
- * alone. Marks the winners in the verdict. */
+/* With a `metric`, that decides alone. Marks the winners in the verdict. */
 struct answer leaders_answer(struct arena *arena, const struct contenders *grid,
                              const struct table *metric, struct verdict *v);
 
-/* A grid with a single curve has nothing to rank. */
+/* Whether each size of the cluster counts as a condition, as it does between algorithms. */
+bool leaders_compare_sizes(const struct verdict *v, const struct contenders *grid);
+
+/* A grid of failures with a single setup has nothing to rank. */
 struct answer leaders_of_one_curve(struct arena *arena, const struct verdict *v);
 
 /* Whether more runs could still make this contender the winner. */

@@ -271,26 +271,55 @@ static struct answer count_variants(const struct deciding *d, bool can_rank)
     return a;
 }
 
+/* Sets the factors and the grid. Only names form a grid of variants that cannot be ranked. */
+static void arrange(const struct deciding *d, const struct view *view)
+{
+    struct verdict *v = d->verdict;
+    v->factors = factors_assign(d->groups, d->all, view, d->arena);
+    v->grid = curves_of(&v->factors, d->groups, d->arena);
+    v->curves = (struct curves){0};
+    if (v->grid.key == NULL)
+        return;
+    const bool can_rank = find_obstacle(d->groups, d->all, d->arena) == NULL;
+    if (v->grid.has_blocks && (can_rank || v->factors.are_chosen))
+        return;
+    /* For one algorithm, the size of the cluster is a choice, and no condition. */
+    const bool of_algorithms = groups_differ_in_algorithm(d->groups);
+    const bool over_sizes = of_algorithms && strcmp(v->grid.key, "cluster.nodes") == 0;
+    const bool is_choice = variation_of(d->all->all, d->all->count) == VARIES_SETUP && !over_sizes;
+    if (!can_rank || (is_choice && d->groups->count <= LISTED_VARIANTS_MAX))
+        v->grid = (struct curves){0};
+    else if (of_algorithms && !is_choice && curves_compete(&v->grid, d->all))
+        v->curves = v->grid;
+}
+
+bool verdict_fix_factor(struct verdict *v, const struct run_groups *groups, struct arena *arena)
+{
+    if (v->grid.count == 0 || !factors_fix_last(&v->factors))
+        return false;
+    const struct curves smaller = curves_of(&v->factors, groups, arena);
+    if (!arena->failed)
+        v->grid = smaller;
+    return !arena->failed;
+}
+
 static struct answer answer_of(const struct deciding *d)
 {
     struct verdict *v = d->verdict;
     const enum variation variation = variation_of(d->all->all, d->all->count);
     const char *obstacle = find_obstacle(d->groups, d->all, d->arena);
-    if (obstacle == NULL) {
-        v->curves = curves_find(d->groups, d->all, d->arena);
-        v->grid = curves_find_grid(d->groups, d->all, d->arena);
+    arrange(d, &(struct view){0});
+    if (obstacle == NULL)
         v->decision = variation == VARIES_SETUP ? VERDICT_OPEN : VERDICT_EFFECT;
-    }
-    if (v->grid.count == 0)
-        v->grid = curves_find_named(d->groups, d->all, d->arena);
     const bool can_rank = obstacle == NULL || (d->metric != NULL && d->all->limited == 0);
-    const bool is_grid = v->curves.count > 0 || variation == VARIES_GRID;
+    const bool is_grid = leaders_compare_sizes(v, d->all) || variation == VARIES_GRID;
     if (counts_variants(d))
         return count_variants(d, can_rank && variation != VARIES_GRID);
     const struct candidates all = find_candidates(d, false);
     if (!can_rank || d->arena->failed)
         return refusal(obstacle);
-    if (v->grid.count == 1 && d->metric == NULL && d->all->preferred == NULL)
+    const bool has_only_faults = curves_are_named(&v->grid) && variation == VARIES_CONDITIONS;
+    if (has_only_faults && d->metric == NULL && d->all->preferred == NULL)
         return leaders_of_one_curve(d->arena, v);
     const struct answer overall = rank(d, &all);
     if (!is_grid || (d->metric != NULL && !table_is_stored(d->metric)))
@@ -505,6 +534,14 @@ bool verdict_judge(struct database *database, const struct run_groups *groups,
         good = missing_runs_read(database, arena, &missing, failure);
     if (good && !arena->failed && !v->is_advice)
         decide(&d, missing);
+    /* The view applies only now, so that it cannot change the answer. */
+    v->interval = q->view.interval;
+    if (good && (q->view.series != NULL || q->view.x != NULL)) {
+        arrange(&d, &q->view);
+        const bool may_lack_values = q->is_shard || missing != NULL;
+        good = arena_check(arena, failure)
+               && (may_lack_values || factors_check(&v->factors, &q->view, failure));
+    }
     table_free(&metric);
     judgement_free(&judgement);
     return good && arena_check(arena, failure);
@@ -535,6 +572,8 @@ bool verdict_table(struct database *database, const struct verdict *v,
                    const struct metric_info *metric, struct table *t, struct failure *failure)
 {
     const bool read = table_read(database, metric, &v->ends.complete, t, failure);
+    if (read)
+        table_set_intervals(t, v->interval);
     const bool of_writes = strncmp(metric->name, "write_outage.", 13) == 0
                            && strcmp(metric->name, "write_outage.total") != 0;
     for (size_t i = 0; read && of_writes && i < t->count; i++) {

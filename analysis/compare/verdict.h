@@ -20,6 +20,7 @@ struct verdict_question { /* each text can be NULL */
     const char *metric;   /* asks only which variant has the best value of this metric */
     const char *baseline; /* the name of the variant in use today */
     bool is_shard;        /* the database has only a part of the runs */
+    struct view view;
 };
 
 struct variant_facts {
@@ -42,8 +43,11 @@ struct verdict {
     bool messages_decide; /* `choice` only sends fewer messages than its rival */
     struct checks checks;
     struct early_ends ends;
-    struct curves curves, grid; /* see curves_find(); `grid` can be any kind of curves.h */
-    const char *handicapped;    /* see handicaps_subject() */
+    struct factors factors; /* with the roles of the question's view */
+    struct curves grid;     /* of these; all zero if a list of the variants says more */
+    struct curves curves;   /* the grid, if it has only algorithms over one condition or size */
+    enum interval_kind interval; /* of verdict_table() */
+    const char *handicapped;     /* see handicaps_subject() */
     /* These have a place for each group. */
     const struct problems *problems;
     const struct problem_sums *sums;
@@ -62,6 +66,10 @@ bool verdict_read(struct database *database, const struct run_groups *groups,
 bool verdict_judge(struct database *database, const struct run_groups *groups,
                    const struct contenders *contenders, const struct verdict_question *question,
                    struct arena *arena, struct verdict *verdict, struct failure *failure);
+
+/* Makes the grid smaller, with factors_fix_last(). False: it has no panels. */
+bool verdict_fix_factor(struct verdict *verdict, const struct run_groups *groups,
+                        struct arena *arena);
 
 /* "20 runs each", or "70 runs in all". */
 struct phrase verdict_runs(const struct run_groups *groups);

@@ -6,7 +6,9 @@
 #include "analysis/plot/legend.h"
 #include "analysis/record/labels.h"
 
-#define NAMED_MAX 3u /* series in the legend's entry of a sign */
+#define NAMED_MAX 3u    /* series in the legend's entry of the ring */
+#define HOLE_SHARE 0.55 /* of the width of a hollow symbol */
+#define RING "linecolor rgb black linewidth 1 pointtype ring pointsize 2 * dot"
 
 void caveats_add(struct caveats *caveats, const struct plot_run *run)
 {
@@ -16,6 +18,7 @@ void caveats_add(struct caveats *caveats, const struct plot_run *run)
     caveats->ended_early += run->ended_early;
     caveats->storms += run->storms;
     caveats->split_brain |= run->split_brain;
+    caveats->lost_writes |= run->lost_writes;
     caveats->simulated += run->ended_early ? 0 : run->duration;
     caveats->run = run;
 }
@@ -47,66 +50,97 @@ struct caveats caveats_of_series(const struct plot_runs *runs, unsigned series)
     return caveats;
 }
 
-enum { SIGN_NO_LEADER, SIGN_STORMS, SIGN_SPLIT_BRAIN, SIGN_UNTESTED, SIGNS };
-
-/* From the largest shape to the smallest, so that all stay visible on one point. */
-static const struct {
-    const char *words, *colour;
-    int shape; /* gnuplot's filled one; its outline has the number before */
-    double size;
-} signs[SIGNS] = {
-    [SIGN_NO_LEADER] = {"runs without a leader", "outage", 5, 2.2},
-    [SIGN_STORMS] = {LABEL_STORMS, "storm", 13, 3},
-    [SIGN_SPLIT_BRAIN] = {LABEL_SPLIT_BRAIN, "split", 7, 2.1},
-    [SIGN_UNTESTED] = {"not fully tested", "follower", 5, 1.5},
-};
-
-static bool has_sign(struct caveats c, unsigned sign)
+const char *caveats_words(struct chart *chart, struct caveats c)
 {
-    const bool has[SIGNS]
-        = {c.never_led > 0, c.storms > 0, c.split_brain, c.untested > c.never_led};
-    return has[sign];
-}
-
-const char *caveats_words(struct chart *chart, struct caveats caveats)
-{
+    const struct {
+        const char *words;
+        bool applies;
+    } all[] = {{"runs without a leader", c.never_led > 0},
+               {LABEL_STORMS, c.storms > 0},
+               {LABEL_SPLIT_BRAIN, c.split_brain},
+               {"not fully tested", c.untested > c.never_led}};
     const char *words = "";
-    for (unsigned i = 0; i < SIGNS && !caveats_never_led(caveats); i++)
-        if (has_sign(caveats, i))
-            words = chart_words(chart, "%s%s%s", words, *words != '\0' ? ", " : "", signs[i].words);
-    return caveats_never_led(caveats) ? chart_words(chart, "no leader") : words;
+    if (caveats_never_led(c))
+        return chart_words(chart, "no leader");
+    for (size_t i = 0; i < sizeof all / sizeof *all; i++)
+        if (all[i].applies)
+            words = chart_words(chart, "%s%s%s", words, *words != '\0' ? ", " : "", all[i].words);
+    return words;
 }
 
-void caveats_ring(struct chart *chart, struct chart_panel *panel, struct caveats caveats, double x,
-                  double y)
+void caveats_mark(struct chart *chart, struct chart_panel *panel, struct point_marks *marks,
+                  struct marked_point point)
 {
-    for (unsigned i = 0; i < SIGNS; i++) {
-        if (!has_sign(caveats, i))
-            continue;
-        const char *fill = builder_format(
-            &chart->arena, "linecolor rgb 0x50000000 + %s_rgb pointtype %d pointsize dot",
-            signs[i].colour, signs[i].shape);
-        struct chart_dot dot
-            = {x, y, chart_words(chart, "%s * %g", fill, signs[i].size), .behind = true};
-        (void) ARRAY_APPEND(&chart->arena, panel->dots, panel->dot_count, dot);
-        chart_entry(chart, (struct chart_entry){signs[i].words,
-                                                .point = chart_words(chart, "%s * 1.6", fill)});
+    const struct caveats *c = &point.caveats;
+    const bool is_untested = c->untested > 0 || c->never_led > 0;
+    struct chart_dot dot = {point.x, point.y, .style = RING};
+    if (c->split_brain || c->lost_writes) {
+        marks->split_brain |= c->split_brain;
+        marks->lost_writes |= c->lost_writes;
+        marks->ringed_bounds += point.is_bound;
+        if (c->run->series < CHART_LOOKS)
+            marks->has_ring[c->run->series] = true;
+    } else if (point.is_bound || is_untested) {
+        marks->bound |= point.is_bound;
+        marks->untested |= is_untested;
+        dot.style = builder_format(
+            &chart->arena, "linecolor rgb 'white' pointtype hollow(%u) pointsize %.2f * dot",
+            point.look + 1, HOLE_SHARE * point.size);
+    } else {
+        return;
     }
+    (void) ARRAY_APPEND(&chart->arena, panel->dots, panel->dot_count, dot);
 }
 
-void caveats_name_series(struct chart *chart, const struct plot_runs *runs)
+void caveats_count(struct point_marks *marks, struct caveats caveats)
 {
-    for (unsigned sign = 0; sign < SIGNS && runs->series_count > 1; sign++) {
-        const char *text = signs[sign].words;
-        unsigned count = 0;
-        for (unsigned i = 0; i < runs->series_count; i++)
-            if (has_sign(caveats_of_series(runs, i), sign) && ++count <= NAMED_MAX)
-                text = chart_words(chart, "%s%s %s", text, count > 1 ? ";" : ":",
-                                   names_of_series(chart, runs, i));
-        for (unsigned i = 0; i < chart->legend_count && count <= NAMED_MAX; i++)
-            if (chart->legend[i].text == signs[sign].words && count < runs->series_count)
-                chart->legend[i].text = text;
+    marks->variants += caveats.runs > 0;
+    marks->with_storms += caveats.storms > 0;
+    marks->without_leader += caveats.never_led > 0;
+}
+
+static const char *either(struct chart *chart, bool has_a, const char *a, bool has_b, const char *b)
+{
+    if (has_a && has_b)
+        return chart_words(chart, "%s or %s", a, b);
+    return has_a ? a : b;
+}
+
+/* Points can cover each other, and then a ring alone does not show whose it is. */
+static const char *ring_text(struct chart *chart, const struct point_marks *m,
+                             const struct plot_runs *runs)
+{
+    const char *meaning
+        = either(chart, m->split_brain, LABEL_SPLIT_BRAIN, m->lost_writes, LABEL_LOST_WRITES);
+    const char *text = meaning;
+    unsigned count = 0;
+    if (runs == NULL || runs->series_count > CHART_LOOKS)
+        return meaning;
+    for (unsigned i = 0; i < runs->series_count; i++)
+        if (m->has_ring[i])
+            text = chart_words(chart, "%s%s %s", text, count++ > 0 ? ";" : ":",
+                               names_of_series(chart, runs, i));
+    return count <= NAMED_MAX && count < runs->series_count ? text : meaning;
+}
+
+void caveats_explain(struct chart *chart, const struct point_marks *m, const struct plot_runs *runs)
+{
+    if (m->split_brain || m->lost_writes)
+        chart_entry(chart, (struct chart_entry){ring_text(chart, m, runs), .point = RING});
+    if (m->bound || m->untested) {
+        const char *meaning
+            = either(chart, m->bound, "a lower bound", m->untested, "not fully tested");
+        chart_entry(chart, (struct chart_entry){
+                               chart_words(chart, "hollow: %s", meaning),
+                               .point = "linecolor rgb grey pointtype outline pointsize dot"});
     }
+    if (m->ringed_bounds > 0)
+        chart_note(chart, "Lower bounds with a ring: %u.", m->ringed_bounds);
+    if (m->with_storms > 0)
+        chart_note(chart, "Election storms in %u of %u variants.", m->with_storms, m->variants);
+    if (m->without_leader > 0)
+        chart_note(chart, "Runs without a leader in %u of %u variants.", m->without_leader,
+                   m->variants);
 }
 
 const char *caveats_bound(struct chart *chart, bool at_least)

@@ -9,7 +9,7 @@
 
 struct caveats {                                             /* of a point, a cell or a series */
     unsigned runs, untested, never_led, ended_early, storms; /* numbers of runs */
-    bool split_brain;
+    bool split_brain, lost_writes;
     double simulated;           /* seconds of the complete runs */
     const struct plot_run *run; /* one of them */
 };
@@ -28,11 +28,33 @@ struct caveats caveats_of_series(const struct plot_runs *runs, unsigned series);
 
 /* "split brain, storms", or "". */
 const char *caveats_words(struct chart *chart, struct caveats caveats);
-/* Draws a shape for each caveat around a point, and explains it in the legend. */
-void caveats_ring(struct chart *chart, struct chart_panel *panel, struct caveats caveats, double x,
-                  double y);
-/* After the last shape: says in the legend whose they are, if only a few series have them. */
-void caveats_name_series(struct chart *chart, const struct plot_runs *runs);
+
+struct marked_point {
+    double x, y;
+    struct caveats caveats;
+    bool is_bound;
+    unsigned look;
+    double size; /* of its symbol; 1 is the usual one */
+};
+
+struct point_marks {                                /* of a whole chart; all zero at first */
+    bool split_brain, lost_writes, bound, untested; /* a mark has been drawn for this reason */
+    bool has_ring[CHART_LOOKS];                     /* by series */
+    unsigned ringed_bounds; /* points whose ring hides that they are bounds */
+    unsigned variants, with_storms, without_leader;
+};
+
+/* Gives a point at most one mark: a ring for split brain or lost writes, or else a hollow symbol
+ * for a lower bound or an untested value. */
+void caveats_mark(struct chart *chart, struct chart_panel *panel, struct point_marks *marks,
+                  struct marked_point point);
+/* Counts the caveats of a variant that get no mark. */
+void caveats_count(struct point_marks *marks, struct caveats caveats);
+/* Explains the marks in the legend, and puts the counts into the notes. With `runs`, which can be
+ * NULL, the legend says whose the rings are, if only a few series have them. */
+void caveats_explain(struct chart *chart, const struct point_marks *marks,
+                     const struct plot_runs *runs);
+
 /* Returns "≥" for a lower bound, or "". Explains the mark in the legend. */
 const char *caveats_bound(struct chart *chart, bool at_least);
 

@@ -13,12 +13,14 @@
 #include <stdio.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/compare/variants/view.h"
 #include "scenarios/language/text/wording.h"
 #include "sim/metrics.h"
 
-#define CHART_COLOURS 8u /* of style.gp */
-#define CHART_LOOKS 24u  /* beyond its colours, style.gp combines them with other shapes */
-#define CHART_PANELS_MAX 36u
+#define CHART_COLOURS 8u     /* of style.gp */
+#define CHART_LOOKS 24u      /* beyond its colours, style.gp combines them with other shapes */
+#define CHART_FACETS_MAX 16u /* panels of one metric */
+#define CHART_PANELS_MAX 96u
 #define CHART_BAND 0.24 /* the share of an axis that its band takes */
 
 struct chart_mark {
@@ -69,7 +71,7 @@ struct chart_tag {
 struct chart_dot {
     double x, y;
     const char *style; /* in gnuplot's words */
-    bool behind, in_band;
+    bool in_band;
 };
 
 /* Half of an error bar: from the estimate to one end of its interval. */
@@ -79,8 +81,9 @@ struct chart_bar {
 
 /* The script runs once for each panel. Lengths are in em, the size of the font. */
 struct chart_panel {
-    size_t begin;        /* of its part of the program */
-    const char *heading; /* or NULL */
+    size_t begin;            /* of its part of the program */
+    const char *heading;     /* or NULL */
+    const char *row_heading; /* at the right, for its whole row of panels; or NULL */
     struct chart_axis x, y;
     double height, least_height, least_width; /* between the axes */
     double right;                             /* room for what the script draws there */
@@ -99,6 +102,7 @@ struct chart_entry { /* of the legend */
     /* Its sample: gnuplot's words for the style of a line, a point or a box. Each can be NULL. */
     const char *line, *point, *box;
     const char *letter; /* its sample in a terminal; or NULL */
+    const char *brief;  /* replaces a `text` that needs several lines; or NULL */
     bool is_note;       /* see chart_caution() */
 };
 
@@ -113,16 +117,18 @@ struct chart {
     struct builder program_builder, csv_builder;
     const char *program_text, *csv_text; /* after chart_finish() */
     size_t program_size, csv_size;
-    FILE *program, *csv;        /* NULL after chart_finish() */
-    struct arena arena;         /* for the texts of the chart and of its plot */
-    bool in_csv;                /* rows go to the CSV until the next chart_block() */
-    bool has_caveats;           /* the CSV has the columns of chart_caveat_cells() */
-    bool has_columns;           /* the CSV has its header */
-    unsigned column;            /* of the open row */
-    const char *empty;          /* the reason why there is nothing to draw, or NULL */
-    const char *warning;        /* how the plot differs from the request, or NULL */
-    const char *title;          /* or NULL */
-    const char *notes;          /* sentences, of which one line is drawn; or NULL */
+    FILE *program, *csv;  /* NULL after chart_finish() */
+    struct arena arena;   /* for the texts of the chart and of its plot */
+    bool in_csv;          /* rows go to the CSV until the next chart_block() */
+    bool has_caveats;     /* the CSV has the columns of chart_caveat_cells() */
+    bool has_columns;     /* the CSV has its header */
+    unsigned column;      /* of the open row */
+    const char *empty;    /* the reason why there is nothing to draw, or NULL */
+    const char *warning;  /* how the plot differs from the request, or NULL */
+    const char *title;    /* or NULL */
+    const char *subtitle; /* what the picture leaves out; or NULL */
+    enum interval_kind interval;
+    const char *notes;          /* sentences, of which the first are drawn; or NULL */
     const char *legend_heading; /* what the names of the variants leave out; or NULL */
     bool heading_is_title;      /* the legend names the variants, so the heading belongs to it */
     const char *as_text;        /* what a terminal shows in place of the picture; or NULL */
@@ -133,8 +139,12 @@ struct chart {
     /* If each panel shows another metric: that of the open panel. The CSV then has a column
      * `metric`, and the panels can stand side by side. Otherwise NULL. */
     const struct metric_info *panel_metric;
-    unsigned row_length;         /* so many panels share the names or the label of a y axis; or 0 */
+    unsigned row_length; /* so many panels share the names or the label of a y axis; or 0 */
+    /* If not 0, each `row_length` panels are the facets of one metric. They share both axes, and
+     * stand in so many columns. */
+    unsigned facet_columns;
     const struct strips *strips; /* of a plot over time; or NULL */
+    bool limits_legend;          /* unless its height is given, the panel grows with the legend */
     bool wide;                   /* it is made for a screen or a whole page, not for one column */
     const char *script;          /* NULL: that of the kind of plot */
     struct wording wording;      /* of the texts, but not of their arguments */
@@ -170,6 +180,8 @@ void chart_move_cautions(struct chart *chart);
 
 /* Begins a panel of the usual height, before its numbers and blocks are written. */
 struct chart_panel *chart_panel(struct chart *chart);
+/* The number of successive panels that show the same metric on the same axes. */
+unsigned chart_facets(const struct chart *chart);
 /* Adds a tag at a point, unless the text is empty or the point has no place. */
 void chart_tag(struct chart *chart, struct chart_panel *panel, double x, double y,
                const char *text);

@@ -285,6 +285,11 @@ static void write_curves(const struct sample_plot *d)
     }
     chart_block_end(chart);
     legend_write(chart, d->runs, legend, true);
+    chart->limits_legend = true;
+    for (unsigned i = 0; i < d->runs->series_count; i++)
+        for (unsigned k = 0; k < chart->legend_count; k++)
+            if (chart->legend[k].text == legend[i].text)
+                chart->legend[k].brief = legend_text(chart, d->runs, i, summary(d, i, true));
     chart_block(chart, "marks");
     for (unsigned i = 0; i < d->runs->series_count; i++)
         if (d->samples[i].count > 0)

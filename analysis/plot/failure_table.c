@@ -5,11 +5,13 @@
 
 #include "analysis/compare/layout/overview.h"
 #include "analysis/plot/legend.h"
+#include "analysis/plot/series.h"
 #include "analysis/plot/tiles.h"
 #include "analysis/record/labels.h"
 #include "scenarios/language/text/ascii.h"
 
 #define ROWS_MAX 60u
+#define PAGE_ROWS 18u /* further blocks of rows would not fit on a page */
 #define COLUMNS_MAX 12u
 #define NARROW_COLUMNS 3u /* so many fit one column of a paper, or a phone */
 
@@ -148,28 +150,30 @@ static void write_tiles(struct chart *chart, const struct overview *o, const str
     chart->wide = c->count > NARROW_COLUMNS;
 }
 
-static bool asks_for_axes(const struct plot_request *r)
+bool failure_table_suits(const struct plot_request *r)
 {
-    const bool names_keys = r->x != NULL || r->y != NULL;
     const bool has_labels = r->x_label != NULL || r->y_label_count > 0;
     const bool has_ranges = r->x_range != NULL || r->y_range_count > 0;
     const bool has_scales = r->x_log != LOG_AUTOMATIC || r->overlay != NULL;
-    return names_keys || has_labels || has_ranges || has_scales;
+    const bool needs_axes = r->y != NULL || has_labels || has_ranges || has_scales;
+    return r->metric_count <= 1 && !needs_axes;
 }
 
 bool failure_table_draw(struct database *database, const struct plot_runs *runs,
-                        const struct plot_request *request, struct chart *chart,
-                        struct failure *failure)
+                        const struct factors *factors, const struct plot_request *request,
+                        struct chart *chart, struct failure *failure)
 {
-    if (request->metric_count > 1 || asks_for_axes(request))
+    if (!failure_table_suits(request))
         return true;
     struct arena *arena = &chart->arena;
-    const struct curves grid = curves_find_named(runs->groups, runs->contenders, arena);
-    if (grid.count == 0 || grid.count > COLUMNS_MAX || grid.value_count > ROWS_MAX)
+    const struct curves grid = curves_of(factors, runs->groups, arena);
+    if (!curves_are_named(&grid) || grid.count > COLUMNS_MAX
+        || factors_levels(factors, FACTOR_X) > ROWS_MAX)
         return true;
     const struct text_list metrics = {request->metrics, request->metric_count};
     const struct verdict_question question
-        = {.metric = metrics.count > 0 ? metrics.texts[0] : NULL};
+        = {.metric = metrics.count > 0 ? metrics.texts[0] : NULL,
+           .view = {request->series, request->x, .interval = request->interval}};
     struct verdict verdict;
     struct overview o;
     if (!verdict_judge(database, runs->groups, runs->contenders, &question, arena, &verdict,
@@ -178,6 +182,10 @@ bool failure_table_draw(struct database *database, const struct plot_runs *runs,
         return false;
     if (!overview_has_named_grid(&o))
         return true;
+    bool can_shrink = true;
+    while (can_shrink && verdict.grid.value_count > PAGE_ROWS)
+        can_shrink = verdict_fix_factor(&verdict, runs->groups, arena);
+    series_tell_fixed(chart, &verdict.factors, runs->contenders);
     write_tiles(chart, &o, runs->contenders);
     struct builder b;
     overview_write_short(builder_open(&b, arena), &o, false);

@@ -8,7 +8,9 @@
 /* Adds the table as the chart's panel. It adds none if the runs form no such grid, or if the
  * request asks for axes or for several metrics. False: *failure says why. */
 bool failure_table_draw(struct database *database, const struct plot_runs *runs,
-                        const struct plot_request *request, struct chart *chart,
-                        struct failure *failure);
+                        const struct factors *factors, const struct plot_request *request,
+                        struct chart *chart, struct failure *failure);
+/* False if the request has several metrics, or options that need axes. */
+bool failure_table_suits(const struct plot_request *request);
 
 #endif

@@ -8,6 +8,8 @@
 #define PANEL_WIDTH 22.0  /* panels stand side by side if each gets so much */
 #define SHARED_WIDTH 10.5 /* the same for panels that share their names, without these */
 #define COLUMNS_MAX 8u    /* of the legend */
+#define FACET_NOTE_LINES 10u
+#define LEGEND_SHARE 0.2 /* of the height, if the chart limits it */
 #define COLUMN_GAP 1.2
 
 /* ---- The legend ------------------------------------------------------------------------------ */
@@ -22,8 +24,11 @@ static double sample_width(const struct chart *chart)
 
 static struct lines entry_text(const struct sheet *s, const struct chart *chart, unsigned i)
 {
-    return letters_wrap(chart->legend[i].text, s->width - 2 * SHEET_EDGE - sample_width(chart), 6,
-                        s->cells);
+    const struct chart_entry *entry = &chart->legend[i];
+    const double room = s->width - 2 * SHEET_EDGE - sample_width(chart);
+    const struct lines whole = letters_wrap(entry->text, room, 6, s->cells);
+    return whole.count > 1 && entry->brief != NULL ? letters_wrap(entry->brief, room, 6, s->cells)
+                                                   : whole;
 }
 
 /* `y` is the middle of the entry's first line. */
@@ -72,9 +77,22 @@ static double write_columns(const struct sheet *s, const struct chart *chart, un
     return height;
 }
 
+static struct lines wrap_notes(const struct sheet *s, const struct chart *chart)
+{
+    const unsigned most = chart->facet_columns > 0 ? FACET_NOTE_LINES : 1;
+    struct lines lines = letters_wrap(chart->notes, s->width - 2 * SHEET_EDGE, most + 1, s->cells);
+    lines.count = lines.count < most ? lines.count : most;
+    lines.cut = false;
+    return lines;
+}
+
 struct line frame_notes(const struct sheet *s, const struct chart *chart)
 {
-    struct line line = letters_wrap(chart->notes, s->width - 2 * SHEET_EDGE, 2, s->cells).all[0];
+    const struct lines lines = wrap_notes(s, chart);
+    if (lines.count == 0)
+        return (struct line){"", 0};
+    const struct line *last = &lines.all[lines.count - 1];
+    struct line line = {chart->notes, (size_t) (last->text - chart->notes) + last->length};
     while (line.length > 0
            && !(line.text[line.length - 1] == '.' && strchr(" ", line.text[line.length]) != NULL))
         line.length--;
@@ -119,23 +137,35 @@ static double write_legend(const struct sheet *s, const struct chart *chart, dou
            + sheet_gap(s);
 }
 
-/* Writes the legend and the notes. Returns their height. */
+/* Writes the notes, and the legend unless it stands above facets. Returns their height. */
 static double write_below(const struct sheet *s, const struct chart *chart, double top)
 {
-    double height = write_legend(s, chart, top);
-    const struct line line = frame_notes(s, chart);
-    const struct lines notes = {{line}, .count = line.length > 0};
+    double height = chart->facet_columns > 0 ? 0 : write_legend(s, chart, top);
+    const struct line drawn = frame_notes(s, chart);
+    const char *end = drawn.text + drawn.length;
+    struct lines notes = wrap_notes(s, chart);
+    while (notes.count > 0 && notes.all[notes.count - 1].text >= end)
+        notes.count--;
+    if (notes.count > 0)
+        notes.all[notes.count - 1].length = (size_t) (end - notes.all[notes.count - 1].text);
     height += sheet_put_lines(s, &notes, SHEET_EDGE, top + height, "left textcolor rgb '#444444'");
     return height + sheet_gap(s) / 2;
 }
 
 /* ---- The whole ------------------------------------------------------------------------------- */
 
-static double write_title(const struct sheet *s, const struct chart *chart)
+static double write_above(const struct sheet *s, const struct chart *chart)
 {
     const struct lines title = letters_wrap(chart->title, s->width - 2 * SHEET_EDGE, 4, s->cells);
-    const double height = sheet_put_lines(s, &title, s->width / 2, sheet_gap(s), "center");
-    return height + (title.count > 0 ? 2.5 : 0.5) * sheet_gap(s);
+    const struct lines subtitle
+        = letters_wrap(chart->subtitle, s->width - 2 * SHEET_EDGE, 4, s->cells);
+    double height = sheet_put_lines(s, &title, s->width / 2, sheet_gap(s), "center");
+    height += sheet_put_lines(s, &subtitle, s->width / 2, sheet_gap(s) + height,
+                              "center textcolor rgb '#444444'");
+    height += (height > 0 ? 2.5 : 0.5) * sheet_gap(s);
+    if (chart->facet_columns > 0)
+        height += write_legend(s, chart, height) + sheet_gap(s);
+    return height;
 }
 
 /* The panels that stand in one line if there is room. */
@@ -147,6 +177,8 @@ static unsigned row_length(const struct chart *chart)
 static unsigned count_columns(const struct frame *f)
 {
     const struct chart *chart = f->chart;
+    if (chart->facet_columns > 0)
+        return chart->facet_columns;
     const bool has_names = chart->panels->y.kind == MARKS_NAMES;
     const struct panel_box whole
         = {.width = f->sheet.width, .name_room = f->sheet.width, .inner = 10};
@@ -185,7 +217,7 @@ static double align_panels(struct frame *f, unsigned columns)
 static double place_panels(struct frame *f, unsigned columns)
 {
     const struct chart *chart = f->chart;
-    double bottom = write_title(&f->sheet, chart);
+    double bottom = write_above(&f->sheet, chart);
     (void) align_panels(f, columns); /* the margins depend on the widths that this finds */
     const double across = align_panels(f, columns);
     f->lacks_width = 0;
@@ -197,8 +229,22 @@ static double place_panels(struct frame *f, unsigned columns)
         f->lacks_width
             = fmax(f->lacks_width, columns * (panel_least_width(&chart->panels[i]) - across));
     }
+    for (unsigned i = 0; i < chart->panel_count; i += chart_facets(chart)) {
+        const struct panel_box *last = &f->boxes[i + chart_facets(chart) - 1];
+        f->boxes[i].facets_bottom = last->y + last->top + last->inner;
+    }
     f->legend_top = bottom;
     return bottom + write_below(&f->sheet, chart, bottom);
+}
+
+static void share_axes(const struct chart *chart, unsigned facet, struct panel_box *box)
+{
+    const unsigned count = chart_facets(chart), columns = chart->facet_columns;
+    box->facet_rows = (count + columns - 1) / columns;
+    box->hides_left = facet > 0;
+    box->hides_y_marks = box->column > 0;
+    box->hides_x_marks = facet + columns < count;
+    box->hides_x_label = facet + 1 < count;
 }
 
 struct frame frame_make(const struct chart *chart, struct sheet sheet)
@@ -217,6 +263,8 @@ struct frame frame_make(const struct chart *chart, struct sheet sheet)
                                         .column = column,
                                         .hides_left = shares && column > 0,
                                         .hides_right = shares && !is_last};
+        if (chart->facet_columns > 0)
+            share_axes(chart, i % chart_facets(chart), &f.boxes[i]);
         rows += column == 0;
         least = fmax(least, panel_least_height(&sheet, &chart->panels[i], f.boxes[i].name_room));
         inner = fmax(inner, fmax(least, chart->panels[i].height));
@@ -232,6 +280,11 @@ struct frame frame_make(const struct chart *chart, struct sheet sheet)
             f.boxes[i].inner = inner;
         height = place_panels(&f, columns);
     }
+    if (chart->limits_legend && sheet.height == 0 && !sheet.cells) {
+        const double lacking = write_legend(&f.sheet, chart, 0) / LEGEND_SHARE - height;
+        f.boxes[0].inner += fmin(fmax(lacking, 0), 1.5 * inner); /* it must still fit on a page */
+        height = place_panels(&f, columns);
+    }
     f.sheet.height = sheet.height > 0 ? sheet.height : height;
     f.lacks_height = height - f.sheet.height < 0.01 ? 0 : height - f.sheet.height;
     return f;
@@ -239,6 +292,6 @@ struct frame frame_make(const struct chart *chart, struct sheet sheet)
 
 void frame_write(const struct frame *frame)
 {
-    (void) write_title(&frame->sheet, frame->chart);
+    (void) write_above(&frame->sheet, frame->chart);
     (void) write_below(&frame->sheet, frame->chart, frame->legend_top);
 }

@@ -16,6 +16,10 @@ struct panel_box {
     double name_room;                /* the width of which the names of rows may take a share */
     unsigned column;
     bool hides_left, hides_right; /* a neighbour shows the names on this side */
+    /* Facets show their axes only at the left and the bottom, and each label once. */
+    bool hides_x_marks, hides_y_marks, hides_x_label;
+    unsigned facet_rows;  /* of its metric; 0: it is no facet */
+    double facets_bottom; /* where the lowest y axis of its metric ends */
 };
 
 /* The left margin that the panel needs. Reads `width` and `inner`. */
@@ -46,7 +50,8 @@ struct frame {
 /* A sheet with the height 0 gets the height that suits the chart. */
 struct frame frame_make(const struct chart *chart, struct sheet sheet);
 
-/* The first sentences of the notes that fit on one line. Only these are drawn. */
+/* The first sentences of the notes that fit on one line, or below facets on a few lines. Only these
+ * are drawn. */
 struct line frame_notes(const struct sheet *sheet, const struct chart *chart);
 
 /* Writes gnuplot's commands for the title, the legend and the notes. */

@@ -180,25 +180,72 @@ static void write_csv(struct chart *chart, const struct points *p)
     }
 }
 
-/* The varied number with the most values, if it joins the variants into a few curves; or NULL. */
-static const char *choose_key(struct series_plot *plot, const char *row_key)
+static bool is_free(const struct factor *factor, const struct plot_request *request)
 {
-    const char *keys[16], *best = NULL;
-    const unsigned count = runs_varied(plot->runs, keys, 16);
-    for (unsigned i = 0, most = 1; i < count; i++) {
-        struct failure ignored = {0}; /* the caller checks the arena */
-        axis_read(&plot->x, plot->runs, keys[i]);
-        const bool is_number = plot->x.kind != VALUES_NAMES && !plot->x.overflow;
-        const bool is_better
-            = is_number && plot->x.count > most && series_arrange(plot, row_key, 1, &ignored);
-        failure_clear(&ignored);
-        const unsigned curves = plot->runs->series_count;
-        if (is_better && curves <= CHART_COLOURS && 2 * curves <= plot->runs->groups->count) {
-            best = keys[i];
-            most = plot->x.count;
-        }
+    const bool is_series = request->series != NULL && strcmp(request->series, factor->key) == 0;
+    const bool is_y = request->y != NULL && strcmp(request->y, factor->key) == 0;
+    return !is_series && !is_y;
+}
+
+/* Sets *key to the setting on the x axis; NULL: the variants are rows, or a table of failures. */
+static bool arrange(struct series_plot *plot, const struct plot_request *request, const char **key,
+                    struct failure *failure)
+{
+    if (!series_assign(plot, request, request->x, failure))
+        return false;
+    /* If the request rules a table of failures out, a number is a better axis than their names. */
+    const char *number = NULL;
+    for (unsigned i = plot->factors.count; i-- > 0;)
+        if (plot->factors.all[i].kind != VALUES_NAMES && is_free(&plot->factors.all[i], request))
+            number = plot->factors.all[i].key;
+    const bool needs_axis
+        = request->x == NULL && series_x_key(plot) == NULL && !failure_table_suits(request);
+    if (needs_axis && number != NULL && !series_assign(plot, request, number, failure))
+        return false;
+    const char *const named[] = {request->x, request->y};
+    for (size_t i = 0; i < 2; i++) {
+        const bool is_other = named[i] != NULL && factors_find(&plot->factors, named[i]) == NULL;
+        if (is_other && varied_key(plot->runs, named[i], 0, "overview", failure) == NULL)
+            return false;
     }
-    return best;
+    *key = factors_first(&plot->factors, FACTOR_X) != NULL ? series_x_key(plot) : request->x;
+    const unsigned curves = factors_levels(&plot->factors, FACTOR_SERIES);
+    const bool are_readable = curves <= CHART_LOOKS && 2 * curves <= plot->runs->groups->count;
+    if (!are_readable && request->x == NULL && request->series == NULL)
+        *key = NULL;
+    return true;
+}
+
+/* One factor, or algorithms by one factor, leave room for several metrics. */
+static bool is_study(const struct factors *f)
+{
+    const struct factor *series = factors_first(f, FACTOR_SERIES);
+    const bool has_designs = series != NULL && (factor_is_design(series) || !series->is_setting);
+    return f->count > 2 || (f->count == 2 && !has_designs);
+}
+
+/* A study shows the downtime, and the objectives as far as they fit on a page. Runs before 0.7.0
+ * have only the availability. */
+static void choose_study_metrics(struct series_plot *plot)
+{
+    const unsigned most = CHART_FACETS_MAX / factors_levels(&plot->factors, FACTOR_PANEL);
+    const char *name
+        = plot->runs->contenders->all[0].sums.runs > 0 ? "downtime.total" : "availability";
+    plot->metric_count = 0;
+    add_metric(plot, metric_find(name, strlen(name)));
+    for (uint32_t g = 0; g < plot->runs->groups->count; g++)
+        for (size_t i = 0; i < plot->objectives[g].count && plot->metric_count < most; i++)
+            add_metric(plot, (uint32_t) (plot->objectives[g].all[i].metric - metric_infos));
+}
+
+/* Few curves over a number get fewer metrics than rows do. This also sets the rows of the CSV. */
+static unsigned most_metrics(const struct factors *f, const char *key)
+{
+    bool has_axis = key != NULL && f->count < 3;
+    for (unsigned i = 0; i < f->count; i++)
+        has_axis |= f->all[i].kind != VALUES_NAMES;
+    const bool are_few = f->count <= 3 && factors_levels(f, FACTOR_SERIES) <= CHART_COLOURS;
+    return has_axis && are_few ? CURVE_PANELS : ROW_PANELS;
 }
 
 static bool build(struct database *database, struct plot_runs *runs,
@@ -206,14 +253,9 @@ static bool build(struct database *database, struct plot_runs *runs,
 {
     struct series_plot plot
         = {runs, .x_log = request->x_log, .y_log = request->y_log, .is_overview = true};
-    const char *const named[] = {request->x, request->y};
-    for (size_t i = 0; i < 2; i++)
-        if (named[i] != NULL && varied_key(runs, named[i], 0, "overview", failure) == NULL)
-            return false;
-    plot.x.key = ""; /* none yet */
-    if (request->y != NULL && !series_arrange(&plot, request->y, 1, failure))
+    const char *key;
+    if (!arrange(&plot, request, &key, failure))
         return false;
-    const char *key = request->x != NULL ? request->x : choose_key(&plot, request->y);
     if (!runs_group(runs, NULL, 0))
         return failure_set(failure, "out of memory");
     if (key == NULL && (request->y != NULL || request->y_log == LOG_YES))
@@ -221,15 +263,21 @@ static bool build(struct database *database, struct plot_runs *runs,
             failure,
             "the variants are rows here, so --y and --log y do not apply; --x KEY draws curves");
     plot.objectives = runs_objectives(database, runs, &chart->arena, failure);
+    if (plot.objectives == NULL)
+        return false;
+    const bool has_study_metrics
+        = request->metric_count == 0 && key != NULL && is_study(&plot.factors);
     unsigned undrawn = 0;
-    bool good = plot.objectives != NULL
-                && (request->metric_count > 0
-                    || choose_metrics(database, &plot, key == NULL ? ROW_PANELS : CURVE_PANELS,
-                                      &undrawn, chart, failure));
+    bool good = true;
+    if (has_study_metrics && request->ignores_csv)
+        choose_study_metrics(&plot);
+    else if (request->metric_count == 0)
+        good = choose_metrics(database, &plot, most_metrics(&plot.factors, key), &undrawn, chart,
+                              failure);
     for (unsigned i = 0; good && i < request->metric_count; i++)
         good = metric_named(request->metrics[i], strlen(request->metrics[i]),
                             &plot.metrics[plot.metric_count++], failure);
-    good = good && failure_table_draw(database, runs, request, chart, failure);
+    good = good && failure_table_draw(database, runs, &plot.factors, request, chart, failure);
     const bool is_table = chart->panel_count > 0;
     if (good && plot.metric_count == 0 && !is_table)
         return chart_empty(chart, "no run has a headline metric");
@@ -247,9 +295,10 @@ static bool build(struct database *database, struct plot_runs *runs,
         chart->row_length = plot.metric_count;
         chart->wide = plot.metric_count > 2;
     }
+    if (has_study_metrics)
+        choose_study_metrics(&plot);
     if (good && key != NULL && !is_table)
         good = axis_read_varied(&plot.x, runs, key, failure)
-               && series_arrange(&plot, request->y, 1, failure)
                && series_draw(database, &plot, chart, failure);
     const char *guards = guards_words(runs->contenders, runs->groups, &chart->arena);
     if (guards != NULL)
@@ -266,6 +315,8 @@ const struct plot_kind overview_plot = {
     = "how the variants differ, as a panel for each --metric or a table of failures; the default",
     .metrics_max = PLOT_METRICS_MAX,
     .in_panels = true,
+    .takes_series = true,
+    .has_intervals = true,
     .takes_x = true,
     .takes_y = true,
     .logs_y = true,

@@ -247,14 +247,33 @@ static void write_arrowheads(const struct sheet *s, const struct chart_panel *p)
 static struct lines y_label(const struct sheet *s, const struct chart_panel *p,
                             const struct panel_box *box)
 {
-    return letters_wrap(box->hides_left ? NULL : p->y.label, s->cells ? box->width : box->inner + 1,
+    const double height = box->inner * fmax(box->facet_rows, 1) + 1;
+    return letters_wrap(box->hides_left ? NULL : p->y.label, s->cells ? box->width : height,
                         LABEL_LINES, s->cells);
 }
 
 static struct lines across(const struct sheet *s, const char *text, const struct panel_box *box)
 {
+    if (box->facet_rows > 0)
+        return letters_wrap(text, inner_width(box) + SHEET_EDGE, 2 * LABEL_LINES, s->cells);
     return letters_wrap(text, box->width - (box->hides_left ? 1 : 2) * SHEET_EDGE, LABEL_LINES,
                         s->cells);
+}
+
+static struct lines x_label(const struct sheet *s, const struct chart_panel *p,
+                            const struct panel_box *box)
+{
+    if (box->facet_rows == 0)
+        return across(s, p->x.label, box);
+    return letters_wrap(box->hides_x_label ? NULL : p->x.label, s->width - 2 * SHEET_EDGE,
+                        LABEL_LINES, s->cells);
+}
+
+/* It is turned, except in a terminal. */
+static struct lines row_heading(const struct sheet *s, const struct chart_panel *p,
+                                const struct panel_box *box)
+{
+    return letters_wrap(p->row_heading, box->inner + 1, LABEL_LINES, s->cells);
 }
 
 double panel_left(const struct sheet *s, const struct chart_panel *p, const struct panel_box *box)
@@ -262,6 +281,8 @@ double panel_left(const struct sheet *s, const struct chart_panel *p, const stru
     double widest = 0, overhang = 0;
     if (p->tiles != NULL)
         return SHEET_EDGE;
+    if (box->hides_y_marks)
+        return 2 * SHEET_EDGE;
     if (p->y.kind == MARKS_NAMES) {
         for (unsigned i = 0; i < p->y.mark_count && !box->hides_left; i++)
             widest = fmax(widest, fmax(row_name(s, p->y.marks[i].text, box->name_room).width,
@@ -284,6 +305,8 @@ double panel_left(const struct sheet *s, const struct chart_panel *p, const stru
 static double marks_height(const struct sheet *s, const struct chart_panel *p,
                            const struct panel_box *box)
 {
+    if (box->hides_x_marks)
+        return s->cells ? SHEET_LINE : 0;
     if (p->x.kind == MARKS_NAMES)
         return column_names(s, &p->x, inner_width(box)).height + sheet_gap(s);
     return SHEET_LINE + (s->cells ? SHEET_LINE : 0.6);
@@ -298,6 +321,9 @@ void panel_margins(const struct sheet *s, const struct chart_panel *p, struct pa
         return;
     }
     box->right = SHEET_EDGE + p->right + 0.2 + write_margin(&measure, p, box);
+    const struct lines side = row_heading(s, p, box);
+    if (side.count > 0)
+        box->right += s->cells ? side.width + 1 : side.count * SHEET_LINE;
     if (p->x.kind != MARKS_NAMES) {
         struct ticks ticks;
         ticks_choose(&ticks, &p->x, inner_width(box), false);
@@ -310,13 +336,13 @@ void panel_margins(const struct sheet *s, const struct chart_panel *p, struct pa
         = across(s, p->heading, box).count + (s->cells ? y_label(s, p, box).count : 0);
     box->top = 0;
     box->top = lines * SHEET_LINE + fmax(write_tags(&measure, p, box), 1.5 * sheet_gap(s));
-    box->bottom
-        = marks_height(s, p, box) + across(s, p->x.label, box).count * SHEET_LINE + sheet_gap(s);
+    box->bottom = marks_height(s, p, box) + x_label(s, p, box).count * SHEET_LINE + sheet_gap(s);
 }
 
 /* ---- Writing --------------------------------------------------------------------------------- */
 
-static void write_axis(FILE *out, char name, const struct chart_axis *axis, double length)
+static void write_axis(FILE *out, char name, const struct chart_axis *axis, double length,
+                       bool hides_numbers)
 {
     struct ticks ticks;
     fprintf(out, "%sset logscale %c\nset %crange [%.12g:%.12g]\nset %ctics ",
@@ -329,6 +355,9 @@ static void write_axis(FILE *out, char name, const struct chart_axis *axis, doub
         return;
     }
     ticks_choose(&ticks, axis, length, name == 'y');
+    for (unsigned i = 0; hides_numbers && i < ticks.count; i++)
+        if (*ticks.all[i].label.text != '\0') /* a tick without a text would lose its grid line */
+            ticks.all[i].label = phrase_format(" ");
     ticks_write(out, &ticks);
     fputs(" scale 0.5, 0.25\n", out);
 }
@@ -345,7 +374,7 @@ static void write_names(const struct sheet *s, const struct chart_panel *p,
         y += sheet_put_lines(s, &name, left - 0.5, y, "right");
         (void) sheet_put_lines(s, &remark, left - 0.5, y, "right textcolor rgb violation_colour");
     }
-    if (p->x.kind != MARKS_NAMES)
+    if (p->x.kind != MARKS_NAMES || box->hides_x_marks)
         return;
     const int angle = column_names(s, &p->x, inner_width(box)).angle;
     const struct phrase how = phrase_format(angle == 0 ? "center" : "right rotate by %d", angle);
@@ -378,8 +407,8 @@ static void write_dots(const struct sheet *s, const struct chart_panel *p)
                     dot->x, band_place(p, 0.28), dot->style);
             failed = ticks_place(&p->x, dot->x);
         } else if (is_on(&p->x, dot->x) && is_on(&p->y, dot->y)) {
-            fprintf(s->out, "set label \"\" at %.9g, %.9g point %s %s\n", dot->x, dot->y,
-                    dot->style, dot->behind && !s->cells ? "back" : "front");
+            fprintf(s->out, "set label \"\" at %.9g, %.9g point %s front\n", dot->x, dot->y,
+                    dot->style);
         }
     }
     if (isnan(failed))
@@ -396,6 +425,20 @@ static void write_dots(const struct sheet *s, const struct chart_panel *p)
             failed > 0.5 ? "right" : "left");
 }
 
+static void write_facet_labels(const struct sheet *s, const struct chart_panel *p,
+                               const struct panel_box *box)
+{
+    const struct lines label = x_label(s, p, box), side = row_heading(s, p, box);
+    const double bottom = box->y + box->top + box->inner, middle = bottom - box->inner / 2;
+    const double right = box->x + box->left + inner_width(box);
+    (void) sheet_put_lines(s, &label, s->width / 2, bottom + marks_height(s, p, box), "center");
+    if (s->cells)
+        (void) sheet_put_lines(s, &side, right + 1, middle, "left");
+    for (unsigned i = 0; !s->cells && i < side.count; i++)
+        sheet_put_line(s, side.all[i], side.cut && i + 1 == side.count,
+                       right + (side.count - i - 0.2) * SHEET_LINE, middle, "center rotate by -90");
+}
+
 void panel_write(const struct sheet *s, const struct chart_panel *p, const struct panel_box *box)
 {
     const double top = box->y + box->top, bottom = top + box->inner;
@@ -409,20 +452,23 @@ void panel_write(const struct sheet *s, const struct chart_panel *p, const struc
     }
     fprintf(s->out, "across = %.2f # the width between the axes, in em\n", inner_width(box));
     fprintf(s->out, "em = %.5f # as a share of the plot's width\n", 1 / s->width);
-    write_axis(s->out, 'x', &p->x, inner_width(box));
-    write_axis(s->out, 'y', &p->y, box->inner);
+    write_axis(s->out, 'x', &p->x, inner_width(box), box->hides_x_marks);
+    write_axis(s->out, 'y', &p->y, box->inner, box->hides_y_marks);
     write_names(s, p, box);
     write_dots(s, p);
     (void) write_margin(s, p, box);
     write_arrowheads(s, p);
     (void) write_tags(s, p, box);
     write_across(s, p->heading, box, box->y);
-    write_across(s, p->x.label, box, bottom + marks_height(s, p, box));
+    if (box->facet_rows > 0)
+        write_facet_labels(s, p, box);
+    else
+        write_across(s, p->x.label, box, bottom + marks_height(s, p, box));
     const struct lines label = y_label(s, p, box);
     if (s->cells)
         (void) sheet_put_lines(s, &label, box->x + 1, top - label.count * SHEET_LINE, "left");
     for (unsigned i = 0; !s->cells && i < label.count; i++)
         sheet_put_line(s, label.all[i], label.cut && i + 1 == label.count,
-                       box->x + SHEET_EDGE + (i + 0.45) * SHEET_LINE, (top + bottom) / 2,
-                       "center rotate by 90");
+                       box->x + SHEET_EDGE + (i + 0.45) * SHEET_LINE,
+                       (top + box->facets_bottom) / 2, "center rotate by 90");
 }

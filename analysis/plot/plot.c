@@ -52,7 +52,7 @@ static void take_texts(struct chart *chart, const struct plot_request *request)
         if (request->x_label != NULL && (p->x.label != NULL || chart->row_length > 0))
             p->x.label = request->x_label;
         if (request->y_label_count > 0)
-            p->y.label = request->y_labels[i % request->y_label_count];
+            p->y.label = request->y_labels[i / chart_facets(chart) % request->y_label_count];
     }
 }
 
@@ -93,6 +93,7 @@ static bool begin_chart(struct database *database, const struct plot_request *re
     for (unsigned i = 0; i < request->label_count; i++)
         (void) ARRAY_APPEND(&chart->arena, chart->own_labels, chart->own_label_count,
                             (struct chart_label){.given = request->labels[i]});
+    chart->interval = request->interval;
     chart->axes_may_change
         = request->x_range != NULL || request->y_range_count > 0 || request->overlay != NULL;
     return stored_wording_read(database, 0, &chart->wording, failure);
@@ -138,6 +139,8 @@ static bool build_chart(const struct plot_kind *kind, struct database *database,
     if (good && chart->empty == NULL)
         good = names_check_labels(chart, runs, failure)
                && (kind->over_time || wishes_apply(chart, request, failure));
+    if (chart->facet_columns > 0) /* these have room for several lines of notes */
+        chart_move_cautions(chart);
     note_clipped_bars(chart);
     return good;
 }

@@ -15,7 +15,9 @@ struct plot_request {
     enum plot_style style;      /* of the plot `distribution` */
     const char *const *metrics; /* --metric, in order */
     unsigned metric_count;
-    const char *x, *y;           /* --x and --y, or NULL */
+    const char *x, *y;  /* --x and --y, or NULL */
+    const char *series; /* --series, or NULL */
+    enum interval_kind interval;
     const char *const *variants; /* --variant, ended by NULL; NULL: all */
     bool one_run;                /* --run is given */
     int64_t run;                 /* the id after --run */
@@ -32,6 +34,7 @@ struct plot_request {
     const char *const *labels; /* VARIANT=TEXT */
     unsigned label_count;
     const struct overlay *overlay; /* or NULL */
+    bool ignores_csv;              /* so the plot need not read metrics that only its CSV has */
     bool prefers_seed; /* like `has_seed`, but a variant without that seed shows its first one */
     /* Runs that are already read; or NULL. With them, only a plot over time takes `variants`. */
     const struct plot_source *source;
@@ -42,7 +45,8 @@ struct plot_kind {
     const char *about;
     const char *script;   /* the text of NAME.gp; NULL: build() chooses it */
     unsigned metrics_max; /* how often --metric can be given; 0: not at all */
-    bool takes_x, takes_y, takes_style;
+    bool takes_x, takes_y, takes_style, takes_series;
+    bool has_intervals;  /* of means, so it takes --interval */
     bool needs_all_runs; /* it takes no --run */
     bool in_panels;      /* each --metric gets a panel */
     bool logs_y;         /* the y axis can be logarithmic */

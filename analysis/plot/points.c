@@ -5,7 +5,6 @@
 
 #include "analysis/compare/figures/table.h"
 #include "analysis/compare/variants/captions.h"
-#include "analysis/plot/legend.h"
 #include "analysis/store/read/figures.h"
 
 #define MIXED_SHARE 0.1 /* fewer failovers of another kind hardly move a median */
@@ -48,12 +47,20 @@ static unsigned count_of(const struct axis *axis)
 
 uint32_t points_index(const struct points *p, unsigned series, unsigned x, unsigned y)
 {
-    return (series * count_of(p->y) + y) * count_of(p->x) + x;
+    const unsigned ys
+        = p->facets != NULL ? factors_levels(p->facets, FACTOR_PANEL) : count_of(p->y);
+    return (series * ys + y) * count_of(p->x) + x;
 }
 
 static uint32_t place_of(const struct points *p, const struct plot_run *run)
 {
     const unsigned x = p->x == NULL ? 0 : axis_find(p->x, run);
+    if (p->facets != NULL) {
+        if (run->group == GROUP_NONE || !factors_show(p->facets, run->group) || x == count_of(p->x))
+            return GROUP_NONE;
+        return points_index(p, run->series, x,
+                            factors_level_of(p->facets, FACTOR_PANEL, run->group));
+    }
     const unsigned y = p->y == NULL ? 0 : axis_find(p->y, run);
     return x < count_of(p->x) && y < count_of(p->y) ? points_index(p, run->series, x, y)
                                                     : GROUP_NONE;
@@ -76,9 +83,12 @@ bool points_read(struct database *database, struct points *p, uint32_t metric, s
         if (at < count)
             caveats_add(&p->caveats[at], &p->runs->runs[i]);
     }
-    return arena_check(&chart->arena, failure)
-           && table_read_by(database, &metric_infos[metric], count, place_complete, p, &p->table,
-                            failure);
+    const bool good = arena_check(&chart->arena, failure)
+                      && table_read_by(database, &metric_infos[metric], count, place_complete, p,
+                                       &p->table, failure);
+    if (good)
+        table_set_intervals(&p->table, chart->interval);
+    return good;
 }
 
 bool points_lack_leader(const struct points *p, size_t at)
@@ -132,7 +142,9 @@ void points_note_runs(struct chart *chart, const struct table *table, const char
                                             : (struct phrase){""};
     if (most > 0)
         chart_note(chart, "%s%s per %s.", from.text, phrase_counted(most, "run").text, point);
-    if (with_bars && some)
+    if (with_bars && some && table->interval == INTERVAL_STANDARD)
+        chart_note(chart, "Bars of means: 95\u00a0%% Student's t.");
+    else if (with_bars && some)
         chart_note(chart, "Bars: 95\u00a0%% confidence intervals.");
     if (with_bars && !all)
         chart_note(chart, "Points without a bar have too few values.");
@@ -161,17 +173,11 @@ static bool mixes_failovers(const struct table_row *row)
 
 void points_remark_on_failovers(struct chart *chart, const struct points *p)
 {
-    const char *names = "";
-    for (unsigned series = 0; series < p->runs->series_count; series++) {
-        bool mixes = false;
-        for (uint32_t i = points_index(p, series, 0, 0); i < points_index(p, series + 1, 0, 0); i++)
-            mixes |= mixes_failovers(&p->table.rows[i]);
-        if (mixes)
-            names = chart_words(chart, "%s%s %s", names, *names == '\0' ? ":" : ";",
-                                names_of_series(chart, p->runs, series));
-    }
-    if (*names != '\0')
+    unsigned count = 0;
+    for (size_t i = 0; i < p->table.count; i++)
+        count += mixes_failovers(&p->table.rows[i]);
+    if (count > 0)
         chart_caution(chart,
-                      chart_words(chart, "Failover time mixes faults with spurious timeouts%s",
-                                  p->runs->series_count > 1 ? names : ""));
+                      chart_words(chart, "Failover time mixes faults with spurious timeouts in %s",
+                                  phrase_counted(count, "variant").text));
 }

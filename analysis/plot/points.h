@@ -24,6 +24,7 @@ struct points {
     const struct plot_runs *runs;                /* grouped without the keys of the axes */
     const struct axis *x, *y;                    /* each can be NULL */
     const struct objective_verdicts *objectives; /* by group; or NULL */
+    const struct factors *facets;                /* their panels take the place of `y`; or NULL */
     struct table table;                          /* a row for each point; see points_index() */
     struct caveats *caveats;                     /* likewise; in the chart's arena */
 };
@@ -49,8 +50,9 @@ void points_note_runs(struct chart *chart, const struct table *table, const char
                       bool with_bars);
 /* Writes the cells estimate, low, high and runs. */
 void points_write_estimate(struct chart *chart, const struct table_row *row);
-/* Names the series whose leaders were lost both through faults and without one. The second kind of
- * failover needs no time to detect a failure, so a curve can fall as the conditions get worse. */
+/* Counts the variants whose leaders were lost both through faults and without one. The second kind
+ * of failover needs no time to detect a failure, so a curve can fall as the conditions get
+ * worse. */
 void points_remark_on_failovers(struct chart *chart, const struct points *p);
 
 #endif

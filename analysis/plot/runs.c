@@ -186,6 +186,7 @@ bool runs_find_writers(struct database *database, const struct contenders *all,
         if (run->group == GROUP_NONE)
             continue;
         run->split_brain = problems_have(&all->all[run->group].problems, PROBLEM_SPLIT_BRAIN);
+        run->lost_writes = problems_have(&all->all[run->group].problems, PROBLEM_LOST_WRITES);
         run->stays_down = problems_have(&all->all[run->group].problems, PROBLEM_STAYS_DOWN);
     }
     runs->handicapped = handicaps_subject(&all->handicaps, runs->groups, &runs->arena);
@@ -401,6 +402,46 @@ bool runs_group(struct plot_runs *runs, const char *const *keys, unsigned key_co
 {
     return divide(runs, keys, key_count)
            && (runs->whole == NULL || divide(runs->whole, keys, key_count));
+}
+
+/* Joins the series that differ only in names that the panels show. */
+static void join_series(struct plot_runs *runs, const struct factors *f)
+{
+    unsigned count = 0;
+    for (struct plot_run *run = NULL; (run = runs_next(runs, run)) != NULL;) {
+        run->series = 0;
+        if (run->group == GROUP_NONE)
+            continue;
+        const unsigned level = factors_level_of(f, FACTOR_SERIES, run->group);
+        while (run->series < count
+               && factors_level_of(f, FACTOR_SERIES, runs->firsts[run->series]->group) != level)
+            run->series++;
+        if (run->series < count)
+            continue;
+        sim_assert(count < runs->series_count);
+        const char *name = factors_level_name(f, FACTOR_SERIES, level, &runs->arena);
+        runs->firsts[count] = run;
+        runs->labels[count++] = *name != '\0' ? name : "all";
+    }
+    runs->series_count = count;
+}
+
+bool runs_group_by_roles(struct plot_runs *runs, const struct factors *f, const char *x)
+{
+    const char *keys[FACTORS_MAX + 1] = {x};
+    unsigned count = 1;
+    bool needs_joining = factors_find(f, "system") != NULL; /* which also sets the algorithm */
+    for (const struct factor *one = f->all; one < f->all + f->count; one++) {
+        if (one->role == FACTOR_SERIES)
+            continue;
+        keys[count++] = one->key;
+        needs_joining |= !one->is_setting;
+    }
+    if (!runs_group(runs, keys, count))
+        return false;
+    if (needs_joining)
+        join_series(runs, f);
+    return !runs->arena.failed;
 }
 
 void runs_order(struct plot_runs *runs, const char *const *variants)

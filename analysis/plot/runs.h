@@ -8,7 +8,7 @@
 
 #include "analysis/base/phrase.h"
 #include "analysis/compare/objectives/objectives.h"
-#include "analysis/compare/variants/contenders.h"
+#include "analysis/compare/variants/factors.h"
 #include "analysis/problems/untested.h"
 #include "analysis/store/query.h"
 #include "scenarios/language/text/arena.h"
@@ -28,8 +28,8 @@ struct plot_run {
     struct plot_parameter *parameters;
     unsigned parameter_count;
     uint32_t group; /* the run's group in `compare`; GROUP_NONE for a run that is stored twice */
-    bool split_brain, stays_down; /* in some run of its group */
-    bool untested;                /* see untested_skips() */
+    bool split_brain, lost_writes, stays_down; /* in some run of its group */
+    bool untested;                             /* see untested_skips() */
     bool never_led, ended_early, storms;
     unsigned series; /* index of the run's series; valid after runs_group() */
 };
@@ -68,7 +68,7 @@ void runs_free(struct plot_runs *runs);
  * only their runs; but its groups and sums remain those of all runs. False: out of memory. Call
  * runs_free() in any case. */
 bool runs_copy(const struct plot_runs *from, const char *const *variants, struct plot_runs *runs);
-/* Sets `split_brain`, `stays_down` and `storms` of each run, and `handicapped`. The runs borrow the
+/* Sets the problems of each run, and `handicapped`. The runs borrow the
  * contenders, which are those of their groups. False: *failure says why. */
 bool runs_find_writers(struct database *database, const struct contenders *all,
                        struct plot_runs *runs, struct failure *failure);
@@ -89,6 +89,10 @@ struct plot_run *runs_next(const struct plot_runs *runs, const struct plot_run *
  * so they make no difference. A label leaves out what all runs have in common. False: out of
  * memory. */
 bool runs_group(struct plot_runs *runs, const char *const *keys, unsigned key_count);
+
+/* The same by the roles of the factors. `x` is the key of the x axis, which need not be a
+ * factor. */
+bool runs_group_by_roles(struct plot_runs *runs, const struct factors *factors, const char *x);
 
 /* The run with this id, or NULL. */
 struct plot_run *runs_find(const struct plot_runs *runs, int64_t id);

@@ -120,7 +120,7 @@ void scatter_write(struct chart *chart, const struct scatter *s)
         chart_bar(chart, panel, (struct chart_bar){x.estimate, y.estimate, x.estimate, y.low});
         chart_bar(chart, panel, (struct chart_bar){x.estimate, y.estimate, x.estimate, y.high});
         CHART_ROW(chart, x.estimate, x.low, x.high, y.estimate, y.low, y.high,
-                  s->joined ? 0.55 + 0.75 * p->size : 1.15);
+                  scatter_symbol_size(s, p->size));
         if (!s->joined || i + 1 == s->count || p[1].look != p->look)
             chart_series_end(chart);
     }
@@ -128,4 +128,9 @@ void scatter_write(struct chart *chart, const struct scatter *s)
     write_front(chart, s);
     if (numbered)
         write_numbers(chart, panel, s);
+}
+
+double scatter_symbol_size(const struct scatter *s, double size)
+{
+    return s->joined ? 0.55 + 0.75 * size : 1.15;
 }

@@ -27,6 +27,9 @@ struct scatter {
     bool joined;
 };
 
+/* The size of a symbol, for the `size` of its point; 1 is the usual one. */
+double scatter_symbol_size(const struct scatter *scatter, double size);
+
 /* Writes a panel and its legend. Points have numbers if their looks do not tell them apart. */
 void scatter_write(struct chart *chart, const struct scatter *scatter);
 

@@ -1,6 +1,5 @@
 /* The plots `sensitivity`, a metric over one varied parameter, and `messages`, whose parameter is
  * the size of the cluster. */
-#include <limits.h>
 #include <string.h>
 
 #include "analysis/plot/points.h"
@@ -75,11 +74,38 @@ static bool add_metric(struct database *database, struct series_plot *plot, cons
     return good;
 }
 
+/* An overlay, and a label such as "raft, 3 nodes=small", refer to the curves of a single panel. */
+static bool needs_one_panel(const struct plot_request *request)
+{
+    bool needs = request->overlay != NULL;
+    for (unsigned i = 0; i < request->label_count; i++) {
+        const char *comma = strstr(request->labels[i], ", ");
+        needs |= comma != NULL && strchr(comma, '=') != NULL;
+    }
+    return needs && request->series == NULL;
+}
+
+/* Replaces the x axis of the CSV by that of the factors, if they have one. */
+static bool arrange(struct series_plot *plot, const struct plot_request *request,
+                    struct failure *failure)
+{
+    /* A script that gives a range or a label must not get them on another setting. */
+    const bool describes_x
+        = request->series == NULL && (request->x_range != NULL || request->x_label != NULL);
+    const bool keeps_x
+        = plot->has_guides || request->x != NULL || needs_one_panel(request) || describes_x;
+    if (!keeps_x && !series_assign(plot, request, NULL, failure))
+        return false;
+    if (series_x_key(plot) != NULL)
+        return axis_read_varied(&plot->x, plot->runs, series_x_key(plot), failure);
+    return needs_one_panel(request) || series_assign(plot, request, plot->x.key, failure);
+}
+
 static bool build(struct database *database, struct series_plot *plot,
                   const struct plot_request *request, struct chart *chart, struct failure *failure)
 {
     const unsigned count = request->metric_count;
-    bool good = series_arrange(plot, NULL, UINT_MAX, failure);
+    bool good = runs_group(plot->runs, &plot->x.key, 1) || failure_set(failure, "out of memory");
     for (unsigned i = 0; good && (i == 0 || i < count); i++)
         good = add_metric(database, plot, count > 0 ? request->metrics[i] : NULL, count > 1, chart,
                           failure);
@@ -90,11 +116,7 @@ static bool build(struct database *database, struct series_plot *plot,
         if (plot->objectives == NULL)
             return false;
     }
-    /* Labels and overlays refer to the curves of a single row of panels. */
-    const bool is_one_row
-        = request->label_count + request->y_label_count > 0 || request->overlay != NULL;
-    return (is_one_row || series_arrange(plot, NULL, CHART_COLOURS, failure))
-           && series_draw(database, plot, chart, failure);
+    return arrange(plot, request, failure) && series_draw(database, plot, chart, failure);
 }
 
 static bool build_sensitivity(struct database *database, struct plot_runs *runs,
@@ -103,7 +125,7 @@ static bool build_sensitivity(struct database *database, struct plot_runs *runs,
 {
     struct series_plot plot = {runs, .x_log = request->x_log, .y_log = request->y_log};
     const char *keys[2];
-    /* Algorithms are better curves than places on an axis. */
+    /* Scripts read the CSV, so its x stays the first key after the algorithm. */
     const bool skips_first = runs_varied(runs, keys, 2) == 2 && strcmp(keys[0], "algorithm") == 0;
     const char *key = varied_key(runs, request->x, skips_first, "sensitivity", failure);
     return key != NULL && axis_read_varied(&plot.x, runs, key, failure)
@@ -132,6 +154,8 @@ const struct plot_kind sensitivity_plot = {
     .about = "a metric over one varied parameter (--metric, --x), with 95 % confidence intervals",
     .metrics_max = PLOT_METRICS_MAX,
     .in_panels = true,
+    .takes_series = true,
+    .has_intervals = true,
     .takes_x = true,
     .logs_y = true,
     .has_scales = true,
@@ -144,6 +168,8 @@ const struct plot_kind messages_plot = {
     .about = "messages per re-election by cluster size, compared with n and n²",
     .metrics_max = PLOT_METRICS_MAX,
     .in_panels = true,
+    .takes_series = true,
+    .has_intervals = true,
     .logs_y = true,
     .has_scales = true,
     .names_variants = true,

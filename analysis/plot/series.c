@@ -7,52 +7,136 @@
 #include "analysis/plot/legend.h"
 #include "analysis/plot/scale.h"
 
-#define ROWS_MAX (CHART_PANELS_MAX / PLOT_METRICS_MAX)
+#define COLUMNS_MAX 4u /* of facets, on a page */
+#define ROWS_MAX 5u
+#define DODGE_WIDTH 0.08   /* share of the x axis, for all series together */
+#define FACETS_HEIGHT 44.0 /* em, for all rows together, if each then has a usable height */
 #define GUIDE "linecolor rgb '#aaaaaa' linewidth 3" /* as in series.gp */
 
 extern const char series_gp[];
 
-static bool group_by(struct series_plot *plot, const char *key)
-{
-    const char *const keys[] = {plot->x.key, key};
-    plot->rows = (struct axis){.count = 1};
-    if (key != NULL)
-        axis_read(&plot->rows, plot->runs, key);
-    return runs_group(plot->runs, keys, key != NULL ? 2 : 1);
-}
+_Static_assert(CHART_PANELS_MAX >= PLOT_METRICS_MAX * CHART_FACETS_MAX,
+               "each metric has its facets");
 
-bool series_arrange(struct series_plot *plot, const char *key, unsigned few,
-                    struct failure *failure)
+bool series_assign(struct series_plot *plot, const struct plot_request *request, const char *x,
+                   struct failure *failure)
 {
-    const char *keys[16];
-    const bool chooses = group_by(plot, key) && key == NULL && plot->runs->series_count > few;
-    const unsigned before = plot->runs->series_count;
-    for (unsigned i = chooses ? runs_varied(plot->runs, keys, 16) : 0; i-- > 0;) {
-        if (strcmp(keys[i], "algorithm") == 0 || !group_by(plot, keys[i]))
-            continue;
-        const unsigned after = plot->runs->series_count;
-        if (plot->rows.count <= ROWS_MAX && after > 1 && 2 * after <= before)
-            break;
-        (void) group_by(plot, NULL);
-    }
-    if (key != NULL && (plot->rows.count > ROWS_MAX || strcmp(key, plot->x.key) == 0))
+    struct plot_runs *runs = plot->runs;
+    struct factors *f = &plot->factors;
+    struct view view = {.series = request->series, .x = x, .panels = request->y};
+    *f = factors_assign(runs->groups, runs->contenders, &view, &runs->arena);
+    if (factors_find(f, x) == NULL) /* an axis can also show a key that named variants set */
+        view.x = NULL;
+    if (!arena_check(&runs->arena, failure) || !factors_check(f, &view, failure))
+        return false;
+    const struct factor *y = factors_find(f, request->y);
+    if (y != NULL && (y->count > CHART_FACETS_MAX || y->role != FACTOR_PANEL))
         return failure_set_user(
             failure,
             "--y takes a parameter that has at most %u values and is not on the x axis, not `%s`",
-            ROWS_MAX, key);
-    return arena_check(&plot->runs->arena, failure);
+            CHART_FACETS_MAX, y->key);
+    while (factors_levels(f, FACTOR_PANEL) > CHART_FACETS_MAX)
+        (void) factors_fix_last(f);
+    return true;
 }
+
+const char *series_x_key(const struct series_plot *plot)
+{
+    const struct factor *x = factors_first(&plot->factors, FACTOR_X);
+    return x != NULL && x->is_setting ? x->key : NULL;
+}
+
+void series_tell_fixed(struct chart *chart, const struct factors *f, const struct contenders *all)
+{
+    unsigned unsafe = 0;
+    if (factors_first(f, FACTOR_FIXED) == NULL)
+        return;
+    for (uint32_t i = 0; all != NULL && i < all->count; i++) {
+        const struct problems *problems = &all->all[i].problems;
+        if (!factors_show(f, i))
+            unsafe += problems_have(problems, PROBLEM_SPLIT_BRAIN)
+                      || problems_have(problems, PROBLEM_LOST_WRITES);
+    }
+    chart->subtitle = chart_words(chart, "Only for %s; --variant selects other values.",
+                                  factors_fixed_name(f, &chart->arena));
+    if (unsafe > 0)
+        chart->subtitle = chart_words(chart, "%s Not shown: %s with split brain or lost writes.",
+                                      chart->subtitle, phrase_counted(unsafe, "variant").text);
+}
+
+/* ---- Facets ---------------------------------------------------------------------------------- */
+
+static unsigned count_facets(const struct series_plot *plot)
+{
+    return factors_levels(&plot->factors, FACTOR_PANEL);
+}
+
+/* Whether the first factor of the panels makes the columns, and the others the rows, as in
+ * ggplot2's facet_grid(). Otherwise the panels fill one row after another, as in facet_wrap(). */
+static bool is_crossed(const struct series_plot *plot)
+{
+    const struct factor *first = factors_first(&plot->factors, FACTOR_PANEL);
+    if (first == NULL || first->count > COLUMNS_MAX)
+        return false;
+    const unsigned rows = count_facets(plot) / first->count;
+    return rows > 1 && rows <= ROWS_MAX;
+}
+
+static unsigned count_columns(const struct series_plot *plot)
+{
+    if (is_crossed(plot))
+        return factors_first(&plot->factors, FACTOR_PANEL)->count;
+    const double rows = ceil((double) count_facets(plot) / COLUMNS_MAX);
+    return (unsigned) ceil(count_facets(plot) / rows);
+}
+
+/* The level of the panels' factors at a place, which counts row by row. */
+static unsigned level_at(const struct series_plot *plot, unsigned place)
+{
+    if (!is_crossed(plot))
+        return place;
+    const unsigned columns = count_columns(plot), rows = count_facets(plot) / columns;
+    return place % columns * rows + place / columns;
+}
+
+/* Gives the panel at a place its size and its headings. */
+static void make_facet(struct chart *chart, const struct series_plot *plot, unsigned place,
+                       struct chart_panel *panel)
+{
+    const unsigned columns = count_columns(plot), column = place % columns, row = place / columns;
+    const double rows = plot->metric_count * ceil((double) count_facets(plot) / columns);
+    struct factors others = plot->factors;
+    struct arena *arena = &chart->arena;
+    panel->height = fmin(fmax(FACETS_HEIGHT / rows, 8), 13);
+    panel->least_width = 5;
+    if (!is_crossed(plot)) {
+        panel->heading
+            = names_own_or_given(chart, factors_level_name(&others, FACTOR_PANEL, place, arena));
+        return;
+    }
+    const struct factor *first = factors_first(&others, FACTOR_PANEL);
+    others.all[first - others.all].role = FACTOR_FIXED;
+    if (row == 0)
+        panel->heading = names_own_or_given(chart, factor_caption(first, column, arena));
+    if (column + 1 == columns)
+        panel->row_heading
+            = names_own_or_given(chart, factors_level_name(&others, FACTOR_PANEL, row, arena));
+}
+
+/* ---- One panel ------------------------------------------------------------------------------- */
 
 struct curves_panel {
     struct chart *chart;
     const struct series_plot *plot;
     const struct points *p;
-    unsigned row;
+    struct point_marks *marks;
+    unsigned level; /* of the factors of the panels */
     struct chart_panel *panel;
     struct scale y;
+    bool dodges; /* the series stand a little apart along the x axis */
 };
 
-/* All rows of panels have the same scale. */
+/* All panels of a metric have the same scale. */
 static struct scale scale_of(const struct curves_panel *c)
 {
     const struct table *t = &c->p->table;
@@ -91,33 +175,55 @@ static void write_guides(const struct curves_panel *c)
     chart_entry(c->chart, (struct chart_entry){"growth with n²", .line = GUIDE " dashtype (3,2)"});
 }
 
+/* Whether one series covers another one at most of its points. */
+static bool has_covered_series(const struct curves_panel *c)
+{
+    const struct table *t = &c->p->table;
+    const size_t stride = points_index(c->p, 1, 0, 0);
+    for (size_t a = 0; a < t->count; a += stride)
+        for (size_t b = a + stride; b < t->count; b += stride) {
+            size_t covered = 0;
+            for (size_t i = 0; i < stride; i++) {
+                if (!points_have_value(c->p, a + i) || !points_have_value(c->p, b + i))
+                    continue;
+                const double own
+                    = ticks_place(&c->y.axis, scale_value(&c->y, t->rows[a + i].estimate));
+                const double other
+                    = ticks_place(&c->y.axis, scale_value(&c->y, t->rows[b + i].estimate));
+                covered += fabs(own - other) < SCALE_TOUCHING;
+            }
+            if (2 * covered > stride)
+                return true;
+        }
+    return false;
+}
+
+/* Each point must stay nearest to its own value. */
+static double dodge_width(const struct curves_panel *c)
+{
+    const struct chart_axis *axis = &c->panel->x;
+    double width = DODGE_WIDTH;
+    for (const struct chart_mark *m = axis->marks + 1; m < axis->marks + axis->mark_count; m++)
+        width = fmin(width, (ticks_place(axis, m->at) - ticks_place(axis, m[-1].at)) / 2);
+    return width;
+}
+
 /* No line joins names, so their points stand beside each other. */
 static double x_of(const struct curves_panel *c, unsigned series, unsigned i)
 {
     const struct axis *x = c->p->x;
+    const double offset = (series + 0.5) / c->p->runs->series_count - 0.5;
     if (x->kind == VALUES_NAMES)
-        return x->place[i] + 0.7 * ((series + 0.5) / c->p->runs->series_count - 0.5);
-    return c->panel->x.logarithmic && x->at[i] <= 0 ? (double) NAN : x->at[i] * c->panel->x.factor;
+        return x->place[i] + 0.7 * offset;
+    const struct chart_axis *axis = &c->panel->x;
+    const double value = x->at[i] * axis->factor;
+    if (axis->logarithmic && value <= 0)
+        return NAN;
+    return c->dodges ? ticks_value(axis, ticks_place(axis, value) + dodge_width(c) * offset)
+                     : value;
 }
 
-/* Whether the marks of a point also lie behind a point that has other caveats. */
-static bool is_covered(const struct curves_panel *c, size_t at, double y)
-{
-    const size_t stride = points_index(c->p, 1, 0, 0);
-    const char *own = caveats_words(c->chart, c->p->caveats[at]);
-    for (size_t k = at % stride; *own != '\0' && k < c->p->table.count; k += stride) {
-        const double other
-            = ticks_place(&c->panel->y, scale_value(&c->y, c->p->table.rows[k].estimate));
-        if (points_have_value(c->p, k)
-            && strstr(caveats_words(c->chart, c->p->caveats[k]), own) == NULL
-            && fabs(other - ticks_place(&c->panel->y, y)) < 2 * SCALE_TOUCHING)
-            return true;
-    }
-    return false;
-}
-
-static void write_point(const struct curves_panel *c, size_t at, double x, double y,
-                        struct chart_tag name)
+static void write_point(const struct curves_panel *c, size_t at, double x, double y, unsigned look)
 {
     const struct table_row *row = &c->p->table.rows[at];
     /* A bar would make a problem that never occurred look as if it had. */
@@ -129,33 +235,28 @@ static void write_point(const struct curves_panel *c, size_t at, double x, doubl
         chart_bar(c->chart, c->panel, (struct chart_bar){x, y, x, low});
         chart_bar(c->chart, c->panel, (struct chart_bar){x, y, x, high});
     }
-    chart_tag(c->chart, c->panel, x, y, caveats_bound(c->chart, row->at_least));
-    /* In an overview, the same marks in every panel would only hide the curves. */
-    const bool is_first = c->p->table.metric == &metric_infos[c->plot->metrics[0]];
-    const bool has_marks
-        = !c->plot->is_overview || is_first || metric_gains_from_split_brain(c->p->table.metric);
-    if (has_marks)
-        caveats_ring(c->chart, c->panel, c->p->caveats[at], x, y);
+    caveats_mark(c->chart, c->panel, c->marks,
+                 (struct marked_point){x, y, c->p->caveats[at], row->at_least, look, .size = 1});
     if (points_limit(c->p, at).result == OBJECTIVE_FAIL)
-        chart_add_tag(c->chart, c->panel, (struct chart_tag){x, y, "FAIL", .style = name.style});
-    else if (has_marks && is_covered(c, at, y))
-        chart_add_tag(c->chart, c->panel, (struct chart_tag){x, y, name.text, .style = name.style});
+        chart_add_tag(c->chart, c->panel,
+                      (struct chart_tag){x, y, "FAIL", .style = legend_style(c->chart, look)});
 }
 
 /* Returns where the curve ends; NAN if it has no point. */
-static double write_curve(const struct curves_panel *c, unsigned series, struct chart_tag name)
+static double write_curve(const struct curves_panel *c, unsigned series, unsigned look)
 {
     struct chart_panel *panel = c->panel;
     double end = NAN;
     for (unsigned i = 0; i < c->p->x->count; i++) {
-        const uint32_t at = points_index(c->p, series, i, c->row);
+        const uint32_t at = points_index(c->p, series, i, c->level);
         const double x = x_of(c, series, i);
         if (points_have_value(c->p, at)) {
             const double y = scale_value(&c->y, c->p->table.rows[at].estimate);
-            write_point(c, at, x, y, name);
+            write_point(c, at, x, y, look);
             end = isnan(y) ? end : y;
         } else if (points_lack_leader(c->p, at)) {
-            const struct chart_dot dot = {x, .style = name.style, .in_band = true};
+            const struct chart_dot dot
+                = {x, .style = legend_style(c->chart, look), .in_band = true};
             (void) ARRAY_APPEND(&c->chart->arena, panel->dots, panel->dot_count, dot);
             end = panel->y.band * (double) INFINITY;
             CHART_ROW(c->chart, x, NAN, NAN, NAN);
@@ -172,7 +273,7 @@ static void write_limits(const struct curves_panel *c)
         const struct limit limit = points_limit(c->p, i);
         const double y = scale_value(&c->y, limit.value);
         undecided += limit.result == OBJECTIVE_TOO_FEW_RUNS;
-        if (isnan(y) || y == last || i / c->p->x->count % c->plot->rows.count != c->row)
+        if (isnan(y) || y == last || i / c->p->x->count % count_facets(c->plot) != c->level)
             continue;
         fprintf(c->chart->program,
                 "set arrow from graph 0, first %.9g to graph 1, first %.9g nohead %s\n", y, y,
@@ -191,29 +292,43 @@ static bool names_stand_beside_curves(const struct curves_panel *c)
 {
     const bool are_short = legend_names_are_short(c->chart, c->p->runs); /* finds the heading */
     const bool has_heading = c->chart->legend_heading != NULL && *c->chart->legend_heading != '\0';
-    const bool repeats = c->plot->metric_count * c->plot->rows.count > 1 && !c->plot->is_overview;
+    if (count_facets(c->plot) > 1)
+        return false;
+    const bool repeats = c->plot->metric_count > 1 && !c->plot->is_overview;
     return are_short && !has_heading && (!repeats || c->p->runs->series_count == 1);
 }
 
-static void write_panel(struct curves_panel *c)
+static bool is_drawn_anywhere(const struct points *p, unsigned series)
+{
+    for (uint32_t i = points_index(p, series, 0, 0); i < points_index(p, series + 1, 0, 0); i++)
+        if (points_have_value(p, i) || points_lack_leader(p, i))
+            return true;
+    return false;
+}
+
+static void write_panel(struct curves_panel *c, unsigned place)
 {
     struct chart *chart = c->chart;
     const struct plot_runs *runs = c->p->runs;
     const struct metric_info *metric = c->p->table.metric;
-    const struct axis *rows = c->p->y;
+    const bool is_facet = count_facets(c->plot) > 1;
+    const struct factor *algorithm = factors_find(&c->plot->factors, "algorithm");
     struct chart_panel *panel = c->panel = chart_panel(chart);
     c->y = scale_of(c);
     panel->x = axis_to_scale(c->p->x, chart, c->plot->x_log);
     panel->y = c->y.axis;
     panel->metric = metric->name;
-    const char *value
-        = rows != NULL ? caption_setting(&chart->arena, rows->key, rows->texts[c->row]) : NULL;
-    panel->heading = value;
-    if (chart->wide && c->plot->metric_count > 1) {
+    if (is_facet) {
+        make_facet(chart, c->plot, place, panel);
+        c->dodges
+            = !chart->axes_may_change && c->p->x->kind != VALUES_NAMES && has_covered_series(c);
+        if (c->dodges)
+            chart_note(chart, "Series are shifted sideways, because they overlap.");
+        if (panel->y.logarithmic)
+            panel->y.label = chart_words(chart, "%s, log\u00a0scale", panel->y.label);
+    } else if (chart->wide) {
         panel->heading = chart_words(chart, panel->y.logarithmic ? "%s (log\u00a0scale)" : "%s",
                                      scale_heading(&c->y, &panel->y));
-        panel->y.label = value;
-        panel->height = rows != NULL ? 9 : panel->height;
     }
     write_guides(c);
     for (size_t i = 0; panel->y.band == 0 && i < c->p->table.count; i++)
@@ -225,20 +340,21 @@ static void write_panel(struct curves_panel *c)
     const bool is_direct = joined && names_stand_beside_curves(c);
     struct legend_entry *legend = arena_array(&chart->arena, runs->series_count, sizeof *legend);
     const struct plot_run *only = NULL; /* a run of the panel, if that has one algorithm's curve */
-    if (rows != NULL && runs->series_count == 1 && strcmp(rows->key, "algorithm") == 0)
+    if (runs->series_count == 1 && algorithm != NULL && algorithm->role == FACTOR_PANEL)
         for (unsigned i = 0; only == NULL && i < c->p->x->count; i++)
-            only = c->p->caveats[points_index(c->p, 0, i, c->row)].run;
+            only = c->p->caveats[points_index(c->p, 0, i, c->level)].run;
     chart_block(chart, "points");
     for (unsigned i = 0; legend != NULL && i < runs->series_count; i++) {
         const char *name = only != NULL ? only->algorithm : names_of_series(chart, runs, i);
         const unsigned look = only != NULL ? legend_look_of_run(runs, only) : legend_look(runs, i);
         struct chart_tag end = {.text = name, TAG_MARGIN, legend_style(chart, look)};
-        end.y = write_curve(c, i, end);
+        end.y = write_curve(c, i, look);
         CHART_ROW(chart, NAN, NAN, NAN, NAN); /* gnuplot does not count an index without rows */
         chart_series_end(chart);
         const bool is_named = is_direct || (runs->series_count == 1 && !joined);
-        legend[i] = (struct legend_entry){!isnan(end.y), is_named ? NULL : name, look};
-        if (isnan(end.y))
+        const bool is_drawn = is_facet ? is_drawn_anywhere(c->p, i) : !isnan(end.y);
+        legend[i] = (struct legend_entry){is_drawn, is_named ? NULL : name, look};
+        if (!is_drawn)
             legend[i].text
                 = chart_words(chart, "%s: %s", name,
                               caveats_absence(chart, caveats_of_series(runs, i),
@@ -273,16 +389,19 @@ bool series_draw(struct database *database, const struct series_plot *plot, stru
                  struct failure *failure)
 {
     struct points all[PLOT_METRICS_MAX] = {0};
-    const struct axis *rows = plot->rows.key != NULL ? &plot->rows : NULL;
-    unsigned without = plot->runs->count;
+    struct point_marks marks = {0};
+    const unsigned facets = count_facets(plot);
+    unsigned without = 0;
     if (plot->x_log == LOG_YES && plot->x.kind >= VALUES_RANGES)
         return failure_set_user(failure,
                                 "the values of %s are no numbers, so their axis cannot be "
                                 "logarithmic; use --log y or none",
                                 plot->x.key);
-    bool good = true;
+    bool good = runs_group_by_roles(plot->runs, &plot->factors, plot->x.key)
+                || failure_set(failure, "out of memory");
     for (unsigned m = 0; good && m < plot->metric_count; m++) {
-        all[m] = (struct points){plot->runs, &plot->x, rows, .objectives = plot->objectives};
+        all[m] = (struct points){plot->runs, &plot->x, .objectives = plot->objectives,
+                                 .facets = &plot->factors};
         good = points_read(database, &all[m], plot->metrics[m], chart, failure)
                && are_few(&all[m], failure);
         if (good)
@@ -291,22 +410,24 @@ bool series_draw(struct database *database, const struct series_plot *plot, stru
             points_remark_on_failovers(chart, &all[m]);
     }
     for (size_t i = 0; good && i < all->table.count; i++)
-        without -= all->caveats[i].runs;
+        caveats_count(&marks, all->caveats[i]);
+    for (unsigned i = 0; i < plot->runs->count; i++)
+        without += axis_find(&plot->x, &plot->runs->runs[i]) == plot->x.count;
     if (without > 0)
         chart_note(chart, "Left out: %s without %s.", phrase_counted(without, "run").text,
                    plot->x.key);
     chart->script = series_gp;
-    chart->panel_metric = plot->metric_count * plot->rows.count > 1 ? all->table.metric : NULL;
-    chart->row_length = rows != NULL && plot->metric_count > 1 ? plot->metric_count : 0;
-    chart->wide = rows != NULL || (plot->is_overview && plot->metric_count > 1);
-    for (unsigned place = 1; good && place <= plot->rows.count; place++) {
-        unsigned row = 0;
-        while (rows != NULL && rows->place[row] != place)
-            row++;
-        for (unsigned m = 0; m < plot->metric_count; m++)
-            write_panel(&(struct curves_panel){chart, plot, &all[m], .row = row});
-    }
-    caveats_name_series(chart, plot->runs);
+    chart->panel_metric = plot->metric_count * facets > 1 ? all->table.metric : NULL;
+    chart->row_length = facets > 1 ? facets : 0;
+    chart->facet_columns = facets > 1 ? count_columns(plot) : 0;
+    chart->wide = facets > 1 || (plot->is_overview && plot->metric_count > 1);
+    for (unsigned m = 0; good && m < plot->metric_count; m++)
+        for (unsigned place = 0; place < facets; place++)
+            write_panel(&(struct curves_panel){chart, plot, &all[m], &marks,
+                                               .level = level_at(plot, place)},
+                        place);
+    caveats_explain(chart, &marks, plot->runs);
+    series_tell_fixed(chart, &plot->factors, plot->runs->contenders);
     for (unsigned m = 0; m < plot->metric_count; m++)
         table_free(&all[m].table);
     return good;

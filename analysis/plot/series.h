@@ -1,5 +1,5 @@
-/* Metrics over a varied setting: a panel for each metric, a curve for each series, and a row of
- * panels for each value of another setting. `overview`, `sensitivity` and `messages` use it. */
+/* Metrics over a varied setting: a curve for each series, and a panel for each metric and each
+ * combination of the other factors. `overview`, `sensitivity` and `messages` use it. */
 #ifndef CONCLAVE_PLOT_SERIES_H
 #define CONCLAVE_PLOT_SERIES_H
 
@@ -8,7 +8,8 @@
 
 struct series_plot {
     struct plot_runs *runs;
-    struct axis x, rows; /* rows.key NULL: there is one row of panels */
+    struct factors factors;
+    struct axis x;
     uint32_t metrics[PLOT_METRICS_MAX];
     unsigned metric_count;
     enum chart_log x_log, y_log;
@@ -17,12 +18,18 @@ struct series_plot {
     bool has_guides; /* for growth with n and n² */
 };
 
-/* Reads `rows`, and groups the runs for the axes. `key` NULL: rows of panels are used only if there
- * would be more than `few` curves. False: *failure says why. */
-bool series_arrange(struct series_plot *plot, const char *key, unsigned few,
-                    struct failure *failure);
+/* Sets `factors`, for at most CHART_FACETS_MAX panels. `x` is the key of the x axis; NULL: the
+ * usual one. False: *failure says why. */
+bool series_assign(struct series_plot *plot, const struct plot_request *request, const char *x,
+                   struct failure *failure);
+/* The key of the setting that has got the x axis; or NULL. */
+const char *series_x_key(const struct series_plot *plot);
 
-/* Writes the panels of an arranged plot. False: *failure says why. */
+/* Says below the title which factors are fixed, if any, and whether that hides unsafe variants. */
+void series_tell_fixed(struct chart *chart, const struct factors *factors,
+                       const struct contenders *all);
+
+/* Groups the runs, and writes the panels. False: *failure says why. */
 bool series_draw(struct database *database, const struct series_plot *plot, struct chart *chart,
                  struct failure *failure);
 

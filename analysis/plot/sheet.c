@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/plot/chart.h"
+#include "scenarios/language/text/ascii.h"
 #include "sim/assert.h"
 
 #define ITEM_BYTES 14u
@@ -42,6 +43,13 @@ double letters_width(const char *text, size_t length, bool cells)
     return width;
 }
 
+/* Whether the space at this place stands between a number and its seconds. */
+static bool precedes_unit(const char *text, size_t at)
+{
+    const bool follows_digit = at > 0 && is_digit(text[at - 1]);
+    return follows_digit && (starts_with(text + at, " s ") || starts_with(text + at, " ms "));
+}
+
 /* The length of the first line, which has at least one character. */
 static size_t line_length(const char *text, double width, bool cells)
 {
@@ -51,7 +59,7 @@ static size_t line_length(const char *text, double width, bool cells)
         const bool is_in_item = at_space > ITEM_BYTES && text[at_space - 1] == ','
                                 && strchr(",;.", text[length - 1]) == NULL
                                 && length < at_space + ITEM_BYTES;
-        if (text[length] == ' ' && !is_in_item)
+        if (text[length] == ' ' && !is_in_item && !precedes_unit(text, length))
             at_space = length;
         width -= width_of(text[length], cells);
         if (width < 0 && length > 0 && !continues_character(text[length]))

@@ -4,18 +4,24 @@
 set encoding utf8
 blue = colours[1]; vermillion = colours[2]; green = colours[3]; purple = colours[4]
 black = colours[5]; olive = colours[6]; sky = colours[7]; grey = colours[8]
-set linetype 1 linecolor rgb blue       linewidth 1.6 dashtype solid        pointtype 7 pointsize dot
-set linetype 2 linecolor rgb vermillion linewidth 1.6 dashtype (8,4)        pointtype 4 pointsize dot
-set linetype 3 linecolor rgb green      linewidth 1.6 dashtype (2,3)        pointtype 9 pointsize dot
-set linetype 4 linecolor rgb purple     linewidth 1.6 dashtype (8,3,2,3)    pointtype 12 pointsize dot
-set linetype 5 linecolor rgb black      linewidth 1.2 dashtype solid        pointtype 2 pointsize dot
-set linetype 6 linecolor rgb olive      linewidth 1.6 dashtype (4,4)        pointtype 11 pointsize dot
-set linetype 7 linecolor rgb sky        linewidth 1.6 dashtype (14,4)       pointtype 6 pointsize dot
-set linetype 8 linecolor rgb grey       linewidth 1.6 dashtype (6,3,2,3,2,3) pointtype 5 pointsize dot
-array shapes[8] = [7, 4, 9, 12, 2, 11, 6, 5]
+# All shapes are filled, because a hollow one marks a lower bound. A terminal shows shapes as letters.
+array shapes[6] = [7, 5, 9, 13, 15, 11]
+has_letters = GPVAL_TERM eq "dumb"
+shape(n) = has_letters ? n : shapes[((n - 1) % 8 + 2 * ((n - 1) / 8)) % 6 + 1]
+ring = has_letters ? 26 : 6
+outline = has_letters ? 25 : 4
+hollow(n) = has_letters ? outline : shape(n)
+set linetype 1 linecolor rgb blue       linewidth 1.6 dashtype solid        pointtype shape(1) pointsize dot
+set linetype 2 linecolor rgb vermillion linewidth 1.6 dashtype (8,4)        pointtype shape(2) pointsize dot
+set linetype 3 linecolor rgb green      linewidth 1.6 dashtype (2,3)        pointtype shape(3) pointsize dot
+set linetype 4 linecolor rgb purple     linewidth 1.6 dashtype (8,3,2,3)    pointtype shape(4) pointsize dot
+set linetype 5 linecolor rgb black      linewidth 1.2 dashtype solid        pointtype shape(5) pointsize dot
+set linetype 6 linecolor rgb olive      linewidth 1.6 dashtype (4,4)        pointtype shape(6) pointsize dot
+set linetype 7 linecolor rgb sky        linewidth 1.6 dashtype (14,4)       pointtype shape(7) pointsize dot
+set linetype 8 linecolor rgb grey       linewidth 1.6 dashtype (6,3,2,3,2,3) pointtype shape(8) pointsize dot
 do for [i = 8:23] {
     set linetype i + 1 linecolor rgb colours[i % 8 + 1] linewidth 1.6 dashtype i / 8 + 1 \
-        pointtype shapes[(i + 3 * (i / 8)) % 8 + 1] pointsize dot
+        pointtype shape(i + 1) pointsize dot
 }
 set linetype cycle 24
 set border 3 linewidth 1 linecolor rgb '#444444'

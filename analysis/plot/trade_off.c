@@ -146,17 +146,24 @@ static void name_undrawn(const struct trade *t, struct chart *chart)
     }
 }
 
-static void tag_caveats(const struct trade *t, const struct scatter *s, struct chart *chart)
+/* `axis` is that of the lines, if the points are joined. */
+static void tag_caveats(const struct trade *t, const struct axis *axis, const struct scatter *s,
+                        struct chart *chart)
 {
+    struct point_marks marks = {0};
     for (const struct point *p = t->points; p < t->points + t->count; p++) {
         if (!is_drawn(p))
             continue;
         const double x = scale_value(&s->x, p->x->estimate), y = scale_value(&s->y, p->y->estimate);
-        chart_tag(chart, chart->panels, x, y, caveats_bound(chart, is_bound(p)));
-        caveats_ring(chart, chart->panels, p->caveats, x, y);
+        const struct plot_run *run = p->caveats.run;
+        const double size = s->joined ? axis_find(axis, run) / (axis->count - 1.0) : 0;
+        caveats_count(&marks, p->caveats);
+        caveats_mark(chart, chart->panels, &marks,
+                     (struct marked_point){x, y, p->caveats, is_bound(p),
+                                           legend_look(t->runs, run->series),
+                                           scatter_symbol_size(s, size)});
     }
-    if (s->joined)
-        caveats_name_series(chart, t->runs);
+    caveats_explain(chart, &marks, s->joined ? t->runs : NULL);
 }
 
 static struct scale scale_of(const struct table *t, const struct extent *e, enum chart_log wish,
@@ -222,7 +229,7 @@ static bool write_chart(struct trade *t, struct chart *chart, struct failure *fa
         list_points(t, &s, chart);
 
     scatter_write(chart, &s);
-    tag_caveats(t, &s, chart);
+    tag_caveats(t, &axis, &s, chart);
     if (!s.joined)
         name_undrawn(t, chart);
     return true;
@@ -291,5 +298,6 @@ const struct plot_kind trade_off_plot = {
     .logs_y = true,
     .has_scales = true,
     .names_variants = true,
+    .has_intervals = true,
     .build = build,
 };

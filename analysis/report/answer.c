@@ -265,7 +265,7 @@ static void write_caveats(struct report *r, const struct overview *o)
                        i + 1 == count ? "</li>\n</ul>\n" : "</li>\n");
 }
 
-/* A named grid says more than lanes that each have another fault, so it comes first. */
+/* Panels or a named grid say more than the lanes of one seed, so they come first. */
 static bool write_lanes_and_table(struct report *r, const struct verdict *v)
 {
     if (r->groups.count == 1 && !v->checks.has_objectives) { /* its summary says more */
@@ -278,8 +278,19 @@ static bool write_lanes_and_table(struct report *r, const struct verdict *v)
     if (!overview_read(r->database, &r->groups, v, (struct text_list){0}, NULL, &r->arena, &o,
                        r->failure))
         return false;
-    r->has_named_grid = overview_has_named_grid(&o);
-    if (r->has_named_grid) {
+    r->has_overview = overview_has_named_grid(&o) || v->grid.has_blocks;
+    if (v->grid.has_blocks && !report_panels(r))
+        return false;
+    if (overview_has_series_columns(&o)) {
+        struct verdict shown = *v;
+        bool can_shrink = true;
+        o.verdict = &shown;
+        while (can_shrink && shown.grid.value_count > TABLE_ROWS_MAX)
+            can_shrink = verdict_fix_factor(&shown, &r->groups, &r->arena);
+        const char *fixed = factors_fixed_name(&shown.factors, &r->arena);
+        if (*fixed != '\0')
+            report_element(r->out, "<p class=\"note\">The table is only for ", fixed,
+                           "; <code>compare --all</code> has the rest.</p>\n");
         overview_write_grid(r->out, &o, GRID_AS_HTML);
         write_caveats(r, &o);
         return report_lanes(r, v);
@@ -302,7 +313,7 @@ static bool write_verdict(struct report *r)
     struct verdict *v = arena_array(&r->arena, 1, sizeof *v);
     if (v == NULL
         || !verdict_judge(r->database, &r->groups, &r->source->contenders,
-                          &(struct verdict_question){0}, &r->arena, v, r->failure))
+                          &(struct verdict_question){.view = r->view}, &r->arena, v, r->failure))
         return false;
     r->problems = v->problems;
     r->sums = v->sums;

@@ -42,6 +42,11 @@ static bool write_plot(struct report *r, const char *kind_name, const char *capt
     struct chart chart = {0};
     struct failure none = {0};
     request.title = "";
+    request.interval = r->view.interval;
+    request.series = kind->takes_series ? r->view.series : NULL;
+    if (kind->takes_series && kind->takes_x && request.x == NULL)
+        request.x = r->view.x;
+    request.ignores_csv = true;
     request.path = r->path;
     request.source = request.source != NULL ? request.source : r->source;
     bool built = plot_build(kind, r->database, &request, &chart, &none);
@@ -74,6 +79,11 @@ bool report_curve_picture(struct report *r, const struct verdict *v)
         lacks_downtime ? "Availability of each algorithm; higher is better."
                        : "Downtime of each algorithm; lower is better.",
         (struct plot_request){.x = r->curves.key, .metrics = &metric, .metric_count = 1});
+}
+
+bool report_panels(struct report *r)
+{
+    return write_plot(r, "overview", "The effect of each varied factor.", (struct plot_request){0});
 }
 
 #define LANES_MAX 9u /* more would push the table off the first screen */
@@ -151,10 +161,10 @@ bool report_pictures(struct report *r)
     };
     report_section(r, "More plots", false);
     const struct plot_request shown = {.source = r->shown_source};
-    /* With more variants, it grows to a megabyte. That of a named grid would repeat the table. */
-    const bool has_overview = variants > 1 && variants <= LANES_MAX && !r->has_named_grid;
+    /* With more variants, it grows to a megabyte. */
+    const bool adds_overview = variants > 1 && variants <= LANES_MAX && !r->has_overview;
     bool good
-        = !has_overview || write_plot(r, "overview", "The main metrics of each variant.", shown);
+        = !adds_overview || write_plot(r, "overview", "The main metrics of each variant.", shown);
     fputs("<div class=\"pictures\">\n", r->out);
     good = good
            && write_plot(r, "downtime", "Outage durations: the periods without a usable leader.",

@@ -25,6 +25,7 @@ struct report {
     struct database *database;
     FILE *out;
     struct failure *failure;
+    struct view view;
     const char *playground;   /* the page that plays runs, without a run; or NULL */
     struct run_groups groups; /* the variants; report_write() reads them, the caller frees them */
     /* All runs, and those of the variants that the page shows. report_write() reads them once. */
@@ -33,7 +34,7 @@ struct report {
     const struct problem_sums *sums; /* as `problems` */
     const struct problems *problems; /* of each of these variants; report_answer() reads them */
     const struct checks *checks;     /* report_answer() reads them */
-    bool has_named_grid;             /* the first table has a row for each named condition */
+    bool has_overview;               /* the page begins with what the plot `overview` shows */
     struct curves curves;            /* of all variants; report_answer() finds them */
     /* report_answer() chooses the variants that the page shows: `shown` has a place for each group,
      * or is NULL for all of them. `causes` has a row for each chosen one. */
@@ -61,6 +62,8 @@ bool report_write(struct report *report);
 bool report_lanes(struct report *r, const struct verdict *v);
 /* Another part, for curves: their plot. */
 bool report_curve_picture(struct report *r, const struct verdict *v);
+/* The same for a grid with blocks: its panels. */
+bool report_panels(struct report *r);
 bool report_answer(struct report *report);       /* which variant to choose; what was simulated */
 bool report_elections(struct report *report);    /* over time, for the runs of the lanes */
 bool report_variants(struct report *report);     /* compares the figures; marks best and worst */

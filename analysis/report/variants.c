@@ -117,6 +117,8 @@ static bool columns_read(struct report *r, struct column_tables *tables)
             good = leave_out_handovers(r, &tables->of[i]);
         if (good && strcmp(columns[i].metric, "stale_writes") == 0)
             good = leave_out_unwritten(r, &tables->of[i]);
+        if (good)
+            table_set_intervals(&tables->of[i], r->view.interval);
         /* It includes the start, so it only stands in for the column before it, in older runs. */
         if (good && strcmp(columns[i].metric, "election_time.p99") == 0) {
             tables->replaced[i] = table_is_stored(&tables->of[i - 1]);
@@ -337,9 +339,13 @@ bool report_variants(struct report *r)
               "many short outages lower it. Split brain hides outages, so such a variant is never "
               "best in downtime.</p>\n"
               "<p class=\"note\">Click a heading to sort the table. The small numbers are 95 % "
-              "confidence intervals, which allow for one bad run that was not drawn. "
-              "≥ marks a lower bound: a run ended first.</p>\n</details>\n",
+              "confidence intervals",
               r->out);
+        fputs(r->view.interval == INTERVAL_STANDARD
+                  ? ", for means by Student's t. "
+                  : ", which allow for one bad run that was not drawn. ",
+              r->out);
+        fputs("≥ marks a lower bound: a run ended first.</p>\n</details>\n", r->out);
     }
     for (size_t i = 0; i < COLUMN_COUNT; i++)
         table_free(&tables.of[i]);

@@ -49,10 +49,11 @@ omits '2 times'
 # ---- The table ----
 ends_with 0 sweep three.yaml --vary algorithm=raft,bully --each-fault --runs 8
 matches '^Only raft had no split brain' '^ +raft +bully$' '^  leader cut off .* none, split brain [0-9.]+ s$' 'quorum for raft; none for bully'
-# n1 leads only in some runs. The cell has their number and their mean.
-read -r hurt mean < <(sqlite3 -separator ' ' three.db "SELECT count(*), avg(value) FROM run JOIN metric ON id = run_id
-    WHERE variant = 'n1 down, algorithm=raft' AND name = 'downtime.total' AND value > 0")
-read -r value unit < <(sed -nE "s/^  n1 down +([0-9.]+) (m?s) in $hurt runs? .*/\1 \2/p" out) || fail "no cell has $hurt runs"
+# n1 leads only in some runs. The cell has the mean of all runs.
+read -r hurt mean < <(sqlite3 -separator ' ' three.db "SELECT sum(value > 0), avg(value) FROM run JOIN metric ON id = run_id
+    WHERE variant = 'n1 down, algorithm=raft' AND name = 'downtime.total'")
+((hurt > 0 && hurt < 8)) || fail "n1 leads in $hurt runs"
+read -r value unit < <(sed -nE "s/^  n1 down +([0-9.]+) (m?s) .*/\1 \2/p" out) || fail "the cell has no value"
 awk -v shown="$value" -v unit="$unit" -v mean="$mean" 'BEGIN { ratio = shown / (unit == "ms" ? 1000 : 1) / mean; exit ratio < 0.99 || ratio > 1.01 }' \
     || fail "the cell does not have the mean $mean"
 

@@ -36,7 +36,8 @@ says 'the best value comes with split brain'
 if installed gnuplot; then
     ends_with 0 plot loss.db -o loss.svg
     omits 'too few values'
-    inside loss.svg says 'May be unfair to lease' 'mixes faults with spurious timeouts: lease'
+    inside loss.svg says 'May be unfair to lease'
+    inside loss.svg matches 'mixes faults with spurious timeouts in [1-9] variants'
     ends_with 0 plot loss.db --no-notes -o bare.svg
     says 'May be unfair to lease'
     inside bare.svg omits 'unfair'

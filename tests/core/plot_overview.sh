@@ -40,7 +40,7 @@ equal 'the order of --vary' "$(order)" '"raft" "bully"'
 draws s.db --variant bully --variant raft
 equal 'the order of --variant' "$(order)" '"bully" "raft"'
 draws s.db --kind sensitivity --metric availability
-equal 'the points with split brain' "$(sed -n 's/.* at \([0-9]\), .*split_rgb.*/\1/p' out)" 2
+equal 'the points with split brain' "$(sed -n 's/.* at \([0-9]\), .*pointtype ring.*/\1/p' out)" 2
 
 ends_with 1 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8 --set 'objectives=["downtime.total < 250ms"]' --db goal.db
 draws goal.db
@@ -105,8 +105,7 @@ has 2 '^series = 2$'
 has 2 '"no leader"'
 has 2 'at 400, graph .* linetype 1 '
 says '"3 nodes"' '"5 nodes"'
-inside out omits 'had no target'
-inside err says 'had no target'
+inside out says 'had no target'
 says '"split brain: bully"'
 one=(grid.db --kind sensitivity --x network.latency --metric failover_time.p50 --variant '3 nodes' --log none)
 draws "${one[@]}"
@@ -130,7 +129,7 @@ draws grid.db --variant 'bully, 5 nodes'
 says 'look[1] = 2'
 draws grid.db --variant 'raft, 400ms latency, 3 nodes'
 says '"no leader"'
-ends_with 0 plot grid.db --metric availability --metric storms -o grid.svg
+ends_with 0 plot grid.db --metric availability --metric storms --variant '3 nodes' -o grid.svg
 inside grid.svg says '100 %'
 
 # ---- Many runs and variants ----
@@ -141,7 +140,7 @@ says 'A row shows 600 runs'
 ends_with 0 sweep s.yaml --vary "network.latency=$(seq -f %gms -s, 61)" --seed 1 --db rows.db
 draws rows.db --kind distribution
 says 'The first 60 of 61 variants'
-refuses 'at most 6 values' plot rows.db --y network.latency --terminal
+refuses 'at most 16 values' plot rows.db --y network.latency --terminal
 draws many.db --kind distribution --metric startup_time --style cdf
 has 1201 '^[0-9.]\+ [0-9.]\+$'
 ends_with 0 sweep s.yaml --vary algorithm=raft,bully,viewstamped_replication --vary cluster.nodes=3,4,5 --vary network.loss=0%,1%,2%,3%,4% --seed 1 --db lines.db

@@ -6,6 +6,7 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/phrase.h"
+#include "analysis/statistics/student.h"
 #include "analysis/store/read/figures.h"
 #include "analysis/store/sweep_plan.h"
 #include "scenarios/language/expression/metric_hint.h"
@@ -179,7 +180,7 @@ static void summarize(const struct table *t, struct table_row *row, const struct
     row->above_zero_share = estimate_share(row->above_zero, row->count, t->z);
 }
 
-static bool compute(const struct table *t, struct table_row *row)
+bool table_row_compute(const struct table *t, struct table_row *row)
 {
     struct ranks ranking;
     const bool is_short_of_samples = lacks_samples(t, row);
@@ -204,6 +205,27 @@ static bool compute(const struct table *t, struct table_row *row)
         memcpy(row->samples, ranking.sorted, row->sample_count * sizeof *row->samples);
     ranks_free(&ranking);
     return good;
+}
+
+void table_set_intervals(struct table *t, enum interval_kind kind)
+{
+    if (kind != INTERVAL_STANDARD || t->kind != ESTIMATE_MEAN)
+        return;
+    const double most = t->metric->unit == UNIT_RATIO ? 1 : (double) INFINITY;
+    t->interval = kind;
+    for (struct table_row *row = t->rows; row < t->rows + t->count; row++) {
+        const double margin = student_margin(&row->figure.runs, t->z);
+        if (row->count == 0 || isinf(margin))
+            continue;
+        row->low = fmax(row->estimate - margin, 0);
+        if (isfinite(row->high)) /* no method limits values that were cut off */
+            row->high = fmin(row->estimate + margin, most);
+    }
+}
+
+const char *table_interval_name(const struct table *t)
+{
+    return t->interval == INTERVAL_STANDARD ? "95 % Student's t interval" : "95 % interval";
 }
 
 void table_leave_open(struct table_row *row)
@@ -241,7 +263,7 @@ bool table_read_by(struct database *d, const struct metric_info *metric, uint32_
     if (good && metric_is_failover(metric))
         good = take_losses(d, t, place, context, failure);
     for (size_t i = 0; good && i < t->count; i++)
-        good = compute(t, &t->rows[i]) || failure_set(failure, "out of memory");
+        good = table_row_compute(t, &t->rows[i]) || failure_set(failure, "out of memory");
     return good;
 }
 
@@ -297,7 +319,9 @@ bool table_row_is_better(const struct table *t, size_t a, size_t b)
         return false;
     if (!t->metric->less_is_better)
         return x->estimate > y->estimate && !y->at_least;
-    return x->estimate < y->estimate && (!x->at_least || x->high < y->estimate);
+    const bool is_replaced = t->interval == INTERVAL_STANDARD && isfinite(x->high);
+    const double high = is_replaced ? x->figure.estimate.high : x->high;
+    return x->estimate < y->estimate && (!x->at_least || high < y->estimate);
 }
 
 const struct table_row *table_find(const struct table *t, const char *variant)

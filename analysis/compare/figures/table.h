@@ -5,6 +5,7 @@
 
 #include "analysis/base/phrase.h"
 #include "analysis/compare/variants/groups.h"
+#include "analysis/compare/variants/view.h"
 #include "analysis/record/run_record.h"
 #include "analysis/statistics/decision.h"
 #include "sim/metrics.h"
@@ -78,8 +79,9 @@ void table_row_free(struct table_row *row);
 struct table {
     const struct metric_info *metric;
     enum estimate_kind kind;
-    bool of_elections; /* samples are elections */
-    double z;          /* of the intervals */
+    bool of_elections;           /* samples are elections */
+    double z;                    /* of the intervals */
+    enum interval_kind interval; /* of `low` and `high` */
     struct table_row *rows;
     size_t count;
     const char *heading;    /* of the column of short names, borrowed; or NULL */
@@ -106,6 +108,13 @@ typedef uint32_t table_placer(const void *context, int64_t run);
 bool table_read_by(struct database *d, const struct metric_info *metric, uint32_t rows,
                    table_placer *place, const void *context, struct table *table,
                    struct failure *failure);
+/* Computes the figures of a row that table_row_add() has filled. False: out of memory. */
+bool table_row_compute(const struct table *table, struct table_row *row);
+/* With INTERVAL_STANDARD, replaces `low` and `high` of means. Comparisons use `figure`, which
+ * stays. */
+void table_set_intervals(struct table *table, enum interval_kind kind);
+/* "95 % interval", with the name of a method that is not the default. */
+const char *table_interval_name(const struct table *table);
 void table_free(struct table *table);
 /* False if the runs are of an earlier version, which did not have the metric. */
 bool table_is_stored(const struct table *table);

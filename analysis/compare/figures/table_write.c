@@ -45,7 +45,7 @@ static struct phrase heading_of(const struct table *t, unsigned column)
     static const char *const fixed[COLUMNS] = {
         "runs", "no data", "open", "", "p50", "p99 (95 % interval)", "worst", "above 0", "change"};
     if (column == ESTIMATE)
-        return phrase_format("%s (95 %% interval)", estimate_word(t));
+        return phrase_format("%s (%s)", estimate_word(t), table_interval_name(t));
     if (column == P99 && !t->metric->less_is_better) /* the bad tail is the low one */
         return phrase_format("p1 (95 %% interval)");
     if (column == CHANGE && t->kind != ESTIMATE_MEAN) /* not the difference of the quantiles */

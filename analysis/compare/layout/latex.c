@@ -106,9 +106,11 @@ static void put_change(const struct printing *p, const struct table *t, size_t i
 
 /* ---- Tables ---------------------------------------------------------------------------------- */
 
-static void begin_table(FILE *out, unsigned figures)
+static void begin_table(FILE *out, unsigned labels, unsigned figures)
 {
-    fputs("\\begin{tabular}{l", out);
+    fputs("\\begin{tabular}{", out);
+    for (unsigned i = 0; i < labels; i++)
+        fputc('l', out);
     for (unsigned i = 0; i < figures; i++)
         fputc('r', out);
     fputs("}\n\\hline\n", out);
@@ -138,7 +140,7 @@ static unsigned put_variants(struct printing *p, const struct table *tables, uns
                              const char *baseline)
 {
     const unsigned figures = baseline != NULL ? 2 * count : count;
-    begin_table(p->out, figures);
+    begin_table(p->out, 1, figures);
     latex_put_text(p->out, strcmp(tables->heading, "variant") == 0 ? "Variant" : tables->heading);
     for (unsigned k = 0; k < count; k++) {
         put_heading(p, heading_of(p, &tables[k]));
@@ -162,8 +164,8 @@ static unsigned put_variants(struct printing *p, const struct table *tables, uns
 
 static unsigned put_curves(struct printing *p, const struct table *tables, unsigned count)
 {
-    const struct curves *c = &p->verdict->curves;
-    begin_table(p->out, c->value_count);
+    const struct curves *c = &p->verdict->grid;
+    begin_table(p->out, 1, c->value_count);
     latex_put_text(p->out, caption_key(p->arena, c->key));
     for (unsigned at = 0; at < c->value_count; at++) {
         fputs(" & ", p->out);
@@ -184,6 +186,76 @@ static unsigned put_curves(struct printing *p, const struct table *tables, unsig
     return c->value_count + 1;
 }
 
+/* Each setting of a series has a line of its heading. */
+static void put_series_name(const struct printing *p, unsigned curve)
+{
+    const struct factors *f = &p->verdict->factors;
+    const uint32_t group = curves_group(&p->verdict->grid, curve, 0);
+    const char *before = "\\shortstack[r]{\\strut ";
+    if (factors_count(f, FACTOR_SERIES) < 2) {
+        latex_put_text(p->out, p->verdict->grid.names[curve]);
+        return;
+    }
+    for (const struct factor *one = f->all; one < f->all + f->count; one++) {
+        if (one->role != FACTOR_SERIES)
+            continue;
+        fputs(before, p->out);
+        latex_put_text(p->out, factor_caption(one, one->of_group[group], p->arena));
+        before = "\\\\\\strut ";
+    }
+    fputc('}', p->out);
+}
+
+static unsigned put_blocks(struct printing *p, const struct table *tables, unsigned count)
+{
+    const struct curves *c = &p->verdict->grid;
+    const struct factor *labels[FACTORS_MAX];
+    const unsigned label_count = factors_of_rows(&p->verdict->factors, labels);
+    begin_table(p->out, label_count, c->count);
+    for (unsigned k = 0; k < label_count; k++) {
+        fputs(k > 0 ? " & " : "", p->out);
+        latex_put_text(p->out, caption_key(p->arena, labels[k]->key));
+    }
+    for (unsigned i = 0; i < c->count; i++) {
+        fputs(" & ", p->out);
+        put_series_name(p, i);
+    }
+    fputs(" \\\\\n\\hline\n", p->out);
+    for (const struct table *t = tables; t < tables + count; t++) {
+        for (unsigned k = 0; k < label_count; k++)
+            fputs(" & ", p->out);
+        put_across(p->out, c->count, 'c', heading_of(p, t));
+        for (unsigned at = 0; at < c->value_count; at++) {
+            for (unsigned k = 0; k < label_count; k++) {
+                fputs(k > 0 ? " & " : "", p->out);
+                latex_put_text(p->out, curves_row_label(c, labels[k], at));
+            }
+            for (unsigned i = 0; i < c->count; i++)
+                put_figure(p, t, curves_group(c, i, at));
+            fputs(" \\\\\n", p->out);
+        }
+        fputs("\\hline\n", p->out);
+    }
+    return label_count + c->count;
+}
+
+bool latex_has_blocks(const struct verdict *verdict, const char *baseline)
+{
+    const bool has_named_rows = curves_are_named(&verdict->grid) && verdict->grid.count > 1;
+    return baseline == NULL && (verdict->grid.has_blocks || has_named_rows);
+}
+
+/* Returns the number of columns. */
+static unsigned put_values(struct printing *p, const struct table *tables, unsigned count,
+                           const char *baseline)
+{
+    if (latex_has_blocks(p->verdict, baseline))
+        return put_blocks(p, tables, count);
+    if (p->verdict->grid.key != NULL && baseline == NULL)
+        return put_curves(p, tables, count);
+    return put_variants(p, tables, count, baseline);
+}
+
 static void put_note(FILE *out, unsigned columns, const char *sign, const char *text)
 {
     fprintf(out, "\\multicolumn{%u}{l}{\\footnotesize %s", columns, sign);
@@ -202,14 +274,16 @@ void latex_print(FILE *out, struct arena *arena, const struct verdict *verdict,
         most = tables[0].rows[i].runs > most ? tables[0].rows[i].runs : most;
     }
     put_comment(out, verdict->text);
-    const unsigned columns = verdict->curves.count > 0 && baseline == NULL
-                                 ? put_curves(&p, tables, count)
-                                 : put_variants(&p, tables, count, baseline);
+    const unsigned columns = put_values(&p, tables, count, baseline);
     put_note(
         out, columns, "",
         builder_format(arena, "%s%s each, with 95 %% confidence intervals.",
                        least < most ? phrase_format("%s to ", phrase_count(least).text).text : "",
                        phrase_counted(most, "run").text));
+    if (verdict->interval == INTERVAL_STANDARD)
+        put_note(out, columns, "",
+                 baseline == NULL ? "Intervals of means: Student's t."
+                                  : "Intervals of means, but not of changes: Student's t.");
     for (unsigned k = 0; k < count; k++)
         if (caption_remark(tables[k].metric) != NULL)
             put_note(out, columns, "",

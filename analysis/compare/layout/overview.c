@@ -196,7 +196,6 @@ static struct cell_finding outage_finding(const struct overview *o, const struct
     return (struct cell_finding){words, SEVERITY_STAYS_DOWN};
 }
 
-/* If a failure hurts only some runs, the mean of all runs is a value that no run had. */
 static struct overview_cell failure_cell(const struct overview *o, const struct table *t,
                                          uint32_t group)
 {
@@ -204,34 +203,31 @@ static struct overview_cell failure_cell(const struct overview *o, const struct 
     struct overview_cell cell = metric_cell(o, t, group, true);
     const bool is_sum = t->kind == ESTIMATE_MEAN && !t->of_elections && t->metric->less_is_better;
     cell.finding = outage_finding(o, t, group);
-    uint64_t runs = row->count;
     const bool is_event = metric_is_outage(t->metric) || metric_is_failover(t->metric);
-    if (runs == 0 && is_event && row->runs > 0 && o->verdict->sums[group].never_led == 0)
+    const bool had_leader = row->runs > 0 && o->verdict->sums[group].never_led == 0;
+    const bool is_zero = is_sum && row->above_zero == 0 && !row->at_least;
+    if (row->count == 0 ? is_event && had_leader : is_zero)
         cell.value = "none";
-    if (runs == 0)
-        return cell;
-    if (is_sum && row->above_zero == 0 && !row->at_least) {
-        cell.value = "none";
-        return cell;
-    }
-    if (is_sum && row->above_zero > 0 && row->above_zero < runs) {
-        const double mean = row->estimate * (double) runs / (double) row->above_zero;
-        const bool is_count = t->metric->unit == UNIT_COUNT && !row->at_least;
-        cell.value = kept(o, is_count ? flaws_number(mean)
-                                      : figure_text(t->metric->unit, mean, row->at_least));
-        runs = row->above_zero;
-    }
-    if (runs < row->runs) {
-        cell.value = builder_format(o->arena, "%s%s", cell.value,
-                                    overview_some_runs(o, runs, row->runs).text);
-        cell.remarks |= REMARK(SOME_RUNS);
-    }
     return cell;
+}
+
+/* As in LaTeX, the margin is the longer side of the interval. */
+static void add_margins(struct overview *o, const struct table *t, struct overview_cell *cells)
+{
+    for (uint32_t i = 0; i < o->row_count; i++) {
+        const struct table_row *row = &t->rows[i];
+        const double margin = fmax(row->high - row->estimate, row->estimate - row->low);
+        if (row->count == 0 || row->at_least || !isfinite(margin))
+            continue;
+        cells[i].value = builder_format(o->arena, "%s ± %s", cells[i].value,
+                                        phrase_metric(t->metric->unit, margin).text);
+        cells[i].remarks |= t->interval == INTERVAL_STANDARD ? REMARK(STUDENT) : REMARK(MARGIN);
+    }
 }
 
 static void add_intervals(struct overview *o, const struct table *t)
 {
-    struct overview_cell *cells = overview_add(o, "95 % interval", NEED_INTERVAL);
+    struct overview_cell *cells = overview_add(o, table_interval_name(t), NEED_INTERVAL);
     for (uint32_t i = 0; cells != NULL && i < o->row_count; i++) {
         const struct table_row *row = &t->rows[i];
         cells[i].value = kept(o, figure_interval(t->metric->unit, row->low, row->high));
@@ -242,6 +238,7 @@ struct metric_column {
     const char *name;
     enum column_need need;
     enum { VALUE_BRIEF, VALUE_WITH_INTERVAL, VALUE_OF_FAILURE } form;
+    bool has_margin;
 };
 
 static bool add_metric(struct database *d, struct overview *o, struct metric_column column,
@@ -264,6 +261,8 @@ static bool add_metric(struct database *d, struct overview *o, struct metric_col
                        : metric_cell(o, &t, i, column.form == VALUE_BRIEF);
         cells[i].remarks |= mixed;
     }
+    if (cells != NULL && column.has_margin)
+        add_margins(o, &t, cells);
     if (read && column.form == VALUE_WITH_INTERVAL && t.kind != ESTIMATE_MAX)
         add_intervals(o, &t);
     table_free(&t);
@@ -309,32 +308,42 @@ static bool add_usual(struct database *d, struct overview *o, struct failure *fa
                  {"write_outage.total", need, writes_suffer_more(o)},
                  {"messages_per_second", need, o->verdict->messages_decide}};
     for (size_t i = 0; i < sizeof usual / sizeof *usual; i++) {
-        const struct metric_column column = {usual[i].name, usual[i].need, VALUE_BRIEF};
+        const struct metric_column column = {usual[i].name, usual[i].need, .form = VALUE_BRIEF};
         if (usual[i].is_shown && !add_metric(d, o, column, failure))
             return false;
     }
     return true;
 }
 
-/* A grid has room for one metric. `asked` can be NULL. Words can say that a run had no leader. */
+/* Adds a metric to the grid. `asked` can be NULL. Words can say that a run had no leader. */
 static bool add_grid(struct database *d, struct overview *o, const char *asked,
                      struct failure *failure)
 {
     const bool has_words = curves_are_named(&o->verdict->grid);
     const char *name = writes_suffer_more(o) ? "write_outage.total" : "downtime.total";
-    if (has_words ? has_old_runs(o) : verdict_lacks_downtime(o->verdict, o->row_count))
+    const bool has_blocks = o->verdict->grid.has_blocks;
+    if (has_words || has_blocks ? has_old_runs(o)
+                                : verdict_lacks_downtime(o->verdict, o->row_count))
         name = "availability";
     name = asked != NULL ? asked : name;
     const size_t added = o->column_count;
+    const bool has_margin
+        = (has_blocks && asked != NULL) || o->verdict->interval == INTERVAL_STANDARD;
     const struct metric_column column
-        = {name, NEED_ALWAYS, has_words ? VALUE_OF_FAILURE : VALUE_BRIEF};
+        = {name, NEED_ALWAYS, has_words ? VALUE_OF_FAILURE : VALUE_BRIEF, has_margin};
     if (!add_metric(d, o, column, failure))
         return false;
-    if (o->column_count > added) {
-        o->grid = o->columns[--o->column_count];
-        o->grid_label = o->grid.heading;
-        o->grid.heading
-            = own_heading(o, caption_metric(&metric_infos[metric_find(name, strlen(name))]).text);
+    if (o->column_count == added)
+        return true;
+    struct overview_column values = o->columns[--o->column_count];
+    const char *label = values.heading;
+    values.heading
+        = own_heading(o, caption_metric(&metric_infos[metric_find(name, strlen(name))]).text);
+    if (o->grid.cells == NULL) {
+        o->grid = values;
+        o->grid_label = label;
+    } else {
+        (void) ARRAY_APPEND(o->arena, o->further, o->further_count, values);
     }
     return true;
 }
@@ -466,6 +475,20 @@ static void drop_repeated_metric(struct overview *o, size_t added)
         }
 }
 
+/* Expectations and objectives are best shown with a column each, as long as the list is short. */
+static bool shows_grid(const struct overview *o, unsigned metric_count)
+{
+    const struct verdict *v = o->verdict;
+    const bool has_goals = v->checks.has_objectives || v->checks.expectation_count > 0;
+    if (v->grid.count == 0 || v->is_advice)
+        return false;
+    if (curves_are_named(&v->grid))
+        return metric_count <= 1;
+    if (v->grid.has_blocks)
+        return !has_goals || v->factors.are_chosen || o->row_count > LISTED_VARIANTS_MAX;
+    return !has_goals && metric_count == 0;
+}
+
 bool overview_read(struct database *d, const struct run_groups *groups,
                    const struct verdict *verdict, struct text_list metrics, const char *prefer,
                    struct arena *arena, struct overview *o, struct failure *failure)
@@ -489,17 +512,17 @@ bool overview_read(struct database *d, const struct run_groups *groups,
     for (unsigned i = 0; i < metrics.count + (prefer != NULL); i++) {
         const size_t added = o->column_count;
         const char *name = i < metrics.count ? metrics.texts[i] : prefer;
-        if (!add_metric(d, o, (struct metric_column){name, NEED_ALWAYS, VALUE_WITH_INTERVAL},
+        if (!add_metric(d, o,
+                        (struct metric_column){name, NEED_ALWAYS, .form = VALUE_WITH_INTERVAL},
                         failure))
             return false;
         drop_repeated_metric(o, added);
     }
     overview_add_problems(o, has_usual);
-    /* Expectations and objectives need a verdict for each variant, which a sign cannot give. */
-    const bool has_room = curves_are_named(&verdict->grid)
-                              ? metrics.count <= 1
-                              : has_usual && verdict->checks.expectation_count == 0;
-    const bool is_grid = verdict->grid.count > 0 && has_room && !verdict->is_advice;
-    const char *asked = metrics.count > 0 ? metrics.texts[0] : prefer;
-    return (!is_grid || add_grid(d, o, asked, failure)) && arena_check(arena, failure);
+    if (!shows_grid(o, metrics.count))
+        return arena_check(arena, failure);
+    bool good = add_grid(d, o, metrics.count > 0 ? metrics.texts[0] : prefer, failure);
+    for (unsigned i = 1; good && i < metrics.count; i++)
+        good = add_grid(d, o, metrics.texts[i], failure);
+    return good && arena_check(arena, failure);
 }

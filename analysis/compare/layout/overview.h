@@ -10,7 +10,8 @@
 enum cell_remark { /* why a cell needs a line below the table */
                    REMARK_SPLIT_BRAIN,
                    REMARK_START,
-                   REMARK_SOME_RUNS,
+                   REMARK_MARGIN,
+                   REMARK_STUDENT,
                    REMARK_OPEN,
                    REMARK_FEW_SAMPLES,
 
@@ -79,8 +80,10 @@ struct overview {
     struct overview_column *columns;
     size_t column_count;
     struct overview_column grid; /* the values of a grid; without cells if the variants form none */
-    const char *grid_label;      /* the words for its metric, such as "downtime" */
-    bool has_timeouts;           /* they differ, and the names do not show it */
+    struct overview_column *further; /* a grid with blocks has a table for each further metric */
+    size_t further_count;
+    const char *grid_label; /* the words for its metric, such as "downtime" */
+    bool has_timeouts;      /* they differ, and the names do not show it */
 };
 
 /* For at least one group. `metrics` are known names; they replace the usual columns, as objectives
@@ -93,9 +96,11 @@ bool overview_read(struct database *database, const struct run_groups *groups,
 /* Writes the sentence, the table and the caveats, as text or Markdown. */
 void overview_write(FILE *out, const struct overview *whole, enum grid_form form);
 /* The same text without the usual footnotes, and with a grid in place of the table if there is one.
+ * Blocks of rows that exceed a screen are left out.
  * `has_warned`: the warnings about the scenario stand above it, so it does not repeat them. */
 void overview_write_short(FILE *out, const struct overview *whole, bool has_warned);
-/* Writes only the grid, its title and its legend. Only a named grid has other forms than text. */
+/* Writes only the grid, its title and its legend. A grid with a row for each curve has only the
+ * form of text. */
 void overview_write_grid(FILE *out, const struct overview *overview, enum grid_form form);
 /* Writes only the table. */
 void overview_write_html(FILE *out, const struct overview *overview);
@@ -108,6 +113,12 @@ unsigned overview_caveats(const struct overview *overview,
 static inline bool overview_has_named_grid(const struct overview *o)
 {
     return o->grid.cells != NULL && curves_are_named(&o->verdict->grid);
+}
+
+/* The same, or one with blocks of rows. */
+static inline bool overview_has_series_columns(const struct overview *o)
+{
+    return overview_has_named_grid(o) || (o->grid.cells != NULL && o->verdict->grid.has_blocks);
 }
 
 #define FINDINGS_MAX 6u /* in one cell; the last one counts any others */

@@ -1,6 +1,7 @@
 /* The overview as a grid: a row for each setup, and a column for each value of a condition. A cell
  * has one metric, and a sign for its star and for each of its problems. Conditions with names are
- * the rows instead, and their cells have words for the problems. */
+ * the rows instead, and their cells have words for the problems. With more factors, the series are
+ * the columns, and each panel is a block of rows. */
 #include <limits.h>
 #include <math.h>
 #include <string.h>
@@ -94,6 +95,130 @@ static void write_values(FILE *out, const struct overview *o, unsigned first, un
     write_trimmed(out, builder_close(&b));
 }
 
+/* ---- Series as columns ----------------------------------------------------------------------- */
+
+/* Names that combine several settings would make a column of text too wide. Each setting then gets
+ * a line of the heading, with its key in the last of the `labels` columns at the left. Returns
+ * whether it has added such lines for the curves from `first` on. */
+static bool add_stacked_names(struct grid *g, const struct verdict *v, unsigned labels,
+                              unsigned first)
+{
+    const struct factors *f = &v->factors;
+    const unsigned count = (unsigned) strlen(g->alignment) - labels;
+    if (factors_count(f, FACTOR_SERIES) < 2)
+        return false;
+    for (const struct factor *one = f->all; one < f->all + f->count; one++) {
+        if (one->role != FACTOR_SERIES)
+            continue;
+        for (unsigned k = 0; k < labels; k++)
+            GRID_CELL(g, .text = k + 1 == labels ? factor_heading(one) : "");
+        for (unsigned k = 0; k < count; k++)
+            GRID_CELL(g, .text = one->values[one->of_group[curves_group(&v->grid, first + k, 0)]]);
+        g->heading_count++;
+    }
+    return true;
+}
+
+static bool fits(const struct grid *g, int width)
+{
+    struct builder b;
+    grid_write_text(builder_open(&b, g->arena), g, width);
+    return strstr(builder_close(&b), "\n\n") == NULL; /* an empty line begins a second part */
+}
+
+/* ---- Blocks of rows -------------------------------------------------------------------------- */
+
+/* What follows a value: its signs, and the result of its goals unless they pass. */
+static const char *suffix_of(const struct overview *o, uint32_t group)
+{
+    const struct checks *checks = &o->verdict->checks;
+    const bool has_goals = checks->has_objectives || checks->expectation_count > 0;
+    const char *signs = signs_of(o, group), *result = "";
+    if (has_goals && checks->results[group] > CHECK_PASSED)
+        result = checks->results[group] == CHECK_FAILED ? " FAIL" : " undecided";
+    return builder_format(o->arena, "%s%s%s", *signs != '\0' ? " " : "", signs, result);
+}
+
+static int suffix_width(const struct overview *o, unsigned curve)
+{
+    size_t widest = 0;
+    for (unsigned at = 0; at < o->verdict->grid.value_count; at++) {
+        const size_t width = strlen(suffix_of(o, curves_group(&o->verdict->grid, curve, at)));
+        widest = width > widest ? width : widest;
+    }
+    return (int) widest;
+}
+
+static bool timeouts_differ(const struct overview *o)
+{
+    const struct curves *c = &o->verdict->grid;
+    const struct variant_facts *facts = o->verdict->facts;
+    for (unsigned i = 1; o->has_timeouts && i < c->count; i++)
+        if (facts[curves_group(c, i, 0)].timeout != facts[curves_group(c, 0, 0)].timeout)
+            return true;
+    return false;
+}
+
+/* The table of `count` curves from `first` on. */
+static struct grid blocks_of(const struct overview *o, enum grid_form form, unsigned first,
+                             unsigned count)
+{
+    const struct curves *c = &o->verdict->grid;
+    const struct factor *labels[FACTORS_MAX];
+    const unsigned label_count = factors_of_rows(&o->verdict->factors, labels);
+    const bool is_text = form == GRID_AS_TEXT;
+    int widths[GRID_COLUMNS_MAX] = {0};
+    struct grid g = {o->arena,
+                     builder_format(o->arena, "%.*s%.*s", (int) label_count, "llllllllllllllll",
+                                    (int) count, "rrrrrrrrrrrrrrrr"),
+                     .heading_count = 1, .aligns_markdown = true};
+    if (o->arena->failed)
+        return (struct grid){o->arena, .alignment = "l"};
+    for (unsigned k = 0; is_text && k < count; k++)
+        widths[k] = suffix_width(o, first + k);
+    const bool is_stacked = is_text && add_stacked_names(&g, o->verdict, label_count, first);
+    for (unsigned k = 0; k < label_count; k++)
+        GRID_CELL(&g, .text = factor_heading(labels[k]));
+    for (unsigned k = 0; k < count; k++)
+        grid_add(&g, "%s%*s", is_stacked ? "" : c->names[first + k], widths[k], "");
+    for (unsigned at = 0; at < c->value_count; at++) {
+        for (unsigned k = 0; k < label_count; k++)
+            GRID_CELL(&g, .text = curves_row_label(c, labels[k], at));
+        for (unsigned k = 0; k < count; k++) {
+            const uint32_t group = curves_group(c, first + k, at);
+            grid_add(&g, "%s%-*s", o->grid.cells[group].value, widths[k], suffix_of(o, group));
+        }
+    }
+    if (!timeouts_differ(o))
+        return g;
+    for (unsigned k = 0; k < label_count; k++)
+        GRID_CELL(&g, .text = k == 0 ? "(longest timeout)" : "");
+    for (unsigned k = 0; k < count; k++)
+        grid_add(&g, "%s%*s", overview_timeout(o, first + k).text, widths[k], "");
+    return g;
+}
+
+/* Returns how many of the `count` curves it has written. */
+static unsigned write_blocks(FILE *out, const struct overview *o, enum grid_form form,
+                             unsigned first, unsigned count)
+{
+    const unsigned most = GRID_COLUMNS_MAX - 1 - factors_count(&o->verdict->factors, FACTOR_PANEL);
+    count = count < most ? count : most;
+    struct grid g = blocks_of(o, form, first, count);
+    while (form == GRID_AS_TEXT && count > 1 && !fits(&g, room()))
+        g = blocks_of(o, form, first, --count);
+    if (form == GRID_AS_HTML) {
+        grid_write_html(out, &g, o->grid.heading, "blocks");
+    } else if (form == GRID_AS_MARKDOWN) {
+        grid_write_markdown(out, &g);
+    } else {
+        struct builder b;
+        grid_write_text(builder_open(&b, o->arena), &g, INT_MAX);
+        write_trimmed(out, builder_close(&b));
+    }
+    return count;
+}
+
 /* ---- Named conditions as rows ---------------------------------------------------------------- */
 
 struct cell_findings overview_findings(const struct overview *o, uint32_t group)
@@ -175,11 +300,13 @@ static struct grid grid_of(const struct named_part *p)
     const struct overview *o = p->overview;
     const struct curves *c = &o->verdict->grid;
     static const char left[GRID_COLUMNS_MAX + 1] = "llllllllllllllll";
-    struct grid g = {o->arena, left + GRID_COLUMNS_MAX - (p->count + 1), .heading_count = 1,
-                     .labelled = true};
-    GRID_CELL(&g, .text = p->form == GRID_AS_TEXT ? "" : "condition");
-    for (unsigned k = 0; k < p->count; k++)
-        GRID_CELL(&g, .text = c->names[p->first + k]);
+    struct grid g = {o->arena, left + GRID_COLUMNS_MAX - (p->count + 1), .labelled = true};
+    if (p->form != GRID_AS_TEXT || !add_stacked_names(&g, o->verdict, 1, p->first)) {
+        g.heading_count = 1;
+        GRID_CELL(&g, .text = p->form == GRID_AS_TEXT ? "" : "condition");
+        for (unsigned k = 0; k < p->count; k++)
+            GRID_CELL(&g, .text = c->names[p->first + k]);
+    }
     for (unsigned at = 0; at < c->value_count; at++)
         add_condition(&g, p, at);
     if (o->has_timeouts) {
@@ -188,13 +315,6 @@ static struct grid grid_of(const struct named_part *p)
             grid_add(&g, "%s", overview_timeout(o, p->first + k).text);
     }
     return g;
-}
-
-static bool fits(const struct grid *g, int width)
-{
-    struct builder b;
-    grid_write_text(builder_open(&b, g->arena), g, width);
-    return strstr(builder_close(&b), "\n\n") == NULL; /* an empty line begins a second part */
 }
 
 /* Text that is too wide stacks its cells, and then leaves curves to the next part. */
@@ -240,14 +360,26 @@ static const char *legend_of(const struct overview *o)
     return legend;
 }
 
-void overview_write_grid(FILE *out, const struct overview *o, enum grid_form form)
+/* The rows that are left out must not hide a failure. */
+static unsigned count_hidden_findings(const struct overview *o)
+{
+    unsigned count = 0;
+    for (uint32_t i = 0; i < o->groups->count; i++)
+        count += !factors_show(&o->verdict->factors, i) && overview_findings(o, i).count > 0;
+    return count;
+}
+
+static void write_metric(FILE *out, const struct overview *o, enum grid_form form)
 {
     const bool is_named = overview_has_named_grid(o);
-    const unsigned total = is_named ? o->verdict->grid.count : o->verdict->grid.value_count;
-    const char *legend = legend_of(o);
-    sim_assert(is_named || form == GRID_AS_TEXT);
+    const struct curves *c = &o->verdict->grid;
+    const unsigned total = overview_has_series_columns(o) ? c->count : c->value_count;
+    const char *fixed = factors_fixed_name(&o->verdict->factors, o->arena);
+    sim_assert(overview_has_series_columns(o) || form == GRID_AS_TEXT);
     if (form == GRID_AS_HTML)
         fprintf(out, "<p><b>%s</b> (%s)</p>\n", o->grid.heading, verdict_runs(o->groups).text);
+    else if (*fixed != '\0')
+        fprintf(out, "%s, only for %s (`compare --all` has the rest):\n", o->grid.heading, fixed);
     else
         fprintf(out, form == GRID_AS_MARKDOWN ? "%s:\n\n" : "%s:\n", o->grid.heading);
     for (unsigned first = 0, count; first < total; first += count) {
@@ -255,8 +387,27 @@ void overview_write_grid(FILE *out, const struct overview *o, enum grid_form for
         fputs(first > 0 ? "\n" : "", out);
         if (is_named)
             count = write_names(out, o, form, first, count);
+        else if (c->has_blocks)
+            count = write_blocks(out, o, form, first, count);
         else
             write_values(out, o, first, count);
+    }
+}
+
+void overview_write_grid(FILE *out, const struct overview *o, enum grid_form form)
+{
+    const char *legend = legend_of(o);
+    const unsigned hidden = count_hidden_findings(o);
+    if (hidden > 0)
+        legend
+            = builder_format(o->arena, "%s%snot shown: %s with problems or open results", legend,
+                             *legend != '\0' ? "; " : "", phrase_counted(hidden, "variant").text);
+    write_metric(out, o, form);
+    for (size_t i = 0; i < o->further_count; i++) {
+        struct overview next = *o;
+        next.grid = o->further[i];
+        fputc('\n', out);
+        write_metric(out, &next, form);
     }
     if (*legend == '\0')
         return;

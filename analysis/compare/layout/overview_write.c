@@ -9,12 +9,16 @@
 #include "analysis/compare/layout/overview.h"
 
 #define GAP 2 /* between two columns of text */
+#define SCREEN_LINES 50u
+#define NEXT_STEP_LINES 2u /* that `sweep` adds below */
+#define FAILURE_LINES 4u   /* the same if a variant fails */
 #define PART_COLUMNS (GRID_COLUMNS_MAX - 1u)
 
 static const char *const remarks[REMARK_COUNT] = {
     [REMARK_SPLIT_BRAIN] = "Split brain hides outages, so such a variant looks better than it is.",
     [REMARK_START] = "Availability includes the start.",
-    [REMARK_SOME_RUNS] = "in k runs: the value is that of these runs; the others had none.",
+    [REMARK_MARGIN] = "±: the longer side of the 95 % confidence interval.",
+    [REMARK_STUDENT] = "±: the 95 % confidence interval of a mean, by Student's t.",
     [REMARK_OPEN] = "≥ is a lower bound: a run ended first.",
     [REMARK_FEW_SAMPLES] = "With fewer than 100 samples, p99 is the longest one.",
     [REMARK_UNDECIDED] = "too few runs: the limit lies within the 95 % interval; use --runs auto.",
@@ -44,7 +48,7 @@ static unsigned remarks_of(const struct overview *o, const struct overview_colum
 
 static unsigned remarks_of_grid(const struct overview *o)
 {
-    return remarks_of(o, &o->grid, 1);
+    return remarks_of(o, &o->grid, 1) | remarks_of(o, o->further, o->further_count);
 }
 
 static unsigned lines_of(const struct answer *answer, unsigned needed,
@@ -62,8 +66,9 @@ static unsigned lines_of(const struct answer *answer, unsigned needed,
 
 unsigned overview_caveats(const struct overview *o, const char *lines[CAVEAT_COUNT + REMARK_COUNT])
 {
-    const unsigned needed = overview_has_named_grid(o) ? remarks_of_grid(o)
-                                                       : remarks_of(o, o->columns, o->column_count);
+    const unsigned needed = overview_has_series_columns(o)
+                                ? remarks_of_grid(o)
+                                : remarks_of(o, o->columns, o->column_count);
     return lines_of(&o->verdict->answer, needed, lines);
 }
 
@@ -310,7 +315,7 @@ void overview_write(FILE *out, const struct overview *whole, enum grid_form form
 {
     const struct answer *answer = &whole->verdict->answer;
     write_line(out, form, "**", whole->verdict->sentence, "**");
-    if (!overview_has_named_grid(whole)) {
+    if (!overview_has_series_columns(whole)) {
         write_caveats(out, form, answer, write_table(out, whole, form));
         return;
     }
@@ -342,7 +347,7 @@ static unsigned write_values(FILE *out, const struct overview *o)
     return remarks_of_grid(o);
 }
 
-void overview_write_short(FILE *out, const struct overview *whole, bool has_warned)
+static void write_short(FILE *out, const struct overview *whole, bool has_warned)
 {
     const struct verdict *v = whole->verdict;
     struct answer answer = v->answer;
@@ -363,4 +368,27 @@ void overview_write_short(FILE *out, const struct overview *whole, bool has_warn
         answer.caveats[CAVEAT_UNFAIR]
             = builder_format(whole->arena, UNFAIR_TO "%s: see the warnings.", v->handicapped);
     write_caveats(out, GRID_AS_TEXT, &answer, needed & ~USUAL_REMARKS);
+}
+
+static bool fits_screen(const struct overview *o, bool has_warned)
+{
+    struct builder b;
+    unsigned lines = has_warned ? NEXT_STEP_LINES : 0;
+    if (o->verdict->checks.variants_with[CHECK_FAILED] > 0)
+        lines += FAILURE_LINES;
+    write_short(builder_open(&b, o->arena), o, has_warned);
+    for (const char *at = builder_close(&b); *at != '\0'; at++)
+        lines += *at == '\n';
+    return lines <= SCREEN_LINES;
+}
+
+void overview_write_short(FILE *out, const struct overview *whole, bool has_warned)
+{
+    struct verdict verdict = *whole->verdict;
+    struct overview o = *whole;
+    o.verdict = &verdict;
+    bool can_shrink = overview_has_series_columns(&o);
+    while (can_shrink && !fits_screen(&o, has_warned))
+        can_shrink = verdict_fix_factor(&verdict, o.groups, o.arena);
+    write_short(out, &o, has_warned);
 }

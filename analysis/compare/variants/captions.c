@@ -87,6 +87,12 @@ const char *caption_key(struct arena *arena, const char *key)
     return builder_format(arena, "%c%s", toupper((unsigned char) key[0]), words.text + 1);
 }
 
+const char *caption_noun(const char *key)
+{
+    const struct known_key *known = find_key(key, strlen(key));
+    return known != NULL ? known->noun : key;
+}
+
 const char *caption_setting(struct arena *arena, const char *key, const char *values)
 {
     const struct known_key *known = find_key(key, strlen(key));

@@ -10,6 +10,8 @@
 struct phrase caption_metric(const struct metric_info *metric);
 /* "Packet loss" for `network.loss`. */
 const char *caption_key(struct arena *arena, const char *key);
+/* "loss" for `network.loss`; the key itself if it has no such word. */
+const char *caption_noun(const char *key);
 /* "5 nodes" for `cluster.nodes` and "5", and "KEY=VALUES" if the key has no such words. `values`
  * can be several, as in "3 to 9". */
 const char *caption_setting(struct arena *arena, const char *key, const char *values);

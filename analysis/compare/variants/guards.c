@@ -27,7 +27,13 @@ static const char **names_of(const struct contenders *c, const struct run_groups
         return names;
     for (uint32_t i = 0; i < groups->count; i++)
         names[i] = caption_variant(arena, groups->groups[i].name);
-    const struct curves grid = curves_find_named(groups, c, arena);
+    const struct factors factors = factors_assign(groups, c, &(struct view){0}, arena);
+    const struct curves grid = curves_of(&factors, groups, arena);
+    for (unsigned i = 0; i < grid.count * grid.value_count; i++) {
+        const uint32_t first = curves_group(&grid, i / grid.value_count, 0);
+        if (c->all[grid.groups[i]].traits.guard != c->all[first].traits.guard)
+            return names;
+    }
     for (unsigned i = 0; i < grid.count * grid.value_count; i++)
         names[grid.groups[i]] = grid.names[i / grid.value_count];
     return names;

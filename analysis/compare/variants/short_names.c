@@ -5,6 +5,7 @@
 
 #include "analysis/base/distinct.h"
 #include "analysis/compare/variants/captions.h"
+#include "sim/assert.h"
 
 /* The length of a part's key with its equals sign; 0 if the part is no setting. */
 static size_t key_length(const char *part)
@@ -69,6 +70,45 @@ bool names_are_settings(const char *name)
     while (*name != '\0' && key_length(name) > 0)
         name = next_part(name);
     return *name == '\0';
+}
+
+const char *name_next_key(struct arena *arena, const char **name)
+{
+    while (**name != '\0') {
+        const char *part = *name;
+        *name = next_part(part);
+        if (key_length(part) > 0)
+            return builder_format(arena, "%.*s", (int) key_length(part) - 1, part);
+    }
+    return NULL;
+}
+
+static const char *find_setting(const char *name, const char *key)
+{
+    const size_t length = strlen(key);
+    for (; *name != '\0'; name = next_part(name))
+        if (strncmp(name, key, length) == 0 && name[length] == '=')
+            return name;
+    return NULL;
+}
+
+bool names_take_setting(struct arena *arena, const char **names, size_t count, const char *key,
+                        const char **values)
+{
+    const size_t skipped = strlen(key) + 1;
+    for (size_t i = 0; i < count; i++)
+        if (find_setting(names[i], key) == NULL)
+            return false;
+    for (size_t i = 0; i < count; i++) {
+        const char *setting = find_setting(names[i], key), *rest = "";
+        sim_assert(setting != NULL);
+        values[i] = joined(arena, "", setting + skipped, part_length(setting) - skipped);
+        for (const char *part = names[i]; *part != '\0'; part = next_part(part))
+            if (part != setting)
+                rest = joined(arena, rest, part, part_length(part));
+        names[i] = rest;
+    }
+    return true;
 }
 
 /* What all keys begin with, up to a dot or the equals sign. "" if a name has no key. */

@@ -19,6 +19,13 @@ const char *names_shorten(struct arena *arena, const char **names, size_t count)
  * heading: "a=1, b=2" becomes "1, 2" under "a, b". Otherwise NULL. */
 const char *names_take_keys(struct arena *arena, const char **names, size_t count);
 
+/* The key of the next setting in *name, which moves behind that part; or NULL. */
+const char *name_next_key(struct arena *arena, const char **name);
+/* If all names have a setting with this key, takes it out of them, and returns true. `values` then
+ * has the value of each name. */
+bool names_take_setting(struct arena *arena, const char **names, size_t count, const char *key,
+                        const char **values);
+
 /* Whether each part of the name is a setting, such as "network.loss=1%". */
 bool names_are_settings(const char *name);
 /* Whether a sentence can use the short name without its heading: "2" and "true" say nothing. */

@@ -9,6 +9,7 @@
 #include "analysis/base/phrase.h"
 #include "analysis/base/progress.h"
 #include "analysis/compare/figures/table.h"
+#include "analysis/compare/variants/factors.h"
 #include "analysis/explain/tally/finder.h"
 #include "analysis/runner/advise.h"
 #include "analysis/search/sweep/sweep.h"
@@ -225,6 +226,16 @@ static enum exit_status take_runs(struct sweep_request *request, struct plan *pl
     return EXIT_WELL;
 }
 
+/* A wrong key must not cost the runs. */
+static enum exit_status check_view(const struct sweep_request *request, const struct plan *plan)
+{
+    struct failure failure = {0};
+    const bool is_valid
+        = factors_check_names((const char *const *) plan->names, plan->variant_count,
+                              request->plan.each_fault, &request->view, &failure);
+    return is_valid ? EXIT_WELL : cli_fail_with(&failure);
+}
+
 static enum exit_status sweep_loaded(struct sweep_request *request, const struct loaded *loaded)
 {
     struct plan plan;
@@ -232,6 +243,8 @@ static enum exit_status sweep_loaded(struct sweep_request *request, const struct
     if (status != EXIT_WELL)
         return status;
     status = plan.shard_count > 1 ? until_goes(request, true) : EXIT_WELL;
+    if (status == EXIT_WELL)
+        status = check_view(request, &plan);
     if (status == EXIT_WELL && request->leaves_seeds_open)
         status = take_runs(request, &plan);
     if (status == EXIT_WELL) {

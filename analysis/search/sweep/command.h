@@ -2,6 +2,7 @@
 #ifndef CONCLAVE_SEARCH_SWEEP_COMMAND_H
 #define CONCLAVE_SEARCH_SWEEP_COMMAND_H
 
+#include "analysis/compare/variants/view.h"
 #include "analysis/runner/pool.h"
 
 struct sweep_request {
@@ -11,6 +12,7 @@ struct sweep_request {
     const char *junit;        /* a file, or NULL */
     const char *until;        /* METRIC ± SHARE; NULL: run all seeds */
     struct text_list metrics; /* for the table; none: the usual ones */
+    struct view view;         /* of the table */
     bool resume, replace, fail_fast, causes, json, quiet;
     bool is_sequential;     /* --runs auto; the plan has the most seeds that it may need */
     bool leaves_seeds_open; /* so the scenario's `runs` counts */

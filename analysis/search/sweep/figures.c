@@ -99,8 +99,9 @@ static bool read_answer(const struct sweep *s, struct database *d, struct figure
                         struct failure *failure)
 {
     const struct text_list asked = s->request->metrics;
-    const struct verdict_question question
-        = {.metric = asked.count > 0 ? asked.texts[0] : NULL, .is_shard = s->plan->shard_count > 1};
+    const struct verdict_question question = {.metric = asked.count > 0 ? asked.texts[0] : NULL,
+                                              .is_shard = s->plan->shard_count > 1,
+                                              .view = s->request->view};
     struct verdict *v = &figures->verdict;
     if (!verdict_read(d, &figures->groups, &question, figures->arena, v, failure))
         return false;

@@ -1,0 +1,77 @@
+#!/usr/bin/env bash
+# study.sh CONCLAVE: several factors have the same roles in every format, and the values are those that SQL finds.
+source "$(dirname "$0")/../library"
+needs sqlite3 gnuplot
+export LC_ALL=C.UTF-8
+unset COLUMNS
+cd "$work"
+
+echo '{duration: 4s, cluster: {nodes: 3}, algorithm: raft, faults: [{at: 1s, for: 2s, isolate: leader}]}' >s.yaml
+equal() { [ -n "$2" ] && [ "$2" = "$3" ] || fail "$1: $2 is not $3"; }
+has() { equal "lines with $2" "$(grep -c -- "$2" out)" "$1"; }
+draws() { ends_with 0 plot "$@" -o - --format gp; }
+downtimes() { echo "(SELECT 1000 * value AS v FROM run JOIN metric ON run_id = id AND name = 'downtime.total' WHERE variant = '$1')"; }
+
+# ---- Roles ----
+ends_with 0 sweep s.yaml --runs 4 --vary network.loss=0%,1% --vary algorithm=raft,bully --vary network.latency=9ms,1ms,4ms --vary cluster.nodes=3,5
+matches '^  loss +nodes +latency +raft +bully$'
+cell=$(downtimes 'network.loss=0%, algorithm=raft, network.latency=1ms, cluster.nodes=5')
+mean=$(sqlite3 s.db "SELECT printf('%.0f', avg(v)) FROM $cell")
+matches "^ +5 +1ms +$mean ms .* !\$"
+ends_with 0 compare s.db --format markdown
+says '| loss | nodes | latency | raft | bully |'
+verdict=$(head -1 out)
+ends_with 0 compare s.db --format markdown --series cluster.nodes --x network.loss --interval standard
+says '| algorithm | latency | loss | 3 nodes | 5 nodes |'
+equal 'the verdict in another view' "$(head -1 out)" "$verdict"
+refuses 'did you mean `cluster.nodes`' compare s.db --series cluster.node
+refuses '`algorithm`' plot s.db --series algorithm --x algorithm --terminal
+refuses '`wide`' compare s.db --interval wide
+refuses '--json' compare s.db --interval standard --json
+refuses '`network.loss`' sweep s.yaml --vary network.loss=0%,1% --x network.los --db wrong.db
+[ ! -e wrong.db ] || fail "a wrong key has cost runs"
+
+# ---- Student's t is 3.1824 for 3 degrees of freedom ----
+variance=$(sqlite3 s.db "SELECT (sum(v * v) - sum(v) * avg(v)) / 3 FROM $cell")
+margin=$(awk -v variance="$variance" 'BEGIN { print int(3.1824 * sqrt(variance / 4)) + 1 }')
+ends_with 0 compare s.db --format latex --interval standard
+says '{lllrr}' " & 5 & 1ms & \$$mean \\pm $margin\$" Student
+draws s.db --metric downtime.total --interval standard --csv s.csv
+equal 'the bar' "$(awk -F, '/=0%, raft, .*=1ms, .*=5"/ { print int(1000 * ($7 - $5)) + 1 }' s.csv)" "$margin"
+
+# ---- Panels ----
+for kind in overview:4 sensitivity:4 messages:6; do
+    draws s.db --kind "${kind%:*}"
+    has "${kind#*:}" '^series = 2$'
+    has 1 '"bully"'
+    has 12 'at [0-9].* pointtype ring'
+    equal 'different y axes' "$(grep '^set yrange' out | sort -u | wc -l)" 1
+done
+draws s.db
+# The first column is that of 0% loss, and the second row that of 5 nodes.
+equal 'the first point of the third panel' "$(awk '/^.points <</ && ++panel == 3 { getline; printf "%.0f", $2 }' out)" "$mean"
+draws s.db --metric leader_changes --metric elections --y-range 0..7 --y-range 0..9
+equal 'the ranges of the panels' "$(sed -n 's/^set yrange .0:\(.\).$/\1/p' out | paste -sd ' ')" '7 7 7 7 9 9 9 9'
+draws s.db --series network.latency
+has 4 '^series = 3$'
+ends_with 0 report s.db -o s.html
+equal 'the beginning of the report' "$(grep -o '<figure>\|<table class="[a-z]*"' s.html | sed -n 1,2p | paste -sd ' ')" '<figure> <table class="blocks"'
+
+# ---- Too many panels ----
+ends_with 0 sweep s.yaml --runs 1 --vary algorithm=raft,bully --vary network.latency=1ms,2ms,3ms,4ms,5ms,6ms \
+    --vary network.loss=0%,1%,2%,3%,4%,5% --vary cluster.nodes=4,3,5 --db many.db
+[ "$(wc -l <out)" -le 50 ] || fail "more than 50 lines"
+matches '4 nodes.*--all' 'not shown: 72 '
+ends_with 0 compare many.db --all --metric downtime.total
+has 18 '^  *6ms '
+draws many.db
+has 6 '^series = 2$'
+matches '4 nodes.*--variant.* 72 variants'
+
+# ---- Failures: the mean of all runs, and a column for each combination of switches ----
+ends_with 0 sweep s.yaml --runs 12 --each-fault --vary raft.pre_vote=false,true --vary raft.check_quorum=false,true --db faults.db \
+    --set 'faults=[{name: one, at: 1s, crash: n1}, {name: all, at: 1s, crash: leader}]'
+matches '^  raft.pre_vote +false +false +true +true$' '^  raft.check_quorum +false +true +false +true$'
+cell=$(downtimes 'one, raft.pre_vote=false, raft.check_quorum=false')
+equal 'only some runs have downtime' "$(sqlite3 faults.db "SELECT min(v) = 0 AND max(v) > 0 FROM $cell")" 1
+matches "^  one +$(sqlite3 faults.db "SELECT printf('%.3g', avg(v)) FROM $cell") ms"
