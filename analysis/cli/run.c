@@ -4,6 +4,7 @@
 
 #include "analysis/base/output.h"
 #include "analysis/cli/requests.h"
+#include "analysis/compare/figures/table.h"
 #include "analysis/run/run.h"
 #include "analysis/run/suite.h"
 #include "analysis/run/suite_files.h"
@@ -13,9 +14,12 @@ static enum exit_status run_suite(const struct cli *cli, struct run_request requ
                                   struct text_list arguments)
 {
     const struct option_value *seeds = cli_get(cli, &option_seeds);
-    if (request.trace != NULL || request.all)
-        return cli_fail(EXIT_USAGE, "%s needs a single run: one scenario, and no --runs or --seeds",
-                        request.all ? "--all" : "--trace");
+    if (request.trace != NULL)
+        return cli_fail(EXIT_USAGE,
+                        "--trace needs a single run: one scenario, and no --runs or --seeds");
+    if ((request.all || request.metrics.count > 0) && suite_is_meant(arguments))
+        return cli_fail(EXIT_USAGE, "%s needs a single scenario",
+                        request.all ? "--all" : "--metric");
     if (seeds->given && request.load.seed != NULL)
         return cli_fail(EXIT_USAGE, "use either --seed or --seeds, not both");
     if (seeds->last - seeds->number >= limit_infos[LIMIT_RUNS].most) {
@@ -43,6 +47,21 @@ static bool leaves_seeds_open(const struct cli *cli, const struct run_request *r
     return request->load.run == NULL && !selects_seeds;
 }
 
+static bool check_metrics(const struct run_request *request, struct failure *failure)
+{
+    const struct text_list *names = &request->metrics;
+    uint32_t metric;
+    if (names->count > 0 && (request->json || request->quiet))
+        return failure_set_user(failure,
+                                "--metric adds a line to the summary, and %s prints none; add "
+                                "--db, and use `conclave compare DB --metric METRIC`",
+                                request->json ? "--json" : "--quiet");
+    for (unsigned i = 0; i < names->count; i++)
+        if (!metric_named(names->texts[i], strlen(names->texts[i]), &metric, failure))
+            return false;
+    return true;
+}
+
 static enum exit_status run(struct cli *cli)
 {
     if (!cli_check_jobs(cli))
@@ -62,11 +81,15 @@ static enum exit_status run(struct cli *cli)
         .junit = cli_text(cli, &option_junit),
         .trace = cli_text(cli, &option_trace),
         .json = cli_given(cli, &option_json),
+        .metrics = cli_list(cli, &option_metric),
         .all = cli_given(cli, &option_all),
         .is_sequential = cli_runs_are_auto(cli),
         .strict = cli_given(cli, &option_strict),
         .quiet = cli_given(cli, &option_quiet),
     };
+    struct failure failure = {0};
+    if (!check_metrics(&request, &failure))
+        return cli_fail_with(&failure);
     request.load.run = is_stored ? &id : NULL;
     request.leaves_seeds_open = leaves_seeds_open(cli, &request);
     return is_suite ? run_suite(cli, request, arguments) : run_scenario(&request);
@@ -87,7 +110,9 @@ const struct command run_command = {
       "The output begins with a summary (`conclave describe summary`). The main metrics and the "
       "expectations follow. --all adds the other metrics and a table of the elections. With "
       "--runs, "
-      "--seeds or the scenario's `runs`, the summary covers all runs, and names the worst seeds.\n"
+      "--seeds or the scenario's `runs`, the summary covers all runs, and names the worst seeds. "
+      "It has the distribution of the failover time, of each --metric, or with --all of all "
+      "metrics.\n"
       "--strict also fails a run in which a fault had no target or no effect, that never had a "
       "leader, or that ended during an outage. `conclave describe extends` has the reasons that "
       "concern a configuration.\n"
@@ -96,15 +121,16 @@ const struct command run_command = {
       "of each scenario. A suite skips a scenario that needs something that the algorithm "
       "lacks; with --strict, that is a failure.",
     .example = "conclave run quickstart --seed 7 --set raft.pre_vote=true --db results.db",
-    .options
-    = OPTIONS(TAKES(option_seed),
-              TAKES_AS(option_seeds, "A..B", "run each scenario with each of these seeds"),
-              TAKES_AS(option_runs, "N",
-                       "run the seeds 1..N; `auto` adds seeds until the answer is decided"),
-              TAKES(option_jobs), TAKES(option_set), TAKES(option_variant), TAKES(option_db),
-              TAKES(option_max_events), TAKES(option_max_memory), TAKES(option_json),
-              TAKES(option_quiet), TAKES(option_all), TAKES(option_junit), TAKES(option_strict),
-              TAKES(option_trace), TAKES_PLUGINS),
+    .options = OPTIONS(
+        TAKES(option_seed),
+        TAKES_AS(option_seeds, "A..B", "run each scenario with each of these seeds"),
+        TAKES_AS(option_runs, "N",
+                 "run the seeds 1..N; `auto` adds seeds until the answer is decided"),
+        TAKES(option_jobs), TAKES(option_set), TAKES(option_variant), TAKES(option_db),
+        TAKES(option_max_events), TAKES(option_max_memory), TAKES(option_json), TAKES(option_quiet),
+        TAKES(option_all),
+        TAKES_AS(option_metric, "METRIC", "with many runs: also show its distribution; repeatable"),
+        TAKES(option_junit), TAKES(option_strict), TAKES(option_trace), TAKES_PLUGINS),
     .chooses_runs = true,
     .has_verdicts = true,
     .run = run,

@@ -54,6 +54,10 @@ struct problem_style {
     bool only_problems;
 };
 void problem_table_print(FILE *out, const struct problem_table *table, struct problem_style style);
+/* Prints further rows below the table. They line up with it, unless their labels are longer. */
+void problem_table_print_more(FILE *out, const struct problem_table *table,
+                              const struct problem_row *rows, size_t count,
+                              struct problem_style style);
 /* Prints a line for each missing expectation. */
 void problem_table_print_hints(FILE *out, const struct problem_table *table, int indent);
 /* That line, with backquotes around code. The row must lack an expectation. */

@@ -22,6 +22,7 @@
 #include "analysis/runner/stored_repeat.h"
 #include "analysis/runner/summary/summary.h"
 #include "analysis/runner/summary/trace_text.h"
+#include "analysis/store/read/runs.h"
 #include "analysis/store/writer.h"
 #include "scenarios/language/read/runs.h"
 #include "scenarios/language/text/limits.h"
@@ -60,6 +61,20 @@ static bool store_one(const char *path, const struct run_record *record, int64_t
                   && store_write(store, record, 0, id, failure) && store_commit(store, failure);
     store_close(store);
     return stored;
+}
+
+void run_note_other_texts(const char *db)
+{
+    struct failure ignored = {0}; /* the runs are stored, so a missing note must not fail them */
+    struct database *database = database_open(db, &ignored);
+    int64_t runs = 0;
+    if (database != NULL && select_other_texts(database, &runs, &ignored) && runs > 0)
+        (void) cli_say("note: %s also has %s of another text of this scenario, under the same "
+                       "variant. `compare` tells them apart as `text 1`, `text 2`; in SQL, group "
+                       "by `run.scenario_text`",
+                       db, phrase_counted((uint64_t) runs, "run").text);
+    database_close(database);
+    failure_clear(&ignored);
 }
 
 const char *run_repeat_command(struct arena *arena, const struct run_request *request,
@@ -259,6 +274,8 @@ static enum exit_status finish(const struct run_request *request, struct judged_
         (void) fflush(text_out());
         return cli_fail_with(&failure);
     }
+    if (id != 0)
+        run_note_other_texts(request->db);
     if (!tell(request, run, id))
         return cli_fail(EXIT_MACHINE, "out of memory");
     if (!summary_passes(record, request->strict) && !run_record_failed(record))
@@ -333,6 +350,9 @@ static enum exit_status run_loaded(const struct run_request *request, const stru
                                    struct scenario *scenario, struct loaded_run *stored)
 {
     struct failure failure = {0};
+    if (request->metrics.count > 0)
+        return cli_fail(EXIT_USAGE, "--metric shows a distribution over many runs; add --runs N, "
+                                    "or use --all for the metrics of one run");
     if (request->db != NULL && !can_store(request->db, &failure))
         return cli_fail_with(&failure);
     advise(&request->load, file, &scenario, 1,

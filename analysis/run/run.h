@@ -11,6 +11,7 @@ struct run_request {
     uint64_t events_max, memory_max;
     unsigned jobs;                  /* threads for the seeds of a suite */
     const char *db, *junit, *trace; /* files to write, or NULL */
+    struct text_list metrics;       /* known names, for the summary of many runs */
     bool json, quiet, all;
     bool is_sequential;     /* --runs auto, for a suite */
     bool leaves_seeds_open; /* so the scenario's `runs` counts */
@@ -23,5 +24,8 @@ enum exit_status run_scenario(const struct run_request *request);
 /* The command that repeats the run, with the limit of events if that has ended it. */
 const char *run_repeat_command(struct arena *arena, const struct run_request *request,
                                const struct run_record *record);
+/* After runs of a scenario were stored: says so if the database also has runs of another text
+ * with the same title and variant. */
+void run_note_other_texts(const char *db);
 
 #endif

@@ -5,6 +5,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/interrupt.h"
 #include "analysis/base/progress.h"
+#include "analysis/run/distributions.h"
 #include "analysis/run/judge.h"
 #include "analysis/run/sequence.h"
 #include "analysis/runner/pool.h"
@@ -20,6 +21,7 @@ struct seed_work {
     struct progress progress;
     uint64_t planned; /* with `auto`, the runs of the present step */
     struct run_sums sums;
+    struct distributions distributions;
     struct store_queue queue;
     struct failure db_failure;
 };
@@ -58,6 +60,7 @@ static bool consume(void *context, uint64_t number, struct run_record *record)
         return failure_set(&s->failure, "%s: the run needs more memory than --max-memory allows",
                            w->result->file);
     run_sums_add(&w->sums, record);
+    distributions_add(&w->distributions, record);
     w->result->runs = number + 1;
     if (w->sums.is_auto && w->result->runs == w->planned) {
         progress_end(&w->progress); /* a note may follow */
@@ -131,6 +134,8 @@ bool suite_run_seeds(struct suite *s, const struct scenario *scenario, struct se
     w.sums = (struct run_sums){&s->arena, s->run, scenario, seeds.is_auto,
                                .is_single_run = seeds.count == 1};
     run_sums_open(&w.sums);
+    if (s->report.is_single && !s->json)
+        w.distributions = distributions_open(&s->arena, s->run);
     if (!arena_check(&s->arena, &s->failure) || !fits_in_memory(s, scenario, c->file))
         return false;
     if (is_storing(s)) {
@@ -149,8 +154,12 @@ bool suite_run_seeds(struct suite *s, const struct scenario *scenario, struct se
         tell_interrupted(&w);
     } else if (!s->failure.set) {
         const struct judge_style style = {palette_for(suite_stream(s)), s->report.is_single};
+        if (is_storing(s))
+            run_note_other_texts(s->run->db);
+        c->distributions = distributions_rows(&w.distributions, &c->distribution_count);
         (void) judge_case(&w.sums, style, c, &s->failure);
     }
+    distributions_close(&w.distributions);
     run_sums_close(&w.sums);
     return !is_interrupted && !s->failure.set;
 }

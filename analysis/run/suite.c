@@ -278,8 +278,6 @@ enum exit_status suite_run_loaded(const struct run_request *request, const struc
     struct suite_case c = case_of(request->load.path);
     struct check_diagnostics none = {0};
     take_names(&s, loaded, &c);
-    if (request->all && !request->quiet)
-        (void) cli_say("note: the scenario has `runs`; add --seed N to see all details of one run");
     const enum exit_status status = run_made(&s, loaded, scenario, &c);
     return finish(&s, add_case(&s, c, status, &none));
 }

@@ -113,6 +113,8 @@ static void print_single(const struct suite_case *c, FILE *out)
     print_lines(c->untested, "", out);
     fprintf(out, "%s%s\n\n", *c->untested == '\0' ? "" : "\n", c->heading);
     problem_table_print(out, &c->summary, (struct problem_style){.indent = 2});
+    problem_table_print_more(out, &c->summary, c->distributions, c->distribution_count,
+                             (struct problem_style){.indent = 2});
     fprintf(out, "%s%s", *c->expectations == '\0' ? "" : "\n", c->expectations);
     fprintf(out, "%s%s", *c->objective_lines == '\0' ? "" : "\nObjectives\n", c->objective_lines);
     problem_table_print_hints(out, &c->summary, 0);

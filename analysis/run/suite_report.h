@@ -45,6 +45,8 @@ struct suite_case {
     const char *goal_lines, *plain_goal_lines; /* the latter have no colours */
     struct objective_verdicts objectives;
     struct problem_table summary;
+    const struct problem_row *distributions; /* further rows of a whole summary */
+    size_t distribution_count;
     struct junit tests; /* of all its runs; empty without --junit, or if it did not run */
     struct check_diagnostics *diagnostics; /* of `check --json`; otherwise NULL */
 };

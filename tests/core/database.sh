@@ -129,7 +129,8 @@ END
 from 0.5.0 "CREATE VIEW v AS SELECT * FROM fault NATURAL JOIN leadership; CREATE VIEW w AS SELECT * FROM run, json_each(parameters);
     CREATE TRIGGER t AFTER INSERT ON election BEGIN SELECT count(*) FROM outage WHERE cause = NEW.trigger; END"
 convert
-omits note:
+grep -hv run.scenario_text out err >others # the old runs have an earlier text of the scenario
+inside others omits note:
 
 # Two tables never get the same fallback name.
 from 0.5.0 'ALTER TABLE election ADD COLUMN fault; ALTER TABLE outage ADD COLUMN fault' sweep.db

@@ -92,6 +92,16 @@ struct selection select_changed_settings(struct database *d, int64_t run, const 
         now);
 }
 
+bool select_other_texts(struct database *d, int64_t *runs, struct failure *failure)
+{
+    selected_columns columns = {INTO(runs, "count(*)")};
+    return selection_first(
+        selection_open(d, columns, ALL_RUNS, failure,
+                       "run AS other JOIN run AS newest USING (scenario, variant)"
+                       " WHERE newest.id = (SELECT max(id) FROM run)"
+                       " AND other.scenario_text <> newest.scenario_text"));
+}
+
 bool select_overview(struct database *d, struct stored_overview *row, struct failure *failure)
 {
     selected_columns columns = {INTO(&row->scenarios, "count(DISTINCT scenario)"),

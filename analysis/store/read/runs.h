@@ -66,6 +66,10 @@ struct selection select_inputs(struct database *d, struct stored_inputs *row,
 struct selection select_changed_settings(struct database *d, int64_t run, const char *now,
                                          const char **changes, struct failure *failure);
 
+/* Counts the runs that have the title and the variant of the last run, but another scenario
+ * text. */
+bool select_other_texts(struct database *d, int64_t *runs, struct failure *failure);
+
 struct stored_overview {
     int64_t scenarios, algorithms, cluster_sizes, seeds; /* numbers of different ones */
     int64_t first_seed, last_seed;
