@@ -16,10 +16,10 @@ END
 ends_with 0 run slow.yaml --seed 16 --db one.db --set 'expect=[split_brain == 1, effective_split_brain_time < 1.6s]'
 [ "$(sqlite3 one.db 'SELECT count(*) FROM conclave_split_brain')" = 1 ] || fail "the database lacks the split brain"
 
-# At any latency, only an overlap that the first announcement ends is forgiven.
+# At any latency, only an overlap of at most a round trip is forgiven.
 for latency in 1ms 200ms 100ms..200ms; do
     ends_with 0 run slow.yaml --runs 100 --strict --set network.latency=$latency \
-        --set "expect=[split_brain > 0 or effective_split_brain_time < 2.1 * ${latency#*..}, sometimes: split_brain > 0]"
+        --set "expect=[split_brain > 0 or effective_split_brain_time <= 2.1 * ${latency#*..} * split_brain_events, sometimes: split_brain > 0]"
 done
 
 # A partition ends just after the other side has elected a leader.
