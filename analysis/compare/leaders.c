@@ -220,7 +220,7 @@ static struct answer answer_of(struct arena *arena, const struct contenders *gri
     /* If the panels are a choice, too, a curve is no single variant. */
     const bool ranks_curves = has_columns && asked == NULL && w->conditions == v->grid.value_count;
     const bool has_open_cases = !w->winners_differ && w->decided < w->conditions;
-    const char *safety = ranks_curves ? safety_headline(arena, v) : NULL;
+    const char *safety = has_columns && asked == NULL ? safety_headline(arena, v) : NULL;
     const char *dominant = ranks_curves && has_open_cases ? find_dominant(arena, grid, v) : NULL;
     if (safety != NULL) {
         a.headline = safety;
