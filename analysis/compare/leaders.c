@@ -19,7 +19,9 @@ struct wins {
     unsigned conditions, decided, trade_offs, unsafe;
     const char *winner; /* the last one */
     bool winners_differ, is_fragile, price_decides;
-    bool *needs_runs; /* by group */
+    bool has_lucky_winner; /* one of the `unsafe` cases had split brain only elsewhere */
+    bool *needs_runs;      /* by group */
+    const bool *is_unsafe; /* see find_unsafe() */
 };
 
 bool may_yet_win(const struct judgement *j, size_t contender)
@@ -102,29 +104,68 @@ static unsigned count_split_brain(const struct verdict *v, unsigned curve)
     return count;
 }
 
+static bool has_rival_columns(const struct verdict *v, const struct contenders *grid)
+{
+    return curves_compete(&v->grid, grid) && (curves_are_named(&v->grid) || v->grid.has_blocks);
+}
+
+/* For each group, whether its variant had split brain under any condition of the table. A curve
+ * has several variants if its rows are a choice, too. */
+static const bool *find_unsafe(struct arena *arena, const struct contenders *grid,
+                               const struct verdict *v)
+{
+    const char *size = leaders_compare_sizes(v, grid) ? "cluster.nodes" : NULL;
+    bool *is_unsafe = arena_array(arena, grid->count, sizeof *is_unsafe);
+    if (is_unsafe == NULL || !has_rival_columns(v, grid))
+        return is_unsafe;
+    for (uint32_t i = 0; i < grid->count; i++) {
+        if (is_unsafe[i] || !problems_have(&v->problems[i], PROBLEM_SPLIT_BRAIN))
+            continue;
+        for (uint32_t other = 0; other < grid->count; other++)
+            is_unsafe[other] |= factors_same_choice(&v->factors, i, other, size);
+    }
+    return is_unsafe;
+}
+
+static bool has_safe_variant(const struct verdict *v, const struct slice *s, const struct wins *w)
+{
+    for (uint32_t i = 0; i < s->count; i++)
+        if (!w->is_unsafe[s->groups[i]] && is_sound(v, s->groups[i]))
+            return true;
+    return false;
+}
+
 /* A cluster must survive all of its failures, so safety under all of them says more than the
- * number of wins. NULL unless some curves had split brain, and all others were sound. */
-static const char *safety_headline(struct arena *arena, const struct verdict *v)
+ * number of wins. NULL unless some variants had split brain, and all others were sound. */
+static const char *safety_headline(struct arena *arena, const struct verdict *v,
+                                   const struct wins *w)
 {
     const struct curves *c = &v->grid;
+    const unsigned cells = c->count * c->value_count;
     const char *name = NULL;
-    unsigned safe = 0;
+    unsigned safe_curves = 0, safe_cells = 0;
     for (unsigned i = 0; i < c->count; i++) {
-        bool is_always_sound = true;
-        for (unsigned at = 0; at < c->value_count; at++)
-            is_always_sound &= is_sound(v, curves_group(c, i, at));
-        if (count_split_brain(v, i) == 0 && !is_always_sound)
-            return NULL;
-        safe += is_always_sound;
-        if (is_always_sound)
-            name = safe == 1 ? c->names[i] : builder_format(arena, "%s and %s", name, c->names[i]);
+        unsigned own = 0;
+        for (unsigned at = 0; at < c->value_count; at++) {
+            const uint32_t group = curves_group(c, i, at);
+            if (!w->is_unsafe[group] && !is_sound(v, group))
+                return NULL;
+            own += !w->is_unsafe[group];
+        }
+        safe_cells += own;
+        if (own == c->value_count)
+            name = safe_curves++ == 0 ? c->names[i]
+                                      : builder_format(arena, "%s and %s", name, c->names[i]);
     }
-    if (safe == 0 || safe == c->count)
+    if (safe_cells == 0 || safe_cells == cells || w->conditions == 0)
         return NULL;
-    if (safe > 2 || (safe == 2 && strchr(name, ',') != NULL))
-        name = builder_format(arena, "%u of the %u variants", safe, c->count);
+    const bool names_all = safe_cells == safe_curves * c->value_count;
+    const bool is_short = safe_curves == 1 || (safe_curves == 2 && strchr(name, ',') == NULL);
+    if (!names_all || !is_short)
+        name = builder_format(arena, "%u of the %u variants", safe_cells / w->conditions,
+                              cells / w->conditions);
     return builder_format(arena, "Only %s had no split brain under any of the %u conditions", name,
-                          c->value_count);
+                          w->conditions);
 }
 
 /* Wins under some conditions must not hide split brain under another one. */
@@ -215,12 +256,11 @@ static struct answer answer_of(struct arena *arena, const struct contenders *gri
     const bool has_only_sizes = v->curves.count > 0 && leaders_compare_sizes(v, grid);
     const char *conditions = has_only_sizes ? "cluster sizes" : "conditions";
     struct answer a = {.headline = headline_of(arena, w, conditions, asked)};
-    const bool compete = curves_compete(&v->grid, grid);
-    const bool has_columns = compete && (curves_are_named(&v->grid) || v->grid.has_blocks);
+    const bool has_columns = has_rival_columns(v, grid);
     /* If the panels are a choice, too, a curve is no single variant. */
     const bool ranks_curves = has_columns && asked == NULL && w->conditions == v->grid.value_count;
     const bool has_open_cases = !w->winners_differ && w->decided < w->conditions;
-    const char *safety = has_columns && asked == NULL ? safety_headline(arena, v) : NULL;
+    const char *safety = has_columns && asked == NULL ? safety_headline(arena, v, w) : NULL;
     const char *dominant = ranks_curves && has_open_cases ? find_dominant(arena, grid, v) : NULL;
     if (safety != NULL) {
         a.headline = safety;
@@ -239,11 +279,12 @@ static struct answer answer_of(struct arena *arena, const struct contenders *gri
         a.caveats[CAVEAT_CONDITIONS] = builder_format(
             arena, "There is a trade-off in %u of %u cases; `compare --prefer METRIC` decides it.",
             w->trade_offs, w->conditions);
-    if (w->unsafe > 0)
+    const bool headline_explains = safety != NULL && w->has_lucky_winner;
+    if (w->unsafe > 0 && !headline_explains)
         a.caveats[CAVEAT_NO_STAR] = builder_format(
             arena,
-            "In %u of %u cases, the best value comes with split brain, so it does not count.",
-            w->unsafe, w->conditions);
+            "In %u of %u cases, the best value comes with split brain%s, so it does not count.",
+            w->unsafe, w->conditions, w->has_lucky_winner ? " in some row" : "");
     if (w->is_fragile)
         a.caveats[CAVEAT_TIMEOUTS] = SHORTER_TIMEOUTS;
     if (w->price_decides)
@@ -259,7 +300,7 @@ struct answer leaders_answer(struct arena *arena, const struct contenders *grid,
     struct slice s = {.contenders = arena_array(arena, grid->count, sizeof *s.contenders),
                       .groups = arena_array(arena, grid->count, sizeof *s.groups),
                       .names = (const char **) arena_array(arena, grid->count, sizeof *s.names)};
-    struct wins w = {.needs_runs = v->needs_runs};
+    struct wins w = {.needs_runs = v->needs_runs, .is_unsafe = find_unsafe(arena, grid, v)};
     for (uint32_t first = 0; !arena->failed && first < grid->count; first++) {
         if (taken[first])
             continue;
@@ -280,6 +321,11 @@ struct answer leaders_answer(struct arena *arena, const struct contenders *grid,
             continue;
         if (verdict_is_less_safe(v, s.groups[best], s.groups, s.count)) {
             w.unsafe++;
+            continue;
+        }
+        if (w.is_unsafe[s.groups[best]] && has_safe_variant(v, &s, &w)) {
+            w.unsafe++;
+            w.has_lucky_winner = true;
             continue;
         }
         (void) names_take_common(arena, s.names, s.count);

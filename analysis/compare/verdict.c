@@ -295,7 +295,7 @@ static void arrange(const struct deciding *d, const struct view *view)
 
 bool verdict_fix_factor(struct verdict *v, const struct run_groups *groups, struct arena *arena)
 {
-    if (v->grid.count == 0 || !factors_fix_last(&v->factors))
+    if (v->grid.count == 0 || !factors_fix_last(&v->factors, NULL))
         return false;
     const struct curves smaller = curves_of(&v->factors, groups, arena);
     if (!arena->failed)

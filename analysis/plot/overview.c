@@ -204,7 +204,8 @@ static bool arrange(struct series_plot *plot, const struct plot_request *request
         return false;
     const char *const named[] = {request->x, request->y};
     for (size_t i = 0; i < 2; i++) {
-        const bool is_other = named[i] != NULL && factors_find(&plot->factors, named[i]) == NULL;
+        const bool is_other
+            = named[i] != NULL && factors_find_wanted(&plot->factors, named[i]) == NULL;
         if (is_other && varied_key(plot->runs, named[i], 0, "overview", failure) == NULL)
             return false;
     }

@@ -25,7 +25,7 @@ bool series_assign(struct series_plot *plot, const struct plot_request *request,
     struct factors *f = &plot->factors;
     struct view view = {.series = request->series, .x = x, .panels = request->y};
     *f = factors_assign(runs->groups, runs->contenders, &view, &runs->arena);
-    if (factors_find(f, x) == NULL) /* an axis can also show a key that named variants set */
+    if (factors_find_wanted(f, x) == NULL) /* an axis can also show a key that named variants set */
         view.x = NULL;
     if (!arena_check(&runs->arena, failure) || !factors_check(f, &view, failure))
         return false;
@@ -36,7 +36,7 @@ bool series_assign(struct series_plot *plot, const struct plot_request *request,
             "--y takes a parameter that has at most %u values and is not on the x axis, not `%s`",
             CHART_FACETS_MAX, y->key);
     while (factors_levels(f, FACTOR_PANEL) > CHART_FACETS_MAX)
-        (void) factors_fix_last(f);
+        (void) factors_fix_last(f, request->y);
     return true;
 }
 
@@ -175,7 +175,7 @@ static void write_guides(const struct curves_panel *c)
     chart_entry(c->chart, (struct chart_entry){"growth with n²", .line = GUIDE " dashtype (3,2)"});
 }
 
-/* Whether one series covers another one at most of its points. */
+/* Whether one series covers another one at most of its points, or hides that it had no leader. */
 static bool has_covered_series(const struct curves_panel *c)
 {
     const struct table *t = &c->p->table;
@@ -184,6 +184,8 @@ static bool has_covered_series(const struct curves_panel *c)
         for (size_t b = a + stride; b < t->count; b += stride) {
             size_t covered = 0;
             for (size_t i = 0; i < stride; i++) {
+                if (points_lack_leader(c->p, a + i) && points_lack_leader(c->p, b + i))
+                    return true;
                 if (!points_have_value(c->p, a + i) || !points_have_value(c->p, b + i))
                     continue;
                 const double own

@@ -67,6 +67,8 @@ has 18 '^  *6ms '
 draws many.db
 has 6 '^series = 2$'
 matches '4 nodes.*--variant.* 72 variants'
+draws many.db --y cluster.nodes
+says '"3 nodes"' '"4 nodes"' '"5 nodes"'
 
 # ---- Failures: the mean of all runs, and a column for each combination of switches ----
 ends_with 0 sweep s.yaml --runs 12 --each-fault --vary raft.pre_vote=false,true --vary raft.check_quorum=false,true --db faults.db \
@@ -75,3 +77,25 @@ matches '^  raft.pre_vote +false +false +true +true$' '^  raft.check_quorum +fal
 cell=$(downtimes 'one, raft.pre_vote=false, raft.check_quorum=false')
 equal 'only some runs have downtime' "$(sqlite3 faults.db "SELECT min(v) = 0 AND max(v) > 0 FROM $cell")" 1
 matches "^  one +$(sqlite3 faults.db "SELECT printf('%.3g', avg(v)) FROM $cell") ms"
+
+# ---- Split brain in one row counts for the whole variant, but not for other settings of its algorithm ----
+crash=(s.yaml --set 'faults=[{at: 1s..2s, crash: leader}]' --set failure_timeout=200ms --vary 'algorithm=raft,bully')
+ends_with 0 sweep "${crash[@]}" --runs 40 --vary network.loss=0%,50% --vary cluster.nodes=3,5 --metric downtime.total --db lucky.db
+matches '^  3 +0% .* ms$' 'split brain in some row'
+omits '\*$' 'bully does best'
+two=(s.yaml --runs 3 --each-fault --vary 'algorithm=raft,bully' --set duration=9s
+    --set 'faults=[{at: 4s, for: 500ms, isolate: leader}, {at: 4s, crash: leader}]')
+ends_with 0 sweep "${two[@]}" --vary failure_timeout=200ms,300ms --db short.db
+says 'Only raft had no split brain under any of the 2 conditions'
+ends_with 0 sweep "${two[@]}" --vary failure_timeout=200ms,1s --db long.db
+says 'Only 3 of the 4 variants had no split brain'
+ends_with 0 compare short.db --interval standard
+says '0 s ± 0 s, split brain'
+draws short.db --x variant
+
+# ---- Runs without a leader have no downtime, and must not vanish ----
+ends_with 0 sweep s.yaml --runs 8 --set 'faults=[]' --vary network.loss=0%,1%,2% --vary cluster.nodes=3,5 \
+    --vary raft.election_timeout=3s..8s,6s..9s --db late.db
+matches '^  3s..8s +0% +0 s, no leader in [1-7] run' '^  6s..9s +0% +no leader +no leader'
+draws late.db
+says 'shifted sideways'

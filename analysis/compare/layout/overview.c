@@ -219,9 +219,26 @@ static void add_margins(struct overview *o, const struct table *t, struct overvi
         const double margin = fmax(row->high - row->estimate, row->estimate - row->low);
         if (row->count == 0 || row->at_least || !isfinite(margin))
             continue;
-        cells[i].value = builder_format(o->arena, "%s ± %s", cells[i].value,
+        const bool is_zero = row->estimate == 0; /* a table of failures has a word for it */
+        cells[i].value = builder_format(o->arena, "%s ± %s",
+                                        is_zero ? table_figure_text(t, row).text : cells[i].value,
                                         phrase_metric(t->metric->unit, margin).text);
         cells[i].remarks |= t->interval == INTERVAL_STANDARD ? REMARK(STUDENT) : REMARK(MARGIN);
+    }
+}
+
+/* Runs without any leader have no downtime, so the value of the others would look too good. */
+static void add_leaderless_runs(struct overview *o, const struct table *t,
+                                struct overview_cell *cells)
+{
+    for (uint32_t i = 0; i < o->row_count; i++) {
+        const uint64_t never_led = o->verdict->sums[i].never_led;
+        const struct table_row *row = &t->rows[i];
+        if (never_led == 0 || row->count == row->runs || says_no_leader(o, t, i))
+            continue;
+        const char *words = outage_finding(o, t, i).words;
+        cells[i].value
+            = row->count == 0 ? words : builder_format(o->arena, "%s, %s", cells[i].value, words);
     }
 }
 
@@ -238,7 +255,7 @@ struct metric_column {
     const char *name;
     enum column_need need;
     enum { VALUE_BRIEF, VALUE_WITH_INTERVAL, VALUE_OF_FAILURE } form;
-    bool has_margin;
+    bool has_margin, is_in_blocks;
 };
 
 static bool add_metric(struct database *d, struct overview *o, struct metric_column column,
@@ -263,6 +280,8 @@ static bool add_metric(struct database *d, struct overview *o, struct metric_col
     }
     if (cells != NULL && column.has_margin)
         add_margins(o, &t, cells);
+    if (cells != NULL && column.is_in_blocks)
+        add_leaderless_runs(o, &t, cells);
     if (read && column.form == VALUE_WITH_INTERVAL && t.kind != ESTIMATE_MAX)
         add_intervals(o, &t);
     table_free(&t);
@@ -330,7 +349,7 @@ static bool add_grid(struct database *d, struct overview *o, const char *asked,
     const bool has_margin
         = (has_blocks && asked != NULL) || o->verdict->interval == INTERVAL_STANDARD;
     const struct metric_column column
-        = {name, NEED_ALWAYS, has_words ? VALUE_OF_FAILURE : VALUE_BRIEF, has_margin};
+        = {name, NEED_ALWAYS, has_words ? VALUE_OF_FAILURE : VALUE_BRIEF, has_margin, has_blocks};
     if (!add_metric(d, o, column, failure))
         return false;
     if (o->column_count == added)

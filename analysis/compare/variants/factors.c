@@ -174,8 +174,7 @@ static bool has_key(const struct factor *factor, const char *key)
     return key != NULL && strcmp(factor->key, key) == 0;
 }
 
-/* The names of `variants` are variants to their user, even if they differ only in conditions. */
-static const struct factor *find_wanted(const struct factors *f, const char *key)
+const struct factor *factors_find_wanted(const struct factors *f, const char *key)
 {
     const struct factor *found = factors_find(f, key);
     const bool wants_names = key != NULL && strcmp(key, FACTOR_VARIANT) == 0;
@@ -191,6 +190,14 @@ bool factor_is_design(const struct factor *factor)
 static bool competes(const struct factor *factor)
 {
     return factor->is_setting ? !is_condition(factor->key) : has_key(factor, FACTOR_VARIANT);
+}
+
+bool factors_same_choice(const struct factors *f, uint32_t a, uint32_t b, const char *ignored)
+{
+    for (const struct factor *one = f->all; one < f->all + f->count; one++)
+        if (one->of_group[a] != one->of_group[b] && competes(one) && !has_key(one, ignored))
+            return false;
+    return true;
 }
 
 static bool is_number(const struct factor *factor)
@@ -276,8 +283,8 @@ struct factors factors_assign(const struct run_groups *groups, const struct cont
     struct factors f = find_factors(groups, contenders, arena);
     if (view->panels != NULL)
         add_unnamed_setting(&f, groups, view->panels, arena);
-    give_role(&f, find_wanted(&f, view->series), FACTOR_SERIES);
-    give_role(&f, find_wanted(&f, view->x), FACTOR_X);
+    give_role(&f, factors_find_wanted(&f, view->series), FACTOR_SERIES);
+    give_role(&f, factors_find_wanted(&f, view->x), FACTOR_X);
     f.are_chosen = factors_count(&f, FACTOR_PANEL) < f.count;
 
     const struct factor *faults = factors_find(&f, FACTOR_FAULT);
@@ -307,7 +314,7 @@ static bool check_key(const struct factors *f, const char *option, const char *k
                       struct failure *failure)
 {
     const char *keys[FACTORS_MAX];
-    if (key == NULL || find_wanted(f, key) != NULL)
+    if (key == NULL || factors_find_wanted(f, key) != NULL)
         return true;
     if (f->count == 0)
         return failure_set_user(failure, "%s `%s`: nothing is varied; see `sweep --vary`", option,
@@ -331,8 +338,9 @@ bool factors_check(const struct factors *f, const struct view *view, struct fail
 {
     if (!check_key(f, "--series", view->series, failure) || !check_key(f, "--x", view->x, failure))
         return false;
-    const struct factor *series = find_wanted(f, view->series);
-    if (series != NULL && (series == find_wanted(f, view->x) || has_key(series, view->panels)))
+    const struct factor *series = factors_find_wanted(f, view->series);
+    if (series != NULL
+        && (series == factors_find_wanted(f, view->x) || has_key(series, view->panels)))
         return failure_set_user(failure, "`%s` cannot be both the series and an axis",
                                 view->series);
     return true;
@@ -447,10 +455,10 @@ unsigned factors_of_rows(const struct factors *f, const struct factor *into[FACT
     return count;
 }
 
-bool factors_fix_last(struct factors *f)
+bool factors_fix_last(struct factors *f, const char *kept)
 {
     for (unsigned i = f->count; i-- > 0;)
-        if (f->all[i].role == FACTOR_PANEL) {
+        if (f->all[i].role == FACTOR_PANEL && !has_key(&f->all[i], kept)) {
             f->all[i].role = FACTOR_FIXED;
             return true;
         }

@@ -47,6 +47,12 @@ bool factors_check_names(const char *const *names, unsigned count, bool are_faul
 /* The first factor with this role, or the one with this key; or NULL. */
 const struct factor *factors_first(const struct factors *factors, enum factor_role role);
 const struct factor *factors_find(const struct factors *factors, const char *key);
+/* The same for a user's key: the names of `variants` are variants to their user, even if they
+ * differ only in conditions. */
+const struct factor *factors_find_wanted(const struct factors *factors, const char *key);
+/* Whether two groups differ only in conditions, and in the key `ignored`, which can be NULL. */
+bool factors_same_choice(const struct factors *factors, uint32_t a, uint32_t b,
+                         const char *ignored);
 unsigned factors_count(const struct factors *factors, enum factor_role role);
 /* Whether the factor is the algorithm or the system. */
 bool factor_is_design(const struct factor *factor);
@@ -67,8 +73,9 @@ const char *factor_heading(const struct factor *factor);
  * Returns their number. */
 unsigned factors_of_rows(const struct factors *factors, const struct factor *into[FACTORS_MAX]);
 
-/* Fixes the last factor of the panels. False: there is none. */
-bool factors_fix_last(struct factors *factors);
+/* Fixes the last factor of the panels whose key is not `kept`, which can be NULL.
+ * False: there is none. */
+bool factors_fix_last(struct factors *factors, const char *kept);
 /* Whether the group has the values of the fixed factors. */
 bool factors_show(const struct factors *factors, uint32_t group);
 /* These values, as in "3 nodes"; "" if no factor is fixed. */
