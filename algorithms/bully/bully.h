@@ -15,7 +15,7 @@ struct bully_config {
     sim_ns message_delay, processing_delay;
     sim_ns heartbeat_interval, detection_timeout;
     uint32_t rules, detection, rank;
-    bool takeover, require_majority, leader_lease, handoff;
+    bool takeover, require_majority, quorum_lease, handoff;
     struct detector_options detector;
 };
 

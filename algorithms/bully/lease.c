@@ -1,4 +1,4 @@
-/* Not in the paper: the leader lease of `require_majority` (option `leader_lease`). A member that
+/* Not in the paper: the leader lease of `require_majority` (option `quorum_lease`). A member that
  * confirms its coordinator lets no other candidate win for the detection timeout. So the
  * coordinator can tolerate lost heartbeats for nearly that long, and still resigns before it has a
  * successor. When it steps down earlier, it releases its members, so that a takeover need not wait.

@@ -41,7 +41,7 @@ const struct field bully_options[BULLY_OPTIONS] = {
           "a coordinator leads only while a majority acknowledges it; not in the paper: prevents "
           "two coordinators in a partition",
           NULL),
-    FIELD(struct bully_config, leader_lease, FIELD_BOOL, "true",
+    FIELD(struct bully_config, quorum_lease, FIELD_BOOL, "true",
           "with require_majority, a member lets no other candidate win for detection_timeout, so "
           "its coordinator tolerates lost heartbeats for nearly as long; false, or with "
           "phi accrual or the paper's rules: it resigns after one round without a majority",
@@ -99,7 +99,7 @@ sim_ns bully_quorum_timeout(const struct bully_config *c)
  * would outlast no lost round. */
 sim_ns bully_lease_duration(const struct bully_config *c)
 {
-    const bool is_wanted = c->require_majority && c->leader_lease;
+    const bool is_wanted = c->require_majority && c->quorum_lease;
     if (!is_wanted || c->rules == BULLY_RULES_PAPER || detector_adapts(&c->detector))
         return 0;
     const sim_ns timeout = bully_detection_timeout(c), drift = timeout / 20;

@@ -473,7 +473,7 @@ const struct version_change version_changes[] = {
      NULL},
     {"0.11.0", NULL, "bully",
      "with `require_majority`, a coordinator tolerates lost heartbeats as far as detection_timeout "
-     "allows, instead of resigning after one round; `leader_lease: false` is the old rule",
+     "allows, instead of resigning after one round; `quorum_lease: false` is the old rule",
      NULL},
     {"0.11.0", NULL, "patroni",
      "a wiped member releases the leader key, and cannot lead until it has copied a leader's "

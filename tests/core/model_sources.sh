@@ -9,7 +9,7 @@ write bully.yaml 'algorithm: bully' 'cluster: {nodes: 3}' 'runs: 40' 'duration: 
     'bully: {heartbeat_interval: 1s, detection_timeout: 10s, message_delay: 50ms, require_majority: true}' \
     'expect: [elections_without_crash == 0]'
 ends_with 0 run bully.yaml
-ends_with 1 run bully.yaml --set bully.leader_lease=false
+ends_with 1 run bully.yaml --set bully.quorum_lease=false
 ends_with 0 run bully.yaml --set network.loss=0 --set 'faults=[{at: 60s..70s, for: 6s, isolate: leader}]'
 for nodes in 3 5; do
     for detection in heartbeat probe; do

@@ -71,7 +71,7 @@ static const char *const facts[] = {
     "handling_time",
     "initial_log",
     "initial_zxid",
-    "leader_lease",
+    "quorum_lease",
     "reaction_time",
     "region_size",
     "repeat_begin_epoch",
