@@ -38,14 +38,16 @@ const struct field bully_options[BULLY_OPTIONS] = {
     FIELD(struct bully_config, takeover, FIELD_BOOL, "true",
           "a node that restarts or returns takes over from a coordinator that ranks lower", paper),
     FIELD(struct bully_config, require_majority, FIELD_BOOL, "false",
-          "a coordinator leads only while a majority acknowledges it; not in the paper: prevents "
-          "two coordinators in a partition",
+          "a coordinator leads only while a majority acknowledges it; not in the paper: in a "
+          "partition, two coordinators overlap only until the old one resigns (see quorum_lease)",
           NULL),
-    FIELD(struct bully_config, quorum_lease, FIELD_BOOL, "true",
-          "with require_majority, a member lets no other candidate win for detection_timeout, so "
-          "its coordinator tolerates lost heartbeats for nearly as long; false, or with "
-          "phi accrual or the paper's rules: it resigns after one round without a majority",
-          NULL),
+    FIELD(
+        struct bully_config, quorum_lease, FIELD_BOOL, "true",
+        "with require_majority, a member lets no other candidate win for detection_timeout, so "
+        "its coordinator tolerates lost heartbeats for nearly as long; false, or with phi accrual, "
+        "the paper's rules or a timeout of about two rounds or less, such as the default: it "
+        "resigns after one round without a majority",
+        NULL),
     FIELD(struct bully_config, handoff, FIELD_BOOL, "false",
           "a coordinator that is stopped tells the others, and the node that ranks next leads at "
           "once; not in the paper",
