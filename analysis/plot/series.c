@@ -347,7 +347,9 @@ static void write_panel(struct curves_panel *c, unsigned place)
             only = c->p->caveats[points_index(c->p, 0, i, c->level)].run;
     chart_block(chart, "points");
     for (unsigned i = 0; legend != NULL && i < runs->series_count; i++) {
-        const char *name = only != NULL ? only->algorithm : names_of_series(chart, runs, i);
+        /* The runs are freed before the chart is drawn, so the chart needs its own copy. */
+        const char *name = only != NULL ? chart_words(chart, "%s", only->algorithm)
+                                        : names_of_series(chart, runs, i);
         const unsigned look = only != NULL ? legend_look_of_run(runs, only) : legend_look(runs, i);
         struct chart_tag end = {.text = name, TAG_MARGIN, legend_style(chart, look)};
         end.y = write_curve(c, i, look);
