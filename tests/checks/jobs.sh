@@ -15,14 +15,20 @@ github=(.github/workflows/*.yml "$folder/failover.yml") gitlab=$folder/gitlab-ci
 export PYTHONPATH=$checker
 python3 -m check_jsonschema --builtin-schema vendor.github-workflows "${github[@]}"
 python3 -m check_jsonschema --builtin-schema vendor.gitlab-ci $gitlab
-python3 - "${github[@]}" $gitlab <<'END' | shellcheck --shell=bash -
+# Each job gets a script of its own, because an `exit` ends only that job.
+python3 - $folder "${github[@]}" $gitlab <<'END'
 import sys
+import tempfile
 from ruamel.yaml import YAML
 
-for name in sys.argv[1:]:
+folder, *names = sys.argv[1:]
+for name in names:
     file = YAML(typ="safe").load(open(name))
     for job in file.get("jobs", file).values():
-        print(*(step.get("run", "") for step in job.get("steps", [])), *job.get("script", []), sep="\n")
+        commands = [step.get("run", "") for step in job.get("steps", [])] + job.get("script", [])
+        with tempfile.NamedTemporaryFile("w", dir=folder, suffix=".sh", delete=False) as script:
+            print(*commands, sep="\n", file=script)
 END
+shellcheck --shell=bash $folder/*.sh
 if command -v actionlint >/dev/null; then actionlint "${github[@]}"; else say "skipped: actionlint is not installed"; fi
 say "the linters find nothing in the jobs"
