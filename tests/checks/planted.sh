@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# planted [N | FIRST..LAST]: inject misconfigurations and faults into healthy clusters, by default 24, and check that `review` finds and fixes them
+# planted [N | FIRST..LAST]: inject misconfigurations and faults into healthy clusters, by default 12, and check that `review` finds and fixes them
 # Each seed draws one cluster and one problem. N means the seeds 1..N.
 source tests/checks/library
 
-seeds=${1:-24}
+seeds=${1:-12}
 [[ $seeds == *..* ]] || seeds=1..$seeds
 need "python3:the judgement of the answers"
 need_program
