@@ -102,6 +102,14 @@ static double downtime_allowed(const struct running *x, const struct run_record 
            + causes.store_outage;
 }
 
+static bool elects_between(const struct run_result *r, sim_ns begin, sim_ns end)
+{
+    for (uint32_t i = 0; i < r->leadership_count; i++)
+        if (r->leaderships[i].begin >= begin && r->leaderships[i].begin < end)
+            return true;
+    return false;
+}
+
 static void count_scenario(const struct running *x, const struct run_record *record,
                            const struct problems *problems)
 {
@@ -112,6 +120,10 @@ static void count_scenario(const struct running *x, const struct run_record *rec
     x->job->cell->unled_runs += faults_precede_leaders(&record->result);
     count_add(&counts[SYMPTOM_STORM], record->result.storm_count);
     count_add(&counts[SYMPTOM_STORE], (double) causes.of_store);
+    if (x->counting.crash_at > 0)
+        count_add(
+            &counts[SYMPTOM_NO_SUCCESSOR],
+            !elects_between(&record->result, x->counting.crash_at, record->scenario->duration));
 
     /* Aim: elect only if the leader is gone. One more election in a run is normal, unless the store
      * caused it. */

@@ -80,6 +80,7 @@ struct counting {
     bool has_goals;   /* without `is_scenario`: the goals on the failover */
     double slow;      /* above 0: a longer median outage, in seconds, is a slow failover */
     double stretch;   /* with `is_scenario`: the faults last this many times as long as written */
+    sim_ns crash_at;  /* with `is_scenario`, above 0: somebody must win after this time */
 };
 
 /* NULL: the bench's arena has failed. Close it, too, before the arena ends. */

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/explain/advice/meanwhile.h"
 #include "analysis/explain/advice/settings/writes.h"
 #include "analysis/explain/advice/thresholds.h"
 #include "sim/assert.h"
@@ -238,6 +239,27 @@ static bool run_scenario(const struct cell_job *job, const struct column *column
     return good;
 }
 
+/* The cell stays empty if the scenario has no fault for it. */
+static bool run_meanwhile(const struct cell_job *job, const struct column *column)
+{
+    const struct bench *bench = job->bench;
+    struct meanwhile_crash crash;
+    if (!meanwhile_crash_of(bench->scenario, &crash) || crash.at + crash.length > bench->duration)
+        return true;
+    struct arena arena = {0};
+    struct scenario *s = column_scenario(column, job, &arena);
+    if (s != NULL)
+        meanwhile_apply(s, &crash, &arena);
+    /* A fault that ends within a usual failover cannot show that it prevents one. */
+    const bool can_elect = (double) crash.length > MUCH * bench->usual_failover * 1e9;
+    const struct counting counting = {true, .stretch = 1, .crash_at = can_elect ? crash.at : 0};
+    const bool good = arena_check(&arena, job->failure) && cell_run(job, s, counting);
+    cell_forget_goals(job);
+    scenario_free(s);
+    arena_free(&arena);
+    return good;
+}
+
 /* ---- The list -------------------------------------------------------------------------------- */
 
 #define OF_SCENARIO(name_, role_, ...)                                                             \
@@ -250,8 +272,11 @@ static bool run_scenario(const struct cell_job *job, const struct column *column
 
 static const struct column first_columns[] = {
     [COLUMN_CHECK] = {"check", ROLE_STANDARD, PART_SCENARIO, .measure = check},
-    [COLUMN_WRITTEN] = OF_SCENARIO("as written", ROLE_OWN, .stretch = 1),
-    [COLUMN_LONGER] = OF_SCENARIO("longer faults", ROLE_EVIDENCE, .stretch = MARGIN_FACTOR),
+    [COLUMN_WRITTEN] = OF_SCENARIO("in your scenario", ROLE_OWN, .stretch = 1),
+    [COLUMN_LONGER] = OF_SCENARIO("with faults " MARGIN_WORDS " times as severe", ROLE_EVIDENCE,
+                                  .stretch = MARGIN_FACTOR),
+    [COLUMN_MEANWHILE] = {"if the leader crashes meanwhile", ROLE_EVIDENCE, PART_SCENARIO,
+                          run_meanwhile, .context = &(const struct variation){.stretch = 1}},
     [COLUMN_CALM] = OF_SCENARIO("no faults", ROLE_EVIDENCE, 1, .is_calm = true),
 };
 static const struct column frequent

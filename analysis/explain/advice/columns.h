@@ -8,11 +8,12 @@
 
 /* Every table begins with these. */
 enum {
-    COLUMN_CHECK,   /* the warnings and the limits; it needs no runs */
-    COLUMN_WRITTEN, /* the scenario as written */
-    COLUMN_LONGER,  /* the same with longer faults, latencies and losses */
-    COLUMN_CALM,    /* the same without faults */
-    COLUMN_CRASH,   /* the first standard failure; the others follow */
+    COLUMN_CHECK,     /* the warnings and the limits; it needs no runs */
+    COLUMN_WRITTEN,   /* the scenario as written */
+    COLUMN_LONGER,    /* the same with longer faults, latencies and losses */
+    COLUMN_MEANWHILE, /* the same with a crash of the leader; see meanwhile.h */
+    COLUMN_CALM,      /* the same without faults */
+    COLUMN_CRASH,     /* the first standard failure; the others follow */
 };
 
 enum column_role {

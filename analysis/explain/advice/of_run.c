@@ -311,11 +311,8 @@ static const char *label_of_choice(struct run_advice *a)
         return "helps";
     if (has_goal_that(GOAL_FAILS, t, t->present))
         return has_goal_that(GOAL_OPEN, t, t->choice) ? "helps" : "fix";
-    bool is_whole = removes_problem_of_run(a);
-    for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++)
-        is_whole
-            &= f->standing != STANDING_ASKED || rule_grade(t, t->choice, f, false) == GRADE_GONE;
-    return is_whole ? "fix" : "helps";
+    const uint64_t left = rule_findings(t, STANDING_ASKED) & ~rule_judge(t, t->choice).gone;
+    return left == 0 && removes_problem_of_run(a) ? "fix" : "helps";
 }
 
 static const char *outcome_of(const struct run_advice *a)

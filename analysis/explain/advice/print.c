@@ -313,7 +313,7 @@ void advice_add_caveats(struct advice_lines *lines, struct advice_table *t)
     if (t->verdict == ADVICE_TRADE && rule_loses_time(t, t->choice))
         advice_add_line(lines, "Cost", trade_words(t));
     advice_add_line(lines, "Cost", row_cost(t, t->choice, t->present));
-    if (has_change && *remains == '\0' && !rule_has_new(t, t->choice))
+    if (has_change && *remains == '\0' && !rule_judge(t, t->choice).has_new)
         remains = marks_words(t);
     if (has_change)
         advice_add_line(lines, "Remains", remains);

@@ -12,7 +12,9 @@
 
 static struct count count_in(const struct cell *cell, unsigned symptom)
 {
-    return cell != NULL ? cell->counts[symptom] : (struct count){0};
+    const struct count count = cell != NULL ? cell->counts[symptom] : (struct count){0};
+    sim_assert(count.failing <= count.runs);
+    return count;
 }
 
 struct count rule_count(const struct advice_table *t, const struct row *row, unsigned column,
@@ -264,15 +266,6 @@ bool rule_is_new(const struct advice_table *t, const struct row *row, unsigned c
            > estimate_share(now.failing, now.runs, Z_FIXED).high;
 }
 
-bool rule_has_new(const struct advice_table *t, const struct row *row)
-{
-    for (unsigned column = 0; column < t->column_count; column++)
-        for (unsigned symptom = 0; symptom < t->bench.symptoms.count; symptom++)
-            if (rule_is_new(t, row, column, symptom))
-                return true;
-    return false;
-}
-
 bool rule_lacks_failover(const struct advice_table *t)
 {
     EACH_FINDING (f, t) {
@@ -307,7 +300,8 @@ static bool comes_with_failover(const struct advice_table *t, const struct row *
     const struct symptom *s = &t->bench.symptoms.all[symptom];
     if (s->rank != RANK_SAFETY || s->goal != NULL || !rule_lacks_failover(t))
         return false;
-    if (t->columns[column].role == ROLE_OWN && !may_risk_scenario(t, row))
+    const bool is_worsened = fails(t, t->present, column, symptom);
+    if (t->columns[column].role == ROLE_OWN && (is_worsened || !may_risk_scenario(t, row)))
         return false;
     if (row->reference == NULL)
         return true;
@@ -432,6 +426,17 @@ static void score_new(const struct advice_table *t, const struct row *row, enum 
     score->price += price;
 }
 
+/* Aim: the smallest change that also holds one step away from the scenario. But a margin is no
+ * reason to leave the sensible range. */
+static unsigned fragility(const struct advice_table *t, const struct row *row)
+{
+    const struct finding *worst = rule_worst_problem(t);
+    const bool leaves_worst = worst != NULL && rule_grade(t, row, worst, false) != GRADE_GONE;
+    if (leaves_worst || price_of_range(t, row) > 0)
+        return MARGIN_COLUMNS;
+    return rule_margin(t, row).failure_count;
+}
+
 struct row_score rule_score(const struct advice_table *t, const struct row *row, struct aim aim)
 {
     struct row_score score = {.is_out = row->is_refused};
@@ -454,7 +459,9 @@ struct row_score rule_score(const struct advice_table *t, const struct row *row,
             worst = rank;
     }
     for (unsigned i = 0; i < row->move_count; i++)
-        score.heavy += row->moves[i]->is_heavy;
+        score.heavy += row->moves[i]->is_heavy || row->moves[i]->is_last_resort;
+    if (aim.needs_margin)
+        score.fragile = fragility(t, row);
     /* Aim: an answer to another question is no help. */
     score.is_out |= has_own ? !helps_own : !helps;
     score.is_out |= misses_faults(row) && !misses_faults(t->present);
@@ -482,6 +489,8 @@ bool score_is_better(const struct row_score *a, const struct row_score *b)
         return compare_grades(a->asked, b->asked) < 0;
     if (a->heavy != b->heavy)
         return a->heavy < b->heavy;
+    if (a->fragile != b->fragile)
+        return a->fragile < b->fragile;
     if (compare_grades(a->others, b->others) != 0)
         return compare_grades(a->others, b->others) < 0;
     /* Logarithms differ in their last bits between C libraries. */

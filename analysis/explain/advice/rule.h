@@ -7,6 +7,8 @@
 #include "analysis/explain/advice/table.h"
 
 #define FINDING_BIT(index) (UINT64_C(1) << (index))
+#define COLUMN_BIT(index) (UINT64_C(1) << (index))
+#define MARGIN_COLUMNS 2u /* COLUMN_LONGER and COLUMN_MEANWHILE */
 
 /* What a row does to a finding. Between these two, it leaves a third, a ninth, or less. */
 enum { GRADE_GONE = 0, GRADE_REMAINS = 8 };
@@ -16,6 +18,7 @@ struct aim {
     uint64_t asked, others;
     const struct row *base;  /* a row is out if it undoes a part of this one's fixes; or NULL */
     bool accepts_outlasting; /* a longer timeout may hide a problem until its fault is over */
+    bool needs_margin;       /* see rule_margin() */
     bool rounds_up;          /* a thin margin has a price */
 };
 
@@ -24,8 +27,27 @@ struct row_score {
     bool is_out;
     unsigned asked[RANK_COUNT]; /* sums of grades */
     unsigned heavy;             /* moves */
+    unsigned fragile;           /* failures of the margin */
     unsigned others[RANK_COUNT];
     double price;
+};
+
+/* What a row does to the problems of the present settings, and which ones it adds. */
+struct row_judgement {
+    /* Each finding is in one of these sets. A reduced one has at most a third of its size. */
+    uint64_t gone, reduced, unchanged;
+    uint64_t fixed;     /* gone; or reduced, unless it is a goal */
+    uint64_t outlasted; /* no run has it, but only because a timeout outlasts the faults */
+    /* By symptom: the columns in which it is new. Goals and warnings share the last entry. */
+    uint64_t new_in[SYMPTOM_FIRST_GOAL + 1];
+    bool has_new;
+};
+
+/* Where a row fails one step away from the scenario: with more severe faults, or if the leader
+ * crashes meanwhile. */
+struct margin {
+    struct finding failures[MARGIN_COLUMNS];
+    unsigned failure_count;
 };
 
 static inline const struct symptom *symptom_of(const struct advice_table *table,
@@ -79,7 +101,15 @@ unsigned rule_grade(const struct advice_table *table, const struct row *row,
 /* Whether the row has this symptom in the column, and the present settings have clearly less. */
 bool rule_is_new(const struct advice_table *table, const struct row *row, unsigned column,
                  unsigned symptom);
-bool rule_has_new(const struct advice_table *table, const struct row *row);
+
+struct row_judgement rule_judge(const struct advice_table *table, const struct row *row);
+/* The columns in which `own` has a new symptom, up to `last`, that `base` lacks there. */
+uint64_t row_judgement_adds(const struct row_judgement *own, const struct row_judgement *base,
+                            unsigned last);
+
+/* The worst finding in the user's scenario that a fix must remove with a margin; or NULL. */
+const struct finding *rule_worst_problem(const struct advice_table *table);
+struct margin rule_margin(const struct advice_table *table, const struct row *row);
 
 struct row_score rule_score(const struct advice_table *table, const struct row *row,
                             struct aim aim);
@@ -90,6 +120,10 @@ uint64_t rule_unmet(const struct advice_table *table);
 
 /* Whether the row loses more time than the present settings, in the scenario as written. */
 bool rule_loses_time(const struct advice_table *table, const struct row *row);
+
+/* Whether the row, which adds one move to `before` against this finding, is worth its cost. */
+bool rule_allows_addition(const struct advice_table *table, const struct finding *finding,
+                          const struct row *row, const struct row *before);
 
 /* Of table->choice. */
 enum advice_verdict rule_verdict(const struct advice_table *table);

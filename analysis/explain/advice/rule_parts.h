@@ -1,4 +1,4 @@
-/* What rule.c and verdict.c share. */
+/* What the files behind rule.h share. */
 #ifndef CONCLAVE_EXPLAIN_ADVICE_RULE_PARTS_H
 #define CONCLAVE_EXPLAIN_ADVICE_RULE_PARTS_H
 

@@ -63,9 +63,10 @@ static void add_stages_of_question(struct search *s, enum depth depth)
                              || row_has_depth(t->present, COLUMN_WRITTEN, DEPTH_VERIFY);
     if (depth < DEPTH_VERIFY || runs_differ)
         add_stage(s, COLUMN_WRITTEN, depth);
-    const bool needs_margin = s->aim.rounds_up || depth == DEPTH_VERIFY;
-    if (needs_margin && row_has_depth(t->present, COLUMN_LONGER, DEPTH_SAMPLE))
-        add_stage(s, COLUMN_LONGER, depth == DEPTH_VERIFY ? DEPTH_SAMPLE : depth);
+    const bool needs_margin = s->aim.needs_margin || depth == DEPTH_VERIFY;
+    for (unsigned column = COLUMN_LONGER; needs_margin && column <= COLUMN_MEANWHILE; column++)
+        if (row_has_depth(t->present, column, DEPTH_SAMPLE))
+            add_stage(s, column, depth == DEPTH_VERIFY ? DEPTH_SAMPLE : depth);
 }
 
 /* Each other column gets as many runs as the present settings needed there. */

@@ -29,6 +29,7 @@ enum rank {
     X(STALL, GOAL, LEADER_CHANGES, "leader change")                                                \
     X(LIMITS, GOAL, COUNT, "the settings are outside the limits of --vary")                        \
     X(STORM, SERVICE, OUTAGE, "election storm")                                                    \
+    X(NO_SUCCESSOR, SERVICE, OUTAGE, "no new leader")                                              \
     X(LONG_OUTAGE, SERVICE, OUTAGE, "long outages")                                                \
     X(SLOW, SERVICE, OUTAGE, "slow failover")                                                      \
     X(SPURIOUS, ELECTIONS, LEADER_CHANGES, "spurious elections")                                   \

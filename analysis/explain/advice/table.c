@@ -220,7 +220,7 @@ static bool needs_evidence(const struct advice_table *t, unsigned column)
 {
     const unsigned ranks = ranks_in(t, t->present, COLUMN_WRITTEN);
     const bool has_frequent = t->columns[t->column_count - 1].role == ROLE_OWN;
-    if (column == COLUMN_LONGER)
+    if (column == COLUMN_LONGER || column == COLUMN_MEANWHILE)
         return ranks != 0 || has_frequent;
     const bool is_grave = (ranks & ((1u << RANK_GOAL) - 1)) != 0;
     const bool has_expectations = t->bench.scenario->expectation_count > 0;
@@ -315,19 +315,10 @@ static bool stays_down(const struct advice_table *t, uint64_t findings)
            && rule_count(t, t->reference, COLUMN_CRASH, SYMPTOM_STAYS_DOWN).failing > 0;
 }
 
-/* Of these findings, those that the row leaves at least in part. */
-static uint64_t left_by(const struct advice_table *t, const struct row *row, uint64_t findings)
-{
-    for (unsigned i = 0; i < t->finding_count; i++)
-        if (rule_grade(t, row, &t->findings[i], false) == GRADE_GONE)
-            findings &= ~FINDING_BIT(i);
-    return findings;
-}
-
 static bool find_choice(struct advice_table *t, struct failure *failure)
 {
     const uint64_t others = rule_findings(t, STANDING_OTHER);
-    struct aim aim = {.asked = rule_findings(t, STANDING_ASKED)};
+    struct aim aim = {.asked = rule_findings(t, STANDING_ASKED), .needs_margin = true};
     /* A warning needs no runs, so any row can be asked to remove it. */
     for (unsigned i = 0; i < t->finding_count; i++)
         aim.others |= t->findings[i].column == COLUMN_CHECK ? others & FINDING_BIT(i) : 0;
@@ -336,7 +327,7 @@ static bool find_choice(struct advice_table *t, struct failure *failure)
     const struct allowance all = {true, aim.asked != 0, stays_down(t, aim.asked | others)};
     if (!search_pairs(t, aim, all, &t->choice, failure))
         return false;
-    if (t->choice == t->present || left_by(t, t->choice, others) == 0)
+    if (t->choice == t->present || (others & ~rule_judge(t, t->choice).gone) == 0)
         return true;
     aim.others = others;
     return search_steps(t, aim, (struct allowance){0}, &t->choice, failure);
@@ -392,6 +383,7 @@ bool table_choose(struct advice_table *t, struct failure *failure)
     }
     if (t->fidelity <= FIDELITY_OTHER_COUNTS)
         note_fixes(t, t->choice, false);
+    sim_assert(!t->choice->is_refused || t->arena.failed);
     t->verdict = rule_verdict(t);
     return arena_check(&t->arena, failure);
 }
@@ -411,32 +403,20 @@ static bool try_alone(struct advice_table *t, const struct move *move, bool *is_
                       struct failure *failure)
 {
     struct row *row = row_with(t, t->choice, move);
+    const struct row_judgement chosen = rule_judge(t, t->choice);
     *is_safe = true;
     for (unsigned column = COLUMN_WRITTEN; column < t->column_count && *is_safe; column++) {
         if (t->columns[column].is_late || t->columns[column].role == ROLE_EVIDENCE)
             continue;
         if (!table_fill(t, row, column, DEPTH_SAMPLE, failure))
             return false;
-        for (unsigned symptom = 0; symptom <= SYMPTOM_STAYS_DOWN; symptom++)
-            *is_safe &= !rule_is_new(t, row, column, symptom)
-                        || rule_is_new(t, t->choice, column, symptom);
+        const struct row_judgement alone = rule_judge(t, row);
+        *is_safe = row_judgement_adds(&alone, &chosen, SYMPTOM_STAYS_DOWN) == 0;
     }
     return true;
 }
 
-/* Aim: advice does not go back and forth. While the scenario keeps a problem, a faster failover may
- * not add another one to it. */
-static bool burdens_scenario(const struct advice_table *t, const struct finding *f,
-                             const struct row *row, const struct row *before)
-{
-    bool adds_problem = false;
-    for (unsigned symptom = 0; symptom < t->bench.symptoms.count; symptom++)
-        adds_problem |= rule_is_new(t, row, COLUMN_WRITTEN, symptom)
-                        && !rule_is_new(t, before, COLUMN_WRITTEN, symptom);
-    return adds_problem && f->symptom == SYMPTOM_SLOW && rule_unmet(t) != 0;
-}
-
-/* Aim: an option passes the same trials as a choice. One for a normal finding may cost nothing. */
+/* Aim: an option passes the same trials as a choice. */
 static bool add_move_for(struct advice_table *t, unsigned index, struct row **all,
                          struct failure *failure)
 {
@@ -457,9 +437,7 @@ static bool add_move_for(struct advice_table *t, unsigned index, struct row **al
     if (!search_one_more(t, aim, allowance, &row, failure))
         return false;
     const bool helps = row != *all && rule_grade(t, row, f, is_asked) < GRADE_REMAINS;
-    const bool has_cost = is_normal ? rule_has_new(t, row) && !rule_has_new(t, *all)
-                                    : burdens_scenario(t, f, row, *all);
-    if (!helps || has_cost)
+    if (!helps || !rule_allows_addition(t, f, row, *all))
         return true;
     unsigned added = row->move_count - 1;
     while (added > 0 && row_has_move(*all, row->moves[added]))
@@ -478,7 +456,9 @@ static bool add_move_for(struct advice_table *t, unsigned index, struct row **al
 
 static bool deserves_move(const struct advice_table *t, const struct finding *f)
 {
-    const bool is_of_trial = f->column >= COLUMN_CRASH && symptom_of(t, f)->rank <= RANK_SERVICE;
+    const bool is_needless = f->symptom == SYMPTOM_SPURIOUS && t->columns[f->column].is_idle;
+    const bool matters = symptom_of(t, f)->rank <= RANK_SERVICE || is_needless;
+    const bool is_of_trial = f->column >= COLUMN_CRASH && matters;
     return f->standing != STANDING_NORMAL || (is_of_trial && !t->request.skips_normal);
 }
 

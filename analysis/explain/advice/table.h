@@ -27,6 +27,7 @@ struct move {
     bool is_longer;              /* that rung is above the present value */
     bool is_default;             /* that rung is the default value */
     bool is_heavy;               /* it needs or moves machines, or gives up a protection */
+    bool is_last_resort;         /* it moves a sensible value of `tunable_on_request` */
     bool is_switch;              /* it is neither a rung nor a layout */
 };
 

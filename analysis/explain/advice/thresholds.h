@@ -1,4 +1,5 @@
-/* Every number on which the advice depends. analysis/manual/tune.md explains the rule. */
+/* The thresholds of the rule, which analysis/manual/tune.md explains. The times of a trial are
+ * declared with that trial. */
 #ifndef CONCLAVE_EXPLAIN_ADVICE_THRESHOLDS_H
 #define CONCLAVE_EXPLAIN_ADVICE_THRESHOLDS_H
 
@@ -42,9 +43,13 @@
 /* Real faults are not exactly as written, so rows also run with faults, latencies and losses that
  * are this many times as large. */
 #define MARGIN_FACTOR 1.5
+#define MARGIN_WORDS "1.5"
 
 /* Two values of a metric within this factor are a tie. */
 #define TIE_FACTOR 1.25
+
+/* The advice names a rise of the downtime by this factor as a cost. */
+#define COST_FACTOR 1.1
 
 /* A sensible timeout lasts at least this many round trips. */
 #define ROUND_TRIPS_MIN 5

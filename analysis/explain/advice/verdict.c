@@ -8,65 +8,89 @@ bool rule_loses_time(const struct advice_table *t, const struct row *row)
            > TIE_FACTOR * mean_of(t->present, COLUMN_WRITTEN, "lost_time");
 }
 
-static bool is_helped(const struct advice_table *t, const struct finding *f)
+static bool is_helped(const struct advice_table *t, const struct row_judgement *j,
+                      const struct finding *f)
 {
-    return f->standing == STANDING_ASKED && rule_grade(t, t->choice, f, false) < GRADE_REMAINS;
+    return f->standing == STANDING_ASKED && (j->unchanged & bit_of(t, f)) == 0;
 }
 
 /* Whether the choice only avoids elections, and the cluster waits for its leader instead. */
-static bool trades_time_for_elections(const struct advice_table *t)
+static bool trades_time_for_elections(const struct advice_table *t, const struct row_judgement *j)
 {
     bool avoids_elections = false;
     EACH_FINDING (f, t) {
         const bool is_of_elections
             = symptom_of(t, f)->rank == RANK_ELECTIONS || f->symptom == SYMPTOM_STORM;
-        if (is_helped(t, f) && !is_of_elections)
+        if (is_helped(t, j, f) && !is_of_elections)
             return false;
-        avoids_elections |= is_helped(t, f);
+        avoids_elections |= is_helped(t, j, f);
     }
     const bool costs_time = rule_loses_time(t, t->choice)
-                            || rule_is_new(t, t->choice, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE);
+                            || (j->new_in[SYMPTOM_LONG_OUTAGE] & COLUMN_BIT(COLUMN_WRITTEN)) != 0;
     return avoids_elections && costs_time;
 }
 
-/* Aim: never call a problem fixed that is not. If the row fixes something else, outages may remain,
- * but must be clearly shorter. */
+static bool restores_safety(const struct advice_table *t, const struct row_judgement *j)
+{
+    EACH_FINDING (f, t)
+        if (f->column == COLUMN_WRITTEN && symptom_of(t, f)->rank == RANK_SAFETY
+            && f->standing == STANDING_ASKED && (j->gone & bit_of(t, f)) != 0)
+            return true;
+    return false;
+}
+
+/* Aim: never call a problem fixed that is not. Outages may remain beside a fix for safety. Beside
+ * any other fix, they must be clearly shorter. */
 uint64_t rule_unmet(const struct advice_table *t)
 {
-    uint64_t unmet = 0, remaining = 0;
+    const struct row_judgement j = rule_judge(t, t->choice);
     const uint64_t asked = rule_findings(t, STANDING_ASKED);
+    const bool outages_may_remain = restores_safety(t, &j) || trades_time_for_elections(t, &j);
+    uint64_t unmet = 0;
     EACH_FINDING (f, t) {
         const struct symptom *s = symptom_of(t, f);
-        const unsigned grade = rule_grade(t, t->choice, f, false);
-        if (grade == GRADE_REMAINS)
-            remaining |= bit_of(t, f);
         const double left = rule_count(t, t->choice, f->column, f->symptom).amount;
         const bool is_untouched = s->rank == RANK_SERVICE && f->column == COLUMN_WRITTEN
-                                  && TIE_FACTOR * left > present_count(t, f).amount
-                                  && !trades_time_for_elections(t);
-        const bool matters = s->rank <= RANK_DOWN || is_untouched;
-        if (symptom_is_demand(s) ? grade != GRADE_GONE : grade == GRADE_REMAINS && matters)
-            unmet |= bit_of(t, f);
+                                  && TIE_FACTOR * left > present_count(t, f).amount;
+        if (symptom_is_demand(s))
+            unmet |= bit_of(t, f) & ~j.gone;
+        else if (s->rank <= RANK_DOWN || (is_untouched && !outages_may_remain))
+            unmet |= bit_of(t, f) & j.unchanged;
     }
-    return (asked & ~remaining) == 0 ? asked : asked & unmet;
+    return (asked & ~j.unchanged) == 0 ? asked : asked & unmet;
 }
 
 /* The change has a cost that only the user can weigh. A cluster that is down has nothing to
  * lose. */
 static bool is_trade(const struct advice_table *t)
 {
+    const struct row_judgement j = rule_judge(t, t->choice);
     bool is_demanded = false, is_down = false, tolerates_less = false;
     EACH_FINDING (f, t)
-        if (is_helped(t, f)) {
+        if (is_helped(t, &j, f)) {
             is_demanded |= symptom_is_demand(symptom_of(t, f));
             is_down |= symptom_of(t, f)->rank == RANK_DOWN;
         }
+    const uint64_t fatal = j.new_in[SYMPTOM_STAYS_DOWN];
     /* A goal outweighs a rarer failure, but neither the scenario nor the crash of the leader. */
     const unsigned end = is_demanded ? COLUMN_CRASH + 1 : t->column_count;
     for (unsigned column = COLUMN_WRITTEN; column < end; column++)
-        tolerates_less |= !t->columns[column].is_double
-                          && rule_is_new(t, t->choice, column, SYMPTOM_STAYS_DOWN);
-    return (tolerates_less && !is_down) || trades_time_for_elections(t);
+        tolerates_less |= !t->columns[column].is_double && (fatal & COLUMN_BIT(column)) != 0;
+    return (tolerates_less && !is_down) || trades_time_for_elections(t, &j);
+}
+
+bool rule_allows_addition(const struct advice_table *t, const struct finding *f,
+                          const struct row *row, const struct row *before)
+{
+    const struct row_judgement with = rule_judge(t, row), without = rule_judge(t, before);
+    const uint64_t burdened = row_judgement_adds(&with, &without, SYMPTOM_FIRST_GOAL);
+    /* Aim: an option for a healthy cluster costs nothing, unless it gains safety. */
+    if (f->standing == STANDING_NORMAL)
+        return burdened == 0 || symptom_of(t, f)->rank == RANK_SAFETY;
+    /* Aim: advice does not go back and forth. While the scenario keeps a problem, a faster failover
+     * may not add another one to it. */
+    const bool burdens_scenario = (burdened & COLUMN_BIT(COLUMN_WRITTEN)) != 0;
+    return !burdens_scenario || f->symptom != SYMPTOM_SLOW || rule_unmet(t) == 0;
 }
 
 static bool has_open_goal(const struct advice_table *t)

@@ -148,7 +148,7 @@ static void add_remarks(struct advice_lines *lines, struct adviser *a)
     if (chosen != NULL && chosen->is_measured && !chosen->tolerates_recording)
         advice_add_line(lines, "Also",
                         table_worded(t, "the longest recorded stall deposes the leader"));
-    if (a->nearest != NULL && adviser_rides_out(a, a->nearest) && rule_has_new(t, a->nearest))
+    if (a->nearest != NULL && adviser_rides_out(a, a->nearest) && rule_judge(t, a->nearest).has_new)
         advice_add_line(lines, "Also",
                         builder_format(&t->arena, "%s tolerates the stall; but %s",
                                        row_name(t, a->nearest),
@@ -213,14 +213,7 @@ void adviser_add_additions(struct advice_lines *lines, struct adviser *a)
 
 bool finding_is_cured(const struct advice_table *t, const struct finding *f)
 {
-    const unsigned grade = f->fix != NULL ? rule_grade(t, f->fix, f, false) : GRADE_REMAINS;
-    /* The harm of a storm is its outage, so a longer outage in its place is no cure. */
-    if (f->fix != NULL && f->symptom == SYMPTOM_STORM
-        && rule_count(t, f->fix, f->column, SYMPTOM_LONG_OUTAGE).failing > 0
-        && rule_count(t, f->fix, f->column, SYMPTOM_LONG_OUTAGE).amount
-               > rule_count(t, t->present, f->column, SYMPTOM_LONG_OUTAGE).amount)
-        return false;
-    return symptom_is_demand(symptom_of(t, f)) ? grade == GRADE_GONE : grade < GRADE_REMAINS;
+    return f->fix != NULL && (rule_judge(t, f->fix).fixed & FINDING_BIT(f - t->findings)) != 0;
 }
 
 static const char *finding_sentence(struct adviser *a, const struct finding *f)

@@ -1,0 +1,105 @@
+/* The one answer to "did this change help?". Labels, JSON keys and vetoes are mappings of it. */
+#include "analysis/explain/advice/rule_parts.h"
+#include "sim/assert.h"
+
+/* ---- The margin ------------------------------------------------------------------------------ */
+
+/* Longer faults make longer outages with any settings, so a limit on time can have no margin. */
+static bool grows_with_faults(const struct advice_table *t, const struct finding *f)
+{
+    const enum problem_kind problem = symptom_of(t, f)->problem;
+    const bool is_of_time = problem == PROBLEM_OUTAGE && f->symptom != SYMPTOM_STORM;
+    return is_of_time || problem == PROBLEM_COUNT;
+}
+
+const struct finding *rule_worst_problem(const struct advice_table *t)
+{
+    EACH_FINDING (f, t)
+        if (f->standing == STANDING_ASKED && column_varies_scenario(&t->columns[f->column])
+            && !grows_with_faults(t, f))
+            return f;
+    return NULL;
+}
+
+/* Aim: a fix holds when a failover is needed. That failover is no problem, and neither is what any
+ * crash of the leader costs, such as the writes of an asynchronous replica. */
+static bool counts_meanwhile(const struct advice_table *t, const struct row *row, unsigned symptom)
+{
+    if (t->bench.symptoms.all[symptom].rank != RANK_SAFETY)
+        return symptom == SYMPTOM_STORM || symptom == SYMPTOM_NO_SUCCESSOR;
+    const bool is_by_design
+        = symptom == SYMPTOM_LOST_WRITES
+          && row_cell(row, COLUMN_MEANWHILE)->problems.of[PROBLEM_LOST_WRITES].by_design;
+    return !is_by_design && !fails(t, t->reference, COLUMN_CRASH, symptom);
+}
+
+struct margin rule_margin(const struct advice_table *t, const struct row *row)
+{
+    const struct finding *worst = rule_worst_problem(t);
+    struct margin margin = {.failure_count = 0};
+    if (worst != NULL && fails(t, row, COLUMN_LONGER, worst->symptom))
+        margin.failures[margin.failure_count++]
+            = (struct finding){COLUMN_LONGER, .symptom = worst->symptom};
+    for (unsigned symptom = 0; symptom < SYMPTOM_FIRST_GOAL; symptom++)
+        if (counts_meanwhile(t, row, symptom) && fails(t, row, COLUMN_MEANWHILE, symptom)) {
+            margin.failures[margin.failure_count++]
+                = (struct finding){COLUMN_MEANWHILE, .symptom = symptom};
+            break;
+        }
+    return margin;
+}
+
+/* ---- The judgement --------------------------------------------------------------------------- */
+
+/* Aim: the harm of a storm is its outage, so a longer outage in its place is no fix. */
+static bool replaces_storm(const struct advice_table *t, const struct row *row,
+                           const struct finding *f)
+{
+    const struct count own = rule_count(t, row, f->column, SYMPTOM_LONG_OUTAGE);
+    const struct count now = rule_count(t, t->present, f->column, SYMPTOM_LONG_OUTAGE);
+    return f->symptom == SYMPTOM_STORM && own.failing > 0 && own.amount > now.amount;
+}
+
+static void judge_finding(const struct advice_table *t, const struct row *row,
+                          const struct finding *f, struct row_judgement *j)
+{
+    const unsigned grade = rule_grade(t, row, f, false);
+    const uint64_t bit = bit_of(t, f);
+    if (grade == GRADE_GONE)
+        j->gone |= bit;
+    else if (grade < GRADE_REMAINS)
+        j->reduced |= bit;
+    else
+        j->unchanged |= bit;
+    if (grade != GRADE_GONE && rule_grade(t, row, f, true) == GRADE_GONE)
+        j->outlasted |= bit;
+    const bool is_enough
+        = symptom_is_demand(symptom_of(t, f)) ? grade == GRADE_GONE : grade < GRADE_REMAINS;
+    if (is_enough && !replaces_storm(t, row, f))
+        j->fixed |= bit;
+}
+
+struct row_judgement rule_judge(const struct advice_table *t, const struct row *row)
+{
+    struct row_judgement j = {0};
+    EACH_FINDING (f, t)
+        judge_finding(t, row, f, &j);
+    for (unsigned column = 0; column < t->column_count; column++)
+        for (unsigned symptom = 0; symptom < t->bench.symptoms.count; symptom++)
+            if (rule_is_new(t, row, column, symptom)) {
+                j.new_in[symptom < SYMPTOM_FIRST_GOAL ? symptom : SYMPTOM_FIRST_GOAL]
+                    |= COLUMN_BIT(column);
+                j.has_new = true;
+            }
+    return j;
+}
+
+uint64_t row_judgement_adds(const struct row_judgement *own, const struct row_judgement *base,
+                            unsigned last)
+{
+    uint64_t columns = 0;
+    sim_assert(last <= SYMPTOM_FIRST_GOAL);
+    for (unsigned symptom = 0; symptom <= last; symptom++)
+        columns |= own->new_in[symptom] & ~base->new_in[symptom];
+    return columns;
+}
