@@ -97,7 +97,7 @@ tunable: [advert_int]
 tunable_on_request: [down_timer_adverts] # VRRP fixes it at 3
 timing:
   advert_int: {}
-  down_timer_adverts: {sensible: 3..10}
+  down_timer_adverts: {sensible: 3..10, cost: the VRRP standard fixes down_timer_adverts at 3}
   vrrp_script.fall: {sensible: 1..10}
 change:
   where: in each vrrp_instance on every machine

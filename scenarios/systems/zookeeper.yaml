@@ -77,7 +77,7 @@ tunable: [syncLimit]
 tunable_on_request: [tickTime / initLimit]
 timing:
   syncLimit: {}
-  tickTime: {sensible: 500..6000}
+  tickTime: {sensible: 500..6000, cost: tickTime also sets the default limits of all client sessions}
   initLimit: {sensible: 5..60}
 change:
   where: in zoo.cfg of every server

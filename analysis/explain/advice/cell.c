@@ -102,12 +102,18 @@ static double downtime_allowed(const struct running *x, const struct run_record 
            + causes.store_outage;
 }
 
-static bool elects_between(const struct run_result *r, sim_ns begin, sim_ns end)
+/* A successor that needs several timeouts is a trace of the problem: its elections often fail. */
+static void count_successor(const struct running *x, const struct run_record *record)
 {
-    for (uint32_t i = 0; i < r->leadership_count; i++)
-        if (r->leaderships[i].begin >= begin && r->leaderships[i].begin < end)
-            return true;
-    return false;
+    const struct run_result *r = &record->result;
+    const sim_ns crash = x->counting.crash_at;
+    uint32_t next = 0;
+    while (next < r->leadership_count && r->leaderships[next].begin < crash)
+        next++;
+    const sim_ns won = next < r->leadership_count ? r->leaderships[next].begin : SIM_FOREVER;
+    const bool is_missing = won >= record->scenario->duration;
+    const bool is_late = (double) (won - crash) > MUCH * (double) x->job->pace->timeout;
+    count_add_trace(&x->job->cell->counts[SYMPTOM_NO_SUCCESSOR], is_missing || is_late, is_missing);
 }
 
 static void count_scenario(const struct running *x, const struct run_record *record,
@@ -121,9 +127,7 @@ static void count_scenario(const struct running *x, const struct run_record *rec
     count_add(&counts[SYMPTOM_STORM], record->result.storm_count);
     count_add(&counts[SYMPTOM_STORE], (double) causes.of_store);
     if (x->counting.crash_at > 0)
-        count_add(
-            &counts[SYMPTOM_NO_SUCCESSOR],
-            !elects_between(&record->result, x->counting.crash_at, record->scenario->duration));
+        count_successor(x, record);
 
     /* Aim: elect only if the leader is gone. One more election in a run is normal, unless the store
      * caused it. */
@@ -342,6 +346,12 @@ void cell_forget_goals(const struct cell_job *job)
 }
 
 /* ---- Values ---------------------------------------------------------------------------------- */
+
+double cell_downtime(const struct cell *cell)
+{
+    const struct problems *all = &cell->problems;
+    return all->runs > 0 ? problems_time_down(all) / (double) all->runs : (double) NAN;
+}
 
 double cell_mean(const struct cell *cell, const struct metric_info *metric)
 {

@@ -41,7 +41,8 @@ struct margin rule_margin(const struct advice_table *t, const struct row *row)
         margin.failures[margin.failure_count++]
             = (struct finding){COLUMN_LONGER, .symptom = worst->symptom};
     for (unsigned symptom = 0; symptom < SYMPTOM_FIRST_GOAL; symptom++)
-        if (counts_meanwhile(t, row, symptom) && fails(t, row, COLUMN_MEANWHILE, symptom)) {
+        if (counts_meanwhile(t, row, symptom)
+            && rule_count(t, row, COLUMN_MEANWHILE, symptom).failing > 0) {
             margin.failures[margin.failure_count++]
                 = (struct finding){COLUMN_MEANWHILE, .symptom = symptom};
             break;

@@ -165,7 +165,7 @@ static bool removes_problem_of_run(const struct run_advice *a)
 static void add_grid(struct advice_lines *lines, struct advice_table *t)
 {
     struct row *const rows[] = {t->present, t->choice};
-    struct figure_column failover = {{"failover", "(median)"}, {{""}}};
+    struct figure_line failover = {.label = crash_outage_label(t)};
     for (unsigned i = 0; i < 2; i++) {
         const double seconds = cell_failover(row_cell(rows[i], COLUMN_CRASH));
         failover.cells[i] = isfinite(seconds) ? phrase_estimate(seconds, ROUND_NEAREST)
@@ -261,6 +261,31 @@ const char *run_advice_sentences(struct run_advice *a)
 
 /* ---- JSON ------------------------------------------------------------------------------------ */
 
+/* The goal that a run without a mark fails, and other runs too; or NULL. */
+static const struct finding *unmarked_goal(const struct run_advice *a)
+{
+    const struct advice_table *t = &a->table;
+    for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++)
+        if (a->mark == TOPIC_COUNT && a->fails_goal && f->column == COLUMN_WRITTEN
+            && symptom_of(t, f)->goal != NULL)
+            return f;
+    return NULL;
+}
+
+static const char *metric_of_problem(const struct run_advice *a)
+{
+    static const enum problem_topic topics[PROBLEM_COUNT + 1]
+        = {[PROBLEM_VIOLATION] = TOPIC_INVARIANTS,
+           [PROBLEM_STAYS_DOWN] = TOPIC_DOWNTIME,
+           [PROBLEM_SPLIT_BRAIN] = TOPIC_SPLIT_BRAIN,
+           [PROBLEM_LOST_WRITES] = TOPIC_LOST_WRITES,
+           [PROBLEM_OUTAGE] = TOPIC_DOWNTIME,
+           [PROBLEM_LEADER_CHANGES] = TOPIC_LEADER_CHANGES,
+           [PROBLEM_COUNT] = TOPIC_COUNT};
+    const struct finding *goal = unmarked_goal(a);
+    return topic_metrics[goal != NULL ? topics[symptom_of(&a->table, goal)->problem] : a->mark];
+}
+
 static void put_seeds(struct json *j, struct seeds seeds)
 {
     const struct phrase text
@@ -293,7 +318,7 @@ static void put_figures(struct json *j, const char *key, struct run_advice *a,
 {
     json_begin(j, key, '[');
     if (run_advice_row(a) != NULL) {
-        put_figure(j, &a->table, row, COLUMN_WRITTEN, topic_metrics[a->mark]);
+        put_figure(j, &a->table, row, COLUMN_WRITTEN, metric_of_problem(a));
         put_figure(j, &a->table, row, COLUMN_CRASH, "failover_time.mean");
     }
     json_end(j, ']');
@@ -341,7 +366,7 @@ static void put_tried(struct json *j, struct run_advice *a)
     json_unsigned(j, "count", a->has_table ? table_rows_tried(&a->table) : 0);
     put_seeds(j, cell->seeds);
     json_text(j, "mark", is_marked ? problem_keys[a->mark] : NULL);
-    json_text(j, "metric", is_marked || a->has_table ? topic_metrics[a->mark] : NULL);
+    json_text(j, "metric", is_marked || a->has_table ? metric_of_problem(a) : NULL);
     json_unsigned(j, "problem_runs",
                   is_marked ? cell->marks[a->mark]
                             : cell->problems.of[PROBLEM_LEADER_CHANGES].runs);

@@ -11,9 +11,6 @@
 #include "analysis/explain/advice/thresholds.h"
 #include "sim/assert.h"
 
-#define PROBLEM_COLUMNS_MAX 3u
-#define ROW_LABEL_MAX 30
-
 void advice_add_line(struct advice_lines *lines, const char *label, const char *text)
 {
     if (*text != '\0' && lines->count < ADVICE_LINES_MAX)
@@ -42,43 +39,46 @@ static const char *what_was_tested(struct advice_table *t)
                           phrase_counted(failures, "standard failure").text);
 }
 
-/* Whether `other` is the same problem in the same column, and shows it better. */
-static bool stands_for(const struct advice_table *t, const struct finding *other,
-                       const struct finding *f)
-{
-    const struct symptom *s = symptom_of(t, f);
-    const bool has_twins = s->goal == NULL && s->problem != PROBLEM_COUNT;
-    const bool is_twin = other->column == f->column && symptom_of(t, other)->problem == s->problem;
-    if (!has_twins || !is_twin || other->standing != STANDING_ASKED)
-        return false;
-    const uint64_t own = rule_count(t, t->present, f->column, f->symptom).failing;
-    const uint64_t others = rule_count(t, t->present, f->column, other->symptom).failing;
-    return others > own || (others == own && other < f);
-}
+static const char *const mark_words[TOPIC_COUNT]
+    = {[TOPIC_INVARIANTS] = "an invariant violation",
+       [TOPIC_SPLIT_BRAIN] = "split brain",
+       [TOPIC_LOST_WRITES] = "lost writes",
+       [TOPIC_STORMS] = "an election storm",
+       [TOPIC_DOWNTIME] = "so much downtime that `conclave run` reports it as a problem",
+       [TOPIC_LEADER_CHANGES] = "leader changes that `conclave run` reports as a problem"};
 
-/* The findings that were asked about, but only one for each problem in a column. */
-static uint64_t distinct_findings(const struct advice_table *t)
+/* The summary of `run` is stricter than the advice, so it can mark what is no finding. */
+static const char *marks_words(struct advice_table *t)
 {
-    uint64_t distinct = rule_findings(t, STANDING_ASKED);
-    for (unsigned i = 0; i < t->finding_count; i++)
-        for (unsigned k = 0; k < t->finding_count; k++)
-            distinct
-                &= stands_for(t, &t->findings[k], &t->findings[i]) ? ~FINDING_BIT(i) : distinct;
-    return distinct;
+    const struct cell *cell = row_cell(t->choice, COLUMN_WRITTEN);
+    for (unsigned topic = 0; topic < TOPIC_COUNT; topic++)
+        if ((double) cell->marks[topic] > NOISE_SHARE * (double) cell->problems.runs)
+            return builder_format(&t->arena, "%" PRIu64 " of %" PRIu64 " runs have %s",
+                                  cell->marks[topic], cell->problems.runs,
+                                  table_worded(t, mark_words[topic]));
+    return "";
 }
 
 void advice_add_verdict(struct advice_lines *lines, struct advice_table *t)
 {
-    const uint64_t asked = distinct_findings(t);
+    const uint64_t asked = findings_distinct(t);
     uint64_t goals = 0;
     for (unsigned i = 0; i < t->finding_count; i++)
         goals |= symptom_of(t, &t->findings[i])->goal != NULL ? asked & FINDING_BIT(i) : 0;
     advice_add_line(lines, "FAIL", findings_words(t, goals));
     advice_add_line(lines, "Problem", findings_words(t, asked & ~goals));
-    if (t->verdict == ADVICE_KEEP)
-        advice_add_line(lines, "Keep",
-                        builder_format(&t->arena, "the settings: %s give no reason to change them",
-                                       what_was_tested(t)));
+    if (t->verdict != ADVICE_KEEP)
+        return;
+    const char *marks = marks_words(t), *risks = findings_words(t, rule_risks(t));
+    const bool is_clean = *marks == '\0' && *risks == '\0';
+    advice_add_line(
+        lines, "Keep",
+        builder_format(&t->arena, "the settings: %s %s", what_was_tested(t),
+                       is_clean ? "give no reason to change them" : "show no misconfiguration"));
+    advice_add_line(lines, "Risk", marks);
+    if (*risks != '\0')
+        advice_add_line(lines, "Risk",
+                        builder_format(&t->arena, "as with the defaults: %s", risks));
 }
 
 /* ---- The fix --------------------------------------------------------------------------------- */
@@ -154,88 +154,6 @@ void advice_add_fix(struct advice_lines *lines, struct advice_table *t)
     sim_unreachable();
 }
 
-/* ---- The table ------------------------------------------------------------------------------- */
-
-struct problem_columns {
-    struct finding all[PROBLEM_COLUMNS_MAX + 1];
-    unsigned count;
-};
-
-/* The problems that were asked about, and how the first one does with longer faults. */
-static struct problem_columns problem_columns_of(const struct advice_table *t)
-{
-    const uint64_t asked = distinct_findings(t);
-    struct problem_columns shown = {.count = 0};
-    for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++) {
-        bool is_shown = (asked & FINDING_BIT(f - t->findings)) != 0 && f->column != COLUMN_CHECK;
-        for (unsigned i = 0; i < shown.count; i++)
-            is_shown &= shown.all[i].symptom != f->symptom;
-        if (!is_shown || shown.count >= PROBLEM_COLUMNS_MAX)
-            continue;
-        shown.all[shown.count++] = *f;
-        const bool has_margin = t->choice != t->present && has_any_fault(t->bench.scenario);
-        if (shown.count == 1 && f->column == COLUMN_WRITTEN && has_margin)
-            shown.all[shown.count++] = (struct finding){COLUMN_LONGER, .symptom = f->symptom};
-    }
-    return shown;
-}
-
-static const char *heading_of(struct advice_table *t, const struct finding *f, unsigned line)
-{
-    if (line == 1)
-        return f->column == COLUMN_LONGER ? builder_format(&t->arena, "faults ×%g", MARGIN_FACTOR)
-                                          : t->columns[f->column].name;
-    return f->column == COLUMN_LONGER ? "" : symptom_words(t, f->column, f->symptom);
-}
-
-/* The line of the fix has all settings. The other rows differ from it only in the timeout. */
-static const char *label_of(struct advice_table *t, const struct row *row)
-{
-    if (row == t->present)
-        return "now";
-    struct move move = *row->moves[row->move_count - 1];
-    for (unsigned i = 0; i < row->move_count; i++)
-        if (row != t->choice && row->moves[i]->ladder == t->bench.ladders.all)
-            move = *row->moves[i];
-    if (move.ladder != NULL)
-        move.remedy.changes.count = 1;
-    const char *name = move_name(t, &move);
-    const bool is_long = row->move_count > 1 || text_width(name) > ROW_LABEL_MAX;
-    if (row == t->choice)
-        return is_long ? (row->changes.count > 1 ? "with the changes" : "with the change") : name;
-    return row->move_count > 1 ? builder_format(&t->arena, "the same, but %s", name) : name;
-}
-
-void advice_add_grid(struct advice_lines *lines, struct advice_table *t, struct row *const *rows,
-                     unsigned row_count, const struct figure_column *figures, unsigned figure_count)
-{
-    const struct problem_columns problems = problem_columns_of(t);
-    const unsigned width = 1 + problems.count + figure_count;
-    struct grid *g = &lines->grid;
-    sim_assert(width <= GRID_COLUMNS_MAX);
-    sim_assert(row_count <= SHOWN_ROWS_MAX);
-    *g = (struct grid){.arena = &t->arena,
-                       .alignment
-                       = builder_format(&t->arena, "%.*s", (int) width, "llllllllllllllll"),
-                       .heading_count = 2};
-    for (unsigned line = 0; line < 2 && !t->arena.failed; line++) {
-        grid_add(g, "%s", line == 1 && problems.count > 0 ? "  runs with it" : "");
-        for (unsigned i = 0; i < problems.count; i++)
-            grid_add(g, "%s", heading_of(t, &problems.all[i], line));
-        for (unsigned i = 0; i < figure_count; i++)
-            grid_add(g, "%s", figures[i].heading[line]);
-    }
-    for (unsigned k = 0; k < row_count && !t->arena.failed; k++) {
-        const bool is_marked
-            = rows[k] == t->choice && (t->choice != t->present || t->verdict == ADVICE_KEEP);
-        grid_add(g, "%s %s", is_marked ? ">" : " ", label_of(t, rows[k]));
-        for (const struct finding *f = problems.all; f < problems.all + problems.count; f++)
-            grid_add(g, "%s", count_words(t, rows[k], f->column, f->symptom).text);
-        for (unsigned i = 0; i < figure_count; i++)
-            grid_add(g, "%s", figures[i].cells[k].text);
-    }
-}
-
 /* ---- Caveats --------------------------------------------------------------------------------- */
 
 static const char *trade_words(struct advice_table *t)
@@ -246,18 +164,6 @@ static const char *trade_words(struct advice_table *t)
     return builder_format(&t->arena, "a run loses %s instead of %s (`lost_time`)",
                           phrase_estimate(is, ROUND_NEAREST).text,
                           phrase_estimate(was, ROUND_NEAREST).text);
-}
-
-/* The summary of `run` is stricter than the advice, so it can mark what is no finding. */
-static const char *marks_words(struct advice_table *t)
-{
-    const struct cell *cell = row_cell(t->choice, COLUMN_WRITTEN);
-    for (unsigned topic = 0; topic < TOPIC_COUNT; topic++)
-        if ((double) cell->marks[topic] > NOISE_SHARE * (double) cell->problems.runs)
-            return builder_format(&t->arena, "`run` marks %s in %" PRIu64 " of %" PRIu64 " runs",
-                                  table_worded(t, problem_labels[topic]), cell->marks[topic],
-                                  cell->problems.runs);
-    return "";
 }
 
 /* A move can be there for a problem that the verdict does not name. */
@@ -317,10 +223,10 @@ void advice_add_caveats(struct advice_lines *lines, struct advice_table *t)
         remains = marks_words(t);
     if (has_change)
         advice_add_line(lines, "Remains", remains);
-    else if (t->verdict == ADVICE_KEEP)
-        advice_add_line(lines, "Also", marks_words(t));
-    else
+    else if (t->verdict != ADVICE_KEEP)
         advice_add_line(lines, "Also", findings_words(t, rule_findings(t, STANDING_OTHER)));
+    if (has_change)
+        advice_add_line(lines, "Remains", row_margin_words(t, t->choice));
     advice_add_line(lines, "Also", other_gains(t));
     if (open != NULL && (has_change || t->verdict != ADVICE_CANNOT_TELL))
         advice_add_line(lines, "Also", open);
@@ -349,9 +255,17 @@ static void print_lines(FILE *out, const struct advice_lines *lines, unsigned fi
     }
 }
 
+void advice_print_ahead(FILE *out, struct advice_lines *lines)
+{
+    print_lines(out, lines, lines->printed, lines->before_grid);
+    lines->printed = lines->before_grid;
+    (void) fflush(out);
+    (void) fflush(stdout);
+}
+
 void advice_print_lines(FILE *out, const struct advice_lines *lines)
 {
-    print_lines(out, lines, 0, lines->before_grid);
+    print_lines(out, lines, lines->printed, lines->before_grid);
     if (lines->grid.cell_count > 0) {
         fputc('\n', out);
         grid_write_text(out, &lines->grid, text_columns());

@@ -4,9 +4,10 @@
  *     FAIL     split_brain == 0
  *     Cause    …
  *     Fix      --set workload.guard=fencing
- *                               split_brain == 0  longer faults  failover
- *                now            200 of 200        40 of 40       16 s
- *              > guard fencing  0 of 200          0 of 40        16 s
+ *                                              now         with the fix
+ *       runs that fail split_brain == 0
+ *         in your scenario                     200 of 200  0 of 200
+ *       write outage after a crash (median)    16 s        16 s
  *     Cost     …
  */
 #ifndef CONCLAVE_EXPLAIN_ADVICE_PRINT_H
@@ -26,12 +27,13 @@ struct advice_lines {
     } all[ADVICE_LINES_MAX];
     unsigned count;
     unsigned before_grid; /* so many lines stand above the table */
+    unsigned printed;     /* by advice_print_ahead() */
     struct grid grid;
 };
 
-/* A column that a command has measured itself. */
-struct figure_column {
-    const char *heading[2];
+/* A value that a command has measured itself. */
+struct figure_line {
+    const char *label;
     struct phrase cells[SHOWN_ROWS_MAX]; /* by row */
 };
 
@@ -44,13 +46,17 @@ void advice_add_verdict(struct advice_lines *lines, struct advice_table *table);
 void advice_add_fix(struct advice_lines *lines, struct advice_table *table);
 /* The table of these rows: their problems, and then the figures. */
 void advice_add_grid(struct advice_lines *lines, struct advice_table *table,
-                     struct row *const *rows, unsigned row_count,
-                     const struct figure_column *figures, unsigned figure_count);
+                     struct row *const *rows, unsigned row_count, const struct figure_line *figures,
+                     unsigned figure_count);
 /* What the choice costs and leaves, and what was not tried. */
 void advice_add_caveats(struct advice_lines *lines, struct advice_table *table);
 
 /* `out` is text_out(), or a stream of a builder. */
 void advice_print_lines(FILE *out, const struct advice_lines *lines);
+
+/* Prints and flushes the lines so far, while the table is still being measured.
+ * advice_print_lines() then prints the rest. */
+void advice_print_ahead(FILE *out, struct advice_lines *lines);
 
 /* The lines from `first` to before `end` as sentences, "Fix: …. Cost: ….", with `between` them. */
 const char *advice_sentences(struct advice_table *table, const struct advice_lines *lines,

@@ -23,8 +23,24 @@ static bool is_layout(const struct remedy *r)
     return r->kind == REMEDY_GROWS || sets(r, "cluster.regions") || sets(r, "cluster.machines");
 }
 
+/* Aim: a setting on which other things depend moves only if no other one helps, or if its value is
+ * the mistake. */
+static void note_side_effects(const struct ladders *l, struct move *move)
+{
+    for (const struct ladder *one = l->all; one < l->all + l->count; one++) {
+        if (!sets(&move->remedy, one->setting.key))
+            continue;
+        const struct tune_setting *setting = tune_setting_of(&l->space, one->setting.key);
+        const bool is_sensible = one->present >= one->low && one->present <= one->high;
+        move->is_last_resort |= setting != NULL && setting->is_on_request && is_sensible;
+        if (move->remedy.cost == NULL)
+            move->remedy.cost = one->cost;
+    }
+}
+
 static void add_move(struct advice_table *t, struct move move)
 {
+    note_side_effects(&t->bench.ladders, &move);
     bool is_new = move.remedy.changes.count > 0;
     for (size_t i = 0; i < t->move_count && is_new; i++)
         is_new = !fix_changes_are_equal(&t->moves[i].remedy.changes, &move.remedy.changes);

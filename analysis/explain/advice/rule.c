@@ -195,6 +195,21 @@ uint64_t rule_findings(const struct advice_table *t, enum finding_standing stand
     return bits;
 }
 
+/* Aim: a fix for safety comes without a trade. Where the faults cause long outages, fewer elections
+ * would mean waiting even longer for the leader. */
+uint64_t rule_set_aside(const struct advice_table *t)
+{
+    bool is_unsafe = false, is_down_long = false;
+    uint64_t elections = 0;
+    EACH_FINDING (f, t) {
+        const bool is_of_scenario = f->standing == STANDING_ASKED && f->column == COLUMN_WRITTEN;
+        is_unsafe |= is_of_scenario && symptom_of(t, f)->rank == RANK_SAFETY;
+        is_down_long |= is_of_scenario && f->symptom == SYMPTOM_LONG_OUTAGE;
+        elections |= symptom_of(t, f)->rank == RANK_ELECTIONS ? bit_of(t, f) : 0;
+    }
+    return is_unsafe && is_down_long ? elections : 0;
+}
+
 /* ---- What a row does to them ----------------------------------------------------------------- */
 
 /* Aim: no overfitting. A longer timeout gets no credit for hiding a grave problem until the fault
@@ -338,12 +353,13 @@ static bool is_serious(const struct advice_table *t, const struct row *row, unsi
 /* ---- Prices ---------------------------------------------------------------------------------- */
 
 /* Aim: round up. A fix pays for each trace of its problems, and more if longer faults bring them
- * back. */
+ * back, or if a failover during the faults is slow. */
 static double price_of_thin_margin(const struct advice_table *t, const struct row *row,
                                    uint64_t asked)
 {
     bool has_trace = false;
-    double longer = 0;
+    const struct count late = rule_count(t, row, COLUMN_MEANWHILE, SYMPTOM_NO_SUCCESSOR);
+    double longer = share_of(late.touched, late);
     for (unsigned symptom = 0; symptom < t->bench.symptoms.count; symptom++) {
         const bool is_election = t->bench.symptoms.all[symptom].rank == RANK_ELECTIONS;
         bool is_asked = false;

@@ -91,6 +91,9 @@ bool rule_lacks_failover(const struct advice_table *table);
 /* The findings with this standing. */
 uint64_t rule_findings(const struct advice_table *table, enum finding_standing standing);
 
+/* The findings for which the choice makes no move. */
+uint64_t rule_set_aside(const struct advice_table *table);
+
 /* Whether the row's longer timeouts must not get the credit for a fix of this finding. */
 bool rule_doubts_timeouts(const struct advice_table *table, const struct row *row,
                           const struct finding *finding);
@@ -124,6 +127,10 @@ bool rule_loses_time(const struct advice_table *table, const struct row *row);
 /* Whether the row, which adds one move to `before` against this finding, is worth its cost. */
 bool rule_allows_addition(const struct advice_table *table, const struct finding *finding,
                           const struct row *row, const struct row *before);
+
+/* The normal findings that a user must know of, even if the settings can stay: split brain, lost
+ * writes, and other failures that an option prevents. A faster handover is a mere gain. */
+uint64_t rule_risks(const struct advice_table *table);
 
 /* Of table->choice. */
 enum advice_verdict rule_verdict(const struct advice_table *table);

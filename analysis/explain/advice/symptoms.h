@@ -35,6 +35,7 @@ enum rank {
     X(SPURIOUS, ELECTIONS, LEADER_CHANGES, "spurious elections")                                   \
     X(AVOIDABLE, ELECTIONS, LEADER_CHANGES, "avoidable elections")                                 \
     X(STORE, ELECTIONS, LEADER_CHANGES, "election after the store's outage")                       \
+    X(HEARTBEAT, WARNING, LEADER_CHANGES, "a single missed heartbeat can exceed the timeout")      \
     X(RANGE, WARNING, OUTAGE, "the timeout is outside the usual range")
 
 #define SYMPTOM_ENUM(name, ...) SYMPTOM_##name,

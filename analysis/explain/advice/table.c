@@ -317,8 +317,9 @@ static bool stays_down(const struct advice_table *t, uint64_t findings)
 
 static bool find_choice(struct advice_table *t, struct failure *failure)
 {
-    const uint64_t others = rule_findings(t, STANDING_OTHER);
-    struct aim aim = {.asked = rule_findings(t, STANDING_ASKED), .needs_margin = true};
+    const uint64_t others = rule_findings(t, STANDING_OTHER) & ~rule_set_aside(t);
+    struct aim aim
+        = {.asked = rule_findings(t, STANDING_ASKED) & ~rule_set_aside(t), .needs_margin = true};
     /* A warning needs no runs, so any row can be asked to remove it. */
     for (unsigned i = 0; i < t->finding_count; i++)
         aim.others |= t->findings[i].column == COLUMN_CHECK ? others & FINDING_BIT(i) : 0;

@@ -93,6 +93,18 @@ bool rule_allows_addition(const struct advice_table *t, const struct finding *f,
     return !burdens_scenario || f->symptom != SYMPTOM_SLOW || rule_unmet(t) == 0;
 }
 
+uint64_t rule_risks(const struct advice_table *t)
+{
+    uint64_t risks = 0;
+    EACH_FINDING (f, t) {
+        const bool is_preventable
+            = f->fix != NULL && f->symptom != SYMPTOM_SLOW && !t->columns[f->column].is_double;
+        if (f->column >= COLUMN_CRASH && (symptom_of(t, f)->rank == RANK_SAFETY || is_preventable))
+            risks |= bit_of(t, f);
+    }
+    return risks & rule_findings(t, STANDING_NORMAL);
+}
+
 static bool has_open_goal(const struct advice_table *t)
 {
     for (unsigned i = 0; i < t->bench.symptoms.goals.count; i++) {

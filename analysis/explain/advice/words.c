@@ -7,6 +7,8 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/shell.h"
 #include "analysis/explain/advice/rows.h"
+#include "analysis/explain/advice/thresholds.h"
+#include "analysis/record/labels.h"
 #include "scenarios/language/systems/translation.h"
 
 #define CLAUSES_MAX 3u /* of a list of findings; JSON has them all */
@@ -78,6 +80,43 @@ const char *findings_words(struct advice_table *t, uint64_t findings)
         count++;
     }
     return list;
+}
+
+/* Whether `other` is the same problem in the same column, and shows it better. */
+static bool stands_for(const struct advice_table *t, const struct finding *other,
+                       const struct finding *f)
+{
+    const struct symptom *s = symptom_of(t, f);
+    const bool has_twins = s->goal == NULL && s->problem != PROBLEM_COUNT;
+    const bool is_twin = other->column == f->column && symptom_of(t, other)->problem == s->problem;
+    if (!has_twins || !is_twin || other->standing != STANDING_ASKED)
+        return false;
+    const uint64_t own = rule_count(t, t->present, f->column, f->symptom).failing;
+    const uint64_t others = rule_count(t, t->present, f->column, other->symptom).failing;
+    return others > own || (others == own && other < f);
+}
+
+uint64_t findings_distinct(const struct advice_table *t)
+{
+    uint64_t distinct = rule_findings(t, STANDING_ASKED);
+    for (unsigned i = 0; i < t->finding_count; i++)
+        for (unsigned k = 0; k < t->finding_count; k++)
+            distinct
+                &= stands_for(t, &t->findings[k], &t->findings[i]) ? ~FINDING_BIT(i) : distinct;
+    return distinct;
+}
+
+const char *noun_of_trial_outage(const struct scenario *scenario)
+{
+    const bool stops_writes = scenario->workload.kind == WORKLOAD_OPERATIONS
+                              && yaml_text_of(system_file_of(scenario), "outage_stops") == NULL;
+    return stops_writes ? LABEL_WRITE_OUTAGE : "interruption";
+}
+
+const char *crash_outage_label(struct advice_table *t)
+{
+    return builder_format(&t->arena, "%s after a crash (median)",
+                          noun_of_trial_outage(t->bench.scenario));
 }
 
 struct phrase count_words(const struct advice_table *t, const struct row *row, unsigned column,
@@ -172,6 +211,46 @@ static const char *new_problems(struct advice_table *t, const struct row *row,
     return list;
 }
 
+/* A longer timeout also lengthens the split brain, or the lost writes, that the cluster had. */
+static const char *grown_problems(struct advice_table *t, const struct row *row,
+                                  const struct row *before)
+{
+    const char *list = "";
+    uint64_t grown = 0;
+    for (unsigned i = 0; i < t->finding_count; i++) {
+        const struct finding *f = &t->findings[i];
+        const double is = rule_count(t, row, f->column, f->symptom).amount;
+        const struct count was = rule_count(t, before, f->column, f->symptom);
+        const bool is_time = f->symptom == SYMPTOM_SPLIT_BRAIN || f->symptom == SYMPTOM_LOST_WRITES;
+        /* A trial lasts longer with a longer timeout, and so does a problem that ends with it. */
+        const bool lasts_with_trial = is > (double) row->pace.timeout / 1e9 * MARGIN_FACTOR
+                                      && t->columns[f->column].role != ROLE_OWN;
+        const bool has_grown = was.failing >= EVIDENCE_RUNS && is > MARGIN_FACTOR * was.amount;
+        if (!is_time || lasts_with_trial || !has_grown)
+            continue;
+        grown |= FINDING_BIT(i);
+        if (!is_repeated(t, grown, i))
+            list = joined(t, list, "; ",
+                          builder_format(&t->arena, "%s: %s instead of %s",
+                                         finding_words(t, f->column, f->symptom),
+                                         phrase_estimate(is, ROUND_NEAREST).text,
+                                         phrase_estimate(was.amount, ROUND_NEAREST).text));
+    }
+    return list;
+}
+
+static const char *grown_downtime(struct advice_table *t, const struct row *row,
+                                  const struct row *before)
+{
+    const double is = cell_downtime(row_cell(row, COLUMN_WRITTEN));
+    const double was = cell_downtime(row_cell(before, COLUMN_WRITTEN));
+    if (!(is > COST_FACTOR * was))
+        return "";
+    return builder_format(&t->arena, "the downtime of a run rises from %s to %s",
+                          phrase_estimate(was, ROUND_NEAREST).text,
+                          phrase_estimate(is, ROUND_NEAREST).text);
+}
+
 const char *row_cost(struct advice_table *t, const struct row *row, const struct row *before)
 {
     const char *list = "";
@@ -179,6 +258,8 @@ const char *row_cost(struct advice_table *t, const struct row *row, const struct
         if (row_has_move(before, row->moves[i]))
             continue;
         const struct remedy *r = &row->moves[i]->remedy;
+        if (r->kind == REMEDY_GROWS)
+            list = joined(t, list, "; ", builder_format(&t->arena, "it needs %s", r->name));
         list = joined(t, list, "; ", r->cost != NULL ? r->cost : "");
         for (unsigned k = 0; k < r->changes.count; k++)
             list = joined(t, list, "; ", needed_version(t, &r->changes.list[k]));
@@ -186,7 +267,9 @@ const char *row_cost(struct advice_table *t, const struct row *row, const struct
             && row->pace.timeout < t->present->pace.timeout)
             list = joined(t, list, "; ", table_worded(t, "shorter stalls depose the leader"));
     }
-    return joined(t, list, "; ", new_problems(t, row, before));
+    list = joined(t, list, "; ", new_problems(t, row, before));
+    list = joined(t, list, "; ", grown_problems(t, row, before));
+    return joined(t, list, "; ", grown_downtime(t, row, before));
 }
 
 /* "" if the symptom has no size that people know. */
@@ -210,10 +293,11 @@ static struct phrase amount_words(unsigned symptom, double amount)
 const char *row_remains(struct advice_table *t, const struct row *row)
 {
     const char *list = "";
+    const struct row_judgement judged = rule_judge(t, row);
     uint64_t left = 0;
     for (unsigned i = 0, count = 0; i < t->finding_count && count < CLAUSES_MAX; i++) {
         const struct finding *f = &t->findings[i];
-        if (f->standing == STANDING_NORMAL || rule_grade(t, row, f, false) == GRADE_GONE)
+        if (f->standing == STANDING_NORMAL || (judged.gone & FINDING_BIT(i)) != 0)
             continue;
         left |= FINDING_BIT(i);
         if (is_repeated(t, left, i))
@@ -223,12 +307,27 @@ const char *row_remains(struct advice_table *t, const struct row *row)
         const struct phrase was
             = amount_words(f->symptom, rule_count(t, t->present, f->column, f->symptom).amount);
         const char *words = finding_words(t, f->column, f->symptom);
-        if (rule_grade(t, row, f, true) == GRADE_GONE)
+        if ((judged.outlasted & FINDING_BIT(i)) != 0)
             words = builder_format(&t->arena, "%s, if the faults outlast the timeout", words);
         else if (strcmp(is.text, was.text) != 0)
             words = builder_format(&t->arena, "%s, %s instead of %s", words, is.text, was.text);
         list = joined(t, list, "; ", words);
         count++;
     }
+    return list;
+}
+
+const char *row_margin_words(struct advice_table *t, const struct row *row)
+{
+    const struct margin margin = rule_margin(t, row);
+    const char *list = "";
+    for (const struct finding *f = margin.failures; f < margin.failures + margin.failure_count; f++)
+        if (!rule_is_failing(symptom_of(t, f), rule_count(t, row, COLUMN_WRITTEN, f->symptom)))
+            list = joined(t, list, "; ",
+                          builder_format(&t->arena, "%s%s %s, in %s runs",
+                                         symptom_words(t, f->column, f->symptom),
+                                         symptom_of(t, f)->goal != NULL ? " fails" : "",
+                                         t->columns[f->column].name,
+                                         count_words(t, row, f->column, f->symptom).text));
     return list;
 }

@@ -15,6 +15,15 @@ const char *finding_words(struct advice_table *table, unsigned column, unsigned 
 /* The first three of these findings, each symptom once, with semicolons between them. */
 const char *findings_words(struct advice_table *table, uint64_t findings);
 
+/* The findings that were asked about, but only one for each problem in a column. */
+uint64_t findings_distinct(const struct advice_table *table);
+
+/* What a trial measures: "write outage", or "interruption" if the leader's work is something else
+ * than writes. */
+const char *noun_of_trial_outage(const struct scenario *scenario);
+/* "write outage after a crash (median)". */
+const char *crash_outage_label(struct advice_table *table);
+
 /* A cell: "3 of 40", or the estimate of an objective. "-" if it is not measured. */
 struct phrase count_words(const struct advice_table *table, const struct row *row, unsigned column,
                           unsigned symptom);
@@ -26,11 +35,14 @@ const char *row_name(struct advice_table *table, const struct row *row);
 /* "--set etcd.pre-vote=true", quoted for a shell. */
 const char *changes_options(struct advice_table *table, const struct fix_changes *changes);
 
-/* The drawbacks of the moves, and the problems, that the row has and `before` lacks, as clauses
+/* The drawbacks of the new moves, and the problems that are new or clearly larger than with `before`, as clauses
  * with semicolons between them; or "". */
 const char *row_cost(struct advice_table *table, const struct row *row, const struct row *before);
 /* The problems of the present settings that the row leaves, with their sizes; or "". */
 const char *row_remains(struct advice_table *table, const struct row *row);
+
+/* Where the row fails one step away from the scenario; or "". */
+const char *row_margin_words(struct advice_table *table, const struct row *row);
 
 /* fidelity.c: why the logs allow no advice, or only one with a caveat, in sentences; or "". */
 const char *fidelity_words(struct advice_table *table);

@@ -15,13 +15,6 @@ const char *outage_stops(const struct scenario *scenario)
     return yaml_text_or(system_file_of(scenario), "outage_stops", "writes");
 }
 
-const char *noun_of_trial_outage(const struct scenario *scenario)
-{
-    const bool stops_writes = scenario->workload.kind == WORKLOAD_OPERATIONS
-                              && yaml_text_of(system_file_of(scenario), "outage_stops") == NULL;
-    return stops_writes ? LABEL_WRITE_OUTAGE : "interruption";
-}
-
 /* ---- Causes ---------------------------------------------------------------------------------- */
 
 static const char *faults_words(struct adviser *a, uint8_t bits, bool with_times)
@@ -84,24 +77,22 @@ static void add_causes(struct advice_lines *lines, struct adviser *a)
 
 /* ---- The table ------------------------------------------------------------------------------- */
 
-enum { FIGURE_STALL, FIGURE_FAILOVER, FIGURE_TIME, FIGURE_COLUMNS };
+enum { FIGURE_FAILOVER, FIGURE_STALL, FIGURE_TIME, FIGURE_COUNT };
 
 static struct phrase tolerance_cell(const struct figures *f)
 {
     const double shortest = tolerance_shortest(&f->tolerance);
     if (!f->elects || isinf(shortest))
-        return phrase_format(f->elects && !crash_stays_down(&f->crash) ? "any" : "-");
+        return phrase_format(f->elects && !crash_stays_down(&f->crash) ? "no limit" : "-");
     return phrase_estimate(shortest, ROUND_DOWN);
 }
 
 /* Of the scenario's runs if they have faults, and else of a year. */
 static struct phrase downtime_cell(const struct adviser *a, const struct figures *f)
 {
-    const struct problems *runs = &row_cell(f->row, COLUMN_WRITTEN)->problems;
+    const double of_run = cell_downtime(row_cell(f->row, COLUMN_WRITTEN));
     if (a->scenario->fault_count + a->scenario->chaos.faults > 0 || !adviser_knows_years(a))
-        return runs->runs > 0
-                   ? phrase_estimate(problems_time_down(runs) / (double) runs->runs, ROUND_NEAREST)
-                   : phrase_format("-");
+        return isnan(of_run) ? phrase_format("-") : phrase_estimate(of_run, ROUND_NEAREST);
     return phrase_format("%s%s", figures_miss_elections(f) ? "≥ " : "",
                          phrase_estimate(figures_time_down(f), ROUND_NEAREST).text);
 }
@@ -110,31 +101,24 @@ static void add_grid(struct advice_lines *lines, struct adviser *a)
 {
     const bool is_of_runs
         = a->scenario->fault_count + a->scenario->chaos.faults > 0 || !adviser_knows_years(a);
-    struct figure_column columns[FIGURE_COLUMNS]
-        = {[FIGURE_STALL] = {.heading = {"tolerates", "any stall"}},
-           [FIGURE_FAILOVER] = {.heading = {"failover", "(median)"}},
-           [FIGURE_TIME] = {.heading = {LABEL_DOWNTIME, is_of_runs ? "per run" : "per year"}}};
-    const struct figures *order[SHOWN_ROWS_MAX];
+    struct figure_line values[FIGURE_COUNT]
+        = {[FIGURE_FAILOVER] = {.label = crash_outage_label(&a->table)},
+           [FIGURE_STALL] = {.label = "longest stall without an election"},
+           [FIGURE_TIME]
+           = {.label = is_of_runs ? LABEL_DOWNTIME " per run" : LABEL_DOWNTIME " per year"}};
     struct row *rows[SHOWN_ROWS_MAX];
-    /* The shortest timeout comes first. */
     for (unsigned i = 0; i < a->row_count; i++) {
-        unsigned at = i;
-        for (; at > 0 && a->rows[i].row->pace.size < order[at - 1]->row->pace.size; at--)
-            order[at] = order[at - 1];
-        order[at] = &a->rows[i];
-    }
-    for (unsigned i = 0; i < a->row_count; i++) {
-        const struct figures *f = order[i];
+        const struct figures *f = &a->rows[i];
         rows[i] = f->row;
         if (!f->is_measured)
             continue;
-        columns[FIGURE_STALL].cells[i] = tolerance_cell(f);
-        columns[FIGURE_FAILOVER].cells[i] = crash_stays_down(&f->crash)
-                                                ? phrase_format("none")
-                                                : phrase_estimate(f->crash.median, ROUND_NEAREST);
-        columns[FIGURE_TIME].cells[i] = downtime_cell(a, f);
+        values[FIGURE_STALL].cells[i] = tolerance_cell(f);
+        values[FIGURE_FAILOVER].cells[i] = crash_stays_down(&f->crash)
+                                               ? phrase_format("none")
+                                               : phrase_estimate(f->crash.median, ROUND_NEAREST);
+        values[FIGURE_TIME].cells[i] = downtime_cell(a, f);
     }
-    advice_add_grid(lines, &a->table, rows, a->row_count, columns, FIGURE_COLUMNS);
+    advice_add_grid(lines, &a->table, rows, a->row_count, values, FIGURE_COUNT);
 }
 
 /* ---- The lines ------------------------------------------------------------------------------- */
@@ -167,19 +151,6 @@ static void add_remarks(struct advice_lines *lines, struct adviser *a)
                         builder_format(&t->arena, "the documentation advises: %s", production));
 }
 
-struct advice_lines adviser_lines(struct adviser *a)
-{
-    struct advice_lines lines = {.count = 0};
-    advice_add_verdict(&lines, &a->table);
-    add_causes(&lines, a);
-    advice_add_fix(&lines, &a->table);
-    if (a->row_count > 0)
-        add_grid(&lines, a);
-    advice_add_caveats(&lines, &a->table);
-    add_remarks(&lines, a);
-    return lines;
-}
-
 bool addition_is_optional(const struct addition *one)
 {
     return one->only_outlasts || one->finding->standing == STANDING_NORMAL;
@@ -198,14 +169,49 @@ static const char *addition_words(struct adviser *a, const struct addition *one)
         changes_options(t, &one->move->remedy.changes), *cost != '\0' ? "; but " : "", cost);
 }
 
+/* Kept settings must not hide a risk, so its option stands beside it. */
+static bool answers_risk(const struct advice_table *t, const struct addition *one)
+{
+    return t->verdict == ADVICE_KEEP && rule_findings(t, STANDING_OTHER) == 0
+           && (rule_risks(t) & FINDING_BIT(one->finding - t->findings)) != 0;
+}
+
+void adviser_add_answer(struct advice_lines *lines, struct adviser *a)
+{
+    struct advice_table *t = &a->table;
+    advice_add_verdict(lines, t);
+    add_causes(lines, a);
+    advice_add_fix(lines, t);
+    for (const struct addition *one = t->additions; one < t->additions + t->addition_count; one++)
+        if (answers_risk(t, one))
+            advice_add_line(lines, "Option", addition_words(a, one));
+}
+
+void adviser_add_evidence(struct advice_lines *lines, struct adviser *a)
+{
+    if (a->row_count > 0)
+        add_grid(lines, a);
+    advice_add_caveats(lines, &a->table);
+    add_remarks(lines, a);
+}
+
+struct advice_lines adviser_lines(struct adviser *a)
+{
+    struct advice_lines lines = {.count = 0};
+    adviser_add_answer(&lines, a);
+    adviser_add_evidence(&lines, a);
+    return lines;
+}
+
 void adviser_add_additions(struct advice_lines *lines, struct adviser *a)
 {
     const struct advice_table *t = &a->table;
     for (const struct addition *one = t->additions; one < t->additions + t->addition_count; one++) {
         /* Without a choice, the line "Fix" has named these changes. */
         const char *needed = t->verdict == ADVICE_KEEP ? "Effect" : "Then";
-        advice_add_line(lines, addition_is_optional(one) ? "Option" : needed,
-                        addition_words(a, one));
+        if (!answers_risk(t, one))
+            advice_add_line(lines, addition_is_optional(one) ? "Option" : needed,
+                            addition_words(a, one));
     }
 }
 

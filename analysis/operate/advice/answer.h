@@ -9,7 +9,12 @@
  * caveats. */
 struct advice_lines adviser_lines(struct adviser *adviser);
 
-/* Adds a line for each addition of the table. */
+/* The same in two parts. Unless the verdict is to keep the settings, the lines above the table are
+ * final after adviser_choose(). */
+void adviser_add_answer(struct advice_lines *lines, struct adviser *adviser);
+void adviser_add_evidence(struct advice_lines *lines, struct adviser *adviser);
+
+/* Adds a line for each addition of the table that the answer has not named. */
 void adviser_add_additions(struct advice_lines *lines, struct adviser *adviser);
 /* Whether the user must decide: it is no fix, or its finding is normal. */
 bool addition_is_optional(const struct addition *addition);
@@ -24,8 +29,5 @@ void adviser_write_untried(struct json *j, const struct adviser *adviser, const 
 
 /* What an outage stops: "writes". */
 const char *outage_stops(const struct scenario *scenario);
-/* What trial_outage() measures: "write outage", or "interruption" if the leader's work is something
- * else than writes. */
-const char *noun_of_trial_outage(const struct scenario *scenario);
 
 #endif

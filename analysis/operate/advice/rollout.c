@@ -146,6 +146,8 @@ struct rollout rollout_of(struct advice_table *table, const struct row *row, uns
     for (unsigned i = 0; i < w.move_count && system != NULL; i++) {
         const struct remedy *r = &w.moves[i]->remedy;
         const char *where = r->how != NULL ? r->how : other_settings(&w, r, arena);
+        if (r->how == NULL && r->kind == REMEDY_GROWS)
+            where = builder_format(arena, "add machines, so that the cluster has %s", r->name);
         if (*where != '\0')
             rollout.steps[rollout.count++] = (struct rollout_step){where, .lines = r->paste};
     }

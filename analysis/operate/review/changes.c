@@ -48,6 +48,8 @@ static void add(struct review *r, struct change c, const struct row *before,
     if (*cost != '\0')
         fprintf(out, "%sCost: %s.", finding != NULL ? " " : "", cost);
     c.reason = builder_close(&b);
+    const bool has_runs = finding != NULL && finding->column != COLUMN_CHECK;
+    c.column = has_runs ? finding->column : COLUMN_WRITTEN;
     c.problem = finding != NULL ? symptom_of(t, finding)->problem : PROBLEM_COUNT;
     if (c.problem == PROBLEM_COUNT)
         c.problem = PROBLEM_OUTAGE;

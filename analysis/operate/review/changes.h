@@ -18,6 +18,7 @@ struct change {
     const char *reason;                 /* what it does and costs, in sentences */
     const char *source;                 /* who recommends it; or NULL */
     enum problem_kind problem;          /* that it is against */
+    unsigned column;                    /* of the table, whose runs have that problem */
     /* The user must decide: it is a trade-off, or the system accepts the problem by design. */
     bool is_optional;
     unsigned number; /* from 1; changes and options count apart */

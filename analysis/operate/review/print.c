@@ -141,7 +141,7 @@ static void json_changes(struct json *j, const struct review *r)
         json_text(j, "source", c->source);
         fix_changes_write_json(j, c->settings);
         row_write_remains(j, r->table, c->is_optional ? c->row : survey_needed_row(r->survey),
-                          COLUMN_WRITTEN);
+                          c->column);
         change_steps_json(j, &c->steps);
         json_end(j, '}');
     }

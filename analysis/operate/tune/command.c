@@ -230,9 +230,10 @@ static enum exit_status search(struct tune *t, const struct tune_command_request
     struct arena *arena = &t->adviser.table.arena;
     struct failure failure = {0};
     uint64_t stored = 0;
+    FILE *ahead = request->json || request->quiet ? NULL : text_out();
     struct store *store = db != NULL ? store_open(db, &failure) : NULL;
     const bool good
-        = !failure.set && tune_make(t, asked, path != NULL && !is_scenario(path), &failure);
+        = !failure.set && tune_make(t, asked, path != NULL && !is_scenario(path), ahead, &failure);
     const bool is_stored = good && (store == NULL || tune_store(t, store, &stored, &failure));
     store_close(store);
     progress_end(asked->table.progress);

@@ -111,8 +111,25 @@ static bool find_harms(struct tune *t, struct failure *failure)
     return good;
 }
 
+/* Further moves can only add to the answer if that is to keep the settings. */
+static bool find_answer(struct tune *t, FILE *ahead, struct failure *failure)
+{
+    struct adviser *a = &t->adviser;
+    const bool is_final = a->table.verdict != ADVICE_KEEP;
+    if (!is_final && !adviser_add_moves(a, failure))
+        return false;
+    adviser_add_answer(&t->lines, a);
+    if (!arena_check(&a->table.arena, failure))
+        return false;
+    if (ahead != NULL) {
+        progress_end(a->request.table.progress);
+        advice_print_ahead(ahead, &t->lines);
+    }
+    return !is_final || adviser_add_moves(a, failure);
+}
+
 bool tune_make(struct tune *t, const struct adviser_request *request, bool shows_trade_off,
-               struct failure *failure)
+               FILE *ahead, struct failure *failure)
 {
     struct adviser *a = &t->adviser;
     struct advice_table *table = &a->table;
@@ -120,11 +137,11 @@ bool tune_make(struct tune *t, const struct adviser_request *request, bool shows
     adviser_open(a, request);
     a->request.table.skips_normal = true;
     if (!fits(&request->table, failure) || !adviser_choose(a, failure)
-        || !has_row_in_limits(table, failure) || !adviser_add_moves(a, failure)
+        || !has_row_in_limits(table, failure) || !find_answer(t, ahead, failure)
         || !adviser_measure_rows(a, shows_trade_off, NULL, failure))
         return false;
     t->best = best_of(table);
-    t->lines = adviser_lines(a);
+    adviser_add_evidence(&t->lines, a);
     adviser_add_additions(&t->lines, a);
     if (!tune_try_other_faults(t, failure) || !find_harms(t, failure))
         return false;

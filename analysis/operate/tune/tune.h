@@ -47,9 +47,10 @@ struct tune {
 
 /* A function with a `failure` returns false if *failure says why. */
 
-/* Call tune_close() in any case. */
+/* Call tune_close() in any case. `ahead` is text_out(), or NULL. It gets the answer as soon as that
+ * is final, and tune_print() then prints the rest. */
 bool tune_make(struct tune *t, const struct adviser_request *request, bool shows_trade_off,
-               struct failure *failure);
+               FILE *ahead, struct failure *failure);
 void tune_close(struct tune *t);
 
 /* Whether the row fails --ride-out, --vary, or a goal other than an expectation. */

@@ -304,6 +304,7 @@ static const struct system_key timing_keys[] = {
      "timeout only if it would leave this range",
      NULL},
     {"usual", SHAPE_TEXT, "of the main timeout: what production uses, if not the default", NULL},
+    {"cost", SHAPE_TEXT, "what else a change affects, as a clause", NULL},
     {0},
 };
 
@@ -530,7 +531,8 @@ const struct system_key system_file_keys[] = {
      "behind its name, it is only switched on",
      NULL},
     {"tunable_on_request", SHAPE_TEXTS,
-     "the same for settings that vary only if --vary names them, because a standard fixes them "
+     "the same for settings that vary only as a last resort, or with --vary, because a standard "
+     "fixes them "
      "or other limits depend on them",
      NULL},
     {"timing", SHAPE_SETTINGS,

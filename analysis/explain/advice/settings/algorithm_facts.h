@@ -7,7 +7,7 @@
 
 /* The texts are those of `timing` in a system's file; each but the name can be NULL. */
 struct timing_fact {
-    const char *name, *sensible, *share, *usual;
+    const char *name, *sensible, *share, *usual, *cost;
 };
 
 /* The main timeout comes first, and a NULL name ends the list. NULL: there are no facts. */

@@ -60,7 +60,7 @@ static struct ladder *find(const struct ladders *l, const char *key)
  * for several settings. */
 static struct ladder *add(struct ladders *l, const struct scenario *s, struct timing_fact fact)
 {
-    struct ladder one = {0};
+    struct ladder one = {.cost = fact.cost};
     struct tune_setting *t = &one.setting;
     if (!tune_setting_read(t, s, fact.name) || t->kind == TUNE_SWITCH)
         return NULL;
@@ -88,7 +88,7 @@ static void add_declared(struct ladders *l, const struct scenario *s)
         (void) add(l, s,
                    (struct timing_fact){timing->entries[i].key->text,
                                         yaml_text_of(keys, "sensible"), yaml_text_of(keys, "share"),
-                                        yaml_text_of(keys, "usual")});
+                                        yaml_text_of(keys, "usual"), yaml_text_of(keys, "cost")});
     }
     const struct timing_fact *fact = file == NULL ? algorithm_timing(s->algorithm->name) : NULL;
     for (; fact != NULL && fact->name != NULL; fact++)
@@ -212,6 +212,18 @@ bool ladders_have_absurd(const struct ladders *l, const struct scenario *s)
     for (node_id id = 0; l->count > 0 && id < s->nodes + s->services; id++) {
         const double factor = patience_of(s, s->configs[id]) / patience_of(s, s->config);
         if (ladders_is_absurd(l, ladders_timeout(l, s) * factor))
+            return true;
+    }
+    return false;
+}
+
+bool ladders_have_rare_heartbeat(const struct ladders *l, const struct scenario *s)
+{
+    for (unsigned i = 1; i < l->count; i++) {
+        const struct ladder *one = &l->all[i];
+        const bool is_heartbeat
+            = one->share_low == 0 && one->share_high > 0 && one->share_high <= 0.5;
+        if (is_heartbeat && 2 * size_in(one, s) > ladders_timeout(l, s))
             return true;
     }
     return false;

@@ -14,6 +14,7 @@ struct ladder {
     double present, standard;     /* the second is the default; or 0 */
     double low, high;             /* the sensible range; both 0: the setting has no rungs */
     double share_low, share_high; /* of the main timeout; both 0: the setting does not follow it */
+    const char *cost;             /* a clause: what a change does beyond the election; or NULL */
 };
 
 struct ladders {
@@ -38,6 +39,8 @@ double ladders_timeout(const struct ladders *ladders, const struct scenario *sce
 bool ladders_is_absurd(const struct ladders *ladders, double timeout);
 /* Whether the timeout of any node of the scenario is absurd. */
 bool ladders_have_absurd(const struct ladders *ladders, const struct scenario *scenario);
+/* Whether a setting that must be a small share of the timeout is more than half of it. */
+bool ladders_have_rare_heartbeat(const struct ladders *ladders, const struct scenario *scenario);
 /* Whether the scenario is within the limits of --vary. */
 bool ladders_allow(const struct ladders *ladders, const struct scenario *scenario);
 

@@ -194,6 +194,18 @@ static void add_members(struct remedies *list, const struct scenario *scenario, 
     (void) remedies_add(list, &more);
 }
 
+/* A fault of `s1` is one of a single server, whereas `store` means all of them. */
+static bool names_service(const struct scenario *s)
+{
+    for (const struct fault_spec *f = s->faults; f != NULL && f < s->faults + s->fault_count; f++)
+        for (uint32_t i = 0; i < f->arguments.target.count; i++) {
+            const struct selector_item item = f->arguments.target.items[i];
+            if (item.kind == SELECTOR_NODE && item.index >= s->nodes)
+                return true;
+        }
+    return false;
+}
+
 void layouts_list(struct remedies *list, const struct scenario *scenario)
 {
     const struct algorithm *a = scenario->algorithm;
@@ -224,8 +236,9 @@ void layouts_list(struct remedies *list, const struct scenario *scenario)
         struct remedy r = {0};
         fix_changes_set(&r.changes, builder_format(list->arena, "%s.%s", owner, counts[i].option),
                         builder_format(list->arena, "%u", next_odd(services)));
-        const bool is_own_single_store = services == 1 && !assumes_store_outside(scenario)
-                                         && catalog_option(a, "store", strlen("store")) != NULL;
+        const bool is_own_single_store
+            = services == 1 && (!assumes_store_outside(scenario) || names_service(scenario))
+              && catalog_option(a, "store", strlen("store")) != NULL;
         if (is_own_single_store)
             fix_changes_set(&r.changes, builder_format(list->arena, "%s.store", owner),
                             "replicated");

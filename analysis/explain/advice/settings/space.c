@@ -115,6 +115,9 @@ static bool read_settings_of(struct tune_space *space, const struct scenario *s,
     const unsigned usual = space->dimension_count;
     if (!read_list(space, s, system, "tunable_on_request", failure))
         return false;
+    for (unsigned i = usual; i < space->dimension_count; i++)
+        for (unsigned k = 0; k < space->setting_count; k++)
+            space->settings[k].is_on_request |= (space->dimensions[i].settings >> k & 1) != 0;
     if (!limited)
         space->dimension_count = usual;
     return true;

@@ -31,6 +31,7 @@ struct tune_setting {
     char written[TUNE_VALUE_MAX];  /* the present value as text */
     char standard[TUNE_VALUE_MAX]; /* the default as text; "" if there is none */
     bool is_size;                  /* of TUNE_UNITS: it counts bytes, and its texts have a unit */
+    bool is_on_request;            /* `tunable_on_request` names it */
     bool is_default;               /* the user has not changed it */
     double of_default;             /* of a number: its ratio to the default; 0: unknown */
     const struct tune_setting *counted_in; /* it grows when this setting shrinks; or NULL */
