@@ -14,10 +14,10 @@
 
 #include "analysis/explain/advice/json.h"
 #include "analysis/explain/advice/print.h"
+#include "analysis/explain/advice/testbed/cache.h"
+#include "analysis/explain/advice/testbed/crash.h"
 #include "analysis/operate/advice/faults/groups.h"
-#include "analysis/operate/advice/testbed/cache.h"
-#include "analysis/operate/advice/testbed/crash.h"
-#include "analysis/operate/advice/testbed/tolerance.h"
+#include "analysis/operate/advice/tolerance.h"
 #include "analysis/operate/advice/year/stalls.h"
 #include "analysis/operate/advice/year/year.h"
 

@@ -3,7 +3,7 @@
 #define CONCLAVE_SURVIVE_OUTCOME_H
 
 #include "analysis/base/phrase.h"
-#include "analysis/operate/advice/testbed/trial.h"
+#include "analysis/explain/advice/testbed/trial.h"
 
 /* X(NAME, word in JSON, words): from the best to the worst, in the order of the problems. */
 #define OUTCOME_KINDS(X)                                                                           \

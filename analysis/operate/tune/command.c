@@ -7,7 +7,7 @@
 #include "analysis/base/output.h"
 #include "analysis/base/shell.h"
 #include "analysis/base/text.h"
-#include "analysis/operate/advice/testbed/requirements.h"
+#include "analysis/explain/advice/testbed/requirements.h"
 #include "analysis/plot/plot.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/repeat.h"

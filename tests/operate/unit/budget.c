@@ -2,7 +2,7 @@
 
 #include <criterion/criterion.h>
 
-#include "analysis/operate/advice/testbed/testbed.h"
+#include "analysis/explain/advice/testbed/testbed.h"
 
 static bool spend_half(void *context, const struct testbed *testbed, size_t number,
                        struct failure *failure)

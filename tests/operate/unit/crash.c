@@ -1,9 +1,9 @@
-#include "analysis/operate/advice/testbed/crash.h"
+#include "analysis/explain/advice/testbed/crash.h"
 
 #include <criterion/criterion.h>
 
-#include "analysis/operate/advice/testbed/cache.h"
-#include "analysis/operate/advice/testbed/tolerance.h"
+#include "analysis/explain/advice/testbed/cache.h"
+#include "analysis/operate/advice/tolerance.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/systems/system.h"
 #include "scenarios/language/text/units.h"

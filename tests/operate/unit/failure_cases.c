@@ -2,7 +2,7 @@
 #include <criterion/criterion.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/operate/advice/testbed/cases.h"
+#include "analysis/explain/advice/testbed/cases.h"
 #include "tests/core/unit/finished.h"
 
 /* `expected` has the targets of the cases of this kind, each with a blank behind it. For

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "analysis/explain/advice/settings/ladders.h"
-#include "analysis/operate/advice/testbed/tolerance.h"
+#include "analysis/operate/advice/tolerance.h"
 #include "analysis/operate/advice/year/year.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/systems/translation.h"

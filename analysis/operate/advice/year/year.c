@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "analysis/base/array.h"
-#include "analysis/operate/advice/testbed/crash.h"
+#include "analysis/explain/advice/testbed/crash.h"
 
 #define MONTH (30 * 24 * 3600.0)
 #define QUIET_EVENTS 15e3 /* for each share */

@@ -1,12 +1,12 @@
 /* Measures the outage after a crash of the leader's machine, for all commands. The machine's
  * processes crash at a random phase of the timers, with each possible leader in turn. A light
  * workload with the scenario's write concern runs, so an outage is a time without writes. */
-#ifndef CONCLAVE_ADVICE_TESTBED_CRASH_H
-#define CONCLAVE_ADVICE_TESTBED_CRASH_H
+#ifndef CONCLAVE_EXPLAIN_ADVICE_TESTBED_CRASH_H
+#define CONCLAVE_EXPLAIN_ADVICE_TESTBED_CRASH_H
 
 #include "analysis/base/json.h"
 #include "analysis/base/phrase.h"
-#include "analysis/operate/advice/testbed/starts.h"
+#include "analysis/explain/advice/testbed/starts.h"
 #include "analysis/statistics/estimate.h"
 
 /* Sample sizes after a plain start. Each member that rarely or never wins it adds a few trials. */

@@ -1,4 +1,4 @@
-#include "analysis/operate/advice/testbed/crash.h"
+#include "analysis/explain/advice/testbed/crash.h"
 
 #include <math.h>
 #include <stdlib.h>

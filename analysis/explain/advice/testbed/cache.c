@@ -1,4 +1,4 @@
-#include "analysis/operate/advice/testbed/cache.h"
+#include "analysis/explain/advice/testbed/cache.h"
 
 #include <string.h>
 

@@ -1,10 +1,10 @@
 /* Finds, for each member that can lead, a start that makes it the leader. Most members win with
  * some seed. The others need a setup, such as a transfer or an earlier failover. */
-#ifndef CONCLAVE_ADVICE_TESTBED_STARTS_H
-#define CONCLAVE_ADVICE_TESTBED_STARTS_H
+#ifndef CONCLAVE_EXPLAIN_ADVICE_TESTBED_STARTS_H
+#define CONCLAVE_EXPLAIN_ADVICE_TESTBED_STARTS_H
 
-#include "analysis/operate/advice/testbed/requirements.h"
-#include "analysis/operate/advice/testbed/trial.h"
+#include "analysis/explain/advice/testbed/requirements.h"
+#include "analysis/explain/advice/testbed/trial.h"
 
 #define START_SEEDS 40u /* enough plain starts to find nearly all chance winners */
 #define START_TRIALS 8u /* of a failure, for each member as leader */

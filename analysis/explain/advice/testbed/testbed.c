@@ -1,11 +1,11 @@
-#include "analysis/operate/advice/testbed/testbed.h"
+#include "analysis/explain/advice/testbed/testbed.h"
 
 #include <stdlib.h>
 
 #include "analysis/base/builder.h"
 #include "analysis/compare/variants/evidence.h"
 #include "analysis/explain/advice/settings/remedies.h"
-#include "analysis/operate/advice/testbed/cases.h"
+#include "analysis/explain/advice/testbed/cases.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/text/units.h"
 #include "sim/cluster/times.h"

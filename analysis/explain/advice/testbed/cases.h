@@ -1,6 +1,6 @@
 /* The permanent failures that trials inject into a cluster. */
-#ifndef CONCLAVE_ADVICE_TESTBED_CASES_H
-#define CONCLAVE_ADVICE_TESTBED_CASES_H
+#ifndef CONCLAVE_EXPLAIN_ADVICE_TESTBED_CASES_H
+#define CONCLAVE_EXPLAIN_ADVICE_TESTBED_CASES_H
 
 #include <stdio.h>
 

@@ -1,11 +1,11 @@
 /* A run with one injected failure: the cluster starts, a chosen member leads, and the failure
  * begins. A trial is the user's scenario with a few changes, so `conclave run` can repeat it. */
-#ifndef CONCLAVE_ADVICE_TESTBED_TRIAL_H
-#define CONCLAVE_ADVICE_TESTBED_TRIAL_H
+#ifndef CONCLAVE_EXPLAIN_ADVICE_TESTBED_TRIAL_H
+#define CONCLAVE_EXPLAIN_ADVICE_TESTBED_TRIAL_H
 
-#include "analysis/operate/advice/testbed/cases.h"
-#include "analysis/operate/advice/testbed/requirements.h"
-#include "analysis/operate/advice/testbed/testbed.h"
+#include "analysis/explain/advice/testbed/cases.h"
+#include "analysis/explain/advice/testbed/requirements.h"
+#include "analysis/explain/advice/testbed/testbed.h"
 #include "analysis/problems/problems.h"
 #include "scenarios/language/text/arena.h"
 

@@ -1,9 +1,9 @@
-#include "analysis/operate/advice/testbed/starts.h"
+#include "analysis/explain/advice/testbed/starts.h"
 
 #include <inttypes.h>
 #include <string.h>
 
-#include "analysis/operate/advice/testbed/cache.h"
+#include "analysis/explain/advice/testbed/cache.h"
 #include "scenarios/language/text/units.h"
 
 #define SETUP_SEEDS 6u

@@ -1,6 +1,6 @@
 /* The expressions of --require. */
-#ifndef CONCLAVE_ADVICE_TESTBED_REQUIREMENTS_H
-#define CONCLAVE_ADVICE_TESTBED_REQUIREMENTS_H
+#ifndef CONCLAVE_EXPLAIN_ADVICE_TESTBED_REQUIREMENTS_H
+#define CONCLAVE_EXPLAIN_ADVICE_TESTBED_REQUIREMENTS_H
 
 #include "analysis/record/run_record.h"
 #include "analysis/runner/load.h"

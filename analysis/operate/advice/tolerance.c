@@ -1,5 +1,5 @@
-#include "analysis/operate/advice/testbed/tolerance.h"
-#include "analysis/operate/advice/testbed/cache.h"
+#include "analysis/operate/advice/tolerance.h"
+#include "analysis/explain/advice/testbed/cache.h"
 
 #include <inttypes.h>
 #include <math.h>

@@ -2,10 +2,10 @@
  * at which the stall begins, so each length is tried at many random phases, and the worst one
  * counts. A limit holds for both an idle and a busy cluster, whatever the scenario's write rate is.
  * A limit for partitions also holds if TCP retransmits 10 % later. Times are in seconds. */
-#ifndef CONCLAVE_ADVICE_TESTBED_TOLERANCE_H
-#define CONCLAVE_ADVICE_TESTBED_TOLERANCE_H
+#ifndef CONCLAVE_OPERATE_ADVICE_TOLERANCE_H
+#define CONCLAVE_OPERATE_ADVICE_TOLERANCE_H
 
-#include "analysis/operate/advice/testbed/testbed.h"
+#include "analysis/explain/advice/testbed/testbed.h"
 
 struct tolerance {
     /* INFINITY: ten times the cluster's timeout caused no problem, or there is no store. */

@@ -1,7 +1,7 @@
 /* A scenario's cluster, prepared for short experiments: it starts, settles, and gets a single
  * fault. All times scale with the cluster's timeouts, so that runs stay short. */
-#ifndef CONCLAVE_ADVICE_TESTBED_TESTBED_H
-#define CONCLAVE_ADVICE_TESTBED_TESTBED_H
+#ifndef CONCLAVE_EXPLAIN_ADVICE_TESTBED_TESTBED_H
+#define CONCLAVE_EXPLAIN_ADVICE_TESTBED_TESTBED_H
 
 #include "analysis/explain/advice/budget.h"
 #include "analysis/explain/advice/settings/writes.h"

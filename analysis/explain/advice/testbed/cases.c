@@ -1,4 +1,4 @@
-#include "analysis/operate/advice/testbed/cases.h"
+#include "analysis/explain/advice/testbed/cases.h"
 
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* Caches the results of experiments, because the searches of one command repeat the same
  * measurements for the same settings. Not thread-safe. */
-#ifndef CONCLAVE_ADVICE_TESTBED_CACHE_H
-#define CONCLAVE_ADVICE_TESTBED_CACHE_H
+#ifndef CONCLAVE_EXPLAIN_ADVICE_TESTBED_CACHE_H
+#define CONCLAVE_EXPLAIN_ADVICE_TESTBED_CACHE_H
 
 #include "scenarios/language/text/arena.h"
 #include "sim/scenario.h"

@@ -1,4 +1,4 @@
-#include "analysis/operate/advice/testbed/trial.h"
+#include "analysis/explain/advice/testbed/trial.h"
 
 #include <inttypes.h>
 #include <math.h>

@@ -1,4 +1,4 @@
-#include "analysis/operate/advice/testbed/requirements.h"
+#include "analysis/explain/advice/testbed/requirements.h"
 
 enum exit_status requirements_read(struct requirements *required, const struct text_list *texts,
                                    struct arena *arena)
