@@ -6,10 +6,11 @@ import shlex
 from collections.abc import Iterator
 from typing import Any
 
-from figures import trials_have_words_of_their_own, words_of_many_runs_agree, words_of_one_run_agree
-from inquiry import Answer, Inquiry
+from figures import FIGURE, is_rounded_from, trials_have_words_of_their_own, words_of_many_runs_agree, words_of_one_run_agree
+from inquiry import FILE, Answer, Inquiry
 
 HARMS = ["broken_promise", "stays_down", "two_writers", "lost_writes", "outage", "leader_changes"]
+WHY_HAS_CRASH = "why and tune have the same crash"
 ONE_JOB = ("--jobs", "1")
 
 
@@ -248,7 +249,28 @@ def survive_and_tune_agree(q: Inquiry) -> None:
         q.expect("the bound is not below the usual outage", crash["p50"] <= crash["p99"], f"it is {crash}", survive)
 
 
+def review_and_tune_agree(q: Inquiry) -> None:
+    review, tune = q.json("review", *ONE_JOB), q.json("tune", *ONE_JOB)
+    q.expect("review and tune have the same crash", close(review.data["crash"], tune.data["crash"]),
+             f"{review.data['crash']} is not {tune.data['crash']}", review, tune)
+
+
+def why_and_tune_agree(q: Inquiry) -> None:
+    """`why` has the medians only in its table."""
+    why, tune = q.ask("why", FILE), q.json("tune", *ONE_JOB)
+    table = why.text.partition("(median)")[2].partition("\n\n")[0]
+    if not table:
+        return
+    has_same_fix = q.json("why").data["changes"][0]["set"] == tune.data["set"]
+    times = [figure for figure in re.finditer(FIGURE, table) if figure["unit"]]
+    for row in tune.data["candidates"]:
+        median = row["crash_outage_p50"]
+        if median is not None and (row["now"] or (row["recommended"] and has_same_fix)):
+            q.expect(WHY_HAS_CRASH, any(is_rounded_from(time, median) for time in times),
+                     f"{median} s is none of {[time[0] for time in times]}", why, tune)
+
+
 QUICK = (harms_agree, databases_agree, grave_harms_are_told_alike, causes_come_first, counts_of_why_are_true,
          words_of_one_run_agree, words_of_many_runs_agree)
 SLOW = (counts_of_survive_are_true, printed_commands_show_their_rows, alike_parts_get_alike_verdicts,
-        survive_and_tune_agree, trials_have_words_of_their_own)
+        survive_and_tune_agree, why_and_tune_agree, trials_have_words_of_their_own)

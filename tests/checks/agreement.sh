@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # agreement [FIRST..LAST [N]]: check that all commands agree about random clusters
 # Each seed draws one cluster. `survive` and `tune` take long, so they only run for the multiples of N, by default 5.
-# Without seeds, it takes 1..20, the seeds that have shown a bug, and an election storm.
+# Without seeds, it takes 1..20, the seeds that have shown a bug, an election storm, and narrow ranges of timeouts.
 source tests/checks/library
 
 need "python3:the comparison of the answers"
@@ -12,4 +12,5 @@ if [ $# -gt 0 ]; then
 else
     for seeds in 1..20 352..352 391..391; do agree $seeds; done
     python3 -B tests/agreement/storm.py "$PWD/build/conclave"
+    python3 -B tests/agreement/failover.py "$PWD/build/conclave"
 fi

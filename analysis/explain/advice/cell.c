@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/explain/advice/testbed/trial.h"
 #include "analysis/explain/advice/thresholds.h"
 #include "analysis/statistics/decision.h"
 #include "analysis/statistics/estimate.h"
@@ -321,6 +322,17 @@ bool cell_run(const struct cell_job *job, const struct scenario *s, struct count
         if (job->depth != DEPTH_VERIFY || !can_go_on || !has_open_objective(cell, symptoms))
             return arena_check(job->bench->arena, job->failure);
     }
+}
+
+bool cell_run_trial(const struct cell_job *job, const struct trial *trial, struct counting counting)
+{
+    job->cell->set = trial_changes(trial, job->scenario, job->bench->arena);
+    if (job->scenario->expectation_count > 0)
+        fix_changes_set(&job->cell->set, "expect", "[]");
+    struct scenario *s = cell_scenario(job, &job->cell->set);
+    const bool good = s == NULL || cell_run(job, s, counting);
+    scenario_free(s);
+    return good;
 }
 
 void cell_forget_goals(const struct cell_job *job)

@@ -95,6 +95,12 @@ struct scenario *cell_scenario(const struct cell_job *job, const struct fix_chan
 bool cell_run(const struct cell_job *job, const struct scenario *scenario,
               struct counting counting);
 
+/* The same for a trial of the job's scenario; see testbed/trial.h. The cell gets no runs if the
+ * cluster lacks the fault, as a server lacks a health check. */
+struct trial;
+bool cell_run_trial(const struct cell_job *job, const struct trial *trial,
+                    struct counting counting);
+
 /* For a column whose runs are not those that the user's goals are meant for. */
 void cell_forget_goals(const struct cell_job *job);
 
@@ -112,7 +118,8 @@ void cell_take_problems(struct cell *cell, const struct problems *problems);
 double cell_mean(const struct cell *cell, const struct metric_info *metric);
 
 /* The median outage of a standard failure, in seconds; INFINITY if the cluster stays down in most
- * runs, and NAN without runs. */
+ * runs, and NAN without runs. A few runs suffice to find a failover that is much too slow. To print
+ * one, see row_failover(). */
 double cell_failover(const struct cell *cell);
 
 /* ---- excuses.c: what the faults of a run may cost */

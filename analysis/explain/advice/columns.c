@@ -15,7 +15,6 @@
 /* The column of frequent faults has each fault this often, and so many timeouts between two. */
 #define OCCURRENCES 4
 #define APART_TIMEOUTS 20
-#define WRITES_PER_TIMEOUT 10
 
 /* How a column differs from the scenario as written. */
 struct variation {
@@ -206,7 +205,7 @@ static struct scenario *column_scenario(const struct column *column, const struc
     const struct bench *bench = job->bench;
     struct fix_changes changes = {0};
     if (v->is_frequent && lacks_writes(job->scenario))
-        writes_add(&changes, job->scenario, writes_interval(bench->scenario, WRITES_PER_TIMEOUT),
+        writes_add(&changes, job->scenario, writes_interval(bench->scenario, WRITES_TO_DETECT),
                    arena);
     struct scenario *s = cell_scenario(job, &changes);
     arena->failed |= s == NULL;

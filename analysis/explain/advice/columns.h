@@ -54,4 +54,13 @@ void columns_add_failures(struct column columns[COLUMNS_MAX], unsigned *count,
  * columns. */
 const char *column_fault(const struct column *column);
 
+/* Whether the column is a standard failure of the case's kind, and of its place if it has one. */
+struct failure_case;
+bool column_tries_case(const struct column *column, const struct failure_case *c);
+
+/* Gives a trial the times of a standard failure. Its `fault`, whose length is set, begins at a
+ * random phase after the row's start. `first` is a planned stop before it, or NULL. False:
+ * *job->failure says why. */
+bool column_plan_trial(const struct cell_job *job, const char *first, struct trial *trial);
+
 #endif

@@ -5,17 +5,15 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/explain/advice/settings/writes.h"
+#include "analysis/explain/advice/testbed/trial.h"
 #include "analysis/explain/advice/thresholds.h"
 #include "analysis/runner/assumptions.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/text/yaml.h"
 #include "sim/assert.h"
 
-#define PLACES_MAX 8u /* regions, and machines, that get a column */
-#define WRITES_PER_TIMEOUT 10
-#define AFTER_TIMEOUTS 5             /* a run goes on for so long after its failure */
-#define SERVICE_PERIOD (10 * SECOND) /* the timers of services do not shrink with the timeouts */
+#define PLACES_MAX 8u    /* regions, and machines, that get a column */
+#define AFTER_TIMEOUTS 5 /* a run goes on for so long after its failure */
 
 enum need {
     ANY_CLUSTER,
@@ -34,99 +32,70 @@ struct standard_failure {
     double slow;       /* above 0: an outage of this many usual failovers is a slow one */
     const char *first; /* a planned stop before it; or NULL */
     bool is_idle;
+    unsigned cases; /* the kinds of cases that try the same failure with each target */
 };
 
+#define CASE_BIT(kind) (1u << (kind))
+
 static const struct standard_failure failures[] = {
-    {"leader crash", "crash: leader", .slow = MUCH},
-    {"leader killed", "kill: leader", .slow = MUCH, .is_idle = true},
+    {"leader crash", "crash: leader", .slow = MUCH, .cases = CASE_BIT(CASE_MACHINE)},
+    {"leader killed", "kill: leader", .slow = MUCH, .is_idle = true,
+     .cases = CASE_BIT(CASE_PROCESS)},
     /* A leader that shuts down should hand over. */
     {"leader stopped", "stop: leader", .need = HAS_FOLLOWER, .slow = 1 / MUCH},
-    {"leader isolated", "isolate: leader", .timeouts = 4},
+    {"leader isolated", "isolate: leader", .timeouts = 4, .cases = CASE_BIT(CASE_MACHINE_ISOLATED)},
     {"leader paused", "pause: leader", .timeouts = 4},
     {"follower isolated", "isolate: follower", 4, HAS_FOLLOWER, .is_idle = true},
     {"2 % loss", "loss: 2%", 40, .is_idle = true},
     {"store outage", "crash: store", 4, .need = HAS_STORE},
     {"s1 lost", "crash: s1", .need = HAS_OWN_SERVICE},
-    {"service failed", "unhealthy: leader", .need = HAS_HEALTH_CHECK, .slow = MUCH},
-    {"crash in maintenance", "crash: leader", .need = HAS_RESERVE, .first = "stop: follower"},
-    {"crash without s1", "crash: leader", .need = HAS_SERVICES, .first = "stop: s1"},
+    {"service failed", "unhealthy: leader", .need = HAS_HEALTH_CHECK, .slow = MUCH,
+     .cases = CASE_BIT(CASE_UNHEALTHY)},
+    {"crash in maintenance", "crash: leader", .need = HAS_RESERVE, .first = "stop: follower",
+     .cases = CASE_BIT(CASE_MAINTENANCE)},
+    {"crash without s1", "crash: leader", .need = HAS_SERVICES, .first = "stop: s1",
+     .cases = CASE_BIT(CASE_MAINTENANCE)},
 };
 static const struct standard_failure place_lost = {.fault = "crash: "};
 
 /* ---- Runs ------------------------------------------------------------------------------------ */
 
-static bool note_start(void *context, const struct run_record *record)
+static sim_ns whole_milliseconds(double time)
 {
-    const struct cell_job *job = context;
-    if (record->prognosis == PROGNOSIS_SERVES && record->result.ended_at > job->pace->settled)
-        job->pace->settled = record->result.ended_at;
-    return budget_overdraw(job->bench->budget, record, job->failure)
-           && record->prognosis == PROGNOSIS_SERVES;
+    return (sim_ns) ceil(time / MILLISECOND) * MILLISECOND;
 }
 
-/* Any setting can delay the first leader, so only runs can tell when a failure finds one. */
-static bool find_start(const struct cell_job *job)
+bool column_plan_trial(const struct cell_job *job, const char *first, struct trial *trial)
 {
-    if (job->pace->settled > 0)
-        return true;
-    struct scenario *s = change_apply(job->scenario, &(struct fix_changes){0}, job->bench->arena);
-    if (s == NULL)
-        return failure_set(job->failure, "out of memory");
-    s->fault_count = s->hiccup_count = s->chaos.faults = 0;
-    s->workload.interval = s->settle = 0;
-    s->duration = job->pace->settled = job->pace->timeout;
-    struct batch batch = {s,
-                          {1, SCREEN_RUNS},
-                          1,
-                          cell_run_events(job->bench->budget) / SCREEN_RUNS,
-                          .without_hash = true,
-                          .keeps_draw = true,
-                          .calm = &job->pace->timeout};
-    const bool good = batch_run(&batch, note_start, (void *) job, job->failure);
-    scenario_free(s);
-    return good && !job->failure->set;
+    struct pace *pace = job->pace;
+    if (pace->settled == 0
+        && !testbed_find_ready(job->scenario, job->bench->budget, &pace->settled, job->failure))
+        return false;
+    const sim_ns period = job->scenario->services > 0 ? SERVICE_PERIOD : 0;
+    const double timeout = (double) pace->timeout;
+    const double after
+        = fmax(AFTER_TIMEOUTS * timeout, (MUCH + 1) * job->bench->usual_failover * 1e9);
+    trial->ready = pace->settled + period;
+    trial->at = trial->ready + (first != NULL ? whole_milliseconds(MUCH * timeout) : 0);
+    trial->window = whole_milliseconds(timeout + after) + trial->fault.lasting.min + period;
+    trial->preparation = (struct trial_fault){first, .at = {trial->ready, trial->ready}};
+    trial->fault.at = (struct sim_range){trial->at, trial->at + whole_milliseconds(timeout)};
+    return true;
 }
 
-static struct phrase in_milliseconds(double time)
-{
-    return phrase_format("%.0fms", ceil(time / MILLISECOND));
-}
-
-static struct fix_changes changes_of(const struct cell_job *job, const struct column *column)
+static struct trial_fault fault_of(const struct cell_job *job, const struct column *column)
 {
     const struct standard_failure *f = column->context;
-    const struct scenario *s = job->scenario;
-    struct arena *arena = job->bench->arena;
-    const double timeout = (double) job->pace->timeout, length = f->timeouts * timeout;
-    const double period = s->services > 0 ? (double) SERVICE_PERIOD : 0;
-    const double after
-        = fmax(AFTER_TIMEOUTS * timeout, (MUCH + 1) * job->bench->usual_failover * 1e9) + period;
-    double at = (double) job->pace->settled + timeout + period;
+    const sim_ns timeout = whole_milliseconds((double) job->pace->timeout);
     struct builder b;
-    FILE *out = builder_open(&b, arena);
-    fputc('[', out);
-    if (f->first != NULL) {
-        fprintf(out, "{at: %s, %s}, ", in_milliseconds(at).text, f->first);
-        at += MUCH * timeout;
-    }
-    fprintf(out, "{at: %s..%s, %s", in_milliseconds(at).text, in_milliseconds(at + timeout).text,
-            f->fault);
+    FILE *out = builder_open(&b, job->bench->arena);
+    fputs(f->fault, out);
     if (column->target != NULL)
         yaml_write_text(out, column->target);
-    if (length > 0)
-        fprintf(out, ", for: %s..%s", in_milliseconds(length).text,
-                in_milliseconds(length + timeout).text);
-    fputs("}]", out);
-    const struct phrase end = in_milliseconds(at + timeout + length + after);
-    struct fix_changes set
-        = {{{"faults", builder_close(&b)}, {"duration", builder_format(arena, "%s", end.text)}}, 2};
-    fix_changes_calm(&set, s);
-    if (s->expectation_count > 0)
-        fix_changes_set(&set, "expect", "[]");
-    const sim_ns interval = writes_interval(s, WRITES_PER_TIMEOUT) / MICROSECOND * MICROSECOND;
-    if (!f->is_idle || s->workload.interval > 0)
-        writes_add(&set, s, f->is_idle ? 0 : interval, arena);
-    return set;
+    struct trial_fault fault = {.what = builder_close(&b)};
+    if (f->timeouts > 0)
+        fault.lasting = (struct sim_range){f->timeouts * timeout, (f->timeouts + 1) * timeout};
+    return fault;
 }
 
 /* Aim: the advice does not depend on an absurd timeout. Whichever sensible one replaces it, its
@@ -142,22 +111,17 @@ static double usual_failover_of(const struct cell_job *job)
 static bool run_failure(const struct cell_job *job, const struct column *column)
 {
     const struct standard_failure *f = column->context;
-    struct cell *cell = job->cell;
+    const struct cell *cell = job->cell;
     /* Such runs take long, and more of them would say nothing new. */
     const bool always_stays_down
         = cell->seeds.count > 0 && cell->counts[SYMPTOM_STAYS_DOWN].failing == cell->seeds.count;
     if (always_stays_down)
         return true;
-    if (!find_start(job))
-        return false;
-    cell->set = changes_of(job, column);
-    struct scenario *s = cell_scenario(job, &cell->set);
+    struct trial trial
+        = {.fault = fault_of(job, column), .load = f->is_idle ? LOAD_IDLE : LOAD_SPARSE};
     const struct counting counting
         = {.has_goals = f == &failures[0], .slow = f->slow * usual_failover_of(job)};
-    /* A cluster may lack the failure, as a server lacks a health check. */
-    const bool good = s == NULL || cell_run(job, s, counting);
-    scenario_free(s);
-    return good;
+    return column_plan_trial(job, f->first, &trial) && cell_run_trial(job, &trial, counting);
 }
 
 /* ---- The list -------------------------------------------------------------------------------- */
@@ -230,4 +194,15 @@ const char *column_fault(const struct column *column)
 {
     const struct standard_failure *f = column->context;
     return column->measure == run_failure ? f->fault : "";
+}
+
+bool column_tries_case(const struct column *column, const struct failure_case *c)
+{
+    if (column->measure != run_failure)
+        return false;
+    const struct standard_failure *f = column->context;
+    if (f != &place_lost)
+        return (f->cases & CASE_BIT(c->kind)) != 0;
+    return c->kind == (column->is_site ? CASE_REGION : CASE_MACHINE) && c->first.group != NULL
+           && strcmp(c->first.group->name, column->target) == 0;
 }

@@ -8,6 +8,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/explain/advice/json.h"
 #include "analysis/explain/advice/print.h"
+#include "analysis/explain/advice/testbed/crash.h"
 #include "analysis/explain/advice/thresholds.h"
 #include "analysis/record/origins.h"
 #include "sim/assert.h"
@@ -22,6 +23,7 @@ struct run_advice {
     enum problem_topic mark; /* the run's worst one; TOPIC_COUNT: it has none */
     struct budget budget;
     struct advice_table table;
+    struct crash crash_now, crash_of_choice;
 };
 
 /* The metric that measures each topic of the summary. */
@@ -35,6 +37,36 @@ static const char *const topic_metrics[TOPIC_COUNT + 1]
        [TOPIC_COUNT] = "elections"};
 
 /* ---- The table ------------------------------------------------------------------------------- */
+
+/* The advice stands without this value, so a scenario that cannot run the trials is no failure. */
+static bool measure_crash(struct run_advice *a, struct row *row, struct crash *crash,
+                          struct failure *failure)
+{
+    struct scenario *s = change_apply(a->table.bench.scenario, &row->changes, &a->table.arena);
+    if (s == NULL)
+        return failure_set(failure, "out of memory");
+    struct testbed testbed;
+    const bool good = testbed_open(&testbed, s, a->table.bench.jobs, &a->budget, failure)
+                      && crash_measure(&testbed, crash, failure);
+    testbed_close(&testbed);
+    scenario_free(s);
+    row->crash = crash;
+    if (!good && (failure->is_over_budget || failure->user))
+        failure_clear(failure);
+    return !failure->set;
+}
+
+/* Only the rows whose outage is printed get a sample. */
+static bool measure_crashes(struct run_advice *a, struct failure *failure)
+{
+    struct advice_table *t = &a->table;
+    const bool has_choice = t->choice != t->present;
+    if (!has_choice && rule_count(t, t->present, COLUMN_CRASH, SYMPTOM_SLOW).failing == 0)
+        return true;
+    a->budget.kept = 0;
+    return measure_crash(a, t->present, &a->crash_now, failure)
+           && (!has_choice || measure_crash(a, t->choice, &a->crash_of_choice, failure));
+}
 
 static bool find(struct run_advice *a, const struct scenario *s, const struct goal_options *goals,
                  struct failure *failure)
@@ -51,7 +83,7 @@ static bool find(struct run_advice *a, const struct scenario *s, const struct go
     if (!table_open(&a->table, &(struct table_request){s, &a->budget, .goals = *goals}, failure))
         return false;
     a->has_table = a->table.move_count + a->table.bench.ladders.count > 0;
-    return !a->has_table || table_choose(&a->table, failure);
+    return !a->has_table || (table_choose(&a->table, failure) && measure_crashes(a, failure));
 }
 
 static struct run_advice *create(const struct scenario *s, const struct goal_options *goals,
@@ -167,7 +199,7 @@ static void add_grid(struct advice_lines *lines, struct advice_table *t)
     struct row *const rows[] = {t->present, t->choice};
     struct figure_column failover = {{"failover", "(median)"}, {{""}}};
     for (unsigned i = 0; i < 2; i++) {
-        const double seconds = cell_failover(row_cell(rows[i], COLUMN_CRASH));
+        const double seconds = row_failover(rows[i]);
         failover.cells[i] = isfinite(seconds) ? phrase_estimate(seconds, ROUND_NEAREST)
                                               : phrase_format(isnan(seconds) ? "-" : "none");
     }

@@ -6,6 +6,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/explain/advice/rows.h"
 #include "analysis/explain/advice/search.h"
+#include "analysis/explain/advice/testbed/crash.h"
 #include "analysis/explain/advice/thresholds.h"
 #include "sim/assert.h"
 #include "sim/cluster/times.h"
@@ -28,6 +29,11 @@ bool row_has_depth(const struct row *row, unsigned column, enum depth depth)
 {
     const struct cell *first = row->cells[column][0], *fresh = row->cells[column][1];
     return (first != NULL && first->depth >= depth) || (depth == DEPTH_VERIFY && fresh != NULL);
+}
+
+double row_failover(const struct row *row)
+{
+    return row->crash != NULL && crash_is_known(row->crash) ? row->crash->median : (double) NAN;
 }
 
 bool table_fill(struct advice_table *t, struct row *row, unsigned column, enum depth depth,

@@ -51,6 +51,7 @@ struct row {
     bool is_refused;            /* the scenario does not accept them */
     bool is_tried;              /* by a search; other rows are controls, or only shown */
     struct pace pace;
+    const struct crash *crash; /* of a row that is printed, after the choice; borrowed, or NULL */
     /* By column. The second one has the fresh seeds. NULL: not measured. */
     struct cell *cells[COLUMNS_MAX][2];
     struct row *controls[CONTROL_COUNT]; /* NULL: none is needed */
@@ -160,6 +161,10 @@ bool table_fill(struct advice_table *table, struct row *row, unsigned column, en
 /* The cell with the fresh seeds, or else the other one. Without any runs, it is all zero. */
 const struct cell *row_cell(const struct row *row, unsigned column);
 bool row_has_depth(const struct row *row, unsigned column, enum depth depth);
+
+/* The median write outage after a crash, as every command prints it; see testbed/crash.h. In
+ * seconds. INFINITY: the cluster stays down. NAN: the row has no sample. */
+double row_failover(const struct row *row);
 
 /* The number of other rows that were tried. */
 unsigned table_rows_tried(const struct advice_table *table);

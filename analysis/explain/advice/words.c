@@ -80,6 +80,15 @@ const char *findings_words(struct advice_table *t, uint64_t findings)
     return list;
 }
 
+/* The search has only estimated the outage after a crash. */
+static double amount_of(const struct advice_table *t, const struct row *row, unsigned column,
+                        unsigned symptom)
+{
+    const bool has_sample
+        = column == COLUMN_CRASH && symptom == SYMPTOM_SLOW && isfinite(row_failover(row));
+    return has_sample ? row_failover(row) : rule_count(t, row, column, symptom).amount;
+}
+
 struct phrase count_words(const struct advice_table *t, const struct row *row, unsigned column,
                           unsigned symptom)
 {
@@ -91,7 +100,7 @@ struct phrase count_words(const struct advice_table *t, const struct row *row, u
     if (t->columns[column].words != NULL)
         return t->columns[column].words(count);
     if (symptom == SYMPTOM_SLOW)
-        return phrase_estimate(count.amount, ROUND_NEAREST);
+        return phrase_estimate(amount_of(t, row, column, symptom), ROUND_NEAREST);
     if (goal == NULL || goal->kind != USER_OBJECTIVE)
         return phrase_format("%" PRIu64 " of %" PRIu64, count.failing, count.runs);
     const struct phrase value = goal_sample_value(&row_cell(row, column)->goals, &symptoms->goals,
@@ -218,10 +227,9 @@ const char *row_remains(struct advice_table *t, const struct row *row)
         left |= FINDING_BIT(i);
         if (is_repeated(t, left, i))
             continue;
-        const struct phrase is
-            = amount_words(f->symptom, rule_count(t, row, f->column, f->symptom).amount);
+        const struct phrase is = amount_words(f->symptom, amount_of(t, row, f->column, f->symptom));
         const struct phrase was
-            = amount_words(f->symptom, rule_count(t, t->present, f->column, f->symptom).amount);
+            = amount_words(f->symptom, amount_of(t, t->present, f->column, f->symptom));
         const char *words = finding_words(t, f->column, f->symptom);
         if (rule_grade(t, row, f, true) == GRADE_GONE)
             words = builder_format(&t->arena, "%s, if the faults outlast the timeout", words);

@@ -149,17 +149,11 @@ static struct phrase year_words(struct count count)
 static bool run_slow_leader(const struct cell_job *job, const struct column *column)
 {
     const struct adviser *a = column->context;
-    struct fix_changes set = {{{"expect", "[]"}}, 1};
-    fix_changes_calm(&set, job->scenario);
-    fix_changes_set(&set, "duration",
-                    builder_format(job->bench->arena, "%s", exact_time(job->bench->duration).text));
-    fix_changes_set(&set, "faults",
-                    builder_format(job->bench->arena, "[{at: %s, transfer: n%u}]",
-                                   exact_time(job->bench->duration / TRANSFER_SHARES).text,
-                                   a->slow_member + 1));
-    struct scenario *s = cell_scenario(job, &set);
-    const bool good = s == NULL || cell_run(job, s, (struct counting){true, .stretch = 1});
-    scenario_free(s);
+    const sim_ns at = job->bench->duration / TRANSFER_SHARES;
+    const struct phrase transfer = phrase_format("transfer: n%u", a->slow_member + 1);
+    const struct trial trial = {
+        .window = job->bench->duration, .fault = {transfer.text, .at = {at, at}}, .load = LOAD_OWN};
+    const bool good = cell_run_trial(job, &trial, (struct counting){true, .stretch = 1});
     cell_forget_goals(job);
     return good;
 }

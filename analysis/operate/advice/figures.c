@@ -11,7 +11,7 @@
 #include "scenarios/language/systems/translation.h"
 
 #define NEIGHBOUR_FACTOR 2.0
-#define NEIGHBOUR_SHARE 4u  /* a neighbour gets a quarter of the runs */
+#define NEIGHBOUR_SHARE 4u  /* a neighbour gets a quarter of the stalls and years */
 #define COUNTED_DEPOSALS 10 /* with fewer, their yearly rate is only a lower bound */
 
 /* ---- One row --------------------------------------------------------------------------------- */
@@ -22,8 +22,7 @@ static bool measure_on(struct adviser *a, struct figures *f, struct testbed *tes
     const bool is_full = f->row == a->table.present || f->row == a->table.choice;
     const unsigned part = is_full ? 1 : NEIGHBOUR_SHARE, phases = tolerance_phases(testbed) / part;
     f->has_store = testbed->stalls[STALL_STORE] != NULL;
-    if (!crash_is_known(&f->crash)
-        && !crash_measure(testbed, is_full ? CRASHES_FULL : CRASHES_QUICK, &f->crash, failure))
+    if (!crash_is_known(&f->crash) && !crash_measure(testbed, &f->crash, failure))
         return false;
     /* Without a stable leader, stalls have nothing to depose, and the whole year is downtime. */
     f->elects = testbed->elects = testbed->elects && !rule_never_works(&a->table, f->row);
@@ -83,6 +82,7 @@ static bool add_row(struct adviser *a, struct row *row, const struct crash *cras
                           .scenario = change_apply(a->scenario, &row->changes, &a->table.arena)};
     if (crash != NULL)
         f->crash = *crash;
+    row->crash = &f->crash;
     return f->scenario != NULL ? measure(a, f, failure) : failure_set(failure, "out of memory");
 }
 

@@ -46,9 +46,8 @@ static bool try_on_leader(const struct review *r, const char *fault, sim_ns leng
     struct trial_result results[LEADER_TRIALS];
     struct testbed_tasks tasks = {run_trial, results, .count = LEADER_TRIALS};
     for (unsigned i = 0; i < LEADER_TRIALS; i++)
-        results[i].trial
-            = trial_of_leader(testbed, starts_settled(testbed), fault, length, i + 1, r->arena);
-    if (!arena_check(r->arena, failure) || !testbed_run_tasks(testbed, &tasks, failure))
+        results[i].trial = trial_of_leader(testbed, starts_settled(testbed), fault, length, i + 1);
+    if (!testbed_run_tasks(testbed, &tasks, failure))
         return false;
     qsort(results, LEADER_TRIALS, sizeof *results, by_problem);
     for (const struct trial_result *t = results; t < results + LEADER_TRIALS; t++) {

@@ -1,7 +1,6 @@
 /* Turns the lines of a survey into columns of the adviser's table. */
 #include <inttypes.h>
 #include <math.h>
-#include <string.h>
 
 #include "analysis/base/builder.h"
 #include "analysis/explain/advice/thresholds.h"
@@ -62,21 +61,6 @@ static bool run_line(const struct cell_job *job, const struct column *column)
 
 /* ---- Listing --------------------------------------------------------------------------------- */
 
-/* Whether the standard failure is one of the case's kind, and of its place if it has one. */
-static bool is_same_failure(const struct column *column, const struct failure_case *c)
-{
-    static const char *const faults[CASE_KIND_COUNT] = {[CASE_MACHINE] = "crash: leader",
-                                                        [CASE_PROCESS] = "kill: leader",
-                                                        [CASE_UNHEALTHY] = "unhealthy: leader",
-                                                        [CASE_MACHINE_ISOLATED] = "isolate: leader",
-                                                        [CASE_MAINTENANCE] = "crash: leader"};
-    if (column->target != NULL)
-        return c->kind == (column->is_site ? CASE_REGION : CASE_MACHINE) && c->first.group != NULL
-               && strcmp(c->first.group->name, column->target) == 0;
-    return faults[c->kind] != NULL && strcmp(column_fault(column), faults[c->kind]) == 0
-           && column->is_double == (c->kind == CASE_MAINTENANCE);
-}
-
 /* The standard failure that has shown this problem of the case; 0 if none has. Any failover can
  * lose writes, so for them the kind of failure does not matter. */
 static unsigned covering_column(const struct advice_table *t, const struct failure_case *c,
@@ -87,7 +71,7 @@ static unsigned covering_column(const struct advice_table *t, const struct failu
         if (column->role != ROLE_STANDARD || f->symptom > SYMPTOM_STAYS_DOWN
             || symptom_of(t, f)->problem != problem)
             continue;
-        if (problem == PROBLEM_LOST_WRITES || is_same_failure(column, c))
+        if (problem == PROBLEM_LOST_WRITES || column_tries_case(column, c))
             return f->column;
     }
     return 0;
@@ -114,6 +98,7 @@ static unsigned add_column(const struct survey *v, size_t index, const struct pr
 void survey_add_columns(struct survey *survey)
 {
     struct outcome line;
+    survey->adviser->table.present->crash = &survey->crash;
     for (size_t i = 0; i < survey->case_count; i++) {
         if (!case_begins_line(survey, i, &line)
             || problems_worst(&line.problems) > PROBLEM_LOST_WRITES)

@@ -342,7 +342,7 @@ bool survey_make(struct survey *survey, const struct requirements *required,
     struct budget *budget = &survey->adviser->budget;
     struct arena *arena = survey->arena;
     struct starts *starts = &survey->starts;
-    struct crash_sample crashes = {starts, {1, CRASHES_FULL}, required, .arena = arena};
+    struct crash_sample crashes = {starts, required, .arena = arena};
     starts->of = arena_array(arena, survey->testbed.source->nodes, sizeof *starts->of);
     if (starts->of == NULL)
         return failure_set(failure, "out of memory");

@@ -2,16 +2,12 @@
  * the runs show one. */
 #include "analysis/operate/tune/tune.h"
 
-#include <inttypes.h>
-
 #include "analysis/base/builder.h"
-#include "analysis/explain/advice/thresholds.h"
-#include "sim/cluster/times.h"
 
 /* The logs only estimate the length. A fault that is too short to cause the incident is retried
  * longer, up to this many attempts. */
 #define LENGTHS 4u
-#define CALM_TIMEOUTS 6 /* before the fault, and after it */
+#define INCIDENT_CHANGES 0.5 /* so many leader changes per run reproduce the incident */
 
 static const char *const fault_texts[POSSIBLE_FAULT_COUNT]
     = {[POSSIBLE_PAUSE] = "pause: leader",
@@ -32,66 +28,77 @@ static const struct observed *logs_of(const struct tune *t)
     return &scenario_provenance(t->adviser.scenario)->observed;
 }
 
-/* *sizes stays zero if the algorithm has no such fault. */
-static bool run_row(struct advice_table *table, struct row *row, enum possible_fault fault,
-                    sim_ns length, struct problem_sizes *sizes, struct failure *failure)
+/* The incident of the logs is a leader change, so each one counts, even a necessary one. */
+static bool run_fault(const struct cell_job *job, const struct column *column)
 {
-    const int64_t calm = CALM_TIMEOUTS * table->choice->pace.timeout / MILLISECOND + 1;
-    const int64_t lasting = length / MILLISECOND + 1;
-    struct arena *arena = &table->arena;
-    struct fix_changes changes = row->changes;
-    fix_changes_calm(&changes, table->bench.scenario);
-    fix_changes_set(&changes, "duration",
-                    builder_format(arena, "%" PRId64 "ms", 4 * calm + lasting));
-    fix_changes_set(&changes, "faults",
-                    builder_format(arena,
-                                   "[{at: %" PRId64 "ms..%" PRId64 "ms, for: %" PRId64 "ms, %s}]",
-                                   calm, 2 * calm, lasting, fault_texts[fault]));
-    struct scenario *s = change_apply(table->bench.scenario, &changes, arena);
-    struct cell *cell = cell_create(&table->bench);
-    const struct cell_job job
-        = {&table->bench, s, &row->pace, cell, DEPTH_SAMPLE, .failure = failure};
-    const bool good
-        = arena_check(arena, failure) && (s == NULL || cell_run(&job, s, (struct counting){0}));
-    if (good && cell->problems.runs > 0)
-        *sizes = problem_sizes_of(&cell->problems);
-    scenario_free(s);
-    return good;
+    const sim_ns *length = column->context;
+    struct trial trial
+        = {.fault = {column->target, .lasting = {*length, *length}}, .load = LOAD_OWN};
+    if (!column_plan_trial(job, NULL, &trial) || !cell_run_trial(job, &trial, (struct counting){0}))
+        return false;
+    const struct problems *all = &job->cell->problems;
+    const struct problem *changes = &all->of[PROBLEM_LEADER_CHANGES];
+    if (all->runs > 0)
+        job->cell->counts[SYMPTOM_AVOIDABLE] = (struct count){
+            all->runs, changes->runs, changes->runs, (double) changes->count / (double) all->runs};
+    return true;
 }
 
-static double size_of(const struct problem_sizes *sizes)
+static bool shows_incident(const struct advice_table *table, unsigned column)
 {
-    return sizes->of[PROBLEM_LEADER_CHANGES] + (sizes->of[PROBLEM_SPLIT_BRAIN] > 0);
+    return rule_count(table, table->present, column, SYMPTOM_AVOIDABLE).amount >= INCIDENT_CHANGES
+           || rule_count(table, table->present, column, SYMPTOM_SPLIT_BRAIN).failing > 0;
 }
 
-static enum fix_effect effect_of(const struct problem_sizes *before,
-                                 const struct problem_sizes *after)
+/* These faults are only guesses, so the table does not list what they cause among its findings. */
+static enum fix_effect effect_of(const struct advice_table *table, unsigned column)
 {
-    if (size_of(before) < 0.5)
-        return EFFECT_UNKNOWN;
-    for (unsigned kind = 0; kind < PROBLEM_OUTAGE; kind++)
-        if (after->of[kind] > 0 && before->of[kind] == 0)
+    for (unsigned symptom = 0; symptom <= SYMPTOM_STAYS_DOWN; symptom++)
+        if (rule_is_new(table, table->choice, column, symptom))
             return EFFECT_HARMS;
-    if (size_of(after) <= NOISE_SHARE)
-        return EFFECT_HELPS;
-    return MUCH * size_of(after) <= size_of(before) ? EFFECT_MITIGATES : EFFECT_NO_HELP;
+    const struct finding changes = {column, .symptom = SYMPTOM_AVOIDABLE};
+    const struct finding split_brain = {column, .symptom = SYMPTOM_SPLIT_BRAIN};
+    const unsigned first = rule_grade(table, table->choice, &changes, true);
+    const unsigned second = rule_grade(table, table->choice, &split_brain, true);
+    if (first == GRADE_REMAINS || second == GRADE_REMAINS)
+        return EFFECT_NO_HELP;
+    return first == GRADE_GONE && second == GRADE_GONE ? EFFECT_HELPS : EFFECT_MITIGATES;
+}
+
+/* Lengthens the column's fault until the present settings have the incident. */
+static bool find_length(struct advice_table *table, unsigned column, sim_ns *length,
+                        struct failure *failure)
+{
+    for (unsigned attempt = 1;; attempt++) {
+        if (!table_fill(table, table->present, column, DEPTH_SAMPLE, failure))
+            return false;
+        if (shows_incident(table, column) || attempt == LENGTHS)
+            return true;
+        cell_close(table->present->cells[column][0]);
+        table->present->cells[column][0] = NULL;
+        *length += *length / 2;
+    }
 }
 
 static bool try_fault(struct tune *t, enum possible_fault fault, struct failure *failure)
 {
     struct advice_table *table = &t->adviser.table;
-    sim_ns length
-        = logs_of(t)->silence > 0 ? logs_of(t)->silence : 2 * table->present->pace.timeout;
-    enum fix_effect effect = budget_is_spent(&t->adviser.budget) ? EFFECT_UNTRIED : EFFECT_UNKNOWN;
-    for (unsigned i = 0; i < LENGTHS && effect == EFFECT_UNKNOWN; i++, length += length / 2) {
-        struct problem_sizes before = {{0}}, after = {{0}};
-        if (!run_row(table, table->present, fault, length, &before, failure)
-            || !run_row(table, table->choice, fault, length, &after, failure))
-            return false;
-        effect = effect_of(&before, &after);
-        t->other_faults.lengths[fault] = length;
+    sim_ns *length = &t->other_faults.lengths[fault];
+    const unsigned column = table_add_column(
+        table,
+        &(struct column){table_worded(table, possible_faults[fault].words), ROLE_REMARK, PART_FIXES,
+                         run_fault, length, fault_texts[fault], .is_late = true});
+    if (column == COLUMNS_MAX || budget_is_spent(&t->adviser.budget)) {
+        t->other_faults.with[EFFECT_UNTRIED] |= 1u << fault;
+        return true;
     }
-    t->other_faults.with[effect] |= 1u << fault;
+    *length = logs_of(t)->silence > 0 ? logs_of(t)->silence : 2 * table->present->pace.timeout;
+    if (!find_length(table, column, length, failure))
+        return false;
+    const bool is_known = shows_incident(table, column);
+    if (is_known && !table_fill(table, table->choice, column, DEPTH_SAMPLE, failure))
+        return false;
+    t->other_faults.with[is_known ? effect_of(table, column) : EFFECT_UNKNOWN] |= 1u << fault;
     return true;
 }
 

@@ -64,21 +64,19 @@ static void plan_kills(struct tune *t)
     const struct scenario *s = a->request.table.scenario;
     struct arena *arena = &t->adviser.table.arena;
     const double timeout = fmax((double) times_timeout(s) / 1e9, 2 * a->request.min_tolerance);
-    const long long away = (long long) ceil(AWAY_TIMEOUTS * timeout);
+    const sim_ns away = (sim_ns) ceil(AWAY_TIMEOUTS * timeout) * SECOND;
     bool shows_something = s->fault_count + s->chaos.faults > 0;
     for (const struct finding *f = a->table.findings;
          f < a->table.findings + a->table.finding_count; f++)
         shows_something |= f->column == COLUMN_WRITTEN && f->standing != STANDING_NORMAL;
     if (shows_something)
         return;
-    fix_changes_set(&t->kills, "faults",
-                    builder_format(arena,
-                                   "[{at: %llds..%llds, for: %llds, kill: leader}, "
-                                   "{at: %llds..%llds, for: %llds, crash: leader}]",
-                                   away, 2 * away, away, 4 * away, 5 * away, away));
-    if (s->duration < 7 * away * SECOND)
-        fix_changes_set(&t->kills, "duration",
-                        builder_format(arena, "%s", exact_time(7 * away * SECOND).text));
+    const struct trial trial = {.window = s->duration > 7 * away ? s->duration : 7 * away,
+                                .preparation = {"kill: leader", {away, 2 * away}, {away, away}},
+                                .fault = {"crash: leader", {4 * away, 5 * away}, {away, away}},
+                                .load = LOAD_OWN,
+                                .keeps_stalls = true};
+    t->kills = trial_changes(&trial, s, arena);
 }
 
 struct fix_changes tune_changes_of(const struct tune *t, const struct row *row)

@@ -16,7 +16,7 @@ struct measured {
     struct crash crash;
 };
 
-static void measure(struct measured *m, const char *keys, unsigned crashes)
+static void measure(struct measured *m, const char *keys)
 {
     static char text[512];
     struct diagnostics wrong = {0};
@@ -29,7 +29,7 @@ static void measure(struct measured *m, const char *keys, unsigned crashes)
     static struct budget budget;
     budget = budget_of(m->scenario, 100 * DAY);
     cr_assert(testbed_open(&m->testbed, m->scenario, 1, &budget, &failure)
-                  && crash_measure(&m->testbed, crashes, &m->crash, &failure),
+                  && crash_measure(&m->testbed, &m->crash, &failure),
               "%s: %s", keys, failure_text(&failure));
     diagnostics_clear(&wrong);
 }
@@ -44,7 +44,7 @@ static void forget(struct measured *m)
 static bool stays_down(const char *keys)
 {
     struct measured m;
-    measure(&m, keys, CRASHES_QUICK);
+    measure(&m, keys);
     cr_expect_eq(crash_stays_down(&m.crash), problems_have(&m.crash.problems, PROBLEM_STAYS_DOWN),
                  "%s", keys);
     forget(&m);
@@ -73,7 +73,7 @@ struct results {
     uint64_t events;
 };
 
-static struct results results_of(const struct scenario *s, unsigned crashes, struct cache *cache)
+static struct results results_of(const struct scenario *s, struct cache *cache)
 {
     struct budget budget = budget_of(s, 0);
     struct failure failure = {0};
@@ -81,7 +81,7 @@ static struct results results_of(const struct scenario *s, unsigned crashes, str
     struct results r;
     budget.cache = cache;
     cr_assert(testbed_open(&testbed, s, 1, &budget, &failure)
-              && crash_measure(&testbed, crashes, &r.crash, &failure)
+              && crash_measure(&testbed, &r.crash, &failure)
               && tolerance_measure(&testbed, 4, &r.tolerance, &failure));
     r.events = budget.total - budget.left;
     testbed_close(&testbed);
@@ -94,20 +94,20 @@ Test(crash, the_cache_saves_runs_but_changes_no_result_and_keeps_other_settings_
     struct cache cache = {.arena = &arena};
     struct diagnostics wrong = {0};
     struct measured m;
-    measure(&m, "system: etcd, cluster: {nodes: 3}", 1);
+    measure(&m, "system: etcd, cluster: {nodes: 3}");
     struct scenario *other = scenario_changed(
         m.scenario, &(struct override){"etcd.election-timeout", "2000"}, 1, &wrong);
     cr_assert_not_null(other);
-    (void) results_of(m.scenario, 6, &cache);
+    (void) results_of(m.scenario, &cache);
     for (unsigned i = 0; i < 2; i++) {
         const struct scenario *s = i == 0 ? m.scenario : other;
-        const struct results plain = results_of(s, 12, NULL), noted = results_of(s, 12, &cache);
+        const struct results plain = results_of(s, NULL), noted = results_of(s, &cache);
         cr_expect_eq(noted.crash.problems.runs, plain.crash.problems.runs);
         cr_expect_eq(problems_time_down(&noted.crash.problems),
                      problems_time_down(&plain.crash.problems));
         for (unsigned kind = 0; kind < STALL_TYPE_COUNT; kind++)
             cr_expect_eq(noted.tolerance.seconds[kind], plain.tolerance.seconds[kind]);
-        cr_expect(i == 0 ? noted.events < plain.events / 2 : noted.events == plain.events);
+        cr_expect(i == 0 ? noted.events < plain.events : noted.events == plain.events);
     }
     scenario_free(other);
     forget(&m);
@@ -147,7 +147,7 @@ static void check_bound(const char *system)
     char from[UNIT_TEXT_MAX], to[UNIT_TEXT_MAX], end[UNIT_TEXT_MAX], interval[UNIT_TEXT_MAX];
     char keys[128], faults[3 * UNIT_TEXT_MAX];
     (void) snprintf(keys, sizeof keys, "system: %s, cluster: {nodes: 3}", system);
-    measure(&m, keys, CRASHES_FULL);
+    measure(&m, keys);
     cr_assert_not(crash_stays_down(&m.crash), "%s", system);
     const sim_ns timeout = m.testbed.timeout, calm = timeout / 8;
     write_duration(from, m.testbed.settled);

@@ -285,11 +285,16 @@ bool case_has_preparation(const struct failure_case *c)
     return strchr(fault_patterns[c->kind], '<') != NULL;
 }
 
-void case_write_restart(FILE *out, const struct scenario *s)
+sim_ns case_restart_time(const struct scenario *s)
 {
     const struct translation *t = scenario_translation(s);
-    if (t != NULL && t->restarts_after != 0)
-        fprintf(out, ", for: %s", exact_time(t->restarts_after).text);
+    return t != NULL ? t->restarts_after : 0;
+}
+
+void case_write_restart(FILE *out, const struct scenario *s)
+{
+    if (case_restart_time(s) != 0)
+        fprintf(out, ", for: %s", exact_time(case_restart_time(s)).text);
 }
 
 static sim_ns time_of_sign(char sign, sim_ns prepared_at, sim_ns at)

@@ -88,6 +88,8 @@ void target_write(FILE *out, const struct scenario *s, struct target target);
 void case_write_targets(FILE *out, const struct scenario *s, const struct failure_case *c);
 /* Whether a planned step, such as a stop for maintenance, comes before the failure. */
 bool case_has_preparation(const struct failure_case *c);
+/* The time after which the system starts a killed member again; 0: it does not. */
+sim_ns case_restart_time(const struct scenario *s);
 /* Writes the end of a `kill` of a member, such as ", for: 10s", if the system starts it again. */
 void case_write_restart(FILE *out, const struct scenario *s);
 /* Writes entries of `faults:` in flow style. Except for such a restart, the failure never ends. */

@@ -5,9 +5,7 @@
 
 #define PATIENT_SEEDS 8u   /* the first seeds run longer, to find delayed effects */
 #define BRIEF_CALM_SHARE 8 /* of a timeout, for the other crashes */
-#define QUICK_MEMBER_TRIALS 2u
-#define START_SHARE 3u
-#define FIRST_ROUND 4u /* trials; enough if the cluster stays down */
+#define FIRST_ROUND 4u     /* trials; enough if the cluster stays down */
 #define ROUND_GROWTH 4u
 #define CRASH_TIMEOUTS 12 /* approximate length of a trial */
 #define SAMPLE_SHARES 8   /* a sample may use 1/8 of the budget */
@@ -70,17 +68,23 @@ static node_id likely_leader(const struct testbed *testbed, const struct starts 
     return best;
 }
 
+/* A cluster whose runs need many events gets fewer crashes. */
+static uint64_t affordable(const struct testbed *testbed)
+{
+    const double each = CRASH_TIMEOUTS * (testbed->events_per_timeout + 1);
+    const double count = (double) testbed->budget->total / SAMPLE_SHARES / each;
+    return (uint64_t) fmin(CRASHES, fmax(count, FIRST_ROUND));
+}
+
 /* Returns the number of trials. They are interleaved, so that early rounds cover each leader. */
 static size_t list_trials(const struct testbed *testbed, const struct crash_sample *sample)
 {
-    const unsigned each = sample->seeds.count < CRASHES_FULL ? QUICK_MEMBER_TRIALS : START_TRIALS;
     const node_id likely = likely_leader(testbed, sample->starts);
     size_t count = 0;
-    for (unsigned i = 0; i < sample->seeds.count; i++) {
+    for (unsigned i = 0; i < affordable(testbed); i++) {
         sample->results[count++] = (struct trial_result){
-            trial_plan(testbed, "", starts_settled(testbed), sample->seeds.first + i, 0),
-            .leader = likely};
-        for (node_id id = 0; id < testbed->source->nodes && i < each; id++) {
+            trial_plan(testbed, "", starts_settled(testbed), i + 1, 0), .leader = likely};
+        for (node_id id = 0; id < testbed->source->nodes && i < START_TRIALS; id++) {
             const struct start *start = &sample->starts->of[id];
             const bool is_plain_seed = *start->setup == '\0' && i < start->count;
             if (start->count > 0 && !is_plain_seed)
@@ -107,23 +111,14 @@ static bool find_percentiles(const struct testbed *testbed, const struct crash_s
     return true;
 }
 
-/* A cluster whose runs need many events gets fewer crashes. */
-static uint64_t affordable(const struct testbed *testbed, uint64_t wanted)
-{
-    const double each = CRASH_TIMEOUTS * (testbed->events_per_timeout + 1);
-    const double count = (double) testbed->budget->total / SAMPLE_SHARES / each;
-    return (uint64_t) fmin((double) wanted, fmax(count, FIRST_ROUND));
-}
-
 bool crash_measure_sample(const struct testbed *testbed, struct crash_sample *sample,
                           struct crash *crash, struct failure *failure)
 {
     struct crash found = {.median = INFINITY, .bound = INFINITY};
-    sample->seeds.count = affordable(testbed, sample->seeds.count);
     sample->count = 0;
-    sample->results = arena_array(
-        sample->arena, sample->seeds.count + (size_t) testbed->source->nodes * START_TRIALS,
-        sizeof *sample->results);
+    sample->results
+        = arena_array(sample->arena, CRASHES + (size_t) testbed->source->nodes * START_TRIALS,
+                      sizeof *sample->results);
     if (sample->results == NULL)
         return failure_set(failure, "out of memory");
     const size_t planned = testbed->elects ? list_trials(testbed, sample) : 0;
@@ -147,16 +142,14 @@ bool crash_measure_sample(const struct testbed *testbed, struct crash_sample *sa
     return true;
 }
 
-bool crash_measure(const struct testbed *testbed, unsigned crashes, struct crash *crash,
-                   struct failure *failure)
+bool crash_measure(const struct testbed *testbed, struct crash *crash, struct failure *failure)
 {
     struct arena arena = {0};
     struct starts starts = {.of = arena_array(&arena, testbed->source->nodes, sizeof *starts.of)};
-    struct crash_sample sample = {&starts, {1, crashes}, .arena = &arena};
-    const unsigned seeds = crashes < CRASHES_FULL ? crashes / START_SHARE + 1 : START_SEEDS;
+    struct crash_sample sample = {&starts, .arena = &arena};
     const bool good = starts.of == NULL
                           ? failure_set(failure, "out of memory")
-                          : starts_find(&starts, testbed, seeds, NULL, failure)
+                          : starts_find(&starts, testbed, START_SEEDS, NULL, failure)
                                 && crash_measure_sample(testbed, &sample, crash, failure);
     arena_free(&arena);
     return good;

@@ -9,9 +9,8 @@
 #include "analysis/explain/advice/testbed/starts.h"
 #include "analysis/statistics/estimate.h"
 
-/* Sample sizes after a plain start. Each member that rarely or never wins it adds a few trials. */
-#define CRASHES_FULL 300u /* for values that users see */
-#define CRASHES_QUICK 40u /* to compare candidates; a prefix of the full sample */
+/* After a plain start. Each member that rarely or never wins it adds a few trials. */
+#define CRASHES 300u
 
 /* All zero: not measured. */
 struct crash {
@@ -19,18 +18,16 @@ struct crash {
     /* In seconds. Both are INFINITY if the cluster stays down after any of the crashes, or never
      * has a leader to lose. */
     double median; /* the median outage */
-    double bound; /* the longest outage plus one write interval; with CRASHES_FULL, it bounds p99 */
+    double bound;  /* the longest outage plus one write interval; it bounds p99 */
 };
 
 /* These functions return false if *failure says why. */
 
-bool crash_measure(const struct testbed *testbed, unsigned crashes, struct crash *crash,
-                   struct failure *failure);
+bool crash_measure(const struct testbed *testbed, struct crash *crash, struct failure *failure);
 
 /* The same for a caller that has the starts, and wants to see each crash. */
 struct crash_sample {
     const struct starts *starts;
-    struct seeds seeds;                  /* of plain starts */
     const struct requirements *required; /* or NULL */
     struct arena *arena;
     /* Results. The trials have no `failure`: it is the loss of the machine of their `leader`. */

@@ -5,7 +5,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/compare/variants/evidence.h"
 #include "analysis/explain/advice/settings/remedies.h"
-#include "analysis/explain/advice/testbed/cases.h"
+#include "analysis/explain/advice/testbed/starts.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/text/units.h"
 #include "sim/cluster/times.h"
@@ -14,9 +14,9 @@
 #define START_TIMEOUTS 8
 #define START_TIMEOUTS_MAX 512
 #define REACTION_TIMEOUTS 2
-#define WRITES_PER_TIMEOUT 32
-#define TASK_SHARES 4u  /* a task may use 1/4 of the remaining budget */
-#define THREADS_FROM 8u /* fewer runs do not justify starting threads */
+#define START_SHARES 10u /* of the budget, for the start of one row */
+#define TASK_SHARES 4u   /* a task may use 1/4 of the remaining budget */
+#define THREADS_FROM 8u  /* fewer runs do not justify starting threads */
 
 #define KEY(name, key, words) key,
 #define WORDS(name, key, words) words,
@@ -154,6 +154,20 @@ static bool watch_start(void *context, const struct run_record *record)
     return true;
 }
 
+/* Any setting can delay the first leader, so only runs can tell when a failure finds one. */
+static bool find_start(struct testbed *testbed, bool is_idle, struct failure *failure)
+{
+    for (sim_ns timeouts = START_TIMEOUTS; timeouts <= START_TIMEOUTS_MAX && !testbed->elects;
+         timeouts *= 8) {
+        const struct experiment start
+            = {.duration = timeouts * testbed->timeout, .ignores_load = is_idle};
+        if (!testbed_run(testbed, &start, (struct seeds){1, FIRST_SEEDS}, watch_start, testbed,
+                         failure))
+            return false;
+    }
+    return true;
+}
+
 static struct scenario *with_own_faults(const struct scenario *source, struct failure *failure)
 {
     struct arena arena = {0};
@@ -194,7 +208,7 @@ bool testbed_open(struct testbed *testbed, const struct scenario *source, unsign
                                 .jobs = jobs,
                                 .budget = budget,
                                 .timeout = times_timeout(source),
-                                .interval = writes_interval(source, WRITES_PER_TIMEOUT)};
+                                .interval = writes_interval(source, WRITES_TO_MEASURE)};
     if (!testbed_accepts(source, failure))
         return false;
     testbed->scenario = with_own_faults(source, failure);
@@ -204,12 +218,24 @@ bool testbed_open(struct testbed *testbed, const struct scenario *source, unsign
     testbed->crash = &testbed->scenario->faults[1];
     for (uint32_t i = 2; i < testbed->scenario->fault_count; i++)
         testbed->stalls[i - 2] = &testbed->scenario->faults[i];
-    for (sim_ns timeouts = START_TIMEOUTS; timeouts <= START_TIMEOUTS_MAX && !testbed->elects;
-         timeouts *= 8)
-        if (!testbed_run(testbed, &(struct experiment){.duration = timeouts * testbed->timeout},
-                         (struct seeds){1, FIRST_SEEDS}, watch_start, testbed, failure))
-            return false;
-    return true;
+    return find_start(testbed, false, failure);
+}
+
+bool testbed_find_ready(const struct scenario *source, struct budget *budget, sim_ns *ready,
+                        struct failure *failure)
+{
+    struct arena arena = {0};
+    struct budget own = {budget->total / START_SHARES, .left = budget->total / START_SHARES};
+    struct testbed testbed
+        = {source, change_apply(source, &(struct fix_changes){.count = 0}, &arena),
+           .timeout = times_timeout(source), .budget = &own};
+    const bool good = testbed.scenario != NULL ? find_start(&testbed, true, failure)
+                                               : failure_set(failure, "out of memory");
+    *ready = starts_settled(&testbed);
+    testbed_close(&testbed);
+    arena_free(&arena);
+    budget_take(budget, own.spent);
+    return budget_optional(&own, PART_CRASH, good, failure);
 }
 
 void testbed_close(struct testbed *testbed)

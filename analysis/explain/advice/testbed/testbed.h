@@ -50,6 +50,10 @@ struct experiment {
 /* `source` must outlive the testbed, and have no `draw:`. Call testbed_close() in any case. */
 bool testbed_open(struct testbed *testbed, const struct scenario *source, unsigned jobs,
                   struct budget *budget, struct failure *failure);
+/* Finds only the time that a trial must wait for, with an idle cluster. If its runs need too
+ * many events, *ready stays a guess, and that is no failure. They may overdraw the budget. */
+bool testbed_find_ready(const struct scenario *source, struct budget *budget, sim_ns *ready,
+                        struct failure *failure);
 /* Experiments replace the faults of a scenario, so it can have no steps; else *failure is set. */
 bool testbed_accepts(const struct scenario *scenario, struct failure *failure);
 void testbed_close(struct testbed *testbed);

@@ -12,22 +12,30 @@
 
 #define WINDOW_TIMEOUTS 6
 #define CALM_TIMEOUTS 4
-#define PARSE_EVENTS 1500            /* the cost of parsing a scenario, in events */
-#define SERVICE_PERIOD (10 * SECOND) /* the timers of services do not shrink with the timeouts */
+#define PARSE_EVENTS 1500 /* the cost of parsing a scenario, in events */
 
-sim_ns trial_round(const struct testbed *testbed, sim_ns time)
+static sim_ns rounded(sim_ns timeout, sim_ns time)
 {
     sim_ns grain = 1;
-    while (grain * 1000 < testbed->timeout)
+    while (grain * 1000 < timeout)
         grain *= 10;
     return (time + grain - 1) / grain * grain;
 }
 
+sim_ns trial_round(const struct testbed *testbed, sim_ns time)
+{
+    return rounded(testbed->timeout, time);
+}
+
+/* A write that hangs counts as failed only after its timeout. */
+static sim_ns window_of(const struct scenario *s, sim_ns timeout)
+{
+    return rounded(timeout, sim_add(WINDOW_TIMEOUTS * timeout, s->workload.timeout));
+}
+
 sim_ns trial_window(const struct testbed *testbed)
 {
-    /* A write that hangs counts as failed only after its timeout. */
-    return trial_round(
-        testbed, sim_add(WINDOW_TIMEOUTS * testbed->timeout, testbed->source->workload.timeout));
+    return window_of(testbed->source, testbed->timeout);
 }
 
 sim_ns trial_interval(const struct testbed *testbed)
@@ -60,21 +68,15 @@ struct trial trial_plan(const struct testbed *testbed, const char *setup, sim_ns
 }
 
 struct trial trial_of_leader(const struct testbed *testbed, sim_ns ready, const char *fault,
-                             sim_ns length, uint64_t seed, struct arena *arena)
+                             sim_ns length, uint64_t seed)
 {
     struct trial trial = trial_plan(testbed, "", ready, seed, 0);
     /* The fault begins a little after the trial starts to measure, because it also fails the writes
      * that are in flight. */
     const sim_ns delay = trial_round(testbed, testbed->timeout / 2);
-    struct builder b;
-    FILE *out = builder_open(&b, arena);
-    fprintf(out, "{at: %s, %s", exact_time(trial.at + delay).text, fault);
-    if (length > 0)
-        fprintf(out, ", for: %s", exact_time(length).text);
-    else
-        case_write_restart(out, testbed->source);
-    fputc('}', out);
-    trial.setup = builder_close(&b);
+    const sim_ns at = trial.at + delay;
+    const sim_ns away = length > 0 ? length : case_restart_time(testbed->source);
+    trial.fault = (struct trial_fault){fault, {at, at}, {away, away}};
     trial.window = trial_round(testbed, delay + length + testbed->timeout);
     return trial;
 }
@@ -83,39 +85,72 @@ struct trial trial_of_leader(const struct testbed *testbed, sim_ns ready, const 
 
 /* A window can end before the last fault: a replacement adds its new member later, and a cluster
  * can stay down from the planned step on. */
-static sim_ns end_of(const struct testbed *testbed, const struct trial *t)
+static sim_ns end_of(const struct trial *t, const struct scenario *s, sim_ns timeout)
 {
     const sim_ns end = sim_add(t->at, t->window);
     const sim_ns last
         = t->failure != NULL ? case_last_fault_at(t->failure, t->ready, t->at) : t->at;
-    return end >= last ? end : trial_round(testbed, sim_add(last, trial_window(testbed)));
+    return end >= last ? end : rounded(timeout, sim_add(last, window_of(s, timeout)));
 }
 
-/* The faults are the first change. */
-static struct fix_changes changes_of(struct arena *arena, const struct testbed *testbed,
-                                     const struct trial *t)
+static struct phrase range_text(struct sim_range range)
 {
-    const struct scenario *s = testbed->source;
+    if (range.min == range.max)
+        return exact_time(range.min);
+    return phrase_format("%s..%s", exact_time(range.min).text, exact_time(range.max).text);
+}
+
+/* Returns what must precede the next entry. */
+static const char *write_fault(FILE *out, const char *separator, const struct trial_fault *f)
+{
+    if (f->what == NULL)
+        return separator;
+    fprintf(out, "%s{at: %s, %s", separator, range_text(f->at).text, f->what);
+    if (f->lasting.max > 0)
+        fprintf(out, ", for: %s", range_text(f->lasting).text);
+    fputc('}', out);
+    return ", ";
+}
+
+static const char *faults_of(const struct trial *t, const struct scenario *s, struct arena *arena)
+{
+    const char *setup = t->setup != NULL ? t->setup : "";
     struct builder b;
     FILE *out = builder_open(&b, arena);
-    fprintf(out, "[%s%s", t->setup, *t->setup != '\0' && t->failure != NULL ? ", " : "");
-    if (t->failure != NULL)
+    fprintf(out, "[%s", setup);
+    const char *separator = write_fault(out, *setup != '\0' ? ", " : "", &t->preparation);
+    separator = write_fault(out, separator, &t->fault);
+    if (t->failure != NULL) {
+        fputs(separator, out);
         case_write_faults(out, s, t->failure, t->ready, t->at);
+    }
     fputc(']', out);
-    const char *duration = builder_format(arena, "%s", exact_time(end_of(testbed, t)).text);
-    struct fix_changes c = {{{"faults", builder_close(&b)}, {"duration", duration}}, 2};
-    if (!t->has_own_load)
-        writes_add(&c, s, trial_interval(testbed), arena);
+    return builder_close(&b);
+}
+
+struct fix_changes trial_changes(const struct trial *t, const struct scenario *s,
+                                 struct arena *arena)
+{
+    const sim_ns timeout = times_timeout(s);
+    const char *duration = builder_format(arena, "%s", exact_time(end_of(t, s, timeout)).text);
+    struct fix_changes c = {{{"faults", faults_of(t, s, arena)}, {"duration", duration}}, 2};
+    if (t->load == LOAD_LIGHT || t->load == LOAD_SPARSE) {
+        const unsigned rate = t->load == LOAD_LIGHT ? WRITES_TO_MEASURE : WRITES_TO_DETECT;
+        writes_add(&c, s, rounded(timeout, writes_interval(s, rate)), arena);
+    } else if (t->load == LOAD_IDLE && s->workload.interval > 0) {
+        writes_add(&c, s, 0, arena);
+    }
     if (t->failure != NULL && t->failure->kind == CASE_REPLACEMENT && s->spares == 0)
         fix_changes_set(&c, "cluster.spares", "1");
-    fix_changes_calm(&c, s);
+    if (!t->keeps_stalls)
+        fix_changes_calm(&c, s);
     return c;
 }
 
 const char *trial_command(struct arena *arena, const struct testbed *testbed,
                           const struct trial *trial, const char *path)
 {
-    const struct fix_changes c = changes_of(arena, testbed, trial);
+    const struct fix_changes c = trial_changes(trial, testbed->source, arena);
     struct builder b;
     repeat_write(builder_open(&b, arena),
                  &(struct repeat){testbed->source, path, .seed = &trial->seed, c.list, c.count});
@@ -126,7 +161,7 @@ struct scenario *trial_scenario(const struct testbed *testbed, const struct tria
                                 struct failure *failure)
 {
     struct arena arena = {0};
-    const struct fix_changes c = changes_of(&arena, testbed, trial);
+    const struct fix_changes c = trial_changes(trial, testbed->source, &arena);
     struct diagnostics wrong = {0};
     struct scenario *s
         = arena.failed ? NULL : scenario_changed(testbed->source, c.list, c.count, &wrong);

@@ -10,15 +10,33 @@
 #include "scenarios/language/text/arena.h"
 
 #define SETUP_TEXT_MAX 256
+#define SERVICE_PERIOD (10 * SECOND) /* the timers of services do not shrink with the timeouts */
 
+/* One entry of `faults:`. Each seed draws its times from the ranges. */
+struct trial_fault {
+    const char *what; /* such as "kill: leader"; NULL: there is no such fault */
+    struct sim_range at;
+    struct sim_range lasting; /* zero: it never ends */
+};
+
+enum trial_load {
+    LOAD_LIGHT,  /* enough writes to measure an outage */
+    LOAD_SPARSE, /* enough to show a problem */
+    LOAD_IDLE,   /* no writes */
+    LOAD_OWN,    /* those of the scenario, even if a disk cannot keep up */
+};
+
+/* Its faults are `setup`, `preparation`, `fault` and `failure`, in this order. All are optional. */
 struct trial {
-    const struct failure_case *failure; /* NULL: none */
-    const char *setup;                  /* faults that move the leadership first; or "" */
+    const struct failure_case *failure; /* of named targets */
+    const char *setup; /* faults that move the leadership first; "" in a result without any */
     uint64_t seed;
-    sim_ns ready;      /* the start and the setup are over */
-    sim_ns at;         /* of the failure */
-    sim_ns window;     /* the run lasts this long after `at`, and always past its faults */
-    bool has_own_load; /* the clients write as in the scenario, even if a disk cannot keep up */
+    sim_ns ready;  /* the start and the setup are over */
+    sim_ns at;     /* of `failure`; problems count from here on */
+    sim_ns window; /* the run lasts this long after `at`, and always past `failure` */
+    struct trial_fault preparation, fault;
+    enum trial_load load;
+    bool keeps_stalls; /* the scenario's hiccups and chaos stay, and so does its time to settle */
 };
 
 struct trial_result {
@@ -29,6 +47,10 @@ struct trial_result {
     bool spare_votes;         /* the first spare, at the end */
     bool breaks_requirement;
 };
+
+/* The changes that turn the scenario into the trial. The faults are the first one. The arena owns the texts. */
+struct fix_changes trial_changes(const struct trial *trial, const struct scenario *scenario,
+                                 struct arena *arena);
 
 /* Most clusters recover within the first half of this time. */
 sim_ns trial_window(const struct testbed *testbed);
@@ -44,9 +66,9 @@ sim_ns trial_round(const struct testbed *testbed, sim_ns time);
 struct trial trial_plan(const struct testbed *testbed, const char *setup, sim_ns ready,
                         uint64_t seed, unsigned repeat);
 /* A trial whose only fault is one like "stop: leader". With a `length` of 0, the leader stays away,
- * unless its system starts it again. The arena owns the trial's text. */
+ * unless its system starts it again. */
 struct trial trial_of_leader(const struct testbed *testbed, sim_ns ready, const char *fault,
-                             sim_ns length, uint64_t seed, struct arena *arena);
+                             sim_ns length, uint64_t seed);
 /* The longest outage in seconds. */
 double trial_outage(const struct trial_result *result);
 
