@@ -47,15 +47,24 @@ enum exit_status surveys_status(const struct surveys *all)
     return EXIT_WELL;
 }
 
+/* Each variant takes seconds, so its text does not wait for the others. */
+static void print_variant(const struct survive_request *request, const struct surveys *all,
+                          const struct survey *survey, bool several)
+{
+    if (survey == all->list)
+        advise_of_mistakes(request->json || request->markdown ? text_err() : text_out(),
+                           survey->testbed.source);
+    if (!request->json)
+        surveys_print_one(all, survey,
+                          (struct survey_style){several, request->markdown, request->details});
+}
+
 static enum exit_status conclude(const struct survive_request *request, const struct surveys *all)
 {
-    if (!request->quiet)
-        advise_of_mistakes(request->json || request->markdown ? text_err() : text_out(),
-                           all->list->testbed.source);
     if (request->json)
         surveys_print_json(all);
-    else if (!request->quiet)
-        surveys_print(all, request->markdown, request->details);
+    else if (!request->quiet && all->count > 1)
+        surveys_print_comparison(all, request->markdown);
     return surveys_status(all);
 }
 
@@ -94,8 +103,10 @@ static enum exit_status survey_all(const struct survive_request *request, const 
         each.table.scenario = plan->scenarios[all->count];
         good = survey_open(survey, plan->names[all->count], &each, arena, &failure)
                && survey_one(survey, required, &failure);
+        progress_end(&progress);
+        if (good && !request->quiet)
+            print_variant(request, all, survey, plan->variant_count > 1);
     }
-    progress_end(&progress);
     enum exit_status status = good ? conclude(request, all) : EXIT_MACHINE;
     if (status != EXIT_MACHINE && request->picture != NULL
         && output_open(&picture, request->picture, &failure)) {

@@ -17,6 +17,7 @@ struct printer {
     const struct survey *survey; /* the present one; NULL: all */
     FILE *out;
     bool markdown;
+    bool indents; /* below the name of a variant */
 };
 
 /* Texts hold users' names, so each format must escape them as a whole. */
@@ -73,7 +74,7 @@ static const char *assumptions_text(const struct survey *surveys, unsigned count
 static void print_sentences(const struct printer *p, const char *text)
 {
     if (!p->markdown)
-        answer_print(p->out, p->all->count > 1 && p->survey != NULL ? "  " : "", text);
+        answer_print(p->out, p->indents ? "  " : "", text);
     for (; p->markdown && *text != '\0'; text += strspn(text, "\n")) {
         const int length = (int) strcspn(text, "\n");
         fputs("- ", p->out);
@@ -230,28 +231,32 @@ static void print_answer(const struct printer *p)
     advice_print_lines(p->out, &lines);
 }
 
-void surveys_print(const struct surveys *all, bool markdown, bool details)
+void surveys_print_one(const struct surveys *all, const struct survey *survey,
+                       struct survey_style style)
 {
-    struct printer p = {.all = all, .out = markdown ? stdout : text_out(), .markdown = markdown};
-    const bool several = all->count > 1;
-    for (p.survey = all->list; p.survey < all->list + all->count; p.survey++) {
-        if (several)
-            print_name(&p);
-        print_answer(&p);
-        if (!several)
-            print_sentences(&p, assumptions_text(all->list, all->count, all->arena));
-        if ((details || !several) && p.survey->case_count > 0)
-            print_cases(&p);
-        if (several)
-            fputc('\n', p.out);
-    }
-    if (!several)
-        return;
+    const struct printer p = {all, survey, style.markdown ? stdout : text_out(), style.markdown,
+                              .indents = style.several};
+    if (style.several)
+        print_name(&p);
+    print_answer(&p);
+    if (!style.several)
+        print_sentences(&p, assumptions_text(survey, 1, all->arena));
+    if ((style.details || !style.several) && survey->case_count > 0)
+        print_cases(&p);
+    if (style.several)
+        fputc('\n', p.out);
+    (void) fflush(p.out);
+    (void) fflush(stdout); /* text_out() only passes its lines on */
+}
+
+void surveys_print_comparison(const struct surveys *all, bool markdown)
+{
+    const struct printer p
+        = {.all = all, .out = markdown ? stdout : text_out(), .markdown = markdown};
     char alignment[GRID_COLUMNS_MAX + 1];
     const struct grid g = surveys_side_by_side(all, alignment);
     print_table(&p, &g, text_columns());
     fputc('\n', p.out);
-    p.survey = NULL;
     print_sentences(&p, assumptions_text(all->list, all->count, all->arena));
     print_sentences(&p, "Each outage is the longest in its trials, so small differences are not "
                         "significant. --all shows the cases and the numbers of trials.");

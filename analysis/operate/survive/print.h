@@ -26,8 +26,16 @@ unsigned surveys_kinds(const struct surveys *all, enum case_kind kinds[CASE_KIND
 struct grid surveys_side_by_side(const struct surveys *all, char alignment[GRID_COLUMNS_MAX + 1]);
 struct assumptions surveys_assumptions(const struct surveys *all);
 
-/* Of several variants, the tables of their cases appear only with `details`. */
-void surveys_print(const struct surveys *all, bool markdown, bool details);
+struct survey_style {
+    bool several, markdown, details;
+};
+
+/* Prints and flushes one variant. If it is one of `several`, the table of its cases appears only
+ * with `details`. */
+void surveys_print_one(const struct surveys *all, const struct survey *survey,
+                       struct survey_style style);
+/* Follows the last of several variants. */
+void surveys_print_comparison(const struct surveys *all, bool markdown);
 void surveys_print_json(const struct surveys *all);
 /* The same keys, into an open object. */
 void surveys_write_json(struct json *j, const struct surveys *all);
