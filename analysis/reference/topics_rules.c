@@ -13,6 +13,8 @@ const struct topic rule_topics[] = {
      "  either    More than half disappears without two entries, but at most a quarter without\n"
      "            one of them.\n"
      "  several   No single entry accounts for more than half.\n"
+     "  chance    Most of the spurious elections, or of those without a crash, follow from random\n"
+     "            loss, and the faults change their count by at most two standard deviations.\n"
      "  untested  The counterfactual runs reached their limit.\n\n"
      "If faults are blamed, up to 20 other seeds run without any fault, within a million events. "
      "If most of them have at least half of the problem, the text blames the settings first.\n\n"

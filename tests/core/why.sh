@@ -73,8 +73,8 @@ explain s.yaml
 matches 'with the votes of n., n.$'
 
 scenario 2 2m 'system: kubernetes' 'faults: [{at: 40s, for: 30s, crash: s1}]'
-explain s.yaml
-matches 'because the store crashed' '^ +n. stepped down because .* leader-elect-renew-deadline' 'the store was unavailable'
+explain s.yaml --election 2
+matches 'because the store crashed' '^n. stepped down because .* leader-elect-renew-deadline' 'the store was unavailable'
 explain s.yaml --set 'faults=[{at: 40s, for: 25s, disk_stall: s1}]'
 omits 'did not arrive'
 explain s.yaml --set 'faults=[{at: 30s, clock_drift: follower, to: 90%}, {at: 60s, for: 9s, pause: leader}]' --election 2

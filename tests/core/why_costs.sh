@@ -71,7 +71,7 @@ agrees_with_run storms
 attributes downtime one '[0]'
 attributes storms one '[1]'
 ask why s.yaml --no-advice
-matches '^Cause +Of the downtime: crash' '^ +Of the storm: latency'
+matches '^ +Of the downtime: crash' '^Cause +Of the storm: latency'
 
 # ---- Two faults ---------------------------------------------------------------------------------------
 scenario 3 1m 'algorithm: raft' 'faults: [{at: 10s, for: 30s, crash: n1}, {at: 15s, for: 30s, crash: n2}, {at: 2s, for: 1s, duplicate: 9%}]'

@@ -35,6 +35,7 @@ printed compare missed.db --against missed.db
 printed why quickstart --twin raft.pre_vote=true
 printed why quickstart --set network.loss=40%
 printed why quickstart --outage 1
+printed why quickstart --no-advice --set 'faults=[{every: 5s, for: 1s, crash: leader}]' --for 'downtime.total > 0s'
 echo '{cluster: {nodes: 3}, algorithm: raft, steps: [isolate: all, wait: leaders == 1]}' >story.yaml
 printed run story.yaml
 printed why story.yaml

@@ -5,6 +5,7 @@
 
 #include "analysis/explain/outage/explain.h"
 #include "analysis/problems/sums.h"
+#include "analysis/record/labels.h"
 #include "analysis/record/origins.h"
 
 #define RANKED_OF_PROGRAM_MAX 6u /* each costs a run of real processes */
@@ -12,6 +13,7 @@
 #define OTHER_SEEDS_MIN 3u
 #define OTHER_SEEDS_MAX 20u
 #define OTHER_SEEDS_EVENTS_MAX (COUNTERFACTUAL_EVENTS_MAX / 10)
+#define CHANCE_DEVIATIONS 2 /* standard deviations by which two random counts often differ */
 _Static_assert(RANKED_MAX <= 32, "an attribution has a bit for each entry");
 
 struct search {
@@ -37,6 +39,8 @@ static struct cost cost_of(const struct search *s, const struct run_record *reco
     for (uint32_t i = 0; i < r->storm_count; i++)
         cost.of[MEASURE_STORM_ROUNDS] += r->storms[i].rounds;
     cost.of[MEASURE_ELECTIONS] = elections_counted(r, false);
+    cost.of[MEASURE_SPURIOUS] = llround(metric_of_run(r, "needless_elections")->lo);
+    cost.of[MEASURE_WITHOUT_CRASH] = llround(metric_of_run(r, "elections_without_crash")->lo);
     return cost;
 }
 
@@ -357,16 +361,31 @@ bool ranking_find(const struct run_record *record, const struct ranking_conditio
     return counterfactuals_close(&s.runs, failure);
 }
 
+static bool blames_faults(const struct attribution *a)
+{
+    return a->entries != 0 || a->kind == ATTRIBUTION_SEVERAL;
+}
+
+void ranking_check_chance(struct ranking *ranking, enum measure measure)
+{
+    const int64_t whole = ranking->whole.of[measure], left = ranking->of[measure].left;
+    /* The variance of the difference of two Poisson counts is their sum. */
+    const bool is_significant
+        = (double) (whole - left) > CHANCE_DEVIATIONS * sqrt((double) (whole + left));
+    if (!blames_faults(&ranking->of[measure]) || is_significant)
+        return;
+    ranking->of[measure] = (struct attribution){.kind = ATTRIBUTION_CHANCE};
+    if (blames_faults(&ranking->of[MEASURE_CONDITION]))
+        ranking->of[MEASURE_CONDITION] = ranking->of[measure];
+}
+
 bool ranking_try_other_seeds(const struct run_record *record,
                              const struct ranking_condition *condition, enum measure measure,
                              struct ranking *ranking, struct failure *failure)
 {
-    const enum attribution_kind kind = ranking->of[measure].kind;
-    const bool blames_faults
-        = kind != ATTRIBUTION_NONE && kind != ATTRIBUTION_NO_FAULT && kind != ATTRIBUTION_UNTESTED;
     const bool is_cheap = !runs_program(record->scenario)
                           && record->result.events <= OTHER_SEEDS_EVENTS_MAX / OTHER_SEEDS_MIN;
-    if (!blames_faults || !is_cheap)
+    if (!blames_faults(&ranking->of[measure]) || !is_cheap)
         return true;
     const int64_t whole = ranking->whole.of[measure];
     struct run_record other = *record;

@@ -13,7 +13,9 @@
     X(CONDITION, "condition") /* 1 if the caller's condition holds, else 0 */                      \
     X(DOWNTIME, "downtime")   /* nanoseconds without a usable leader, or without writes */         \
     X(STORM_ROUNDS, "storms") /* rounds in all storms */                                           \
-    X(ELECTIONS, "elections") /* as the metric: won, after the start */
+    X(ELECTIONS, "elections") /* as the metric: won, after the start */                            \
+    X(SPURIOUS, "spurious_elections")                                                              \
+    X(WITHOUT_CRASH, "elections_without_crash")
 
 #define MEASURE_ENUM(name, key) MEASURE_##name,
 enum measure { MEASURES(MEASURE_ENUM) MEASURE_COUNT };
@@ -41,6 +43,7 @@ enum attribution_kind {
     ATTRIBUTION_EITHER,  /* more than half disappears without two entries, but little without one */
     ATTRIBUTION_SEVERAL, /* more than half disappears only without several entries */
     ATTRIBUTION_NO_FAULT, /* at least half remains without any fault */
+    ATTRIBUTION_CHANCE,   /* random loss; see ranking_check_chance() */
     ATTRIBUTION_UNTESTED  /* the counterfactual runs reached their limit */
 };
 
@@ -82,6 +85,10 @@ struct ranking_condition {
  * False: *failure says why. */
 bool ranking_find(const struct run_record *record, const struct ranking_condition *condition,
                   struct ranking *ranking, struct failure *failure);
+/* For a count of elections of which most were traced to random loss, and to no fault. Omitting any
+ * fault changes which messages are lost, so the faults keep the blame for this measure and for the
+ * condition only if the count falls by more than chance explains. */
+void ranking_check_chance(struct ranking *ranking, enum measure measure);
 /* Sets `other_seeds` if the ranking blames faults for this measure, and the runs are cheap.
  * `condition` is that of ranking_find(). False: *failure says why. */
 bool ranking_try_other_seeds(const struct run_record *record,

@@ -166,10 +166,17 @@ static const char *downtime_noun(const struct writer *t)
 static void put_effect(const struct writer *t, enum measure m, const char *bound)
 {
     const int64_t whole = t->ranking->whole.of[m], left = t->ranking->of[m].left;
-    static const char *const gone[] = {[MEASURE_CONDITION] = "the problem does not occur",
-                                       [MEASURE_DOWNTIME] = "there is no outage",
-                                       [MEASURE_STORM_ROUNDS] = "there is no storm",
-                                       [MEASURE_ELECTIONS] = "no election follows the start"};
+    static const char *const gone[]
+        = {[MEASURE_CONDITION] = "the problem does not occur",
+           [MEASURE_DOWNTIME] = "there is no outage",
+           [MEASURE_STORM_ROUNDS] = "there is no storm",
+           [MEASURE_ELECTIONS] = "no election follows the start",
+           [MEASURE_SPURIOUS] = "there is no spurious election",
+           [MEASURE_WITHOUT_CRASH] = "there is no election without a crash"};
+    static const char *const units[] = {[MEASURE_STORM_ROUNDS] = "round",
+                                        [MEASURE_ELECTIONS] = "election",
+                                        [MEASURE_SPURIOUS] = "spurious election",
+                                        [MEASURE_WITHOUT_CRASH] = "election"};
     if (left == 0)
         fputs(gone[m], t->out);
     else if (m == MEASURE_CONDITION)
@@ -179,9 +186,10 @@ static void put_effect(const struct writer *t, enum measure m, const char *bound
                 t->ranking->includes_start ? ", including the start," : "", bound,
                 phrase_time(left).text, phrase_time(whole).text);
     else
-        fprintf(t->out, "%s %s%s instead of %s",
-                m == MEASURE_ELECTIONS ? "the run has" : "storms have", bound,
-                phrase_counted((uint64_t) left, m == MEASURE_ELECTIONS ? "election" : "round").text,
+        fprintf(t->out, "%s %s%s%s instead of %s",
+                m == MEASURE_STORM_ROUNDS ? "storms have" : "the run has", bound,
+                phrase_counted((uint64_t) left, units[m]).text,
+                m == MEASURE_WITHOUT_CRASH ? " without a crash" : "",
                 phrase_count((uint64_t) whole).text);
 }
 
@@ -214,6 +222,11 @@ static void put_cause(const struct writer *t, const struct attribution *a, unsig
         sim_unreachable();
     case ATTRIBUTION_UNTESTED:
         fputs("unknown, because the counterfactual runs reached their limit.\n", t->out);
+        return;
+    case ATTRIBUTION_CHANCE:
+        fputs("the network's random message loss. The effect of the faults is not statistically "
+              "significant.\n",
+              t->out);
         return;
     case ATTRIBUTION_NO_FAULT:
         fputs(NOT_A_FAULT ".", t->out);
@@ -262,7 +275,9 @@ static void put_label(const struct writer *t, unsigned measures)
         = {[MEASURE_CONDITION] = "first problem",
            [MEASURE_DOWNTIME] = downtime_noun(t),
            [MEASURE_STORM_ROUNDS] = plural(t->record->result.storm_count, "storm", "storms"),
-           [MEASURE_ELECTIONS] = "elections"};
+           [MEASURE_ELECTIONS] = "elections",
+           [MEASURE_SPURIOUS] = LABEL_SPURIOUS_ELECTIONS,
+           [MEASURE_WITHOUT_CRASH] = LABEL_ELECTIONS_WITHOUT_CRASH};
     for (unsigned m = 0, shown = 0; m < MEASURE_COUNT; m++)
         if (has(measures, m))
             fprintf(t->out, "%s the %s", shown++ == 0 ? "Of" : " and", nouns[m]);
@@ -322,6 +337,13 @@ static void put_others(const struct writer *t, uint32_t named)
                 phrase_counted(r->untested, r->count > 0 ? "more fault" : "fault").text);
 }
 
+/* The causes have the order of the problems above them. */
+static const enum measure worst_first[]
+    = {MEASURE_CONDITION, MEASURE_STORM_ROUNDS,  MEASURE_DOWNTIME,
+       MEASURE_SPURIOUS,  MEASURE_WITHOUT_CRASH, MEASURE_ELECTIONS};
+_Static_assert(sizeof worst_first / sizeof *worst_first == MEASURE_COUNT,
+               "each measure has a place");
+
 void ranking_print(FILE *out, const struct run_record *record, const struct ranking *ranking,
                    unsigned measures, bool names_measures)
 {
@@ -337,12 +359,14 @@ void ranking_print(FILE *out, const struct run_record *record, const struct rank
     for (unsigned m = 0; m < MEASURE_COUNT; m++)
         if (ranking->of[m].kind == ATTRIBUTION_NONE)
             measures &= ~MEASURE_BIT(m);
-    for (unsigned m = 0, rest = measures; m < MEASURE_COUNT; m++) {
+    bool is_by_chance = false;
+    for (unsigned i = 0, rest = measures; i < MEASURE_COUNT; i++) {
+        const enum measure m = worst_first[i];
         const struct attribution *a = &ranking->of[m];
         unsigned alike = 0;
         if (!has(rest, m))
             continue;
-        for (unsigned k = m; k < MEASURE_COUNT; k++)
+        for (unsigned k = 0; k < MEASURE_COUNT; k++)
             if (has(rest, k) && ranking->of[k].kind == a->kind
                 && ranking->of[k].entries == a->entries)
                 alike |= MEASURE_BIT(k);
@@ -353,10 +377,13 @@ void ranking_print(FILE *out, const struct run_record *record, const struct rank
         put_cause(&t, a, alike);
         rest &= ~alike;
         named |= a->entries;
+        is_by_chance |= a->kind == ATTRIBUTION_CHANCE;
     }
     if (other->problem_runs > 0 && !is_usual)
         put_other_seeds(&t, "That holds for this seed. ");
-    put_others(&t, named);
+    /* The costs of the entries would include what only chance has changed. */
+    if (!is_by_chance)
+        put_others(&t, named);
 }
 
 /* ---- JSON ------------------------------------------------------------------------------------ */
@@ -382,7 +409,8 @@ void ranking_json(struct json *j, const struct run_record *record, const struct 
     static const char *const kinds[]
         = {[ATTRIBUTION_ONE] = "one",           [ATTRIBUTION_TOGETHER] = "together",
            [ATTRIBUTION_EITHER] = "either",     [ATTRIBUTION_SEVERAL] = "several",
-           [ATTRIBUTION_NO_FAULT] = "no_fault", [ATTRIBUTION_UNTESTED] = "untested"};
+           [ATTRIBUTION_NO_FAULT] = "no_fault", [ATTRIBUTION_UNTESTED] = "untested",
+           [ATTRIBUTION_CHANCE] = "chance"};
     json_begin(j, "causes", '[');
     for (uint32_t i = 0; i < ranking->count; i++)
         put_entry_json(j, record, &ranking->entries[i]);

@@ -55,6 +55,8 @@ static bool have_one_name(const struct scenario *s, const struct outage_part *pa
 {
     if (part->kind != piece->kind || part->fault != piece->fault)
         return false;
+    if (part->kind == PART_NO_QUORUM && part->fault == NO_FAULT)
+        return strcmp(part->words, piece->words) == 0;
     if (part->kind != PART_WAIT)
         return true;
     const bool is_same_wait = part->words == piece->words && part->timer == piece->timer
@@ -71,6 +73,8 @@ static void book(struct accountant *a, struct outage_part piece, struct sim_rang
     size_t i = 0;
     if (time.max <= time.min)
         return;
+    if (account->other_count > 0 && piece.kind != PART_UNTIL_FAULT)
+        piece.fault = NO_FAULT; /* else each occurrence of a fault would take a row */
     while (i < account->count
            && !have_one_name(a->record->scenario, &account->parts[i], &piece, node))
         i++;
@@ -100,6 +104,8 @@ static void book_time(struct accountant *a, enum part_kind kind, uint32_t fault,
 static int by_begin(const void *first, const void *second)
 {
     const struct outage_part *a = first, *b = second;
+    if ((a->kind == PART_UNEXAMINED) != (b->kind == PART_UNEXAMINED))
+        return a->kind == PART_UNEXAMINED ? 1 : -1;
     return (a->begin > b->begin) - (a->begin < b->begin);
 }
 
@@ -496,13 +502,9 @@ static bool book_with_leader(struct accountant *a, const struct outage *outage, 
 
 #define REPLAYS_MAX 4u /* further times without a leader in one outage of writes are "the rest" */
 
-bool account_find(const struct run_record *record, const struct outage *outage,
-                  const struct blame *blame, struct account *account, struct failure *failure)
+static bool book_whole(struct accountant *a, const struct outage *outage, struct failure *failure)
 {
-    const struct run_result *result = &record->result;
-    struct accountant a
-        = {.record = record, .account = account, .blamed = blame->fault, .second = blame->second};
-    *account = (struct account){.is_of_writes = outage->kind == OUTAGE_OF_WRITES};
+    const struct run_result *result = &a->record->result;
     sim_ns at = outage->begin;
     for (uint32_t i = 0, replays = 0; i < result->outage_count; i++) {
         const struct outage_row *row = &result->outages[i];
@@ -510,18 +512,51 @@ bool account_find(const struct run_record *record, const struct outage *outage,
             = {row->begin > at ? row->begin : at, row->end < outage->end ? row->end : outage->end};
         if (time.max <= time.min)
             continue;
-        book_time(&a, PART_WITH_LEADER, NO_FAULT, at, time.min);
+        book_time(a, PART_WITH_LEADER, NO_FAULT, at, time.min);
         if (replays++ >= REPLAYS_MAX)
-            book_time(&a, PART_REST, NO_FAULT, time.min, time.max);
-        else if (!book_outage(&a, row, time, failure))
+            book_time(a, PART_REST, NO_FAULT, time.min, time.max);
+        else if (!book_outage(a, row, time, failure))
             return false;
         at = time.max;
     }
-    if (!book_with_leader(&a, outage, at, failure))
-        return false;
-    gather_rest(&a, outage->end - outage->begin);
-    account_put_into_words(account, record);
-    return arena_check(&account->arena, failure);
+    return book_with_leader(a, outage, at, failure);
+}
+
+static bool close_account(struct accountant *a, sim_ns length, struct failure *failure)
+{
+    gather_rest(a, length);
+    account_put_into_words(a->account, a->record);
+    return arena_check(&a->account->arena, failure);
+}
+
+bool account_find(const struct run_record *record, const struct outage *outage,
+                  const struct blame *blame, struct account *account, struct failure *failure)
+{
+    struct accountant a
+        = {.record = record, .account = account, .blamed = blame->fault, .second = blame->second};
+    *account = (struct account){.is_of_writes = outage->kind == OUTAGE_OF_WRITES};
+    return book_whole(&a, outage, failure)
+           && close_account(&a, outage->end - outage->begin, failure);
+}
+
+bool account_of_several(const struct run_record *record, const struct outage *outages,
+                        uint32_t count, uint32_t examined_max, struct account *account,
+                        struct failure *failure)
+{
+    sim_assert(count > 0);
+    struct accountant a
+        = {.record = record, .account = account, .blamed = NO_FAULT, .second = NO_FAULT};
+    *account
+        = (struct account){.is_of_writes = outages->kind == OUTAGE_OF_WRITES, .other_count = count};
+    sim_ns length = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        length += outages[i].end - outages[i].begin;
+        if (i >= examined_max)
+            book_time(&a, PART_UNEXAMINED, NO_FAULT, outages[i].begin, outages[i].end);
+        else if (!book_whole(&a, &outages[i], failure))
+            return false;
+    }
+    return close_account(&a, length, failure);
 }
 
 bool account_of_election(const struct run_record *record, const struct election_row *row,

@@ -22,6 +22,7 @@ enum part_kind {
     PART_UNTIL_FAULT, /* the recovery began with a fault, or with its end */
     PART_UNDECIDED,   /* the run ended, or the quorum was lost, before anybody won */
     PART_WITH_LEADER, /* of an outage of writes */
+    PART_UNEXAMINED,  /* whole outages, one for each piece */
     PART_REST         /* small parts, and time without a recorded cause */
 };
 
@@ -47,6 +48,7 @@ struct account {
     struct outage_part *parts; /* in the order of their begin; "the rest" is last */
     size_t count;
     bool is_of_writes;
+    uint32_t other_count; /* the outages of account_of_several(); else 0 */
     struct arena arena;
 };
 
@@ -61,6 +63,11 @@ bool account_find(const struct run_record *record, const struct outage *outage,
 bool account_of_election(const struct run_record *record, const struct election_row *row,
                          const struct blame *blame, struct account *account,
                          struct failure *failure);
+/* One account for at least one further outage of one kind, which blames no faults. It repeats the
+ * run only for the first `examined_max` of them. */
+bool account_of_several(const struct run_record *record, const struct outage *outages,
+                        uint32_t count, uint32_t examined_max, struct account *account,
+                        struct failure *failure);
 void account_clear(struct account *account);
 
 /* For account_find(): sets `what` and `setting` of each part. */

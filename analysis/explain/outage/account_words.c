@@ -77,6 +77,10 @@ static void put_part(FILE *out, const struct run_record *record, const struct ou
                 began ? "began" : "ended");
         return;
     }
+    case PART_UNEXAMINED:
+        fprintf(out, "%s not examined, because the number of runs is limited",
+                phrase_counted(part->pieces, "outage").text);
+        return;
     case PART_MESSAGES:
         fprintf(out, "%s between ", phrase_counted(part->pieces, "message").text);
         put_nodes(out, s, part);
@@ -123,7 +127,7 @@ static bool is_one_fault(const struct account *account)
 void account_print(FILE *out, const struct scenario *scenario, const struct account *account)
 {
     const bool says_nothing
-        = account->count == 1
+        = account->count == 1 && account->other_count == 0
           && (account->parts[0].kind == PART_REST || account->parts[0].kind == PART_UNDECIDED);
     if (account->count == 0 || says_nothing)
         return;
@@ -134,7 +138,12 @@ void account_print(FILE *out, const struct scenario *scenario, const struct acco
         width = own > width ? own : width;
         length += account->parts[i].duration;
     }
-    if (!is_one_fault(account))
+    if (account->other_count > 0)
+        wording_print(
+            out, &scenario->wording,
+            account->is_of_writes ? "\n%s without writes in %s\n" : "\n%s without a leader in %s\n",
+            phrase_time(length).text, phrase_counted(account->other_count, "other outage").text);
+    else if (!is_one_fault(account))
         wording_print(out, &scenario->wording,
                       account->is_of_writes ? "\n%s without writes\n" : "\n%s without a leader\n",
                       phrase_time(length).text);

@@ -7,90 +7,25 @@
 #include "analysis/explain/election/headline.h"
 #include "analysis/explain/outage/explain.h"
 #include "analysis/explain/why/culprit.h"
+#include "analysis/explain/why/subject.h"
 #include "analysis/problems/problems.h"
 #include "scenarios/language/read/extends.h"
 #include "scenarios/language/systems/system.h"
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/wording.h"
 
-enum subject {
-    OF_SPLIT_BRAIN,
-    OF_LOST_WRITES,
-    OF_START,
-    OF_FAILOVER,
-    OF_WRITE_OUTAGE,
-    OF_ANY_OUTAGE, /* the start included */
-    OF_OUTAGE,
-    OF_ELECTION,
-    OF_STORM,
-    OF_NOTHING
-};
-
-/* The first row counts whose text is a part of the metric's name. */
-static const struct {
-    const char *part;
-    enum subject subject;
-} subjects[] = {
-    {"split_brain", OF_SPLIT_BRAIN},
-    {"stale_", OF_SPLIT_BRAIN},
-    {"double_grant", OF_SPLIT_BRAIN},
-    {"lost_writes", OF_LOST_WRITES},
-    {"startup_time", OF_START},
-    {"failover_time", OF_FAILOVER},
-    {"election_time", OF_FAILOVER},
-    {"detection_time", OF_FAILOVER},
-    {"write_outage", OF_WRITE_OUTAGE},
-    {"client_availability", OF_WRITE_OUTAGE},
-    {"availability", OF_ANY_OUTAGE},
-    {"downtime", OF_OUTAGE},
-    {"uptime", OF_OUTAGE},
-    {"lost_time", OF_OUTAGE},
-    {"recovery_time", OF_OUTAGE},
-    {"stuck_without_leader", OF_OUTAGE},
-    {"messages", OF_NOTHING},
-    {"election", OF_ELECTION},
-    {"leader_moves", OF_ELECTION},
-    {"storms", OF_STORM},
-    {"split_votes", OF_ELECTION},
-    {"term_growth", OF_ELECTION},
-    {"stability", OF_ELECTION},
-};
-
-static enum subject subject_of(const struct metric_info *metric)
-{
-    for (size_t i = 0; i < sizeof subjects / sizeof *subjects; i++)
-        if (strstr(metric->name, subjects[i].part) != NULL)
-            return subjects[i].subject;
-    return OF_NOTHING;
-}
-
 /* ---- Outages --------------------------------------------------------------------------------- */
-
-/* Whether an election replaced a lost leader during it, or it never ended. */
-static bool is_failover(const struct run_result *r, const struct outage *o)
-{
-    const struct election_row *row = outage_election(r, o);
-    return o->open || (row != NULL && row->vacant != TIME_NONE);
-}
-
-static bool belongs_to(const struct run_result *r, const struct outage *o, enum subject subject)
-{
-    if (subject == OF_START || o->number == 0)
-        return o->number == 0 && (o->open || subject == OF_START || subject == OF_ANY_OUTAGE);
-    if ((o->kind == OUTAGE_OF_WRITES) != (subject == OF_WRITE_OUTAGE))
-        return false;
-    return subject != OF_FAILOVER || is_failover(r, o);
-}
 
 /* False: there is none. */
 static bool find_longest(const struct run_record *record, enum subject subject, bool open_first,
                          struct outage *found)
 {
+    const struct scope scope = scope_of(record, subject);
     sim_ns longest = -1;
     for (uint32_t i = 0; i < outage_total(record); i++) {
         const struct outage o = outage_of(record, i);
         const sim_ns length = o.open && open_first ? SIM_FOREVER : o.end - o.begin;
-        if (length > longest && belongs_to(&record->result, &o, subject)) {
+        if (length > longest && scope_has_outage(&scope, &o)) {
             longest = length;
             *found = o;
         }
@@ -136,39 +71,17 @@ static bool put_outage(FILE *out, const struct run_record *record, const struct 
 
 /* ---- Elections ------------------------------------------------------------------------------- */
 
-static bool is_without_crash(const struct election_row *row)
+/* No setting avoids the election after a crash, so any other one comes first. NULL: the scope has
+ * none after the start. */
+static const struct election_row *avoidable_election(const struct scope *scope)
 {
-    return row->trigger == TRIGGER_TIMEOUT || row->trigger == TRIGGER_PAUSE
-           || row->trigger == TRIGGER_PARTITION;
-}
-
-/* NULL if the run has none. */
-static const struct storm_row *largest_storm(const struct run_result *r)
-{
-    const struct storm_row *largest = NULL;
-    for (uint32_t i = 0; i < r->storm_count; i++)
-        if (largest == NULL || r->storms[i].rounds > largest->rounds)
-            largest = &r->storms[i];
-    return largest;
-}
-
-static bool overlaps(const struct election_row *row, const struct storm_row *storm)
-{
-    const bool ends_before = row->decided != TIME_NONE && row->decided < storm->begin;
-    return row->started <= storm->end && !ends_before;
-}
-
-/* No setting avoids the election after a crash, so any other one comes first. Only those of `storm`
- * count, unless that is NULL. NULL: there is none after the start. */
-static const struct election_row *avoidable_election(const struct run_result *r,
-                                                     const struct storm_row *storm)
-{
+    const struct run_result *r = &scope->record->result;
     const struct election_row *best = NULL;
     int best_rank = -1;
     for (uint32_t i = elections_of_start(r); i < r->election_count; i++) {
         const struct election_row *row = &r->elections[i];
-        const int rank = 2 * is_without_crash(row) + (row->outcome == ELECTION_WON);
-        if (rank > best_rank && (storm == NULL || overlaps(row, storm))) {
+        const int rank = 2 * election_is_without_crash(row) + (row->outcome == ELECTION_WON);
+        if (rank > best_rank && scope_has_election(scope, row)) {
             best = row;
             best_rank = rank;
         }
@@ -218,8 +131,8 @@ static const struct election_row *election_of(const struct run_record *record, e
     if (subject == OF_SPLIT_BRAIN || subject == OF_LOST_WRITES)
         row = election_behind(record, subject == OF_SPLIT_BRAIN ? PROBLEM_SPLIT_BRAIN
                                                                 : PROBLEM_LOST_WRITES);
-    const struct storm_row *storm = subject == OF_STORM ? largest_storm(&record->result) : NULL;
-    return row != NULL ? row : avoidable_election(&record->result, storm);
+    const struct scope scope = scope_of(record, subject);
+    return row != NULL ? row : avoidable_election(&scope);
 }
 
 /* ---- The line -------------------------------------------------------------------------------- */
@@ -300,11 +213,11 @@ static void put_guard_line(FILE *out, const struct culprit_search *search, enum 
 const char *why_brief(struct arena *arena, const struct run_record *record,
                       const struct metric_info *metric, bool is_undecided, struct failure *failure)
 {
-    const enum subject subject = subject_of(metric);
+    const enum subject subject = subject_of_metric(metric);
     if (subject == OF_NOTHING || record->result.status != WORLD_ENDED)
         return "";
     const bool is_of_safety = subject == OF_SPLIT_BRAIN || subject == OF_LOST_WRITES;
-    const bool is_of_election = is_of_safety || subject == OF_ELECTION || subject == OF_STORM;
+    const bool is_of_election = is_of_safety || subject_is_elections(subject);
     const struct election_row *row = is_of_election ? election_of(record, subject) : NULL;
     const bool open_first = is_undecided || record->prognosis == PROGNOSIS_STAYS_DOWN;
     const struct culprit_search search = culprit_search_of(arena, record, metric, failure);

@@ -107,38 +107,46 @@ static bool compare_with(const struct answer *a)
     return true;
 }
 
-/* A goal about outages asks for the longest one, however ordinary it is. */
+/* If outages are the problem, one of them is explained, however ordinary it is. */
 static uint32_t find_outage(const struct answer *a)
 {
     const struct why_overview *o = a->overview;
-    const bool of_writes = reads(o, "write_outage") || reads(o, "client_availability");
-    const bool of_leader = reads(o, "downtime") || reads(o, "availability") || reads(o, "failover");
-    sim_ns longest = 0;
-    if (reads(o, "elections") && !of_writes && !of_leader)
+    const bool is_of_outages = subject_is_outages(o->scope.subject);
+    if (reads(o, "elections") && !is_of_outages)
         return NO_OUTAGE;
-    uint32_t number = why_main_outage(a->record, o->focus);
-    if (number != NO_OUTAGE || (!of_writes && !of_leader))
-        return number;
-    for (uint32_t i = 1; i < outage_total(a->record); i++) {
-        const struct outage one = outage_of(a->record, i);
-        if ((one.kind == OUTAGE_OF_WRITES) == of_writes && one.end - one.begin > longest) {
-            longest = one.end - one.begin;
-            number = i;
-        }
+    const uint32_t number = why_main_outage(&o->scope, o->focus);
+    if (number != NO_OUTAGE) {
+        /* A cluster that stays down comes first, unless a goal asks about something else. */
+        const struct outage outage = outage_of(a->record, number);
+        const bool asks_for_other
+            = o->failed != NULL && (!is_of_outages || o->scope.subject == OF_START);
+        if (!asks_for_other || scope_has_outage(&o->scope, &outage))
+            return number;
     }
-    return number;
+    return is_of_outages ? why_longest_outage(&o->scope, o->focus) : NO_OUTAGE;
 }
 
-/* Scripts find a long outage in the JSON even if another fault has cost more. */
+/* If the problem is a total, one outage explains only a part of it. */
+static bool explain_other_outages(const struct answer *a, uint32_t outage)
+{
+    const enum subject subject = a->overview->scope.subject;
+    const bool is_total = subject_is_outages(subject) && subject != OF_START
+                          && subject != OF_FAILOVER && !reads(a->overview, ".max");
+    return !is_total || why_other_outages(a->out, a->record, outage, a->json, a->failure);
+}
+
+/* Scripts find a long outage in the JSON even if it is no part of the worst problem. */
 static bool explain_main_outage(const struct answer *a, const struct why_election *found)
 {
+    const struct scope whole_run = scope_of(a->record, OF_NOTHING);
     uint32_t outage = find_outage(a);
-    if (outage == NO_OUTAGE && a->overview->focus != NULL && a->json != NULL)
-        outage = why_main_outage(a->record, NULL);
+    if (outage == NO_OUTAGE && a->json != NULL)
+        outage = why_main_outage(&whole_run, NULL);
     if (outage == NO_OUTAGE && a->json != NULL)
         account_json(a->json, &found->account);
     return outage == NO_OUTAGE
-           || why_outage_before_more(a->out, a->record, outage, a->json, a->failure);
+           || (why_outage_before_more(a->out, a->record, outage, a->json, a->failure)
+               && explain_other_outages(a, outage));
 }
 
 /* The breakdown matters only if the overview blames no fault, or one with several effects. */
@@ -232,8 +240,8 @@ static bool print_twin(const struct answer *a)
 static bool explain_one_election(const struct answer *a, struct steps steps)
 {
     struct why_election found;
-    bool good = why_election_find(a->record, a->request->election, a->overview->focus, &found,
-                                  a->failure);
+    bool good = why_election_find(&a->overview->scope, a->request->election, a->overview->focus,
+                                  &found, a->failure);
     if (good && a->json != NULL)
         good = election_as_json(a, steps, &found);
     else if (good)
@@ -276,9 +284,10 @@ static bool explain_by_default(const struct answer *a)
     } else if (a->counterfactual == NULL) {
         outage = find_outage(a);
     }
-    return outage != NO_OUTAGE
-               ? why_outage(a->out, a->record, outage, a->overview->known, NULL, a->failure)
-               : explain_one_election(a, (struct steps){0});
+    if (outage == NO_OUTAGE)
+        return explain_one_election(a, (struct steps){0});
+    return why_outage(a->out, a->record, outage, a->overview->known, NULL, a->failure)
+           && explain_other_outages(a, outage);
 }
 
 static bool explain_steps(const struct answer *a, struct steps steps)
@@ -374,7 +383,6 @@ static bool explain_in_sections(const struct answer *a)
     inside.out = builder_open(&lines, &a->overview->arena);
     const bool good = explain_run(&inside);
     section_print("Cause", &lines);
-    (void) fflush(text_out());
     return good;
 }
 
@@ -399,6 +407,9 @@ static bool explain_all(const struct answer *a)
                       && (topic == WHY_FAILED_STEP || print_twin(a));
     if (!is_uneventful)
         print_remarks(a, "\n", "");
+    /* The search for a fix takes seconds. text_out() only passes its lines on to stdout. */
+    (void) fflush(text_out());
+    (void) fflush(stdout);
     return good && print_fix(a, &(struct prevention){0});
 }
 

@@ -59,25 +59,52 @@ static const struct election_row *choose(const uint64_t *asked, const struct run
     return NULL;
 }
 
-/* Replaces *row by the first election that `cause` led to, if there is one; a won election is
- * preferred. *row stays if it is such an election itself. */
-static bool prefer_cause(const struct run_record *record, const struct ranked_entry *cause,
-                         const struct election_row **row, struct failure *failure)
+/* What makes an election a good example. Each merit outweighs all those before it. */
+enum merit {
+    MERIT_WON = 1,
+    MERIT_USUAL_CHOICE = 2,
+    MERIT_AVOIDABLE = 4, /* a failover after a crash can lie within a storm, but is no part of it */
+    MERIT_OF_CAUSE = 8,
+    MERIT_AFTER_START = 16,
+    MERIT_IN_SCOPE = 32
+};
+
+static unsigned merits_of(const struct scope *scope, const struct election_row *row)
 {
-    const struct run_result *result = &record->result;
-    const struct election_row *found = NULL;
+    unsigned merits = row->outcome == ELECTION_WON ? MERIT_WON : 0;
+    if (scope->subject == OF_STORM && election_is_without_crash(row))
+        merits |= MERIT_AVOIDABLE;
+    if (row->trigger != TRIGGER_STARTUP)
+        merits |= MERIT_AFTER_START;
+    if (scope_has_election(scope, row))
+        merits |= MERIT_IN_SCOPE;
+    return merits;
+}
+
+/* Replaces the usual choice *row by the first election with the most merits. If no entry is the
+ * cause of the scope's elections, one without a fault is the best example. */
+static bool prefer_example(const struct scope *scope, const struct ranked_entry *cause,
+                           const struct election_row **row, struct failure *failure)
+{
+    const struct run_result *result = &scope->record->result;
+    const struct election_row *usual = *row;
     struct reason *reasons = calloc(result->election_count, sizeof *reasons);
     if (reasons == NULL)
         return failure_set(failure, "out of memory");
-    const bool good = reasons_find(record, reasons, failure);
-    for (uint32_t i = elections_of_start(result); good && i < result->election_count; i++) {
+    const bool good = reasons_find(scope->record, reasons, failure);
+    unsigned most = 0;
+    for (uint32_t i = 0; good && i < result->election_count; i++) {
         const struct election_row *next = &result->elections[i];
-        const bool is_better = found == NULL || next == *row
-                               || (found->outcome != ELECTION_WON && next->outcome == ELECTION_WON);
-        if (is_better && ranked_entry_has(cause, record, reasons[i].fault))
-            found = next;
+        const bool is_of_cause = cause != NULL
+                                     ? ranked_entry_has(cause, scope->record, reasons[i].fault)
+                                     : reasons[i].fault == NO_FAULT;
+        const unsigned merits = merits_of(scope, next) | (is_of_cause ? MERIT_OF_CAUSE : 0)
+                                | (next == usual ? MERIT_USUAL_CHOICE : 0);
+        if (merits > most) {
+            most = merits;
+            *row = next;
+        }
     }
-    *row = found != NULL ? found : *row;
     free(reasons);
     return good;
 }
@@ -115,10 +142,11 @@ static bool find_blockage(const struct run_record *record, struct why_election *
     return good && arena_check(&found->chain.arena, failure);
 }
 
-bool why_election_find(const struct run_record *record, const uint64_t *number,
+bool why_election_find(const struct scope *scope, const uint64_t *number,
                        const struct ranked_entry *cause, struct why_election *found,
                        struct failure *failure)
 {
+    const struct run_record *record = scope->record;
     *found = (struct why_election){0};
     const bool has_many = number == NULL && breakdown_applies(&record->result);
     if (has_many && !breakdown_explain(record, &found->breakdown, failure))
@@ -126,8 +154,9 @@ bool why_election_find(const struct run_record *record, const uint64_t *number,
     const struct election_row *row = choose(number, &record->result, &found->breakdown, failure);
     if (row == NULL)
         return false;
-    const bool has_choice = cause != NULL && cause->fault_count < record->result.fault_count;
-    if ((has_choice && !prefer_cause(record, cause, &row, failure))
+    const bool has_other_faults = cause != NULL && cause->fault_count < record->result.fault_count;
+    const bool has_choice = number == NULL && (has_other_faults || !scope_has_election(scope, row));
+    if ((has_choice && !prefer_example(scope, cause, &row, failure))
         || !explain_and_test(record, row, &found->history, &found->explanation, &found->blame,
                              failure))
         return false;

@@ -10,6 +10,7 @@
 #include "analysis/explain/outage/quorum_loss.h"
 #include "analysis/explain/past/printed.h"
 #include "analysis/explain/tally/breakdown.h"
+#include "analysis/explain/why/subject.h"
 
 struct why_election {
     struct breakdown breakdown; /* empty if there are few elections, or with --election */
@@ -24,10 +25,10 @@ struct why_election {
     struct printed printed;
 };
 
-/* `number` counts from 1. NULL asks for the election that matters most: one that `cause` led to,
- * unless that is NULL. False: *failure says why.
+/* `number` counts from 1. NULL asks for the election that matters most: one of the scope, and
+ * one that `cause` led to, unless that is NULL. False: *failure says why.
  * Call why_election_clear() in any case. */
-bool why_election_find(const struct run_record *record, const uint64_t *number,
+bool why_election_find(const struct scope *scope, const uint64_t *number,
                        const struct ranked_entry *cause, struct why_election *found,
                        struct failure *failure);
 /* Adds what only the text shows. It can repeat the run. */

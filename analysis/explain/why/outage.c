@@ -5,6 +5,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
 #include "analysis/explain/outage/explain.h"
+#include "analysis/explain/outage/others.h"
 #include "analysis/explain/past/printed.h"
 #include "analysis/explain/tally/breakdown.h"
 #include "analysis/explain/why/print.h"
@@ -100,6 +101,24 @@ bool why_outage_before_more(FILE *out, const struct run_record *record, uint32_t
     return good;
 }
 
+bool why_other_outages(FILE *out, const struct run_record *record, uint32_t number, struct json *j,
+                       struct failure *failure)
+{
+    const struct outage explained = outage_of(record, number);
+    struct account account;
+    const bool good = other_outages_find(record, &explained, &account, failure);
+    if (good && j == NULL) {
+        account_print(out, record->scenario, &account);
+    } else if (good && account.count > 0) {
+        json_begin(j, "other_outages", '{');
+        json_number(j, "count", account.other_count);
+        account_json(j, &account);
+        json_end(j, '}');
+    }
+    account_clear(&account);
+    return good;
+}
+
 /* The outage in which the cluster stays down; NO_OUTAGE if it does not, or in no single outage. */
 static uint32_t final_outage(const struct run_record *record)
 {
@@ -135,8 +154,37 @@ static sim_ns usual_length(const struct run_record *record, const struct outage 
     return is_stall ? blame_timeout(record->scenario) : blame_reach(record->scenario);
 }
 
-uint32_t why_main_outage(const struct run_record *record, const struct ranked_entry *cause)
+static bool is_near(const struct run_record *record, const struct outage *o,
+                    const struct ranked_entry *cause)
 {
+    return cause == NULL
+           || ranked_entry_overlap(cause, record, (struct sim_range){o->begin, o->end}) > 0;
+}
+
+static uint32_t longest_near(const struct scope *scope, const struct ranked_entry *cause)
+{
+    uint32_t number = NO_OUTAGE;
+    sim_ns longest = 0;
+    for (uint32_t i = 0; i < outage_total(scope->record); i++) {
+        const struct outage o = outage_of(scope->record, i);
+        if (o.end - o.begin > longest && scope_has_outage(scope, &o)
+            && is_near(scope->record, &o, cause)) {
+            longest = o.end - o.begin;
+            number = i;
+        }
+    }
+    return number;
+}
+
+uint32_t why_longest_outage(const struct scope *scope, const struct ranked_entry *cause)
+{
+    const uint32_t number = longest_near(scope, cause);
+    return number != NO_OUTAGE ? number : longest_near(scope, NULL);
+}
+
+uint32_t why_main_outage(const struct scope *scope, const struct ranked_entry *cause)
+{
+    const struct run_record *record = scope->record;
     const struct run_result *r = &record->result;
     uint32_t number = final_outage(record);
     if (number != NO_OUTAGE || (cause == NULL && breakdown_applies(r)))
@@ -149,11 +197,10 @@ uint32_t why_main_outage(const struct run_record *record, const struct ranked_en
     sim_ns longest = -1;
     for (uint32_t i = outage_start_failed(record) ? 0 : 1; i < outage_total(record); i++) {
         const struct outage o = outage_of(record, i);
-        const struct sim_range time = {o.begin, o.end};
         const sim_ns length = o.end - o.begin;
         const bool is_long = !has_election || length > usual_length(record, &o);
-        if (is_long && length > longest
-            && (cause == NULL || ranked_entry_overlap(cause, record, time) > 0)) {
+        if (is_long && length > longest && scope_has_outage(scope, &o)
+            && is_near(record, &o, cause)) {
             longest = length;
             number = i;
         }

@@ -5,6 +5,7 @@
 #include "analysis/base/failure.h"
 #include "analysis/base/json.h"
 #include "analysis/explain/blame/ranking.h"
+#include "analysis/explain/why/subject.h"
 
 #define NO_OUTAGE UINT32_MAX
 
@@ -18,10 +19,16 @@ bool why_outage_before_more(FILE *out, const struct run_record *record, uint32_t
                             struct json *j, struct failure *failure);
 /* Whether the cluster stays down, and this outage lasts to the end. */
 bool why_outage_is_final(const struct run_record *record, uint64_t number);
-/* The outage that `why` explains in detail: the final one; or else the longest one near a
- * fault of `cause`, if it is far longer than a failover or no election followed the start. The
- * start counts only if it failed. If `cause` is NULL, any outage counts, but only in a run with few
- * elections. NO_OUTAGE if there is none. */
-uint32_t why_main_outage(const struct run_record *record, const struct ranked_entry *cause);
+/* The outage that `why` explains in detail: the final one; or else the longest one of the scope
+ * near a fault of `cause`, if it is far longer than a failover or no election followed the start.
+ * The start counts only if it failed. If `cause` is NULL, any outage of the scope counts, but only
+ * in a run with few elections. NO_OUTAGE if there is none. */
+uint32_t why_main_outage(const struct scope *scope, const struct ranked_entry *cause);
+/* The longest outage of the scope, however ordinary it is; or NO_OUTAGE. Those near a fault of
+ * `cause`, which can be NULL, come first. */
+uint32_t why_longest_outage(const struct scope *scope, const struct ranked_entry *cause);
+/* Prints the account of other_outages_find(), or writes it as the member `other_outages`. */
+bool why_other_outages(FILE *out, const struct run_record *record, uint32_t number, struct json *j,
+                       struct failure *failure);
 
 #endif

@@ -1,6 +1,7 @@
 #include "analysis/explain/why/overview.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/base/builder.h"
@@ -9,6 +10,7 @@
 #include "analysis/explain/advice/of_run.h"
 #include "analysis/explain/blame/ranking_text.h"
 #include "analysis/explain/election/cause.h"
+#include "analysis/explain/tally/reasons.h"
 #include "analysis/explain/why/section.h"
 
 static bool is_of_safety(enum problem_topic topic)
@@ -19,7 +21,7 @@ static bool is_of_safety(enum problem_topic topic)
 bool why_overview_find(const struct run_record *record, const struct goal_options *options,
                        struct why_overview *o, struct failure *failure)
 {
-    *o = (struct why_overview){.known = NO_FAULT};
+    *o = (struct why_overview){.scope = scope_of(record, OF_NOTHING), .known = NO_FAULT};
     o->table = problem_table_of_run(&o->arena, record);
     o->options = *options;
     o->goals = user_goals_of(record->scenario, options, &o->arena);
@@ -71,11 +73,36 @@ static enum problem_topic worst_of_availability(const struct problem_table *tabl
 }
 
 /* The count of elections includes planned transfers, so it decides only if none caused downtime. */
-static enum measure measure_of(enum problem_topic topic, const struct cost *whole)
+static enum measure measure_of(enum subject subject, const struct cost *whole)
 {
-    if (topic == TOPIC_STORMS)
+    if (subject == OF_SPURIOUS_ELECTION)
+        return MEASURE_SPURIOUS;
+    if (subject == OF_ELECTION_WITHOUT_CRASH)
+        return MEASURE_WITHOUT_CRASH;
+    if (subject == OF_STORM)
         return MEASURE_STORM_ROUNDS;
     return whole->of[MEASURE_DOWNTIME] > 0 ? MEASURE_DOWNTIME : MEASURE_ELECTIONS;
+}
+
+/* `measure` counts the elections of the scope. */
+static bool check_chance(const struct scope *scope, enum measure measure, struct ranking *ranking,
+                         struct failure *failure)
+{
+    const struct run_result *r = &scope->record->result;
+    if (ranking->count == 0 || ranking->whole.of[measure] == 0)
+        return true;
+    struct reason *reasons = calloc(r->election_count, sizeof *reasons);
+    if (reasons == NULL)
+        return failure_set(failure, "out of memory");
+    const bool good = reasons_find(scope->record, reasons, failure);
+    int64_t by_random_loss = 0;
+    for (uint32_t i = 0; good && i < r->election_count; i++)
+        by_random_loss += scope_has_election(scope, &r->elections[i])
+                          && reasons[i].cause == ROOT_LOSS && reasons[i].fault == NO_FAULT;
+    free(reasons);
+    if (by_random_loss > ranking->whole.of[measure] / 2)
+        ranking_check_chance(ranking, measure);
+    return good;
 }
 
 bool why_overview_rank(const struct run_record *record, bool is_traced, struct why_overview *o,
@@ -92,10 +119,20 @@ bool why_overview_rank(const struct run_record *record, bool is_traced, struct w
     const struct ranking_condition *asked = needs_condition ? &condition : NULL;
     if (!ranking_find(record, asked, &o->ranking, failure))
         return false;
-    const enum measure measure = measure_of(topic, &o->ranking.whole);
-    o->measures
-        = MEASURE_BIT(MEASURE_CONDITION) | MEASURE_BIT(MEASURE_DOWNTIME) | MEASURE_BIT(measure);
+    const bool is_of_goal = o->failed != NULL && !is_traced;
+    const struct scope scope = scope_of(record, is_of_goal ? subject_of_goal(&o->goals, o->failed)
+                                                           : subject_of_topic(record, topic));
+    const enum measure measure = measure_of(scope.subject, &o->ranking.whole);
+    const bool counts_elections = measure == MEASURE_SPURIOUS || measure == MEASURE_WITHOUT_CRASH;
+    if (counts_elections && !check_chance(&scope, measure, &o->ranking, failure))
+        return false;
+    o->measures = MEASURE_BIT(MEASURE_CONDITION) | MEASURE_BIT(measure);
+    if (topic == TOPIC_STORMS)
+        o->measures |= MEASURE_BIT(MEASURE_STORM_ROUNDS);
+    if (!counts_elections || summary_row_of(&o->table, TOPIC_DOWNTIME)->runs > 0)
+        o->measures |= MEASURE_BIT(MEASURE_DOWNTIME);
     if (!is_traced) {
+        o->scope = scope;
         const enum measure worst = needs_condition ? MEASURE_CONDITION : measure;
         o->focus = ranking_cause(&o->ranking, worst);
         if (!ranking_try_other_seeds(record, asked, worst, &o->ranking, failure))
@@ -105,7 +142,10 @@ bool why_overview_rank(const struct run_record *record, bool is_traced, struct w
                              && scenario_hiccup(record->scenario, o->focus->spec) == NULL;
     if (occurs_once)
         o->known = o->focus->first_fault;
-    return mechanism_find(record, &o->mechanism, failure);
+    const bool good = mechanism_find(record, &o->mechanism, failure);
+    if (scope.subject == OF_SPURIOUS_ELECTION)
+        o->mechanism.stale = NULL; /* the election that replaced it was necessary */
+    return good;
 }
 
 /* ---- Output ---------------------------------------------------------------------------------- */

@@ -7,6 +7,7 @@
 #include "analysis/explain/blame/problem_text.h"
 #include "analysis/explain/blame/ranking.h"
 #include "analysis/explain/rounds/mechanism.h"
+#include "analysis/explain/why/subject.h"
 
 struct why_overview {
     struct arena arena;
@@ -15,6 +16,7 @@ struct why_overview {
     struct user_goals goals;
     const struct user_goal *failed; /* the first goal that the run fails; or NULL */
     /* Only after why_overview_rank(). */
+    struct scope scope; /* of the failed goal, or else of the worst problem; before: OF_NOTHING */
     struct ranking ranking;
     unsigned measures;                /* whose causes the text names, with MEASURE_BIT() */
     const struct ranked_entry *focus; /* the cause of the worst problem, in `ranking`; or NULL */

@@ -1,0 +1,162 @@
+#include "analysis/explain/why/subject.h"
+
+#include <string.h>
+
+/* The first row counts whose text is a part of the metric's name. */
+static const struct {
+    const char *part;
+    enum subject subject;
+} subjects[] = {
+    {"split_brain", OF_SPLIT_BRAIN},
+    {"stale_", OF_SPLIT_BRAIN},
+    {"double_grant", OF_SPLIT_BRAIN},
+    {"lost_writes", OF_LOST_WRITES},
+    {"startup_time", OF_START},
+    {"failover_time", OF_FAILOVER},
+    {"election_time", OF_FAILOVER},
+    {"detection_time", OF_FAILOVER},
+    {"write_outage", OF_WRITE_OUTAGE},
+    {"client_availability", OF_WRITE_OUTAGE},
+    {"availability", OF_ANY_OUTAGE},
+    {"downtime", OF_OUTAGE},
+    {"uptime", OF_OUTAGE},
+    {"lost_time", OF_OUTAGE},
+    {"recovery_time", OF_OUTAGE},
+    {"stuck_without_leader", OF_OUTAGE},
+    {"messages", OF_NOTHING},
+    {"storms", OF_STORM},
+    {"needless_elections", OF_SPURIOUS_ELECTION},
+    {"elections_without_crash", OF_ELECTION_WITHOUT_CRASH},
+    {"leader_moves", OF_LEADER_CHANGE},
+    {"split_votes", OF_SPLIT_VOTE},
+    {"election", OF_ELECTION},
+    {"term_growth", OF_ELECTION},
+    {"stability", OF_ELECTION},
+};
+
+enum subject subject_of_metric(const struct metric_info *metric)
+{
+    for (size_t i = 0; i < sizeof subjects / sizeof *subjects; i++)
+        if (strstr(metric->name, subjects[i].part) != NULL)
+            return subjects[i].subject;
+    return OF_NOTHING;
+}
+
+enum subject subject_of_goal(const struct user_goals *goals, const struct user_goal *goal)
+{
+    for (size_t i = 0; i < sizeof subjects / sizeof *subjects; i++)
+        if (user_goal_reads(goals, goal, subjects[i].part))
+            return subjects[i].subject;
+    return OF_NOTHING;
+}
+
+enum subject subject_of_topic(const struct run_record *record, enum problem_topic topic)
+{
+    const struct problems problems = problems_of(record, 0);
+    const struct problem_sums sums = problem_sums_of(record, &problems);
+    switch (topic) {
+    case TOPIC_SPLIT_BRAIN:
+        return OF_SPLIT_BRAIN;
+    case TOPIC_LOST_WRITES:
+        return OF_LOST_WRITES;
+    case TOPIC_STORMS:
+        return OF_STORM;
+    case TOPIC_DOWNTIME:
+        if (sums.slow_starts.worst > sums.longest_write_outage)
+            return OF_ANY_OUTAGE;
+        return sums.write_outage > sums.downtime ? OF_WRITE_OUTAGE : OF_OUTAGE;
+    case TOPIC_LEADER_CHANGES:
+        return sums.marked_changes.count > sums.spurious.count ? OF_ELECTION_WITHOUT_CRASH
+                                                               : OF_SPURIOUS_ELECTION;
+    case TOPIC_INVARIANTS:
+    case TOPIC_COUNT:
+        return OF_NOTHING;
+    }
+    sim_unreachable();
+}
+
+bool subject_is_outages(enum subject subject)
+{
+    return subject >= OF_START && subject <= OF_OUTAGE;
+}
+
+bool subject_is_elections(enum subject subject)
+{
+    return subject >= OF_STORM;
+}
+
+/* ---- In one run ------------------------------------------------------------------------------ */
+
+struct scope scope_of(const struct run_record *record, enum subject subject)
+{
+    const struct run_result *r = &record->result;
+    struct scope scope = {subject, record, NULL};
+    for (uint32_t i = 0; i < r->storm_count; i++)
+        if (scope.storm == NULL || r->storms[i].rounds > scope.storm->rounds)
+            scope.storm = &r->storms[i];
+    return scope;
+}
+
+static bool meets_storm(const struct scope *scope, sim_ns begin, sim_ns end)
+{
+    return scope->storm != NULL && begin <= scope->storm->end && end >= scope->storm->begin;
+}
+
+/* The row of a failed election has no end, but the next election follows it. */
+static sim_ns latest_end(const struct run_result *r, const struct election_row *row)
+{
+    if (row->decided != TIME_NONE)
+        return row->decided;
+    return row->number < r->election_count ? row[1].started - 1 : r->ended_at;
+}
+
+bool election_is_without_crash(const struct election_row *row)
+{
+    return row->trigger == TRIGGER_TIMEOUT || row->trigger == TRIGGER_PAUSE
+           || row->trigger == TRIGGER_PARTITION;
+}
+
+bool scope_has_election(const struct scope *scope, const struct election_row *row)
+{
+    const bool is_won = row->outcome == ELECTION_WON;
+    switch (scope->subject) {
+    case OF_STORM:
+        return meets_storm(scope, row->started, latest_end(&scope->record->result, row));
+    case OF_SPURIOUS_ELECTION:
+        return row->trigger == TRIGGER_TIMEOUT && row->deposed;
+    case OF_ELECTION_WITHOUT_CRASH:
+        return is_won && election_is_without_crash(row);
+    case OF_LEADER_CHANGE:
+        return is_won && row->trigger != TRIGGER_STARTUP && row->winner != row->previous_leader;
+    case OF_SPLIT_VOTE:
+        return row->rounds > 1 || row->outcome == ELECTION_FAILED;
+    default:
+        return true;
+    }
+}
+
+/* Whether an election replaced a lost leader during it, or it never ended. */
+static bool is_failover(const struct run_result *r, const struct outage *o)
+{
+    const struct election_row *row = outage_election(r, o);
+    return o->open || (row != NULL && row->vacant != TIME_NONE);
+}
+
+bool scope_has_outage(const struct scope *scope, const struct outage *o)
+{
+    const enum subject subject = scope->subject;
+    const struct run_result *r = &scope->record->result;
+    if (subject == OF_STORM)
+        return meets_storm(scope, o->begin, o->end);
+    if (subject_is_elections(subject)) {
+        const struct election_row *row = outage_election(r, o);
+        return row != NULL && scope_has_election(scope, row);
+    }
+    if (!subject_is_outages(subject))
+        return true;
+    if (subject == OF_START || o->number == 0)
+        return o->number == 0 && (o->open || subject == OF_START || subject == OF_ANY_OUTAGE);
+    if ((o->kind == OUTAGE_OF_WRITES) != (subject == OF_WRITE_OUTAGE))
+        return false;
+    return subject != OF_FAILOVER || is_failover(r, o);
+}

@@ -1,0 +1,65 @@
+#!/usr/bin/env bash
+# why_subject.sh CONCLAVE: `why` explains the problem that it names, and not another event of the run.
+source "$(dirname "$0")/../library"
+cd "$work"
+scenario() { printf '%s\n' "cluster: {nodes: $1}" "duration: $2" "${@:3}" >s.yaml; }
+why() { ends_with 0 why s.yaml --no-advice --json "$@"; }
+# attributes MEASURE KIND
+attributes() { holds "(SELECT value ->> 'kind' = '$2' FROM json_each(j, '\$.attributions') WHERE value ->> 'of' = '$1')"; }
+sum_of() { echo "(SELECT sum(value ->> 'duration_ns') FROM json_each(j, '\$.$1'))"; }
+# adds_up_to METRIC: the accounts of the outage and of the others have the total of `run`.
+adds_up_to() {
+    local total
+    why
+    total=$(query "SELECT $(sum_of outage_parts) + $(sum_of other_outages.outage_parts) FROM answer")
+    why --for "$1 > $((total - 1000))ns and $1 < $((total + 1000))ns"
+}
+
+# ---- Random loss causes a spurious election after a necessary failover ----
+scenario 5 30s 'algorithm: raft' 'seed: 516' 'raft: {election_timeout: 150ms..300ms, heartbeat_interval: 50ms}' \
+    'network: {latency: 8ms..12ms, loss: 1%}' 'faults: [{at: 10s, for: 10s, isolate: leader}]'
+why
+is election 3
+is cause loss
+is fault ''
+attributes spurious_elections chance
+why --for 'spurious_elections > 0'
+is election 3
+attributes condition chance
+why --election 2
+is cause partition
+
+# ---- One fault causes the downtime, and another one the spurious election ----
+scenario 5 2m 'system: etcd 3.4' 'faults: [{at: 20s, for: 10s, crash: leader}, {at: 60s, for: 4s, isolate: follower}]'
+why
+is problem leader_changes
+is fault 2
+attributes spurious_elections one
+why --for 'elections_without_crash > 0'
+is fault 2
+why --for 'startup_time > 1ms'
+is outage.number 0
+
+# ---- A write outage consists of the failover and of later stalls ----
+scenario 3 3m 'system: mongodb' 'network: {latency: 2ms}' 'workload: {interval: 100ms}' 'faults: [{at: 60s..70s, crash: leader}]'
+adds_up_to write_outage.total
+is outage.kind writes
+is 'other_outages.outage_parts[0].setting' heartbeatIntervalMillis
+why --for 'write_outage.max > 5s'
+is other_outages ''
+
+# ---- Outages that are too many to examine still count ----
+scenario 3 100s 'algorithm: raft' 'faults: [{every: 2s, for: 1s, crash: leader}]'
+adds_up_to downtime.total
+holds "j ->> '\$.other_outages.count' > 32"
+
+# ---- The same entry causes elections long before its storm ----
+scenario 3 3h 'system: mongodb' 'seed: 42' 'network: {latency: 2ms}' 'faults: [{every: 1m, for: 2s..15s, isolate: random}]'
+why
+is problem storms
+holds "j ->> '\$.backwards[0].at_ns' BETWEEN j ->> '\$.storms[0].begin_ns' AND j ->> '\$.storms[0].end_ns'"
+
+# ---- The explanation does not wait for the search for a fix ----
+first_output why s.yaml
+matches '^Cause'
+omits '^(Fix|No fix|Keep|Unsure)'
