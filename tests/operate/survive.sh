@@ -171,3 +171,7 @@ outcome maintenance 'n1 during maintenance of s1' down
 # In a large cluster, a follower does not stand for a member that could lead. Only the replacement costs nothing.
 survive 0 'algorithm: raft, cluster: {nodes: 7}' --json
 [ "$(count "value ->> 'outcome' = 'unaffected'")" = 1 ] || fail "the loss of a member looks harmless"
+
+# A partition between two equal sites stops the cluster in every trial, whoever leads.
+survive 0 'system: zookeeper, cluster: {nodes: 4, regions: {a: [n1, n2], b: [n3, n4]}}' --json
+matches '"finding": .*partition between a and b.* 4 of 4'

@@ -35,16 +35,23 @@ static void add_trial(const struct work *w, struct outcome *outcome, struct tria
 }
 
 /* Once a case is known to stay down, waiting would tell nothing new. The trial only looks for the
- * other problems, which appear early. */
-static bool try_briefly(const struct work *w, struct trial trial, struct trial_result *result)
+ * other problems, which appear early. If it ends without a recovery, it counts in `down`, but it is
+ * too short to become the worst trial. */
+static bool try_briefly(const struct work *w, struct trial trial, struct problem *down,
+                        struct trial_result *result)
 {
     struct run_record record;
     trial.window = trial_window(w->testbed);
     const bool good = trial_simulate(w->testbed, &trial, &record, w->failure)
                       && trial_observe(&trial, &record, w->required, result, w->failure);
     run_record_free(&record);
-    if (good && result->problems.of[PROBLEM_OUTAGE].unfinished > 0)
+    if (good && result->problems.of[PROBLEM_OUTAGE].unfinished > 0) {
+        down->runs++;
+        down->count++;
+        down->unfinished++;
+        down->seconds += result->problems.of[PROBLEM_OUTAGE].remaining;
         result->problems.of[PROBLEM_OUTAGE] = (struct problem){0};
+    }
     return good;
 }
 
@@ -108,9 +115,10 @@ static bool try_with_leader(const struct work *w, const struct failure_case *c,
     struct problems seen = {0};
     for (unsigned i = 0; i < trials_for(testbed, c, outcome_kind_of(&seen)); i++) {
         const struct trial trial = plan_trial(testbed, c, start, (first + i) % START_TRIALS);
-        const bool down = problems_have(&outcome->problems, PROBLEM_STAYS_DOWN);
+        struct problem *down = &outcome->problems.of[PROBLEM_STAYS_DOWN];
         struct trial_result result;
-        if (down ? !try_briefly(w, trial, &result) : !try_patiently(w, trial, &result))
+        if (down->runs > 0 ? !try_briefly(w, trial, down, &result)
+                           : !try_patiently(w, trial, &result))
             return false;
         result.leader = (node_id) (start - w->survey->starts.of);
         add_trial(w, outcome, result);
