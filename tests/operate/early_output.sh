@@ -4,6 +4,8 @@ source "$(dirname "$0")/../library"
 cd "$work"
 echo '{duration: 1m, system: zookeeper, cluster: {nodes: 3}, variants: [{name: small}, {name: large, set: {cluster.nodes: 25}}]}' >s.yaml
 
-first_output survive s.yaml --jobs 1
-matches '^small'
-omits '^large'
+for command in survive review; do
+    first_output $command s.yaml --jobs 1
+    matches '^small'
+    omits '^large'
+done

@@ -30,7 +30,9 @@ const char *check_question(const struct review *r, enum check check);
 /* Returns the first line of *text without its line break, and moves *text on; NULL at the end. */
 const char *review_next_line(const char **text, struct arena *arena);
 
-/* print.c: both write to standard output. `has_page`: the user gets the report, too. */
+/* print.c: prints and flushes one of several variants. reviews_print() then only compares them. */
+void reviews_print_variant(const struct reviews *all, const struct review *r);
+/* Both write to standard output. `has_page`: the user gets the report, too. */
 void reviews_print(const struct reviews *all, bool has_page);
 void reviews_print_json(const struct reviews *all);
 /* One entry of "checklist". */

@@ -49,12 +49,17 @@ static bool is_standard_output(const char *path)
     return path != NULL && strcmp(path, "-") == 0;
 }
 
+static bool prints_text(const struct review_request *request)
+{
+    return !request->json && !request->quiet && !is_standard_output(request->page)
+           && !is_standard_output(request->alerts);
+}
+
 static enum exit_status conclude(const struct review_request *request, const struct reviews *all)
 {
     const struct alert_rules *alerts = &all->list[0].alerts;
     const bool is_misconfigured = all->input.mistakes.count > 0;
-    const bool prints = !request->quiet && !is_standard_output(request->page)
-                        && !is_standard_output(request->alerts);
+    const bool prints = prints_text(request);
     if (request->json)
         (is_misconfigured ? misconfigured_print_json : reviews_print_json)(all);
     else if (prints && is_misconfigured)
@@ -99,12 +104,17 @@ static enum exit_status review_all(const struct review_request *request, struct 
         good = failure_set_user(&failure, "--alerts needs one cluster; choose it with --variant");
     if (good && !request->quiet)
         print_remarks(&all->input);
+    /* Each variant takes seconds, so its text does not wait for the others. */
+    const bool prints_each
+        = prints_text(request) && plan->variant_count > 1 && all->input.mistakes.count == 0;
     for (; good && *count < plan->variant_count; ++*count) {
         all->list[*count].survey = &all->surveys.list[*count];
         good = review_make(&all->list[*count], plan->scenarios[*count], plan->names[*count],
                            options, &failure);
+        progress_end(options->adviser.table.progress);
+        if (good && prints_each)
+            reviews_print_variant(all, &all->list[*count]);
     }
-    progress_end(options->adviser.table.progress);
     const bool is_written = good && open_files(request, &files, &failure)
                             && write_files(request, all, &files, &failure);
     const bool is_kept = close_files(&files, is_written, &failure);

@@ -79,25 +79,29 @@ static bool is_about_gap(const char *label)
            || strcmp(label, "Untried") == 0;
 }
 
-static void print_variants(const struct reviews *all)
+void reviews_print_variant(const struct reviews *all, const struct review *r)
+{
+    const struct advice_lines lines = review_lines(r);
+    text_printf("%s: %s.\n", r->survey->name, review_headline(r, &all->input));
+    if (*answer_unmet(r->survey).text != '\0')
+        answer_print(text_out(), "  ",
+                     builder_format(r->arena, "FAIL: %s.", answer_unmet(r->survey).text));
+    /* The table of all variants has what the cluster survives. */
+    for (const struct advice_line *line = lines.all; line < lines.all + lines.count; line++)
+        if (is_about_gap(line->label))
+            text_printf("  %s: %s.\n", line->label, line->text);
+    for (const struct change *c = r->changes.list; c < r->changes.list + r->changes.count; c++)
+        text_printf("  %s %u:  %s\n", change_kind(c), c->number, c->name);
+    (void) fflush(text_out());
+    (void) fflush(stdout); /* text_out() only passes its lines on */
+}
+
+static void print_comparison(const struct reviews *all)
 {
     char alignment[GRID_COLUMNS_MAX + 1];
     const struct grid g = surveys_side_by_side(&all->surveys, alignment);
-    grid_write_text(text_out(), &g, text_columns());
     text_line("");
-    for (const struct review *r = all->list; r < all->list + all->surveys.count; r++) {
-        const struct advice_lines lines = review_lines(r);
-        text_printf("%s: %s.\n", r->survey->name, review_headline(r, &all->input));
-        if (*answer_unmet(r->survey).text != '\0')
-            answer_print(text_out(), "  ",
-                         builder_format(r->arena, "FAIL: %s.", answer_unmet(r->survey).text));
-        /* The table above has what the cluster survives. */
-        for (const struct advice_line *line = lines.all; line < lines.all + lines.count; line++)
-            if (is_about_gap(line->label))
-                text_printf("  %s: %s.\n", line->label, line->text);
-        for (const struct change *c = r->changes.list; c < r->changes.list + r->changes.count; c++)
-            text_printf("  %s %u:  %s\n", change_kind(c), c->number, c->name);
-    }
+    grid_write_text(text_out(), &g, text_columns());
 }
 
 void reviews_print(const struct reviews *all, bool has_page)
@@ -105,7 +109,7 @@ void reviews_print(const struct reviews *all, bool has_page)
     if (all->surveys.count == 1)
         print_one(all);
     else
-        print_variants(all);
+        print_comparison(all);
     const struct assumptions list = surveys_assumptions(&all->surveys);
     text_line("");
     print_assumptions(&list);
