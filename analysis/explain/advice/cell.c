@@ -15,7 +15,7 @@
 /* The events of a cell, in units of its share of the budget. An objective can need thousands of
  * runs, and the runs of a standard failure are short. */
 static const double event_shares[]
-    = {[DEPTH_SCREEN] = 0.075, [DEPTH_SAMPLE] = 0.4, [DEPTH_VERIFY] = 1.25};
+    = {[DEPTH_GLANCE] = 0.01, [DEPTH_SCREEN] = 0.075, [DEPTH_SAMPLE] = 0.4, [DEPTH_VERIFY] = 1.25};
 #define OBJECTIVE_SHARES 8
 #define FAILURE_SHARE 0.15
 
@@ -199,6 +199,8 @@ static bool add_run(void *context, const struct run_record *record)
         cell->outages[cell->seeds.count]
             = problems_have(&own, PROBLEM_STAYS_DOWN) ? (double) INFINITY : longest_outage(&own);
     }
+    if (x->counting.is_blip)
+        count_add(&cell->counts[SYMPTOM_AVOIDABLE], (double) own.of[PROBLEM_LEADER_CHANGES].count);
     if (x->counting.is_scenario || x->counting.has_goals)
         goal_sample_add(&cell->goals, &bench->symptoms.goals, record);
     for (uint32_t i = 0; cell->metrics != NULL && i < metric_count(); i++) {
@@ -221,7 +223,7 @@ static struct count count_of_goal(const struct user_goal *goal, struct goal_resu
                                   enum depth depth)
 {
     if (goal->kind == USER_OBJECTIVE) {
-        const bool fails = depth == DEPTH_SCREEN ? r.state == GOAL_FAILS : r.is_beyond;
+        const bool fails = depth <= DEPTH_SCREEN ? r.state == GOAL_FAILS : r.is_beyond;
         const bool is_close = depth == DEPTH_VERIFY && r.state == GOAL_OPEN;
         const uint64_t failing = fails ? r.runs : 0, touched = is_close ? r.runs : failing;
         return (struct count){r.runs, failing, touched, r.has_value ? r.worst : fails};
@@ -297,6 +299,7 @@ static uint64_t runs_of(enum depth depth, const struct budget *budget)
     const double factor = budget_factor(budget);
     switch (depth) {
     case DEPTH_NONE:
+    case DEPTH_GLANCE:
     case DEPTH_SCREEN:
         return SCREEN_RUNS;
     case DEPTH_SAMPLE:

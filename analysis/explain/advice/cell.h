@@ -8,8 +8,9 @@
 #include "analysis/explain/advice/symptoms.h"
 #include "analysis/problems/problem_table.h"
 
-/* DEPTH_SAMPLE continues DEPTH_SCREEN. DEPTH_VERIFY has a cell of its own, with fresh seeds. */
-enum depth { DEPTH_NONE, DEPTH_SCREEN, DEPTH_SAMPLE, DEPTH_VERIFY };
+/* Each depth continues the one before it, but DEPTH_VERIFY has a cell of its own, with fresh seeds.
+ * Only the variations of the scenario get DEPTH_GLANCE, because their runs are long. */
+enum depth { DEPTH_NONE, DEPTH_GLANCE, DEPTH_SCREEN, DEPTH_SAMPLE, DEPTH_VERIFY };
 
 /* One symptom in one cell. All zero: not measured. */
 struct count {
@@ -81,6 +82,7 @@ struct counting {
     double slow;      /* above 0: a longer median outage, in seconds, is a slow failover */
     double stretch;   /* with `is_scenario`: the faults last this many times as long as written */
     sim_ns crash_at;  /* with `is_scenario`, above 0: somebody must win after this time */
+    bool is_blip;     /* without `is_scenario`: each election is an avoidable one */
 };
 
 /* NULL: the bench's arena has failed. Close it, too, before the arena ends. */

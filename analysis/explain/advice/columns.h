@@ -35,6 +35,7 @@ struct column {
     bool is_double; /* two failures at once, which no cluster has to survive */
     bool is_site;   /* the loss of a region */
     bool is_idle;   /* it has no writes */
+    bool is_blip;   /* a fault so brief that a failover is worse than waiting */
     bool is_late;   /* it is added after the choice; see table_add_moves() */
 };
 

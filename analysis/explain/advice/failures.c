@@ -23,6 +23,7 @@ enum need {
     HAS_OWN_SERVICE, /* one that is part of the cluster */
     HAS_SERVICES,    /* at least three */
     HAS_HEALTH_CHECK,
+    HAS_QUORUM_CHECK, /* as an option */
 };
 
 struct standard_failure {
@@ -33,6 +34,8 @@ struct standard_failure {
     const char *first; /* a planned stop before it; or NULL */
     bool is_idle;
     unsigned cases; /* the kinds of cases that try the same failure with each target */
+    bool is_remark; /* see ROLE_REMARK */
+    sim_ns blip;    /* above 0: it lasts exactly this long, and should cause no election */
 };
 
 #define CASE_BIT(kind) (1u << (kind))
@@ -51,6 +54,10 @@ static const struct standard_failure failures[] = {
     {"s1 lost", "crash: s1", .need = HAS_OWN_SERVICE},
     {"service failed", "unhealthy: leader", .need = HAS_HEALTH_CHECK, .slow = MUCH,
      .cases = CASE_BIT(CASE_UNHEALTHY)},
+    {"health check fails for 5 s", "unhealthy: leader", .need = HAS_HEALTH_CHECK, .is_remark = true,
+     .blip = 5 * SECOND},
+    {"leader can send, but not receive", "isolate: leader, direction: in", .need = HAS_QUORUM_CHECK,
+     .is_remark = true},
     {"crash in maintenance", "crash: leader", .need = HAS_RESERVE, .first = "stop: follower",
      .cases = CASE_BIT(CASE_MAINTENANCE)},
     {"crash without s1", "crash: leader", .need = HAS_SERVICES, .first = "stop: s1",
@@ -92,7 +99,7 @@ static struct trial_fault fault_of(const struct cell_job *job, const struct colu
     fputs(f->fault, out);
     if (column->target != NULL)
         yaml_write_text(out, column->target);
-    struct trial_fault fault = {.what = builder_close(&b)};
+    struct trial_fault fault = {.what = builder_close(&b), .lasting = {f->blip, f->blip}};
     if (f->timeouts > 0)
         fault.lasting = (struct sim_range){f->timeouts * timeout, (f->timeouts + 1) * timeout};
     return fault;
@@ -119,8 +126,9 @@ static bool run_failure(const struct cell_job *job, const struct column *column)
         return true;
     struct trial trial
         = {.fault = fault_of(job, column), .load = f->is_idle ? LOAD_IDLE : LOAD_SPARSE};
-    const struct counting counting
-        = {.has_goals = f == &failures[0], .slow = f->slow * usual_failover_of(job)};
+    const struct counting counting = {.has_goals = f == &failures[0],
+                                      .slow = f->slow * usual_failover_of(job),
+                                      .is_blip = f->blip > 0};
     return column_plan_trial(job, f->first, &trial) && cell_run_trial(job, &trial, counting);
 }
 
@@ -143,6 +151,9 @@ static bool has(const struct scenario *s, enum need need)
         return s->services >= 3;
     case HAS_HEALTH_CHECK:
         return catalog_option(s->algorithm, "track_script", strlen("track_script")) != NULL;
+    case HAS_QUORUM_CHECK:
+        return *s->system == '\0' && scenario_first_members(s) > 2
+               && catalog_option(s->algorithm, "check_quorum", strlen("check_quorum")) != NULL;
     }
     sim_unreachable();
 }
@@ -179,12 +190,13 @@ void columns_add_failures(struct column columns[COLUMNS_MAX], unsigned *count,
          f++)
         if (has(bench->scenario, f->need))
             columns[(*count)++] = (struct column){worded(bench, f->name),
-                                                  ROLE_STANDARD,
+                                                  f->is_remark ? ROLE_REMARK : ROLE_STANDARD,
                                                   f == failures ? PART_CRASH : PART_FAILURES,
                                                   run_failure,
                                                   f,
                                                   .is_double = f->first != NULL,
-                                                  .is_idle = f->is_idle};
+                                                  .is_idle = f->is_idle,
+                                                  .is_blip = f->blip > 0};
     add_places(columns, count, bench, true);
     add_places(columns, count, bench, false);
     sim_assert(*count < COLUMNS_MAX);

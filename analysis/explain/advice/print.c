@@ -33,7 +33,7 @@ static const char *what_was_tested(struct advice_table *t)
 {
     unsigned failures = 0;
     for (unsigned column = COLUMN_CRASH; column < t->column_count; column++)
-        failures += t->columns[column].role == ROLE_STANDARD && runs_of(t->present, column) > 0;
+        failures += t->columns[column].role != ROLE_OWN && runs_of(t->present, column) > 0;
     return builder_format(&t->arena, "%s and %s",
                           phrase_counted(runs_of(t->present, COLUMN_WRITTEN), "run").text,
                           phrase_counted(failures, "standard failure").text);

@@ -7,7 +7,7 @@
 #include "analysis/explain/advice/rows.h"
 #include "sim/assert.h"
 
-#define STAGES_MAX (3 * COLUMNS_MAX)
+#define STAGES_MAX (4 * COLUMNS_MAX)
 
 struct stage {
     unsigned column;
@@ -37,6 +37,8 @@ struct search {
 
 static void add_stage(struct search *s, unsigned column, enum depth depth)
 {
+    if (depth == DEPTH_GLANCE && column > COLUMN_MEANWHILE)
+        depth = DEPTH_SCREEN;
     for (unsigned i = 0; i < s->stage_count; i++)
         if (s->stages[i].column == column
             && (s->stages[i].depth == depth || column == COLUMN_CHECK))
@@ -60,12 +62,13 @@ static void add_stages_of_question(struct search *s, enum depth depth)
     if (t->request.preferred != NULL)
         add_stage(s, t->preferred_column, depth);
     const bool runs_differ = has_any_fault(t->bench.scenario) || t->bench.symptoms.goals.count > 0
+                             || row_has_depth(t->present, COLUMN_LONGER, DEPTH_SCREEN)
                              || row_has_depth(t->present, COLUMN_WRITTEN, DEPTH_VERIFY);
     if (depth < DEPTH_VERIFY || runs_differ)
         add_stage(s, COLUMN_WRITTEN, depth);
     const bool needs_margin = s->aim.needs_margin || depth == DEPTH_VERIFY;
     for (unsigned column = COLUMN_LONGER; needs_margin && column <= COLUMN_MEANWHILE; column++)
-        if (row_has_depth(t->present, column, DEPTH_SAMPLE))
+        if (row_has_depth(t->present, column, DEPTH_SCREEN))
             add_stage(s, column, depth == DEPTH_VERIFY ? DEPTH_SAMPLE : depth);
 }
 
@@ -89,6 +92,7 @@ static void list_stages(struct search *s)
 {
     s->stage_count = 0;
     add_stage(s, COLUMN_CHECK, DEPTH_SCREEN);
+    add_stages_of_question(s, DEPTH_GLANCE);
     add_stages_of_question(s, DEPTH_SCREEN);
     s->screen_count = s->stage_count;
     add_other_stages(s, DEPTH_SCREEN);

@@ -8,6 +8,7 @@
 #include "analysis/explain/advice/search.h"
 #include "analysis/explain/advice/testbed/crash.h"
 #include "analysis/explain/advice/thresholds.h"
+#include "analysis/record/origins.h"
 #include "sim/assert.h"
 #include "sim/cluster/times.h"
 
@@ -251,11 +252,23 @@ static bool is_masked(const struct advice_table *t, unsigned column)
     return is_too_busy(t, COLUMN_WRITTEN) || (is_other_failure && shows_nothing);
 }
 
+/* Whether each run so far has an election storm. More runs could only add a rare safety problem,
+ * which a shipped algorithm with a quorum does not have, or the verdict on a goal. */
+static bool is_plain_storm(const struct advice_table *t, unsigned column)
+{
+    const struct scenario *s = t->bench.scenario;
+    const struct count storms = rule_count(t, t->present, column, SYMPTOM_STORM);
+    const bool is_safe = scenario_natural_guard(s) == GUARD_QUORUM && plugin_origin_of(s) == NULL
+                         && workload_asks_majority(&s->workload);
+    return storms.runs > 0 && storms.failing == storms.runs && is_safe
+           && t->bench.symptoms.goals.count == 0;
+}
+
 /* Runs without any fault, loss, goal or problem are all alike. */
 static bool needs_verification(const struct advice_table *t, unsigned column)
 {
     const struct scenario *s = t->bench.scenario;
-    if (is_too_busy(t, column) || is_absurd(t))
+    if (is_too_busy(t, column) || is_absurd(t) || is_plain_storm(t, column))
         return false;
     if (column == COLUMN_WRITTEN)
         return has_any_fault(s) || scenario_loses_messages(s) || t->bench.symptoms.goals.count > 0
@@ -272,8 +285,11 @@ static bool measure_present_in(struct advice_table *t, unsigned column, struct f
     if (is_masked(t, column))
         return t->reference == t->present
                || table_fill(t, t->reference, column, DEPTH_SAMPLE, failure);
-    if (!table_fill(t, t->present, column, DEPTH_SCREEN, failure)
-        || !table_fill(t, t->present, column, DEPTH_SAMPLE, failure))
+    if (!table_fill(t, t->present, column, DEPTH_SCREEN, failure))
+        return false;
+    if (role == ROLE_EVIDENCE && is_plain_storm(t, column))
+        return true;
+    if (!table_fill(t, t->present, column, DEPTH_SAMPLE, failure))
         return false;
     if (needs_verification(t, column) && !table_fill(t, t->present, column, DEPTH_VERIFY, failure))
         return false;

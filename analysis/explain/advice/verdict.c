@@ -71,11 +71,14 @@ static bool is_trade(const struct advice_table *t)
             is_demanded |= symptom_is_demand(symptom_of(t, f));
             is_down |= symptom_of(t, f)->rank == RANK_DOWN;
         }
-    const uint64_t fatal = j.new_in[SYMPTOM_STAYS_DOWN];
     /* A goal outweighs a rarer failure, but neither the scenario nor the crash of the leader. */
     const unsigned end = is_demanded ? COLUMN_CRASH + 1 : t->column_count;
-    for (unsigned column = COLUMN_WRITTEN; column < end; column++)
-        tolerates_less |= !t->columns[column].is_double && (fatal & COLUMN_BIT(column)) != 0;
+    for (unsigned column = COLUMN_WRITTEN; column < end; column++) {
+        const unsigned symptom
+            = t->columns[column].is_blip ? SYMPTOM_AVOIDABLE : SYMPTOM_STAYS_DOWN;
+        tolerates_less
+            |= !t->columns[column].is_double && (j.new_in[symptom] & COLUMN_BIT(column)) != 0;
+    }
     return (tolerates_less && !is_down) || trades_time_for_elections(t, &j);
 }
 

@@ -160,7 +160,7 @@ static void write_unsafe_by_design(FILE *out, const struct survey *v)
             && !problems_have(&v->problems, s->problem))
             unsafe |= FINDING_BIT(i) & rule_findings(t, STANDING_NORMAL);
     }
-    if (unsafe != 0)
+    if (unsafe != 0 && t->verdict != ADVICE_KEEP) /* else the first lines name them as risks */
         fprintf(out, "as with the defaults: %s", findings_words(t, unsafe));
 }
 
