@@ -449,7 +449,7 @@ static unsigned fragility(const struct advice_table *t, const struct row *row)
     const struct finding *worst = rule_worst_problem(t);
     const bool leaves_worst = worst != NULL && rule_grade(t, row, worst, false) != GRADE_GONE;
     if (leaves_worst || price_of_range(t, row) > 0)
-        return MARGIN_COLUMNS;
+        return row == t->present ? 0 : MARGIN_COLUMNS;
     return rule_margin(t, row).failure_count;
 }
 

@@ -91,7 +91,9 @@ static struct row *row_leaving(const struct move *move, uint64_t failing)
 
 static struct row_score score_of(const struct row *row)
 {
-    return rule_score(&table, row, (struct aim){.asked = rule_findings(&table, STANDING_ASKED)});
+    return rule_score(&table, row,
+                      (struct aim){rule_findings(&table, STANDING_ASKED), .needs_margin = true,
+                                   .rounds_up = true});
 }
 
 static bool beats(const struct row *a, const struct row *b)
@@ -196,4 +198,240 @@ Test(rule, the_smaller_step_wins_unless_it_leaves_more)
     cr_expect(beats(row_leaving(&twice_as_long, 0), large));
     cr_expect(beats(large, row_leaving(&twice_as_long, VERIFY_RUNS / 10)));
     cr_expect(beats(large, row_leaving(&more_members, 0)));
+}
+
+/* ---- Several problems ------------------------------------------------------------------------ */
+
+static struct count *always(struct row *row, unsigned column, unsigned symptom)
+{
+    return measure(row, column, DEPTH_VERIFY, symptom, VERIFY_RUNS);
+}
+
+/* A row that removes every finding, but has this symptom in all runs of the column. */
+static struct row *row_having(const struct move *move, unsigned column, unsigned symptom)
+{
+    struct row *row = row_leaving(move, 0);
+    always(row, column, symptom);
+    return row;
+}
+
+static enum finding_standing first_standing(void)
+{
+    table.finding_count = 0;
+    rule_list_findings(&table, false);
+    cr_assert_gt(table.finding_count, 0);
+    return table.findings[0].standing;
+}
+
+static void set_mean(struct row *row, const char *metric, double mean)
+{
+    struct cell *cell = row->cells[COLUMN_WRITTEN][1];
+    cell->metrics = arena_array(&table.arena, metric_count(), sizeof *cell->metrics);
+    cr_assert_not_null(cell->metrics);
+    cell->metrics[metric_find(metric, strlen(metric))] = (struct metric_sum){mean, 1};
+}
+
+Test(rule, a_scenario_that_expects_its_storm_gets_a_fix)
+{
+    open_table("expect: [storms > 0]");
+    always(table.present, COLUMN_CALM, GOAL);
+    find(SYMPTOM_STORM);
+    cr_expect_not(score_of(row_having(&a_switch, COLUMN_WRITTEN, GOAL)).is_out);
+}
+
+Test(rule, what_the_defaults_suffer_too_is_a_risk_and_no_alarm)
+{
+    open_table("");
+    always(table.present, COLUMN_CRASH, SYMPTOM_LOST_WRITES);
+    cr_expect_eq(first_standing(), STANDING_NORMAL);
+    cr_expect_eq(rule_verdict(&table), ADVICE_KEEP);
+    cr_expect_eq(rule_risks(&table), FINDING_BIT(0));
+    table.reference = row_with_move(NULL);
+    cr_expect_eq(first_standing(), STANDING_ASKED);
+}
+
+Test(rule, a_goal_on_the_service_says_which_outages_matter)
+{
+    open_table("expect: [downtime.max < 1m]");
+    always(table.present, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE);
+    cr_expect_eq(first_standing(), STANDING_NORMAL);
+}
+
+Test(rule, the_scenario_is_the_question_and_an_answer_to_another_one_is_no_help)
+{
+    open_table("");
+    always(table.present, COLUMN_CRASH, SYMPTOM_SLOW);
+    find(SYMPTOM_STORM);
+    const struct aim aim = {FINDING_BIT(0), .others = FINDING_BIT(1)};
+    cr_expect_eq(rule_findings(&table, STANDING_OTHER), aim.others);
+    cr_expect(rule_score(&table, row_leaving(&a_switch, VERIFY_RUNS), aim).is_out);
+}
+
+Test(rule, a_fix_for_split_brain_may_leave_outages_and_does_not_wait_longer_for_the_leader)
+{
+    open_table("");
+    always(table.present, COLUMN_WRITTEN, SYMPTOM_SPLIT_BRAIN);
+    always(table.present, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE);
+    always(table.present, COLUMN_WRITTEN, SYMPTOM_AVOIDABLE);
+    rule_list_findings(&table, false);
+    cr_expect_eq(rule_set_aside(&table), FINDING_BIT(2));
+    cr_expect_eq(verdict_with(row_having(&a_switch, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE)),
+                 ADVICE_CHANGE);
+    cr_expect_eq(verdict_with(row_having(&a_switch, COLUMN_WRITTEN, SYMPTOM_SPLIT_BRAIN)),
+                 ADVICE_NO_FIX);
+}
+
+Test(rule, a_finding_is_gone_or_reduced_to_a_third_or_unchanged)
+{
+    open_table("");
+    find(SYMPTOM_STORM);
+    cr_expect_eq(rule_judge(&table, row_leaving(&a_switch, 0)).gone, FINDING_BIT(0));
+    cr_expect_eq(rule_judge(&table, row_leaving(&a_switch, VERIFY_RUNS / 4)).reduced,
+                 FINDING_BIT(0));
+    cr_expect_eq(rule_judge(&table, row_leaving(&a_switch, VERIFY_RUNS / 2)).unchanged,
+                 FINDING_BIT(0));
+}
+
+Test(rule, a_cluster_that_stays_down_less_often_still_stays_down)
+{
+    open_table("");
+    find(SYMPTOM_STAYS_DOWN);
+    cr_expect_eq(verdict_with(row_leaving(&a_switch, VERIFY_RUNS / 10)), ADVICE_NO_FIX);
+}
+
+Test(rule, outages_that_slip_under_their_threshold_are_unchanged)
+{
+    open_table("");
+    find(SYMPTOM_LONG_OUTAGE);
+    struct row *row = row_with_move(&a_switch);
+    measure(row, COLUMN_WRITTEN, DEPTH_VERIFY, SYMPTOM_LONG_OUTAGE, 0)->amount = 0.9;
+    cr_expect_eq(rule_judge(&table, row).unchanged, FINDING_BIT(0));
+}
+
+Test(rule, a_longer_outage_in_the_place_of_a_storm_is_no_fix)
+{
+    open_table("");
+    find(SYMPTOM_STORM);
+    struct row *row = row_having(&twice_as_long, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE);
+    cr_expect_eq(rule_judge(&table, row).fixed, 0);
+    cr_expect_eq(verdict_with(row), ADVICE_TRADE);
+}
+
+/* ---- New problems ---------------------------------------------------------------------------- */
+
+Test(rule, a_faster_failover_may_not_make_the_scenario_unsafe)
+{
+    open_table("");
+    always(table.present, COLUMN_CRASH, SYMPTOM_SLOW);
+    measure(table.present, COLUMN_WRITTEN, DEPTH_SAMPLE, SYMPTOM_LOST_WRITES, 0);
+    rule_list_findings(&table, false);
+    struct row *row = row_with_move(&a_switch);
+    measure(row, COLUMN_WRITTEN, DEPTH_SAMPLE, SYMPTOM_LOST_WRITES, 1);
+    cr_expect(score_of(row).is_out);
+}
+
+Test(rule, a_cluster_without_a_failover_may_gain_only_the_risks_of_the_defaults)
+{
+    open_table("");
+    find(SYMPTOM_STAYS_DOWN);
+    struct row *row = row_leaving(&a_switch, 0);
+    row->reference = row_with_move(NULL);
+    measure(row, COLUMN_CRASH, DEPTH_SAMPLE, SYMPTOM_LOST_WRITES, SAMPLE_RUNS);
+    measure(row->reference, COLUMN_CRASH, DEPTH_SAMPLE, SYMPTOM_LOST_WRITES, 0);
+    cr_expect(score_of(row).is_out);
+    measure(row->reference, COLUMN_CRASH, DEPTH_SAMPLE, SYMPTOM_LOST_WRITES, SAMPLE_RUNS);
+    cr_expect_not(score_of(row).is_out);
+}
+
+Test(rule, a_start_that_outlasts_the_faults_gets_no_credit)
+{
+    open_table("");
+    find(SYMPTOM_STORM);
+    struct row *row = row_leaving(&twice_as_long, 0);
+    row->cells[COLUMN_WRITTEN][1]->unled_runs = VERIFY_RUNS;
+    cr_expect(score_of(row).is_out);
+}
+
+Test(rule, one_more_election_is_a_side_effect_but_many_more_are_as_bad_as_the_problem)
+{
+    open_table("");
+    find(SYMPTOM_SPURIOUS);
+    struct row *row = row_having(&a_switch, COLUMN_WRITTEN, SYMPTOM_AVOIDABLE);
+    measure(row, COLUMN_WRITTEN, DEPTH_SAMPLE, SYMPTOM_AVOIDABLE, SAMPLE_RUNS);
+    set_mean(table.present, "elections", 3);
+    set_mean(row, "elections", 4);
+    cr_expect(beats(row, table.present));
+    set_mean(row, "elections", 30);
+    cr_expect(beats(table.present, row));
+}
+
+Test(rule, an_option_for_a_healthy_cluster_may_have_a_cost_only_if_it_gains_safety)
+{
+    open_table("");
+    struct row *row = row_with_move(&a_switch);
+    always(row, COLUMN_CRASH, SYMPTOM_SPURIOUS);
+    struct finding f = {COLUMN_CRASH, SYMPTOM_SLOW, .standing = STANDING_NORMAL};
+    cr_expect_not(rule_allows_addition(&table, &f, row, table.present));
+    f.symptom = SYMPTOM_SPLIT_BRAIN;
+    cr_expect(rule_allows_addition(&table, &f, row, table.present));
+}
+
+Test(rule, a_faster_failover_may_not_burden_a_scenario_that_keeps_a_problem)
+{
+    open_table("");
+    find(SYMPTOM_LONG_OUTAGE);
+    const struct finding f = {COLUMN_CRASH, SYMPTOM_SLOW, .standing = STANDING_OTHER};
+    const struct row *row = row_having(&a_switch, COLUMN_WRITTEN, SYMPTOM_SPURIOUS);
+    cr_expect_not(rule_allows_addition(&table, &f, row, table.present));
+    table.choice = row_leaving(&a_switch, 0);
+    cr_expect(rule_allows_addition(&table, &f, row, table.choice));
+}
+
+/* ---- Margins and prices ---------------------------------------------------------------------- */
+
+Test(rule, a_fix_must_hold_with_more_severe_faults_and_if_the_leader_crashes_meanwhile)
+{
+    open_table("");
+    find(SYMPTOM_STORM);
+    const struct row *large = row_leaving(&four_times_as_long, 0);
+    cr_expect(beats(large, row_having(&a_switch, COLUMN_LONGER, SYMPTOM_STORM)));
+    cr_expect(beats(large, row_having(&a_switch, COLUMN_MEANWHILE, SYMPTOM_STORM)));
+    cr_expect(beats(large, row_having(&a_switch, COLUMN_MEANWHILE, SYMPTOM_SPLIT_BRAIN)));
+    cr_expect(beats(large, row_having(&a_switch, COLUMN_MEANWHILE, SYMPTOM_NO_SUCCESSOR)));
+    cr_expect(beats(row_having(&a_switch, COLUMN_MEANWHILE, SYMPTOM_LONG_OUTAGE), large));
+}
+
+Test(rule, a_fix_without_a_margin_beats_none_and_says_where_it_fails)
+{
+    open_table("");
+    find(SYMPTOM_STORM);
+    const struct row *row = row_having(&a_switch, COLUMN_MEANWHILE, SYMPTOM_STORM);
+    cr_expect(beats(row, table.present));
+    cr_expect_eq(rule_margin(&table, row).failures[0].column, COLUMN_MEANWHILE);
+}
+
+Test(rule, a_trace_of_the_problem_has_a_price)
+{
+    open_table("");
+    find(SYMPTOM_STORM);
+    cr_expect(beats(row_leaving(&twice_as_long, 0), row_leaving(&twice_as_long, 1)));
+}
+
+Test(rule, a_margin_is_no_reason_to_leave_the_sensible_range)
+{
+    open_table("");
+    find(SYMPTOM_STORM);
+    table.bench.ladders.all[0] = (struct ladder){.present = 1, .low = 1, .high = 5};
+    struct row *outside = row_leaving(&twice_as_long, 0);
+    outside->pace.size = 6;
+    cr_expect(beats(row_having(&twice_as_long, COLUMN_LONGER, SYMPTOM_STORM), outside));
+}
+
+Test(rule, a_last_resort_wins_only_if_nothing_else_helps)
+{
+    static const struct move last_resort = {.price = 1, .is_last_resort = true};
+    open_table("");
+    find(SYMPTOM_STORM);
+    cr_expect(beats(row_leaving(&four_times_as_long, 0), row_leaving(&last_resort, 0)));
+    cr_expect(beats(row_leaving(&last_resort, 0), row_leaving(&a_switch, VERIFY_RUNS / 10)));
 }
