@@ -80,6 +80,7 @@ struct counting {
     bool has_goals;   /* without `is_scenario`: the goals on the failover */
     double slow;      /* above 0: a longer median outage, in seconds, is a slow failover */
     double stretch;   /* with `is_scenario`: the faults last this many times as long as written */
+    sim_ns crash_at;  /* with `is_scenario`, above 0: somebody must win after this time */
 };
 
 /* NULL: the bench's arena has failed. Close it, too, before the arena ends. */
@@ -113,6 +114,9 @@ void count_add(struct count *count, double amount);
 /* Counts safety and staying down in the runs of *problems, which become the cell's. For a column
  * that makes its own runs. */
 void cell_take_problems(struct cell *cell, const struct problems *problems);
+
+/* The mean seconds without service in a run; NAN without runs. */
+double cell_downtime(const struct cell *cell);
 
 /* Of the runs that have a value; NAN if none has. */
 double cell_mean(const struct cell *cell, const struct metric_info *metric);

@@ -29,11 +29,13 @@ enum rank {
     X(STALL, GOAL, LEADER_CHANGES, "leader change")                                                \
     X(LIMITS, GOAL, COUNT, "the settings are outside the limits of --vary")                        \
     X(STORM, SERVICE, OUTAGE, "election storm")                                                    \
+    X(NO_SUCCESSOR, SERVICE, OUTAGE, "no new leader")                                              \
     X(LONG_OUTAGE, SERVICE, OUTAGE, "long outages")                                                \
     X(SLOW, SERVICE, OUTAGE, "slow failover")                                                      \
     X(SPURIOUS, ELECTIONS, LEADER_CHANGES, "spurious elections")                                   \
     X(AVOIDABLE, ELECTIONS, LEADER_CHANGES, "avoidable elections")                                 \
     X(STORE, ELECTIONS, LEADER_CHANGES, "election after the store's outage")                       \
+    X(HEARTBEAT, WARNING, LEADER_CHANGES, "a single missed heartbeat can exceed the timeout")      \
     X(RANGE, WARNING, OUTAGE, "the timeout is outside the usual range")
 
 #define SYMPTOM_ENUM(name, ...) SYMPTOM_##name,
