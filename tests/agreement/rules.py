@@ -258,7 +258,7 @@ def review_and_tune_agree(q: Inquiry) -> None:
 def why_and_tune_agree(q: Inquiry) -> None:
     """`why` has the medians only in its table."""
     why, tune = q.ask("why", FILE), q.json("tune", *ONE_JOB)
-    table = why.text.partition("(median)")[2].partition("\n\n")[0]
+    table = why.text.partition("(median)")[2].partition("\n")[0]
     if not table:
         return
     has_same_fix = q.json("why").data["changes"][0]["set"] == tune.data["set"]

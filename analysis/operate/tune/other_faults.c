@@ -53,8 +53,9 @@ static bool shows_incident(const struct advice_table *table, unsigned column)
 /* These faults are only guesses, so the table does not list what they cause among its findings. */
 static enum fix_effect effect_of(const struct advice_table *table, unsigned column)
 {
+    const struct row_judgement judged = rule_judge(table, table->choice);
     for (unsigned symptom = 0; symptom <= SYMPTOM_STAYS_DOWN; symptom++)
-        if (rule_is_new(table, table->choice, column, symptom))
+        if ((judged.new_in[symptom] & COLUMN_BIT(column)) != 0)
             return EFFECT_HARMS;
     const struct finding changes = {column, .symptom = SYMPTOM_AVOIDABLE};
     const struct finding split_brain = {column, .symptom = SYMPTOM_SPLIT_BRAIN};
