@@ -245,16 +245,16 @@ static bool run_meanwhile(const struct cell_job *job, const struct column *colum
 {
     const struct bench *bench = job->bench;
     struct meanwhile_crash crash;
+    (void) column;
     if (!meanwhile_crash_of(bench->scenario, &crash) || crash.at + crash.length > bench->duration)
         return true;
     struct arena arena = {0};
-    struct scenario *s = column_scenario(column, job, &arena);
-    if (s != NULL)
-        meanwhile_apply(s, &crash, &arena);
+    struct scenario *s = meanwhile_scenario(job->scenario, &crash, &arena);
     /* A fault that ends within a usual failover cannot show that it prevents one. */
     const bool can_elect = (double) crash.length > MUCH * bench->usual_failover * 1e9;
     const struct counting counting = {true, .stretch = 1, .crash_at = can_elect ? crash.at : 0};
-    const bool good = arena_check(&arena, job->failure) && cell_run(job, s, counting);
+    const bool good
+        = arena_check(&arena, job->failure) && (s == NULL || cell_run(job, s, counting));
     cell_forget_goals(job);
     scenario_free(s);
     arena_free(&arena);
@@ -276,8 +276,8 @@ static const struct column first_columns[] = {
     [COLUMN_WRITTEN] = OF_SCENARIO("in your scenario", ROLE_OWN, .stretch = 1),
     [COLUMN_LONGER] = OF_SCENARIO("with faults " MARGIN_WORDS " times as severe", ROLE_EVIDENCE,
                                   .stretch = MARGIN_FACTOR),
-    [COLUMN_MEANWHILE] = {"if the leader crashes meanwhile", ROLE_EVIDENCE, PART_SCENARIO,
-                          run_meanwhile, .context = &(const struct variation){.stretch = 1}},
+    [COLUMN_MEANWHILE]
+    = {"if the leader crashes meanwhile", ROLE_EVIDENCE, PART_SCENARIO, .measure = run_meanwhile},
     [COLUMN_CALM] = OF_SCENARIO("no faults", ROLE_EVIDENCE, 1, .is_calm = true),
 };
 static const struct column frequent

@@ -1,25 +1,22 @@
 #include "analysis/explain/advice/meanwhile.h"
 
-#include <string.h>
-
+#include "analysis/base/builder.h"
+#include "analysis/explain/advice/settings/remedies.h"
 #include "analysis/explain/advice/thresholds.h"
 #include "sim/assert.h"
 #include "sim/faults/fault.h"
 
 #define HALF_LOST (UINT64_C(1) << 31) /* a link with more loss counts as partitioned */
+#define FACTOR_ONE 1000u              /* in thousandths */
 #define BEFORE_SHARES 6               /* the leader crashes after one such share of the fault */
-
-static bool is_kind(const struct fault_spec *f, const char *name)
-{
-    return strcmp(fault_kinds[f->kind]->name, name) == 0;
-}
 
 /* Whether all members still work and communicate, only worse. */
 static bool degrades(const struct fault_spec *f)
 {
     const uint32_t effects = fault_kinds[f->kind]->effects;
     const bool loses_some = (effects & FAULT_LOSES) != 0 && f->arguments.rate <= HALF_LOST;
-    return loses_some || (effects & FAULT_DELAYS) != 0 || is_kind(f, "slow");
+    const bool slows = f->arguments.factor > FACTOR_ONE;
+    return loses_some || (effects & FAULT_DELAYS) != 0 || slows;
 }
 
 /* Whether it takes the links or the disk of one member, which need not be the leader. */
@@ -57,33 +54,27 @@ bool meanwhile_crash_of(const struct scenario *s, struct meanwhile_crash *crash)
     return longest >= LONG_TIME;
 }
 
-static struct fault_spec crash_of_leader(sim_ns at, sim_ns length)
+struct scenario *meanwhile_scenario(const struct scenario *source,
+                                    const struct meanwhile_crash *crash, struct arena *arena)
 {
-    static const struct selector_item leader = {.kind = SELECTOR_LEADER};
-    struct fault_spec f = {.at = {at, at},
-                           .has_for = true,
-                           .lasting = {length, length},
-                           .arguments.target = {&leader, 1}};
-    while (!is_kind(&f, "crash"))
-        f.kind++;
-    return f;
-}
-
-void meanwhile_apply(struct scenario *s, const struct meanwhile_crash *crash, struct arena *arena)
-{
-    sim_assert(crash->fault < s->fault_count);
-    struct fault_spec *faults = arena_array(arena, s->fault_count + 1, sizeof *faults);
-    if (faults == NULL)
-        return;
-    const struct fault_spec *own = &s->faults[crash->fault];
+    sim_assert(crash->fault < source->fault_count);
+    const char *text = builder_format(arena, "[{at: %s, for: %s, crash: leader}]",
+                                      exact_time(crash->at).text, exact_time(crash->length).text);
+    struct fault_spec *faults = arena_array(arena, source->fault_count + 1, sizeof *faults);
+    struct scenario *s
+        = arena->failed ? NULL
+                        : change_apply(source, &(struct fix_changes){{{"faults", text}}, 1}, arena);
+    if (s == NULL)
+        return NULL;
+    const struct fault_spec *own = &source->faults[crash->fault];
     const sim_ns end = crash->at + crash->length, length = end - crash->fault_at;
     uint32_t count = 0;
     faults[count++] = (struct fault_spec){own->kind, .at = {crash->fault_at, crash->fault_at},
                                           .has_for = own->has_for, .lasting = {length, length},
                                           .arguments = own->arguments};
-    faults[count++] = crash_of_leader(crash->at, crash->length);
-    for (const struct fault_spec *f = s->faults; f < s->faults + s->fault_count; f++)
-        if (f != own && degrades(f)) {
+    faults[count++] = s->faults[0];
+    for (const struct fault_spec *f = source->faults; f < source->faults + source->fault_count; f++)
+        if (f != own && degrades(f) && f->when == NULL) {
             faults[count] = *f;
             faults[count].stream = faults[count].named_before = 0;
             count++;
@@ -92,4 +83,5 @@ void meanwhile_apply(struct scenario *s, const struct meanwhile_crash *crash, st
     s->fault_count = count;
     s->chaos.faults = 0;
     s->duration = end;
+    return s;
 }

@@ -17,9 +17,10 @@ struct meanwhile_crash {
  * that can still communicate in both directions. */
 bool meanwhile_crash_of(const struct scenario *scenario, struct meanwhile_crash *crash);
 
-/* Adds the crash, and ends the scenario with the fault. Of the other faults, it keeps only those
- * that leave all members working. The scenario then borrows from the arena. */
-void meanwhile_apply(struct scenario *scenario, const struct meanwhile_crash *crash,
-                     struct arena *arena);
+/* The scenario with the crash, up to the end of the fault. Of the other faults, it keeps only those
+ * that leave all members working. The caller owns it, and it borrows from `source` and the arena.
+ * For NULL, see change_apply(). */
+struct scenario *meanwhile_scenario(const struct scenario *source,
+                                    const struct meanwhile_crash *crash, struct arena *arena);
 
 #endif

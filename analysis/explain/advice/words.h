@@ -35,8 +35,8 @@ const char *row_name(struct advice_table *table, const struct row *row);
 /* "--set etcd.pre-vote=true", quoted for a shell. */
 const char *changes_options(struct advice_table *table, const struct fix_changes *changes);
 
-/* The drawbacks of the new moves, and the problems that are new or clearly larger than with `before`, as clauses
- * with semicolons between them; or "". */
+/* The drawbacks of the new moves, and the problems that are new or clearly larger than with
+ * `before`, as clauses with semicolons between them; or "". */
 const char *row_cost(struct advice_table *table, const struct row *row, const struct row *before);
 /* The problems of the present settings that the row leaves, with their sizes; or "". */
 const char *row_remains(struct advice_table *table, const struct row *row);

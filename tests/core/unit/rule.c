@@ -410,6 +410,14 @@ Test(rule, a_fix_without_a_margin_beats_none_and_says_where_it_fails)
     cr_expect_eq(rule_margin(&table, row).failures[0].column, COLUMN_MEANWHILE);
 }
 
+Test(rule, another_machine_beats_a_timeout_that_brings_long_outages)
+{
+    open_table("");
+    find(SYMPTOM_STORE);
+    cr_expect(beats(row_leaving(&more_members, 0),
+                    row_having(&twice_as_long, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE)));
+}
+
 Test(rule, a_trace_of_the_problem_has_a_price)
 {
     open_table("");

@@ -223,7 +223,9 @@ bool ladders_have_rare_heartbeat(const struct ladders *l, const struct scenario 
         const struct ladder *one = &l->all[i];
         const bool is_heartbeat
             = one->share_low == 0 && one->share_high > 0 && one->share_high <= 0.5;
-        if (is_heartbeat && 2 * size_in(one, s) > ladders_timeout(l, s))
+        const bool is_shipped
+            = size_in(one, s) == one->standard && size_in(l->all, s) == l->all->standard;
+        if (is_heartbeat && !is_shipped && 2 * size_in(one, s) > ladders_timeout(l, s))
             return true;
     }
     return false;

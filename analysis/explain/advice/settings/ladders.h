@@ -39,7 +39,8 @@ double ladders_timeout(const struct ladders *ladders, const struct scenario *sce
 bool ladders_is_absurd(const struct ladders *ladders, double timeout);
 /* Whether the timeout of any node of the scenario is absurd. */
 bool ladders_have_absurd(const struct ladders *ladders, const struct scenario *scenario);
-/* Whether a setting that must be a small share of the timeout is more than half of it. */
+/* Whether a setting that must be a small share of the timeout is more than half of it,
+ * and the two are not both at their defaults. */
 bool ladders_have_rare_heartbeat(const struct ladders *ladders, const struct scenario *scenario);
 /* Whether the scenario is within the limits of --vary. */
 bool ladders_allow(const struct ladders *ladders, const struct scenario *scenario);
