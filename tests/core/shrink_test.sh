@@ -29,7 +29,7 @@ write s.yaml 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 30s' 'expect: [e
     '  - {every: 1s..3s, for: 0.6s..1s, isolate: follower}' '  - {every: 1s..3s, for: 0.4s..1s, pause: leader}' \
     '  - {every: 10s, for: 2s, duplicate: 10%}'
 tests 'storms > 0'
-inside t.yaml says isolate pause 'runs: 10' 'settle: 30s' 'up to 26 %' && inside t.yaml omits duplicate 'elections > 1'
+inside t.yaml says isolate pause 'runs: 30' 'settle: 30s' 'up to 9.5 %' && inside t.yaml omits duplicate 'elections > 1'
 fixes "raft.pre_vote=true $timeout=1100ms..2s"
 non_fixes raft.pre_vote=true "$timeout=300ms..600ms"
 non_fixes "$timeout=40s..50s" # no storm, but no leader before `settle` either
@@ -52,7 +52,7 @@ ends_with 1 shrink s.yaml --for 'elections == 0' --as-test && says 'names the pr
 # ---- The test passes with --twin. If that fixes only some seeds, the test has one seed ----
 write s.yaml 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 5s' 'faults: [{at: 3s, for: 400ms..1s, pause: leader}]'
 tests 'elections > 0' --twin "$timeout=1200ms..1500ms"
-inside t.yaml says 'runs: 10' && fixes "$timeout=1200ms..1500ms"
+inside t.yaml says 'runs: 30' && fixes "$timeout=1200ms..1500ms"
 ends_with 0 hunt s.yaml --set "$timeout=600ms..900ms" --for 'elections == 0' --limit 1 --json
 seed=$(json 'matches[0].seed')
 { cat s.yaml && echo 'runs: 20'; } >common/runs.yaml
@@ -72,7 +72,7 @@ inside t.yaml omits '^settle'
 write common/times.txt 1ms 2ms 3ms
 write common/base.yaml 'algorithm: raft' "raft: {election_timeout: 150ms..300ms}" 'cluster: {nodes: 3}' 'disk: {sync: empirical(times.txt)}'
 write s.yaml 'extends: common/base.yaml' 'duration: 5s' 'faults: [{at: 3s, for: 600ms, pause: leader}]'
-write goals.yaml 'extends: s.yaml' 'expect: [split_brain == 0]'
+write goals.yaml 'extends: s.yaml' 'expect: [storms == 0]'
 ends_with 0 shrink s.yaml --for 'elections > 0' --as-test -o tests/linked.yaml --quiet
 ends_with 1 run tests/linked.yaml --quiet && inside tests/linked.yaml omits 'needs the file'
 sed -i 's/150ms..300ms/1s..1500ms/' common/base.yaml
@@ -83,7 +83,7 @@ ends_with 0 shrink more.yaml --set "$timeout=150ms..300ms" --for 'elections > 0'
 [ ! -e tests/times.txt ] || fail 'a copy of the measurements'
 inside tests/merged.yaml says 'It needs the file times.txt' && cp common/times.txt tests
 mv common away
-ends_with 1 run tests/merged.yaml --quiet && inside tests/merged.yaml omits '^extends' split_brain
+ends_with 1 run tests/merged.yaml --quiet && inside tests/merged.yaml omits '^extends' storms
 mv away common
 
 # ---- A ticket fails when its problem is gone, and its expectation is no goal of `why` ----
@@ -124,7 +124,7 @@ inside best.yaml says '# The test is unchecked'
 # ---- A fix that `shrink` names passes the test ----
 write s.yaml 'system: etcd 3.4' 'cluster: {nodes: 3}' 'duration: 3m' 'faults: [{every: 10s..20s, for: 3s..6s, isolate: follower}]'
 ends_with 0 shrink s.yaml --for 'spurious_elections >= 3' --as-test -o t.yaml
-says '--set etcd.pre-vote=true' 'the test passes (10 runs)'
+says '--set etcd.pre-vote=true' 'the test passes (30 runs)'
 fixes etcd.pre-vote=true etcd.election-timeout=7000
 non_fixes etcd.election-timeout=3000 etcd.heartbeat-interval=50
 

@@ -121,20 +121,12 @@ static const char *file_of(struct shrink_job *j, const char *remarks)
     return builder_close(&b);
 }
 
-/* The search for a fix can take as long as the whole budget, so it needs some to be left. */
 static void tell_fix(struct shrink_job *j)
 {
-    const struct shrink_request *request = j->request;
-    if (request->quiet || interrupt_came() || budget_is_spent(&j->budget))
+    if (j->request->quiet || interrupt_came())
         return;
-    j->progress.hidden |= !text_is_terminal(stderr); /* a log hears only of the search */
-    const struct shrink_trial file = {j->scenario,
-                                      &j->goal,
-                                      j->path,
-                                      j->text,
-                                      .judges = request->as_test,
-                                      .progress = &j->progress};
-    if (!findings_tell_fix(j->notes, file, &j->first, &j->failure) && interrupt_came())
+    findings_tell_fix(j);
+    if (interrupt_came())
         failure_clear(&j->failure);
 }
 
@@ -244,6 +236,7 @@ static enum exit_status shrink_goal(struct shrink_job *j)
         make_minimal(j);
     if (!j->failure.set && j->refusal == NULL)
         tell_fix(j);
+    shrink_job_close_advice(j);
     const char *remark_text = builder_close(&remarks), *note_text = builder_close(&notes);
     progress_end(&j->progress);
     if (j->failure.set)

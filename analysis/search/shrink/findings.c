@@ -177,21 +177,10 @@ bool findings_tell(FILE *out, const struct shrinker *s, const struct run_record 
 
 /* ---- The fix --------------------------------------------------------------------------------- */
 
-/* The changes with which `fixed` was made from the scenario. */
-static struct changes changes_of(const struct scenario *fixed, const struct scenario *scenario)
-{
-    unsigned own, all;
-    (void) scenario_overrides(scenario, &own);
-    const struct override *overrides = scenario_overrides(fixed, &all);
-    sim_assert(all >= own);
-    return (struct changes){overrides + own, all - own};
-}
-
-/* A run that skipped a fault, or never had a leader, lacks the problem for another reason. Among
- * many runs, a few do so by chance. */
 static bool confirms(const struct trial_sums *with)
 {
-    return with->runs > 0 && with->matches == 0 && !with->fails && with->flawed <= with->runs / 10;
+    return with->runs > 0 && with->matches == 0 && !with->fails
+           && with->flawed <= with->runs / FLAWED_ONE_IN;
 }
 
 static void tell_unconfirmed(FILE *out, const struct run_record *original,
@@ -207,29 +196,33 @@ static void tell_unconfirmed(FILE *out, const struct run_record *original,
     fputc('\n', out);
 }
 
-bool findings_tell_fix(FILE *out, struct shrink_trial file, const struct run_record *original,
-                       struct failure *failure)
+void findings_tell_fix(struct shrink_job *j)
 {
-    const struct goal *goal = file.goal;
-    struct goal_options options = {0};
-    if (file.judges && goal->kind == GOAL_EXPRESSION)
-        options = (struct goal_options){goal->expression, .unwanted_text = goal->text};
-    progress_say(file.progress, "looking for a fix");
-    struct run_advice *advice = run_advice_find(original, &options, failure);
-    const char *sentences = advice != NULL ? run_advice_sentences(advice) : NULL;
-    struct scenario *fixed = sentences != NULL ? run_advice_apply(advice) : NULL;
+    FILE *out = j->notes;
+    const struct shrink_trial file = {j->scenario,
+                                      &j->goal,
+                                      j->path,
+                                      j->text,
+                                      shrink_job_fix(j),
+                                      .judges = j->request->as_test,
+                                      .progress = &j->progress};
+    const char *sentences = j->advice != NULL ? run_advice_sentences(j->advice) : NULL;
+    const bool has_change = file.changes.count > 0;
     struct trial_sums with = {0};
-    if (fixed != NULL)
-        file.changes = changes_of(fixed, original->scenario);
-    const bool good = fixed == NULL || shrink_trial_run(&file, &with, failure);
-    if (good && sentences != NULL && (fixed == NULL || confirms(&with)))
-        fprintf(out, "The following was tested on the original scenario:\n%s\n", sentences);
-    if (good && confirms(&with))
+    if (sentences == NULL || (has_change && !shrink_trial_run(&file, &with, &j->failure)))
+        return;
+    if (has_change && !confirms(&with)) {
+        tell_unconfirmed(out, &j->first, &j->advice_goals);
+        return;
+    }
+    fprintf(out, "The following was tested on the original scenario:\n%s\n", sentences);
+    if (file.changes.count > 1 && j->advice_goals.unwanted != NULL)
+        fprintf(out,
+                "Here, no run may have `%s`. Without --for, `why` lacks this goal, and can name a "
+                "smaller change.\n",
+                j->goal.text);
+    if (has_change)
         fprintf(out, "With this change, %s (%s).\n",
                 file.judges ? "the test passes" : "the small scenario does not have the problem",
                 phrase_counted(with.runs, "run").text);
-    else if (good && fixed != NULL)
-        tell_unconfirmed(out, original, &options);
-    scenario_free(fixed);
-    return run_advice_close(advice, failure) && good;
 }

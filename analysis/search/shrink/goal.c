@@ -170,6 +170,16 @@ bool goal_is_about_elections(const struct goal *goal)
                || strstr(goal->text, "split_votes") != NULL);
 }
 
+bool goal_is_safety(const struct goal *goal)
+{
+    static const char *const prefixes[]
+        = {"split_brain", "effective_split_brain", "lost_writes", "safety_violations"};
+    for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++)
+        if (goal_reads(goal->expression, prefixes[i]))
+            return true;
+    return false;
+}
+
 bool goal_is_spurious(const struct goal *goal)
 {
     return goal->expression != NULL

@@ -66,6 +66,8 @@ bool goal_reads(const struct expression *expression, const char *prefix);
 bool goal_is_lasting(const struct goal *goal);
 /* Whether the problem is about elections: their number, their rounds or their candidates. */
 bool goal_is_about_elections(const struct goal *goal);
+/* Whether the problem, which has an expression, is about split brain, lost writes or invariants. */
+bool goal_is_safety(const struct goal *goal);
 /* Whether the problem is about spurious elections. */
 bool goal_is_spurious(const struct goal *goal);
 /* Whether a run shows the problem only because it has too few nodes, and fewer than `before`: one

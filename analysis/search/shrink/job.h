@@ -2,6 +2,7 @@
 #ifndef CONCLAVE_SEARCH_SHRINK_JOB_H
 #define CONCLAVE_SEARCH_SHRINK_JOB_H
 
+#include "analysis/explain/advice/of_run.h"
 #include "analysis/search/shrink/command.h"
 #include "analysis/search/shrink/shrink.h"
 #include "analysis/search/shrink/trial.h"
@@ -20,6 +21,11 @@ struct shrink_job {
     struct arena arena;
     struct failure failure;
 
+    /* See shrink_job_fix(). */
+    struct goal_options advice_goals;
+    struct run_advice *advice; /* or NULL */
+    struct scenario *fixed;    /* the scenario with its change; or NULL */
+
     /* The result; the texts are in the arena. */
     const char *heading; /* its first comment */
     const char *text;    /* the scenario */
@@ -33,6 +39,16 @@ struct shrink_job {
 #define TWIN_FAILS                                                                                 \
     "the change of --twin no longer solves the problem when the run is written as a scenario file"
 #define NOT_SHOWN "the run no longer shows the problem when it is written as a scenario file"
+
+/* Runs a text of the sketch, and charges the budget. The job gives the trial its scenario, goal,
+ * path and progress. False: the text is no valid scenario, or a failure has ended the search. */
+bool shrink_job_run(struct shrink_job *job, struct sketch *sketch, struct shrink_trial trial,
+                    struct trial_sums *sums);
+
+/* The adviser's change for the original scenario, which can be empty. The first call searches for
+ * it. It lives until shrink_job_close_advice(). */
+struct changes shrink_job_fix(struct shrink_job *job);
+void shrink_job_close_advice(struct shrink_job *job);
 
 /* Makes the regression test for a condition on metrics, and runs it. After interrupt_came(), the
  * result is the best one so far. */

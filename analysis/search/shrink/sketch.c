@@ -217,24 +217,44 @@ bool sketch_has(const struct sketch *s, const char *section, const char *key)
 }
 
 /* The new setting goes next to the others of its section, so that they are written together. */
-bool sketch_set(struct sketch *s, const char *section, const char *key, const char *value)
+static bool insert(struct sketch *s, const char *section, const char *key, bool item,
+                   const char *value)
 {
     char *text = arena_text(&s->arena, value, strlen(value));
     struct setting *grown
         = arena_array(&s->arena, (size_t) s->setting_count + 1, sizeof *s->settings);
     if (text == NULL || grown == NULL)
         return false;
-    sketch_keep(s, section, key, false);
     uint32_t at = s->setting_count;
     for (uint32_t i = 0; i < s->setting_count; i++)
         if (strcmp(s->settings[i].section, section) == 0)
             at = i + 1;
     memcpy(grown, s->settings, at * sizeof *grown);
-    grown[at] = (struct setting){.section = section, .key = key, .value = text, .kept = true};
+    grown[at] = (struct setting){section, key, .item = item, .value = text, .kept = true};
     memcpy(grown + at + 1, s->settings + at, (s->setting_count - at) * sizeof *grown);
     s->settings = grown;
     s->setting_count++;
     return true;
+}
+
+bool sketch_set(struct sketch *s, const char *section, const char *key, const char *value)
+{
+    sketch_keep(s, section, key, false);
+    return insert(s, section, key, false, value);
+}
+
+bool sketch_add_item(struct sketch *s, const char *section, const char *value)
+{
+    return insert(s, section, NULL, true, value);
+}
+
+const char *sketch_last_item(struct sketch *s, const char *section)
+{
+    const char *last = "";
+    for (uint32_t i = 0; i < s->setting_count; i++)
+        if (s->settings[i].kept && is_at(&s->settings[i], section, NULL))
+            last = s->settings[i].value;
+    return builder_format(&s->arena, "[%s]", last);
 }
 
 /* Numbers of services follow the numbers of the members. */

@@ -81,6 +81,10 @@ void sketch_keep(struct sketch *sketch, const char *section, const char *key, bo
 bool sketch_has(const struct sketch *sketch, const char *section, const char *key);
 /* Sets or replaces the value of `section.key`. False: out of memory. */
 bool sketch_set(struct sketch *sketch, const char *section, const char *key, const char *value);
+/* Adds an item at the end of a section that is a list. False: out of memory. */
+bool sketch_add_item(struct sketch *sketch, const char *section, const char *value);
+/* A list in flow style with only the last item of such a section. */
+const char *sketch_last_item(struct sketch *sketch, const char *section);
 
 /* Replaces `faults:` and `chaos:` by the faults that happened in the run, whose scenario must
  * outlive the sketch. False: out of memory. */

@@ -1,6 +1,7 @@
 /* The regression test for a condition on metrics. A minimal run lies at the edge of its condition,
  * so almost any change would pass it. This test is the original scenario instead, with enough seeds
- * for ten matches. It loses only the faults and the time that these matches do not need. */
+ * for ten matches. It loses only the faults and the time that these matches do not need. Then it
+ * gets a crash of the leader, and bounds for what a fix may cost. */
 #include <inttypes.h>
 #include <math.h>
 #include <string.h>
@@ -8,17 +9,20 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/interrupt.h"
 #include "analysis/explain/advice/settings/remedies.h"
-#include "analysis/search/shrink/job.h"
+#include "analysis/search/shrink/fixes.h"
 #include "analysis/statistics/decision.h"
 #include "scenarios/language/text/yaml.h"
+#include "sim/cluster/times.h"
 
 #define MATCHES 10u      /* a change that only halves their share passes once in 150 times */
 #define SEEDS_MAX 10000u /* as for `hunt` */
 #define SEARCH_SHARES 3u /* the search for seeds gets one of so many shares of the budget */
 #define QUICK_SHARES 20u /* a test that takes one of so many shares, about a second, is quick */
-#define MATCHES_KEPT 0.8
-#define MARGIN_KEPT 0.75
+#define TEST_SHARES 4u   /* no test takes more than one of so many shares */
+#define QUICK_RUNS 30u   /* they rule out a problem in 10 % of all runs */
 #define SETTLE_GROWTH_MAX 1.2
+#define SETTLE_TIMEOUTS 100 /* of the present settings; a fix can have a much longer one */
+#define SETTLE_MIN (30 * SECOND)
 #define SETTLE_MAX (300 * SECOND)
 
 struct shrink_test {
@@ -26,37 +30,36 @@ struct shrink_test {
     struct sketch sketch;
     struct trial_sums sums;     /* of the runs of the sketch */
     struct trial_sums original; /* of the unchanged scenario with the same seeds */
+    struct bounds bounds;
+    /* Of the user's own faults; or NULL. In a storm, the added crash often finds no leader. */
+    const char *misses;
     bool adds_settle;
+    bool is_limited; /* it has lost runs, to stay short */
 };
 
 /* ---- Runs ------------------------------------------------------------------------------------ */
 
-static struct shrink_trial trial_of(struct shrink_test *t, const char *text)
-{
-    return (struct shrink_trial){t->sketch.scenario, &t->job->goal, t->job->path, text,
-                                 .progress = &t->job->progress};
-}
-
-/* False: the text is no valid scenario, or a failure has ended the search. */
 static bool run(struct shrink_test *t, struct shrink_trial trial, struct trial_sums *sums)
 {
-    *sums = (struct trial_sums){0};
-    const bool good = !t->job->failure.set && arena_check(&t->sketch.arena, &t->job->failure)
-                      && shrink_trial_run(&trial, sums, &t->job->failure);
-    budget_take(&t->job->budget, sums->events);
-    return good && sums->runs > 0;
+    return shrink_job_run(t->job, &t->sketch, trial, sums);
 }
 
-/* The text with expectations that a cluster without a leader fails. They allow half of what the
- * worst run has reached, and `settle` does not count for them. */
+/* The text with its bounds. Without any, it gets expectations that a cluster without a leader
+ * fails. They allow half of what the worst run has reached, and `settle` does not count for
+ * them. */
 static const char *guarded(struct shrink_test *t, const char *text, const struct trial_sums *sums)
 {
     const struct sketch *s = &t->sketch;
     const bool is_scripted = s->scenario->step_count > 0;
-    const double startup = ceil(fmax((double) s->duration / 2e9, 2 * sums->startup_max));
+    const double startup
+        = ceil(fmax((double) s->duration / 2e9, 2 * sums->costs.worst[COST_STARTUP]));
     struct builder b;
     FILE *out = builder_open(&b, &t->sketch.arena);
     fputs(text, out);
+    if (t->bounds.basis != BOUNDS_NONE) {
+        bounds_write(out, &t->bounds, t->job->goal.text);
+        return builder_close(&b);
+    }
     if (!is_scripted || sums->uptime_min > 0)
         fprintf(out,
                 "  - uptime > %d%%   # a cluster without a leader must not pass; half of the worst "
@@ -71,7 +74,7 @@ static const char *guarded(struct shrink_test *t, const char *text, const struct
 /* Also true without --twin. *with receives the runs with it. */
 static bool passes_with_twin(struct shrink_test *t, const char *text, struct trial_sums *with)
 {
-    struct shrink_trial trial = trial_of(t, text);
+    struct shrink_trial trial = {.text = text};
     trial.changes = t->job->twin;
     trial.judges = true;
     return t->job->twin.count == 0 || (run(t, trial, with) && !with->fails);
@@ -84,20 +87,15 @@ static void tell_step(const struct shrink_test *t, const char *what)
                 t->sums.runs, phrase_instant(t->sketch.duration).text, what);
 }
 
-/* Whether the sketch still behaves like the original. The margin keeps a count such as `elections
- * >= 50` away from its limit, where a change that only lessens the problem would pass. */
 static bool is_like_original(struct shrink_test *t, struct trial_sums *now)
 {
     const struct trial_sums *was = &t->original;
-    if (!run(t, trial_of(t, sketch_text(&t->sketch)), now))
+    if (!run(t, (struct shrink_trial){.text = sketch_text(&t->sketch)}, now))
         return false;
-    const bool keeps_matches = (double) now->matches >= MATCHES_KEPT * (double) was->matches;
-    const bool keeps_margin = now->margins * (double) was->matches
-                              >= MARGIN_KEPT * was->margins * (double) now->matches;
     const bool tests_less
         = now->flawed > was->flawed
           || (untested_never_hit(&now->untested) && !untested_never_hit(&was->untested));
-    return keeps_matches && keeps_margin && !tests_less;
+    return trial_sums_keep_problem(now, was) && !tests_less;
 }
 
 /* False: the caller must undo its change of the sketch. */
@@ -114,14 +112,23 @@ static bool accept(struct shrink_test *t, const char *what)
 
 /* ---- Steps ----------------------------------------------------------------------------------- */
 
+static void set_runs(struct shrink_test *t, uint64_t runs)
+{
+    (void) sketch_set(&t->sketch, "runs", NULL, phrase_format("%" PRIu64, runs).text);
+}
+
 /* `settle` heals the faults of a fixed cluster, so that no outage is open at the end. */
 static void set_duration(struct shrink_test *t, sim_ns duration)
 {
+    const sim_ns wanted = SETTLE_TIMEOUTS * times_timeout(t->sketch.scenario) / SECOND * SECOND;
+    const sim_ns settle = wanted < SETTLE_MIN   ? SETTLE_MIN
+                          : wanted < SETTLE_MAX ? wanted
+                                                : SETTLE_MAX;
     t->sketch.duration = duration;
     sketch_keep(&t->sketch, "settle", NULL, !t->adds_settle && t->sketch.scenario->settle > 0);
     if (t->adds_settle)
         (void) sketch_set(&t->sketch, "settle", NULL,
-                          exact_time(duration < SETTLE_MAX ? duration : SETTLE_MAX).text);
+                          exact_time(duration < settle ? duration : settle).text);
 }
 
 /* Calm time would dilute a share or a rate. It must not add to the problem either, as it does if
@@ -177,10 +184,10 @@ static void choose_seeds(struct shrink_test *t, bool has_runs)
     t->adds_settle = false;
     set_duration(t, s->scenario->duration);
     s->expectation = goal_as_test(&s->arena, goal, goal->text);
-    (void) sketch_set(s, "runs", NULL, phrase_format("%u", SEEDS_MAX).text);
+    set_runs(t, SEEDS_MAX);
     if (!has_runs)
         sketch_keep(s, "runs", NULL, false);
-    struct shrink_trial search = trial_of(t, sketch_text(s));
+    struct shrink_trial search = {.text = sketch_text(s)};
     search.matches_max = MATCHES;
     search.events_max = t->job->budget.total / SEARCH_SHARES;
     (void) run(t, search, &t->original);
@@ -188,7 +195,7 @@ static void choose_seeds(struct shrink_test *t, bool has_runs)
     if (t->sums.matches == 0)
         return;
     if (has_runs)
-        (void) sketch_set(s, "runs", NULL, phrase_format("%" PRIu64, t->sums.runs).text);
+        set_runs(t, t->sums.runs);
     /* --strict accepts a run without an outage to measure, but not one without an election. */
     if (!t->sums.lacks_witness)
         s->expectation
@@ -259,7 +266,7 @@ static bool may_match_alone(struct shrink_test *t, uint32_t at)
     if (!sketch_remember(&t->sketch, &before))
         return true;
     remove_entries(&t->sketch, at, true);
-    struct shrink_trial trial = trial_of(t, sketch_text(&t->sketch));
+    struct shrink_trial trial = {.text = sketch_text(&t->sketch)};
     trial.matches_max = 1;
     sketch_restore(&t->sketch, &before);
     return !run(t, trial, &alone) || alone.matches > 0;
@@ -287,6 +294,34 @@ static void remove_idle_entries(struct shrink_test *t)
     }
 }
 
+/* The runs that take one of so many shares of the budget. */
+static uint64_t runs_within(const struct shrink_test *t, unsigned shares)
+{
+    return t->job->budget.total / shares * t->sums.runs / (t->sums.events + 1);
+}
+
+/* Ten runs are enough for the problem, but not for a change that only makes it rarer. The fixes
+ * will repeat all runs, so the test stays well below a quick one. */
+static void add_runs(struct shrink_test *t)
+{
+    const uint64_t quick = runs_within(t, 3 * QUICK_SHARES);
+    const uint64_t runs = quick < QUICK_RUNS ? quick / MATCHES * MATCHES : QUICK_RUNS;
+    if (runs <= t->sums.runs || !may_go_on(t))
+        return;
+    set_runs(t, runs);
+    if (!accept(t, "runs added"))
+        set_runs(t, t->sums.runs);
+}
+
+/* The first match must stay. */
+static void limit_runs(struct shrink_test *t)
+{
+    const uint64_t most = runs_within(t, TEST_SHARES);
+    t->is_limited = most < t->sums.runs;
+    if (t->is_limited)
+        set_runs(t, most > t->sums.first_match ? most : t->sums.first_match);
+}
+
 /* ---- The test -------------------------------------------------------------------------------- */
 
 /* `has_run`: the sums are those of the written file. */
@@ -294,14 +329,17 @@ static void tell_limits(struct shrink_test *t, bool has_run)
 {
     struct sketch *s = &t->sketch;
     FILE *out = t->job->remarks;
-    const char *misses = untested_words(&s->arena, &t->sums.untested, UNTESTED_MISSES);
+    const char *misses = t->misses != NULL
+                             ? t->misses
+                             : untested_words(&s->arena, &t->sums.untested, UNTESTED_MISSES);
     const bool has_runs = sketch_has(s, "runs", NULL);
+    const uint64_t matches = t->is_limited ? t->sums.matches : t->original.matches;
     if (!has_run)
         fputs("The test is unchecked, because `shrink` was interrupted. Check that it fails.\n",
               out);
-    if (has_runs && t->original.matches < MATCHES)
+    if (has_runs && matches < MATCHES)
         fprintf(out, "The test is weak: only %s had the problem.\n",
-                phrase_counted(t->original.matches, "run").text);
+                phrase_counted(matches, "run").text);
     if (has_runs)
         fprintf(out,
                 "A change that leaves the problem in up to %.2g %% of the runs can pass; "
@@ -326,7 +364,7 @@ static void finish(struct shrink_test *t)
     /* The limits of the guards need runs. */
     j->text = builder_format(&j->arena, "%s", t->sums.runs > 0 ? guarded(t, text, &t->sums) : text);
     written_tell_files(j->remarks, &t->sketch, j->path, text);
-    struct shrink_trial trial = trial_of(t, j->text);
+    struct shrink_trial trial = {.text = j->text};
     trial.judges = true;
     if (interrupt_came() || !run(t, trial, &own) || !own.fails || own.matches == 0)
         j->refusal = NOT_SHOWN;
@@ -350,6 +388,11 @@ void shrink_make_test(struct shrink_job *j)
         begin(&t);
         if (sketch_has(&t.sketch, "runs", NULL)) {
             remove_idle_entries(&t);
+            add_runs(&t);
+            t.misses = untested_words(&t.sketch.arena, &t.sums.untested, UNTESTED_MISSES);
+            if (j->scenario->step_count == 0)
+                t.bounds = fixes_bound_test(j, &t.sketch, &t.sums);
+            limit_runs(&t);
             t.sketch.seed = t.sums.first_match; /* for `why` */
         }
         finish(&t);

@@ -11,6 +11,8 @@
 #include "scenarios/language/expression/reading.h"
 #include "scenarios/language/read/runs.h"
 
+#define MATCHES_KEPT 0.8
+#define MARGIN_KEPT 0.75
 #define MARGIN_MAX 3.0 /* a value of four times the limit is as far from it as any greater one */
 
 struct visit {
@@ -42,7 +44,7 @@ static bool add_run(void *context, const struct run_record *record)
     sums->flawed += skips || run_record_broken(record) > 0;
     sums->values += fabs(reading.value);
     sums->uptime_min = fmin(sums->uptime_min, metric_of_run(r, "uptime")->lo);
-    sums->startup_max = fmax(sums->startup_max, metric_of_run(r, "startup_time")->lo);
+    run_costs_add_run(&sums->costs, r);
     sums->lacks_witness |= goal_lacks_witness(goal, record);
     if (!run_record_is_complete(record) || !goal_met(goal, record))
         return true;
@@ -93,4 +95,12 @@ bool shrink_trial_run(const struct shrink_trial *trial, struct trial_sums *sums,
     scenario_free(changed);
     written_close(&w);
     return good;
+}
+
+bool trial_sums_keep_problem(const struct trial_sums *now, const struct trial_sums *was)
+{
+    const bool keeps_matches = (double) now->matches >= MATCHES_KEPT * (double) was->matches;
+    const bool keeps_margin = now->margins * (double) was->matches
+                              >= MARGIN_KEPT * was->margins * (double) now->matches;
+    return keeps_matches && keeps_margin;
 }

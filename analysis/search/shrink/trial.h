@@ -4,8 +4,13 @@
 
 #include "analysis/problems/untested.h"
 #include "analysis/runner/batch.h"
+#include "analysis/search/shrink/bounds.h"
 #include "analysis/search/shrink/goal.h"
 #include "scenarios/language/language.h"
+
+/* A run that skipped a fault, or never had a leader, lacks the problem for another reason. With a
+ * fix, one of so many runs may do so by chance. */
+#define FLAWED_ONE_IN 10u
 
 struct changes {
     const struct override *all; /* borrowed */
@@ -31,7 +36,8 @@ struct trial_sums {
     uint64_t flawed;      /* runs that skipped a part of the scenario, or violated an invariant */
     double values;        /* of the condition, summed over all runs */
     double margins;       /* relative to the limit, summed over the matches */
-    double uptime_min, startup_max;
+    double uptime_min;
+    struct run_costs costs;
     bool lacks_witness; /* in some run; see goal_lacks_witness() */
     bool fails;         /* `conclave run` would end with status 1 */
     struct untested untested;
@@ -40,5 +46,10 @@ struct trial_sums {
 /* False: *failure says why, and the sums are those of the finished runs. */
 bool shrink_trial_run(const struct shrink_trial *trial, struct trial_sums *sums,
                       struct failure *failure);
+
+/* Whether a changed test has the problem about as often and as clearly as before. The margin keeps
+ * a count such as `elections >= 50` away from its limit, where a change that only lessens the
+ * problem would pass. */
+bool trial_sums_keep_problem(const struct trial_sums *now, const struct trial_sums *was);
 
 #endif

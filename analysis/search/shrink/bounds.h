@@ -1,0 +1,63 @@
+/* The expectations of a regression test besides its condition. They fail a change that trades the
+ * problem for downtime, a slow failover or a safety problem. They come from the runs of the fixes,
+ * and leave room for other fixes, because a test that fails a real fix is worse than a lenient one.
+ */
+#ifndef CONCLAVE_SEARCH_SHRINK_BOUNDS_H
+#define CONCLAVE_SEARCH_SHRINK_BOUNDS_H
+
+#include <stdio.h>
+
+#include "analysis/record/run_record.h"
+
+#define BOUNDS_MARGIN 2.0 /* one more election round can double a failover */
+
+/* X(NAME, metric). The safety problems come first. */
+#define COSTS(X)                                                                                   \
+    X(SPLIT_BRAIN, "split_brain")                                                                  \
+    X(LOST_WRITES, "lost_writes")                                                                  \
+    X(DOWNTIME, "downtime.total")                                                                  \
+    X(FAILOVER, "failover_time.max")                                                               \
+    X(STARTUP, "startup_time")
+
+#define COST_ENUM(name, metric) COST_##name,
+enum run_cost { COSTS(COST_ENUM) COST_COUNT };
+#undef COST_ENUM
+
+/* The worst values of some runs. All zero: there were no runs. */
+struct run_costs {
+    double worst[COST_COUNT];
+    double other_downtime;       /* besides the longest failover */
+    bool is_unknown[COST_COUNT]; /* a run has no value, or only a lower bound */
+};
+
+void run_costs_add_run(struct run_costs *costs, const struct run_result *result);
+void run_costs_add(struct run_costs *costs, const struct run_costs *more);
+/* Whether `costs` has a safety problem that `other` does not have. */
+bool run_costs_are_less_safe(const struct run_costs *costs, const struct run_costs *other);
+
+enum bounds_basis {
+    BOUNDS_NONE,    /* nothing shows what a fix may cost */
+    BOUNDS_TIMEOUT, /* no fix was verified; the longest sensible timeout stands in for one */
+    BOUNDS_FIXES
+};
+
+struct bounds {
+    enum bounds_basis basis;
+    struct run_costs allowed;  /* of all settings that must pass */
+    struct run_costs original; /* of the present settings */
+    double longest_timeout;    /* that is sensible, in seconds */
+    bool allows_longest;       /* that timeout must pass, also with worse luck than in these runs */
+    bool has_crash;            /* of the leader, in each run */
+};
+
+/* The downtime that is compared with the original's. One failover does not count if the test adds a
+ * crash, because any longer timeout makes that cost more. */
+double bounds_downtime_of(const struct bounds *bounds, const struct run_costs *costs);
+/* Whether the original has much downtime, and `costs` has clearly less. */
+bool bounds_lower_downtime(const struct bounds *bounds, const struct run_costs *costs);
+
+/* Writes items of `expect:`, each with its reason. The basis is not BOUNDS_NONE. `condition` is the
+ * text of the test's own condition. */
+void bounds_write(FILE *out, const struct bounds *bounds, const char *condition);
+
+#endif

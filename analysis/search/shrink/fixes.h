@@ -1,0 +1,14 @@
+/* Runs a regression test with the changes that a user may make, to learn what a fix may cost. The
+ * adviser names only the smallest fix, but the test must pass the slower ones, too. */
+#ifndef CONCLAVE_SEARCH_SHRINK_FIXES_H
+#define CONCLAVE_SEARCH_SHRINK_FIXES_H
+
+#include "analysis/search/shrink/job.h"
+
+/* Adds a crash of the leader to the test if the fixes of --twin and of the adviser pass with it,
+ * and returns the test's bounds. *sums has the runs of the sketch, before and afterwards. The
+ * job gets the remarks, and any failure. */
+struct bounds fixes_bound_test(struct shrink_job *job, struct sketch *test,
+                               struct trial_sums *sums);
+
+#endif

@@ -1,0 +1,51 @@
+#include "analysis/search/shrink/job.h"
+
+#include "analysis/base/interrupt.h"
+#include "analysis/base/text.h"
+
+bool shrink_job_run(struct shrink_job *j, struct sketch *sketch, struct shrink_trial trial,
+                    struct trial_sums *sums)
+{
+    trial.original = j->scenario;
+    trial.goal = &j->goal;
+    trial.path = j->path;
+    trial.progress = &j->progress;
+    *sums = (struct trial_sums){0};
+    const bool good = !j->failure.set && arena_check(&sketch->arena, &j->failure)
+                      && shrink_trial_run(&trial, sums, &j->failure);
+    budget_take(&j->budget, sums->events);
+    return good && sums->runs > 0;
+}
+
+static void ask_adviser(struct shrink_job *j)
+{
+    if (j->request->as_test && j->goal.kind == GOAL_EXPRESSION)
+        j->advice_goals = (struct goal_options){j->goal.expression, .unwanted_text = j->goal.text};
+    j->progress.hidden |= !text_is_terminal(stderr); /* a log hears only of the search */
+    progress_say(&j->progress, "looking for a fix");
+    j->advice = run_advice_find(&j->first, &j->advice_goals, &j->failure);
+    if (j->advice != NULL && run_advice_sentences(j->advice) != NULL)
+        j->fixed = run_advice_apply(j->advice);
+}
+
+struct changes shrink_job_fix(struct shrink_job *j)
+{
+    /* The search for a fix can take as long as the whole budget, so it needs some to be left. */
+    if (j->advice == NULL && !j->failure.set && !interrupt_came() && !budget_is_spent(&j->budget))
+        ask_adviser(j);
+    if (j->fixed == NULL)
+        return (struct changes){0};
+    unsigned own, all;
+    (void) scenario_overrides(j->scenario, &own);
+    const struct override *overrides = scenario_overrides(j->fixed, &all);
+    sim_assert(all >= own);
+    return (struct changes){overrides + own, all - own};
+}
+
+void shrink_job_close_advice(struct shrink_job *j)
+{
+    scenario_free(j->fixed);
+    (void) run_advice_close(j->advice, &j->failure);
+    j->fixed = NULL;
+    j->advice = NULL;
+}

@@ -1,0 +1,52 @@
+#!/usr/bin/env bash
+# shrink_bounds.sh CONCLAVE: the test of `shrink --as-test` fails a change that trades its problem for another one.
+source "$(dirname "$0")/../library"
+cd "$work"
+
+# tests CONDITION LINE…: writes t.yaml for the scenario with these lines.
+tests() {
+    printf '%s\n' "${@:2}" >s.yaml
+    ends_with 0 shrink s.yaml --for "$1" --as-test -o t.yaml --quiet
+}
+passes_with() { ends_with 0 run t.yaml --quiet --strict "${@/#/--set=}"; }
+fails_with() { ends_with 1 run t.yaml --quiet "${@/#/--set=}"; }
+
+# ---- A timeout that only outlasts the partition fails. A fix that costs downtime passes ----
+tests 'split_brain > 0' 'algorithm: bully' 'bully: {heartbeat_interval: 500ms, detection_timeout: 2s, message_delay: 50ms}' \
+    'cluster: {nodes: 5}' 'duration: 1m' 'faults: [{at: 30s, for: 5s..9s, partition: [[n1, n2, n3], [n4, n5]]}]'
+passes_with bully.require_majority=true
+fails_with bully.detection_timeout=10s
+fails_with bully.detection_timeout=1h
+
+# ---- A longer timeout passes if it prevents split brain however long the fault lasts ----
+tests 'split_brain > 0' 'algorithm: lease' 'lease: {lease_duration: 8s, renew_deadline: 12s, retry_period: 1s}' \
+    'cluster: {nodes: 3}' 'duration: 2m' 'faults: [{at: 50s, for: 30s, isolate: leader}]'
+passes_with lease.lease_duration=30s
+fails_with lease.lease_duration=1h
+
+# ---- Split brain must not replace a storm. A slower fix than the recommended one passes ----
+tests 'storms > 0' 'algorithm: bully' 'bully: {heartbeat_interval: 200ms, detection_timeout: 350ms, message_delay: 20ms}' \
+    'cluster: {nodes: 5}' 'duration: 70s' 'faults: [{at: 20s, for: 45s, latency: 20ms..300ms}]'
+passes_with bully.detection_timeout=2s
+fails_with bully.detection_timeout=470ms
+
+# ---- Downtime must not replace a storm ----
+tests 'storms > 0' 'algorithm: lease' 'lease: {lease_duration: 3s, renew_deadline: 2s, retry_period: 500ms}' \
+    'cluster: {nodes: 3}' 'duration: 6m' 'faults: [{at: 1m, for: 4m, loss: 20%}]'
+passes_with lease.lease_duration=30s lease.renew_deadline=20s lease.request_timeout=500ms
+fails_with lease.lease_duration=30s
+
+# ---- Pre-vote keeps the leader, but with this latency no election can succeed ----
+tests 'storms > 0' 'algorithm: raft' 'raft: {election_timeout: 150ms..160ms}' 'cluster: {nodes: 5}' 'duration: 45s' \
+    'faults: [{at: 20s, for: 20s, latency: 100ms..250ms}]'
+passes_with raft.election_timeout=1s..2s
+fails_with raft.pre_vote=true
+
+# ---- A crash would fail this condition with any fix ----
+tests 'elections > 0' 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 15s' 'faults: [{at: 12s, for: 600ms, pause: leader}]'
+inside t.yaml omits 'crash: leader'
+passes_with raft.election_timeout=1s..2s
+
+# ---- Without a verified fix, the test allows the longest sensible timeout ----
+tests 'downtime.total > 40s' 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 70s' 'faults: [{at: 15s, for: 45s, crash: all}]'
+passes_with faults.0.for=1s raft.election_timeout=5s..10s
