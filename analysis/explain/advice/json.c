@@ -44,8 +44,7 @@ static uint32_t row_problems_removed(const struct advice_table *t, const struct 
     return bits;
 }
 
-static uint32_t row_problems_left(const struct advice_table *t, const struct row *row,
-                                  unsigned column)
+static uint32_t problems_in(const struct row *row, unsigned column)
 {
     uint32_t bits = 0;
     for (unsigned fresh = 0; fresh < 2; fresh++) {
@@ -53,6 +52,13 @@ static uint32_t row_problems_left(const struct advice_table *t, const struct row
         for (unsigned kind = 0; cell != NULL && kind < PROBLEM_COUNT; kind++)
             bits |= problems_have(&cell->problems, kind) ? bit_of(kind) : 0;
     }
+    return bits;
+}
+
+static uint32_t row_problems_left(const struct advice_table *t, const struct row *row,
+                                  unsigned column)
+{
+    uint32_t bits = problems_in(row, column) | problems_in(row, COLUMN_WRITTEN);
     for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++)
         if (f->standing != STANDING_NORMAL && rule_grade(t, row, f, true) != GRADE_GONE)
             bits |= bit_of(symptom_of(t, f)->problem);

@@ -13,7 +13,8 @@ void changes_write_set(struct json *j, struct advice_table *table,
 /* Writes the list "goals". */
 void row_write_goals(struct json *j, const struct advice_table *table, const struct row *row);
 
-/* Writes the keys "remains", which includes all problems of the column's runs, and "tried". */
+/* Writes the keys "remains", which includes the problems of the scenario and the column, and
+ * "tried". */
 void row_write_remains(struct json *j, const struct advice_table *table, const struct row *row,
                        unsigned column);
 

@@ -1,5 +1,6 @@
 /* The one answer to "did this change help?". Labels, JSON keys and vetoes are mappings of it. */
 #include "analysis/explain/advice/rule_parts.h"
+#include "analysis/explain/advice/thresholds.h"
 #include "sim/assert.h"
 
 /* ---- The margin ------------------------------------------------------------------------------ */
@@ -58,7 +59,7 @@ static bool replaces_storm(const struct advice_table *t, const struct row *row,
 {
     const struct count own = rule_count(t, row, f->column, SYMPTOM_LONG_OUTAGE);
     const struct count now = rule_count(t, t->present, f->column, SYMPTOM_LONG_OUTAGE);
-    return f->symptom == SYMPTOM_STORM && own.failing > 0 && own.amount > now.amount;
+    return f->symptom == SYMPTOM_STORM && own.failing > 0 && own.amount > COST_FACTOR * now.amount;
 }
 
 static void judge_finding(const struct advice_table *t, const struct row *row,

@@ -387,6 +387,15 @@ static const char *outcome_of(const struct run_advice *a)
     return is_rare ? "rare" : "not_tried";
 }
 
+static uint64_t runs_with_problem(const struct run_advice *a, const struct cell *cell)
+{
+    const struct finding *goal = unmarked_goal(a);
+    if (goal != NULL)
+        return cell->counts[goal->symptom].failing;
+    return a->mark != TOPIC_COUNT ? cell->marks[a->mark]
+                                  : cell->problems.of[PROBLEM_LEADER_CHANGES].runs;
+}
+
 static void put_tried(struct json *j, struct run_advice *a)
 {
     static const struct row none;
@@ -399,9 +408,7 @@ static void put_tried(struct json *j, struct run_advice *a)
     put_seeds(j, cell->seeds);
     json_text(j, "mark", is_marked ? problem_keys[a->mark] : NULL);
     json_text(j, "metric", is_marked || a->has_table ? metric_of_problem(a) : NULL);
-    json_unsigned(j, "problem_runs",
-                  is_marked ? cell->marks[a->mark]
-                            : cell->problems.of[PROBLEM_LEADER_CHANGES].runs);
+    json_unsigned(j, "problem_runs", runs_with_problem(a, cell));
     json_unsigned(j, "events", a->budget.spent);
     put_figures(j, "as_written", a, present);
     json_end(j, '}');

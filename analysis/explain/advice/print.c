@@ -76,9 +76,7 @@ void advice_add_verdict(struct advice_lines *lines, struct advice_table *t)
         builder_format(&t->arena, "the settings: %s %s", what_was_tested(t),
                        is_clean ? "give no reason to change them" : "show no misconfiguration"));
     advice_add_line(lines, "Risk", marks);
-    if (*risks != '\0')
-        advice_add_line(lines, "Risk",
-                        builder_format(&t->arena, "as with the defaults: %s", risks));
+    advice_add_line(lines, "Risk", risks);
 }
 
 /* ---- The fix --------------------------------------------------------------------------------- */

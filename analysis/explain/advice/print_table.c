@@ -26,7 +26,7 @@ static const char *heading_of(const struct advice_table *t, const struct row *ro
         return "now";
     if (row == t->choice)
         return t->verdict == ADVICE_CHANGE ? "with the fix" : "with the change";
-    return row->pace.timeout < t->choice->pace.timeout ? "shorter" : "longer";
+    return "alternative";
 }
 
 static void add_setting(const struct shown *s, const char *key)
@@ -84,6 +84,19 @@ static void add_counts(const struct shown *s, unsigned column, unsigned symptom)
         grid_add(s->grid, "%s", count_words(s->table, s->rows[i], column, symptom).text);
 }
 
+/* Only if other settings than the present ones have the symptom. */
+static void add_failed_failovers(const struct shown *s, unsigned symptom)
+{
+    bool occurs = false;
+    for (unsigned i = 0; i < s->count; i++)
+        occurs |= s->rows[i] != s->table->present
+                  && rule_count(s->table, s->rows[i], COLUMN_MEANWHILE, symptom).failing > 0;
+    if (!occurs)
+        return;
+    GRID_ROW(s->grid, title_of(s->table, &(struct finding){COLUMN_MEANWHILE, .symptom = symptom}));
+    add_counts(s, COLUMN_MEANWHILE, symptom);
+}
+
 static void add_margin(const struct shown *s, const struct finding *f)
 {
     const struct advice_table *t = s->table;
@@ -93,12 +106,12 @@ static void add_margin(const struct shown *s, const struct finding *f)
         add_counts(s, COLUMN_LONGER, f->symptom);
     if (rule_count(t, t->choice, COLUMN_MEANWHILE, SYMPTOM_STORM).runs == 0)
         return;
-    /* The crash itself causes an election and an outage, so only a storm says something there. */
-    const bool is_judged = f->symptom == SYMPTOM_STORM || f->symptom < SYMPTOM_STAYS_DOWN;
-    const struct finding storm = {COLUMN_MEANWHILE, .symptom = SYMPTOM_STORM};
-    if (!is_judged)
-        GRID_ROW(s->grid, title_of(s->table, &storm));
-    add_counts(s, COLUMN_MEANWHILE, is_judged ? f->symptom : SYMPTOM_STORM);
+    /* The crash itself causes an election and an outage, so those say nothing there. */
+    if (f->symptom == SYMPTOM_STORM || f->symptom < SYMPTOM_STAYS_DOWN)
+        add_counts(s, COLUMN_MEANWHILE, f->symptom);
+    if (f->symptom != SYMPTOM_STORM)
+        add_failed_failovers(s, SYMPTOM_STORM);
+    add_failed_failovers(s, SYMPTOM_NO_SUCCESSOR);
 }
 
 /* Each symptom that was asked about appears once. The worst one also shows its margin. */
@@ -110,7 +123,7 @@ static void add_problems(const struct shown *s)
     unsigned symptoms[PROBLEMS_MAX], count = 0;
     for (unsigned i = 0; i < t->finding_count && count < PROBLEMS_MAX; i++) {
         const struct finding *f = &t->findings[i];
-        bool is_shown = ((asked & FINDING_BIT(i)) != 0 || f == worst) && f->column != COLUMN_CHECK;
+        bool is_shown = (asked & FINDING_BIT(i)) != 0 && f->column != COLUMN_CHECK;
         for (unsigned k = 0; k < count; k++)
             is_shown &= symptoms[k] != f->symptom;
         if (!is_shown)

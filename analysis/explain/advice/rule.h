@@ -129,7 +129,7 @@ bool rule_allows_addition(const struct advice_table *table, const struct finding
                           const struct row *row, const struct row *before);
 
 /* The normal findings that a user must know of, even if the settings can stay: split brain, lost
- * writes, and other failures that an option prevents. A faster handover is a mere gain. */
+ * writes, no recovery, and what an option prevents. A faster handover is a mere gain. */
 uint64_t rule_risks(const struct advice_table *table);
 
 /* Of table->choice. */

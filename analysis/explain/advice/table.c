@@ -253,15 +253,20 @@ static bool is_masked(const struct advice_table *t, unsigned column)
 }
 
 /* Whether each run so far has an election storm. More runs could only add a rare safety problem,
- * which a shipped algorithm with a quorum does not have, or the verdict on a goal. */
+ * which a shipped algorithm with a quorum does not have, or the verdict on an open goal. */
 static bool is_plain_storm(const struct advice_table *t, unsigned column)
 {
     const struct scenario *s = t->bench.scenario;
     const struct count storms = rule_count(t, t->present, column, SYMPTOM_STORM);
     const bool is_safe = scenario_natural_guard(s) == GUARD_QUORUM && plugin_origin_of(s) == NULL
                          && workload_asks_majority(&s->workload);
-    return storms.runs > 0 && storms.failing == storms.runs && is_safe
-           && t->bench.symptoms.goals.count == 0;
+    bool goals_have_failed = true;
+    for (unsigned i = 0; i < t->bench.symptoms.goals.count; i++)
+        goals_have_failed
+            &= t->bench.symptoms.goals.all[i].kind != USER_OBJECTIVE
+               && rule_count(t, t->present, COLUMN_WRITTEN, SYMPTOM_FIRST_GOAL + i).failing
+                      >= EVIDENCE_RUNS;
+    return storms.runs > 0 && storms.failing == storms.runs && is_safe && goals_have_failed;
 }
 
 /* Runs without any fault, loss, goal or problem are all alike. */

@@ -30,29 +30,31 @@ static bool trades_time_for_elections(const struct advice_table *t, const struct
     return avoids_elections && costs_time;
 }
 
-static bool restores_safety(const struct advice_table *t, const struct row_judgement *j)
+/* Whether the worst problem of the scenario is gone, and was worse than its outages. */
+static bool removes_worst(const struct advice_table *t, const struct row_judgement *j)
 {
-    EACH_FINDING (f, t)
-        if (f->column == COLUMN_WRITTEN && symptom_of(t, f)->rank == RANK_SAFETY
-            && f->standing == STANDING_ASKED && (j->gone & bit_of(t, f)) != 0)
-            return true;
-    return false;
+    const struct finding *f = rule_worst_problem(t);
+    if (f == NULL || (j->gone & j->fixed & bit_of(t, f)) == 0)
+        return false;
+    return symptom_of(t, f)->rank == RANK_SAFETY || f->symptom == SYMPTOM_STORM;
 }
 
-/* Aim: never call a problem fixed that is not. Outages may remain beside a fix for safety. Beside
- * any other fix, they must be clearly shorter. */
+/* Aim: never call a problem fixed that is not. A goal and a split brain in the scenario must be
+ * gone. Outages may remain beside the fix of a worse problem; else they must be clearly shorter. */
 uint64_t rule_unmet(const struct advice_table *t)
 {
     const struct row_judgement j = rule_judge(t, t->choice);
     const uint64_t asked = rule_findings(t, STANDING_ASKED);
-    const bool outages_may_remain = restores_safety(t, &j) || trades_time_for_elections(t, &j);
+    const bool outages_may_remain = removes_worst(t, &j) || trades_time_for_elections(t, &j);
     uint64_t unmet = 0;
     EACH_FINDING (f, t) {
         const struct symptom *s = symptom_of(t, f);
         const double left = rule_count(t, t->choice, f->column, f->symptom).amount;
         const bool is_untouched = s->rank == RANK_SERVICE && f->column == COLUMN_WRITTEN
                                   && TIE_FACTOR * left > present_count(t, f).amount;
-        if (symptom_is_demand(s))
+        const bool is_own_split_brain
+            = f->symptom == SYMPTOM_SPLIT_BRAIN && f->column == COLUMN_WRITTEN;
+        if (symptom_is_demand(s) || is_own_split_brain)
             unmet |= bit_of(t, f) & ~j.gone;
         else if (s->rank <= RANK_DOWN || (is_untouched && !outages_may_remain))
             unmet |= bit_of(t, f) & j.unchanged;
@@ -100,9 +102,11 @@ uint64_t rule_risks(const struct advice_table *t)
 {
     uint64_t risks = 0;
     EACH_FINDING (f, t) {
-        const bool is_preventable
-            = f->fix != NULL && f->symptom != SYMPTOM_SLOW && !t->columns[f->column].is_double;
-        if (f->column >= COLUMN_CRASH && (symptom_of(t, f)->rank == RANK_SAFETY || is_preventable))
+        const enum rank rank = symptom_of(t, f)->rank;
+        const bool is_preventable = f->fix != NULL && f->symptom != SYMPTOM_SLOW;
+        const bool is_single_failure
+            = f->column >= COLUMN_CRASH && !t->columns[f->column].is_double;
+        if (is_single_failure && (rank <= RANK_DOWN || is_preventable))
             risks |= bit_of(t, f);
     }
     return risks & rule_findings(t, STANDING_NORMAL);

@@ -89,7 +89,7 @@ static bool stands_for(const struct advice_table *t, const struct finding *other
     const struct symptom *s = symptom_of(t, f);
     const bool has_twins = s->goal == NULL && s->problem != PROBLEM_COUNT;
     const bool is_twin = other->column == f->column && symptom_of(t, other)->problem == s->problem;
-    if (!has_twins || !is_twin || other->standing != STANDING_ASKED)
+    if (!has_twins || !is_twin || other->standing != STANDING_ASKED || f == rule_worst_problem(t))
         return false;
     const uint64_t own = rule_count(t, t->present, f->column, f->symptom).failing;
     const uint64_t others = rule_count(t, t->present, f->column, other->symptom).failing;
@@ -253,9 +253,11 @@ static const char *grown_downtime(struct advice_table *t, const struct row *row,
 {
     const double is = cell_downtime(row_cell(row, COLUMN_WRITTEN));
     const double was = cell_downtime(row_cell(before, COLUMN_WRITTEN));
-    if (!(is > COST_FACTOR * was))
+    /* Less than a failover more is within the noise, and the table has the failover itself. */
+    const bool has_grown = is > COST_FACTOR * was && is - was > t->bench.usual_failover;
+    if (!has_grown)
         return "";
-    return builder_format(&t->arena, "the downtime of a run rises from %s to %s",
+    return builder_format(&t->arena, "the mean downtime of a run rises from %s to %s",
                           phrase_estimate(was, ROUND_NEAREST).text,
                           phrase_estimate(is, ROUND_NEAREST).text);
 }
@@ -285,8 +287,6 @@ const char *row_cost(struct advice_table *t, const struct row *row, const struct
 static struct phrase amount_words(unsigned symptom, double amount)
 {
     switch (symptom) {
-    case SYMPTOM_SPLIT_BRAIN:
-    case SYMPTOM_LOST_WRITES:
     case SYMPTOM_LONG_OUTAGE:
     case SYMPTOM_SLOW:
         return phrase_estimate(amount, ROUND_NEAREST);
@@ -297,6 +297,22 @@ static struct phrase amount_words(unsigned symptom, double amount)
     default:
         return (struct phrase){""};
     }
+}
+
+/* A mean would make a rare, long split brain look harmless. */
+static const char *failure_words(struct advice_table *t, const struct row *row,
+                                 const struct finding *f)
+{
+    const struct symptom *s = symptom_of(t, f);
+    const char *words = finding_words(t, f->column, f->symptom);
+    const struct phrase runs = count_words(t, row, f->column, f->symptom);
+    if (s->goal != NULL)
+        return builder_format(&t->arena, "%s still fails (%s runs)", words, runs.text);
+    const struct problem *p = &row_cell(row, f->column)->problems.of[s->problem];
+    const double longest = fmax(p->longest, p->remaining);
+    return builder_format(&t->arena, "%s in %s runs%s%s", words, runs.text,
+                          longest > 0 ? ", up to " : "",
+                          longest > 0 ? phrase_estimate(longest, ROUND_UP).text : "");
 }
 
 const char *row_remains(struct advice_table *t, const struct row *row)
@@ -317,6 +333,8 @@ const char *row_remains(struct advice_table *t, const struct row *row)
         const char *words = finding_words(t, f->column, f->symptom);
         if ((judged.outlasted & FINDING_BIT(i)) != 0)
             words = builder_format(&t->arena, "%s, if the faults outlast the timeout", words);
+        else if (symptom_of(t, f)->goal != NULL || symptom_of(t, f)->rank == RANK_SAFETY)
+            words = failure_words(t, row, f);
         else if (strcmp(is.text, was.text) != 0)
             words = builder_format(&t->arena, "%s, %s instead of %s", words, is.text, was.text);
         list = joined(t, list, "; ", words);

@@ -163,10 +163,10 @@ static const char *addition_words(struct adviser *a, const struct addition *one)
     const char *cost
         = one->only_outlasts ? "it only outlasts these faults" : row_cost(t, one->row, one->before);
     return builder_format(
-        &t->arena, "%s: %s instead of %s with %s%s%s", finding_words(t, f->column, f->symptom),
-        count_words(t, one->row, f->column, f->symptom).text,
+        &t->arena, "use %s against %s: from %s to %s%s%s",
+        changes_options(t, &one->move->remedy.changes), finding_words(t, f->column, f->symptom),
         count_words(t, t->present, f->column, f->symptom).text,
-        changes_options(t, &one->move->remedy.changes), *cost != '\0' ? "; but " : "", cost);
+        count_words(t, one->row, f->column, f->symptom).text, *cost != '\0' ? "; but " : "", cost);
 }
 
 /* Kept settings must not hide a risk, so its option stands beside it. */

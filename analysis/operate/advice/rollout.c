@@ -147,7 +147,8 @@ struct rollout rollout_of(struct advice_table *table, const struct row *row, uns
         const struct remedy *r = &w.moves[i]->remedy;
         const char *where = r->how != NULL ? r->how : other_settings(&w, r, arena);
         if (r->how == NULL && r->kind == REMEDY_GROWS)
-            where = builder_format(arena, "add machines, so that the cluster has %s", r->name);
+            where = builder_format(arena, "provide %s%s%s", r->name,
+                                   *where != '\0' ? "; in the scenario, " : "", where);
         if (*where != '\0')
             rollout.steps[rollout.count++] = (struct rollout_step){where, .lines = r->paste};
     }

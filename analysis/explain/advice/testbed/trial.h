@@ -48,7 +48,8 @@ struct trial_result {
     bool breaks_requirement;
 };
 
-/* The changes that turn the scenario into the trial. The faults are the first one. The arena owns the texts. */
+/* The changes that turn the scenario into the trial. The faults are the first one. The arena owns
+ * the texts. */
 struct fix_changes trial_changes(const struct trial *trial, const struct scenario *scenario,
                                  struct arena *arena);
 
