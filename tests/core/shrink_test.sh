@@ -161,9 +161,9 @@ non_fixes keepalived.nopreempt=true keepalived.advert_int=0.5
 # ---- A long test is halved, but not to the edge of its condition ----
 write s.yaml 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 2h' 'faults: [{every: 1m..3m, for: 200ms..2s, pause: leader}]'
 tests 'elections > 0'
-inside t.yaml omits '^duration: 2h'
+inside t.yaml omits ': 2h'
 tests 'elections > 20'
-inside t.yaml says 'duration: 2h'
+inside t.yaml says 'until: 2h'
 non_fixes "$timeout=700ms..1s"
 tests 'messages < 1000000'
 inside t.yaml says 'duration: 2h'

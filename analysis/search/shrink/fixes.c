@@ -109,6 +109,10 @@ static bool accept_crash(struct fix_survey *s, enum crash_time time, struct tria
     const char *text = sketch_text(s->test);
     struct run_costs allowed = {0};
     struct trial_sums now;
+    const struct goal *goal = &s->job->goal;
+    const bool depends_on_duration = goal_is_rate(goal) || goal_is_shortage(&s->test->arena, goal);
+    if (depends_on_duration && s->test->duration > s->plain.scenario->duration)
+        return false;
     if (s->known_count == 0 && (time == CRASH_MEANWHILE || crash_matches_alone(s)))
         return false;
     for (const struct known_fix *fix = s->known; fix < s->known + s->known_count; fix++) {
