@@ -8,8 +8,9 @@
 #include "analysis/explain/advice/symptoms.h"
 #include "analysis/problems/problem_table.h"
 
-/* DEPTH_SAMPLE continues DEPTH_SCREEN. DEPTH_VERIFY has a cell of its own, with fresh seeds. */
-enum depth { DEPTH_NONE, DEPTH_SCREEN, DEPTH_SAMPLE, DEPTH_VERIFY };
+/* Each depth continues the one before it, but DEPTH_VERIFY has a cell of its own, with fresh seeds.
+ * Only the variations of the scenario get DEPTH_GLANCE, because their runs are long. */
+enum depth { DEPTH_NONE, DEPTH_GLANCE, DEPTH_SCREEN, DEPTH_SAMPLE, DEPTH_VERIFY };
 
 /* One symptom in one cell. All zero: not measured. */
 struct count {
@@ -81,6 +82,7 @@ struct counting {
     double slow;      /* above 0: a longer median outage, in seconds, is a slow failover */
     double stretch;   /* with `is_scenario`: the faults last this many times as long as written */
     sim_ns crash_at;  /* with `is_scenario`, above 0: somebody must win after this time */
+    bool is_blip;     /* without `is_scenario`: each election is an avoidable one */
 };
 
 /* NULL: the bench's arena has failed. Close it, too, before the arena ends. */
@@ -95,6 +97,12 @@ struct scenario *cell_scenario(const struct cell_job *job, const struct fix_chan
  * *job->failure says why. */
 bool cell_run(const struct cell_job *job, const struct scenario *scenario,
               struct counting counting);
+
+/* The same for a trial of the job's scenario; see testbed/trial.h. The cell gets no runs if the
+ * cluster lacks the fault, as a server lacks a health check. */
+struct trial;
+bool cell_run_trial(const struct cell_job *job, const struct trial *trial,
+                    struct counting counting);
 
 /* For a column whose runs are not those that the user's goals are meant for. */
 void cell_forget_goals(const struct cell_job *job);
@@ -116,7 +124,8 @@ double cell_downtime(const struct cell *cell);
 double cell_mean(const struct cell *cell, const struct metric_info *metric);
 
 /* The median outage of a standard failure, in seconds; INFINITY if the cluster stays down in most
- * runs, and NAN without runs. */
+ * runs, and NAN without runs. A few runs suffice to find a failover that is much too slow. To print
+ * one, see row_failover(). */
 double cell_failover(const struct cell *cell);
 
 /* ---- excuses.c: what the faults of a run may cost */

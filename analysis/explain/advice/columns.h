@@ -35,6 +35,7 @@ struct column {
     bool is_double; /* two failures at once, which no cluster has to survive */
     bool is_site;   /* the loss of a region */
     bool is_idle;   /* it has no writes */
+    bool is_blip;   /* a fault so brief that a failover is worse than waiting */
     bool is_late;   /* it is added after the choice; see table_add_moves() */
 };
 
@@ -54,5 +55,14 @@ void columns_add_failures(struct column columns[COLUMNS_MAX], unsigned *count,
 /* The fault of such a column, as in "kill: leader"; `target` can follow it. "" for other
  * columns. */
 const char *column_fault(const struct column *column);
+
+/* Whether the column is a standard failure of the case's kind, and of its place if it has one. */
+struct failure_case;
+bool column_tries_case(const struct column *column, const struct failure_case *c);
+
+/* Gives a trial the times of a standard failure. Its `fault`, whose length is set, begins at a
+ * random phase after the row's start. `first` is a planned stop before it, or NULL. False:
+ * *job->failure says why. */
+bool column_plan_trial(const struct cell_job *job, const char *first, struct trial *trial);
 
 #endif
