@@ -34,21 +34,6 @@ fixes "raft.pre_vote=true $timeout=1100ms..2s"
 non_fixes raft.pre_vote=true "$timeout=300ms..600ms"
 non_fixes "$timeout=40s..50s" # no storm, but no leader before `settle` either
 
-# ---- A run without a value passes ----
-write s.yaml 'system: mongodb' 'mongodb: {electionTimeoutMillis: 2000, heartbeatIntervalMillis: 500}' 'cluster: {nodes: 3}' \
-    'duration: 1m' 'faults: [{at: 30s, for: 3.5s, isolate: leader}]'
-for condition in 'elections_without_crash > 0' 'failover_time.max > 1s'; do
-    tests "$condition"
-    fixes mongodb.electionTimeoutMillis=10000
-    non_fixes mongodb.electionTimeoutMillis=2500
-done
-
-tests 'failover_time.max > 1s or downtime.max > 1s' # a run without an election still has the outage
-non_fixes mongodb.electionTimeoutMillis=10000
-ends_with 0 shrink s.yaml --for 'failover_time.max > 1s' -o ticket.yaml --quiet
-ends_with 1 run ticket.yaml --quiet --set mongodb.electionTimeoutMillis=60000
-ends_with 1 shrink s.yaml --for 'elections == 0' --as-test && says 'names the problem'
-
 # ---- The test passes with --twin. If that fixes only some seeds, the test has one seed ----
 write s.yaml 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 5s' 'faults: [{at: 3s, for: 400ms..1s, pause: leader}]'
 tests 'elections > 0' --twin "$timeout=1200ms..1500ms"
@@ -120,6 +105,21 @@ is_large_sample || exit 0
 
 interrupt_shrink --as-test
 inside best.yaml says '# The test is unchecked'
+
+# ---- A run without a value passes ----
+write s.yaml 'system: mongodb' 'mongodb: {electionTimeoutMillis: 2000, heartbeatIntervalMillis: 500}' 'cluster: {nodes: 3}' \
+    'duration: 1m' 'faults: [{at: 30s, for: 3.5s, isolate: leader}]'
+for condition in 'elections_without_crash > 0' 'failover_time.max > 1s'; do
+    tests "$condition"
+    fixes mongodb.electionTimeoutMillis=10000
+    non_fixes mongodb.electionTimeoutMillis=2500
+done
+
+tests 'failover_time.max > 1s or downtime.max > 1s' # a run without an election still has the outage
+non_fixes mongodb.electionTimeoutMillis=10000
+ends_with 0 shrink s.yaml --for 'failover_time.max > 1s' -o ticket.yaml --quiet
+ends_with 1 run ticket.yaml --quiet --set mongodb.electionTimeoutMillis=60000
+ends_with 1 shrink s.yaml --for 'elections == 0' --as-test && says 'names the problem'
 
 # ---- A fix that `shrink` names passes the test ----
 write s.yaml 'system: etcd 3.4' 'cluster: {nodes: 3}' 'duration: 3m' 'faults: [{every: 10s..20s, for: 3s..6s, isolate: follower}]'
