@@ -126,7 +126,7 @@ is 'cures[0].settings[0].key' raft.election_timeout
 # One problem does not hide the fix of another one.
 for asked in tune review; do
     ends_with 0,1 $asked raft-storm-and-crashes.yaml
-    matches '^Fix .*--set cluster.nodes=5' '^Fix .*--set raft.pre_vote=true'
+    matches '^Fix .*--set cluster.nodes=5' '^Fix .*--set raft.election_timeout='
 done
 tune raft-two-faults.yaml --set 'faults=[]' --set duration=2s --set 'objectives=[elections_without_crash < 1/d]'
 is ruling cannot_tell

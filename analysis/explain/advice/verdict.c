@@ -63,21 +63,22 @@ uint64_t rule_unmet(const struct advice_table *t)
 }
 
 /* The change has a cost that only the user can weigh. A cluster that is down has nothing to
- * lose. */
+ * lose, and safety outweighs a needless failover. */
 static bool is_trade(const struct advice_table *t)
 {
     const struct row_judgement j = rule_judge(t, t->choice);
-    bool is_demanded = false, is_down = false, tolerates_less = false;
+    bool is_demanded = false, is_down = false, is_unsafe = false, tolerates_less = false;
     EACH_FINDING (f, t)
         if (is_helped(t, &j, f)) {
             is_demanded |= symptom_is_demand(symptom_of(t, f));
             is_down |= symptom_of(t, f)->rank == RANK_DOWN;
+            is_unsafe |= symptom_of(t, f)->rank == RANK_SAFETY;
         }
     /* A goal outweighs a rarer failure, but neither the scenario nor the crash of the leader. */
     const unsigned end = is_demanded ? COLUMN_CRASH + 1 : t->column_count;
     for (unsigned column = COLUMN_WRITTEN; column < end; column++) {
         const unsigned symptom
-            = t->columns[column].is_blip ? SYMPTOM_AVOIDABLE : SYMPTOM_STAYS_DOWN;
+            = t->columns[column].is_blip && !is_unsafe ? SYMPTOM_AVOIDABLE : SYMPTOM_STAYS_DOWN;
         tolerates_less
             |= !t->columns[column].is_double && (j.new_in[symptom] & COLUMN_BIT(column)) != 0;
     }
