@@ -5,6 +5,7 @@
 #define CONCLAVE_SIM_OBSERVER_H
 
 #include "sim/algorithm.h"
+#include "sim/result.h"
 
 #ifdef __cplusplus
 extern "C" {
@@ -42,9 +43,12 @@ extern "C" {
     X(OPERATION, "operation", "operation outcome") /* value: when it was begun; term: token */     \
     X(SETTLED, "settle", "")                       /* all faults are healed from here on */        \
     X(LOCK, "lock", "lock happening")              /* value: client; term, flags: its token */     \
-    X(RETRANSMITTED, "must send again", "message kind") /* node's message to peer; see flags */    \
-    X(DISCONNECTED, "lost its connection to", "reason") /* node's, to peer */                      \
-    X(MEMBER, "membership", "member event")             /* see member_row_of() */
+    X(RETRANSMITTED, "must send again", "message kind")   /* node's message to peer; see flags */  \
+    X(DISCONNECTED, "lost its connection to", "reason")   /* node's, to peer */                    \
+    X(MEMBER, "membership", "member event")               /* see member_row_of() */                \
+    X(WORKS, "works", "work state before")                /* its warm-up or its hang is over */    \
+    X(STOPS_WORKING, "stops working", "work state after") /* it hangs, or has wound down */        \
+    X(WATCHDOG, "killed by the watchdog", "work state")   /* causes the CRASHED that follows */
 
 #define RECORD_ENUM(name, text, detail) RECORD_##name,
 enum record_kind { RECORD_KINDS(RECORD_ENUM) RECORD_KIND_COUNT };
@@ -65,6 +69,9 @@ enum loss_reason {
     LOSS_NOT_RUNNING,
     LOSS_CLOSED /* the connection closed before the message had arrived */
 };
+
+/* The `value` of a record HELD whose message has arrived, and waits at a busy receiver. */
+#define HELD_AT_RECEIVER 1
 
 /* Why a connection closed, or did not open. */
 enum disconnect_reason {
@@ -129,7 +136,9 @@ struct record {
  *   fault that ended the receiver's process;
  * - RETRANSMITTED: lost the packet. DISCONNECTED: ended the peer's process, or cut the link;
  * - SYNCED: keeps this disk busy for longer than the disk does by itself;
- * - CRASHED: ended the process, or had asked the process to end. 0: the process ended by itself;
+ * - CRASHED: ended the process, or had asked the process to end. 0: the process ended by itself,
+ *   or, with CRASH_KILL, the watchdog killed it;
+ * - WORKS, STOPS_WORKING: did this when the fault began or ended. WATCHDOG: makes the work hang;
  * - STARTED: had ended the process before this start;
  * - PAUSED, RESUMED, ADMIN, CLOCK_JUMPED, CLOCK_DRIFTED, LOADED, CONNECTIVITY, FAULT_BEGAN,
  *   FAULT_ENDED: did this when the fault began or ended.
@@ -154,8 +163,13 @@ bool world_is_paused(const struct world *w, node_id node);
 bool world_is_stopping(const struct world *w, node_id node);
 /* Whether the node leads, runs, and is not paused. */
 bool world_acts(const struct world *w, node_id node);
-/* Whether clients take the node for a leader: it acts, or its machine has kept the leadership. */
+/* Whether clients take the node for a leader: it acts, or its machine has kept the leadership, and
+ * it neither warms up nor hangs. A node that winds down serves, too, unless it is paused. */
 bool world_serves(const struct world *w, node_id node);
+/* How the node's work relates to its role. The answer can change with the records LED,
+ * STEPPED_DOWN, CRASHED and STARTED, and with the end of a hang during a warm-up. Work that begins
+ * or ends at another time has a record WORKS or STOPS_WORKING. */
+enum work_state world_work(const struct world *w, node_id node);
 /* The member that last began to lead, unless it returned to an old term; or NODE_NONE. */
 node_id world_newest_leader(const struct world *w);
 /* Whether the member led in this term before, and another one has led in a newer term since. So it
@@ -204,7 +218,8 @@ bool world_reaches_majority(const struct world *w, node_id node);
  * it leads does not matter. The time may grow with the number of members. */
 bool world_can_lead(const struct world *w, node_id node);
 /* Whether clients could use this member as their leader. It differs from world_can_lead() only for
- * an algorithm that declares `serves_without_store` or health_rule(). */
+ * an algorithm that declares `serves_without_store` or health_rule(), and for a member that warms
+ * up, hangs or winds down. */
 bool world_is_usable(const struct world *w, node_id node);
 /* See node_is_healthy(). */
 bool world_is_healthy(const struct world *w, node_id node);

@@ -120,8 +120,13 @@ enum outage_cause {
     OUTAGE_STORE,     /* the shared store did not run */
     OUTAGE_LEASE,     /* a healthy leader did not renew its lease in time */
     OUTAGE_UNHEALTHY, /* the leader's health check failed */
-    OUTAGE_MEMBERS    /* the members changed */
+    OUTAGE_MEMBERS,   /* the members changed */
+    OUTAGE_HANG,      /* the leader kept its role, but its work hung */
+    /* The leader yielded to one that was still warming up, or the watchdog killed the first leader
+     * during its warm-up. A warm-up after a failover only prolongs the outage of that failover. */
+    OUTAGE_WARM_UP
 };
+#define OUTAGE_CAUSE_COUNT (OUTAGE_WARM_UP + 1)
 extern const char *const outage_cause_names[];
 extern const char *const outage_cause_abouts[]; /* explanations for users */
 
@@ -131,6 +136,46 @@ struct outage_row {
     enum outage_cause cause;
     sim_ns begin, end;
     bool open; /* the run ended first: `end` is the run's end */
+};
+
+/* How the work of a node relates to its role. A pause does not change it. */
+enum work_state {
+    WORK_NONE,     /* no role, and no work */
+    WORK_ACTIVE,   /* the role, and its work */
+    WORK_WARM_UP,  /* the role without work: `workload.warm_up` */
+    WORK_HANG,     /* the role without work: the fault `hang`, also during a warm-up */
+    WORK_WIND_DOWN /* work without the role: `workload.wind_down` */
+};
+extern const char *const work_state_names[]; /* NULL at the end */
+
+/* What ended the period of a work_row. */
+enum work_end {
+    WORK_END_ON_TIME,   /* its time was over, or the fault ended */
+    WORK_END_STEP_DOWN, /* the node stepped down */
+    WORK_END_PROCESS,   /* the process ended or started again, or the `grace` of a stop was over */
+    WORK_END_WATCHDOG,  /* the watchdog killed the process */
+    WORK_END_HANG,      /* a hang began */
+    WORK_END_WIN,       /* the node won again during its wind-down */
+    WORK_END_OF_RUN     /* `end` is the run's end */
+};
+
+/* A period in which a member had the role without work, or worked without the role. It is never
+ * empty, and the periods of one member do not overlap. */
+struct work_row {
+    sim_ns begin, end;
+    uint64_t term; /* in which the member led at `begin`, or had led last */
+    node_id node;
+    enum work_state state; /* WORK_WARM_UP, WORK_HANG or WORK_WIND_DOWN */
+    enum work_end end_reason;
+    uint32_t fault; /* of WORK_HANG: the oldest hang at `begin`, for result_fault(); else 0 */
+};
+
+/* A leader that `workload.watchdog` killed. */
+struct watchdog_row {
+    sim_ns at;
+    node_id node;
+    enum work_state state; /* WORK_WARM_UP, WORK_HANG, or WORK_ACTIVE if only its writes failed */
+    uint32_t fault;        /* of WORK_HANG: the oldest hang, for result_fault(); else 0 */
 };
 
 /* X(NAME, word in the database): why a fault missed. */
@@ -150,10 +195,12 @@ struct outage_row {
     X(UNSENT, "unsent")         /* no node ever sent a message that its `only` names */            \
     X(UNFINISHED, "unfinished") /* the run ended before a step's series reached all nodes */       \
     X(NO_WRITE, "no_write")     /* no fault of the run met a write of the real client */           \
-    /* The rest are only in a miss_row: a fault with `when` never began. */                        \
+    /* These three are only in a miss_row: a fault with `when` never began. */                     \
     X(NO_ACTION, "no_action")         /* its action never happened */                              \
     X(CHANCE_UNUSED, "chance_unused") /* the same, for a fault with `chance` */                    \
-    X(CHANCE_MISSED, "chance_missed") /* its `chance` selected none of the actions */
+    X(CHANCE_MISSED, "chance_missed") /* its `chance` selected none of the actions */              \
+    /* A fault with `when` and `while_leading` did not begin, because `it` did not lead. */        \
+    X(NOT_LEADING, "not_leading")
 #define MISS_ENUM(name, word) MISS_##name,
 enum fault_miss { FAULT_MISSES(MISS_ENUM) };
 #undef MISS_ENUM
@@ -429,6 +476,10 @@ struct run_result {
     /* In the order of their begins; none unless the world has the option `with_candidacies`. */
     const struct candidacy_row *candidacies;
     uint32_t candidacy_count;
+    const struct work_row *work_periods; /* in the order of their begins */
+    uint32_t work_period_count;
+    const struct watchdog_row *watchdog_kills; /* in the order of time */
+    uint32_t watchdog_kill_count;
 };
 
 /* The row of the fault that record.fault names. NULL for 0, and for a stall without a row. */

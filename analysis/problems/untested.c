@@ -236,6 +236,9 @@ static const struct {
                        "Let it begin while the client writes; `run --trace -` shows when that is."},
     [MISS_NO_ACTION] = NO_ACTION,
     [MISS_CHANCE_UNUSED] = NO_ACTION,
+    [MISS_NOT_LEADING]
+    = {"did nothing", "it has `while_leading`, but the node that acted did not lead",
+       "Wait for an action of the leader."},
     [MISS_CHANCE_MISSED] = {"did not happen", "its `chance` selected none of the actions",
                             "Raise `chance`, or run more seeds."},
 };

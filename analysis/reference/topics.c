@@ -41,7 +41,7 @@ static void print_problems(void)
 static void print_summary_words(void)
 {
     text_line("\nTriggers of elections, and causes of outages");
-    for (unsigned i = 0; i <= OUTAGE_MEMBERS; i++)
+    for (unsigned i = 0; i < OUTAGE_CAUSE_COUNT; i++)
         text_printf("  %-13s  %s\n", outage_cause_names[i], outage_cause_abouts[i]);
     text_line("\nWhy a leader stopped leading");
     for (unsigned i = 0; i <= LEADERSHIP_RUN_ENDED; i++)
@@ -50,7 +50,7 @@ static void print_summary_words(void)
 
 bool topic_has_summary_word(const char *word)
 {
-    for (unsigned i = 0; i <= OUTAGE_MEMBERS; i++)
+    for (unsigned i = 0; i < OUTAGE_CAUSE_COUNT; i++)
         if (strcmp(word, outage_cause_names[i]) == 0)
             return true;
     for (unsigned i = 0; i <= LEADERSHIP_RUN_ENDED; i++)

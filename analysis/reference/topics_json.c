@@ -65,7 +65,7 @@ static void put_limits(struct json *j)
 
 static void put_summary_words(struct json *j)
 {
-    for (unsigned i = 0; i <= OUTAGE_MEMBERS; i++)
+    for (unsigned i = 0; i < OUTAGE_CAUSE_COUNT; i++)
         put_word(j, outage_cause_names[i], outage_cause_abouts[i]);
     for (unsigned i = 0; i <= LEADERSHIP_RUN_ENDED; i++)
         put_word(j, leadership_end_names[i], leadership_end_abouts[i]);

@@ -151,6 +151,8 @@ void worker_free(struct worker *w)
     X(overlaps, overlap_count)                                                                     \
     X(write_losses, write_loss_count)                                                              \
     X(stale_writes, stale_write_count)                                                             \
+    X(work_periods, work_period_count)                                                             \
+    X(watchdog_kills, watchdog_kill_count)                                                         \
     X(client_writes, client_write_count)                                                           \
     X(steps, step_count)                                                                           \
     X(step_nodes, step_node_count)                                                                 \

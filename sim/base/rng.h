@@ -35,7 +35,9 @@ enum rng_purpose {
     RNG_WORKLOAD,
     RNG_SWARM,
     RNG_LOCK,
-    RNG_CONNECTION
+    RNG_CONNECTION,
+    RNG_WARM_UP,
+    RNG_WIND_DOWN
 };
 
 __extension__ typedef unsigned __int128 rng_word;

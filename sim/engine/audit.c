@@ -92,9 +92,12 @@ static void audit_pools(const struct world *w)
 {
     const struct cut *cuts = w->cuts.items;
     uint32_t waiting = 0;
-    for (node_id id = 0; id < w->total; id++) /* an entry that stands for all nodes is empty */
-        waiting += length_of(w, &node_faults(&w->nodes[id])->parked)
+    for (node_id id = 0; id < w->total; id++) { /* an entry that stands for all nodes is empty */
+        const struct node_faults *faults = node_faults(&w->nodes[id]);
+        waiting += length_of(w, &faults->parked) + length_of(w, &faults->hangs)
+                   + length_of(w, &faults->delays) + length_of(w, &faults->owned)
                    + length_of(w, &node_disk(&w->nodes[id])->stalled);
+    }
     for (uint32_t i = 0; i < w->cuts.count; i++)
         waiting += length_of(w, &cuts[i].held);
     for (uint32_t i = 0; i < w->filters.count; i++)
@@ -102,7 +105,8 @@ static void audit_pools(const struct world *w)
     waiting += connections_waiting(w);
     sim_assert(count_in_use(&w->waiting) == waiting);
     sim_assert(count_in_use(&w->operations) <= w->operation_number);
-    sim_assert(count_in_use(&w->parcels) <= w->messages + scheduler_count(w->scheduler) + waiting);
+    sim_assert(count_in_use(&w->parcels) <= w->messages + scheduler_count(w->scheduler) + waiting
+                                                + count_in_use(&w->late_messages));
     sim_assert(count_in_use(&w->writes) <= scheduler_count(w->scheduler) + waiting);
 }
 

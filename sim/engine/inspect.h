@@ -14,6 +14,12 @@ enum vote_mark world_ignores_request(const struct world *w, const struct record 
 /* Whether the node's process has ended by itself, and no fault had asked it to. */
 bool world_ended_itself(const struct world *w, node_id node);
 
+/* Whether the node acts, or its machine has kept the leadership. Its work does not matter. */
+bool world_holds_office(const struct world *w, node_id node);
+
+/* Whether the node's latest record LED only gave a new term to an unbroken leadership. */
+bool world_renewed_term(const struct world *w, node_id node);
+
 /* Whether the store has several servers, and none that reaches a majority of them is its leader. */
 bool world_store_lacks_leader(const struct world *w);
 

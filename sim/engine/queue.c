@@ -28,3 +28,21 @@ bool queue_take(struct world *w, struct queue *q, struct waiting *first)
     pool_give(&w->waiting, at);
     return true;
 }
+
+void queue_remove(struct world *w, struct queue *q, uint32_t slot)
+{
+    uint32_t before = NO_SLOT;
+    for (uint32_t *link = &q->first; *link != NO_SLOT;) {
+        const uint32_t at = *link;
+        struct waiting *event = pool_at(&w->waiting, at);
+        if (event->slot == slot) {
+            *link = event->next;
+            if (q->last == at)
+                q->last = before;
+            pool_give(&w->waiting, at);
+            return;
+        }
+        before = at;
+        link = &event->next;
+    }
+}

@@ -22,5 +22,7 @@ struct queue { /* slots of world.waiting, which all queues share */
 void queue_add(struct world *w, struct queue *q, uint32_t kind, uint32_t slot);
 /* Removes the first event and copies it to *first. False: the queue is empty. */
 bool queue_take(struct world *w, struct queue *q, struct waiting *first);
+/* Removes the first event with this slot, if there is one. It looks at all events before it. */
+void queue_remove(struct world *w, struct queue *q, uint32_t slot);
 
 #endif

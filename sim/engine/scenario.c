@@ -1,4 +1,4 @@
-/* What a scenario says about its guard and about single nodes. */
+/* What a scenario says about its guard, its faults and single nodes. */
 #include "sim/scenario.h"
 
 const char *const operation_guard_names[] = {"none", "fencing", "quorum", NULL};
@@ -38,4 +38,21 @@ bool scenario_leaves_guard_out(const struct scenario *s)
     const struct workload *load = &s->workload;
     const bool is_unguarded = load->interval > 0 && load->guard == GUARD_NONE;
     return is_unguarded && !load->guard_written && scenario_natural_guard(s) != GUARD_NONE;
+}
+
+bool scenario_has_effect(const struct scenario *s, uint32_t effects)
+{
+    uint32_t found = 0;
+    for (uint32_t i = 0; i < s->fault_count; i++)
+        found |= fault_kinds[s->faults[i].kind]->effects;
+    for (uint32_t i = 0; s->chaos.faults > 0 && i < s->chaos.kind_count; i++)
+        found |= fault_kinds[s->chaos.kinds[i]]->effects;
+    return (found & effects) != 0;
+}
+
+bool scenario_separates_work(const struct scenario *s)
+{
+    const struct workload *load = &s->workload;
+    return distribution_upper(&load->warm_up) > 0 || distribution_upper(&load->wind_down) > 0
+           || load->watchdog > 0 || scenario_has_effect(s, FAULT_HANGS);
 }

@@ -104,7 +104,10 @@ enum fault_effect {
     FAULT_ADDS = 1 << 11,      /* the leader is asked to add members */
     FAULT_PROMOTES = 1 << 12,  /* … to give learners a vote */
     FAULT_REMOVES = 1 << 13,   /* … to remove members */
-    FAULT_ERASES = 1 << 14     /* disks lose what was durable */
+    FAULT_ERASES = 1 << 14,    /* disks lose what was durable */
+    FAULT_HANGS
+    = 1 << 15, /* members do no work and fail their health checks, but keep their roles */
+    FAULT_DEFERS = 1 << 16 /* messages arrive, but wait until their receiver handles them */
 };
 #define FAULT_CHANGES_MEMBERS (FAULT_ADDS | FAULT_PROMOTES | FAULT_REMOVES)
 
@@ -247,6 +250,18 @@ void disk_stall(struct world *w, node_id node, int change);
 /* Makes the node's health check fail (`change` is 1), or undoes that (-1). The check passes again
  * when all such faults have ended. A restart of the process does not end them. */
 void health_fail(struct world *w, node_id node, int change);
+/* Makes the work of the fault's targets hang, or undoes that. It hits only members that run. The end
+ * of a process cures that member, and the fault ends early when no target is left. */
+void health_begin_hang(struct world *w, struct fault_instance *fault);
+void health_end_hang(struct world *w, struct fault_instance *fault);
+
+/* ---- inbox.c */
+
+/* Makes the messages wait that reach the fault's targets: each for the argument `latency`, or, if
+ * that is 0, until the fault ends. `only` selects kinds, and `number`, unless it is 0, only so many
+ * messages. The end delivers what still waits, in the order of arrival. */
+void inbox_begin_delay(struct world *w, struct fault_instance *fault);
+void inbox_end_delay(struct world *w, struct fault_instance *fault);
 
 /* ---- requests.c */
 

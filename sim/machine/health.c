@@ -1,5 +1,7 @@
 /* The health of the program that serves a node's clients, as a local check would find it. */
-#include "sim/engine/world_state.h"
+#include "sim/machine/health.h"
+
+#include "sim/workload/work.h"
 
 bool world_is_healthy(const struct world *w, node_id node)
 {
@@ -18,4 +20,56 @@ void health_fail(struct world *w, node_id node, int change)
     node_faults(&w->nodes[node])->ailments += (uint32_t) change;
     if (was_healthy != world_is_healthy(w, node)) /* observers look again whom clients can use */
         world_note(w, RECORD_CONNECTIVITY, NODE_NONE, NODE_NONE, 0, 0);
+}
+
+/* ---- Hangs ----------------------------------------------------------------------------------- */
+
+uint32_t health_hang_of(const struct node *n)
+{
+    const uint32_t first = node_faults(n)->hangs.first;
+    if (first == NO_SLOT)
+        return 0;
+    const struct waiting *oldest = pool_at(&n->world->waiting, first);
+    return schedule_fault(n->world, oldest->slot)->occurrence + 1;
+}
+
+static void drop_target(struct world *w, uint32_t fault, node_id node)
+{
+    struct node_set targets = schedule_set(w, fault, SET_TARGET);
+    node_set_remove(&targets, node);
+    if (node_set_next(&targets, 0) == NODE_NONE)
+        schedule_end_soon(w, fault);
+}
+
+void health_begin_hang(struct world *w, struct fault_instance *fault)
+{
+    sim_assert(schedule_has_effect(w, FAULT_HANGS));
+    if (!node_parts_divide_faults(w))
+        return;
+    bool has_member = false;
+    FOR_EACH_TARGET (id, fault) {
+        has_member |= id < w->node_count;
+        if (id < w->node_count && w->nodes[id].running) {
+            queue_add(w, &node_faults(&w->nodes[id])->hangs, EVENT_FAULT_END, fault->slot);
+            work_note_hang(w, id);
+        } else {
+            drop_target(w, fault->slot, id);
+        }
+    }
+    if (node_set_next(&fault->target, 0) == NODE_NONE)
+        schedule_miss(w, has_member ? MISS_DOWN : MISS_NOBODY);
+}
+
+void health_end_hang(struct world *w, struct fault_instance *fault)
+{
+    FOR_EACH_TARGET (id, fault) {
+        queue_remove(w, &node_faults(&w->nodes[id])->hangs, fault->slot);
+        work_note_hang(w, id);
+    }
+}
+
+void health_process_ended(struct world *w, const struct node *n)
+{
+    for (struct waiting hang; queue_take(w, &node_faults(n)->hangs, &hang);)
+        drop_target(w, hang.slot, n->id);
 }

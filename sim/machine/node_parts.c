@@ -1,7 +1,12 @@
 #include "sim/engine/world_state.h"
 
-static const struct node_faults no_faults
-    = {.grace_over_at = SIM_FOREVER, .parked = {NO_SLOT, NO_SLOT}, .slow = 1000};
+static const struct node_faults no_faults = {.grace_over_at = SIM_FOREVER,
+                                             .parked = {NO_SLOT, NO_SLOT},
+                                             .slow = 1000,
+                                             .hangs = {NO_SLOT, NO_SLOT},
+                                             .delays = {NO_SLOT, NO_SLOT},
+                                             .owned = {NO_SLOT, NO_SLOT},
+                                             .inbox = {NO_SLOT, NO_SLOT}};
 
 static bool is_instant(const struct machine *m)
 {

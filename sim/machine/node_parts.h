@@ -39,6 +39,13 @@ struct node_faults {
     uint32_t load;        /* thousandths */
     bool slow_is_old;     /* a fault that slowed the node has ended: ask conditions_slowness() */
     struct power_loss power_loss;
+    /* Active faults, the oldest first; each is listed as its EVENT_FAULT_END. */
+    struct queue hangs;  /* that make its work hang */
+    struct queue delays; /* that make its messages wait */
+    struct queue owned;  /* that end with its leadership */
+    struct {
+        uint32_t first, last; /* slots of world.late_messages, or NO_SLOT */
+    } inbox;
 };
 
 struct office {

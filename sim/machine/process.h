@@ -17,6 +17,9 @@ bool process_park(struct world *w, struct node *n, uint32_t kind, uint32_t slot)
 /* Makes room for this timer of all nodes, when the first node sets it. False when memory is out. */
 bool process_make_timers(struct world *w, uint32_t timer);
 
+/* Gives a message that has waited in the inbox to its receiver, which must be awake. */
+void process_deliver_late(struct world *w, uint32_t slot);
+
 /* Handlers of events: a timer, a message, and the end of the time that a stop may take. */
 void process_timer_fired(struct world *w, uint32_t slot);
 void process_deliver(struct world *w, uint32_t slot);

@@ -64,6 +64,9 @@ struct collector {
     /* By receiver: the sender of a lost message, or NODE_NONE, and its time. See separation.h. */
     node_id *lost_from;
     sim_ns *lost_at;
+
+    bool separates_work; /* see scenario_separates_work() */
+    node_id warming; /* during the start: the newest leader, while it warms up; else NODE_NONE */
 };
 
 /* Computes c->values from the collector and the rows of the result. */

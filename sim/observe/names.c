@@ -10,7 +10,8 @@ _Static_assert(RECORD_KIND_COUNT < 64, "an observer's interest has a bit for eac
 #define TRIGGER_NAMES                                                                              \
     "startup", "crash", "stop", "pause", "partition", "timeout", "transfer", "takeover"
 const char *const election_trigger_names[] = {TRIGGER_NAMES};
-const char *const outage_cause_names[] = {TRIGGER_NAMES, "store", "lease", "unhealthy", "members"};
+const char *const outage_cause_names[]
+    = {TRIGGER_NAMES, "store", "lease", "unhealthy", "members", "hang", "warm_up"};
 const char *const outage_cause_abouts[] = {
     "the cluster starts, and has not agreed on its first leader yet",
     "the leader crashed, or nodes that the leader needs crashed",
@@ -23,7 +24,11 @@ const char *const outage_cause_abouts[] = {
     "the shared store did not run",
     "a healthy leader did not renew its lease in time",
     "the leader ran, but the program that serves its clients had failed",
-    "the leader was removed, or a membership change left it without quorum"};
+    "the leader was removed, or a membership change left it without quorum",
+    "the leader kept its role, but its work hung",
+    "the leader yielded to one that was warming up, or the watchdog killed the first one too "
+    "early"};
+const char *const work_state_names[] = {"none", "active", "warm_up", "hang", "wind_down", NULL};
 const char *const election_outcome_names[] = {"won", "failed", "open"};
 const char *const leadership_end_names[]
     = {"higher_term", "lost_quorum", "lease_expired", "transfer", "stop", "crash", "run_ended"};
@@ -36,8 +41,8 @@ const char *const leadership_end_abouts[] = {"the leader learned of a newer term
                                              "the node still led when the run ended"};
 #define LENGTH(names) (sizeof(names) / sizeof *(names))
 _Static_assert(LENGTH(election_trigger_names) == TRIGGER_TAKEOVER + 1, "one for each");
-_Static_assert(LENGTH(outage_cause_names) == OUTAGE_MEMBERS + 1, "one for each");
-_Static_assert(LENGTH(outage_cause_abouts) == OUTAGE_MEMBERS + 1, "one for each");
+_Static_assert(LENGTH(outage_cause_names) == OUTAGE_CAUSE_COUNT, "one for each");
+_Static_assert(LENGTH(outage_cause_abouts) == OUTAGE_CAUSE_COUNT, "one for each");
 _Static_assert((int) OUTAGE_TAKEOVER == (int) TRIGGER_TAKEOVER, "the same words");
 _Static_assert(LENGTH(election_outcome_names) == ELECTION_OPEN + 1, "one for each");
 _Static_assert(LENGTH(leadership_end_names) == LEADERSHIP_RUN_ENDED + 1, "one for each");

@@ -21,16 +21,26 @@ static bool network_is_degraded(const struct world *w)
            || w->conditions[CONDITION_LATENCY].count > 0;
 }
 
+/* Then the algorithm has done its part: it has elected a leader. */
+static bool has_leader_without_work(const struct world *w)
+{
+    for (node_id id = 0; w->work != NULL && id < w->node_count; id++)
+        if (world_work(w, id) == WORK_WARM_UP || world_work(w, id) == WORK_HANG)
+            return true;
+    return false;
+}
+
 /* The nodes that have been healthy since the last change. */
 static uint64_t healthy_nodes(const struct stuck *s, const struct world *w,
                               const struct member_history *members)
 {
     uint64_t healthy = 0;
-    if (network_is_degraded(w))
+    if (network_is_degraded(w) || has_leader_without_work(w))
         return 0;
     for (node_id id = 0; id < server_count(w); id++) {
         const bool works = w->nodes[id].is_awake && !world_is_stopping(w, id)
-                           && !world_is_slow(w, id) && world_is_healthy(w, id);
+                           && !world_is_slow(w, id) && !w->nodes[id].is_busy
+                           && world_is_healthy(w, id);
         if (works && members[id].started_at <= s->changed_at)
             healthy |= bit(id);
     }

@@ -233,6 +233,8 @@ static bool explain_leader(struct search *s, const struct outage *outage)
         [OUTAGE_LEASE] = "a healthy leader did not renew its lease in time",
         [OUTAGE_UNHEALTHY] = "the health check of the leader failed",
         [OUTAGE_MEMBERS] = "the membership changed",
+        [OUTAGE_HANG] = "the leader kept its role, but its work hung",
+        [OUTAGE_WARM_UP] = "the new leader was still warming up",
     };
     const struct run_result *result = &s->record->result;
     const struct election_row *row = outage_election(result, outage);

@@ -21,6 +21,9 @@ static const char *const lock_words[]
        "expired", "wrote", "wrote, stale", "write refused", "given back"};
 static const char *const loss_words[] = {"", "by chance", "cut", "not running", "closed"};
 
+static const char *const watchdog_words[] = {[WORK_ACTIVE] = "without a successful write",
+                                             [WORK_WARM_UP] = "during its warm-up",
+                                             [WORK_HANG] = "during its hang"};
 static const char *const disconnect_words[]
     = {"its process ended", "refused", "unknown there", "no answer"};
 
@@ -50,6 +53,12 @@ const char *trace_detail_text(const struct scenario *s, const struct record *r)
         return operation_words[r->detail];
     case RECORD_LOCK:
         return lock_words[r->detail];
+    case RECORD_WORKS:
+        return r->detail == WORK_HANG ? "after its hang" : "after its warm-up";
+    case RECORD_STOPS_WORKING:
+        return r->detail == WORK_HANG ? "because it hangs" : "after its wind-down";
+    case RECORD_WATCHDOG:
+        return watchdog_words[r->detail];
     case RECORD_FAULT_BEGAN:
     case RECORD_FAULT_ENDED:
         return fault_kinds[r->value]->name;
@@ -106,6 +115,8 @@ void trace_text_write(FILE *out, const struct scenario *s, const struct record *
     trace_event_write(out, s, r);
     if (r->kind == RECORD_LOST || r->kind == RECORD_RETRANSMITTED)
         fprintf(out, " (%s)", loss_words[r->flags]);
+    else if (r->kind == RECORD_HELD && r->value == HELD_AT_RECEIVER)
+        fputs(" (the receiver is busy)", out);
     else if (r->kind == RECORD_HELD && r->flags != 0)
         fputs(" (behind a lost message)", out);
     else if (r->kind == RECORD_HELD && r->fault == 0)

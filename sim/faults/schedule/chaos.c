@@ -280,6 +280,8 @@ void chaos_draw(const struct scenario *s, uint64_t seed, uint32_t number, struct
     if ((kind->effects & (FAULT_ADDS | FAULT_PROMOTES)) != 0) /* any other node would be refused */
         spec->arguments.target
             = one(items, (kind->effects & FAULT_ADDS) != 0 ? SELECTOR_SPARE : SELECTOR_LEARNER, 0);
+    if ((kind->effects & FAULT_HANGS) != 0 && items->index >= s->nodes) /* a service has no work */
+        spec->arguments.target = one(items, SELECTOR_NODE, (uint32_t) rng_below(&r, s->nodes));
     if (s->heal == HEAL_CORE && rng_below(&r, 3) == 0)
         spec->has_for = false;
 }

@@ -5,6 +5,7 @@
 #include "sim/faults/schedule/chaos.h"
 #include "sim/observe/elections.h"
 #include "sim/steps/cursor.h"
+#include "sim/workload/work.h"
 
 extern const struct fault_kind load_fault;
 
@@ -68,7 +69,9 @@ static bool is_down(const struct world *w, const struct fault_kind *kind, node_i
 {
     const struct node *n = &w->nodes[id];
     const bool machine_answers = n->office_kept || (w->connections != NULL && !n->machine_gone);
-    return !n->running && !(machine_answers && (kind->effects & FAULT_CRASHES) != 0);
+    const bool work_is_left = work_is_separate(w, id) && work_outlives_process(w, id);
+    return !n->running
+           && !((machine_answers || work_is_left) && (kind->effects & FAULT_CRASHES) != 0);
 }
 
 static bool finds_no_process(const struct world *w, const struct fault_kind *kind,

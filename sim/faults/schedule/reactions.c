@@ -62,6 +62,13 @@ static bool reacts_at(const struct fault_spec *f, sim_ns now)
     return f->when != NULL && now >= f->first.min && (f->until == 0 || now + 1 < f->until);
 }
 
+/* With `while_leading`, a leadership is one action, however many terms it has. */
+static bool is_same_leadership(const struct world *w, const struct fault_spec *f,
+                               const struct record *r)
+{
+    return f->while_leading && r->kind == RECORD_LED && world_renewed_term(w, r->node);
+}
+
 static void on_record(void *context, const struct world *w, const struct record *r)
 {
     const struct scenario *s = w->scenario;
@@ -69,7 +76,8 @@ static void on_record(void *context, const struct world *w, const struct record 
         return;
     for (uint32_t spec = 0; spec < s->fault_count; spec++)
         if (reacts_at(&s->faults[spec], w->now)
-            && condition_names_record(w, s->faults[spec].when, r))
+            && condition_names_record(w, s->faults[spec].when, r)
+            && !is_same_leadership(w, &s->faults[spec], r))
             react(context, spec, r->node);
 }
 

@@ -1,0 +1,27 @@
+/* Messages that have arrived, but wait until a busy process handles them. Each waits only once, and
+ * dies with that process. sim/faults/fault.h has the functions that begin and end such a fault. */
+#ifndef CONCLAVE_SIM_INBOX_H
+#define CONCLAVE_SIM_INBOX_H
+
+#include "sim/workload/watchdog.h"
+
+/* Plus a slot of world.late_messages: the slot of an EVENT_REQUESTS that is for inbox_due(). */
+#define SLOT_OF_INBOX (SLOT_OF_WATCHDOG + NODES_MAX)
+
+/* An event cannot be taken back, so the slot stays taken until the last one has come. */
+struct late_message {
+    uint32_t previous, next; /* in its receiver's inbox, by arrival; or NO_SLOT */
+    uint32_t parcel;         /* NO_SLOT: it has left the inbox */
+    uint32_t occurrence;     /* of the fault that makes it wait */
+    uint32_t event_count;    /* that name this slot; the first one delivers the message */
+};
+
+/* A parcel has reached a node that is awake and busy. Returns true if the inbox keeps it. The oldest
+ * fault that selects the message decides how long it waits. */
+bool inbox_catch(struct world *w, const struct node *n, uint32_t slot);
+/* Handles the event that a message has waited long enough. */
+void inbox_due(struct world *w, uint32_t late);
+/* Loses all messages that wait for this node. */
+void inbox_process_ended(struct world *w, const struct node *n);
+
+#endif

@@ -1,0 +1,66 @@
+#include "sim/observe/outage_causes.h"
+
+static bool store_is_down(const struct scenario *s, const struct world *w)
+{
+    uint32_t awake = 0;
+    for (node_id id = s->nodes; id < s->nodes + s->services; id++)
+        awake += world_is_running(w, id) && !world_is_paused(w, id);
+    return s->services > 0 && awake <= s->services / 2;
+}
+
+/* If a leader steps down, and a newer one already has the role: that one's work. */
+static enum work_state work_of_successor(const struct collector *c, const struct world *w,
+                                         const struct record *r)
+{
+    const bool has_successor
+        = r->kind == RECORD_STEPPED_DOWN && c->newest != NODE_NONE && c->newest != r->node;
+    return has_successor ? world_work(w, c->newest) : WORK_NONE;
+}
+
+/* A leader that serves without its store gives up only a while after the store's failure. */
+enum outage_cause outage_causes_find(const struct collector *c, const struct world *w,
+                                     const struct record *r)
+{
+    const enum work_state successor = work_of_successor(c, w, r);
+    if (r->kind == RECORD_STOPS_WORKING || successor == WORK_HANG)
+        return OUTAGE_HANG;
+    if (successor == WORK_WARM_UP)
+        return OUTAGE_WARM_UP;
+    for (uint32_t i = 0; i < c->leading_count; i++)
+        if (world_work(w, c->leading[i].node) != WORK_HANG
+            && !world_is_healthy(w, c->leading[i].node))
+            return OUTAGE_UNHEALTHY;
+    bool gives_up = r->kind == RECORD_STEPPED_DOWN
+                    && (r->detail == STEP_DOWN_LEASE_EXPIRED || r->detail == STEP_DOWN_LOST_QUORUM);
+    if (gives_up && c->scenario->algorithm->serves_without_store && store_is_down(c->scenario, w))
+        return OUTAGE_STORE;
+    return elections_outage_cause(c->elections, r);
+}
+
+/* Why the warm-up of c->warming has ended without a usable leader. OUTAGE_STARTUP: the first leaders
+ * still compete. */
+static enum outage_cause cause_of_fall(const struct collector *c, const struct world *w,
+                                       const struct record *r)
+{
+    const bool by_watchdog = r->kind == RECORD_CRASHED && r->detail == CRASH_KILL && r->fault == 0;
+    if (by_watchdog)
+        return OUTAGE_WARM_UP;
+    if (r->kind == RECORD_WORKS && world_is_paused(w, r->node))
+        return OUTAGE_PAUSE;
+    return outage_causes_find(c, w, r);
+}
+
+void outage_causes_review_start(struct collector *c, const struct world *w, const struct record *r)
+{
+    if (c->available || c->outages.count != 1 || c->newest == NODE_NONE)
+        return;
+    const enum work_state newest = world_work(w, c->newest);
+    enum outage_cause cause = OUTAGE_STARTUP;
+    if (newest == WORK_HANG)
+        cause = OUTAGE_HANG;
+    else if (c->warming == c->newest && newest != WORK_WARM_UP)
+        cause = cause_of_fall(c, w, r);
+    c->warming = newest == WORK_WARM_UP ? c->newest : NODE_NONE;
+    if (cause != OUTAGE_STARTUP)
+        outages_end_start(&c->outages, cause, r->at);
+}

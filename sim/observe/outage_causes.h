@@ -1,0 +1,16 @@
+/* Why an outage begins, as far as the elections do not know it: health, work and the store. */
+#ifndef CONCLAVE_SIM_OUTAGE_CAUSES_H
+#define CONCLAVE_SIM_OUTAGE_CAUSES_H
+
+#include "sim/observe/collector_state.h"
+
+/* The cause of the outage that this record begins. */
+enum outage_cause outage_causes_find(const struct collector *c, const struct world *w,
+                                     const struct record *r);
+
+/* The first warm-up belongs to the start. If that leader falls or hangs before it works, this ends
+ * the start and begins an outage; else a run without any work would have no downtime. Call it
+ * after each update of c->available. */
+void outage_causes_review_start(struct collector *c, const struct world *w, const struct record *r);
+
+#endif
