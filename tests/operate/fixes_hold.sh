@@ -44,7 +44,7 @@ holds "j -> 'set' LIKE '%syncLimit%' AND j -> 'set' NOT LIKE '%tickTime%'"
 
 # Kept settings come with the option that they lack.
 while read -r algorithm option; do
-    echo "{algorithm: $algorithm, cluster: {nodes: 5}, duration: 20s}" >s.yaml
+    echo "{algorithm: $algorithm, failure_timeout: 2s, cluster: {nodes: 5}, duration: 20s}" >s.yaml
     ends_with 0 review s.yaml --json
     holds "j ->> '\$.verdicts[0].ruling' = 'keep' AND j -> 'changes' LIKE '%$option%'"
 done <<'END'

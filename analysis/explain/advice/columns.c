@@ -93,7 +93,7 @@ static void stretch_fault(struct fault_spec *f, double factor, struct arena *are
     }
     f->lasting
         = (struct sim_range){stretched(f->lasting.min, factor), stretched(f->lasting.max, factor)};
-    if ((effects & FAULT_DELAYS) != 0)
+    if ((effects & (FAULT_DELAYS | FAULT_DEFERS)) != 0)
         stretch_times(&f->arguments.latency, factor, arena);
     if ((effects & FAULT_LOSES) != 0)
         f->arguments.rate = stretched_loss(f->arguments.rate, factor);

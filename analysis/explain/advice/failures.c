@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/explain/advice/settings/work.h"
 #include "analysis/explain/advice/testbed/trial.h"
 #include "analysis/explain/advice/thresholds.h"
 #include "analysis/runner/assumptions.h"
@@ -80,8 +81,9 @@ bool column_plan_trial(const struct cell_job *job, const char *first, struct tri
         return false;
     const sim_ns period = job->scenario->services > 0 ? SERVICE_PERIOD : 0;
     const double timeout = (double) pace->timeout;
-    const double after
-        = fmax(AFTER_TIMEOUTS * timeout, (MUCH + 1) * job->bench->usual_failover * 1e9);
+    const double warm_up = (double) work_warm_up(job->scenario);
+    const double election = job->bench->usual_failover * 1e9 - warm_up;
+    const double after = fmax(AFTER_TIMEOUTS * timeout, (MUCH + 1) * election) + warm_up;
     trial->ready = pace->settled + period;
     trial->at = trial->ready + (first != NULL ? whole_milliseconds(MUCH * timeout) : 0);
     trial->window = whole_milliseconds(timeout + after) + trial->fault.lasting.min + period;
@@ -100,8 +102,12 @@ static struct trial_fault fault_of(const struct cell_job *job, const struct colu
     if (column->target != NULL)
         yaml_write_text(out, column->target);
     struct trial_fault fault = {.what = builder_close(&b), .lasting = {f->blip, f->blip}};
+    /* Split brain needs a successor that works. */
+    const sim_ns warm_up
+        = f->is_idle ? 0 : whole_milliseconds((double) work_warm_up(job->scenario));
+    const sim_ns least = f->timeouts * timeout + warm_up;
     if (f->timeouts > 0)
-        fault.lasting = (struct sim_range){f->timeouts * timeout, (f->timeouts + 1) * timeout};
+        fault.lasting = (struct sim_range){least, least + timeout};
     return fault;
 }
 

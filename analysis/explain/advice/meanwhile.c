@@ -44,7 +44,7 @@ bool meanwhile_crash_of(const struct scenario *s, struct meanwhile_crash *crash)
         const struct fault_spec *f = &s->faults[i];
         const sim_ns begin = f->has_first ? f->first.min : f->at.min, rest = s->duration - begin;
         const sim_ns length = f->has_for && f->lasting.max < rest ? f->lasting.max : rest;
-        const bool has_known_times = f->when == NULL && f->lengths == NULL;
+        const bool has_known_times = f->when == NULL && f->lengths == NULL && !f->while_leading;
         if (!has_known_times || length <= longest || !leaves_enough(s, f))
             continue;
         const sim_ns before = length / BEFORE_SHARES / SECOND * SECOND;

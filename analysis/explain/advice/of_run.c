@@ -201,7 +201,7 @@ static void add_grid(struct advice_lines *lines, struct advice_table *t)
     for (unsigned i = 0; i < 2; i++) {
         const double seconds = row_failover(rows[i]);
         failover.cells[i] = isfinite(seconds) ? phrase_estimate(seconds, ROUND_NEAREST)
-                                              : phrase_format(isnan(seconds) ? "-" : "none");
+                                              : phrase_format(isnan(seconds) ? "-" : "no recovery");
     }
     advice_add_grid(lines, t, rows, 2, &failover, 1);
 }

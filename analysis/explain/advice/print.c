@@ -196,18 +196,27 @@ static const char *untried_words(struct advice_table *t)
     return list;
 }
 
-static bool leaves_long_outages(const struct advice_table *t)
+/* The search moves the timeout only so far; see struct reach. */
+static const char *untried_timeouts(struct advice_table *t)
 {
+    const struct ladders *l = &t->bench.ladders;
     const uint64_t unmet = rule_unmet(t);
-    bool leaves = false;
+    if (t->verdict != ADVICE_NO_FIX || l->count == 0 || l->is_limited)
+        return "";
     for (unsigned i = 0; i < t->finding_count; i++) {
+        const struct finding *f = &t->findings[i];
         if ((unmet & FINDING_BIT(i)) == 0)
             continue;
-        if (symptom_of(t, &t->findings[i])->rank <= RANK_DOWN)
-            return false; /* a shorter timeout is no answer to that */
-        leaves |= t->findings[i].symptom == SYMPTOM_LONG_OUTAGE;
+        if (symptom_of(t, f)->rank <= RANK_DOWN)
+            return ""; /* another timeout is no answer to that */
+        if (f->symptom == SYMPTOM_STORM && !t->reach.is_longer)
+            return builder_format(&t->arena,
+                                  "timeouts above %s; `tune --for 'storms > 0'` tries them",
+                                  ladder_text(l->all, l->all->high).text);
+        if (f->symptom == SYMPTOM_LONG_OUTAGE && !t->reach.is_shorter)
+            return "shorter timeouts; `tune --prefer downtime.total` tries them";
     }
-    return leaves && t->bench.ladders.count > 0 && !t->bench.ladders.is_limited;
+    return "";
 }
 
 void advice_add_caveats(struct advice_lines *lines, struct advice_table *t)
@@ -231,9 +240,7 @@ void advice_add_caveats(struct advice_lines *lines, struct advice_table *t)
     if (t->fidelity == FIDELITY_OTHER_COUNTS)
         advice_add_line(lines, "Also", fidelity_words(t));
     advice_add_line(lines, "Untried", untried_words(t));
-    if (t->verdict == ADVICE_NO_FIX && leaves_long_outages(t) && !t->reach.is_shorter)
-        advice_add_line(lines, "Untried",
-                        "shorter timeouts; `tune --prefer downtime.total` tries them");
+    advice_add_line(lines, "Untried", untried_timeouts(t));
 }
 
 /* ---- Output ---------------------------------------------------------------------------------- */

@@ -35,11 +35,12 @@ static void add_setting(const struct shown *s, const char *key)
     const char *own = setting_of_owner(scenario, key), *name = own != NULL ? own : key;
     struct tune_setting now;
     const bool is_known = tune_setting_read(&now, scenario, name) && *now.written != '\0';
+    const bool is_derived = is_known && now.kind == TUNE_DURATION && now.present.min == 0;
     grid_add(s->grid, "%s", name);
     for (unsigned i = 0; i < s->count; i++) {
         const char *value = fix_changes_value(&s->rows[i]->changes, key);
         if (value == NULL)
-            grid_add(s->grid, "%s", is_known ? now.written : "unchanged");
+            grid_add(s->grid, "%s", is_known && !is_derived ? now.written : "unchanged");
         else
             grid_add(s->grid, "%s", text_width(value) <= VALUE_WIDTH_MAX ? value : "changed");
     }

@@ -7,6 +7,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/explain/advice/settings/layouts.h"
 #include "analysis/explain/advice/settings/suspects.h"
+#include "analysis/explain/advice/settings/work.h"
 #include "analysis/explain/advice/thresholds.h"
 #include "analysis/record/origins.h"
 #include "sim/assert.h"
@@ -68,6 +69,19 @@ static void add_remedy(struct advice_table *t, const struct remedy *r)
                               .is_switch = !is_layout(r)});
 }
 
+/* The price is that of a rung; see rung_of(). */
+static void add_watchdogs(struct advice_table *t)
+{
+    const struct scenario *s = t->bench.scenario;
+    const double usual = (double) work_usual_watchdog(s);
+    double rungs[LADDER_RUNGS_MAX];
+    const unsigned count
+        = ladder_rungs(&(struct ladder){0}, usual / TIE_FACTOR, MUCH * usual, rungs);
+    for (unsigned i = 0; i < count; i++)
+        add_move(t, (struct move){work_watchdog_remedy(s, (sim_ns) rungs[i], &t->arena),
+                                  1 + fabs(log2(rungs[i] / usual)), .is_switch = true});
+}
+
 bool moves_list(struct advice_table *t, struct failure *failure)
 {
     const struct scenario *s = t->bench.scenario;
@@ -78,6 +92,7 @@ bool moves_list(struct advice_table *t, struct failure *failure)
     layouts_list(&list, s);
     for (const struct remedy *r = list.first; r != NULL; r = r->next)
         add_remedy(t, r);
+    add_watchdogs(t);
     return arena_check(&t->arena, failure);
 }
 

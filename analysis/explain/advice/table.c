@@ -6,6 +6,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/explain/advice/rows.h"
 #include "analysis/explain/advice/search.h"
+#include "analysis/explain/advice/settings/work.h"
 #include "analysis/explain/advice/testbed/crash.h"
 #include "analysis/explain/advice/thresholds.h"
 #include "analysis/record/origins.h"
@@ -141,8 +142,9 @@ static bool find_reference(struct advice_table *t, struct failure *failure)
     const double failover = cell_failover(row_cell(t->reference, COLUMN_CRASH));
     const double timeout
         = l->count > 0 ? l->start * l->unit_time : (double) t->reference->pace.timeout;
+    const double warm_up = (double) work_warm_up(t->bench.scenario);
     /* The reference shares a bad link or disk, which must not make any failover look usual. */
-    const double most = MUCH * MUCH * timeout / 1e9;
+    const double most = (MUCH * MUCH * timeout + warm_up) / 1e9;
     t->bench.usual_failover = fmax(timeout / 1e9, isfinite(failover) ? fmin(failover, most) : 0);
     return true;
 }

@@ -57,7 +57,8 @@ static void add_causes(struct advice_lines *lines, struct adviser *a)
     const char *suspects = rule_findings(t, STANDING_ASKED) != 0 ? suspects_words(t) : "";
     if (blamed != 0)
         advice_add_line(lines, "Cause", faults_words(a, blamed, true));
-    else
+    /* A watchdog ends leaderships by itself, like a fault. */
+    if (blamed == 0 || fix_changes_value(&t->choice->changes, "workload.watchdog") != NULL)
         advice_add_line(lines, "Cause", suspects);
 
     /* Logs show that members were down, but not that somebody restarted them. */
@@ -114,7 +115,7 @@ static void add_grid(struct advice_lines *lines, struct adviser *a)
             continue;
         values[FIGURE_STALL].cells[i] = tolerance_cell(f);
         values[FIGURE_FAILOVER].cells[i] = crash_stays_down(&f->crash)
-                                               ? phrase_format("none")
+                                               ? phrase_format("no recovery")
                                                : phrase_estimate(f->crash.median, ROUND_NEAREST);
         values[FIGURE_TIME].cells[i] = downtime_cell(a, f);
     }

@@ -12,12 +12,20 @@ sim_ns writes_interval(const struct scenario *scenario, unsigned per_timeout)
     return wanted > least ? wanted : least;
 }
 
+sim_ns writes_allowed_interval(const struct scenario *scenario, sim_ns interval)
+{
+    const struct workload *load = &scenario->workload;
+    const bool is_rarer = interval == 0 || interval > load->interval;
+    return load->watchdog > 0 && is_rarer ? load->interval : interval;
+}
+
 void writes_add(struct fix_changes *changes, const struct scenario *scenario, sim_ns interval,
                 struct arena *arena)
 {
     const uint32_t guard = scenario_natural_guard(scenario);
     if (scenario->workload.kind != WORKLOAD_OPERATIONS)
         return;
+    interval = writes_allowed_interval(scenario, interval);
     const char *text = builder_format(arena, "%s", exact_time(interval).text);
     fix_changes_set(changes, "workload.interval", text);
     /* A system's file already sets the guard. */

@@ -12,6 +12,10 @@
 /* The interval for this many writes per timeout, limited to what the disks can sustain. */
 sim_ns writes_interval(const struct scenario *scenario, unsigned per_timeout);
 
+/* A watchdog judges the leader by its writes, so with one they are never rarer than in the
+ * scenario. 0 stands for no writes. */
+sim_ns writes_allowed_interval(const struct scenario *scenario, sim_ns interval);
+
 /* Adds the changes with which clients write at this interval, or not at all with 0. Unless the
  * scenario names a guard, the writes get that of the algorithm. Clients of a lock stay as they are.
  * The arena owns the texts. */

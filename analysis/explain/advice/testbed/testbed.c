@@ -5,6 +5,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/compare/variants/evidence.h"
 #include "analysis/explain/advice/settings/remedies.h"
+#include "analysis/explain/advice/settings/work.h"
 #include "analysis/explain/advice/testbed/starts.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/text/units.h"
@@ -42,6 +43,7 @@ bool testbed_run(struct testbed *testbed, const struct experiment *experiment, s
         light = testbed->interval;
     const bool thins = own < light && is_writing;
     s->workload.interval = (own == 0 ? experiment->writes : thins) ? light : own;
+    s->workload.interval = writes_allowed_interval(testbed->source, s->workload.interval);
     struct batch batch = {s, seeds, .jobs = seeds.count >= THREADS_FROM ? testbed->jobs : 1};
     const bool good = budget_run(testbed->budget, &batch, visit, context, failure);
     testbed->runs += batch.runs;
@@ -147,7 +149,8 @@ static bool watch_start(void *context, const struct run_record *record)
     if (r->leadership_count == 0)
         return true;
     /* The last leader, because a member with a higher priority may take over from the first. */
-    const sim_ns settled = r->leaderships[r->leadership_count - 1].begin + testbed->timeout;
+    const sim_ns settled = r->leaderships[r->leadership_count - 1].begin + testbed->timeout
+                           + work_warm_up(testbed->source);
     if (settled > testbed->settled)
         testbed->settled = settled;
     testbed->elects = true;

@@ -4,6 +4,7 @@
 #include <math.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/explain/advice/settings/work.h"
 #include "analysis/explain/election/cause.h"
 #include "analysis/runner/repeat.h"
 #include "scenarios/language/language.h"
@@ -30,7 +31,8 @@ sim_ns trial_round(const struct testbed *testbed, sim_ns time)
 /* A write that hangs counts as failed only after its timeout. */
 static sim_ns window_of(const struct scenario *s, sim_ns timeout)
 {
-    return rounded(timeout, sim_add(WINDOW_TIMEOUTS * timeout, s->workload.timeout));
+    return rounded(timeout,
+                   sim_add(WINDOW_TIMEOUTS * timeout + work_warm_up(s), s->workload.timeout));
 }
 
 sim_ns trial_window(const struct testbed *testbed)
