@@ -50,3 +50,9 @@ passes_with raft.election_timeout=1s..2s
 # ---- Without a verified fix, the test allows the longest sensible timeout ----
 tests 'downtime.total > 40s' 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 70s' 'faults: [{at: 15s, for: 45s, crash: all}]'
 passes_with faults.0.for=1s raft.election_timeout=5s..10s
+
+# ---- The fix of `why` passes, although a smaller one would meet the condition ----
+tests 'storms > 0' 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 1m' 'faults: [{every: 3s..5s, for: 1s, isolate: random}]'
+ends_with 0 why s.yaml --json
+mapfile -t fix < <(query "SELECT value FROM answer, json_each(j, '\$.changes[0].set')")
+passes_with "${fix[@]}"

@@ -477,7 +477,9 @@ struct row_score rule_score(const struct advice_table *t, const struct row *row,
     for (unsigned i = 0; i < row->move_count; i++)
         score.heavy += row->moves[i]->is_heavy || row->moves[i]->is_last_resort;
     /* Aim: to wait out a long fault is no lighter a step than to add a machine against it. */
-    score.heavy += rule_is_new(t, row, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE);
+    const struct count outages = rule_count(t, row, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE);
+    score.heavy += outages.failing == outages.runs && outages.runs >= SCREEN_RUNS
+                   && rule_is_new(t, row, COLUMN_WRITTEN, SYMPTOM_LONG_OUTAGE);
     if (aim.needs_margin)
         score.fragile = fragility(t, row);
     /* Aim: an answer to another question is no help. */

@@ -203,7 +203,7 @@ void findings_tell_fix(struct shrink_job *j)
                                       &j->goal,
                                       j->path,
                                       j->text,
-                                      shrink_job_fix(j),
+                                      shrink_job_fix(j, j->text),
                                       .judges = j->request->as_test,
                                       .progress = &j->progress};
     const char *sentences = j->advice != NULL ? run_advice_sentences(j->advice) : NULL;
@@ -216,10 +216,10 @@ void findings_tell_fix(struct shrink_job *j)
         return;
     }
     fprintf(out, "The following was tested on the original scenario:\n%s\n", sentences);
-    if (file.changes.count > 1 && j->advice_goals.unwanted != NULL)
+    if (has_change && j->advice_goals.unwanted != NULL)
         fprintf(out,
-                "Here, no run may have `%s`. Without --for, `why` lacks this goal, and can name a "
-                "smaller change.\n",
+                "Without --for, `why` names no fix that rules out `%s`, so this change can differ "
+                "from its answer.\n",
                 j->goal.text);
     if (has_change)
         fprintf(out, "With this change, %s (%s).\n",

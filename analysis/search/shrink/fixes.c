@@ -282,7 +282,7 @@ static void survey(struct fix_survey *s, struct trial_sums *sums)
     s->bounds.longest_timeout
         = (double) (timeout > 0 ? timeout : times_timeout(s->plain.scenario)) / 1e9;
     add_known(s, j->twin, UINT64_MAX);
-    add_known(s, shrink_job_fix(j), sums->runs / FLAWED_ONE_IN);
+    add_known(s, shrink_job_fix(j, s->plain_text), sums->runs / FLAWED_ONE_IN);
     const enum crash_time time = add_crash(s, sums);
     s->bounds.has_crash = time != CRASH_NEVER;
     s->bounds.original = sums->costs;

@@ -19,8 +19,6 @@ bool shrink_job_run(struct shrink_job *j, struct sketch *sketch, struct shrink_t
 
 static void ask_adviser(struct shrink_job *j)
 {
-    if (j->request->as_test && j->goal.kind == GOAL_EXPRESSION)
-        j->advice_goals = (struct goal_options){j->goal.expression, .unwanted_text = j->goal.text};
     j->progress.hidden |= !text_is_terminal(stderr); /* a log hears only of the search */
     progress_say(&j->progress, "looking for a fix");
     j->advice = run_advice_find(&j->first, &j->advice_goals, &j->failure);
@@ -28,11 +26,8 @@ static void ask_adviser(struct shrink_job *j)
         j->fixed = run_advice_apply(j->advice);
 }
 
-struct changes shrink_job_fix(struct shrink_job *j)
+static struct changes changes_of_fix(const struct shrink_job *j)
 {
-    /* The search for a fix can take as long as the whole budget, so it needs some to be left. */
-    if (j->advice == NULL && !j->failure.set && !interrupt_came() && !budget_is_spent(&j->budget))
-        ask_adviser(j);
     if (j->fixed == NULL)
         return (struct changes){0};
     unsigned own, all;
@@ -40,6 +35,31 @@ struct changes shrink_job_fix(struct shrink_job *j)
     const struct override *overrides = scenario_overrides(j->fixed, &all);
     sim_assert(all >= own);
     return (struct changes){overrides + own, all - own};
+}
+
+static bool fix_passes(struct shrink_job *j, const char *text)
+{
+    const struct shrink_trial trial
+        = {j->scenario, &j->goal, j->path, text, changes_of_fix(j), .matches_max = 1};
+    struct trial_sums sums = {0};
+    return j->fixed != NULL && run_advice_is_fix(j->advice)
+           && shrink_trial_run(&trial, &sums, &j->failure) && sums.runs > 0 && sums.matches == 0;
+}
+
+struct changes shrink_job_fix(struct shrink_job *j, const char *text)
+{
+    /* The search for a fix can take as long as the whole budget, so it needs some to be left. */
+    if (j->advice != NULL || j->failure.set || interrupt_came() || budget_is_spent(&j->budget))
+        return changes_of_fix(j);
+    /* Users apply the fix of `why`, so the test must allow that one if it meets the condition. */
+    ask_adviser(j);
+    const bool has_condition = j->request->as_test && j->goal.kind == GOAL_EXPRESSION;
+    if (has_condition && !fix_passes(j, text) && !j->failure.set) {
+        shrink_job_close_advice(j);
+        j->advice_goals = (struct goal_options){j->goal.expression, .unwanted_text = j->goal.text};
+        ask_adviser(j);
+    }
+    return changes_of_fix(j);
 }
 
 void shrink_job_close_advice(struct shrink_job *j)

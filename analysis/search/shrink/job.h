@@ -46,8 +46,9 @@ bool shrink_job_run(struct shrink_job *job, struct sketch *sketch, struct shrink
                     struct trial_sums *sums);
 
 /* The adviser's change for the original scenario, which can be empty. The first call searches for
- * it. It lives until shrink_job_close_advice(). */
-struct changes shrink_job_fix(struct shrink_job *job);
+ * it. It lives until shrink_job_close_advice(). It is the fix of `why`, unless that leaves the
+ * condition of --for in the test `text`. */
+struct changes shrink_job_fix(struct shrink_job *job, const char *text);
 void shrink_job_close_advice(struct shrink_job *job);
 
 /* Makes the regression test for a condition on metrics, and runs it. After interrupt_came(), the
