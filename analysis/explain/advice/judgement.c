@@ -15,11 +15,19 @@ static bool grows_with_faults(const struct advice_table *t, const struct finding
 
 const struct finding *rule_worst_problem(const struct advice_table *t)
 {
-    EACH_FINDING (f, t)
-        if (f->standing == STANDING_ASKED && column_varies_scenario(&t->columns[f->column])
-            && !grows_with_faults(t, f))
-            return f;
-    return NULL;
+    const struct finding *worst = NULL;
+    EACH_FINDING (f, t) {
+        if (f->standing != STANDING_ASKED || !column_varies_scenario(&t->columns[f->column])
+            || grows_with_faults(t, f))
+            continue;
+        /* The kinds of elections are equally bad, so the most frequent one counts. */
+        const bool is_as_bad = worst != NULL && symptom_of(t, worst)->rank == RANK_ELECTIONS
+                               && f->column == worst->column;
+        if (worst == NULL
+            || (is_as_bad && present_count(t, f).failing > present_count(t, worst).failing))
+            worst = f;
+    }
+    return worst;
 }
 
 /* Aim: a fix holds when a failover is needed. That failover is no problem, and neither is what any

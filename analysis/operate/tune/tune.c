@@ -178,6 +178,8 @@ static void print_indented(FILE *out, const char *text)
 void tune_print(const struct tune *t, FILE *out)
 {
     advice_print_lines(out, &t->lines);
+    if (t->rollout.count > 0 && t->lines.count == t->lines.before_grid)
+        fputc('\n', out);
     for (const struct rollout_step *s = t->rollout.steps; s < t->rollout.steps + t->rollout.count;
          s++) {
         fprintf(out, "%-*s%s%s\n", LABEL_WIDTH, s == t->rollout.steps ? "Apply" : "", s->where,
