@@ -6,7 +6,7 @@ about: |
       conclave sweep swarm-systems --seeds 1..10000
 
   The systems run with their own timeouts and their own transport, which is TCP for all but
-  keepalived. All kinds of faults occur.
+  keepalived. Nearly all kinds of faults occur.
 duration: 3m
 settle: 6m
 cluster:

@@ -231,7 +231,7 @@ bool world_is_followed(const struct world *w, node_id leader);
 /* Whether the guard `quorum` would accept an operation of this node with this token, if the
  * algorithm does not commit operations itself. */
 bool world_majority_accepts(const struct world *w, node_id node, uint64_t token);
-/* Whether a fault makes the node slow, or stalls the node's disk. */
+/* Whether a fault makes the node slow or busy, or stalls the node's disk. */
 bool world_is_slow(const struct world *w, node_id node);
 /* The number of messages that were sent while a fault delayed them. */
 uint64_t world_delayed_messages(const struct world *w);

@@ -117,7 +117,7 @@ bool plugin_add(const struct plugin_origin *origin, struct failure *failure)
     char *wrong = plugin_check_table(a);
     if (wrong != NULL)
         return refuse(failure, path, a->name, wrong);
-    enum catalog_status status = catalog_add(a);
+    enum catalog_status status = origin->program != NULL ? catalog_add_program(a) : catalog_add(a);
     if (status == CATALOG_NAME_TAKEN) {
         const char *other = plugin_file_of(catalog_find(a->name));
         return failure_set_user(failure, "%s: there already is an algorithm `%s`, %s%s", path,

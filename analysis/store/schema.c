@@ -186,9 +186,10 @@ static const struct schema_column miss_columns[] = {
     {"kind", COLUMN_TEXT, .about = "kind of its faults; NULL for chaos"},
     {"timed", COLUMN_INTEGER, .about = "1 if the fault has `at`, or 0"},
     {"reason", COLUMN_TEXT,
-     .about = "of the first miss: no_leader_yet, no_leader, nobody, down, no_link, leads, ignored, "
-              "starting, too_late, no_time, unsent, unfinished, no_write, no_action, chance_unused "
-              "or chance_missed"},
+     .about
+     = "of the first miss: no_leader_yet, no_leader, nobody, down, no_link, leads, ignored, "
+       "starting, too_late, no_time, unsent, unfinished, no_write, no_action, chance_unused, "
+       "chance_missed or not_leading"},
     {"at_ns", COLUMN_INTEGER, .about = "time of the first miss, or NULL"},
     {"missed", COLUMN_INTEGER, .about = "number of its faults without effect"},
     {"hit", COLUMN_INTEGER, .about = "number of its faults that took effect"},

@@ -250,7 +250,7 @@ void disk_stall(struct world *w, node_id node, int change);
 /* Makes the node's health check fail (`change` is 1), or undoes that (-1). The check passes again
  * when all such faults have ended. A restart of the process does not end them. */
 void health_fail(struct world *w, node_id node, int change);
-/* Makes the work of the fault's targets hang, or undoes that. It hits only members that run. The end
+/* Makes the work of the fault's targets hang, or undoes that. It hits only running members. The end
  * of a process cures that member, and the fault ends early when no target is left. */
 void health_begin_hang(struct world *w, struct fault_instance *fault);
 void health_end_hang(struct world *w, struct fault_instance *fault);

@@ -7,7 +7,7 @@ static const struct field fields[] = {
                 NULL),
 };
 
-static const char *const aliases[] = {"throttle", "degrade", NULL};
+static const char *const aliases[] = {"degrade", NULL};
 
 static void begin(struct world *w, struct fault_instance *fault)
 {

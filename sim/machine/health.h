@@ -1,4 +1,4 @@
-/* What the engine asks about hangs. sim/faults/fault.h has the functions that begin and end them. */
+/* What the engine asks about hangs. sim/faults/fault.h says how they begin and end. */
 #ifndef CONCLAVE_SIM_HEALTH_H
 #define CONCLAVE_SIM_HEALTH_H
 

@@ -16,8 +16,8 @@ struct late_message {
     uint32_t event_count;    /* that name this slot; the first one delivers the message */
 };
 
-/* A parcel has reached a node that is awake and busy. Returns true if the inbox keeps it. The oldest
- * fault that selects the message decides how long it waits. */
+/* A parcel has reached a node that is awake and busy. Returns true if the inbox keeps it. The
+ * oldest fault that selects the message decides how long it waits. */
 bool inbox_catch(struct world *w, const struct node *n, uint32_t slot);
 /* Handles the event that a message has waited long enough. */
 void inbox_due(struct world *w, uint32_t late);

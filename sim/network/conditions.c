@@ -177,7 +177,8 @@ uint64_t world_delayed_messages(const struct world *w)
 bool world_is_slow(const struct world *w, node_id node)
 {
     sim_assert(node < w->total);
-    return conditions_slowness(w, &w->nodes[node]) != 1000 || world_disk_is_stalled(w, node);
+    return conditions_slowness(w, &w->nodes[node]) != 1000 || world_disk_is_stalled(w, node)
+           || w->nodes[node].is_busy;
 }
 
 void conditions_slow(struct world *w, uint32_t occurrence, node_id node, uint32_t thousandths)

@@ -1,5 +1,7 @@
 #include "sim/observe/outage_causes.h"
 
+#include "sim/observe/elections_state.h"
+
 static bool store_is_down(const struct scenario *s, const struct world *w)
 {
     uint32_t awake = 0;
@@ -37,11 +39,13 @@ enum outage_cause outage_causes_find(const struct collector *c, const struct wor
     return elections_outage_cause(c->elections, r);
 }
 
-/* Why the warm-up of c->warming has ended without a usable leader. OUTAGE_STARTUP: the first leaders
- * still compete. */
+/* Why c->warming is replaced, or is unusable after its warm-up. OUTAGE_STARTUP: the first
+ * leaders still compete. */
 static enum outage_cause cause_of_fall(const struct collector *c, const struct world *w,
                                        const struct record *r)
 {
+    if (c->warming != c->newest && !elections_out_of_memory(c->elections))
+        return (enum outage_cause) election_rows_last(&c->elections->rows)->trigger;
     const bool by_watchdog = r->kind == RECORD_CRASHED && r->detail == CRASH_KILL && r->fault == 0;
     if (by_watchdog)
         return OUTAGE_WARM_UP;
@@ -58,7 +62,7 @@ void outage_causes_review_start(struct collector *c, const struct world *w, cons
     enum outage_cause cause = OUTAGE_STARTUP;
     if (newest == WORK_HANG)
         cause = OUTAGE_HANG;
-    else if (c->warming == c->newest && newest != WORK_WARM_UP)
+    else if (c->warming != NODE_NONE && (c->warming != c->newest || newest != WORK_WARM_UP))
         cause = cause_of_fall(c, w, r);
     c->warming = newest == WORK_WARM_UP ? c->newest : NODE_NONE;
     if (cause != OUTAGE_STARTUP)

@@ -39,8 +39,7 @@ static uint64_t healthy_nodes(const struct stuck *s, const struct world *w,
         return 0;
     for (node_id id = 0; id < server_count(w); id++) {
         const bool works = w->nodes[id].is_awake && !world_is_stopping(w, id)
-                           && !world_is_slow(w, id) && !w->nodes[id].is_busy
-                           && world_is_healthy(w, id);
+                           && !world_is_slow(w, id) && world_is_healthy(w, id);
         if (works && members[id].started_at <= s->changed_at)
             healthy |= bit(id);
     }

@@ -561,3 +561,10 @@ Test(advice, the_advice_of_a_vendor_counts_arbiters_and_sentinels)
     expect_advice(OF("3", "redis_sentinel") ": {sentinels: 2}\n", "at least three sentinels");
     expect_advice(OF("3", "redis_sentinel") ": {quorum: 4}\n", "a failover can never start");
 }
+
+Test(advice, a_wind_down_under_a_majority_and_a_restart_without_a_watchdog_have_no_effect)
+{
+    expect_advice(HEAD "workload: {interval: 1s, guard: quorum, wind_down: 5s}",
+                  "`wind_down` has no effect");
+    expect_advice(HEAD "workload: {restart_after: 5s}", "`restart_after` has no effect");
+}

@@ -108,3 +108,39 @@ Test(reactions, faults_that_trigger_each_other_end_the_run_early)
         cr_expect_lt(r.record.result.fault_count, 101000);
     }
 }
+
+Test(reactions, while_leading_ends_a_fault_one_nanosecond_after_the_leadership)
+{
+    const struct run_result *result = run(RAFT "raft: {check_quorum: true}\nfaults: [{when: any "
+                                               "leads, while_leading: true, isolate: it}]");
+    cr_assert_gt(result->fault_count, 10);
+    for (uint32_t i = 0; i < 10; i++)
+        cr_expect_eq(result->faults[i].end, result->leaderships[i].end + 1);
+}
+
+Test(reactions, while_leading_without_a_leading_owner_is_a_missed_fault)
+{
+    const struct run_result *result
+        = run(RAFT "faults: [{when: any starts, while_leading: true, isolate: it}, {at: 1ms, "
+                   "while_leading: true, isolate: all}]");
+    cr_assert_eq(result->miss_count, 2);
+    cr_expect_eq(result->misses[0].reason, MISS_NOT_LEADING);
+    cr_expect_eq(result->misses[1].reason, MISS_NO_LEADER_YET);
+    cr_expect_eq(result->leadership_count, 1);
+}
+
+Test(reactions, a_new_term_of_one_leadership_has_no_second_occurrence_and_no_warm_up)
+{
+    const struct run_result *result
+        = run("duration: 60s\ncluster: {nodes: 3}\nalgorithm: bully\nworkload: {warm_up: 1s}\n"
+              "faults: [{when: n3 leads, while_leading: true, for: 1s, slow: it}, {at: 20s, for: "
+              "20s, isolate: n3}]");
+    uint32_t terms = 0, warm_ups = 0;
+    for (uint32_t i = 0; i < result->leadership_count; i++)
+        terms += result->leaderships[i].node == 2;
+    for (uint32_t i = 0; i < result->work_period_count; i++)
+        warm_ups += result->work_periods[i].node == 2;
+    cr_assert_gt(terms, 1);
+    cr_expect_eq(warm_ups, 1);
+    cr_expect_eq(result->fault_count, 2);
+}

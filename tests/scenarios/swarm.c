@@ -105,12 +105,14 @@ Test(swarm, every_kind_of_fault_comes_and_most_runs_ask_for_a_leader)
 Test(swarm, the_swarm_of_systems_draws_every_system_and_every_kind_of_fault)
 {
     uint64_t systems = 0, kinds = 0;
+    char listed[1000];
+    list_kinds(listed, sizeof listed);
     for (unsigned seed = 1; seed <= 120; seed++) {
         struct running r;
         char number[20];
         (void) snprintf(number, sizeof number, "%u", seed);
-        running_open_file(&r, "scenarios/swarm-systems.yaml", NULL,
-                          &(struct override){"seed", number}, 1);
+        const struct override overrides[] = {{"seed", number}, {"chaos.kinds", listed}};
+        running_open_file(&r, "scenarios/swarm-systems.yaml", NULL, overrides, 2);
         const struct run_result *result = running_run(&r, seed);
         expect_sound(result, number);
         for (uint32_t i = 0; i < result->fault_count; i++)

@@ -216,11 +216,14 @@ static const char *what_happens(const struct model *m, const struct fault_spec *
 /* ---- When, and for how long ------------------------------------------------------------------ */
 
 /* What can end a fault that has no `for`. */
-static const char *open_length(const struct model *m, enum fault_duration duration)
+static const char *open_length(const struct model *m, const struct fault_kind *kind)
 {
     const struct scenario *s = m->s;
     const char *settle = s->settle > 0 ? "`settle`" : "";
-    if (duration != FAULT_EITHER)
+    if ((kind->effects & FAULT_HANGS) != 0)
+        return TEXT(m, " until %s (no `for`)",
+                    model_join(m, settle, " or ", "the end of the process"));
+    if (kind->duration != FAULT_EITHER)
         return TEXT(m, " until %s (no `for`)", s->settle > 0 ? settle : "the end");
     bool restarts = false;
     for (uint32_t i = 0; i < s->fault_count; i++)
@@ -235,10 +238,14 @@ static const char *length_of(const struct model *m, const struct fault_spec *f)
     const enum fault_duration duration = fault_kinds[f->kind]->duration;
     if (duration == FAULT_INSTANT)
         return "";
+    const char *leads = f->when != NULL ? " while that node leads"
+                                        : model_worded(m, " while the same leader leads");
     if (!f->has_for)
-        return open_length(m, duration);
+        return f->while_leading ? leads : open_length(m, fault_kinds[f->kind]);
     const char *each = f->lengths != NULL ? model_distribution(m, f->lengths)
                                           : TEXT(m, "%s", model_range(f->lasting).text);
+    if (f->while_leading)
+        return TEXT(m, "%s, for at most %s", leads, each);
     if (!fault_is_cut_short(s, f))
         return TEXT(m, duration == FAULT_ONE_BY_ONE ? ", each down for %s" : " for %s", each);
     const struct sim_range left = {s->duration - f->at.max, s->duration - f->at.min};

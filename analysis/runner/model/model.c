@@ -135,6 +135,25 @@ static void write_writes(struct model *m)
                    guards[load->guard]);
 }
 
+static void write_work(struct model *m)
+{
+    const struct workload *load = &m->s->workload;
+    m->label = "work";
+    if (distribution_upper(&load->warm_up) > 0)
+        model_line(m, "a new leader warms up for %s before it works",
+                   model_distribution(m, &load->warm_up));
+    if (distribution_upper(&load->wind_down) > 0)
+        model_line(m,
+                   workload_asks_majority(load)
+                       ? "the wind-down of %s has no effect: a majority acknowledges writes"
+                       : "a leader keeps working for %s after it steps down or is stopped",
+                   model_distribution(m, &load->wind_down));
+    if (load->watchdog > 0)
+        model_line(
+            m, "a watchdog kills a leader after %s without a successful write; restart after %s",
+            model_time(load->watchdog).text, model_time(load->restart_after).text);
+}
+
 static const char *first_tests(const struct model *m, const char *const *texts, uint32_t count)
 {
     const char *text = "";
@@ -235,6 +254,7 @@ const char *model_text(struct arena *arena, const struct scenario *scenario)
     write_key(&m, m.root, "disk");
     model_faults(&m);
     write_writes(&m);
+    write_work(&m);
     write_tests(&m);
     write_variants(&m);
     model_origins(&m);

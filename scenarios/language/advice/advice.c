@@ -290,6 +290,16 @@ static bool has_lock(const struct scenario *s)
     return s->workload.kind == WORKLOAD_LOCK;
 }
 
+static bool has_watchdog(const struct scenario *s)
+{
+    return s->workload.watchdog > 0;
+}
+
+static bool writes_without_majority(const struct scenario *s)
+{
+    return !workload_asks_majority(&s->workload);
+}
+
 static bool has_spares(const struct scenario *s)
 {
     return s->spares > 0;
@@ -311,6 +321,10 @@ static const struct {
     {"workload", "timeout acknowledged_by", has_operations,
      "it needs `kind: operations` and an `interval`"},
     {"workload", "clients hold lock_lease new_leader", has_lock, "it needs `kind: lock`"},
+    {"workload", "restart_after", has_watchdog, "it needs a `watchdog`"},
+    {"workload", "wind_down", writes_without_majority,
+     "a majority acknowledges each write, and accepts none of a former leader. For writes to a "
+     "resource outside the cluster, write `guard: none` and `acknowledged_by: leader`"},
     {"network", "keep_alive", has_connections, "it needs `transport: tcp`"},
     {"network", "duplicate order", has_datagrams,
      "with `transport: tcp`, each message arrives once and in order"},

@@ -33,9 +33,9 @@ static bool reads_back(const struct scenario *s)
 static bool heals(const struct scenario *s)
 {
     for (uint32_t i = 0; i < s->fault_count; i++)
-        if (s->faults[i].has_for)
+        if (s->faults[i].has_for || s->faults[i].while_leading)
             return true;
-    return s->settle > 0 || s->chaos.faults > 0;
+    return s->settle > 0 || s->chaos.faults > 0 || scenario_has_effect(s, FAULT_HANGS);
 }
 
 static bool has_regions(const struct scenario *s)

@@ -8,6 +8,7 @@
 
 /* Set once when the program starts, and only read afterwards. */
 static const struct algorithm *entries[CATALOG_MAX + 1];
+static bool is_program[CATALOG_MAX]; /* by entry */
 static size_t entry_count;
 static struct absent_algorithm absents[ABSENT_MAX + 1];
 static size_t absent_count;
@@ -54,6 +55,22 @@ enum catalog_status catalog_add(const struct algorithm *algorithm)
         return CATALOG_FULL;
     entries[entry_count++] = algorithm;
     return CATALOG_ADDED;
+}
+
+enum catalog_status catalog_add_program(const struct algorithm *algorithm)
+{
+    const enum catalog_status status = catalog_add(algorithm);
+    if (status == CATALOG_ADDED)
+        is_program[entry_count - 1] = true;
+    return status;
+}
+
+bool catalog_is_program(const char *name)
+{
+    for (size_t i = 0; i < entry_count; i++)
+        if (strcmp(entries[i]->name, name) == 0)
+            return is_program[i];
+    return false;
 }
 
 enum catalog_status catalog_add_absent(const struct absent_algorithm *absent)

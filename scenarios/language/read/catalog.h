@@ -24,6 +24,9 @@ enum catalog_status { CATALOG_ADDED, CATALOG_NAME_TAKEN, CATALOG_FULL };
 /* Adds an algorithm, which must stay valid until the program ends. Call this only before the first
  * scenario is read and before the first thread starts. */
 enum catalog_status catalog_add(const struct algorithm *algorithm);
+/* The same for an algorithm whose nodes are the processes of a program. */
+enum catalog_status catalog_add_program(const struct algorithm *algorithm);
+bool catalog_is_program(const char *name);
 
 /* An algorithm that this program was built without. If a scenario names it, the user learns why. */
 struct absent_algorithm {

@@ -54,6 +54,11 @@ static void complain_unknown_kind(struct reader *r, const struct yaml *key)
                  ours);
         return;
     }
+    const char *recipe = word_of_idea("faults", key->text);
+    if (recipe != NULL) {
+        complain(r, key, recipe, "unknown fault `%.80s`", key->text);
+        return;
+    }
     if (strcmp(key->text, "heal") == 0) {
         complain(r, key,
                  is_step ? "write `end: NAME` for a fault with `as: NAME`, or `end: all`"

@@ -21,6 +21,8 @@ enum word_kind {
 #define JITTER                                                                                     \
     "a distribution of `latency` gives jitter: write `latency: 3ms..7ms`, or `latency: "           \
     "normal(5ms, 2ms)`"
+#define THROTTLE                                                                                   \
+    "a CPU limit pauses the process in each period: write `{every: 100ms, for: 90ms, pause: n1}`"
 #define FLAP "repeat a partition: write `{every: 10s, for: 2s, isolate: n3}`"
 
 static const struct {
@@ -86,6 +88,7 @@ static const struct {
     {WORD_IDEA, "jitter", "faults", JITTER},
     {WORD_IDEA, "flap", "faults", FLAP},
     {WORD_IDEA, "flapping", "faults", FLAP},
+    {WORD_IDEA, "throttle", "faults", THROTTLE},
 
     {WORD_METRIC, "leaders", NULL,
      "only `steps` can count leaders; to forbid split brain, write `split_brain == 0`"},
