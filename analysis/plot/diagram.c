@@ -27,6 +27,16 @@ static const struct {
     [ROLE_LEADER] = {"leader", COLOUR_LEADER},
 };
 
+static const struct {
+    const char *name, *legend;
+    enum colour_meaning meaning;
+    bool rises, falls; /* the lines of its hatching */
+} work_styles[] = {
+    [WORK_WARM_UP] = {"warm-up", "warm-up: role without work", COLOUR_LEADER, true, false},
+    [WORK_HANG] = {"hang", "hang: role without work", COLOUR_OUTAGE, true, true},
+    [WORK_WIND_DOWN] = {"wind-down", "wind-down: work without role", COLOUR_FAILED, false, true},
+};
+
 /* ---- Nodes ----------------------------------------------------------------------------------- */
 
 /* Writes "candidate, term 2" into a band. If that is too long, writes "term 2" or nothing. */
@@ -60,9 +70,40 @@ static void put_band_tooltip(const struct drawing *d, const struct timeline_stat
     drawing_end_tooltip(d);
 }
 
-static void draw_band(const struct drawing *d, const struct timeline_state *s, sim_ns until)
+static void put_hatching(const struct drawing *d, struct drawing_span span, int top, int height,
+                         enum work_state state)
 {
-    sim_ns from = s->at < d->t->from ? d->t->from : s->at;
+    enum { PITCH = 60 };
+    const struct ink ink = {.stroke = colours[work_styles[state].meaning].fill};
+    drawing_put_box(d, span.x, top, span.end - span.x, height,
+                    (struct ink){"#FFFFFF", .stroke = ink.stroke});
+    for (int64_t x = span.x; x + PITCH <= span.end; x += PITCH) {
+        if (work_styles[state].rises)
+            drawing_put_line(d, x, top + height, x + PITCH, top, ink);
+        if (work_styles[state].falls)
+            drawing_put_line(d, x, top, x + PITCH, top + height, ink);
+    }
+}
+
+/* The label stands above the band, because it could not be read on the hatching. */
+static void draw_work(const struct drawing *d, const struct timeline_state *s,
+                      struct drawing_span span, enum work_state state)
+{
+    char role[WORDING_TEXT_MAX];
+    const char *name = work_styles[state].name;
+    const int y = drawing_y(d, s->node);
+    (void) wording_text(role, &d->run->scenario->wording, role_styles[s->role].name);
+    if (drawing_begin_group(d))
+        put_band_tooltip(d, s);
+    put_hatching(d, span, y - 8, 16, state);
+    drawing_end_group(d);
+    drawing_put_label(d, span, y - 12,
+                      s->running ? phrase_format("%.31s, %s", role, name).text : name, name, NULL);
+}
+
+static void draw_role(const struct drawing *d, const struct timeline_state *s, sim_ns from,
+                      sim_ns until)
+{
     if (until <= from)
         return;
     int64_t x = drawing_x(d, from), width = drawing_x(d, until) - x;
@@ -77,6 +118,24 @@ static void draw_band(const struct drawing *d, const struct timeline_state *s, s
     drawing_end_group(d);
     if (s->running && s->role != ROLE_FOLLOWER)
         put_band_words(d, s, (struct drawing_span){x, x + width});
+}
+
+/* Hatches the parts in which the node's work differs from its role, unless it is paused. */
+static void draw_band(const struct drawing *d, const struct timeline_state *s, sim_ns until)
+{
+    const struct run_result *r = &d->run->result;
+    sim_ns from = s->at < d->t->from ? d->t->from : s->at;
+    for (uint32_t i = 0; !s->paused && i < r->work_period_count; i++) {
+        const struct work_row *row = &r->work_periods[i];
+        const sim_ns begin = row->begin > from ? row->begin : from;
+        const sim_ns end = row->end < until ? row->end : until;
+        if (row->node != s->node || begin >= end)
+            continue;
+        draw_role(d, s, from, begin);
+        draw_work(d, s, (struct drawing_span){drawing_x(d, begin), drawing_x(d, end)}, row->state);
+        from = end;
+    }
+    draw_role(d, s, from, until);
 }
 
 /* Draws `count` states from *s on as one band. */
@@ -325,14 +384,24 @@ static void draw_violations(const struct drawing *d, node_id lane)
 
 #define LEGEND_LINE 22
 
-enum symbol { SYMBOL_BAND, SYMBOL_VOTE, SYMBOL_TIMER, SYMBOL_CROSS, SYMBOL_LINE, SYMBOL_NONE };
+enum symbol {
+    SYMBOL_BAND,
+    SYMBOL_WORK,
+    SYMBOL_VOTE,
+    SYMBOL_TIMER,
+    SYMBOL_CROSS,
+    SYMBOL_LINE,
+    SYMBOL_NONE
+};
 
-/* `which` is the meaning of a band, or the kind of a message. */
+/* `which` is the meaning of a band, an enum work_state, or the kind of a message. */
 static void put_symbol(const struct drawing *d, int64_t x, int y, enum symbol symbol,
                        uint32_t which)
 {
     if (symbol == SYMBOL_BAND)
         drawing_put_box(d, x, y - 4, 180, 9, (struct ink){.fill = colours[which].fill});
+    else if (symbol == SYMBOL_WORK)
+        put_hatching(d, (struct drawing_span){x, x + 180}, y - 4, 9, (enum work_state) which);
     else if (symbol == SYMBOL_VOTE)
         events_put_vote(d, x + 90, y);
     else if (symbol == SYMBOL_TIMER)
@@ -377,6 +446,17 @@ static bool shows_role(const struct drawing *d, enum role role)
     return false;
 }
 
+static bool shows_work(const struct drawing *d, enum work_state state)
+{
+    for (uint32_t i = 0; i < d->run->result.work_period_count; i++) {
+        const struct work_row *row = &d->run->result.work_periods[i];
+        const bool is_in_window = row->begin < d->t->to && row->end > d->t->from;
+        if (row->state == state && is_in_window && timeline_lane(d->t, row->node) >= 0)
+            return true;
+    }
+    return false;
+}
+
 static bool shows_votes(const struct drawing *d)
 {
     for (size_t i = 0; i < d->t->count; i++)
@@ -396,6 +476,9 @@ static int draw_legend(const struct drawing *d)
         if (shows_role(d, role))
             put_legend_item(d, &x, &y, SYMBOL_BAND, role_styles[role].meaning,
                             wording_text(name, &d->run->scenario->wording, role_styles[role].name));
+    for (enum work_state state = WORK_WARM_UP; state <= WORK_WIND_DOWN; state++)
+        if (shows_work(d, state))
+            put_legend_item(d, &x, &y, SYMBOL_WORK, state, work_styles[state].legend);
     if (shows_votes(d))
         put_legend_item(d, &x, &y, SYMBOL_VOTE, 0, "vote");
     put_legend_item(d, &x, &y, SYMBOL_TIMER, 0, "timer fired");

@@ -7,6 +7,7 @@
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
+#include "analysis/plot/rerun.h"
 #include "analysis/runner/each_fault.h"
 #include "analysis/runner/load_stored.h"
 #include "analysis/runner/summary/fault_words.h"
@@ -22,7 +23,9 @@ struct reading {
     struct arena *arena;
     struct history *history;
     struct failure *failure;
-    struct spans overlaps;
+    struct spans overlaps, pauses;
+    struct spans work[SPAN_KINDS]; /* of the hatched kinds */
+    bool separates_work;
     const char *path; /* NULL: the scenario is loaded, or cannot be */
     struct loaded_run stored;
 };
@@ -141,7 +144,7 @@ static void name_by_role(const struct reading *r, const char *kind)
 
 /* A span for each entry of `faults`, with only its label; none if this program cannot read the
  * scenario. The labels are a luxury, so that is no error, and missing samples do not matter. */
-static bool read_entries(const struct reading *r, struct spans *entries)
+static bool read_entries(struct reading *r, struct spans *entries)
 {
     struct stored_run run;
     struct diagnostics d = {0};
@@ -155,6 +158,7 @@ static bool read_entries(const struct reading *r, struct spans *entries)
         spans_add(r->arena, entries,
                   (struct span){.entry = each_fault_label(r->arena, s, i),
                                 .is_named = s->faults[i].name != NULL});
+    r->separates_work = s != NULL && scenario_separates_work(s);
     r->arena->failed |= d.out_of_memory;
     scenario_free(s);
     document_free(document);
@@ -165,7 +169,7 @@ static bool read_entries(const struct reading *r, struct spans *entries)
 
 static bool read_faults(struct reading *r)
 {
-    struct spans pauses = {0}, entries = {0};
+    struct spans entries = {0};
     if (!read_entries(r, &entries))
         return false;
     struct stored_fault f;
@@ -186,19 +190,50 @@ static bool read_faults(struct reading *r)
         }
         spans_add(r->arena, &r->history->faults, fault);
         if (fault_named_does(f.kind, FAULT_PAUSES))
-            spans_add(r->arena, &pauses, fault);
+            spans_add(r->arena, &r->pauses, fault);
     }
     for (const struct fault_kind *const *kind = fault_kinds; *kind != NULL; kind++)
         name_by_role(r, (*kind)->name);
-    cut_leaders(r, pauses, SPAN_PAUSED);
     return selection_close(&rows);
+}
+
+static void keep_work(void *context, const struct run_result *result)
+{
+    static const enum span_kind kinds[] = {
+        [WORK_WARM_UP] = SPAN_WARM_UP, [WORK_HANG] = SPAN_HANG, [WORK_WIND_DOWN] = SPAN_WIND_DOWN};
+    struct reading *r = context;
+    for (uint32_t i = 0; i < result->work_period_count; i++) {
+        const struct work_row *row = &result->work_periods[i];
+        const struct span span = {SPAN_LEADER, (double) row->begin / 1e9, (double) row->end / 1e9,
+                                  .node = builder_format(r->arena, "n%u", row->node + 1u),
+                                  .term = (int64_t) row->term};
+        spans_add(r->arena, &r->work[kinds[row->state]], span);
+        if (row->state == WORK_WIND_DOWN) /* no leadership covers it */
+            spans_add(r->arena, &r->history->leaders, span);
+    }
+}
+
+/* Tells the parts of each leadership apart. The database has only roles, so a run in which work
+ * can differ from them is repeated. */
+static bool read_work(struct reading *r, const char *path)
+{
+    const struct plot_repeat repeat = {.on_result = keep_work, .context = r};
+    bool is_known = true;
+    if (r->separates_work && !plot_repeat_run(path, r->run, repeat, &is_known, r->failure))
+        return false;
+    r->history->lacks_work = !is_known;
+    cut_leaders(r, r->pauses, SPAN_PAUSED);
+    for (enum span_kind kind = SPAN_WARM_UP; span_is_hatched(kind); kind++)
+        if (r->work[kind].count > 0)
+            cut_leaders(r, r->work[kind], kind);
+    return true;
 }
 
 static void find_overlaps(struct reading *r)
 {
     struct spans edges = {0}; /* `term` is the change in the number of leaders */
     EACH_SPAN (l, r->history->leaders)
-        if (l->kind == SPAN_LEADER) {
+        if (l->kind == SPAN_LEADER || l->kind == SPAN_WIND_DOWN) {
             spans_add(r->arena, &edges, (struct span){.begin = l->begin, .term = 1});
             spans_add(r->arena, &edges, (struct span){.begin = l->end, .term = -1});
         }
@@ -245,6 +280,21 @@ void history_add_overlap(const struct history *h, const struct span *part, struc
 
 /* ---- The lane -------------------------------------------------------------------------------- */
 
+static bool meets(struct spans spans, struct stored_period p)
+{
+    EACH_SPAN (span, spans)
+        if (span->begin < p.begin + p.length && span->end > p.begin)
+            return true;
+    return false;
+}
+
+static const char *name_of_outage(const struct reading *r, struct stored_period p)
+{
+    const bool may_have_leader
+        = r->history->lacks_work || meets(r->work[SPAN_WARM_UP], p) || meets(r->work[SPAN_HANG], p);
+    return may_have_leader ? "no usable leader" : "no leader";
+}
+
 static void add_problem(const struct reading *r, enum span_kind kind, const char *name,
                         struct stored_period p)
 {
@@ -260,13 +310,13 @@ static void add_problem(const struct reading *r, enum span_kind kind, const char
                             .text = builder_format(r->arena, "%s, %s", name, length)});
 }
 
-static bool read_periods(const struct reading *r, enum period_kind period, enum span_kind kind,
-                         const char *name)
+static bool read_periods(const struct reading *r, enum period_kind period, enum span_kind kind)
 {
     struct stored_period p;
     struct selection rows = select_periods(r->database, r->run, period, &p, r->failure);
     while (selection_next(&rows))
-        add_problem(r, kind == SPAN_START && p.open ? SPAN_OUTAGE : kind, name, p);
+        add_problem(r, kind == SPAN_START && p.open ? SPAN_OUTAGE : kind,
+                    kind == SPAN_SPLIT ? "split brain" : name_of_outage(r, p), p);
     return selection_close(&rows);
 }
 
@@ -279,7 +329,7 @@ static bool read_split_brain(struct reading *r)
         return false;
     r->history->has_stale_leaders = overlap.writers != WRITERS_TWO;
     if (overlap.has_periods || overlap.writers == WRITERS_ONE)
-        return read_periods(r, PERIOD_SPLIT_BRAIN, SPAN_SPLIT, "split brain");
+        return read_periods(r, PERIOD_SPLIT_BRAIN, SPAN_SPLIT);
     const struct scenario *scenario = scenario_of(r);
     const double handover = scenario != NULL ? (double) times_handover(scenario) / 1e9 : 0;
     const bool is_known = overlap.writers == WRITERS_TWO && scenario != NULL;
@@ -318,14 +368,14 @@ bool history_read(struct database *database, const char *path, const struct plot
     bool good = read_leaders(&r);
     if (database_is_observed(database))
         return good && arena_check(arena, failure);
-    good = good && read_faults(&r);
+    good = good && read_faults(&r) && read_work(&r, path);
     find_overlaps(&r);
     EACH_SPAN (l, history->leaders)
         spans_add(arena, &history->lane,
                   (struct span){SPAN_LEADER, l->begin, .end = fmin(l->end, run->duration)});
-    good = good && read_periods(&r, PERIOD_START, SPAN_START, "no leader")
-           && read_periods(&r, PERIOD_OUTAGE, SPAN_OUTAGE, "no leader") && read_split_brain(&r)
-           && read_periods(&r, PERIOD_LATE_WRITE, SPAN_STALE_WRITE, NULL) && read_storms(&r);
+    good = good && read_periods(&r, PERIOD_START, SPAN_START)
+           && read_periods(&r, PERIOD_OUTAGE, SPAN_OUTAGE) && read_split_brain(&r)
+           && read_periods(&r, PERIOD_LATE_WRITE, SPAN_STALE_WRITE) && read_storms(&r);
     spans_sort(&history->lane);
     load_stored_free(&r.stored);
     return good && arena_check(arena, failure);

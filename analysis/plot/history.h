@@ -15,6 +15,9 @@ enum span_kind {
     SPAN_LEADER,
     SPAN_ACTING, /* a leader in its own row, below the lane */
     SPAN_PAUSED,
+    SPAN_WARM_UP, /* these three are hatched; see enum work_state */
+    SPAN_HANG,
+    SPAN_WIND_DOWN,
     SPAN_STALE,
     SPAN_START,   /* until the first leader */
     SPAN_OVERLAP, /* two leaders acted; whether both could commit is not known */
@@ -49,10 +52,13 @@ struct history {
     /* The state of the cluster: SPAN_LEADER, with the start, outages and split brain over it. Logs
      * do not tell it. */
     struct spans lane;
-    struct spans leaders; /* leaderships, cut into SPAN_LEADER, SPAN_PAUSED and SPAN_OVERLAP */
-    struct spans faults;  /* `text` is a name, "crash n2" or "crash leader"; `brief` is the kind */
+    /* Leaderships and wind-downs, cut into SPAN_LEADER, SPAN_PAUSED, SPAN_OVERLAP and the hatched
+     * kinds. */
+    struct spans leaders;
+    struct spans faults; /* `text` is a name, "crash n2" or "crash leader"; `brief` is the kind */
     struct spans storms;
     bool has_stale_leaders; /* else each overlap is split brain or a handover */
+    bool lacks_work;        /* it can have hatched spans, but the run could not be repeated */
 };
 
 /* Everything lives in the arena. False: *failure says why. */
@@ -63,6 +69,11 @@ bool history_read(struct database *database, const char *path, const struct plot
  * Elsewhere, the older leader may be stale. */
 void history_add_overlap(const struct history *history, const struct span *part,
                          struct arena *arena, struct spans *row);
+
+static inline bool span_is_hatched(enum span_kind kind)
+{
+    return kind >= SPAN_WARM_UP && kind <= SPAN_WIND_DOWN;
+}
 
 bool span_hits(const struct span *fault, const char *node);
 /* If memory is out, the arena says so. */

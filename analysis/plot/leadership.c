@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/plot/rerun.h"
 #include "analysis/plot/strips.h"
 #include "analysis/store/read/events.h"
 #include "analysis/store/read/figures.h"
@@ -37,16 +38,22 @@ static void add(struct rows *rows, const char *node, struct span span)
 
 static void add_leaders(const struct strips *s, struct rows *rows)
 {
-    static const char *const names[] = {"acting", "paused", "split_brain"};
+    static const struct {
+        int number;
+        const char *name;
+    } csv_parts[SPAN_KINDS] = {
+        [SPAN_LEADER] = {0, "acting"},       [SPAN_PAUSED] = {1, "paused"},
+        [SPAN_OVERLAP] = {2, "split_brain"}, [SPAN_WARM_UP] = {3, "warm_up"},
+        [SPAN_HANG] = {4, "hang"},           [SPAN_WIND_DOWN] = {5, "wind_down"},
+    };
     struct chart *chart = s->chart;
     chart_csv_block(
         chart, s->is_observed ? "row,begin,end,node" : "row,begin,end,term,part,node,part_name",
         NULL);
     EACH_SPAN (l, s->runs->history.leaders) {
-        const int part = l->kind == SPAN_LEADER ? 0 : l->kind == SPAN_PAUSED ? 1 : 2;
         if (!strips_show(s, l))
             continue;
-        if (l->kind != SPAN_PAUSED && l->term > 0) {
+        if (l->kind != SPAN_PAUSED && !span_is_hatched(l->kind) && l->term > 0) {
             l->text = chart_words(chart, "term %lld", (long long) l->term);
             l->brief = chart_words(chart, "%lld", (long long) l->term);
         }
@@ -62,11 +69,11 @@ static void add_leaders(const struct strips *s, struct rows *rows)
         chart_cell(chart, l->end);
         if (!s->is_observed) {
             chart_cell(chart, (double) l->term);
-            chart_cell(chart, part);
+            chart_cell(chart, csv_parts[l->kind].number);
         }
         chart_cell_text(chart, l->node);
         if (!s->is_observed)
-            chart_cell_text(chart, names[part]);
+            chart_cell_text(chart, csv_parts[l->kind].name);
         chart_csv_row_end(chart);
     }
 }
@@ -112,10 +119,11 @@ static bool add_stale_writes(const char *path, struct database *database, const 
 {
     struct stale_writes stale = {.s = s};
     const struct observer observer = {&stale, INTEREST(OPERATION), on_operation, NULL};
+    const struct plot_repeat repeat = {.observer = &observer};
     double count = 0;
     bool is_same = true;
     if (!select_stale_writes(database, s->runs->run->id, &count, failure)
-        || (count > 0 && !plot_repeat_run(path, s->runs->run->id, observer, &is_same, failure)))
+        || (count > 0 && !plot_repeat_run(path, s->runs->run->id, repeat, &is_same, failure)))
         return false;
     for (unsigned i = 0; is_same && i < stale.found.count; i++)
         add(rows, stale.found.all[i].node, stale.found.all[i]);

@@ -1,18 +1,18 @@
-#include "analysis/plot/strips.h"
+#include "analysis/plot/rerun.h"
 
 #include <inttypes.h>
 
 #include "analysis/base/text.h"
 #include "analysis/runner/stored_repeat.h"
 
-bool plot_repeat_run(const char *path, int64_t id, struct observer observer, bool *is_same,
+bool plot_repeat_run(const char *path, int64_t id, struct plot_repeat repeat, bool *is_same,
                      struct failure *failure)
 {
     *is_same = false;
     if (path == NULL)
         return true;
     const uint64_t run = (uint64_t) id;
-    const struct stored_repeat how = {&observer, .takes_any_end = true};
+    const struct stored_repeat how = {repeat.observer, .takes_any_end = true};
     struct loaded_run stored;
     struct run_record record;
     const enum exit_status status
@@ -21,6 +21,8 @@ bool plot_repeat_run(const char *path, int64_t id, struct observer observer, boo
         *is_same = stored.comparison.counts_agree;
         stored_repeat_warn(text_err(), &stored, "");
     }
+    if (*is_same && repeat.on_result != NULL)
+        repeat.on_result(repeat.context, &record.result);
     run_record_free(&record);
     load_stored_free(&stored);
     return status != EXIT_MACHINE

@@ -82,6 +82,10 @@ struct strips *strips_begin(struct database *database, struct plot_runs *runs,
         chart_note(chart, "%s%s %lld%s.", runs_max == 1 ? shown->name : "",
                    runs_max == 1 ? ", seed" : "Seed", (long long) shown->run->seed,
                    is_part ? part.text : "");
+    for (const struct shown_run *r = shown; r < shown + s->run_count; r++)
+        if (r->history.lacks_work)
+            chart_note(chart, "A run could not be repeated, so its warm-ups, hangs and wind-downs "
+                              "are not drawn.");
     return s;
 }
 

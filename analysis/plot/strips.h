@@ -5,7 +5,6 @@
 
 #include "analysis/plot/history.h"
 #include "analysis/plot/plot.h"
-#include "sim/observer.h"
 
 /* The budget of marks: a strip has at most so many of a kind. Closer ones are merged. */
 #define STRIP_COLUMNS 600u
@@ -65,11 +64,6 @@ void strips_end(struct strips *s, const char *y_label);
 bool strips_show(const struct strips *s, const struct span *span);
 /* A round number of at least `value`, whose half is round, too. */
 double strips_round_up(double value);
-
-/* Repeats a stored run for an observer. *is_same is false if this program cannot, or gets
- * other numbers of events or messages. False: *failure says why. */
-bool plot_repeat_run(const char *path, int64_t id, struct observer observer, bool *is_same,
-                     struct failure *failure);
 
 /* ---- strips_draw.c --------------------------------------------------------------------------- */
 

@@ -27,6 +27,9 @@ static const struct {
     [SPAN_LEADER] = {"leader", "─", COLOUR_AVAILABLE, 0.1, 0.9},
     [SPAN_ACTING] = {"acts as leader", "=", COLOUR_LEADER, 0.1, 0.9},
     [SPAN_PAUSED] = {"paused leader", "p", COLOUR_EXPIRED, 0.35, 0.65},
+    [SPAN_WARM_UP] = {"warm-up: role without work", "/", COLOUR_LEADER, 0.1, 0.9},
+    [SPAN_HANG] = {"hang: role without work", "#", COLOUR_OUTAGE, 0.1, 0.9},
+    [SPAN_WIND_DOWN] = {"wind-down: work without role", "\\", COLOUR_FAILED, 0.1, 0.9},
     [SPAN_STALE] = {"stale leader: cannot commit", "s", COLOUR_STALE_LEADER, 0.1, 0.9},
     [SPAN_START] = {"start", ".", COLOUR_FOLLOWER, 0.1, 0.9},
     [SPAN_OVERLAP] = {"overlapping leaders", "?", COLOUR_CANDIDATE, 0.1, 0.9},
@@ -37,6 +40,9 @@ static const struct {
     [SPAN_FAILED] = {"failed round", "x", COLOUR_FAILED, 0, 1},
     [SPAN_WON] = {"won round", "o", COLOUR_WON, 0, 1},
 };
+
+/* The fill pattern of each hatched kind, in gnuplot's numbers. */
+static const int patterns[SPAN_KINDS] = {[SPAN_WARM_UP] = 5, [SPAN_HANG] = 2, [SPAN_WIND_DOWN] = 4};
 
 /* Draws one strip. x is a share of the time axis, and y a share of the strip, from its top. */
 struct pen {
@@ -80,14 +86,18 @@ static bool is_drawn(const struct strips *s, const struct span *span, enum span_
 
 struct box {
     double left, right, top, bottom;
+    int pattern; /* 0: solid */
 };
 
 static void put_box(struct pen *p, struct box b, enum colour_meaning colour, const char *glyph)
 {
     const double least = WIDTH_MIN / p->across, left = fmin(b.left, 1 - least);
     if (p->columns == 0) {
-        fprintf(p->out, "%.5f %.5f %.5f %.5f 0x%s\n", left, fmax(b.right, left + least),
+        fprintf(p->out, "%.5f %.5f %.5f %.5f 0x%s", left, fmax(b.right, left + least),
                 panel_y(p, b.top), panel_y(p, b.bottom), colours[colour].fill + 1);
+        if (b.pattern > 0)
+            fprintf(p->out, " %d", b.pattern);
+        fputc('\n', p->out);
         return;
     }
     const int first = cell_at(b.left, p->columns);
@@ -113,7 +123,8 @@ static void put_boxes(struct pen *p, struct spans spans, enum span_kind kind, bo
                       bool as_shade)
 {
     const enum colour_meaning colour = as_shade ? COLOUR_FAULT : looks[kind].colour;
-    struct box b = {-1, -1, as_shade ? 0 : looks[kind].top, as_shade ? 1 : looks[kind].bottom};
+    struct box b = {-1, -1, as_shade ? 0 : looks[kind].top, as_shade ? 1 : looks[kind].bottom,
+                    patterns[kind]};
     if (are_short && is_crowded(p->s, spans, kind))
         *(kind == SPAN_OUTAGE ? &b.top : &b.bottom) = kind == SPAN_OUTAGE ? 0.65 : 0.35;
     EACH_SPAN (span, spans) {
@@ -290,10 +301,13 @@ void strips_explain(const struct strips *s)
         char words[WORDING_TEXT_MAX];
         const char *legend
             = kind == SPAN_LEADER && s->has_leader_rows ? "usable leader" : looks[kind].legend;
+        const struct phrase fill
+            = span_is_hatched(kind) ? phrase_format("transparent pattern %d border", patterns[kind])
+                                    : phrase_format("solid 1 noborder");
         const struct chart_entry entry
             = {chart_words(chart, "%s", wording_text(words, &chart->wording, legend)),
-               .box = chart_words(chart, "fillcolor rgb '%s' fillstyle solid 1 noborder",
-                                  colours[looks[kind].colour].fill),
+               .box = chart_words(chart, "fillcolor rgb '%s' fillstyle %s",
+                                  colours[looks[kind].colour].fill, fill.text),
                .letter = looks[kind].glyph};
         for (unsigned i = 0; i < s->count; i++) {
             EACH_SPAN (span, s->all[i].spans)
@@ -337,10 +351,25 @@ static void write_curves(struct pen *p)
     }
 }
 
+static void write_patterns(const struct strips *s, FILE *out)
+{
+    fputs("patterns = '", out);
+    for (enum span_kind kind = SPAN_WARM_UP; span_is_hatched(kind); kind++) {
+        bool is_used = false;
+        for (unsigned i = 0; i < s->count; i++)
+            EACH_SPAN (span, s->all[i].spans)
+                is_used |= is_drawn(s, span, kind);
+        if (is_used)
+            fprintf(out, " %d", patterns[kind]);
+    }
+    fputs("'\n", out);
+}
+
 void strips_write(const struct strips *s, const struct panel_box *box, FILE *out)
 {
     const double across = fmax(box->width - box->left - box->right, 1);
     enum { SHADE, BOXES, LABELS };
+    write_patterns(s, out);
     fputs("curves = 0\n$boxes << END_OF_DATA\n0 1 0 1 0xFFFFFF\n", out);
     for (int pass = SHADE; pass <= LABELS; pass++) {
         double top = 0;
@@ -350,7 +379,7 @@ void strips_write(const struct strips *s, const struct panel_box *box, FILE *out
             top += strip.height;
             if (pass == BOXES) {
                 for (int half = 0; strip.most > 0 && half <= 2; half++)
-                    put_box(&p, (struct box){0, 1, half / 2.0, half / 2.0 + 0.07 / strip.height},
+                    put_box(&p, (struct box){0, 1, half / 2.0, half / 2.0 + 0.07 / strip.height, 0},
                             COLOUR_FOLLOWER, NULL);
                 put_spans(&p);
             } else if (pass == LABELS) {

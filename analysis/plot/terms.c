@@ -3,6 +3,7 @@
 #include <math.h>
 
 #include "analysis/plot/colours.h"
+#include "analysis/plot/rerun.h"
 #include "analysis/plot/strips.h"
 
 struct node_terms {
@@ -157,8 +158,9 @@ static bool build(struct database *database, struct plot_runs *runs,
             = (struct node_terms){{chart_words(chart, "n%u", i + 1), .named_at = -1}, .term = NAN};
     bool is_same = false, has_terms = false;
     chart_csv_block(chart, "time,node,term", NULL);
-    if (!plot_repeat_run(request->path, run->id,
-                         (struct observer){&w, EVENTS, on_record, read_last}, &is_same, failure))
+    const struct observer observer = {&w, EVENTS, on_record, read_last};
+    if (!plot_repeat_run(request->path, run->id, (struct plot_repeat){.observer = &observer},
+                         &is_same, failure))
         return false;
     EACH_SPAN (leader, s->runs->history.leaders)
         has_terms |= leader->term > 0;
