@@ -12,8 +12,14 @@
 
 static enum scene_obstacle obstacle_of(const struct world *w, node_id leader)
 {
+    static const enum scene_obstacle of_work[] = {[WORK_WARM_UP] = SCENE_WARM_UP,
+                                                  [WORK_HANG] = SCENE_HANG,
+                                                  [WORK_WIND_DOWN] = SCENE_WIND_DOWN};
     const struct scenario *s = world_scenario(w);
-    if (world_is_usable(w, leader))
+    const enum scene_obstacle work = of_work[world_work(w, leader)];
+    if (work != SCENE_USABLE)
+        return work;
+    if (!world_serves(w, leader) || world_is_usable(w, leader))
         return SCENE_USABLE;
     if (!world_is_healthy(w, leader))
         return SCENE_UNHEALTHY;
@@ -38,7 +44,7 @@ static struct scene_state state_of(const struct world *w, node_id node, sim_ns a
                                 .is_paused = world_is_paused(w, node),
                                 .timer = SCENE_NO_TIMER};
     state.serves = node < world_scenario(w)->nodes && world_serves(w, node);
-    if (state.serves)
+    if (node < world_scenario(w)->nodes)
         state.obstacle = obstacle_of(w, node);
     if (view.lease_until != 0 && state.is_running)
         state.lease_until = (double) world_true_time(w, node, view.lease_until);
@@ -112,7 +118,7 @@ static void look_back(struct scene *s, const struct world *w)
     if (s->links_changed)
         look_at_links(s, w, s->last_at);
     for (node_id node = 0; (s->links_changed || s->reach_changed) && node < s->total; node++)
-        if (s->present[node].serves)
+        if (s->present[node].serves || s->present[node].obstacle != SCENE_USABLE)
             look_at_node(s, w, node, s->last_at);
     s->links_changed = s->reach_changed = false;
 }

@@ -31,7 +31,10 @@ enum scene_obstacle {
     SCENE_NO_MAJORITY,
     SCENE_NO_QUORUM,
     SCENE_NO_STORE,
-    SCENE_UNHEALTHY
+    SCENE_UNHEALTHY,
+    SCENE_WARM_UP, /* see enum work_state */
+    SCENE_HANG,
+    SCENE_WIND_DOWN
 };
 
 #define SCENE_NO_TIMER 255u

@@ -3,9 +3,10 @@ import type { Answer, Span, Told } from "./engine";
 
 export const NOBODY = 0xffffffff;
 export enum Role { follower, preCandidate, candidate, leader }
-export enum Obstacle { none, noMajority, noQuorum, noStore, unhealthy } // see scene.h
+export enum Obstacle { none, noMajority, noQuorum, noStore, unhealthy, warmUp, hang, windDown } // see scene.h
 
-const OBSTACLES = [Obstacle.none, Obstacle.noMajority, Obstacle.noQuorum, Obstacle.noStore, Obstacle.unhealthy];
+const OBSTACLES = [Obstacle.none, Obstacle.noMajority, Obstacle.noQuorum, Obstacle.noStore, Obstacle.unhealthy,
+  Obstacle.warmUp, Obstacle.hang, Obstacle.windDown];
 const STANDINGS = ["fixed", "voter", "learner", "spare", "removed"] as const; // see scene.h
 const ROLES = [Role.follower, Role.preCandidate, Role.candidate, Role.leader];
 

@@ -1,5 +1,5 @@
 // What the page says about the cluster at one moment.
-import { Obstacle, Role, type Ballot, type Scene, hasVote } from "./scene";
+import { Obstacle, Role, type Ballot, type Scene, type ServerState, hasVote } from "./scene";
 
 export function span(seconds: number): string {
   return seconds < 1 ? `${Math.round(seconds * 1000)}\u00a0ms` : `${seconds.toFixed(1)}\u00a0s`;
@@ -28,11 +28,21 @@ export function situation(scene: Scene, time: number): string {
   const { run, words } = scene.told;
   const leader = scene.leaderAt(time);
   const split = scene.splitAt(time).map((node) => scene.nameOf(node));
-  if (split.length > 1) return `split brain: ${split.length === 2 ? split.join(" and ") : `${split.length} servers`} lead`;
+  const verb = scene.splitAt(time).some((node) => scene.stateOf(node, time).obstacle === Obstacle.windDown) ? "work" : "lead";
+  if (split.length > 1) return `split brain: ${split.length === 2 ? split.join(" and ") : `${split.length} servers`} ${verb}`;
   if (leader !== undefined) return withTerm(`${scene.nameOf(leader)} ${words.leads}`, termOf(scene, leader, time));
   const outage = run.outages.find((one) => one.begin_ns <= time && time <= one.end_ns);
   return `no usable ${words.leader}${outage === undefined ? "" : ` for ${span((time - outage.begin_ns) / 1e9)}`}`;
 }
+
+const WORK = new Map([
+  [Obstacle.warmUp, { word: "warm-up", remark: "has won, but is still warming up" }],
+  [Obstacle.hang, { word: "hangs", remark: "keeps its role, but its work hangs" }],
+  [Obstacle.windDown, { word: "wind-down", remark: "has given up its role, but still works" }],
+]);
+
+// The words for a server that has the role without work, or works without the role.
+export const workOf = ({ obstacle, paused }: ServerState): { word: string; remark: string } | undefined => (paused ? undefined : WORK.get(obstacle));
 
 // Why a server that believes it leads cannot work. Undefined: it can work, or it does not believe so.
 export function hindrance(scene: Scene, node: number, time: number): string | undefined {
@@ -44,6 +54,9 @@ export function hindrance(scene: Scene, node: number, time: number): string | un
     case Obstacle.noQuorum: return "has no quorum";
     case Obstacle.noStore: return `reaches no working ${words.service}`;
     case Obstacle.unhealthy: return "fails its health check";
+    case Obstacle.warmUp:
+    case Obstacle.hang:
+    case Obstacle.windDown: return undefined; // see workOf()
     case Obstacle.none:
       if (!guarded || state.term >= scene.stateOf(scene.leaderAt(time) ?? node, time).term) return undefined;
       return has_terms ? `has an old ${words.term}` : "has a successor";
@@ -54,6 +67,8 @@ function otherLeaders(scene: Scene, time: number): string[] {
   const { nodes, words } = scene.told;
   const named = [scene.leaderAt(time), ...scene.splitAt(time)]; // by situation()
   return nodes.flatMap(({ name }, node) => {
+    const work = workOf(scene.stateOf(node, time));
+    if (work !== undefined) return [`${name} ${work.remark}.`];
     const why = hindrance(scene, node, time);
     const { serves, running, paused } = scene.stateOf(node, time);
     if (why !== undefined) return [`${name} still ${words.leads}, but ${why}.`];

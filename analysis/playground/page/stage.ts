@@ -3,7 +3,7 @@ import type { Pen } from "./vector";
 import { LEDGER_HEIGHT, drawLedger, writeColour } from "./ledger";
 import { Ring, type Place } from "./ring";
 import { Role, type Ballot, type Scene, type ServerState, hasVote } from "./scene";
-import { hindrance, holding, remarks, situation, termOf, withTerm } from "./sentences";
+import { hindrance, holding, remarks, situation, termOf, withTerm, workOf } from "./sentences";
 
 const FLIGHTS_MAX = 1200;
 const LINKED_MAX = 12; // a larger cluster has too many links to click on
@@ -27,6 +27,8 @@ export function button(words: string, act: () => void, className = ""): HTMLButt
 const isOutside = ({ standing }: ServerState): boolean => standing === "spare" || standing === "removed";
 
 function roleWords(scene: Scene, node: number, state: ServerState, time: number, ballot: Ballot | undefined): string {
+  const work = workOf(state);
+  if (work !== undefined) return work.word;
   if (isOutside(state)) return state.standing;
   if (!state.running) return "down";
   if (state.paused) return "frozen";
@@ -41,6 +43,7 @@ function roleWords(scene: Scene, node: number, state: ServerState, time: number,
 }
 
 function roleClass(scene: Scene, node: number, state: ServerState, time: number): string {
+  if (workOf(state) !== undefined) return "believer hatched";
   if (!state.running) return isOutside(state) ? "outside" : "down";
   if (!hasVote(state) && state.role === Role.follower) return `voteless${state.paused ? " frozen" : ""}`;
   const role = hindrance(scene, node, time) === undefined ? ["follower", "candidate", "candidate", "leader"][state.role] : "believer";
