@@ -63,10 +63,31 @@ static bool works_later(const struct run_record *record, const struct fault_row 
            && (l.at <= f->end || l.at - f->begin <= moment) && names(&record->result, f, l.leader);
 }
 
+/* The watchdog's kill that was this loss; or NULL. */
+static const struct watchdog_row *kill_behind(const struct run_result *r, struct loss l)
+{
+    uint32_t first = 0, after = r->watchdog_kill_count;
+    while (first < after) {
+        const uint32_t middle = first + (after - first) / 2;
+        if (r->watchdog_kills[middle].at < l.at)
+            first = middle + 1;
+        else
+            after = middle;
+    }
+    for (; first < r->watchdog_kill_count && r->watchdog_kills[first].at == l.at; first++)
+        if (r->watchdog_kills[first].node == l.leader)
+            return &r->watchdog_kills[first];
+    return NULL;
+}
+
 /* Of the faults that began in the very moment, one that names the leader comes first. */
 static uint32_t fault_behind(const struct run_record *record, struct loss l)
 {
     const struct run_result *r = &record->result;
+    const struct watchdog_row *killed = kill_behind(r, l);
+    const struct fault_row *hang = killed != NULL ? result_fault(r, killed->fault) : NULL;
+    if (hang != NULL)
+        return (uint32_t) (hang - r->faults) + 1;
     const uint32_t count = l.effects == 0 ? 0 : faults_until(r, l.at);
     uint32_t at_once = 0;
     for (uint32_t number = count; number > 0 && count - number < LOOKED_BACK_MAX; number--) {
