@@ -235,16 +235,20 @@ static void write_workload(FILE *out, const struct draft *d)
     const uint32_t guard
         = has_own || s->workload.guard_written ? s->workload.guard : scenario_natural_guard(s);
     const bool is_useful = guard != GUARD_NONE || s->algorithm->on_operation != NULL;
-    if (!has_own && (!is_useful || d->write_interval == 0 || scenario_has_client(s)))
+    const bool adds_writes
+        = !has_own && is_useful && d->write_interval > 0 && !scenario_has_client(s);
+    const bool keeps_keys = has_own || (own != NULL && scenario_separates_work(s));
+    if (!keeps_keys && !adds_writes)
         return;
     fprintf(out, "workload: {guard: %s", operation_guard_names[guard]);
     if (s->workload.acknowledged_by != ACKNOWLEDGED_BY_AUTO)
         fprintf(out, ", acknowledged_by: %s", acknowledged_by_words[s->workload.acknowledged_by]);
-    if (!has_own)
+    if (adds_writes)
         fprintf(out, ", interval: %s", draft_scaled(d, d->write_interval).text);
-    for (uint32_t i = 0; has_own && i < own->count; i++) {
+    for (uint32_t i = 0; keeps_keys && i < own->count; i++) {
         const char *key = own->entries[i].key->text;
-        if (strcmp(key, "guard") == 0 || strcmp(key, "acknowledged_by") == 0)
+        const bool is_drawn = adds_writes && strcmp(key, "interval") == 0;
+        if (is_drawn || strcmp(key, "guard") == 0 || strcmp(key, "acknowledged_by") == 0)
             continue;
         fprintf(out, ", %s: ", key);
         yaml_write(out, own->entries[i].value);

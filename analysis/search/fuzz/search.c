@@ -70,15 +70,26 @@ bool search_knows(const struct search *s, const struct run_record *record)
 
 /* ---- One scenario ---------------------------------------------------------------------------- */
 
+/* Whether warm-ups began, and none of them finished. Then nobody has written. */
+static bool only_warmed_up(const struct run_result *r)
+{
+    for (uint32_t i = 0; i < r->work_period_count; i++)
+        if (r->work_periods[i].state != WORK_WARM_UP
+            || r->work_periods[i].end_reason == WORK_END_ON_TIME)
+            return false;
+    return r->work_period_count > 0;
+}
+
 static uint32_t checked_properties(const struct target *t, const struct run_record *record)
 {
     const struct run_result *r = &record->result;
     const struct workload *load = &record->scenario->workload;
+    const bool writes = load->interval > 0 && !only_warmed_up(r);
     uint32_t unchecked = r->voided.promises;
     unchecked |= r->liveness_checks == 0 ? OF_LIVENESS : 0;
-    unchecked |= load->interval == 0 || load->guard != GUARD_FENCING ? FENCING_MONOTONIC : 0;
+    unchecked |= !writes || load->guard != GUARD_FENCING ? FENCING_MONOTONIC : 0;
     unchecked |= load->kind != WORKLOAD_LOCK ? LOCK_TOKEN_INCREASES : 0;
-    unchecked |= load->interval == 0 || !r->knows_the_log ? WRITE_DURABILITY : 0;
+    unchecked |= !writes || !r->knows_the_log ? WRITE_DURABILITY : 0;
     unchecked |= r->client.read_back != READ_BACK_COMPLETE ? WRITES_SURVIVE : 0;
     unchecked |= t->kind >= TARGET_SERVER ? LEGAL_CALLS : 0;
     return t->promises & ~unchecked;
@@ -118,6 +129,7 @@ static void count_run(struct coverage_of_runs *c, const struct search *s,
     c->elections += r->election_count;
     c->seconds += (double) r->ended_at / 1e9;
     c->led += r->leadership_count > 0;
+    c->warming += only_warmed_up(r);
     c->unfinished += !is_complete && has_started && !is_known;
     if (is_complete && r->leadership_count > 0)
         c->properties |= checked_properties(s->target, record);
@@ -222,6 +234,7 @@ static bool count_scenario(void *context, size_t task)
     sum->faults += c->faults;
     sum->elections += c->elections;
     sum->led += c->led;
+    sum->warming += c->warming;
     sum->unfinished += c->unfinished;
     sum->exits += c->exits;
     sum->seconds += c->seconds;

@@ -19,6 +19,7 @@ struct sample {
 struct coverage_of_runs {
     uint64_t runs, events, faults, elections;
     uint64_t led;        /* runs that had a leader */
+    uint64_t warming;    /* those of them in which no leader finished its warm-up */
     uint64_t unfinished; /* runs that a limit ended, or that Conclave could not simulate */
     uint64_t exits;      /* runs in which a server ended by itself */
     uint64_t repeats;    /* runs that failed with a known signature */

@@ -44,6 +44,9 @@ struct verdict verdict_of(const struct fuzz_result *r)
                                   phrase_counted(s->done.doubted, "random run").text));
     if (s->done.runs > 0 && !verdict_has_checked(s))
         add_gap(&v, phrase_format("anything but crashes in the random search"));
+    else if (s->done.warming > 0 && s->done.warming == s->done.led)
+        add_gap(&v,
+                phrase_format("writes and split brain (no leader finished `workload.warm_up`)"));
     if (r->interrupted)
         add_gap(&v, phrase_format("the rest of the random search"));
     return v;

@@ -21,6 +21,12 @@ static sim_ns whole_seconds(sim_ns time)
     return (time + SECOND - 1) / SECOND * SECOND;
 }
 
+/* No single wait makes the test much longer than its scenario. */
+static sim_ns within_reason(const struct scenario *s, sim_ns time)
+{
+    return time < 2 * s->duration ? time : 2 * s->duration;
+}
+
 /* Of a fault without an end, its begin counts. */
 static sim_ns end_of_faults(const struct scenario *s)
 {
@@ -30,7 +36,7 @@ static sim_ns end_of_faults(const struct scenario *s)
         const sim_ns last = !f->recurring ? f->at.max : f->until > 0 ? f->until : s->duration;
         end = later(end, last + (f->has_for ? f->lasting.max : 0));
     }
-    return end < 2 * s->duration ? end : 2 * s->duration;
+    return within_reason(s, end);
 }
 
 /* A longer test must not have more of the user's faults. */
@@ -64,11 +70,15 @@ static bool crash_as_fault_begins(const struct scenario *s, struct meanwhile_cra
 bool sketch_add_crash(struct sketch *s, const struct scenario *now, enum crash_time time,
                       sim_ns timeout)
 {
-    const sim_ns calm = whole_seconds(CALM_TIMEOUTS * timeout);
-    struct meanwhile_crash crash = {.at = whole_seconds(end_of_faults(now)) + calm};
+    const struct workload *load = &now->workload;
+    const sim_ns warm_up = within_reason(now, distribution_upper(&load->warm_up));
+    const sim_ns restart
+        = load->watchdog > 0 ? within_reason(now, sim_add(load->watchdog, load->restart_after)) : 0;
+    const sim_ns calm = whole_seconds(CALM_TIMEOUTS * timeout + warm_up);
+    struct meanwhile_crash crash = {.at = whole_seconds(end_of_faults(now) + restart) + calm};
     if (time == CRASH_MEANWHILE && !crash_as_fault_begins(now, &crash))
         return false;
-    const sim_ns length = later(crash.length, whole_seconds(CRASH_TIMEOUTS * timeout));
+    const sim_ns length = later(crash.length, whole_seconds(CRASH_TIMEOUTS * timeout + warm_up));
     const sim_ns end = whole_seconds(crash.at + length) + (now->settle > 0 ? 0 : calm);
     if (end > s->duration) {
         end_recurring_faults(s);

@@ -79,6 +79,17 @@ static bool is_leader(const struct selector *selector)
     return selector->count == 1 && selector->items[0].kind == SELECTOR_LEADER;
 }
 
+/* A hang that the end of its process has cured keeps its own length. Otherwise it would end by itself
+ * at that moment, also without the watchdog or the crash. */
+static sim_ns length_of(const struct fault_spec *spec, const struct fault_row *row, sim_ns end)
+{
+    const bool hangs = (fault_kinds[row->kind]->effects & FAULT_HANGS) != 0;
+    const sim_ns length = row->end - row->begin;
+    const bool was_cured
+        = hangs && !spec->while_leading && row->end < end && length < spec->lasting.min;
+    return was_cured ? spec->lasting.min : length;
+}
+
 static bool add_fault(struct sketch *s, const struct run_record *record,
                       const struct fault_row *row)
 {
@@ -90,15 +101,18 @@ static bool add_fault(struct sketch *s, const struct run_record *record,
         return false;
     if (spec->step != 0)
         return true; /* it stays a step */
+    if (spec->while_leading && row->end == row->begin)
+        return true; /* its owner did not lead */
+    const bool ends = (spec->has_for || spec->while_leading) && row->end > row->begin;
     const sim_ns end = scenario->step_count > 0 ? result->ended_at : scenario->duration;
     const struct groups *groups = &spec->arguments.groups;
     bool divides = kind->fields[0].type == FIELD_GROUPS;
     struct sketch_fault f = {.kind = row->kind,
                              .name = scenario_fault_name(scenario, row->spec),
                              .at = row->begin,
-                             .lasting = row->end - row->begin,
-                             .has_for = spec->has_for && row->end > row->begin && row->end < end,
-                             .was_cut = spec->has_for && row->end > row->begin && row->end >= end,
+                             .lasting = length_of(spec, row, end),
+                             .has_for = ends && row->end < end,
+                             .was_cut = ends && row->end >= end,
                              .arguments = &spec->arguments,
                              .ring = divides && groups->kind == GROUPS_RING,
                              .hit_leader = is_leader(&spec->arguments.target),

@@ -87,6 +87,8 @@ static bool is_default(const struct sketch *s, const struct sketch_fault *f,
         return ((const struct selector *) argument)->count == 0;
     if (field->type == FIELD_PAIR)
         return ((const struct selector_pair *) argument)->ends[0].count == 0;
+    if (field->type == FIELD_DISTRIBUTION && *field->default_text == '\0') /* 0 means absent */
+        return distribution_upper(argument) == 0;
     field_write(value, sizeof value, field, f->arguments, s->scenario);
     return strcmp(value, field->default_text) == 0;
 }
