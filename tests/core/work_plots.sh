@@ -43,3 +43,14 @@ sqlite3 work.db 'UPDATE run SET seed = 2'
 ends_with 0 plot work.db --kind lanes --terminal
 says 'could not be repeated'
 omits '///'
+
+# A warm-up after an ordinary failover is no defect of a variant, but a hang without a watchdog is.
+compare_with() { # fault
+    ends_with 0 sweep work.yaml --db "$1.db" --runs 5 --vary algorithm=raft,lease --set workload.warm_up=60s --set workload.watchdog=0s \
+        --set duration=10m --set "faults=[{at: 80s, for: 5m, $1: leader}]"
+    ends_with 0 compare "$1.db"
+}
+compare_with crash
+omits throughout
+compare_with hang
+says throughout

@@ -173,6 +173,7 @@ struct traits traits_of(const struct scenario *s)
                            .fenced = fenced,
                            .change_cost = seconds(s->leader_change_cost),
                            .store_away = store_away(s),
+                           .warm_up = seconds(distribution_upper(&s->workload.warm_up)),
                            .design = design_of(s),
                            .writes = writes,
                            .pauses = has_fault_that(FAULT_PAUSES, s),

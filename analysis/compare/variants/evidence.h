@@ -52,6 +52,7 @@ struct traits {
     double interval;    /* between two writes; 0: there are none */
     double change_cost; /* leader_change_cost */
     double store_away;  /* the longest fault that takes the whole store away, and then ends */
+    double warm_up;     /* the longest that a new leader is expected to need */
     uint64_t design;    /* equal for settings that differ at most in their timeouts; 0: unknown */
     uint32_t guard;     /* enum operation_guard */
     bool knows_guard;   /* the scenario is known, and has this guard with every seed */

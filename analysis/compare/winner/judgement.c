@@ -245,12 +245,13 @@ static void strike_late(struct contest *c)
     }
 }
 
-/* No failover can begin while the store is away. */
+/* No failover can begin while the store is away, and each one is followed by a warm-up. */
 static bool outlasts_failover(double outage, const struct entry *e)
 {
     const struct traits *t = &e->contender->traits;
     return t->election_timeout > 0
-           && outage - t->store_away > fmax(LONG_OUTAGE, FAILOVER_TIMEOUTS * t->election_timeout);
+           && outage - t->store_away - t->warm_up
+                  > fmax(LONG_OUTAGE, FAILOVER_TIMEOUTS * t->election_timeout);
 }
 
 /* A cluster without a majority is right to stay down. It does not lose against one that goes on
@@ -268,7 +269,8 @@ static bool has_worse_problems(const struct entry *a, const struct entry *b)
 static bool oversleeps(const struct entry *e, const struct entry *awake)
 {
     const double longest = e->mean[SCORE_LONGEST];
-    return is_only_faster(awake->contender, e->contender) && longest > LONG_OUTAGE
+    return is_only_faster(awake->contender, e->contender)
+           && longest - e->contender->traits.warm_up > LONG_OUTAGE
            && FAILOVER_TIMEOUTS * longest < e->contender->traits.election_timeout
            && awake->mean[SCORE_FAILED] <= e->mean[SCORE_FAILED];
 }
