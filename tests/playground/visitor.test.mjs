@@ -359,7 +359,7 @@ test("a visitor adds a spare as a learner, and sees a removed server and dead vo
 
 test("a server is hatched while it warms up, winds down or hangs", async () => {
   const page = await open(write([scenario("duration: 100s\nalgorithm: raft\nfailure_timeout: 2s\ncluster: {nodes: 3}\n"
-    + "workload: {interval: 1s, guard: none, warm_up: 10s, wind_down: 25s}\nfaults: [{at: 30s, stop: leader}, {at: 80s, hang: leader}]\n")]));
+    + "workload: {interval: 1s, guard: none, warm_up: 10s, wind_down: 25s}\nfaults: [{at: 30s, stop: leader, grace: 30s}, {at: 80s, hang: leader}]\n")]));
   for (const [share, word, usable] of [[0.08, /warm-up/, 0], [0.2, /^$/, 1], [0.52, /wind-down/, 1], [0.7, /^$/, 1], [0.9, /hangs/, 0]]) {
     await moveTo(page, share);
     assert.match((await page.locator(".server.hatched").allTextContents()).join(), word);
