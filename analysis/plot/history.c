@@ -217,7 +217,7 @@ static void keep_work(void *context, const struct run_result *result)
  * can differ from them is repeated. */
 static bool read_work(struct reading *r, const char *path)
 {
-    const struct plot_repeat repeat = {.on_result = keep_work, .context = r};
+    const struct plot_repeat repeat = {.on_result = keep_work, .context = r, .quiet = true};
     bool is_known = true;
     if (r->separates_work && !plot_repeat_run(path, r->run, repeat, &is_known, r->failure))
         return false;

@@ -19,7 +19,8 @@ bool plot_repeat_run(const char *path, int64_t id, struct plot_repeat repeat, bo
         = stored_repeat(&(struct load_request){path, .run = &run}, how, &stored, &record);
     if (status == EXIT_WELL) {
         *is_same = stored.comparison.counts_agree;
-        stored_repeat_warn(text_err(), &stored, "");
+        if (!repeat.quiet)
+            stored_repeat_warn(text_err(), &stored, "");
     }
     if (*is_same && repeat.on_result != NULL)
         repeat.on_result(repeat.context, &record.result);

@@ -11,6 +11,7 @@ struct plot_repeat {
     /* Is called only if the run is the same; or NULL. */
     void (*on_result)(void *context, const struct run_result *result);
     void *context;
+    bool quiet; /* no warning if the run differs */
 };
 
 /* *is_same is false if `path` is NULL, or if this program cannot repeat the run, or gets other
