@@ -79,8 +79,8 @@ static bool is_leader(const struct selector *selector)
     return selector->count == 1 && selector->items[0].kind == SELECTOR_LEADER;
 }
 
-/* A hang that the end of its process has cured keeps its own length. Otherwise it would end by itself
- * at that moment, also without the watchdog or the crash. */
+/* A hang that the end of its process has cured keeps its own length. Otherwise it would end by
+ * itself at that moment, also without the watchdog or the crash. */
 static sim_ns length_of(const struct fault_spec *spec, const struct fault_row *row, sim_ns end)
 {
     const bool hangs = (fault_kinds[row->kind]->effects & FAULT_HANGS) != 0;
