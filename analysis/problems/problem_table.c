@@ -380,6 +380,21 @@ static void say_writes(const struct row_writer *w)
     }
 }
 
+static void say_work(const struct row_writer *w)
+{
+    const struct problem_sums *p = w->sums;
+    if (p->hang_time + p->warm_up_time > 0 && p->availability == 0)
+        SAY(w, "\nno leader ever worked");
+    if (p->hang_time > 0)
+        SAY(w, "\ndowntime with a hung leader: %s", time_per_run(w, p->hang_time).text);
+    if (p->warm_up_time > 0)
+        SAY(w, "\ndowntime during warm-ups: %s", time_per_run(w, p->warm_up_time).text);
+    if (p->watchdog_kills > 0)
+        SAY(w, "\nleaders killed by the watchdog: %s", per_run(w, p->watchdog_kills).text);
+    if (p->kills_in_warm_up > 0)
+        SAY(w, "; during their warm-up: %s", per_run(w, p->kills_in_warm_up).text);
+}
+
 static void write_downtime(struct row_writer *w)
 {
     const struct incidence *marked = &w->sums->marked_outages;
@@ -399,6 +414,7 @@ static void write_downtime(struct row_writer *w)
         SAY(w, "no outage that ended");
     if (is_measured)
         say_writes(w);
+    say_work(w);
     if (down->runs > 0) {
         SAY(w, "\n");
         problem_write(w->out, w->wording, w->problems, PROBLEM_STAYS_DOWN);
@@ -558,38 +574,4 @@ void problem_table_print_hints(FILE *out, const struct problem_table *table, int
     for (unsigned i = 0; i < table->problem_count; i++)
         if (table->rows[i].missing_expectation != NULL)
             fprintf(out, "%*s%s\n", indent, "", problem_hint(text, &table->rows[i]));
-}
-
-/* ---- JSON ------------------------------------------------------------------------------------ */
-
-void problem_table_write_json(struct json *j, const struct problem_table *table)
-{
-    json_begin(j, "summary", '[');
-    for (const struct problem_row *row = table->rows; row < table->rows + table->count; row++) {
-        json_begin(j, NULL, '{');
-        json_text(j, "topic", problem_keys[row->topic]);
-        json_unsigned(j, "problem_runs", row->runs);
-        if (row->runs > 0)
-            json_unsigned(j, "worst_seed", row->seed);
-        else
-            json_text(j, "worst_seed", NULL);
-        json_text(j, "text", row->text);
-        json_text(j, "missing_expectation", row->missing_expectation);
-        json_end(j, '}');
-    }
-    json_end(j, ']');
-}
-
-void problem_write_storms_json(struct json *j, const struct run_result *result)
-{
-    json_begin(j, "storms", '[');
-    for (uint32_t i = 0; i < result->storm_count; i++) {
-        json_begin(j, NULL, '{');
-        json_unsigned(j, "begin_ns", (uint64_t) result->storms[i].begin);
-        json_unsigned(j, "end_ns", (uint64_t) result->storms[i].end);
-        json_unsigned(j, "rounds", result->storms[i].rounds);
-        json_unsigned(j, "won", result->storms[i].won);
-        json_end(j, '}');
-    }
-    json_end(j, ']');
 }

@@ -3,6 +3,7 @@
 #include <math.h>
 
 #include "analysis/record/labels.h"
+#include "analysis/record/work.h"
 #include "sim/cluster/times.h"
 #include "sim/faults/fault.h"
 #include "sim/metrics.h"
@@ -52,7 +53,9 @@ static void find_storms(struct problem_sums *p, const struct run_record *record,
 
 bool problem_is_degradation(uint32_t fault_kind)
 {
-    return (fault_kinds[fault_kind]->effects & (FAULT_LOSES | FAULT_DELAYS | FAULT_STALLS)) != 0;
+    return (fault_kinds[fault_kind]->effects
+            & (FAULT_LOSES | FAULT_DELAYS | FAULT_STALLS | FAULT_DEFERS))
+           != 0;
 }
 
 static void find_outages(struct problem_sums *p, const struct run_result *r)
@@ -78,6 +81,30 @@ static void find_outages(struct problem_sums *p, const struct run_result *r)
             |= r->faults[i].miss == MISS_NONE && problem_is_degradation(r->faults[i].kind);
 }
 
+static void find_work(struct problem_sums *p, const struct run_result *r)
+{
+    for (uint32_t i = 1; i < r->outage_count && r->work_period_count > 0; i++) {
+        struct work_delays walk = {r, .rest = {r->outages[i].begin, r->outages[i].end}};
+        while (work_next_delay(&walk)) {
+            double *sum = walk.period->state == WORK_HANG ? &p->hang_time : &p->warm_up_time;
+            *sum += seconds(walk.time.max - walk.time.min);
+        }
+    }
+    p->watchdog_kills = r->watchdog_kill_count;
+    for (uint32_t i = 0; i < r->watchdog_kill_count; i++)
+        p->kills_in_warm_up += r->watchdog_kills[i].state == WORK_WARM_UP;
+}
+
+/* Every start and every ordinary failover includes one warm-up. */
+static double longest_warm_up(const struct run_result *r)
+{
+    double longest = 0;
+    for (uint32_t i = 0; i < r->work_period_count; i++)
+        if (work_has_warmed_up(&r->work_periods[i]))
+            longest = fmax(longest, seconds(r->work_periods[i].end - r->work_periods[i].begin));
+    return longest;
+}
+
 /* The rest of a run that ended early could have been calm. */
 static double full_length(const struct run_record *record)
 {
@@ -95,9 +122,10 @@ static void mark_downtime(struct problem_sums *p, const struct run_record *recor
     const struct run_result *r = &record->result;
     const struct problem *all = &problems->of[PROBLEM_OUTAGE],
                          *down = &problems->of[PROBLEM_STAYS_DOWN];
-    const double limit = outage_limit(timeout);
+    const double warm_up = longest_warm_up(r), limit = outage_limit(timeout) + warm_up;
     /* Every start takes one of the run's own timeouts. */
-    const bool starts_slowly = p->startup_time > outage_limit(times_timeout(record->scenario));
+    const bool starts_slowly
+        = p->startup_time - warm_up > outage_limit(times_timeout(record->scenario));
     p->slow_starts = incidence_of(!result_never_led(r) && starts_slowly, p->startup_time, r->seed);
     const double longest = fmax(fmax(all->longest, all->remaining), down->remaining);
     /* A write outage ends only with the client's next write. */
@@ -180,6 +208,7 @@ struct problem_sums problem_sums_with_timeout(const struct run_record *record,
         return p; /* the run had no memory to begin */
     find_storms(&p, record, timeout);
     find_outages(&p, r);
+    find_work(&p, r);
     p.spurious = counted(metric_of_run(r, "needless_elections")->lo, r->seed);
     p.without_crash = counted(metric_of_run(r, "elections_without_crash")->lo, r->seed);
     /* A scripted test makes its outages and leader changes on purpose. */
@@ -241,6 +270,10 @@ void problem_sums_add(struct problem_sums *all, const struct problem_sums *more)
     all->lacks_guard |= more->lacks_guard;
     all->stale_leader_time += more->stale_leader_time;
     all->stalls += more->stalls;
+    all->warm_up_time += more->warm_up_time;
+    all->hang_time += more->hang_time;
+    all->watchdog_kills += more->watchdog_kills;
+    all->kills_in_warm_up += more->kills_in_warm_up;
     all->has_stalls |= more->has_stalls;
     all->handover_time += more->handover_time;
     all->runs_checking_writes += more->runs_checking_writes;

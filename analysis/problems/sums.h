@@ -43,6 +43,9 @@ struct problem_sums {
     uint64_t stalls; /* of a leader that stayed the leader; they are downtime, but no outages */
     bool has_stalls; /* a database does not have their number */
     double handover_time; /* two leaders could commit, but too briefly for split brain */
+    /* A database does not have these: */
+    double warm_up_time, hang_time; /* parts of `downtime` */
+    uint64_t watchdog_kills, kills_in_warm_up;
 };
 
 /* Of one run, in which something happened `count` times. */

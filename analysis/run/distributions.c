@@ -65,6 +65,8 @@ void distributions_add(struct distributions *d, const struct run_record *record)
     if (d->count == 0 || untested_of(record).ended_early > 0)
         return;
     d->runs++;
+    for (uint32_t i = 0; i < record->result.work_period_count; i++)
+        d->has_idle_leaders |= record->result.work_periods[i].state != WORK_WIND_DOWN;
     for (struct summed_metric *one = d->all; one < d->all + d->count; one++)
         d->arena->failed |= !table_row_add(&one->row, one->metric, record, (int64_t) d->runs);
 }
@@ -107,6 +109,8 @@ static const char *text_of(const struct distributions *d, const struct summed_me
     fprintf(out, "%s %s (seed %" PRIu64 ")%s", metric->less_is_better ? "max" : "min",
             figure_text(unit, row->worst.value, row->worst.open).text, row->worst.seed,
             sample_words(d, one));
+    if (d->has_idle_leaders && metric_is_failover(metric))
+        fputs("\nuntil the next win; only the downtime includes warm-ups and hangs", out);
     return builder_close(&b);
 }
 

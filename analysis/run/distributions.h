@@ -7,8 +7,10 @@
 #include "analysis/problems/problem_table.h"
 #include "analysis/run/run.h"
 
-struct distributions {   /* all zero: there are none, and the functions do nothing */
-    struct arena *arena; /* it remembers a failure */
+struct distributions { /* all zero: there are none, and the functions do nothing */
+    struct arena *arena;
+    bool has_idle_leaders;
+    /* in some run, a leader warmed up or hung */ /* it remembers a failure */
     struct summed_metric *all;
     size_t count;
     uint64_t runs; /* that did not end early */

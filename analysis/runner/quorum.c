@@ -63,13 +63,23 @@ static bool lacks_voters(struct quorum_loss *q, const struct world *w, struct me
     return true;
 }
 
+/* A voter that warms up, hangs or winds down is not usable, whatever it reaches. */
+static bool has_own_quorum(const struct world *w, node_id id)
+{
+    const enum work_state work = world_work(w, id);
+    if (work == WORK_NONE || work == WORK_ACTIVE)
+        return world_is_usable(w, id);
+    struct quorum_loss ignored = {.nodes = NULL};
+    return world_can_lead(w, id) && !lacks_voters(&ignored, w, membership_known(w, id));
+}
+
 static void count_voters(struct quorum_loss *q, const struct world *w)
 {
     const uint32_t nodes = world_scenario(w)->nodes;
     if (lacks_voters(q, w, membership_committed(w)))
         return;
     for (node_id id = 0; id < nodes; id++)
-        if (membership_votes(w, id) && world_is_usable(w, id))
+        if (membership_votes(w, id) && has_own_quorum(w, id))
             return;
     for (node_id id = 0; id < nodes && !q->is_uncommitted; id++)
         q->is_uncommitted = membership_votes(w, id) && is_up(w, id)

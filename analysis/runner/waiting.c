@@ -15,6 +15,9 @@
 #define LUCK_WAIT (30 * MINUTE)
 /* A real server can block in connect() for 127 s, once for each of two peers. */
 #define SERVER_WAIT (5 * MINUTE)
+/* If leaders can fall during their warm-up, many may fall before one has the luck to finish it. */
+#define WARM_UP_TRIES 200
+#define WARM_UP_TIMEOUTS_MAX 3000
 #define LOOKS_PER_TIMEOUT 4
 #define UNSTABLE_CHANGES 4u
 #define FAULT_END_MAX (365 * DAY) /* a fault that ends later counts as one without an end */
@@ -36,6 +39,13 @@ static sim_ns longest_gap(const struct waiting *w)
     return sim_add(sim_add(load->interval, load->timeout), w->timeout);
 }
 
+/* What the replacement of a hung leader takes besides the election. */
+static sim_ns work_delay_of(const struct workload *load)
+{
+    const sim_ns kill = load->watchdog > 0 ? sim_add(load->watchdog, load->restart_after) : 0;
+    return sim_add(kill, distribution_upper(&load->warm_up));
+}
+
 static sim_ns max_wait_of(const struct waiting *w)
 {
     const struct scenario *s = w->scenario;
@@ -46,7 +56,8 @@ static sim_ns max_wait_of(const struct waiting *w)
     const sim_ns promised = s->algorithm->liveness_bound == NULL
                                 ? 0
                                 : s->algorithm->liveness_bound(s->config, s->nodes);
-    return sim_add(later(least, promised < most ? promised : most), w->calm);
+    const sim_ns elections = later(least, promised < most ? promised : most);
+    return sim_add(sim_add(elections, sim_times(work_delay_of(&s->workload), 2)), w->calm);
 }
 
 static bool has_heavy_loss(const struct scenario *s)
@@ -58,6 +69,18 @@ static bool has_heavy_loss(const struct scenario *s)
         heavy |= (fault_kinds[s->faults[i].kind]->effects & FAULT_LOSES) != 0
                  && s->faults[i].arguments.rate >= HEAVY_LOSS;
     return heavy;
+}
+
+static sim_ns luck_of_warm_up(const struct scenario *s, sim_ns timeout)
+{
+    bool can_fall = s->workload.watchdog > 0;
+    for (uint32_t i = 0; i < s->fault_count; i++)
+        can_fall |= s->faults[i].while_leading;
+    if (!can_fall || distribution_upper(&s->workload.warm_up) == 0)
+        return 0;
+    const sim_ns tries = sim_times(sim_add(work_delay_of(&s->workload), timeout), WARM_UP_TRIES);
+    const sim_ns most = later(sim_times(timeout, WARM_UP_TIMEOUTS_MAX), LUCK_WAIT);
+    return tries < most ? tries : most;
 }
 
 static sim_ns luck_of(const struct scenario *s)
@@ -90,7 +113,7 @@ struct observer waiting_open(struct waiting *w, const struct scenario *scenario,
     *w = (struct waiting){.scenario = scenario, .timeout = times_timeout(scenario)};
     w->calm = calm > 0 ? calm : CALM_TIMEOUTS * w->timeout;
     w->max_wait = max_wait_of(w);
-    w->luck = luck_of(scenario);
+    w->luck = later(luck_of(scenario), luck_of_warm_up(scenario, w->timeout));
     options->overtime = sim_add(FAULT_END_MAX + w->luck, sim_times(w->max_wait, 2));
     return (struct observer){w, INTEREST(OPERATION) | INTEREST(LED) | INTEREST(FAULT_BEGAN),
                              on_record, NULL};

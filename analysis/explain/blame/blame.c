@@ -7,6 +7,7 @@
 #include "analysis/explain/election/chain.h"
 #include "analysis/problems/problems.h"
 #include "analysis/record/observed.h"
+#include "analysis/record/work.h"
 
 #define SUSPECTS_MAX 8u
 #define NEAR_TIMEOUTS 4
@@ -71,6 +72,17 @@ static struct sim_range time_of(const struct run_result *r, const struct symptom
     sim_unreachable();
 }
 
+/* Some systems start with a leader. Their startup has length 0, and is no symptom. Nor is the first
+ * warm-up, which a later outage can cut short. */
+static bool is_only_start(const struct run_result *r, const struct symptom *s,
+                          struct sim_range first)
+{
+    if (first.max == 0)
+        return s->kind != SYMPTOM_VIOLATION;
+    return s->kind == SYMPTOM_NO_LEADER && s->begin > 0
+           && work_period_at(r, NODE_NONE, WORK_WARM_UP, s->begin) != NULL;
+}
+
 static bool shows(const struct run_result *r, const struct symptom *s)
 {
     /* If the leader was not lost, another first candidate may begin the same election later. */
@@ -80,9 +92,9 @@ static bool shows(const struct run_result *r, const struct symptom *s)
     const sim_ns last = may_move ? s->end : s->caused_by;
     for (uint32_t i = 0; i < count_of(r, s->kind); i++) {
         struct sim_range t = time_of(r, s, i);
-        /* Some systems start with a leader. Their startup has length 0, and is no symptom. */
-        const bool is_start = i == 0 && t.max == 0 && s->kind != SYMPTOM_VIOLATION;
-        if (!is_start && t.min <= last && (t.max > s->begin || t.min == s->begin))
+        if (i == 0 && is_only_start(r, s, t))
+            continue;
+        if (t.min <= last && (t.max > s->begin || t.min == s->begin))
             return true;
     }
     return false;
@@ -249,7 +261,8 @@ struct blame blame_election(struct counterfactuals *x, const struct election_row
     /* A wipe also counts as a crash, but its node may have been down already. */
     const bool only_started
         = *cause == ROOT_RESTART && fault_does(&x->record->result, b.fault, FAULT_STARTS);
-    if (b.fault != *fault && b.fault != NO_FAULT && *cause != ROOT_TAKEOVER && !only_started)
+    const bool is_certain = *cause == ROOT_TAKEOVER || *cause == ROOT_WATCHDOG || only_started;
+    if (b.fault != *fault && b.fault != NO_FAULT && !is_certain)
         *cause = cause_of_fault(&x->record->result, b.fault);
     else if (b.outcome == BLAME_SEVERAL && (*cause == ROOT_TIMEOUT || *cause == ROOT_STARTUP))
         *cause = ROOT_FAULT;
@@ -278,8 +291,13 @@ void blame_length(struct counterfactuals *x, struct blame *b)
         return;
     const struct suspects s = suspects_of(&x->record->result, b, b->symptom.end - 1);
     const sim_ns length = b->symptom.end - b->symptom.begin;
+    /* A past fault changes who wins, and which warm-ups are drawn. That is random variation. */
+    const struct sim_range time = {b->symptom.begin, b->symptom.end};
+    const bool is_mostly_work = work_delay_in(&x->record->result, time) > length / 2;
     const sim_ns timeout = blame_timeout(x->record->scenario);
     for (uint32_t i = 0; i < s.count; i++) {
+        if (is_mostly_work && s.ages[i] > 0)
+            continue;
         const struct run_result *r = without(x, s.faults[i], NO_FAULT);
         sim_ns share = r == NULL ? 0 : length - overlap(r, &b->symptom);
         /* A past fault that removes the whole outage may only have changed which node led. */

@@ -3,6 +3,7 @@
 #include "analysis/explain/election/candidacy.h"
 #include "analysis/explain/election/outcomes.h"
 #include "analysis/explain/past/delivery.h"
+#include "analysis/record/work.h"
 
 #define ROOT_NAME(name, text, about) text,
 const char *const root_cause_names[ROOT_CAUSE_COUNT] = {ROOT_CAUSES(ROOT_NAME)};
@@ -496,6 +497,36 @@ static void trace_removal(const struct run_result *result, struct explanation *e
         e->cause = ROOT_MEMBERS;
 }
 
+/* The engine reports a watchdog's kill as a crash. */
+static void trace_watchdog(const struct run_result *result, struct explanation *e)
+{
+    const struct leadership_row *ended[] = {leadership_before(result, e->election), e->leadership};
+    const struct watchdog_row *kill
+        = e->lost == NULL ? NULL : work_kill_at(result, e->lost->node, e->lost->at);
+    for (size_t i = 0; i < 2 && kill == NULL; i++)
+        if (ended[i] != NULL && ended[i]->end <= e->election->started)
+            kill = work_kill_at(result, ended[i]->node, ended[i]->end);
+    if (kill == NULL)
+        return;
+    e->cause = ROOT_WATCHDOG;
+    if (e->fault == NO_FAULT)
+        e->fault = fault_behind_kill(result, kill);
+}
+
+/* A hung leader fails its health check, so a system that has one replaces it. */
+static void trace_work(const struct run_result *result, struct explanation *e)
+{
+    const struct election_row *row = e->election;
+    if (e->cause == ROOT_CRASH && !fault_does(result, e->fault, FAULT_CRASHES))
+        trace_watchdog(result, e);
+    const bool gave_up = e->cause == ROOT_RESIGNED || e->cause == ROOT_STOP
+                         || e->cause == ROOT_TRANSFER || e->cause == ROOT_CRASH;
+    if (gave_up && e->fault == NO_FAULT && row->previous_leader != NODE_NONE)
+        e->fault = fault_on(result, row->previous_leader, FAULT_HANGS, election_begin(row));
+    if (e->cause != ROOT_WATCHDOG && fault_does(result, e->fault, FAULT_HANGS))
+        e->cause = ROOT_HANG;
+}
+
 struct explanation explain_election(const struct history *h, const struct scenario *s,
                                     const struct run_result *result, const struct election_row *row)
 {
@@ -533,6 +564,8 @@ struct explanation explain_election(const struct history *h, const struct scenar
         e.cause = ROOT_DISK;
     if (fault_does(result, e.fault, FAULT_SICKENS))
         e.cause = ROOT_UNHEALTHY;
+    if (result->work_period_count + result->watchdog_kill_count > 0)
+        trace_work(result, &e);
     trace_removal(result, &e);
     e.deposal = candidacy_deposal(h, result, &e);
     return e;

@@ -25,7 +25,9 @@
     X(UNHEALTHY, "unhealthy", "a health check failed")                                             \
     X(FAULT, "fault", "a fault disturbed the cluster")                                             \
     X(MEMBERS, "members", "the membership changed")                                                \
-    X(CAMPAIGN, "campaign", "the scenario told a node to campaign")
+    X(CAMPAIGN, "campaign", "the scenario told a node to campaign")                                \
+    X(HANG, "hang", "the work of a leader hung")                                                   \
+    X(WATCHDOG, "watchdog", "the watchdog killed a leader that made no progress")
 
 #define ROOT_CAUSE_ENUM(name, text, about) ROOT_##name,
 enum root_cause { ROOT_CAUSES(ROOT_CAUSE_ENUM) ROOT_CAUSE_COUNT };
@@ -103,6 +105,8 @@ sim_ns election_begin(const struct election_row *row);
  * so this can be long before the end of an election with many rounds. */
 sim_ns election_horizon(const struct run_result *result, const struct election_row *row);
 
+/* The hang, pause or disk stall of a leader that the watchdog killed; or NO_FAULT. */
+uint32_t fault_behind_kill(const struct run_result *result, const struct watchdog_row *kill);
 /* The root cause that describes what a fault does. */
 enum root_cause cause_of_fault(const struct run_result *result, uint32_t fault);
 /* The same for a fault that has isolated the leader, perhaps by loss or delay. */

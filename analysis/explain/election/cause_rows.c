@@ -70,6 +70,15 @@ const struct member_row *removal_of(const struct run_result *result, node_id nod
     return NULL;
 }
 
+uint32_t fault_behind_kill(const struct run_result *result, const struct watchdog_row *kill)
+{
+    const struct fault_row *hang = result_fault(result, kill->fault);
+    if (kill->state != WORK_ACTIVE)
+        return hang == NULL ? NO_FAULT : (uint32_t) (hang - result->faults);
+    const uint32_t pause = fault_on(result, kill->node, FAULT_PAUSES, kill->at);
+    return pause != NO_FAULT ? pause : fault_on(result, kill->node, FAULT_STALLS, kill->at);
+}
+
 enum root_cause cause_of_fault(const struct run_result *result, uint32_t fault)
 {
     static const struct {
@@ -80,7 +89,8 @@ enum root_cause cause_of_fault(const struct run_result *result, uint32_t fault)
                   {FAULT_CRASHES, ROOT_CRASH},       {FAULT_SHUTS_DOWN, ROOT_STOP},
                   {FAULT_STARTS, ROOT_RESTART},      {FAULT_STALLS, ROOT_DISK},
                   {FAULT_HANDS_OVER, ROOT_TRANSFER}, {FAULT_PAUSES, ROOT_PAUSE},
-                  {FAULT_SICKENS, ROOT_UNHEALTHY},   {FAULT_CHANGES_MEMBERS, ROOT_MEMBERS}};
+                  {FAULT_SICKENS, ROOT_UNHEALTHY},   {FAULT_CHANGES_MEMBERS, ROOT_MEMBERS},
+                  {FAULT_HANGS, ROOT_HANG},          {FAULT_DEFERS, ROOT_DELAY}};
     for (size_t i = 0; i < sizeof causes / sizeof *causes; i++)
         if (fault_does(result, fault, causes[i].effect))
             return causes[i].cause;

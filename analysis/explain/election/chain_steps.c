@@ -3,10 +3,10 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "algorithms/shared/waits.h"
 #include "analysis/base/phrase.h"
 #include "analysis/record/member_words.h"
 #include "analysis/record/phrase_node.h"
+#include "analysis/record/work.h"
 #include "analysis/runner/summary/own_words.h"
 #include "analysis/runner/summary/trace_text.h"
 #include "scenarios/language/text/wording.h"
@@ -143,61 +143,6 @@ static void put_lost_reach(const struct writer *t, FILE *out)
     put_words(t, need == NEEDS_NOBODY ? "some of the other nodes" : leader_need_texts[need]);
 }
 
-/* The first firing of the leader's deadline among the causes of its step-down; or NULL. */
-static const struct record *deadline_before(const struct history *h, const struct scenario *s,
-                                            const struct record *step_down)
-{
-    const struct giving_up *words = giving_up_of(s->algorithm);
-    const struct record *found = NULL;
-    if (words == NULL)
-        return NULL;
-    const struct record *led
-        = history_last(h, step_down->node, INTEREST(LED), (struct sim_range){0, step_down->at});
-    for (const struct record *r = step_down; r != NULL && (led == NULL || r > led);
-         r = history_cause(h, r)) {
-        const bool is_own_timer = r->kind == RECORD_TIMER_FIRED && r->node == step_down->node;
-        if (is_own_timer && strcmp(s->algorithm->timers[r->detail], words->timer) == 0)
-            found = r;
-    }
-    return found;
-}
-
-void step_down_print(FILE *out, const struct history *h, const struct run_record *record,
-                     const struct record *r)
-{
-    static const char *const reasons[] = {
-        [STEP_DOWN_HIGHER_TERM] = "it learned of a higher term",
-        [STEP_DOWN_LOST_QUORUM] = "too few nodes answered it",
-        [STEP_DOWN_LEASE_EXPIRED] = "it could not renew its lease in time",
-        [STEP_DOWN_TRANSFER] = "it transferred its leadership",
-        [STEP_DOWN_STOP] = "it was shut down",
-    };
-    const struct scenario *s = record->scenario;
-    const struct record *cause = history_cause(h, r);
-    const bool was_told = cause != NULL && cause->kind == RECORD_DELIVERED;
-    const bool gave_up = r->detail == STEP_DOWN_LOST_QUORUM || r->detail == STEP_DOWN_LEASE_EXPIRED;
-    const char *reason = reasons[r->detail];
-    if (own_words_hide_step_down(s, (enum step_down_reason) r->detail)) {
-        fputs(" for a reason that its log lines do not show", out);
-        return;
-    }
-    const struct record *deadline = gave_up ? deadline_before(h, s, r) : NULL;
-    const bool timed_out = deadline != NULL || (cause != NULL && cause->kind == RECORD_TIMER_FIRED);
-    if (gave_up && timed_out && own_words(s)->gave_up != NULL)
-        reason = own_words(s)->gave_up;
-    else if (r->detail == STEP_DOWN_HIGHER_TERM && !own_words_have_terms(s))
-        reason = "it learned of another leader";
-    else if (r->detail == STEP_DOWN_STOP && removal_of(&record->result, r->node, r->at) != NULL)
-        reason = "it was removed";
-    fputs(" because ", out);
-    own_words_put(out, s, r->node, reason);
-    if (deadline != NULL && deadline->at < r->at)
-        fprintf(out, ". After that deadline, it had worked on for %s %s",
-                phrase_time(r->at - deadline->at).text, giving_up_of(s->algorithm)->lingers);
-    if (r->detail == STEP_DOWN_HIGHER_TERM && was_told)
-        fprintf(out, " from %s", phrase_node(record->scenario, cause->peer).text);
-}
-
 static void add_event(struct writer *t, const struct record *r, const char *whose)
 {
     if (r == NULL)
@@ -205,8 +150,11 @@ static void add_event(struct writer *t, const struct record *r, const char *whos
     FILE *out = begin_line(t);
     fputs(name_of(t, r->node != NODE_NONE ? r->node : t->e->leader).text, out);
     put_words(t, whose);
+    const struct watchdog_row *kill = work_kill_at(&t->record->result, r->node, r->at);
     if (r->kind == RECORD_CONNECTIVITY)
         put_lost_reach(t, out);
+    else if (r->kind == RECORD_CRASHED && kill != NULL)
+        fprintf(out, " was killed by the watchdog%s", work_kill_reason(kill));
     else if (r->kind == RECORD_CRASHED && r->detail == CRASH_STOP)
         fputs(r->fault == 0 ? " ended its own process" : " was shut down", out);
     else if (r->kind == RECORD_PAUSED)
@@ -420,7 +368,14 @@ void missed_message_print(FILE *out, const struct history *h, const struct run_r
         fprintf(out, " waited %s", phrase_time(waited).text);
         fputs(end == NULL ? " for the disk" : " for the disk, and", out);
     }
-    if (end == NULL) {
+    const struct record *wait = message_wait(h, record->scenario, sent);
+    if (wait != NULL) {
+        fprintf(out, "%s arrived, but waited at %s", waited > 0 && end == NULL ? ", and" : "",
+                name_of(t, sent->peer).text);
+        if (end != NULL && end->kind == RECORD_DELIVERED)
+            fprintf(out, " for %s", phrase_time(end->at - wait->at).text);
+        put_fault(t, fault_of(wait));
+    } else if (end == NULL) {
         fputs(waited > 0 ? "" : " did not arrive within ten seconds", out);
     } else if (end->kind == RECORD_DELIVERED) {
         fprintf(out, " arrived too late, after %s", phrase_time(end->at - sent->at).text);
@@ -540,6 +495,19 @@ static void add_deposal(struct writer *t)
         add_event(t, r, ", the leader,");
 }
 
+/* The watchdog can kill a leader that a pause or a partition has already made unusable. */
+static void add_late_kill(struct writer *t)
+{
+    const struct explanation *e = t->e;
+    const struct leadership_row *l = leadership_before(&t->record->result, e->election);
+    if (l == NULL || l->end > e->election->started
+        || work_kill_at(&t->record->result, l->node, l->end) == NULL)
+        return;
+    const struct record *r = history_last_change(t->history, l->node, INTEREST(CRASHED), l->end);
+    if (r != e->lost && r != e->leader_event)
+        add_event(t, r, ", the leader,");
+}
+
 void chain_add_election(struct chain *chain, const struct history *h,
                         const struct run_record *record, const struct explanation *e)
 {
@@ -568,6 +536,7 @@ void chain_add_election(struct chain *chain, const struct history *h,
         add_event(&t, e->leader_event, ", the leader,");
     bool own = e->lost != NULL && e->lost->node == e->election->previous_leader;
     add_event(&t, e->lost, own ? ", the leader," : "");
+    add_late_kill(&t);
     add_unheard(&t);
     add_members(&t);
     /* A failed election has no recorded end, so it gets the time of its last event. */

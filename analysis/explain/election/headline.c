@@ -5,6 +5,7 @@
 #include "analysis/explain/outage/wait_words.h"
 #include "analysis/problems/problems.h"
 #include "analysis/record/phrase_node.h"
+#include "analysis/record/work.h"
 #include "analysis/runner/summary/fault_words.h"
 #include "analysis/runner/summary/own_words.h"
 #include "scenarios/language/text/wording.h"
@@ -130,6 +131,32 @@ static bool put_earlier_crash(FILE *out, const struct run_record *record, uint32
     return true;
 }
 
+/* False: the cause is no watchdog, hang or busy node, or the run does not show the node. */
+static bool put_work(FILE *out, const struct run_record *record, enum root_cause cause,
+                     uint32_t fault, sim_ns lost_at)
+{
+    const struct run_result *r = &record->result;
+    const struct scenario *s = record->scenario;
+    const struct watchdog_row *kill = work_kill_at(r, NODE_NONE, lost_at);
+    const struct work_row *hang = work_period_at(r, NODE_NONE, WORK_HANG, lost_at);
+    const bool is_busy = cause == ROOT_DELAY && fault_does(r, fault, FAULT_DEFERS);
+    if (cause == ROOT_WATCHDOG && kill != NULL)
+        fprintf(out, "the watchdog killed %s%s", phrase_node(s, kill->node).text,
+                work_kill_reason(kill));
+    else if (cause == ROOT_HANG && hang != NULL)
+        fprintf(out,
+                hang->end > lost_at ? "%s kept its role, but its work hung" : "the work of %s hung",
+                phrase_node(s, hang->node).text);
+    else if (is_busy && r->faults[fault].target_count == 1)
+        fprintf(out, "messages waited at %s, which was busy",
+                phrase_node(s, r->fault_targets[r->faults[fault].target_begin]).text);
+    else if (is_busy)
+        fputs("messages waited at busy nodes", out);
+    else
+        return false;
+    return true;
+}
+
 void headline_cause(FILE *out, const struct run_record *record, enum root_cause cause,
                     uint32_t fault, sim_ns lost_at, const char *otherwise)
 {
@@ -149,6 +176,8 @@ void headline_cause(FILE *out, const struct run_record *record, enum root_cause 
         fprintf(out, " %s", several ? process_effects[i].several : process_effects[i].one);
         return;
     }
+    if (put_work(out, record, cause, fault, lost_at))
+        return;
     if (cause == ROOT_CRASH && put_earlier_crash(out, record, fault))
         return;
     if (cause == ROOT_PARTITION && headline_one_way(out, record, fault))
@@ -174,7 +203,7 @@ static bool waited_for_silence(const struct scenario *s, const struct explanatio
 {
     const unsigned of_silence = 1u << ROOT_CRASH | 1u << ROOT_PAUSE | 1u << ROOT_PARTITION
                                 | 1u << ROOT_LOSS | 1u << ROOT_DELAY | 1u << ROOT_TIMEOUT
-                                | 1u << ROOT_DISK;
+                                | 1u << ROOT_DISK | 1u << ROOT_WATCHDOG;
     const char *text = own_words(s)->silence;
     if (text == NULL || e->timer == NULL || e->armed == NULL || e->leader == NODE_NONE
         || e->leader == e->candidate || !own_words_of_timer(s, e->timer->detail).detects)
@@ -207,15 +236,30 @@ static void put_drift(FILE *out, const char *before, const struct history *h,
 void headline_split_brain(FILE *out, const char *before, const struct run_record *record,
                           const struct election_row *row)
 {
+    const struct work_row *warm_up
+        = work_period_at(&record->result, row->winner, WORK_WARM_UP, row->decided);
+    bool is_split = false;
+    const sim_ns works_at = warm_up != NULL ? warm_up->end : row->decided;
     for (uint32_t i = 0; i < record->result.overlap_count && row->outcome == ELECTION_WON; i++) {
         const struct overlap_row *o = &record->result.overlaps[i];
-        if (o->begin != row->decided || !split_brain_is_overlap(record->scenario, o))
+        if (o->begin != works_at || !split_brain_is_overlap(record->scenario, o))
             continue;
+        is_split = true;
         fputs(before, out);
-        own_words_put(out, record->scenario, o->older == row->winner ? o->newer : o->older,
-                      "{node} stayed leader, too. This split brain lasted until ");
-        fprintf(out, "%s.", o->open ? "the run ended" : phrase_instant(o->end).text);
+        const node_id old = o->older == row->winner ? o->newer : o->older;
+        own_words_put(out, record->scenario, old,
+                      work_period_at(&record->result, old, WORK_WIND_DOWN, o->begin) != NULL
+                          ? "{node} had given up its role, but still worked (`workload.wind_down`)."
+                          : "{node} stayed leader, too.");
+        fprintf(out, " This split brain lasted until %s.",
+                o->open ? "the run ended" : phrase_instant(o->end).text);
     }
+    const struct work_row *stale
+        = work_period_at(&record->result, NODE_NONE, WORK_WIND_DOWN, works_at);
+    if (!is_split && row->outcome == ELECTION_WON && stale != NULL && stale->node != row->winner)
+        fprintf(out, "%s%s had given up its role, but worked until %s (`workload.wind_down`).",
+                before, phrase_node(record->scenario, stale->node).text,
+                phrase_instant(stale->end).text);
 }
 
 void headline_return(FILE *out, const char *before, const struct history *h,

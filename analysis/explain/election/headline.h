@@ -19,7 +19,8 @@ bool headline_one_way(FILE *out, const struct run_record *record, uint32_t fault
  * (30 s)." May write nothing. */
 void headline_settings(FILE *out, const char *before, const struct history *h,
                        const struct run_record *record, const struct explanation *e);
-/* Writes `before` and a sentence if this election began a split brain. */
+/* Writes `before` and a sentence if this election began a split brain, or its winner began to work
+ * during the wind-down of an old leader. */
 void headline_split_brain(FILE *out, const char *before, const struct run_record *record,
                           const struct election_row *row);
 

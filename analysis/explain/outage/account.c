@@ -9,11 +9,11 @@
 #include "analysis/explain/outage/explain.h"
 #include "analysis/explain/outage/history.h"
 #include "analysis/explain/outage/wait_words.h"
+#include "analysis/record/work.h"
 
 #define SMALL_SHARE 50 /* a part below 1/50 of the outage belongs to "the rest" */
 
 #define CANDIDACIES (INTEREST(CAMPAIGNED) | INTEREST(PRE_CAMPAIGNED))
-#define FAULT_EVENTS (INTEREST(FAULT_BEGAN) | INTEREST(FAULT_ENDED))
 
 struct accountant {
     const struct run_record *record;
@@ -133,31 +133,6 @@ static void gather_rest(struct accountant *a, sim_ns length)
 
 /* ---- The walk along the causes --------------------------------------------------------------- */
 
-/* The sender may have repeated a message that TCP was still retransmitting. Then the time goes back
- * to the first of them, not to the timer of the repetition. */
-static const struct record *cause_of_delivery(const struct history *h, const struct record *r)
-{
-    const struct record *sent = history_cause(h, r);
-    const struct record *hold = sent == NULL ? NULL : message_hold(h, sent);
-    if (hold == NULL || hold->flags == 0)
-        return sent;
-    for (const struct record *first = hold; first < r; first++) {
-        const bool is_on_link = first->node == r->node && first->peer == r->peer;
-        if (first->kind == RECORD_DELIVERED && is_on_link && first->detail == r->detail)
-            return first;
-    }
-    return sent;
-}
-
-/* The cause; for a record without one, the previous record of that instant. Nothing causes a fault.
- */
-static const struct record *step_back(const struct history *h, const struct record *r)
-{
-    if (r->cause != r->number)
-        return r->kind == RECORD_DELIVERED ? cause_of_delivery(h, r) : history_cause(h, r);
-    return !is_one_of(r, FAULT_EVENTS) && r > h->records && r[-1].at == r->at ? r - 1 : NULL;
-}
-
 /* The part of the period from `earlier`, which can be NULL, to `later`. */
 static struct sim_range time_between(const struct accountant *a, const struct record *earlier,
                                      const struct record *later)
@@ -202,6 +177,9 @@ static uint32_t if_blamed(const struct accountant *a, const struct record *r)
 static struct outage_part name_message(const struct accountant *a, const struct record *sent)
 {
     const struct record *hold = sent->kind == RECORD_SENT ? message_hold(a->history, sent) : NULL;
+    const struct record *wait = message_wait(a->history, a->record->scenario, sent);
+    if (hold == NULL ? wait != NULL : hold == wait)
+        return piece_of(PART_BUSY, if_blamed(a, wait));
     if (hold == NULL)
         return piece_of(PART_MESSAGES, sent->kind == RECORD_SENT ? if_blamed(a, sent) : NO_FAULT);
     return piece_of(hold->flags != 0 ? PART_RETRANSMISSIONS : PART_HOLD, if_blamed(a, hold));
@@ -276,11 +254,12 @@ static void walk(struct accountant *a, const struct record *last)
     a->account->arena.failed |= totals == NULL;
     if (totals == NULL)
         return;
-    for (const struct record *r = last; r != NULL && r->at > a->period.min; r = step_back(h, r))
+    for (const struct record *r = last; r != NULL && r->at > a->period.min;
+         r = outage_step_back(h, r))
         if (r->kind == RECORD_TIMER_FIRED)
-            *total_of(a, totals, r) += r->at - time_between(a, step_back(h, r), r).min;
+            *total_of(a, totals, r) += r->at - time_between(a, outage_step_back(h, r), r).min;
     for (const struct record *r = last, *earlier; r != NULL && r->at > a->period.min; r = earlier) {
-        earlier = step_back(h, r);
+        earlier = outage_step_back(h, r);
         if (earlier == NULL)
             book_origin(a, r);
         else if (earlier->at < r->at)
@@ -304,7 +283,7 @@ static const struct record *recovery_at(const struct history *h, sim_ns at)
 
 /* A period in which an election was possible. Without a recovery, its last candidacy ends the walk.
  */
-static void book_period(struct accountant *a, struct sim_range period, bool recovers)
+static void book_election(struct accountant *a, struct sim_range period, bool recovers)
 {
     if (period.max <= period.min)
         return;
@@ -317,6 +296,30 @@ static void book_period(struct accountant *a, struct sim_range period, bool reco
               last == NULL ? period.min : last->at, period.max);
     if (last != NULL)
         walk(a, last);
+}
+
+static struct outage_part name_work(const struct run_result *result, const struct work_row *p)
+{
+    const struct fault_row *hang = result_fault(result, p->fault);
+    if (p->state == WORK_HANG)
+        return piece_of(PART_HANG, hang == NULL ? NO_FAULT : (uint32_t) (hang - result->faults));
+    if (p->end_reason == WORK_END_ON_TIME || p->end_reason == WORK_END_OF_RUN)
+        return piece_of(PART_WARM_UP, NO_FAULT);
+    return piece_of(p->end_reason == WORK_END_WATCHDOG ? PART_KILLED_WARM_UP : PART_FAILED_WARM_UP,
+                    NO_FAULT);
+}
+
+/* A period with a quorum consists of leaders that did not work, and the elections between them. */
+static void book_period(struct accountant *a, struct sim_range period, bool recovers)
+{
+    const struct run_result *result = &a->record->result;
+    struct work_delays delays = {result, .rest = period};
+    for (sim_ns at = period.min; work_next_delay(&delays); at = delays.time.max) {
+        book_election(a, (struct sim_range){at, delays.time.min}, true);
+        book(a, name_work(result, delays.period), delays.time, delays.period->node, NODE_NONE);
+        a->account->had_leader = true;
+    }
+    book_election(a, delays.rest, recovers);
 }
 
 /* The time after `from` in which a fault let no election succeed, although there were enough nodes.
@@ -338,6 +341,8 @@ static struct sim_range hindered_time(const struct accountant *a, const struct o
     const sim_ns begun = result->faults[fault].begin;
     const struct sim_range time
         = {begun > since ? begun : since, healed < outage->end ? healed : outage->end};
+    if (work_delay_in(result, time) > 0)
+        return none; /* an election has succeeded */
     const enum root_cause effect = cause_of_isolation(result, fault);
     const bool disturbs = effect == ROOT_LOSS || effect == ROOT_DELAY || effect == ROOT_DISK;
     const bool ends_with_it = healed <= outage->end ? outage->end - healed <= reach : outage->open;
@@ -424,7 +429,7 @@ static sim_ns begin_of_repeats(const struct history *h, const struct record *fir
 {
     sim_ns begin = fired->at;
     for (const struct record *r = fired, *set; r != NULL && begin > since; r = set) {
-        set = step_back(h, r);
+        set = outage_step_back(h, r);
         if (r->kind != RECORD_TIMER_FIRED)
             continue;
         if (r->node != fired->node || r->detail != fired->detail)
@@ -461,7 +466,7 @@ static struct sim_range book_stall(struct accountant *a, const struct history *h
     struct sim_range time = {a->period.max, a->period.max};
     const struct record *r = history_last(h, NODE_NONE, INTEREST(DELIVERED), time);
     node_id peer = NODE_NONE;
-    for (; r != NULL && r->kind != RECORD_TIMER_FIRED; r = step_back(h, r))
+    for (; r != NULL && r->kind != RECORD_TIMER_FIRED; r = outage_step_back(h, r))
         peer = r->kind == RECORD_SENT ? r->peer : peer;
     if (r == NULL || r->at <= a->period.min
         || book_if_named(a, h, r, sends_alone(h, r, peer, a->period.min), &time))

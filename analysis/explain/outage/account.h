@@ -14,6 +14,11 @@ enum part_kind {
     PART_MESSAGES,
     PART_RETRANSMISSIONS,
     PART_HOLD,
+    PART_BUSY, /* a message waited at its receiver */
+    PART_WARM_UP,
+    PART_KILLED_WARM_UP, /* the watchdog ended it */
+    PART_FAILED_WARM_UP, /* something else ended it early */
+    PART_HANG,
     PART_DISK,
     PART_PAUSE,
     PART_PROCESS,     /* it was starting, or shutting down */
@@ -48,6 +53,7 @@ struct account {
     struct outage_part *parts; /* in the order of their begin; "the rest" is last */
     size_t count;
     bool is_of_writes;
+    bool had_leader;      /* which warmed up or hung */
     uint32_t other_count; /* the outages of account_of_several(); else 0 */
     struct arena arena;
 };
@@ -72,6 +78,8 @@ void account_clear(struct account *account);
 
 /* For account_find(): sets `what` and `setting` of each part. */
 void account_put_into_words(struct account *account, const struct run_record *record);
+/* What the cluster was without: "writes", "a leader" or "a usable leader". */
+const char *account_lack(const struct account *account);
 /* Writes whole lines, which follow a paragraph; nothing if no part has a cause. */
 void account_print(FILE *out, const struct scenario *scenario, const struct account *account);
 /* Writes the member `outage_parts`. */

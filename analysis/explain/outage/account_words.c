@@ -51,17 +51,24 @@ static void put_wait(FILE *out, const struct scenario *s, const struct outage_pa
 
 /* The words before a part's nodes, and after them. */
 static const struct {
-    const char *before, *after;
+    const char *before, *after, *setting;
 } words_of_kinds[] = {
-    [PART_RETRANSMISSIONS] = {"TCP retransmitted messages between ", ", with exponential back-off"},
-    [PART_HOLD] = {"the network held back messages between ", ""},
-    [PART_DISK] = {"", " waited for the disk"},
-    [PART_PAUSE] = {"the pause of ", ""},
-    [PART_PROCESS] = {"the start or the shutdown of ", ""},
-    [PART_HINDERED] = {"no election succeeded while the fault lasted", ""},
-    [PART_UNDECIDED] = {"no election was decided", ""},
-    [PART_WITH_LEADER] = {"there was a usable leader, but no write succeeded", ""},
-    [PART_REST] = {"the rest", ""},
+    [PART_RETRANSMISSIONS]
+    = {"TCP retransmitted messages between ", .after = ", with exponential back-off"},
+    [PART_HOLD] = {"the network held back messages between ", .after = ""},
+    [PART_BUSY] = {"messages between ", .after = " waited at a busy receiver"},
+    [PART_WARM_UP] = {"", " warmed up", "workload.warm_up"},
+    [PART_KILLED_WARM_UP]
+    = {"warm-up of ", ", until the watchdog killed the process", "workload.watchdog"},
+    [PART_FAILED_WARM_UP] = {"unfinished warm-up of ", .after = ""},
+    [PART_HANG] = {"", .after = " kept the role, but the work hung"},
+    [PART_DISK] = {"", .after = " waited for the disk"},
+    [PART_PAUSE] = {"the pause of ", .after = ""},
+    [PART_PROCESS] = {"the start or the shutdown of ", .after = ""},
+    [PART_HINDERED] = {"no election succeeded while the fault lasted", .after = ""},
+    [PART_UNDECIDED] = {"no election was decided", .after = ""},
+    [PART_WITH_LEADER] = {"there was a usable leader, but no write succeeded", .after = ""},
+    [PART_REST] = {"the rest", .after = ""},
 };
 
 static void put_part(FILE *out, const struct run_record *record, const struct outage_part *part)
@@ -95,6 +102,8 @@ static void put_part(FILE *out, const struct run_record *record, const struct ou
         wording_put(out, &s->wording, words_of_kinds[part->kind].before);
         put_nodes(out, s, part);
         fputs(words_of_kinds[part->kind].after, out);
+        if (words_of_kinds[part->kind].setting != NULL)
+            fprintf(out, " (`%s`)", words_of_kinds[part->kind].setting);
     }
     if (part->fault != NO_FAULT)
         fprintf(out, " (%s)", fault_occurrence_name(record, part->fault).text);
@@ -114,6 +123,8 @@ void account_put_into_words(struct account *account, const struct run_record *re
                              is_repeated(account, part) ? ", after the first candidacy" : "");
         if (part->kind == PART_WAIT && part->words != NULL)
             part->setting = wait_setting(record->scenario, part->words);
+        else
+            part->setting = words_of_kinds[part->kind].setting;
     }
 }
 
@@ -122,6 +133,11 @@ static bool is_one_fault(const struct account *account)
 {
     const size_t named = account->count - (account->parts[account->count - 1].kind == PART_REST);
     return named == 1 && account->parts[0].fault != NO_FAULT;
+}
+
+const char *account_lack(const struct account *account)
+{
+    return account->is_of_writes ? "writes" : account->had_leader ? "a usable leader" : "a leader";
 }
 
 void account_print(FILE *out, const struct scenario *scenario, const struct account *account)
@@ -138,15 +154,13 @@ void account_print(FILE *out, const struct scenario *scenario, const struct acco
         width = own > width ? own : width;
         length += account->parts[i].duration;
     }
+    char words[WORDING_TEXT_MAX];
+    const char *lack = wording_text(words, &scenario->wording, account_lack(account));
     if (account->other_count > 0)
-        wording_print(
-            out, &scenario->wording,
-            account->is_of_writes ? "\n%s without writes in %s\n" : "\n%s without a leader in %s\n",
-            phrase_time(length).text, phrase_counted(account->other_count, "other outage").text);
+        fprintf(out, "\n%s without %s in %s\n", phrase_time(length).text, lack,
+                phrase_counted(account->other_count, "other outage").text);
     else if (!is_one_fault(account))
-        wording_print(out, &scenario->wording,
-                      account->is_of_writes ? "\n%s without writes\n" : "\n%s without a leader\n",
-                      phrase_time(length).text);
+        fprintf(out, "\n%s without %s\n", phrase_time(length).text, lack);
     for (size_t i = 0; i < account->count; i++)
         fprintf(out, "  %*s  %s\n", width, phrase_time(account->parts[i].duration).text,
                 account->parts[i].what);

@@ -8,11 +8,13 @@
 #include "analysis/explain/election/headline.h"
 #include "analysis/explain/outage/obstacles.h"
 #include "analysis/explain/outage/quorum_loss.h"
+#include "analysis/explain/outage/work_words.h"
 #include "analysis/explain/past/replay.h"
 #include "analysis/explain/rounds/refusals.h"
 #include "analysis/problems/server_notes.h"
 #include "analysis/record/origins.h"
 #include "analysis/record/phrase_node.h"
+#include "analysis/record/work.h"
 #include "analysis/runner/summary/own_words.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/text/wording.h"
@@ -92,6 +94,31 @@ static void put_exact_cause(struct search *s, enum root_cause cause, const char 
 
 /* ---- Without a usable leader ----------------------------------------------------------------- */
 
+static sim_ns time_without_work(const struct search *s, const struct outage *outage)
+{
+    return work_delay_in(&s->record->result, (struct sim_range){outage->begin, outage->end});
+}
+
+/* Writes the cause if a hang or the watchdog began the outage. Else false. */
+static bool put_cause_of_work(struct search *s, const struct outage *outage)
+{
+    const struct run_result *r = &s->record->result;
+    const struct watchdog_row *kill = work_kill_at(r, NODE_NONE, outage->begin);
+    const struct work_row *hang = work_period_at(r, NODE_NONE, WORK_HANG, outage->begin);
+    const uint32_t fault = kill == NULL ? NO_FAULT : fault_behind_kill(r, kill);
+    /* Writes that failed before the kill are its cause, not its effect. */
+    const bool failed_before = fault != NO_FAULT && s->outage->begin < outage->begin;
+    const enum root_cause cause = failed_before ? cause_of_fault(r, fault) : ROOT_WATCHDOG;
+    if (kill != NULL)
+        put_exact_cause(s, cause, root_cause_abouts[cause], fault, kill->at);
+    else if (hang != NULL && r->outages[outage->number].cause == OUTAGE_HANG)
+        put_exact_cause(s, ROOT_HANG, root_cause_abouts[ROOT_HANG],
+                        fault_on(r, hang->node, FAULT_HANGS, hang->begin), outage->begin);
+    else
+        return false;
+    return true;
+}
+
 static bool explain_by_election(struct search *s, const struct outage *outage,
                                 const struct election_row *row)
 {
@@ -103,9 +130,14 @@ static bool explain_by_election(struct search *s, const struct outage *outage,
     s->election = row;
     s->by_random_loss = e.cause == ROOT_LOSS && e.fault == NO_FAULT;
     const bool is_known_delay = e.cause == ROOT_DELAY && e.fault != NO_FAULT && e.fault == s->known;
-    put_exact_cause(s, e.cause,
-                    is_known_delay ? LATE_MESSAGES : root_cause_about(s->record->scenario, e.cause),
-                    e.fault, row->vacant);
+    /* A kill during the outage has caused only the election. */
+    const enum root_cause cause = e.cause == ROOT_WATCHDOG && e.fault != NO_FAULT
+                                      ? cause_of_fault(&s->record->result, e.fault)
+                                      : e.cause;
+    if (!put_cause_of_work(s, outage))
+        put_exact_cause(
+            s, cause, is_known_delay ? LATE_MESSAGES : root_cause_about(s->record->scenario, cause),
+            e.fault, row->vacant);
     headline_settings(s->out, " ", &s->history, s->record, &e);
     headline_return(s->out, " ", &s->history, s->record, &e);
     headline_split_brain(s->out, " ", s->record, row);
@@ -239,7 +271,10 @@ static bool explain_leader(struct search *s, const struct outage *outage)
     const struct run_result *result = &s->record->result;
     const struct election_row *row = outage_election(result, outage);
     sim_assert(outage->number < result->outage_count);
-    if (outage->number == 0 && outage_start_failed(s->record))
+    const sim_ns without_work = time_without_work(s, outage);
+    const bool won_in_time
+        = without_work > 0 && outage->end - without_work <= blame_reach(s->record->scenario);
+    if (outage->number == 0 && outage_start_failed(s->record) && !won_in_time)
         return explain_failed_start(s, outage);
     if (row != NULL && !outage_is_resumption(s->record, row))
         return explain_by_election(s, outage, row);
@@ -247,10 +282,11 @@ static bool explain_leader(struct search *s, const struct outage *outage)
         return false;
     const uint32_t fault = outage_first_fault(&s->history, outage);
     const enum outage_cause cause = result->outages[outage->number].cause;
-    put_exact_cause(s,
-                    cause == OUTAGE_PARTITION ? cause_of_isolation(result, fault)
-                                              : cause_of_fault(result, fault),
-                    causes[cause], fault, outage->begin);
+    if (!put_cause_of_work(s, outage))
+        put_exact_cause(s,
+                        cause == OUTAGE_PARTITION ? cause_of_isolation(result, fault)
+                                                  : cause_of_fault(result, fault),
+                        causes[cause], fault, outage->begin);
     put_words(s, outage->open ? " No node won an election before the run ended."
                               : " There was no election: the leader became usable again.");
     return true;
@@ -423,7 +459,8 @@ static bool put_end(struct search *s)
     if (!quorum_loss_find(s->record, outage->begin + length / 2, &quorum, s->failure))
         return false;
     quorum_loss_print(s->out, " ", &quorum);
-    quorum_print_margin(s->out, " ", &quorum, &s->record->result, s->into->fault);
+    if (time_without_work(s, outage) <= length / 2)
+        quorum_print_margin(s->out, " ", &quorum, &s->record->result, s->into->fault);
     put_refusal(s, &quorum);
     const bool blocked = quorum.nodes == NULL && length > times_timeout(s->record->scenario);
     s->into->blame.stuck = quorum.nodes != NULL;
@@ -436,6 +473,7 @@ static bool put_end(struct search *s)
         return false;
     const bool ended
         = !outage->open && healed == NO_FAULT
+          && work_delay_in(&s->record->result, (struct sim_range){decided, outage->end}) == 0
           && outage->end - decided <= sim_add(length / 4, s->record->scenario->workload.interval);
     /* In the short answer, the first step of the chain says that. */
     if (won && !(ended && s->known != NO_FAULT)) {
@@ -448,6 +486,7 @@ static bool put_end(struct search *s)
     }
     if (blocked && blocked_later && !obstacles_print(s->out, s->record, quorum.at, s->failure))
         return false;
+    work_words_print(s->out, s->record, (struct sim_range){outage->begin, outage->end});
     if (healed != NO_FAULT)
         put_healing(s, healed);
     blame_print(s->out, " ", s->record, &s->into->blame, s->known);

@@ -33,7 +33,8 @@ bool outage_can_be_refusal(const struct scenario *scenario);
 /* Whether this row is no real election: such a leader has only begun to accept writes again. */
 bool outage_is_resumption(const struct run_record *record, const struct election_row *row);
 
-/* The election that ended an outage, or that was held during it; or NULL. */
+/* The election that ended an outage, or that was held during it; or NULL. If winners warmed up or
+ * hung, it is the first of their elections. */
 const struct election_row *outage_election(const struct run_result *result,
                                            const struct outage *outage);
 /* The number of the first time without a leader during an outage of writes; 0: there is none. */

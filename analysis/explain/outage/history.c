@@ -120,3 +120,26 @@ void outage_history_clear(struct outage_history *found)
     history_clear(&found->history);
     arena_free(&found->arena);
 }
+
+/* The sender may have repeated a message that TCP was still retransmitting. Then the time goes back
+ * to the first of them, not to the timer of the repetition. */
+static const struct record *cause_of_delivery(const struct history *h, const struct record *r)
+{
+    const struct record *sent = history_cause(h, r);
+    const struct record *hold = sent == NULL ? NULL : message_hold(h, sent);
+    if (hold == NULL || hold->flags == 0)
+        return sent;
+    for (const struct record *first = hold; first < r; first++) {
+        const bool is_on_link = first->node == r->node && first->peer == r->peer;
+        if (first->kind == RECORD_DELIVERED && is_on_link && first->detail == r->detail)
+            return first;
+    }
+    return sent;
+}
+
+const struct record *outage_step_back(const struct history *h, const struct record *r)
+{
+    if (r->cause != r->number)
+        return r->kind == RECORD_DELIVERED ? cause_of_delivery(h, r) : history_cause(h, r);
+    return (FAULT_EVENTS >> r->kind & 1) == 0 && r > h->records && r[-1].at == r->at ? r - 1 : NULL;
+}

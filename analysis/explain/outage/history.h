@@ -27,4 +27,10 @@ bool outage_history_find(const struct run_record *record, struct sim_range outag
                          struct outage_history *found, struct failure *failure);
 void outage_history_clear(struct outage_history *found);
 
+#define FAULT_EVENTS (INTEREST(FAULT_BEGAN) | INTEREST(FAULT_ENDED))
+
+/* The cause; for a record without one, the previous record of that instant. Nothing causes a fault.
+ */
+const struct record *outage_step_back(const struct history *h, const struct record *r);
+
 #endif

@@ -1,6 +1,7 @@
 /* Lists the periods without a usable leader and without writes. */
 
 #include "analysis/explain/outage/explain.h"
+#include "analysis/record/work.h"
 #include "analysis/runner/summary/own_words.h"
 #include "sim/cluster/needs.h"
 
@@ -27,7 +28,8 @@ struct outage outage_of(const struct run_record *record, uint32_t number)
 bool outage_start_failed(const struct run_record *record)
 {
     const struct outage_row *start = &record->result.outages[0];
-    return start->open || start->end > blame_reach(record->scenario);
+    const sim_ns with_leader = work_delay_in(&record->result, (struct sim_range){0, start->end});
+    return start->open || start->end - with_leader > blame_reach(record->scenario);
 }
 
 /* If services elect the leader, the members that it needs are not voters, but replicas. */
@@ -46,10 +48,30 @@ bool outage_is_resumption(const struct run_record *record, const struct election
            && before->end_reason == LEADERSHIP_LOST_QUORUM;
 }
 
+/* If winners do not work, one outage has many elections, and only the first has its cause. A leader
+ * can also yield to a node that has won shortly before. */
+static const struct election_row *first_win_without_work(const struct run_result *result,
+                                                         const struct outage *outage)
+{
+    const bool has_yielded = outage->kind == OUTAGE_OF_LEADER
+                             && result->outages[outage->number].cause == OUTAGE_WARM_UP;
+    for (struct work_delays walk = {result, .rest = {outage->begin, outage->end}};
+         work_next_delay(&walk);) {
+        const struct work_row *p = walk.period;
+        for (uint32_t i = 0;
+             i < result->election_count && (has_yielded || p->begin >= outage->begin); i++)
+            if (result->elections[i].winner == p->node && result->elections[i].decided == p->begin)
+                return &result->elections[i];
+    }
+    return NULL;
+}
+
 const struct election_row *outage_election(const struct run_result *result,
                                            const struct outage *outage)
 {
-    const struct election_row *found = NULL;
+    const struct election_row *found = first_win_without_work(result, outage);
+    if (found != NULL)
+        return found;
     for (uint32_t i = 0; i < result->election_count; i++) {
         const struct election_row *row = &result->elections[i];
         sim_ns last = row->decided == TIME_NONE ? row->started : row->decided;
@@ -82,8 +104,8 @@ uint32_t outage_behind_writes(const struct run_record *record, const struct outa
 
 uint32_t outage_first_fault(const struct history *h, const struct outage *outage)
 {
-    const uint64_t kinds
-        = INTEREST(CRASHED) | INTEREST(PAUSED) | INTEREST(STEPPED_DOWN) | INTEREST(CONNECTIVITY);
+    const uint64_t kinds = INTEREST(CRASHED) | INTEREST(PAUSED) | INTEREST(STEPPED_DOWN)
+                           | INTEREST(CONNECTIVITY) | INTEREST(STOPS_WORKING);
     const struct record *r
         = history_first(h, NODE_NONE, kinds, (struct sim_range){outage->begin, outage->begin});
     return r != NULL ? fault_behind(h, r) : NO_FAULT;

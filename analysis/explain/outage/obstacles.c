@@ -26,9 +26,14 @@ static void ask(void *context, const struct world *w)
     for (node_id id = 0; id < o->count; id++) {
         if (!world_is_running(w, id) || world_is_paused(w, id))
             continue;
-        o->parts[id] = id >= world_scenario(w)->nodes                ? PART_SERVICE
-                       : world_acts(w, id) && world_is_usable(w, id) ? PART_LEADER
-                                                                     : PART_MEMBER;
+        const enum work_state work = world_work(w, id);
+        const bool lacks_only_work
+            = (work == WORK_WARM_UP || work == WORK_HANG) && world_can_lead(w, id);
+        const bool leads = id < world_scenario(w)->nodes && world_acts(w, id)
+                           && (lacks_only_work || world_is_usable(w, id));
+        o->parts[id] = id >= world_scenario(w)->nodes ? PART_SERVICE
+                       : leads                        ? PART_LEADER
+                                                      : PART_MEMBER;
         o->reasons[id] = world_obstacle(w, id);
         o->awake[o->parts[id]]++;
         const bool lacks_store = o->parts[id] == PART_MEMBER

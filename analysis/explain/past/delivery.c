@@ -23,6 +23,18 @@ const struct record *message_hold(const struct history *h, const struct record *
     return NULL;
 }
 
+const struct record *message_wait(const struct history *h, const struct scenario *s,
+                                  const struct record *sent)
+{
+    if (!scenario_has_effect(s, FAULT_DEFERS))
+        return NULL;
+    const sim_ns last = sim_add(sent->at, LATEST_ARRIVAL);
+    for (const struct record *r = sent + 1; r < h->records + h->count && r->at <= last; r++)
+        if (r->cause == sent->number && r->kind == RECORD_HELD && r->value == HELD_AT_RECEIVER)
+            return r;
+    return NULL;
+}
+
 /* If a one-way partition drops only the replies, TCP reports the receiver as down. */
 struct loss message_loss(const struct history *h, const struct run_result *result,
                          const struct record *sent, const struct record *end)
@@ -112,6 +124,11 @@ static struct delivery_error late(const struct past *p, const struct record *sen
 {
     const struct history *h = p->history;
     struct delivery_error t = {.kind = DELIVERY_SLOW, .message = {sent, end}};
+    const struct record *wait = message_wait(h, p->scenario, sent);
+    if (wait != NULL && wait->at <= until) {
+        t.fault = fault_of(wait);
+        return t;
+    }
     const struct record *hold = message_hold(h, sent);
     if (hold != NULL && hold->flags != 0)
         return lost(p, sent, hold); /* TCP retransmitted it, or an earlier message */

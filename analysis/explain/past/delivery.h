@@ -43,6 +43,9 @@ const struct record *message_end(const struct history *h, const struct record *s
 
 /* The record that says that a message was held back, or that TCP had to wait with it; or NULL. */
 const struct record *message_hold(const struct history *h, const struct record *sent);
+/* The record that says that a message arrived, and had to wait at a busy receiver; or NULL. */
+const struct record *message_wait(const struct history *h, const struct scenario *s,
+                                  const struct record *sent);
 
 /* Why a message was lost, and the fault behind that. `end` is its loss or its hold. */
 struct loss {

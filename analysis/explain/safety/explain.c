@@ -1,6 +1,7 @@
 #include "analysis/explain/safety/explain.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
@@ -10,7 +11,9 @@
 #include "analysis/explain/safety/client_loss.h"
 #include "analysis/explain/safety/lost_writes.h"
 #include "analysis/record/origins.h"
+#include "analysis/record/work.h"
 #include "analysis/runner/summary/own_words.h"
+#include "analysis/runner/summary/trace_text.h"
 #include "scenarios/language/language.h"
 
 struct search {
@@ -80,6 +83,18 @@ static const struct election_row *election_of(const struct run_result *r,
     return NULL;
 }
 
+/* A request that waits at a busy node began before the takeover, and no later message shows it. */
+static void add_waiting_message(struct search *s, struct missed_message message)
+{
+    if (message.sent == NULL
+        || message_wait(&s->history, s->record->scenario, message.sent) == NULL)
+        return;
+    FILE *out = chain_begin_step(&s->explained->chain);
+    missed_message_print(out, &s->history, s->record, message);
+    fputc('.', out);
+    chain_insert(&s->explained->chain, message.sent->at, false);
+}
+
 /* `with_reason` explains the election, too. */
 static bool add_leader(struct search *s, const struct leadership_row *leadership, bool with_reason)
 {
@@ -101,6 +116,12 @@ static bool add_leader(struct search *s, const struct leadership_row *leadership
         s->takeover_fault = e.fault;
     }
     chain_insert(&s->explained->chain, leadership->begin, false);
+    if (with_reason)
+        add_waiting_message(s, e.decisive);
+    const struct work_row *warm_up
+        = work_period_at(&s->record->result, leadership->node, WORK_WARM_UP, leadership->begin);
+    if (warm_up != NULL && work_has_warmed_up(warm_up))
+        step(s, warm_up->end, warm_up->node, "{node} finished its warm-up.");
     return true;
 }
 
@@ -112,16 +133,50 @@ static bool add_state_change(struct search *s, node_id node, sim_ns at, const ch
     const struct record *r = history_first(&s->history, node, kinds, (struct sim_range){at, at});
     if (r == NULL)
         return false;
+    const char *crash = work_kill_at(&s->record->result, node, at) != NULL
+                            ? "The watchdog killed {node}"
+                            : "{node} crashed";
     FILE *out = begin_step(s, node,
                            r->kind == RECORD_STEPPED_DOWN ? "{node} stepped down"
                            : r->kind == RECORD_PAUSED     ? "{node} was paused"
                            : r->detail == CRASH_STOP      ? "The process of {node} ended"
-                                                          : "{node} crashed");
+                                                          : crash);
     if (r->kind == RECORD_STEPPED_DOWN)
         step_down_print(out, &s->history, s->record, r);
     own_words_put(out, s->record->scenario, node, then);
     chain_insert(&s->explained->chain, at, false);
     return true;
+}
+
+/* A holder that is shutting down updates its lease only to release it. False also if the history
+ * does not have that time. */
+static bool has_released(const struct search *s, const struct work_row *wind_down)
+{
+    const struct history *h = &s->history;
+    const struct record *stop
+        = history_first(h, wind_down->node, INTEREST(STEPPED_DOWN),
+                        (struct sim_range){wind_down->begin, wind_down->begin});
+    if (stop == NULL || stop->detail != STEP_DOWN_STOP)
+        return false;
+    for (const struct record *r = stop; r < h->records + h->count && r->at < wind_down->end; r++)
+        if (r->kind == RECORD_DELIVERED && r->peer == stop->node && r->cause > stop->number
+            && strcmp(trace_detail_text(s->record->scenario, r), "UpdateLease") == 0)
+            return true;
+    return false;
+}
+
+/* Adds the begin of the node's wind-down if it includes this instant, and returns it; else NULL. */
+static const struct work_row *add_wind_down(struct search *s, node_id node, sim_ns at)
+{
+    const struct work_row *p = work_period_at(&s->record->result, node, WORK_WIND_DOWN, at);
+    if (p == NULL || p->begin == at)
+        return NULL;
+    FILE *out = begin_step(
+        s, node, has_released(s, p) ? "{node} released the lease" : "{node} gave up its role");
+    fprintf(out, ", but worked for %s more (`workload.wind_down`).",
+            phrase_time(p->end - p->begin).text);
+    chain_insert(&s->explained->chain, p->begin, false);
+    return p;
 }
 
 /* ---- Faults ---------------------------------------------------------------------------------- */
@@ -203,25 +258,33 @@ static bool add_overlap_times(struct search *s, const struct overlap_row *row, n
                               node_id next)
 {
     const char *one = ". This ended the split brain.";
-    if (!record_window(s, row->begin, row->begin))
+    if (!record_step_down(s, row->begin))
         return false;
     const struct record *pause
         = history_last_change(&s->history, old, INTEREST(PAUSED) | INTEREST(RESUMED), row->begin);
     const bool is_paused = pause != NULL && pause->kind == RECORD_PAUSED;
     if (is_paused)
         step(s, pause->at, old, "{node} was paused.");
+    const struct work_row *wind_down = add_wind_down(s, old, row->end);
+    const struct work_row *next_wind_down = add_wind_down(s, next, row->end);
+    const bool lacks_role = wind_down != NULL && wind_down->begin <= row->begin;
     step(s, row->begin, old,
          is_paused
              ? "{node} was still paused, but served clients. The split brain began: both could "
                "commit."
-             : "{node} still acted as leader. The split brain began: both could commit.");
+         : lacks_role ? "{node} still worked. The split brain began: both could commit."
+                      : "{node} still acted as leader. The split brain began: both could commit.");
     if (row->open) {
         step(s, row->end, old, "The run ended during the split brain.");
         return true;
     }
     if (!record_step_down(s, row->end))
         return false;
-    if (!add_state_change(s, old, row->end, one) && !add_state_change(s, next, row->end, one))
+    const struct work_row *last
+        = wind_down != NULL && wind_down->end == row->end ? wind_down : next_wind_down;
+    if (last != NULL && last->end == row->end)
+        step(s, row->end, last->node, "{node} stopped working. This ended the split brain.");
+    else if (!add_state_change(s, old, row->end, one) && !add_state_change(s, next, row->end, one))
         step(s, row->end, old, "The split brain ended.");
     return true;
 }
@@ -251,6 +314,7 @@ static bool add_stale_writes(struct search *s, const struct stale_write_row *row
     if (!add_leader(s, leadership_of(r, row->older, row->begin), false)
         || !add_leader(s, leadership_of(r, row->newer, row->begin), true))
         return false;
+    (void) add_wind_down(s, row->older, row->end);
     FILE *out = begin_step(s, row->older, "The old leader {node} made ");
     if (row->count == 1)
         fputs("a stale write", out);
@@ -286,6 +350,7 @@ static bool add_acknowledged(struct search *s, const struct write_loss_row *row,
             return false;
         (void) add_state_change(s, old->node, old->end, ".");
     }
+    (void) add_wind_down(s, lost->node, lost->last);
     /* A leader can send a write before it answers its client. */
     const sim_ns before = usual_latency(s->record->scenario);
     const struct sim_range time = {lost->first > before ? lost->first - before : 0, lost->last};
@@ -383,6 +448,25 @@ static bool add_stale_leader(struct search *s, const struct leadership_row *old,
     return true;
 }
 
+/* The first leader that won while an older one still worked without its role. */
+static bool add_stale_work(struct search *s)
+{
+    const struct run_result *r = &s->record->result;
+    for (uint32_t i = 0; i < r->leadership_count; i++) {
+        const struct leadership_row *next = &r->leaderships[i];
+        const struct work_row *p = work_period_at(r, NODE_NONE, WORK_WIND_DOWN, next->begin);
+        if (p == NULL || p->node == next->node)
+            continue;
+        (void) add_wind_down(s, p->node, p->end);
+        if (!add_leader(s, leadership_of(r, p->node, p->begin), false)
+            || !add_leader(s, next, true))
+            return false;
+        add_fault_times(s, s->takeover_fault, p->end);
+        break;
+    }
+    return true;
+}
+
 bool safety_explain_stale_leader(const struct run_record *record, struct chain *chain,
                                  struct failure *failure)
 {
@@ -400,7 +484,7 @@ bool safety_explain_stale_leader(const struct run_record *record, struct chain *
                 next = &all[k];
             }
         }
-    const bool good = old == NULL || add_stale_leader(&s, old, next);
+    const bool good = old == NULL ? add_stale_work(&s) : add_stale_leader(&s, old, next);
     history_clear(&s.history);
     *chain = explained.chain;
     return good && arena_check(&chain->arena, failure);

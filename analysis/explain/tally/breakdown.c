@@ -279,6 +279,8 @@ static const struct clause {
     [ROOT_UNHEALTHY] = {"health checks failed", .of_node = "the health check of %s failed"},
     [ROOT_MEMBERS] = {"the membership changed", .of_node = "the membership of %s changed"},
     [ROOT_CAMPAIGN] = {.anywhere = "the scenario told nodes to campaign"},
+    [ROOT_HANG] = {"the work of leaders hung", .of_node = "the work of %s hung"},
+    [ROOT_WATCHDOG] = {.anywhere = "the watchdog killed leaders"},
     [ROOT_FAULT] = {"faults disturbed the cluster", .of_node = "a fault disturbed %s"},
 };
 

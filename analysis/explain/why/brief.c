@@ -57,11 +57,9 @@ static bool put_outage(FILE *out, const struct run_record *record, const struct 
         *lacks_quorum = part->kind == PART_NO_QUORUM;
         if (strcmp(phrase_time(part->duration).text, whole.text) != 0)
             fprintf(out, "%s of ", phrase_time(part->duration).text);
-        wording_print(out, &record->scenario->wording,
-                      o->kind == OUTAGE_OF_WRITES ? "%s without writes%s: "
-                                                  : "%s without a leader%s: ",
-                      whole.text, o->number == 0 ? ", at the start" : "");
-        fprintf(out, "%s.", part->what);
+        fprintf(out, "%s without ", whole.text);
+        wording_put(out, &record->scenario->wording, account_lack(&e.account));
+        fprintf(out, "%s: %s.", o->number == 0 ? ", at the start" : "", part->what);
     }
     for (const char *c = e.summary; good && part == NULL && *c != '\0'; c++)
         fputc(*c == '\n' ? ' ' : *c, out);

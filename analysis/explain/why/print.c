@@ -14,6 +14,7 @@
 #include "analysis/problems/untested.h"
 #include "analysis/problems/words.h"
 #include "analysis/record/phrase_node.h"
+#include "analysis/record/work.h"
 #include "analysis/runner/stored_repeat.h"
 
 /* ---- An election, and --twin ----------------------------------------------------------------- */
@@ -51,7 +52,7 @@ void why_print_election(FILE *out, const struct run_record *record,
 static void put_row(const struct run_record *record, const struct election_row *row)
 {
     text_printf("election %" PRIu32 " (%s, first candidacy at %s, ", row->number,
-                election_trigger_names[row->trigger], phrase_instant(row->started).text);
+                work_trigger_name(&record->result, row), phrase_instant(row->started).text);
     if (row->decided == TIME_NONE)
         text_printf("%s)", election_outcome_names[row->outcome]);
     else

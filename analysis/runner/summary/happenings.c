@@ -8,6 +8,7 @@
 #include "analysis/problems/failed_rounds.h"
 #include "analysis/record/member_words.h"
 #include "analysis/record/phrase_node.h"
+#include "analysis/record/work.h"
 #include "analysis/runner/summary/fault_words.h"
 #include "analysis/runner/summary/own_words.h"
 #include "analysis/runner/summary/steps.h"
@@ -28,6 +29,8 @@ enum happening_kind {
     GROUP_LED,
     LEADERSHIP_BEGAN,
     LEADERSHIP_WENT_ON,
+    WORK_PERIOD_ENDED,
+    WORK_HUNG,
     REQUEST_ANSWERED,
     STEP_ENDED /* only for the playground: the summary has a section for the steps */
 };
@@ -90,6 +93,21 @@ static const char *reason_words(const struct scenario *s, enum leadership_end re
     sim_unreachable();
 }
 
+static void print_work(const struct run_record *record, const struct happening *h, FILE *out)
+{
+    const struct work_row *p = &record->result.work_periods[h->index];
+    const struct phrase length = phrase_time(p->end - p->begin);
+    fputs(phrase_node(record->scenario, p->node).text, out);
+    if (h->kind == WORK_HUNG)
+        fputs(" keeps its role, but its work hangs", out);
+    else if (p->state == WORK_WARM_UP)
+        fprintf(out, " works, after a warm-up of %s", length.text);
+    else if (p->state == WORK_HANG)
+        fprintf(out, " no longer hangs, after %s", length.text);
+    else
+        fprintf(out, " stopped working, after a wind-down of %s", length.text);
+}
+
 static void write_words(const struct run_record *record, const struct endings *endings,
                         const struct happening *h, FILE *out)
 {
@@ -100,6 +118,10 @@ static void write_words(const struct run_record *record, const struct endings *e
     }
     if (h->kind == STEP_ENDED) {
         steps_write_outcome(out, record, h->index);
+        return;
+    }
+    if (h->kind == WORK_HUNG || h->kind == WORK_PERIOD_ENDED) {
+        print_work(record, h, out);
         return;
     }
     if (h->kind == STORM_BEGAN) {
@@ -131,7 +153,11 @@ static void write_words(const struct run_record *record, const struct endings *e
         return;
     }
     wording_print(out, &record->scenario->wording, "%s stopped leading (", node.text);
-    wording_put(out, &record->scenario->wording, reason_words(record->scenario, l->end_reason));
+    const struct watchdog_row *kill = work_kill_at(r, l->node, l->end);
+    if (kill != NULL)
+        fprintf(out, "killed by the watchdog%s", work_kill_reason(kill));
+    else
+        wording_put(out, &record->scenario->wording, reason_words(record->scenario, l->end_reason));
     fprintf(out, ") after %s", phrase_time(l->end - h->since).text);
 }
 
@@ -203,6 +229,15 @@ static uint32_t gather(const struct run_record *record, const struct endings *en
         all[count++] = (struct happening){r->faults[i].begin, FAULT_BEGAN, i, 0, 0};
     for (uint32_t i = 0; i < r->storm_count; i++)
         all[count++] = (struct happening){r->storms[i].begin, STORM_BEGAN, i, 0, 0};
+    for (uint32_t i = 0; i < r->work_period_count; i++) {
+        const struct work_row *p = &r->work_periods[i];
+        const bool stops = p->state == WORK_WIND_DOWN && p->end_reason != WORK_END_WIN
+                           && p->end_reason != WORK_END_OF_RUN;
+        if (p->state == WORK_HANG)
+            all[count++] = (struct happening){p->begin, WORK_HUNG, i, 0, 0};
+        if (p->end_reason == WORK_END_ON_TIME || stops)
+            all[count++] = (struct happening){p->end, WORK_PERIOD_ENDED, i, 0, 0};
+    }
     for (uint32_t i = 0; endings != NULL && i < endings->count && i < ENDINGS_MAX; i++)
         all[count++] = (struct happening){endings->items[i].at, PROCESS_ENDED, i, 0, 0};
     for (uint32_t i = 0; i < r->member_event_count; i++) {
@@ -244,7 +279,8 @@ static struct happening *list(struct arena *arena, const struct run_record *reco
 {
     const struct run_result *r = &record->result;
     size_t room = (size_t) r->fault_count + 2 * (size_t) r->leadership_count + r->member_event_count
-                  + r->step_count + r->storm_count + GROUP_LINES_MAX + ENDINGS_MAX;
+                  + 2 * (size_t) r->work_period_count + r->step_count + r->storm_count
+                  + GROUP_LINES_MAX + ENDINGS_MAX;
     struct happening *all = arena_array(arena, room, sizeof *all);
     struct happening **last_end
         = arena_array(arena, record->scenario->nodes, sizeof(struct happening *));

@@ -14,6 +14,7 @@
 #include "analysis/problems/untested.h"
 #include "analysis/record/labels.h"
 #include "analysis/record/phrase_node.h"
+#include "analysis/record/work.h"
 #include "analysis/runner/repeat.h"
 #include "analysis/runner/summary/happenings.h"
 #include "analysis/runner/summary/heading.h"
@@ -204,12 +205,14 @@ static struct phrase offset(sim_ns time, sim_ns from)
     return phrase_format("%s%s", time < from ? "" : "+", phrase_time(time - from).text);
 }
 
-static void add_election(struct grid *g, const struct scenario *s, const struct election_row *e)
+static void add_election(struct grid *g, const struct run_record *record,
+                         const struct election_row *e)
 {
+    const struct scenario *s = record->scenario;
     const sim_ns from = e->vacant == TIME_NONE ? e->started : e->vacant;
     grid_add(g, "%" PRIu32, e->number);
     GRID_ROW(
-        g, election_trigger_names[e->trigger], election_outcome_names[e->outcome],
+        g, work_trigger_name(&record->result, e), election_outcome_names[e->outcome],
         phrase_node(s, e->winner).text,
         (own_words_have_terms(s) ? phrase_format("%" PRIu64, e->term) : (struct phrase){""}).text,
         phrase_instant(from).text,
@@ -238,7 +241,7 @@ static void print_elections(struct arena *arena, const struct run_record *record
     for (size_t i = 0; i < sizeof headings / sizeof *headings; i++)
         grid_add(&g, "%s", wording_text(own, &record->scenario->wording, headings[i]));
     for (uint32_t i = 0; i < shown; i++)
-        add_election(&g, record->scenario, &record->result.elections[i]);
+        add_election(&g, record, &record->result.elections[i]);
     grid_write_text(out, &g, text_columns());
     if (count > shown)
         fprintf(out, "  … and %" PRIu32 " more; --db FILE stores all of them\n", count - shown);
