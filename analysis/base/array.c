@@ -1,8 +1,8 @@
 #include "analysis/base/array.h"
 
-#include <stdint.h>
-#include <stdlib.h>
 #include <string.h>
+
+#include "analysis/base/memory.h"
 
 #define FIRST_ROOM 8u
 
@@ -22,9 +22,7 @@ bool array_make_room(struct arena *arena, void *items, size_t count, size_t size
     if (arena != NULL)
         grown = arena_array(arena, room, size);
     else
-        grown = room > SIZE_MAX / size ? NULL : realloc(old, room * size);
-    if (grown == NULL)
-        return false;
+        grown = memory_resize(old, room, size);
     if (arena != NULL && old != NULL)
         memcpy(grown, old, count * size);
     memcpy(items, &grown, sizeof grown);

@@ -2,51 +2,23 @@
 
 #include <stdlib.h>
 
-#include "analysis/base/text_stream.h"
-
-static FILE *nowhere;
-
-void builder_prepare(void)
-{
-    nowhere = fopen("/dev/null", "we");
-}
+#include "analysis/base/memory.h"
+#include "scenarios/language/text/text_stream.h"
 
 FILE *builder_open(struct builder *b, struct arena *arena)
 {
     *b = (struct builder){.arena = arena};
-    b->out = text_stream(&b->bytes, &b->size);
-    return b->out != NULL ? b->out : nowhere != NULL ? nowhere : stderr;
+    b->out = memory_needed(text_stream(&b->bytes, &b->size));
+    return b->out;
 }
 
 const char *builder_close(struct builder *b)
 {
-    const bool whole = b->out != NULL && fclose(b->out) == 0;
-    const char *text = whole ? arena_text(b->arena, b->bytes, b->size) : NULL;
+    if (fclose(b->out) != 0)
+        memory_is_out();
+    const char *text = arena_text(b->arena, b->bytes, b->size);
     free(b->bytes);
-    b->arena->failed |= text == NULL;
-    *b = (struct builder){.size = text == NULL ? 0 : b->size};
-    return text == NULL ? "" : text;
-}
-
-const char *builder_format_list(struct arena *arena, const char *format, va_list arguments)
-{
-    va_list again;
-    va_copy(again, arguments);
-    const int length = vsnprintf(NULL, 0, format, arguments);
-    char *text = length < 0 ? NULL : arena_take(arena, (size_t) length + 1);
-    if (text != NULL)
-        (void) vsnprintf(text, (size_t) length + 1, format, again);
-    va_end(again);
-    arena->failed |= text == NULL;
-    return text == NULL ? "" : text;
-}
-
-const char *builder_format(struct arena *arena, const char *format, ...)
-{
-    va_list arguments;
-    va_start(arguments, format);
-    const char *text = builder_format_list(arena, format, arguments);
-    va_end(arguments);
+    *b = (struct builder){.size = b->size};
     return text;
 }
 

@@ -125,7 +125,7 @@ static bool add(enum claim_use use, const char *path, const char *option, struct
     }
     good = good && spares_configuration(&c, failure);
     if (!repeated && (use != CLAIM_READ || c.identity.known)) {
-        c.path = builder_format(&arena, "%s", path);
+        c.path = arena_format(&arena, "%s", path);
         (void) ARRAY_APPEND(&arena, claims, claim_count, c);
     }
     return arena_check(&arena, failure) && good;
@@ -140,7 +140,7 @@ bool claims_add(enum claim_use use, const char *path, const char *option, struct
     if (use == CLAIM_DATABASE && realpath(path, real) != NULL)
         path = real;
     for (size_t i = 0; good && use == CLAIM_DATABASE && i < sizeof beside / sizeof *beside; i++)
-        good = add(use, builder_format(&arena, "%s%s", path, beside[i]), option, failure);
+        good = add(use, arena_format(&arena, "%s%s", path, beside[i]), option, failure);
     (void) pthread_mutex_unlock(&lock);
     return good;
 }

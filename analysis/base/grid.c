@@ -42,7 +42,7 @@ void grid_add(struct grid *g, const char *format, ...)
 {
     va_list arguments;
     va_start(arguments, format);
-    GRID_CELL(g, .text = builder_format_list(g->arena, format, arguments));
+    GRID_CELL(g, .text = arena_format_list(g->arena, format, arguments));
     va_end(arguments);
 }
 

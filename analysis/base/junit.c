@@ -41,7 +41,7 @@ void junit_make_strict(struct junit *tests)
 
 static const char *copy_text(struct arena *arena, const char *text)
 {
-    return text == NULL ? NULL : builder_format(arena, "%s", text);
+    return text == NULL ? NULL : arena_format(arena, "%s", text);
 }
 
 static struct junit_case copy_case(struct arena *arena, const struct junit_case *c)

@@ -6,8 +6,8 @@
 #include <unistd.h>
 
 #include "analysis/base/text.h"
-#include "analysis/base/text_stream.h"
 #include "scenarios/language/text/characters.h"
+#include "scenarios/language/text/text_stream.h"
 
 #define COLUMNS_MIN 40
 #define PIECE_MAX 16384 /* of text_stream_of_lines() */

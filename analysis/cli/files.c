@@ -28,7 +28,7 @@ static void claim_words(struct claiming *c, const char *at, const char *option)
         const char *ends = *at == '"' ? "\"" : *at == '\'' ? "'" : " \t";
         at += *ends != ' ';
         const size_t length = strcspn(at, ends);
-        const char *word = builder_format(&c->arena, "%.*s", (int) length, at);
+        const char *word = arena_format(&c->arena, "%.*s", (int) length, at);
         if (strcmp(word, "-") != 0)
             (void) claims_add(CLAIM_READ, word, option, &c->failure);
         at += length + (at[length] != '\0');
@@ -76,7 +76,7 @@ static const char *claim_for_scenario(const char *path, struct arena *arena)
     if (claims_add(CLAIM_READ, path, NULL, &failure))
         return NULL;
     arena->failed = arena->failed || !failure.user;
-    const char *refusal = builder_format(arena, "%s", failure_text(&failure));
+    const char *refusal = arena_format(arena, "%s", failure_text(&failure));
     failure_clear(&failure);
     return refusal;
 }

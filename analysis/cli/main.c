@@ -1,9 +1,9 @@
 /* The program `conclave`: runs one command and exits with its status. */
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/base/claims.h"
 #include "analysis/base/interrupt.h"
+#include "analysis/base/memory.h"
 #include "analysis/base/output.h"
 #include "analysis/base/program_path.h"
 #include "analysis/base/text.h"
@@ -118,7 +118,7 @@ int main(int count, char **arguments)
 {
     if (!output_open_standard_descriptors())
         return EXIT_MACHINE;
-    builder_prepare();
+    memory_watch();
     output_allow_closed_pipes();
     program_called(arguments[0]);
     if (!text_begin())

@@ -53,20 +53,20 @@ static uint32_t judge_slice(struct arena *arena, const struct contenders *grid,
 static const char *headline_of(struct arena *arena, const struct wins *w, const char *conditions,
                                const struct metric_info *metric)
 {
-    const char *in = metric == NULL ? "" : builder_format(arena, " in %s", metric->name);
+    const char *in = metric == NULL ? "" : arena_format(arena, " in %s", metric->name);
     if (w->conditions == 1)
-        return builder_format(arena,
-                              "Of the variants with the same conditions, %s does clearly best%s",
-                              w->decided > 0 ? w->winner : "none", in);
+        return arena_format(arena,
+                            "Of the variants with the same conditions, %s does clearly best%s",
+                            w->decided > 0 ? w->winner : "none", in);
     if (w->winners_differ)
-        return builder_format(arena, "The best choice%s differs between the %u %s", in,
-                              w->conditions, conditions);
+        return arena_format(arena, "The best choice%s differs between the %u %s", in, w->conditions,
+                            conditions);
     if (w->decided == 0)
-        return builder_format(arena, "No variant is clearly best%s for any of the %u %s", in,
-                              w->conditions, conditions);
-    return builder_format(arena, "%s does best%s for %u of %u %s%s", w->winner, in, w->decided,
-                          w->conditions, conditions,
-                          w->decided < w->conditions ? ", and the rest has no clear winner" : "");
+        return arena_format(arena, "No variant is clearly best%s for any of the %u %s", in,
+                            w->conditions, conditions);
+    return arena_format(arena, "%s does best%s for %u of %u %s%s", w->winner, in, w->decided,
+                        w->conditions, conditions,
+                        w->decided < w->conditions ? ", and the rest has no clear winner" : "");
 }
 
 bool verdict_is_less_safe(const struct verdict *v, uint32_t group, const uint32_t *others,
@@ -155,17 +155,17 @@ static const char *safety_headline(struct arena *arena, const struct verdict *v,
         safe_cells += own;
         if (own == c->value_count)
             name = safe_curves++ == 0 ? c->names[i]
-                                      : builder_format(arena, "%s and %s", name, c->names[i]);
+                                      : arena_format(arena, "%s and %s", name, c->names[i]);
     }
     if (safe_cells == 0 || safe_cells == cells || w->conditions == 0)
         return NULL;
     const bool names_all = safe_cells == safe_curves * c->value_count;
     const bool is_short = safe_curves == 1 || (safe_curves == 2 && strchr(name, ',') == NULL);
     if (!names_all || !is_short)
-        name = builder_format(arena, "%u of the %u variants", safe_cells / w->conditions,
-                              cells / w->conditions);
-    return builder_format(arena, "Only %s had no split brain under any of the %u conditions", name,
-                          w->conditions);
+        name = arena_format(arena, "%u of the %u variants", safe_cells / w->conditions,
+                            cells / w->conditions);
+    return arena_format(arena, "Only %s had no split brain under any of the %u conditions", name,
+                        w->conditions);
 }
 
 /* Wins under some conditions must not hide split brain under another one. */
@@ -177,8 +177,8 @@ static const char *with_reservation(struct arena *arena, const struct verdict *v
         const unsigned curve = i / c->value_count;
         const unsigned unsafe = v->is_best[c->groups[i]] ? count_split_brain(v, curve) : 0;
         if (unsafe > 0)
-            return builder_format(arena, "%s; but %s had split brain under %s", headline,
-                                  c->names[curve], phrase_counted(unsafe, "condition").text);
+            return arena_format(arena, "%s; but %s had split brain under %s", headline,
+                                c->names[curve], phrase_counted(unsafe, "condition").text);
     }
     return headline;
 }
@@ -192,8 +192,8 @@ struct answer leaders_of_one_curve(struct arena *arena, const struct verdict *v)
     if (unsafe == 0)
         return (struct answer){.headline = ran, .summary = ran};
     return (struct answer){
-        .headline = builder_format(arena, "The cluster had split brain under %u of %u conditions",
-                                   unsafe, v->grid.count * v->grid.value_count)};
+        .headline = arena_format(arena, "The cluster had split brain under %u of %u conditions",
+                                 unsafe, v->grid.count * v->grid.value_count)};
 }
 
 /* Whether a curve beats its rival under some condition, and neither loses nor has a trade-off under
@@ -265,23 +265,23 @@ static struct answer answer_of(struct arena *arena, const struct contenders *gri
     if (safety != NULL) {
         a.headline = safety;
     } else if (dominant != NULL) {
-        a.headline = builder_format(arena, "%s does best", dominant);
-        a.reason = builder_format(arena,
-                                  "it beats each other variant under some of the %u conditions, "
-                                  "and is clearly worse under none",
-                                  w->conditions);
+        a.headline = arena_format(arena, "%s does best", dominant);
+        a.reason = arena_format(arena,
+                                "it beats each other variant under some of the %u conditions, "
+                                "and is clearly worse under none",
+                                w->conditions);
     } else if (w->decided + w->trade_offs + w->unsafe == 0) {
         a.summary = a.headline;
     } else if (has_columns && !w->winners_differ) {
         a.headline = with_reservation(arena, v, a.headline);
     }
     if (w->trade_offs > 0 && safety == NULL)
-        a.caveats[CAVEAT_CONDITIONS] = builder_format(
+        a.caveats[CAVEAT_CONDITIONS] = arena_format(
             arena, "There is a trade-off in %u of %u cases; `compare --prefer METRIC` decides it.",
             w->trade_offs, w->conditions);
     const bool headline_explains = safety != NULL && w->has_lucky_winner;
     if (w->unsafe > 0 && !headline_explains)
-        a.caveats[CAVEAT_NO_STAR] = builder_format(
+        a.caveats[CAVEAT_NO_STAR] = arena_format(
             arena,
             "In %u of %u cases, the best value comes with split brain%s, so it does not count.",
             w->unsafe, w->conditions, w->has_lucky_winner ? " in some row" : "");

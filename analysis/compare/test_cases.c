@@ -17,7 +17,7 @@ static void add_expectation(struct junit *tests, struct junit_case c,
     else if (r->result != CHECK_PASSED && r->sometimes)
         c.failure = "no run showed it";
     else if (r->result != CHECK_PASSED)
-        c.failure = builder_format(
+        c.failure = arena_format(
             tests->arena, "%" PRIu64 " of %s failed, %" PRIu64 " undecided", r->failed,
             phrase_counted(r->passed + r->failed + r->undecided, "run").text, r->undecided);
     junit_add(tests, c);

@@ -75,7 +75,7 @@ static const char *find_obstacle(const struct run_groups *groups, const struct c
             = metric_is_outage(c->preferred)
               && (own->traits.writes || strstr(c->preferred->name, "write") == NULL);
         if (had_no_outage ? own->preferred.is_unknown : own->preferred.is_missing)
-            return builder_format(arena, "%s has no value for %s", own->name, c->preferred->name);
+            return arena_format(arena, "%s has no value for %s", own->name, c->preferred->name);
     }
     return NULL;
 }
@@ -168,11 +168,11 @@ static const char *baseline_caveat(const struct deciding *d, const struct candid
         return NULL;
     for (size_t i = 0; i < c->count; i++)
         if (i != j->best && is_only_faster(&c->all[j->best], &c->all[i]))
-            return builder_format(d->arena,
-                                  "The first variant%s, %s, counts as your present settings; see "
-                                  "`compare --baseline`.",
-                                  today > 0 ? " that passes" : "",
-                                  d->groups->groups[today].spoken_name);
+            return arena_format(d->arena,
+                                "The first variant%s, %s, counts as your present settings; see "
+                                "`compare --baseline`.",
+                                today > 0 ? " that passes" : "",
+                                d->groups->groups[today].spoken_name);
     return NULL;
 }
 
@@ -182,7 +182,7 @@ static struct answer choose(const struct deciding *d, const struct candidates *s
     const struct contenders *c = &some->contenders;
     struct verdict *v = d->verdict;
     if (wins_by_missing(c, j))
-        return refusal(builder_format(
+        return refusal(arena_format(
             d->arena, "%s does best, but fewer faults took effect in it than in another variant",
             c->all[j->best].name));
     struct answer a = sentences_answer(d->arena, c, j, some->baseline);
@@ -240,8 +240,8 @@ static const char *as_clause(struct arena *arena, const struct answer *a)
     const char *const openings[] = {"Choose ", "The ", "There ", "No ", "Less ", "Every "};
     for (size_t i = 0; i < sizeof openings / sizeof *openings; i++)
         if (starts_with(a->headline, openings[i]))
-            return builder_format(arena, "%c%s", tolower((unsigned char) *a->headline),
-                                  a->headline + 1);
+            return arena_format(arena, "%c%s", tolower((unsigned char) *a->headline),
+                                a->headline + 1);
     return a->headline;
 }
 
@@ -257,12 +257,12 @@ static struct answer count_variants(const struct deciding *d, bool can_rank)
     if (is_ranked && (was_asked || best.recommends)) {
         a = best;
         a.summary = NULL;
-        a.reason = builder_format(d->arena, "of those that %s, %s",
-                                  v->checks.variants_with[CHECK_SKIPPED] > 0 ? "fail none" : "do",
-                                  as_clause(d->arena, &best));
+        a.reason = arena_format(d->arena, "of those that %s, %s",
+                                v->checks.variants_with[CHECK_SKIPPED] > 0 ? "fail none" : "do",
+                                as_clause(d->arena, &best));
     } else if (is_ranked && v->decision != VERDICT_EFFECT) {
         a.caveats[CAVEAT_NO_CHOICE]
-            = builder_format(d->arena, "None is chosen: %s.", as_clause(d->arena, &best));
+            = arena_format(d->arena, "None is chosen: %s.", as_clause(d->arena, &best));
         a.caveats[CAVEAT_BASELINE] = best.caveats[CAVEAT_BASELINE];
     }
     if (a.reason == NULL)
@@ -354,15 +354,15 @@ static bool fits(struct arena *arena, const char *sentence)
 static const char *sentence_of(const struct deciding *d, struct answer *a)
 {
     const char *head = d->groups->count == 1 ? a->headline
-                                             : builder_format(d->arena, "%s (%s)", a->headline,
-                                                              verdict_runs(d->groups).text);
+                                             : arena_format(d->arena, "%s (%s)", a->headline,
+                                                            verdict_runs(d->groups).text);
     if (a->reason != NULL) {
-        const char *whole = builder_format(d->arena, "%s: %s.", head, a->reason);
+        const char *whole = arena_format(d->arena, "%s: %s.", head, a->reason);
         if (fits(d->arena, whole))
             return whole;
     }
     a->reason = NULL;
-    return builder_format(d->arena, "%s.", head);
+    return arena_format(d->arena, "%s.", head);
 }
 
 static void tell_untested(const struct deciding *d)
@@ -386,7 +386,7 @@ static void tell_untested(const struct deciding *d)
     if (*missed == '\0') /* a fault with `chance` may have missed in only one variant */
         missed = gaps_words(d->arena, gaps, c->count, UNTESTED_MISSES);
     if (*missed != '\0')
-        v->answer.caveats[CAVEAT_MISSED] = builder_format(
+        v->answer.caveats[CAVEAT_MISSED] = arena_format(
             d->arena, most == least ? "%.*s" : "%.*s Most affected: %s.",
             (int) strcspn(missed, "\n"), missed, d->groups->groups[most].spoken_name);
     v->answer.caveats[CAVEAT_ENDED_EARLY] = v->ends.words;
@@ -404,9 +404,9 @@ static void decide(const struct deciding *d, const char *missing)
     v->text = v->sentence = sentence_of(d, &v->answer);
     if (v->answer.summary != NULL) {
         const bool needs_runs = caveats[CAVEAT_SIGNIFICANCE] != NULL;
-        v->summary = builder_format(d->arena, "%s (%s)%s.", v->answer.summary,
-                                    verdict_runs(d->groups).text,
-                                    needs_runs ? "; try `sweep --runs auto`" : "");
+        v->summary
+            = arena_format(d->arena, "%s (%s)%s.", v->answer.summary, verdict_runs(d->groups).text,
+                           needs_runs ? "; try `sweep --runs auto`" : "");
     }
     sentences_qualify(d->arena, d->all, d->judgement, &v->answer);
     tell_untested(d);
@@ -420,21 +420,20 @@ static void decide(const struct deciding *d, const char *missing)
     const char *guards = guards_words(d->all, d->groups, d->arena);
     if (guards != NULL)
         caveats[CAVEAT_OTHER_GUARDS]
-            = builder_format(d->arena, "`workload.guard` differs: %s.", guards);
+            = arena_format(d->arena, "`workload.guard` differs: %s.", guards);
     if (guards_hide_late_writes(d->all, d->groups))
         caveats[CAVEAT_LATE_WRITES]
             = LATE_WRITES_NOTE "; add `workload: {interval: 100ms, guard: auto}`.";
     v->handicapped = handicaps_subject(&d->all->handicaps, d->groups, d->arena);
     if (d->all->handicaps.transport_note != NULL)
-        caveats[CAVEAT_TRANSPORT]
-            = builder_format(d->arena, "%s", d->all->handicaps.transport_note);
+        caveats[CAVEAT_TRANSPORT] = arena_format(d->arena, "%s", d->all->handicaps.transport_note);
     if (d->metric != NULL && lengths_differ(d->all))
         caveats[CAVEAT_DURATIONS] = "The variants have different durations.";
     if (d->metric == NULL && variation_of(d->all->all, d->all->count) != VARIES_CONDITIONS)
         caveats[CAVEAT_FAULTS] = d->all->trial;
     for (unsigned i = 0; i < CAVEAT_COUNT; i++)
         if (caveats[i] != NULL)
-            v->text = builder_format(d->arena, "%s %s", v->text, caveats[i]);
+            v->text = arena_format(d->arena, "%s %s", v->text, caveats[i]);
 }
 
 /* ---- Reading --------------------------------------------------------------------------------- */
@@ -452,7 +451,7 @@ static void head_advice(const struct contenders *c, const char *variant, struct 
     } else if (v->choice == 0) {
         v->answer.headline = "The search found no better settings";
     } else {
-        v->answer.headline = builder_format(arena, "Choose %s", variant);
+        v->answer.headline = arena_format(arena, "Choose %s", variant);
         v->decision = VERDICT_CHOOSE;
     }
 }

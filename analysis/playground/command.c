@@ -19,7 +19,7 @@ static const char *named_after(struct arena *arena, const char *scenario, const 
     size_t length = strlen(name);
     if (length > 5 && strcmp(name + length - 5, ".yaml") == 0)
         length -= 5;
-    return builder_format(arena, "%.*s%s", (int) length, name, ending);
+    return arena_format(arena, "%.*s%s", (int) length, name, ending);
 }
 
 /* The page's reader can choose any variant. So the page gets the files of all variants. */

@@ -8,8 +8,8 @@
 
 #include "analysis/base/json.h"
 #include "analysis/base/program_path.h"
-#include "analysis/base/text_stream.h"
 #include "scenarios/language/read/inputs.h"
+#include "scenarios/language/text/text_stream.h"
 
 #define FILE_SIZE_MAX ((size_t) 16 << 20)
 #define PATH_SIZE 4096

@@ -83,9 +83,9 @@ void caveats_mark(struct chart *chart, struct chart_panel *panel, struct point_m
     } else if (point.is_bound || is_untested) {
         marks->bound |= point.is_bound;
         marks->untested |= is_untested;
-        dot.style = builder_format(
-            &chart->arena, "linecolor rgb 'white' pointtype hollow(%u) pointsize %.2f * dot",
-            point.look + 1, HOLE_SHARE * point.size);
+        dot.style = arena_format(&chart->arena,
+                                 "linecolor rgb 'white' pointtype hollow(%u) pointsize %.2f * dot",
+                                 point.look + 1, HOLE_SHARE * point.size);
     } else {
         return;
     }

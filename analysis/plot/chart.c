@@ -40,8 +40,8 @@ __attribute__((format(printf, 2, 0))) static const char *
 words_of(struct chart *chart, const char *format, va_list arguments)
 {
     char buffer[WORDING_TEXT_MAX];
-    return builder_format_list(&chart->arena, wording_text(buffer, &chart->wording, format),
-                               arguments);
+    return arena_format_list(&chart->arena, wording_text(buffer, &chart->wording, format),
+                             arguments);
 }
 
 bool chart_empty(struct chart *chart, const char *format, ...)
@@ -71,7 +71,7 @@ void chart_note(struct chart *chart, const char *format, ...)
     if (chart->notes == NULL)
         chart->notes = note;
     else if (strstr(chart->notes, note) == NULL)
-        chart->notes = builder_format(&chart->arena, "%s %s", chart->notes, note);
+        chart->notes = arena_format(&chart->arena, "%s %s", chart->notes, note);
 }
 
 static bool is_same(const char *a, const char *b)
@@ -146,7 +146,7 @@ void chart_bar(struct chart *chart, struct chart_panel *panel, struct chart_bar 
 
 void chart_mark(struct chart *chart, struct chart_axis *axis, double at, const char *text)
 {
-    const struct chart_mark mark = {at, .text = builder_format(&chart->arena, "%s", text)};
+    const struct chart_mark mark = {at, .text = arena_format(&chart->arena, "%s", text)};
     (void) ARRAY_APPEND(&chart->arena, axis->marks, axis->mark_count, mark);
 }
 

@@ -87,7 +87,7 @@ static void add_names(const struct run_groups *groups, const char *name, struct 
         if (has_parts(groups, &groups->groups[i], name,
                       caption_variant(arena, groups->groups[i].name)))
             (void) ARRAY_APPEND(arena, names->all, names->count,
-                                builder_format(arena, "%s", groups->groups[i].name));
+                                arena_format(arena, "%s", groups->groups[i].name));
     if (names->count == before)
         (void) ARRAY_APPEND(arena, names->all, names->count, name);
 }

@@ -64,7 +64,7 @@ static struct tile tile_of(struct chart *chart, const struct overview *o, uint32
     unsigned i = 0;
     for (; i < f.count && f.all[i].severity != SEVERITY_DOUBT; i++)
         add_text(&tile, unbroken(chart, f.all[i].words), true);
-    add_text(&tile, i > 0 ? builder_format(&chart->arena, "%s: %s", o->grid_label, value) : value,
+    add_text(&tile, i > 0 ? arena_format(&chart->arena, "%s: %s", o->grid_label, value) : value,
              false);
     for (; i < f.count; i++)
         add_text(&tile, unbroken(chart, f.all[i].words), false);

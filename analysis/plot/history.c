@@ -64,7 +64,7 @@ void spans_sort(struct spans *spans)
 
 static const char *keep(const struct reading *r, const char *text)
 {
-    return builder_format(r->arena, "%s", text);
+    return arena_format(r->arena, "%s", text);
 }
 
 /* ---- Leaders and faults ---------------------------------------------------------------------- */
@@ -139,7 +139,7 @@ static void name_by_role(const struct reading *r, const char *kind)
             return;
     EACH_SPAN (fault, r->history->faults)
         if (strcmp(fault->brief, kind) == 0 && !fault->is_named)
-            fault->text = builder_format(r->arena, "%s leader", kind);
+            fault->text = arena_format(r->arena, "%s leader", kind);
 }
 
 /* A span for each entry of `faults`, with only its label; none if this program cannot read the
@@ -204,9 +204,9 @@ static void keep_work(void *context, const struct run_result *result)
     struct reading *r = context;
     for (uint32_t i = 0; i < result->work_period_count; i++) {
         const struct work_row *row = &result->work_periods[i];
-        const struct span span = {SPAN_LEADER, (double) row->begin / 1e9, (double) row->end / 1e9,
-                                  .node = builder_format(r->arena, "n%u", row->node + 1u),
-                                  .term = (int64_t) row->term};
+        const struct span span
+            = {SPAN_LEADER, (double) row->begin / 1e9, (double) row->end / 1e9,
+               .node = arena_format(r->arena, "n%u", row->node + 1u), .term = (int64_t) row->term};
         spans_add(r->arena, &r->work[kinds[row->state]], span);
         if (row->state == WORK_WIND_DOWN) /* no leadership covers it */
             spans_add(r->arena, &r->history->leaders, span);
@@ -304,10 +304,10 @@ static void add_problem(const struct reading *r, enum span_kind kind, const char
         return;
     }
     const char *length
-        = builder_format(r->arena, "%s%s", p.open ? "≥ " : "", phrase_seconds(p.length).text);
+        = arena_format(r->arena, "%s%s", p.open ? "≥ " : "", phrase_seconds(p.length).text);
     spans_add(r->arena, &r->history->lane,
               (struct span){kind, p.begin, p.begin + p.length, .brief = length,
-                            .text = builder_format(r->arena, "%s, %s", name, length)});
+                            .text = arena_format(r->arena, "%s, %s", name, length)});
 }
 
 static bool read_periods(const struct reading *r, enum period_kind period, enum span_kind kind)
@@ -352,8 +352,8 @@ static bool read_storms(const struct reading *r)
     while (selection_next(&rows))
         spans_add(r->arena, &r->history->storms,
                   (struct span){SPAN_STORM, s.begin, s.end,
-                                builder_format(r->arena, "election storm: %lld disruptive rounds",
-                                               (long long) s.rounds),
+                                arena_format(r->arena, "election storm: %lld disruptive rounds",
+                                             (long long) s.rounds),
                                 .brief = "election storm"});
     return selection_close(&rows);
 }

@@ -24,7 +24,7 @@ static unsigned row_of(struct rows *rows, const char *node)
         i++;
     if (i == rows->count)
         (void) ARRAY_APPEND(rows->arena, rows->all, rows->count,
-                            (struct strip){builder_format(rows->arena, "%s", node), .height = 1.5});
+                            (struct strip){arena_format(rows->arena, "%s", node), .height = 1.5});
     return i;
 }
 
@@ -148,7 +148,7 @@ static bool add_others(struct database *database, int64_t run, struct rows *rows
     while (selection_next(&found))
         add(rows, n.node,
             (struct span){SPAN_NONVOTER, n.begin, n.end,
-                          .text = builder_format(rows->arena, "%s", n.status)});
+                          .text = arena_format(rows->arena, "%s", n.status)});
     if (!selection_close(&found))
         return false;
     found = select_regional_leaders(database, run, &r, failure);

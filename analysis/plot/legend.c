@@ -34,7 +34,7 @@ static const char *own_text_in_any_form(struct chart *chart, const char *name)
     const char *value = strchr(name, '=');
     const char *const forms[]
         = {name, caption_variant(&chart->arena, name),
-           builder_format(&chart->arena, "algorithm=%s", name), value != NULL ? value + 1 : ""};
+           arena_format(&chart->arena, "algorithm=%s", name), value != NULL ? value + 1 : ""};
     const char *text = NULL;
     for (size_t i = 0; text == NULL && i < sizeof forms / sizeof *forms; i++)
         text = own_text(chart, forms[i]);
@@ -59,7 +59,7 @@ static const char *with_own_parts(struct chart *chart, const char *name)
     while (*name != '\0') {
         const char *comma = strstr(name, ", ");
         const size_t length = comma != NULL ? (size_t) (comma - name) : strlen(name);
-        const char *part = builder_format(&chart->arena, "%.*s", (int) length, name);
+        const char *part = arena_format(&chart->arena, "%.*s", (int) length, name);
         const char *own = own_text_in_any_form(chart, part);
         fprintf(out, "%s%s", own != NULL ? own : part, comma != NULL ? ", " : "");
         name += length + (comma != NULL ? 2 : 0);
@@ -129,8 +129,8 @@ static bool fail_unused(struct chart *chart, const struct plot_runs *runs, const
     const char *near = nearest_name(given, (size_t) (equals - given), runs->labels, count);
     return failure_set_user(
         failure, "--label `%s` names no variant of this plot; %s", given,
-        near != NULL ? builder_format(&chart->arena, "did you mean `%s`?", near)
-                     : builder_format(&chart->arena, "the first one is `%s`", runs->labels[0]));
+        near != NULL ? arena_format(&chart->arena, "did you mean `%s`?", near)
+                     : arena_format(&chart->arena, "the first one is `%s`", runs->labels[0]));
 }
 
 bool names_check_labels(struct chart *chart, const struct plot_runs *runs, struct failure *failure)
@@ -206,7 +206,7 @@ unsigned legend_look(const struct plot_runs *runs, unsigned series)
 
 const char *legend_style(struct chart *chart, unsigned look)
 {
-    return builder_format(&chart->arena, "linetype %u", look + 1);
+    return arena_format(&chart->arena, "linetype %u", look + 1);
 }
 
 const char *legend_objective(struct chart *chart, const char *text)

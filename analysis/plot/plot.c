@@ -82,7 +82,7 @@ static void explain_emptiness(struct chart *chart, const struct plot_runs *runs)
 {
     const char *why = caveats_reasons(chart, &runs->untested);
     if (*why != '\0')
-        chart->empty = builder_format(&chart->arena, "%s. %s", chart->empty, why);
+        chart->empty = arena_format(&chart->arena, "%s. %s", chart->empty, why);
 }
 
 static bool begin_chart(struct database *database, const struct plot_request *request,

@@ -17,7 +17,7 @@
 static const char *keep(struct plot_runs *runs, const char *text, const char *before)
 {
     return before != NULL && strcmp(before, text) == 0 ? before
-                                                       : builder_format(&runs->arena, "%s", text);
+                                                       : arena_format(&runs->arena, "%s", text);
 }
 
 static bool load_runs(struct database *database, bool all, struct plot_runs *runs,

@@ -243,7 +243,7 @@ static void add_fault_row(struct strips *s, struct fault_group *g, const struct 
         const struct span *first = g->faults.all;
         struct span label = {SPAN_TEXT, first->begin, s->to, g->name, .brief = first->brief};
         if (count_times(g) > 1) {
-            label.text = builder_format(arena, "%s, %u times", g->name, count_times(g));
+            label.text = arena_format(arena, "%s, %u times", g->name, count_times(g));
             label.brief = g->name;
         }
         if (names.spans.count > 0)

@@ -151,8 +151,8 @@ static enum exit_status draw_stored(const struct timeline_request *request)
         stored_repeat_warn(text_err(), &stored, "");
         /* The diagram is passed on without the warning. */
         stored.scenario->title
-            = builder_format(&stored.run.arena, "Differs from stored run %" PRId64 ": %s",
-                             stored.id, stored.scenario->title);
+            = arena_format(&stored.run.arena, "Differs from stored run %" PRId64 ": %s", stored.id,
+                           stored.scenario->title);
         status = stored.run.arena.failed ? cli_fail(EXIT_MACHINE, "out of memory") : status;
     }
     if (status == EXIT_WELL)

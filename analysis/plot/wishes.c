@@ -93,9 +93,9 @@ static const char *style_of(struct laying *l, const struct overlay_cell *cell)
         (void) fail_at(l, cell, chart_words(l->chart, "one of the first %zu labels", SHAPES));
         return NULL;
     }
-    l->labels[l->label_count++] = builder_format(&l->chart->arena, "%s", label);
-    l->styles[i] = builder_format(
-        &l->chart->arena, "linecolor rgb black pointtype %d pointsize 1.2 * dot", shapes[i]);
+    l->labels[l->label_count++] = arena_format(&l->chart->arena, "%s", label);
+    l->styles[i] = arena_format(&l->chart->arena,
+                                "linecolor rgb black pointtype %d pointsize 1.2 * dot", shapes[i]);
     chart_entry(l->chart, (struct chart_entry){l->labels[i], .point = l->styles[i]});
     return l->styles[i];
 }
@@ -175,7 +175,7 @@ bool wishes_set_range(struct chart *chart, struct chart_axis *axis, char name, c
                                 "among them with --variant NAME",
                                 name);
     const char *first
-        = builder_format(&chart->arena, "%.*s", dots == NULL ? 0 : (int) (dots - text), text);
+        = arena_format(&chart->arena, "%.*s", dots == NULL ? 0 : (int) (dots - text), text);
     if (!arena_check(&chart->arena, failure))
         return false;
     if (dots == NULL || !read_place(axis, first, &from) || !read_place(axis, dots + 2, &to))

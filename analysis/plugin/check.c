@@ -4,11 +4,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/base/text_stream.h"
 #include "analysis/plugin/plugin.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/text/limits.h"
+#include "scenarios/language/text/text_stream.h"
 #include "sim/distribution.h"
 
 #define TABLE_MAX 1000u

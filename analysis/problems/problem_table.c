@@ -477,7 +477,7 @@ static struct problem_row problem_row_of(struct arena *arena, const struct wordi
     writers[topic](&w);
     w.row.text = builder_close(&b);
     char label[WORDING_TEXT_MAX];
-    w.row.label = builder_format(arena, "%s", wording_text(label, wording, problem_labels[topic]));
+    w.row.label = arena_format(arena, "%s", wording_text(label, wording, problem_labels[topic]));
     return w.row;
 }
 

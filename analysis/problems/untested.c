@@ -378,7 +378,7 @@ const char *untested_words(struct arena *arena, const struct untested *u, unsign
                    ", so its length is only a lower bound. Unless the cluster stays down, increase "
                    "`duration`, or set `settle`.");
     const char *lines = builder_close(&b);
-    return *lines == '\0' ? lines : builder_format(arena, "%.*s", (int) strlen(lines) - 1, lines);
+    return *lines == '\0' ? lines : arena_format(arena, "%.*s", (int) strlen(lines) - 1, lines);
 }
 
 bool untested_print_misses(FILE *out, const struct run_record *record)

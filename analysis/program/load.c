@@ -30,7 +30,7 @@ const char *program_find_library(struct arena *arena, const char *language)
     const char *found = NULL;
     for (const char *const *place = beside; folder != NULL && found == NULL && *place != NULL;
          place++) {
-        const char *path = builder_format(arena, "%s%s%s", folder, *place, language);
+        const char *path = arena_format(arena, "%s%s%s", folder, *place, language);
         if (access(path, R_OK) == 0)
             found = path;
     }
@@ -42,8 +42,8 @@ static const char *where_libraries_are_missing(struct arena *arena)
 {
     char *folder = program_folder();
     const char *from = folder != NULL ? folder : "the folder of conclave";
-    const char *text = builder_format(arena, "Conclave's libraries are neither in %s%s nor in %s%s",
-                                      from, beside[0], from, beside[1]);
+    const char *text = arena_format(arena, "Conclave's libraries are neither in %s%s nor in %s%s",
+                                    from, beside[0], from, beside[1]);
     free(folder);
     return text;
 }
@@ -69,7 +69,7 @@ static bool offer_library(const char *variable, const char *language)
     struct arena arena = {0};
     const char *before = getenv(variable), *path = program_find_library(&arena, language);
     if (path != NULL && before != NULL && *before != '\0')
-        path = builder_format(&arena, "%s:%s", before, path);
+        path = arena_format(&arena, "%s:%s", before, path);
     const bool good = !arena.failed && (path == NULL || setenv(variable, path, 1) == 0);
     arena_free(&arena);
     return good;

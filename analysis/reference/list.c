@@ -295,7 +295,7 @@ static void list_stories(struct listing *l)
               "The conformance suite: one scripted test for each rule; --program COMMAND tests "
               "your own code");
     for (size_t i = 0; i < all.count; i++)
-        list_scenario(l, builder_format(&all.arena, "stories/%s", all.names[i]));
+        list_scenario(l, arena_format(&all.arena, "stories/%s", all.names[i]));
     shipped_free(&all);
 }
 

@@ -179,10 +179,10 @@ static void add_row(struct report *r, struct grid *g, const struct watch *w)
     struct builder b;
     wording_put(builder_open(&b, &r->arena), &r->groups.wording, w->alert->text);
     GRID_CELL(g, .text = builder_close(&b));
-    GRID_CELL(g, .markup = builder_format(&r->arena, "<strong>%s</strong>",
-                                          alarms      ? "ALERT"
-                                          : count > 0 ? "NOTE"
-                                                      : "OK"));
+    GRID_CELL(g, .markup = arena_format(&r->arena, "<strong>%s</strong>",
+                                        alarms      ? "ALERT"
+                                        : count > 0 ? "NOTE"
+                                                    : "OK"));
     FILE *out = builder_open(&b, &r->arena);
     for (uint32_t i = 0; i < r->groups.count; i++)
         if (w->raised[i].tripped > 0 && report_entry(out, entry++, count))

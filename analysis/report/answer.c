@@ -93,7 +93,7 @@ static const char *find_key(const char *settings, const char *line)
 
 static void write_setting(struct report *r, const char *heading, const char *line, const char *ends)
 {
-    const char *part = builder_format(&r->arena, "%.*s", (int) strcspn(line, ends), line);
+    const char *part = arena_format(&r->arena, "%.*s", (int) strcspn(line, ends), line);
     fprintf(r->out, "%s<dd><code>%s</code></dd>\n", heading, report_text(r, part));
 }
 
@@ -105,7 +105,7 @@ static const char *settings_of(struct report *r, const struct run_group *own,
     if (find_key(settings, "algorithm=") != NULL
         || find_key(other->texts[GROUP_SETTINGS], "algorithm=") == NULL)
         return settings;
-    return builder_format(&r->arena, "algorithm=%s\n%s", own->texts[GROUP_ALGORITHM], settings);
+    return arena_format(&r->arena, "algorithm=%s\n%s", own->texts[GROUP_ALGORITHM], settings);
 }
 
 /* Nobody can unset a system. */

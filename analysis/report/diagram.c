@@ -39,8 +39,8 @@ static const char *choose_window(struct report *r, const struct run_record *run,
     const uint64_t worst = worst_election(&run->result);
     if (run->result.election_count == 0 || !timeline_choose_election(t, run, worst, r->failure))
         return NULL;
-    return builder_format(&r->arena, "Election %" PRIu64,
-                          (uint64_t) timeline_election(&run->result, worst, r->failure)->number);
+    return arena_format(&r->arena, "Election %" PRIu64,
+                        (uint64_t) timeline_election(&run->result, worst, r->failure)->number);
 }
 
 static void write_figure(struct report *r, struct timeline *t, const struct run_record *run,

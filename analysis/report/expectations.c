@@ -36,7 +36,7 @@ static struct expected *find(struct expectations *e, const char *text, int64_t r
     }
     struct arena *arena = &e->report->arena;
     const struct expected new
-        = {.text = builder_format(arena, "%s", text),
+        = {.text = arena_format(arena, "%s", text),
            .run = run,
            .outcomes = arena_array(arena, e->report->groups.count, sizeof *new.outcomes)};
     e->last = e->count;
@@ -127,8 +127,8 @@ static void add_row(struct report *r, struct grid *g, const struct expected *e)
         entries += e->outcomes[i].failed + e->outcomes[i].undecided > 0;
     }
     GRID_CELL(g, .row_kind = good ? "pass" : "alert",
-              .markup = builder_format(&r->arena, "%s<code>%s</code>",
-                                       e->sometimes ? "sometimes: " : "", report_text(r, e->text)));
+              .markup = arena_format(&r->arena, "%s<code>%s</code>",
+                                     e->sometimes ? "sometimes: " : "", report_text(r, e->text)));
     GRID_CELL(g, .markup = good ? "<strong>PASS</strong>" : "<strong>FAIL</strong>");
     struct builder b;
     FILE *out = builder_open(&b, &r->arena);

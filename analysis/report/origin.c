@@ -13,8 +13,7 @@ static void add_variant(struct report *r, struct grid *g, const struct run_group
     grid_add(g, "%" PRId64, d->nodes);
     grid_add(g, "%s", phrase_seconds(d->duration).text);
     grid_add(g, "%" PRIu64, group->runs);
-    GRID_CELL(g,
-              .markup = builder_format(&r->arena, "<code>%s</code>", report_text(r, d->settings)));
+    GRID_CELL(g, .markup = arena_format(&r->arena, "<code>%s</code>", report_text(r, d->settings)));
     grid_add(g, "%s", d->version);
 }
 

@@ -110,9 +110,9 @@ static bool write_over_time(struct report *r, const char *kind, const char *subj
                                              " variants, with the worst one of each algorithm.",
                                              r->groups.count);
     const char *caption
-        = builder_format(&r->arena, "%s%s.%s", subject,
-                         r->overview.seeds > 1 ? " with the seed of the worst run" : ", and when",
-                         r->sample != NULL ? part.text : "");
+        = arena_format(&r->arena, "%s%s.%s", subject,
+                       r->overview.seeds > 1 ? " with the seed of the worst run" : ", and when",
+                       r->sample != NULL ? part.text : "");
     return write_plot(r, kind, caption,
                       (struct plot_request){
                           .variants = r->sample, .has_seed = true, .seed = report_worst_seed(r)});

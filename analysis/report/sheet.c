@@ -69,7 +69,7 @@ void sheet_put(const struct sheet *sheet, enum sheet_block block, const char *fo
 {
     va_list list;
     va_start(list, format);
-    const char *text = begin_block(sheet, block, builder_format_list(sheet->arena, format, list));
+    const char *text = begin_block(sheet, block, arena_format_list(sheet->arena, format, list));
     va_end(list);
     (sheet->markdown ? markdown_escape : xml_escape)(sheet->out, text);
     end_block(sheet, block);
@@ -79,7 +79,7 @@ void sheet_add_name(struct sheet *sheet, const char *path)
 {
     for (; *path != '\0'; path += strspn(path, "/")) {
         const size_t length = strcspn(path, "/");
-        const char *part = builder_format(sheet->arena, "%.*s", (int) length, path);
+        const char *part = arena_format(sheet->arena, "%.*s", (int) length, path);
         if (strchr(part, '`') != NULL)
             (void) ARRAY_APPEND(sheet->arena, sheet->names, sheet->name_count, part);
         path += length;
@@ -117,7 +117,7 @@ static struct span take_span(const struct sheet *sheet, const char **text)
         = opens && *end == '`' && end > begin + 1 && begin + strcspn(begin, "\r\n") > end;
     *text = end + is_code;
     begin += is_code;
-    return (struct span){builder_format(sheet->arena, "%.*s", (int) (end - begin), begin), is_code};
+    return (struct span){arena_format(sheet->arena, "%.*s", (int) (end - begin), begin), is_code};
 }
 
 /* Markdown cannot escape inside of code, so code with a backquote becomes plain text. */
@@ -199,7 +199,7 @@ void sheet_put_code(const struct sheet *sheet, const char *lines)
 
 static void put_step(const struct sheet *sheet, unsigned number, const struct sheet_step *step)
 {
-    const char *mark = sheet->markdown ? builder_format(sheet->arena, "%u. ", number) : "<li>";
+    const char *mark = sheet->markdown ? arena_format(sheet->arena, "%u. ", number) : "<li>";
     const int indent = (int) strlen(mark);
     fputs(mark, sheet->out);
     if (*step->warning != '\0') {

@@ -234,15 +234,15 @@ static const char *note_of(struct arena *arena, const struct column_tables *tabl
     /* The price of many changes can exceed the length of a run. */
     const char *parts = "";
     if (strcmp(t->metric->name, "lost_time") == 0 && h->runs > 0)
-        parts = builder_format(
-            arena, "%s%s without a leader or writes, plus the assumed cost of %s",
-            bounded ? "; " : "", phrase_seconds(problems_time_down(h) / (double) h->runs).text,
-            changes_of(h).text);
-    return builder_format(
-        arena, "%s%s%s%s",
-        bounded ? figure_interval(t->metric->unit, row->low, row->high).text : "", parts,
-        open ? phrase_format(" (%" PRIu64 " did not end)", row->censored).text : "",
-        two ? " (with split brain)" : "");
+        parts = arena_format(arena, "%s%s without a leader or writes, plus the assumed cost of %s",
+                             bounded ? "; " : "",
+                             phrase_seconds(problems_time_down(h) / (double) h->runs).text,
+                             changes_of(h).text);
+    return arena_format(arena, "%s%s%s%s",
+                        bounded ? figure_interval(t->metric->unit, row->low, row->high).text : "",
+                        parts,
+                        open ? phrase_format(" (%" PRIu64 " did not end)", row->censored).text : "",
+                        two ? " (with split brain)" : "");
 }
 
 static void add_figure(struct grid *g, const struct column_tables *tables, size_t figure,
@@ -262,8 +262,8 @@ static void add_figure(struct grid *g, const struct column_tables *tables, size_
                   .note = bias == BIAS_SPLIT_BRAIN ? "(with split brain)" : NULL);
         return;
     }
-    GRID_CELL(g, .text = builder_format(g->arena, "%s", table_figure_text(t, row).text),
-              .order = builder_format(g->arena, "%.12g", row->estimate), .bold = true,
+    GRID_CELL(g, .text = arena_format(g->arena, "%s", table_figure_text(t, row).text),
+              .order = arena_format(g->arena, "%.12g", row->estimate), .bold = true,
               .mark = mark_of(tables, figure, index),
               .note = note_of(g->arena, tables, figure, index));
 }
@@ -296,15 +296,15 @@ static void write_table(struct report *r, const struct column_tables *tables, co
         struct builder about;
         wording_put(builder_open(&about, &r->arena), &r->groups.wording,
                     tables->of[c].metric->about);
-        GRID_CELL(&g, .text = builder_format(&r->arena, "%s", columns_label(tables, c).text),
+        GRID_CELL(&g, .text = arena_format(&r->arena, "%s", columns_label(tables, c).text),
                   .tip = builder_close(&about));
         alignment[strlen(alignment)] = 'l';
     }
     for (size_t i = 0; i < r->groups.count; i++) {
         GRID_CELL(&g, .text = report_name(r->groups.groups[i].short_name));
         const char *untested
-            = builder_format(&r->arena, "%" PRIu64 " not fully tested", tables->untested[i]);
-        GRID_CELL(&g, .text = builder_format(&r->arena, "%" PRIu64, r->groups.groups[i].runs),
+            = arena_format(&r->arena, "%" PRIu64 " not fully tested", tables->untested[i]);
+        GRID_CELL(&g, .text = arena_format(&r->arena, "%" PRIu64, r->groups.groups[i].runs),
                   .bold = true, .note = tables->untested[i] > 0 ? untested : NULL);
         for (size_t c = 0; c < COLUMN_COUNT; c++)
             if (is_shown(tables, c, part))

@@ -44,10 +44,10 @@ static const char *unwatched_problems(struct arena *arena, const struct scenario
             continue;
         const struct phrase runs
             = phrase_format(" in %" PRIu64 " of %" PRIu64 " runs", row->runs, table->runs);
-        text = builder_format(arena, "%s%s%s%s", text, *text != '\0' ? " and " : "",
-                              problem_labels[row->topic], table->runs > 1 ? runs.text : "");
+        text = arena_format(arena, "%s%s%s%s", text, *text != '\0' ? " and " : "",
+                            problem_labels[row->topic], table->runs > 1 ? runs.text : "");
     }
-    return *text != '\0' ? builder_format(arena, "%s, which no goal covers", text) : text;
+    return *text != '\0' ? arena_format(arena, "%s, which no goal covers", text) : text;
 }
 
 static void write_fixed_times(FILE *out, const struct scenario *s)
@@ -74,7 +74,7 @@ struct caveats caveats_of_bases(struct arena *arena, const struct scenario *s)
 
 const char *caveats_join_notes(struct arena *arena, const char *notes, const char *more)
 {
-    return strstr(notes, more) != NULL ? notes : builder_format(arena, "%s%s", notes, more);
+    return strstr(notes, more) != NULL ? notes : arena_format(arena, "%s%s", notes, more);
 }
 
 /* The notes of a base have its questions already. */

@@ -79,14 +79,14 @@ static const char *sample_words(const struct distributions *d, const struct summ
     size_t open = 0;
     if (row->sample_count == 0)
         return row->count < d->runs
-                   ? builder_format(d->arena, "; in %zu of %s", row->count, runs.text)
+                   ? arena_format(d->arena, "; in %zu of %s", row->count, runs.text)
                    : "";
     for (size_t i = 0; i < row->sample_count; i++)
         open += row->samples[i].open;
     const char *noun = metric_is_failover(one->metric) ? "failover" : "sample";
-    const char *words = builder_format(d->arena, "; %s in %s",
-                                       phrase_counted(row->sample_count, noun).text, runs.text);
-    return open > 0 ? builder_format(d->arena, "%s, %zu unfinished", words, open) : words;
+    const char *words = arena_format(d->arena, "; %s in %s",
+                                     phrase_counted(row->sample_count, noun).text, runs.text);
+    return open > 0 ? arena_format(d->arena, "%s, %zu unfinished", words, open) : words;
 }
 
 static const char *text_of(const struct distributions *d, const struct summed_metric *one)
@@ -124,7 +124,7 @@ const struct problem_row *distributions_rows(struct distributions *d, size_t *co
         d->arena->failed |= !table_row_compute(&table, &one->row);
         if (!one->is_asked && one->row.count == 0)
             continue;
-        const char *family = builder_format(d->arena, "%s", label_of_family(one->metric).text);
+        const char *family = arena_format(d->arena, "%s", label_of_family(one->metric).text);
         const struct problem_row row
             = {.label = one->is_asked ? one->metric->name : family, .text = text_of(d, one)};
         (void) ARRAY_APPEND(d->arena, rows, added, row);

@@ -18,8 +18,8 @@
 static const char *joined(struct arena *arena, const char *first, const char *between,
                           const char *second)
 {
-    return builder_format(arena, "%s%s%s", first, *first != '\0' && *second != '\0' ? between : "",
-                          second);
+    return arena_format(arena, "%s%s%s", first, *first != '\0' && *second != '\0' ? between : "",
+                        second);
 }
 
 static const char *runs_of(struct arena *arena, const struct tally *tally)
@@ -29,12 +29,12 @@ static const char *runs_of(struct arena *arena, const struct tally *tally)
     if (all == 1)
         return failed > 0 ? "" : "undecided";
     if (failed == 0)
-        return builder_format(arena, "undecided in %" PRIu64 " of %" PRIu64 " runs",
-                              tally->undecided, all);
-    return builder_format(arena, "in %" PRIu64 " of %" PRIu64 " runs%s", failed, all,
-                          tally->undecided > 0
-                              ? phrase_format(", and undecided in %" PRIu64, tally->undecided).text
-                              : "");
+        return arena_format(arena, "undecided in %" PRIu64 " of %" PRIu64 " runs", tally->undecided,
+                            all);
+    return arena_format(arena, "in %" PRIu64 " of %" PRIu64 " runs%s", failed, all,
+                        tally->undecided > 0
+                            ? phrase_format(", and undecided in %" PRIu64, tally->undecided).text
+                            : "");
 }
 
 /* Standard input cannot be read again. */
@@ -48,7 +48,7 @@ struct failed_goal failed_expectation(struct arena *arena, const struct scenario
                                       uint32_t index, uint64_t seed)
 {
     return (struct failed_goal){.text
-                                = builder_format(arena, "%s", scenario->expectations[index].text),
+                                = arena_format(arena, "%s", scenario->expectations[index].text),
                                 .expectation = index,
                                 .value = "",
                                 .runs = "",
@@ -103,7 +103,7 @@ static const char *undecided_words(struct arena *arena, const struct run_record 
     char own[WORDING_TEXT_MAX];
     if (record->prognosis == PROGNOSIS_STAYS_DOWN && !result_never_led(&record->result))
         return "The cluster stays down.";
-    return builder_format(
+    return arena_format(
         arena, "It is undecided, because %s.",
         wording_text(own, &record->scenario->wording, summary_undecided_text(record, expectation)));
 }
@@ -120,10 +120,10 @@ void failed_goal_measure(struct arena *arena, const struct run_record *record,
         return;
     const struct metric_value *value = &record->result.metrics[goal->metric - metric_infos];
     if (value->defined)
-        goal->value = builder_format(arena, "%s%s%s", is_alone ? "" : goal->metric->name,
-                                     is_alone ? "" : " is ",
-                                     phrase_metric_value(goal->metric->unit, value).text);
-    goal->hint = builder_format(arena, "%s", uptime_hint(record, goal).text);
+        goal->value = arena_format(arena, "%s%s%s", is_alone ? "" : goal->metric->name,
+                                   is_alone ? "" : " is ",
+                                   phrase_metric_value(goal->metric->unit, value).text);
+    goal->hint = arena_format(arena, "%s", uptime_hint(record, goal).text);
 }
 
 static bool is_program(const struct scenario *scenario)
@@ -173,7 +173,7 @@ bool failed_goal_repeat(struct arena *arena, const struct scenario *scenario,
 const char *failed_goal_headline(struct arena *arena, const struct failed_goal *goal)
 {
     const char *evidence = joined(arena, goal->value, ", ", goal->runs);
-    return builder_format(arena, "%s%s", joined(arena, goal->text, ": ", evidence), goal->hint);
+    return arena_format(arena, "%s%s", joined(arena, goal->text, ": ", evidence), goal->hint);
 }
 
 const char *failed_goal_lines(struct arena *arena, struct palette p, const struct failed_goal *goal)

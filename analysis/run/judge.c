@@ -79,8 +79,8 @@ static void judge_gaps(const struct run_sums *sums, const struct tally *tallies,
         return;
     if (sums->untested.incomplete > 0)
         fail_together(sums,
-                      builder_format(sums->arena, "--strict: %s\n",
-                                     untested_words(sums->arena, &sums->untested, UNTESTED_ALL)),
+                      arena_format(sums->arena, "--strict: %s\n",
+                                   untested_words(sums->arena, &sums->untested, UNTESTED_ALL)),
                       STRICT_REASON, c);
     if (skips || untested_any(&sums->untested))
         fail_together(sums,
@@ -182,11 +182,10 @@ static bool explain_goals(const struct run_sums *sums, struct judge_style style,
         if (i < FAILED_GOALS_EXPLAINED
             && !failed_goal_repeat(arena, sums->scenario, &limits, &c->goals[i], failure))
             return false;
-        c->goal_lines = builder_format(arena, "%s%s", c->goal_lines,
-                                       failed_goal_lines(arena, style.palette, &c->goals[i]));
-        c->plain_goal_lines
-            = builder_format(arena, "%s%s", c->plain_goal_lines,
-                             failed_goal_lines(arena, palette(false), &c->goals[i]));
+        c->goal_lines = arena_format(arena, "%s%s", c->goal_lines,
+                                     failed_goal_lines(arena, style.palette, &c->goals[i]));
+        c->plain_goal_lines = arena_format(arena, "%s%s", c->plain_goal_lines,
+                                           failed_goal_lines(arena, palette(false), &c->goals[i]));
     }
     return true;
 }

@@ -83,7 +83,7 @@ const char *run_repeat_command(struct arena *arena, const struct run_request *re
     const char *command = repeat_command(arena, record->scenario, record->result.seed);
     if (record->result.status != WORLD_EVENT_LIMIT)
         return command;
-    return builder_format(arena, "%s --max-events %" PRIu64, command, request->events_max);
+    return arena_format(arena, "%s --max-events %" PRIu64, command, request->events_max);
 }
 
 static bool drops_runs(const struct run_request *request, const struct scenario *scenario)

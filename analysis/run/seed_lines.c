@@ -45,8 +45,7 @@ const char *seeds_untested_lines(struct arena *arena, const struct scenario *sce
         = untested_words(arena, untested, UNTESTED_MISSES | UNTESTED_ENDED_EARLY | UNTESTED_CLIENT);
     for (uint32_t i = 0; untested->runs > 1 && i < scenario_expect_count(scenario); i++)
         if (scenario->expectations[i].sometimes && tallies[i].shown == 0)
-            lines
-                = builder_format(arena,
+            lines = arena_format(arena,
                                  "%s%sNo run showed `sometimes: %s`. `sweep` fails for that; "
                                  "`run` does so only with --strict.",
                                  lines, *lines == '\0' ? "" : "\n", scenario->expectations[i].text);

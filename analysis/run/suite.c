@@ -22,7 +22,7 @@ static void refuse(struct suite *s, const struct diagnostics *wrong, struct suit
 {
     if (wrong->unfit > 0) {
         c->outcome = SUITE_SKIPPED;
-        c->detail = builder_format(&s->arena, "%s", wrong->items[wrong->unfit - 1].message);
+        c->detail = arena_format(&s->arena, "%s", wrong->items[wrong->unfit - 1].message);
         return;
     }
     struct builder b;
@@ -38,8 +38,8 @@ static void refuse(struct suite *s, const struct diagnostics *wrong, struct suit
 static void take_names(struct suite *s, const struct loaded *loaded, struct suite_case *c)
 {
     const char *title = document_title(loaded->document);
-    c->file = builder_format(&s->arena, "%s", loaded->source.name);
-    c->title = builder_format(&s->arena, "%s", title);
+    c->file = arena_format(&s->arena, "%s", loaded->source.name);
+    c->title = arena_format(&s->arena, "%s", title);
 }
 
 /* ---- `run` ----------------------------------------------------------------------------------- */
@@ -108,7 +108,7 @@ static enum exit_status run_stored(struct suite *s, struct suite_case *c)
     enum exit_status status = load_stored_asked(&s->run->load, &stored);
     if (status == EXIT_WELL) {
         const struct loaded file = load_stored_file(&stored);
-        c->title = builder_format(&s->arena, "%s", stored.scenario->title);
+        c->title = arena_format(&s->arena, "%s", stored.scenario->title);
         status = run_made(s, &file, stored.scenario, c);
     }
     load_stored_free(&stored);
@@ -123,7 +123,7 @@ static enum exit_status check_file(struct suite *s, const struct loaded *loaded,
     unsigned warnings;
     const enum exit_status status = check_loaded(s->check, loaded, found, &warnings);
     if (warnings > 0)
-        c->detail = builder_format(&s->arena, "%s", phrase_counted(warnings, "warning").text);
+        c->detail = arena_format(&s->arena, "%s", phrase_counted(warnings, "warning").text);
     if (warnings > 0 && s->strict) {
         c->outcome = SUITE_FAILED;
         c->reason = "--strict: it has warnings";

@@ -71,7 +71,7 @@ static bool list_folder(struct arena *arena, const char *folder, struct suite_fi
     for (const struct dirent *e; (e = readdir(directory)) != NULL;)
         if (*e->d_name != '.')
             (void) ARRAY_APPEND(arena, entries->paths, entries->count,
-                                builder_format(arena, "%s%s%s", folder, slash, e->d_name));
+                                arena_format(arena, "%s%s%s", folder, slash, e->d_name));
     (void) closedir(directory);
     if (entries->count > 0)
         qsort(entries->paths, entries->count, sizeof *entries->paths, by_name);

@@ -241,9 +241,9 @@ void suite_print_reason(const struct suite_report *r, struct arena *arena, FILE 
     while (c->outcome != SUITE_FAILED)
         c++;
     const struct phrase more = phrase_format(" (and %zu more)", failed - 1);
-    const char *reason = c->goal_count > 0 ? "" : builder_format(arena, ": %s", c->reason);
+    const char *reason = c->goal_count > 0 ? "" : arena_format(arena, ": %s", c->reason);
     summary_print_reason(
-        out, builder_format(arena, "%s%s%s", c->file, reason, failed > 1 ? more.text : ""));
+        out, arena_format(arena, "%s%s%s", c->file, reason, failed > 1 ? more.text : ""));
 }
 
 static const char *or_null(const char *text)
@@ -268,7 +268,7 @@ static const char *detail_with_goals(const struct suite_case *c, struct arena *a
         return c->detail;
     const size_t length = strlen(c->detail);
     const char *gap = length == 0 || c->detail[length - 1] == '\n' ? "" : "\n";
-    return builder_format(arena, "%s%s%s", c->detail, gap, c->plain_goal_lines);
+    return arena_format(arena, "%s%s%s", c->detail, gap, c->plain_goal_lines);
 }
 
 void suite_print_json(const struct suite_report *r, struct arena *arena, FILE *out)
@@ -313,7 +313,7 @@ static const char *class_of(const struct suite_case *c, const char *name, struct
 {
     if (c->path == NULL)
         return name;
-    return is_file_name(c, name) ? c->path : builder_format(arena, "%s: %s", c->path, name);
+    return is_file_name(c, name) ? c->path : arena_format(arena, "%s: %s", c->path, name);
 }
 
 /* A scenario that did not run is a single test case. */

@@ -38,7 +38,7 @@ __attribute__((format(printf, 3, 4))) static void add(struct account *a, sim_ns 
 {
     va_list arguments;
     va_start(arguments, format);
-    const struct account_line line = {at, builder_format_list(a->arena, format, arguments)};
+    const struct account_line line = {at, arena_format_list(a->arena, format, arguments)};
     va_end(arguments);
     (void) ARRAY_APPEND(a->arena, a->lines, a->count, line);
 }
@@ -128,7 +128,7 @@ static void account_omit_messages(struct account *a)
         const char *text = a->lines[i].text, *last = strrchr(text, ',');
         const bool is_election = strncmp(text, "election ", strlen("election ")) == 0;
         if (is_election && last != NULL && strstr(last, " messages") != NULL)
-            a->lines[i].text = builder_format(a->arena, "%.*s", (int) (last - text), text);
+            a->lines[i].text = arena_format(a->arena, "%.*s", (int) (last - text), text);
     }
 }
 

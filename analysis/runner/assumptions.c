@@ -34,7 +34,7 @@ static void add(const struct finder *f, struct assumed found)
 static const char *value_text(const struct finder *f, const struct yaml *value)
 {
     if (value->kind == YAML_SCALAR && value->plain)
-        return builder_format(f->arena, "%s", value->text);
+        return arena_format(f->arena, "%s", value->text);
     struct builder b;
     yaml_write(builder_open(&b, f->arena), value);
     return builder_close(&b);
@@ -102,9 +102,9 @@ static struct guess_rule rule_of(const struct finder *f, const struct guess *gue
         = unit != NULL && strspn(guess->value->text, "-0123456789.") == guess->value->length;
     return (struct guess_rule){
         .covers = is_time ? COVERS_TIMEOUTS : EVERY_ANSWER,
-        .before = builder_format(f->arena, setting != NULL ? "%s " : "`%s` is ",
-                                 setting != NULL ? setting->name : guess->key),
-        .after = lacks_unit ? builder_format(f->arena, " %s", unit->text) : ""};
+        .before = arena_format(f->arena, setting != NULL ? "%s " : "`%s` is ",
+                               setting != NULL ? setting->name : guess->key),
+        .after = lacks_unit ? arena_format(f->arena, " %s", unit->text) : ""};
 }
 
 /* The texts come from the scenario, so they can have control characters. */
@@ -122,13 +122,13 @@ static void add_left_out(const struct finder *f, const struct guess *guess)
 {
     const char *key = printable(f, guess->key);
     const char *name = printable(f, guess->key + strlen(LEFT_OUT_PREFIX));
-    add(f, (struct assumed){.key = key,
-                            .value = value_text(f, guess->value),
-                            .claim = builder_format(f->arena, "`%s` (%s)", name,
-                                                    printable(f, guess->value->text)),
-                            .remedy = "Conclave has no model of this, so the real cluster can "
-                                      "behave differently.",
-                            .is_left_out = true});
+    add(f, (struct assumed){
+               .key = key,
+               .value = value_text(f, guess->value),
+               .claim = arena_format(f->arena, "`%s` (%s)", name, printable(f, guess->value->text)),
+               .remedy = "Conclave has no model of this, so the real cluster can "
+                         "behave differently.",
+               .is_left_out = true});
 }
 
 static void add_guess(const struct finder *f, const struct guess *guess, unsigned covers)
@@ -142,20 +142,20 @@ static void add_guess(const struct finder *f, const struct guess *guess, unsigne
         return;
     const char *value = value_text(f, guess->value), *remedy = rule.remedy;
     if (guess->setting != NULL)
-        remedy = builder_format(f->arena,
-                                "Write your own values under `%s:`, or delete the right ones "
-                                "from `assumed:`.",
-                                f->section);
+        remedy = arena_format(f->arena,
+                              "Write your own values under `%s:`, or delete the right ones "
+                              "from `assumed:`.",
+                              f->section);
     else if (remedy == NULL)
-        remedy = builder_format(f->arena, "Else set `%s`.", guess->key);
-    add(f, (struct assumed){
-               .key = builder_format(f->arena, "%s", guess->key),
-               .value = value,
-               .claim = rule.after == NULL
-                            ? rule.before
-                            : builder_format(f->arena, "%s%s%s", rule.before, value, rule.after),
-               .remedy = remedy,
-               .is_setting = guess->setting != NULL});
+        remedy = arena_format(f->arena, "Else set `%s`.", guess->key);
+    add(f,
+        (struct assumed){.key = arena_format(f->arena, "%s", guess->key),
+                         .value = value,
+                         .claim = rule.after == NULL ? rule.before
+                                                     : arena_format(f->arena, "%s%s%s", rule.before,
+                                                                    value, rule.after),
+                         .remedy = remedy,
+                         .is_setting = guess->setting != NULL});
 }
 
 /* ---- Defaults of Conclave -------------------------------------------------------------------- */
@@ -188,8 +188,8 @@ static void find_write_concern(const struct finder *f)
                .key = "workload.acknowledged_by",
                .value = concerns[majority].value,
                .claim = concerns[majority].claim,
-               .remedy = builder_format(f->arena, "If %s, add `--set workload.acknowledged_by=%s`.",
-                                        concerns[!majority].claim, concerns[!majority].value)});
+               .remedy = arena_format(f->arena, "If %s, add `--set workload.acknowledged_by=%s`.",
+                                      concerns[!majority].claim, concerns[!majority].value)});
 }
 
 static const char *service_title(const struct scenario *s)
@@ -249,15 +249,15 @@ static void find_outside_store(const struct finder *f)
     struct assumed found
         = {.key = "cluster.machines",
            .value = layout_text(f, "machines"),
-           .claim = builder_format(f->arena,
-                                   "the store (%s) runs elsewhere, and outlives each of these "
-                                   "machines%s",
-                                   service_title(s), s->region_count > 0 ? " and regions" : ""),
+           .claim = arena_format(f->arena,
+                                 "the store (%s) runs elsewhere, and outlives each of these "
+                                 "machines%s",
+                                 service_title(s), s->region_count > 0 ? " and regions" : ""),
            .remedy = "Else place s1 in `cluster.machines`."};
     if (store != NULL && store->type == FIELD_CHOICE) {
-        found.key = builder_format(f->arena, "%s.store", f->section);
+        found.key = arena_format(f->arena, "%s.store", f->section);
         found.value = store->choices[option_value(s, store)];
-        found.remedy = builder_format(
+        found.remedy = arena_format(
             f->arena, "Else add `--set %s=replicated`, and place s1 to s3 in `cluster.machines`.",
             found.key);
     }
@@ -281,14 +281,14 @@ static void find_service_count(const struct finder *f)
     if (count == NULL || places_all_services(s) || assumes_store_outside(s)
         || is_written(f, s->algorithm->name, count->name))
         return;
-    const char *key = builder_format(f->arena, "%s.%s", f->section, count->name);
+    const char *key = arena_format(f->arena, "%s.%s", f->section, count->name);
     add(f, (struct assumed){.key = key,
-                            .value = builder_format(f->arena, "%u", s->services),
-                            .claim = builder_format(f->arena, "there %s %u %s %s",
-                                                    plural(s->services, "is", "are"), s->services,
-                                                    service_title(s),
-                                                    plural(s->services, "process", "processes")),
-                            .remedy = builder_format(f->arena, "Else set `%s`.", key)});
+                            .value = arena_format(f->arena, "%u", s->services),
+                            .claim = arena_format(f->arena, "there %s %u %s %s",
+                                                  plural(s->services, "is", "are"), s->services,
+                                                  service_title(s),
+                                                  plural(s->services, "process", "processes")),
+                            .remedy = arena_format(f->arena, "Else set `%s`.", key)});
 }
 
 static void find_service_machines(const struct finder *f)
@@ -298,10 +298,10 @@ static void find_service_machines(const struct finder *f)
     if (count > 0 && !assumes_store_outside(f->scenario))
         add(f, (struct assumed){.key = "cluster.machines",
                                 .value = layout_text(f, "machines"),
-                                .claim = builder_format(f->arena, "%s (%s) %s", names,
-                                                        service_title(f->scenario),
-                                                        plural(count, "has a machine of its own",
-                                                               "have machines of their own")),
+                                .claim = arena_format(f->arena, "%s (%s) %s", names,
+                                                      service_title(f->scenario),
+                                                      plural(count, "has a machine of its own",
+                                                             "have machines of their own")),
                                 .remedy = "Else use `cluster.machines`."});
 }
 
@@ -312,7 +312,7 @@ static void find_regions(const struct finder *f)
     if (count > 0)
         add(f, (struct assumed){.key = "cluster.regions",
                                 .value = layout_text(f, "regions"),
-                                .claim = builder_format(
+                                .claim = arena_format(
                                     f->arena,
                                     "%s %s in no region, so the loss of a region never hits %s",
                                     names, plural(count, "is", "are"), plural(count, "it", "them")),

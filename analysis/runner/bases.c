@@ -54,7 +54,7 @@ bool bases_cover(const char *identity, const char *path)
 const char *bases_folder_of(struct arena *arena, const char *file)
 {
     const char *slash = strrchr(file, '/');
-    return builder_format(arena, "%.*s", slash == NULL ? 0 : (int) (slash + 1 - file), file);
+    return arena_format(arena, "%.*s", slash == NULL ? 0 : (int) (slash + 1 - file), file);
 }
 
 /* The real path of the file's git checkout. Without one, that of the working folder if it has the
@@ -62,13 +62,12 @@ const char *bases_folder_of(struct arena *arena, const char *file)
  * file. */
 static const char *fence_of(struct arena *arena, const char *file, const char *base)
 {
-    const char *folder
-        = real_path(arena, builder_format(arena, "%s.", bases_folder_of(arena, file)));
+    const char *folder = real_path(arena, arena_format(arena, "%s.", bases_folder_of(arena, file)));
     for (size_t length = folder == NULL ? 0 : strlen(folder); length > 1; length--) {
         struct stat status;
         const bool ends_name = folder[length] == '/' || folder[length] == '\0';
         if (ends_name
-            && lstat(builder_format(arena, "%.*s/.git", (int) length, folder), &status) == 0)
+            && lstat(arena_format(arena, "%.*s/.git", (int) length, folder), &status) == 0)
             return arena_text(arena, folder, length);
     }
     const char *working = real_path(arena, ".");
@@ -83,7 +82,7 @@ static const char *shortened(struct arena *arena, const char *folder, const char
     for (; length > 1 && strncmp(path, "../", 3) == 0; path += 3)
         for (length--; length > 0 && folder[length - 1] != '/';)
             length--;
-    return builder_format(arena, "%.*s%s", (int) length, folder, path);
+    return arena_format(arena, "%.*s%s", (int) length, folder, path);
 }
 
 /* The path from the working folder. */
@@ -92,7 +91,7 @@ static const char *name_of(struct arena *arena, const struct base_request *reque
     const char *path = request->path->text;
     const bool is_relative = !request->is_of_command_line && *path != '/';
     const char *folder = is_relative ? bases_folder_of(arena, request->path->source->name) : "";
-    const char *whole = builder_format(arena, "%s%s", folder, path);
+    const char *whole = arena_format(arena, "%s%s", folder, path);
     const char *brief = shortened(arena, folder, path);
     const char *real = real_path(arena, whole), *real_brief = real_path(arena, brief);
     const bool is_same = real != NULL && real_brief != NULL && strcmp(real, real_brief) == 0;
@@ -198,7 +197,7 @@ static const char *shipped_base(struct arena *arena, const struct base *base)
     struct stat status;
     if (lstat(base->name, &status) == 0)
         return NULL;
-    const char *path = builder_format(arena, "shipped:/%s.yaml", base->path->text);
+    const char *path = arena_format(arena, "shipped:/%s.yaml", base->path->text);
     return shipped_text(path) != NULL ? path : NULL;
 }
 

@@ -36,12 +36,12 @@ const char *each_fault_label(struct arena *arena, const struct scenario *s, uint
 {
     sim_assert(fault < s->fault_count);
     if (s->faults[fault].name != NULL)
-        return builder_format(arena, "%s", s->faults[fault].name);
+        return arena_format(arena, "%s", s->faults[fault].name);
     const char *kind = fault_kinds[s->faults[fault].kind]->name;
     const struct yaml *target = value_in(s, fault, kind);
     if (target == NULL)
         return kind;
-    const char *label = builder_format(arena, "%s %s", kind, text_of(arena, target));
+    const char *label = arena_format(arena, "%s %s", kind, text_of(arena, target));
     return strlen(label) <= limit_infos[LIMIT_FAULT_NAME].most ? label : kind;
 }
 
@@ -140,10 +140,10 @@ static const char *with_detail(const struct dividing *d, const char *name, uint3
                                enum detail detail)
 {
     if (detail == DETAIL_ENTRY)
-        return builder_format(d->arena, "%s (faults.%" PRIu32 ")", name, entry);
+        return arena_format(d->arena, "%s (faults.%" PRIu32 ")", name, entry);
     const struct yaml *length = value_in(d->scenario, entry, "for");
     return length == NULL ? name
-                          : builder_format(d->arena, "%s for %s", name, text_of(d->arena, length));
+                          : arena_format(d->arena, "%s for %s", name, text_of(d->arena, length));
 }
 
 /* By entry. Only the names of heads count. NULL: the arena has failed. */

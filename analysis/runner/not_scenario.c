@@ -103,7 +103,7 @@ void not_scenario_hide(const struct source *file, struct diagnostics *wrong)
     const char *mistake
         = i < wrong->count
                   && !quotes_file(wrong->items[i].message, text != NULL ? text : file->text)
-              ? builder_format(&arena, "; as one, it has this error: %s", wrong->items[i].message)
+              ? arena_format(&arena, "; as one, it has this error: %s", wrong->items[i].message)
               : "";
     const bool out_of_memory = wrong->out_of_memory || arena.failed;
     if (!own_file_keys_show_scenario(t) && t.known < t.unknown) {

@@ -57,8 +57,8 @@ static struct folders folders_of(struct arena *arena)
     errno = 0;
     char *own = program_folder();
     if (own != NULL) {
-        f.paths[f.count++] = builder_format(arena, "%s/../scenarios", own);
-        f.paths[f.count++] = builder_format(arena, "%s/../share/conclave/scenarios", own);
+        f.paths[f.count++] = arena_format(arena, "%s/../scenarios", own);
+        f.paths[f.count++] = arena_format(arena, "%s/../share/conclave/scenarios", own);
     }
     arena->failed |= own == NULL && errno == ENOMEM;
     free(own);
@@ -104,12 +104,12 @@ const char *shipped_find(struct arena *arena, const char *name)
         return NULL;
     const struct folders folders = folders_of(arena);
     for (size_t i = 0; i < folders.count; i++) {
-        const char *path = builder_format(arena, "%s/%s" ENDING, folders.paths[i], name);
+        const char *path = arena_format(arena, "%s/%s" ENDING, folders.paths[i], name);
         /* A user's file that cannot be read must give an error, and not the shipped scenario. */
         if (access(path, F_OK) == 0)
             return path;
     }
-    const char *path = builder_format(arena, INSIDE "/%s" ENDING, name);
+    const char *path = arena_format(arena, INSIDE "/%s" ENDING, name);
     return shipped_text(path) != NULL ? path : NULL;
 }
 
@@ -119,15 +119,15 @@ const char *shipped_find_group(struct arena *arena, const char *name)
         return NULL;
     const struct folders folders = folders_of(arena);
     for (size_t i = 0; i < folders.count; i++) {
-        const char *path = builder_format(arena, "%s/%s", folders.paths[i], name);
-        if (access(builder_format(arena, "%s" ENDING, path), F_OK) == 0)
+        const char *path = arena_format(arena, "%s/%s", folders.paths[i], name);
+        if (access(arena_format(arena, "%s" ENDING, path), F_OK) == 0)
             return NULL;
         if (is_folder(path))
             return path;
     }
-    if (text_inside(builder_format(arena, "%s" ENDING, name)) != NULL)
+    if (text_inside(arena_format(arena, "%s" ENDING, name)) != NULL)
         return NULL;
-    return shipped_member(name, 0) != NULL ? builder_format(arena, INSIDE "/%s", name) : NULL;
+    return shipped_member(name, 0) != NULL ? arena_format(arena, INSIDE "/%s", name) : NULL;
 }
 
 const char *shipped_relative_path(const char *path)
@@ -167,7 +167,7 @@ static int by_name(const void *a, const void *b)
  * folders below, as GROUP/NAME. */
 static void find_names(struct shipped *all, const char *folder, const char *group)
 {
-    DIR *directory = opendir(builder_format(&all->arena, "%s/%s", folder, group));
+    DIR *directory = opendir(arena_format(&all->arena, "%s/%s", folder, group));
     if (directory == NULL)
         return;
     for (struct dirent *e; !all->arena.failed && (e = readdir(directory)) != NULL;) {
@@ -178,7 +178,7 @@ static void find_names(struct shipped *all, const char *folder, const char *grou
                 (void) ARRAY_APPEND(&all->arena, all->names, all->count, name);
         } else if (*group == '\0' && strchr(e->d_name, '.') == NULL
                    && strcmp(e->d_name, "systems") != 0) {
-            find_names(all, folder, builder_format(&all->arena, "%s/", e->d_name));
+            find_names(all, folder, arena_format(&all->arena, "%s/", e->d_name));
         }
     }
     (void) closedir(directory);
@@ -224,7 +224,7 @@ struct shipped shipped_scenarios(const char *group)
         return all;
     const struct folders folders = folders_of(&all.arena);
     for (size_t i = 0; i < folders.count; i++)
-        find_names(&all, builder_format(&all.arena, "%s/%s", folders.paths[i], group), "");
+        find_names(&all, arena_format(&all.arena, "%s/%s", folders.paths[i], group), "");
     add_names_inside(&all, group);
     sort_and_keep_one_of_each(&all);
     return all;

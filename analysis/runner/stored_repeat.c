@@ -29,7 +29,7 @@ struct search {
 
 static void add_reason(struct search *s, const char *clause)
 {
-    s->reason = s->reason == NULL ? clause : builder_format(s->arena, "%s; %s", s->reason, clause);
+    s->reason = s->reason == NULL ? clause : arena_format(s->arena, "%s; %s", s->reason, clause);
 }
 
 /* A newer file of a system can have other defaults or other formulas. */
@@ -44,7 +44,7 @@ static bool find_changed_system(struct search *s, struct database *d, struct fai
     struct selection row = select_changed_settings(d, s->stored->id, settings, &changes, failure);
     if (selection_next(&row) && *changes != '\0')
         add_reason(
-            s, builder_format(s->arena, "the system `%s` has changed (%s)", now->system, changes));
+            s, arena_format(s->arena, "the system `%s` has changed (%s)", now->system, changes));
     return selection_close(&row);
 }
 
@@ -59,8 +59,8 @@ static void find_changed_inputs(struct search *s, const struct scenario *now)
             "  stored: %s\n  now:    %s\n",
             before, inputs);
     if (digest != NULL && strstr(before, digest) == NULL)
-        add_reason(s, builder_format(s->arena, "the %s `%s` has changed",
-                                     plugin_is_program(name) ? "program" : "plug-in", name));
+        add_reason(s, arena_format(s->arena, "the %s `%s` has changed",
+                                   plugin_is_program(name) ? "program" : "plug-in", name));
     else if (s->reason == NULL) /* the file of a system is an input, too */
         add_reason(s, "a file that the scenario uses has changed");
 }
@@ -80,11 +80,10 @@ static void find_changed_version(struct search *s, const struct agreement *a)
     const struct stored_run *run = a->stored;
     const struct version_change *change = agreement_changed_rule(a, a->changes);
     if (change != NULL)
-        add_reason(s,
-                   builder_format(s->arena, "version %s stored it, and %s changed a rule of `%s`",
-                                  run->version, change->version, run->algorithm));
+        add_reason(s, arena_format(s->arena, "version %s stored it, and %s changed a rule of `%s`",
+                                   run->version, change->version, run->algorithm));
     else if (strcmp(run->version, CONCLAVE_VERSION) != 0)
-        add_reason(s, builder_format(s->arena, "version %s stored it", run->version));
+        add_reason(s, arena_format(s->arena, "version %s stored it", run->version));
     else if (!stored_repeat_is_of_this_build(run))
         add_reason(s, "another build of this version stored it");
 }

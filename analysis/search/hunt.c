@@ -155,20 +155,19 @@ static const char *nearest_words(struct hunt *h)
     if (!r->has_value)
         return "a metric had no value in any run";
     const bool is_ambiguous = r->metric != NULL && h->first->next != NULL;
-    const char *of = is_ambiguous ? builder_format(&h->arena, " of `%s`", r->metric->name) : "";
-    const char *run
-        = builder_format(&h->arena, "seed %" PRIu64 "%s%s", plan_seed(h->plan, m->index),
-                         *variant_of(h, m) == '\0' ? "" : " of ", variant_of(h, m));
+    const char *of = is_ambiguous ? arena_format(&h->arena, " of `%s`", r->metric->name) : "";
+    const char *run = arena_format(&h->arena, "seed %" PRIu64 "%s%s", plan_seed(h->plan, m->index),
+                                   *variant_of(h, m) == '\0' ? "" : " of ", variant_of(h, m));
     if (h->values_differ || h->measured == 1)
-        return builder_format(&h->arena, "the closest value%s was %s, with %s", of,
-                              value_words(r).text, run);
+        return arena_format(&h->arena, "the closest value%s was %s, with %s", of,
+                            value_words(r).text, run);
     const char *same
-        = builder_format(&h->arena, "the value%s was %s in every run", of, value_words(r).text);
+        = arena_format(&h->arena, "the value%s was %s in every run", of, value_words(r).text);
     if (!is_of_storms(r))
-        return builder_format(&h->arena, "%s, such as that with %s", same, run);
-    return builder_format(&h->arena, "%s%s; the %s election rounds were %" PRIu64 ", with %s", same,
-                          r->value == 0 ? ", because no ten rounds came in quick succession" : "",
-                          r->wants_more ? "most" : "fewest", h->nearest.rounds, run);
+        return arena_format(&h->arena, "%s, such as that with %s", same, run);
+    return arena_format(&h->arena, "%s%s; the %s election rounds were %" PRIu64 ", with %s", same,
+                        r->value == 0 ? ", because no ten rounds came in quick succession" : "",
+                        r->wants_more ? "most" : "fewest", h->nearest.rounds, run);
 }
 
 static void print_count(const struct hunt *h, const char *text)

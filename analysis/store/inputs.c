@@ -17,7 +17,7 @@ static void write_plugin(struct arena *arena, FILE *out, const struct algorithm 
         return;
     if (!*first)
         (void) fputc(',', out);
-    json_quote(out, builder_format(arena, "plug-in %s", algorithm->name));
+    json_quote(out, arena_format(arena, "plug-in %s", algorithm->name));
     fprintf(out, ":\"%s\"", digest);
     *first = false;
 }

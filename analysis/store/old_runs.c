@@ -36,7 +36,7 @@ static bool ask(const struct old_runs *old, struct answer *answer, const char *f
     for (int i = 0; i < CELLS_MAX; i++) {
         const bool is_there = answer->found && i < sqlite3_column_count(row);
         const char *text = is_there ? (const char *) sqlite3_column_text(row, i) : NULL;
-        answer->texts[i] = text == NULL ? "" : builder_format(old->arena, "%s", text);
+        answer->texts[i] = text == NULL ? "" : arena_format(old->arena, "%s", text);
         answer->numbers[i] = is_there ? sqlite3_column_int64(row, i) : 0;
     }
     return prepared && sqlite3_finalize(row) == SQLITE_OK && arena_check(old->arena, old->failure);
@@ -58,7 +58,7 @@ static const char *in_scope(const struct old_runs *old)
         sqlite3_str_appendf(sql, "%s(%Q)", i == 0 ? "" : ", ", variants->texts[i]);
     char *names = sqlite3_str_finish(sql);
     old->arena->failed |= names == NULL;
-    const char *condition = builder_format(
+    const char *condition = arena_format(
         old->arena,
         "EXISTS (SELECT 1 FROM (VALUES %s) AS v WHERE run.variant = v.column1 OR EXISTS"
         " (SELECT 1 FROM json_each(run.parameters) AS p"
@@ -70,7 +70,7 @@ static const char *in_scope(const struct old_runs *old)
 
 static const char *out_of_scope(const struct old_runs *old)
 {
-    return builder_format(old->arena, "NOT %s", in_scope(old));
+    return arena_format(old->arena, "NOT %s", in_scope(old));
 }
 
 /* ---- Words ----------------------------------------------------------------------------------- */
@@ -101,8 +101,8 @@ static const char *difference_words(struct arena *arena, const char *stored, con
             line++;
             begin = i + 1;
         }
-    return builder_format(arena, "line %zu is %s there, and %s in your file", line,
-                          line_words(arena, stored + begin), line_words(arena, now + begin));
+    return arena_format(arena, "line %zu is %s there, and %s in your file", line,
+                        line_words(arena, stored + begin), line_words(arena, now + begin));
 }
 
 /* Counts and names the runs that meet the condition. */
@@ -158,7 +158,7 @@ static const char *own_texts(const struct old_runs *old)
     distinct_free(&seen);
     char *list = sqlite3_str_finish(sql);
     old->arena->failed |= list == NULL;
-    const char *copy = builder_format(old->arena, "%s", list != NULL ? list : "");
+    const char *copy = arena_format(old->arena, "%s", list != NULL ? list : "");
     sqlite3_free(list);
     return copy;
 }
@@ -178,8 +178,8 @@ static bool find_stranger(const struct old_runs *old, const char *condition, con
                 texts, condition))
         return false;
     if (run.found) {
-        *words = builder_format(old->arena, "a scenario with the same title but another text: %s",
-                                difference_words(old->arena, run.texts[0], text));
+        *words = arena_format(old->arena, "a scenario with the same title but another text: %s",
+                              difference_words(old->arena, run.texts[0], text));
         return true;
     }
     if (!ask(old, &schema, "PRAGMA user_version"))
@@ -192,9 +192,9 @@ static bool find_stranger(const struct old_runs *old, const char *condition, con
              CONCLAVE_VERSION, build, build_digest, condition))
         return false;
     if (run.found)
-        *words = builder_format(old->arena, "version %s%s%s of the program, this is %s+%s",
-                                run.texts[0], *run.texts[1] == '\0' ? "" : "+", run.texts[1],
-                                CONCLAVE_VERSION, build_digest);
+        *words = arena_format(old->arena, "version %s%s%s of the program, this is %s+%s",
+                              run.texts[0], *run.texts[1] == '\0' ? "" : "+", run.texts[1],
+                              CONCLAVE_VERSION, build_digest);
     return true;
 }
 
@@ -224,8 +224,8 @@ static bool advise_replacement(const struct old_runs *old, const char **advice)
         || !describe(old, obstacle == NULL ? in_scope(old) : ALL, &count, &words))
         return false;
     *advice = count == 0 ? "--replace would add the new runs, and delete none"
-                         : builder_format(old->arena, "%s--replace would delete %s",
-                                          obstacle == NULL ? "" : "Without --variant, ", words);
+                         : arena_format(old->arena, "%s--replace would delete %s",
+                                        obstacle == NULL ? "" : "Without --variant, ", words);
     return true;
 }
 

@@ -47,7 +47,7 @@ static bool take_texts(void *context, const struct database_row *row)
         const bool is_null = row_is_null(row, i);
         const char *text = is_null ? NULL : row_text(row, i);
         reading->arena->failed |= !is_null && text == NULL;
-        reading->texts[i] = text != NULL ? builder_format(reading->arena, "%s", text) : NULL;
+        reading->texts[i] = text != NULL ? arena_format(reading->arena, "%s", text) : NULL;
     }
     return false;
 }

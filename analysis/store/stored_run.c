@@ -10,7 +10,7 @@ static const char *copy(struct stored_run *run, const struct database_row *row, 
 {
     const char *text = row_text(row, column);
     run->arena.failed |= text == NULL && !row_is_null(row, column);
-    return builder_format(&run->arena, "%s", text == NULL ? "" : text);
+    return arena_format(&run->arena, "%s", text == NULL ? "" : text);
 }
 
 static bool take_run(void *context, const struct database_row *row)

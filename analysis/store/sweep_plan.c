@@ -6,9 +6,9 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
-#include "analysis/base/text_stream.h"
 #include "analysis/store/numbering.h"
 #include "analysis/store/read/runs.h"
+#include "scenarios/language/text/text_stream.h"
 #include "sim/assert.h"
 
 #define SHARDS_SHOWN 10u
@@ -203,10 +203,10 @@ bool missing_runs_read(struct database *database, struct arena *arena, const cha
     while (selection_next(&all))
         stored += run.id > offset && (uint64_t) (run.id - offset) <= planned;
     if (stored < planned)
-        *clause = builder_format(arena, "the database lacks %s of %s; %s",
-                                 phrase_count(planned - stored).text,
-                                 phrase_counted(planned, "planned run").text,
-                                 plan.shard_count > 1 ? "finish all shards, and `merge` them"
-                                                      : "repeat the sweep with --resume");
+        *clause = arena_format(arena, "the database lacks %s of %s; %s",
+                               phrase_count(planned - stored).text,
+                               phrase_counted(planned, "planned run").text,
+                               plan.shard_count > 1 ? "finish all shards, and `merge` them"
+                                                    : "repeat the sweep with --resume");
     return selection_close(&all) && arena_check(arena, failure);
 }

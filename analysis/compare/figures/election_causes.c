@@ -70,8 +70,8 @@ static bool occurs(const struct election_causes *causes, enum won_cause cause)
 
 static void add_value(struct grid *g, struct phrase text, double value)
 {
-    GRID_CELL(g, .text = builder_format(g->arena, "%s", text.text),
-              .order = builder_format(g->arena, "%.12g", value));
+    GRID_CELL(g, .text = arena_format(g->arena, "%s", text.text),
+              .order = arena_format(g->arena, "%.12g", value));
 }
 
 static void add_cause(struct grid *g, const struct election_sums *sums, uint64_t runs)

@@ -129,7 +129,7 @@ static void put_heading(const struct printing *p, const char *text)
     const char *space = strchr(text + strlen(text) / 3, ' ');
     fputs(" & \\shortstack[r]{\\strut ", p->out);
     if (space != NULL) {
-        latex_put_text(p->out, builder_format(p->arena, "%.*s", (int) (space - text), text));
+        latex_put_text(p->out, arena_format(p->arena, "%.*s", (int) (space - text), text));
         fputs("\\\\\\strut ", p->out);
     }
     latex_put_text(p->out, space != NULL ? space + 1 : text);
@@ -277,9 +277,9 @@ void latex_print(FILE *out, struct arena *arena, const struct verdict *verdict,
     const unsigned columns = put_values(&p, tables, count, baseline);
     put_note(
         out, columns, "",
-        builder_format(arena, "%s%s each, with 95 %% confidence intervals.",
-                       least < most ? phrase_format("%s to ", phrase_count(least).text).text : "",
-                       phrase_counted(most, "run").text));
+        arena_format(arena, "%s%s each, with 95 %% confidence intervals.",
+                     least < most ? phrase_format("%s to ", phrase_count(least).text).text : "",
+                     phrase_counted(most, "run").text));
     if (verdict->interval == INTERVAL_STANDARD)
         put_note(out, columns, "",
                  baseline == NULL ? "Intervals of means: Student's t."

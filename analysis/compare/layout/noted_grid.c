@@ -20,7 +20,7 @@ struct noted_grid noted_grid_begin(struct arena *arena, enum grid_form form,
 {
     sim_assert(count < GRID_COLUMNS_MAX);
     const bool is_text = form == GRID_AS_TEXT, is_html = form == GRID_AS_HTML;
-    const char *alignment = builder_format(arena, "l%.*s", (int) count, "rrrrrrrrrrrrrrr");
+    const char *alignment = arena_format(arena, "l%.*s", (int) count, "rrrrrrrrrrrrrrr");
     struct noted_grid t = {form, wording, .title = "", .notes = "",
                            .grid = {.arena = arena,
                                     .alignment = arena->failed ? "l" : alignment,

@@ -21,13 +21,13 @@ static const struct overview_cell no_value = {"-", .order = (double) NAN};
 
 static const char *kept(const struct overview *o, struct phrase text)
 {
-    return builder_format(o->arena, "%s", text.text);
+    return arena_format(o->arena, "%s", text.text);
 }
 
 static const char *own_heading(const struct overview *o, const char *label)
 {
     char words[WORDING_TEXT_MAX];
-    return builder_format(o->arena, "%s", wording_text(words, &o->groups->wording, label));
+    return arena_format(o->arena, "%s", wording_text(words, &o->groups->wording, label));
 }
 
 struct overview_cell *overview_add(struct overview *o, const char *heading, enum column_need need)
@@ -70,8 +70,7 @@ static void make_rows(struct overview *o)
     if (keys == NULL)
         o->heading = *g->shared == '\0' ? "variant" : g->shared;
     else
-        o->heading
-            = *g->shared == '\0' ? keys : builder_format(o->arena, "%s: %s", g->shared, keys);
+        o->heading = *g->shared == '\0' ? keys : arena_format(o->arena, "%s: %s", g->shared, keys);
 }
 
 static void add_runs(struct overview *o)
@@ -188,11 +187,11 @@ static struct cell_finding outage_finding(const struct overview *o, const struct
     const uint64_t all = overview_complete_runs(o, group);
     const char *words = NULL;
     if (never_led > 0 && !says_no_leader(o, t, group))
-        words = builder_format(o->arena, "%s%s", own_heading(o, "no leader"),
-                               overview_some_runs(o, never_led, all).text);
+        words = arena_format(o->arena, "%s%s", own_heading(o, "no leader"),
+                             overview_some_runs(o, never_led, all).text);
     else if (unfinished > 0 && o->verdict->facts[group].defect == DEFECT_NO_FAILOVER)
-        words = builder_format(o->arena, "still down at the end%s",
-                               overview_some_runs(o, unfinished, all).text);
+        words = arena_format(o->arena, "still down at the end%s",
+                             overview_some_runs(o, unfinished, all).text);
     return (struct cell_finding){words, SEVERITY_STAYS_DOWN};
 }
 
@@ -220,9 +219,9 @@ static void add_margins(struct overview *o, const struct table *t, struct overvi
         if (row->count == 0 || row->at_least || !isfinite(margin))
             continue;
         const bool is_zero = row->estimate == 0; /* a table of failures has a word for it */
-        cells[i].value = builder_format(o->arena, "%s ± %s",
-                                        is_zero ? table_figure_text(t, row).text : cells[i].value,
-                                        phrase_metric(t->metric->unit, margin).text);
+        cells[i].value = arena_format(o->arena, "%s ± %s",
+                                      is_zero ? table_figure_text(t, row).text : cells[i].value,
+                                      phrase_metric(t->metric->unit, margin).text);
         cells[i].remarks |= t->interval == INTERVAL_STANDARD ? REMARK(STUDENT) : REMARK(MARGIN);
     }
 }
@@ -238,7 +237,7 @@ static void add_leaderless_runs(struct overview *o, const struct table *t,
             continue;
         const char *words = outage_finding(o, t, i).words;
         cells[i].value
-            = row->count == 0 ? words : builder_format(o->arena, "%s, %s", cells[i].value, words);
+            = row->count == 0 ? words : arena_format(o->arena, "%s, %s", cells[i].value, words);
     }
 }
 
@@ -383,7 +382,7 @@ static struct cell_finding goal_finding(const struct overview *o, bool fails, co
                                         const char *runs)
 {
     return (struct cell_finding){
-        builder_format(o->arena, "%s %s%s", fails ? "fails" : "undecided:", goal, runs),
+        arena_format(o->arena, "%s %s%s", fails ? "fails" : "undecided:", goal, runs),
         fails ? SEVERITY_MISSED_GOAL : SEVERITY_DOUBT};
 }
 
@@ -395,7 +394,7 @@ static struct overview_cell objective_cell(const struct overview *o, uint32_t gr
         = {"-", objective_result_word(v->result), objective_evidence(o->arena, v), (double) NAN,
            .is_problem = v->result == OBJECTIVE_FAIL};
     if (has_value) {
-        cell.value = builder_format(o->arena, "%s", objective_value(v).text);
+        cell.value = arena_format(o->arena, "%s", objective_value(v).text);
         cell.order = v->figure.value;
         cell.remarks = overview_remarks(o, group, v->metric, v->figure.at_least);
     }
@@ -436,8 +435,8 @@ static struct overview_cell expectation_cell(struct arena *arena, const struct e
         return (struct overview_cell){.verdict = "FAIL", .order = 1, .is_problem = true};
     const uint64_t some = r->failed > 0 ? r->failed : r->undecided;
     return (struct overview_cell){.verdict
-                                  = builder_format(arena, "%s %" PRIu64 "/%" PRIu64,
-                                                   r->failed > 0 ? "FAIL" : "undecided", some, all),
+                                  = arena_format(arena, "%s %" PRIu64 "/%" PRIu64,
+                                                 r->failed > 0 ? "FAIL" : "undecided", some, all),
                                   .order = (double) some / (double) all,
                                   .remarks = REMARK(PER_RUN),
                                   .is_problem = true};
@@ -469,7 +468,7 @@ static void add_expectations(struct overview *o)
         const struct checked_expectation *e = &c->expectations[k];
         if (c->expectation_count <= EXPECTATIONS_MAX || e->worst > CHECK_PASSED) {
             add_expectation(
-                o, builder_format(o->arena, "%s%s", e->sometimes ? "sometimes: " : "", e->text),
+                o, arena_format(o->arena, "%s%s", e->sometimes ? "sometimes: " : "", e->text),
                 e->of);
             shown++;
             continue;

@@ -28,7 +28,7 @@ static const char *signs_of(const struct overview *o, uint32_t group)
     for (const struct overview_column *c = o->columns; c < o->columns + o->column_count; c++) {
         const struct overview_cell *cell = &c->cells[group];
         if (c->sign != NULL && (cell->is_problem || strcmp(cell->value, c->sign) == 0))
-            signs = builder_format(o->arena, "%s%s", signs, c->sign);
+            signs = arena_format(o->arena, "%s%s", signs, c->sign);
     }
     return signs;
 }
@@ -136,7 +136,7 @@ static const char *suffix_of(const struct overview *o, uint32_t group)
     const char *signs = signs_of(o, group), *result = "";
     if (has_goals && checks->results[group] > CHECK_PASSED)
         result = checks->results[group] == CHECK_FAILED ? " FAIL" : " undecided";
-    return builder_format(o->arena, "%s%s%s", *signs != '\0' ? " " : "", signs, result);
+    return arena_format(o->arena, "%s%s%s", *signs != '\0' ? " " : "", signs, result);
 }
 
 static int suffix_width(const struct overview *o, unsigned curve)
@@ -169,8 +169,8 @@ static struct grid blocks_of(const struct overview *o, enum grid_form form, unsi
     const bool is_text = form == GRID_AS_TEXT;
     int widths[GRID_COLUMNS_MAX] = {0};
     struct grid g = {o->arena,
-                     builder_format(o->arena, "%.*s%.*s", (int) label_count, "llllllllllllllll",
-                                    (int) count, "rrrrrrrrrrrrrrrr"),
+                     arena_format(o->arena, "%.*s%.*s", (int) label_count, "llllllllllllllll",
+                                  (int) count, "rrrrrrrrrrrrrrrr"),
                      .heading_count = 1, .aligns_markdown = true};
     if (o->arena->failed)
         return (struct grid){o->arena, .alignment = "l"};
@@ -234,7 +234,7 @@ struct cell_findings overview_findings(const struct overview *o, uint32_t group)
         }
     if (total > FINDINGS_MAX)
         f.all[FINDINGS_MAX - 1].words
-            = builder_format(o->arena, "and %u more", total - FINDINGS_MAX + 1);
+            = arena_format(o->arena, "and %u more", total - FINDINGS_MAX + 1);
     return f;
 }
 
@@ -270,10 +270,10 @@ static const char *cell_line(const struct named_part *p, uint32_t group, unsigne
     const struct cell_findings f = overview_findings(o, group);
     if (line > 0)
         return p->is_stacked && line <= f.count ? finding_text(p, &f.all[line - 1]) : "";
-    const char *text = builder_format(o->arena, "%s%s", o->grid.cells[group].value,
-                                      o->verdict->is_best[group] ? "*" : "");
+    const char *text = arena_format(o->arena, "%s%s", o->grid.cells[group].value,
+                                    o->verdict->is_best[group] ? "*" : "");
     for (unsigned i = 0; !p->is_stacked && i < f.count; i++)
-        text = builder_format(o->arena, "%s%s", text, finding_text(p, &f.all[i]));
+        text = arena_format(o->arena, "%s%s", text, finding_text(p, &f.all[i]));
     return text;
 }
 
@@ -354,8 +354,8 @@ static const char *legend_of(const struct overview *o)
         const bool is_shown
             = c->sign != NULL && (!overview_has_named_grid(o) || strcmp(c->sign, "*") == 0);
         if (is_shown)
-            legend = builder_format(o->arena, "%s%s%s %s", legend, *legend == '\0' ? "" : ", ",
-                                    c->sign, c->heading);
+            legend = arena_format(o->arena, "%s%s%s %s", legend, *legend == '\0' ? "" : ", ",
+                                  c->sign, c->heading);
     }
     return legend;
 }
@@ -399,9 +399,8 @@ void overview_write_grid(FILE *out, const struct overview *o, enum grid_form for
     const char *legend = legend_of(o);
     const unsigned hidden = count_hidden_findings(o);
     if (hidden > 0)
-        legend
-            = builder_format(o->arena, "%s%snot shown: %s with problems or open results", legend,
-                             *legend != '\0' ? "; " : "", phrase_counted(hidden, "variant").text);
+        legend = arena_format(o->arena, "%s%snot shown: %s with problems or open results", legend,
+                              *legend != '\0' ? "; " : "", phrase_counted(hidden, "variant").text);
     write_metric(out, o, form);
     for (size_t i = 0; i < o->further_count; i++) {
         struct overview next = *o;
@@ -417,7 +416,7 @@ void overview_write_grid(FILE *out, const struct overview *o, enum grid_form for
         fputc('\n', out);
         markdown_escape(out, legend);
     } else {
-        text_fit(out, builder_format(o->arena, "  %s", legend), text_columns_up_to(PIPE_COLUMNS));
+        text_fit(out, arena_format(o->arena, "  %s", legend), text_columns_up_to(PIPE_COLUMNS));
     }
     fputc('\n', out);
 }

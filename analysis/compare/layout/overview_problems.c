@@ -13,7 +13,7 @@ static struct overview_cell in_runs(const struct overview *o, uint32_t group, ui
         return overview_complete_runs(o, group) == 0
                    ? (struct overview_cell){"-", .order = (double) NAN}
                    : (struct overview_cell){.value = "none"};
-    return (struct overview_cell){builder_format(o->arena, "%" PRIu64 "/%" PRIu64, some, all),
+    return (struct overview_cell){arena_format(o->arena, "%" PRIu64 "/%" PRIu64, some, all),
                                   .order = (double) some / (double) all, .remarks = REMARK(PER_RUN),
                                   .is_problem = true, .runs = some};
 }
@@ -25,8 +25,8 @@ static struct overview_cell storms(const struct overview *o, uint32_t group)
         return (struct overview_cell){"n/a", .order = (double) NAN, .remarks = REMARK(NOT_STORED)};
     struct overview_cell cell = in_runs(o, group, p->storms.runs);
     if (cell.is_problem)
-        cell.detail = builder_format(o->arena, "up to %s",
-                                     phrase_counted((uint64_t) p->storms.worst, "round").text);
+        cell.detail = arena_format(o->arena, "up to %s",
+                                   phrase_counted((uint64_t) p->storms.worst, "round").text);
     return cell;
 }
 
@@ -37,10 +37,10 @@ static struct overview_cell split_brain(const struct overview *o, uint32_t group
     const struct problem *h = &problems->of[PROBLEM_SPLIT_BRAIN];
     struct overview_cell cell = in_runs(o, group, h->runs);
     if (h->seconds > 0) {
-        cell.detail = builder_format(o->arena, "%s per run",
-                                     phrase_seconds(h->seconds / (double) problems->runs).text);
-        cell.finding.words = builder_format(o->arena, LABEL_SPLIT_BRAIN " %s",
-                                            phrase_seconds(h->seconds / (double) h->runs).text);
+        cell.detail = arena_format(o->arena, "%s per run",
+                                   phrase_seconds(h->seconds / (double) problems->runs).text);
+        cell.finding.words = arena_format(o->arena, LABEL_SPLIT_BRAIN " %s",
+                                          phrase_seconds(h->seconds / (double) h->runs).text);
     }
     return cell;
 }
@@ -82,7 +82,7 @@ static void add_finding(const struct overview *o, uint32_t group, const char *he
     const char *words = cell->finding.words != NULL ? cell->finding.words : heading;
     const struct phrase runs = overview_some_runs(o, cell->runs, o->groups->groups[group].runs);
     cell->finding
-        = (struct cell_finding){builder_format(o->arena, "%s%s", words, runs.text), severity};
+        = (struct cell_finding){arena_format(o->arena, "%s%s", words, runs.text), severity};
 }
 
 void overview_add_problems(struct overview *o, bool has_usual)

@@ -115,21 +115,20 @@ static void add_cell(struct grid *g, const struct overview_cell *cell, int value
 {
     const char *text = cell->verdict != NULL ? cell->verdict : or_empty(cell->value);
     if (cell->value != NULL && cell->verdict != NULL)
-        text = builder_format(g->arena, "%s%*s%s", cell->value,
-                              larger(value_width + GAP - text_width(cell->value), 1), "",
-                              cell->verdict);
+        text = arena_format(g->arena, "%s%*s%s", cell->value,
+                            larger(value_width + GAP - text_width(cell->value), 1), "",
+                            cell->verdict);
     const char *colour = cell->is_problem ? p.bad : "";
     if (!cell->is_problem && cell->verdict != NULL)
         colour = strcmp(cell->verdict, "PASS") == 0 ? p.good : p.doubt;
     if (*colour != '\0')
-        text = builder_format(g->arena, "%s%s%s", colour, text, p.plain);
+        text = arena_format(g->arena, "%s%s%s", colour, text, p.plain);
     /* Cells hold no text of users. HTML has no gap to keep "0" apart from "too few runs". */
-    const char *markup
-        = cell->is_problem ? builder_format(g->arena, "<mark>%s</mark>", text) : NULL;
+    const char *markup = cell->is_problem ? arena_format(g->arena, "<mark>%s</mark>", text) : NULL;
     if (markup == NULL && cell->value != NULL && cell->verdict != NULL)
-        markup = builder_format(g->arena, "%s · %s", cell->value, cell->verdict);
+        markup = arena_format(g->arena, "%s · %s", cell->value, cell->verdict);
     GRID_CELL(g, .text = text, .note = cell->detail, .markup = markup,
-              .order = isnan(cell->order) ? "" : builder_format(g->arena, "%.12g", cell->order));
+              .order = isnan(cell->order) ? "" : arena_format(g->arena, "%.12g", cell->order));
 }
 
 /* ---- Headings of text ------------------------------------------------------------------------ */
@@ -366,7 +365,7 @@ static void write_short(FILE *out, const struct overview *whole, bool has_warned
         answer.caveats[CAVEAT_MISSED] = NULL; /* the cells say so */
     if (has_warned && v->handicapped != NULL)
         answer.caveats[CAVEAT_UNFAIR]
-            = builder_format(whole->arena, UNFAIR_TO "%s: see the warnings.", v->handicapped);
+            = arena_format(whole->arena, UNFAIR_TO "%s: see the warnings.", v->handicapped);
     write_caveats(out, GRID_AS_TEXT, &answer, needed & ~USUAL_REMARKS);
 }
 

@@ -29,7 +29,7 @@ static struct expectation_runs *runs_of(struct counting *c, int64_t run, const c
     }
     if (entry->number == all->expectation_count) {
         const struct checked_expectation new
-            = {.text = builder_format(c->arena, "%s", text),
+            = {.text = arena_format(c->arena, "%s", text),
                .of = arena_array(c->arena, c->groups->count, sizeof *new.of)};
         (void) ARRAY_APPEND(c->arena, all->expectations, all->expectation_count, new);
     }
@@ -173,15 +173,15 @@ const char *checks_words(struct arena *arena, const struct checks *c, uint32_t v
     const uint32_t passed = c->variants_with[CHECK_PASSED];
     const bool all_fail = c->variants_with[CHECK_FAILED] == variants;
     if (passed == 0 && !all_fail)
-        return builder_format(arena, "The runs cannot tell whether %s meets all %s",
-                              variants == 1 ? "the cluster" : "any variant", kinds_of(c));
+        return arena_format(arena, "The runs cannot tell whether %s meets all %s",
+                            variants == 1 ? "the cluster" : "any variant", kinds_of(c));
     if (variants == 1)
-        return builder_format(arena, "The cluster %s all %s", all_fail ? "does not meet" : "meets",
-                              kinds_of(c));
+        return arena_format(arena, "The cluster %s all %s", all_fail ? "does not meet" : "meets",
+                            kinds_of(c));
     if (all_fail)
-        return builder_format(arena, "No variant meets all %s", kinds_of(c));
-    return builder_format(arena, "%u of %u variants %s all %s", passed, variants,
-                          plural(passed, "meets", "meet"), kinds_of(c));
+        return arena_format(arena, "No variant meets all %s", kinds_of(c));
+    return arena_format(arena, "%u of %u variants %s all %s", passed, variants,
+                        plural(passed, "meets", "meet"), kinds_of(c));
 }
 
 const char *checks_objective_failure(struct arena *arena,
@@ -199,10 +199,10 @@ const char *checks_objective_failure(struct arena *arena,
     for (uint32_t i = 0; i < count; i++)
         failed += objectives_worst(&objectives[i]) == OBJECTIVE_FAIL;
     if (failed > 0 && failed < count)
-        return builder_format(arena, "in %u of %u variants, an objective is not met, such as `%s`",
-                              failed, count, worst->text);
+        return arena_format(arena, "in %u of %u variants, an objective is not met, such as `%s`",
+                            failed, count, worst->text);
     if (failed > 0)
-        return builder_format(arena, "the objective `%s` is not met", worst->text);
-    return builder_format(arena, "--strict: the objective `%s` is undecided (%s)", worst->text,
-                          objective_result_word(worst->result));
+        return arena_format(arena, "the objective `%s` is not met", worst->text);
+    return arena_format(arena, "--strict: the objective `%s` is undecided (%s)", worst->text,
+                        objective_result_word(worst->result));
 }

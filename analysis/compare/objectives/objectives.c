@@ -97,9 +97,9 @@ static const char *cut_words(struct arena *arena, const struct objective_verdict
 {
     const char *what = metric_is_failover(v->metric) ? "slow failovers" : "long times";
     if (!longest->has_returned)
-        return builder_format(arena, "%s were cut off by the end of the run", what);
-    return builder_format(arena, "%s were cut off by the end of %s", what,
-                          *longest->entry == '\0' ? "their fault" : longest->entry);
+        return arena_format(arena, "%s were cut off by the end of the run", what);
+    return arena_format(arena, "%s were cut off by the end of %s", what,
+                        *longest->entry == '\0' ? "their fault" : longest->entry);
 }
 
 /* As for expectations, only counts and ratios take part. */

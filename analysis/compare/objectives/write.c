@@ -101,13 +101,12 @@ const char *objective_evidence(struct arena *arena, const struct objective_verdi
 {
     const struct phrase runs = phrase_counted(v->runs, "run");
     if (v->never_led > 0)
-        return builder_format(arena, "%" PRIu64 " of %s never had a leader", v->never_led,
-                              runs.text);
+        return arena_format(arena, "%" PRIu64 " of %s never had a leader", v->never_led, runs.text);
     if (v->never_wrote > 0)
-        return builder_format(arena, "%" PRIu64 " of %s had no successful write", v->never_wrote,
-                              runs.text);
+        return arena_format(arena, "%" PRIu64 " of %s had no successful write", v->never_wrote,
+                            runs.text);
     if (v->ended_early > 0)
-        return builder_format(arena, "%" PRIu64 " of %s ended early", v->ended_early, runs.text);
+        return arena_format(arena, "%" PRIu64 " of %s ended early", v->ended_early, runs.text);
     if (v->obstacle != NULL)
         return v->obstacle;
     /* These counts have a value in every run in which they can vary. */
@@ -116,16 +115,16 @@ const char *objective_evidence(struct arena *arena, const struct objective_verdi
         return constant;
 
     if (v->samples == 0)
-        return builder_format(arena, "no sample of %s in %s", v->metric->name, runs.text);
+        return arena_format(arena, "no sample of %s in %s", v->metric->name, runs.text);
     const struct phrase interval = interval_text(v);
     const struct phrase counted
         = metric_estimate(v->metric) == ESTIMATE_QUANTILE ? phrase_counted(v->samples, "sample")
           : v->samples < v->runs ? phrase_format("%" PRIu64 " of %s", v->samples, runs.text)
                                  : runs;
-    return builder_format(arena, "%s%s%s%s%s, %s%s", v->is_joined ? v->metric->name : "",
-                          v->is_joined ? " is " : "", objective_value(v).text,
-                          *interval.text == '\0' ? "" : ", 95 % interval ", interval.text,
-                          counted.text, caveat_of(v).text);
+    return arena_format(arena, "%s%s%s%s%s, %s%s", v->is_joined ? v->metric->name : "",
+                        v->is_joined ? " is " : "", objective_value(v).text,
+                        *interval.text == '\0' ? "" : ", 95 % interval ", interval.text,
+                        counted.text, caveat_of(v).text);
 }
 
 void objectives_print(FILE *out, struct palette p, struct arena *arena,
@@ -170,7 +169,7 @@ void objectives_put(struct json *j, const struct objective_verdicts *verdicts)
 /* An expectation can have the same text, and CI servers keep only one case of a name. */
 const char *objective_case_name(struct arena *arena, const char *text)
 {
-    return builder_format(arena, "objective: %s", text);
+    return arena_format(arena, "objective: %s", text);
 }
 
 void objectives_add_cases(struct junit *tests, const struct objective_verdicts *verdicts,
@@ -178,8 +177,8 @@ void objectives_add_cases(struct junit *tests, const struct objective_verdicts *
 {
     for (size_t i = 0; i < verdicts->count; i++) {
         const struct objective_verdict *v = &verdicts->all[i];
-        const char *message = builder_format(tests->arena, "%s: %s", results[v->result].word,
-                                             objective_evidence(tests->arena, v));
+        const char *message = arena_format(tests->arena, "%s: %s", results[v->result].word,
+                                           objective_evidence(tests->arena, v));
         struct junit_case c = {.classname = classname,
                                .name = objective_case_name(tests->arena, v->text),
                                .command = command};

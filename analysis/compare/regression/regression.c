@@ -214,7 +214,7 @@ static void judge_objective(struct regression *r, struct regression_variant *v,
     if (new->result != OBJECTIVE_FAIL || (old != NULL && was_as_bad(old, new)))
         return;
     struct regression_figure f
-        = {builder_format(&r->arena, "objective: %s", new->text), .unit = new->metric->unit,
+        = {arena_format(&r->arena, "objective: %s", new->text), .unit = new->metric->unit,
            .values = {value_of(old), value_of(new)}};
     if (old == NULL)
         regression_decide(&f, SHIFT_NOT_COMPARED, "it fails, but the old runs did not have it");

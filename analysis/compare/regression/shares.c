@@ -59,15 +59,15 @@ static struct regression_figure figure_of(struct regression *r, const char *name
             if (marked_at(&sides[side], i).value == 0 || ++some > SEEDS_NAMED || side == SIDE_OLD)
                 continue;
             f.worst_run = some == 1 ? c->runs[i].run : f.worst_run;
-            seeds = builder_format(&r->arena, "%s%s%" PRIu64, seeds, some > 1 ? ", " : "",
-                                   c->runs[i].seed);
+            seeds = arena_format(&r->arena, "%s%s%" PRIu64, seeds, some > 1 ? ", " : "",
+                                 c->runs[i].seed);
         }
         f.values[side] = c == NULL ? (double) NAN : (double) some / (double) c->run_count;
     }
     regression_test(r, &f, &shares[SIDE_NEW], &shares[SIDE_OLD]);
     if (f.shift == SHIFT_UNCLEAR && f.values[SIDE_OLD] == 0 && some > 0)
-        f.reason = builder_format(&r->arena, "new, with %s %s%s", plural(some, "seed", "seeds"),
-                                  seeds, some > SEEDS_NAMED ? ", …" : "");
+        f.reason = arena_format(&r->arena, "new, with %s %s%s", plural(some, "seed", "seeds"),
+                                seeds, some > SEEDS_NAMED ? ", …" : "");
     return f;
 }
 
@@ -119,12 +119,12 @@ static struct unmet *find_unmet(struct regression *r, struct unmet_list *list, u
                                 const char *text)
 {
     struct arena scratch = {0};
-    const char *key = builder_format(&scratch, "%u %s", variant, text);
+    const char *key = arena_format(&scratch, "%u %s", variant, text);
     const struct distinct_text *place = distinct_entry(&list->places, key, strlen(key));
     r->arena.failed |= scratch.failed || place == NULL;
     arena_free(&scratch);
     if (!r->arena.failed && place->number == list->count) {
-        struct unmet new = {.variant = variant, .text = builder_format(&r->arena, "%s", text)};
+        struct unmet new = {.variant = variant, .text = arena_format(&r->arena, "%s", text)};
         for (unsigned side = 0; side < SIDE_COUNT; side++)
             new.marks[side]
                 = arena_array(&r->arena, r->variants[variant].runs[side].count + 1, sizeof(bool));
@@ -164,7 +164,7 @@ static void add_unmet(struct regression *r, const struct unmet *unmet)
         &r->contenders[SIDE_NEW], &r->groups[SIDE_NEW], unmet->variant, unmet->text);
     if (sides[SIDE_OLD].contender != NULL && still_expected)
         regression_add(
-            r, v, figure_of(r, builder_format(&r->arena, "runs_failing %s", unmet->text), sides));
+            r, v, figure_of(r, arena_format(&r->arena, "runs_failing %s", unmet->text), sides));
 }
 
 bool regression_judge_shares(struct regression *r, struct failure *failure)

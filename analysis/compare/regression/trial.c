@@ -92,8 +92,8 @@ static bool find_lost_faults(struct regression *r, struct regression_variant *v,
 static void add_words(struct regression *r, struct regression_variant *v, const char *words)
 {
     v->difference = v->difference == NULL
-                        ? builder_format(&r->arena, "%s", words)
-                        : builder_format(&r->arena, "%s and %s", v->difference, words);
+                        ? arena_format(&r->arena, "%s", words)
+                        : arena_format(&r->arena, "%s and %s", v->difference, words);
 }
 
 static void add_time(struct regression *r, struct regression_variant *v, const char *what,

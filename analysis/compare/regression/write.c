@@ -93,12 +93,12 @@ static void note_differences(const struct regression *r, struct answer *a)
             alike += v->difference != NULL && strcmp(v->difference, difference) == 0;
         const char *whose
             = alike == r->variant_count ? ""
-              : alike == 1 ? builder_format(a->arena, " of %s", r->contenders[SIDE_NEW].all[i].name)
-                           : builder_format(a->arena, " of %u variants", alike);
-        add_note(a, builder_format(a->arena,
-                                   "The old and the new runs%s differ in %s, so no metric counts "
-                                   "as better.",
-                                   whose, difference));
+              : alike == 1 ? arena_format(a->arena, " of %s", r->contenders[SIDE_NEW].all[i].name)
+                           : arena_format(a->arena, " of %u variants", alike);
+        add_note(a, arena_format(a->arena,
+                                 "The old and the new runs%s differ in %s, so no metric counts "
+                                 "as better.",
+                                 whose, difference));
     }
 }
 
@@ -122,14 +122,14 @@ static void note_rare(const struct regression *r, struct answer *a)
             const struct regression_figure *f = &v->figures[k];
             if (f->shift != SHIFT_SAME || !f->change.is_rare)
                 continue;
-            list = builder_format(a->arena, "%s%s%s in `%s`%s%s", list, *list != '\0' ? ", " : "",
-                                  rise_text(f).text, f->name, r->variant_count > 1 ? " of " : "",
-                                  r->variant_count > 1 ? v->label : "");
+            list = arena_format(a->arena, "%s%s%s in `%s`%s%s", list, *list != '\0' ? ", " : "",
+                                rise_text(f).text, f->name, r->variant_count > 1 ? " of " : "",
+                                r->variant_count > 1 ? v->label : "");
         }
     if (*list != '\0')
-        add_note(a, builder_format(a->arena,
-                                   "Of rare events, the runs rule out only a rise by more than %s.",
-                                   list));
+        add_note(a, arena_format(a->arena,
+                                 "Of rare events, the runs rule out only a rise by more than %s.",
+                                 list));
 }
 
 static void note_ruled_out(const struct regression *r, struct answer *a)
@@ -150,23 +150,23 @@ static void note_ruled_out(const struct regression *r, struct answer *a)
         }
     }
     if (most > 0)
-        add_note(a, builder_format(a->arena,
-                                   "The runs rule out that %s got worse by more than %.0f %%.",
-                                   has_rare ? "a metric of frequent events" : "a compared metric",
-                                   ceil(100 * most)));
+        add_note(a,
+                 arena_format(a->arena, "The runs rule out that %s got worse by more than %.0f %%.",
+                              has_rare ? "a metric of frequent events" : "a compared metric",
+                              ceil(100 * most)));
     note_rare(r, a);
-    add_note(a, builder_format(a->arena, "For a problem that no new run had: %s have it.",
-                               sequence_bound_words(runs).text));
+    add_note(a, arena_format(a->arena, "For a problem that no new run had: %s have it.",
+                             sequence_bound_words(runs).text));
 }
 
 /* note_untested() has the reasons of the case JUNIT_UNTESTED. */
 static void note_check(const struct junit_case *c, struct answer *a)
 {
     if (c->failure != NULL && !c->is_undecided)
-        add_note(a, builder_format(a->arena, "The new scenario fails the check `%s`.", c->name));
+        add_note(a, arena_format(a->arena, "The new scenario fails the check `%s`.", c->name));
     else if (c->is_undecided && strcmp(c->name, JUNIT_UNTESTED) != 0)
-        add_note(a, builder_format(a->arena, "The check `%s` of the new scenario is undecided: %s.",
-                                   c->name, c->failure));
+        add_note(a, arena_format(a->arena, "The check `%s` of the new scenario is undecided: %s.",
+                                 c->name, c->failure));
 }
 
 static void add_notes(const struct regression *r, struct answer *a)
@@ -183,8 +183,8 @@ static void add_notes(const struct regression *r, struct answer *a)
     }
     note_check(&r->check, a);
     if (r->dropped_objective != NULL)
-        add_note(a, builder_format(a->arena, "Only the old runs have the objective `%s`.",
-                                   r->dropped_objective));
+        add_note(a, arena_format(a->arena, "Only the old runs have the objective `%s`.",
+                                 r->dropped_objective));
     note_untested(r, a);
     note_differences(r, a);
     if (has_lost_faults)
@@ -225,7 +225,7 @@ static struct answer answer_of(const struct regression *r, struct arena *arena)
     struct answer a = {.arena = arena};
     const unsigned worse = r->shifts[SHIFT_WORSE], unclear = r->shifts[SHIFT_UNCLEAR],
                    left_out = r->shifts[SHIFT_NOT_COMPARED], all = compared_count(r);
-    a.sentence = builder_format(
+    a.sentence = arena_format(
         arena, "%s: of %u %s, %u got worse%s and %u got better%s (tolerance %g %%).",
         headline_of(r), all, plural(all, "metric", "metrics"), worse,
         unclear > 0 ? phrase_format(", %u may be worse", unclear).text : "",
@@ -252,7 +252,7 @@ static const char *name_of(const struct regression_figure *f, struct arena *aren
 {
     const char *dot = strrchr(f->name, '.');
     const bool is_max = !f->is_share && dot != NULL && strcmp(dot, ".max") == 0;
-    return is_max ? builder_format(arena, "%s, longest per run", f->name) : f->name;
+    return is_max ? arena_format(arena, "%s, longest per run", f->name) : f->name;
 }
 
 static const char *change_text(const struct regression_figure *f, struct arena *arena)
@@ -261,9 +261,9 @@ static const char *change_text(const struct regression_figure *f, struct arena *
     if (f->reason != NULL)
         return f->reason;
     if (f->unit == UNIT_RATIO)
-        return builder_format(arena, "%+.3g points", 100 * (new - old));
+        return arena_format(arena, "%+.3g points", 100 * (new - old));
     if (old != 0)
-        return builder_format(arena, "%+.1f %%", 100 * (new - old) / old);
+        return arena_format(arena, "%+.1f %%", 100 * (new - old) / old);
     return new == 0 ? "none" : "from zero";
 }
 
@@ -418,9 +418,9 @@ static void add_case(const struct regression *r, const struct regression_variant
                      const struct regression_figure *f, struct junit *tests)
 {
     struct arena *arena = tests->arena;
-    const char *message = builder_format(
-        arena, "%s: %s was %s, and is %s (%s)", shifts[f->shift].words, f->name,
-        value_of(f, SIDE_OLD).text, value_of(f, SIDE_NEW).text, change_text(f, arena));
+    const char *message = arena_format(arena, "%s: %s was %s, and is %s (%s)",
+                                       shifts[f->shift].words, f->name, value_of(f, SIDE_OLD).text,
+                                       value_of(f, SIDE_NEW).text, change_text(f, arena));
     const bool undecided
         = f->shift == SHIFT_UNCLEAR || (f->shift == SHIFT_NOT_COMPARED && !f->is_doubted_gain);
 

@@ -84,7 +84,7 @@ const char *caption_key(struct arena *arena, const char *key)
         || strlen(words.text) < strlen(key))
         return key;
     put_spaces(words.text);
-    return builder_format(arena, "%c%s", toupper((unsigned char) key[0]), words.text + 1);
+    return arena_format(arena, "%c%s", toupper((unsigned char) key[0]), words.text + 1);
 }
 
 const char *caption_noun(const char *key)
@@ -97,9 +97,9 @@ const char *caption_setting(struct arena *arena, const char *key, const char *va
 {
     const struct known_key *known = find_key(key, strlen(key));
     if (known == NULL)
-        return builder_format(arena, "%s=%s", key, values);
+        return arena_format(arena, "%s=%s", key, values);
     const bool one = known == &keys[0] && strcmp(values, "1") == 0;
-    return builder_format(arena, "%s %s", values, one ? "node" : known->noun);
+    return arena_format(arena, "%s %s", values, one ? "node" : known->noun);
 }
 
 const char *caption_variant(struct arena *arena, const char *name)
@@ -112,7 +112,7 @@ const char *caption_variant(struct arena *arena, const char *name)
         const size_t gap = strspn(name + length, ", ");
         if (known != NULL && strcspn(name, "([{") >= length) {
             const char *value
-                = builder_format(arena, "%.*s", (int) (length - key - 1), name + key + 1);
+                = arena_format(arena, "%.*s", (int) (length - key - 1), name + key + 1);
             fputs(caption_setting(arena, known->key, value), out);
         } else if (strncmp(name, "algorithm=", 10) == 0) {
             fwrite(name + 10, 1, length - 10, out);
@@ -140,7 +140,7 @@ struct caption_unit caption_unit(enum metric_unit unit, double largest)
 
 const char *caption_with_unit(struct arena *arena, const char *words, struct caption_unit unit)
 {
-    return builder_format(arena, *unit.name == '\0' ? "%s%s" : "%s (%s)", words, unit.name);
+    return arena_format(arena, *unit.name == '\0' ? "%s%s" : "%s (%s)", words, unit.name);
 }
 
 struct phrase caption_number(double value, struct caption_unit unit)

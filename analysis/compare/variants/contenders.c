@@ -120,7 +120,7 @@ static void note_facts(struct gathering *g, const struct scenario *s, const stru
                      && scenario_natural_guard(s) == GUARD_QUORUM;
     for (uint32_t i = 0; i < s->expectation_count; i++)
         if (!s->expectations[i].sometimes) {
-            const char *text = builder_format(&g->into->arena, "%s", s->expectations[i].text);
+            const char *text = arena_format(&g->into->arena, "%s", s->expectations[i].text);
             (void) ARRAY_APPEND(&g->into->arena, facts->binding, facts->binding_count, text);
         }
 }
@@ -153,7 +153,7 @@ static void note_failure_timeout(struct contenders *c, uint32_t group, const str
 
 static bool is_in_every_group(struct gathering *g, struct override setting)
 {
-    const char *line = builder_format(&g->into->arena, "\n%s=%s\n", setting.key, setting.value);
+    const char *line = arena_format(&g->into->arena, "\n%s=%s\n", setting.key, setting.value);
     for (uint32_t i = 0; i < g->groups->count; i++) {
         const char *settings = g->groups->groups[i].texts[GROUP_SETTINGS];
         if (!starts_with(settings, line + (*line == '\n')) && strstr(settings, line) == NULL)

@@ -40,7 +40,7 @@ static const char *value_name(const struct factors *f, const struct factor *x, u
         return x->values[at % x->count];
     const char *name = factor_caption(x, at % x->count, arena);
     const char *panel = factors_level_name(f, FACTOR_PANEL, at / x->count, arena);
-    return *panel == '\0' ? name : builder_format(arena, "%s, %s", name, panel);
+    return *panel == '\0' ? name : arena_format(arena, "%s, %s", name, panel);
 }
 
 struct curves curves_of(const struct factors *f, const struct run_groups *groups,

@@ -6,12 +6,12 @@
 
 static const char *describe(struct arena *arena, const struct stored_early_end *end)
 {
-    const char *when = builder_format(arena, "at %s%s", phrase_seconds(end->at).text,
-                                      end->at_event_limit ? " (--max-events)" : "");
+    const char *when = arena_format(arena, "at %s%s", phrase_seconds(end->at).text,
+                                    end->at_event_limit ? " (--max-events)" : "");
     if (!end->at_event_limit || *end->message == '\0')
         return when;
-    return builder_format(arena, "%s; %.0f %% of its messages were %s", when, 100 * end->share,
-                          end->message);
+    return arena_format(arena, "%s; %.0f %% of its messages were %s", when, 100 * end->share,
+                        end->message);
 }
 
 bool early_ends_read(struct database *database, const struct run_groups *groups,
@@ -40,7 +40,7 @@ bool early_ends_read(struct database *database, const struct run_groups *groups,
             complete->runs[complete->run_count++] = groups->runs[i];
     }
     ends->words
-        = builder_format(arena, "No values from %s that ended early, %s%s.",
-                         phrase_counted(count, "run").text, count > 1 ? "the first " : "", first);
+        = arena_format(arena, "No values from %s that ended early, %s%s.",
+                       phrase_counted(count, "run").text, count > 1 ? "the first " : "", first);
     return arena_check(arena, failure);
 }

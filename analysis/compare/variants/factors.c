@@ -162,7 +162,7 @@ static void add_unnamed_setting(struct factors *f, const struct run_groups *grou
         const char *value = value_in(groups->groups[i].texts[GROUP_SETTINGS], key);
         if (value == NULL)
             return;
-        values[i] = builder_format(arena, "%.*s", (int) strcspn(value, "\n"), value);
+        values[i] = arena_format(arena, "%.*s", (int) strcspn(value, "\n"), value);
     }
     add_factor(f, (struct factor){key, .is_setting = true}, values, groups->count, arena);
 }
@@ -323,7 +323,7 @@ static bool check_key(const struct factors *f, const char *option, const char *k
     const char *list = "";
     for (unsigned i = 0; i < f->count; i++) {
         keys[i] = f->all[i].key;
-        list = builder_format(&arena, "%s%s`%s`", list, i > 0 ? ", " : "", keys[i]);
+        list = arena_format(&arena, "%s%s`%s`", list, i > 0 ? ", " : "", keys[i]);
     }
     const char *near = nearest_name(key, strlen(key), keys, f->count);
     if (near != NULL)
@@ -426,7 +426,7 @@ const char *factor_heading(const struct factor *factor)
 static const char *joined(struct arena *arena, const char *first, const char *second)
 {
     const bool has_both = *first != '\0' && *second != '\0';
-    return builder_format(arena, "%s%s%s", first, has_both ? ", " : "", second);
+    return arena_format(arena, "%s%s%s", first, has_both ? ", " : "", second);
 }
 
 const char *factors_level_name(const struct factors *f, enum factor_role role, unsigned level,

@@ -15,7 +15,7 @@ static void add_warning(struct handicaps *list, const char *algorithm, uint32_t 
             return;
         }
     const struct handicap new
-        = {w->kind, algorithm, builder_format(&list->arena, "%s", w->words), group, 1};
+        = {w->kind, algorithm, arena_format(&list->arena, "%s", w->words), group, 1};
     (void) ARRAY_APPEND(&list->arena, list->all, list->count, new);
 }
 
@@ -47,7 +47,7 @@ bool handicaps_note_transport(struct handicaps *list, const struct scenario *sce
         struct warning w = {0};
         (void) advice_warning(&advice, i, &w); /* false for a note */
         if (w.kind != NULL && strcmp(w.kind->name, "needs_tcp") == 0)
-            list->transport_note = builder_format(&list->arena, "Note: %s.", w.words);
+            list->transport_note = arena_format(&list->arena, "Note: %s.", w.words);
     }
     advice_clear(&advice);
     return !list->arena.failed;
@@ -72,8 +72,8 @@ static const char *subject_of(const struct handicap *h, const struct run_groups 
     const char *name = caption_variant(arena, groups->groups[h->group].name);
     if (h->variants == 1)
         return name;
-    return builder_format(arena, "%s, and to %s of %s", name,
-                          phrase_counted(h->variants - 1, "more variant").text, h->algorithm);
+    return arena_format(arena, "%s, and to %s of %s", name,
+                        phrase_counted(h->variants - 1, "more variant").text, h->algorithm);
 }
 
 /* The first handicap, or NULL; *count becomes their number. */
@@ -93,7 +93,7 @@ const char *handicaps_subject(const struct handicaps *list, const struct run_gro
 {
     unsigned count;
     const struct handicap *first = first_of(list, groups, &count);
-    return first == NULL ? NULL : builder_format(arena, "%s", subject_of(first, groups, arena));
+    return first == NULL ? NULL : arena_format(arena, "%s", subject_of(first, groups, arena));
 }
 
 const char *handicaps_sentence(const struct handicaps *list, const struct run_groups *groups,
@@ -105,6 +105,6 @@ const char *handicaps_sentence(const struct handicaps *list, const struct run_gr
         return NULL;
     const struct phrase more
         = phrase_format(" (and %s)", phrase_counted(count - 1, "more warning").text);
-    return builder_format(arena, UNFAIR_TO "%s: %s%s.", subject_of(first, groups, arena),
-                          first->words, count > 1 ? more.text : "");
+    return arena_format(arena, UNFAIR_TO "%s: %s%s.", subject_of(first, groups, arena),
+                        first->words, count > 1 ? more.text : "");
 }

@@ -51,11 +51,11 @@ static const char *holders_of(const struct contenders *c, const char *const *nam
     for (uint32_t i = 0; i < holders.count && i < NAMED_MAX; i++) {
         const char *before = i + 1 == holders.count ? " and " : ", ";
         const char *name = holders.texts[i].text;
-        text = builder_format(arena, strchr(name, ',') != NULL ? "%s%s\"%s\"" : "%s%s%s", text,
-                              i == 0 ? "" : before, name);
+        text = arena_format(arena, strchr(name, ',') != NULL ? "%s%s\"%s\"" : "%s%s%s", text,
+                            i == 0 ? "" : before, name);
     }
     if (holders.count > NAMED_MAX)
-        text = builder_format(arena, "%s and %u more", text, holders.count - NAMED_MAX);
+        text = arena_format(arena, "%s and %u more", text, holders.count - NAMED_MAX);
     distinct_free(&holders);
     return text;
 }
@@ -76,8 +76,8 @@ const char *guards_words(const struct contenders *c, const struct run_groups *gr
     for (uint32_t guard = GUARD_QUORUM + 1; names != NULL && guard-- > 0;) {
         const char *holders = holders_of(c, names, guard, arena);
         if (*holders != '\0')
-            list = builder_format(arena, "%s%s%s for %s", list, *list == '\0' ? "" : "; ",
-                                  operation_guard_names[guard], holders);
+            list = arena_format(arena, "%s%s%s for %s", list, *list == '\0' ? "" : "; ",
+                                operation_guard_names[guard], holders);
     }
     return list;
 }

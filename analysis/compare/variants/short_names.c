@@ -33,7 +33,7 @@ static const char *next_part(const char *name)
 
 static const char *joined(struct arena *arena, const char *text, const char *part, size_t length)
 {
-    return builder_format(arena, "%s%s%.*s", text, *text == '\0' ? "" : ", ", (int) length, part);
+    return arena_format(arena, "%s%s%.*s", text, *text == '\0' ? "" : ", ", (int) length, part);
 }
 
 static bool has_part(const char *name, const char *part, size_t length)
@@ -78,7 +78,7 @@ const char *name_next_key(struct arena *arena, const char **name)
         const char *part = *name;
         *name = next_part(part);
         if (key_length(part) > 0)
-            return builder_format(arena, "%.*s", (int) key_length(part) - 1, part);
+            return arena_format(arena, "%.*s", (int) key_length(part) - 1, part);
     }
     return NULL;
 }
@@ -132,7 +132,7 @@ static const char *common_beginning(struct arena *arena, const char *const *name
         if (!has_key)
             return "";
     }
-    return builder_format(arena, "%.*s", (int) length, first);
+    return arena_format(arena, "%.*s", (int) length, first);
 }
 
 static const char *without(struct arena *arena, const char *name, const char *beginning)

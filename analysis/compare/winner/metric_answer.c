@@ -99,23 +99,23 @@ static struct answer words_of(struct arena *arena, const struct lineup *f, struc
     if (r.finding == FOUND_ONE) {
         const struct estimate q = {row->estimate, row->low, row->high, row->at_least};
         a.headline
-            = builder_format(arena, groups->count > 1 ? "%s is %s with %s" : "%s is %s", metric,
-                             figure_with_interval(f->table->metric->unit, q).text, best);
+            = arena_format(arena, groups->count > 1 ? "%s is %s with %s" : "%s is %s", metric,
+                           figure_with_interval(f->table->metric->unit, q).text, best);
         return a;
     }
     const char *rival = groups->groups[f->rows[r.rival]].spoken_name;
     if (r.finding == FOUND_BEST)
         a.headline
-            = builder_format(arena, "%s is %s with %s", metric, less ? "lowest" : "highest", best);
+            = arena_format(arena, "%s is %s with %s", metric, less ? "lowest" : "highest", best);
     else if (r.finding == FOUND_ALIKE)
         a.headline
-            = builder_format(arena, "%s is about the same with %s and %s", metric, best, rival);
+            = arena_format(arena, "%s is about the same with %s and %s", metric, best, rival);
     else
-        a.headline = builder_format(arena, "The runs cannot tell whether %s is %s with %s or %s",
-                                    metric, less ? "lower" : "higher", best, rival);
+        a.headline = arena_format(arena, "The runs cannot tell whether %s is %s with %s or %s",
+                                  metric, less ? "lower" : "higher", best, rival);
     const bool is_cut_off = row->figure.is_cut_off || row_at(f, r.rival)->figure.is_cut_off;
     if (r.finding == FOUND_ALIKE || (r.finding == FOUND_UNCLEAR && !is_cut_off))
-        a.summary = builder_format(arena, NO_CLEAR_WINNER " in %s", metric);
+        a.summary = arena_format(arena, NO_CLEAR_WINNER " in %s", metric);
     if (r.finding == FOUND_UNCLEAR)
         a.caveats[CAVEAT_SIGNIFICANCE]
             = is_cut_off ? "Long times were cut off: let the faults or the runs last longer."
@@ -134,11 +134,11 @@ struct answer metric_answer(struct arena *arena, const struct table *t,
     const struct placing r = rank(&f);
     if (r.finding == FOUND_NOTHING)
         return (struct answer){
-            .headline = builder_format(arena,
-                                       table_is_stored(t)
-                                           ? "%s has no value in any run"
-                                           : "The version that made these runs did not measure %s",
-                                       t->metric->name)};
+            .headline = arena_format(arena,
+                                     table_is_stored(t)
+                                         ? "%s has no value in any run"
+                                         : "The version that made these runs did not measure %s",
+                                     t->metric->name)};
     struct answer a = words_of(arena, &f, r, groups);
     if (r.finding == FOUND_BEST && metric_gains_from_split_brain(t->metric)
         && problems_have(&problems[rows[r.best]], PROBLEM_SPLIT_BRAIN))
@@ -148,9 +148,9 @@ struct answer metric_answer(struct arena *arena, const struct table *t,
         missing += row_at(&f, i)->count == 0;
     if (missing == 0)
         return a;
-    a.headline = builder_format(arena, "%s, but %s had no %s", a.headline,
-                                phrase_counted(missing, "variant").text,
-                                metric_is_outage(t->metric) ? "outage" : "value");
+    a.headline = arena_format(arena, "%s, but %s had no %s", a.headline,
+                              phrase_counted(missing, "variant").text,
+                              metric_is_outage(t->metric) ? "outage" : "value");
     a.summary = NULL;
     return a;
 }

@@ -223,7 +223,7 @@ static void say_winner(struct telling *t, const struct contender *baseline)
     if (faster && t->answer->recommends)
         t->answer->caveats[CAVEAT_TIMEOUTS] = SHORTER_TIMEOUTS;
     if (t->judgement->price_decides)
-        t->answer->caveats[CAVEAT_PRICE] = builder_format(
+        t->answer->caveats[CAVEAT_PRICE] = arena_format(
             t->arena, "The choice assumes that an election costs %s (`leader_change_cost`).",
             phrase_seconds(t->best->traits.change_cost).text);
 }
@@ -445,10 +445,10 @@ static const char *defects_of(struct telling *t)
     if (strstr(said, defect) != NULL && (count == 1 || count == t->contenders->count))
         return NULL;
     if (count > 1)
-        return builder_format(t->arena, "%zu variants do not work throughout: %s %s.", count,
-                              name_of(t, worst), defect);
-    return builder_format(t->arena, "%s %s.",
-                          worst->short_name == NULL ? "The cluster" : name_of(t, worst), defect);
+        return arena_format(t->arena, "%zu variants do not work throughout: %s %s.", count,
+                            name_of(t, worst), defect);
+    return arena_format(t->arena, "%s %s.",
+                        worst->short_name == NULL ? "The cluster" : name_of(t, worst), defect);
 }
 
 void sentences_qualify(struct arena *arena, const struct contenders *c, const struct judgement *j,

@@ -179,14 +179,13 @@ static void add_places(struct column *columns, unsigned *count, const struct ben
     const uint32_t place_count = are_regions ? s->region_count : s->host_count;
     /* A cluster in one region accepts its loss. */
     for (uint32_t i = 0; i < place_count && i < PLACES_MAX && place_count > are_regions; i++)
-        columns[(*count)++]
-            = (struct column){builder_format(bench->arena, "%s lost", places[i].name),
-                              ROLE_STANDARD,
-                              PART_FAILURES,
-                              run_failure,
-                              &place_lost,
-                              places[i].name,
-                              .is_site = are_regions};
+        columns[(*count)++] = (struct column){arena_format(bench->arena, "%s lost", places[i].name),
+                                              ROLE_STANDARD,
+                                              PART_FAILURES,
+                                              run_failure,
+                                              &place_lost,
+                                              places[i].name,
+                                              .is_site = are_regions};
 }
 
 void columns_add_failures(struct column columns[COLUMNS_MAX], unsigned *count,

@@ -35,7 +35,7 @@ static void add_expectation(struct user_goals *g, const struct expectation *e, u
         const char *text
             = first->next == NULL
                   ? e->text
-                  : builder_format(g->arena, "%.*s", (int) (p->end - p->begin), e->text + p->begin);
+                  : arena_format(g->arena, "%.*s", (int) (p->end - p->begin), e->text + p->begin);
         g->all[g->count++] = (struct user_goal){USER_EXPECTS, text, p->expression, index,
                                                 needs_problem(g->arena, p->expression)};
     }
@@ -57,7 +57,7 @@ struct user_goals user_goals_of(const struct scenario *s, const struct goal_opti
         return (struct user_goals){.arena = arena};
     if (options->unwanted != NULL)
         g.all[g.count++] = (struct user_goal){
-            USER_REJECTS, builder_format(arena, "not (%s)", options->unwanted_text),
+            USER_REJECTS, arena_format(arena, "not (%s)", options->unwanted_text),
             .expression = options->unwanted};
     for (uint32_t i = 0; i < s->expectation_count; i++)
         if (!s->expectations[i].sometimes)

@@ -5,7 +5,7 @@
 void changes_write_set(struct json *j, struct advice_table *t, const struct fix_changes *changes)
 {
     for (const struct override *o = changes->list; o < changes->list + changes->count; o++)
-        json_text(j, NULL, builder_format(&t->arena, "%s=%s", o->key, o->value));
+        json_text(j, NULL, arena_format(&t->arena, "%s=%s", o->key, o->value));
 }
 
 void row_write_goals(struct json *j, const struct advice_table *t, const struct row *row)

@@ -58,8 +58,8 @@ struct scenario *meanwhile_scenario(const struct scenario *source,
                                     const struct meanwhile_crash *crash, struct arena *arena)
 {
     sim_assert(crash->fault < source->fault_count);
-    const char *text = builder_format(arena, "[{at: %s, for: %s, crash: leader}]",
-                                      exact_time(crash->at).text, exact_time(crash->length).text);
+    const char *text = arena_format(arena, "[{at: %s, for: %s, crash: leader}]",
+                                    exact_time(crash->at).text, exact_time(crash->length).text);
     struct fault_spec *faults = arena_array(arena, source->fault_count + 1, sizeof *faults);
     struct scenario *s
         = arena->failed ? NULL

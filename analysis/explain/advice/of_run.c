@@ -214,9 +214,9 @@ static void add_grid(struct advice_lines *lines, struct advice_table *t)
 static const char *rarity_words(struct run_advice *a)
 {
     const struct cell *cell = row_cell(a->table.present, COLUMN_WRITTEN);
-    return builder_format(
-        &a->table.arena, "%" PRIu64 " of %" PRIu64 " runs have this problem, too few to test a fix",
-        cell->marks[a->mark], cell->problems.runs);
+    return arena_format(&a->table.arena,
+                        "%" PRIu64 " of %" PRIu64 " runs have this problem, too few to test a fix",
+                        cell->marks[a->mark], cell->problems.runs);
 }
 
 /* A change can remove each finding, and yet leave a part of the run's own problem. */
@@ -232,13 +232,12 @@ static void add_rest(struct advice_lines *lines, struct run_advice *a)
     const struct cell *now = row_cell(t->present, COLUMN_WRITTEN);
     if (a->mark == TOPIC_COUNT)
         advice_add_line(lines, "Remains",
-                        builder_format(&t->arena, "elections, %.1f per run instead of %.1f",
-                                       mean_of(with, "elections"), mean_of(now, "elections")));
+                        arena_format(&t->arena, "elections, %.1f per run instead of %.1f",
+                                     mean_of(with, "elections"), mean_of(now, "elections")));
     else if (with->marks[a->mark] > 0)
         advice_add_line(lines, "Remains",
-                        builder_format(&t->arena,
-                                       "this problem, in %" PRIu64 " of %" PRIu64 " runs",
-                                       with->marks[a->mark], with->problems.runs));
+                        arena_format(&t->arena, "this problem, in %" PRIu64 " of %" PRIu64 " runs",
+                                     with->marks[a->mark], with->problems.runs));
 }
 
 /* If not, the advice is about another problem than the explanation above it, and must name it. */

@@ -34,9 +34,9 @@ static const char *what_was_tested(struct advice_table *t)
     unsigned failures = 0;
     for (unsigned column = COLUMN_CRASH; column < t->column_count; column++)
         failures += t->columns[column].role != ROLE_OWN && runs_of(t->present, column) > 0;
-    return builder_format(&t->arena, "%s and %s",
-                          phrase_counted(runs_of(t->present, COLUMN_WRITTEN), "run").text,
-                          phrase_counted(failures, "standard failure").text);
+    return arena_format(&t->arena, "%s and %s",
+                        phrase_counted(runs_of(t->present, COLUMN_WRITTEN), "run").text,
+                        phrase_counted(failures, "standard failure").text);
 }
 
 static const char *const mark_words[TOPIC_COUNT]
@@ -53,9 +53,9 @@ static const char *marks_words(struct advice_table *t)
     const struct cell *cell = row_cell(t->choice, COLUMN_WRITTEN);
     for (unsigned topic = 0; topic < TOPIC_COUNT; topic++)
         if ((double) cell->marks[topic] > NOISE_SHARE * (double) cell->problems.runs)
-            return builder_format(&t->arena, "%" PRIu64 " of %" PRIu64 " runs have %s",
-                                  cell->marks[topic], cell->problems.runs,
-                                  table_worded(t, mark_words[topic]));
+            return arena_format(&t->arena, "%" PRIu64 " of %" PRIu64 " runs have %s",
+                                cell->marks[topic], cell->problems.runs,
+                                table_worded(t, mark_words[topic]));
     return "";
 }
 
@@ -73,8 +73,8 @@ void advice_add_verdict(struct advice_lines *lines, struct advice_table *t)
     const bool is_clean = *marks == '\0' && *risks == '\0';
     advice_add_line(
         lines, "Keep",
-        builder_format(&t->arena, "the settings: %s %s", what_was_tested(t),
-                       is_clean ? "give no reason to change them" : "show no misconfiguration"));
+        arena_format(&t->arena, "the settings: %s %s", what_was_tested(t),
+                     is_clean ? "give no reason to change them" : "show no misconfiguration"));
     advice_add_line(lines, "Risk", marks);
     advice_add_line(lines, "Risk", risks);
 }
@@ -89,11 +89,11 @@ static const char *open_goal(struct advice_table *t, const struct row *row)
         unsigned column;
         const struct goal_result r = rule_goal_result(t, row, i, &column);
         if (r.state == GOAL_OPEN)
-            return builder_format(&t->arena, "%s is undecided after %s", goals->all[i].text,
-                                  phrase_counted(r.runs, "run").text);
+            return arena_format(&t->arena, "%s is undecided after %s", goals->all[i].text,
+                                phrase_counted(r.runs, "run").text);
         if (r.undecided > 0 && r.failed == 0)
-            return builder_format(&t->arena, "%s is undecided in %" PRIu64 " of %" PRIu64 " runs",
-                                  goals->all[i].text, r.undecided, r.runs);
+            return arena_format(&t->arena, "%s is undecided in %" PRIu64 " of %" PRIu64 " runs",
+                                goals->all[i].text, r.undecided, r.runs);
     }
     return NULL;
 }
@@ -105,9 +105,9 @@ static const char *reason_of_doubt(struct advice_table *t)
         return fidelity_words(t);
     for (const struct finding *f = t->findings; f < t->findings + t->finding_count; f++)
         if (f->standing == STANDING_RARE)
-            return builder_format(&t->arena, "%s: only %s runs fail, too few to test a fix",
-                                  finding_words(t, f->column, f->symptom),
-                                  count_words(t, t->present, f->column, f->symptom).text);
+            return arena_format(&t->arena, "%s: only %s runs fail, too few to test a fix",
+                                finding_words(t, f->column, f->symptom),
+                                count_words(t, t->present, f->column, f->symptom).text);
     return open != NULL ? open : "the runs need more events than the budget has";
 }
 
@@ -119,11 +119,11 @@ static const char *lack_of_fix(struct advice_table *t)
     bool is_outlasted = false;
     for (const struct row *row = t->present; row != NULL; row = row->next)
         is_outlasted |= row->controls[CONTROL_TIMEOUTS] != NULL;
-    return builder_format(
-        &t->arena, "none of %s tried fixes %s without a new problem%s",
-        phrase_counted(table_rows_tried(t), "change").text,
-        unmet == rule_findings(t, STANDING_ASKED) ? "this" : findings_words(t, unmet),
-        is_outlasted ? "; a timeout that only outlasts the faults is no fix" : "");
+    return arena_format(&t->arena, "none of %s tried fixes %s without a new problem%s",
+                        phrase_counted(table_rows_tried(t), "change").text,
+                        unmet == rule_findings(t, STANDING_ASKED) ? "this"
+                                                                  : findings_words(t, unmet),
+                        is_outlasted ? "; a timeout that only outlasts the faults is no fix" : "");
 }
 
 void advice_add_fix(struct advice_lines *lines, struct advice_table *t)
@@ -159,9 +159,9 @@ static const char *trade_words(struct advice_table *t)
     const struct metric_info *lost = &metric_infos[metric_find("lost_time", strlen("lost_time"))];
     const double is = cell_mean(row_cell(t->choice, COLUMN_WRITTEN), lost);
     const double was = cell_mean(row_cell(t->present, COLUMN_WRITTEN), lost);
-    return builder_format(&t->arena, "a run loses %s instead of %s (`lost_time`)",
-                          phrase_estimate(is, ROUND_NEAREST).text,
-                          phrase_estimate(was, ROUND_NEAREST).text);
+    return arena_format(&t->arena, "a run loses %s instead of %s (`lost_time`)",
+                        phrase_estimate(is, ROUND_NEAREST).text,
+                        phrase_estimate(was, ROUND_NEAREST).text);
 }
 
 /* A move can be there for a problem that the verdict does not name. */
@@ -177,8 +177,8 @@ static const char *other_gains(struct advice_table *t)
         return "";
     const uint64_t problems = fixed & ~warnings;
     if (problems == 0)
-        return builder_format(&t->arena, "it resolves the warning: %s", findings_words(t, fixed));
-    return builder_format(&t->arena, "it helps against: %s", findings_words(t, problems));
+        return arena_format(&t->arena, "it resolves the warning: %s", findings_words(t, fixed));
+    return arena_format(&t->arena, "it helps against: %s", findings_words(t, problems));
 }
 
 static const char *untried_words(struct advice_table *t)
@@ -188,10 +188,10 @@ static const char *untried_words(struct advice_table *t)
     for (unsigned part = 0; part < PART_COUNT; part++) {
         const char *words = budget_part_words[part];
         if (part == PART_SCENARIO && bench->duration < bench->scenario->duration)
-            words = builder_format(&t->arena, "the scenario after %s",
-                                   phrase_time(bench->duration).text);
+            words = arena_format(&t->arena, "the scenario after %s",
+                                 phrase_time(bench->duration).text);
         if (budget_left_out(bench->budget, part))
-            list = builder_format(&t->arena, "%s%s%s", list, *list != '\0' ? ", " : "", words);
+            list = arena_format(&t->arena, "%s%s%s", list, *list != '\0' ? ", " : "", words);
     }
     return list;
 }
@@ -210,9 +210,9 @@ static const char *untried_timeouts(struct advice_table *t)
         if (symptom_of(t, f)->rank <= RANK_DOWN)
             return ""; /* another timeout is no answer to that */
         if (f->symptom == SYMPTOM_STORM && !t->reach.is_longer)
-            return builder_format(&t->arena,
-                                  "timeouts above %s; `tune --for 'storms > 0'` tries them",
-                                  ladder_text(l->all, l->all->high).text);
+            return arena_format(&t->arena,
+                                "timeouts above %s; `tune --for 'storms > 0'` tries them",
+                                ladder_text(l->all, l->all->high).text);
         if (f->symptom == SYMPTOM_LONG_OUTAGE && !t->reach.is_shorter)
             return "shorter timeouts; `tune --prefer downtime.total` tries them";
     }

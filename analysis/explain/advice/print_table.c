@@ -72,10 +72,10 @@ static const char *title_of(struct advice_table *t, const struct finding *f)
     if (is_objective || f->symptom == SYMPTOM_SLOW || t->columns[f->column].words != NULL)
         return words;
     if (goal != NULL)
-        return builder_format(&t->arena, "runs that fail %s", words);
+        return arena_format(&t->arena, "runs that fail %s", words);
     const bool is_singular = f->symptom == SYMPTOM_STORM || f->symptom == SYMPTOM_STORE
                              || f->symptom == SYMPTOM_VIOLATION;
-    return builder_format(&t->arena, "runs with %s%s", is_singular ? "an " : "", words);
+    return arena_format(&t->arena, "runs with %s%s", is_singular ? "an " : "", words);
 }
 
 static void add_counts(const struct shown *s, unsigned column, unsigned symptom)
@@ -142,10 +142,9 @@ void advice_add_grid(struct advice_lines *lines, struct advice_table *t, struct 
 {
     const struct shown s = {t, &lines->grid, rows, row_count};
     sim_assert(row_count <= SHOWN_ROWS_MAX);
-    *s.grid
-        = (struct grid){.arena = &t->arena,
-                        .alignment = builder_format(&t->arena, "l%.*s", (int) row_count, "lllll"),
-                        .heading_count = 1};
+    *s.grid = (struct grid){.arena = &t->arena,
+                            .alignment = arena_format(&t->arena, "l%.*s", (int) row_count, "lllll"),
+                            .heading_count = 1};
     if (t->arena.failed)
         return;
     grid_add(s.grid, "%s", "");

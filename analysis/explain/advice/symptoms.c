@@ -93,8 +93,8 @@ unsigned symptoms_of_warning(struct symptoms *symptoms, const struct warning *w)
     const bool is_remark
         = w->is_idle || w->basis == BASIS_COUNT || w->kind->topic != ADVICE_ON_CLUSTER;
     symptoms->all[symptoms->count] = (struct symptom){
-        RANK_WARNING,          PROBLEM_COUNT,     .words = builder_format(arena, "%s", w->words),
-        .kind = w->kind,       .basis = w->basis, .setting = builder_format(arena, "%s", setting),
+        RANK_WARNING,          PROBLEM_COUNT,     .words = arena_format(arena, "%s", w->words),
+        .kind = w->kind,       .basis = w->basis, .setting = arena_format(arena, "%s", setting),
         .is_remark = is_remark};
     return symptoms->count++;
 }

@@ -26,7 +26,7 @@ static const char *joined(struct advice_table *t, const char *list, const char *
 {
     if (*clause == '\0' || strstr(list, clause) != NULL)
         return list;
-    return builder_format(&t->arena, "%s%s%s", list, *list != '\0' ? between : "", clause);
+    return arena_format(&t->arena, "%s%s%s", list, *list != '\0' ? between : "", clause);
 }
 
 /* ---- Findings -------------------------------------------------------------------------------- */
@@ -35,9 +35,9 @@ static const char *range_words(struct advice_table *t)
 {
     const struct ladder *main = t->bench.ladders.all;
     const bool is_common = ladders_is_absurd(&t->bench.ladders, main->present);
-    return builder_format(&t->arena, "%s timeout (%s) is outside the usual %s to %s",
-                          is_common ? "the" : "a member's", main->setting.name,
-                          ladder_text(main, main->low).text, ladder_text(main, main->high).text);
+    return arena_format(&t->arena, "%s timeout (%s) is outside the usual %s to %s",
+                        is_common ? "the" : "a member's", main->setting.name,
+                        ladder_text(main, main->low).text, ladder_text(main, main->high).text);
 }
 
 const char *symptom_words(struct advice_table *t, unsigned column, unsigned symptom)
@@ -56,7 +56,7 @@ const char *finding_words(struct advice_table *t, unsigned column, unsigned symp
     const char *words = symptom_words(t, column, symptom);
     if (column == COLUMN_CHECK || column == COLUMN_WRITTEN)
         return words;
-    return builder_format(&t->arena, "%s (%s)", words, t->columns[column].name);
+    return arena_format(&t->arena, "%s (%s)", words, t->columns[column].name);
 }
 
 /* Whether an earlier one of the findings has the same symptom. */
@@ -115,8 +115,8 @@ const char *noun_of_trial_outage(const struct scenario *scenario)
 
 const char *crash_outage_label(struct advice_table *t)
 {
-    return builder_format(&t->arena, "%s after a crash (median)",
-                          noun_of_trial_outage(t->bench.scenario));
+    return arena_format(&t->arena, "%s after a crash (median)",
+                        noun_of_trial_outage(t->bench.scenario));
 }
 
 /* The search has only estimated the outage after a crash. */
@@ -157,9 +157,8 @@ const char *move_name(struct advice_table *t, const struct move *move)
         return move->remedy.name;
     for (const struct override *o = changes->list; o < changes->list + changes->count; o++) {
         const char *name = strcmp(o->key, "system") != 0 ? name_in_key(o->key) : "";
-        list
-            = joined(t, list, ", ",
-                     builder_format(&t->arena, "%s%s%s", name, *name != '\0' ? " " : "", o->value));
+        list = joined(t, list, ", ",
+                      arena_format(&t->arena, "%s%s%s", name, *name != '\0' ? " " : "", o->value));
     }
     return list;
 }
@@ -194,7 +193,7 @@ static const char *needed_version(struct advice_table *t, const struct override 
     const char *since = setting != NULL ? yaml_text_of(setting->spec, "since") : NULL;
     if (since == NULL || system_compare_versions(stated_version(s), since) >= 0)
         return "";
-    return builder_format(&t->arena, "it needs version %s or later", since);
+    return arena_format(&t->arena, "it needs version %s or later", since);
 }
 
 static const char *new_problems(struct advice_table *t, const struct row *row,
@@ -214,8 +213,8 @@ static const char *new_problems(struct advice_table *t, const struct row *row,
         list = joined(t, list, "; ",
                       symptom == SYMPTOM_RANGE
                           ? "the timeout is outside the usual range"
-                          : builder_format(&t->arena, "%s%s in %s runs",
-                                           finding_words(t, column, symptom), verb, runs.text));
+                          : arena_format(&t->arena, "%s%s in %s runs",
+                                         finding_words(t, column, symptom), verb, runs.text));
     }
     return list;
 }
@@ -240,10 +239,10 @@ static const char *grown_problems(struct advice_table *t, const struct row *row,
         grown |= FINDING_BIT(i);
         if (!is_repeated(t, grown, i))
             list = joined(t, list, "; ",
-                          builder_format(&t->arena, "%s: %s instead of %s",
-                                         finding_words(t, f->column, f->symptom),
-                                         phrase_estimate(is, ROUND_NEAREST).text,
-                                         phrase_estimate(was.amount, ROUND_NEAREST).text));
+                          arena_format(&t->arena, "%s: %s instead of %s",
+                                       finding_words(t, f->column, f->symptom),
+                                       phrase_estimate(is, ROUND_NEAREST).text,
+                                       phrase_estimate(was.amount, ROUND_NEAREST).text));
     }
     return list;
 }
@@ -257,9 +256,9 @@ static const char *grown_downtime(struct advice_table *t, const struct row *row,
     const bool has_grown = is > COST_FACTOR * was && is - was > t->bench.usual_failover;
     if (!has_grown)
         return "";
-    return builder_format(&t->arena, "the mean downtime of a run rises from %s to %s",
-                          phrase_estimate(was, ROUND_NEAREST).text,
-                          phrase_estimate(is, ROUND_NEAREST).text);
+    return arena_format(&t->arena, "the mean downtime of a run rises from %s to %s",
+                        phrase_estimate(was, ROUND_NEAREST).text,
+                        phrase_estimate(is, ROUND_NEAREST).text);
 }
 
 const char *row_cost(struct advice_table *t, const struct row *row, const struct row *before)
@@ -270,7 +269,7 @@ const char *row_cost(struct advice_table *t, const struct row *row, const struct
             continue;
         const struct remedy *r = &row->moves[i]->remedy;
         if (r->kind == REMEDY_GROWS)
-            list = joined(t, list, "; ", builder_format(&t->arena, "it needs %s", r->name));
+            list = joined(t, list, "; ", arena_format(&t->arena, "it needs %s", r->name));
         list = joined(t, list, "; ", r->cost != NULL ? r->cost : "");
         for (unsigned k = 0; k < r->changes.count; k++)
             list = joined(t, list, "; ", needed_version(t, &r->changes.list[k]));
@@ -307,12 +306,12 @@ static const char *failure_words(struct advice_table *t, const struct row *row,
     const char *words = finding_words(t, f->column, f->symptom);
     const struct phrase runs = count_words(t, row, f->column, f->symptom);
     if (s->goal != NULL)
-        return builder_format(&t->arena, "%s still fails (%s runs)", words, runs.text);
+        return arena_format(&t->arena, "%s still fails (%s runs)", words, runs.text);
     const struct problem *p = &row_cell(row, f->column)->problems.of[s->problem];
     const double longest = fmax(p->longest, p->remaining);
-    return builder_format(&t->arena, "%s in %s runs%s%s", words, runs.text,
-                          longest > 0 ? ", up to " : "",
-                          longest > 0 ? phrase_estimate(longest, ROUND_UP).text : "");
+    return arena_format(&t->arena, "%s in %s runs%s%s", words, runs.text,
+                        longest > 0 ? ", up to " : "",
+                        longest > 0 ? phrase_estimate(longest, ROUND_UP).text : "");
 }
 
 const char *row_remains(struct advice_table *t, const struct row *row)
@@ -332,11 +331,11 @@ const char *row_remains(struct advice_table *t, const struct row *row)
             = amount_words(f->symptom, amount_of(t, t->present, f->column, f->symptom));
         const char *words = finding_words(t, f->column, f->symptom);
         if ((judged.outlasted & FINDING_BIT(i)) != 0)
-            words = builder_format(&t->arena, "%s, if the faults outlast the timeout", words);
+            words = arena_format(&t->arena, "%s, if the faults outlast the timeout", words);
         else if (symptom_of(t, f)->goal != NULL || symptom_of(t, f)->rank == RANK_SAFETY)
             words = failure_words(t, row, f);
         else if (strcmp(is.text, was.text) != 0)
-            words = builder_format(&t->arena, "%s, %s instead of %s", words, is.text, was.text);
+            words = arena_format(&t->arena, "%s, %s instead of %s", words, is.text, was.text);
         list = joined(t, list, "; ", words);
         count++;
     }
@@ -350,10 +349,10 @@ const char *row_margin_words(struct advice_table *t, const struct row *row)
     for (const struct finding *f = margin.failures; f < margin.failures + margin.failure_count; f++)
         if (!rule_is_failing(symptom_of(t, f), rule_count(t, row, COLUMN_WRITTEN, f->symptom)))
             list = joined(t, list, "; ",
-                          builder_format(&t->arena, "%s%s %s, in %s runs",
-                                         symptom_words(t, f->column, f->symptom),
-                                         symptom_of(t, f)->goal != NULL ? " fails" : "",
-                                         t->columns[f->column].name,
-                                         count_words(t, row, f->column, f->symptom).text));
+                          arena_format(&t->arena, "%s%s %s, in %s runs",
+                                       symptom_words(t, f->column, f->symptom),
+                                       symptom_of(t, f)->goal != NULL ? " fails" : "",
+                                       t->columns[f->column].name,
+                                       count_words(t, row, f->column, f->symptom).text));
     return list;
 }

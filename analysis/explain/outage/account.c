@@ -370,7 +370,7 @@ static void book_periods(struct accountant *a, const struct outage *outage,
         if (time.max <= time.min)
             continue;
         struct outage_part piece = piece_of(PART_NO_QUORUM, fault_of_blockage(a, outage, b));
-        piece.words = builder_format(&a->account->arena, "%s", quorum_loss_reason(&b->first).text);
+        piece.words = arena_format(&a->account->arena, "%s", quorum_loss_reason(&b->first).text);
         book_period(a, (struct sim_range){at, time.min}, false);
         book(a, piece, time, NODE_NONE, NODE_NONE);
         a->facts |= WAIT_AFTER_BLOCKAGE;

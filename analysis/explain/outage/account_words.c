@@ -118,9 +118,8 @@ void account_put_into_words(struct account *account, const struct run_record *re
         const char *text = builder_close(&b);
         /* A plug-in's `silence` is a whole sentence. */
         const size_t length = strlen(text) - (*text != '\0' && text[strlen(text) - 1] == '.');
-        part->what
-            = builder_format(&account->arena, "%.*s%s", (int) length, text,
-                             is_repeated(account, part) ? ", after the first candidacy" : "");
+        part->what = arena_format(&account->arena, "%.*s%s", (int) length, text,
+                                  is_repeated(account, part) ? ", after the first candidacy" : "");
         if (part->kind == PART_WAIT && part->words != NULL)
             part->setting = wait_setting(record->scenario, part->words);
         else

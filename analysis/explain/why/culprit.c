@@ -26,7 +26,7 @@ struct culprit_search culprit_search_of(struct arena *arena, const struct run_re
 {
     const struct scenario *s = record->scenario;
     const char *name = *s->system != '\0' ? s->system : s->algorithm->name;
-    const char *section = builder_format(arena, "%.*s", (int) strcspn(name, " "), name);
+    const char *section = arena_format(arena, "%.*s", (int) strcspn(name, " "), name);
     const struct yaml *settings = yaml_find(scenario_written_tree(s), section, NULL);
     if (settings != NULL && settings->kind != YAML_MAP)
         settings = NULL;
@@ -75,7 +75,7 @@ static bool improves_run(const struct culprit_search *search, const struct overr
 static struct override change_of_setting(const struct culprit_search *search, const char *name,
                                          const char *value)
 {
-    return (struct override){builder_format(search->arena, "%s.%s", search->section, name), value};
+    return (struct override){arena_format(search->arena, "%s.%s", search->section, name), value};
 }
 
 bool culprit_is_guard(const struct culprit_search *search)

@@ -135,21 +135,20 @@ static void add_remarks(struct advice_lines *lines, struct adviser *a)
                         table_worded(t, "the longest recorded stall deposes the leader"));
     if (a->nearest != NULL && adviser_rides_out(a, a->nearest) && rule_judge(t, a->nearest).has_new)
         advice_add_line(lines, "Also",
-                        builder_format(&t->arena, "%s tolerates the stall; but %s",
-                                       row_name(t, a->nearest),
-                                       row_cost(t, a->nearest, t->present)));
+                        arena_format(&t->arena, "%s tolerates the stall; but %s",
+                                     row_name(t, a->nearest), row_cost(t, a->nearest, t->present)));
     if (t->verdict != ADVICE_KEEP || t->bench.ladders.count == 0)
         return;
     if (main->present < main->low && a->request.min_tolerance == 0)
         advice_add_line(lines, "Also",
-                        builder_format(&t->arena,
-                                       "the timeout (%s) is shorter than usual; state your "
-                                       "longest stall with --ride-out",
-                                       main->setting.name));
+                        arena_format(&t->arena,
+                                     "the timeout (%s) is shorter than usual; state your "
+                                     "longest stall with --ride-out",
+                                     main->setting.name));
     const char *production = vendor_advice_of(a->scenario, "differs", &t->arena, NULL);
     if (production != NULL && main->setting.is_default)
         advice_add_line(lines, "Also",
-                        builder_format(&t->arena, "the documentation advises: %s", production));
+                        arena_format(&t->arena, "the documentation advises: %s", production));
 }
 
 bool addition_is_optional(const struct addition *one)
@@ -163,7 +162,7 @@ static const char *addition_words(struct adviser *a, const struct addition *one)
     const struct finding *f = one->finding;
     const char *cost
         = one->only_outlasts ? "it only outlasts these faults" : row_cost(t, one->row, one->before);
-    return builder_format(
+    return arena_format(
         &t->arena, "use %s against %s: from %s to %s%s%s",
         changes_options(t, &one->move->remedy.changes), finding_words(t, f->column, f->symptom),
         count_words(t, t->present, f->column, f->symptom).text,
@@ -230,13 +229,13 @@ static const char *finding_sentence(struct adviser *a, const struct finding *f)
     const char *count = "";
     const bool is_share = t->columns[f->column].words == NULL && f->symptom != SYMPTOM_SLOW;
     if (f->column != COLUMN_CHECK)
-        count = builder_format(&t->arena, ": %s%s",
-                               count_words(t, t->present, f->column, f->symptom).text,
-                               is_share ? " runs" : "");
+        count = arena_format(&t->arena, ": %s%s",
+                             count_words(t, t->present, f->column, f->symptom).text,
+                             is_share ? " runs" : "");
     if (symptom_of(t, f)->goal != NULL)
-        return builder_format(&t->arena, "Failed goal %s%s.", words, count);
-    return builder_format(&t->arena, "%c%s%s.", toupper((unsigned char) *words),
-                          words + (*words != '\0'), count);
+        return arena_format(&t->arena, "Failed goal %s%s.", words, count);
+    return arena_format(&t->arena, "%c%s%s.", toupper((unsigned char) *words),
+                        words + (*words != '\0'), count);
 }
 
 static const char *kind_of(const struct adviser *a, unsigned index)

@@ -166,7 +166,7 @@ static void add_slow_leader(struct adviser *a)
     if (a->slow_member != NODE_NONE && s->workload.interval > 0 && s->algorithm->on_admin != NULL)
         a->slow_column = table_add_column(
             t, &(struct column){
-                   table_worded(t, builder_format(&t->arena, "n%u as leader", a->slow_member + 1)),
+                   table_worded(t, arena_format(&t->arena, "n%u as leader", a->slow_member + 1)),
                    ROLE_OWN, PART_SCENARIO, run_slow_leader, .context = a});
 }
 
@@ -179,7 +179,7 @@ void adviser_add_columns(struct adviser *a)
     const struct phrase length = phrase_seconds(a->request.min_tolerance);
     if (a->request.min_tolerance > 0)
         a->stall_column = table_add_column(
-            t, &(struct column){builder_format(&t->arena, "stall of %s", length.text), ROLE_OWN,
+            t, &(struct column){arena_format(&t->arena, "stall of %s", length.text), ROLE_OWN,
                                 PART_STALLS, run_stall, a, .words = stall_words});
     /* Slow syncs have no sources. Every run has them, so they need no column. */
     const struct stall_class *unrated = stalls_demanded(&a->stalls);

@@ -219,7 +219,7 @@ static void collect_advice(void *context, const struct yaml *at, const char *say
     struct vendor_advice *v = context;
     (void) at;
     if (v->text == NULL || is_of_round_trip)
-        v->text = builder_format(v->arena, "%s", say);
+        v->text = arena_format(v->arena, "%s", say);
     v->is_of_round_trip |= is_of_round_trip;
 }
 

@@ -130,9 +130,9 @@ const char *rollout_restarts(const struct yaml *change, struct arena *arena)
 {
     if (*yaml_text_or(change, "wait_for", "") == '\0')
         return yaml_text_or(change, "then", "");
-    return builder_format(arena, "%s. Before the next one, wait until `%s` %s",
-                          yaml_text_or(change, "then", ""), yaml_text_or(change, "wait_for", ""),
-                          yaml_text_or(change, "until", ""));
+    return arena_format(arena, "%s. Before the next one, wait until `%s` %s",
+                        yaml_text_or(change, "then", ""), yaml_text_or(change, "wait_for", ""),
+                        yaml_text_or(change, "until", ""));
 }
 
 struct rollout rollout_of(struct advice_table *table, const struct row *row, unsigned first)
@@ -147,8 +147,8 @@ struct rollout rollout_of(struct advice_table *table, const struct row *row, uns
         const struct remedy *r = &w.moves[i]->remedy;
         const char *where = r->how != NULL ? r->how : other_settings(&w, r, arena);
         if (r->how == NULL && r->kind == REMEDY_GROWS)
-            where = builder_format(arena, "provide %s%s%s", r->name,
-                                   *where != '\0' ? "; in the scenario, " : "", where);
+            where = arena_format(arena, "provide %s%s%s", r->name,
+                                 *where != '\0' ? "; in the scenario, " : "", where);
         if (*where != '\0')
             rollout.steps[rollout.count++] = (struct rollout_step){where, .lines = r->paste};
     }
@@ -157,8 +157,8 @@ struct rollout rollout_of(struct advice_table *table, const struct row *row, uns
     if (w.change == NULL || !any)
         return rollout;
     const char *then = rollout_restarts(w.change, arena);
-    const char *where = builder_format(arena, "%s%s%s", yaml_text_or(w.change, "where", ""),
-                                       *then != '\0' ? ", then " : "", then);
+    const char *where = arena_format(arena, "%s%s%s", yaml_text_or(w.change, "where", ""),
+                                     *then != '\0' ? ", then " : "", then);
     struct builder b;
     write_lines(&w, builder_open(&b, arena));
     rollout.steps[rollout.count++]

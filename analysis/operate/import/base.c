@@ -115,7 +115,7 @@ static const struct yaml *stated_tree(struct reader *r, struct cluster *c, const
     const size_t length = strlen(p->stated.text);
     *whole = (struct source){name, arena_text(r->arena, p->stated.text, length), length};
     for (unsigned i = 0; i < c->input.file_count; i++)
-        p->files[i] = (struct source){builder_format(r->arena, "%s", c->input.files[i]->name),
+        p->files[i] = (struct source){arena_format(r->arena, "%s", c->input.files[i]->name),
                                       whole->text, length};
     const struct yaml *root
         = r->arena->failed ? NULL : yaml_read(r->arena, whole, 0, r->diagnostics);
@@ -191,9 +191,9 @@ static bool may_show(const struct reading *g, const struct diagnostic *d)
 static const char *remedy_of(struct arena *arena, const char *remedy)
 {
     if (remedy != NULL && strstr(remedy, "--nodes") != NULL)
-        return builder_format(arena, "%s; in a scenario, that is `cluster.nodes`", remedy);
+        return arena_format(arena, "%s; in a scenario, that is `cluster.nodes`", remedy);
     if (remedy != NULL && strstr(remedy, "--system") != NULL)
-        return builder_format(arena, "%s; in a scenario, that is `system`", remedy);
+        return arena_format(arena, "%s; in a scenario, that is `system`", remedy);
     return remedy;
 }
 
@@ -282,8 +282,8 @@ static void note_hidden_values(const struct reading *g, struct cluster *c)
             = setting != NULL ? c->given[setting - c->profile.settings->entries].item : NULL;
         if (item == NULL || item->file->text == NULL || comes_before(g, key, item))
             continue;
-        const char *text = builder_format(&c->arena, "%s:%u replaces this value of `%s`",
-                                          key->source->name, key->line, key->text);
+        const char *text = arena_format(&c->arena, "%s:%u replaces this value of `%s`",
+                                        key->source->name, key->line, key->text);
         if (item->is_chosen)
             unread_add(c, (struct unread){item, key->text, .text = text});
         else
@@ -298,14 +298,14 @@ static void take_notes(struct reading *g, struct cluster *c)
     for (uint32_t i = 0; i < c->left_out_count; i++) {
         const struct left_out *setting = &c->left_out[i];
         cluster_note_gap(c, setting->item,
-                         builder_format(&c->arena, "Conclave has no model of `%s`: %s",
-                                        setting->name, setting->effect));
+                         arena_format(&c->arena, "Conclave has no model of `%s`: %s", setting->name,
+                                      setting->effect));
     }
     g->bases->notes = notes_of(g, c, false);
     g->bases->gaps = notes_of(g, c, true);
     g->bases->unread = unread_words(g->r->arena, c);
     if (c->unread_count > 0)
-        g->bases->remedy = builder_format(g->r->arena, "%s", unread_remedy(c));
+        g->bases->remedy = arena_format(g->r->arena, "%s", unread_remedy(c));
     g->r->arena->failed |= c->arena.failed || g->notes.out_of_memory;
 }
 
@@ -357,7 +357,7 @@ static void add_fallbacks(struct reading *g)
             (void) ARRAY_APPEND(arena, all, count, (struct override){key->text, section->text});
         for (uint32_t k = 0; section->kind == YAML_MAP && k < section->count; k++) {
             const struct yaml_entry *e = &section->entries[k];
-            const char *name = builder_format(arena, "%s.%s", key->text, e->key->text);
+            const char *name = arena_format(arena, "%s.%s", key->text, e->key->text);
             if (e->value->kind == YAML_SCALAR)
                 (void) ARRAY_APPEND(arena, all, count, (struct override){name, e->value->text});
         }

@@ -45,8 +45,8 @@ const char *participant_version(struct cluster *c, const struct profile *profile
             continue;
         for (; *rest != '\0' && *form != '*' && *form != '\0'; form++)
             rest += *form == '#' ? strspn(rest, "0123456789") : 1;
-        text = builder_format(&c->arena, "%.*s%s", (int) fixed, meant,
-                              meant[fixed] != '\0' ? rest : "");
+        text = arena_format(&c->arena, "%.*s%s", (int) fixed, meant,
+                            meant[fixed] != '\0' ? rest : "");
     }
     text += *text == 'v';
     size_t length = strspn(text, "0123456789");
@@ -111,7 +111,7 @@ static void name_all(struct cluster *c, struct election *all)
         }
         if (taken)
             e->name
-                = builder_format(&c->arena, "%s%s%u", e->name, *e->name != '\0' ? "-" : "", number);
+                = arena_format(&c->arena, "%s%s%u", e->name, *e->name != '\0' ? "-" : "", number);
     }
 }
 
@@ -145,7 +145,7 @@ static void list_others(const struct election *all, const struct election *chose
 /* For `configuration.ignore`. */
 static const char *short_name(struct cluster *c, const struct election *e)
 {
-    return builder_format(&c->arena, "election/%s", e->name);
+    return arena_format(&c->arena, "election/%s", e->name);
 }
 
 /* A scenario tests one election. Its `system` dismisses those of other systems. */
@@ -164,7 +164,7 @@ static void add_untested(struct cluster *c, const struct election *all, const st
             c,
             (struct unread){
                 place, short_name(c, e),
-                .text = builder_format(
+                .text = arena_format(
                     &c->arena,
                     "the runs test the election `%s`, and not `%s`. To test that one, ignore `%s`",
                     best->name, e->name, short_name(c, best))});

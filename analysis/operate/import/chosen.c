@@ -17,7 +17,7 @@ static uint32_t read_count_of(const struct cluster *c)
 const char *chosen_name_of(struct arena *arena, const struct item *item)
 {
     if (item->kind == ITEM_FLAG)
-        return builder_format(arena, "--%s", item->name);
+        return arena_format(arena, "--%s", item->name);
     return item->kind == ITEM_FACT ? item->name : item->path;
 }
 
@@ -57,7 +57,7 @@ static void complain_missing(struct cluster *c, const struct yaml *name)
                                     chosen_name_of(&c->arena, p->items[i]));
     const char *near = nearest_name(name->text, name->length, names, count);
     complain(&c->reader, name,
-             near != NULL ? builder_format(&c->arena, "did you mean `%s`?", near)
+             near != NULL ? arena_format(&c->arena, "did you mean `%s`?", near)
                           : "write a flag as --name, a variable as NAME, and a key with its whole "
                             "dotted path",
              "the configuration has no `%.120s`", name->text);
@@ -141,8 +141,8 @@ static bool complain_of_setting(struct cluster *c, const struct yaml *name)
     const char *near = nearest_name(name->text, name->length, names, c->setting_count + 1);
     complain(&c->reader, name,
              near != NULL
-                 ? builder_format(&c->arena, "did you mean `%s`?", near)
-                 : builder_format(&c->arena, "`conclave describe %s` shows all settings", system),
+                 ? arena_format(&c->arena, "did you mean `%s`?", near)
+                 : arena_format(&c->arena, "`conclave describe %s` shows all settings", system),
              "%s has no setting `%.60s`", system, name->text);
     return false;
 }
@@ -160,7 +160,7 @@ static bool apply(struct cluster *c, uint32_t index, struct given *settings)
         return complain_of_setting(c, read->setting);
     const char *value = value_spelt_like(setting_default(&c->profile, setting), item->value);
     if (read->unit != NULL && is_plain_number(value))
-        value = builder_format(&c->arena, "%s%s", value, read->unit->text);
+        value = arena_format(&c->arena, "%s%s", value, read->unit->text);
     settings[setting - c->profile.settings->entries] = (struct given){setting, value, item, NULL};
     return true;
 }

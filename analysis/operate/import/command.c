@@ -62,7 +62,7 @@ static unsigned read_sentinel_line(const struct text *text, const struct word *w
     struct word line = {"sentinel", .line = words->line};
     unsigned end = 1;
     for (; end < count && !is_flag(words[end].text) && input_spend(text, strlen(line.text)); end++)
-        line.text = builder_format(text->input->arena, "%s %s", line.text, words[end].text);
+        line.text = arena_format(text->input->arena, "%s %s", line.text, words[end].text);
     if (end < 3)
         return 0;
     const struct text inner = inner_text(text, line);
@@ -141,7 +141,7 @@ bool add_assignment(const struct text *text, struct word word)
         return false;
     const char *name = text_copy(text->input->arena, word.text, length);
     word.text = word.text[length] == '+'
-                    ? builder_format(text->input->arena, "${%s}%s", name, word.text + length + 2)
+                    ? arena_format(text->input->arena, "${%s}%s", name, word.text + length + 2)
                     : word.text + length + 1;
     add_variable(text, name, word);
     return true;

@@ -135,7 +135,7 @@ static bool has_open_pool(struct cluster *c, const char *form, const struct proc
             continue;
         last = pool;
         if (!input_spend(&place, p->count)
-            || process_item(p, builder_format(&c->arena, "%.*s%s%s", length, form, pool, mark + 1))
+            || process_item(p, arena_format(&c->arena, "%.*s%s%s", length, form, pool, mark + 1))
                    == NULL)
             return true;
     }
@@ -422,15 +422,15 @@ static void note_override(struct cluster *c)
     if (real.item == NULL || real.count == c->request.nodes)
         return;
     const char *text
-        = builder_format(&c->arena, "the configuration has %s, but `cluster.nodes` is %u",
-                         phrase_counted(real.count, "member").text, c->request.nodes);
+        = arena_format(&c->arena, "the configuration has %s, but `cluster.nodes` is %u",
+                       phrase_counted(real.count, "member").text, c->request.nodes);
     if (real.count > 1)
         cluster_note_gap(c, real.item, text);
     else
         unread_add(
             c, (struct unread){
                    real.item, "single_member",
-                   .text = builder_format(
+                   .text = arena_format(
                        &c->arena,
                        "%s. The real cluster cannot fail over, unless more members run elsewhere",
                        text)});
@@ -453,7 +453,7 @@ static void ask_about_missing(struct cluster *c, const struct member_list *liste
         c,
         (struct unread){
             listed->first->member.item, "missing_members",
-            .text = builder_format(
+            .text = arena_format(
                 &c->arena,
                 "do the other members run elsewhere? The list has %u, but the files start only %u",
                 listed->count, running)});

@@ -93,7 +93,7 @@ static void walk_list(const struct text *text, const char *path, const struct tr
         if (*inside.word.text != '\0' && strchr(inside.word.text, '\n') == NULL)
             inside.word.line = e->word.line;
         if (*name == '\0')
-            name = builder_format(arena, "%u", index);
+            name = arena_format(arena, "%u", index);
         walk(text, path_join(arena, path, name), &inside, depth + 1);
     }
 }

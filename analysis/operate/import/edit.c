@@ -135,8 +135,8 @@ static bool try_edit(const struct attempt *a, unsigned line, const char *old, co
         at = strstr(at, old);
     if (at == NULL)
         return false;
-    const char *edited = builder_format(a->input->arena, "%.*s%s%s%s", (int) (at - whole), whole,
-                                        text, old == NULL ? "\n" : "", at + strlen(or_empty(old)));
+    const char *edited = arena_format(a->input->arena, "%.*s%s%s%s", (int) (at - whole), whole,
+                                      text, old == NULL ? "\n" : "", at + strlen(or_empty(old)));
     const struct census before = census_of(a, whole), after = census_of(a, edited);
     *edit = (struct edit){a->file, line, old, text};
     const bool keeps_the_rest
@@ -179,8 +179,8 @@ bool edit_replace(struct input *input, const struct item *item, const char *valu
         const bool closes = *end != '\0' && strchr("\"'", *end) != NULL
                             && memchr(begin, *end, (size_t) (at - begin)) != NULL;
         if (try_edit(&a, number, text_copy(input->arena, begin, (size_t) (end + closes - begin)),
-                     builder_format(input->arena, "%.*s%s%.*s", (int) (at - begin), begin, value,
-                                    closes, end),
+                     arena_format(input->arena, "%.*s%s%.*s", (int) (at - begin), begin, value,
+                                  closes, end),
                      edit))
             return true;
     }
@@ -262,9 +262,9 @@ static bool add_keys(const struct attempt *a, const struct item *item, const cha
     write_keys(builder_open(&b, arena), a, s, sections);
     const char *keys = builder_close(&b);
     if (is_first)
-        return try_edit(a, number, NULL, builder_format(arena, "%s%s,", indent, keys), edit);
-    const char *old = builder_format(arena, "%s%s%s", s.quote, key, s.quote);
-    return try_edit(a, number, old, builder_format(arena, "%s, %s", keys, old), edit);
+        return try_edit(a, number, NULL, arena_format(arena, "%s%s,", indent, keys), edit);
+    const char *old = arena_format(arena, "%s%s%s", s.quote, key, s.quote);
+    return try_edit(a, number, old, arena_format(arena, "%s, %s", keys, old), edit);
 }
 
 /* The length of the whole sections with which both paths begin, with the dot behind them. */
@@ -295,7 +295,7 @@ bool edit_add_below(struct input *input, const struct process *process,
                     const struct import_file *file, const char *section,
                     const struct new_setting *settings, unsigned count, struct edit *edit)
 {
-    const char *before = builder_format(input->arena, "%s%s", section, *section != '\0' ? "." : "");
+    const char *before = arena_format(input->arena, "%s%s", section, *section != '\0' ? "." : "");
     const struct attempt a = {input, file, before, settings, count, true};
     const struct item *nearest = NULL;
     size_t common = 0;
@@ -361,22 +361,22 @@ static bool add_words(const struct attempt *a, const struct item *item, struct e
     const char *quote = text_copy(arena, begin - is_quoted, is_quoted);
     struct word_form f = {lead, is_key ? ": \"" : "=", is_key ? "\"" : quote, "\n"};
     if (is_entry) {
-        f.sign = builder_format(arena, "%s\n%*svalue: \"", quote, (int) strcspn(lead, "n"), "");
+        f.sign = arena_format(arena, "%s\n%*svalue: \"", quote, (int) strcspn(lead, "n"), "");
         f.after = "\"";
     }
     const char *tail = ends_with(line_of(a, item->line - 1), '\\') ? " \\"
                        : ends_with(line, ',')                      ? ","
                                                                    : "";
     struct word_form own_line = f;
-    own_line.after = builder_format(arena, "%s%s", f.after, tail);
+    own_line.after = arena_format(arena, "%s%s", f.after, tail);
     if (can_repeat(arena, lead) && try_edit(a, item->line, NULL, words_of(a, own_line), edit))
         return true;
     f.before = text_copy(arena, begin - is_quoted, (size_t) (name - begin) + is_quoted);
-    const char *old = builder_format(arena, "%s%s", f.before, item->name);
+    const char *old = arena_format(arena, "%s%s", f.before, item->name);
     for (size_t i = 0; !is_entry && i < sizeof joints / sizeof *joints; i++) {
         f.between = joints[i];
         if (try_edit(a, item->line, old,
-                     builder_format(arena, "%s%s%s", words_of(a, f), f.between, old), edit))
+                     arena_format(arena, "%s%s%s", words_of(a, f), f.between, old), edit))
             return true;
     }
     return false;

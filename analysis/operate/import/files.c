@@ -165,8 +165,8 @@ static bool add_paths(struct input *input, struct paths *into, const char *path)
         if (is_read[i])
             (void) ARRAY_APPEND(arena, into->list, into->count, found.list[i]);
         else if (skipped++ < SKIPPED_SHOWN)
-            names = builder_format(arena, "%s%s%.80s", names, skipped > 1 ? ", " : "",
-                                   or_empty(shown_name(arena, below(path, found.list[i]))));
+            names = arena_format(arena, "%s%s%.80s", names, skipped > 1 ? ", " : "",
+                                 or_empty(shown_name(arena, below(path, found.list[i]))));
     if (skipped > 0)
         diagnostics_add(input->notes, path, 0, 0, NULL, 0, NULL,
                         "note: Conclave skips %s%s; to read such a file, name it", names,

@@ -152,7 +152,7 @@ static void add_value(struct fitting *f, const struct participant *participant,
         const struct member address = address_of(f->c, item->value);
         if (is_wildcard(address.host) || is_loopback(address.host))
             return;
-        claim.value = builder_format(&f->c->arena, "%s %lu", address.host, address.port);
+        claim.value = arena_format(&f->c->arena, "%s %lu", address.host, address.port);
         claim.doubt = is_numeric_host(address.host) ? DOUBT_NONE : DOUBT_HOST_NAME;
     }
     add_claim(f, claim);

@@ -69,7 +69,7 @@ static bool read_folder(const char *path, const char *wanted, struct paths *file
         return fail(path, failure);
     const char *slash = path[strlen(path) - 1] == '/' ? "" : "/";
     for (const struct dirent *entry; errno = 0, (entry = readdir(folder)) != NULL;) {
-        const char *name = builder_format(arena, "%s%s%s", path, slash, entry->d_name);
+        const char *name = arena_format(arena, "%s%s%s", path, slash, entry->d_name);
         struct stat status;
         const bool is_wanted = wanted != NULL && strcmp(entry->d_name, wanted) == 0;
         if ((*entry->d_name == '.' && !is_wanted) || arena->failed)

@@ -417,7 +417,7 @@ const char *text_copy(struct arena *arena, const char *text, size_t length)
 const char *path_join(struct arena *arena, const char *path, const char *name)
 {
     const int most = IMPORT_PATH_MAX;
-    return *path == '\0' ? name : builder_format(arena, "%.*s.%.*s", most, path, most, name);
+    return *path == '\0' ? name : arena_format(arena, "%.*s.%.*s", most, path, most, name);
 }
 
 const char *base_name(const char *path)

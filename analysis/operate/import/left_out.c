@@ -26,7 +26,7 @@ static const struct item *find_in(struct cluster *c, const struct profile *profi
         return process_meets(profile, condition, p);
     const struct yaml *usual = yaml_find(rule, "default", NULL);
     const char *usual_text = usual != NULL ? or_empty(usual->text) : NULL;
-    const char *inner = builder_format(&c->arena, "*.%s", name);
+    const char *inner = arena_format(&c->arena, "*.%s", name);
     for (uint32_t i = 0; i < p->count; i++) {
         const struct item *item = p->items[i];
         if (!item_is(profile, name, item) && !item_is(profile, inner, item))

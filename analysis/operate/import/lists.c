@@ -95,8 +95,8 @@ static const struct item *beside(const struct reading *r, const char *pattern)
     const size_t before = strcspn(pattern, "*%#");
     if (*r->star == '\0' || pattern[before] == '\0')
         return NULL;
-    return process_item(r->process, builder_format(&r->c->arena, "%.*s%s%s", (int) before, pattern,
-                                                   r->star, pattern + before + 1));
+    return process_item(r->process, arena_format(&r->c->arena, "%.*s%s%s", (int) before, pattern,
+                                                 r->star, pattern + before + 1));
 }
 
 static bool has_vote(const struct reading *r, const char *text)

@@ -66,8 +66,8 @@ bool measured_assign(struct cluster *c, const struct import_file *file, uint32_t
                                   c->nodes.count, names[i]);
         nodes[i] = next++;
         if (strlen(guesses) < 400)
-            guesses = builder_format(&c->arena, "%s%s%.80s is n%u", guesses,
-                                     *guesses != '\0' ? ", " : "", names[i], next);
+            guesses = arena_format(&c->arena, "%s%s%.80s is n%u", guesses,
+                                   *guesses != '\0' ? ", " : "", names[i], next);
     }
     if (*guesses != '\0')
         cluster_note(c, &place,

@@ -43,7 +43,7 @@ static const char *label_of(struct cluster *c, const struct misfit *m, const str
     const char *file = input_short_name(&c->input, claim->item->file);
     for (const struct claim *other = m->claims; other < m->claims + m->count; other++)
         if (other != claim && other->item->file == claim->item->file)
-            return builder_format(&c->arena, "%s:%u", file, claim->item->line);
+            return arena_format(&c->arena, "%s:%u", file, claim->item->line);
     /* In lb2/keepalived.conf, the folder names the member. */
     const char *folder = text_copy(&c->arena, file, strcspn(file, "/"));
     return path_matches("#", folder) || *folder == '\0' || *folder == '.' ? file : folder;
@@ -66,7 +66,7 @@ static const char *setting_name(struct cluster *c, const struct misfit *m)
     const struct claim *set = m->claims, *end = m->claims + m->count;
     while (set < end && set->is_default)
         set++;
-    return builder_format(&c->arena, "`%s`", set < end ? clean_name(set->item->name) : m->form);
+    return arena_format(&c->arena, "`%s`", set < end ? clean_name(set->item->name) : m->form);
 }
 
 static const char *clause_of(struct cluster *c, const struct misfit *m,
@@ -106,10 +106,10 @@ static bool describe(struct cluster *c, const struct misfit *m, enum place_form 
     for (uint32_t i = 0; i < m->count; i++) {
         const struct item *item = m->claims[i].item;
         members[i] = label_of(c, m, &m->claims[i]);
-        places[i] = builder_format(&c->arena, "%s:%u",
-                                   form == PLACES_SHORT ? input_short_name(&c->input, item->file)
-                                                        : item->file->name,
-                                   item->line);
+        places[i] = arena_format(&c->arena, "%s:%u",
+                                 form == PLACES_SHORT ? input_short_name(&c->input, item->file)
+                                                      : item->file->name,
+                                 item->line);
     }
     *into = (struct mistake){m->kind, "", {members, m->count}, {places, m->count}, NULL};
     into->says = clause_of(c, m, &into->members);
@@ -135,9 +135,9 @@ void cluster_ask(struct cluster *c, struct unread asked)
     unread_add(c, asked);
     cluster_note_gap(c, item, question);
     c->open_questions
-        = builder_format(&c->arena, "%s%s%c%s (%s:%u).", or_empty(before),
-                         before != NULL ? " " : "", toupper((unsigned char) *question),
-                         question + 1, input_short_name(&c->input, item->file), item->line);
+        = arena_format(&c->arena, "%s%s%c%s (%s:%u).", or_empty(before), before != NULL ? " " : "",
+                       toupper((unsigned char) *question), question + 1,
+                       input_short_name(&c->input, item->file), item->line);
 }
 
 static void ask(struct cluster *c, const struct item *item, const char *name, const char *question)
@@ -163,9 +163,9 @@ void cluster_note_questions(struct cluster *c)
         struct mistake mistake;
         if (describe(c, m, PLACES_AS_GIVEN, &mistake))
             ask(c, unsure->item, m->form,
-                builder_format(&c->arena, "%s%s%s? Otherwise this is a misconfiguration: %s",
-                               questions[unsure->doubt][0], setting_name(c, m),
-                               questions[unsure->doubt][1], mistake.says));
+                arena_format(&c->arena, "%s%s%s? Otherwise this is a misconfiguration: %s",
+                             questions[unsure->doubt][0], setting_name(c, m),
+                             questions[unsure->doubt][1], mistake.says));
     }
     const struct yaml *rules = profile_key(&c->profile, "questions");
     for (uint32_t i = 0; i < rules->count; i++) {

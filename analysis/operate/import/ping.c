@@ -37,7 +37,7 @@ const char *samples_text(struct arena *arena, const int64_t *times, uint32_t cou
         different += rounded(times[i], 1000) != rounded(times[i - 1], 1000);
     write_duration(time, rounded(times[0], 1000));
     if (different == 1)
-        return builder_format(arena, "%s", time);
+        return arena_format(arena, "%s", time);
     const sim_ns limit = different > TIMES_SHORT ? 100 : 1000;
     FILE *out = builder_open(&b, arena);
     for (uint32_t i = 0, end = 0; i < count; i = end) {
@@ -48,7 +48,7 @@ const char *samples_text(struct arena *arena, const int64_t *times, uint32_t cou
         if (end - i > 1)
             fprintf(out, " x%u", end - i);
     }
-    return builder_format(arena, "\"empirical(%s)\"", builder_close(&b));
+    return arena_format(arena, "\"empirical(%s)\"", builder_close(&b));
 }
 
 /* A round trip succeeds only if both of its packets arrive. */

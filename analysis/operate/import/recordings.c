@@ -44,7 +44,7 @@ static bool find_place(struct cluster *c, struct recorded_file *r)
                               r->is_rewritten ? ", and in the form of `conclave probe`" : "");
     const struct import_file *file = r->source.file;
     const char *label
-        = r->source.node == NO_NODE ? "" : builder_format(&c->arena, "-n%u", r->source.node + 1);
+        = r->source.node == NO_NODE ? "" : arena_format(&c->arena, "-n%u", r->source.node + 1);
     const struct side_file *copy
         = side_files_add(c, label, (struct slice){file->text, file->length});
     if (copy == NULL)

@@ -69,7 +69,7 @@ static void read_added(struct finder *f, const char *at, bool arbiter)
         (void) items_add(&f->set, f->line, ITEM_SETTING, "members.0.host", NULL, ANY_NUMBER);
         f->member_count++;
     }
-    const char *path = builder_format(arena, "members.%u", f->member_count++);
+    const char *path = arena_format(arena, "members.%u", f->member_count++);
     at += strspn(at, " \t");
     const char *host = path_join(arena, path, "host");
     if (*at == '{' || *at == '"' || *at == '\'') {

@@ -88,7 +88,7 @@ static void take_shared(struct cluster *c, struct given *g, const struct item *i
             c,
             (struct unread){
                 item, chosen_name_of(&c->arena, item),
-                .text = builder_format(
+                .text = arena_format(
                     &c->arena,
                     "the runs take `%s` from %s:%u for all members, but it has another value here",
                     g->setting->key->text, g->item->file->name, g->item->line)});
@@ -181,11 +181,11 @@ static void complete_watchers(struct cluster *c)
         return;
     const char *name = counts->entries[0].key->text;
     if (c->watchers.count > 1 && quorum != NULL && quorum->item != NULL)
-        unread_add(c,
-                   (struct unread){quorum->item, "missing_members",
-                                   .text = builder_format(
-                                       &c->arena, "this needs %lu %s, but the files have only %u",
-                                       least, name, c->watchers.count)});
+        unread_add(
+            c, (struct unread){quorum->item, "missing_members",
+                               .text = arena_format(&c->arena,
+                                                    "this needs %lu %s, but the files have only %u",
+                                                    least, name, c->watchers.count)});
     c->watchers = (struct counted){least < 3 ? 3 : (uint32_t) least | 1, NULL, "an assumption"};
     c->watchers_guessed = true;
     cluster_note(c, NULL,
@@ -325,7 +325,7 @@ static void limit_to_nodes(struct cluster *c, struct given *g)
         || strtoul(g->value, NULL, 10) < c->nodes.count)
         return;
     cluster_leave_out(c, g->item, name, or_empty(effect->text));
-    g->value = builder_format(&c->arena, "%u", c->nodes.count - 1);
+    g->value = arena_format(&c->arena, "%u", c->nodes.count - 1);
     g->why = "the most that the model allows";
 }
 

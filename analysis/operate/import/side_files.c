@@ -51,10 +51,10 @@ static const char *choose_path(struct cluster *c, const char *label, struct slic
 {
     const char *output = c->request.output, *dot = strrchr(base_name(output), '.');
     const int stem = (int) (dot != NULL ? (size_t) (dot - output) : strlen(output));
-    const char *usual = builder_format(&c->arena, "%.*s%s-stalls.csv", stem, output, label);
+    const char *usual = arena_format(&c->arena, "%.*s%s-stalls.csv", stem, output, label);
     const char *path = usual;
     for (unsigned n = 2; !c->arena.failed && !may_take(c, path, text); n++)
-        path = builder_format(&c->arena, "%.*s%s-%u-stalls.csv", stem, output, label, n);
+        path = arena_format(&c->arena, "%.*s%s-%u-stalls.csv", stem, output, label, n);
     if (path != usual)
         cluster_note(c, NULL, "%s exists and stays as it is; the new recording is %s", usual, path);
     return path;

@@ -80,10 +80,10 @@ static const char *renderer_of(const struct import_file *file)
 
 static const char *render_words(struct cluster *c, const struct import_file *file)
 {
-    return builder_format(&c->arena,
-                          "Render what you deploy before the test, as in `%s > rendered.yaml`, and "
-                          "extend that file:\nextends: rendered.yaml",
-                          renderer_of(file));
+    return arena_format(&c->arena,
+                        "Render what you deploy before the test, as in `%s > rendered.yaml`, and "
+                        "extend that file:\nextends: rendered.yaml",
+                        renderer_of(file));
 }
 
 const char *unread_render_remedy(struct cluster *c)
@@ -95,7 +95,7 @@ const char *unread_render_remedy(struct cluster *c)
         if (is_kustomization(file))
             name = next_patch(c, &line, &(unsigned){0});
         if (name != NULL && !unread_is_ignored(c, name))
-            return builder_format(
+            return arena_format(
                 &c->arena,
                 "these files are not rendered; extend what you deploy, such as the output of `%s`",
                 renderer_of(file));
@@ -109,7 +109,7 @@ static void find_patches(struct cluster *c, const struct import_file *file)
     for (const char *line = file->text, *key; (key = next_patch(c, &line, &place.line)) != NULL;)
         unread_add(
             c, (struct unread){&place, key,
-                               .text = builder_format(
+                               .text = arena_format(
                                    &c->arena, "Conclave does not apply Kustomize's `%s`", key)});
 }
 
@@ -119,13 +119,13 @@ static void find_override(struct cluster *c, const struct import_file *file, con
     if (file->is_of_folder || !path_matches("*compose.y*ml", file->shown))
         return;
     const int stem = (int) (strrchr(file->name, '.') - file->name);
-    const char *path = builder_format(&c->arena, "%.*s.override.%s", stem, file->name, ending);
+    const char *path = arena_format(&c->arena, "%.*s.override.%s", stem, file->name, ending);
     for (unsigned i = 0; i < c->input.file_count; i++)
         if (strcmp(c->input.files[i]->shown, base_name(path)) == 0)
             return;
     if (access(path, F_OK) == 0)
         unread_add(c, (struct unread){&(struct item){.file = file, .line = 1}, base_name(path),
-                                      .text = builder_format(
+                                      .text = arena_format(
                                           &c->arena, "Compose also loads %s; add it to `extends`",
                                           base_name(path))});
 }
@@ -154,7 +154,7 @@ static void find_named_files(struct cluster *c, const struct process *p)
         const char *path = text_copy(&c->arena, item->value, strcspn(item->value, ":"));
         if (*path == '\0' || strstr(item->value, "://") != NULL
             || path[strspn(path, NAME_LETTERS "-./*")] != '\0')
-            path = builder_format(&c->arena, "%s:%u", item->file->shown, item->line);
+            path = arena_format(&c->arena, "%s:%u", item->file->shown, item->line);
         unread_add(c,
                    (struct unread){item, path,
                                    .text = "this names a file that is not among the input; if "
@@ -189,10 +189,10 @@ static void find_misspelt_lists(struct cluster *c, const struct process *p)
             const char *form = forms->entries[k].key->text;
             if (profile_lists(&c->profile, "members", item) || !nearly_same(item->name, form))
                 continue;
-            const char *name = builder_format(&c->arena, "--%s", clean_name(item->name));
+            const char *name = arena_format(&c->arena, "--%s", clean_name(item->name));
             unread_add(c, (struct unread){
                               item, name,
-                              .text = builder_format(
+                              .text = arena_format(
                                   &c->arena, "`%s` was not read, but resembles `%s`", name, form)});
         }
 }
@@ -227,7 +227,7 @@ static void find_strangers(struct cluster *c, const struct process *first, const
             && !share_value(c, form, first, p))
             unread_add(c, (struct unread){
                               item, "different_clusters",
-                              .text = builder_format(
+                              .text = arena_format(
                                   &c->arena,
                                   "%s has another value here, so the two may not form one cluster",
                                   first->file->name)});
@@ -250,7 +250,7 @@ static void find_shared_settings(struct cluster *c, const struct config *config)
                 c,
                 (struct unread){
                     g->item, setting,
-                    .text = builder_format(
+                    .text = arena_format(
                         &c->arena,
                         "this file may give `%s` to every member, but the runs give it only to n%u",
                         setting, config->node + 1)});

@@ -102,8 +102,7 @@ static void add_unread_item(struct cluster *c, const struct item *item, struct s
 {
     const char *name = chosen_name_of(&c->arena, item);
     if (item->is_replaced && sought.setting != NULL)
-        cluster_note_gap(c, item,
-                         builder_format(&c->arena, "a later base replaces this `%s`", name));
+        cluster_note_gap(c, item, arena_format(&c->arena, "a later base replaces this `%s`", name));
     const bool has_same_value = sought.value != NULL && strcmp(item->value, sought.value) == 0;
     const bool is_given = sought.setting == NULL || sought.setting->item != NULL;
     if ((has_same_value && is_given) || is_accounted_for(c, item))
@@ -112,8 +111,8 @@ static void add_unread_item(struct cluster *c, const struct item *item, struct s
     const char *meant = sought.setting != NULL ? sought.setting->setting->key->text : sought.name;
     const char *text
         = strcmp(name + strspn(name, "-"), meant) == 0
-              ? builder_format(&c->arena, "this `%s` was not read", name)
-              : builder_format(&c->arena, "`%s` was not read, but resembles `%s`", name, meant);
+              ? arena_format(&c->arena, "this `%s` was not read", name)
+              : arena_format(&c->arena, "`%s` was not read, but resembles `%s`", name, meant);
     unread_add(c, (struct unread){item, name, text, .setting = can_read ? sought.setting : NULL});
 }
 
@@ -152,10 +151,10 @@ static void add_unread_line(struct cluster *c, struct item place, const char *li
     if (has_item || *is_used || !line_differs(line, code_length(line), sought.name, sought.value))
         return;
     *is_used = true;
-    unread_add(c, (struct unread){
-                      &place, builder_format(&c->arena, "%s/%s", place.file->shown, sought.name),
-                      .text = builder_format(&c->arena, "this line names `%s`, but was not read",
-                                             sought.name)});
+    unread_add(
+        c, (struct unread){&place, arena_format(&c->arena, "%s/%s", place.file->shown, sought.name),
+                           .text = arena_format(&c->arena, "this line names `%s`, but was not read",
+                                                sought.name)});
 }
 
 static void add_unread_lines(struct cluster *c, const struct import_file *file,

@@ -91,10 +91,10 @@ static bool read_with_unit(struct cluster *c, const struct given *g)
         return true;
     const char *remedy = "write a duration with its unit, for example `15s`";
     if (c->request.rules != NULL)
-        remedy = builder_format(&c->arena,
-                                "%s. If your program takes seconds here, add `configuration: "
-                                "{read: {%s: {from: %s, unit: s}}}`",
-                                remedy, g->setting->key->text, chosen_name_of(&c->arena, g->item));
+        remedy = arena_format(&c->arena,
+                              "%s. If your program takes seconds here, add `configuration: "
+                              "{read: {%s: {from: %s, unit: s}}}`",
+                              remedy, g->setting->key->text, chosen_name_of(&c->arena, g->item));
     return cluster_refuse(c, g->item, remedy_for(g->item, remedy),
                           "%s does not start: `%s` needs a unit, not `%s`", c->profile.system.name,
                           g->setting->key->text, value_shown(value).text);
@@ -146,8 +146,8 @@ static const char *place_beside(struct cluster *c, const struct item *item,
     if (item->file->text == NULL)
         return item->file->name;
     if (item->file == first->file)
-        return builder_format(&c->arena, "line %u", item->line);
-    return builder_format(&c->arena, "%s:%u", input_short_name(&c->input, item->file), item->line);
+        return arena_format(&c->arena, "line %u", item->line);
+    return arena_format(&c->arena, "%s:%u", input_short_name(&c->input, item->file), item->line);
 }
 
 /* The shortest name that ends with the setting's, and has a value; or else "NAME". */
@@ -178,23 +178,23 @@ bool given_refuse_unfilled(struct cluster *c, const struct given *all)
             continue;
         const char *name = g->setting->key->text;
         first = first != NULL ? first : g;
-        names = builder_format(&c->arena, "%s%s`%s` (%s)", names, count > 0 ? ", " : "", name,
-                               place_beside(c, g->item, first->item));
+        names = arena_format(&c->arena, "%s%s`%s` (%s)", names, count > 0 ? ", " : "", name,
+                             place_beside(c, g->item, first->item));
         options
-            = builder_format(&c->arena, "%s%s--set %s=VALUE", options, count > 0 ? " " : "", name);
-        reads = builder_format(&c->arena, "%s%s%s: %s", reads, count > 0 ? ", " : "", name,
-                               likely_source(c, name));
+            = arena_format(&c->arena, "%s%s--set %s=VALUE", options, count > 0 ? " " : "", name);
+        reads = arena_format(&c->arena, "%s%s%s: %s", reads, count > 0 ? ", " : "", name,
+                             likely_source(c, name));
         empty += *g->item->value == '\0';
         count++;
     }
     if (first == NULL)
         return true;
-    const char *remedy = builder_format(&c->arena,
-                                        "fill in the template first, or add `%s`; if another file "
-                                        "defines %s value, import it, too",
-                                        options, count > 1 ? "a" : "the");
+    const char *remedy = arena_format(&c->arena,
+                                      "fill in the template first, or add `%s`; if another file "
+                                      "defines %s value, import it, too",
+                                      options, count > 1 ? "a" : "the");
     if (c->request.rules != NULL)
-        remedy = builder_format(
+        remedy = arena_format(
             &c->arena,
             "extend the rendered file, or write a fixed value into the scenario's section `%s`. If "
             "a file of `extends` has the value, check and add `configuration: {read: {%s}}`",

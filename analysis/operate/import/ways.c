@@ -67,12 +67,12 @@ static const char *value_for(struct cluster *c, const struct setting_change *cha
     const char *why, *value = change->value;
     if (setting_is_size(setting.value))
         return read_size(value, strlen(value), &bytes, &why)
-                   ? builder_format(&c->arena, "%" PRId64, bytes)
+                   ? arena_format(&c->arena, "%" PRId64, bytes)
                    : value;
     const bool needs_unit = strcmp(profile_text(&c->profile, "numbers"), "with unit") == 0
                             && (item == NULL || !profile_lists(&c->profile, "without_unit", item));
     return needs_unit && value[strspn(value, "0123456789.")] == '\0'
-               ? builder_format(&c->arena, "%s%s", value, setting_unit(&setting))
+               ? arena_format(&c->arena, "%s%s", value, setting_unit(&setting))
                : value;
 }
 

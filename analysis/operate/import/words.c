@@ -150,9 +150,9 @@ static void track_script(struct blocks *b, const struct word_line *line)
 {
     struct arena *arena = b->text.input->arena;
     const struct process *p = b->text.process;
-    const char *script = builder_format(arena, "vrrp_script.%s.%%", line->words[0]);
+    const char *script = arena_format(arena, "vrrp_script.%s.%%", line->words[0]);
     const struct item *before = process_item(p, "tracked");
-    const char *block = builder_format(arena, "vrrp_script %s ", line->words[0]);
+    const char *block = arena_format(arena, "vrrp_script %s ", line->words[0]);
     if (input_spend(&b->text, b->text.length) && !has_item_like(p, script)
         && strstr(b->text.text, block) != NULL) {
         (void) items_add(&b->text, line->number, ITEM_SETTING, "tracked_too_early", NULL, "true");

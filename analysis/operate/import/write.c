@@ -60,8 +60,8 @@ void draft_value(struct draft *d, const struct item *origin, const char *comment
     struct builder b;
     if (origin != NULL && origin->file->text != NULL && value_goes_on(value)
         && d->line < DRAFT_LINES_MAX)
-        d->discreet[d->line] = builder_format(d->arena, "`%s` cannot have the value `%s`",
-                                              clean_name(origin->name), value_shown(value).text);
+        d->discreet[d->line] = arena_format(d->arena, "`%s` cannot have the value `%s`",
+                                            clean_name(origin->name), value_shown(value).text);
     yaml_write_text(builder_open(&b, d->arena), value);
     draft_line(d, origin, comment, "%s%s: %s", indent, key, builder_close(&b));
 }
@@ -84,8 +84,7 @@ struct phrase draft_time(sim_ns time)
 static const char *value_of(const struct draft *d, const struct cluster *c, const struct given *g)
 {
     char size[UNIT_TEXT_MAX];
-    return builder_format(d->arena, "%s",
-                          size_with_unit(g->setting->value, given_value(c, g), size));
+    return arena_format(d->arena, "%s", size_with_unit(g->setting->value, given_value(c, g), size));
 }
 
 static void write_priorities(struct draft *d, const struct cluster *c)
@@ -101,7 +100,7 @@ static void write_priorities(struct draft *d, const struct cluster *c)
         any = true;
         const char *value = m->priority->value;
         if (is_tag)
-            value = builder_format(d->arena, "%lld", strtoll(value, NULL, 10) - 1);
+            value = arena_format(d->arena, "%lld", strtoll(value, NULL, 10) - 1);
         draft_value(d, m->priority, is_tag ? "one less, because 0 is the default here" : NULL,
                     "    ", phrase_format("n%u", i + 1).text, value);
     }
@@ -134,7 +133,7 @@ static void write_overrides(struct draft *d, const struct cluster *c, const stru
                 continue;
             begin_override(d, node, &last);
             const char *key
-                = builder_format(d->arena, "%s.%s", c->profile.system.name, g->setting->key->text);
+                = arena_format(d->arena, "%s.%s", c->profile.system.name, g->setting->key->text);
             draft_value(d, g->item, g->item == NULL ? "its default" : g->why, "      ", key,
                         value_of(d, c, g));
         }
@@ -192,7 +191,7 @@ static void assume_setting(struct draft *d, const struct cluster *c, const char 
     struct builder b;
     yaml_write_text(builder_open(&b, d->arena), value);
     const char *quoted = builder_close(&b);
-    draft_assume(d, builder_format(d->arena, "%s.%s", c->profile.system.name, name), quoted);
+    draft_assume(d, arena_format(d->arena, "%s.%s", c->profile.system.name, name), quoted);
 }
 
 static void write_store(struct draft *d, const struct cluster *c)
@@ -210,8 +209,7 @@ static void assume_left_out(struct draft *d, const struct cluster *c)
         struct builder b;
         yaml_write_text(builder_open(&b, d->arena), c->left_out[i].effect);
         const char *quoted = builder_close(&b);
-        draft_assume(d, builder_format(d->arena, LEFT_OUT_PREFIX "%s", c->left_out[i].name),
-                     quoted);
+        draft_assume(d, arena_format(d->arena, LEFT_OUT_PREFIX "%s", c->left_out[i].name), quoted);
     }
 }
 
@@ -320,9 +318,8 @@ static sim_ns rounded_up(sim_ns time)
 static void write_fault(struct draft *d, sim_ns at, sim_ns pace, sim_ns length, const char *what,
                         const char *comment)
 {
-    const char *fault
-        = builder_format(d->arena, "  - {at: %s..%s, for: %s, %s}", draft_time(at).text,
-                         draft_time(at + pace).text, draft_time(length).text, what);
+    const char *fault = arena_format(d->arena, "  - {at: %s..%s, for: %s, %s}", draft_time(at).text,
+                                     draft_time(at + pace).text, draft_time(length).text, what);
     draft_line(d, NULL, comment, "%s", fault);
     fprintf(d->assumed, "  %s\n", fault);
 }
@@ -331,7 +328,7 @@ static void write_faults(struct draft *d, const struct cluster *c, sim_ns pace)
 {
     const char *own = profile_text(&c->profile, "failure");
     const char *failure = *own != '\0' ? own : "kill";
-    const char *what = builder_format(d->arena, "%s: leader", failure);
+    const char *what = arena_format(d->arena, "%s: leader", failure);
     draft_line(d, NULL, NULL, "\nfaults:");
     draft_assume(d, "faults", "");
     write_fault(d, 2 * pace, pace, pace, what, "the leader dies, and comes back");
@@ -340,8 +337,7 @@ static void write_faults(struct draft *d, const struct cluster *c, sim_ns pace)
         write_fault(d, 8 * pace, pace, pace / 2, "pause: store", "the store does not answer");
     if (*profile_text(&c->profile, "writes") != '\0')
         write_fault(d, 8 * pace, pace, pace, "disk_stall: leader", "a slow disk");
-    what = builder_format(d->arena, "rolling_restart: all, pause_between: %s",
-                          draft_time(pace).text);
+    what = arena_format(d->arena, "rolling_restart: all, pause_between: %s", draft_time(pace).text);
     write_fault(d, 11 * pace, pace, pace / 2, what, "an update");
 }
 
@@ -370,10 +366,10 @@ static void write_scenario(struct draft *d, const struct cluster *c,
     static const struct machines unmeasured;
     const struct machines *m = parts->machines != NULL ? parts->machines : &unmeasured;
     const bool named = c->input.file_count > 0;
-    const char *title = builder_format(d->arena, "%s with %u %s%s%.100s%s", c->profile.system.name,
-                                       c->nodes.count, plural(c->nodes.count, "server", "servers"),
-                                       named ? " (" : "", named ? c->input.files[0]->shown : "",
-                                       named ? ")" : "");
+    const char *title
+        = arena_format(d->arena, "%s with %u %s%s%.100s%s", c->profile.system.name, c->nodes.count,
+                       plural(c->nodes.count, "server", "servers"), named ? " (" : "",
+                       named ? c->input.files[0]->shown : "", named ? ")" : "");
     draft_value(d, NULL, NULL, "", "scenario", parts->title != NULL ? parts->title : title);
     /* The rolling restart takes up to one and a half times the pace for each node. */
     const sim_ns faults = 14 * pace + (sim_ns) c->nodes.count * (pace / 2 * 3);

@@ -96,10 +96,10 @@ static void report_warnings(struct work *w, bool has_timeline)
             continue;
         /* Only the first lines of a file can show a missing heading. */
         const char *more = d->count > 1 && i != WARN_HEADING
-                               ? builder_format(&w->arena, " and %" PRIu64 " more", d->count - 1)
+                               ? arena_format(&w->arena, " and %" PRIu64 " more", d->count - 1)
                                : "";
-        const char *text = builder_format(&w->arena, "%s:%u%s: %s", w->log.files[d->file].name,
-                                          d->line, more, warning_texts[i]);
+        const char *text = arena_format(&w->arena, "%s:%u%s: %s", w->log.files[d->file].name,
+                                        d->line, more, warning_texts[i]);
         if (has_timeline)
             log_note(&w->log, "%s.", text);
         else

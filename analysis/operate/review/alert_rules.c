@@ -66,10 +66,10 @@ static void check_keys(struct plan *p)
 static const char *filled(struct plan *p, const char *key)
 {
     const char *const variables[][2]
-        = {{"$job", builder_format(p->arena, "job=\"%s\"", p->rules->job)},
-           {"$window", builder_format(p->arena, "%um", (unsigned) (p->rules->window_seconds / 60))},
-           {"$recent", builder_format(p->arena, "%us", RATE_SCRAPES * ALERT_SCRAPE_SECONDS)},
-           {"$quorum", builder_format(p->arena, "%u", p->quorum)}};
+        = {{"$job", arena_format(p->arena, "job=\"%s\"", p->rules->job)},
+           {"$window", arena_format(p->arena, "%um", (unsigned) (p->rules->window_seconds / 60))},
+           {"$recent", arena_format(p->arena, "%us", RATE_SCRAPES * ALERT_SCRAPE_SECONDS)},
+           {"$quorum", arena_format(p->arena, "%u", p->quorum)}};
     const size_t count = sizeof variables / sizeof *variables;
     struct builder b;
     FILE *out = builder_open(&b, p->arena);
@@ -92,10 +92,10 @@ static const char *filled(struct plan *p, const char *key)
 /* The last sample of a dead member can stay for minutes, so only members that answer count. */
 static const char *alive(struct plan *p, const char *key)
 {
-    const char *up = builder_format(p->arena, "up{job=\"%s\"} == 1", p->rules->job);
+    const char *up = arena_format(p->arena, "up{job=\"%s\"} == 1", p->rules->job);
     if (yaml_text_of(p->metrics, key) == NULL)
         return up;
-    return builder_format(p->arena, "(%s)\n  and on (instance) %s", filled(p, key), up);
+    return arena_format(p->arena, "(%s)\n  and on (instance) %s", filled(p, key), up);
 }
 
 /* ---- Thresholds ------------------------------------------------------------------------------ */
@@ -145,24 +145,23 @@ static const char *no_leader(struct plan *p)
 {
     const char *leaders = alive(p, "leaders");
     if (*p->by == '\0')
-        return builder_format(p->arena, "absent(%s)", leaders);
-    return builder_format(p->arena,
-                          "absent(%s)\nor count%s(%s)\n  unless count%s(%s)\n  and on () (%s)",
-                          leaders, p->by, alive(p, "members"), p->by, leaders, leaders);
+        return arena_format(p->arena, "absent(%s)", leaders);
+    return arena_format(p->arena,
+                        "absent(%s)\nor count%s(%s)\n  unless count%s(%s)\n  and on () (%s)",
+                        leaders, p->by, alive(p, "members"), p->by, leaders, leaders);
 }
 
 /* A former leader keeps exporting its last value of `reserve`, so only the leader's counts. */
 static const char *no_reserve(struct plan *p)
 {
     const char *members = alive(p, "members");
-    const char *count = *p->by == '\0'
-                            ? builder_format(p->arena, "count(%s)", members)
-                            : builder_format(p->arena, "min(count%s(%s))", p->by, members);
+    const char *count = *p->by == '\0' ? arena_format(p->arena, "count(%s)", members)
+                                       : arena_format(p->arena, "min(count%s(%s))", p->by, members);
     const char *own = yaml_text_of(p->metrics, "reserve") == NULL
                           ? ""
-                          : builder_format(p->arena, "\nor min((%s)\n  and on (instance) %s) < 1",
-                                           filled(p, "reserve"), alive(p, "leaders"));
-    return builder_format(p->arena, "(%s or vector(0)) <= %u%s", count, p->rules->needed, own);
+                          : arena_format(p->arena, "\nor min((%s)\n  and on (instance) %s) < 1",
+                                         filled(p, "reserve"), alive(p, "leaders"));
+    return arena_format(p->arena, "(%s or vector(0)) <= %u%s", count, p->rules->needed, own);
 }
 
 static enum alert_gap gap_of(const struct plan *p, enum alert_rule_kind kind)
@@ -184,14 +183,14 @@ static struct alert_rule make_rule(struct plan *p, enum alert_rule_kind kind, ui
     case ALERT_LEADER_CHANGES: /* a rolling restart can hit the leader once for each member */
         return (struct alert_rule){
             .expression
-            = builder_format(p->arena, "(%s) > %u", filled(p, "changes"), p->rules->members),
+            = arena_format(p->arena, "(%s) > %u", filled(p, "changes"), p->rules->members),
             (uint64_t) SCRAPES_MIN * ALERT_SCRAPE_SECONDS};
     case ALERT_NO_RESERVE:
         return (struct alert_rule){.expression = no_reserve(p),
                                    2 * wait > RESTART_SECONDS ? 2 * wait : RESTART_SECONDS};
     case ALERT_SPLIT_BRAIN: /* a deposed leader needs a timeout to notice it */
         return (struct alert_rule){
-            .expression = builder_format(p->arena, "count%s(%s) > 1", p->by, alive(p, "leaders")),
+            .expression = arena_format(p->arena, "count%s(%s) > 1", p->by, alive(p, "leaders")),
             wait};
     case ALERT_RULE_COUNT:
         break;
@@ -232,7 +231,7 @@ bool alert_rules_plan(struct alert_rules *rules, const struct survey *survey, st
     if (failure->set)
         return false;
     if (yaml_text_of(p.metrics, "per") != NULL)
-        p.by = builder_format(arena, " by (%s) ", yaml_text_of(p.metrics, "per"));
+        p.by = arena_format(arena, " by (%s) ", yaml_text_of(p.metrics, "per"));
     rules->job = yaml_text_of(p.metrics, "job");
     rules->setup = yaml_text_of(p.metrics, "setup");
     rules->needed = members_needed(&p, survey);

@@ -10,7 +10,7 @@ const char *review_next_line(const char **text, struct arena *arena)
     const char *line = *text + strspn(*text, "\n");
     const size_t length = strcspn(line, "\n");
     *text = line + length;
-    return length > 0 ? builder_format(arena, "%.*s", (int) length, line) : NULL;
+    return length > 0 ? arena_format(arena, "%.*s", (int) length, line) : NULL;
 }
 
 /* ---- The answer ------------------------------------------------------------------------------ */

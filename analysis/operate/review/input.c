@@ -79,7 +79,7 @@ static enum exit_status read_configuration(struct review_input *input,
     request.set_count = own.count;
     request.first = input->loaded.text != NULL ? &input->loaded.source : NULL;
     request.output = input->folder != NULL
-                         ? builder_format(arena, "%s/" REVIEW_SCENARIO_FILE, input->folder)
+                         ? arena_format(arena, "%s/" REVIEW_SCENARIO_FILE, input->folder)
                          : REVIEW_SCENARIO_FILE;
     input->is_imported = true;
     if (arena->failed)

@@ -186,7 +186,7 @@ static int draw_region(struct drawing *d, uint32_t region, int top)
                        : region > 0             ? "in no region"
                                                 : "one site";
     if (count > shown)
-        name = builder_format(d->review->arena, "%u of %u machines: %s", shown, count, name);
+        name = arena_format(d->review->arena, "%u of %u machines: %s", shown, count, name);
     draw_text(d->out, 2 + GAP, top + LINE + 1, region < s->region_count ? "name" : "quiet", name,
               34);
     for (node_id id = 0, i = 0; i < shown; id++)

@@ -11,8 +11,8 @@ static const char way_on[] = "Correct it, and review the cluster again. If your 
 
 static const char *headline(const struct reviews *all)
 {
-    return builder_format(all->surveys.arena, "check %s first",
-                          phrase_counted(all->input.mistakes.count, "misconfiguration").text);
+    return arena_format(all->surveys.arena, "check %s first",
+                        phrase_counted(all->input.mistakes.count, "misconfiguration").text);
 }
 
 /* A sentence in each line. */
@@ -83,7 +83,7 @@ static void json_variant(struct json *j, const struct reviews *all, const struct
     json_begin(j, NULL, '{');
     json_text(j, "variant", r->survey->name);
     json_text(j, "answer",
-              builder_format(r->arena, "%s%s\n", sentences_of(all, &all->input.mistakes), untried));
+              arena_format(r->arena, "%s%s\n", sentences_of(all, &all->input.mistakes), untried));
     json_bool(j, "complete", false);
     json_unsigned(j, "trials", 0);
     crash_write_json(j, &untried_crash);

@@ -43,11 +43,11 @@ static void put_diagnostics(const struct sheet *p, const struct diagnostics *all
                             enum sheet_block block, bool with_place)
 {
     for (const struct diagnostic *d = all->items; d < all->items + all->count; d++) {
-        const char *place = builder_format(p->arena, " (%s%s%.0u)", base_name(d->file),
-                                           d->line > 0 ? ":" : "", d->line);
+        const char *place = arena_format(p->arena, " (%s%s%.0u)", base_name(d->file),
+                                         d->line > 0 ? ":" : "", d->line);
         sheet_put_marked(p, block,
-                         builder_format(p->arena, "%c%s%s.", toupper((unsigned char) *d->message),
-                                        d->message + 1, with_place ? place : ""));
+                         arena_format(p->arena, "%c%s%s.", toupper((unsigned char) *d->message),
+                                      d->message + 1, with_place ? place : ""));
     }
     if (all->omitted > 0)
         sheet_put(p, SHEET_NOTE, "%u more are not shown.", all->omitted);
@@ -79,9 +79,8 @@ static void put_change(const struct writer *w, unsigned index)
                 sheet_put_code(p, part.lines);
         }
         if (s->words.meanwhile != NULL)
-            sheet_put_marked(
-                p, SHEET_NOTE,
-                builder_format(p->arena, "During the rollout, %s.", s->words.meanwhile));
+            sheet_put_marked(p, SHEET_NOTE,
+                             arena_format(p->arena, "During the rollout, %s.", s->words.meanwhile));
     }
     if (c->steps.count == 0) {
         sheet_put(p, SHEET_PARAGRAPH, "To try the change in Conclave, add:");
@@ -107,8 +106,8 @@ static void put_advice(const struct sheet *p, const struct review *r)
         const unsigned index = (unsigned) (line - lines.all);
         if (strcmp(line->label, "Also") == 0)
             sheet_put_marked(p, SHEET_PARAGRAPH,
-                             builder_format(p->arena, "%c%s.", toupper((unsigned char) *line->text),
-                                            line->text + 1));
+                             arena_format(p->arena, "%c%s.", toupper((unsigned char) *line->text),
+                                          line->text + 1));
         else if (!is_among(line->label, "Fix, Helps, Then, Option"))
             sheet_put_marked(p, is_problem ? SHEET_PROBLEM : SHEET_PARAGRAPH,
                              advice_sentences(r->table, &lines, index, index + 1, ""));
@@ -153,8 +152,8 @@ static const char *fix_of_line(const struct review *r, size_t index)
     const struct finding *one = survey_finding(r->survey, index);
     const struct change *c = one != NULL ? changes_find(&r->changes, one) : NULL;
     if (c != NULL)
-        return builder_format(r->arena, "%s (%s %u)", c->name, c->is_optional ? "option" : "change",
-                              c->number);
+        return arena_format(r->arena, "%s (%s %u)", c->name, c->is_optional ? "option" : "change",
+                            c->number);
     if (one == NULL || one->standing == STANDING_NORMAL)
         return "";
     return r->verdict == REVIEW_CANNOT_TELL ? "not known" : "none found";
@@ -177,9 +176,9 @@ static void add_failure(struct grid *g, const struct review *r, size_t index,
     }
     GRID_CELL(g, .text = builder_close(&b), .row_kind = bad ? "bad" : NULL);
     GRID_CELL(g, .bold = bad || outcome_is_fatal(line),
-              .text = builder_format(g->arena, "%s%s",
-                                     wording_text(worded, wording, outcome_phrase(line).text),
-                                     line->breaks_requirement ? " FAIL" : ""));
+              .text = arena_format(g->arena, "%s%s",
+                                   wording_text(worded, wording, outcome_phrase(line).text),
+                                   line->breaks_requirement ? " FAIL" : ""));
     const bool keeps_writes
         = line->problems.of_writes && r->scenario->algorithm->on_operation != NULL
           && !problems_have(&line->problems, PROBLEM_LOST_WRITES) && !outcome_is_fatal(line);
@@ -238,7 +237,7 @@ static void put_checklist(const struct writer *w)
     const char *missing = yaml_text_of(system_file_of(w->review->scenario), "leaves_out");
     if (missing != NULL)
         sheet_put_marked(p, SHEET_NOTE,
-                         builder_format(p->arena, "The model leaves out %s.", missing));
+                         arena_format(p->arena, "The model leaves out %s.", missing));
 }
 
 static void put_alerts(const struct writer *w)
@@ -285,7 +284,7 @@ static void put_commands(const struct writer *w)
             continue;
         struct builder b;
         case_write_line(builder_open(&b, p->arena), v, i);
-        put_trial(w, builder_format(p->arena, "After %s", builder_close(&b)), &line.worst.trial);
+        put_trial(w, arena_format(p->arena, "After %s", builder_close(&b)), &line.worst.trial);
         if (strcmp(command_of(w, &line.losing.trial), command_of(w, &line.worst.trial)) != 0)
             put_trial(w, "The most lost writes in that case", &line.losing.trial);
     }
@@ -302,7 +301,7 @@ static void put_input(const struct sheet *p, const struct review_input *input,
     const struct source *source = &input->loaded.source;
     const char *text = scenario_bases(scenario).count > 0
                            ? scenario->text
-                           : builder_format(p->arena, "%.*s", (int) source->length, source->text);
+                           : arena_format(p->arena, "%.*s", (int) source->length, source->text);
     if (input->is_imported) {
         sheet_begin_fold(p, "What Conclave has read from the configuration");
         sheet_put_code(p, input->imported.summary);
@@ -360,11 +359,11 @@ static void put_side_by_side(const struct sheet *p, const struct reviews *all)
 static const char *scope_of(const struct review *r)
 {
     const struct scenario *s = r->scenario;
-    return builder_format(r->arena, "Design review of %s, with %s%s%s",
-                          *s->system != '\0' ? s->system : s->algorithm->title,
-                          phrase_counted(scenario_first_members(s), "member").text,
-                          strcmp(s->parameters, "{}") != 0 ? ", and with " : "",
-                          strcmp(s->parameters, "{}") != 0 ? s->parameters : "");
+    return arena_format(r->arena, "Design review of %s, with %s%s%s",
+                        *s->system != '\0' ? s->system : s->algorithm->title,
+                        phrase_counted(scenario_first_members(s), "member").text,
+                        strcmp(s->parameters, "{}") != 0 ? ", and with " : "",
+                        strcmp(s->parameters, "{}") != 0 ? s->parameters : "");
 }
 
 static void put_reviews(const struct sheet *sheet, const struct reviews *all)

@@ -13,7 +13,7 @@
 /* With several changes, each one's steps follow its name. */
 static void print_steps(const struct review *r, const struct change *c, const char **label)
 {
-    const char *name = r->changes.count > 1 ? builder_format(r->arena, "%s: ", c->name) : "";
+    const char *name = r->changes.count > 1 ? arena_format(r->arena, "%s: ", c->name) : "";
     for (uint32_t i = 0; i < c->steps.count; i++) {
         struct step_part part;
         for (uint32_t k = 0; change_step_part(&c->steps, &c->steps.list[i], k, &part); k++) {
@@ -85,7 +85,7 @@ void reviews_print_variant(const struct reviews *all, const struct review *r)
     text_printf("%s: %s.\n", r->survey->name, review_headline(r, &all->input));
     if (*answer_unmet(r->survey).text != '\0')
         answer_print(text_out(), "  ",
-                     builder_format(r->arena, "FAIL: %s.", answer_unmet(r->survey).text));
+                     arena_format(r->arena, "FAIL: %s.", answer_unmet(r->survey).text));
     /* The table of all variants has what the cluster survives. */
     for (const struct advice_line *line = lines.all; line < lines.all + lines.count; line++)
         if (is_about_gap(line->label))

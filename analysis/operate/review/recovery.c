@@ -153,7 +153,7 @@ static void check_version(const struct version_check *v, const char *system, con
     for (const char *at = tried->text; *at != '\0'; at += strcspn(at, " "), at += strspn(at, " "))
         if (system_compare_versions(at, version) == 0)
             return;
-    v->fit->untried_version = builder_format(v->review->arena, "%s %s", system, version);
+    v->fit->untried_version = arena_format(v->review->arena, "%s %s", system, version);
     v->fit->version_item = item;
     v->fit->fits = false;
 }
@@ -249,7 +249,7 @@ static struct recovery recovery_of(const struct review *review, enum emergency e
 /* As it stands in commands. */
 static const char *placeholder(struct arena *arena, const struct recovery *r, uint32_t index)
 {
-    return builder_format(arena, "<%s>", r->placeholders->entries[index].key->text);
+    return arena_format(arena, "<%s>", r->placeholders->entries[index].key->text);
 }
 
 /* The first step with this text in a command; `step_count` if there is none. */
@@ -270,7 +270,7 @@ static struct sheet_step for_page(struct arena *arena, const struct recovery *r,
     const struct step *step = &r->steps[index];
     struct sheet_step made = {.warning = "", .text = step->say};
     if (step->warning != NULL)
-        made.warning = builder_format(arena, "Warning: %s", step->warning);
+        made.warning = arena_format(arena, "Warning: %s", step->warning);
     struct builder b;
     FILE *out = builder_open(&b, arena);
     for (uint32_t i = 0; i < step->run->count; i++)
@@ -292,8 +292,8 @@ static const char *place_of(const struct review *review, const struct item *item
 {
     return item == NULL
                ? ""
-               : builder_format(review->arena, " (%s:%u)",
-                                input_short_name(&review->cluster->input, item->file), item->line);
+               : arena_format(review->arena, " (%s:%u)",
+                              input_short_name(&review->cluster->input, item->file), item->line);
 }
 
 static void put_misfits(const struct sheet *p, const struct review *review,

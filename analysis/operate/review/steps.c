@@ -60,7 +60,7 @@ static void add_setting(struct planning *p, const char *key, const char *value)
     if (value == NULL && !tune_setting_read(&now, p->table->bench.scenario, name))
         return;
     p->settings[i] = (struct setting_change){
-        name, value != NULL ? value : builder_format(p->steps->arena, "%s", now.written),
+        name, value != NULL ? value : arena_format(p->steps->arena, "%s", now.written),
         .is_for_all = value == NULL};
     p->ways[i] = p->steps->cluster != NULL ? way_for(p->steps->cluster, name) : NULL;
     p->count++;
@@ -85,18 +85,18 @@ static const char *place_of(const struct planning *p, const struct yaml *way, co
     const char *file = input_short_name(&p->steps->cluster->input, e->file);
     struct arena *arena = p->steps->arena;
     if (owner != NULL)
-        return builder_format(arena, "in %s, because the %s undoes other changes", file, owner);
+        return arena_format(arena, "in %s, because the %s undoes other changes", file, owner);
     if (e->is_rendered)
-        return builder_format(arena, "in the values of the chart that has written %s%s", file,
-                              e->count > 0 ? ", so that its lines change like this" : "");
+        return arena_format(arena, "in the values of the chart that has written %s%s", file,
+                            e->count > 0 ? ", so that its lines change like this" : "");
     const char *then = yaml_text_of(way, "then");
     if (then == NULL)
         then = rollout_restarts(p->change, arena);
     if (e->count > 0)
         where = e->lacks_members ? "in the lines below, and likewise for the other members"
                                  : "in the lines below";
-    return builder_format(arena, "%s%s%s", where != NULL ? where : "for every member",
-                          *then != '\0' ? ", then " : "", then);
+    return arena_format(arena, "%s%s%s", where != NULL ? where : "for every member",
+                        *then != '\0' ? ", then " : "", then);
 }
 
 static const char *meanwhile_of(const struct planning *p, const struct setting_change *settings,
@@ -135,7 +135,7 @@ static void add_way(struct planning *p, const struct yaml *way)
     else if (yaml_text_of(way, "say") != NULL)
         step.words.where = yaml_text_of(way, "say");
     else
-        step.words.where = builder_format(p->steps->arena, "%s %s", text, step.words.where);
+        step.words.where = arena_format(p->steps->arena, "%s %s", text, step.words.where);
     if (yaml_find(way, "watched", NULL) == NULL && yaml_text_of(way, "say") == NULL)
         step.words.meanwhile = meanwhile_of(p, own, count);
     add_step(p, step);
@@ -204,14 +204,14 @@ static void add_equal_values(struct planning *p, const struct fix_changes *chang
     FILE *out = builder_open(&b, p->steps->arena);
     for (unsigned i = 0, count = 0; i < p->count; i++) {
         const struct setting_change *s = &p->settings[i];
-        const char *key = builder_format(p->steps->arena, "%s.%s", p->system, s->name);
+        const char *key = arena_format(p->steps->arena, "%s.%s", p->system, s->name);
         if (p->ways[i] == NULL && fix_changes_value(changes, key) == NULL)
             fprintf(out, "%s `%s` to %s", count++ == 0 ? "set" : ", and", s->name, s->value);
     }
     const char *text = builder_close(&b);
     if (*text != '\0')
-        add_step(p, (struct change_step){.words.where = builder_format(
-                                             p->steps->arena, "%s for every member", text)});
+        add_step(p, (struct change_step){
+                        .words.where = arena_format(p->steps->arena, "%s for every member", text)});
 }
 
 struct change_steps change_steps_of(struct advice_table *table, const struct row *row,

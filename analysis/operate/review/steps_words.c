@@ -9,7 +9,7 @@ static const char *placeholder_in(const struct change_steps *all, const struct c
                                   uint32_t index)
 {
     const char *name
-        = builder_format(all->arena, "<%s>", all->placeholders->entries[index].key->text);
+        = arena_format(all->arena, "<%s>", all->placeholders->entries[index].key->text);
     const bool is_used = (step->run_in != NULL && strstr(step->words.lines, name) != NULL)
                          || (step->wait_for != NULL && strstr(step->wait_for, name) != NULL);
     return is_used ? name : NULL;

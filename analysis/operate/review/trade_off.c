@@ -194,7 +194,7 @@ void review_put_trade_off(const struct sheet *sheet, const struct review *r)
         const char *mark = mark_of(t, c);
         const bool is_endless = isinf(stall_of(c));
         GRID_CELL(&g, .row_kind = c == t->now ? "now" : NULL,
-                  .text = builder_format(
+                  .text = arena_format(
                       sheet->arena, "%c%s%s: %s", 'A' + i, *mark != '\0' ? ", " : "", mark,
                       c == t->now ? present_settings(r->table) : row_name(r->table, c->row)));
         grid_add(&g, "%s%s%s%s",

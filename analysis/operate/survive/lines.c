@@ -123,9 +123,9 @@ static void add_fatal(struct advice_lines *lines, const struct survey *v)
             advice_add_line(lines, "Also", fatal_words(v, i, &line));
     if (count > FATAL_LINES_MAX)
         advice_add_line(lines, "Also",
-                        builder_format(v->arena,
-                                       "does not survive %u more; see the table of failures",
-                                       count - FATAL_LINES_MAX));
+                        arena_format(v->arena,
+                                     "does not survive %u more; see the table of failures",
+                                     count - FATAL_LINES_MAX));
 }
 
 /* Of the failures that lose writes, it names the one that loses the most. */
@@ -195,8 +195,8 @@ static void add_late_problems(struct advice_lines *lines, const struct survey *v
     if (unfixed != 0)
         advice_add_line(
             lines, budget_left_out(t->bench.budget, PART_FIXES) ? "Unsure" : "No fix",
-            builder_format(v->arena, "no change that was tried fixes %s",
-                           unfixed == survey_problems(v) ? "this" : findings_words(t, unfixed)));
+            arena_format(v->arena, "no change that was tried fixes %s",
+                         unfixed == survey_problems(v) ? "this" : findings_words(t, unfixed)));
 }
 
 const struct row *survey_needed_row(const struct survey *survey)

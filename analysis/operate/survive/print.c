@@ -78,7 +78,7 @@ static void print_sentences(const struct printer *p, const char *text)
     for (; p->markdown && *text != '\0'; text += strspn(text, "\n")) {
         const int length = (int) strcspn(text, "\n");
         fputs("- ", p->out);
-        markdown_escape(p->out, builder_format(p->all->arena, "%.*s", length, text));
+        markdown_escape(p->out, arena_format(p->all->arena, "%.*s", length, text));
         fputc('\n', p->out);
         text += length;
     }
@@ -269,8 +269,8 @@ static void json_answer(const struct printer *p, struct json *j)
     json_begin(j, NULL, '{');
     json_text(j, "variant", p->survey->name);
     json_text(j, "answer",
-              builder_format(p->all->arena, "%s\n%s", answer_sentences(p->survey),
-                             assumptions_text(p->survey, 1, p->all->arena)));
+              arena_format(p->all->arena, "%s\n%s", answer_sentences(p->survey),
+                           assumptions_text(p->survey, 1, p->all->arena)));
     json_bool(j, "complete",
               p->survey->case_count > 0
                   && !budget_left_out(&p->survey->adviser->budget, PART_FAILURES));

@@ -118,8 +118,8 @@ static void write_variant(const char *name, const struct tune_command_request *r
     for (unsigned i = 0; i < sets->count; i++) {
         const char *equals = strchr(sets->texts[i], '=');
         sim_assert(equals != NULL);
-        const char *key = builder_format(&t->adviser.table.arena, "%.*s",
-                                         (int) (equals - sets->texts[i]), sets->texts[i]);
+        const char *key = arena_format(&t->adviser.table.arena, "%.*s",
+                                       (int) (equals - sets->texts[i]), sets->texts[i]);
         if (fix_changes_value(&changes, key) == NULL && strcmp(key, "extends") != 0)
             fprintf(out, "      %s: %s\n", key, equals + 1);
     }

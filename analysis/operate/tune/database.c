@@ -39,10 +39,9 @@ bool tune_store(struct tune *t, struct store *store, uint64_t *runs, struct fail
     struct advice_table *table = &t->adviser.table;
     struct storing s = {store, failure};
     const struct advice_line *last = &t->lines.all[t->lines.before_grid - 1];
-    const char *headline
-        = table->verdict == ADVICE_CHANGE
-              ? builder_format(&table->arena, "Choose %s", row_name(table, t->best))
-              : builder_format(&table->arena, "%s: %s", last->label, last->text);
+    const char *headline = table->verdict == ADVICE_CHANGE
+                               ? arena_format(&table->arena, "Choose %s", row_name(table, t->best))
+                               : arena_format(&table->arena, "%s: %s", last->label, last->text);
     const struct stored_advice advice
         = {t->answer, t->best != NULL ? row_name(table, t->best) : NULL,
            table->verdict == ADVICE_KEEP ? "Keep the settings" : headline,

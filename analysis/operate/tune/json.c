@@ -150,7 +150,7 @@ static const char *joined(struct arena *arena, const char *first, const char *be
 {
     if (first == NULL || second == NULL)
         return first != NULL ? first : second;
-    return builder_format(arena, "%s%s%s", first, between, second);
+    return arena_format(arena, "%s%s%s", first, between, second);
 }
 
 /* People paste `change`, so it has the lines of all steps. */

@@ -22,7 +22,7 @@ static unsigned find_points(struct tune *t, struct scatter_point points[SHOWN_RO
         points[at] = (struct scatter_point){
             {x, x, x},
             {y, y, y},
-            builder_format(&table->arena, "%s%s", mark, row_name(table, f->row)),
+            arena_format(&table->arena, "%s%s", mark, row_name(table, f->row)),
             .best = true};
     }
     return count;

@@ -43,7 +43,7 @@ static bool read_answer(struct lab *lab, struct arena *arena, const char *folder
                         const char *answer, struct failure *failure)
 {
     static const char built[] = "built ", error[] = "error ";
-    const bool is_lab = access(builder_format(arena, "%s/raft.go", folder), F_OK) == 0;
+    const bool is_lab = access(arena_format(arena, "%s/raft.go", folder), F_OK) == 0;
     if (strncmp(answer, error, strlen(error)) == 0)
         return failure_set_user(failure, "cannot build the lab `%s`: %s%s", folder,
                                 answer + strlen(error), is_lab ? "" : "\n  Or, " SERVER_NODE_HINT);
@@ -52,8 +52,8 @@ static bool read_answer(struct lab *lab, struct arena *arena, const char *folder
         return failure_set_user(
             failure, "cannot build the lab `%s`: `go run` failed; if your Go is old, " INSTALL_GO,
             folder);
-    lab->program = builder_format(arena, "%s", answer + sizeof built + DIGEST_LENGTH);
-    lab->digest = builder_format(arena, "%.*s", DIGEST_LENGTH, answer + strlen(built));
+    lab->program = arena_format(arena, "%s", answer + sizeof built + DIGEST_LENGTH);
+    lab->digest = arena_format(arena, "%.*s", DIGEST_LENGTH, answer + strlen(built));
     return arena_check(arena, failure);
 }
 

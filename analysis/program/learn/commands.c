@@ -132,7 +132,7 @@ static bool split(struct node_command *c, struct arena *arena, const char *text,
                 return failure_set_user(failure, "--node `%s`: a word has a control character",
                                         text);
         c->words[c->count++]
-            = is_in_home ? builder_format(arena, "%s%s", getenv("HOME"), word + 1) : word;
+            = is_in_home ? arena_format(arena, "%s%s", getenv("HOME"), word + 1) : word;
     }
     return arena_check(arena, failure)
            && (c->count > c->variable_count

@@ -114,7 +114,7 @@ static const char *unwrapped(struct arena *arena, const char *name, const char *
     const char *const words[] = {path, known->option, known->asks_path, NULL};
     if (capture_run(&answer, words) != 0 || !answer.has_succeeded || *answer.text != '/')
         return name;
-    return builder_format(arena, "%.*s", (int) strcspn(answer.text, "\n"), answer.text);
+    return arena_format(arena, "%.*s", (int) strcspn(answer.text, "\n"), answer.text);
 }
 
 /* The first word for the file. NULL: *failure says why the program cannot run. */
@@ -130,7 +130,7 @@ static const char *find_program(struct arena *arena, const char *name, struct fa
         }
     if (path == NULL)
         (void) failure_set_user(failure, "--node: the program `%s` is not in the PATH%s", name,
-                                is_here ? builder_format(arena, "; did you mean ./%s?", name) : "");
+                                is_here ? arena_format(arena, "; did you mean ./%s?", name) : "");
     else if (access(path, X_OK) != 0)
         (void) failure_set_user(failure, "--node: the program `%s` %s", name,
                                 is_here ? "is not executable" : "does not exist");
@@ -168,7 +168,7 @@ static const char *environment_of(struct arena *arena, const char *indent,
                                   const struct node_command *c)
 {
     const char *home = getenv("HOME") != NULL ? getenv("HOME") : "";
-    const char *packages = builder_format(arena, "%s/.local", home);
+    const char *packages = arena_format(arena, "%s/.local", home);
     const bool is_python = interpreter_of(c->words[c->variable_count]) == interpreters;
     struct builder b;
     FILE *out = builder_open(&b, arena);
@@ -176,7 +176,7 @@ static const char *environment_of(struct arena *arena, const char *indent,
         if (getenv(inherited[i]) != NULL && !sets_variable(c, 0, inherited[i]))
             write_variable(out, arena, indent, inherited[i], getenv(inherited[i]));
     /* A node has another HOME, so it would miss what `pip install --user` has installed. */
-    if (is_python && access(builder_format(arena, "%s/lib", packages), F_OK) == 0
+    if (is_python && access(arena_format(arena, "%s/lib", packages), F_OK) == 0
         && !sets_variable(c, 0, "PYTHONUSERBASE"))
         write_variable(out, arena, indent, "PYTHONUSERBASE", packages);
     for (unsigned i = 0; i < c->variable_count; i++)

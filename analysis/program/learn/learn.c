@@ -34,9 +34,9 @@ static bool is_for_commands(struct learning *l)
 static bool choose_path(struct learning *l)
 {
     const char *given = l->request->file;
-    l->path = given != NULL ? given : builder_format(&paths, "%s.yaml", l->probes.name);
+    l->path = given != NULL ? given : arena_format(&paths, "%s.yaml", l->probes.name);
     for (unsigned i = 2; given == NULL && output_exists(l->path) && !is_for_commands(l); i++)
-        l->path = builder_format(&paths, "%s-%u.yaml", l->probes.name, i);
+        l->path = arena_format(&paths, "%s-%u.yaml", l->probes.name, i);
     if (!arena_check(&paths, &l->failure) || !arena_check(&l->arena, &l->failure))
         return false;
     const char *ending = strrchr(l->path, '.');
@@ -65,8 +65,8 @@ static bool load_draft(struct learning *l)
     const char *nodes = file_write_nodes(&l->arena, &l->commands, folder, &l->failure);
     if (nodes == NULL)
         return false;
-    l->keys = builder_format(&l->arena, "name: %s\n%s", l->probes.name, nodes);
-    const char *draft = builder_format(&l->arena, "%s" NO_ROLES, l->keys);
+    l->keys = arena_format(&l->arena, "name: %s\n%s", l->probes.name, nodes);
+    const char *draft = arena_format(&l->arena, "%s" NO_ROLES, l->keys);
     return arena_check(&l->arena, &l->failure)
            && program_load_server(l->path, draft, l->request->timeout, &l->failure);
 }
@@ -76,7 +76,7 @@ static bool save(struct learning *l, const struct choice *c)
 {
     struct output out = {0};
     const char *text
-        = builder_format(&l->arena, "%s%s%s", l->heading, l->keys, file_write_roles(&l->probes, c));
+        = arena_format(&l->arena, "%s%s%s", l->heading, l->keys, file_write_roles(&l->probes, c));
     if (!arena_check(&l->arena, &l->failure))
         return false;
     if (!output_open_new(&out, l->path, &l->failure)

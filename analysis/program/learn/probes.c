@@ -173,8 +173,8 @@ static bool match_statement(struct probes *p, unsigned number, pcre2_match_data 
 {
     const char *text = p->patterns.texts[number].text, *term = strstr(text, "{term}");
     if (term != NULL)
-        text = builder_format(p->arena, "%.*s%s%s", (int) (term - text), text,
-                              line_parts[PART_TERM].expression, term + strlen("{term}"));
+        text = arena_format(p->arena, "%.*s%s%s", (int) (term - text), text,
+                            line_parts[PART_TERM].expression, term + strlen("{term}"));
     int error;
     size_t offset;
     pcre2_code *code = pcre2_compile((PCRE2_SPTR) text, PCRE2_ZERO_TERMINATED,

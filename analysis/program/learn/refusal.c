@@ -25,8 +25,8 @@ static const char *hostname_of(struct arena *arena, const char *pattern, node_id
 {
     const char *number = strstr(pattern, "${");
     const unsigned first = strstr(pattern, "${index}") != NULL ? 0 : 1;
-    return builder_format(arena, "HOSTNAME=%.*s%u%s", (int) (number - pattern), pattern,
-                          first + node, strchr(number, '}') + 1);
+    return arena_format(arena, "HOSTNAME=%.*s%u%s", (int) (number - pattern), pattern, first + node,
+                        strchr(number, '}') + 1);
 }
 
 /* The words of the program, inside a shell if the proposal needs one. */
@@ -50,7 +50,7 @@ static void write_program(FILE *out, struct learning *l, const struct proposal *
     const char *slash = strrchr(log, '/');
     if (slash != NULL && slash > log) { /* the program may create the folder itself */
         fputs("mkdir -p", script);
-        shell_put_path(script, builder_format(&l->arena, "%.*s", (int) (slash - log), log));
+        shell_put_path(script, arena_format(&l->arena, "%.*s", (int) (slash - log), log));
         fputs("; ", script);
     }
     if (*log != '\0') {
@@ -239,7 +239,7 @@ static const char *plain_claim(struct learning *l, struct span line)
             best_score = score;
         }
     }
-    return builder_format(&l->arena, "%.*s", (int) best.length, best.text);
+    return arena_format(&l->arena, "%.*s", (int) best.length, best.text);
 }
 
 static void tell_silent_leader(struct learning *l, const struct heard_line *successor)
@@ -250,10 +250,10 @@ static void tell_silent_leader(struct learning *l, const struct heard_line *succ
                    first + 1u, successor->node + 1u);
     quote(text_err(), successor);
     propose(l,
-            builder_format(&l->arena,
-                           "n%u seems to lead from its start without a line. Print that line there "
-                           "too, or let this command do so",
-                           first + 1u),
+            arena_format(&l->arena,
+                         "n%u seems to lead from its start without a line. Print that line there "
+                         "too, or let this command do so",
+                         first + 1u),
             &(struct proposal){.leads = claim, .first_line = claim, .first_leader = first});
 }
 

@@ -82,7 +82,7 @@ bool addressing_read_folder(struct reader *r, const struct yaml *root, struct se
     if (!need_scalar(r, value, "the path of a folder"))
         return false;
     const char *base = *value->text == '/' ? "" : s->folder;
-    s->beneath = source_real_path(r->arena, builder_format(r->arena, "%s/%s/.", base, value->text));
+    s->beneath = source_real_path(r->arena, arena_format(r->arena, "%s/%s/.", base, value->text));
     if (s->beneath == NULL)
         complain(r, value, "the path is relative to this file",
                  "cannot find the folder `%.80s`: %s", value->text, strerror(errno));

@@ -16,9 +16,9 @@ static const char *try_launcher(struct arena *arena, char *const *words)
     struct child *c = child_start_launcher(words, &failure);
     const char *missing = NULL;
     if (c == NULL || !child_ask(c, "", 0, PROGRAM_TIMEOUT_DEFAULT, &failure))
-        missing = builder_format(arena, "%s",
-                                 c != NULL && c->printed.length > 0 ? c->printed.at
-                                                                    : failure_text(&failure));
+        missing = arena_format(arena, "%s",
+                               c != NULL && c->printed.length > 0 ? c->printed.at
+                                                                  : failure_text(&failure));
     child_free(c);
     failure_clear(&failure);
     return missing;
@@ -31,11 +31,11 @@ static const char *find_folder(struct arena *arena, const char **missing)
     char *own = program_folder();
     const char *from = own != NULL ? own : ".", *folder = NULL;
     for (size_t i = 0; folder == NULL && i < sizeof places / sizeof *places; i++)
-        if (access(builder_format(arena, "%s/%s/conclave-launch", from, places[i]), X_OK) == 0)
-            folder = builder_format(arena, "%s/%s", from, places[i]);
+        if (access(arena_format(arena, "%s/%s/conclave-launch", from, places[i]), X_OK) == 0)
+            folder = arena_format(arena, "%s/%s", from, places[i]);
     if (folder == NULL)
-        *missing = builder_format(arena, "conclave-launch is neither in %s/%s nor in %s/%s", from,
-                                  places[0], from, places[1]);
+        *missing = arena_format(arena, "conclave-launch is neither in %s/%s nor in %s/%s", from,
+                                places[0], from, places[1]);
     free(own);
     return folder;
 }
@@ -53,8 +53,8 @@ char *const *launcher_find(struct arena *arena, bool is_go, const char **missing
     if (folder == NULL)
         return NULL;
     if (words != NULL) {
-        words[0] = copy_of(arena, builder_format(arena, "%s/conclave-launch", folder));
-        words[1] = copy_of(arena, builder_format(arena, "%s/conclave-native.so", folder));
+        words[0] = copy_of(arena, arena_format(arena, "%s/conclave-launch", folder));
+        words[1] = copy_of(arena, arena_format(arena, "%s/conclave-native.so", folder));
         words[2] = is_go ? copy_of(arena, "go") : NULL;
         words[3] = NULL;
     }

@@ -203,11 +203,11 @@ static void choose_native(const struct server *s, struct reader *r, const struct
                  missing);
     else if (file.kind == EXECUTABLE_SCRIPT && strstr(part->path, "/shims/") != NULL)
         warn(*r, at, "name the program itself, such as /usr/bin/python3",
-             builder_format(r->arena,
-                            "%s is the wrapper of a version manager, which makes each start slow",
-                            part->path));
+             arena_format(r->arena,
+                          "%s is the wrapper of a version manager, which makes each start slow",
+                          part->path));
     else if (file.is_go && !file.is_known_go)
-        warn(*r, at, NULL, builder_format(r->arena, "%s %s", part->path, executable_unknown_go));
+        warn(*r, at, NULL, arena_format(r->arena, "%s %s", part->path, executable_unknown_go));
 }
 
 static void choose_frozen(struct server *s, struct reader *r, const struct yaml *at)
@@ -227,7 +227,7 @@ static bool read_program(struct server *s, struct reader *r, const struct yaml *
     const int error = part->path != NULL ? source_read_whole(part->path, SIZE_MAX, &text) : 0;
     r->arena->failed |= error == ENOMEM;
     const char *install
-        = s->install != NULL ? builder_format(r->arena, "install it: %s", s->install) : NULL;
+        = s->install != NULL ? arena_format(r->arena, "install it: %s", s->install) : NULL;
     const char *where
         = error == ENOENT ? "the path is relative to `folder`, or else to this file" : NULL;
     if (part->path == NULL)
@@ -342,7 +342,7 @@ static bool read_command(struct server *s, struct reader *r, const struct hello 
     if (diagnostics_any(r->diagnostics))
         return false;
     const size_t length = first == part->command ? strcspn(first->text, " \t\n") : first->length;
-    return read_program(s, r, first, builder_format(r->arena, "%.*s", (int) length, first->text),
+    return read_program(s, r, first, arena_format(r->arena, "%.*s", (int) length, first->text),
                         part);
 }
 

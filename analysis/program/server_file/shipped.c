@@ -18,7 +18,7 @@ const char *shipped_install_line(struct arena *arena, const char *text)
     line += strlen("\n" SHIPPED_INSTALL);
     while (length < INSTALL_MAX && line[length] >= ' ' && line[length] <= '~')
         length++;
-    return builder_format(arena, "%.*s", length, line);
+    return arena_format(arena, "%.*s", length, line);
 }
 
 static bool read_head(struct arena *arena, struct shipped_server *s)
@@ -30,7 +30,7 @@ static bool read_head(struct arena *arena, struct shipped_server *s)
     head[fread(head, 1, sizeof head - 1, file)] = '\0';
     (void) fclose(file);
     const char *about = head + strspn(head, "# ");
-    s->about = builder_format(arena, "%.*s", (int) strcspn(about, "\n"), about);
+    s->about = arena_format(arena, "%.*s", (int) strcspn(about, "\n"), about);
     s->install = shipped_install_line(arena, head);
     return s->install != NULL;
 }
@@ -42,8 +42,8 @@ size_t shipped_servers(struct arena *arena, struct shipped_server **all)
     size_t count = 0;
     *all = arena_array(arena, files.count + 1, sizeof **all);
     for (size_t i = 0; *all != NULL && i < files.count; i++) {
-        struct shipped_server s = {.name = builder_format(arena, "%s.yaml", files.names[i])};
-        s.path = builder_format(arena, "%s/%s", folder, s.name);
+        struct shipped_server s = {.name = arena_format(arena, "%s.yaml", files.names[i])};
+        s.path = arena_format(arena, "%s/%s", folder, s.name);
         if (read_head(arena, &s))
             (*all)[count++] = s;
     }

@@ -42,7 +42,7 @@ static const char *find_file(struct arena *arena, const char *name, struct failu
         names_add(&names, all[i].name);
     }
     const char *near = nearest_name(name, strlen(name), names.items, names.count);
-    const char *guess = near != NULL ? builder_format(arena, "did you mean `%s`? ", near) : "";
+    const char *guess = near != NULL ? arena_format(arena, "did you mean `%s`? ", near) : "";
     if (arena_check(arena, failure))
         (void) failure_set_user(failure,
                                 "cannot read the server file %s: %s; %s`conclave list servers` "
@@ -59,7 +59,7 @@ static bool read_file(struct server *s, const char *path, struct failure *failur
     if (error == 0 && absolute == NULL)
         error = errno;
     if (absolute != NULL) {
-        s->folder = builder_format(&s->arena, "%s", dirname(absolute));
+        s->folder = arena_format(&s->arena, "%s", dirname(absolute));
         s->source = (struct source){
             path, arena_text(&s->arena, text.length > 0 ? text.at : "", text.length), text.length};
         s->install = shipped_install_line(&s->arena, text.length > 0 ? text.at : "");
@@ -77,7 +77,7 @@ const char *source_real_path(struct arena *arena, const char *path)
 {
     char *real = realpath(path, NULL);
     const int error = errno;
-    const char *kept = real != NULL ? builder_format(arena, "%s", real) : NULL;
+    const char *kept = real != NULL ? arena_format(arena, "%s", real) : NULL;
     arena->failed |= real == NULL && error == ENOMEM;
     free(real);
     errno = error;
@@ -90,8 +90,7 @@ bool source_load(struct server *s, const char *path, const char *draft, struct f
         return (path = find_file(&s->arena, path, failure)) != NULL && read_file(s, path, failure);
     if ((s->folder = source_real_path(&s->arena, ".")) == NULL)
         return failure_set(failure, "cannot find the working folder: %s", strerror(errno));
-    s->source
-        = (struct source){SERVER_DRAFT, builder_format(&s->arena, "%s", draft), strlen(draft)};
+    s->source = (struct source){SERVER_DRAFT, arena_format(&s->arena, "%s", draft), strlen(draft)};
     return arena_check(&s->arena, failure);
 }
 
@@ -105,7 +104,7 @@ const char *source_find_in_path(struct arena *arena, const char *name)
 {
     for (const char *at = getenv("PATH"); at != NULL && *at != '\0'; at += strspn(at, ":")) {
         const size_t length = strcspn(at, ":");
-        const char *path = builder_format(arena, "%.*s/%s", (int) length, at, name);
+        const char *path = arena_format(arena, "%.*s/%s", (int) length, at, name);
         if (*path == '/' && length > 0 && is_runnable(path))
             return path;
         at += length;
@@ -116,7 +115,7 @@ const char *source_find_in_path(struct arena *arena, const char *name)
 const char *source_find_program(const struct server *s, struct arena *arena, const char *name)
 {
     const char *near
-        = builder_format(arena, "%s/%s", s->beneath != NULL ? s->beneath : s->folder, name);
+        = arena_format(arena, "%s/%s", s->beneath != NULL ? s->beneath : s->folder, name);
     if (strchr(name, '/') != NULL || (s->beneath == NULL && is_runnable(near)))
         return *name == '/' ? name : near;
     return source_find_in_path(arena, name);

@@ -20,7 +20,7 @@ struct model {
     const char *label; /* of the next line; model_line() uses it up */
 };
 
-#define TEXT(m, ...) builder_format((m)->arena, __VA_ARGS__)
+#define TEXT(m, ...) arena_format((m)->arena, __VA_ARGS__)
 
 /* The format gets the system's own words, such as "primary". An empty text makes no line. */
 void model_line(struct model *m, const char *format, ...) __attribute__((format(printf, 2, 3)));

@@ -288,7 +288,7 @@ struct junit summary_junit(const struct run_record *record, const struct unteste
         c.name = s->expectations[i].text;
         c.failure = failure_of(record, i);
         c.skipped = untested_expectation(record, i);
-        c.detail = o->has_value ? builder_format(arena, "value: %.6g", o->value) : "no value";
+        c.detail = o->has_value ? arena_format(arena, "value: %.6g", o->value) : "no value";
         if (steps_failed(&record->result) != NULL)
             judge_after_failed_step(record, i, arena, &c);
         junit_add(&tests, c);

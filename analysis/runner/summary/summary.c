@@ -72,8 +72,8 @@ const char *summary_failure(struct arena *arena, const struct run_record *record
         const struct expectation *e = &record->scenario->expectations[i];
         const enum truth truth = record->expectations[i].truth;
         if (!e->sometimes && truth != TRUTH_TRUE)
-            return builder_format(arena, "`%s` %s", e->text,
-                                  truth == TRUTH_FALSE ? "did not hold" : "is undecided");
+            return arena_format(arena, "`%s` %s", e->text,
+                                truth == TRUTH_FALSE ? "did not hold" : "is undecided");
     }
     return NULL;
 }

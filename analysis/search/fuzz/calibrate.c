@@ -34,15 +34,15 @@ static const char *failover(struct target *t, sim_ns start_limit, const char *fa
 {
     const struct phrase limit = draft_duration(TARGET_LONGEST_WAIT);
     const bool is_ready = t->kind >= TARGET_SERVER && !target_discovers(t);
-    return builder_format(&t->arena,
-                          "steps:\n"
-                          "  - {wait: usable_leaders >= 1, within: %s}\n"
-                          "  - {wait: %s}\n"
-                          "  - {wait: leaders >= 1, within: %s}\n"
-                          "  - {%s}\n"
-                          "  - {wait: usable_leaders >= 1, within: %s}\n",
-                          draft_duration(start_limit).text, is_ready ? "3s..4s" : "15s..20s",
-                          limit.text, fault, limit.text);
+    return arena_format(&t->arena,
+                        "steps:\n"
+                        "  - {wait: usable_leaders >= 1, within: %s}\n"
+                        "  - {wait: %s}\n"
+                        "  - {wait: leaders >= 1, within: %s}\n"
+                        "  - {%s}\n"
+                        "  - {wait: usable_leaders >= 1, within: %s}\n",
+                        draft_duration(start_limit).text, is_ready ? "3s..4s" : "15s..20s",
+                        limit.text, fault, limit.text);
 }
 
 struct probe {
@@ -101,7 +101,7 @@ static void read_server_notes(struct target *t, struct probe *p, const struct ru
     p->has_exit = notes->of[SERVER_EXITED].count > 0;
     p->has_claim = notes->has_unmatched_claim;
     if (suspect_absent_peer(record) != NULL)
-        p->absent_peer = builder_format(&t->arena, "%s", suspect_absent_peer(record));
+        p->absent_peer = arena_format(&t->arena, "%s", suspect_absent_peer(record));
     p->has_no_winner = notes->has_no_winner && p->has_candidate && p->absent_peer == NULL;
     if (r->fault_count == 0)
         return;
@@ -130,14 +130,14 @@ static bool probe(struct target *t, uint32_t nodes, const char *rest, uint64_t s
     progress_end(t->progress);
     if (!good && assertion_caught() != NULL)
         t->failed_probe = (struct suspect){text, seed, CHECK_ASSERTION,
-                                           builder_format(&t->arena, "%s", assertion_caught()),
+                                           arena_format(&t->arena, "%s", assertion_caught()),
                                            .strategy = "calibration"};
     const struct violation_row *v = good ? goal_violation(&record, 0) : NULL;
     if (v != NULL && v->property == LEGAL_CALLS && t->kind < TARGET_SERVER)
         t->illegal_probe = (struct suspect){text,
                                             seed,
                                             suspect_check(&record),
-                                            .remark = builder_format(&t->arena, "%s", v->detail),
+                                            .remark = arena_format(&t->arena, "%s", v->detail),
                                             .signature = suspect_signature(&record),
                                             .strategy = "calibration"};
     p->length = record.result.ended_at;
@@ -198,10 +198,10 @@ static bool check_seeding(struct target *t, struct probe *apart, struct failure 
     const struct phrase length = draft_duration(2 * timeout * BURSTS_MIN);
     const bool counts_terms = (t->base->algorithm->view_lacks & VIEW_TERM) == 0;
     const char *end = counts_terms
-                          ? builder_format(&t->arena, "steps: [{wait: all.term > %u, within: %s}]",
-                                           BURSTS_MIN, length.text)
-                          : builder_format(&t->arena, "duration: %s\nsettle: 0s", length.text);
-    const char *rest = builder_format(&t->arena, "faults: [{at: 0s, isolate: all}]\n%s\n", end);
+                          ? arena_format(&t->arena, "steps: [{wait: all.term > %u, within: %s}]",
+                                         BURSTS_MIN, length.text)
+                          : arena_format(&t->arena, "duration: %s\nsettle: 0s", length.text);
+    const char *rest = arena_format(&t->arena, "faults: [{at: 0s, isolate: all}]\n%s\n", end);
     if (!probe(t, t->sizes[0], rest, 1, apart, failure))
         return false;
     if (!has_equal_timeouts(apart))
@@ -262,7 +262,7 @@ static const char *explain_slow_crash(struct target *t, const struct probe *cras
         wait = crash->any_wait.text;
     if (wait == NULL || *wait == '\0')
         return NULL;
-    return builder_format(
+    return arena_format(
         &t->arena, "a failover %s after a crash, but %s after a kill: %s",
         failover_words(crash->failover).text,
         (never_ends || kill == TIME_NONE ? failover_words(kill) : phrase_time(kill)).text, wait);
@@ -326,7 +326,7 @@ static void count_crash(struct target *t, struct crashes *c, uint64_t seed, cons
     /* The other one would pass for the successor. */
     if (*p->rivals.text != '\0') {
         if (plugin_origin_of(t->base)->hides_step_downs)
-            t->rivals = builder_format(&t->arena, "%s", p->rivals.text);
+            t->rivals = arena_format(&t->arena, "%s", p->rivals.text);
         return;
     }
     c->longest = p->failover > c->longest ? p->failover : c->longest;
@@ -428,8 +428,8 @@ static bool check_sizes(struct target *t, struct failure *failure)
 static bool check_bootstrap(struct target *t, struct probe *apart, struct failure *failure)
 {
     const sim_ns length = t->startup + 2 * t->timeout;
-    const char *rest = builder_format(&t->arena, "duration: %s\nfaults: [{at: 0s, isolate: all}]\n",
-                                      draft_duration(length).text);
+    const char *rest = arena_format(&t->arena, "duration: %s\nfaults: [{at: 0s, isolate: all}]\n",
+                                    draft_duration(length).text);
     if (apart->length < length && !probe(t, t->sizes[0], rest, 1, apart, failure))
         return false;
     t->bootstraps = __builtin_popcountll(apart->leaders) == 1;
@@ -441,8 +441,8 @@ static bool check_bootstrap(struct target *t, struct probe *apart, struct failur
 static bool check_alone(struct target *t, struct failure *failure)
 {
     struct probe p;
-    const char *rest = builder_format(&t->arena, "duration: %s\n",
-                                      draft_duration(t->startup + 5 * t->timeout).text);
+    const char *rest = arena_format(&t->arena, "duration: %s\n",
+                                    draft_duration(t->startup + 5 * t->timeout).text);
     if (!probe(t, 1, rest, 1, &p, failure))
         return false;
     if (p.leaders != 0 && !p.has_exit)
@@ -457,14 +457,14 @@ static bool find_messages(struct target *t, struct failure *failure)
     const struct phrase gap = draft_duration(4 * t->timeout),
                         length = draft_duration(3 * t->timeout);
     const char *rest
-        = builder_format(&t->arena,
-                         "duration: %s\nworkload: {interval: %s}\nfaults:\n  - {every: %s, for: "
-                         "%s, isolate: leader}\n"
-                         "  - {every: %s, for: %s, crash: random}\n  - {every: %s, %s}\n",
-                         draft_duration(40 * t->timeout).text, draft_duration(t->timeout).text,
-                         gap.text, length.text, draft_duration(9 * t->timeout).text, length.text,
-                         draft_duration(5 * t->timeout / 2).text,
-                         target_can(t, CAN_TRANSFER) ? "transfer: follower" : "restart: crashed");
+        = arena_format(&t->arena,
+                       "duration: %s\nworkload: {interval: %s}\nfaults:\n  - {every: %s, for: "
+                       "%s, isolate: leader}\n"
+                       "  - {every: %s, for: %s, crash: random}\n  - {every: %s, %s}\n",
+                       draft_duration(40 * t->timeout).text, draft_duration(t->timeout).text,
+                       gap.text, length.text, draft_duration(9 * t->timeout).text, length.text,
+                       draft_duration(5 * t->timeout / 2).text,
+                       target_can(t, CAN_TRANSFER) ? "transfer: follower" : "restart: crashed");
     struct probe p;
     if (!probe(t, t->sizes[t->size_count - 1], rest, 1, &p, failure))
         return false;

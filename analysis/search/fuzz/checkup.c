@@ -67,7 +67,7 @@ static void decide(struct trial *trial, enum checkup_result result, const char *
                    const char *remark)
 {
     trial->row.result = result;
-    trial->row.remark = builder_format(&trial->arena, "%s", remark);
+    trial->row.remark = arena_format(&trial->arena, "%s", remark);
     trial->row.failed.check = check;
     trial->row.is_open = result == CHECKUP_SKIPPED;
 }
@@ -138,7 +138,7 @@ static const char *find_rivals(struct trial *trial, const struct checkup *c,
     for (uint32_t i = 0; i < r->fault_count && *rivals.text == '\0'; i++)
         rivals = suspect_rivals(record, r->faults[i].begin);
     if (*rivals.text != '\0')
-        return builder_format(&trial->arena, "%s", rivals.text);
+        return arena_format(&trial->arena, "%s", rivals.text);
     return c->rivals != NULL ? c->rivals : c->target->rivals;
 }
 
@@ -151,14 +151,14 @@ static bool doubt_roles(struct trial *trial, const struct checkup *c,
     trial->misplaced_leader = c->misplaced_leader;
     if (c->row_count == TEST_START && suspect_misplaced_leader(record) != NULL)
         trial->misplaced_leader
-            = builder_format(&trial->arena, "%s", suspect_misplaced_leader(record));
+            = arena_format(&trial->arena, "%s", suspect_misplaced_leader(record));
     /* If the log shows step-downs, a second leader can be the bug that the test has found. */
     const bool is_finding = has_missed_demand && !hides_step_downs(c->target);
     if (trial->misplaced_leader != NULL)
         leave_open(trial, trial->misplaced_leader);
     else if (trial->rivals != NULL && !is_finding)
         leave_open(trial,
-                   builder_format(&trial->arena, "by the log, %s before a fault", trial->rivals));
+                   arena_format(&trial->arena, "by the log, %s before a fault", trial->rivals));
     else
         return false;
     trial->row.longest_outage = TIME_NONE;
@@ -220,7 +220,7 @@ static const char *doubt_missing_leader(struct trial *trial, const struct target
     const bool needs_successor = record->result.fault_count > 0 && !t->has_successor;
     if (suspect_hidden_leader(record) != NULL || sign == NULL || !needs_successor)
         return suspect_hidden_leader(record);
-    return builder_format(&trial->arena, "%s; no failover has confirmed the pattern `leads`", sign);
+    return arena_format(&trial->arena, "%s; no failover has confirmed the pattern `leads`", sign);
 }
 
 static void judge_step(struct trial *trial, const struct checkup *c, struct checkup_step step,
@@ -263,18 +263,18 @@ static void judge_step(struct trial *trial, const struct checkup *c, struct chec
         return;
     }
     if (is_of_leader && t->absent_peer != NULL) {
-        leave_open(trial, builder_format(&trial->arena,
-                                         "no leader, but the cluster may need more nodes: %s",
-                                         t->absent_peer));
+        leave_open(trial,
+                   arena_format(&trial->arena, "no leader, but the cluster may need more nodes: %s",
+                                t->absent_peer));
         return;
     }
     const bool is_required = is_of_leader ? must_elect(t) : must_agree(c);
     trial->missed = step.demand;
     decide(trial, is_required ? CHECKUP_FAIL : CHECKUP_NOTE,
            is_of_leader ? CHECK_NO_LEADER : CHECK_NO_AGREEMENT,
-           builder_format(&trial->arena, "%s %s after %s%s", unmet[step.demand],
-                          phrase_time(checkup_limit(t)).text, step.after,
-                          is_of_leader ? blocked_call(t, record).text : ""));
+           arena_format(&trial->arena, "%s %s after %s%s", unmet[step.demand],
+                        phrase_time(checkup_limit(t)).text, step.after,
+                        is_of_leader ? blocked_call(t, record).text : ""));
     trial->row.failed.problem = trial->row.remark;
     trial->row.is_open = is_of_leader && !is_required && t->kind != TARGET_MODEL;
     if (t->kind >= TARGET_SERVER && !is_of_leader)
@@ -384,7 +384,7 @@ static bool run_script(struct trial *trial, const struct checkup *c, uint64_t se
         judge(trial, c, &script, &record);
     } else if (worker != NULL && assertion_caught() != NULL) {
         decide(trial, CHECKUP_FAIL, CHECK_ASSERTION, "an assertion fails");
-        trial->row.failed.problem = builder_format(&trial->arena, "%s", assertion_caught());
+        trial->row.failed.problem = arena_format(&trial->arena, "%s", assertion_caught());
         trial->row.failed.signature = suspect_hash_message(assertion_caught());
     } else {
         good = good && run_failed(failure);
@@ -407,7 +407,7 @@ static bool confirm_without_pins(struct trial *trial, const struct checkup *c, u
     const bool good = run_script(&plain, c, seed, failure);
     if (plain.row.result != CHECKUP_FAIL)
         leave_open(trial,
-                   builder_format(&trial->arena, "%s, but only with --set", trial->row.remark));
+                   arena_format(&trial->arena, "%s, but only with --set", trial->row.remark));
     arena_free(&plain.arena);
     return good && arena_check(&trial->arena, failure);
 }
@@ -458,7 +458,7 @@ static bool run_trial(void *context, size_t number, struct failure *failure)
 
 static const char *kept(struct checkup *c, const char *text)
 {
-    return text != NULL ? builder_format(&c->target->arena, "%s", text) : NULL;
+    return text != NULL ? arena_format(&c->target->arena, "%s", text) : NULL;
 }
 
 static bool count_trial(void *context, size_t number)

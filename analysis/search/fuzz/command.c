@@ -50,8 +50,8 @@ static enum exit_status load_default(const struct load_request *load, struct are
     const uint32_t nodes
         = only != NULL && only->fixed_nodes != 0 ? only->fixed_nodes : TARGET_NODES_MIN;
     const char *text
-        = builder_format(arena, "duration: 1s\ncluster: {nodes: %u}\n%s%s\n", nodes,
-                         is_chosen ? "" : "algorithm: ", is_chosen ? "" : only->algorithm.name);
+        = arena_format(arena, "duration: 1s\ncluster: {nodes: %u}\n%s%s\n", nodes,
+                       is_chosen ? "" : "algorithm: ", is_chosen ? "" : only->algorithm.name);
     if (arena->failed)
         return cli_fail(EXIT_MACHINE, "out of memory");
     loaded->source = (struct source){"fuzz", text, strlen(text)};
@@ -77,11 +77,11 @@ static const char *next_output(struct arena *arena, const struct fuzz_request *r
         return request->output;
     const char *first = request->output != NULL
                             ? request->output
-                            : builder_format(arena, "%s-bug.yaml", s->algorithm->name);
+                            : arena_format(arena, "%s-bug.yaml", s->algorithm->name);
     const char *dot = strrchr(first, '.'), *path = first;
     const char *ending = dot != NULL && strchr(dot, '/') == NULL ? dot : first + strlen(first);
     for (unsigned i = 2; !arena->failed && (output_exists(path) || claims_include(path)); i++)
-        path = builder_format(arena, "%.*s-%u%s", (int) (ending - first), first, i, ending);
+        path = arena_format(arena, "%.*s-%u%s", (int) (ending - first), first, i, ending);
     return path;
 }
 

@@ -143,10 +143,10 @@ static void describe(struct finding *f, struct arena *arena, const struct target
     f->faults = record->result.fault_count;
     f->seed = record->result.seed;
     f->command
-        = builder_format(arena, "%s%s", command_for(arena, t, "run"),
-                         run_record_failed(record) || f->suspect.is_warning ? "" : " --strict");
+        = arena_format(arena, "%s%s", command_for(arena, t, "run"),
+                       run_record_failed(record) || f->suspect.is_warning ? "" : " --strict");
     if (goal->kind == GOAL_EXPECTATION)
-        f->check = builder_format(arena, "%s", goal->text);
+        f->check = arena_format(arena, "%s", goal->text);
     for (size_t i = 0; goal->expression != NULL && i < sizeof hints / sizeof *hints; i++)
         if (expression_has_metric(goal->expression, hints[i].metric))
             f->hint = hints[i].hint;
@@ -309,7 +309,7 @@ static bool exit_test_make(const char **text, struct arena *arena, const struct 
         good = (freeze(&e) || failure_set(failure, "out of memory")) && attempt(&e, failure)
                && (e.best == NULL || remove_faults(&e, runs, failure));
     if (e.best != NULL)
-        *text = builder_format(arena, "%s", e.best);
+        *text = arena_format(arena, "%s", e.best);
     sketch_free(&e.sketch);
     return good;
 }
@@ -322,16 +322,16 @@ static bool save_test(struct finding *f, struct arena *arena, struct failure *fa
     struct builder b;
     FILE *out = builder_open(&b, arena);
     write_comment(out, f->problem);
-    write_comment(out, builder_format(arena, "Repeat it: %s", f->command));
+    write_comment(out, arena_format(arena, "Repeat it: %s", f->command));
     if (r->seeds > 0) {
         f->regression_command
-            = builder_format(arena, "%s%s --seeds %" PRIu64 "..%" PRIu64, f->command,
-                             r->has_variant ? " --variant " REGRESSION_VARIANT : "", f->seed,
-                             f->seed + r->seeds - 1);
-        write_comment(out, builder_format(arena,
-                                          "Test a fix (%" PRIu64 " of %" PRIu64
-                                          " other seeds failed): %s",
-                                          r->failed, r->tried, f->regression_command));
+            = arena_format(arena, "%s%s --seeds %" PRIu64 "..%" PRIu64, f->command,
+                           r->has_variant ? " --variant " REGRESSION_VARIANT : "", f->seed,
+                           f->seed + r->seeds - 1);
+        write_comment(out,
+                      arena_format(arena,
+                                   "Test a fix (%" PRIu64 " of %" PRIu64 " other seeds failed): %s",
+                                   r->failed, r->tried, f->regression_command));
     }
     fputs(r->text, out);
     f->text = builder_close(&b);
@@ -384,8 +384,8 @@ static bool shrink_test(struct finding *f, struct arena *arena, const struct tar
         good = shrink(&s) || assertion_caught() != NULL;
     }
     if (s.best.text != NULL) { /* after Ctrl-C, no run can describe it */
-        f->problem = builder_format(arena, "%s", s.best.problem);
-        f->regression.text = builder_format(arena, "%s", s.best.text);
+        f->problem = arena_format(arena, "%s", s.best.problem);
+        f->regression.text = arena_format(arena, "%s", s.best.text);
         f->leaders = "";
         f->faults = s.best.fault_count;
         f->nodes = s.best.nodes;

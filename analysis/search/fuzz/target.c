@@ -259,8 +259,7 @@ static void find_sizes(struct target *t)
     for (uint32_t nodes = TARGET_NODES_MIN + 1; !t->keeps_cluster && nodes <= TARGET_NODES_MAX;
          nodes++) {
         struct diagnostics wrong = {0};
-        const struct override size
-            = {"cluster.nodes", builder_format(&t->arena, "%" PRIu32, nodes)};
+        const struct override size = {"cluster.nodes", arena_format(&t->arena, "%" PRIu32, nodes)};
         struct scenario *s = scenario_changed(t->base, &size, 1, &wrong);
         if (s != NULL && invariants_of(s) == t->promises)
             t->sizes[t->size_count++] = nodes;

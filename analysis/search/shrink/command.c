@@ -54,8 +54,8 @@ static void take_result(struct shrink_job *j, struct shrinker *s)
     goal_tell(builder_open(&b, &j->arena), &j->goal, &j->first);
     j->heading = builder_close(&b);
     if (has_best)
-        j->heading = builder_format(&j->arena, "%s", s->best.problem);
-    j->text = builder_format(&j->arena, "%s", has_best ? s->best.text : sketch_text(&s->sketch));
+        j->heading = arena_format(&j->arena, "%s", s->best.problem);
+    j->text = arena_format(&j->arena, "%s", has_best ? s->best.text : sketch_text(&s->sketch));
     j->size = size_of(j, s);
     j->is_cut = budget_is_spent(&j->budget);
     written_tell_files(j->remarks, &s->sketch, j->path, j->text);
@@ -111,9 +111,9 @@ static void write_comments(FILE *out, const char *lines)
 static const char *file_of(struct shrink_job *j, const char *remarks)
 {
     const char *head
-        = builder_format(&j->arena, "%s%s\nShrunk from: %s\n%s",
-                         j->request->as_test ? "Regression test against this problem: " : "",
-                         j->heading, repeat_command(&j->arena, j->scenario, j->seed), remarks);
+        = arena_format(&j->arena, "%s%s\nShrunk from: %s\n%s",
+                       j->request->as_test ? "Regression test against this problem: " : "",
+                       j->heading, repeat_command(&j->arena, j->scenario, j->seed), remarks);
     struct builder b;
     FILE *out = builder_open(&b, &j->arena);
     write_comments(out, head);
@@ -134,7 +134,7 @@ static enum exit_status save(struct shrink_job *j, const char *remarks, const ch
 {
     const struct shrink_request *request = j->request;
     const char *file = file_of(j, remarks);
-    const char *notes = builder_format(&j->arena, "%s%s", remarks, more);
+    const char *notes = arena_format(&j->arena, "%s%s", remarks, more);
     const bool is_printed = strcmp(j->path, "-") == 0;
     const char *name = is_printed ? "standard output" : j->path;
     struct output out = {0};
@@ -179,7 +179,7 @@ static enum exit_status refuse_without_goal(const struct run_record *record)
         problem_print(out, &table.rows[0], &record->result);
     }
     const char *line = builder_close(&b);
-    const char *worst = builder_format(&arena, "%.*s", (int) (b.size > 0 ? b.size - 1 : 0), line);
+    const char *worst = arena_format(&arena, "%.*s", (int) (b.size > 0 ? b.size - 1 : 0), line);
     const enum exit_status status
         = arena.failed ? cli_fail(EXIT_MACHINE, "out of memory")
                        : cli_fail(EXIT_FAILED,

@@ -48,8 +48,8 @@ static void end_recurring_faults(struct sketch *s)
         const bool recurs = yaml_find(t->written, "every", NULL) != NULL
                             || yaml_find(t->written, "when", NULL) != NULL;
         if (recurs && yaml_find(t->written, "until", NULL) == NULL)
-            t->value = builder_format(&s->arena, "%.*s, until: %s}", (int) strlen(t->value) - 1,
-                                      t->value, exact_time(s->duration).text);
+            t->value = arena_format(&s->arena, "%.*s, until: %s}", (int) strlen(t->value) - 1,
+                                    t->value, exact_time(s->duration).text);
     }
 }
 
@@ -89,7 +89,7 @@ bool sketch_add_crash(struct sketch *s, const struct scenario *now, enum crash_t
         if (strcmp(t->section, "faults") == 0)
             t->written = NULL;
     (void) sketch_add_item(s, "faults",
-                           builder_format(&s->arena, "{at: %s, for: %s, crash: leader}",
-                                          exact_time(crash.at).text, exact_time(length).text));
+                           arena_format(&s->arena, "{at: %s, for: %s, crash: leader}",
+                                        exact_time(crash.at).text, exact_time(length).text));
     return true;
 }

@@ -193,14 +193,14 @@ static bool holds_with_long_faults(struct fix_survey *s, struct fix_changes chan
     const struct scenario *plain = s->plain.scenario;
     struct arena *arena = &s->test->arena;
     const sim_ns length = (sim_ns) MUCH * timeout_with(s, list_of(&changes));
-    const char *text = builder_format(arena, "%s", exact_time(length).text);
+    const char *text = arena_format(arena, "%s", exact_time(length).text);
     const struct phrase duration = exact_time(plain->duration + length);
     bool is_possible = plain->hiccup_count + plain->chaos.faults == 0
                        && fix_changes_add(&changes, (struct override){"duration", duration.text});
     for (unsigned i = 0; i < plain->fault_count && is_possible; i++)
         if (plain->faults[i].has_for && plain->faults[i].lasting.min < length)
             is_possible = fix_changes_add(
-                &changes, (struct override){builder_format(arena, "faults.%u.for", i), text});
+                &changes, (struct override){arena_format(arena, "faults.%u.for", i), text});
     struct trial_sums sums;
     return is_possible && passes(s, s->plain_text, list_of(&changes), s->original.flawed, &sums);
 }

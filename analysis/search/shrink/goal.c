@@ -250,7 +250,7 @@ const char *goal_with_witnesses(struct arena *arena, const struct goal *goal, co
 
 const char *goal_as_test(struct arena *arena, const struct goal *goal, const char *text)
 {
-    return goal->kind == GOAL_EXPRESSION ? builder_format(arena, "not (%s)", text) : text;
+    return goal->kind == GOAL_EXPRESSION ? arena_format(arena, "not (%s)", text) : text;
 }
 
 void goal_tell(FILE *out, const struct goal *goal, const struct run_record *record)

@@ -254,7 +254,7 @@ const char *sketch_last_item(struct sketch *s, const char *section)
     for (uint32_t i = 0; i < s->setting_count; i++)
         if (s->settings[i].kept && is_at(&s->settings[i], section, NULL))
             last = s->settings[i].value;
-    return builder_format(&s->arena, "[%s]", last);
+    return arena_format(&s->arena, "[%s]", last);
 }
 
 /* Numbers of services follow the numbers of the members. */

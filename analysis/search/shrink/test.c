@@ -222,14 +222,14 @@ static void begin(struct shrink_test *t)
         if (t->sums.matches == 0 && interrupt_came())
             weakness = "the search for more was interrupted";
         else if (t->sums.matches == 0)
-            weakness = builder_format(&s->arena, "none of %s has the problem",
-                                      phrase_counted(t->sums.runs, "other seed").text);
+            weakness = arena_format(&s->arena, "none of %s has the problem",
+                                    phrase_counted(t->sums.runs, "other seed").text);
         else if (!passes_with_twin(t, guarded(t, sketch_text(s), &t->sums), &with)
                  && !t->job->failure.set)
-            weakness = builder_format(&s->arena,
-                                      "a test with %" PRIu64 " runs fails with the change of "
-                                      "--twin, too; %" PRIu64 " of them still have the problem",
-                                      t->sums.runs, with.matches);
+            weakness = arena_format(&s->arena,
+                                    "a test with %" PRIu64 " runs fails with the change of "
+                                    "--twin, too; %" PRIu64 " of them still have the problem",
+                                    t->sums.runs, with.matches);
     }
     if (weakness == NULL)
         return;
@@ -362,7 +362,7 @@ static void finish(struct shrink_test *t)
     struct trial_sums own = {0}, with;
     const char *text = written_with_bases(j->remarks, &t->sketch, j->path);
     /* The limits of the guards need runs. */
-    j->text = builder_format(&j->arena, "%s", t->sums.runs > 0 ? guarded(t, text, &t->sums) : text);
+    j->text = arena_format(&j->arena, "%s", t->sums.runs > 0 ? guarded(t, text, &t->sums) : text);
     written_tell_files(j->remarks, &t->sketch, j->path, text);
     struct shrink_trial trial = {.text = j->text};
     trial.judges = true;
@@ -375,10 +375,10 @@ static void finish(struct shrink_test *t)
         likeness_tell(j->notes, &j->likeness);
     }
     tell_limits(t, j->refusal == NULL);
-    j->heading = builder_format(&j->arena, "%s%s", j->goal.text,
-                                j->goal.kind == GOAL_EXPRESSION ? "" : " does not pass");
-    j->size = builder_format(&j->arena, "The test has %s; the problem occurs in %" PRIu64 ".\n",
-                             phrase_counted(own.runs, "run").text, own.matches);
+    j->heading = arena_format(&j->arena, "%s%s", j->goal.text,
+                              j->goal.kind == GOAL_EXPRESSION ? "" : " does not pass");
+    j->size = arena_format(&j->arena, "The test has %s; the problem occurs in %" PRIu64 ".\n",
+                           phrase_counted(own.runs, "run").text, own.matches);
 }
 
 void shrink_make_test(struct shrink_job *j)

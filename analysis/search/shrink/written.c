@@ -44,19 +44,19 @@ static bool has_folder(const char *path)
 static const char *relative_path(struct arena *arena, const char *from, const char *file)
 {
     const char *here = bases_folder_of(arena, from), *there = bases_folder_of(arena, file);
-    char *real_here = realpath(builder_format(arena, "%s.", here), NULL);
-    char *real_there = realpath(builder_format(arena, "%s.", there), NULL);
+    char *real_here = realpath(arena_format(arena, "%s.", here), NULL);
+    char *real_there = realpath(arena_format(arena, "%s.", there), NULL);
     /* The file's own name stays, because it may be a link that the user moves. */
     const char *result = NULL, *name = file + strlen(there);
     if (real_here != NULL && real_there != NULL) {
-        const char *a = builder_format(arena, "%s/", real_here);
-        const char *b = builder_format(arena, "%s/%s", real_there, name);
+        const char *a = arena_format(arena, "%s/", real_here);
+        const char *b = arena_format(arena, "%s/%s", real_there, name);
         size_t shared = 0;
         for (size_t i = 0; a[i] != '\0' && a[i] == b[i]; i++)
             shared = a[i] == '/' ? i + 1 : shared;
         result = b + shared;
         for (const char *c = a + shared; *c != '\0'; c++)
-            result = *c == '/' ? builder_format(arena, "../%s", result) : result;
+            result = *c == '/' ? arena_format(arena, "../%s", result) : result;
     }
     free(real_here);
     free(real_there);

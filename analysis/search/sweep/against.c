@@ -167,14 +167,14 @@ enum exit_status sweep_against(const struct sweep_request *sweep, struct regress
         return cli_fail(EXIT_MACHINE, "%s: cannot make a folder for the runs: %s; set TMPDIR", root,
                         strerror(error));
     }
-    request.paths[SIDE_OLD] = builder_format(&arena, "%s/old.db", folder);
-    request.paths[SIDE_NEW] = builder_format(&arena, "%s/new.db", folder);
+    request.paths[SIDE_OLD] = arena_format(&arena, "%s/old.db", folder);
+    request.paths[SIDE_NEW] = arena_format(&arena, "%s/new.db", folder);
     const enum exit_status status
         = arena.failed ? cli_fail(EXIT_MACHINE, "out of memory") : compare_in(sweep, &request, to);
     for (size_t i = 0; i < SIDE_COUNT * (sizeof endings / sizeof *endings); i++)
-        (void) unlink(builder_format(&arena, "%s/%s.db%s", folder,
-                                     i % SIDE_COUNT == SIDE_OLD ? "old" : "new",
-                                     endings[i / SIDE_COUNT]));
+        (void) unlink(arena_format(&arena, "%s/%s.db%s", folder,
+                                   i % SIDE_COUNT == SIDE_OLD ? "old" : "new",
+                                   endings[i / SIDE_COUNT]));
     (void) rmdir(folder);
     arena_free(&arena);
     return status;

@@ -120,9 +120,9 @@ static const char *default_db(struct arena *arena, const char *scenario, const s
         name = "results";
         length = (int) strlen(name);
     }
-    return builder_format(arena, "%.*s%s.db", length, name,
-                          plan->shard_count > 1 ? phrase_format(".shard%" PRIu64, plan->shard).text
-                                                : "");
+    return arena_format(arena, "%.*s%s.db", length, name,
+                        plan->shard_count > 1 ? phrase_format(".shard%" PRIu64, plan->shard).text
+                                              : "");
 }
 
 bool sweep_begin(struct sweep *s, const struct sweep_request *request, const struct plan *plan,

@@ -99,7 +99,7 @@ static bool start_anew(struct sweep *s, const char *path, bool runs_wait, uint64
 bool sweep_open(struct sweep *s, uint64_t *first)
 {
     const struct sweep_request *request = s->request;
-    const char *path = builder_format(&s->arena, "%s" PATH_NEW_RUNS, s->db);
+    const char *path = arena_format(&s->arena, "%s" PATH_NEW_RUNS, s->db);
     s->scope = (struct sweep_scope){s->plan->scenarios[0], request->plan.variants,
                                     s->plan->scenarios, s->plan->variant_count};
     if (!arena_check(&s->arena, &s->failure)

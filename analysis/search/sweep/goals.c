@@ -49,7 +49,7 @@ static void add_failed_goals(struct sweep *s, const struct figures *figures, uns
             = {v, failed_expectation(&s->arena, scenario, i, tally->first_failed)};
         failed_goal_count(&s->arena, tally, &own.goal);
         if (tally->failures > 1) /* unlike `run`, a sweep does not know the worst one */
-            own.goal.runs = builder_format(&s->arena, "%s (the first is shown)", own.goal.runs);
+            own.goal.runs = arena_format(&s->arena, "%s (the first is shown)", own.goal.runs);
         (void) ARRAY_APPEND(&s->arena, s->failed_goals, s->failed_goal_count, own);
     }
     for (size_t i = 0; i < objectives->count; i++) {
@@ -130,7 +130,7 @@ static void print_caveats(struct sweep *s, const struct figures *figures)
             own.notes = caveats_of_bases(&s->arena, s->plan->scenarios[v]).notes;
         notes = caveats_join_notes(&s->arena, notes, own.notes);
         own.notes = "";
-        const char *before = *name != '\0' ? builder_format(&s->arena, "%s: ", name) : "conclave: ";
+        const char *before = *name != '\0' ? arena_format(&s->arena, "%s: ", name) : "conclave: ";
         if (prints_causes(s))
             fputs(caveats_lines(&s->arena, own, before), text_err());
     }

@@ -21,12 +21,11 @@ static void add_case(const struct sweep *s, unsigned variant, struct junit_case 
     c.seconds = s->took[variant] / (scenario->expectation_count + 1);
     if (c.failure != NULL) {
         c.command = sweep_repeat(s, tests->arena, variant, tally->first_failed);
-        c.detail
-            = builder_format(tests->arena,
-                             "%" PRIu64 " of %" PRIu64 " runs failed, %" PRIu64
-                             " undecided, first with seed %" PRIu64,
-                             tally->failures - tally->undecided, tally->shown + tally->failures,
-                             tally->undecided, tally->first_failed);
+        c.detail = arena_format(tests->arena,
+                                "%" PRIu64 " of %" PRIu64 " runs failed, %" PRIu64
+                                " undecided, first with seed %" PRIu64,
+                                tally->failures - tally->undecided, tally->shown + tally->failures,
+                                tally->undecided, tally->first_failed);
     }
     junit_add(tests, c);
 }

@@ -311,8 +311,8 @@ static const char *failure_of(struct sweep *s, const struct figures *figures)
             const struct expectation *e = &s->plan->scenarios[v]->expectations[i];
             const struct judged *judged = sweep_judge(s, v, i);
             if (judged != NULL && !judged->good && !judged->open)
-                return builder_format(&s->arena, "`%s` did not hold in %s run", e->text,
-                                      e->sometimes ? "any" : "every");
+                return arena_format(&s->arena, "`%s` did not hold in %s run", e->text,
+                                    e->sometimes ? "any" : "every");
         }
     const char *objective = checks_objective_failure(
         &s->arena, figures->objectives, s->plan->variant_count, needs_decided_objectives(s));

@@ -18,7 +18,7 @@ const char *sweep_repeat(const struct sweep *s, struct arena *arena, unsigned va
     const char *command = repeat_command(arena, s->plan->scenarios[variant], seed);
     if (s->limited_runs == 0 || s->gaps[variant].untested.ended_early == 0)
         return command;
-    return builder_format(arena, "%s --max-events %" PRIu64, command, s->request->pool.events_max);
+    return arena_format(arena, "%s --max-events %" PRIu64, command, s->request->pool.events_max);
 }
 
 static void tell_broken(const struct sweep *s, unsigned variant, const struct run_record *record)

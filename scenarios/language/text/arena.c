@@ -14,6 +14,21 @@ struct arena_block {
     max_align_t bytes[];
 };
 
+static void (*failure_handler)(void);
+
+void arena_set_failure_handler(void (*handler)(void))
+{
+    failure_handler = handler;
+}
+
+static void *fail(struct arena *arena)
+{
+    if (failure_handler != NULL)
+        failure_handler();
+    arena->failed = true;
+    return NULL;
+}
+
 static size_t aligned(size_t size)
 {
     size_t align = _Alignof(max_align_t);
@@ -22,19 +37,15 @@ static size_t aligned(size_t size)
 
 void *arena_take(struct arena *arena, size_t size)
 {
-    if (size > SIZE_MAX / 2) {
-        arena->failed = true;
-        return NULL;
-    }
+    if (size > SIZE_MAX / 2)
+        return fail(arena);
     size_t needed = aligned(size);
     struct arena_block *block = arena->blocks;
     if (block == NULL || block->size - block->used < needed) {
         size_t capacity = needed > BLOCK_SIZE ? needed : BLOCK_SIZE;
         block = calloc(1, sizeof *block + capacity);
-        if (block == NULL) {
-            arena->failed = true;
-            return NULL;
-        }
+        if (block == NULL)
+            return fail(arena);
         block->size = capacity;
         block->next = arena->blocks;
         arena->blocks = block;
@@ -47,10 +58,8 @@ void *arena_take(struct arena *arena, size_t size)
 void *arena_array(struct arena *arena, size_t count, size_t size)
 {
     size_t total;
-    if (__builtin_mul_overflow(count, size, &total)) {
-        arena->failed = true;
-        return NULL;
-    }
+    if (__builtin_mul_overflow(count, size, &total))
+        return fail(arena);
     return arena_take(arena, total);
 }
 
@@ -62,19 +71,23 @@ char *arena_text(struct arena *arena, const char *text, size_t length)
     return copy;
 }
 
+char *arena_format_list(struct arena *arena, const char *format, va_list arguments)
+{
+    va_list again;
+    va_copy(again, arguments);
+    const int length = vsnprintf(NULL, 0, format, arguments);
+    char *text = length < 0 ? fail(arena) : arena_take(arena, (size_t) length + 1);
+    if (text != NULL)
+        (void) vsnprintf(text, (size_t) length + 1, format, again);
+    va_end(again);
+    return text;
+}
+
 char *arena_format(struct arena *arena, const char *format, ...)
 {
     va_list arguments;
     va_start(arguments, format);
-    int length = vsnprintf(NULL, 0, format, arguments);
-    va_end(arguments);
-    if (length < 0)
-        return NULL;
-    char *text = arena_take(arena, (size_t) length + 1);
-    if (text == NULL)
-        return NULL;
-    va_start(arguments, format);
-    vsnprintf(text, (size_t) length + 1, format, arguments);
+    char *text = arena_format_list(arena, format, arguments);
     va_end(arguments);
     return text;
 }

@@ -2,6 +2,7 @@
 #ifndef CONCLAVE_LANGUAGE_ARENA_H
 #define CONCLAVE_LANGUAGE_ARENA_H
 
+#include <stdarg.h>
 #include <stdbool.h>
 #include <stddef.h>
 
@@ -23,6 +24,13 @@ char *arena_text(struct arena *arena, const char *text, size_t length);
 /* Like sprintf(), but into new memory of the arena. */
 char *arena_format(struct arena *arena, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
+char *arena_format_list(struct arena *arena, const char *format, va_list arguments)
+    __attribute__((format(printf, 2, 0)));
 void arena_free(struct arena *arena);
+
+/* From now on, this library calls `handler` when an allocation fails, in any arena and thread. If
+ * the handler returns, or is NULL as by default, the function reports the failure as usual. Set it
+ * before other threads start. */
+void arena_set_failure_handler(void (*handler)(void));
 
 #endif

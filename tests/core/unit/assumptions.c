@@ -21,7 +21,7 @@ static void expect_keys(const char *text, unsigned covers, const char *expected)
     assumptions_add(&list, &arena, f.scenario, covers);
     assumptions_add(&list, &arena, f.scenario, covers); /* as for a second variant */
     for (const struct assumed *a = list.first; a != NULL; a = a->next)
-        keys = builder_format(&arena, "%s%s ", keys, a->key);
+        keys = arena_format(&arena, "%s%s ", keys, a->key);
     cr_expect_str_eq(keys, expected, "`%s` for\n%s", keys, text);
     arena_free(&arena);
     finished_close(&f);
@@ -68,7 +68,7 @@ Test(assumptions, a_mistake_in_an_entry_names_the_nearest_setting)
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct diagnostics wrong = {0};
         struct arena arena = {0};
-        const char *text = builder_format(&arena, ETCD "assumed: %s", cases[i][0]);
+        const char *text = arena_format(&arena, ETCD "assumed: %s", cases[i][0]);
         struct document *d = document_open(&(struct source){"-", text, strlen(text)}, &wrong);
         cr_expect_null(document_scenario(d, NULL, NULL, 0, NULL, &wrong));
         cr_assert_eq(wrong.count, 1, "%s", cases[i][0]);

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/base/text_stream.h"
 #include "analysis/runner/run_one.h"
+#include "scenarios/language/text/text_stream.h"
 
 static const char five[] = "scenario: five servers\nduration: 10s\nseed: 3\ncluster: {nodes: 5}\n"
                            "algorithm: raft\nfaults: [{at: 5s, for: 2s, crash: leader}]\n";

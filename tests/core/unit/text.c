@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/base/text_stream.h"
+#include "scenarios/language/text/text_stream.h"
 
 static char *fitted(const char *text, int columns)
 {

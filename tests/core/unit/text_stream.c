@@ -1,4 +1,4 @@
-#include "analysis/base/text_stream.h"
+#include "scenarios/language/text/text_stream.h"
 
 #include <criterion/criterion.h>
 #include <stdlib.h>

@@ -59,7 +59,7 @@ static void says(const char *beginning)
     const struct answer a = sentences_answer(
         &arena, &(struct contenders){field.all, failed, .count = field.count, .z = Z_FIXED}, &j, 0);
     const char *text
-        = builder_format(&arena, a.reason == NULL ? "%s." : "%s: %s.", a.headline, a.reason);
+        = arena_format(&arena, a.reason == NULL ? "%s." : "%s: %s.", a.headline, a.reason);
     cr_expect(strncmp(text, beginning, strlen(beginning)) == 0, "%s", text);
     judgement_free(&j);
     arena_free(&arena);

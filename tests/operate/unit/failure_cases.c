@@ -12,7 +12,7 @@ static void expect_targets(const char *keys, enum case_kind kind, const char *ex
     static const bool leaders[] = {true, true, true};
     struct arena arena = {0};
     struct builder b;
-    struct finished f = finish_run(builder_format(&arena, "{duration: 1s, %s}", keys), 1);
+    struct finished f = finish_run(arena_format(&arena, "{duration: 1s, %s}", keys), 1);
     const size_t count = cases_list(f.scenario, leaders, NULL);
     struct failure_case *cases = arena_array(&arena, count, sizeof *cases);
     cr_assert_eq(cases_list(f.scenario, leaders, cases), count);

@@ -291,7 +291,7 @@ static void set_size(struct remedy *r, const struct ladder *one, double size, st
     if (is_present)
         return;
     fix_changes_set(&r->changes, t->key,
-                    builder_format(arena, "%s%s", text.text, t->is_size ? "B" : ""));
+                    arena_format(arena, "%s%s", text.text, t->is_size ? "B" : ""));
     if (!t->is_default)
         fix_changes_set(&r->replaced, t->key, t->written);
 }
@@ -333,7 +333,7 @@ static void make_up(struct remedy *r, const struct ladders *l, const struct ladd
         const double count = ceil((double) t->present.min * unit->present / size);
         if (t->counted_in != NULL && strcmp(t->counted_in->key, unit->setting.key) == 0
             && size < unit->standard)
-            fix_changes_set(&r->changes, t->key, builder_format(arena, "%.0f", count));
+            fix_changes_set(&r->changes, t->key, arena_format(arena, "%.0f", count));
     }
 }
 

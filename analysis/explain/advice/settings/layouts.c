@@ -178,7 +178,7 @@ static void grow(const struct scenario *s, struct group group, const char *noun,
 void layouts_grow(const struct scenario *scenario, uint32_t members, struct arena *arena,
                   struct remedy *remedy)
 {
-    fix_changes_set(&remedy->changes, "cluster.nodes", builder_format(arena, "%u", members));
+    fix_changes_set(&remedy->changes, "cluster.nodes", arena_format(arena, "%u", members));
     grow(scenario, members_of(scenario), "members", members, arena, remedy);
 }
 
@@ -234,14 +234,13 @@ void layouts_list(struct remedies *list, const struct scenario *scenario)
         if (catalog_option(a, counts[i].option, strlen(counts[i].option)) == NULL)
             continue;
         struct remedy r = {0};
-        fix_changes_set(&r.changes, builder_format(list->arena, "%s.%s", owner, counts[i].option),
-                        builder_format(list->arena, "%u", next_odd(services)));
+        fix_changes_set(&r.changes, arena_format(list->arena, "%s.%s", owner, counts[i].option),
+                        arena_format(list->arena, "%u", next_odd(services)));
         const bool is_own_single_store
             = services == 1 && (!assumes_store_outside(scenario) || names_service(scenario))
               && catalog_option(a, "store", strlen("store")) != NULL;
         if (is_own_single_store)
-            fix_changes_set(&r.changes, builder_format(list->arena, "%s.store", owner),
-                            "replicated");
+            fix_changes_set(&r.changes, arena_format(list->arena, "%s.store", owner), "replicated");
         grow(scenario, voters_of(scenario), counts[i].noun, next_odd(services), list->arena, &r);
         (void) remedies_add(list, &r);
     }

@@ -251,11 +251,11 @@ static bool read_change(struct listing *l, const struct yaml_entry *entry, struc
     if (tune_setting_read(&now, l->scenario, name)) {
         char size[UNIT_TEXT_MAX];
         if (now.is_size)
-            value = builder_format(
+            value = arena_format(
                 l->arena, "%s", size_with_unit(setting_called(l->system, name)->spec, value, size));
         if (strcmp(now.written, value) == 0)
             return true;
-        name = builder_format(l->arena, "%s", now.key);
+        name = arena_format(l->arena, "%s", now.key);
     }
     return fix_changes_add(to, (struct override){name, value})
            || fail_file(l, entry->key, "is one setting too many");
@@ -269,12 +269,12 @@ static bool read_paste(struct listing *l, const struct yaml *paste, struct remed
         const bool is_formula = at[0] == '{' && at[1] != ' ' && at[1] != '\n';
         const size_t length
             = is_formula ? strcspn(at, "}") + (strchr(at, '}') != NULL) : 1 + strcspn(at + 1, "{");
-        const char *part = builder_format(l->arena, "%.*s", (int) length, at);
+        const char *part = arena_format(l->arena, "%.*s", (int) length, at);
         if (is_formula)
             part = formula_fill(l->arena, part, &(struct formula_names){find_name, l}, &why);
         if (part == NULL)
             return arena_check(l->arena, l->failure) && fail_file(l, paste, why);
-        r->paste = builder_format(l->arena, "%s%s", r->paste, part);
+        r->paste = arena_format(l->arena, "%s%s", r->paste, part);
         at += length;
     }
     return r->how != NULL || fail_file(l, paste, "needs `how`, which says where to paste it");
@@ -301,7 +301,7 @@ static bool read_remedy(struct listing *l, const struct yaml *entry)
         return true;
     if (version != NULL)
         fix_changes_set(&r.changes, "system",
-                        builder_format(l->arena, "%s %s", system->name, version));
+                        arena_format(l->arena, "%s %s", system->name, version));
     const struct yaml *layout = yaml_find(entry, "layout", NULL);
     if (layout != NULL && strcmp(layout->text, "third_site") != 0)
         return fail_file(l, layout, "is no layout; use third_site");
@@ -336,16 +336,14 @@ static void add_techniques(struct listing *l)
             continue;
         if (t->everywhere != NULL) {
             const int length = (int) strcspn(t->everywhere, ":");
-            r.changes.list[0]
-                = (struct override){builder_format(l->arena, "%.*s", length, t->everywhere),
-                                    t->everywhere + length + 2};
+            r.changes.list[0] = (struct override){
+                arena_format(l->arena, "%.*s", length, t->everywhere), t->everywhere + length + 2};
         } else {
             const bool is_switch = catalog_option(a, has.key, strlen(has.key))->type == FIELD_BOOL;
-            r.changes.list[0]
-                = (struct override){builder_format(l->arena, "%s.%s", a->name, has.key),
-                                    is_switch          ? "true"
-                                    : has.word != NULL ? has.word
-                                                       : technique_remedies[i].value};
+            r.changes.list[0] = (struct override){arena_format(l->arena, "%s.%s", a->name, has.key),
+                                                  is_switch          ? "true"
+                                                  : has.word != NULL ? has.word
+                                                                     : technique_remedies[i].value};
         }
         if (r.changes.list[0].value != NULL)
             append(l, &r);
@@ -360,8 +358,8 @@ static void add_declared(struct listing *l)
         const int length = (int) strcspn(at, " "), name = (int) strcspn(at, "= ");
         if (name < length) {
             const struct override change
-                = {builder_format(l->arena, "%s.%.*s", a->name, name, at),
-                   builder_format(l->arena, "%.*s", length - name - 1, at + name + 1)};
+                = {arena_format(l->arena, "%s.%.*s", a->name, name, at),
+                   arena_format(l->arena, "%.*s", length - name - 1, at + name + 1)};
             struct remedy r = {{{change}, 1}, .kind = REMEDY_ADDS};
             r.cost = remedy_allows_split_brain(&r) ? "a partition can cause split brain" : NULL;
             append(l, &r);
@@ -373,7 +371,7 @@ static void add_declared(struct listing *l)
         if (strcmp(known->algorithm, a->name) != 0)
             continue;
         const struct override change
-            = {builder_format(l->arena, "%s.%s", a->name, known->option), known->value};
+            = {arena_format(l->arena, "%s.%s", a->name, known->option), known->value};
         append(l, &(struct remedy){{{change}, 1}, .cost = known->cost, .kind = REMEDY_ADDS});
     }
 }

@@ -30,9 +30,9 @@ static const char *weakened_of(const struct listing *l, const char *name)
 static void add_undo(const struct listing *l, struct override present, const char *value,
                      struct remedy r)
 {
-    const char *key = builder_format(l->arena, "%s", present.key);
-    fix_changes_set(&r.changes, key, builder_format(l->arena, "%s", value));
-    fix_changes_set(&r.replaced, key, builder_format(l->arena, "%s", present.value));
+    const char *key = arena_format(l->arena, "%s", present.key);
+    fix_changes_set(&r.changes, key, arena_format(l->arena, "%s", value));
+    fix_changes_set(&r.replaced, key, arena_format(l->arena, "%s", present.value));
     (void) remedies_add(l->remedies, &r);
 }
 
@@ -49,7 +49,7 @@ static void add_default(const struct listing *l, const char *name, struct overri
 
 static void add_smaller_counts(const struct listing *l, const struct tune_setting *t)
 {
-    const char *cost = builder_format(l->arena, "this value protects less than %s", t->written);
+    const char *cost = arena_format(l->arena, "this value protects less than %s", t->written);
     for (int64_t less = 1; less <= SMALLER_COUNTS && less < t->present.min; less++) {
         const int64_t count = less < SMALLER_COUNTS ? t->present.min - less : 1;
         add_undo(l, (struct override){t->key, t->written}, phrase_format("%" PRId64, count).text,
@@ -86,7 +86,7 @@ static void add_option_of_system(const struct listing *l, const struct yaml_entr
     const char *standard = own != NULL && !has_formula ? own->text : option->default_text;
     const bool differs = given->value->kind == YAML_SCALAR && standard != NULL
                          && strcmp(given->value->text, standard) != 0;
-    const char *key = builder_format(l->arena, "%s.%s", system->name, name);
+    const char *key = arena_format(l->arena, "%s.%s", system->name, name);
     if (differs)
         add_default(l, name, (struct override){key, given->value->text}, standard);
 }
@@ -145,7 +145,7 @@ static void take_setting(struct equalizing *e, const char *member, const char *n
                          const struct yaml *value)
 {
     struct arena *arena = e->listing->arena;
-    const char *key = builder_format(arena, "%s.%s", settings_owner(e->listing->scenario), name);
+    const char *key = arena_format(arena, "%s.%s", settings_owner(e->listing->scenario), name);
     const char *weakened = weakened_of(e->listing, name);
     if (value->kind != YAML_SCALAR || (weakened != NULL && !e->weakens)) {
         keep(e, key, value);
@@ -153,8 +153,7 @@ static void take_setting(struct equalizing *e, const char *member, const char *n
     }
     if (weakened != NULL)
         e->remedy.cost = weakened;
-    fix_changes_set(&e->remedy.replaced, key,
-                    builder_format(arena, "%s on %s", value->text, member));
+    fix_changes_set(&e->remedy.replaced, key, arena_format(arena, "%s on %s", value->text, member));
 }
 
 /* A member's disk and clock are no settings, and stay. */

@@ -29,7 +29,7 @@ sim_ns work_usual_watchdog(const struct scenario *s)
 struct remedy work_watchdog_remedy(const struct scenario *s, sim_ns timeout, struct arena *arena)
 {
     const sim_ns present = s->workload.watchdog;
-    const char *text = builder_format(arena, "%s", exact_time(timeout).text);
+    const char *text = arena_format(arena, "%s", exact_time(timeout).text);
     struct remedy r = {.kind = REMEDY_ADDS};
     if (timeout == present)
         return r;
@@ -38,16 +38,16 @@ struct remedy work_watchdog_remedy(const struct scenario *s, sim_ns timeout, str
         writes_add(&r.changes, s, timeout / WRITES_TO_DETECT, arena);
     if (present > 0)
         fix_changes_set(&r.replaced, "workload.watchdog",
-                        builder_format(arena, "%s", exact_time(present).text));
-    r.cost = builder_format(
+                        arena_format(arena, "%s", exact_time(present).text));
+    r.cost = arena_format(
         arena,
         present > 0 && timeout > present
             ? "a hang is noticed only after %s"
             : "a process is also killed if its writes fail for %s for another reason",
         text);
-    r.how = builder_format(arena,
-                           "restart a leading process if none of its writes has succeeded for %s, "
-                           "for example with a liveness probe",
-                           text);
+    r.how = arena_format(arena,
+                         "restart a leading process if none of its writes has succeeded for %s, "
+                         "for example with a liveness probe",
+                         text);
     return r;
 }

@@ -26,7 +26,7 @@ void writes_add(struct fix_changes *changes, const struct scenario *scenario, si
     if (scenario->workload.kind != WORKLOAD_OPERATIONS)
         return;
     interval = writes_allowed_interval(scenario, interval);
-    const char *text = builder_format(arena, "%s", exact_time(interval).text);
+    const char *text = arena_format(arena, "%s", exact_time(interval).text);
     fix_changes_set(changes, "workload.interval", text);
     /* A system's file already sets the guard. */
     const bool has_guard = scenario->workload.guard_written || *scenario->system != '\0';

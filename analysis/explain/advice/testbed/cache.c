@@ -24,7 +24,7 @@ void *cache_entry(struct cache *cache, const struct scenario *scenario, const ch
         }
     struct arena *arena = cache->arena;
     const struct cache_entry page
-        = {builder_format(arena, "%s", scenario->parameters), builder_format(arena, "%s", question),
+        = {arena_format(arena, "%s", scenario->parameters), arena_format(arena, "%s", question),
            arena_take(arena, size), size, cache->first};
     struct cache_entry *kept = arena_take(arena, sizeof *kept);
     if (arena->failed)

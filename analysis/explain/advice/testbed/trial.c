@@ -134,7 +134,7 @@ struct fix_changes trial_changes(const struct trial *t, const struct scenario *s
                                  struct arena *arena)
 {
     const sim_ns timeout = times_timeout(s);
-    const char *duration = builder_format(arena, "%s", exact_time(end_of(t, s, timeout)).text);
+    const char *duration = arena_format(arena, "%s", exact_time(end_of(t, s, timeout)).text);
     struct fix_changes c = {{{"faults", faults_of(t, s, arena)}, {"duration", duration}}, 2};
     if (t->load == LOAD_LIGHT || t->load == LOAD_SPARSE) {
         const unsigned rate = t->load == LOAD_LIGHT ? WRITES_TO_MEASURE : WRITES_TO_DETECT;

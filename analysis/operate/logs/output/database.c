@@ -42,7 +42,7 @@ static bool write_run(struct rows *rows, const struct log_timeline *t)
     log_timeline_print(builder_open(&b, t->log->arena), t, true, INT_MAX);
     const char *text = builder_close(&b);
     const char *parameters
-        = builder_format(t->log->arena, "{\"begin\":\"%s\"}", stamp_text(t->log->begin, 'T').text);
+        = arena_format(t->log->arena, "{\"begin\":\"%s\"}", stamp_text(t->log->begin, 'T').text);
     if (t->log->arena->failed)
         return false;
     struct row row = row_begin(rows, TABLE_RUN);

@@ -10,7 +10,7 @@
 
 static const char *keep(const struct log_timeline *t, const char *text)
 {
-    return builder_format(t->log->arena, "%s", text);
+    return arena_format(t->log->arena, "%s", text);
 }
 
 static struct sentence lines_of(const struct log_timeline *t, const struct finding *f)

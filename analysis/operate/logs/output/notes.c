@@ -15,7 +15,7 @@ static void note(struct writer *w, const char *advice, struct sentence text)
     const bool advises = advice != NULL && w->names_options;
     say(&t, w->timeline, "%s%s%s.", text.text, advises ? "; " : "", advises ? advice : "");
     sim_assert(w->notes.count < sizeof w->notes.list / sizeof *w->notes.list);
-    w->notes.list[w->notes.count++] = builder_format(w->timeline->log->arena, "%s", t.text);
+    w->notes.list[w->notes.count++] = arena_format(w->timeline->log->arena, "%s", t.text);
 }
 
 #define NOTE(advice, ...) note(w, advice, said(t, __VA_ARGS__))

@@ -20,8 +20,8 @@ static const char *replace(const struct log_timeline *t, const char *text, enum 
                && parts[PART_VALUE].length > 0) {
             const struct span value = parts[PART_VALUE];
             offset = (size_t) (value.text - text) + strlen(with);
-            text = builder_format(t->log->arena, "%.*s%s%s", (int) (value.text - text), text, with,
-                                  value.text + value.length);
+            text = arena_format(t->log->arena, "%.*s%s%s", (int) (value.text - text), text, with,
+                                value.text + value.length);
             offset = t->log->arena->failed ? 0 : offset;
         }
     }
@@ -43,7 +43,7 @@ static const char *quote_of(const struct log_timeline *t, const struct log_remar
         head--;
     while (((unsigned char) text[tail] & 0xc0) == 0x80)
         tail++;
-    return builder_format(t->log->arena, "%.*s…%s", (int) head, text, text + tail);
+    return arena_format(t->log->arena, "%.*s…%s", (int) head, text, text + tail);
 }
 
 static struct sentence meaning_of(const struct log_timeline *t, const struct log_remark *m)
@@ -70,10 +70,10 @@ static struct shown_line show(const struct log_timeline *t, sim_ns at, struct se
 {
     struct arena *arena = t->log->arena;
     return (struct shown_line){at,
-                               at != TIME_NONE ? builder_format(arena, "%s", words_time(t, at).text)
+                               at != TIME_NONE ? arena_format(arena, "%s", words_time(t, at).text)
                                                : "",
-                               builder_format(arena, "%s", says.text),
-                               builder_format(arena, "%s", place.text),
+                               arena_format(arena, "%s", says.text),
+                               arena_format(arena, "%s", place.text),
                                "",
                                NULL};
 }
@@ -85,8 +85,8 @@ struct shown_line show_remark(const struct log_timeline *t, const struct log_rem
     line.quote = quote_of(t, m);
     if (m->count > 1)
         line.repeats
-            = builder_format(t->log->arena, ", %u times%s%s", m->count, lasts ? " until " : "",
-                             lasts ? words_second(t, m->last).text : "");
+            = arena_format(t->log->arena, ", %u times%s%s", m->count, lasts ? " until " : "",
+                           lasts ? words_second(t, m->last).text : "");
     return line;
 }
 

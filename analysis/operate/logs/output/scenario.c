@@ -90,7 +90,7 @@ static const char *pre_vote_setting(const struct writer *w)
     const struct yaml *value = options != NULL ? yaml_find(options, "pre_vote", NULL) : NULL;
     if (value == NULL || value->kind != YAML_SCALAR || value->text[0] != '{')
         return NULL;
-    return builder_format(w->arena, "%.*s", (int) strcspn(value->text + 1, "}"), value->text + 1);
+    return arena_format(w->arena, "%.*s", (int) strcspn(value->text + 1, "}"), value->text + 1);
 }
 
 /* The timeout that fits the timing of the logs, in the form of the setting's default. */
@@ -100,14 +100,14 @@ static const char *fitted_value(const struct writer *w, const struct given *g)
     const struct yaml *unit = yaml_find(g->setting->value, "unit", NULL);
     const char *usual = given_value(w->cluster, g);
     if (!t->is_time)
-        return builder_format(w->arena, "%" PRId64, t->value);
+        return arena_format(w->arena, "%" PRId64, t->value);
     const sim_ns step = strcmp(unit->text, "ms") != 0  ? SECOND
                         : t->value > 500 * MILLISECOND ? 100 * MILLISECOND
                                                        : 10 * MILLISECOND;
     const sim_ns value = t->value < step ? step : (t->value + step / 2) / step * step;
     if (usual[strspn(usual, "0123456789.")] != '\0')
-        return builder_format(w->arena, "%s", draft_time(value).text);
-    return builder_format(w->arena, "%" PRId64, value / (step == SECOND ? SECOND : MILLISECOND));
+        return arena_format(w->arena, "%s", draft_time(value).text);
+    return arena_format(w->arena, "%" PRId64, value / (step == SECOND ? SECOND : MILLISECOND));
 }
 
 /* ---- The text -------------------------------------------------------------------------------- */
@@ -119,8 +119,8 @@ static struct phrase time_text(sim_ns time)
 
 static const char *origin_of(const struct writer *w, const struct injection *i)
 {
-    return builder_format(w->arena, "%.200s%s%s", words_place(w->timeline, i->evidence).text,
-                          i->guess != NULL ? "; a guess: " : "", i->guess != NULL ? i->guess : "");
+    return arena_format(w->arena, "%.200s%s%s", words_place(w->timeline, i->evidence).text,
+                        i->guess != NULL ? "; a guess: " : "", i->guess != NULL ? i->guess : "");
 }
 
 static void write_faults(struct draft *d, const struct writer *w)
@@ -137,8 +137,8 @@ static void write_faults(struct draft *d, const struct writer *w)
         if (faults++ == 0)
             draft_line(d, NULL, NULL, "faults:");
         const char *fault
-            = builder_format(w->arena, "{at: %s%s%s, %s}", at.text, i->length > 0 ? ", for: " : "",
-                             i->length > 0 ? time_text(i->length).text : "", i->fault);
+            = arena_format(w->arena, "{at: %s%s%s, %s}", at.text, i->length > 0 ? ", for: " : "",
+                           i->length > 0 ? time_text(i->length).text : "", i->fault);
         draft_line(d, NULL, origin_of(w, i), "  - %s", fault);
         if (i->guess != NULL)
             draft_assume(d, phrase_format("faults.%u", faults - 1).text, fault);
@@ -320,7 +320,7 @@ static bool guess_settings(struct writer *w)
         g->why = "a guess: a lone member raised its term";
         w->fit->no_pre_vote = true;
         if (w->request->config_count > 0 && !w->cluster->settings_elsewhere)
-            w->unlisted = builder_format(w->arena, "%s.%s", t->system->system.name, name);
+            w->unlisted = arena_format(w->arena, "%s.%s", t->system->system.name, name);
     }
     g = unknown_setting(w, t->timing.setting);
     if (g == NULL || t->timing.origin != TIMING_FITTED)
@@ -462,7 +462,7 @@ static bool find_fix(const struct writer *w, struct failure *failure)
     struct run_advice *advice = run_advice_find_for(w->cluster->scenario, failure);
     const char *sentences = advice != NULL ? run_advice_sentences(advice) : NULL;
     if (sentences != NULL)
-        w->fit->fix = builder_format(w->arena, "%s", sentences);
+        w->fit->fix = arena_format(w->arena, "%s", sentences);
     return run_advice_close(advice, failure) && arena_check(w->arena, failure);
 }
 

@@ -13,7 +13,7 @@ void log_note(struct log_events *log, const char *format, ...)
 {
     va_list list;
     va_start(list, format);
-    const char *text = builder_format_list(log->arena, format, list);
+    const char *text = arena_format_list(log->arena, format, list);
     va_end(list);
     if (log->note_count < LOG_NOTES_MAX)
         log->notes[log->note_count++] = text;

@@ -380,7 +380,7 @@ static void give_titles(struct finder *f)
         for (const char *again = rest; again != NULL; again = strstr(again + 1, m->name))
             rest = again;
         if (rest != NULL && !(is_numbered && log->member_count > 1 && log->segment_count > 1))
-            m->title = builder_format(log->arena, "the member in %s", rest);
+            m->title = arena_format(log->arena, "the member in %s", rest);
     }
 }
 

@@ -16,7 +16,7 @@ bool observers_separate(struct log_events *log)
         if (e->by_observer && host->last != 0 && own[e->who] == 0) {
             own[e->who] = (name_id) ++log->member_count;
             log->members[own[e->who]].name
-                = builder_format(log->arena, "%s#%s", host->name, log->system->observer);
+                = arena_format(log->arena, "%s#%s", host->name, log->system->observer);
         }
         if (e->by_observer && own[e->who] != 0)
             e->who = own[e->who];

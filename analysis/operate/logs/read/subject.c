@@ -112,7 +112,7 @@ static bool choose_system(struct log_events *log)
     }
     log->wording = system_wording(&log->system->system);
     if (equal.count > 1)
-        log->fitting = builder_format(log->arena, "%s", equal.text);
+        log->fitting = arena_format(log->arena, "%s", equal.text);
     return true;
 }
 

@@ -66,7 +66,7 @@ static void collect(struct settings *all, const struct cluster *cluster)
             && (cluster->given[i].value != NULL || !cluster->settings_elsewhere))
             given = given_value(cluster, &cluster->given[i]);
         if (given != NULL)
-            k.configured = builder_format(t->log->arena, "%s", given);
+            k.configured = arena_format(t->log->arena, "%s", given);
         if (text == NULL)
             text = k.configured;
         k.is_default = text == NULL;

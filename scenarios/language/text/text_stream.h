@@ -1,7 +1,7 @@
 /* A stream that writes text into memory. open_memstream() is not safe for this: if memory runs out,
  * glibc's version loses a piece of the text, and neither ferror() nor fclose() reports it. */
-#ifndef CONCLAVE_BASE_TEXT_STREAM_H
-#define CONCLAVE_BASE_TEXT_STREAM_H
+#ifndef CONCLAVE_LANGUAGE_TEXT_STREAM_H
+#define CONCLAVE_LANGUAGE_TEXT_STREAM_H
 
 #include <stddef.h>
 #include <stdio.h>

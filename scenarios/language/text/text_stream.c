@@ -1,7 +1,7 @@
 /* glibc and musl have fopencookie(); macOS and the BSDs have funopen(). Both make a stream from
  * functions. */
 #define _GNU_SOURCE
-#include "analysis/base/text_stream.h"
+#include "scenarios/language/text/text_stream.h"
 
 #include <stdbool.h>
 #include <stdlib.h>
