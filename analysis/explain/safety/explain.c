@@ -83,18 +83,6 @@ static const struct election_row *election_of(const struct run_result *r,
     return NULL;
 }
 
-/* A request that waits at a busy node began before the takeover, and no later message shows it. */
-static void add_waiting_message(struct search *s, struct missed_message message)
-{
-    if (message.sent == NULL
-        || message_wait(&s->history, s->record->scenario, message.sent) == NULL)
-        return;
-    FILE *out = chain_begin_step(&s->explained->chain);
-    missed_message_print(out, &s->history, s->record, message);
-    fputc('.', out);
-    chain_insert(&s->explained->chain, message.sent->at, false);
-}
-
 /* `with_reason` explains the election, too. */
 static bool add_leader(struct search *s, const struct leadership_row *leadership, bool with_reason)
 {
@@ -116,8 +104,6 @@ static bool add_leader(struct search *s, const struct leadership_row *leadership
         s->takeover_fault = e.fault;
     }
     chain_insert(&s->explained->chain, leadership->begin, false);
-    if (with_reason)
-        add_waiting_message(s, e.decisive);
     const struct work_row *warm_up
         = work_period_at(&s->record->result, leadership->node, WORK_WARM_UP, leadership->begin);
     if (warm_up != NULL && work_has_warmed_up(warm_up))
@@ -254,12 +240,30 @@ static bool add_faults(struct search *s, struct symptom symptom, uint32_t traced
 
 /* ---- Split brain ----------------------------------------------------------------------------- */
 
+/* Adds the old leader's first message that still waits at a busy node when the history ends. */
+static void add_waiting_message(struct search *s, node_id old)
+{
+    const struct history *h = &s->history;
+    for (const struct record *r = h->records; r < h->records + h->count; r++) {
+        const bool waits = r->kind == RECORD_HELD && r->value == HELD_AT_RECEIVER && r->node == old;
+        const struct record *sent = waits ? history_cause(h, r) : NULL;
+        if (sent == NULL || message_end(h, sent, h->to) != NULL)
+            continue;
+        FILE *out = chain_begin_step(&s->explained->chain);
+        missed_message_print(out, h, s->record, (struct missed_message){sent, NULL});
+        fputc('.', out);
+        chain_insert(&s->explained->chain, sent->at, false);
+        return;
+    }
+}
+
 static bool add_overlap_times(struct search *s, const struct overlap_row *row, node_id old,
                               node_id next)
 {
     const char *one = ". This ended the split brain.";
     if (!record_step_down(s, row->begin))
         return false;
+    add_waiting_message(s, old);
     const struct record *pause
         = history_last_change(&s->history, old, INTEREST(PAUSED) | INTEREST(RESUMED), row->begin);
     const bool is_paused = pause != NULL && pause->kind == RECORD_PAUSED;
