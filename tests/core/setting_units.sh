@@ -20,7 +20,7 @@ ends_with 0 run lag.yaml
 says 'lag.yaml:4:36: note:'
 ends_with 1 run lag.yaml --set $key=2048B
 omits 'note:'
-for old in lag.yaml "$root/tests/released/0.3.0/scenarios/patroni.yaml"; do
+for old in lag.yaml "$root/tests/released/0.2.0/scenarios/patroni.yaml"; do
     ends_with 0 check --strict "$old"
     says 'note:' 'counts writes'
 done

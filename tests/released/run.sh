@@ -50,21 +50,22 @@ fi
 
 for release in "${releases[@]}"; do
     release=${release%/}
-    now=$work/$release
-    ./outcomes "$work/prefix/bin/conclave" "$release" >"$work/outcomes" &
-    LEAVE_OUT=$leave_out ./answers "$work/prefix" "$release" "$now"
+    now=$work/$release frozen=$work/frozen-$release
+    ./assemble "$release" "$frozen"
+    ./outcomes "$work/prefix/bin/conclave" "$frozen" >"$work/outcomes" &
+    LEAVE_OUT=$leave_out ./answers "$work/prefix" "$frozen" "$now"
     wait $!
     for file in statuses keys names columns; do
-        grep -vxFf "$now/$file" "$release/answers/$file" | sed "s/^/$file: /" || true
+        grep -vxFf "$now/$file" "$frozen/answers/$file" | sed "s/^/$file: /" || true
     done >"$work/differences"
     grep -vxFf "$now/headers.c" "$release/headers.c" | sed 's/^/headers.c: /' >>"$work/differences" || true
-    ./queries "$work/prefix/bin/conclave" "$release" >"$now/queries"
-    if [ -e "$release/answers/queries" ]; then
-        grep -vxFf "$now/queries" "$release/answers/queries" | cut -f1 | sed 's/^/queries: /' >>"$work/differences" || true
+    ./queries "$work/prefix/bin/conclave" "$frozen" >"$now/queries"
+    if [ -e "$frozen/answers/queries" ]; then
+        grep -vxFf "$now/queries" "$frozen/answers/queries" | cut -f1 | sed 's/^/queries: /' >>"$work/differences" || true
     fi
     # The status of a command that did not run counts as an accepted difference.
     awk 'FILENAME == ARGV[1] { out[$0]; next } substr($0, index($0, " ") + 1) in out { print "statuses: " $0 }' \
-        "$now/left_out" "$release/answers/statuses" | tee "$work/unknown" >>"$work/differences"
+        "$now/left_out" "$frozen/answers/statuses" | tee "$work/unknown" >>"$work/differences"
     # So do the keys of its JSON.
     awk 'FILENAME == ARGV[1] { if (/ --json/) out[$1]; next } $1 == "keys:" && $2 in out' "$now/left_out" "$work/differences" >>"$work/unknown"
     grep -wFf "$work/absent" "$work/differences" >>"$work/unknown" || true
@@ -78,7 +79,7 @@ for release in "${releases[@]}"; do
     wrong "This worked with Conclave $release:" "$work/new"
     changed_after "$release" >"$work/changes"
     # Only lines of the release are read, so new expectations are no difference.
-    { grep -vxFf "$work/outcomes" "$release/answers/outcomes" || true; } | awk -F '\t' '
+    { grep -vxFf "$work/outcomes" "$frozen/answers/outcomes" || true; } | awk -F '\t' '
         FILENAME == ARGV[1] { changed[$1]; next }
         {
             words = $2 " " $3
@@ -93,7 +94,7 @@ for release in "${releases[@]}"; do
         COMMAND=$command awk '/^== / { shown = substr($0, 6) == ENVIRON["COMMAND"] } shown' "$now/errors"
     done
     sed -n 's/^queries: \(.*\)/\1\t/p' "$work/new" | while IFS= read -r query; do
-        grep -HF -- "$query" "$release/answers/queries" "$now/queries" | sed 's/:.*\t/: /'
+        grep -HF -- "$query" "$frozen/answers/queries" "$now/queries" | sed 's/:.*\t/: /'
     done
 done
 ./untried "$work/prefix/bin/conclave" "$(printf '%s\n' */answers/statuses | sort -V | tail -1)" new >"$work/untried"

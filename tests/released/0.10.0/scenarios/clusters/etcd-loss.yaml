@@ -1,1 +1,0 @@
-../../../0.3.0/scenarios/clusters/etcd-loss.yaml

@@ -1,1 +1,0 @@
-../../../0.2.0/scenarios/clusters/patroni.yaml

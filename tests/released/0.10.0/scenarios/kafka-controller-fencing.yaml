@@ -1,1 +1,0 @@
-../../0.9.0/scenarios/kafka-controller-fencing.yaml

@@ -1,1 +1,0 @@
-../../../0.8.0/scenarios/pattern/lease-messages.yaml

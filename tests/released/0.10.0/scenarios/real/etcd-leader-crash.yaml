@@ -1,1 +1,0 @@
-../../../0.2.0/scenarios/real/etcd-leader-crash.yaml

@@ -1,1 +1,0 @@
-../../../../0.7.0/scenarios/stories/raft/commit-own-term-only.yaml

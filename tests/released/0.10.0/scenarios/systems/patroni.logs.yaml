@@ -1,1 +1,0 @@
-../../../0.9.0/scenarios/systems/patroni.logs.yaml

@@ -1,1 +1,0 @@
-../../0.8.0/scenarios/zookeeper-herd.yaml

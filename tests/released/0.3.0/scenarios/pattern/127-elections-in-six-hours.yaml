@@ -1,1 +1,0 @@
-../../../0.2.0/scenarios/pattern/127-elections-in-six-hours.yaml

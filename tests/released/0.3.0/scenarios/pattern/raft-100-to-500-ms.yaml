@@ -1,1 +1,0 @@
-../../../0.2.0/scenarios/pattern/raft-100-to-500-ms.yaml

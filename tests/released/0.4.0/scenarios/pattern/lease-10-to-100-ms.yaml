@@ -1,1 +1,0 @@
-../../../0.2.0/scenarios/pattern/lease-10-to-100-ms.yaml

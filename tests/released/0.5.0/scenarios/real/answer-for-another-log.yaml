@@ -1,1 +1,0 @@
-../../../0.2.0/scenarios/real/answer-for-another-log.yaml

@@ -1,1 +1,0 @@
-../../../0.4.0/scenarios/clusters/kafka.yaml

@@ -1,1 +1,0 @@
-../../0.5.0/scenarios/patroni.yaml

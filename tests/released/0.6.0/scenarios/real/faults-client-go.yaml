@@ -1,1 +1,0 @@
-../../../0.4.0/scenarios/real/faults-client-go.yaml

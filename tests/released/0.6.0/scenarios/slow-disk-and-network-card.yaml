@@ -1,1 +1,0 @@
-../../0.2.0/scenarios/slow-disk-and-network-card.yaml

@@ -1,1 +1,0 @@
-../../../0.2.0/scenarios/papers/raft-figure-16.yaml

@@ -1,1 +1,0 @@
-../../../0.7.0/scenarios/pattern/bully-50-to-200-ms.yaml

@@ -1,1 +1,0 @@
-../../../0.7.0/scenarios/real/etcd-disturbances.yaml

@@ -1,1 +1,0 @@
-../../../../0.7.0/scenarios/stories/raft/candidate-refuses-rival.yaml

@@ -1,1 +1,0 @@
-../../../../0.7.0/scenarios/stories/raft/pre-vote-refusal-teaches-term.yaml

@@ -1,1 +1,0 @@
-../../../0.7.0/scenarios/pattern/timeout-2-to-5-rtt.yaml

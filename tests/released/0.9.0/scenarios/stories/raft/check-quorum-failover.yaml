@@ -1,1 +1,0 @@
-../../../../0.7.0/scenarios/stories/raft/check-quorum-failover.yaml
