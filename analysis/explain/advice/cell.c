@@ -3,7 +3,6 @@
 #include <math.h>
 #include <stdlib.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/explain/advice/testbed/trial.h"
 #include "analysis/explain/advice/thresholds.h"
 #include "analysis/statistics/decision.h"
@@ -28,10 +27,8 @@ struct running {
 struct cell *cell_create(const struct bench *bench)
 {
     struct cell *cell = arena_take(bench->arena, sizeof *cell);
-    if (cell == NULL)
-        return NULL;
     cell->counts = arena_array(bench->arena, bench->symptoms.capacity, sizeof *cell->counts);
-    return cell->counts != NULL ? cell : NULL;
+    return cell;
 }
 
 void cell_close(struct cell *cell)
@@ -160,7 +157,6 @@ static void note_summary(const struct running *x, const struct run_record *recor
     const struct problem_table summary = problem_table_of_run(&arena, record);
     for (unsigned i = 0; i < summary.problem_count; i++)
         cell->marks[summary.rows[i].topic]++;
-    bench->arena->failed |= arena.failed;
     arena_free(&arena);
     const node_id leader = named_leader_before(&record->result, bench->named.at);
     cell->leader = cell->problems.runs == 0 || leader == cell->leader ? leader : NODE_NONE;
@@ -203,7 +199,7 @@ static bool add_run(void *context, const struct run_record *record)
         count_add(&cell->counts[SYMPTOM_AVOIDABLE], (double) own.of[PROBLEM_LEADER_CHANGES].count);
     if (x->counting.is_scenario || x->counting.has_goals)
         goal_sample_add(&cell->goals, &bench->symptoms.goals, record);
-    for (uint32_t i = 0; cell->metrics != NULL && i < metric_count(); i++) {
+    for (uint32_t i = 0; i < metric_count(); i++) {
         cell->metrics[i].sum
             += record->result.metrics[i].defined ? record->result.metrics[i].lo : 0;
         cell->metrics[i].runs += record->result.metrics[i].defined;
@@ -289,8 +285,7 @@ static bool run_up_to(struct running *x, const struct scenario *s, uint64_t runs
                           .without_hash = true,
                           .keeps_draw = true,
                           .finds_prognoses = true};
-    return arena_check(bench->arena, x->job->failure)
-           && batch_run(&batch, add_run, x, x->job->failure) && !x->job->failure->set;
+    return batch_run(&batch, add_run, x, x->job->failure) && !x->job->failure->set;
 }
 
 /* A large cluster or a program has a smaller budget, and --budget gives a larger one. */
@@ -312,7 +307,7 @@ static uint64_t runs_of(enum depth depth, const struct budget *budget)
 
 struct scenario *cell_scenario(const struct cell_job *job, const struct fix_changes *changes)
 {
-    struct scenario *s = change_apply(job->scenario, changes, job->bench->arena);
+    struct scenario *s = change_apply(job->scenario, changes);
     if (s != NULL && job->alter != NULL)
         job->alter(job->alter_context, s);
     return s;
@@ -339,7 +334,7 @@ bool cell_run(const struct cell_job *job, const struct scenario *s, struct count
         shares = OBJECTIVE_SHARES;
         const bool can_go_on = cell->seeds.count > before && runs <= SEQUENCE_RUNS_MAX;
         if (job->depth != DEPTH_VERIFY || !can_go_on || !has_open_objective(cell, symptoms))
-            return arena_check(job->bench->arena, job->failure);
+            return true;
     }
 }
 

@@ -85,7 +85,7 @@ struct counting {
     bool is_blip;     /* without `is_scenario`: each election is an avoidable one */
 };
 
-/* NULL: the bench's arena has failed. Close it, too, before the arena ends. */
+/* Close it before the bench's arena ends. */
 struct cell *cell_create(const struct bench *bench);
 void cell_close(struct cell *cell);
 

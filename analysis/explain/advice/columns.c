@@ -3,7 +3,6 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/explain/advice/meanwhile.h"
 #include "analysis/explain/advice/settings/writes.h"
 #include "analysis/explain/advice/thresholds.h"
@@ -47,11 +46,12 @@ static bool check(const struct cell_job *job, const struct column *column)
 
 /* ---- Longer faults --------------------------------------------------------------------------- */
 
-/* A copy in the arena; NULL if that has failed, or if there is nothing to copy. */
+/* A copy in the arena; NULL if there is nothing to copy. */
 static void *copy_of(struct arena *arena, const void *items, size_t count, size_t size)
 {
-    void *copy = items != NULL && count > 0 ? arena_array(arena, count, size) : NULL;
-    return copy != NULL ? memcpy(copy, items, count * size) : NULL;
+    if (items == NULL || count == 0)
+        return NULL;
+    return memcpy(arena_array(arena, count, size), items, count * size);
 }
 
 static sim_ns stretched(sim_ns time, double factor)
@@ -180,8 +180,6 @@ static void vary(struct scenario *s, const struct variation *v, const struct ben
     struct fault_spec *faults = copy_of(arena, s->faults, s->fault_count, sizeof *faults);
     struct hiccup_source *stalls = copy_of(arena, s->hiccups, s->hiccup_count, sizeof *stalls);
     struct link_rule *links = copy_of(arena, s->links, s->link_count, sizeof *links);
-    if (arena->failed)
-        return;
     for (uint32_t i = 0; i < s->fault_count + s->hiccup_count; i++) {
         struct fault_spec *f = i < s->fault_count ? &faults[i] : &stalls[i - s->fault_count].fault;
         stretch_fault(f, v->stretch, arena);
@@ -200,7 +198,7 @@ static void vary(struct scenario *s, const struct variation *v, const struct ben
     s->links = links;
 }
 
-/* The caller owns the result, which borrows from the arena; NULL: the arena has failed. */
+/* The caller owns the result, which borrows from the arena. NULL: it refuses the writes. */
 static struct scenario *column_scenario(const struct column *column, const struct cell_job *job,
                                         struct arena *arena)
 {
@@ -211,7 +209,6 @@ static struct scenario *column_scenario(const struct column *column, const struc
         writes_add(&changes, job->scenario, writes_interval(bench->scenario, WRITES_TO_DETECT),
                    arena);
     struct scenario *s = cell_scenario(job, &changes);
-    arena->failed |= s == NULL;
     if (s == NULL)
         return NULL;
     if (v->is_frequent || v->stretch > 1)
@@ -228,8 +225,8 @@ static bool run_scenario(const struct cell_job *job, const struct column *column
     const struct variation *v = column->context;
     struct arena arena = {0};
     struct scenario *s = column_scenario(column, job, &arena);
-    const bool good = arena_check(&arena, job->failure)
-                      && cell_run(job, s, (struct counting){true, .stretch = v->stretch});
+    const bool good = s != NULL ? cell_run(job, s, (struct counting){true, .stretch = v->stretch})
+                                : failure_set(job->failure, "the scenario cannot run with writes");
     /* The user's goals are meant for the faults at their own rate. */
     if (v->is_frequent)
         cell_forget_goals(job);
@@ -253,8 +250,7 @@ static bool run_meanwhile(const struct cell_job *job, const struct column *colum
     /* A fault that ends within a usual failover cannot show that it prevents one. */
     const bool can_elect = (double) crash.length > MUCH * bench->usual_failover * 1e9;
     const struct counting counting = {true, .stretch = 1, .crash_at = can_elect ? crash.at : 0};
-    const bool good
-        = arena_check(&arena, job->failure) && (s == NULL || cell_run(job, s, counting));
+    const bool good = s == NULL || cell_run(job, s, counting);
     cell_forget_goals(job);
     scenario_free(s);
     arena_free(&arena);

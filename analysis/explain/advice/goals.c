@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/statistics/decision.h"
 #include "scenarios/language/expression/reading.h"
 
@@ -12,14 +11,14 @@
 static bool needs_problem(struct arena *arena, const struct expression *expression)
 {
     struct metric_value *best = arena_array(arena, metric_count(), sizeof *best);
-    for (uint32_t i = 0; best != NULL && i < metric_count(); i++) {
+    for (uint32_t i = 0; i < metric_count(); i++) {
         const struct metric_info *m = &metric_infos[i];
         const double value = m->less_is_better ? 0 : 1;
         best[i] = m->less_is_better || m->unit == UNIT_RATIO
                       ? (struct metric_value){.defined = true, .lo = value, .hi = value}
                       : (struct metric_value){.unbounded = true};
     }
-    return best != NULL && expression_evaluate(expression, best) == TRUTH_FALSE;
+    return expression_evaluate(expression, best) == TRUTH_FALSE;
 }
 
 /* In `downtime.max > 1s and split_brain == 0`, only the first part states a problem. */
@@ -53,8 +52,6 @@ struct user_goals user_goals_of(const struct scenario *s, const struct goal_opti
             most++;
     }
     g.all = arena_array(arena, most, sizeof *g.all);
-    if (g.all == NULL || arena->failed)
-        return (struct user_goals){.arena = arena};
     if (options->unwanted != NULL)
         g.all[g.count++] = (struct user_goal){
             USER_REJECTS, arena_format(arena, "not (%s)", options->unwanted_text),
@@ -197,8 +194,6 @@ void goal_sample_add(struct goal_sample *s, const struct user_goals *goals,
 {
     if (s->results == NULL)
         s->results = arena_array(goals->arena, goals->count + 1, sizeof *s->results);
-    if (s->results == NULL)
-        return;
     s->runs++;
     for (unsigned i = 0; i < goals->count; i++)
         if (goals->all[i].kind != USER_OBJECTIVE)

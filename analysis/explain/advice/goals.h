@@ -33,7 +33,7 @@ struct user_goals {
     struct user_goal *all; /* in the order of their kinds */
     unsigned count;
     struct objectives objectives;
-    struct arena *arena; /* has the goals and their results, and records a lack of memory */
+    struct arena *arena; /* has the goals and their results */
 };
 
 /* `sometimes:` is no goal, because no run fails for it. */
@@ -71,7 +71,7 @@ struct goal_sample {
     struct objective_verdicts verdicts;
 };
 
-/* With objectives, the record needs its prognosis. A lack of memory shows in the goals' arena. */
+/* With objectives, the record needs its prognosis. */
 void goal_sample_add(struct goal_sample *sample, const struct user_goals *goals,
                      const struct run_record *record);
 /* Brings the results of the objectives up to date. */

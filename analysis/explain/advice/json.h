@@ -1,5 +1,5 @@
 /* The parts of a table that several commands write as JSON. analysis/reference/json_keys.c explains
- * the keys. A lack of memory shows in the table's arena. */
+ * the keys. */
 #ifndef CONCLAVE_EXPLAIN_ADVICE_JSON_H
 #define CONCLAVE_EXPLAIN_ADVICE_JSON_H
 

@@ -1,6 +1,5 @@
 #include "analysis/explain/advice/meanwhile.h"
 
-#include "analysis/base/builder.h"
 #include "analysis/explain/advice/settings/remedies.h"
 #include "analysis/explain/advice/thresholds.h"
 #include "sim/assert.h"
@@ -61,9 +60,7 @@ struct scenario *meanwhile_scenario(const struct scenario *source,
     const char *text = arena_format(arena, "[{at: %s, for: %s, crash: leader}]",
                                     exact_time(crash->at).text, exact_time(crash->length).text);
     struct fault_spec *faults = arena_array(arena, source->fault_count + 1, sizeof *faults);
-    struct scenario *s
-        = arena->failed ? NULL
-                        : change_apply(source, &(struct fix_changes){{{"faults", text}}, 1}, arena);
+    struct scenario *s = change_apply(source, &(struct fix_changes){{{"faults", text}}, 1});
     if (s == NULL)
         return NULL;
     const struct fault_spec *own = &source->faults[crash->fault];

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/base/builder.h"
+#include "analysis/base/memory.h"
 #include "analysis/explain/advice/json.h"
 #include "analysis/explain/advice/print.h"
 #include "analysis/explain/advice/testbed/crash.h"
@@ -42,9 +42,9 @@ static const char *const topic_metrics[TOPIC_COUNT + 1]
 static bool measure_crash(struct run_advice *a, struct row *row, struct crash *crash,
                           struct failure *failure)
 {
-    struct scenario *s = change_apply(a->table.bench.scenario, &row->changes, &a->table.arena);
+    struct scenario *s = change_require(a->table.bench.scenario, &row->changes, failure);
     if (s == NULL)
-        return failure_set(failure, "out of memory");
+        return false;
     struct testbed testbed;
     const bool good = testbed_open(&testbed, s, a->table.bench.jobs, &a->budget, failure)
                       && crash_measure(&testbed, crash, failure);
@@ -89,15 +89,11 @@ static bool find(struct run_advice *a, const struct scenario *s, const struct go
 static struct run_advice *create(const struct scenario *s, const struct goal_options *goals,
                                  bool has_problem, struct failure *failure)
 {
-    struct run_advice *a = calloc(1, sizeof *a);
-    if (a == NULL) {
-        failure_set(failure, "out of memory");
-        return NULL;
-    }
+    struct run_advice *a = memory_array(1, sizeof *a);
     a->mark = TOPIC_COUNT;
     if (!has_problem || find(a, s, goals, failure))
         return a;
-    (void) run_advice_close(a, failure);
+    run_advice_close(a);
     return NULL;
 }
 
@@ -119,9 +115,7 @@ struct run_advice *run_advice_find(const struct run_record *record,
         fails_goal |= user_goal_fails(&goals, &goals.all[i], record);
     has_problem |= fails_goal;
     const bool is_whole = record->result.status == WORLD_ENDED;
-    struct run_advice *a = arena_check(&arena, failure)
-                               ? create(record->scenario, options, has_problem && is_whole, failure)
-                               : NULL;
+    struct run_advice *a = create(record->scenario, options, has_problem && is_whole, failure);
     if (a != NULL)
         a->fails_goal = fails_goal;
     if (a != NULL && summary.problem_count > 0)
@@ -130,14 +124,12 @@ struct run_advice *run_advice_find(const struct run_record *record,
     return a;
 }
 
-bool run_advice_close(struct run_advice *a, struct failure *failure)
+void run_advice_close(struct run_advice *a)
 {
     if (a == NULL)
-        return false;
-    const bool good = arena_check(&a->table.arena, failure);
+        return;
     table_close(&a->table);
     free(a);
-    return good;
 }
 
 /* The row that the advice names; or NULL. */
@@ -154,8 +146,7 @@ bool run_advice_is_fix(const struct run_advice *a)
 struct scenario *run_advice_apply(struct run_advice *a)
 {
     const struct row *row = run_advice_row(a);
-    return row != NULL ? change_apply(a->table.bench.scenario, &row->changes, &a->table.arena)
-                       : NULL;
+    return row != NULL ? change_apply(a->table.bench.scenario, &row->changes) : NULL;
 }
 
 /* Whether the run's mark is too rare in other runs to be a finding. */

@@ -19,9 +19,8 @@ struct run_advice *run_advice_find(const struct run_record *record,
 /* The same for a scenario that is known to have a problem. */
 struct run_advice *run_advice_find_for(const struct scenario *scenario, struct failure *failure);
 
-/* Frees the advice, which can be NULL. Returns false if it is NULL, or if one of the functions
- * below has lacked memory; then *failure says so. */
-bool run_advice_close(struct run_advice *advice, struct failure *failure);
+/* Frees the advice, which can be NULL. */
+void run_advice_close(struct run_advice *advice);
 
 /* Whether it calls its change a fix, and not a trade or a mere help. */
 bool run_advice_is_fix(const struct run_advice *advice);

@@ -1,5 +1,5 @@
 /* The one layout of all advice: labelled lines, and a table between them. The table's arena owns
- * all texts, and records a lack of memory.
+ * all texts.
  *
  *     FAIL     split_brain == 0
  *     Cause    …

@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/base/text.h"
 #include "sim/assert.h"
 
@@ -145,8 +144,6 @@ void advice_add_grid(struct advice_lines *lines, struct advice_table *t, struct 
     *s.grid = (struct grid){.arena = &t->arena,
                             .alignment = arena_format(&t->arena, "l%.*s", (int) row_count, "lllll"),
                             .heading_count = 1};
-    if (t->arena.failed)
-        return;
     grid_add(s.grid, "%s", "");
     for (unsigned i = 0; i < row_count; i++)
         grid_add(s.grid, "%s", heading_of(t, rows[i]));

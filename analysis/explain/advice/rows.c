@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/builder.h"
 #include "analysis/explain/advice/settings/layouts.h"
 #include "analysis/explain/advice/settings/suspects.h"
 #include "analysis/explain/advice/settings/work.h"
@@ -46,7 +45,7 @@ static void add_move(struct advice_table *t, struct move move)
     for (size_t i = 0; i < t->move_count && is_new; i++)
         is_new = !fix_changes_are_equal(&t->moves[i].remedy.changes, &move.remedy.changes);
     if (is_new)
-        (void) ARRAY_APPEND(&t->arena, t->moves, t->move_count, move);
+        ARRAY_APPEND(&t->arena, t->moves, t->move_count, move);
 }
 
 /* Aim: the smallest step. New code, a new version or a lost protection costs more than a
@@ -93,7 +92,7 @@ bool moves_list(struct advice_table *t, struct failure *failure)
     for (const struct remedy *r = list.first; r != NULL; r = r->next)
         add_remedy(t, r);
     add_watchdogs(t);
-    return arena_check(&t->arena, failure);
+    return true;
 }
 
 /* Aim: the smallest step. The price is one for the move, and one for each doubling or halving. */
@@ -168,20 +167,22 @@ static struct row *row_of(struct advice_table *t, const struct move *const *move
     for (unsigned i = 0; i < count && fits; i++)
         for (unsigned k = 0; k < moves[i]->remedy.changes.count; k++)
             fits = fix_changes_add(&changes, moves[i]->remedy.changes.list[k]) && fits;
+    if (!fits)
+        return t->present;
     struct row **at = &t->present;
     while (*at != NULL && !fix_changes_are_equal(&(*at)->changes, &changes))
         at = &(*at)->next;
-    if (*at == NULL && fits && (*at = arena_take(&t->arena, sizeof **at)) != NULL) {
+    if (*at == NULL) {
+        *at = arena_take(&t->arena, sizeof **at);
         **at = (struct row){.move_count = count, .changes = changes};
         memcpy((*at)->moves, moves, count * sizeof(const struct move *));
     }
     /* Only real moves have a name, a cost and steps, so the reference takes them over. */
-    if (*at != NULL && fits && !are_advice((*at)->moves, (*at)->move_count)
-        && are_advice(moves, count)) {
+    if (!are_advice((*at)->moves, (*at)->move_count) && are_advice(moves, count)) {
         (*at)->move_count = count;
         memcpy((*at)->moves, moves, count * sizeof(const struct move *));
     }
-    return *at != NULL && fits ? *at : t->present;
+    return *at;
 }
 
 static bool replaces(const struct move *move, const struct move *old)
@@ -215,8 +216,6 @@ struct row *row_keeping(struct advice_table *t, const struct row *row, unsigned 
 static struct row *row_with_copy(struct advice_table *t, const struct row *row, struct move move)
 {
     struct move *kept = arena_take(&t->arena, sizeof *kept);
-    if (kept == NULL)
-        return t->present;
     *kept = move;
     return row_with(t, row, kept);
 }

@@ -1,5 +1,4 @@
-/* The rows of the table, and the moves of which they consist. A lack of memory shows in the table's
- * arena; a function that returns a row then returns the present one. */
+/* The rows of the table, and the moves of which they consist. */
 #ifndef CONCLAVE_EXPLAIN_ADVICE_ROWS_H
 #define CONCLAVE_EXPLAIN_ADVICE_ROWS_H
 

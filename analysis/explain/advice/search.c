@@ -3,7 +3,6 @@
 #include <stdlib.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/builder.h"
 #include "analysis/explain/advice/rows.h"
 #include "sim/assert.h"
 
@@ -151,7 +150,7 @@ static bool fill_with_its_leader(struct search *s, struct row *row, struct stage
     if (stage.column != COLUMN_WRITTEN || named == NODE_NONE || !always_leads)
         return true;
     if (row->controls[CONTROL_LEADER] == NULL && own != named && own != NODE_NONE) {
-        struct scenario *changed = change_apply(t->bench.scenario, &row->changes, &t->arena);
+        struct scenario *changed = change_apply(t->bench.scenario, &row->changes);
         const char *faults
             = changed != NULL ? named_leader_exchange(changed, named, own, &t->arena) : "[]";
         scenario_free(changed);
@@ -218,7 +217,7 @@ static void add_entry(struct search *s, struct row *row)
         if (s->entries[i].row == row)
             return;
     const struct entry e = {row, .score = rule_score(s->table, row, s->aim)};
-    s->table->arena.failed |= !ARRAY_APPEND(NULL, s->entries, s->entry_count, e);
+    ARRAY_APPEND(NULL, s->entries, s->entry_count, e);
 }
 
 /* Of rows with the same score, the earlier one wins. So the first one stays unless it is beaten. */
@@ -253,8 +252,6 @@ static bool can_afford(const struct search *s, const struct entry *e)
 static bool find_best(struct search *s, struct row **best)
 {
     struct advice_table *t = s->table;
-    if (!arena_check(&t->arena, s->failure))
-        return false;
     while (s->entries->stage < s->sample_count && *best != t->present)
         if (!advance(s, s->entries))
             return false;

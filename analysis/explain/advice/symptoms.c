@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/explain/advice/settings/remedies.h"
 
 #define SYMPTOM_ROW(name, rank_, problem_, words_)                                                 \
@@ -64,8 +63,6 @@ struct symptoms symptoms_of(const struct scenario *scenario, const struct goal_o
     const struct user_goals *goals = &list.goals;
     list.capacity = SYMPTOM_FIRST_GOAL + goals->count + SYMPTOM_WARNINGS_MAX;
     list.all = arena_array(arena, list.capacity, sizeof *list.all);
-    if (list.all == NULL)
-        return list;
     memcpy(list.all, known, sizeof known);
     list.count = SYMPTOM_FIRST_GOAL;
     for (const struct user_goal *goal = goals->all; goal < goals->all + goals->count; goal++) {

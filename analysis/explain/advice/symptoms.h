@@ -61,7 +61,7 @@ struct symptoms {
     struct user_goals goals;
 };
 
-/* The arena owns the list, and records a lack of memory. */
+/* The arena owns the list. */
 struct symptoms symptoms_of(const struct scenario *scenario, const struct goal_options *options,
                             struct arena *arena);
 

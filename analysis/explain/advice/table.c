@@ -3,7 +3,6 @@
 #include <math.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/builder.h"
 #include "analysis/explain/advice/rows.h"
 #include "analysis/explain/advice/search.h"
 #include "analysis/explain/advice/settings/work.h"
@@ -44,20 +43,19 @@ bool table_fill(struct advice_table *t, struct row *row, unsigned column, enum d
     sim_assert(column < t->column_count);
     if (row->is_refused || row_has_depth(row, column, depth))
         return true;
-    struct scenario *s = change_apply(t->bench.scenario, &row->changes, &t->arena);
-    struct cell **cell = &row->cells[column][depth == DEPTH_VERIFY];
+    struct scenario *s = change_apply(t->bench.scenario, &row->changes);
     row->is_refused = s == NULL;
-    if (s != NULL && *cell == NULL)
+    if (s == NULL)
+        return true;
+    struct cell **cell = &row->cells[column][depth == DEPTH_VERIFY];
+    if (*cell == NULL)
         *cell = cell_create(&t->bench);
-    bool good = arena_check(&t->arena, failure);
-    if (good && s != NULL && *cell != NULL) {
-        row->pace.timeout = times_timeout(s);
-        row->pace.size = t->bench.ladders.count > 0 ? ladders_timeout(&t->bench.ladders, s) : 0;
-        (*cell)->depth = depth;
-        good = t->columns[column].measure(
-            &(struct cell_job){&t->bench, s, &row->pace, *cell, depth, .failure = failure},
-            &t->columns[column]);
-    }
+    row->pace.timeout = times_timeout(s);
+    row->pace.size = t->bench.ladders.count > 0 ? ladders_timeout(&t->bench.ladders, s) : 0;
+    (*cell)->depth = depth;
+    const bool good = t->columns[column].measure(
+        &(struct cell_job){&t->bench, s, &row->pace, *cell, depth, .failure = failure},
+        &t->columns[column]);
     scenario_free(s);
     return good;
 }
@@ -103,12 +101,11 @@ static bool note_first_run(void *context, const struct run_record *record)
 
 static bool run_once_with(struct advice_table *t, const struct row *row, struct failure *failure)
 {
-    struct scenario *s = change_apply(t->bench.scenario, &row->changes, &t->arena);
+    struct scenario *s = change_require(t->bench.scenario, &row->changes, failure);
     struct batch batch = {
         s, {1, 1}, 1, cell_run_events(t->bench.budget), .without_hash = true, .keeps_draw = true};
     struct first_run x = {&t->bench, t->bench.duration < 0, failure};
-    const bool good = s != NULL ? batch_run(&batch, note_first_run, &x, failure) && !failure->set
-                                : failure_set(failure, "out of memory");
+    const bool good = s != NULL && batch_run(&batch, note_first_run, &x, failure) && !failure->set;
     scenario_free(s);
     return good;
 }
@@ -160,9 +157,8 @@ bool table_open(struct advice_table *t, const struct table_request *request,
     t->bench.symptoms = symptoms_of(s, &request->goals, &t->arena);
     t->choice = t->present = arena_take(&t->arena, sizeof *t->present);
     /* Loops add the count to the list, which C forbids for NULL even with 0. */
-    (void) array_make_room(&t->arena, &t->moves, 0, sizeof *t->moves);
-    if (!arena_check(&t->arena, failure)
-        || !ladders_open(&t->bench.ladders, s, request->limits, request->limit_count, failure))
+    array_make_room(&t->arena, &t->moves, 0, sizeof *t->moves);
+    if (!ladders_open(&t->bench.ladders, s, request->limits, request->limit_count, failure))
         return false;
     t->column_count = columns_list(t->columns, &t->bench);
     return moves_list(t, failure) && find_reference(t, failure) && find_duration(t, failure);
@@ -413,9 +409,9 @@ bool table_choose(struct advice_table *t, struct failure *failure)
     }
     if (t->fidelity <= FIDELITY_OTHER_COUNTS)
         note_fixes(t, t->choice, false);
-    sim_assert(!t->choice->is_refused || t->arena.failed);
+    sim_assert(!t->choice->is_refused);
     t->verdict = rule_verdict(t);
-    return arena_check(&t->arena, failure);
+    return true;
 }
 
 /* ---- Further moves --------------------------------------------------------------------------- */
@@ -512,5 +508,5 @@ bool table_add_moves(struct advice_table *t, struct failure *failure)
             if (f->fix == NULL && !add_move_for(t, i, &all, failure))
                 return false;
         }
-    return arena_check(&t->arena, failure);
+    return true;
 }

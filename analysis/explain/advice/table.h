@@ -137,7 +137,7 @@ struct advice_table {
     size_t move_count;
     struct reach reach;
     unsigned preferred_column;
-    struct arena arena; /* owns the rows, and records a lack of memory */
+    struct arena arena; /* owns the rows */
 };
 
 /* These functions return false if *failure says why. Call table_close() in any case. */

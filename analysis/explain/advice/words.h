@@ -1,5 +1,5 @@
 /* Puts the parts of a table into words, in the system's own terms. A clause has no capital and no
- * full stop. The table's arena owns all texts, and records a lack of memory. */
+ * full stop. The table's arena owns all texts. */
 #ifndef CONCLAVE_EXPLAIN_ADVICE_WORDS_H
 #define CONCLAVE_EXPLAIN_ADVICE_WORDS_H
 

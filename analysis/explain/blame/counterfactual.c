@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "analysis/base/memory.h"
 #include "sim/steps/step.h"
 
 static void (*watcher)(void *context, bool is_running);
@@ -19,14 +20,12 @@ static bool are_same(const struct run_record *record, struct omission a, struct 
     return only_one || (a.kind == b.kind && a.fault == b.fault && a.second == b.second);
 }
 
-/* Fills *options, and returns their list, which the caller frees. NULL: out of memory. */
+/* Fills *options, and returns their list, which the caller frees. */
 static bool *omit_rows(const struct run_result *result, struct omission o,
                        struct world_options *options)
 {
     const uint32_t count = result->faults[result->fault_count - 1].occurrence + 1;
-    bool *omitted = calloc(count, sizeof *omitted);
-    if (omitted == NULL)
-        return NULL;
+    bool *omitted = memory_array(count, sizeof *omitted);
     omitted[result->faults[o.fault].occurrence] = true;
     if (o.second != NO_FAULT)
         omitted[result->faults[o.second].occurrence] = true;
@@ -40,8 +39,8 @@ static bool *omit_entries(const struct run_record *record, struct omission o,
 {
     const struct scenario *s = record->scenario;
     const uint32_t count = fault_spec_count(s);
-    bool *omitted = calloc(count, sizeof *omitted);
-    for (uint32_t spec = 0; omitted != NULL && spec < count; spec++)
+    bool *omitted = memory_array(count, sizeof *omitted);
+    for (uint32_t spec = 0; spec < count; spec++)
         omitted[spec] = o.kind == OMIT_ALL || fault_entry(s, spec) == o.fault
                         || fault_entry(s, spec) == o.second;
     *options = (struct world_options){.omitted_specs = omitted, .omitted_spec_count = count};
@@ -54,8 +53,6 @@ static bool run(struct counterfactuals *x, struct omission omission, struct run_
     struct world_options options;
     bool *omitted = omission.kind == OMIT_ROWS ? omit_rows(result, omission, &options)
                                                : omit_entries(x->record, omission, &options);
-    if (omitted == NULL)
-        return false;
     /* Without its crashes, a run can have many more events. */
     bool ran = run_without_faults(x->record, &options,
                                   2 * result->events + COUNTERFACTUAL_EVENTS_MAX / 4, into);
@@ -80,17 +77,17 @@ const struct run_record *counterfactual_record(struct counterfactuals *x, struct
     while (i < x->count && !are_same(x->record, x->omissions[i], omission))
         i++;
     if (i == x->count) {
-        if (i == COUNTERFACTUALS_MAX || x->events >= COUNTERFACTUAL_EVENTS_MAX || x->out_of_memory)
+        if (i == COUNTERFACTUALS_MAX || x->events >= COUNTERFACTUAL_EVENTS_MAX || x->has_failed)
             return NULL;
         x->omissions[x->count++] = omission;
         if (watcher != NULL)
             watcher(watcher_context, true);
-        x->out_of_memory = !run(x, omission, &x->runs[i]);
+        x->has_failed = !run(x, omission, &x->runs[i]);
     }
     /* A run that ended early cannot prove that a symptom is absent. */
     const struct run_result *r = &x->runs[i].result;
     const bool is_valid
-        = !x->out_of_memory && r->status == WORLD_ENDED && !diverges(r, &x->record->result);
+        = !x->has_failed && r->status == WORLD_ENDED && !diverges(r, &x->record->result);
     return is_valid ? &x->runs[i] : NULL;
 }
 
@@ -106,5 +103,5 @@ bool counterfactuals_close(struct counterfactuals *x, struct failure *failure)
         watcher(watcher_context, false);
     while (x->count > 0)
         run_record_free(&x->runs[--x->count]);
-    return !x->out_of_memory || (failure != NULL && failure_set(failure, "out of memory"));
+    return !x->has_failed || (failure != NULL && run_failed(failure));
 }

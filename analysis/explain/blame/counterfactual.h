@@ -26,18 +26,18 @@ struct counterfactuals {
     struct run_record runs[COUNTERFACTUALS_MAX];
     uint32_t count;
     uint64_t events;
-    bool out_of_memory;
+    bool has_failed;
 };
 
 /* The result without these faults, valid until counterfactuals_close(). Results are
- * cached. NULL: a limit is reached, another step has failed, or memory is out. */
+ * cached. NULL: a limit is reached, another step has failed, or a run could not be made. */
 const struct run_result *counterfactual_result(struct counterfactuals *x, struct omission omission);
 /* The same, but the whole record. It has no prognosis. */
 const struct run_record *counterfactual_record(struct counterfactuals *x, struct omission omission);
 /* From now on, calls `watch` with true before each run, and with false in counterfactuals_close().
  * NULL ends that. It is for the whole process, so no other thread may make such runs meanwhile. */
 void counterfactuals_watch(void (*watch)(void *context, bool is_running), void *context);
-/* False: a run was out of memory, and *failure says so unless it is NULL. */
+/* False: a run could not be made, and *failure says why unless it is NULL. */
 bool counterfactuals_close(struct counterfactuals *x, struct failure *failure);
 
 #endif

@@ -3,6 +3,7 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "analysis/base/memory.h"
 #include "analysis/explain/outage/explain.h"
 #include "analysis/problems/sums.h"
 #include "analysis/record/labels.h"
@@ -351,9 +352,8 @@ bool ranking_find(const struct run_record *record, const struct ranking_conditio
     ranking->whole = cost_of(&s, record);
     if (is_zero(&ranking->whole))
         return true;
-    struct ranked_entry *entries = calloc(fault_spec_count(record->scenario) + 1, sizeof *entries);
-    if (entries == NULL)
-        return failure_set(failure, "out of memory");
+    struct ranked_entry *entries
+        = memory_array(fault_spec_count(record->scenario) + 1, sizeof *entries);
     test_entries(&s, entries, list_entries(&s, entries));
     for (unsigned m = 0; m < MEASURE_COUNT; m++)
         ranking->of[m] = attribute(&s, m);

@@ -19,7 +19,7 @@ struct technique_switch {
 /* Lists the techniques of the scenario's algorithm that are off. Returns their number. */
 unsigned switches_list(const struct scenario *scenario, struct technique_switch list[SWITCHES_MAX]);
 /* The scenario with the technique turned on; free it with scenario_free(). NULL: the technique does
- * not fit the scenario's other settings, or memory is out. */
+ * not fit the scenario's other settings. */
 struct scenario *switch_apply(const struct technique_switch *entry,
                               const struct scenario *scenario);
 

@@ -16,8 +16,7 @@ FILE *chain_begin_step(struct chain *chain)
 void chain_insert(struct chain *chain, sim_ns at, bool is_first)
 {
     const struct chain_step step = {at, builder_close(&chain->open)};
-    if (!ARRAY_APPEND(&chain->arena, chain->steps, chain->count, step))
-        return;
+    ARRAY_APPEND(&chain->arena, chain->steps, chain->count, step);
     size_t place = chain->count - 1;
     for (; place > 0 && chain->steps[place - 1].at + is_first > step.at; place--)
         chain->steps[place] = chain->steps[place - 1];
@@ -27,8 +26,7 @@ void chain_insert(struct chain *chain, sim_ns at, bool is_first)
 void chain_insert_cause(struct chain *chain, sim_ns at, bool is_first)
 {
     const struct chain_step step = {at, builder_close(&chain->open)};
-    if (!ARRAY_APPEND(&chain->arena, chain->steps, chain->count, step))
-        return;
+    ARRAY_APPEND(&chain->arena, chain->steps, chain->count, step);
     size_t place = chain->count - 1;
     for (; place > 1 && chain->steps[place - 1].at - is_first < at; place--)
         chain->steps[place] = chain->steps[place - 1];

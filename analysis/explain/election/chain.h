@@ -17,7 +17,7 @@ struct chain_step {
     const char *text;
 };
 
-/* All zero is empty. If memory runs out, `arena.failed` is set. Free it with chain_clear(). */
+/* All zero is empty. Free it with chain_clear(). */
 struct chain {
     struct arena arena;
     struct chain_step *steps;

@@ -2,6 +2,8 @@
 
 #include <stdlib.h>
 
+#include "analysis/base/memory.h"
+
 const char *const election_change_names[] = {"same", "moves", "vanishes", "appears"};
 
 #define NEAR SECOND
@@ -59,11 +61,7 @@ bool election_diff_find(const struct run_record *here, const struct scenario *ch
     if (!run_once(changed, here->result.seed, events_max, NULL, &diff->record, failure))
         return false;
     const size_t most = (size_t) here->result.election_count + diff->record.result.election_count;
-    diff->pairs = calloc(most + 1, sizeof *diff->pairs);
-    if (diff->pairs == NULL) {
-        run_record_free(&diff->record);
-        return failure_set(failure, "out of memory");
-    }
+    diff->pairs = memory_array(most, sizeof *diff->pairs);
     diff->count = elections_pair(&here->result, &diff->record.result, diff->pairs);
     return true;
 }

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/builder.h"
+#include "analysis/base/memory.h"
 #include "analysis/explain/election/candidacy.h"
 #include "analysis/explain/outage/explain.h"
 #include "analysis/explain/outage/history.h"
@@ -79,9 +79,8 @@ static void book(struct accountant *a, struct outage_part piece, struct sim_rang
            && !have_one_name(a->record->scenario, &account->parts[i], &piece, node))
         i++;
     piece.begin = time.min;
-    if (i == account->count
-        && !ARRAY_APPEND(&account->arena, account->parts, account->count, piece))
-        return;
+    if (i == account->count)
+        ARRAY_APPEND(&account->arena, account->parts, account->count, piece);
     struct outage_part *part = &account->parts[i];
     part->begin = time.min < part->begin ? time.min : part->begin;
     part->duration += time.max - time.min;
@@ -122,7 +121,7 @@ static void gather_rest(struct accountant *a, sim_ns length)
         else
             account->parts[kept++] = part;
     }
-    sim_assert(sum == length || account->arena.failed);
+    sim_assert(sum == length);
     if (kept > 1)
         qsort(account->parts, kept, sizeof *account->parts, by_begin);
     account->count = kept;
@@ -249,11 +248,8 @@ static void book_origin(struct accountant *a, const struct record *r)
 static void walk(struct accountant *a, const struct record *last)
 {
     const struct history *h = a->history;
-    sim_ns *totals
-        = calloc(2 * (size_t) a->record->scenario->algorithm->timer_count + 1, sizeof(sim_ns));
-    a->account->arena.failed |= totals == NULL;
-    if (totals == NULL)
-        return;
+    sim_ns *totals = memory_array(2 * (size_t) a->record->scenario->algorithm->timer_count + 1,
+                                  sizeof(sim_ns));
     for (const struct record *r = last; r != NULL && r->at > a->period.min;
          r = outage_step_back(h, r))
         if (r->kind == RECORD_TIMER_FIRED)
@@ -527,11 +523,10 @@ static bool book_whole(struct accountant *a, const struct outage *outage, struct
     return book_with_leader(a, outage, at, failure);
 }
 
-static bool close_account(struct accountant *a, sim_ns length, struct failure *failure)
+static void close_account(struct accountant *a, sim_ns length)
 {
     gather_rest(a, length);
     account_put_into_words(a->account, a->record);
-    return arena_check(&a->account->arena, failure);
 }
 
 bool account_find(const struct run_record *record, const struct outage *outage,
@@ -540,8 +535,10 @@ bool account_find(const struct run_record *record, const struct outage *outage,
     struct accountant a
         = {.record = record, .account = account, .blamed = blame->fault, .second = blame->second};
     *account = (struct account){.is_of_writes = outage->kind == OUTAGE_OF_WRITES};
-    return book_whole(&a, outage, failure)
-           && close_account(&a, outage->end - outage->begin, failure);
+    if (!book_whole(&a, outage, failure))
+        return false;
+    close_account(&a, outage->end - outage->begin);
+    return true;
 }
 
 bool account_of_several(const struct run_record *record, const struct outage *outages,
@@ -561,7 +558,8 @@ bool account_of_several(const struct run_record *record, const struct outage *ou
         else if (!book_whole(&a, &outages[i], failure))
             return false;
     }
-    return close_account(&a, length, failure);
+    close_account(&a, length);
+    return true;
 }
 
 bool account_of_election(const struct run_record *record, const struct election_row *row,

@@ -512,8 +512,7 @@ bool outage_explain(const struct run_record *record, uint32_t number, uint32_t k
     good = counterfactuals_close(&s.runs, failure) && good;
     explained->summary = builder_close(&summary);
     history_clear(&s.history);
-    good = good && account_find(record, &outage, &explained->blame, &explained->account, failure);
-    return good && arena_check(&explained->chain.arena, failure);
+    return good && account_find(record, &outage, &explained->blame, &explained->account, failure);
 }
 
 void outage_explained_clear(struct outage_explained *explained)

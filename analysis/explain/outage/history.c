@@ -2,7 +2,6 @@
 
 #include "algorithms/shared/waits.h"
 #include "analysis/base/array.h"
-#include "analysis/base/builder.h"
 #include "analysis/explain/blame/blame.h"
 #include "analysis/explain/past/replay.h"
 #include "sim/engine/inspect.h"
@@ -35,7 +34,7 @@ static void count_nodes(struct watcher *t, const struct world *w, sim_ns at)
     const struct blockage now
         = {.begin = at, .end = SIM_FOREVER, .fault = t->fault, .first = quorum_loss_now(w)};
     if (open == NULL && now.first.nodes != NULL)
-        (void) ARRAY_APPEND(&found->arena, found->blockages, found->blockage_count, now);
+        ARRAY_APPEND(&found->arena, found->blockages, found->blockage_count, now);
     else if (open != NULL && now.first.nodes == NULL)
         open->end = at;
     else if (open != NULL && open->begin == at)
@@ -110,9 +109,7 @@ bool outage_history_find(const struct run_record *record, struct sim_range outag
                         .outage = outage,
                         .changed_at = TIME_NONE};
     const struct observer observer = {&t, t.history.interest, on_record, on_end};
-    return replay_observed(record, &observer, failure)
-           && (!found->history.out_of_memory || failure_set(failure, "out of memory"))
-           && arena_check(&found->arena, failure);
+    return replay_observed(record, &observer, failure);
 }
 
 void outage_history_clear(struct outage_history *found)

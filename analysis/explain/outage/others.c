@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "analysis/base/memory.h"
 #include "analysis/record/origins.h"
 
 #define NEGLIGIBLE_SHARE 10 /* the others need at least 1/10 of the total */
@@ -30,9 +31,7 @@ bool other_outages_find(const struct run_record *record, const struct outage *ex
                         struct account *account, struct failure *failure)
 {
     *account = (struct account){.count = 0};
-    struct outage *others = calloc(outage_total(record), sizeof *others);
-    if (others == NULL)
-        return failure_set(failure, "out of memory");
+    struct outage *others = memory_array(outage_total(record), sizeof *others);
     uint32_t count = 0;
     sim_ns sum = 0;
     for (uint32_t i = 1; i < outage_total(record); i++) {

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/memory.h"
 #include "sim/faults/schedule/hiccups.h"
 
 #define WANTED                                                                                     \
@@ -11,18 +12,11 @@
 
 /* Appends a record without its body. A sweep reuses one history for all runs, and ARRAY_APPEND
  * would lose the capacity at each reset. */
-static void keep(struct history *h, struct record **items, size_t *count, size_t *capacity,
-                 const struct record *r)
+static void keep(struct record **items, size_t *count, size_t *capacity, const struct record *r)
 {
     if (*count == *capacity) {
-        size_t larger = *capacity * 2 + 1024;
-        struct record *grown = realloc(*items, larger * sizeof **items);
-        if (grown == NULL) {
-            h->out_of_memory = true;
-            return;
-        }
-        *items = grown;
-        *capacity = larger;
+        *capacity = *capacity * 2 + 1024;
+        *items = memory_resize(*items, *capacity, sizeof **items);
     }
     (*items)[*count] = *r;
     (*items)[(*count)++].body = NULL;
@@ -42,10 +36,10 @@ static void on_record(void *context, const struct world *w, const struct record 
 {
     struct history *h = context;
     (void) w;
-    if (h->out_of_memory || h->too_many || (h->to > 0 && r->at > h->to))
+    if (h->too_many || (h->to > 0 && r->at > h->to))
         return;
     if ((LASTING_CHANGES >> r->kind & 1) != 0)
-        keep(h, &h->changes, &h->change_count, &h->change_capacity, r);
+        keep(&h->changes, &h->change_count, &h->change_capacity, r);
     h->change_kinds |= LASTING_CHANGES & UINT64_C(1) << r->kind;
     h->skipped |= r->at < h->from;
     if (r->at < h->from || (h->filter != NULL && !h->filter(h->filter_context, r)))
@@ -54,7 +48,7 @@ static void on_record(void *context, const struct world *w, const struct record 
         drop_older_half(h);
     h->too_many = h->count == h->capacity && h->count >= HISTORY_RECORDS_MAX;
     if (!h->too_many)
-        keep(h, &h->records, &h->count, &h->capacity, r);
+        keep(&h->records, &h->count, &h->capacity, r);
 }
 
 /* Only now is it known which stalls keep their rows. */
@@ -82,7 +76,7 @@ void history_reset(struct history *h)
 {
     h->count = h->change_count = 0;
     h->change_kinds = 0;
-    h->out_of_memory = h->too_many = h->skipped = false;
+    h->too_many = h->skipped = false;
 }
 
 void history_clear(struct history *h)

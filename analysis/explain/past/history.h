@@ -29,7 +29,7 @@ struct history {
     /* Selects the records to keep within that time; NULL: all. */
     bool (*filter)(void *context, const struct record *r);
     void *filter_context;
-    bool out_of_memory, too_many;
+    bool too_many;
     bool skipped; /* there were records before `from` */
 };
 

@@ -125,7 +125,7 @@ static void on_arrival(void *context, const struct world *w, const struct record
     append_data(d.text, bytes + skipped, length - skipped);
     if (head != NULL)
         memcpy(head->text, d.text, sizeof d.text);
-    p->out_of_memory |= !ARRAY_APPEND(NULL, p->list, p->count, d);
+    ARRAY_APPEND(NULL, p->list, p->count, d);
 }
 
 bool packets_find(struct packets *p, const struct run_record *record, sim_ns until,
@@ -133,8 +133,7 @@ bool packets_find(struct packets *p, const struct run_record *record, sim_ns unt
 {
     const struct observer observer = {p, INTEREST(DELIVERED), on_arrival, NULL};
     p->until = until;
-    return replay_observed(record, &observer, failure)
-           && (!p->out_of_memory || failure_set(failure, "out of memory"));
+    return replay_observed(record, &observer, failure);
 }
 
 static int compare_with(const void *number, const void *packet)

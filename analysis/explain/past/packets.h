@@ -18,7 +18,6 @@ struct packets {
     } * list;
     size_t count;
     sim_ns until;
-    bool out_of_memory;
 };
 
 /* Repeats the run, and keeps the latest packets up to a time. False: *failure says why. */

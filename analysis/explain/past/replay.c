@@ -15,8 +15,7 @@ bool replay_history(const struct run_record *record, struct sim_range window, st
     history_reset(h);
     h->from = window.min;
     h->to = window.max;
-    return replay_observed(record, &observer, failure)
-           && (!h->out_of_memory || failure_set(failure, "out of memory"));
+    return replay_observed(record, &observer, failure);
 }
 
 struct inspection {

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "analysis/base/array.h"
+#include "analysis/base/memory.h"
 #include "analysis/explain/past/replay.h"
 #include "analysis/record/origins.h"
 #include "analysis/runner/summary/own_words.h"
@@ -29,7 +30,6 @@ struct watch {
     size_t *open;               /* by member: the index of its ballot, plus 1; or 0 */
     struct exchange *exchanges; /* by candidate and voter */
     uint64_t last_delivery;
-    bool out_of_memory;
 };
 
 static struct exchange *exchange_of(const struct watch *x, node_id candidate, node_id voter)
@@ -137,10 +137,7 @@ static void begin_ballot(struct watch *x, const struct world *w, const struct re
                              .is_pre_vote = r->kind == RECORD_PRE_CAMPAIGNED,
                              .outcome = others_can_lead(w, r->node) ? BALLOT_HOPELESS : BALLOT_OPEN,
                              .reason = ROUND_OTHER};
-    if (!ARRAY_APPEND(NULL, x->ballots->all, x->ballots->count, b)) {
-        x->out_of_memory = true;
-        return;
-    }
+    ARRAY_APPEND(NULL, x->ballots->all, x->ballots->count, b);
     x->open[r->node] = x->ballots->count;
     for (node_id id = 0; id < x->scenario->nodes; id++) {
         struct exchange *e = exchange_of(x, r->node, id);
@@ -230,13 +227,12 @@ bool ballots_find(const struct run_record *record, struct ballots *ballots, stru
         return true;
     struct watch x = {.scenario = s,
                       .ballots = ballots,
-                      .open = calloc(s->nodes, sizeof *x.open),
-                      .exchanges = calloc((size_t) s->nodes * s->nodes, sizeof *x.exchanges)};
+                      .open = memory_array(s->nodes, sizeof *x.open),
+                      .exchanges = memory_array((size_t) s->nodes * s->nodes, sizeof *x.exchanges)};
     const struct observer observer
         = {.context = &x, .interest = TRAFFIC | BEGINNINGS | ENDINGS, .on_record = on_record};
-    x.out_of_memory = x.open == NULL || x.exchanges == NULL;
-    const bool good = !x.out_of_memory && replay_observed(record, &observer, failure);
+    const bool good = replay_observed(record, &observer, failure);
     free(x.open);
     free(x.exchanges);
-    return x.out_of_memory ? failure_set(failure, "out of memory") : good;
+    return good;
 }

@@ -2,7 +2,6 @@
 
 #include <inttypes.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
 #include "analysis/explain/past/replay.h"
 #include "analysis/runner/summary/remark.h"
@@ -75,7 +74,7 @@ bool chain_add_refusals(struct chain *chain, const struct run_record *record,
                         const struct election_row *row, struct failure *failure)
 {
     if (took_one_round(row) && row->candidates <= 1)
-        return arena_check(&chain->arena, failure);
+        return true;
     struct refusals s = {.scenario = record->scenario,
                          .election = row,
                          .first_candidate = NODE_NONE,
@@ -91,5 +90,5 @@ bool chain_add_refusals(struct chain *chain, const struct run_record *record,
                  phrase_format("%" PRIu32 " more %s refused", s.count - SHOWN_MAX,
                                plural(s.count - SHOWN_MAX, "vote was", "votes were"))
                      .text);
-    return arena_check(&chain->arena, failure);
+    return true;
 }

@@ -2,7 +2,6 @@
 
 #include <inttypes.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
 #include "analysis/explain/past/replay.h"
 #include "analysis/record/phrase_node.h"
@@ -212,5 +211,5 @@ bool client_loss_explain(const struct run_record *record, const struct write_los
     add_faults(&t);
     add_elections(&t);
     add_writes(&t);
-    return add_files(&t, failure) && arena_check(&explained->chain.arena, failure);
+    return add_files(&t, failure);
 }

@@ -3,7 +3,6 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
 #include "analysis/explain/election/explain.h"
 #include "analysis/explain/election/headline.h"
@@ -433,7 +432,7 @@ bool safety_explain(const struct run_record *record, enum problem_kind problem,
     *explained = (struct safety_explained){.problem = problem};
     const bool good = add_incident(&s, problem, problems.of[problem].at);
     history_clear(&s.history);
-    return good && arena_check(&explained->chain.arena, failure);
+    return good;
 }
 
 static bool add_stale_leader(struct search *s, const struct leadership_row *old,
@@ -491,5 +490,5 @@ bool safety_explain_stale_leader(const struct run_record *record, struct chain *
     const bool good = old == NULL ? add_stale_work(&s) : add_stale_leader(&s, old, next);
     history_clear(&s.history);
     *chain = explained.chain;
-    return good && arena_check(&chain->arena, failure);
+    return good;
 }

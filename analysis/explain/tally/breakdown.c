@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/memory.h"
 #include "analysis/base/phrase.h"
 #include "analysis/explain/blame/counterfactual.h"
 #include "analysis/explain/election/chain.h"
@@ -155,26 +156,23 @@ static uint32_t count_faults(const struct run_record *record, struct counted rea
     return count;
 }
 
-static bool gather(const struct run_record *record, struct breakdown *breakdown,
+static void gather(const struct run_record *record, struct breakdown *breakdown,
                    struct counted reasons)
 {
     const struct run_result *result = &record->result;
     uint32_t nodes = scenario_node_total(record->scenario);
-    uint32_t *counts = calloc((size_t) nodes + 1, sizeof *counts);
-    bool *seen = calloc((size_t) result->fault_count + 1, sizeof *seen);
-    breakdown->groups = calloc(result->election_count, sizeof *breakdown->groups);
-    bool good = counts != NULL && seen != NULL && breakdown->groups != NULL;
-    for (uint32_t i = 0; good && i < reasons.count; i++)
+    uint32_t *counts = memory_array((size_t) nodes + 1, sizeof *counts);
+    bool *seen = memory_array((size_t) result->fault_count + 1, sizeof *seen);
+    breakdown->groups = memory_array(result->election_count, sizeof *breakdown->groups);
+    for (uint32_t i = 0; i < reasons.count; i++)
         group_of(breakdown, record, &reasons.of[i])->elections++;
-    for (uint32_t i = 0; good && i < breakdown->group_count; i++) {
+    for (uint32_t i = 0; i < breakdown->group_count; i++) {
         find_node(record, reasons, &breakdown->groups[i], counts, nodes);
         breakdown->groups[i].faults = count_faults(record, reasons, &breakdown->groups[i], seen);
     }
-    if (good)
-        qsort(breakdown->groups, breakdown->group_count, sizeof *breakdown->groups, by_size);
+    qsort(breakdown->groups, breakdown->group_count, sizeof *breakdown->groups, by_size);
     free(counts);
     free(seen);
-    return good;
 }
 
 static bool share_entry(const struct election_group *a, const struct election_group *b)
@@ -235,14 +233,13 @@ bool breakdown_explain(const struct run_record *record, struct breakdown *breakd
     sim_assert(breakdown_applies(&record->result));
     *breakdown = (struct breakdown){.elections = elections_counted(&record->result, false),
                                     .failed = elections_counted(&record->result, true)};
-    struct reason *reasons = calloc(record->result.election_count, sizeof *reasons);
-    bool good = reasons != NULL || failure_set(failure, "out of memory");
-    good = good && reasons_find(record, reasons, failure)
-           && reasons_complete(record, reasons, failure)
-           && (gather(record, breakdown, keep_counted(&record->result, breakdown, reasons))
-               || failure_set(failure, "out of memory"));
-    if (good)
+    struct reason *reasons = memory_array(record->result.election_count, sizeof *reasons);
+    const bool good
+        = reasons_find(record, reasons, failure) && reasons_complete(record, reasons, failure);
+    if (good) {
+        gather(record, breakdown, keep_counted(&record->result, breakdown, reasons));
         find_main(record, breakdown, reasons);
+    }
     free(reasons);
     return good && test_main(record, breakdown, failure);
 }

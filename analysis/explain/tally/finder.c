@@ -2,13 +2,13 @@
 
 #include <stdlib.h>
 
+#include "analysis/base/memory.h"
 #include "analysis/explain/outage/explain.h"
 
 static void *open_history(struct observer *observer)
 {
-    struct history *h = calloc(1, sizeof *h);
-    if (h != NULL)
-        *observer = history_observer(h);
+    struct history *h = memory_array(1, sizeof *h);
+    *observer = history_observer(h);
     return h;
 }
 
@@ -50,7 +50,7 @@ static bool find_causes(const void *history, const struct run_record *record, ui
     const struct history *h = history;
     const struct run_result *result = &record->result;
     struct counterfactuals x = {.record = record};
-    if (h->out_of_memory || h->too_many)
+    if (h->too_many)
         return false;
     for (uint32_t i = 0; i < result->election_count; i++) {
         struct explanation e = explain_election(h, record->scenario, result, &result->elections[i]);

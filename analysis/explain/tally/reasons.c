@@ -109,9 +109,7 @@ bool reasons_find(const struct run_record *record, struct reason *reasons, struc
     s.keeper = history_observer(&s.history);
     struct observer observer
         = {.context = &s, .interest = s.keeper.interest, .on_record = on_record};
-    bool good = replay_observed(record, &observer, failure);
-    if (good && s.history.out_of_memory)
-        good = failure_set(failure, "out of memory");
+    const bool good = replay_observed(record, &observer, failure);
     while (good && s.next < record->result.election_count)
         explain_next(&s);
     history_clear(&s.history);

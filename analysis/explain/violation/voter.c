@@ -6,6 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "analysis/base/memory.h"
 #include "analysis/explain/past/replay.h"
 #include "analysis/record/message_fields.h"
 #include "sim/cluster/needs.h"
@@ -205,9 +206,7 @@ bool violation_voter_add(struct search *s, const struct violation_row *v)
     const bool are_members = v->node < scenario->nodes && v->other_node < scenario->nodes;
     if (!has_two || !are_members || needs_of(scenario).what != NEEDS_MAJORITY)
         return true;
-    struct support *all = calloc(2 * (size_t) scenario->nodes, sizeof *all);
-    if (all == NULL)
-        return failure_set(s->failure, "out of memory");
+    struct support *all = memory_array(2 * (size_t) scenario->nodes, sizeof *all);
     for (size_t i = 0; i < 2; i++) {
         wins[i].of = all + i * scenario->nodes;
         find_support(s, &wins[i]);

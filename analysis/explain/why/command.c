@@ -163,16 +163,19 @@ static bool print_fix(const struct answer *a, struct prevention *prevention)
     if (is_narrowed(a->request) || a->request->skips_advice)
         return true;
     struct run_advice *advice = run_advice_find(a->record, &a->overview->options, a->failure);
+    if (advice == NULL)
+        return false;
     bool good = true;
-    if (advice != NULL && a->json != NULL) {
+    if (a->json != NULL) {
         struct scenario *fixed = run_advice_apply(advice);
         run_advice_write_json(a->json, advice);
         good = fixed == NULL || prevention_find(a->record, fixed, prevention, a->failure);
         scenario_free(fixed);
-    } else if (advice != NULL) {
+    } else {
         run_advice_print(text_out(), advice);
     }
-    return run_advice_close(advice, a->failure) && good;
+    run_advice_close(advice);
+    return good;
 }
 
 /* A safety problem, which is explained step by step. At most one member is not NULL. */
@@ -449,7 +452,6 @@ static enum exit_status explain(const struct why_request *request, struct run_re
         good = is_plain ? explain_all(&a) : explain_run(&a);
     if (explains && !request->json && !is_plain)
         why_print_misses(record, "\n", "", &overview.arena);
-    good = good && arena_check(&overview.arena, &failure);
     why_overview_clear(&overview);
     expression_free(unwanted);
     return good ? EXIT_WELL : cli_fail_with(&failure);

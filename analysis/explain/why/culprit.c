@@ -50,7 +50,6 @@ static bool measure(const struct culprit_search *search, const struct override *
     struct diagnostics refusal = {0};
     struct scenario *changed
         = scenario_changed(search->record->scenario, change, change != NULL, &refusal);
-    search->arena->failed |= refusal.out_of_memory;
     diagnostics_clear(&refusal);
     struct run_record there = {0};
     bool counts

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/base/memory.h"
 #include "analysis/base/phrase.h"
 #include "analysis/explain/outage/obstacles.h"
 #include "analysis/explain/rounds/refusals.h"
@@ -88,9 +89,7 @@ static bool prefer_example(const struct scope *scope, const struct ranked_entry 
 {
     const struct run_result *result = &scope->record->result;
     const struct election_row *usual = *row;
-    struct reason *reasons = calloc(result->election_count, sizeof *reasons);
-    if (reasons == NULL)
-        return failure_set(failure, "out of memory");
+    struct reason *reasons = memory_array(result->election_count, sizeof *reasons);
     const bool good = reasons_find(scope->record, reasons, failure);
     unsigned most = 0;
     for (uint32_t i = 0; good && i < result->election_count; i++) {
@@ -139,7 +138,7 @@ static bool find_blockage(const struct run_record *record, struct why_election *
     const bool good
         = obstacles_print(builder_open(&b, &found->chain.arena), record, middle, failure);
     found->obstacles = builder_close(&b);
-    return good && arena_check(&found->chain.arena, failure);
+    return good;
 }
 
 bool why_election_find(const struct scope *scope, const uint64_t *number,

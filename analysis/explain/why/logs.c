@@ -56,9 +56,6 @@ void why_logs_json(struct json *j, const struct scenario *scenario)
     struct arena arena = {0};
     struct assumptions list = {0};
     assumptions_add(&list, &arena, scenario, COVERS_FAULTS | COVERS_TIMEOUTS);
-    if (arena.failed) /* an empty list would say that nothing is a guess */
-        json_text(j, "assumptions", NULL);
-    else
-        assumptions_json(j, &list);
+    assumptions_json(j, &list);
     arena_free(&arena);
 }

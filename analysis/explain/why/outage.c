@@ -31,10 +31,8 @@ static bool list_all(const struct run_record *record, uint64_t number, struct fa
     if (total > LISTED_MAX)
         fprintf(out, "\n  and %" PRIu32 " more, up to --outage %" PRIu32, total - LISTED_MAX,
                 total - 1);
-    const char *list = builder_close(&b);
-    if (arena_check(&arena, failure))
-        failure_set_user(failure, "the run has no outage %" PRIu64 ". It has these:%s", number,
-                         list);
+    failure_set_user(failure, "the run has no outage %" PRIu64 ". It has these:%s", number,
+                     builder_close(&b));
     arena_free(&arena);
     return false;
 }

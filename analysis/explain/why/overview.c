@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/base/memory.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
 #include "analysis/explain/advice/of_run.h"
@@ -28,8 +29,6 @@ bool why_overview_find(const struct run_record *record, const struct goal_option
     for (unsigned i = o->goals.count; i-- > 0;)
         if (user_goal_fails(&o->goals, &o->goals.all[i], record))
             o->failed = &o->goals.all[i];
-    if (!arena_check(&o->arena, failure))
-        return false;
     if (options->unwanted == NULL || o->failed == o->goals.all)
         return true;
     return failure_set_user(failure,
@@ -91,9 +90,7 @@ static bool check_chance(const struct scope *scope, enum measure measure, struct
     const struct run_result *r = &scope->record->result;
     if (ranking->count == 0 || ranking->whole.of[measure] == 0)
         return true;
-    struct reason *reasons = calloc(r->election_count, sizeof *reasons);
-    if (reasons == NULL)
-        return failure_set(failure, "out of memory");
+    struct reason *reasons = memory_array(r->election_count, sizeof *reasons);
     const bool good = reasons_find(scope->record, reasons, failure);
     int64_t by_random_loss = 0;
     for (uint32_t i = 0; good && i < r->election_count; i++)

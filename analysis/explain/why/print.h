@@ -20,8 +20,7 @@ void why_print_hidden_stall(const struct run_record *record, const char *before,
 /* Names what a client has lost or could not check, the mishaps of real servers, and a limit that
  * ended the run. */
 void why_print_untested(const struct run_record *record);
-/* Names the faults that did not happen or had no effect; or prints nothing. The arena records a
- * lack of memory. */
+/* Names the faults that did not happen or had no effect; or prints nothing. */
 void why_print_misses(const struct run_record *record, const char *before, const char *after,
                       struct arena *arena);
 
@@ -31,7 +30,7 @@ void why_json_counterfactual(struct json *j, const struct election_diff *diff);
 /* Prints the groups as a table, and an empty line. */
 void why_breakdown_print(FILE *out, const struct run_record *record,
                          const struct breakdown *breakdown);
-/* Writes the member `storm`. The arena records a lack of memory. */
+/* Writes the member `storm`. */
 void why_breakdown_json(struct json *j, const struct run_record *record,
                         const struct breakdown *breakdown, const struct prevention *prevention,
                         struct arena *arena);

@@ -1,9 +1,9 @@
 #include "analysis/explain/why/step.h"
 
 #include <inttypes.h>
-#include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/builder.h"
 #include "analysis/base/text.h"
 #include "analysis/explain/blame/counterfactual.h"
 #include "analysis/explain/election/chain.h"
@@ -38,7 +38,6 @@ struct events {
     struct record input; /* the latest one, with its body below */
     uint64_t body[MESSAGE_BODY_MAX / sizeof(uint64_t)];
     uint64_t shown_input; /* the record that the last line begins with, or NO_RECORD */
-    bool out_of_memory;
 };
 
 /* ---- The events before the failure ----------------------------------------------------------- */
@@ -60,21 +59,15 @@ static void append(struct line *line, const char *text)
         memcpy(line->text + used, "…", sizeof "…");
 }
 
-static void append_event(struct events *e, struct line *line, const char *before,
+static void append_event(const struct events *e, struct line *line, const char *before,
                          const struct record *r)
 {
-    char *text = NULL;
-    size_t length;
-    FILE *out = open_memstream(&text, &length);
-    if (out != NULL)
-        trace_event_write(out, e->record->scenario, r);
-    if (out != NULL && fclose(out) == 0 && text != NULL) {
-        append(line, before);
-        append(line, text);
-    } else {
-        e->out_of_memory = true;
-    }
-    free(text);
+    struct arena arena = {0};
+    struct builder b;
+    trace_event_write(builder_open(&b, &arena), e->record->scenario, r);
+    append(line, before);
+    append(line, builder_close(&b));
+    arena_free(&arena);
 }
 
 /* Lists a fault before its effects, and a wait after its end. False: the failed step is over. */
@@ -220,8 +213,6 @@ bool why_step(const struct run_record *record, const struct problem_table *summa
         = {&e, INPUTS | DECISIONS | OF_PROCESSES | INTEREST(SENT), on_record, on_end};
     if (!replay_observed(record, &observer, failure))
         return false;
-    if (e.out_of_memory)
-        return failure_set(failure, "out of memory");
     struct counterfactuals x = {.record = record};
     const struct needed needed = find_needed(&x);
     if (!counterfactuals_close(&x, failure))

@@ -1,6 +1,5 @@
 #include "analysis/operate/advice/adviser.h"
 
-#include "analysis/base/builder.h"
 #include "analysis/explain/advice/thresholds.h"
 #include "scenarios/language/read/assumed.h"
 
@@ -37,9 +36,9 @@ static bool leave_out_faults(struct adviser *a, struct failure *failure)
         fix_changes_set(&changes, "expect", "[]");
         fix_changes_set(&changes, "objectives", "[]");
     }
-    a->own = change_apply(a->scenario, &changes, &a->cache_arena);
+    a->own = change_require(a->scenario, &changes, failure);
     if (a->own == NULL)
-        return failure_set(failure, "out of memory");
+        return false;
     a->scenario = a->own;
     return true;
 }
@@ -49,8 +48,7 @@ bool adviser_choose(struct adviser *a, struct failure *failure)
     struct table_request request = a->request.table;
     if (!testbed_accepts(a->scenario, failure) || !leave_out_faults(a, failure))
         return false;
-    if (!stalls_open(&a->stalls, a->scenario))
-        return failure_set(failure, "out of memory");
+    stalls_open(&a->stalls, a->scenario);
     request.scenario = a->scenario;
     request.budget = &a->budget;
     request.stall = (sim_ns) (a->request.min_tolerance * 1e9);

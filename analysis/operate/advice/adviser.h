@@ -8,7 +8,7 @@
  *                 && adviser_measure_rows(&adviser, false, failure);
  *     adviser_close(&adviser);
  *
- * All texts live in the table's arena, which records a lack of memory. */
+ * All texts live in the table's arena. */
 #ifndef CONCLAVE_OPERATE_ADVICE_ADVISER_H
 #define CONCLAVE_OPERATE_ADVICE_ADVISER_H
 

@@ -1,5 +1,5 @@
 /* The adviser's answer as lines and as JSON, for `tune`, `review` and `survive`. The table's arena
- * owns all texts, and records a lack of memory. */
+ * owns all texts. */
 #ifndef CONCLAVE_OPERATE_ADVICE_ANSWER_H
 #define CONCLAVE_OPERATE_ADVICE_ANSWER_H
 

@@ -1,7 +1,6 @@
 /* Finds the fault groups that cause a finding, by running the scenario without some of them. */
 #include "analysis/operate/advice/adviser.h"
 
-#include "analysis/base/builder.h"
 #include "analysis/explain/advice/thresholds.h"
 
 #define BLAMED_MAX 3 /* a longer list is no more useful than "the faults" */
@@ -41,7 +40,7 @@ static bool run_without(struct omissions *x, uint8_t bits, bool is_fresh)
                                  x->failure,
                                  omit,
                                  &(struct omission){x->adviser, bits}};
-    return arena_check(&t->arena, x->failure) && column->measure(&job, column);
+    return column->measure(&job, column);
 }
 
 static bool is_evident(const struct cell *cell, unsigned symptom)
@@ -107,8 +106,6 @@ bool adviser_blame(struct adviser *a, struct failure *failure)
 {
     struct advice_table *t = &a->table;
     faults_group(&a->faults, a->scenario, true, &t->arena);
-    if (!arena_check(&t->arena, failure))
-        return false;
     const uint8_t all = (uint8_t) ((1u << a->faults.count) - 1);
     /* A standard failure replaces the faults, but keeps the links and the disks. */
     const uint8_t hardware

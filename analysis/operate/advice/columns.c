@@ -1,7 +1,6 @@
 /* The columns of the table that need a testbed. */
 #include "analysis/operate/advice/adviser.h"
 
-#include "analysis/base/builder.h"
 #include "analysis/operate/advice/year/stall_year.h"
 
 #define SCREEN_PHASES 16u
@@ -111,9 +110,8 @@ bool adviser_year_of_stalls(const struct adviser *a, struct testbed *testbed,
     /* More members have more machines that stall. */
     struct stalls stalls;
     const struct stall_sample sample = {a->request.failures, YEARS, YEAR_REPEATS};
-    const bool good = stalls_open(&stalls, testbed->source)
-                          ? stalls_year(&stalls, testbed, sample, year, failure)
-                          : failure_set(failure, "out of memory");
+    stalls_open(&stalls, testbed->source);
+    const bool good = stalls_year(&stalls, testbed, sample, year, failure);
     stalls_close(&stalls);
     return good;
 }

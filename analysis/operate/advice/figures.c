@@ -4,7 +4,6 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/explain/advice/rows.h"
 #include "analysis/explain/advice/thresholds.h"
 #include "analysis/operate/advice/year/stall_year.h"
@@ -78,12 +77,11 @@ static bool add_row(struct adviser *a, struct row *row, const struct crash *cras
     if (adviser_figures(a, row) != NULL)
         return true;
     struct figures *f = &a->rows[a->row_count++];
-    *f = (struct figures){row,
-                          .scenario = change_apply(a->scenario, &row->changes, &a->table.arena)};
+    *f = (struct figures){row, .scenario = change_require(a->scenario, &row->changes, failure)};
     if (crash != NULL)
         f->crash = *crash;
     row->crash = &f->crash;
-    return f->scenario != NULL ? measure(a, f, failure) : failure_set(failure, "out of memory");
+    return f->scenario != NULL && measure(a, f, failure);
 }
 
 /* ---- The rows -------------------------------------------------------------------------------- */

@@ -246,5 +246,5 @@ bool alert_rules_plan(struct alert_rules *rules, const struct survey *survey, st
         rules->of[kind].name = rule_name(arena, t->system->name, kind);
         rules->count++;
     }
-    return !failure->set && arena_check(arena, failure);
+    return !failure->set;
 }

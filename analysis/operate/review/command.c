@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/base/interrupt.h"
 #include "analysis/base/output.h"
 #include "analysis/base/text.h"
@@ -30,8 +29,7 @@ static bool write_files(const struct review_request *request, const struct revie
             all);
     if (files->alerts.file != NULL)
         alert_rules_write(files->alerts.file, &all->list[0].alerts);
-    return surveys_check(&all->surveys, failure)
-           && (files->page.file == NULL || output_flush(&files->page, failure))
+    return (files->page.file == NULL || output_flush(&files->page, failure))
            && (files->alerts.file == NULL || output_flush(&files->alerts, failure));
 }
 
@@ -118,8 +116,7 @@ static enum exit_status review_all(const struct review_request *request, struct 
     const bool is_written = good && open_files(request, &files, &failure)
                             && write_files(request, all, &files, &failure);
     const bool is_kept = close_files(&files, is_written, &failure);
-    enum exit_status status
-        = good && !all->surveys.arena->failed ? conclude(request, all) : EXIT_MACHINE;
+    enum exit_status status = good ? conclude(request, all) : EXIT_MACHINE;
     if (!is_kept)
         status = cli_fail_with(&failure);
     for (unsigned i = 0; i < *count; i++)
@@ -138,8 +135,6 @@ enum exit_status review_cluster(const struct review_request *request)
            &arena,
            .only_alerts = request->quiet && !request->json && request->page == NULL};
     struct reviews *all = arena_take(&arena, sizeof *all);
-    if (all == NULL)
-        return cli_fail(EXIT_MACHINE, "out of memory");
     enum exit_status status = requirements_read(&options.required, &request->require, &arena);
     if (status == EXIT_WELL)
         status = review_input_read(&all->input, &request->import, &request->plan, &arena);

@@ -134,7 +134,7 @@ static void add_settings(struct procedure_fit *fit, const struct review *review,
         d.item = review->cluster != NULL ? item_in_files(review->cluster, d.name, rule) : NULL;
         d.is_set = d.item != NULL || is_in_scenario(system, d.name, rule);
         fit->fits &= d.is_tried || !d.is_set;
-        (void) ARRAY_APPEND(review->arena, fit->settings, fit->setting_count, d);
+        ARRAY_APPEND(review->arena, fit->settings, fit->setting_count, d);
     }
 }
 
@@ -191,7 +191,6 @@ static struct procedure_fit procedure_fit_of(const struct review *review, const 
     add_settings(&fit, review, yaml_find(depends_on, "tried", NULL), true);
     add_settings(&fit, review, yaml_find(depends_on, "untried", NULL), false);
     check_versions(&(struct version_check){&fit, review, yaml_find(entry, "tried_versions", NULL)});
-    review->arena->failed |= review->cluster != NULL && review->cluster->arena.failed;
     return fit;
 }
 
@@ -219,8 +218,6 @@ static void read_entry(const struct review *review, const struct yaml *entry, st
     const bool is_list = action->kind == YAML_LIST;
     const unsigned count = 1 + (is_list ? action->count : 1);
     struct step *steps = arena_array(review->arena, count, sizeof *steps);
-    if (steps == NULL)
-        return;
     into->fit = procedure_fit_of(review, entry);
     steps[0] = step_of(part_of(entry, "recognise"), into->fit.fits);
     for (unsigned i = 1; i < count; i++)
@@ -341,8 +338,6 @@ static void put_procedure(const struct sheet *p, const struct review *review,
                           const struct recovery *r)
 {
     struct sheet_step *steps = arena_array(p->arena, r->step_count, sizeof *steps);
-    if (steps == NULL)
-        return;
     for (unsigned i = 0; i < r->step_count; i++)
         steps[i] = for_page(p->arena, r, i);
     if (r->fit.fits)

@@ -25,7 +25,7 @@ static void add_step(struct planning *p, struct change_step step)
     const char *wait_for = yaml_text_of(p->change, "wait_for");
     if (wait_for != NULL && strstr(step.words.where, wait_for) != NULL)
         step.wait_for = wait_for;
-    (void) ARRAY_APPEND(p->steps->arena, p->steps->list, p->steps->count, step);
+    ARRAY_APPEND(p->steps->arena, p->steps->list, p->steps->count, step);
 }
 
 /* ---- The settings that change ---------------------------------------------------------------- */
@@ -218,8 +218,7 @@ struct change_steps change_steps_of(struct advice_table *table, const struct row
                                     const struct fix_changes *changes, struct cluster *cluster)
 {
     const struct translation *system = scenario_translation(table->bench.scenario);
-    struct arena *arena = &table->arena;
-    struct change_steps steps = {.cluster = cluster, .arena = arena};
+    struct change_steps steps = {.cluster = cluster, .arena = &table->arena};
     if (system == NULL)
         return steps;
     steps.placeholders = yaml_find(system->system->file, "placeholders", NULL);
@@ -239,6 +238,5 @@ struct change_steps change_steps_of(struct advice_table *table, const struct row
         if (same == i && p.ways[i] != NULL)
             add_way(&p, p.ways[i]);
     }
-    arena->failed |= cluster != NULL && cluster->arena.failed;
     return steps;
 }

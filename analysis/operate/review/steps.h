@@ -23,8 +23,7 @@ struct change_steps {
     struct arena *arena;
 };
 
-/* For the row's moves, which make these changes. `cluster` can be NULL. The table's
- * arena records a lack of memory, also that of the cluster's. */
+/* For the row's moves, which make these changes. `cluster` can be NULL. */
 struct change_steps change_steps_of(struct advice_table *table, const struct row *row,
                                     const struct fix_changes *changes, struct cluster *cluster);
 

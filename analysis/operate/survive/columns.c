@@ -84,8 +84,6 @@ static unsigned add_column(const struct survey *v, size_t index, const struct pr
     const enum case_kind kind = v->cases[index].kind;
     struct line *line = arena_take(&t->arena, sizeof *line);
     struct builder b;
-    if (line == NULL)
-        return 0;
     *line = (struct line){v, index, *problems};
     case_write_line(builder_open(&b, &t->arena), v, index);
     const unsigned column = table_add_column(

@@ -37,9 +37,6 @@ struct goal_options requirements_as_goals(const struct requirements *required)
 
 enum exit_status surveys_status(const struct surveys *all)
 {
-    struct failure failure = {0};
-    if (!surveys_check(all, &failure))
-        return cli_fail_with(&failure);
     for (unsigned i = 0; i < all->count; i++)
         if (all->list[i].is_unstable || all->list[i].is_undecided
             || survey_unmet(&all->list[i]) > 0)
@@ -90,8 +87,6 @@ static enum exit_status survey_all(const struct survive_request *request, const 
            .ignores_faults = true,
            .budget = request->budget};
     struct surveys *all = arena_take(arena, sizeof *all);
-    if (all == NULL)
-        return cli_fail(EXIT_MACHINE, "out of memory");
     all->path = request->plan.load.path;
     all->arena = arena;
     struct failure failure = {0};
@@ -101,8 +96,8 @@ static enum exit_status survey_all(const struct survive_request *request, const 
     for (; good && all->count < plan->variant_count; all->count++) {
         struct survey *survey = &all->list[all->count];
         each.table.scenario = plan->scenarios[all->count];
-        good = survey_open(survey, plan->names[all->count], &each, arena, &failure)
-               && survey_one(survey, required, &failure);
+        survey_open(survey, plan->names[all->count], &each, arena);
+        good = survey_one(survey, required, &failure);
         progress_end(&progress);
         if (good && !request->quiet)
             print_variant(request, all, survey, plan->variant_count > 1);

@@ -20,8 +20,7 @@ enum exit_status survive_scenario(const struct survive_request *request);
 bool surveys_fit(const struct plan *plan, const char *command, struct failure *failure);
 /* The result borrows from *required. */
 struct goal_options requirements_as_goals(const struct requirements *required);
-/* EXIT_FAILED: a cluster does not work even without failures, or --require is not met. It also
- * calls surveys_check(). */
+/* EXIT_FAILED: a cluster does not work even without failures, or --require is not met. */
 enum exit_status surveys_status(const struct surveys *all);
 
 #endif

@@ -63,12 +63,10 @@ bool survive_draw(const struct surveys *all, const char *path, FILE *file, struc
     const unsigned count = surveys_kinds(all, kinds);
     if (count == 0)
         return failure_set_user(failure, "there is nothing to draw, because no failure was tried");
-    bool good = chart_begin(&chart);
-    if (good)
-        write_chart(all, kinds, count, &chart);
-    good = chart_finish(&chart) && good
-               ? plot_draw(&kind, &chart, plot_format_find(path), file, failure)
-               : failure_set(failure, "out of memory");
+    chart_begin(&chart);
+    write_chart(all, kinds, count, &chart);
+    chart_finish(&chart);
+    const bool good = plot_draw(&kind, &chart, plot_format_find(path), file, failure);
     chart_free(&chart);
     return good;
 }

@@ -34,14 +34,6 @@ static const char *answer_sentences(const struct survey *v)
     return advice_sentences(&v->adviser->table, &lines, 0, lines.count, "\n");
 }
 
-bool surveys_check(const struct surveys *all, struct failure *failure)
-{
-    for (const struct survey *v = all->list; v < all->list + all->count; v++)
-        if (v->adviser != NULL && !arena_check(&v->adviser->table.arena, failure))
-            return false;
-    return arena_check(all->arena, failure);
-}
-
 static const char *command_of(const struct printer *p, const struct trial_result *result)
 {
     return trial_command(p->all->arena, &p->survey->testbed, &result->trial, p->all->path);

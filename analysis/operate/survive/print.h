@@ -15,9 +15,6 @@ struct surveys {
     struct arena *arena;
 };
 
-/* Whether their arenas have had enough memory. False: *failure says why. */
-bool surveys_check(const struct surveys *all, struct failure *failure);
-
 /* Lists the kinds of cases that at least one variant has, and returns their number. */
 unsigned surveys_kinds(const struct surveys *all, enum case_kind kinds[CASE_KIND_COUNT]);
 

@@ -193,15 +193,13 @@ static bool try_case(void *context, const struct testbed *testbed, size_t index,
 
 /* ---- All cases ------------------------------------------------------------------------------- */
 
-/* Returns who can lead, by member; NULL: out of memory. A large cluster has cases for only a
- * few members, and the leader of the worst crash must be among them. */
+/* Returns who can lead, by member. A large cluster has cases for only a few members, and the leader
+ * of the worst crash must be among them. */
 static const bool *list_cases(struct survey *v, const struct crash_sample *crashes,
                               struct arena *arena)
 {
     const struct scenario *s = v->testbed.source;
     bool *leaders = arena_array(arena, s->nodes, sizeof *leaders);
-    if (leaders == NULL)
-        return NULL;
     for (node_id id = 0; id < s->nodes; id++)
         leaders[id] = v->starts.of[id].count > 0;
     const struct trial_result *worst = NULL;
@@ -217,18 +215,17 @@ static const bool *list_cases(struct survey *v, const struct crash_sample *crash
     const size_t count = cases_list(s, leaders, NULL);
     v->cases = arena_array(arena, count, sizeof *v->cases);
     v->outcomes = arena_array(arena, count, sizeof *v->outcomes);
-    if (v->cases != NULL && v->outcomes != NULL)
-        v->case_count = cases_list(s, leaders, v->cases);
-    return v->case_count > 0 ? leaders : NULL;
+    v->case_count = cases_list(s, leaders, v->cases);
+    return leaders;
 }
 
 /* Only one member of each class has led, so the loss of another one wrongly looks harmless. Trials
  * point to their cases, so the remaining cases go into a new list. */
-static bool keep_worst_of_each_class(struct survey *v, struct arena *arena)
+static void keep_worst_of_each_class(struct survey *v, struct arena *arena)
 {
     struct failure_case *classes = arena_array(arena, v->case_count, sizeof *classes);
     size_t kept = 0;
-    for (size_t i = 0; i < v->case_count && classes != NULL; i++) {
+    for (size_t i = 0; i < v->case_count; i++) {
         size_t to = 0;
         while (to < kept
                && !cases_are_symmetric(v->testbed.source, NULL, &classes[to], &v->cases[i]))
@@ -241,7 +238,6 @@ static bool keep_worst_of_each_class(struct survey *v, struct arena *arena)
     }
     v->cases = classes;
     v->case_count = kept;
-    return classes != NULL;
 }
 
 /* If symmetric cases differ by chance, each gets the combined outcome of all their trials. */
@@ -311,8 +307,6 @@ static bool try_cases(struct survey *v, const struct crash_sample *crashes, stru
 {
     struct adviser *a = v->adviser;
     const bool *leaders = list_cases(v, crashes, v->arena);
-    if (leaders == NULL)
-        return failure_set(failure, "out of memory");
     struct work work = {v, .required = crashes->required, .crashes = crashes};
     struct testbed_tasks tasks
         = {try_case, &work, v->case_count, a->request.table.progress, .noun = "failure"};
@@ -326,22 +320,19 @@ static bool try_cases(struct survey *v, const struct crash_sample *crashes, stru
     v->case_count = tasks.done;
     for (size_t i = 0; i < v->case_count; i++)
         problems_add(&v->problems, &v->outcomes[i].problems);
-    if (!cluster_is_large(v->testbed.source))
+    if (cluster_is_large(v->testbed.source))
+        keep_worst_of_each_class(v, v->arena);
+    else
         share_among_symmetric(v, leaders);
-    else if (!keep_worst_of_each_class(v, v->arena))
-        return failure_set(failure, "out of memory");
     return true;
 }
 
-bool survey_open(struct survey *survey, const char *name, const struct adviser_request *request,
-                 struct arena *arena, struct failure *failure)
+void survey_open(struct survey *survey, const char *name, const struct adviser_request *request,
+                 struct arena *arena)
 {
     *survey = (struct survey){name, arena_take(arena, sizeof *survey->adviser), arena,
                               .testbed.source = request->table.scenario};
-    if (survey->adviser == NULL)
-        return failure_set(failure, "out of memory");
     adviser_open(survey->adviser, request);
-    return true;
 }
 
 bool survey_make(struct survey *survey, const struct requirements *required,
@@ -352,8 +343,6 @@ bool survey_make(struct survey *survey, const struct requirements *required,
     struct starts *starts = &survey->starts;
     struct crash_sample crashes = {starts, required, .arena = arena};
     starts->of = arena_array(arena, survey->testbed.source->nodes, sizeof *starts->of);
-    if (starts->of == NULL)
-        return failure_set(failure, "out of memory");
     if (!budget_optional(budget, PART_CRASH, try_crashes(survey, &crashes, failure), failure))
         return false;
     /* So many outages without a fault would mask the effect of a failure. */
@@ -415,17 +404,13 @@ static bool retry_cases(struct survey *again, const struct survey *v, size_t lin
 {
     const struct crash_sample no_crashes = {0};
     again->starts.of = arena_array(arena, again->testbed.source->nodes, sizeof *again->starts.of);
-    if (again->starts.of == NULL)
-        return failure_set(failure, "out of memory");
     if (!starts_find(&again->starts, &again->testbed, RETRY_START_SEEDS, NULL, failure))
         return false;
     const bool *leaders = list_cases(again, &no_crashes, arena);
-    if (leaders == NULL)
-        return failure_set(failure, "out of memory");
     keep_cases_of(again, v, line, leaders, arena);
     struct work work = {again, .crashes = &no_crashes};
     struct testbed_tasks tasks = {try_case, &work, .count = again->case_count};
-    return arena_check(arena, failure) && testbed_run_tasks(&again->testbed, &tasks, failure);
+    return testbed_run_tasks(&again->testbed, &tasks, failure);
 }
 
 bool survey_retry_line(const struct survey *survey, size_t index, const struct testbed *changed,
@@ -443,8 +428,7 @@ bool survey_retry_line(const struct survey *survey, size_t index, const struct t
 void survey_close(struct survey *survey)
 {
     testbed_close(&survey->testbed);
-    if (survey->adviser != NULL)
-        adviser_close(survey->adviser);
+    adviser_close(survey->adviser);
 }
 
 struct outcome survey_outcome(const struct survey *survey, enum case_kind kind)

@@ -23,12 +23,12 @@ struct survey {
     bool stops_writes[STALL_TYPE_COUNT]; /* only if the leader outlasts stalls of any length */
 };
 
-/* These functions return false if *failure says why. */
+/* A function with a `failure` returns false if *failure says why. */
 
 /* Opens the adviser, and runs nothing. The name must outlive the survey, which must not move. Call
- * survey_close() in any case. */
-bool survey_open(struct survey *survey, const char *name, const struct adviser_request *request,
-                 struct arena *arena, struct failure *failure);
+ * survey_close() afterwards. */
+void survey_open(struct survey *survey, const char *name, const struct adviser_request *request,
+                 struct arena *arena);
 bool survey_make(struct survey *survey, const struct requirements *required,
                  struct failure *failure);
 /* Adds up the problems of a changed cluster in the line that this case begins. It tries each

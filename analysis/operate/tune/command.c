@@ -64,7 +64,6 @@ static void copy_scenario(struct arena *arena, const char *text, FILE *out)
     struct diagnostics wrong = {0};
     const struct yaml *root
         = yaml_read(arena, &(struct source){"-", text, strlen(text)}, 0, &wrong);
-    arena->failed |= wrong.out_of_memory;
     diagnostics_clear(&wrong);
     if (root == NULL || !may_need_variants(root)) {
         copy_text(text, out);
@@ -160,8 +159,6 @@ static enum exit_status write_scenario(struct tune *t, const struct tune_command
     copy_scenario(&t->adviser.table.arena, t->adviser.request.table.scenario->text, out);
     write_variants(t, request, out);
     const char *text = builder_close(&b);
-    if (t->adviser.table.arena.failed)
-        return cli_fail(EXIT_MACHINE, "out of memory");
     if (!is_right(text, b.size))
         return cli_fail(EXIT_USAGE,
                         "%s: cannot add variants to a scenario in this form; write each key of the "
@@ -202,8 +199,7 @@ static enum exit_status write_file(struct tune *t, const struct tune_command_req
     enum exit_status status = EXIT_WELL;
     if (is_scenario(path))
         status = write_scenario(t, request, loaded, out.file);
-    else if (!tune_draw(t, path, out.file, &failure)
-             || !arena_check(&t->adviser.table.arena, &failure))
+    else if (!tune_draw(t, path, out.file, &failure))
         status = cli_fail_with(&failure);
     if (!output_close(&out, status == EXIT_WELL, &failure))
         return cli_fail_with(&failure);
@@ -227,7 +223,6 @@ static enum exit_status search(struct tune *t, const struct tune_command_request
                                const struct adviser_request *asked, const struct loaded *loaded)
 {
     const char *db = request->db, *path = request->output;
-    struct arena *arena = &t->adviser.table.arena;
     struct failure failure = {0};
     uint64_t stored = 0;
     FILE *ahead = request->json || request->quiet ? NULL : text_out();
@@ -244,12 +239,10 @@ static enum exit_status search(struct tune *t, const struct tune_command_request
         = path == NULL ? EXIT_WELL : write_file(t, request, loaded, path);
     if (status == EXIT_WELL)
         status = written;
-    if (!arena->failed && request->json)
+    if (request->json)
         tune_print_json(t, stdout);
-    else if (!arena->failed && !request->quiet)
+    else if (!request->quiet)
         print(t, request, is_stored ? stored : 0);
-    if (status == EXIT_WELL && !arena_check(arena, &failure))
-        return cli_fail_with(&failure);
     return status == EXIT_WELL && t->best == NULL ? EXIT_FAILED : status;
 }
 
@@ -278,8 +271,7 @@ enum exit_status tune_scenario(const struct tune_command_request *request)
     struct progress progress = progress_begin(request->quiet);
     struct requirements required = {0};
     struct tune *t = arena_take(&arena, sizeof *t);
-    enum exit_status status = t == NULL ? cli_fail(EXIT_MACHINE, "out of memory")
-                                        : requirements_read(&required, &request->require, &arena);
+    enum exit_status status = requirements_read(&required, &request->require, &arena);
     const char *text = request->unwanted;
     struct expression *unwanted
         = status == EXIT_WELL && text != NULL ? load_expression("--for", text, &status) : NULL;

@@ -1,6 +1,5 @@
 /* What `tune --db` stores. The experiments of the search differ between settings, so their runs
  * cannot stand side by side. Runs of the whole scenario can, and `replay` and `why` repeat them. */
-#include "analysis/base/builder.h"
 #include "analysis/explain/advice/settings/remedies.h"
 #include "analysis/operate/tune/tune.h"
 #include "analysis/store/stored_advice.h"
@@ -24,14 +23,14 @@ static bool store_row(struct tune *t, unsigned index, struct storing *s)
     const struct row *row = t->adviser.rows[index].row;
     const struct fix_changes changes = tune_changes_of(t, row);
     struct scenario *stored
-        = change_apply(t->adviser.request.table.scenario, &changes, &table->arena);
+        = change_require(t->adviser.request.table.scenario, &changes, s->failure);
     t->stored[index] = stored;
     if (stored == NULL)
-        return failure_set(s->failure, "out of memory");
+        return false;
     stored->variant = row_name(table, row);
     struct batch batch
         = {stored, {1, SEEDS}, .jobs = table->request.jobs, .with_candidacies = true};
-    return arena_check(&table->arena, s->failure) && batch_run(&batch, keep, s, s->failure);
+    return batch_run(&batch, keep, s, s->failure);
 }
 
 bool tune_store(struct tune *t, struct store *store, uint64_t *runs, struct failure *failure)

@@ -3,7 +3,6 @@
 
 #include <math.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/problems/mistake.h"
 #include "analysis/problems/words.h"
 
@@ -108,7 +107,7 @@ static void put_goals(struct json *j, struct advice_table *t, const struct row *
         const struct objective_verdicts *judged = &row_cell(row, column)->goals.verdicts;
         if (goal->kind == USER_REQUIRES)
             put_requirement(j, goal, result);
-        if (goal->kind == USER_OBJECTIVE && goal->index < judged->count && objectives.all != NULL)
+        if (goal->kind == USER_OBJECTIVE && goal->index < judged->count)
             objectives.all[objectives.count++] = judged->all[goal->index];
     }
     json_end(j, ']');

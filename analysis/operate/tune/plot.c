@@ -57,13 +57,12 @@ bool tune_draw(struct tune *t, const char *path, FILE *file, struct failure *fai
     if (count == 0)
         return failure_set_user(failure, "there is no trade-off to draw, because the cluster does "
                                          "not recover from a crash; leave out -o");
-    bool good = chart_begin(&chart);
+    chart_begin(&chart);
     chart.wording = t->adviser.scenario->wording;
-    if (good)
-        write_chart(points, count, &chart);
-    good = chart_finish(&chart) && good
-               ? plot_draw(plot_find("trade-off"), &chart, plot_format_find(path), file, failure)
-               : failure_set(failure, "out of memory");
+    write_chart(points, count, &chart);
+    chart_finish(&chart);
+    const bool good
+        = plot_draw(plot_find("trade-off"), &chart, plot_format_find(path), file, failure);
     chart_free(&chart);
     return good;
 }

@@ -3,7 +3,6 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "sim/cluster/times.h"
 
 #define AWAY_TIMEOUTS 6 /* of a killed or crashed leader in `kills` */
@@ -101,8 +100,6 @@ static bool find_harms(struct tune *t, struct failure *failure)
     const struct cell_job job
         = {&table->bench, written,           &table->present->pace, cell_create(&table->bench),
            DEPTH_SCREEN,  .failure = failure};
-    if (!arena_check(&table->arena, failure))
-        return false;
     const bool good = cell_run(&job, written, (struct counting){0});
     t->harms = &job.cell->problems;
     cell_close(job.cell);
@@ -117,8 +114,6 @@ static bool find_answer(struct tune *t, FILE *ahead, struct failure *failure)
     if (!is_final && !adviser_add_moves(a, failure))
         return false;
     adviser_add_answer(&t->lines, a);
-    if (!arena_check(&a->table.arena, failure))
-        return false;
     if (ahead != NULL) {
         progress_end(a->request.table.progress);
         advice_print_ahead(ahead, &t->lines);
@@ -156,7 +151,7 @@ bool tune_make(struct tune *t, const struct adviser_request *request, bool shows
     const unsigned faults = has_any_fault(a->scenario) ? COVERS_FAULTS : 0;
     assumptions_add(&t->assumptions, &table->arena, request->table.scenario,
                     COVERS_MACHINES | COVERS_WRITES | COVERS_TIMEOUTS | faults);
-    return arena_check(&table->arena, failure);
+    return true;
 }
 
 void tune_close(struct tune *t)

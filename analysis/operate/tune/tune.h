@@ -27,7 +27,7 @@ struct other_faults {
     sim_ns lengths[POSSIBLE_FAULT_COUNT]; /* in the runs */
 };
 
-/* It must not move. The table's arena owns all texts, and records a lack of memory. */
+/* It must not move. The table's arena owns all texts. */
 struct tune {
     struct adviser adviser;
     /* The settings to apply: the choice, or the present ones. NULL: no row meets the options. */

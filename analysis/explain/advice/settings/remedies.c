@@ -104,9 +104,9 @@ void fix_changes_write_json(struct json *j, const struct fix_changes *changes)
 
 struct remedy *remedies_add(struct remedies *list, const struct remedy *remedy)
 {
-    struct remedy *kept = remedy->changes.count > 0 ? arena_take(list->arena, sizeof *kept) : NULL;
-    if (kept == NULL)
+    if (remedy->changes.count == 0)
         return NULL;
+    struct remedy *kept = arena_take(list->arena, sizeof *kept);
     *kept = *remedy;
     kept->next = NULL;
     *(list->first == NULL ? &list->first : &list->last->next) = kept;
@@ -121,12 +121,21 @@ struct phrase exact_time(sim_ns time)
     return phrase;
 }
 
-struct scenario *change_apply(const struct scenario *scenario, const struct fix_changes *changes,
-                              struct arena *arena)
+struct scenario *change_apply(const struct scenario *scenario, const struct fix_changes *changes)
 {
     struct diagnostics wrong = {0};
     struct scenario *s = scenario_changed(scenario, changes->list, changes->count, &wrong);
-    arena->failed |= wrong.out_of_memory;
+    diagnostics_clear(&wrong);
+    return s;
+}
+
+struct scenario *change_require(const struct scenario *scenario, const struct fix_changes *changes,
+                                struct failure *failure)
+{
+    struct diagnostics wrong = {0};
+    struct scenario *s = scenario_changed(scenario, changes->list, changes->count, &wrong);
+    if (s == NULL)
+        failure_set(failure, "cannot change the scenario: %s", wrong.items[0].message);
     diagnostics_clear(&wrong);
     return s;
 }
@@ -247,7 +256,7 @@ static bool read_change(struct listing *l, const struct yaml_entry *entry, struc
         value = builder_close(&b);
     }
     if (value == NULL)
-        return arena_check(l->arena, l->failure) && fail_file(l, entry->value, why);
+        return fail_file(l, entry->value, why);
     if (tune_setting_read(&now, l->scenario, name)) {
         char size[UNIT_TEXT_MAX];
         if (now.is_size)
@@ -273,7 +282,7 @@ static bool read_paste(struct listing *l, const struct yaml *paste, struct remed
         if (is_formula)
             part = formula_fill(l->arena, part, &(struct formula_names){find_name, l}, &why);
         if (part == NULL)
-            return arena_check(l->arena, l->failure) && fail_file(l, paste, why);
+            return fail_file(l, paste, why);
         r->paste = arena_format(l->arena, "%s%s", r->paste, part);
         at += length;
     }
@@ -397,5 +406,5 @@ bool remedies_read(struct remedies *list, const struct scenario *scenario,
         add_declared(&l);
     }
     add_switches(&l, space);
-    return arena_check(list->arena, failure);
+    return true;
 }

@@ -43,22 +43,23 @@ struct remedy {
     struct remedy *next;
 };
 
-/* A list that grows at its end. The arena owns it, and records a lack of memory. */
+/* A list that grows at its end. The arena owns it. */
 struct remedies {
     struct remedy *first, *last;
     struct arena *arena;
 };
 
-/* Adds a copy, and returns it. NULL: the remedy changes nothing, or memory is out. */
+/* Adds a copy, and returns it. NULL: the remedy changes nothing. */
 struct remedy *remedies_add(struct remedies *list, const struct remedy *remedy);
 /* Adds the remedies that apply to the scenario, in the order of the file, and then the switches of
  * `space`. False: *failure says why. */
 bool remedies_read(struct remedies *list, const struct scenario *scenario,
                    const struct tune_space *space, struct failure *failure);
-/* The scenario with the changes, which the caller owns. NULL if they are refused, or if memory is
- * out; then the arena has failed. */
-struct scenario *change_apply(const struct scenario *scenario, const struct fix_changes *changes,
-                              struct arena *arena);
+/* The scenario with the changes, which the caller owns. NULL if they are refused. */
+struct scenario *change_apply(const struct scenario *scenario, const struct fix_changes *changes);
+/* The same for changes that must fit. NULL: *failure says why. */
+struct scenario *change_require(const struct scenario *scenario, const struct fix_changes *changes,
+                                struct failure *failure);
 
 /* A duration as a scenario takes it: "1500ms". */
 struct phrase exact_time(sim_ns time);

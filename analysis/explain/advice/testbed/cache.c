@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "sim/assert.h"
 
 struct cache_entry {
@@ -23,13 +22,10 @@ void *cache_entry(struct cache *cache, const struct scenario *scenario, const ch
             return p->answer;
         }
     struct arena *arena = cache->arena;
-    const struct cache_entry page
-        = {arena_format(arena, "%s", scenario->parameters), arena_format(arena, "%s", question),
-           arena_take(arena, size), size, cache->first};
     struct cache_entry *kept = arena_take(arena, sizeof *kept);
-    if (arena->failed)
-        return NULL;
-    *kept = page;
+    *kept = (struct cache_entry){arena_format(arena, "%s", scenario->parameters),
+                                 arena_format(arena, "%s", question), arena_take(arena, size), size,
+                                 cache->first};
     cache->first = kept;
-    return page.answer;
+    return kept->answer;
 }

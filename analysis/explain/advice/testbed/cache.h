@@ -13,7 +13,7 @@ struct cache {
 
 /* Returns the `size` bytes of the entry for this scenario and question, zeroed on first use. All
  * scenarios of a cache must derive from the same one, and `question` must name every other input.
- * NULL: `cache` is NULL, or its arena has failed. */
+ * NULL: `cache` is NULL. */
 void *cache_entry(struct cache *cache, const struct scenario *scenario, const char *question,
                   size_t size);
 

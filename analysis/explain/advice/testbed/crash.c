@@ -95,20 +95,17 @@ static size_t list_trials(const struct testbed *testbed, const struct crash_samp
     return count;
 }
 
-static bool find_percentiles(const struct testbed *testbed, const struct crash_sample *sample,
-                             struct crash *crash, struct failure *failure)
+static void find_percentiles(const struct testbed *testbed, const struct crash_sample *sample,
+                             struct crash *crash)
 {
     if (sample->count == 0 || problems_have(&crash->problems, PROBLEM_STAYS_DOWN))
-        return true;
+        return;
     double *outages = arena_array(sample->arena, sample->count, sizeof *outages);
-    if (outages == NULL)
-        return failure_set(failure, "out of memory");
     for (size_t i = 0; i < sample->count; i++)
         outages[i] = trial_outage(&sample->results[i]);
     qsort(outages, sample->count, sizeof *outages, seconds_ascending);
     crash->median = outages[sample->count / 2];
     crash->bound = outages[sample->count - 1] + (double) trial_interval(testbed) / 1e9;
-    return true;
 }
 
 bool crash_measure_sample(const struct testbed *testbed, struct crash_sample *sample,
@@ -119,8 +116,6 @@ bool crash_measure_sample(const struct testbed *testbed, struct crash_sample *sa
     sample->results
         = arena_array(sample->arena, CRASHES + (size_t) testbed->source->nodes * START_TRIALS,
                       sizeof *sample->results);
-    if (sample->results == NULL)
-        return failure_set(failure, "out of memory");
     const size_t planned = testbed->elects ? list_trials(testbed, sample) : 0;
     for (size_t done = 0, size = FIRST_ROUND;
          done < planned && !problems_have(&found.problems, PROBLEM_STAYS_DOWN);
@@ -136,8 +131,7 @@ bool crash_measure_sample(const struct testbed *testbed, struct crash_sample *sa
                 sample->results[sample->count++] = round.results[i];
             }
     }
-    if (!find_percentiles(testbed, sample, &found, failure))
-        return false;
+    find_percentiles(testbed, sample, &found);
     *crash = found;
     return true;
 }
@@ -147,10 +141,8 @@ bool crash_measure(const struct testbed *testbed, struct crash *crash, struct fa
     struct arena arena = {0};
     struct starts starts = {.of = arena_array(&arena, testbed->source->nodes, sizeof *starts.of)};
     struct crash_sample sample = {&starts, .arena = &arena};
-    const bool good = starts.of == NULL
-                          ? failure_set(failure, "out of memory")
-                          : starts_find(&starts, testbed, START_SEEDS, NULL, failure)
-                                && crash_measure_sample(testbed, &sample, crash, failure);
+    const bool good = starts_find(&starts, testbed, START_SEEDS, NULL, failure)
+                      && crash_measure_sample(testbed, &sample, crash, failure);
     arena_free(&arena);
     return good;
 }

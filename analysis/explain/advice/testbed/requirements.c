@@ -6,8 +6,6 @@ enum exit_status requirements_read(struct requirements *required, const struct t
     enum exit_status status = EXIT_WELL;
     required->texts = texts->texts;
     required->list = arena_array(arena, texts->count, sizeof(struct expression *));
-    if (required->list == NULL)
-        return cli_fail(EXIT_MACHINE, "out of memory");
     for (unsigned i = 0; i < texts->count && status == EXIT_WELL; i++)
         required->list[required->count++] = load_expression("--require", texts->texts[i], &status);
     return status;

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/base/memory.h"
 #include "analysis/compare/variants/evidence.h"
 #include "analysis/explain/advice/settings/remedies.h"
 #include "analysis/explain/advice/settings/work.h"
@@ -93,12 +94,11 @@ bool testbed_run_tasks(const struct testbed *testbed, struct testbed_tasks *task
     struct tasks_work work = {testbed,
                               tasks,
                               {all->total, .left = (all->left - all->kept) / TASK_SHARES},
-                              calloc(tasks->count + 1, sizeof *work.budgets),
+                              memory_array(tasks->count, sizeof *work.budgets),
                               failure};
     const struct batch_tasks batch
         = {run_task, &work, tasks->count, testbed->jobs, tasks->progress, tasks->noun, finish_task};
-    const bool good = work.budgets != NULL ? batch_run_tasks(&batch, failure)
-                                           : failure_set(failure, "out of memory");
+    const bool good = batch_run_tasks(&batch, failure);
     free(work.budgets);
     return good && !failure->set;
 }
@@ -186,8 +186,8 @@ static struct scenario *with_own_faults(const struct scenario *source, struct fa
     fputs(source->services > 0 ? "]}]" : "]", out);
     struct fix_changes changes = {{{"faults", builder_close(&b)}}, 1};
     writes_add(&changes, source, SECOND, &arena); /* each experiment sets the interval */
-    struct scenario *s = arena.failed ? NULL : change_apply(source, &changes, &arena);
-    if (s == NULL && arena_check(&arena, failure))
+    struct scenario *s = change_apply(source, &changes);
+    if (s == NULL)
         failure_set_user(failure, "the scenario cannot run with other faults");
     arena_free(&arena);
     return s;
@@ -227,16 +227,13 @@ bool testbed_open(struct testbed *testbed, const struct scenario *source, unsign
 bool testbed_find_ready(const struct scenario *source, struct budget *budget, sim_ns *ready,
                         struct failure *failure)
 {
-    struct arena arena = {0};
     struct budget own = {budget->total / START_SHARES, .left = budget->total / START_SHARES};
     struct testbed testbed
-        = {source, change_apply(source, &(struct fix_changes){.count = 0}, &arena),
+        = {source, change_require(source, &(struct fix_changes){.count = 0}, failure),
            .timeout = times_timeout(source), .budget = &own};
-    const bool good = testbed.scenario != NULL ? find_start(&testbed, true, failure)
-                                               : failure_set(failure, "out of memory");
+    const bool good = testbed.scenario != NULL && find_start(&testbed, true, failure);
     *ready = starts_settled(&testbed);
     testbed_close(&testbed);
-    arena_free(&arena);
     budget_take(budget, own.spent);
     return budget_optional(&own, PART_CRASH, good, failure);
 }

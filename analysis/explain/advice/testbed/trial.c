@@ -165,13 +165,10 @@ struct scenario *trial_scenario(const struct testbed *testbed, const struct tria
     struct arena arena = {0};
     const struct fix_changes c = trial_changes(trial, testbed->source, &arena);
     struct diagnostics wrong = {0};
-    struct scenario *s
-        = arena.failed ? NULL : scenario_changed(testbed->source, c.list, c.count, &wrong);
-    if (s == NULL && wrong.count > 0 && !wrong.out_of_memory)
+    struct scenario *s = scenario_changed(testbed->source, c.list, c.count, &wrong);
+    if (s == NULL)
         failure_set_user(failure, "the scenario cannot run with the faults %s: %s", c.list[0].value,
                          wrong.items[0].message);
-    else if (s == NULL)
-        failure_set(failure, "out of memory");
     diagnostics_clear(&wrong);
     arena_free(&arena);
     return s;

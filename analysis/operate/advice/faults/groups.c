@@ -208,8 +208,6 @@ void faults_group(struct fault_groups *all, const struct scenario *s, bool with_
                                  .of_loss = arena_take(arena, s->link_count + 1),
                                  .of_latency = arena_take(arena, s->link_count + 1),
                                  .of_disk = arena_take(arena, s->nodes + s->services + 1)};
-    if (arena->failed)
-        return;
     for (uint32_t i = 0; i <= s->link_count; i++)
         add_links(all, s, i);
     for (node_id id = 0; id <= s->nodes + s->services; id++)
@@ -236,8 +234,6 @@ static void remove_faults(const struct fault_groups *all, uint8_t bits, struct s
     struct fault_spec *faults = arena_array(arena, s->fault_count, sizeof *faults);
     struct hiccup_source *stalls = arena_array(arena, s->hiccup_count, sizeof *stalls);
     uint32_t fault_count = 0, hiccup_count = 0;
-    if (arena->failed)
-        return;
     for (uint32_t i = 0; i < s->fault_count; i++)
         if ((all->of_fault[i] & bits) == 0)
             faults[fault_count++] = s->faults[i];
@@ -257,8 +253,6 @@ static void repair_links(const struct fault_groups *all, uint8_t bits, struct sc
                          struct arena *arena)
 {
     struct link_rule *links = arena_array(arena, s->link_count, sizeof *links);
-    if (arena->failed)
-        return;
     for (uint32_t i = 0; i < s->link_count; i++) {
         links[i] = s->links[i];
         if ((all->of_loss[i] & bits) != 0)
@@ -286,8 +280,6 @@ static void repair_disks(const struct fault_groups *all, uint8_t bits, struct sc
         return;
     const struct machine **machines = arena_array(arena, count, sizeof(const struct machine *));
     struct machine *repaired = arena_array(arena, count, sizeof *repaired);
-    if (arena->failed)
-        return;
     for (node_id id = 0; id < count; id++) {
         machines[id] = s->machines[id];
         if ((all->of_disk[id] & bits) == 0)

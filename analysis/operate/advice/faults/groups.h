@@ -37,7 +37,7 @@ struct fault_groups {
     uint8_t *of_fault, *of_stall, *of_loss, *of_latency, *of_disk, of_chaos;
 };
 
-/* Lists the fault groups, which borrow from the scenario. If memory is out, the arena says so. */
+/* Lists the fault groups, which borrow from the scenario. */
 void faults_group(struct fault_groups *all, const struct scenario *s, bool with_faults,
                   struct arena *arena);
 /* The bits of the links and the disks. */

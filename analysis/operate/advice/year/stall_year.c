@@ -3,6 +3,7 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "analysis/base/memory.h"
 #include "analysis/compare/variants/evidence.h"
 #include "sim/network/retransmission.h"
 
@@ -268,10 +269,9 @@ static bool add_class(const struct weighing *w, const struct stall_class *c,
 static bool add_year(const struct weighing *w, node_id preferred, struct problem_sizes *mean)
 {
     const struct stalls *all = w->stalls;
-    struct problem_sizes common = {0},
-                         *while_leading = calloc(w->testbed->source->nodes, sizeof *while_leading);
-    if (while_leading == NULL)
-        return failure_set(w->failure, "out of memory");
+    struct problem_sizes common = {0};
+    struct problem_sizes *while_leading
+        = memory_array(w->testbed->source->nodes, sizeof *while_leading);
     bool good = true;
     for (const struct stall_class *c = all->classes; good && c < all->classes + all->count; c++)
         good = c->use != STALL_WEIGHED || add_class(w, c, &common, while_leading);

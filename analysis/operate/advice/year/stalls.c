@@ -65,16 +65,14 @@ static void count_drawn(struct stall_class *c)
     }
 }
 
-static bool count_lengths(struct stalls *all, struct stall_class *c)
+static void count_lengths(struct stalls *all, struct stall_class *c)
 {
-    if (c->use == STALL_WEIGHED
-        && (c->bins = arena_array(&all->arena, STALL_BINS, sizeof *c->bins)) == NULL)
-        return false;
+    if (c->use == STALL_WEIGHED)
+        c->bins = arena_array(&all->arena, STALL_BINS, sizeof *c->bins);
     if (c->sources != NULL && c->sources->recording != NULL)
         count_recorded(c, c->sources->recording);
     else
         count_drawn(c);
-    return true;
 }
 
 /* ---- Machines -------------------------------------------------------------------------------- */
@@ -107,20 +105,17 @@ static uint32_t count_alike(const struct scenario *s, uint32_t first)
     return has_one_member(s, a) || count > APART_MAX ? count : 1;
 }
 
-static bool give_roles(struct stalls *all, struct stall_class *c)
+static void give_roles(struct stalls *all, struct stall_class *c)
 {
     const struct selector machine = c->fault.arguments.target;
     struct selector_item *items
         = arena_array(&all->arena, 2 * (size_t) machine.count, sizeof *items);
-    if (items == NULL)
-        return false;
     for (uint32_t i = 1; i < machine.count; i++)
         items[i] = items[machine.count + i] = machine.items[i];
     items[0].kind = SELECTOR_LEADER;
     items[machine.count].kind = SELECTOR_FOLLOWER;
     c->fault.arguments.target = (struct selector){items, machine.count};
     c->of_follower = (struct selector){items + machine.count, machine.count};
-    return true;
 }
 
 /* ---- All classes ----------------------------------------------------------------------------- */
@@ -153,22 +148,21 @@ static void add_slow_syncs(struct stalls *all, const struct scenario *s)
         all->classes[all->count++] = c;
 }
 
-bool stalls_open(struct stalls *stalls, const struct scenario *scenario)
+void stalls_open(struct stalls *stalls, const struct scenario *scenario)
 {
     *stalls = (struct stalls){0};
     stalls->classes
         = arena_array(&stalls->arena, (size_t) scenario->fault_count + scenario->hiccup_count + 1,
                       sizeof *stalls->classes);
-    bool good = stalls->classes != NULL;
-    for (uint32_t i = 0; good && i < scenario->fault_count; i++) {
+    for (uint32_t i = 0; i < scenario->fault_count; i++) {
         const struct fault_spec *f = &scenario->faults[i];
         if (!f->has_for || !f->recurring || f->when != NULL || f->lengths == NULL)
             continue;
         struct stall_class *c = &stalls->classes[stalls->count++];
         *c = (struct stall_class){.use = STALL_WEIGHED, .fault = *f, .count = 1};
-        good = count_lengths(stalls, c);
+        count_lengths(stalls, c);
     }
-    for (uint32_t i = 0; good && i < scenario->hiccup_count;) {
+    for (uint32_t i = 0; i < scenario->hiccup_count;) {
         const struct hiccup_source *h = &scenario->hiccups[i];
         const bool rated = h->recording == NULL
                            || (h->recording->period >= RATED_FROM && !h->recording->lower_bounds);
@@ -177,12 +171,12 @@ bool stalls_open(struct stalls *stalls, const struct scenario *scenario)
                                   .fault = h->fault,
                                   .sources = h,
                                   .count = count_alike(scenario, i)};
-        good = count_lengths(stalls, c) && (!has_one_member(scenario, h) || give_roles(stalls, c));
+        count_lengths(stalls, c);
+        if (has_one_member(scenario, h))
+            give_roles(stalls, c);
         i += c->count;
     }
-    if (good)
-        add_slow_syncs(stalls, scenario);
-    return good;
+    add_slow_syncs(stalls, scenario);
 }
 
 void stalls_close(struct stalls *stalls)

@@ -38,8 +38,8 @@ struct stalls {
     struct arena arena; /* owns everything */
 };
 
-/* The scenario must outlive *stalls. False: out of memory. Call stalls_close() in any case. */
-bool stalls_open(struct stalls *stalls, const struct scenario *scenario);
+/* The scenario must outlive *stalls. Call stalls_close() afterwards. */
+void stalls_open(struct stalls *stalls, const struct scenario *scenario);
 void stalls_close(struct stalls *stalls);
 /* The STALL_DEMANDED class with the longest stall. NULL: none, so yearly estimates are valid. */
 const struct stall_class *stalls_demanded(const struct stalls *stalls);

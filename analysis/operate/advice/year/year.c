@@ -49,9 +49,8 @@ static bool add_run(void *context, const struct run_record *record)
     }
     for (uint32_t i = 1; i < r->outage_count; i++) {
         const double length = (double) (r->outages[i].end - r->outages[i].begin) / 1e9;
-        if (r->outages[i].begin >= from
-            && !ARRAY_APPEND(NULL, y->outages.seconds, y->outages.count, length))
-            return failure_set(p->failure, "out of memory");
+        if (r->outages[i].begin >= from)
+            ARRAY_APPEND(NULL, y->outages.seconds, y->outages.count, length);
     }
     return true;
 }
