@@ -128,8 +128,8 @@ static enum exit_status print_one(struct comparison *c, const char *name, bool f
         status = EXIT_WELL; /* an empty table that nobody asked for */
     else if (c->json != NULL)
         table_print_json(c->json, &t, table_find(&t, baseline), c->objectives);
-    else if (!table_print(&t, table_find(&t, baseline), c->request->form, first))
-        status = cli_fail(EXIT_MACHINE, "out of memory");
+    else
+        table_print(&t, table_find(&t, baseline), c->request->form, first);
     table_free(&t);
     return status;
 }
@@ -223,14 +223,14 @@ static enum exit_status print_latex(struct comparison *c)
         metrics = (struct text_list){few, sizeof few / sizeof *few};
     const unsigned count = metrics.count;
     struct table *tables = arena_array(&c->arena, count, sizeof *tables);
-    bool good = arena_check(&c->arena, &failure);
+    bool good = true;
     for (unsigned i = 0; good && i < count; i++)
         good = read_shown(c, metrics.texts[i], &tables[i], &failure);
     if (good)
         latex_print(stdout, &c->arena, &c->verdict, tables, count, r->baseline);
-    for (unsigned i = 0; tables != NULL && i < count; i++)
+    for (unsigned i = 0; i < count; i++)
         table_free(&tables[i]);
-    return good && arena_check(&c->arena, &failure) ? EXIT_WELL : cli_fail_with(&failure);
+    return good ? EXIT_WELL : cli_fail_with(&failure);
 }
 
 /* Figures for scripts have no sentence above them. */
@@ -262,7 +262,7 @@ static enum exit_status print_verdict(struct comparison *c)
         overview_write_short(stream_of(c), &o, false);
     else
         overview_write(stream_of(c), &o, form_of(c));
-    const bool good = (!r->all || print_details(c, &failure)) && arena_check(&c->arena, &failure);
+    const bool good = !r->all || print_details(c, &failure);
     return good ? EXIT_WELL : cli_fail_with(&failure);
 }
 

@@ -29,21 +29,19 @@ bool may_yet_win(const struct judgement *j, size_t contender)
     return j->decision == DECISION_UNDECIDED && j->standings[contender].out_at == STEP_COUNT;
 }
 
-static uint32_t judge_slice(struct arena *arena, const struct contenders *grid,
-                            const struct slice *s, struct wins *wins)
+static uint32_t judge_slice(const struct contenders *grid, const struct slice *s, struct wins *wins)
 {
     const struct judgement_request request = contenders_request(grid, s->contenders, s->count);
     struct judgement j;
     uint32_t best = GROUP_NONE;
-    if (!judge(&request, &j)) {
-        arena->failed = true;
-    } else if (j.decision == DECISION_WINNER && j.step != STEP_MESSAGES
-               && j.standings[j.best].defect == DEFECT_NONE) {
+    judge(&request, &j);
+    if (j.decision == DECISION_WINNER && j.step != STEP_MESSAGES
+        && j.standings[j.best].defect == DEFECT_NONE) {
         best = (uint32_t) j.best;
         wins->is_fragile |= is_only_faster(&s->contenders[best], &s->contenders[j.rival]);
         wins->price_decides |= j.price_decides;
     }
-    for (uint32_t i = 0; !arena->failed && i < s->count; i++)
+    for (uint32_t i = 0; i < s->count; i++)
         wins->needs_runs[s->groups[i]] |= may_yet_win(&j, i);
     wins->trade_offs += j.decision == DECISION_PRICE || j.decision == DECISION_TRADE;
     judgement_free(&j);
@@ -116,7 +114,7 @@ static const bool *find_unsafe(struct arena *arena, const struct contenders *gri
 {
     const char *size = leaders_compare_sizes(v, grid) ? "cluster.nodes" : NULL;
     bool *is_unsafe = arena_array(arena, grid->count, sizeof *is_unsafe);
-    if (is_unsafe == NULL || !has_rival_columns(v, grid))
+    if (!has_rival_columns(v, grid))
         return is_unsafe;
     for (uint32_t i = 0; i < grid->count; i++) {
         if (is_unsafe[i] || !problems_have(&v->problems[i], PROBLEM_SPLIT_BRAIN))
@@ -198,8 +196,8 @@ struct answer leaders_of_one_curve(struct arena *arena, const struct verdict *v)
 
 /* Whether a curve beats its rival under some condition, and neither loses nor has a trade-off under
  * any. As for a star, messages alone decide nothing. */
-static bool dominates(struct arena *arena, const struct contenders *grid, const struct curves *c,
-                      unsigned curve, unsigned rival)
+static bool dominates(const struct contenders *grid, const struct curves *c, unsigned curve,
+                      unsigned rival)
 {
     bool wins = false, loses = false;
     for (unsigned at = 0; !loses && at < c->value_count; at++) {
@@ -207,9 +205,8 @@ static bool dominates(struct arena *arena, const struct contenders *grid, const 
             = {grid->all[curves_group(c, curve, at)], grid->all[curves_group(c, rival, at)]};
         const struct judgement_request request = contenders_request(grid, pair, 2);
         struct judgement j;
-        if (!judge(&request, &j)) {
-            arena->failed = loses = true;
-        } else if (j.standings[0].defect != DEFECT_NONE) {
+        judge(&request, &j);
+        if (j.standings[0].defect != DEFECT_NONE) {
             loses = true;
         } else if (j.decision != DECISION_WINNER) {
             loses = j.decision != DECISION_TIE && j.decision != DECISION_UNDECIDED;
@@ -223,8 +220,7 @@ static bool dominates(struct arena *arena, const struct contenders *grid, const 
 }
 
 /* The name of the curve without split brain that dominates all others; or NULL. */
-static const char *find_dominant(struct arena *arena, const struct contenders *grid,
-                                 const struct verdict *v)
+static const char *find_dominant(const struct contenders *grid, const struct verdict *v)
 {
     const struct curves *c = &v->grid;
     for (unsigned i = 0; i < c->count; i++) {
@@ -232,7 +228,7 @@ static const char *find_dominant(struct arena *arena, const struct contenders *g
         for (unsigned at = 0; at < c->value_count; at++)
             is_dominant &= is_sound(v, curves_group(c, i, at));
         for (unsigned rival = 0; is_dominant && rival < c->count; rival++)
-            is_dominant = rival == i || dominates(arena, grid, c, i, rival);
+            is_dominant = rival == i || dominates(grid, c, i, rival);
         if (is_dominant)
             return c->names[i];
     }
@@ -261,7 +257,7 @@ static struct answer answer_of(struct arena *arena, const struct contenders *gri
     const bool ranks_curves = has_columns && asked == NULL && w->conditions == v->grid.value_count;
     const bool has_open_cases = !w->winners_differ && w->decided < w->conditions;
     const char *safety = has_columns && asked == NULL ? safety_headline(arena, v, w) : NULL;
-    const char *dominant = ranks_curves && has_open_cases ? find_dominant(arena, grid, v) : NULL;
+    const char *dominant = ranks_curves && has_open_cases ? find_dominant(grid, v) : NULL;
     if (safety != NULL) {
         a.headline = safety;
     } else if (dominant != NULL) {
@@ -301,7 +297,7 @@ struct answer leaders_answer(struct arena *arena, const struct contenders *grid,
                       .groups = arena_array(arena, grid->count, sizeof *s.groups),
                       .names = (const char **) arena_array(arena, grid->count, sizeof *s.names)};
     struct wins w = {.needs_runs = v->needs_runs, .is_unsafe = find_unsafe(arena, grid, v)};
-    for (uint32_t first = 0; !arena->failed && first < grid->count; first++) {
+    for (uint32_t first = 0; first < grid->count; first++) {
         if (taken[first])
             continue;
         s.count = 0;
@@ -315,8 +311,8 @@ struct answer leaders_answer(struct arena *arena, const struct contenders *grid,
         if (s.count < 2)
             continue;
         w.conditions++;
-        const uint32_t best = metric != NULL ? metric_winner(metric, s.groups, s.count)
-                                             : judge_slice(arena, grid, &s, &w);
+        const uint32_t best
+            = metric != NULL ? metric_winner(metric, s.groups, s.count) : judge_slice(grid, &s, &w);
         if (best == GROUP_NONE || !checks_admit(&v->checks, s.groups[best]))
             continue;
         if (verdict_is_less_safe(v, s.groups[best], s.groups, s.count)) {

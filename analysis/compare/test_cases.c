@@ -63,7 +63,7 @@ bool test_cases_read(struct database *database, const struct run_groups *groups,
                   &checks, i);
     }
     contenders_free(&all);
-    return good && arena_check(tests->arena, failure);
+    return good;
 }
 
 const struct junit_case *test_cases_failure(const struct junit *tests)

@@ -80,10 +80,10 @@ static const char *find_obstacle(const struct run_groups *groups, const struct c
     return NULL;
 }
 
-static bool judge_all(const struct contenders *c, struct judgement *judgement)
+static void judge_all(const struct contenders *c, struct judgement *judgement)
 {
     const struct judgement_request request = contenders_request(c, c->all, c->count);
-    return judge(&request, judgement);
+    judge(&request, judgement);
 }
 
 static uint32_t group_named(const struct run_groups *groups, const char *name)
@@ -146,7 +146,7 @@ static struct candidates find_candidates(const struct deciding *d, bool only_adm
     c->all = arena_array(d->arena, count, sizeof *c->all);
     c->failed = arena_array(d->arena, count, sizeof *c->failed);
     c->count = 0;
-    for (uint32_t i = 0; !d->arena->failed && i < count; i++) {
+    for (uint32_t i = 0; i < count; i++) {
         if (only_admitted && !checks_admit(&d->verdict->checks, i))
             continue;
         some.baseline = i == today ? c->count : some.baseline;
@@ -217,8 +217,8 @@ static struct answer rank(const struct deciding *d, const struct candidates *som
     if (c->count == d->all->count)
         return choose(d, some, d->judgement);
     struct judgement j;
-    d->arena->failed |= !judge_all(c, &j);
-    const struct answer a = d->arena->failed ? refusal(NULL) : choose(d, some, &j);
+    judge_all(c, &j);
+    const struct answer a = choose(d, some, &j);
     judgement_free(&j);
     return a;
 }
@@ -252,7 +252,7 @@ static struct answer count_variants(const struct deciding *d, bool can_rank)
     const bool was_asked = d->metric != NULL || d->all->preferred != NULL;
     const bool has_candidates = can_rank && some.contenders.count > 0;
     const struct answer best = has_candidates ? rank(d, &some) : (struct answer){0};
-    const bool is_ranked = has_candidates && some.contenders.count > 1 && !d->arena->failed;
+    const bool is_ranked = has_candidates && some.contenders.count > 1;
     struct answer a = {0};
     if (is_ranked && (was_asked || best.recommends)) {
         a = best;
@@ -297,10 +297,8 @@ bool verdict_fix_factor(struct verdict *v, const struct run_groups *groups, stru
 {
     if (v->grid.count == 0 || !factors_fix_last(&v->factors, NULL))
         return false;
-    const struct curves smaller = curves_of(&v->factors, groups, arena);
-    if (!arena->failed)
-        v->grid = smaller;
-    return !arena->failed;
+    v->grid = curves_of(&v->factors, groups, arena);
+    return true;
 }
 
 static struct answer answer_of(const struct deciding *d)
@@ -316,7 +314,7 @@ static struct answer answer_of(const struct deciding *d)
     if (counts_variants(d))
         return count_variants(d, can_rank && variation != VARIES_GRID);
     const struct candidates all = find_candidates(d, false);
-    if (!can_rank || d->arena->failed)
+    if (!can_rank)
         return refusal(obstacle);
     const bool has_only_faults = curves_are_named(&v->grid) && variation == VARIES_CONDITIONS;
     if (has_only_faults && d->metric == NULL && d->all->preferred == NULL)
@@ -372,8 +370,6 @@ static void tell_untested(const struct deciding *d)
     struct untested sum = {0};
     size_t most = 0, least = 0;
     struct gap *gaps = arena_array(d->arena, c->count, sizeof *gaps);
-    if (gaps == NULL)
-        return;
     for (size_t i = 0; i < c->count; i++) {
         gaps[i] = (struct gap){c->all[i].name, c->all[i].untested};
         untested_add(&sum, &c->all[i].untested);
@@ -485,7 +481,7 @@ static void copy_facts(const struct deciding *d)
     v->is_best = arena_array(d->arena, count, sizeof *v->is_best);
     v->is_top = arena_array(d->arena, count, sizeof *v->is_top);
     v->needs_runs = arena_array(d->arena, count, sizeof *v->needs_runs);
-    for (size_t i = 0; !d->arena->failed && i < count; i++) {
+    for (size_t i = 0; i < count; i++) {
         const struct contender *c = &d->all->all[i];
         v->needs_runs[i] = v->checks.results[i] != CHECK_FAILED
                            && objectives_need_runs(&v->checks.objectives[i]);
@@ -513,37 +509,36 @@ bool verdict_judge(struct database *database, const struct run_groups *groups,
         v->text = v->sentence = "The variants cannot be ranked: the database has no runs.";
         return true;
     }
-    struct judgement judgement = {.standings = NULL};
+    if (!checks_read(database, groups, all, q->is_shard, arena, &v->checks, failure)
+        || !early_ends_read(database, groups, arena, &v->ends, failure))
+        return false;
+    struct judgement judgement;
+    judge_all(all, &judgement);
     struct table metric = {0};
     const struct deciding d
         = {groups, q, all, &judgement, q->metric != NULL ? &metric : NULL, arena, v};
-    bool good = checks_read(database, groups, all, q->is_shard, arena, &v->checks, failure)
-                && early_ends_read(database, groups, arena, &v->ends, failure);
-    good = good && (judge_all(all, &judgement) || failure_set(failure, "out of memory"));
-    if (good)
-        copy_facts(&d);
-    good = good && arena_check(arena, failure);
-    if (good && q->metric != NULL)
+    copy_facts(&d);
+    bool good = true;
+    if (q->metric != NULL)
         good = verdict_table(database, v, &metric_infos[metric_find(q->metric, strlen(q->metric))],
                              &metric, failure);
-    else if (good && q->prefer == NULL)
+    else if (q->prefer == NULL)
         good = read_advice(database, groups, all, arena, v, failure);
     const char *missing = NULL;
     if (good && !q->is_shard)
         good = missing_runs_read(database, arena, &missing, failure);
-    if (good && !arena->failed && !v->is_advice)
+    if (good && !v->is_advice)
         decide(&d, missing);
     /* The view applies only now, so that it cannot change the answer. */
     v->interval = q->view.interval;
     if (good && (q->view.series != NULL || q->view.x != NULL)) {
         arrange(&d, &q->view);
         const bool may_lack_values = q->is_shard || missing != NULL;
-        good = arena_check(arena, failure)
-               && (may_lack_values || factors_check(&v->factors, &q->view, failure));
+        good = may_lack_values || factors_check(&v->factors, &q->view, failure);
     }
     table_free(&metric);
     judgement_free(&judgement);
-    return good && arena_check(arena, failure);
+    return good;
 }
 
 bool verdict_read(struct database *database, const struct run_groups *groups,

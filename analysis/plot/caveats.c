@@ -89,7 +89,7 @@ void caveats_mark(struct chart *chart, struct chart_panel *panel, struct point_m
     } else {
         return;
     }
-    (void) ARRAY_APPEND(&chart->arena, panel->dots, panel->dot_count, dot);
+    ARRAY_APPEND(&chart->arena, panel->dots, panel->dot_count, dot);
 }
 
 void caveats_count(struct point_marks *marks, struct caveats caveats)

@@ -9,15 +9,14 @@
 #include "analysis/base/json.h"
 #include "sim/assert.h"
 
-bool chart_begin(struct chart *chart)
+void chart_begin(struct chart *chart)
 {
     *chart = (struct chart){0};
     chart->program = builder_open(&chart->program_builder, &chart->arena);
     chart->csv = builder_open(&chart->csv_builder, &chart->arena);
-    return chart->program_builder.out != NULL && chart->csv_builder.out != NULL;
 }
 
-bool chart_finish(struct chart *chart)
+void chart_finish(struct chart *chart)
 {
     if (chart->program != NULL) {
         chart->program_text = builder_close(&chart->program_builder);
@@ -26,12 +25,11 @@ bool chart_finish(struct chart *chart)
         chart->csv_size = chart->csv_builder.size;
         chart->program = chart->csv = NULL;
     }
-    return !chart->arena.failed;
 }
 
 void chart_free(struct chart *chart)
 {
-    (void) chart_finish(chart);
+    chart_finish(chart);
     arena_free(&chart->arena);
     *chart = (struct chart){0};
 }
@@ -85,7 +83,7 @@ void chart_entry(struct chart *chart, struct chart_entry entry)
         if (is_same(chart->legend[i].text, entry.text)
             && is_same(chart->legend[i].point, entry.point))
             return;
-    (void) ARRAY_APPEND(&chart->arena, chart->legend, chart->legend_count, entry);
+    ARRAY_APPEND(&chart->arena, chart->legend, chart->legend_count, entry);
 }
 
 void chart_caution(struct chart *chart, const char *text)
@@ -128,7 +126,7 @@ unsigned chart_facets(const struct chart *chart)
 
 void chart_add_tag(struct chart *chart, struct chart_panel *panel, struct chart_tag tag)
 {
-    (void) ARRAY_APPEND(&chart->arena, panel->tags, panel->tag_count, tag);
+    ARRAY_APPEND(&chart->arena, panel->tags, panel->tag_count, tag);
 }
 
 void chart_tag(struct chart *chart, struct chart_panel *panel, double x, double y, const char *text)
@@ -141,13 +139,13 @@ void chart_tag(struct chart *chart, struct chart_panel *panel, double x, double 
 void chart_bar(struct chart *chart, struct chart_panel *panel, struct chart_bar bar)
 {
     if (isfinite(bar.x + bar.y + bar.end_x + bar.end_y))
-        (void) ARRAY_APPEND(&chart->arena, panel->bars, panel->bar_count, bar);
+        ARRAY_APPEND(&chart->arena, panel->bars, panel->bar_count, bar);
 }
 
 void chart_mark(struct chart *chart, struct chart_axis *axis, double at, const char *text)
 {
     const struct chart_mark mark = {at, .text = arena_format(&chart->arena, "%s", text)};
-    (void) ARRAY_APPEND(&chart->arena, axis->marks, axis->mark_count, mark);
+    ARRAY_APPEND(&chart->arena, axis->marks, axis->mark_count, mark);
 }
 
 struct chart_axis chart_names(unsigned count, bool downwards)

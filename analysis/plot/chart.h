@@ -2,8 +2,7 @@
  * numbers and blocks of rows that its script draws. A chart has no size; frame.h lays it out.
  *
  * A name or title from the user cannot run a gnuplot command. It is written as a double-quoted
- * string with octal escapes, or as a quoted cell of a data block. If memory runs out,
- * chart_finish() reports it. */
+ * string with octal escapes, or as a quoted cell of a data block. */
 #ifndef CONCLAVE_PLOT_CHART_H
 #define CONCLAVE_PLOT_CHART_H
 
@@ -154,9 +153,9 @@ struct chart {
     uint64_t left_out;    /* number of runs that were ignored because they are stored twice */
 };
 
-bool chart_begin(struct chart *chart);
-/* Closes both texts. False: out of memory. */
-bool chart_finish(struct chart *chart);
+void chart_begin(struct chart *chart);
+/* Closes both texts. */
+void chart_finish(struct chart *chart);
 void chart_free(struct chart *chart);
 
 /* Notes that there is nothing to draw. The reason is a sentence without a full stop, in printf's

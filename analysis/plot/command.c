@@ -86,10 +86,10 @@ static void add_names(const struct run_groups *groups, const char *name, struct 
     for (uint32_t i = 0; !is_whole && i < groups->count; i++)
         if (has_parts(groups, &groups->groups[i], name,
                       caption_variant(arena, groups->groups[i].name)))
-            (void) ARRAY_APPEND(arena, names->all, names->count,
-                                arena_format(arena, "%s", groups->groups[i].name));
+            ARRAY_APPEND(arena, names->all, names->count,
+                         arena_format(arena, "%s", groups->groups[i].name));
     if (names->count == before)
-        (void) ARRAY_APPEND(arena, names->all, names->count, name);
+        ARRAY_APPEND(arena, names->all, names->count, name);
 }
 
 /* Replaces each name that no variant has by the names of all variants that have its parts. Other
@@ -105,10 +105,10 @@ static bool choice_expand(struct database *database, const char *const **names, 
     const bool good = groups_read(database, NULL, &groups, failure);
     for (const char *const *name = *names; good && *name != NULL; name++)
         add_names(&groups, *name, arena, &expanded);
-    (void) ARRAY_APPEND(arena, expanded.all, expanded.count, NULL);
+    ARRAY_APPEND(arena, expanded.all, expanded.count, NULL);
     groups_free(&groups);
     *names = expanded.all;
-    return good && arena_check(arena, failure);
+    return good;
 }
 
 /* ---- The command ----------------------------------------------------------------------------- */

@@ -62,8 +62,7 @@ static bool read_samples(struct database *database, const struct plot_runs *runs
     else if (!subject->of_times
              || !select_samples(database, subject->metric->name, &value, &rows, failure))
         rows = select_values(database, subject->metric->name, &value, failure);
-    bool good = true;
-    while (good && selection_next(&rows)) {
+    while (selection_next(&rows)) {
         struct run_value v = {period.length, .run = period.run, .open = period.open};
         if (subject->metric != NULL)
             v = (struct run_value){value.value, .run = value.run, .open = value.open};
@@ -71,16 +70,17 @@ static bool read_samples(struct database *database, const struct plot_runs *runs
         if (run == NULL || isnan(v.value))
             continue;
         samples[run->series].open += v.open;
-        good = ARRAY_APPEND(NULL, samples[run->series].all, samples[run->series].count, v);
+        ARRAY_APPEND(NULL, samples[run->series].all, samples[run->series].count, v);
     }
     double z;
     if (!selection_close(&rows) || !table_z_read(database, &z, failure))
         return false;
-    for (struct lengths *s = samples; good && s < samples + runs->series_count; s++) {
+    for (struct lengths *s = samples; s < samples + runs->series_count; s++) {
         s->z = z;
-        good = s->count == 0 || ranks_make(&s->ranking, s->all, NULL, s->count);
+        if (s->count > 0)
+            ranks_make(&s->ranking, s->all, NULL, s->count);
     }
-    return good || failure_set(failure, "out of memory");
+    return true;
 }
 
 /* Walks along a curve: from the share 0 through all its steps, or about `most` of them. An open
@@ -346,12 +346,8 @@ static bool write_chart(struct sample_plot *d, const struct plot_request *reques
 static bool build(struct database *database, struct plot_runs *runs, const struct subject *subject,
                   const struct plot_request *request, struct chart *chart, struct failure *failure)
 {
-    struct lengths *samples
-        = runs_group(runs, NULL, 0)
-              ? arena_array(&chart->arena, runs->series_count, 2 * sizeof *samples)
-              : NULL;
-    if (samples == NULL)
-        return failure_set(failure, "out of memory");
+    runs_group(runs, NULL, 0);
+    struct lengths *samples = arena_array(&chart->arena, runs->series_count, 2 * sizeof *samples);
     struct lengths *in_csv
         = subject->csv_kind != subject->kind ? samples + runs->series_count : samples;
     const bool good

@@ -125,8 +125,6 @@ static void write_tiles(struct chart *chart, const struct overview *o, const str
     struct tile *tile
         = arena_array(&chart->arena, ((size_t) c->value_count + 1) * (c->count + 1), sizeof *tile);
     bool occurs[SEVERITY_COUNT] = {false};
-    if (t == NULL || tile == NULL)
-        return;
     *t = (struct tiles){.all = tile++, .rows = c->value_count + 1, .columns = c->count + 1};
     add_text(&t->heading, o->grid.heading, true);
     add_text(&t->heading, setting_words(chart, o, all), false);
@@ -190,5 +188,5 @@ bool failure_table_draw(struct database *database, const struct plot_runs *runs,
     struct builder b;
     overview_write_short(builder_open(&b, arena), &o, false);
     chart->as_text = builder_close(&b);
-    return arena_check(arena, failure);
+    return true;
 }

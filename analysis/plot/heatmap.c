@@ -163,8 +163,7 @@ static bool one_series(struct plot_runs *runs, const struct axis *x, const struc
                        struct failure *failure)
 {
     const char *keys[] = {x->key, y->key};
-    if (!runs_group(runs, keys, 2))
-        return failure_set(failure, "out of memory");
+    runs_group(runs, keys, 2);
     return runs->series_count == 1
            || failure_set_user(
                failure,

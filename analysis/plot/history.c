@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
 #include "analysis/plot/rerun.h"
 #include "analysis/runner/each_fault.h"
@@ -25,7 +24,7 @@ struct reading {
     struct failure *failure;
     struct spans overlaps, pauses;
     struct spans work[SPAN_KINDS]; /* of the hatched kinds */
-    bool separates_work;
+    bool separates_work, load_failed;
     const char *path; /* NULL: the scenario is loaded, or cannot be */
     struct loaded_run stored;
 };
@@ -33,15 +32,17 @@ struct reading {
 /* Few runs need their scenario. NULL: this program cannot read it. */
 static const struct scenario *scenario_of(struct reading *r)
 {
-    if (r->path != NULL && load_stored(r->path, r->run, &r->stored) == EXIT_MACHINE)
-        r->arena->failed = true;
+    if (r->path != NULL && load_stored(r->path, r->run, &r->stored) == EXIT_MACHINE) {
+        r->load_failed = true;
+        (void) failure_set(r->failure, "cannot read the scenario of run %lld", (long long) r->run);
+    }
     r->path = NULL;
     return r->stored.scenario;
 }
 
 void spans_add(struct arena *arena, struct spans *spans, struct span span)
 {
-    (void) ARRAY_APPEND(arena, spans->all, spans->count, span);
+    ARRAY_APPEND(arena, spans->all, spans->count, span);
 }
 
 static int by_begin(const void *a, const void *b)
@@ -159,7 +160,6 @@ static bool read_entries(struct reading *r, struct spans *entries)
                   (struct span){.entry = each_fault_label(r->arena, s, i),
                                 .is_named = s->faults[i].name != NULL});
     r->separates_work = s != NULL && scenario_separates_work(s);
-    r->arena->failed |= d.out_of_memory;
     scenario_free(s);
     document_free(document);
     diagnostics_clear(&d);
@@ -367,7 +367,7 @@ bool history_read(struct database *database, const char *path, const struct plot
     *history = (struct history){0};
     bool good = read_leaders(&r);
     if (database_is_observed(database))
-        return good && arena_check(arena, failure);
+        return good && !r.load_failed;
     good = good && read_faults(&r) && read_work(&r, path);
     find_overlaps(&r);
     EACH_SPAN (l, history->leaders)
@@ -378,5 +378,5 @@ bool history_read(struct database *database, const char *path, const struct plot
            && read_periods(&r, PERIOD_LATE_WRITE, SPAN_STALE_WRITE) && read_storms(&r);
     spans_sort(&history->lane);
     load_stored_free(&r.stored);
-    return good && arena_check(arena, failure);
+    return good && !r.load_failed;
 }

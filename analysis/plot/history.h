@@ -76,7 +76,6 @@ static inline bool span_is_hatched(enum span_kind kind)
 }
 
 bool span_hits(const struct span *fault, const char *node);
-/* If memory is out, the arena says so. */
 void spans_add(struct arena *arena, struct spans *spans, struct span span);
 /* By begin, node, kind and end. */
 void spans_sort(struct spans *spans);

@@ -40,8 +40,9 @@ static unsigned find_leaders(const struct strips *s, struct leader **found)
             continue;
         while (i < count && strcmp(all[i].node, l->node) != 0)
             i++;
-        if (i < count || ARRAY_APPEND(&s->chart->arena, all, count, (struct leader){l->node, 0}))
-            all[i].time += fmin(l->end, s->to) - fmax(l->begin, s->from);
+        if (i == count)
+            ARRAY_APPEND(&s->chart->arena, all, count, (struct leader){l->node, 0});
+        all[i].time += fmin(l->end, s->to) - fmax(l->begin, s->from);
     }
     if (count > 0) {
         qsort(all, count, sizeof *all, by_time);
@@ -75,7 +76,7 @@ static void add_leader_rows(struct strips *s)
     const unsigned count = find_leaders(s, &leaders), own = count > ROWS_MAX ? ROWS_MAX - 1 : count;
     EACH_SPAN (l, history->leaders) {
         unsigned row = 0;
-        if (!strips_show(s, l) || arena->failed)
+        if (!strips_show(s, l))
             continue;
         while (row < own && strcmp(leaders[row].node, l->node) != 0)
             row++;

@@ -16,15 +16,15 @@ struct rows {
     unsigned count;
 };
 
-/* Makes the node's row if it has none. Returns `count` if memory is out. */
+/* Makes the node's row if it has none. */
 static unsigned row_of(struct rows *rows, const char *node)
 {
     unsigned i = 0;
     while (i < rows->count && strcmp(rows->all[i].name, node) != 0)
         i++;
     if (i == rows->count)
-        (void) ARRAY_APPEND(rows->arena, rows->all, rows->count,
-                            (struct strip){arena_format(rows->arena, "%s", node), .height = 1.5});
+        ARRAY_APPEND(rows->arena, rows->all, rows->count,
+                     (struct strip){arena_format(rows->arena, "%s", node), .height = 1.5});
     return i;
 }
 
@@ -32,8 +32,7 @@ static unsigned row_of(struct rows *rows, const char *node)
 static void add(struct rows *rows, const char *node, struct span span)
 {
     const unsigned row = row_of(rows, node);
-    if (row < rows->count)
-        spans_add(rows->arena, &rows->all[row < ROWS_MAX ? row : ROWS_MAX].spans, span);
+    spans_add(rows->arena, &rows->all[row < ROWS_MAX ? row : ROWS_MAX].spans, span);
 }
 
 static void add_leaders(const struct strips *s, struct rows *rows)

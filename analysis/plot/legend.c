@@ -104,8 +104,6 @@ const char *names_of_series(struct chart *chart, const struct plot_runs *runs, u
     const char **names
         = (const char **) arena_array(&chart->arena, runs->series_count, sizeof *names);
     bool are_long = false;
-    if (names == NULL)
-        return "";
     for (unsigned i = 0; i < runs->series_count; i++) {
         const char *label = label_of(runs, i);
         names[i] = caption_variant(
@@ -135,8 +133,6 @@ static bool fail_unused(struct chart *chart, const struct plot_runs *runs, const
 
 bool names_check_labels(struct chart *chart, const struct plot_runs *runs, struct failure *failure)
 {
-    if (!arena_check(&chart->arena, failure))
-        return false;
     for (unsigned i = 0; i < chart->own_label_count; i++)
         if (!chart->own_labels[i].used)
             return fail_unused(chart, runs, chart->own_labels[i].given, failure);

@@ -5,6 +5,7 @@
 #include <strings.h>
 
 #include "analysis/base/array.h"
+#include "analysis/base/memory.h"
 #include "scenarios/language/diagnostic.h"
 #include "scenarios/language/text/characters.h"
 
@@ -37,13 +38,10 @@ struct header {
 static const char *read_text(const char *path, struct arena *arena, struct failure *failure)
 {
     char *text = arena_array(arena, FILE_MAX + 2, 1);
-    if (!arena_check(arena, failure))
-        return NULL;
     FILE *in = strcmp(path, "-") == 0 ? stdin : fopen(path, "rb");
     size_t size = in == NULL ? 0 : fread(text, 1, FILE_MAX + 1, in);
     if (in == NULL || ferror(in))
-        (void) (errno == ENOMEM ? failure_set : failure_set_user)(failure, "%s: %s", path,
-                                                                  strerror(errno));
+        (void) failure_set_user(failure, "%s: %s", path, strerror(memory_check_error(errno)));
     else if (size > FILE_MAX)
         (void) failure_set_user(failure, "%s: this is no CSV file of at most 1 MiB", path);
     if (in != NULL && in != stdin)
@@ -51,7 +49,7 @@ static const char *read_text(const char *path, struct arena *arena, struct failu
     if (failure->set)
         return NULL;
     text = text_as_utf8(arena, text, &size);
-    if (arena_check(arena, failure) && strlen(text) < size)
+    if (strlen(text) < size)
         (void) failure_set_user(failure, "%s: this is no CSV file, because it is not text", path);
     return failure->set ? NULL : text;
 }
@@ -79,8 +77,6 @@ static bool skip_quoted(struct reading *r)
 static const char *unquoted(struct arena *arena, const char *begin, const char *end)
 {
     char *text = arena_take(arena, (size_t) (end - begin) + 1), *out = text;
-    if (text == NULL)
-        return "";
     for (; begin < end; begin += *begin == '"' ? 2 : 1)
         *out++ = *begin;
     *out = '\0';
@@ -148,9 +144,8 @@ static bool find_header(struct reading *r, struct row *row)
                 return true;
         }
     }
-    return arena_check(r->arena, r->failure)
-           && failure_set_user(r->failure, "%s:1:1: the first line must name the columns x and y",
-                               r->path);
+    return failure_set_user(r->failure, "%s:1:1: the first line must name the columns x and y",
+                            r->path);
 }
 
 /* A column is not ignored if it is repeated, or looks like a misspelling of a missing one. */
@@ -201,8 +196,8 @@ static bool add_point(struct reading *r, const struct header *header, const stru
     for (unsigned k = 0; k < OVERLAY_COLUMNS; k++)
         if (header->places[k] < CELLS_MAX)
             point.cells[k] = row->cells[header->places[k]];
-    return ARRAY_APPEND(r->arena, overlay->points, overlay->count, point)
-           || arena_check(r->arena, r->failure);
+    ARRAY_APPEND(r->arena, overlay->points, overlay->count, point);
+    return true;
 }
 
 bool overlay_read(const char *path, struct arena *arena, struct overlay *overlay,
@@ -219,14 +214,11 @@ bool overlay_read(const char *path, struct arena *arena, struct overlay *overlay
         return false;
     while (*r.at != '\0') {
         read_row(&r, &row);
-        if (!arena_check(arena, failure))
-            return false;
         if (row.unclosed.line > 0)
             return failure_set_user(failure, "%s:%u:%u: a quoted cell must end with a quote", path,
                                     row.unclosed.line, row.unclosed.column);
         if (row.used > 0 && !add_point(&r, &header, &row, overlay))
             return false;
     }
-    return arena_check(arena, failure)
-           && (overlay->count > 0 || failure_set_user(failure, "%s: the file has no points", path));
+    return overlay->count > 0 || failure_set_user(failure, "%s: the file has no points", path);
 }

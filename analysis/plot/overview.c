@@ -257,8 +257,7 @@ static bool build(struct database *database, struct plot_runs *runs,
     const char *key;
     if (!arrange(&plot, request, &key, failure))
         return false;
-    if (!runs_group(runs, NULL, 0))
-        return failure_set(failure, "out of memory");
+    runs_group(runs, NULL, 0);
     if (key == NULL && (request->y != NULL || request->y_log == LOG_YES))
         return failure_set_user(
             failure,

@@ -280,7 +280,7 @@ static void write_steps(struct perfetto *p)
     }
 }
 
-bool timeline_write_perfetto(FILE *out, const struct timeline *t, const struct run_record *run)
+void timeline_write_perfetto(FILE *out, const struct timeline *t, const struct run_record *run)
 {
     struct perfetto p = {.out = out, .t = t, .run = run};
     fputs("{\"displayTimeUnit\":\"ms\",\"otherData\":{\"scenario\":", out);
@@ -306,7 +306,5 @@ bool timeline_write_perfetto(FILE *out, const struct timeline *t, const struct r
     for (size_t i = 0; i < t->count; i++)
         write_record(&p, &t->records[i]);
     fputs("\n]}\n", out);
-    const bool whole = !p.arena.failed;
     arena_free(&p.arena);
-    return whole;
 }

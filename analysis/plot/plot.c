@@ -88,11 +88,10 @@ static void explain_emptiness(struct chart *chart, const struct plot_runs *runs)
 static bool begin_chart(struct database *database, const struct plot_request *request,
                         struct chart *chart, struct failure *failure)
 {
-    if (!chart_begin(chart))
-        return failure_set(failure, "out of memory");
+    chart_begin(chart);
     for (unsigned i = 0; i < request->label_count; i++)
-        (void) ARRAY_APPEND(&chart->arena, chart->own_labels, chart->own_label_count,
-                            (struct chart_label){.given = request->labels[i]});
+        ARRAY_APPEND(&chart->arena, chart->own_labels, chart->own_label_count,
+                     (struct chart_label){.given = request->labels[i]});
     chart->interval = request->interval;
     chart->axes_may_change
         = request->x_range != NULL || request->y_range_count > 0 || request->overlay != NULL;
@@ -166,17 +165,17 @@ static bool read_source(struct database *database, const struct plot_request *re
 }
 
 /* Each plot divides the runs into its own series, so it needs copies. */
-static bool copy_runs(const struct plot_source *source, const struct plot_request *request,
+static void copy_runs(const struct plot_source *source, const struct plot_request *request,
                       struct plot_runs *runs, struct plot_runs *whole)
 {
     const char *const *some = request->source != NULL ? request->variants : NULL;
     const struct plot_runs *all = some != NULL ? &source->runs : source->whole;
-    if (!runs_copy(&source->runs, some, runs) || (all != NULL && !runs_copy(all, NULL, whole)))
-        return false;
+    runs_copy(&source->runs, some, runs);
+    if (all != NULL)
+        runs_copy(all, NULL, whole);
     runs->whole = all != NULL ? whole : NULL;
     if (request->variants != NULL)
         runs_order(runs, request->variants);
-    return true;
 }
 
 bool plot_build(const struct plot_kind *kind, struct database *database,
@@ -188,17 +187,17 @@ bool plot_build(const struct plot_kind *kind, struct database *database,
     const struct plot_source *source = request->source != NULL ? request->source : &own.source;
     bool good = begin_chart(database, request, chart, failure)
                 && (request->source != NULL || read_source(database, request, &own, failure));
-    good = good
-           && (copy_runs(source, request, &runs, &whole) || failure_set(failure, "out of memory"));
-    good = good && build_chart(kind, database, request, &runs, chart, failure);
+    if (good) {
+        copy_runs(source, request, &runs, &whole);
+        good = build_chart(kind, database, request, &runs, chart, failure);
+    }
     runs_free(&runs);
     runs_free(&whole);
     runs_free(&own.all_runs);
     plot_source_free(&own.source);
     groups_free(&own.groups);
     groups_free(&own.all_groups);
-    if (!chart_finish(chart) && good)
-        good = failure_set(failure, "out of memory");
+    chart_finish(chart);
     return good;
 }
 
@@ -263,10 +262,8 @@ bool plot_draw(const struct plot_kind *kind, const struct chart *chart,
     struct builder b;
     plot_write_program(kind, chart, format, builder_open(&b, &arena));
     const char *program = builder_close(&b);
-    bool good = arena_check(&arena, failure);
-    if (good && !format->is_program)
-        good = gnuplot_draw(program, b.size, out, failure);
-    else
+    const bool good = format->is_program || gnuplot_draw(program, b.size, out, failure);
+    if (format->is_program)
         fwrite(program, 1, b.size, out); /* closing the file reports an error */
     arena_free(&arena);
     return good;

@@ -78,14 +78,13 @@ bool points_read(struct database *database, struct points *p, uint32_t metric, s
 {
     const uint32_t count = points_index(p, p->runs->series_count, 0, 0);
     p->caveats = arena_array(&chart->arena, count, sizeof *p->caveats);
-    for (unsigned i = 0; p->caveats != NULL && i < p->runs->count; i++) {
+    for (unsigned i = 0; i < p->runs->count; i++) {
         const uint32_t at = place_of(p, &p->runs->runs[i]);
         if (at < count)
             caveats_add(&p->caveats[at], &p->runs->runs[i]);
     }
-    const bool good = arena_check(&chart->arena, failure)
-                      && table_read_by(database, &metric_infos[metric], count, place_complete, p,
-                                       &p->table, failure);
+    const bool good = table_read_by(database, &metric_infos[metric], count, place_complete, p,
+                                    &p->table, failure);
     if (good)
         table_set_intervals(&p->table, chart->interval);
     return good;

@@ -6,6 +6,7 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
+#include "analysis/base/memory.h"
 #include "analysis/plot/colours.h"
 #include "analysis/store/read/figures.h"
 #include "analysis/store/read/runs.h"
@@ -26,7 +27,7 @@ static bool load_runs(struct database *database, bool all, struct plot_runs *run
     struct named_run row;
     struct plot_run run = {0};
     struct selection rows = select_named_runs(database, &row, failure);
-    while (!runs->arena.failed && selection_next(&rows)) {
+    while (selection_next(&rows)) {
         run = (struct plot_run){
             .id = row.id,
             .seed = row.seed,
@@ -38,8 +39,8 @@ static bool load_runs(struct database *database, bool all, struct plot_runs *run
             .nodes = (unsigned) row.nodes,
             .size = keep(runs, phrase_format("%u", (unsigned) row.nodes).text, run.size),
             .duration = row.duration};
-        if ((all || run.group != GROUP_NONE) && !ARRAY_APPEND(NULL, runs->runs, runs->count, run))
-            runs->arena.failed = true;
+        if (all || run.group != GROUP_NONE)
+            ARRAY_APPEND(NULL, runs->runs, runs->count, run);
     }
     return selection_close(&rows);
 }
@@ -50,11 +51,11 @@ static bool load_parameters(struct database *database, struct plot_runs *runs,
     struct stored_parameter row;
     struct plot_parameter p = {0};
     struct selection rows = select_parameters(database, &row, failure);
-    while (!runs->arena.failed && selection_next(&rows)) {
+    while (selection_next(&rows)) {
         struct plot_run *run = runs_find(runs, row.run);
         p = (struct plot_parameter){keep(runs, row.key, p.key), keep(runs, row.value, p.value)};
         if (run != NULL)
-            (void) ARRAY_APPEND(&runs->arena, run->parameters, run->parameter_count, p);
+            ARRAY_APPEND(&runs->arena, run->parameters, run->parameter_count, p);
     }
     return selection_close(&rows);
 }
@@ -97,8 +98,7 @@ static void collect_keys(struct plot_runs *runs)
                 new.differs |= differ_in(key, runs->runs, &runs->runs[k]);
                 new.everywhere &= runs_parameter(&runs->runs[k], key) != NULL;
             }
-            if (!ARRAY_APPEND(&runs->arena, runs->keys, runs->key_count, new))
-                return;
+            ARRAY_APPEND(&runs->arena, runs->keys, runs->key_count, new);
         }
 }
 
@@ -142,7 +142,7 @@ bool runs_load(struct database *database, const struct run_groups *groups, bool 
     if (!load_runs(database, all, runs, failure) || !load_parameters(database, runs, failure))
         return false;
     describe(runs);
-    return arena_check(&runs->arena, failure);
+    return true;
 }
 
 static bool is_among(const char *name, const char *const *names)
@@ -152,21 +152,18 @@ static bool is_among(const char *name, const char *const *names)
     return *names != NULL;
 }
 
-bool runs_copy(const struct plot_runs *from, const char *const *variants, struct plot_runs *runs)
+void runs_copy(const struct plot_runs *from, const char *const *variants, struct plot_runs *runs)
 {
-    *runs = (struct plot_runs){.runs = calloc((size_t) from->count + 1, sizeof *runs->runs),
+    *runs = (struct plot_runs){.runs = memory_array((size_t) from->count + 1, sizeof *runs->runs),
                                .handicapped = from->handicapped,
                                .untested = from->untested,
                                .groups = from->groups,
                                .contenders = from->contenders,
                                .objectives = from->objectives};
-    if (runs->runs == NULL)
-        return false;
     for (const struct plot_run *run = from->runs; run < from->runs + from->count; run++)
         if (variants == NULL || is_among(from->groups->groups[run->group].name, variants))
             runs->runs[runs->count++] = *run;
     describe(runs);
-    return !runs->arena.failed;
 }
 
 const struct objective_verdicts *runs_objectives(struct database *database,
@@ -190,8 +187,6 @@ bool runs_find_writers(struct database *database, const struct contenders *all,
         run->stays_down = problems_have(&all->all[run->group].problems, PROBLEM_STAYS_DOWN);
     }
     runs->handicapped = handicaps_subject(&all->handicaps, runs->groups, &runs->arena);
-    if (!arena_check(&runs->arena, failure))
-        return false;
     struct stored_value value;
     struct selection values = select_values(database, "storms", &value, failure);
     while (selection_next(&values)) {
@@ -356,18 +351,17 @@ static bool differ_only_in_seed(const struct plot_runs *runs, const struct plot_
     return a->group == b->group && a->group != GROUP_NONE && !runs->groups->groups[a->group].drawn;
 }
 
-/* Puts runs with the same label into the same series. Sets *clear to false if a series then has
+/* Puts runs with the same label into the same series. Returns false if a series then has
  * runs that do not belong together. */
 static bool sort_by_label(struct plot_runs *runs, const char *const *keys, unsigned key_count,
-                          bool all, bool *clear)
+                          bool all)
 {
     runs->firsts = NULL;
     unsigned first_count = 0;
     runs->labels = NULL;
     runs->series_count = 0;
-    *clear = true;
-    for (struct plot_run *run, *last = NULL;
-         !runs->arena.failed && (run = runs_next(runs, last)) != NULL; last = run) {
+    bool clear = true;
+    for (struct plot_run *run, *last = NULL; (run = runs_next(runs, last)) != NULL; last = run) {
         if (last != NULL && differ_only_in_seed(runs, last, run)) {
             run->series = last->series;
             continue;
@@ -380,28 +374,28 @@ static bool sort_by_label(struct plot_runs *runs, const char *const *keys, unsig
         while (at < first_count && strcmp(runs->labels[at], label) != 0)
             at++;
         run->series = at;
-        if (at < first_count)
-            *clear = *clear && belong(runs, runs->firsts[at], run, keys, key_count);
-        else if (ARRAY_APPEND(&runs->arena, runs->labels, runs->series_count,
-                              keep(runs, label, NULL)))
-            (void) ARRAY_APPEND(&runs->arena, runs->firsts, first_count, run);
-        runs->arena.failed |= scratch.failed;
+        if (at < first_count) {
+            clear = clear && belong(runs, runs->firsts[at], run, keys, key_count);
+        } else {
+            ARRAY_APPEND(&runs->arena, runs->labels, runs->series_count, keep(runs, label, NULL));
+            ARRAY_APPEND(&runs->arena, runs->firsts, first_count, run);
+        }
         arena_free(&scratch);
     }
-    return !runs->arena.failed;
+    return clear;
 }
 
-static bool divide(struct plot_runs *runs, const char *const *keys, unsigned key_count)
+static void divide(struct plot_runs *runs, const char *const *keys, unsigned key_count)
 {
-    bool clear = true;
-    return sort_by_label(runs, keys, key_count, false, &clear)
-           && (clear || sort_by_label(runs, keys, key_count, true, &clear));
+    if (!sort_by_label(runs, keys, key_count, false))
+        (void) sort_by_label(runs, keys, key_count, true);
 }
 
-bool runs_group(struct plot_runs *runs, const char *const *keys, unsigned key_count)
+void runs_group(struct plot_runs *runs, const char *const *keys, unsigned key_count)
 {
-    return divide(runs, keys, key_count)
-           && (runs->whole == NULL || divide(runs->whole, keys, key_count));
+    divide(runs, keys, key_count);
+    if (runs->whole != NULL)
+        divide(runs->whole, keys, key_count);
 }
 
 /* Joins the series that differ only in names that the panels show. */
@@ -426,7 +420,7 @@ static void join_series(struct plot_runs *runs, const struct factors *f)
     runs->series_count = count;
 }
 
-bool runs_group_by_roles(struct plot_runs *runs, const struct factors *f, const char *x)
+void runs_group_by_roles(struct plot_runs *runs, const struct factors *f, const char *x)
 {
     const char *keys[FACTORS_MAX + 1] = {x};
     unsigned count = 1;
@@ -437,11 +431,9 @@ bool runs_group_by_roles(struct plot_runs *runs, const struct factors *f, const 
         keys[count++] = one->key;
         needs_joining |= !one->is_setting;
     }
-    if (!runs_group(runs, keys, count))
-        return false;
+    runs_group(runs, keys, count);
     if (needs_joining)
         join_series(runs, f);
-    return !runs->arena.failed;
 }
 
 void runs_order(struct plot_runs *runs, const char *const *variants)

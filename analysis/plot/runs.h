@@ -65,9 +65,9 @@ bool runs_load(struct database *database, const struct run_groups *groups, bool 
                struct plot_runs *runs, struct failure *failure);
 void runs_free(struct plot_runs *runs);
 /* A copy for one more plot, which borrows the texts. With `variants`, which ends with NULL, it has
- * only their runs; but its groups and sums remain those of all runs. False: out of memory. Call
- * runs_free() in any case. */
-bool runs_copy(const struct plot_runs *from, const char *const *variants, struct plot_runs *runs);
+ * only their runs; but its groups and sums remain those of all runs. Call
+ * runs_free() afterwards. */
+void runs_copy(const struct plot_runs *from, const char *const *variants, struct plot_runs *runs);
 /* Sets the problems of each run, and `handicapped`. The runs borrow the
  * contenders, which are those of their groups. False: *failure says why. */
 bool runs_find_writers(struct database *database, const struct contenders *all,
@@ -86,13 +86,12 @@ void runs_order(struct plot_runs *runs, const char *const *variants);
 struct plot_run *runs_next(const struct plot_runs *runs, const struct plot_run *run);
 
 /* Divides the runs into series by variant, scenario, algorithm and settings. `keys` are on an axis,
- * so they make no difference. A label leaves out what all runs have in common. False: out of
- * memory. */
-bool runs_group(struct plot_runs *runs, const char *const *keys, unsigned key_count);
+ * so they make no difference. A label leaves out what all runs have in common. */
+void runs_group(struct plot_runs *runs, const char *const *keys, unsigned key_count);
 
 /* The same by the roles of the factors. `x` is the key of the x axis, which need not be a
  * factor. */
-bool runs_group_by_roles(struct plot_runs *runs, const struct factors *factors, const char *x);
+void runs_group_by_roles(struct plot_runs *runs, const struct factors *factors, const char *x);
 
 /* The run with this id, or NULL. */
 struct plot_run *runs_find(const struct plot_runs *runs, int64_t id);

@@ -105,7 +105,8 @@ static bool build(struct database *database, struct series_plot *plot,
                   const struct plot_request *request, struct chart *chart, struct failure *failure)
 {
     const unsigned count = request->metric_count;
-    bool good = runs_group(plot->runs, &plot->x.key, 1) || failure_set(failure, "out of memory");
+    runs_group(plot->runs, &plot->x.key, 1);
+    bool good = true;
     for (unsigned i = 0; good && (i == 0 || i < count); i++)
         good = add_metric(database, plot, count > 0 ? request->metrics[i] : NULL, count > 1, chart,
                           failure);

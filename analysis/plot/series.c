@@ -27,7 +27,7 @@ bool series_assign(struct series_plot *plot, const struct plot_request *request,
     *f = factors_assign(runs->groups, runs->contenders, &view, &runs->arena);
     if (factors_find_wanted(f, x) == NULL) /* an axis can also show a key that named variants set */
         view.x = NULL;
-    if (!arena_check(&runs->arena, failure) || !factors_check(f, &view, failure))
+    if (!factors_check(f, &view, failure))
         return false;
     const struct factor *y = factors_find(f, request->y);
     if (y != NULL && (y->count > CHART_FACETS_MAX || y->role != FACTOR_PANEL))
@@ -259,7 +259,7 @@ static double write_curve(const struct curves_panel *c, unsigned series, unsigne
         } else if (points_lack_leader(c->p, at)) {
             const struct chart_dot dot
                 = {x, .style = legend_style(c->chart, look), .in_band = true};
-            (void) ARRAY_APPEND(&c->chart->arena, panel->dots, panel->dot_count, dot);
+            ARRAY_APPEND(&c->chart->arena, panel->dots, panel->dot_count, dot);
             end = panel->y.band * (double) INFINITY;
             CHART_ROW(c->chart, x, NAN, NAN, NAN);
         }
@@ -346,7 +346,7 @@ static void write_panel(struct curves_panel *c, unsigned place)
         for (unsigned i = 0; only == NULL && i < c->p->x->count; i++)
             only = c->p->caveats[points_index(c->p, 0, i, c->level)].run;
     chart_block(chart, "points");
-    for (unsigned i = 0; legend != NULL && i < runs->series_count; i++) {
+    for (unsigned i = 0; i < runs->series_count; i++) {
         /* The runs are freed before the chart is drawn, so the chart needs its own copy. */
         const char *name = only != NULL ? chart_words(chart, "%s", only->algorithm)
                                         : names_of_series(chart, runs, i);
@@ -368,8 +368,7 @@ static void write_panel(struct curves_panel *c, unsigned place)
     }
     chart_block_end(chart);
     chart_number(chart, "joined", joined);
-    if (legend != NULL)
-        legend_write(chart, runs, legend, joined);
+    legend_write(chart, runs, legend, joined);
 }
 
 static bool are_few(const struct points *p, struct failure *failure)
@@ -401,8 +400,8 @@ bool series_draw(struct database *database, const struct series_plot *plot, stru
                                 "the values of %s are no numbers, so their axis cannot be "
                                 "logarithmic; use --log y or none",
                                 plot->x.key);
-    bool good = runs_group_by_roles(plot->runs, &plot->factors, plot->x.key)
-                || failure_set(failure, "out of memory");
+    runs_group_by_roles(plot->runs, &plot->factors, plot->x.key);
+    bool good = true;
     for (unsigned m = 0; good && m < plot->metric_count; m++) {
         all[m] = (struct points){plot->runs, &plot->x, .objectives = plot->objectives,
                                  .facets = &plot->factors};

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/memory.h"
 #include "analysis/plot/timeline.h"
 #include "analysis/runner/summary/trace_text.h"
 #include "scenarios/language/read/describe.h"
@@ -76,18 +77,15 @@ static void write_record(struct shiviz *s, size_t place)
     write_clock(s, r->node);
 }
 
-bool timeline_write_shiviz(FILE *out, const struct timeline *t)
+void timeline_write_shiviz(FILE *out, const struct timeline *t)
 {
     struct shiviz s = {.out = out, .t = t, .nodes = scenario_node_total(t->scenario)};
-    s.clocks = calloc((size_t) s.nodes * s.nodes, sizeof *s.clocks);
-    s.sendings = calloc((t->count + 1) * s.nodes, sizeof *s.sendings);
-    bool good = s.clocks != NULL && s.sendings != NULL;
-    if (good)
-        fputs("(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})\n\n", out);
-    for (size_t i = 0; good && i < t->count; i++)
+    s.clocks = memory_array((size_t) s.nodes * s.nodes, sizeof *s.clocks);
+    s.sendings = memory_array((t->count + 1) * s.nodes, sizeof *s.sendings);
+    fputs("(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})\n\n", out);
+    for (size_t i = 0; i < t->count; i++)
         if (is_event(t, &t->records[i].record))
             write_record(&s, i);
     free(s.clocks);
     free(s.sendings);
-    return good;
 }

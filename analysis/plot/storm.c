@@ -206,8 +206,6 @@ static bool build(struct database *database, struct plot_runs *runs,
     if (s == NULL)
         return false;
     struct rounds *all = arena_array(&chart->arena, s->run_count, sizeof *all);
-    if (all == NULL)
-        return failure_set(failure, "out of memory");
     /* In a short range, narrow bars would show single rounds instead of a rate. */
     const double bin = bin_of(s->to - s->from, request->x_range != NULL ? 30 : BINS_MAX);
     double most = 0;

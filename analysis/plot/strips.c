@@ -62,10 +62,7 @@ struct strips *strips_begin(struct database *database, struct plot_runs *runs,
 {
     struct strips *s = arena_array(&chart->arena, 1, sizeof *s);
     struct shown_run *shown = arena_array(&chart->arena, runs_max, sizeof *shown);
-    if (s == NULL || shown == NULL || !runs_group(runs, NULL, 0)) {
-        (void) failure_set(failure, "out of memory");
-        return NULL;
-    }
+    runs_group(runs, NULL, 0);
     *s = (struct strips){chart, shown, .is_observed = database_is_observed(database)};
     if (!choose_runs(s, runs, request, runs_max, failure)
         || !choose_time(s, request->x_range, failure))
@@ -105,8 +102,8 @@ double strips_round_up(double value)
 void strips_add(struct strips *s, struct strip strip)
 {
     strip.shade = s->faults;
-    if (ARRAY_APPEND(&s->chart->arena, s->all, s->count, strip))
-        s->height += strip.height;
+    ARRAY_APPEND(&s->chart->arena, s->all, s->count, strip);
+    s->height += strip.height;
 }
 
 void strips_add_text(struct strips *s, const char *text, const char *brief)
@@ -139,7 +136,7 @@ static struct spans merge_outages(const struct strips *s, struct spans lane, uns
             continue;
         }
         spans_add(&s->chart->arena, &merged, *span);
-        if (is_outage && !s->chart->arena.failed) {
+        if (is_outage) {
             last = merged.count - 1;
             parts = 1;
             sum = length;
@@ -237,7 +234,7 @@ static void add_fault_row(struct strips *s, struct fault_group *g, const struct 
 {
     struct arena *arena = &s->chart->arena;
     struct strip names = {name, .height = 1.15}, bars = {.height = 0.2};
-    for (double free_from = -INFINITY; g < end && !arena->failed; g++) {
+    for (double free_from = -INFINITY; g < end; g++) {
         if (g->is_placed || g->begin < free_from)
             continue;
         const struct span *first = g->faults.all;

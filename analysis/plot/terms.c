@@ -151,8 +151,6 @@ static bool build(struct database *database, struct plot_runs *runs,
     struct watch w = {s, arena_array(&chart->arena, run->nodes, sizeof *w.nodes), run->nodes,
                       .last = NODE_NONE};
     struct strip_curve *curves = arena_array(&chart->arena, COLOUR_SERIES + 1, sizeof *curves);
-    if (w.nodes == NULL || curves == NULL)
-        return failure_set(failure, "out of memory");
     for (unsigned i = 0; i < w.count; i++)
         w.nodes[i]
             = (struct node_terms){{chart_words(chart, "n%u", i + 1), .named_at = -1}, .term = NAN};

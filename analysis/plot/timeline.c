@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/base/memory.h"
 #include "analysis/base/phrase.h"
 #include "analysis/explain/election/explain.h"
 #include "analysis/problems/failed_rounds.h"
@@ -63,12 +64,8 @@ static size_t keep_body(struct timeline *t, const struct record *r)
     size_t size = message_copy_size(kind, r->body), at = t->body_size;
     size_t stride = (size + 15) / 16 * 16;
     if (at + stride > t->body_capacity) { /* bodies differ in size, so this is no array */
-        void *grown = realloc(t->bodies, 2 * (at + stride));
-        t->out_of_memory |= grown == NULL;
-        if (grown == NULL)
-            return TIMELINE_NO_BODY;
-        t->bodies = grown;
         t->body_capacity = 2 * (at + stride);
+        t->bodies = memory_resize(t->bodies, t->body_capacity, 1);
     }
     message_copy(t->bodies + at, kind, r->body);
     t->body_size += stride;
@@ -85,7 +82,7 @@ static void keep(struct timeline *t, const struct record *r)
     }
     struct timeline_record kept = {.record = *r, .body = keep_body(t, r)};
     kept.record.body = NULL;
-    t->out_of_memory |= !ARRAY_APPEND(NULL, t->records, t->count, kept);
+    ARRAY_APPEND(NULL, t->records, t->count, kept);
 }
 
 /* During a callback, an observer cannot ask for the node's role. So this function uses the node's
@@ -108,7 +105,7 @@ static void keep_state(struct timeline *t, const struct world *w, const struct r
         s.term = v.term;
         s.running = world_is_running(w, r->node);
     }
-    t->out_of_memory |= !ARRAY_APPEND(NULL, t->states, t->state_count, s);
+    ARRAY_APPEND(NULL, t->states, t->state_count, s);
 }
 
 /* A record comes before its effects. So this looks at the store of the record before. */
@@ -139,7 +136,7 @@ static void keep_lease(struct timeline *t, const struct world *w)
         old->end = now.begin;
     }
     if (now.holder != NODE_NONE && (v.lease_until != 0 || old != NULL))
-        t->out_of_memory |= !ARRAY_APPEND(NULL, t->leases, t->lease_count, now);
+        ARRAY_APPEND(NULL, t->leases, t->lease_count, now);
 }
 
 #define STATES                                                                                     \
@@ -152,7 +149,7 @@ static void on_record(void *context, const struct world *w, const struct record 
     struct timeline *t = context;
     keep_lease(t, w);
     t->last = *r;
-    if (r->at > t->to || t->out_of_memory || (t->shows_few && timeline_lane(t, r->node) < 0))
+    if (r->at > t->to || (t->shows_few && timeline_lane(t, r->node) < 0))
         return;
     if ((STATES >> r->kind & 1) != 0)
         keep_state(t, w, r);
@@ -171,8 +168,6 @@ struct observer timeline_observer(struct timeline *t)
 
 bool timeline_gathered(const struct timeline *t, struct failure *failure)
 {
-    if (t->out_of_memory)
-        return failure_set(failure, "out of memory");
     if (t->too_many && !t->is_picture)
         return failure_set_user(failure,
                                 "this time window has more than %u events; choose a shorter one "

@@ -35,7 +35,7 @@ struct timeline {
     size_t lease_count;
     struct record last;                /* the observer has not yet seen its effect on a lease */
     node_id shown[TIMELINE_LANES_FEW]; /* rising; zeros unless `shows_few` */
-    bool is_picture, shows_few, out_of_memory, too_many;
+    bool is_picture, shows_few, too_many;
     /* the width in pixels of a picture for a web page, which has no title and larger letters; 0:
      * a picture of the usual size with a title */
     int width;
@@ -92,10 +92,10 @@ void timeline_paint(FILE *out, const struct painter *painter, const struct timel
                     const struct run_record *run);
 /* Writes trace-event JSON, which Perfetto and chrome://tracing can open. Each node has a track with
  * its roles, and arrows show messages. Elections, failed rounds, storms and faults have their own
- * tracks. False: out of memory. */
-bool timeline_write_perfetto(FILE *out, const struct timeline *t, const struct run_record *run);
-/* Writes a log with vector clocks for ShiViz. False: out of memory. */
-bool timeline_write_shiviz(FILE *out, const struct timeline *t);
+ * tracks. */
+void timeline_write_perfetto(FILE *out, const struct timeline *t, const struct run_record *run);
+/* Writes a log with vector clocks for ShiViz. */
+void timeline_write_shiviz(FILE *out, const struct timeline *t);
 /* Writes one line for each record, violation, step, storm and failed round of the window. */
 void timeline_write_text(FILE *out, const struct timeline *t, const struct run_record *run);
 

@@ -95,7 +95,7 @@ static bool write_with_gnuplot(FILE *out, const struct painter *painter, const s
     struct builder b;
     timeline_paint(builder_open(&b, &arena), painter, t, record);
     const char *program = builder_close(&b);
-    const bool good = arena_check(&arena, failure) && gnuplot_draw(program, b.size, out, failure);
+    const bool good = gnuplot_draw(program, b.size, out, failure);
     arena_free(&arena);
     return good;
 }
@@ -115,10 +115,9 @@ static bool write(const struct timeline_request *request, const struct timeline 
     else if (request->format == TIMELINE_PDF)
         good = write_with_gnuplot(out.file, &pdf_painter, t, record, failure);
     else if (request->format == TIMELINE_PERFETTO)
-        good
-            = timeline_write_perfetto(out.file, t, record) || failure_set(failure, "out of memory");
+        timeline_write_perfetto(out.file, t, record);
     else if (request->format == TIMELINE_SHIVIZ)
-        good = timeline_write_shiviz(out.file, t) || failure_set(failure, "out of memory");
+        timeline_write_shiviz(out.file, t);
     else
         timeline_write_text(out.file, t, record);
     return output_close(&out, good, failure) && good;
@@ -153,7 +152,6 @@ static enum exit_status draw_stored(const struct timeline_request *request)
         stored.scenario->title
             = arena_format(&stored.run.arena, "Differs from stored run %" PRId64 ": %s", stored.id,
                            stored.scenario->title);
-        status = stored.run.arena.failed ? cli_fail(EXIT_MACHINE, "out of memory") : status;
     }
     if (status == EXIT_WELL)
         status = draw(request, stored.scenario, &first, load_stored_events_max(&stored));

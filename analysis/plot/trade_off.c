@@ -92,13 +92,14 @@ static bool find_lines(struct trade *t, struct axis *axis)
     const unsigned count = t->count > CHART_COLOURS ? runs_varied(t->runs, keys, 16) : 0;
     for (unsigned i = count; i-- > 0;) {
         axis_read(axis, t->runs, keys[i]);
-        if (axis->kind != VALUES_NAMES && !axis->overflow && runs_group(t->runs, &keys[i], 1)
-            && t->runs->series_count
-                   <= (t->count > SCATTER_NAMES_MAX ? CHART_LOOKS : CHART_COLOURS))
+        if (axis->kind == VALUES_NAMES || axis->overflow)
+            continue;
+        runs_group(t->runs, &keys[i], 1);
+        if (t->runs->series_count <= (t->count > SCATTER_NAMES_MAX ? CHART_LOOKS : CHART_COLOURS))
             return true;
     }
     if (count > 0)
-        (void) runs_group(t->runs, NULL, 0); /* the caller checks the arena */
+        runs_group(t->runs, NULL, 0);
     return false;
 }
 
@@ -176,13 +177,11 @@ static struct scale scale_of(const struct table *t, const struct extent *e, enum
     return scale_of_metric(chart, e, t->metric, wish);
 }
 
-static bool find_points(struct trade *t, struct chart *chart, struct failure *failure)
+static void find_points(struct trade *t, struct chart *chart)
 {
     const struct metric_info *x = t->xs->metric, *y = t->ys->metric;
     const bool is_biased = metric_gains_from_split_brain(x) || metric_gains_from_split_brain(y);
     t->points = arena_array(&chart->arena, t->count, sizeof *t->points);
-    if (!arena_check(&chart->arena, failure))
-        return false;
     for (unsigned i = 0; i < t->count; i++) {
         struct point *p = &t->points[i];
         p->x = &t->xs->rows[i];
@@ -193,7 +192,6 @@ static bool find_points(struct trade *t, struct chart *chart, struct failure *fa
         p->competes = is_drawn(p) && !may_be_worse;
     }
     mark_front(t->points, t->count, (uint32_t) (x - metric_infos), (uint32_t) (y - metric_infos));
-    return true;
 }
 
 static bool write_chart(struct trade *t, struct chart *chart, struct failure *failure)
@@ -216,8 +214,6 @@ static bool write_chart(struct trade *t, struct chart *chart, struct failure *fa
     s.x = scale_of(t->xs, &xs, t->request->x_log, chart);
     s.y = scale_of(t->ys, &ys, t->request->y_log, chart);
     s.joined = find_lines(t, &axis);
-    if (!arena_check(&chart->arena, failure) || !arena_check(&t->runs->arena, failure))
-        return false;
     if (!s.joined && t->count > SCATTER_NAMES_MAX)
         return failure_set_user(failure,
                                 "one plot shows at most %u variants, but there are %u; choose "
@@ -263,8 +259,7 @@ static bool build(struct database *database, struct plot_runs *runs,
     uint32_t x, y;
     if (!choose_metrics(database, runs, request, &x, &y, failure))
         return false;
-    if (!runs_group(runs, NULL, 0))
-        return failure_set(failure, "out of memory");
+    runs_group(runs, NULL, 0);
     struct points xs = {.runs = runs}, ys = xs, second = xs;
     struct trade t = {runs, request, &xs.table, &ys.table, .count = runs->series_count}, drawn = t;
     bool good = points_read(database, &xs, x, chart, failure)
@@ -276,10 +271,12 @@ static bool build(struct database *database, struct plot_runs *runs,
         good = points_read(database, &second, y, chart, failure);
         drawn.ys = good && has_values(&second, INFINITY) ? &second.table : t.ys;
     }
-    good = good && find_points(&t, chart, failure) && find_points(&drawn, chart, failure);
-    if (good)
+    if (good) {
+        find_points(&t, chart);
+        find_points(&drawn, chart);
         write_csv(&t, &drawn, chart);
-    good = good && write_chart(&drawn, chart, failure);
+        good = write_chart(&drawn, chart, failure);
+    }
     table_free(&xs.table);
     table_free(&ys.table);
     table_free(&second.table);

@@ -156,7 +156,7 @@ static bool lay_over(struct chart *chart, const struct overlay *overlay, struct 
             if (!take_place(&l, &cells[OVERLAY_X], &p->x, &dot.x)
                 || !take_place(&l, &cells[OVERLAY_Y], &p->y, &dot.y))
                 return false;
-            (void) ARRAY_APPEND(&chart->arena, p->dots, p->dot_count, dot);
+            ARRAY_APPEND(&chart->arena, p->dots, p->dot_count, dot);
         }
     }
     return true;
@@ -176,8 +176,6 @@ bool wishes_set_range(struct chart *chart, struct chart_axis *axis, char name, c
                                 name);
     const char *first
         = arena_format(&chart->arena, "%.*s", dots == NULL ? 0 : (int) (dots - text), text);
-    if (!arena_check(&chart->arena, failure))
-        return false;
     if (dots == NULL || !read_place(axis, first, &from) || !read_place(axis, dots + 2, &to))
         return failure_set_user(failure, "--%c-range takes A..B, not `%s`; each end is %s", name,
                                 text, expected_of(axis));

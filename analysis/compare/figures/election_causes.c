@@ -23,8 +23,6 @@ bool election_causes_read(struct database *database, const struct run_groups *gr
     *causes = (struct election_causes){
         arena, &groups->wording, *groups->shared == '\0' ? "variant" : groups->shared,
         .rows = arena_array(arena, groups->count, sizeof *causes->rows)};
-    if (!arena_check(arena, failure))
-        return false;
     causes->count = groups->count;
     for (uint32_t i = 0; i < causes->count; i++)
         causes->rows[i].name

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/base/memory.h"
 #include "analysis/compare/figures/table.h"
 #include "analysis/problems/untested.h"
 #include "analysis/store/read/figures.h"
@@ -18,25 +19,24 @@
 struct sampling {
     struct table_row *row;
     struct run_value of_run;
-    bool good;
 };
 
 static void take_sample(void *context, sim_ns time, bool open)
 {
     struct sampling *s = context;
     const struct run_value sample = {(double) time / 1e9, s->of_run.seed, s->of_run.run, open};
-    s->good &= ARRAY_APPEND(NULL, s->row->samples, s->row->sample_count, sample);
+    ARRAY_APPEND(NULL, s->row->samples, s->row->sample_count, sample);
 }
 
-bool table_row_add(struct table_row *row, const struct metric_info *metric,
+void table_row_add(struct table_row *row, const struct metric_info *metric,
                    const struct run_record *record, int64_t id)
 {
     const struct run_result *r = &record->result;
     const struct metric_value *value = &r->metrics[metric - metric_infos];
-    struct sampling s = {row, {value->lo, r->seed, id, metric_is_open(value)}, true};
+    struct sampling s = {row, {value->lo, r->seed, id, metric_is_open(value)}};
     row->duration = fmax(row->duration, (double) r->ended_at / 1e9);
     if (value->defined)
-        s.good = ARRAY_APPEND(NULL, row->values, row->count, s.of_run);
+        ARRAY_APPEND(NULL, row->values, row->count, s.of_run);
     if (metric_is_sampled(metric->name))
         metric_visit_samples(metric, r, take_sample, &s);
     for (size_t i = 0; metric_is_failover(metric) && i < record->loss_count; i++) {
@@ -47,9 +47,8 @@ bool table_row_add(struct table_row *row, const struct metric_info *metric,
         if (l->has_entry)
             (void) snprintf(loss.entry, sizeof loss.entry, "%.23s",
                             untested_entry_name(l->entry).text);
-        s.good &= ARRAY_APPEND(NULL, row->losses, row->loss_count, loss);
+        ARRAY_APPEND(NULL, row->losses, row->loss_count, loss);
     }
-    return s.good;
 }
 
 /* ---- The figure ------------------------------------------------------------------------------ */
@@ -143,14 +142,12 @@ static size_t take_values(const struct table_row *row, const struct metric_info 
     return count;
 }
 
-bool table_row_measure(struct table_row *row, const struct metric_info *metric, double z)
+void table_row_measure(struct table_row *row, const struct metric_info *metric, double z)
 {
     const enum estimate_kind kind = metric_estimate(metric);
     const size_t room = row->sample_count + row->count + row->without;
-    struct run_value *values = calloc(room + row->loss_count + 1, sizeof *values);
+    struct run_value *values = memory_array(room + row->loss_count + 1, sizeof *values);
     figure_free(&row->figure);
-    if (values == NULL)
-        return false;
     struct figure_request r = {{values, take_values(row, metric, values)},
                                .share = kind == ESTIMATE_QUANTILE ? metric_share(metric) : 0,
                                .unseen = unseen_of(metric, row),
@@ -162,7 +159,8 @@ bool table_row_measure(struct table_row *row, const struct metric_info *metric, 
     /* The end of a run cuts no sum off. */
     if (r.censored.count == 0 && is_length(metric) && kind != ESTIMATE_MAX)
         r.censored = r.samples;
-    const bool good = r.samples.count == 0 || figure_make(&row->figure, &r);
+    if (r.samples.count > 0)
+        figure_make(&row->figure, &r);
     if (tests_no_failover && r.samples.count > 0) { /* only the fastest ones could end */
         row->figure.is_cut_off = true;
         row->figure.estimate.high = (double) INFINITY;
@@ -178,7 +176,6 @@ bool table_row_measure(struct table_row *row, const struct metric_info *metric, 
     row->unseen = r.unseen.least > 0 && unseen < row->duration ? unseen : 0;
     row->figure.more_is_better = !metric->less_is_better && !is_availability(metric);
     free(values);
-    return good;
 }
 
 void table_row_free(struct table_row *row)

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/base/memory.h"
 #include "analysis/base/phrase.h"
 #include "analysis/statistics/student.h"
 #include "analysis/store/read/figures.h"
@@ -27,31 +28,34 @@ bool metric_named(const char *name, size_t length, uint32_t *metric, struct fail
 
 /* ---- Reading --------------------------------------------------------------------------------- */
 
-/* Adds a run's value to its row, or the value of an election. False: out of memory. */
-static bool take(struct table_row *row, const struct stored_value *from, bool of_election)
+/* Adds a run's value to its row, or the value of an election. */
+static void take(struct table_row *row, const struct stored_value *from, bool of_election)
 {
     const struct run_value value = {from->value, (uint64_t) from->seed, from->run, from->open};
     row->runs += !of_election;
     row->duration = of_election ? row->duration : fmax(row->duration, from->duration);
     if (isnan(from->value)) {
         const struct run_value zero = {.seed = value.seed, .run = value.run};
-        return of_election || ARRAY_APPEND(NULL, row->empty, row->without, zero);
+        if (!of_election)
+            ARRAY_APPEND(NULL, row->empty, row->without, zero);
+        return;
     }
     row->censored += of_election && from->open;
-    return of_election ? ARRAY_APPEND(NULL, row->samples, row->sample_count, value)
-                       : ARRAY_APPEND(NULL, row->values, row->count, value);
+    if (of_election)
+        ARRAY_APPEND(NULL, row->samples, row->sample_count, value);
+    else
+        ARRAY_APPEND(NULL, row->values, row->count, value);
 }
 
 static bool take_all(struct table *t, struct selection *values, const struct stored_value *value,
-                     table_placer *place, const void *context, struct failure *failure)
+                     table_placer *place, const void *context)
 {
-    bool good = true;
-    while (good && selection_next(values)) {
+    while (selection_next(values)) {
         const uint32_t at = place(context, value->run);
-        good = at >= t->count || take(&t->rows[at], value, t->of_elections)
-               || failure_set(failure, "out of memory");
+        if (at < t->count)
+            take(&t->rows[at], value, t->of_elections);
     }
-    return selection_close(values) && good;
+    return selection_close(values);
 }
 
 static bool take_losses(struct database *d, struct table *t, table_placer *place,
@@ -59,18 +63,16 @@ static bool take_losses(struct database *d, struct table *t, table_placer *place
 {
     struct stored_loss l;
     struct selection losses = select_losses(d, &l, failure);
-    bool good = true;
-    while (good && selection_next(&losses)) {
+    while (selection_next(&losses)) {
         const uint32_t at = place(context, l.time.run);
         struct loss_sample loss = {{l.time.value, (uint64_t) l.time.seed, l.time.run, l.time.open},
                                    .has_returned = l.has_returned,
                                    .is_unrecorded = l.is_unrecorded};
         (void) snprintf(loss.entry, sizeof loss.entry, "%s", l.entry);
-        good = at >= t->count
-               || ARRAY_APPEND(NULL, t->rows[at].losses, t->rows[at].loss_count, loss)
-               || failure_set(failure, "out of memory");
+        if (at < t->count)
+            ARRAY_APPEND(NULL, t->rows[at].losses, t->rows[at].loss_count, loss);
     }
-    return selection_close(&losses) && good;
+    return selection_close(&losses);
 }
 
 bool table_z_read(struct database *d, double *z, struct failure *failure)
@@ -180,7 +182,7 @@ static void summarize(const struct table *t, struct table_row *row, const struct
     row->above_zero_share = estimate_share(row->above_zero, row->count, t->z);
 }
 
-bool table_row_compute(const struct table *t, struct table_row *row)
+void table_row_compute(const struct table *t, struct table_row *row)
 {
     struct ranks ranking;
     const bool is_short_of_samples = lacks_samples(t, row);
@@ -191,20 +193,17 @@ bool table_row_compute(const struct table *t, struct table_row *row)
                                   .samples = row->samples,
                                   .empty = row->empty,
                                   .lacks_samples = true};
-    if (!table_row_measure(row, t->metric, t->z))
-        return false;
+    table_row_measure(row, t->metric, t->z);
     if (row->count == 0)
-        return true;
+        return;
     qsort(row->values, row->count, sizeof *row->values, run_value_by_seed);
     const bool sampled = row->sample_count > 0;
-    const bool good = ranks_make(&ranking, sampled ? row->samples : row->values, NULL,
-                                 sampled ? row->sample_count : row->count);
-    if (good)
-        summarize(t, row, &ranking);
-    if (good && sampled)
+    ranks_make(&ranking, sampled ? row->samples : row->values, NULL,
+               sampled ? row->sample_count : row->count);
+    summarize(t, row, &ranking);
+    if (sampled)
         memcpy(row->samples, ranking.sorted, row->sample_count * sizeof *row->samples);
     ranks_free(&ranking);
-    return good;
 }
 
 void table_set_intervals(struct table *t, enum interval_kind kind)
@@ -248,22 +247,20 @@ bool table_read_by(struct database *d, const struct metric_info *metric, uint32_
 {
     *t = (struct table){.metric = metric,
                         .kind = metric_estimate(metric),
-                        .rows = calloc((size_t) rows + 1, sizeof *t->rows)};
-    if (t->rows == NULL)
-        return failure_set(failure, "out of memory");
-    t->count = rows;
+                        .rows = memory_array((size_t) rows + 1, sizeof *t->rows),
+                        .count = rows};
     if (!table_z_read(d, &t->z, failure))
         return false;
     struct stored_value value;
     struct selection values = select_values(d, metric->name, &value, failure);
-    bool good = take_all(t, &values, &value, place, context, failure);
+    bool good = take_all(t, &values, &value, place, context);
     t->of_elections = good && select_samples(d, metric->name, &value, &values, failure);
     if (t->of_elections)
-        good = take_all(t, &values, &value, place, context, failure);
+        good = take_all(t, &values, &value, place, context);
     if (good && metric_is_failover(metric))
         good = take_losses(d, t, place, context, failure);
     for (size_t i = 0; good && i < t->count; i++)
-        good = table_row_compute(t, &t->rows[i]) || failure_set(failure, "out of memory");
+        table_row_compute(t, &t->rows[i]);
     return good;
 }
 
@@ -277,7 +274,7 @@ bool table_read(struct database *d, const struct metric_info *metric,
 {
     bool good = table_read_by(d, metric, groups->count, place_in_group, groups, t, failure);
     t->wording = groups->wording;
-    for (uint32_t i = 0; t->rows != NULL && i < groups->count; i++) {
+    for (uint32_t i = 0; i < groups->count; i++) {
         t->rows[i].variant = groups->groups[i].name;
         t->rows[i].short_name = groups->groups[i].short_name;
     }

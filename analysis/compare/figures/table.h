@@ -67,11 +67,11 @@ struct table_row {            /* the figures of one group of runs */
     struct estimate above_zero_share;
 };
 
-/* Adds a run that has just finished. This function and the next return false without memory. */
-bool table_row_add(struct table_row *row, const struct metric_info *metric,
+/* Adds a run that has just finished. */
+void table_row_add(struct table_row *row, const struct metric_info *metric,
                    const struct run_record *record, int64_t id);
 /* Sets the row's `figure`. */
-bool table_row_measure(struct table_row *row, const struct metric_info *metric, double z);
+void table_row_measure(struct table_row *row, const struct metric_info *metric, double z);
 /* The estimate of that figure, as a value of the metric. */
 struct estimate table_row_estimate(const struct table_row *row, const struct metric_info *metric);
 void table_row_free(struct table_row *row);
@@ -108,8 +108,8 @@ typedef uint32_t table_placer(const void *context, int64_t run);
 bool table_read_by(struct database *d, const struct metric_info *metric, uint32_t rows,
                    table_placer *place, const void *context, struct table *table,
                    struct failure *failure);
-/* Computes the figures of a row that table_row_add() has filled. False: out of memory. */
-bool table_row_compute(const struct table *table, struct table_row *row);
+/* Computes the figures of a row that table_row_add() has filled. */
+void table_row_compute(const struct table *table, struct table_row *row);
 /* With INTERVAL_STANDARD, replaces `low` and `high` of means. Comparisons use `figure`, which
  * stays. */
 void table_set_intervals(struct table *table, enum interval_kind kind);

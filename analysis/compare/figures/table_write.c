@@ -95,7 +95,7 @@ static bool is_shown(const struct table *t, unsigned column, bool markdown)
     return shown;
 }
 
-static bool print_grid(const struct table *t, const struct table_row *base, bool markdown)
+static void print_grid(const struct table *t, const struct table_row *base, bool markdown)
 {
     struct arena arena = {0};
     char alignment[COLUMNS + 2] = "l";
@@ -124,9 +124,7 @@ static bool print_grid(const struct table *t, const struct table_row *base, bool
         grid_write_markdown(out, &g);
     else
         grid_write_text(out, &g, text_columns());
-    const bool whole = !arena.failed;
     arena_free(&arena);
-    return whole;
 }
 
 /* ---- CSV and JSON: base units; unknown values are empty or null ------------------------------ */
@@ -226,11 +224,11 @@ void table_print_json(struct json *j, const struct table *t, const struct table_
     json_end(j, '}');
 }
 
-bool table_print(const struct table *t, const struct table_row *base, enum table_form form,
+void table_print(const struct table *t, const struct table_row *base, enum table_form form,
                  bool first)
 {
-    if (form != TABLE_AS_CSV)
-        return print_grid(t, base, form == TABLE_AS_MARKDOWN);
-    print_csv(t, base, first);
-    return true;
+    if (form == TABLE_AS_CSV)
+        print_csv(t, base, first);
+    else
+        print_grid(t, base, form == TABLE_AS_MARKDOWN);
 }

@@ -12,8 +12,8 @@ enum table_form {
     TABLE_AS_LATEX /* see latex.h */
 };
 
-/* Prints to standard output. In CSV, only the `first` table has headings. False: out of memory. */
-bool table_print(const struct table *t, const struct table_row *base, enum table_form form,
+/* Prints to standard output. In CSV, only the `first` table has headings. */
+void table_print(const struct table *t, const struct table_row *base, enum table_form form,
                  bool first);
 /* `objectives` has an entry for each row. */
 void table_print_json(struct json *j, const struct table *t, const struct table_row *base,

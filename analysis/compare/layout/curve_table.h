@@ -5,7 +5,7 @@
 #include "analysis/compare/layout/noted_grid.h"
 
 /* Writes one metric, with a row for each curve and a column for each value. `table` has a row for
- * each group. The text is incomplete if the arena fails. */
+ * each group. */
 void curve_table_write(FILE *out, struct arena *arena, enum grid_form form,
                        const struct verdict *verdict, const struct table *table);
 

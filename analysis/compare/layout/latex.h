@@ -5,8 +5,7 @@
 #include "analysis/compare/verdict.h"
 
 /* The verdict becomes a comment. Each table is a column. But with a grid and without a `baseline`,
- * each table is a part in the layout of that grid. `baseline` is the name of a row, or NULL. The
- * text is incomplete if the arena fails. */
+ * each table is a part in the layout of that grid. `baseline` is the name of a row, or NULL. */
 void latex_print(FILE *out, struct arena *arena, const struct verdict *verdict,
                  const struct table *tables, unsigned count, const char *baseline);
 /* Whether each series is a column, so that each further metric makes the table much longer. */

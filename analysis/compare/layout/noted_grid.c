@@ -23,7 +23,7 @@ struct noted_grid noted_grid_begin(struct arena *arena, enum grid_form form,
     const char *alignment = arena_format(arena, "l%.*s", (int) count, "rrrrrrrrrrrrrrr");
     struct noted_grid t = {form, wording, .title = "", .notes = "",
                            .grid = {.arena = arena,
-                                    .alignment = arena->failed ? "l" : alignment,
+                                    .alignment = alignment,
                                     .heading_count = is_text ? 2 : 1,
                                     .sortable = is_html,
                                     .labelled = is_html}};
@@ -65,8 +65,6 @@ void noted_grid_write(FILE *out, const struct noted_grid *t)
 {
     sim_assert(t->form != GRID_AS_HTML);
     struct arena *arena = t->grid.arena;
-    if (arena->failed)
-        return;
     fprintf(out, "\n%s:\n", t->title);
     if (t->form == GRID_AS_MARKDOWN) {
         fputc('\n', out);

@@ -34,8 +34,8 @@ struct overview_cell *overview_add(struct overview *o, const char *heading, enum
 {
     const struct overview_column new
         = {heading, need, .cells = arena_array(o->arena, o->groups->count, sizeof *new.cells)};
-    return new.cells != NULL &&ARRAY_APPEND(o->arena, o->columns, o->column_count, new) ? new.cells
-                                                                                        : NULL;
+    ARRAY_APPEND(o->arena, o->columns, o->column_count, new);
+    return new.cells;
 }
 
 uint64_t overview_complete_runs(const struct overview *o, uint32_t group)
@@ -125,11 +125,11 @@ static void add_top(struct overview *o)
     const struct verdict *v = o->verdict;
     bool *marked = arena_array(o->arena, o->row_count, sizeof *marked);
     uint32_t count = 0;
-    for (uint32_t i = 0; marked != NULL && i < o->row_count; i++) {
+    for (uint32_t i = 0; i < o->row_count; i++) {
         marked[i] = v->is_top[i] && !verdict_is_less_safe(v, i, o->rows, o->row_count);
         count += v->is_top[i];
     }
-    if (marked != NULL && count < o->row_count)
+    if (count < o->row_count)
         add_marks(o, "top", marked, REMARK(TOP));
 }
 
@@ -244,7 +244,7 @@ static void add_leaderless_runs(struct overview *o, const struct table *t,
 static void add_intervals(struct overview *o, const struct table *t)
 {
     struct overview_cell *cells = overview_add(o, table_interval_name(t), NEED_INTERVAL);
-    for (uint32_t i = 0; cells != NULL && i < o->row_count; i++) {
+    for (uint32_t i = 0; i < o->row_count; i++) {
         const struct table_row *row = &t->rows[i];
         cells[i].value = kept(o, figure_interval(t->metric->unit, row->low, row->high));
     }
@@ -361,7 +361,7 @@ static bool add_grid(struct database *d, struct overview *o, const char *asked,
         o->grid = values;
         o->grid_label = label;
     } else {
-        (void) ARRAY_APPEND(o->arena, o->further, o->further_count, values);
+        ARRAY_APPEND(o->arena, o->further, o->further_count, values);
     }
     return true;
 }
@@ -414,8 +414,7 @@ static void add_objectives(struct overview *o)
         const struct objective_verdicts *own = &o->verdict->checks.objectives[group];
         for (size_t i = 0; i < own->count; i++) {
             struct overview_cell *cells = objective_column(o, first, own->all[i].text);
-            if (cells != NULL)
-                cells[group] = objective_cell(o, group, &own->all[i]);
+            cells[group] = objective_cell(o, group, &own->all[i]);
         }
     }
 }
@@ -446,7 +445,7 @@ static void add_expectation(struct overview *o, const char *heading,
                             const struct expectation_runs *of)
 {
     struct overview_cell *cells = overview_add(o, heading, NEED_ALWAYS);
-    for (uint32_t i = 0; cells != NULL && i < o->row_count; i++) {
+    for (uint32_t i = 0; i < o->row_count; i++) {
         const struct expectation_runs *r = &of[i];
         const uint64_t all = r->passed + r->failed + r->undecided;
         cells[i] = expectation_cell(o->arena, r);
@@ -462,8 +461,6 @@ static void add_expectations(struct overview *o)
     const struct checks *c = &o->verdict->checks;
     struct expectation_runs *rest = arena_array(o->arena, o->row_count, sizeof *rest);
     size_t shown = 0;
-    if (rest == NULL)
-        return;
     for (size_t k = 0; k < c->expectation_count; k++) {
         const struct checked_expectation *e = &c->expectations[k];
         if (c->expectation_count <= EXPECTATIONS_MAX || e->worst > CHECK_PASSED) {
@@ -515,8 +512,6 @@ bool overview_read(struct database *d, const struct run_groups *groups,
                            .names
                            = (const char **) arena_array(arena, groups->count, sizeof *o->names),
                            .rows = arena_array(arena, groups->count, sizeof *o->rows)};
-    if (!arena_check(arena, failure))
-        return false;
     make_rows(o);
     add_marks(o, "best", verdict->is_best, REMARK(BEST));
     add_top(o);
@@ -538,9 +533,9 @@ bool overview_read(struct database *d, const struct run_groups *groups,
     }
     overview_add_problems(o, has_usual);
     if (!shows_grid(o, metrics.count))
-        return arena_check(arena, failure);
+        return true;
     bool good = add_grid(d, o, metrics.count > 0 ? metrics.texts[0] : prefer, failure);
     for (unsigned i = 1; good && i < metrics.count; i++)
         good = add_grid(d, o, metrics.texts[i], failure);
-    return good && arena_check(arena, failure);
+    return good;
 }

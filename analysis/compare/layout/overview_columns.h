@@ -4,7 +4,7 @@
 
 #include "analysis/compare/layout/overview.h"
 
-/* Adds a column, and returns its empty cells. NULL: the arena has failed. */
+/* Adds a column, and returns its empty cells. */
 struct overview_cell *overview_add(struct overview *o, const char *heading, enum column_need need);
 /* The runs of the group that did not end early. */
 uint64_t overview_complete_runs(const struct overview *o, uint32_t group);

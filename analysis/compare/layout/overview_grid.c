@@ -172,8 +172,6 @@ static struct grid blocks_of(const struct overview *o, enum grid_form form, unsi
                      arena_format(o->arena, "%.*s%.*s", (int) label_count, "llllllllllllllll",
                                   (int) count, "rrrrrrrrrrrrrrrr"),
                      .heading_count = 1, .aligns_markdown = true};
-    if (o->arena->failed)
-        return (struct grid){o->arena, .alignment = "l"};
     for (unsigned k = 0; is_text && k < count; k++)
         widths[k] = suffix_width(o, first + k);
     const bool is_stacked = is_text && add_stacked_names(&g, o->verdict, label_count, first);

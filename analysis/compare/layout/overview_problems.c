@@ -112,12 +112,12 @@ void overview_add_problems(struct overview *o, bool has_usual)
         const enum column_need need = kinds[k].cell == missed ? NEED_CONTEXT : NEED_ALWAYS;
         struct overview_cell *cells
             = overview_add(o, kinds[k].heading, occurs ? need : NEED_ALL_CLEAR);
-        for (uint32_t i = 0; cells != NULL && i < o->row_count; i++) {
+        for (uint32_t i = 0; i < o->row_count; i++) {
             cells[i] = kinds[k].cell(o, i);
             if (cells[i].is_problem)
                 add_finding(o, i, kinds[k].heading, kinds[k].severity, &cells[i]);
         }
-        if (cells != NULL && occurs)
+        if (occurs)
             o->columns[o->column_count - 1].sign = kinds[k].sign;
     }
 }

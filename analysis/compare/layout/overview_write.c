@@ -253,8 +253,6 @@ static struct overview fitted(const struct overview *whole, int width)
 {
     struct overview o = *whole;
     o.columns = arena_array(o.arena, o.column_count, sizeof *o.columns);
-    if (o.columns == NULL)
-        return *whole;
     memcpy(o.columns, whole->columns, o.column_count * sizeof *o.columns);
     for (enum column_need need = NEED_ALL_CLEAR;
          need > NEED_ALWAYS && table_width(&o, true) > width; need--)

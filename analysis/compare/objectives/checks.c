@@ -15,25 +15,21 @@ struct counting {
     struct distinct texts; /* their numbers are the places of the expectations */
 };
 
-/* NULL: the run does not count, or memory is out. */
+/* NULL: the run does not count. */
 static struct expectation_runs *runs_of(struct counting *c, int64_t run, const char *text)
 {
     struct checks *all = c->checks;
     const uint32_t group = groups_of(c->groups, run);
-    if (group == GROUP_NONE || c->arena->failed)
+    if (group == GROUP_NONE)
         return NULL;
     const struct distinct_text *entry = distinct_entry(&c->texts, text, strlen(text));
-    if (entry == NULL) {
-        c->arena->failed = true;
-        return NULL;
-    }
     if (entry->number == all->expectation_count) {
         const struct checked_expectation new
             = {.text = arena_format(c->arena, "%s", text),
                .of = arena_array(c->arena, c->groups->count, sizeof *new.of)};
-        (void) ARRAY_APPEND(c->arena, all->expectations, all->expectation_count, new);
+        ARRAY_APPEND(c->arena, all->expectations, all->expectation_count, new);
     }
-    return c->arena->failed ? NULL : &all->expectations[entry->number].of[group];
+    return &all->expectations[entry->number].of[group];
 }
 
 static bool ends_in_outage(const struct counting *c, const struct stored_expectation *row)
@@ -128,7 +124,7 @@ bool checks_read(struct database *database, const struct run_groups *groups,
         = {.groups = groups, .contenders = contenders, .arena = arena, .checks = c};
     const bool read = c->objectives != NULL && count_runs(database, &counting, failure);
     distinct_free(&counting.texts);
-    if (!read || !arena_check(arena, failure))
+    if (!read)
         return false;
     for (size_t i = 0; i < c->expectation_count; i++)
         judge_expectation(&c->expectations[i], groups, contenders, is_shard);

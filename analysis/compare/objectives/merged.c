@@ -26,7 +26,7 @@ static bool print_verdicts(struct database *database, const struct run_groups *g
         shell_put_path(out, path);
         fputs(" --strict\n", out);
     }
-    return arena_check(arena, failure);
+    return true;
 }
 
 void merged_print_objectives(const char *path)

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/base/memory.h"
 #include "analysis/record/settling.h"
 #include "analysis/store/read/figures.h"
 #include "analysis/store/read/runs.h"
@@ -57,7 +58,7 @@ static bool term_reads(const struct objective_term *t, uint32_t metric)
     return term_reads(t->left, metric) || term_reads(t->right, metric);
 }
 
-/* NULL if no objective reads the metric, or without memory. */
+/* NULL if no objective reads the metric. */
 static struct objective_row *row_for(struct objective_runs *runs, uint32_t metric)
 {
     bool is_read = false;
@@ -66,9 +67,8 @@ static struct objective_row *row_for(struct objective_runs *runs, uint32_t metri
     if (!is_read)
         return NULL;
     if (runs->rows == NULL)
-        runs->rows = calloc(metric_count(), sizeof *runs->rows);
-    runs->out_of_memory |= runs->rows == NULL;
-    return runs->rows == NULL ? NULL : &runs->rows[metric];
+        runs->rows = memory_array(metric_count(), sizeof *runs->rows);
+    return &runs->rows[metric];
 }
 
 /* A run that ended early may only have lacked the time to elect a leader. */
@@ -83,7 +83,7 @@ static void count_run(struct objective_runs *runs, const struct untested *one, d
 static void note_problems(struct objective_runs *runs, int64_t run, const struct problems *problems)
 {
     if (problems_have(problems, PROBLEM_STAYS_DOWN) && !problems_are_unstable(problems))
-        runs->out_of_memory |= !ARRAY_APPEND(NULL, runs->down, runs->down_count, run);
+        ARRAY_APPEND(NULL, runs->down, runs->down_count, run);
 }
 
 /* Call it before count_run(). With `draw:`, each run has its own scenario. NULL: it is unknown. */
@@ -111,15 +111,15 @@ void objective_runs_free(struct objective_runs *runs)
 
 /* ---- From finished runs ---------------------------------------------------------------------- */
 
-static bool add_to_row(struct objective_row *row, const struct metric_info *metric,
+static void add_to_row(struct objective_row *row, const struct metric_info *metric,
                        const struct run_record *record, int64_t id)
 {
     const struct metric_value *value = &record->result.metrics[metric - metric_infos];
     const double late = settling_part(&record->result, metric->name, record->scenario->settle);
     const struct run_value early = {fmax(value->lo - late, 0), record->result.seed, id, false};
-    return table_row_add(&row->whole, metric, record, id)
-           && (isnan(late) || !value->defined
-               || ARRAY_APPEND(NULL, row->before_settle.values, row->before_settle.count, early));
+    table_row_add(&row->whole, metric, record, id);
+    if (!isnan(late) && value->defined)
+        ARRAY_APPEND(NULL, row->before_settle.values, row->before_settle.count, early);
 }
 
 void objective_runs_add(struct objective_runs *runs, const struct run_record *record)
@@ -134,8 +134,8 @@ void objective_runs_add(struct objective_runs *runs, const struct run_record *re
     note_problems(runs, (int64_t) runs->count, &problems);
     for (uint32_t metric = 0; metric < metric_count(); metric++) {
         struct objective_row *row = row_for(runs, metric);
-        if (row != NULL && !add_to_row(row, &metric_infos[metric], record, (int64_t) runs->count))
-            runs->out_of_memory = true;
+        if (row != NULL)
+            add_to_row(row, &metric_infos[metric], record, (int64_t) runs->count);
     }
 }
 
@@ -174,7 +174,6 @@ static void read_facts(struct objective_runs *runs, const struct source *source,
                                           : document_scenario(document, NULL, run->overrides,
                                                               run->override_count, &run->seed, &d);
     note_scenario(runs, s);
-    runs->out_of_memory |= d.out_of_memory;
     scenario_free(s);
     document_free(document);
     diagnostics_clear(&d);
@@ -191,10 +190,9 @@ static bool read_scenario(const struct stored_groups *s, int64_t id, struct obje
         into->objectives
             = source_objectives(s->arena, &source, run.overrides, run.override_count, &d);
     read_facts(into, &source, &run);
-    bool good = arena_check(s->arena, s->failure);
-    if (good && d.count > 0)
-        good = failure_set_user(s->failure, "cannot read the objectives of run %lld: %s",
-                                (long long) id, d.items[0].message);
+    const bool good = d.count == 0
+                      || failure_set_user(s->failure, "cannot read the objectives of run %lld: %s",
+                                          (long long) id, d.items[0].message);
     diagnostics_clear(&d);
     stored_run_free(&run);
     return good;
@@ -245,8 +243,8 @@ static bool read_before_settle(const struct stored_groups *s, uint32_t metric)
     for (struct objective_runs *runs = s->runs; runs < s->runs + s->groups->count; runs++) {
         struct objective_row *row = row_for(runs, metric);
         for (size_t i = 0; row != NULL && i < row->whole.count; i++)
-            runs->out_of_memory |= !ARRAY_APPEND(NULL, row->before_settle.values,
-                                                 row->before_settle.count, row->whole.values[i]);
+            ARRAY_APPEND(NULL, row->before_settle.values, row->before_settle.count,
+                         row->whole.values[i]);
     }
     while (selection_next(&parts)) {
         const uint32_t group = groups_of(s->groups, part.run);
@@ -288,8 +286,6 @@ struct objective_verdicts *objectives_read(struct database *d, const struct run_
     struct objective_verdicts *verdicts = arena_array(arena, groups->count + 1, sizeof *verdicts);
     const struct stored_groups s
         = {d, groups, arena_array(arena, groups->count + 1, sizeof *s.runs), arena, failure};
-    if (!arena_check(arena, failure))
-        return NULL;
     bool any = false;
     for (uint32_t i = 0; i < groups->count; i++)
         any |= may_have_objectives(&groups->groups[i]);
@@ -304,5 +300,5 @@ struct objective_verdicts *objectives_read(struct database *d, const struct run_
             verdicts[i] = objectives_judge(arena, &s.runs[i]);
         objective_runs_free(&s.runs[i]);
     }
-    return good && arena_check(arena, failure) ? verdicts : NULL;
+    return good ? verdicts : NULL;
 }

@@ -26,7 +26,6 @@ struct objective_runs {
     unsigned constants; /* scenario_constants() of all runs */
     int64_t *down;      /* the runs in which the cluster stays down, ascending */
     size_t down_count;
-    bool out_of_memory;
 };
 
 /* The record needs its prognosis: see run_find_prognosis(). */
@@ -39,7 +38,7 @@ const struct metric_info *objective_metric_without_start(const struct metric_inf
 /* For an objective on write outages: the runs in which all writes failed. Otherwise 0. */
 uint64_t objective_runs_never_wrote(const struct objective_runs *runs, uint32_t metric);
 
-/* The verdicts borrow the texts of the objectives. If memory ran out, the arena fails. */
+/* The verdicts borrow the texts of the objectives. */
 struct objective_verdicts objectives_judge(struct arena *arena, const struct objective_runs *runs);
 
 #endif

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/memory.h"
 #include "analysis/compare/objectives/objective_runs.h"
 #include "analysis/problems/untested.h"
 #include "scenarios/language/advice/unmeasured.h"
@@ -27,8 +28,8 @@ static double z_of(const struct objective_runs *runs)
 }
 
 /* Whether the figure is infinite, because the cluster stays down in enough runs. */
-static bool is_endless(struct arena *arena, const struct objective_runs *runs,
-                       const struct table_row *row, struct objective_verdict *v)
+static bool is_endless(const struct objective_runs *runs, const struct table_row *row,
+                       struct objective_verdict *v)
 {
     const char *name = v->metric->name;
     if (v->metric->unit != UNIT_SECONDS || metric_is_total_time(v->metric)) {
@@ -39,9 +40,8 @@ static bool is_endless(struct arena *arena, const struct objective_runs *runs,
     }
     const bool is_sampled = row->sample_count > 0;
     struct table_row ranked = {.count = is_sampled ? row->sample_count : row->count};
-    ranked.values = calloc(ranked.count + 1, sizeof *ranked.values);
-    arena->failed |= ranked.values == NULL;
-    for (size_t i = 0; ranked.values != NULL && i < ranked.count; i++) {
+    ranked.values = memory_array(ranked.count + 1, sizeof *ranked.values);
+    for (size_t i = 0; i < ranked.count; i++) {
         ranked.values[i] = is_sampled ? row->samples[i] : row->values[i];
         if (never_ends(runs, &ranked.values[i])) {
             ranked.values[i].value = (double) INFINITY;
@@ -50,7 +50,7 @@ static bool is_endless(struct arena *arena, const struct objective_runs *runs,
     }
     bool is_infinite = v->endless > 0;
     if (is_infinite && metric_estimate(v->metric) == ESTIMATE_QUANTILE) {
-        arena->failed |= !table_row_measure(&ranked, v->metric, z_of(runs));
+        table_row_measure(&ranked, v->metric, z_of(runs));
         is_infinite = isinf(ranked.figure.estimate.low);
     }
     table_row_free(&ranked);
@@ -63,8 +63,8 @@ static struct estimate scaled(struct estimate e, double factor)
 }
 
 /* Sets the figure. Returns it as it would be if all that counts had happened before `settle`. */
-static struct estimate measure(struct arena *arena, const struct objective_runs *runs,
-                               struct objective_row *rows, struct objective_verdict *v)
+static struct estimate measure(const struct objective_runs *runs, struct objective_row *rows,
+                               struct objective_verdict *v)
 {
     const double whole = runs->seconds / (double) runs->count;
     const double settle = (double) runs->settle / 1e9,
@@ -74,7 +74,7 @@ static struct estimate measure(struct arena *arena, const struct objective_runs 
     row->duration = whole;
     /* Without a known timeout, nothing but the end of a run limits an unseen outage. */
     row->timeout = runs->timeout > 0 ? (double) runs->timeout / 1e9 : whole;
-    arena->failed |= !table_row_measure(row, v->metric, z_of(runs));
+    table_row_measure(row, v->metric, z_of(runs));
     const bool is_percentile = metric_estimate(v->metric) == ESTIMATE_QUANTILE;
     v->samples = is_percentile && row->sample_count > 0 ? row->sample_count : row->count;
     v->figure = table_row_estimate(row, v->metric);
@@ -113,10 +113,10 @@ static enum objective_result judge_figure(struct arena *arena, const struct obje
                                           struct limit_of_values limit, struct objective_verdict *v)
 {
     struct objective_row *rows = &runs->rows[v->metric - metric_infos];
-    const struct estimate undiluted = measure(arena, runs, rows, v);
+    const struct estimate undiluted = measure(runs, rows, v);
     if (v->samples == 0)
         return OBJECTIVE_NOT_TESTED;
-    if (is_endless(arena, runs, &rows->whole, v)) {
+    if (is_endless(runs, &rows->whole, v)) {
         v->figure.high = (double) INFINITY;
         v->figure.at_least = true;
         return limit.is_upper ? OBJECTIVE_FAIL : OBJECTIVE_PASS;
@@ -225,9 +225,6 @@ struct objective_verdicts objectives_judge(struct arena *arena, const struct obj
 {
     const uint32_t count = runs->objectives.count;
     struct objective_verdict *all = count > 0 ? arena_array(arena, count, sizeof *all) : NULL;
-    arena->failed |= runs->out_of_memory;
-    if (all == NULL || runs->out_of_memory)
-        return (struct objective_verdicts){0};
     for (uint32_t i = 0; i < count; i++) {
         all[i] = judge_term(arena, runs, runs->objectives.all[i].root);
         all[i].text = runs->objectives.all[i].text;

@@ -2,7 +2,6 @@
 
 #include <sys/stat.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/base/output.h"
 #include "analysis/base/text.h"
 #include "analysis/compare/test_cases.h"
@@ -38,15 +37,12 @@ static enum exit_status answer(struct regression *r, const struct against_output
     if (failed != NULL)
         r->check = *failed;
     regression_add_cases(r, &tests);
-    if (!arena_check(arena, failure))
-        return cli_fail_with(failure);
     const bool is_written = to->junit == NULL || write_junit(r, to->junit, &tests, failure);
     if (to->json)
         regression_write_json(r, test_cases_failure(&tests) == NULL, arena, stdout);
     else
         regression_write_text(r, to->markdown, arena, to->markdown ? stdout : text_out());
-    return is_written && arena_check(arena, failure) ? test_cases_status(&tests)
-                                                     : cli_fail_with(failure);
+    return is_written ? test_cases_status(&tests) : cli_fail_with(failure);
 }
 
 enum exit_status compare_against(const struct regression_request *request,

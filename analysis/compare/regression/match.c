@@ -29,7 +29,7 @@ static uint32_t count_alike(const struct run_groups *groups, const struct run_gr
     return count;
 }
 
-/* "Quick start [pre-vote]". It lives as long as the groups. NULL: memory is out. */
+/* "Quick start [pre-vote]". It lives as long as the groups. */
 static const char *label_of(struct run_groups *groups, const struct run_group *group)
 {
     uint32_t last;
@@ -38,7 +38,7 @@ static const char *label_of(struct run_groups *groups, const struct run_group *g
                               : group->texts[GROUP_VARIANT];
     char *label = arena_format(&groups->arena, "%s%s%s%s", group->texts[GROUP_SCENARIO],
                                *variant == '\0' ? "" : " [", variant, *variant == '\0' ? "" : "]");
-    for (size_t i = 0; label != NULL && label[i] != '\0'; i++)
+    for (size_t i = 0; label[i] != '\0'; i++)
         if (iscntrl((unsigned char) label[i]))
             label[i] = ' ';
     return label;
@@ -51,8 +51,6 @@ static bool fail_unmatched(struct regression *r, const struct run_group *old, bo
         = r->request.files[SIDE_NEW] != NULL ? r->request.files : r->request.paths;
     const char *label = label_of(&r->groups[SIDE_OLD], old);
     uint32_t example = 0;
-    if (label == NULL)
-        return failure_set(failure, "out of memory");
     (void) count_alike(&r->groups[SIDE_NEW], old, 0, 1, &example);
     if (ambiguous)
         failure_set_user(
@@ -102,16 +100,12 @@ bool regression_match(struct regression *r, struct failure *failure)
     const struct run_groups *old = &r->groups[SIDE_OLD], *new = &r->groups[SIDE_NEW];
     r->variants = arena_array(&r->arena, new->count, sizeof *r->variants);
     r->successors = arena_array(&r->arena, old->count, sizeof *r->successors);
-    if (r->variants == NULL || r->successors == NULL)
-        return failure_set(failure, "out of memory");
     r->variant_count = new->count;
     for (uint32_t i = 0; i < new->count; i++) {
         struct regression_variant *v = &r->variants[i];
         v->runs[SIDE_OLD].group = GROUP_NONE;
         v->runs[SIDE_NEW] = (struct regression_runs){.group = i, .count = new->groups[i].runs};
         v->label = label_of(&r->groups[SIDE_NEW], &new->groups[i]);
-        if (v->label == NULL)
-            return failure_set(failure, "out of memory");
     }
     for (uint32_t i = 0; i < old->count; i++)
         if (!find_successor(r, i, failure))

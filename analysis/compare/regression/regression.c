@@ -142,7 +142,7 @@ void regression_add(struct regression *r, struct regression_variant *v,
     for (unsigned i = 0; i < v->figure_count; i++)
         if (strcmp(v->figures[i].name, figure.name) == 0)
             return;
-    (void) ARRAY_APPEND(&r->arena, v->figures, v->figure_count, figure);
+    ARRAY_APPEND(&r->arena, v->figures, v->figure_count, figure);
 }
 
 void regression_decide(struct regression_figure *f, enum shift shift, const char *reason)
@@ -354,7 +354,7 @@ static bool judge_all(struct regression *r, struct failure *failure)
            && each_variant(r, "safety_violations", judge_invariants, failure);
     for (unsigned i = 0; good && i < count; i++)
         good = each_variant(r, named ? r->request.metrics[i] : usual[i], judge_metric, failure);
-    return good && arena_check(&r->arena, failure);
+    return good;
 }
 
 bool regression_read(struct regression *r, const struct regression_request *request,

@@ -118,7 +118,7 @@ void regression_decide(struct regression_figure *f, enum shift shift, const char
 
 /* ---- The result ------------------------------------------------------------------------------ */
 
-/* The writers keep their texts in the arena. If it fails, their output is incomplete. */
+/* The writers keep their texts in the arena. */
 void regression_write_text(const struct regression *r, bool markdown, struct arena *arena,
                            FILE *out);
 void regression_write_json(const struct regression *r, bool passed, struct arena *arena, FILE *out);

@@ -121,16 +121,15 @@ static struct unmet *find_unmet(struct regression *r, struct unmet_list *list, u
     struct arena scratch = {0};
     const char *key = arena_format(&scratch, "%u %s", variant, text);
     const struct distinct_text *place = distinct_entry(&list->places, key, strlen(key));
-    r->arena.failed |= scratch.failed || place == NULL;
     arena_free(&scratch);
-    if (!r->arena.failed && place->number == list->count) {
+    if (place->number == list->count) {
         struct unmet new = {.variant = variant, .text = arena_format(&r->arena, "%s", text)};
         for (unsigned side = 0; side < SIDE_COUNT; side++)
             new.marks[side]
                 = arena_array(&r->arena, r->variants[variant].runs[side].count + 1, sizeof(bool));
-        (void) ARRAY_APPEND(&r->arena, list->all, list->count, new);
+        ARRAY_APPEND(&r->arena, list->all, list->count, new);
     }
-    return r->arena.failed ? NULL : &list->all[place->number];
+    return &list->all[place->number];
 }
 
 static bool read_unmet(struct regression *r, enum regression_side side, struct unmet_list *list,
@@ -138,7 +137,7 @@ static bool read_unmet(struct regression *r, enum regression_side side, struct u
 {
     struct stored_expectation row;
     struct selection rows = select_expectations(r->databases[side], &row, failure);
-    while (!r->arena.failed && selection_next(&rows)) {
+    while (selection_next(&rows)) {
         const uint32_t group = row.passed ? GROUP_NONE : groups_of(&r->groups[side], row.run);
         if (group == GROUP_NONE
             || !contenders_is_binding(&r->contenders[side], &r->groups[side], group, row.text))
@@ -148,7 +147,7 @@ static bool read_unmet(struct regression *r, enum regression_side side, struct u
                                            c->run_count, sizeof *run, scores_by_seed);
         struct unmet *unmet
             = find_unmet(r, list, side == SIDE_NEW ? group : r->successors[group], row.text);
-        if (unmet != NULL && run != NULL)
+        if (run != NULL)
             unmet->marks[side][run - c->runs] = true;
     }
     return selection_close(&rows);
@@ -175,8 +174,8 @@ bool regression_judge_shares(struct regression *r, struct failure *failure)
             add_kind(r, &r->variants[i], &kinds[k]);
     const bool read
         = read_unmet(r, SIDE_NEW, &list, failure) && read_unmet(r, SIDE_OLD, &list, failure);
-    for (size_t i = 0; read && !r->arena.failed && i < list.count; i++)
+    for (size_t i = 0; read && i < list.count; i++)
         add_unmet(r, &list.all[i]);
     distinct_free(&list.places);
-    return read && arena_check(&r->arena, failure);
+    return read;
 }

@@ -57,7 +57,6 @@ static bool read_trial(struct regression *r, unsigned side, uint32_t group, stru
             if (!draws || yaml_find(draw, o->key, NULL) == NULL)
                 add_setting(trial, o->key, o->value);
     }
-    r->arena.failed |= d.out_of_memory;
     diagnostics_clear(&d);
     stored_run_free(&run);
     return read;

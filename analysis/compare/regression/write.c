@@ -61,14 +61,12 @@ static bool versions_differ(const char *old, const char *new)
 static void add_note(struct answer *a, const char *note)
 {
     if (*note != '\0')
-        (void) ARRAY_APPEND(a->arena, a->notes, a->note_count, note);
+        ARRAY_APPEND(a->arena, a->notes, a->note_count, note);
 }
 
 static void note_untested(const struct regression *r, struct answer *a)
 {
     struct gap *gaps = arena_array(a->arena, r->variant_count, sizeof *gaps);
-    if (gaps == NULL)
-        return;
     for (uint32_t i = 0; i < r->variant_count; i++)
         gaps[i] = (struct gap){r->contenders[SIDE_NEW].all[i].name,
                                r->contenders[SIDE_NEW].all[i].untested};

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/base/memory.h"
 #include "analysis/compare/variants/conditions.h"
 #include "analysis/compare/variants/earlier_problems.h"
 #include "analysis/compare/variants/gaps.h"
@@ -64,22 +65,19 @@ struct gathering {
 struct scenario *contenders_rebuild(const struct document *document, const struct stored_run *run,
                                     bool *is_complete, struct diagnostics *d)
 {
-    const unsigned own = run->override_count;
-    struct override *all = calloc(own + WITHOUT_SAMPLES, sizeof *all);
-    struct scenario *s = NULL;
     *is_complete = false;
-    d->out_of_memory = d->out_of_memory || all == NULL;
-    if (all != NULL && document != NULL) {
-        for (unsigned i = 0; i < own; i++)
-            all[i] = run->overrides[i];
-        memcpy(all + own, without_samples, sizeof without_samples);
-        s = document_scenario(document, NULL, all, own, &run->seed, d);
-        *is_complete = s != NULL;
-        if (s == NULL && !d->out_of_memory) {
-            diagnostics_clear(d);
-            s = document_scenario(document, NULL, all, own + (unsigned) WITHOUT_SAMPLES, &run->seed,
-                                  d);
-        }
+    if (document == NULL)
+        return NULL;
+    const unsigned own = run->override_count;
+    struct override *all = memory_array(own + WITHOUT_SAMPLES, sizeof *all);
+    for (unsigned i = 0; i < own; i++)
+        all[i] = run->overrides[i];
+    memcpy(all + own, without_samples, sizeof without_samples);
+    struct scenario *s = document_scenario(document, NULL, all, own, &run->seed, d);
+    *is_complete = s != NULL;
+    if (s == NULL) {
+        diagnostics_clear(d);
+        s = document_scenario(document, NULL, all, own + (unsigned) WITHOUT_SAMPLES, &run->seed, d);
     }
     free(all);
     return s;
@@ -96,11 +94,10 @@ static struct scenario *rebuild(struct gathering *g, uint32_t group, const struc
     }
     bool complete;
     struct scenario *s = contenders_rebuild(g->document, run, &complete, d);
-    if (complete && g->several_algorithms
-        && !handicaps_add(&g->into->handicaps, g->groups, group, s))
-        d->out_of_memory = true;
-    if (complete && !handicaps_note_transport(&g->into->handicaps, s))
-        d->out_of_memory = true;
+    if (complete && g->several_algorithms)
+        handicaps_add(&g->into->handicaps, g->groups, group, s);
+    if (complete)
+        handicaps_note_transport(&g->into->handicaps, s);
     struct fingerprint changes = {0};
     for (unsigned i = 0; !complete && i < run->override_count; i++)
         fingerprint_add(&changes, run->overrides[i].key, run->overrides[i].value);
@@ -121,7 +118,7 @@ static void note_facts(struct gathering *g, const struct scenario *s, const stru
     for (uint32_t i = 0; i < s->expectation_count; i++)
         if (!s->expectations[i].sometimes) {
             const char *text = arena_format(&g->into->arena, "%s", s->expectations[i].text);
-            (void) ARRAY_APPEND(&g->into->arena, facts->binding, facts->binding_count, text);
+            ARRAY_APPEND(&g->into->arena, facts->binding, facts->binding_count, text);
         }
 }
 
@@ -217,10 +214,9 @@ static bool begin_contender(struct gathering *g, const struct grouped_run *first
     scenario_free(s);
     if (first->group == 0 && has_rivals)
         note_unvaried(g, &run, &d);
-    const bool has_memory = !d.out_of_memory && !g->into->arena.failed;
     diagnostics_clear(&d);
     stored_run_free(&run);
-    return read && (has_memory || failure_set(g->failure, "out of memory"));
+    return read;
 }
 
 /* ---- Runs ------------------------------------------------------------------------------------ */
@@ -260,13 +256,11 @@ static bool count_failed(struct gathering *g, const struct grouped_run *run, str
     while ((row = run_rows_next(&g->rows[ROWS_FAILED], run->id)) != NULL) {
         const char *text = row_text(row, RUN_ROWS_TEXT);
         if (text == NULL)
-            return false;
+            return failure_set(g->failure, "the database has an expectation without a text");
         if (!contenders_is_binding(g->into, g->groups, run->group, text))
             continue;
         if (failed->text == NULL)
             failed->text = arena_text(&g->into->arena, text, strlen(text));
-        if (failed->text == NULL)
-            return false;
         fails_first = fails_first || strcmp(failed->text, text) == 0;
         r->failed_expectations++;
     }
@@ -347,8 +341,8 @@ static bool add_run(struct gathering *g, const struct grouped_run *run)
         r.of[i] = next_value(&g->rows[i], run->id);
     while ((row = run_rows_next(&g->rows[ROWS_FAULTS], run->id)) != NULL)
         add_fault(g, row, &r);
-    if (c->runs == NULL || !count_failed(g, run, &r))
-        return failure_set(g->failure, "out of memory");
+    if (!count_failed(g, run, &r))
+        return false;
     /* Versions without lost_time knew no natural guards: they let a cut-off Raft leader write. */
     if (isnan(r.of[READING_LOST_TIME]) && g->into->facts[run->group].guarded)
         r.of[READING_SPLIT_BRAIN] = r.of[READING_STALE_WRITES] = r.of[READING_LOST_WRITES] = 0;
@@ -426,8 +420,6 @@ bool contenders_read(struct database *database, const struct run_groups *groups,
     into->all = arena_array(&into->arena, room, sizeof *into->all);
     into->failed = arena_array(&into->arena, room, sizeof *into->failed);
     into->facts = arena_array(&into->arena, room, sizeof *into->facts);
-    if (!arena_check(&into->arena, failure))
-        return false;
     into->count = groups->count;
     into->are_lone_failures = true;
     const bool good = table_z_read(database, &into->z, failure) && read_runs(&g)

@@ -62,7 +62,7 @@ struct curves curves_of(const struct factors *f, const struct run_groups *groups
     c.values = (const char **) arena_array(arena, c.value_count, sizeof *c.values);
     c.names = (const char **) arena_array(arena, c.count, sizeof *c.names);
     c.groups = arena_array(arena, groups->count, sizeof *c.groups);
-    if (arena->failed || !place_groups(f, x, groups->count, &c))
+    if (!place_groups(f, x, groups->count, &c))
         return (struct curves){0};
     for (unsigned at = 0; at < c.value_count; at++)
         c.values[at] = value_name(f, x, at, arena);

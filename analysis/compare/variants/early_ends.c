@@ -24,16 +24,18 @@ bool early_ends_read(struct database *database, const struct run_groups *groups,
     const char *first = NULL;
     struct selection rows = select_early_ends(database, &end, failure);
     while (selection_next(&rows))
-        if (groups_of(groups, end.run) != GROUP_NONE && ARRAY_APPEND(arena, ids, count, end.run))
+        if (groups_of(groups, end.run) != GROUP_NONE) {
+            ARRAY_APPEND(arena, ids, count, end.run);
             first = first != NULL ? first : describe(arena, &end);
-    if (!selection_close(&rows) || !arena_check(arena, failure))
+        }
+    if (!selection_close(&rows))
         return false;
     if (count == 0)
         return true;
     struct run_groups *complete = &ends->complete;
     complete->runs = arena_array(arena, groups->run_count, sizeof *complete->runs);
     complete->run_count = 0;
-    for (size_t i = 0, next = 0; complete->runs != NULL && i < groups->run_count; i++) {
+    for (size_t i = 0, next = 0; i < groups->run_count; i++) {
         if (next < count && groups->runs[i].id == ids[next])
             next++;
         else
@@ -42,5 +44,5 @@ bool early_ends_read(struct database *database, const struct run_groups *groups,
     ends->words
         = arena_format(arena, "No values from %s that ended early, %s%s.",
                        phrase_counted(count, "run").text, count > 1 ? "the first " : "", first);
-    return arena_check(arena, failure);
+    return true;
 }

@@ -42,14 +42,13 @@ static void add_factor(struct factors *f, struct factor new, const char *const *
     new.values = new_texts(arena, count);
     new.of_group = of_group;
     new.kind = VALUES_NAMES;
-    for (uint32_t i = 0; !arena->failed && i < count; i++) {
-        arena->failed |= distinct_entry(&seen, texts[i], strlen(texts[i])) == NULL;
+    for (uint32_t i = 0; i < count; i++) {
+        (void) distinct_entry(&seen, texts[i], strlen(texts[i]));
         if (seen.count > new.count)
             new.values[new.count++] = texts[i];
     }
-    if (!arena->failed && new.count > 1) {
+    if (new.count > 1) {
         sort_numbers(&new);
-        /* The entries exist, so finding them cannot fail. */
         for (unsigned i = 0; i < new.count; i++)
             distinct_entry(&seen, new.values[i], strlen(new.values[i]))->value = i;
         for (uint32_t i = 0; i < count; i++)
@@ -77,7 +76,7 @@ static struct factors take_settings(const char **names, uint32_t count, const ch
     struct factors f = {.count = 0};
     const char **values = new_texts(arena, count);
     const char *rest = names[0];
-    while (!arena->failed && f.count < FACTORS_MAX - NAMED_FACTORS) {
+    while (f.count < FACTORS_MAX - NAMED_FACTORS) {
         const char *key = name_next_key(arena, &rest);
         if (key == NULL)
             break;
@@ -95,7 +94,7 @@ static void take_conditions(const struct contenders *c, const char **names, cons
                             struct arena *arena)
 {
     const char **some = new_texts(arena, c->count);
-    for (size_t first = 0; some != NULL && first < c->count; first++) {
+    for (size_t first = 0; first < c->count; first++) {
         const uint64_t own = c->all[first].fingerprint.conditions;
         size_t count = 0;
         if (conditions[first] != NULL)
@@ -121,7 +120,7 @@ static void add_names(struct factors *f, const char *const *names, uint32_t coun
     const char **variants = new_texts(arena, count), **conditions = new_texts(arena, count);
     struct factors split = {.count = 0};
     add_factor(f, (struct factor){.key = FACTOR_VARIANT}, names, count, arena);
-    if (f->count == 0 || contenders == NULL || arena->failed)
+    if (f->count == 0 || contenders == NULL)
         return;
     memcpy((void *) variants, (const void *) names, count * sizeof *names);
     take_conditions(contenders, variants, conditions, arena);
@@ -139,7 +138,7 @@ static struct factors find_factors(const struct run_groups *groups,
 {
     struct factors f = {.count = 0};
     const char **names = new_texts(arena, groups->count);
-    if (names == NULL || groups->count < 2)
+    if (groups->count < 2)
         return f;
     for (uint32_t i = 0; i < groups->count; i++)
         names[i] = groups->groups[i].name;
@@ -156,7 +155,7 @@ static void add_unnamed_setting(struct factors *f, const struct run_groups *grou
                                 struct arena *arena)
 {
     const char **values = new_texts(arena, groups->count);
-    if (values == NULL || f->count == FACTORS_MAX || factors_find(f, key) != NULL)
+    if (f->count == FACTORS_MAX || factors_find(f, key) != NULL)
         return;
     for (uint32_t i = 0; i < groups->count; i++) {
         const char *value = value_in(groups->groups[i].texts[GROUP_SETTINGS], key);
@@ -352,16 +351,13 @@ bool factors_check_names(const char *const *names, unsigned count, bool are_faul
     if (view->series == NULL && view->x == NULL)
         return true;
     struct arena arena = {0};
-    struct factors f = {.count = 0};
     const char **rest = new_texts(&arena, count);
-    if (rest != NULL) {
-        memcpy((void *) rest, (const void *) names, count * sizeof *names);
-        f = take_settings(rest, count, NULL, &arena);
-        add_factor(&f, (struct factor){.key = FACTOR_VARIANT}, rest, count, &arena);
-        if (are_faults)
-            add_factor(&f, (struct factor){.key = FACTOR_FAULT}, rest, count, &arena);
-    }
-    const bool good = arena_check(&arena, failure) && factors_check(&f, view, failure);
+    memcpy((void *) rest, (const void *) names, count * sizeof *names);
+    struct factors f = take_settings(rest, count, NULL, &arena);
+    add_factor(&f, (struct factor){.key = FACTOR_VARIANT}, rest, count, &arena);
+    if (are_faults)
+        add_factor(&f, (struct factor){.key = FACTOR_FAULT}, rest, count, &arena);
+    const bool good = factors_check(&f, view, failure);
     arena_free(&arena);
     return good;
 }

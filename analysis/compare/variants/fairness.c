@@ -16,10 +16,10 @@ static void add_warning(struct handicaps *list, const char *algorithm, uint32_t 
         }
     const struct handicap new
         = {w->kind, algorithm, arena_format(&list->arena, "%s", w->words), group, 1};
-    (void) ARRAY_APPEND(&list->arena, list->all, list->count, new);
+    ARRAY_APPEND(&list->arena, list->all, list->count, new);
 }
 
-bool handicaps_add(struct handicaps *list, const struct run_groups *groups, uint32_t group,
+void handicaps_add(struct handicaps *list, const struct run_groups *groups, uint32_t group,
                    const struct scenario *scenario)
 {
     struct advice_list advice = {.skipped = ~(unsigned) (ADVICE_ON_CLUSTER | ADVICE_ON_FAULTS)};
@@ -34,13 +34,12 @@ bool handicaps_add(struct handicaps *list, const struct run_groups *groups, uint
         last = w.kind;
     }
     advice_clear(&advice);
-    return !list->arena.failed;
 }
 
-bool handicaps_note_transport(struct handicaps *list, const struct scenario *scenario)
+void handicaps_note_transport(struct handicaps *list, const struct scenario *scenario)
 {
     if (list->transport_note != NULL || scenario->services == 0)
-        return true;
+        return;
     struct advice_list advice = {.skipped = ~(unsigned) ADVICE_ON_GAPS};
     advice_add(&advice, scenario, true);
     for (size_t i = 0; i < advice.count; i++) {
@@ -50,7 +49,6 @@ bool handicaps_note_transport(struct handicaps *list, const struct scenario *sce
             list->transport_note = arena_format(&list->arena, "Note: %s.", w.words);
     }
     advice_clear(&advice);
-    return !list->arena.failed;
 }
 
 static bool is_shared(const struct handicaps *list, const struct handicap *h, uint32_t all)

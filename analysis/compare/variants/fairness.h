@@ -23,13 +23,12 @@ struct handicaps { /* all zero is an empty list */
     struct arena arena;
 };
 
-/* Adds the warnings about the scenario of a group. False: out of memory. */
-bool handicaps_add(struct handicaps *list, const struct run_groups *groups, uint32_t group,
+/* Adds the warnings about the scenario of a group. */
+void handicaps_add(struct handicaps *list, const struct run_groups *groups, uint32_t group,
                    const struct scenario *scenario);
 
-/* Sets `transport_note` if the scenario loses datagrams that the real system would retransmit.
- * False: out of memory. */
-bool handicaps_note_transport(struct handicaps *list, const struct scenario *scenario);
+/* Sets `transport_note` if the scenario loses datagrams that the real system would retransmit. */
+void handicaps_note_transport(struct handicaps *list, const struct scenario *scenario);
 
 /* Names the first handicap, and counts the others; NULL if there are none. A warning that all
  * variants have is no handicap. */

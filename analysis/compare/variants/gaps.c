@@ -48,7 +48,7 @@ bool gaps_read(struct database *database, const struct run_groups *groups, struc
 {
     struct stored_untested reader = {0};
     struct gap *gaps = arena_array(arena, (size_t) groups->count + 1, sizeof *gaps);
-    bool good = arena_check(arena, failure) && stored_untested_open(&reader, database, failure);
+    bool good = stored_untested_open(&reader, database, failure);
     for (size_t i = 0; good && i < groups->run_count; i++) {
         const struct grouped_run *run = &groups->runs[i];
         const struct untested own = stored_untested_next(&reader, run->id);
@@ -57,7 +57,7 @@ bool gaps_read(struct database *database, const struct run_groups *groups, struc
     }
     good = stored_untested_close(&reader, failure) && good;
     *words = good ? gaps_words(arena, gaps, groups->count, GAPS_FIRST) : "";
-    return good && arena_check(arena, failure);
+    return good;
 }
 
 static bool has_other_gaps(const struct untested *u)

@@ -24,18 +24,15 @@ static const enum group_text differing[]
 /* ---- Counting -------------------------------------------------------------------------------- */
 
 /* Numbers the texts of each title. */
-static bool number_text(struct naming *n, struct run_group *group)
+static void number_text(struct naming *n, struct run_group *group)
 {
     const char *title = group->texts[GROUP_SCENARIO];
     const char *const key[] = {title, group->texts[GROUP_SCENARIO_TEXT]};
     struct distinct_text *of_title = distinct_entry(&n->groups->titles, title, strlen(title));
     struct distinct_text *scenario = distinct_entry(&n->scenarios, key, sizeof key);
-    if (of_title == NULL || scenario == NULL)
-        return false;
     if (scenario->value == 0)
         scenario->value = ++of_title->value;
     group->text_number = scenario->value;
-    return true;
 }
 
 static struct distinct_text *kin_of(struct naming *n, const struct run_group *group)
@@ -49,46 +46,36 @@ static struct distinct_text *line_of(struct naming *n, uint32_t kin, enum group_
                                      const char *line, size_t length)
 {
     const struct distinct_text *word = distinct_entry(&n->words, line, length);
-    if (word == NULL)
-        return NULL;
     const uint32_t key[] = {kin, kind, word->number};
     return distinct_entry(&n->lines, key, sizeof key);
 }
 
-static bool count_lines(struct naming *n, const struct run_group *group, uint32_t kin)
+static void count_lines(struct naming *n, const struct run_group *group, uint32_t kin)
 {
     for (size_t i = 0; i < DIFFERING; i++)
         for (const char *at = group->texts[differing[i]]; *at != '\0'; at += *at == '\n') {
             size_t length = strcspn(at, "\n");
-            struct distinct_text *line = line_of(n, kin, differing[i], at, length);
-            if (line == NULL)
-                return false;
-            line->value++;
+            line_of(n, kin, differing[i], at, length)->value++;
             at += length;
         }
-    return true;
 }
 
-static bool count(struct naming *n)
+static void count(struct naming *n)
 {
     struct run_groups *g = n->groups;
     for (uint32_t i = 0; i < g->count; i++) {
-        struct distinct_text *kin = kin_of(n, &g->groups[i]);
-        if (kin == NULL || !number_text(n, &g->groups[i]))
-            return false;
-        kin->value++;
+        kin_of(n, &g->groups[i])->value++;
+        number_text(n, &g->groups[i]);
     }
     for (uint32_t i = 0; i < g->count; i++) {
         const char *title = g->groups[i].texts[GROUP_SCENARIO];
         const struct distinct_text *of_title = distinct_entry(&g->titles, title, strlen(title));
         const struct distinct_text *kin = kin_of(n, &g->groups[i]);
-        sim_assert(of_title != NULL && kin != NULL); /* they exist already */
         if (of_title->value == 1)
             g->groups[i].text_number = 0;
-        if (kin->value > 1 && !count_lines(n, &g->groups[i], kin->number))
-            return false;
+        if (kin->value > 1)
+            count_lines(n, &g->groups[i], kin->number);
     }
-    return true;
 }
 
 /* ---- Writing --------------------------------------------------------------------------------- */
@@ -113,11 +100,9 @@ static void put_lines(FILE *out, struct naming *n, const struct run_group *own,
                       enum group_text kind)
 {
     const struct distinct_text *kin = kin_of(n, own);
-    sim_assert(kin != NULL);
     for (const char *at = own->texts[kind]; *at != '\0' && kin->value > 1; at += *at == '\n') {
         size_t length = strcspn(at, "\n");
         const struct distinct_text *line = line_of(n, kin->number, kind, at, length);
-        sim_assert(line != NULL);
         if (line->value < kin->value && strncmp(at, "algorithm=", 10) != 0)
             put_part(out, at, length);
         at += length;
@@ -133,7 +118,7 @@ static void put_scenario(FILE *out, const struct run_groups *g, const struct run
         fprintf(out, "%stext %u", ftell(out) > 0 ? ", " : "", own->text_number);
 }
 
-static bool name_group(struct naming *n, struct run_group *own, struct arena *arena)
+static void name_group(struct naming *n, struct run_group *own, struct arena *arena)
 {
     struct builder b;
     FILE *out = builder_open(&b, arena);
@@ -149,27 +134,23 @@ static bool name_group(struct naming *n, struct run_group *own, struct arena *ar
     if (ftell(out) == 0 && n->groups->count > 1)
         fputs("(defaults)", out);
     own->name = builder_close(&b);
-    return !arena->failed;
 }
 
-bool groups_name(struct run_groups *g)
+void groups_name(struct run_groups *g)
 {
     struct naming n = {.groups = g};
-    bool named = count(&n);
-    for (uint32_t i = 0; named && i < g->count; i++)
-        named = name_group(&n, &g->groups[i], &g->arena);
+    count(&n);
+    for (uint32_t i = 0; i < g->count; i++)
+        name_group(&n, &g->groups[i], &g->arena);
     distinct_free(&n.scenarios);
     distinct_free(&n.kins);
     distinct_free(&n.lines);
     distinct_free(&n.words);
-    return named;
 }
 
-bool groups_shorten(struct run_groups *g)
+void groups_shorten(struct run_groups *g)
 {
     const char **names = (const char **) arena_array(&g->arena, g->count + 1, sizeof *names);
-    if (names == NULL)
-        return false;
     for (uint32_t i = 0; i < g->count; i++)
         names[i] = g->groups[i].name;
     g->shared = names_shorten(&g->arena, names, g->count);
@@ -180,5 +161,4 @@ bool groups_shorten(struct run_groups *g)
         g->groups[i].short_name = names[i];
         g->groups[i].spoken_name = speak ? names[i] : g->groups[i].name;
     }
-    return !g->arena.failed;
 }

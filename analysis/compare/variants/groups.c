@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/base/memory.h"
 #include "analysis/store/read/runs.h"
 #include "analysis/store/stored_wording.h"
 #include "scenarios/language/diagnostic.h"
@@ -23,23 +24,20 @@ struct reading {
     bool draws;
 };
 
-/* Finds out whether the scenario has the top-level key `draw`. `text` is one of the kept texts.
- * False when memory is out. */
-static bool find_draw(struct reading *r, const char *text, bool *drawn)
+/* Whether the scenario has the top-level key `draw`. `text` is one of the kept texts. */
+static bool has_draw(struct reading *r, const char *text)
 {
-    struct diagnostics d = {0};
     if (text != r->parsed) {
+        struct diagnostics d = {0};
         struct arena arena = {0};
         const struct source source = {"-", text, strlen(text)};
         const struct yaml *tree = yaml_read(&arena, &source, 0, &d);
         r->draws = tree != NULL && tree->kind == YAML_MAP && yaml_find(tree, "draw", NULL) != NULL;
         r->parsed = text;
         arena_free(&arena);
+        diagnostics_clear(&d);
     }
-    const bool has_memory = !d.out_of_memory;
-    diagnostics_clear(&d);
-    *drawn = r->draws;
-    return has_memory;
+    return r->draws;
 }
 
 /* The line with the same key as the line at `wanted`, or NULL. A key may contain `=`, a value may
@@ -76,34 +74,28 @@ static bool agrees_with(const struct run_group *g, const char *inputs)
 
 static const char *keep_text(struct run_groups *g, const char *text, size_t length)
 {
-    const struct distinct_text *entry = distinct_entry(&g->texts, text, length);
-    return entry == NULL ? NULL : entry->text;
+    return distinct_entry(&g->texts, text, length)->text;
 }
 
 /* Remembers the files that the group's earlier runs did not use. */
-static bool add_inputs(struct run_groups *groups, struct run_group *g, const char *inputs)
+static void add_inputs(struct run_groups *groups, struct run_group *g, const char *inputs)
 {
     for (const char *at = inputs; *at != '\0'; at += *at == '\n') {
         const char *before = g->texts[GROUP_INPUTS];
         size_t length = strcspn(at, "\n"), size = strlen(before) + length + 2;
         if (find_line(before, at) == NULL) {
-            char *grown = malloc(size);
-            if (grown == NULL)
-                return false;
+            char *grown = memory_array(size, 1);
             int written = snprintf(grown, size, "%s%s%.*s", before, *before == '\0' ? "" : "\n",
                                    (int) length, at);
             g->texts[GROUP_INPUTS] = keep_text(groups, grown, (size_t) written);
             free(grown);
-            if (g->texts[GROUP_INPUTS] == NULL)
-                return false;
         }
         at += length;
     }
-    return true;
 }
 
-/* Reads the contents of the selected run. False when memory is out. */
-static bool take_contents(struct reading *r, struct run_group *new)
+/* Reads the contents of the selected run. */
+static void take_contents(struct reading *r, struct run_group *new)
 {
     const char *const texts[GROUP_TEXTS] = {
         [GROUP_SCENARIO] = r->row.scenario, [GROUP_SCENARIO_TEXT] = r->row.scenario_text,
@@ -118,17 +110,14 @@ static bool take_contents(struct reading *r, struct run_group *new)
         if (i == GROUP_SETTINGS && new->drawn)
             text = "";
         new->texts[i] = keep_text(r->groups, text, strlen(text));
-        if (new->texts[i] == NULL)
-            return false;
-        if (i == GROUP_SCENARIO_TEXT && !find_draw(r, new->texts[i], &new->drawn))
-            return false;
+        if (i == GROUP_SCENARIO_TEXT)
+            new->drawn = has_draw(r, new->texts[i]);
     }
-    return true;
 }
 
 /* Finds the group with these contents, or adds it. A group whose runs used other contents of the
  * same files has the same key, except for `attempt`. */
-static bool find_group(struct reading *r, struct run_group *new, uint32_t *group)
+static uint32_t find_group(struct reading *r, const struct run_group *new)
 {
     struct run_groups *g = r->groups;
     struct {
@@ -137,23 +126,27 @@ static bool find_group(struct reading *r, struct run_group *new, uint32_t *group
     } key = {.attempt = 0};
     memcpy(key.texts, new->texts, sizeof key.texts);
     for (;; key.attempt++) {
-        const struct distinct_text *entry = distinct_entry(&r->keys, &key, sizeof key);
-        if (entry == NULL)
-            return false;
-        *group = entry->number;
-        if (*group == g->count)
-            break;
-        if (agrees_with(&g->groups[*group], new->texts[GROUP_INPUTS]))
-            return add_inputs(g, &g->groups[*group], new->texts[GROUP_INPUTS]);
+        const uint32_t group = distinct_entry(&r->keys, &key, sizeof key)->number;
+        if (group == g->count) {
+            ARRAY_APPEND(NULL, g->groups, g->count, *new);
+            return group;
+        }
+        if (agrees_with(&g->groups[group], new->texts[GROUP_INPUTS])) {
+            add_inputs(g, &g->groups[group], new->texts[GROUP_INPUTS]);
+            return group;
+        }
     }
-    return ARRAY_APPEND(NULL, g->groups, g->count, *new);
 }
 
 static bool read_contents(struct reading *r, int64_t run, uint32_t *group)
 {
     struct run_group new = {0};
     selection_again(&r->contents, run);
-    return selection_next(&r->contents) && take_contents(r, &new) && find_group(r, &new, group);
+    if (!selection_next(&r->contents))
+        return false;
+    take_contents(r, &new);
+    *group = find_group(r, &new);
+    return true;
 }
 
 /* Reads the contents only once for each configuration, because they can be long. */
@@ -165,21 +158,19 @@ static bool group_of(struct reading *r, const struct listed_run *row, uint32_t *
     const uint32_t before = r->configurations.count;
     struct distinct_text *configuration
         = distinct_entry(&r->configurations, &number, sizeof number);
-    if (configuration == NULL)
-        return false;
     if (r->configurations.count > before && !read_contents(r, row->id, &configuration->value))
         return false;
     *group = configuration->value;
     return true;
 }
 
-static bool add_run(struct run_groups *g, const struct listed_run *row, uint32_t group)
+static void add_run(struct run_groups *g, const struct listed_run *row, uint32_t group)
 {
     const struct grouped_run run = {.id = row->id,
                                     .seed = (uint64_t) row->seed,
                                     .trace_hash = strtoull(row->trace_hash, NULL, 16),
                                     .group = group};
-    return ARRAY_APPEND(NULL, g->runs, g->run_count, run);
+    ARRAY_APPEND(NULL, g->runs, g->run_count, run);
 }
 
 static bool read_runs(struct database *database, struct run_groups *g, struct failure *failure)
@@ -191,13 +182,15 @@ static bool read_runs(struct database *database, struct run_groups *g, struct fa
     bool good = true;
     while (good && selection_next(&runs)) {
         uint32_t group;
-        good = group_of(&r, &run, &group) && add_run(g, &run, group);
+        good = group_of(&r, &run, &group);
+        if (good)
+            add_run(g, &run, group);
     }
     distinct_free(&r.configurations);
     distinct_free(&r.keys);
     bool read = selection_close(&r.contents);
     read = selection_close(&runs) && read;
-    return read && (good || failure_set(failure, "out of memory"));
+    return read && (good || failure_set(failure, "the database lacks the scenario of a run"));
 }
 
 /* ---- Runs that are stored twice -------------------------------------------------------------- */
@@ -249,9 +242,7 @@ static bool is_called(const struct run_group *group, const char *name)
 
 bool groups_fail_unknown(const struct run_groups *g, const char *name, struct failure *failure)
 {
-    const char **names = calloc(g->count + 1, sizeof *names);
-    if (names == NULL)
-        return failure_set(failure, "out of memory");
+    const char **names = memory_array(g->count + 1, sizeof *names);
     for (uint32_t i = 0; i < g->count; i++)
         names[i] = g->groups[i].name;
     const char *near = nearest_name(name, strlen(name), names, g->count);
@@ -266,13 +257,10 @@ bool groups_fail_unknown(const struct run_groups *g, const char *name, struct fa
 }
 
 /* Removes the groups for which `stays` is false, and their runs. */
-static bool remove_others(struct run_groups *g, const char *const *wanted,
-                          bool (*stays)(const struct run_group *group, const char *const *wanted),
-                          struct failure *failure)
+static void remove_others(struct run_groups *g, const char *const *wanted,
+                          bool (*stays)(const struct run_group *group, const char *const *wanted))
 {
-    uint32_t *places = calloc(g->count + 1, sizeof *places), count = 0;
-    if (places == NULL)
-        return failure_set(failure, "out of memory");
+    uint32_t *places = memory_array(g->count + 1, sizeof *places), count = 0;
     for (uint32_t i = 0; i < g->count; i++) {
         const bool kept = stays(&g->groups[i], wanted);
         places[i] = kept ? count : GROUP_NONE;
@@ -288,7 +276,6 @@ static bool remove_others(struct run_groups *g, const char *const *wanted,
     g->count = count;
     g->run_count = kept;
     free(places);
-    return true;
 }
 
 static bool is_wanted(const struct run_group *group, const char *const *wanted)
@@ -307,7 +294,8 @@ static bool choose(struct run_groups *g, const char *const *wanted, struct failu
         if (i == g->count)
             return groups_fail_unknown(g, *name, failure);
     }
-    return remove_others(g, wanted, is_wanted, failure);
+    remove_others(g, wanted, is_wanted);
+    return true;
 }
 
 /* Whether the runs are more than a proof of `tune` that a cluster without faults stays calm. */
@@ -321,16 +309,15 @@ static bool has_faults(const struct run_group *group, const char *const *wanted)
 }
 
 /* Removes these proofs, because no outage of theirs compares with those of the others. */
-static bool remove_proofs(struct run_groups *g, struct failure *failure)
+static void remove_proofs(struct run_groups *g)
 {
     uint32_t before = g->count, others = 0;
     for (uint32_t i = 0; i < g->count; i++)
         others += has_faults(&g->groups[i], NULL);
     if (others == 0)
-        return true;
-    const bool removed = remove_others(g, NULL, has_faults, failure);
+        return;
+    remove_others(g, NULL, has_faults);
     g->proofs = before - g->count;
-    return removed;
 }
 
 /* ---- The groups ------------------------------------------------------------------------------ */
@@ -342,15 +329,15 @@ bool groups_read(struct database *database, const char *const *wanted, struct ru
     if (!read_runs(database, g, failure))
         return false;
     remove_duplicates(g);
-    if (!groups_name(g))
-        return failure_set(failure, "out of memory");
+    groups_name(g);
     const bool chooses = wanted != NULL && *wanted != NULL && g->count > 0;
-    if (!(chooses ? choose(g, wanted, failure) : remove_proofs(g, failure)))
+    if (!chooses)
+        remove_proofs(g);
+    else if (!choose(g, wanted, failure))
         return false;
     for (uint32_t i = 0; i < g->count; i++)
         g->twice += g->groups[i].twice;
-    if (!groups_shorten(g))
-        return failure_set(failure, "out of memory");
+    groups_shorten(g);
     return stored_wording_read(database, 0, &g->wording, failure);
 }
 

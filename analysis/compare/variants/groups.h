@@ -91,10 +91,9 @@ bool groups_differ_in_algorithm(const struct run_groups *groups);
  * another title begins in the same way. In bytes. */
 size_t groups_title_length(const struct run_groups *groups, const char *title);
 
-/* For groups_read(): sets `name`, `origin` and `text_number` of all groups. False when memory is
- * out. */
-bool groups_name(struct run_groups *groups);
+/* For groups_read(): sets `name`, `origin` and `text_number` of all groups. */
+void groups_name(struct run_groups *groups);
 /* The same for the short names and `shared`, when the groups are chosen. */
-bool groups_shorten(struct run_groups *groups);
+void groups_shorten(struct run_groups *groups);
 
 #endif

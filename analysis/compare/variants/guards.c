@@ -14,16 +14,15 @@ static const char **names_of(const struct contenders *c, const struct run_groups
     const char **names = (const char **) arena_array(arena, groups->count, sizeof *names);
     struct distinct guards = {0}; /* by algorithm */
     bool algorithm_tells = true;
-    for (uint32_t i = 0; names != NULL && i < groups->count; i++) {
+    for (uint32_t i = 0; i < groups->count; i++) {
         names[i] = groups->groups[i].texts[GROUP_ALGORITHM];
         struct distinct_text *first = distinct_entry(&guards, names[i], strlen(names[i]));
-        arena->failed |= first == NULL;
-        if (first != NULL && first->value == 0)
+        if (first->value == 0)
             first->value = c->all[i].traits.guard + 1;
-        algorithm_tells &= first != NULL && first->value == c->all[i].traits.guard + 1;
+        algorithm_tells &= first->value == c->all[i].traits.guard + 1;
     }
     distinct_free(&guards);
-    if (names == NULL || algorithm_tells)
+    if (algorithm_tells)
         return names;
     for (uint32_t i = 0; i < groups->count; i++)
         names[i] = caption_variant(arena, groups->groups[i].name);
@@ -46,7 +45,7 @@ static const char *holders_of(const struct contenders *c, const char *const *nam
     struct distinct holders = {0};
     for (size_t i = 0; i < c->count; i++)
         if (c->all[i].traits.guard == guard)
-            arena->failed |= distinct_entry(&holders, names[i], strlen(names[i])) == NULL;
+            (void) distinct_entry(&holders, names[i], strlen(names[i]));
     const char *text = "";
     for (uint32_t i = 0; i < holders.count && i < NAMED_MAX; i++) {
         const char *before = i + 1 == holders.count ? " and " : ", ";
@@ -73,7 +72,7 @@ const char *guards_words(const struct contenders *c, const struct run_groups *gr
     if (!differ || !has_split_brain || are_named || !are_known)
         return NULL;
     const char *const *names = names_of(c, groups, arena), *list = "";
-    for (uint32_t guard = GUARD_QUORUM + 1; names != NULL && guard-- > 0;) {
+    for (uint32_t guard = GUARD_QUORUM + 1; guard-- > 0;) {
         const char *holders = holders_of(c, names, guard, arena);
         if (*holders != '\0')
             list = arena_format(arena, "%s%s%s for %s", list, *list == '\0' ? "" : "; ",

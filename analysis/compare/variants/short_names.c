@@ -145,12 +145,12 @@ static const char *without(struct arena *arena, const char *name, const char *be
     return text;
 }
 
-static bool are_different(struct arena *arena, const char *const *names, size_t count)
+static bool are_different(const char *const *names, size_t count)
 {
     struct distinct seen = {0};
     bool all_named = true;
     for (size_t i = 0; i < count; i++) {
-        arena->failed |= distinct_entry(&seen, names[i], strlen(names[i])) == NULL;
+        (void) distinct_entry(&seen, names[i], strlen(names[i]));
         all_named = all_named && *names[i] != '\0';
     }
     const bool different = all_named && seen.count == count;
@@ -160,10 +160,9 @@ static bool are_different(struct arena *arena, const char *const *names, size_t 
 
 const char *names_shorten(struct arena *arena, const char **names, size_t count)
 {
-    const char **brief
-        = count < 2 ? NULL : (const char **) arena_array(arena, count, sizeof *brief);
-    if (brief == NULL)
+    if (count < 2)
         return "";
+    const char **brief = (const char **) arena_array(arena, count, sizeof *brief);
     for (size_t i = 0; i < count; i++)
         brief[i] = caption_variant(arena, names[i]);
     const char *heading = names_take_common(arena, brief, count);
@@ -173,7 +172,7 @@ const char *names_shorten(struct arena *arena, const char **names, size_t count)
         for (size_t i = 0; i < count; i++)
             brief[i] = without(arena, brief[i], beginning);
     }
-    if (!are_different(arena, brief, count))
+    if (!are_different(brief, count))
         return "";
     memcpy((void *) names, (const void *) brief, count * sizeof *names);
     return heading;

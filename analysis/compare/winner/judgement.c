@@ -3,6 +3,8 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "analysis/base/memory.h"
+
 #define SLIGHT 0.01         /* a smaller share of the lost time decides nothing */
 #define LONG_OUTAGE 10.0    /* s; a shorter outage never shows that a failover is missing */
 #define FAILOVER_TIMEOUTS 3 /* a failover takes at most so many timeouts, a second round included */
@@ -526,17 +528,12 @@ static bool rests_on_assumed_price(const struct judgement_request *r, const stru
     return j->decision == DECISION_WINNER || j->decision == DECISION_TIE;
 }
 
-bool judge(const struct judgement_request *request, struct judgement *j)
+void judge(const struct judgement_request *request, struct judgement *j)
 {
     sim_assert(request->count > 0);
-    *j = (struct judgement){.standings = NULL};
-    struct contest c = {.request = request, .entries = calloc(request->count, sizeof *c.entries)};
-    struct standing *standings = calloc(request->count, sizeof *standings);
-    if (c.entries == NULL || standings == NULL) {
-        free(c.entries);
-        free(standings);
-        return false;
-    }
+    struct contest c
+        = {.request = request, .entries = memory_array(request->count, sizeof *c.entries)};
+    struct standing *standings = memory_array(request->count, sizeof *standings);
     c.end = c.entries + request->count;
     *j = decide(&c, AS_SIMULATED);
     j->standings = standings;
@@ -553,7 +550,6 @@ bool judge(const struct judgement_request *request, struct judgement *j)
         j->price_decides = winner_of(&unpriced) != j->best;
     }
     free(c.entries);
-    return true;
 }
 
 void judgement_free(struct judgement *j)

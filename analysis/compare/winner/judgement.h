@@ -73,8 +73,8 @@ struct judgement {
     struct standing *standings;     /* one for each contender; owned */
 };
 
-/* False: out of memory. Call judgement_free() in any case. */
-bool judge(const struct judgement_request *request, struct judgement *judgement);
+/* Call judgement_free() afterwards. */
+void judge(const struct judgement_request *request, struct judgement *judgement);
 void judgement_free(struct judgement *judgement);
 
 /* Whether the figure `a` is less than `b` by more than a tie. */
