@@ -9,6 +9,7 @@
 #include <strings.h>
 #include <unistd.h>
 
+#include "analysis/base/memory.h"
 #include "scenarios/language/samples/samples.h"
 #include "scenarios/language/text/ascii.h"
 
@@ -160,7 +161,7 @@ static bool find_anchor(struct compiled *c, const char *at)
 static pcre2_code *compile(struct reader *r, const struct yaml *value)
 {
     const char *text = value->text;
-    for (unsigned i = 0; text != NULL && i < PART_COUNT; i++) {
+    for (unsigned i = 0; i < PART_COUNT; i++) {
         char mark[16];
         (void) snprintf(mark, sizeof mark, "{%s}", line_parts[i].name);
         const char *at = strstr(text, mark);
@@ -168,13 +169,13 @@ static pcre2_code *compile(struct reader *r, const struct yaml *value)
             text = arena_format(r->arena, "%.*s(?<%s>%s)%s", (int) (at - text), text,
                                 line_parts[i].name, line_parts[i].expression, at + strlen(mark));
     }
-    if (text == NULL)
-        return NULL;
     int error;
     size_t offset;
     pcre2_code *code = pcre2_compile((PCRE2_SPTR) text, PCRE2_ZERO_TERMINATED,
                                      PCRE2_CASELESS | PCRE2_NEVER_UTF, &error, &offset, NULL);
-    if (code == NULL && error != PCRE2_ERROR_HEAP_FAILED) {
+    if (code == NULL) {
+        if (error == PCRE2_ERROR_HEAP_FAILED)
+            memory_is_out();
         PCRE2_UCHAR message[160];
         (void) pcre2_get_error_message(error, message, sizeof message);
         complain(r, value, NULL, "wrong pattern: %s", (const char *) message);
@@ -297,8 +298,6 @@ extern const char *const shipped_patterns[]; /* by the build: name, text, name, 
 static const struct yaml *read_list(struct reader *r, struct source text)
 {
     struct source *source = arena_take(r->arena, sizeof *source);
-    if (source == NULL)
-        return NULL;
     *source = text;
     const struct yaml *tree = yaml_read(r->arena, source, 0, r->diagnostics);
     if (tree == NULL || !need_kind(r, tree, YAML_MAP, "a mapping with the key `logs`"))
@@ -309,7 +308,7 @@ static const struct yaml *read_list(struct reader *r, struct source text)
     return list != NULL && need_kind(r, list, YAML_LIST, "a list of patterns") ? list : NULL;
 }
 
-/* NULL: the system has no patterns, or memory is out. */
+/* NULL: the system has no patterns. */
 static const struct yaml *shipped_list(struct reader *r, const char *name)
 {
     const char *const *file = shipped_patterns;
@@ -322,7 +321,7 @@ static bool add_system(struct patterns *p, struct reader *r, const struct system
                        const struct yaml *list)
 {
     if (list == NULL)
-        return !r->arena->failed && !diagnostics_any(r->diagnostics);
+        return !diagnostics_any(r->diagnostics);
     sim_assert(p->system_count < LOG_SYSTEMS_MAX);
     p->systems[p->system_count] = (struct log_system){.system = *system,
                                                       .bring = "the log of each member",
@@ -374,7 +373,7 @@ static bool add_named_system(struct patterns *p, struct reader *r, const char *n
 {
     const struct yaml *value = system_option(r->arena, name);
     struct system system;
-    if (value == NULL || !system_open(r, value, &system))
+    if (!system_open(r, value, &system))
         return false;
     const char *own = own_patterns(r, name);
     struct slice text;
@@ -412,12 +411,9 @@ static void index_pattern(struct patterns *p, unsigned number)
 bool patterns_open(struct patterns *p, struct reader *r, const char *system)
 {
     struct matcher *m = p->matcher = arena_take(r->arena, sizeof *m);
-    if (m == NULL)
-        return false;
-    m->data = pcre2_match_data_create(64, NULL);
-    m->context = pcre2_match_context_create(NULL);
-    if (m->data == NULL || m->context == NULL
-        || (system != NULL && !add_named_system(p, r, system)))
+    m->data = memory_needed(pcre2_match_data_create(64, NULL));
+    m->context = memory_needed(pcre2_match_context_create(NULL));
+    if (system != NULL && !add_named_system(p, r, system))
         return false;
     (void) pcre2_set_match_limit(m->context, MATCH_STEPS_MAX);
     p->wanted = system != NULL ? 1 : UINT32_MAX;
@@ -487,7 +483,8 @@ static int match(struct patterns *p, const pcre2_code *code, struct span line, s
 {
     const int groups = pcre2_match(code, (PCRE2_SPTR) line.text, line.length, offset,
                                    PCRE2_NOTEMPTY, p->matcher->data, p->matcher->context);
-    p->out_of_memory |= groups == PCRE2_ERROR_NOMEMORY;
+    if (groups == PCRE2_ERROR_NOMEMORY)
+        memory_is_out();
     return groups;
 }
 
@@ -523,8 +520,6 @@ const struct yaml *system_option(struct arena *arena, const char *text)
 {
     struct yaml *node = arena_take(arena, sizeof *node);
     struct source *source = arena_take(arena, sizeof *source);
-    if (node == NULL || source == NULL || text == NULL)
-        return NULL;
     *source = (struct source){"--system", text, strlen(text)};
     *node = (struct yaml){.kind = YAML_SCALAR,
                           .source = source,

@@ -226,12 +226,11 @@ struct patterns {
     struct pattern list[PATTERNS_MAX];
     unsigned system_count, count;
     uint32_t wanted; /* a bit for each system that the user may mean */
-    bool out_of_memory;
     struct matcher *matcher;
 };
 
 /* Reads the patterns into zeroed memory. `system` is the value of --system, or NULL. False: the
- * reader has a diagnostic, or memory is out. Call patterns_close() in any case. */
+ * reader has a diagnostic. Call patterns_close() in any case. */
 bool patterns_open(struct patterns *p, struct reader *r, const char *system);
 void patterns_close(struct patterns *p);
 
@@ -244,7 +243,7 @@ bool patterns_match(struct patterns *p, unsigned number, struct span line, size_
                     struct span parts[PART_COUNT]);
 bool patterns_continue(struct patterns *p, unsigned number, struct span next_line);
 
-/* The value of --system as a scalar, so that a diagnostic can point at it. NULL: out of memory. */
+/* The value of --system as a scalar, so that a diagnostic can point at it. */
 const struct yaml *system_option(struct arena *arena, const char *text);
 
 #endif

@@ -29,7 +29,7 @@ static enum exit_status run(struct cli *cli)
             advice_print(&result.warnings, text_err());
         }
     } else {
-        status = result.wrong.out_of_memory ? EXIT_MACHINE : EXIT_USAGE;
+        status = EXIT_USAGE;
         diagnostics_print(&result.wrong, text_err());
         if (!cli_given(cli, &option_quiet))
             diagnostics_print(&result.notes, text_err());

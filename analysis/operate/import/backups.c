@@ -75,14 +75,11 @@ static size_t mark_length(const char *text, const char *file)
     return is_mark ? length : 0;
 }
 
-/* Leaves `plain` NULL if there is no memory. */
 static struct name name_of(struct arena *arena, const char *folder, const char *file)
 {
     const char *path = file + strlen(folder);
     const size_t size = strlen(path);
     char *lower = arena_text(arena, path, size), *plain = arena_take(arena, size + 2);
-    if (lower == NULL || plain == NULL)
-        return (struct name){0};
     for (size_t i = 0; i < size; i++)
         lower[i] = (char) tolower((unsigned char) lower[i]);
     struct name name = {.plain = plain};
@@ -112,20 +109,16 @@ static int by_text(const void *left, const void *right)
     return strcmp(*(const char *const *) left, *(const char *const *) right);
 }
 
-bool backups_skip(struct arena *arena, const char *folder, const struct paths *files, bool *is_read)
+void backups_skip(struct arena *arena, const char *folder, const struct paths *files, bool *is_read)
 {
     struct name *names = arena_array(arena, files->count, sizeof *names);
     const char **originals = arena_array(arena, files->count, sizeof *originals);
     size_t count = 0;
     bool has_current = false;
-    if (names == NULL || originals == NULL)
-        return false;
     for (unsigned i = 0; i < files->count; i++) {
         if (!is_read[i])
             continue;
         names[i] = name_of(arena, folder, files->list[i]);
-        if (names[i].plain == NULL)
-            return false;
         has_current |= !names[i].is_retired;
         if (!names[i].is_marked)
             originals[count++] = names[i].plain;
@@ -139,5 +132,4 @@ bool backups_skip(struct arena *arena, const char *folder, const struct paths *f
         if (is_copy || (names[i].is_retired && has_current))
             is_read[i] = false;
     }
-    return true;
 }

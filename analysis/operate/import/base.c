@@ -57,13 +57,10 @@ static void place(const struct placing *p, struct yaml *node)
         }
 }
 
-/* NULL if there is no memory. */
 static const struct yaml *placed(const struct placing *p, const struct yaml *node)
 {
     struct yaml *copy = arena_take(p->arena, sizeof *copy);
     struct yaml_entry *entries = arena_array(p->arena, node->count, sizeof *entries);
-    if (copy == NULL || entries == NULL)
-        return NULL;
     *copy = *node;
     copy->entries = entries;
     place(p, copy);
@@ -72,7 +69,7 @@ static const struct yaml *placed(const struct placing *p, const struct yaml *nod
         entries[i]
             = (struct yaml_entry){e->key != NULL ? placed(p, e->key) : NULL, placed(p, e->value)};
     }
-    return p->arena->failed ? NULL : copy;
+    return copy;
 }
 
 /* The index of the base that gave the value. The first one gives what no single file does. */
@@ -88,12 +85,10 @@ static const struct yaml *part_of(const struct placing *p, const struct yaml *ma
                                   unsigned argument)
 {
     const struct yaml *part = map;
-    for (uint32_t i = 0; part != NULL && i < map->count; i++) {
+    for (uint32_t i = 0; i < map->count; i++) {
         const struct yaml *key = map->entries[i].key, *value = map->entries[i].value;
         const bool is_map = value->kind == YAML_MAP;
         value = is_map ? part_of(p, value, argument) : value;
-        if (value == NULL)
-            return NULL;
         const bool is_own = argument_of(p, value) == argument || strcmp(key->text, "system") == 0;
         const bool stays = is_map ? value->count > 0 : is_own && !yaml_is_empty(value);
         part = stays ? merge_set(p->arena, part, (struct yaml_entry){key, value})
@@ -102,23 +97,18 @@ static const struct yaml *part_of(const struct placing *p, const struct yaml *ma
     return part;
 }
 
-/* NULL if there is no memory. */
 static const struct yaml *stated_tree(struct reader *r, struct cluster *c, const char *name,
                                       struct placing *p)
 {
     struct source *whole = arena_take(r->arena, sizeof *whole);
     *p = (struct placing){r->arena, c, cluster_write_stated(c), whole,
                           arena_array(r->arena, c->input.file_count, sizeof *p->files)};
-    r->arena->failed |= c->arena.failed;
-    if (r->arena->failed)
-        return NULL;
     const size_t length = strlen(p->stated.text);
     *whole = (struct source){name, arena_text(r->arena, p->stated.text, length), length};
     for (unsigned i = 0; i < c->input.file_count; i++)
         p->files[i] = (struct source){arena_format(r->arena, "%s", c->input.files[i]->name),
                                       whole->text, length};
-    const struct yaml *root
-        = r->arena->failed ? NULL : yaml_read(r->arena, whole, 0, r->diagnostics);
+    const struct yaml *root = yaml_read(r->arena, whole, 0, r->diagnostics);
     return root == NULL ? NULL : placed(p, root);
 }
 
@@ -133,7 +123,7 @@ static const struct yaml *without_inferred_nodes(const struct reading *g, const 
         return root;
     const struct yaml *key, *cluster = yaml_find(root, "cluster", &key);
     cluster = yaml_without(g->r->arena, cluster, "nodes");
-    return cluster == NULL ? NULL : merge_set(g->r->arena, root, (struct yaml_entry){key, cluster});
+    return merge_set(g->r->arena, root, (struct yaml_entry){key, cluster});
 }
 
 static bool take_values(struct reading *g, struct cluster *c)
@@ -141,17 +131,17 @@ static bool take_values(struct reading *g, struct cluster *c)
     struct arena *arena = g->r->arena;
     struct placing p;
     const struct yaml *root = stated_tree(g->r, c, g->paths[0], &p);
-    root = root == NULL ? NULL : without_inferred_nodes(g, c, root);
-    const struct yaml *values = root == NULL ? NULL : yaml_without(arena, root, "observed");
-    if (values == NULL)
+    if (root == NULL)
         return false;
+    root = without_inferred_nodes(g, c, root);
+    const struct yaml *values = yaml_without(arena, root, "observed");
     for (unsigned i = 0; i < g->wanted.file_count; i++)
         g->configurations[i]->root = part_of(&p, values, i);
     const struct yaml *observed = root->count > values->count ? root : NULL;
     for (uint32_t i = 0; observed != NULL && i < values->count; i++)
         observed = yaml_without(arena, observed, values->entries[i].key->text);
     g->bases->observed = observed;
-    return !arena->failed;
+    return true;
 }
 
 /* ---- Messages -------------------------------------------------------------------------------- */
@@ -167,11 +157,10 @@ static bool refuse_base(const struct reading *g)
     return false;
 }
 
-static bool is_recognised(const struct reading *g, const char *path)
+static bool is_recognised(const char *path)
 {
     struct failure failure = {0};
     const bool is_configuration = import_recognise_file(path, &failure) != NULL;
-    g->r->arena->failed |= failure.set && !failure.user;
     failure_clear(&failure);
     return is_configuration;
 }
@@ -184,7 +173,7 @@ static bool may_show(const struct reading *g, const struct diagnostic *d)
     for (unsigned i = 0; i < g->wanted.file_count; i++)
         is_of_base |= bases_cover(g->configurations[i]->identity, d->file);
     const bool is_of_scenario = d->line_text != NULL || (!is_of_base && d->line == 0);
-    return is_of_scenario || g->has_system || (is_of_base && is_recognised(g, d->file));
+    return is_of_scenario || g->has_system || (is_of_base && is_recognised(d->file));
 }
 
 /* A remedy of `import` speaks of its options. */
@@ -205,8 +194,7 @@ static void pass_on(const struct reading *g)
         if (may_show(g, d))
             diagnostics_add(r->diagnostics, d->file, d->line, d->column, NULL, 0,
                             remedy_of(r->arena, d->suggestion), "%s", d->message);
-    r->arena->failed |= g->wrong.out_of_memory;
-    if (r->diagnostics->count == before && !g->wrong.out_of_memory)
+    if (r->diagnostics->count == before)
         (void) refuse_base(g);
 }
 
@@ -306,7 +294,6 @@ static void take_notes(struct reading *g, struct cluster *c)
     g->bases->unread = unread_words(g->r->arena, c);
     if (c->unread_count > 0)
         g->bases->remedy = arena_format(g->r->arena, "%s", unread_remedy(c));
-    g->r->arena->failed |= c->arena.failed || g->notes.out_of_memory;
 }
 
 /* ---- Reading --------------------------------------------------------------------------------- */
@@ -317,8 +304,7 @@ static bool check_folder(struct reader *r, const struct base *base)
     struct failure failure = {0};
     struct paths files = {0};
     bool good = folder_expand(&files, base->name, ENVIRONMENT_FILE, r->arena, &failure);
-    r->arena->failed |= !good && !failure.user;
-    if (!good && failure.user)
+    if (!good)
         complain(r, base->path, NULL, "%s", failure_text(&failure));
     failure_clear(&failure);
     for (unsigned i = 0; good && i < files.count; i++)
@@ -354,16 +340,16 @@ static void add_fallbacks(struct reading *g)
     for (uint32_t i = 0; root != NULL && i < root->count; i++) {
         const struct yaml *key = root->entries[i].key, *section = root->entries[i].value;
         if (section->kind == YAML_SCALAR)
-            (void) ARRAY_APPEND(arena, all, count, (struct override){key->text, section->text});
+            ARRAY_APPEND(arena, all, count, (struct override){key->text, section->text});
         for (uint32_t k = 0; section->kind == YAML_MAP && k < section->count; k++) {
             const struct yaml_entry *e = &section->entries[k];
             const char *name = arena_format(arena, "%s.%s", key->text, e->key->text);
             if (e->value->kind == YAML_SCALAR)
-                (void) ARRAY_APPEND(arena, all, count, (struct override){name, e->value->text});
+                ARRAY_APPEND(arena, all, count, (struct override){name, e->value->text});
         }
     }
     for (unsigned i = 0; i < g->request->change_count; i++)
-        (void) ARRAY_APPEND(arena, all, count, g->request->changes[i]);
+        ARRAY_APPEND(arena, all, count, g->request->changes[i]);
     for (unsigned i = 0; i < count; i++) {
         if (g->request->last.nodes == NULL && strcmp(all[i].key, "cluster.nodes") == 0)
             g->wanted.nodes = nodes_of(all[i].value);
@@ -383,7 +369,6 @@ static struct cluster *read_cluster(struct reading *g)
     struct cluster *c = cluster_read(&g->wanted, &g->wrong, &g->notes);
     if (c != NULL && cluster_write(c, &(struct scenario_parts){0}) && !diagnostics_any(&g->wrong))
         return c;
-    g->wrong.out_of_memory |= !diagnostics_any(&g->wrong);
     cluster_free(c);
     return NULL;
 }
@@ -425,7 +410,7 @@ bool import_as_base(struct reader *r, const struct configuration_request *reques
     }
     /* Files that stand alone are read once for all variants of a sweep. */
     struct cluster *c = read_cluster(&g);
-    if (c == NULL && !g.wrong.out_of_memory) {
+    if (c == NULL) {
         add_fallbacks(&g);
         c = read_cluster(&g);
     }

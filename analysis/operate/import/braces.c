@@ -52,7 +52,7 @@ static bool is_name_letter(char c)
     return isalnum((unsigned char) c) || (c != '\0' && strchr("_-.$", c) != NULL);
 }
 
-/* A text in quotes. Returns NULL after a diagnostic, or if there is no memory. */
+/* A text in quotes. Returns NULL after a diagnostic. */
 static const char *take_quoted(struct braces *b)
 {
     const char quote = *b->at++;
@@ -69,7 +69,7 @@ static const char *take_quoted(struct braces *b)
         return NULL;
     }
     char *text = arena_take(b->arena, (size_t) (b->at - begin) + 1);
-    for (const char *c = begin; text != NULL && c < b->at; c++) {
+    for (const char *c = begin; c < b->at; c++) {
         c += *c == '\\' && c + 1 < b->at;
         text[length++] = *c;
     }
@@ -178,7 +178,7 @@ static bool read_list(struct braces *b, const char *path)
                                  ? arena_format(b->arena, "%.512s.%u", path, index)
                                  : path;
         const char *before = b->at;
-        if (inside == NULL || !read_value(b, inside))
+        if (!read_value(b, inside))
             return false;
         if (b->at == before) /* a stray letter, such as `}` */
             step(b);

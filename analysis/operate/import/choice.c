@@ -3,7 +3,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/operate/import/fit.h"
 #include "analysis/operate/import/unread.h"
 #include "analysis/patterns/patterns.h"
@@ -14,7 +13,7 @@ static bool open_system(struct cluster *c, const char *text)
 {
     const struct yaml *node = system_option(&c->arena, text);
     struct system system;
-    if (node == NULL || !system_open(&c->reader, node, &system))
+    if (!system_open(&c->reader, node, &system))
         return false;
     c->system_text = text;
     c->profile = profile_of(&system);
@@ -212,8 +211,6 @@ static bool without_election(struct cluster *c, const struct election *all)
     for (const struct process *p = c->input.first; p != NULL; p = p->next)
         possible |= !p->absorbed && p->kind == PROCESS_CONTAINER;
     c->election = arena_take(&c->arena, sizeof *c->election);
-    if (c->election == NULL)
-        return false;
     *c->election = (struct election){.profile = &c->profile, .key = "", .name = ""};
     if (!possible
         && !(is_store_of(all, c->election) && *profile_text(&c->profile, "from_store") != '\0'))

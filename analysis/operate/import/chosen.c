@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/builder.h"
 #include "analysis/operate/import/election.h"
 
 #define DIGITS "0123456789."
@@ -53,8 +52,7 @@ static void complain_missing(struct cluster *c, const struct yaml *name)
     for (const struct process *p = c->input.first; p != NULL; p = p->next)
         for (uint32_t i = 0; i < p->count; i++)
             if (chosen_accepts(p->items[i]->value) && *clean_name(p->items[i]->path) != '\0')
-                (void) ARRAY_APPEND(&c->arena, names, count,
-                                    chosen_name_of(&c->arena, p->items[i]));
+                ARRAY_APPEND(&c->arena, names, count, chosen_name_of(&c->arena, p->items[i]));
     const char *near = nearest_name(name->text, name->length, names, count);
     complain(&c->reader, name,
              near != NULL ? arena_format(&c->arena, "did you mean `%s`?", near)
@@ -107,8 +105,8 @@ static bool is_of_nodes(const struct configuration_read *read)
 bool chosen_find(struct cluster *c)
 {
     c->chosen = arena_array(&c->arena, read_count_of(c) + 1, sizeof *c->chosen);
-    bool good = c->chosen != NULL;
-    for (uint32_t i = 0; c->chosen != NULL && i < read_count_of(c); i++) {
+    bool good = true;
+    for (uint32_t i = 0; i < read_count_of(c); i++) {
         const struct configuration_read *read = &c->request.rules->reads[i];
         c->chosen[i] = find(c, read->from);
         if (c->chosen[i] == NULL)
@@ -132,8 +130,6 @@ const struct item *chosen_nodes(const struct cluster *c)
 static bool complain_of_setting(struct cluster *c, const struct yaml *name)
 {
     const char **names = arena_array(&c->arena, c->setting_count + 1, sizeof *names);
-    if (names == NULL)
-        return false;
     for (uint32_t i = 0; i < c->setting_count; i++)
         names[i] = c->profile.settings->entries[i].key->text;
     names[c->setting_count] = "nodes";

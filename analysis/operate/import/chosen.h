@@ -1,5 +1,5 @@
 /* The items that `configuration.read` names. The functions that return bool return false after a
- * diagnostic, or if there is no memory. No message shows a value, which may be a secret. */
+ * diagnostic. No message shows a value, which may be a secret. */
 #ifndef CONCLAVE_IMPORT_CHOSEN_H
 #define CONCLAVE_IMPORT_CHOSEN_H
 

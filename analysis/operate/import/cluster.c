@@ -7,6 +7,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "analysis/base/memory.h"
 #include "analysis/operate/import/chosen.h"
 #include "analysis/operate/import/fit.h"
 #include "analysis/operate/import/mistakes.h"
@@ -103,8 +104,6 @@ static void note_mistakes(struct cluster *c)
 static bool read_all(struct cluster *c)
 {
     struct scenario *scenario = arena_take(&c->arena, sizeof *scenario);
-    if (scenario == NULL)
-        return false;
     scenario->file = c->request.output != NULL ? c->request.output : "scenario";
     scenario->inputs = "{}";
     c->reader
@@ -125,25 +124,23 @@ static bool read_all(struct cluster *c)
     cluster_find_left_out(c);
     unread_find(c);
     cluster_note_unused(c);
-    return input_good(&c->input) && !c->input.notes->out_of_memory;
+    return input_good(&c->input);
 }
 
 struct cluster *cluster_read(const struct cluster_request *request, struct diagnostics *wrong,
                              struct diagnostics *notes)
 {
-    struct cluster *c = calloc(1, sizeof *c);
-    if (c != NULL) {
-        c->request = *request;
-        c->input = (struct input){.arena = &c->arena,
-                                  .wrong = wrong,
-                                  .notes = notes,
-                                  .known = request->first,
-                                  .rules = request->rules};
-        if (read_all(c))
-            return c;
-        note_mistakes(c);
-    }
-    wrong->out_of_memory |= c == NULL || c->arena.failed || !diagnostics_any(wrong);
+    struct cluster *c = memory_array(1, sizeof *c);
+    c->request = *request;
+    c->input = (struct input){.arena = &c->arena,
+                              .wrong = wrong,
+                              .notes = notes,
+                              .known = request->first,
+                              .rules = request->rules};
+    if (read_all(c))
+        return c;
+    note_mistakes(c);
+    sim_assert(diagnostics_any(wrong));
     cluster_free(c);
     return NULL;
 }

@@ -109,8 +109,8 @@ struct cluster {
     struct scenario *scenario;
 };
 
-/* Returns NULL after a diagnostic in `wrong`, which also records a lack of memory. `notes` gets
- * what the user should know. Both lists, and the texts of the request, must outlive the cluster. */
+/* Returns NULL after a diagnostic in `wrong`. `notes` gets what the user should know. Both lists,
+ * and the texts of the request, must outlive the cluster. */
 struct cluster *cluster_read(const struct cluster_request *request, struct diagnostics *wrong,
                              struct diagnostics *notes);
 void cluster_free(struct cluster *c);

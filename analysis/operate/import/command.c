@@ -1,7 +1,6 @@
 /* Reads the words of one command: its variables, its program and its flags. */
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/operate/import/items.h"
 #include "scenarios/language/text/ascii.h"
 

@@ -220,11 +220,9 @@ bool keep_manifest(const struct text *text, const struct tree *document)
     if (pod_of(document) == NULL && strcmp(kind, "ConfigMap") != 0)
         return false;
     struct manifest *m = arena_take(input->arena, sizeof *m);
-    if (m != NULL) {
-        *m = (struct manifest){.text = *text, .tree = document};
-        *(input->last_manifest != NULL ? &input->last_manifest->next : &input->manifests) = m;
-        input->last_manifest = m;
-    }
+    *m = (struct manifest){.text = *text, .tree = document};
+    *(input->last_manifest != NULL ? &input->last_manifest->next : &input->manifests) = m;
+    input->last_manifest = m;
     return true;
 }
 

@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
 #include "analysis/operate/import/chosen.h"
 #include "analysis/operate/import/election.h"

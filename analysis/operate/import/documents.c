@@ -1,7 +1,6 @@
 /* Turns documents of YAML and JSON into items, unless they are wrappers (containers.c). */
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/operate/import/tree.h"
 
 const struct tree *tree_at(const struct tree *tree, const char *path)

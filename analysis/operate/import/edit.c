@@ -119,7 +119,6 @@ static struct census census_of(const struct attempt *a, const char *text)
     struct census c = {input_read_text(&input, text, strlen(text)), .rarest = UINT32_MAX};
     c.processes = input.process_count;
     count_items(a, &input, &c);
-    a->input->arena->failed |= arena.failed;
     diagnostics_clear(&wrong);
     diagnostics_clear(&notes);
     arena_free(&arena);
@@ -339,11 +338,10 @@ static const char *words_of(const struct attempt *a, struct word_form f)
 static bool can_repeat(struct arena *arena, const char *lead)
 {
     char *bare = arena_take(arena, strlen(lead) + 1), *to = bare;
-    for (; bare != NULL && *lead != '\0'; lead++)
+    for (; *lead != '\0'; lead++)
         if (strchr(" \t\"'-", *lead) == NULL)
             *to++ = *lead;
-    return bare != NULL
-           && (*bare == '\0' || is_one_of(bare, "Environment= export e env ENV name:"));
+    return *bare == '\0' || is_one_of(bare, "Environment= export e env ENV name:");
 }
 
 static bool add_words(const struct attempt *a, const struct item *item, struct edit *edit)

@@ -1,5 +1,4 @@
-/* The steps of cluster_read(). Those that return bool return false after a diagnostic, or if there
- * is no memory. */
+/* The steps of cluster_read(). Those that return bool return false after a diagnostic. */
 #ifndef CONCLAVE_IMPORT_ELECTION_H
 #define CONCLAVE_IMPORT_ELECTION_H
 

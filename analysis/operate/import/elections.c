@@ -20,7 +20,7 @@ static void load_profiles(struct search *s)
     for (size_t i = 0; shipped_systems[i] != NULL && s->count < SYSTEMS_MAX; i += 2) {
         struct system system;
         struct profile *profile = arena_take(&s->c->arena, sizeof *profile);
-        if (profile == NULL || !system_read_shipped(&s->c->reader, shipped_systems[i], &system)) {
+        if (!system_read_shipped(&s->c->reader, shipped_systems[i], &system)) {
             s->c->input.refused = true;
             return;
         }
@@ -95,8 +95,6 @@ static void add_participant(struct search *s, const struct profile *profile,
 {
     struct cluster *c = s->c;
     struct participant *participant = arena_take(&c->arena, sizeof *participant);
-    if (participant == NULL)
-        return;
     *participant = (struct participant){.process = *p, .evidence = evidence};
     participant->process.capacity = 0; /* the items are shared until one is added */
     participant->process.count = *part == '\0' ? p->count : 0;
@@ -115,14 +113,15 @@ static void add_participant(struct search *s, const struct profile *profile,
            && ((*at)->profile != profile || strcmp((*at)->key, key) != 0
                || stands_apart(c, *at, participant)))
         at = &(*at)->next;
-    if (*at == NULL && (*at = arena_take(&c->arena, sizeof **at)) != NULL)
+    if (*at == NULL) {
+        *at = arena_take(&c->arena, sizeof **at);
         **at = (struct election){.profile = profile,
                                  .key = key,
                                  .name = clean_name(*part != '\0'  ? part
                                                     : *key != '\0' ? key
                                                                    : base_name(p->name))};
-    if (*at != NULL)
-        append_participants(*at, participant);
+    }
+    append_participants(*at, participant);
 }
 
 static void add_participants(struct search *s, const struct profile *profile,

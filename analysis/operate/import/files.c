@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/builder.h"
+#include "analysis/base/memory.h"
 #include "analysis/operate/import/backups.h"
 #include "analysis/operate/import/folder.h"
 #include "analysis/operate/import/pasted.h"
@@ -29,7 +29,7 @@ static bool complain_about(struct input *input, const char *file, const char *re
 static const char *shown_name(struct arena *arena, const char *name)
 {
     char *copy = arena_text(arena, name, strlen(name));
-    for (char *c = copy; c != NULL && *c != '\0'; c++)
+    for (char *c = copy; *c != '\0'; c++)
         if ((unsigned char) *c < 0x20 || *c == 0x7F)
             *c = '?';
     return copy;
@@ -42,8 +42,6 @@ static const char *read_stream(struct input *input, FILE *stream, struct import_
     for (size_t room = 0; file->length == room && room <= bytes_max;) {
         room = 4 * room + 65536 <= bytes_max ? 4 * room + 65536 : bytes_max + 1;
         char *larger = arena_take(input->arena, room + 1);
-        if (larger == NULL)
-            return NULL;
         if (text != NULL)
             memcpy(larger, text, file->length);
         text = larger;
@@ -76,7 +74,7 @@ static void clean_bytes(char *text, size_t length)
 static const char *clean_text(struct arena *arena, const char *text, size_t *length)
 {
     char *plain = text_as_utf8(arena, text, length);
-    if (plain != NULL && memchr(plain, '\0', *length) == NULL) {
+    if (memchr(plain, '\0', *length) == NULL) {
         clean_bytes(plain, *length);
         *length = pasted_unwrap(plain);
     }
@@ -87,25 +85,21 @@ struct import_file *input_open(struct input *input, const char *path, size_t byt
 {
     const bool standard = strcmp(path, "-") == 0;
     struct import_file *file = arena_take(input->arena, sizeof *file);
-    if (file == NULL)
-        return NULL;
     const struct source *known = input->known;
     const bool is_in_memory = known != NULL && strcmp(known->name, path) == 0 && known->length > 0;
     FILE *stream = is_in_memory ? fmemopen((char *) known->text, known->length, "rb")
                    : standard   ? stdin
                                 : fopen(path, "rb");
-    if (stream == NULL && errno != ENOMEM)
-        complain_about(input, path, NULL, strerror(errno));
     if (stream == NULL)
-        return NULL;
+        return complain_about(input, path, NULL, strerror(memory_check_error(errno))), NULL;
     file->name = standard ? "standard input" : path;
-    file->shown = standard ? file->name : or_empty(shown_name(input->arena, base_name(path)));
+    file->shown = standard ? file->name : shown_name(input->arena, base_name(path));
     const char *text = read_stream(input, stream, file, bytes_max);
     if (stream != stdin)
         (void) fclose(stream);
-    file->text = text != NULL ? clean_text(input->arena, text, &file->length) : NULL;
-    if (file->text == NULL)
+    if (text == NULL)
         return NULL;
+    file->text = clean_text(input->arena, text, &file->length);
     if (memchr(file->text, '\0', file->length) != NULL)
         return complain_about(input, file->name, NULL, "this is not a text file"), NULL;
     if (file->text[strspn(file->text, " \t\r\n")] == '\0')
@@ -149,31 +143,28 @@ static bool add_paths(struct input *input, struct paths *into, const char *path)
     const char *names = "";
     unsigned skipped = 0;
     if (!folder_expand(&found, path, ENVIRONMENT_FILE, arena, &failure)) {
-        arena->failed |= !failure.user;
-        if (failure.user)
-            complain_about(input, "conclave", NULL, failure_text(&failure));
+        complain_about(input, "conclave", NULL, failure_text(&failure));
         failure_clear(&failure);
         return false;
     }
     bool *is_read = arena_array(arena, found.count, sizeof *is_read);
-    for (unsigned i = 0; is_read != NULL && i < found.count; i++)
+    for (unsigned i = 0; i < found.count; i++)
         is_read[i] = !is_folder
                      || (folder_may_configure(found.list[i]) && !is_ignored(input, found.list[i]));
-    if (is_read == NULL || (is_folder && !backups_skip(arena, path, &found, is_read)))
-        return false;
+    if (is_folder)
+        backups_skip(arena, path, &found, is_read);
     for (unsigned i = 0; i < found.count; i++)
         if (is_read[i])
-            (void) ARRAY_APPEND(arena, into->list, into->count, found.list[i]);
+            ARRAY_APPEND(arena, into->list, into->count, found.list[i]);
         else if (skipped++ < SKIPPED_SHOWN)
             names = arena_format(arena, "%s%s%.80s", names, skipped > 1 ? ", " : "",
-                                 or_empty(shown_name(arena, below(path, found.list[i]))));
+                                 shown_name(arena, below(path, found.list[i])));
     if (skipped > 0)
         diagnostics_add(input->notes, path, 0, 0, NULL, 0, NULL,
                         "note: Conclave skips %s%s; to read such a file, name it", names,
                         skipped > SKIPPED_SHOWN ? " and more" : "");
-    return !arena->failed
-           && (into->count > before
-               || complain_about(input, path, NULL, "this folder has no configuration"));
+    return into->count > before
+           || complain_about(input, path, NULL, "this folder has no configuration");
 }
 
 /* ---- Bundles --------------------------------------------------------------------------------- */
@@ -195,8 +186,6 @@ static bool add_part(struct input *input, struct file_list *list, struct import_
     struct import_file *file = arena_take(input->arena, sizeof *file);
     part.length = (size_t) (end - begin);
     part.text = arena_text(input->arena, begin, part.length);
-    if (file == NULL || part.text == NULL)
-        return false;
     *file = part;
     list->files[list->count++] = file;
     return true;
@@ -217,7 +206,7 @@ static bool add_parts(struct input *input, struct file_list *list, const struct 
             continue;
         if (!add_part(input, list, part, begin, line))
             return false;
-        part.name = or_empty(shown_name(input->arena, text_copy(input->arena, path, length)));
+        part.name = shown_name(input->arena, text_copy(input->arena, path, length));
         part.shown = base_name(part.name);
         begin = next + (starts_with(next, mark) ? strlen(mark) : 0);
     }
@@ -230,12 +219,12 @@ static bool open_all(struct input *input, const char *const *paths, unsigned cou
     struct paths *found = arena_array(input->arena, count + 1, sizeof *found);
     list->room = BUNDLED_MAX;
     for (unsigned i = 0; i < count; i++) {
-        if (found == NULL || !add_paths(input, &found[i], paths[i]))
+        if (!add_paths(input, &found[i], paths[i]))
             return false;
         list->room += found[i].count;
     }
     list->files = arena_array(input->arena, list->room, sizeof(struct import_file *));
-    for (unsigned i = 0; i < count && list->files != NULL; i++)
+    for (unsigned i = 0; i < count; i++)
         for (unsigned k = 0; k < found[i].count; k++) {
             struct import_file *file = input_open(input, found[i].list[k], IMPORT_BYTES_MAX);
             const unsigned before = list->count;
@@ -248,7 +237,7 @@ static bool open_all(struct input *input, const char *const *paths, unsigned cou
             if (list->count == before)
                 return complain_about(input, file->name, NULL, "the files in it are empty");
         }
-    return list->files != NULL;
+    return true;
 }
 
 /* ---- Who reads which file -------------------------------------------------------------------- */
@@ -279,7 +268,7 @@ const char *input_short_name(const struct input *input, const struct import_file
     const char *end = base_name(file->name);
     for (unsigned i = 0; i < input->file_count; i++)
         end = path_tell_apart(file->name, end, input->files[i]->name);
-    return or_empty(shown_name(input->arena, end));
+    return shown_name(input->arena, end);
 }
 
 /* How well the item names the file or its folder; 0: not at all. */
@@ -413,7 +402,7 @@ bool input_read(struct input *input, const char *const *paths, unsigned count)
         return false;
     input->files = arena_array(input->arena, list.count + 1, sizeof(struct import_file *));
     for (unsigned pass = 0; pass <= LAST_PASS; pass++)
-        for (unsigned i = 0; i < list.count && input->files != NULL && input_good(input); i++) {
+        for (unsigned i = 0; i < list.count && input_good(input); i++) {
             struct import_file *file = list.files[i];
             if (pass_of(file) != pass)
                 continue;
@@ -430,7 +419,7 @@ bool input_read_text(struct input *input, const char *text, size_t length)
 {
     struct import_file *file = arena_take(input->arena, sizeof *file);
     const char *plain = length <= IMPORT_BYTES_MAX ? clean_text(input->arena, text, &length) : NULL;
-    if (file == NULL || plain == NULL || memchr(plain, '\0', length) != NULL)
+    if (plain == NULL || memchr(plain, '\0', length) != NULL)
         return false;
     *file = (struct import_file){.name = "", .shown = "", .text = plain, .length = length};
     read_file(input, file);

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/builder.h"
 #include "analysis/operate/import/addresses.h"
 
 #define CLAIMS_MAX 64u /* of one rule; the rest is not compared */
@@ -181,11 +180,9 @@ static void add_files(struct fitting *f, const char *name)
     for (unsigned i = 0; i < c->input.file_count; i++) {
         const struct import_file *file = c->input.files[i];
         const char *value = text_copy(&c->arena, file->text, strcspn(file->text, " \t\r\n"));
-        struct item *item = strcmp(file->shown, name) == 0 && !hides_real_value(value)
-                                ? arena_take(&c->arena, sizeof *item)
-                                : NULL;
-        if (item == NULL)
+        if (strcmp(file->shown, name) != 0 || hides_real_value(value))
             continue;
+        struct item *item = arena_take(&c->arena, sizeof *item);
         *item = (struct item){.path = name, .name = name, .value = value, .file = file, .line = 1};
         add_claim(f, (struct claim){.item = item, .value = value});
     }
@@ -282,7 +279,7 @@ static void find_local(struct fitting *f, struct misfit *m)
         if (m->test == FIT_NOT_LOOPBACK && claim.participant != NULL)
             claim.item = loopback_of(f, &claim);
         if (claim.item != NULL && counts(f, &claim))
-            (void) ARRAY_APPEND(&f->c->arena, m->claims, m->count, claim);
+            ARRAY_APPEND(&f->c->arena, m->claims, m->count, claim);
     }
     if (m->count == 0 || has_several_machines(f->c))
         return;
@@ -410,13 +407,13 @@ static void find_conflict(struct fitting *f, struct misfit *m)
     }
     if (odd == NULL)
         return;
-    (void) ARRAY_APPEND(&f->c->arena, m->claims, m->count, *odd);
+    ARRAY_APPEND(&f->c->arena, m->claims, m->count, *odd);
     for (const struct claim *b = f->claims; b < end; b++) {
         if (!conflict(f, odd, b))
             continue;
         struct claim other = *b;
         other.doubt = may_be_copy(f, odd, b) ? DOUBT_COPY : b->doubt;
-        (void) ARRAY_APPEND(&f->c->arena, m->claims, m->count, other);
+        ARRAY_APPEND(&f->c->arena, m->claims, m->count, other);
     }
 }
 
@@ -474,12 +471,12 @@ static void apply_rule(struct cluster *c, const struct yaml *rule)
     if (m.count > own && f.count > own)
         c->misnamed_count = m.count - own;
     if (m.count > 0) {
-        (void) ARRAY_APPEND(&c->arena, c->misfits, c->misfit_count, m);
+        ARRAY_APPEND(&c->arena, c->misfits, c->misfit_count, m);
         return;
     }
     const struct misfit question = find_misfit(&f, true);
     if (question.count > 0)
-        (void) ARRAY_APPEND(&c->arena, c->questions, c->question_count, question);
+        ARRAY_APPEND(&c->arena, c->questions, c->question_count, question);
 }
 
 bool cluster_check_fit(struct cluster *c)

@@ -105,7 +105,7 @@ const char *without_tags(struct input *input, struct import_file *file)
     struct nesting nesting = {.depth = 0};
     bool begins_line = true, told = false;
     unsigned line = 1;
-    for (char *at = text; text != NULL && *at != '\0' && input_good(input); at++) {
+    for (char *at = text; *at != '\0' && input_good(input); at++) {
         const size_t length = tag_length(at);
         const bool alone = length > 0 && begins_line
                            && strchr("\n", at[length + strspn(at + length, " \t\r")]) != NULL;
@@ -126,5 +126,5 @@ const char *without_tags(struct input *input, struct import_file *file)
             file->flows[line] = flow_now(&nesting);
         begins_line = *at == '\n' || (begins_line && isspace((unsigned char) *at));
     }
-    return or_empty(text);
+    return text;
 }

@@ -10,8 +10,8 @@
 #include <unistd.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/builder.h"
 #include "analysis/base/claims.h"
+#include "analysis/base/memory.h"
 #include "analysis/operate/import/items.h"
 #include "analysis/runner/own_files.h"
 
@@ -24,8 +24,7 @@ static int by_name(const void *left, const void *right)
 
 static bool fail(const char *path, struct failure *failure)
 {
-    return errno == ENOMEM ? failure_set(failure, "out of memory")
-                           : failure_set_user(failure, "%s: %s", path, strerror(errno));
+    return failure_set_user(failure, "%s: %s", path, strerror(memory_check_error(errno)));
 }
 
 bool path_has_ending(const char *path, const char *endings)
@@ -72,17 +71,17 @@ static bool read_folder(const char *path, const char *wanted, struct paths *file
         const char *name = arena_format(arena, "%s%s%s", path, slash, entry->d_name);
         struct stat status;
         const bool is_wanted = wanted != NULL && strcmp(entry->d_name, wanted) == 0;
-        if ((*entry->d_name == '.' && !is_wanted) || arena->failed)
+        if (*entry->d_name == '.' && !is_wanted)
             continue;
         if (!is_wanted && lstat(name, &status) == 0 && S_ISDIR(status.st_mode))
-            (void) ARRAY_APPEND(arena, folders->list, folders->count, name);
+            ARRAY_APPEND(arena, folders->list, folders->count, name);
         else if (stat(name, &status) != 0 /* reading tells the error */
                  || (S_ISREG(status.st_mode) && !is_output(name)))
-            (void) ARRAY_APPEND(arena, files->list, files->count, name);
+            ARRAY_APPEND(arena, files->list, files->count, name);
     }
     const bool good = errno == 0 || fail(path, failure);
     (void) closedir(folder);
-    return good && arena_check(arena, failure);
+    return good;
 }
 
 bool folder_expand(struct paths *into, const char *path, const char *wanted, struct arena *arena,
@@ -90,8 +89,7 @@ bool folder_expand(struct paths *into, const char *path, const char *wanted, str
 {
     const bool is_folder = path_is_folder(path);
     struct paths folders = {0}, *list = is_folder ? &folders : into;
-    if (!ARRAY_APPEND(arena, list->list, list->count, path))
-        return arena_check(arena, failure);
+    ARRAY_APPEND(arena, list->list, list->count, path);
     if (!is_folder)
         return true;
     const unsigned first = into->count;

@@ -94,8 +94,7 @@ static void report_invalid_yaml(const struct text *text)
     const bool claims_yaml = path_has_ending(file->name, ".yml .yaml .json .j2");
     /* A scenario can dismiss such a file, and fails --strict until it does. */
     const bool may_skip = file->is_of_folder && (!claims_yaml || text->input->rules != NULL);
-    if (text->depth > 0 || !may_skip
-        || import_recognise(file->text, file->length, &text->input->arena->failed) != NULL)
+    if (text->depth > 0 || !may_skip || import_recognise(file->text, file->length) != NULL)
         (void) tree_parse(text, false, true);
     else if (claims_yaml)
         *file->is_invalid = true;

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "analysis/base/memory.h"
 #include "analysis/operate/import/election.h"
 #include "analysis/operate/import/mistakes.h"
 #include "analysis/operate/import/side_files.h"
@@ -40,7 +41,7 @@ static bool make(struct cluster *c, const struct import_request *request,
     /* The notes have the effects, at the lines of the configuration. */
     result->warnings.skipped = ADVICE_ON_FILE | ADVICE_ON_EFFECTS;
     advice_add(&result->warnings, c->scenario, true);
-    return !c->arena.failed;
+    return true;
 }
 
 bool import_make(const struct import_request *request, struct import_result *result)
@@ -58,11 +59,7 @@ bool import_make(const struct import_request *request, struct import_result *res
     };
     *result = (struct import_result){0};
     struct cluster *c = result->cluster = cluster_read(&wanted, &result->wrong, &result->notes);
-    const bool good = c != NULL && make(c, request, result) && !diagnostics_any(&result->wrong)
-                      && !result->notes.out_of_memory;
-    if (!good && !diagnostics_any(&result->wrong))
-        result->wrong.out_of_memory = true;
-    return good;
+    return c != NULL && make(c, request, result) && !diagnostics_any(&result->wrong);
 }
 
 bool import_save(const struct import_result *result, const char *path, struct failure *failure)
@@ -81,8 +78,7 @@ void import_free(struct import_result *result)
 }
 
 /* Sets *mistake to the line that makes the text unreadable, or to 0. */
-static const char *recognise(const char *text, size_t length, unsigned *mistake,
-                             bool *out_of_memory)
+static const char *recognise(const char *text, size_t length, unsigned *mistake)
 {
     struct diagnostics wrong = {0}, notes = {0};
     struct cluster c = {0};
@@ -94,7 +90,6 @@ static const char *recognise(const char *text, size_t length, unsigned *mistake,
     if (is_read && first == NULL && elections_suspect(&c, &name) == NULL)
         name = NULL;
     *mistake = wrong.count > 0 ? wrong.items[0].line : 0;
-    *out_of_memory |= c.arena.failed || wrong.out_of_memory;
     diagnostics_clear(&wrong);
     diagnostics_clear(&notes);
     arena_free(&c.arena);
@@ -110,17 +105,17 @@ static size_t length_before(const char *text, size_t length, unsigned line)
     return at;
 }
 
-const char *import_recognise(const char *text, size_t length, bool *out_of_memory)
+const char *import_recognise(const char *text, size_t length)
 {
     const char *name = NULL;
     /* A configuration with a mistake is still one. The parts before and after the line show it. */
     for (unsigned tries = 0, line = 0; name == NULL && length > 0 && tries < MISTAKES_MAX;
          tries++) {
-        name = recognise(text, length, &line, out_of_memory);
+        name = recognise(text, length, &line);
         if (name != NULL || line == 0)
             break;
         const size_t after = length_before(text, length, line + 1);
-        name = recognise(text, length_before(text, length, line), &line, out_of_memory);
+        name = recognise(text, length_before(text, length, line), &line);
         text += after;
         length -= after;
     }
@@ -136,19 +131,16 @@ const char *import_recognise_file(const char *path, struct failure *failure)
     FILE *file = fopen(path, "rb");
     if (file == NULL && errno == ENOENT) /* such as the journal of another command's database */
         return NULL;
-    char *text = file != NULL ? malloc((size_t) status.st_size) : NULL;
+    char *text = file != NULL ? memory_resize(NULL, (size_t) status.st_size, 1) : NULL;
     const size_t length = text != NULL ? fread(text, 1, (size_t) status.st_size, file) : 0;
     const char *name = NULL;
-    bool out_of_memory = text == NULL && errno == ENOMEM;
     if (text != NULL && ferror(file) == 0)
-        name = import_recognise(text, length, &out_of_memory);
-    else if (!out_of_memory)
+        name = import_recognise(text, length);
+    else
         (void) failure_set_user(failure,
                                 "%s: %s, so Conclave cannot tell whether this is a configuration; "
                                 "remove the file, or give the output another name",
-                                path, strerror(errno));
-    if (out_of_memory)
-        (void) failure_set(failure, "out of memory");
+                                path, strerror(memory_check_error(errno)));
     if (file != NULL)
         (void) fclose(file);
     free(text);

@@ -47,8 +47,8 @@ bool import_save(const struct import_result *result, const char *path, struct fa
 void import_free(struct import_result *result);
 
 /* The name of the system whose configuration this text is, perhaps one with mistakes; NULL if it is
- * none. The name is valid as long as the program runs. Never clears *out_of_memory. */
-const char *import_recognise(const char *text, size_t length, bool *out_of_memory);
+ * none. The name is valid as long as the program runs. */
+const char *import_recognise(const char *text, size_t length);
 /* The same for a file, which may be missing. Sets *failure if it cannot tell. */
 const char *import_recognise_file(const char *path, struct failure *failure);
 

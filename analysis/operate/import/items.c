@@ -5,7 +5,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "scenarios/language/text/ascii.h"
 
 #define WORK_MAX (6 * IMPORT_BYTES_MAX)
@@ -15,7 +14,7 @@
 
 bool input_good(const struct input *input)
 {
-    return !input->refused && !input->arena->failed;
+    return !input->refused;
 }
 
 bool refuse(const struct text *text, unsigned line, const char *remedy, const char *format, ...)
@@ -57,9 +56,9 @@ struct text begin_process(const struct text *text, enum process_kind kind, const
     struct text own = *text;
     if (++input->process_count > IMPORT_PROCESSES_MAX)
         refuse_size(input, text->file, line, IMPORT_PROCESSES_MAX, "processes");
-    struct process *p = input_good(input) ? arena_take(input->arena, sizeof *p) : NULL;
-    if (p == NULL)
+    if (!input_good(input))
         return own;
+    struct process *p = arena_take(input->arena, sizeof *p);
     *p = (struct process){.kind = kind,
                           .name = name,
                           .file = text->file,
@@ -95,8 +94,6 @@ void process_add(struct input *input, struct process *p, struct item *item)
     if (p->count >= p->capacity) {
         const uint32_t capacity = 2 * p->count + 16;
         struct item **items = arena_array(input->arena, capacity, sizeof(struct item *));
-        if (items == NULL)
-            return;
         if (p->count > 0)
             memcpy(items, p->items, p->count * sizeof(struct item *));
         p->items = items;
@@ -159,8 +156,6 @@ struct item *items_add(const struct text *text, unsigned line, enum item_kind ki
     if (path == NULL || value == NULL || !input_spend(text, strlen(value)))
         return NULL;
     struct item *item = arena_take(text->input->arena, sizeof *item);
-    if (item == NULL)
-        return NULL;
     if (strlen(path) >= IMPORT_PATH_MAX)
         path = name = "?";
     const char *dot = strrchr(path, '.');
@@ -411,7 +406,7 @@ const char *or_empty(const char *text)
 
 const char *text_copy(struct arena *arena, const char *text, size_t length)
 {
-    return or_empty(arena_text(arena, text, length));
+    return arena_text(arena, text, length);
 }
 
 const char *path_join(struct arena *arena, const char *path, const char *name)

@@ -124,7 +124,7 @@ struct text {
 /* Reads the files and folders, and gives each process the files that it names. */
 bool input_read(struct input *input, const char *const *paths, unsigned count);
 bool input_read_text(struct input *input, const char *text, size_t length);
-/* Only loads a file; "-" is standard input. NULL after a diagnostic, or if there is no memory. */
+/* Only loads a file; "-" is standard input. NULL after a diagnostic. */
 struct import_file *input_open(struct input *input, const char *path, size_t bytes_max);
 /* The name with only those folders that tell it from the other files: `lb2/keepalived.conf`. */
 const char *input_short_name(const struct input *input, const struct import_file *file);
@@ -239,7 +239,6 @@ bool path_matches(const char *pattern, const char *path);
 /* The text for the first `*`, `%` or `#`; "" if there is none; NULL if the path does not match. */
 const char *path_capture(struct arena *arena, const char *pattern, const char *path);
 
-/* These return "" if there is no memory; the arena remembers the failure. */
 const char *path_join(struct arena *arena, const char *path, const char *name);
 const char *text_copy(struct arena *arena, const char *text, size_t length);
 const char *or_empty(const char *text);

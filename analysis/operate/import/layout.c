@@ -179,7 +179,7 @@ static struct residents find_residents(struct cluster *c)
         const struct resident r = {item, own_host(c, item->value), port != NULL ? port->value : "",
                                    .is_watcher = participant->role == PARTICIPANT_VOTER};
         if (*r.host != '\0' && !is_copy(&all, &r))
-            (void) ARRAY_APPEND(&c->arena, all.list, all.count, r);
+            ARRAY_APPEND(&c->arena, all.list, all.count, r);
     }
     return all;
 }
@@ -279,7 +279,7 @@ static bool share_loopback(struct cluster *c)
 static void find_neighbours(struct cluster *c)
 {
     c->machines = arena_array(&c->arena, c->nodes.count + c->watchers.count, sizeof *c->machines);
-    if (c->machines == NULL || share_loopback(c))
+    if (share_loopback(c))
         return;
     if (c->watchers.count == 0) {
         share_listed_addresses(c);

@@ -2,7 +2,6 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/builder.h"
 #include "analysis/operate/import/election.h"
 
 void cluster_leave_out(struct cluster *c, const struct item *item, const char *name,
@@ -12,8 +11,7 @@ void cluster_leave_out(struct cluster *c, const struct item *item, const char *n
     for (uint32_t i = 0; i < c->left_out_count; i++)
         if (strcmp(c->left_out[i].name, name) == 0)
             return;
-    (void) ARRAY_APPEND(&c->arena, c->left_out, c->left_out_count,
-                        (struct left_out){name, effect, item});
+    ARRAY_APPEND(&c->arena, c->left_out, c->left_out_count, (struct left_out){name, effect, item});
 }
 
 /* Without `if`, the name can stand in any section. */

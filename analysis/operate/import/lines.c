@@ -18,7 +18,7 @@ struct scanner {
 static struct scanner scanner_of(const struct text *text)
 {
     char *room = arena_take(text->input->arena, 2 * text->length + 2);
-    return (struct scanner){text, room != NULL ? text->text : "", text->line, room};
+    return (struct scanner){text, text->text, text->line, room};
 }
 
 static char step(struct scanner *s)
@@ -177,7 +177,7 @@ static struct word printed(const struct text *text, const struct command_line *l
         length += strlen(line->words[i].text) + 1;
     char *all = arena_take(text->input->arena, length), *at = all;
     bool escapes = false;
-    for (unsigned i = 1; all != NULL && i < line->count; i++) {
+    for (unsigned i = 1; i < line->count; i++) {
         if (is_one_of(line->words[i].text, "-e -n -ne -en %s\\n"))
             continue;
         for (const char *c = line->words[i].text; *c != '\0'; c++) {
@@ -188,7 +188,7 @@ static struct word printed(const struct text *text, const struct command_line *l
         }
         *at++ = *line->words[0].text == 'p' ? '\n' : ' ';
     }
-    return (struct word){or_empty(all), line->words[0].line, escapes ? "" : NULL};
+    return (struct word){all, line->words[0].line, escapes ? "" : NULL};
 }
 
 static void read_written(const struct text *text, const struct statement *st, struct word content)

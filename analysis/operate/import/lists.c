@@ -4,7 +4,6 @@
 #include <string.h>
 #include <strings.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/operate/import/election.h"
 
 bool is_numeric_host(const char *host)
@@ -68,8 +67,6 @@ bool list_add(struct cluster *c, struct member_list *list, const struct listed *
         return cluster_refuse(c, entry->member.item, "check the list", "more than %u members",
                               MEMBERS_MAX);
     struct listed **end = &list->first, *copy = arena_take(&c->arena, sizeof *copy);
-    if (copy == NULL)
-        return false;
     while (*end != NULL)
         end = &(*end)->next;
     *copy = *entry;

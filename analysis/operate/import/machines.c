@@ -4,7 +4,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/operate/import/summary.h"
 
 /* `m1-stalls.csv`, `metrics-etcd-1.txt`: the first and longest run of parts that is a member. */
@@ -48,8 +47,8 @@ bool measured_assign(struct cluster *c, const struct import_file *file, uint32_t
 {
     const struct item place = {.file = file};
     bool *taken = arena_array(&c->arena, c->nodes.count, sizeof *taken);
-    if (taken == NULL || count == 1)
-        return taken != NULL;
+    if (count == 1)
+        return true;
     for (uint32_t i = 0; i < count; i++)
         if (nodes[i] != NO_NODE)
             taken[nodes[i]] = true;

@@ -33,7 +33,7 @@ struct machines {
     sim_ns recorded; /* the length of the longest recording */
 };
 
-/* All functions return false after a diagnostic, or if there is no memory. */
+/* All functions return false after a diagnostic. */
 
 /* machines.c */
 bool measured_open(struct cluster *c, const char *argument, struct measured_file *into);

@@ -22,7 +22,7 @@ struct row {
 };
 
 /* Splits a line. Commas and bars separate empty cells, too; blanks do not. */
-static bool take_row(struct arena *arena, const char **next, const char *end, struct row *row)
+static void take_row(struct arena *arena, const char **next, const char *end, struct row *row)
 {
     const char *stop = memchr(*next, '\n', (size_t) (end - *next));
     stop = stop != NULL ? stop : end;
@@ -30,8 +30,6 @@ static bool take_row(struct arena *arena, const char **next, const char *end, st
     *next = stop + (stop < end);
     row->count = 0;
     row->line++;
-    if (line == NULL)
-        return false;
     const char *choice = "|;\t, "; /* the blank if the line has none of the others */
     while (*choice != ' ' && strchr(line, *choice) == NULL)
         choice++;
@@ -40,8 +38,6 @@ static bool take_row(struct arena *arena, const char **next, const char *end, st
     for (const char *c = line; *c != '\0'; c++)
         room += *c == mark;
     row->cells = arena_array(arena, room, sizeof *row->cells);
-    if (row->cells == NULL)
-        return false;
     for (char *c = line + strspn(line, mark == '|' ? " |" : " ");;) {
         const char marks[] = {mark, '\r', '\0'};
         char *cell = c + strspn(c, " \"");
@@ -58,7 +54,6 @@ static bool take_row(struct arena *arena, const char **next, const char *end, st
     }
     if (row->count > 0 && mark == '|' && *row->cells[row->count - 1] == '\0')
         row->count--; /* behind the last bar */
-    return true;
 }
 
 static bool is_time(const char *cell)
@@ -90,19 +85,16 @@ static bool add_time(struct reader *r, struct measurements *m, const char *from,
                                     isdigit((unsigned char) cell[strlen(cell) - 1]) ? "ms" : "");
     const char *why;
     sim_ns time;
-    if (text == NULL)
-        return false;
     if (!read_duration(text, strlen(text), &time, &why)) {
         diagnostics_add(r->diagnostics, m->file->name, line, 0, NULL, 0, NULL,
                         "a round trip in this line %s", why);
         return false;
     }
     int64_t *times = arena_take(r->arena, sizeof *times);
-    if (times == NULL)
-        return false;
     *times = time / 2;
     const struct measured one = {from, to, "", times, .count = 1, .lost = NAN, .line = line};
-    return ARRAY_APPEND(r->arena, m->list, m->count, one);
+    ARRAY_APPEND(r->arena, m->list, m->count, one);
+    return true;
 }
 
 /* The first row names the columns. Its first cell can be a title, or be missing. */
@@ -159,12 +151,10 @@ static bool read_site_table(struct reader *reader, const struct import_file *fil
     struct row first = {.count = 0}, row = {.count = 0};
     *good = true;
     while (next < end && (first.count == 0 || *first.cells[0] == '#'))
-        if (!take_row(reader->arena, &next, end, &first))
-            return false;
+        take_row(reader->arena, &next, end, &first);
     row.line = first.line;
     while (next < end && (row.count == 0 || is_ruler(&row)))
-        if (!take_row(reader->arena, &next, end, &row))
-            return false;
+        take_row(reader->arena, &next, end, &row);
     const enum table_form form = form_of(&first, &row);
     if (form == NO_TABLE)
         return false;
@@ -180,7 +170,7 @@ static bool read_site_table(struct reader *reader, const struct import_file *fil
                       : add_time(reader, into, row.cells[0], row.cells[1], row.cells[2], row.line);
         if (!*good || next >= end)
             return true;
-        *good = take_row(reader->arena, &next, end, &row);
+        take_row(reader->arena, &next, end, &row);
     }
 }
 
@@ -198,9 +188,8 @@ static const char *const doubts[] = {
 static bool refuse_line(struct reader *reader, const struct import_file *file,
                         const struct file_mistake *mistake)
 {
-    if (mistake->what != NULL)
-        diagnostics_add(reader->diagnostics, file->name, mistake->line, 0, NULL, 0, mistake->hint,
-                        "%s", mistake_sentence(reader->arena, mistake));
+    diagnostics_add(reader->diagnostics, file->name, mistake->line, 0, NULL, 0, mistake->hint, "%s",
+                    mistake_sentence(reader->arena, mistake));
     return false;
 }
 
@@ -232,8 +221,9 @@ static bool read_json(struct reader *reader, struct measurements *into)
             &(struct file_mistake){
                 m.line, {loss, strlen(loss)}, "is not a loss between 0% and 100%", NULL});
     if (average > 0 && average < 1e9)
-        (void) ARRAY_APPEND(reader->arena, m.times, m.count, (int64_t) (average * 1e6 / 2));
-    return ARRAY_APPEND(reader->arena, into->list, into->count, m) && input_good(&input);
+        ARRAY_APPEND(reader->arena, m.times, m.count, (int64_t) (average * 1e6 / 2));
+    ARRAY_APPEND(reader->arena, into->list, into->count, m);
+    return input_good(&input);
 }
 
 static bool has_same_host(const struct round_trips *a, const struct round_trips *b)
@@ -242,7 +232,7 @@ static bool has_same_host(const struct round_trips *a, const struct round_trips 
 }
 
 /* Adds the sum of `first` and the later round trips to its host. */
-static bool add_host(struct arena *arena, const struct round_trips *first,
+static void add_host(struct arena *arena, const struct round_trips *first,
                      const struct round_trips *end, struct measurements *into)
 {
     struct measured sum
@@ -252,8 +242,7 @@ static bool add_host(struct arena *arena, const struct round_trips *first,
         if (!has_same_host(first, t))
             continue;
         for (uint32_t i = 0; i < t->count; i++)
-            if (!ARRAY_APPEND(arena, sum.times, sum.count, t->halves[i]))
-                return false;
+            ARRAY_APPEND(arena, sum.times, sum.count, t->halves[i]);
         sent += t->sent;
         lost += t->lost;
         sum.doubt = sum.doubt != NULL ? sum.doubt : doubts[t->source];
@@ -262,7 +251,7 @@ static bool add_host(struct arena *arena, const struct round_trips *first,
     sum.lost = sent > 0 ? lost / sent : NAN;
     if (sum.count > 0)
         times_sort(sum.times, sum.count);
-    return ARRAY_APPEND(arena, into->list, into->count, sum);
+    ARRAY_APPEND(arena, into->list, into->count, sum);
 }
 
 bool measurements_read(struct reader *reader, const struct import_file *file,
@@ -280,11 +269,12 @@ bool measurements_read(struct reader *reader, const struct import_file *file,
         reader->arena, (struct slice){file->text, file->length}, &count, &mistake);
     if (trips == NULL)
         return refuse_line(reader, file, &mistake);
-    for (const struct round_trips *t = trips; good && t < trips + count; t++) {
+    for (const struct round_trips *t = trips; t < trips + count; t++) {
         const struct round_trips *first = trips;
         while (!has_same_host(first, t))
             first++;
-        good = first < t || add_host(reader->arena, t, trips + count, into);
+        if (first == t)
+            add_host(reader->arena, t, trips + count, into);
     }
-    return good;
+    return true;
 }

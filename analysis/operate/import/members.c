@@ -65,10 +65,9 @@ static void add_owner(struct cluster *c, struct member_list *all)
                  && profile_key(&c->profile, "counts")->count == 0
                  && (participant->listed.count < all->count
                      || is_listed(c, &participant->process, all));
-    struct listed *owner
-        = !known && all->first != NULL ? arena_take(&c->arena, sizeof *owner) : NULL;
-    if (owner == NULL)
+    if (known || all->first == NULL)
         return;
+    struct listed *owner = arena_take(&c->arena, sizeof *owner);
     *owner = (struct listed){
         {.name = "", .host = "", .item = all->first->member.item}, "", true, all->first};
     all->first = owner;
@@ -124,9 +123,8 @@ static void take_own_priority(struct cluster *c, const struct process *p, struct
     const char *most = profile_text(&c->profile, "priority_max");
     const struct yaml *value = NULL;
     const struct item *cause = profile_finds(&c->profile, "priority_if", p, &value);
-    struct item *implied
-        = item == NULL && cause != NULL ? arena_take(&c->arena, sizeof *implied) : NULL;
-    if (implied != NULL) {
+    if (item == NULL && cause != NULL) {
+        struct item *implied = arena_take(&c->arena, sizeof *implied);
         *implied = *cause;
         implied->value = or_empty(value->text);
         item = implied;
@@ -251,18 +249,15 @@ bool cluster_find_members(struct cluster *c)
     bool *taken = arena_array(&c->arena, c->nodes.count, sizeof *taken);
     c->members = arena_array(&c->arena, c->nodes.count, sizeof *c->members);
     c->configs = arena_array(&c->arena, c->nodes.count, sizeof *c->configs);
-    if (taken == NULL || c->members == NULL || c->configs == NULL)
-        return false;
     fill_members(c, &all, extra);
     place_configs(c, &without, taken);
     item_use(c->nodes.item);
     if (c->nodes.count == 1)
-        cluster_note(
-            c, c->nodes.item,
-            "a single server cannot fail over: the service is down until it is back. %s",
-            c->request.nodes > 0
-                ? "Try `--nodes 3`"
-                : or_empty(with_show(c, "If others have joined it since, add `--nodes N`")));
+        cluster_note(c, c->nodes.item,
+                     "a single server cannot fail over: the service is down until it is back. %s",
+                     c->request.nodes > 0
+                         ? "Try `--nodes 3`"
+                         : with_show(c, "If others have joined it since, add `--nodes N`"));
     if (*profile_text(&c->profile, "own_priority") != '\0' && c->config_count > 0
         && c->config_count < c->nodes.count)
         cluster_note_gap(

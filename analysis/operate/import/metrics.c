@@ -29,10 +29,9 @@ static const char *metric_for(const struct profile *profile, const char *key)
 static bool report(const struct sources *s, const struct import_file *file,
                    const struct file_mistake *mistake, const char *metric)
 {
-    return mistake->what != NULL
-           && cluster_refuse(s->c, &(struct item){.file = file, .line = mistake->line},
-                             arena_format(&s->c->arena, HISTOGRAM_QUERY, metric), "%s",
-                             mistake_sentence(&s->c->arena, mistake));
+    return cluster_refuse(s->c, &(struct item){.file = file, .line = mistake->line},
+                          arena_format(&s->c->arena, HISTOGRAM_QUERY, metric), "%s",
+                          mistake_sentence(&s->c->arena, mistake));
 }
 
 /* Members on one host differ only by the ports of their peers, which are not those of /metrics. */
@@ -71,7 +70,7 @@ static uint32_t source_of(struct sources *s, const struct measured_file *f, cons
 static struct slice without_blanks(struct cluster *c, const struct import_file *file)
 {
     char *copy = arena_text(&c->arena, file->text, file->length);
-    if (copy == NULL || copy[strspn(copy, " \t\r\n")] == '{')
+    if (copy[strspn(copy, " \t\r\n")] == '{')
         return (struct slice){file->text, file->length};
     size_t kept = 0;
     bool in_labels = false, in_quotes = false;
@@ -153,16 +152,15 @@ static bool gather(struct sources *s, const char *metric, uint32_t node, struct 
 }
 
 /* `what` is "syncs" or "round trips"; these count half. */
-static bool describe(struct sources *s, const struct histogram *h, const struct item *place,
+static void describe(struct sources *s, const struct histogram *h, const struct item *place,
                      const char *what, struct measured_value *into)
 {
     struct cluster *c = s->c;
     const bool halved = strcmp(what, "syncs") != 0;
     struct histogram_times t;
     if (h->total <= 0)
-        return true;
-    if (!histogram_times(&c->arena, h, &t))
-        return false;
+        return;
+    (void) histogram_times(&c->arena, h, &t);
     for (uint32_t i = 0; halved && i < t.count; i++)
         t.times[i] /= 2;
     for (size_t i = 0; i < sizeof t.doubts / sizeof *t.doubts; i++)
@@ -174,7 +172,6 @@ static bool describe(struct sources *s, const struct histogram *h, const struct 
                      "of one member in chronological order");
     into->text = samples_text(&c->arena, t.times, t.count);
     into->comment = arena_format(&c->arena, "%s%.0f %s", halved ? "half of " : "", h->total, what);
-    return !c->arena.failed;
 }
 
 static bool read_syncs(struct sources *s, struct machines *into)
@@ -187,15 +184,17 @@ static bool read_syncs(struct sources *s, struct machines *into)
         into->syncs = arena_array(&c->arena, c->nodes.count, sizeof *into->syncs);
     for (uint32_t i = 0; into->syncs != NULL && i < s->count; i++) {
         struct measured_value *own = &into->syncs[s->nodes[i]];
-        if (!gather(s, s->sync, s->nodes[i], &h, &place) || !describe(s, &h, &place, "syncs", own))
+        if (!gather(s, s->sync, s->nodes[i], &h, &place))
             return false;
+        describe(s, &h, &place, "syncs", own);
         own->comment = arena_format(
             &c->arena, "%s%s%s: %s", s->names[i], s->last[i] != s->first[i] ? " to " : "",
             s->last[i] != s->first[i] ? s->last[i]->shown : "", or_empty(own->comment));
         measured += own->text != NULL;
     }
-    if (!gather(s, s->sync, NO_NODE, &h, &place) || !describe(s, &h, &place, "syncs", &into->sync))
+    if (!gather(s, s->sync, NO_NODE, &h, &place))
         return false;
+    describe(s, &h, &place, "syncs", &into->sync);
     if (into->sync.text != NULL && measured < c->nodes.count && c->nodes.count > 1)
         cluster_note(c, &place,
                      "members without metrics of their own get the sync times of all that were "
@@ -207,9 +206,9 @@ static bool read_round_trips(struct sources *s, struct machines *into)
 {
     struct histogram h;
     struct item place;
-    if (!gather(s, s->round_trip, NO_NODE, &h, &place)
-        || !describe(s, &h, &place, "round trips", &into->latency))
+    if (!gather(s, s->round_trip, NO_NODE, &h, &place))
         return false;
+    describe(s, &h, &place, "round trips", &into->latency);
     if (h.total > 0 && h.median_max / 4 > h.median_min)
         cluster_note(s->c, &place,
                      "the links have different round trips, but each link gets all of them; "
@@ -225,8 +224,6 @@ bool metrics_read(struct cluster *c, const char *const *arguments, unsigned coun
     if (count == 0)
         return true;
     struct sources *s = arena_take(&c->arena, sizeof *s);
-    if (s == NULL)
-        return false;
     s->c = c;
     s->sync = metric_for(&c->profile, "disk.sync");
     s->round_trip = metric_for(&c->profile, "network.latency");

@@ -95,14 +95,10 @@ static const char *clause_of(struct cluster *c, const struct misfit *m,
     return builder_close(&b);
 }
 
-/* False: memory is out. */
-static bool describe(struct cluster *c, const struct misfit *m, enum place_form form,
-                     struct mistake *into)
+static struct mistake describe(struct cluster *c, const struct misfit *m, enum place_form form)
 {
     const char **members = arena_array(&c->arena, m->count, sizeof *members);
     const char **places = arena_array(&c->arena, m->count, sizeof *places);
-    if (members == NULL || places == NULL)
-        return false;
     for (uint32_t i = 0; i < m->count; i++) {
         const struct item *item = m->claims[i].item;
         members[i] = label_of(c, m, &m->claims[i]);
@@ -111,19 +107,17 @@ static bool describe(struct cluster *c, const struct misfit *m, enum place_form 
                                                       : item->file->name,
                                  item->line);
     }
-    *into = (struct mistake){m->kind, "", {members, m->count}, {places, m->count}, NULL};
-    into->says = clause_of(c, m, &into->members);
-    return true;
+    struct mistake mistake = {m->kind, "", {members, m->count}, {places, m->count}, NULL};
+    mistake.says = clause_of(c, m, &mistake.members);
+    return mistake;
 }
 
 struct mistakes cluster_mistakes(struct cluster *c, enum place_form form)
 {
     struct mistake *list = arena_array(&c->arena, c->misfit_count + 1, sizeof *list);
-    uint32_t count = 0;
-    while (list != NULL && count < c->misfit_count
-           && describe(c, &c->misfits[count], form, &list[count]))
-        count++;
-    return (struct mistakes){list, count};
+    for (uint32_t i = 0; i < c->misfit_count; i++)
+        list[i] = describe(c, &c->misfits[i], form);
+    return (struct mistakes){list, c->misfit_count};
 }
 
 void cluster_ask(struct cluster *c, struct unread asked)
@@ -160,12 +154,11 @@ void cluster_note_questions(struct cluster *c)
         while (unsure->doubt == DOUBT_NONE && unsure + 1 < m->claims + m->count)
             unsure++;
         sim_assert(unsure->doubt != DOUBT_NONE);
-        struct mistake mistake;
-        if (describe(c, m, PLACES_AS_GIVEN, &mistake))
-            ask(c, unsure->item, m->form,
-                arena_format(&c->arena, "%s%s%s? Otherwise this is a misconfiguration: %s",
-                             questions[unsure->doubt][0], setting_name(c, m),
-                             questions[unsure->doubt][1], mistake.says));
+        const struct mistake mistake = describe(c, m, PLACES_AS_GIVEN);
+        ask(c, unsure->item, m->form,
+            arena_format(&c->arena, "%s%s%s? Otherwise this is a misconfiguration: %s",
+                         questions[unsure->doubt][0], setting_name(c, m),
+                         questions[unsure->doubt][1], mistake.says));
     }
     const struct yaml *rules = profile_key(&c->profile, "questions");
     for (uint32_t i = 0; i < rules->count; i++) {

@@ -12,8 +12,7 @@ enum place_form {
 };
 
 /* The mistakes of the configuration, in the order of the rules. No text has a value of the files
- * except the names of members. The cluster's arena owns the result, and records a lack of memory.
- */
+ * except the names of members. The cluster's arena owns the result. */
 struct mistakes cluster_mistakes(struct cluster *c, enum place_form form);
 /* Asks about each misconfiguration that something outside the input can prevent, and about the
  * system's `questions`: adds a note for each, and sets c->open_questions. */

@@ -117,8 +117,6 @@ bool pasted_session(struct arena *arena, const char *text, struct session *sessi
         return false;
     char *printed = arena_text(arena, text, strlen(text));
     char *typed = arena_text(arena, text, strlen(text));
-    if (printed == NULL || typed == NULL)
-        return false;
     *session = (struct session){printed, typed, false};
     for (; *line != '\0'; line = line_after(line)) {
         const size_t prompt = prompt_length(line), length = strcspn(line, "\n");

@@ -18,7 +18,7 @@ struct session {
     bool has_here_document; /* so the lines below a command need not be its output */
 };
 
-/* False if no line begins with a shell's prompt, or if there is no memory. */
+/* False if no line begins with a shell's prompt. */
 bool pasted_session(struct arena *arena, const char *text, struct session *session);
 
 /* A bundle is the output of `tail -n +1 FILE…`: several files, each below a heading

@@ -52,17 +52,16 @@ const char *samples_text(struct arena *arena, const int64_t *times, uint32_t cou
 }
 
 /* A round trip succeeds only if both of its packets arrive. */
-static bool describe(struct arena *arena, const int64_t *times, uint32_t count, double lost,
+static void describe(struct arena *arena, const int64_t *times, uint32_t count, double lost,
                      struct ping_values *into)
 {
     into->latency = samples_text(arena, times, count);
     into->loss
         = lost > 1e-5 && lost < 1 ? arena_format(arena, "%.3g%%", (1 - sqrt(1 - lost)) * 100) : "";
-    return !arena->failed;
 }
 
 /* All measurements together. */
-static bool describe_all(struct arena *arena, const struct measurements *m,
+static void describe_all(struct arena *arena, const struct measurements *m,
                          struct ping_values *into)
 {
     size_t count = 0, at = 0, known = 0;
@@ -70,7 +69,7 @@ static bool describe_all(struct arena *arena, const struct measurements *m,
     for (uint32_t i = 0; i < m->count; i++)
         count += m->list[i].count;
     int64_t *times = arena_array(arena, count, sizeof *times);
-    for (uint32_t i = 0; times != NULL && i < m->count; i++) {
+    for (uint32_t i = 0; i < m->count; i++) {
         if (m->list[i].count > 0)
             memcpy(times + at, m->list[i].times, m->list[i].count * sizeof *times);
         at += m->list[i].count;
@@ -79,10 +78,8 @@ static bool describe_all(struct arena *arena, const struct measurements *m,
             known++;
         }
     }
-    if (times == NULL)
-        return false;
     times_sort(times, count);
-    return describe(arena, times, (uint32_t) count, known > 0 ? lost / (double) known : 0, into);
+    describe(arena, times, (uint32_t) count, known > 0 ? lost / (double) known : 0, into);
 }
 
 /* ---- Members ------------------------------------------------------------------------------- */
@@ -119,8 +116,6 @@ static uint32_t find_member(const struct cluster *c, const struct measured *m)
 
 static struct ping_link *new_link(struct ping *p, const char *from, const char *to)
 {
-    if (from == NULL || to == NULL)
-        return NULL;
     p->links[p->link_count] = (struct ping_link){.from = from, .to = to};
     return &p->links[p->link_count++];
 }
@@ -165,17 +160,15 @@ static void keep_members(struct cluster *c, struct measurements *m)
     m->count = kept;
 }
 
-static bool link_nodes(struct cluster *c, struct ping *p, uint32_t a, uint32_t b,
+static void link_nodes(struct cluster *c, struct ping *p, uint32_t a, uint32_t b,
                        const struct measured *one, const char *comment)
 {
     struct ping_link *link
         = new_link(p, arena_format(&c->arena, "n%u", a + 1), arena_format(&c->arena, "n%u", b + 1));
-    if (link == NULL || !describe(&c->arena, one->times, one->count, one->lost, &link->values))
-        return false;
+    describe(&c->arena, one->times, one->count, one->lost, &link->values);
     link->comment = comment;
     if (*link->values.loss == '\0' && *p->all.loss != '\0')
         link->values.loss = "0%";
-    return true;
 }
 
 static int64_t median_of(const struct measured *one)
@@ -185,13 +178,12 @@ static int64_t median_of(const struct measured *one)
 
 /* The member that asked is the only one that was not asked. Between two others, the latency lies
  * between the difference and the sum of their own; the greater of the two is the middle. */
-static bool match_hosts(struct cluster *c, struct measurements *m, struct ping *into)
+static void match_hosts(struct cluster *c, struct measurements *m, struct ping *into)
 {
     const uint32_t nodes = c->nodes.count;
     const struct measured **to = arena_array(&c->arena, nodes + 1, sizeof(struct measured *));
     keep_members(c, m);
-    if (to == NULL || !describe_all(&c->arena, m, &into->all))
-        return false;
+    describe_all(&c->arena, m, &into->all);
     uint32_t own = 0, unasked = 0;
     for (uint32_t i = 0; i < m->count; i++)
         to[find_member(c, &m->list[i])] = &m->list[i];
@@ -206,23 +198,23 @@ static bool match_hosts(struct cluster *c, struct measurements *m, struct ping *
                      "Conclave cannot tell which links these are, so each link gets all times; "
                      "ping all other members from one member, by the names in the configuration");
     if (unasked != 1 || nodes < 3)
-        return true;
+        return;
     const struct measured *nearest = &m->list[0];
     for (uint32_t i = 0; i < m->count; i++)
         nearest = median_of(&m->list[i]) < median_of(nearest) ? &m->list[i] : nearest;
-    bool good = nodes > GUESSED_NODES_MAX
-                || describe(&c->arena, nearest->times, nearest->count, nearest->lost, &into->all);
-    for (uint32_t i = 0; good && i < nodes; i++)
-        good = to[i] == NULL || link_nodes(c, into, own, i, to[i], NULL);
+    if (nodes <= GUESSED_NODES_MAX)
+        describe(&c->arena, nearest->times, nearest->count, nearest->lost, &into->all);
+    for (uint32_t i = 0; i < nodes; i++)
+        if (to[i] != NULL)
+            link_nodes(c, into, own, i, to[i], NULL);
     for (uint32_t a = 0; nodes <= GUESSED_NODES_MAX && a < nodes; a++)
-        for (uint32_t b = a + 1; good && to[a] != NULL && b < nodes; b++) {
+        for (uint32_t b = a + 1; to[a] != NULL && b < nodes; b++) {
             const uint32_t far = to[b] != NULL && median_of(to[b]) > median_of(to[a]) ? b : a;
-            good = to[b] == NULL
-                   || link_nodes(
-                       c, into, a, b, to[far],
-                       arena_format(&c->arena, "not measured: like n%u to n%u", own + 1, far + 1));
+            if (to[b] != NULL)
+                link_nodes(
+                    c, into, a, b, to[far],
+                    arena_format(&c->arena, "not measured: like n%u to n%u", own + 1, far + 1));
         }
-    return good;
 }
 
 /* ---- Between sites ------------------------------------------------------------------------- */
@@ -234,14 +226,14 @@ static const char *place_of(struct cluster *c, struct ping *p, const char *site)
     struct arena *arena = &c->arena;
     const char *nodes = "", *name = NULL;
     uint32_t count = 0;
-    for (uint32_t i = 0; nodes != NULL && i < c->nodes.count; i++) {
+    for (uint32_t i = 0; i < c->nodes.count; i++) {
         if (!is_member(c, i, site))
             continue;
         nodes = arena_format(arena, "%s%sn%u", nodes, count++ > 0 ? ", " : "", i + 1);
         name = count == 1 ? nodes : name;
     }
     p->placed += count;
-    if (count < 2 || nodes == NULL)
+    if (count < 2)
         return name;
     for (uint32_t i = 0; i < p->region_count; i++)
         if (strcmp(p->regions[i].name, site) == 0)
@@ -263,85 +255,74 @@ struct sites {
     uint32_t stranger_count;
 };
 
-/* The place of a site. NULL: memory is out. */
+/* The place of a site. */
 static const struct distinct_text *find_place(struct cluster *c, struct ping *p, struct sites *s,
                                               unsigned line, const char *site)
 {
     const uint32_t known = s->names.count;
     struct distinct_text *name = distinct_entry(&s->names, site, strlen(site));
-    if (name == NULL || distinct_entry(&s->places, "", 0) == NULL)
-        return NULL;
+    (void) distinct_entry(&s->places, "", 0);
     if (s->names.count == known)
         return &s->places.texts[name->value];
     const char *text = place_of(c, p, site);
-    if (text == NULL
-        && !ARRAY_APPEND(&c->arena, s->strangers, s->stranger_count,
-                         (struct item){.name = site, .line = line}))
-        return NULL;
+    if (text == NULL)
+        ARRAY_APPEND(&c->arena, s->strangers, s->stranger_count,
+                     (struct item){.name = site, .line = line});
     const struct distinct_text *place
         = distinct_entry(&s->places, or_empty(text), strlen(or_empty(text)));
-    if (place != NULL)
-        name->value = place->number;
+    name->value = place->number;
     return place;
 }
 
 /* Both directions of a pair share their round trip, so the first measurement counts. */
-static bool add_link(struct cluster *c, struct ping *p, struct sites *s, const struct measured *one,
+static void add_link(struct cluster *c, struct ping *p, struct sites *s, const struct measured *one,
                      const struct distinct_text *from, const struct distinct_text *to)
 {
     const uint32_t pair[] = {from->number < to->number ? from->number : to->number,
                              from->number < to->number ? to->number : from->number};
     const uint32_t known = s->pairs.count;
-    if (distinct_entry(&s->pairs, pair, sizeof pair) == NULL)
-        return false;
+    (void) distinct_entry(&s->pairs, pair, sizeof pair);
     if (s->pairs.count == known)
-        return true;
+        return;
     struct arena *arena = &c->arena;
     struct ping_link *link = new_link(p, arena_text(arena, from->text, from->length),
                                       arena_text(arena, to->text, to->length));
-    return link != NULL && describe(arena, one->times, 1, 0, &link->values);
+    describe(arena, one->times, 1, 0, &link->values);
 }
 
-static bool match_cells(struct cluster *c, const struct measurements *m, struct ping *into,
+static void match_cells(struct cluster *c, const struct measurements *m, struct ping *into,
                         struct sites *s, struct measurements *inside)
 {
     for (uint32_t i = 0; i < m->count; i++) {
         const struct measured *one = &m->list[i];
-        const struct distinct_text *place = find_place(c, into, s, one->line, one->from);
-        if (place == NULL)
-            return false;
-        const uint32_t from = place->number;
+        const uint32_t from = find_place(c, into, s, one->line, one->from)->number;
         const struct distinct_text *to = find_place(c, into, s, one->line, one->to);
-        if (to == NULL)
-            return false;
         if (s->places.texts[from].length == 0 || to->length == 0)
             continue;
-        if (from != to->number ? !add_link(c, into, s, one, &s->places.texts[from], to)
-                               : !ARRAY_APPEND(&c->arena, inside->list, inside->count, *one))
-            return false;
+        if (from != to->number)
+            add_link(c, into, s, one, &s->places.texts[from], to);
+        else
+            ARRAY_APPEND(&c->arena, inside->list, inside->count, *one);
     }
-    return true;
 }
 
 static bool match_sites(struct cluster *c, const struct measurements *m, struct ping *into)
 {
     struct measurements inside = {.file = m->file};
     struct sites sites = {0};
-    const bool matched = match_cells(c, m, into, &sites, &inside);
+    match_cells(c, m, into, &sites, &inside);
     /* Without any link, the file can be of another kind, and its words can be secrets. */
     for (uint32_t i = 0; into->link_count > 0 && i < sites.stranger_count; i++)
         diagnostics_add(c->input.notes, m->file->name, sites.strangers[i].line, 0, NULL, 0, NULL,
                         "note: `%.60s` is not a member of the cluster", sites.strangers[i].name);
     const uint64_t places = sites.places.count > 0 ? sites.places.count - 1 : 0;
-    if (matched && into->link_count > 0
+    if (into->link_count > 0
         && (into->link_count < places * (places - 1) / 2 || into->placed < c->nodes.count))
         cluster_note(c, &(struct item){.file = m->file},
                      "some links were not measured; they get the latency inside a site");
     distinct_free(&sites.names);
     distinct_free(&sites.places);
     distinct_free(&sites.pairs);
-    if (!matched)
-        return false;
     if (into->link_count == 0) {
         diagnostics_add(c->input.wrong, m->file->name, 0, 0, NULL, 0,
                         "name the rows and columns like the members, or n1, n2, …",
@@ -351,7 +332,9 @@ static bool match_sites(struct cluster *c, const struct measurements *m, struct 
     into->all = (struct ping_values){"200us..500us", ""};
     into->comment = inside.count > 0 ? arena_format(&c->arena, "%s: inside a site", m->file->shown)
                                      : "inside a site, a guess";
-    return inside.count == 0 || describe_all(&c->arena, &inside, &into->all);
+    if (inside.count > 0)
+        describe_all(&c->arena, &inside, &into->all);
+    return true;
 }
 
 bool ping_read(struct cluster *cluster, const struct import_file *file, struct ping *into)
@@ -379,9 +362,8 @@ bool ping_read(struct cluster *cluster, const struct import_file *file, struct p
     into->links = arena_array(arena, m.count + GUESSED_NODES_MAX * GUESSED_NODES_MAX / 2,
                               sizeof *into->links);
     into->regions = arena_array(arena, 2 * (size_t) m.count, sizeof *into->regions);
-    if (into->links == NULL || into->regions == NULL)
-        return false;
     if (m.table)
         return match_sites(cluster, &m, into);
-    return match_hosts(cluster, &m, into);
+    match_hosts(cluster, &m, into);
+    return true;
 }

@@ -49,7 +49,7 @@ struct ping {
 };
 
 /* Reads the output of ping, fping or mtr, or a table of round trips between sites, and matches its
- * hosts with the members. Returns false after a diagnostic, or if there is no memory. */
+ * hosts with the members. Returns false after a diagnostic. */
 bool ping_read(struct cluster *cluster, const struct import_file *file, struct ping *into);
 
 /* Sorted times as a distribution. They stand in the scenario itself, so that it needs no other

@@ -173,9 +173,9 @@ const char *item_meaning(struct arena *arena, const struct profile *profile,
     for (uint32_t i = 0; i < rules->count; i++)
         if (item_is(profile, rules->entries[i].key->text, item))
             rule = or_empty(rules->entries[i].value->text);
-    char *copy = *rule != '\0' ? arena_text(arena, item->value, strlen(item->value)) : NULL;
-    if (copy == NULL)
+    if (*rule == '\0')
         return item->value;
+    char *copy = arena_text(arena, item->value, strlen(item->value));
     const bool any_case = strcmp(rule, "any case") == 0, is_path = strcmp(rule, "path") == 0;
     char *to = copy;
     for (const char *at = item->value; *at != '\0'; at++) {

@@ -1,10 +1,13 @@
 /* --stalls: the files of `conclave probe` become entries of `hiccups:`. */
 #define _XOPEN_SOURCE 700
 
+#include <errno.h>
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/base/memory.h"
 #include "analysis/operate/import/machines.h"
 #include "analysis/operate/import/side_files.h"
 #include "scenarios/language/samples/stalls.h"
@@ -16,15 +19,15 @@
 /* The path of the file as seen from the folder; NULL if it is not inside. */
 static const char *path_inside(struct arena *arena, const char *folder, const char *path)
 {
-    char *real_folder = realpath(folder, NULL), *real = realpath(path, NULL);
-    const size_t length = real_folder != NULL ? strlen(real_folder) : 0;
-    const char *inside = NULL;
-    if (length > 1 && real != NULL && strncmp(real, real_folder, length) == 0
-        && real[length] == '/')
-        inside = text_copy(arena, real + length + 1, strlen(real) - length - 1);
-    free(real_folder);
-    free(real);
-    return inside;
+    char real_folder[PATH_MAX], real[PATH_MAX];
+    if (realpath(folder, real_folder) == NULL || realpath(path, real) == NULL) {
+        (void) memory_check_error(errno);
+        return NULL;
+    }
+    const size_t length = strlen(real_folder);
+    const bool is_inside
+        = length > 1 && strncmp(real, real_folder, length) == 0 && real[length] == '/';
+    return is_inside ? text_copy(arena, real + length + 1, strlen(real) - length - 1) : NULL;
 }
 
 static bool find_place(struct cluster *c, struct recorded_file *r)
@@ -47,8 +50,6 @@ static bool find_place(struct cluster *c, struct recorded_file *r)
         = r->source.node == NO_NODE ? "" : arena_format(&c->arena, "-n%u", r->source.node + 1);
     const struct side_file *copy
         = side_files_add(c, label, (struct slice){file->text, file->length});
-    if (copy == NULL)
-        return false;
     r->name = copy->content.name;
     cluster_note(c, &(struct item){.file = file},
                  "the scenario reads the copy %s; keep the two together", copy->path);
@@ -110,8 +111,6 @@ static void rewrite(struct cluster *c, struct recorded_file *r)
     }
     const char *text = builder_close(&b);
     struct import_file *file = arena_take(&c->arena, sizeof *file);
-    if (file == NULL)
-        return;
     *file = *r->source.file;
     file->text = text;
     file->length = strlen(text);
@@ -125,9 +124,8 @@ static bool check_recording(struct cluster *c, const struct import_file *file,
     struct stall_file stalls;
     struct file_mistake mistake;
     if (!stalls_read(&c->arena, (struct slice){file->text, file->length}, &stalls, &mistake))
-        return mistake.what != NULL
-               && cluster_refuse(c, &(struct item){.file = file, .line = mistake.line}, NULL, "%s",
-                                 mistake_sentence(&c->arena, &mistake));
+        return cluster_refuse(c, &(struct item){.file = file, .line = mistake.line}, NULL, "%s",
+                              mistake_sentence(&c->arena, &mistake));
     if (stalls.end - stalls.begin > into->recorded)
         into->recorded = stalls.end - stalls.begin;
     if (stalls.counts[STALL_WAKE] + stalls.counts[STALL_FSYNC] + stalls.counts[STALL_CUT] == 0)
@@ -146,8 +144,8 @@ bool recordings_read(struct cluster *c, const char *const *arguments, unsigned c
     struct recorded_file *all = arena_array(&c->arena, count, sizeof *all);
     uint32_t *nodes = arena_array(&c->arena, count, sizeof *nodes);
     const char **names = arena_array(&c->arena, count, sizeof *names);
-    if (count == 0 || c->arena.failed)
-        return !c->arena.failed;
+    if (count == 0)
+        return true;
     for (unsigned i = 0; i < count; i++) {
         if (!measured_open(c, arguments[i], &all[i].source))
             return false;

@@ -4,7 +4,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/operate/import/items.h"
 #include "scenarios/language/text/ascii.h"
 
@@ -21,7 +20,7 @@ struct finder {
 static const char *unescaped(const struct text *text)
 {
     char *copy = arena_take(text->input->arena, text->length + 1), *to = copy;
-    for (const char *at = text->text; copy != NULL && *at != '\0';) {
+    for (const char *at = text->text; *at != '\0';) {
         const char *first = at + strspn(at, " \t"), *end = at + strcspn(at, "\n");
         for (; at < end; at++)
             if (*at != '\\' && *first != '#' && !starts_with(first, "//"))
@@ -29,7 +28,7 @@ static const char *unescaped(const struct text *text)
         if (*at != '\0')
             *to++ = *at++;
     }
-    return or_empty(copy);
+    return copy;
 }
 
 static void begin_set(struct finder *f)

@@ -2,7 +2,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/operate/import/chosen.h"
 #include "analysis/operate/import/election.h"
 #include "analysis/operate/import/unread.h"
@@ -11,7 +10,7 @@
 static struct given *no_settings(struct cluster *c)
 {
     struct given *given = arena_array(&c->arena, c->setting_count + 1, sizeof *given);
-    for (uint32_t i = 0; given != NULL && i < c->setting_count; i++)
+    for (uint32_t i = 0; i < c->setting_count; i++)
         given[i].setting = &c->profile.settings->entries[i];
     return given;
 }
@@ -132,8 +131,6 @@ static bool take_options(struct cluster *c, struct given *shared)
     const char *system = c->profile.system.name;
     struct import_file *option = arena_take(&c->arena, sizeof *option);
     struct item *items = arena_array(&c->arena, c->request.set_count, sizeof *items);
-    if (option == NULL || items == NULL)
-        return false;
     *option = (struct import_file){.name = origin, .shown = origin};
     for (unsigned i = 0; i < c->request.set_count; i++) {
         const char *set = c->request.set[i], *equals = strchr(set, '=');
@@ -380,7 +377,7 @@ static struct given *choose_items(struct cluster *c, const struct process *p,
                                   const struct given *shared)
 {
     struct given *all = no_settings(c);
-    if (all == NULL || !find_own(c, p, all))
+    if (!find_own(c, p, all))
         return NULL;
     for (uint32_t i = 0; i < c->setting_count; i++)
         all[i] = shared[i].item != NULL ? shared[i] : all[i];
@@ -403,7 +400,7 @@ static bool add_unfilled(struct cluster *c, const struct process *p, const struc
 static bool check_filled(struct cluster *c, const struct process *first, const struct given *shared)
 {
     struct given *unfilled = no_settings(c);
-    bool good = unfilled != NULL && add_unfilled(c, first, shared, unfilled);
+    bool good = add_unfilled(c, first, shared, unfilled);
     for (uint32_t i = 1; good && i < c->config_count; i++)
         if (c->configs[i].process != c->configs[i - 1].process)
             good = add_unfilled(c, c->configs[i].process, shared, unfilled);
@@ -453,8 +450,6 @@ bool cluster_read_settings(struct cluster *c)
     static const struct process nothing = {.name = ""};
     c->setting_count = c->profile.settings->count;
     struct given *shared = no_settings(c);
-    if (shared == NULL)
-        return false;
     FOR_EACH_PARTICIPANT (participant, c->election)
         for (uint32_t i = 0;
              participant->role <= PARTICIPANT_UNSTATED && i < participant->process.count; i++)

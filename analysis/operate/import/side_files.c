@@ -16,8 +16,6 @@ static const char *text_of(struct cluster *c, const char *path)
     struct diagnostics ignored = {0};
     struct input input = {.arena = &c->arena, .wrong = &ignored, .notes = &ignored};
     const struct import_file *file = input_open(&input, path, SAMPLE_BYTES_MAX);
-    c->arena.failed |= file == NULL && !diagnostics_any(&ignored);
-    c->arena.failed |= ignored.out_of_memory;
     diagnostics_clear(&ignored);
     return file != NULL ? file->text : "";
 }
@@ -53,7 +51,7 @@ static const char *choose_path(struct cluster *c, const char *label, struct slic
     const int stem = (int) (dot != NULL ? (size_t) (dot - output) : strlen(output));
     const char *usual = arena_format(&c->arena, "%.*s%s-stalls.csv", stem, output, label);
     const char *path = usual;
-    for (unsigned n = 2; !c->arena.failed && !may_take(c, path, text); n++)
+    for (unsigned n = 2; !may_take(c, path, text); n++)
         path = arena_format(&c->arena, "%.*s%s-%u-stalls.csv", stem, output, label, n);
     if (path != usual)
         cluster_note(c, NULL, "%s exists and stays as it is; the new recording is %s", usual, path);
@@ -64,8 +62,6 @@ const struct side_file *side_files_add(struct cluster *c, const char *label, str
 {
     const char *path = choose_path(c, label, text);
     struct side_file *file = arena_take(&c->arena, sizeof *file);
-    if (file == NULL || c->arena.failed)
-        return NULL;
     *file = (struct side_file){
         path, {base_name(path), text.text, text.length}, .next = c->side_files};
     c->side_files = file;

@@ -17,7 +17,7 @@ struct side_file {
 /* Adds a recording, which later drafts can read; its text must outlive the cluster. The scenario
  * `night.yaml` and the label `-leader` give `night-leader-stalls.csv`. If that is a file which the
  * old `night.yaml` does not name, the file stays, and the recording gets a free name. A note tells
- * of this, and of a file that will be replaced. NULL: memory is out. */
+ * of this, and of a file that will be replaced. */
 const struct side_file *side_files_add(struct cluster *c, const char *label, struct slice text);
 
 /* Writes the last draft to `out` and closes it, and writes the recordings. If one of the files

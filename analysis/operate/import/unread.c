@@ -31,12 +31,12 @@ void unread_add(struct cluster *c, struct unread unread)
         if (c->unread[i].setting == unread.setting)
             unread.setting = NULL;
     }
-    struct item *item = c->unread_count < UNREAD_MAX ? arena_take(&c->arena, sizeof *item) : NULL;
-    if (item == NULL)
+    if (c->unread_count >= UNREAD_MAX)
         return;
+    struct item *item = arena_take(&c->arena, sizeof *item);
     *item = *unread.item;
     unread.item = item;
-    (void) ARRAY_APPEND(&c->arena, c->unread, c->unread_count, unread);
+    ARRAY_APPEND(&c->arena, c->unread, c->unread_count, unread);
 }
 
 /* ---- Files that a tool renders --------------------------------------------------------------- */
@@ -302,12 +302,13 @@ static const char *likely_unit(const struct unread *u)
     return ends_with_word(u->name, "seconds") || ends_with_word(u->name, "sec") ? "s" : own;
 }
 
-/* NULL for NULL, and if there is no memory. */
+/* NULL for NULL. */
 static const struct yaml *scalar_of(struct cluster *c, const char *text)
 {
-    struct yaml *scalar = text != NULL ? arena_take(&c->arena, sizeof *scalar) : NULL;
-    if (scalar != NULL)
-        *scalar = (struct yaml){.kind = YAML_SCALAR, .text = text, .length = strlen(text)};
+    if (text == NULL)
+        return NULL;
+    struct yaml *scalar = arena_take(&c->arena, sizeof *scalar);
+    *scalar = (struct yaml){.kind = YAML_SCALAR, .text = text, .length = strlen(text)};
     return scalar;
 }
 
@@ -324,8 +325,6 @@ const char *unread_remedy(struct cluster *c)
         else if (rules.ignored_count < CONFIGURATION_ENTRIES_MAX)
             rules.ignored[rules.ignored_count++] = u->name;
     }
-    if (c->arena.failed)
-        return "";
     const bool reads = rules.read_count > now->read_count;
     const bool ignores = rules.ignored_count > now->ignored_count;
     struct builder b;

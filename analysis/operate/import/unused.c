@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/builder.h"
 #include "analysis/operate/import/chosen.h"
 #include "analysis/operate/import/election.h"
 #include "analysis/operate/import/unread.h"
@@ -128,7 +127,7 @@ static struct item_list items_at(struct cluster *c, const struct item *place)
     for (const struct process *p = c->input.first; p != NULL; p = p->next)
         for (uint32_t i = 0; i < p->count && input_spend(&text, 1); i++)
             if (p->items[i]->file == place->file && p->items[i]->line == place->line)
-                (void) ARRAY_APPEND(&c->arena, list.all, list.count, p->items[i]);
+                ARRAY_APPEND(&c->arena, list.all, list.count, p->items[i]);
     return list;
 }
 

@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/operate/import/chosen.h"
 #include "analysis/operate/import/election.h"
 
@@ -32,8 +31,6 @@ static bool read_leading(struct cluster *c, struct given *g)
     if (*rest == '\0')
         return true;
     g->value = arena_text(&c->arena, g->item->value, (size_t) (rest - g->item->value));
-    if (g->value == NULL)
-        return false;
     if (*g->value == '\0' || strcmp(g->value, "-") == 0)
         return cluster_refuse(c, g->item, "write a whole number without a unit",
                               "%s does not start: the value of `%s` is not a number",
@@ -129,9 +126,8 @@ void given_round(struct cluster *c, const struct given *all, struct given *g)
     }
     const double whole = strtod(g->value, NULL) + 0.5;
     g->value = arena_format(&c->arena, "%u", whole < 1 || whole > 1e6 ? 1 : (unsigned) whole);
-    if (g->value != NULL)
-        cluster_note(c, g->item, "%s rounds `%s: %s` to %s", c->profile.system.name,
-                     g->setting->key->text, value_shown(g->item->value).text, g->value);
+    cluster_note(c, g->item, "%s rounds `%s: %s` to %s", c->profile.system.name,
+                 g->setting->key->text, value_shown(g->item->value).text, g->value);
 }
 
 bool item_is_unfilled(const struct item *item)

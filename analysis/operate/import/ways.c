@@ -162,7 +162,7 @@ static void keep_edit(struct editing *e, struct edit edit)
         if (known->file == edit.file && known->line == edit.line
             && strcmp(known->text, edit.text) == 0)
             return;
-    (void) ARRAY_APPEND(&e->c->arena, e->edits.list, e->edits.count, edit);
+    ARRAY_APPEND(&e->c->arena, e->edits.list, e->edits.count, edit);
 }
 
 static bool can_add_as(const struct yaml *way, enum item_kind kind)
@@ -209,7 +209,7 @@ static bool edit_process(struct editing *e, const struct process *p,
     struct new_setting *missing = arena_array(&e->c->arena, count, sizeof *missing);
     unsigned missing_count = 0;
     struct edit edit;
-    for (const struct setting_change *s = changes; missing != NULL && s < changes + count; s++) {
+    for (const struct setting_change *s = changes; s < changes + count; s++) {
         const struct item *item = item_of(e, p, s->name);
         const char *value = value_for(e->c, s, item);
         if (keeps_its_value(e->c, p, s) || (item != NULL && strcmp(item->value, value) == 0))

@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/operate/import/items.h"
 #include "scenarios/language/text/ascii.h"
 
@@ -43,8 +42,7 @@ static char take_letter(char **at, int quote)
     return c[is_escape];
 }
 
-/* Splits the next line into words, without their quotes. Returns false at the end, or if there is
- * no memory. */
+/* Splits the next line into words, without their quotes. Returns false at the end. */
 static bool take_words(const struct text *text, const char **next, unsigned *number,
                        const struct syntax *syntax, struct word_line *line)
 {
@@ -56,7 +54,7 @@ static bool take_words(const struct text *text, const char **next, unsigned *num
     char *copy = arena_text(text->input->arena, at, (size_t) (stop - at));
     *line = (struct word_line){.number = (*number)++};
     *next = stop + (stop < end);
-    for (char *c = copy; c != NULL && line->count < WORDS_MAX;) {
+    for (char *c = copy; line->count < WORDS_MAX;) {
         c += strspn(c, " \t\r");
         if (*c == '\0' || strchr(syntax->comments, *c) != NULL)
             break;
@@ -69,7 +67,7 @@ static bool take_words(const struct text *text, const char **next, unsigned *num
         c += *c != '\0';
         *to = '\0';
     }
-    return copy != NULL;
+    return true;
 }
 
 /* The words from `first` on, with one blank between them. */
@@ -79,7 +77,7 @@ static char *joined(struct arena *arena, const struct word_line *line, unsigned 
     for (unsigned i = first; i < line->count; i++)
         length += strlen(line->words[i]) + 1;
     char *text = arena_take(arena, length), *at = text;
-    for (unsigned i = first; text != NULL && i < line->count; i++)
+    for (unsigned i = first; i < line->count; i++)
         at += snprintf(at, length - (size_t) (at - text), "%s%.1s", line->words[i],
                        i + 1 < line->count ? &between : "");
     return text;
@@ -103,7 +101,7 @@ static const char *with_spaced_braces(const struct text *text)
 {
     char *copy = arena_take(text->input->arena, 3 * text->length + 1), *to = copy;
     bool variable = false;
-    for (const char *at = text->text; copy != NULL && *at != '\0'; at++) {
+    for (const char *at = text->text; *at != '\0'; at++) {
         const bool brace = !variable && (*at == '{' || *at == '}');
         variable = *at == '$' ? at[1] == '{' : variable && *at != '}' && *at != '\n';
         if (brace)
@@ -112,7 +110,7 @@ static const char *with_spaced_braces(const struct text *text)
         if (brace)
             *to++ = ' ';
     }
-    return or_empty(copy);
+    return copy;
 }
 
 static void open_block(struct blocks *b, unsigned line)
@@ -217,7 +215,7 @@ static void read_block_line(struct blocks *b, const struct word_line *line)
             continue;
         }
         if (part.count > 0)
-            b->last = or_empty(joined(b->text.input->arena, &part, 0, '.'));
+            b->last = joined(b->text.input->arena, &part, 0, '.');
         if (*word == '{')
             open_block(b, line->number);
         else if (part.count > 0)

@@ -411,8 +411,6 @@ struct stated cluster_write_stated(struct cluster *c)
 {
     struct builder b, guesses;
     struct draft *d = arena_take(&c->arena, sizeof *d);
-    if (d == NULL)
-        return (struct stated){0};
     *d = (struct draft){&c->arena, builder_open(&b, &c->arena), .line = 1, .omits_guesses = true};
     d->assumed = builder_open(&guesses, &c->arena);
     write_system(d, c);
@@ -451,8 +449,8 @@ static bool check_draft(struct cluster *c, const struct draft *d)
     struct diagnostics wrong = {0};
     c->document = document_open(&c->text, &wrong);
     for (const struct side_file *f = c->side_files; c->document != NULL && f != NULL; f = f->next)
-        wrong.out_of_memory |= !document_add_recording(c->document, &f->content);
-    if (c->document != NULL && !wrong.out_of_memory)
+        (void) document_add_recording(c->document, &f->content);
+    if (c->document != NULL)
         c->scenario = document_scenario(c->document, NULL, NULL, 0, NULL, &wrong);
     for (unsigned i = 0; c->scenario == NULL && i < wrong.count; i++) {
         const struct item *origin = origin_of(d, wrong.items[i].line);
@@ -462,7 +460,6 @@ static bool check_draft(struct cluster *c, const struct draft *d)
                         discreet != NULL ? VALUE_GOES_ON_REMEDY : wrong.items[i].suggestion, "%s",
                         discreet != NULL ? discreet : wrong.items[i].message);
     }
-    c->input.wrong->out_of_memory |= wrong.out_of_memory;
     diagnostics_clear(&wrong);
     if (c->scenario == NULL)
         return false;

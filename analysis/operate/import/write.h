@@ -26,7 +26,7 @@ struct scenario_parts {
 
 /* Writes the scenario into cluster->text, and reads it into cluster->scenario. Files that it names
  * must exist beside the request's `output`. A mistake is reported at the origin of its line.
- * Returns false after a diagnostic, or if there is no memory. */
+ * Returns false after a diagnostic. */
 bool cluster_write(struct cluster *cluster, const struct scenario_parts *parts);
 
 /* A scenario's keys for only what the configuration states: its system, settings and members. */
@@ -35,8 +35,7 @@ struct stated {
     const struct item **origins; /* for each line, from 1; NULL: no single item gives it */
     unsigned line_count;
 };
-/* Call it after cluster_write(), which checks the values. The result lives in the cluster's arena,
- * which fails if there is no memory. */
+/* Call it after cluster_write(), which checks the values. The cluster's arena owns the result. */
 struct stated cluster_write_stated(struct cluster *cluster);
 
 /* A duration as a scenario writes it. */

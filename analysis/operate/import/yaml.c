@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "analysis/base/memory.h"
 #include "analysis/operate/import/tree.h"
 #include "scenarios/language/text/characters.h"
 #include "scenarios/language/text/token_text.h"
@@ -36,24 +37,23 @@ struct builder {
 
 /* ---- The tree ------------------------------------------------------------------------------ */
 
-/* NULL: there is no such token, or the tree has failed. */
+/* NULL: there is no such token. */
 static const char *text_of(struct builder *t, struct fy_token *token)
 {
     size_t length = 0;
     if (token == NULL)
         return NULL;
     const char *text = token_text(token, &length);
-    if (text != NULL)
-        text = arena_text(t->arena, text, length);
-    t->arena->failed |= text == NULL;
-    return text;
+    if (text == NULL)
+        memory_is_out();
+    return arena_text(t->arena, text, length);
 }
 
 static void name_node(struct builder *t, const char *name, const struct tree *node)
 {
-    struct anchor *anchor = name != NULL ? arena_take(t->arena, sizeof *anchor) : NULL;
-    if (anchor == NULL)
+    if (name == NULL)
         return;
+    struct anchor *anchor = arena_take(t->arena, sizeof *anchor);
     *anchor = (struct anchor){name, node, t->anchors};
     t->anchors = anchor;
 }
@@ -92,10 +92,8 @@ static void merge(struct builder *t, struct tree *map, const struct tree *from)
         const struct tree *own = map->first;
         while (own != NULL && input_spend(t->text, 4) && strcmp(own->key, e->key) != 0)
             own = own->next;
-        struct tree *copy = own == NULL && input_spend(t->text, sizeof *copy)
-                                ? arena_take(t->arena, sizeof *copy)
-                                : NULL;
-        if (copy != NULL) {
+        if (own == NULL && input_spend(t->text, sizeof *e)) {
+            struct tree *copy = arena_take(t->arena, sizeof *copy);
             *copy = *e;
             append(t, map, copy);
         }
@@ -106,10 +104,6 @@ static struct tree *new_node(struct builder *t, struct fy_event *event, enum tre
 {
     struct tree *node = arena_take(t->arena, sizeof *node);
     const struct fy_mark *mark = fy_event_start_mark(event);
-    if (node == NULL) {
-        t->failed = true;
-        return NULL;
-    }
     *node = (struct tree){.kind = kind, .key = "", .word.text = "", .size = 1};
     node->word.line = t->text->line + (mark != NULL ? (unsigned) mark->line : 0);
     return node;
@@ -119,8 +113,6 @@ static void open_node(struct builder *t, struct fy_event *event, enum tree_kind 
                       struct fy_token *anchor)
 {
     struct tree *node = new_node(t, event, kind);
-    if (node == NULL)
-        return;
     if (t->depth == IMPORT_DEPTH_MAX) {
         t->failed = true;
         (void) refuse(t->text, node->word.line, NULL,
@@ -160,8 +152,6 @@ static void add_scalar(struct builder *t, struct fy_event *event)
 {
     struct tree *node = new_node(t, event, TREE_SCALAR);
     struct fy_token *value = event->scalar.value;
-    if (node == NULL)
-        return;
     const char *text = text_of(t, value);
     node->word.text = text != NULL ? text : "";
     const enum fy_scalar_style style = value != NULL ? fy_token_scalar_style(value) : FYSS_PLAIN;
@@ -182,8 +172,6 @@ static void add_alias(struct builder *t, struct fy_event *event)
     while (anchor != NULL && name != NULL && input_spend(t->text, 1)
            && strcmp(anchor->name, name) != 0)
         anchor = anchor->next;
-    if (node == NULL)
-        return;
     if (anchor != NULL)
         *node = *anchor->node;
     add(t, node);
@@ -234,7 +222,7 @@ static bool report(const struct builder *t, struct fy_diag *diag)
     const struct text *text = t->text;
     void *state = NULL;
     const struct fy_diag_error *error = fy_diag_errors_iterate(diag, &state);
-    t->arena->failed |= errno == ENOMEM;
+    (void) memory_check_error(errno);
     if (!t->reports)
         return false;
     const unsigned before = error != NULL && error->line > 0 ? (unsigned) error->line - 1 : 0;
@@ -260,7 +248,7 @@ static const char *without_returns(struct builder *t)
     if (memchr(t->text->text, '\r', t->text->length) == NULL)
         return t->text->text;
     char *copy = arena_text(t->arena, t->text->text, t->text->length);
-    for (size_t i = 0; copy != NULL && i < t->text->length; i++)
+    for (size_t i = 0; i < t->text->length; i++)
         if (copy[i] == '\r')
             copy[i] = ' ';
     return copy;
@@ -271,7 +259,8 @@ static bool parse(struct builder *t, struct fy_parser *parser, struct fy_diag *d
     struct fy_event *event;
     const char *text = json ? without_returns(t) : t->text->text;
     errno = 0;
-    t->arena->failed |= text == NULL || fy_parser_set_string(parser, text, t->text->length) != 0;
+    if (fy_parser_set_string(parser, text, t->text->length) != 0)
+        memory_is_out();
     while (!t->failed && input_good(t->text->input) && (event = fy_parser_parse(parser)) != NULL) {
         const bool last = event->type == FYET_STREAM_END;
         take_event(t, event);
@@ -292,23 +281,18 @@ const struct tree *tree_parse(const struct text *text, bool json, bool reports)
     fy_diag_cfg_default(&diag_config);
     diag_config.fp = NULL;
     diag_config.output_fn = ignore_output;
-    struct fy_diag *diag = documents != NULL ? fy_diag_create(&diag_config) : NULL;
-    arena->failed |= diag == NULL;
-    if (diag == NULL)
-        return NULL;
+    struct fy_diag *diag = memory_needed(fy_diag_create(&diag_config));
     fy_diag_set_collect_errors(diag, true);
     const struct fy_parse_cfg config
         = {.flags = FYPCF_QUIET | (json ? FYPCF_JSON_FORCE : FYPCF_JSON_NONE)
                     | FYPCF_SLOPPY_FLOW_INDENTATION,
            .diag = diag};
-    struct fy_parser *parser = fy_parser_create(&config);
+    struct fy_parser *parser = memory_needed(fy_parser_create(&config));
     *documents = (struct tree){.kind = TREE_LIST, .key = "", .word.text = ""};
     struct builder t
         = {.text = text, .arena = arena, .frames = {{.node = documents}}, .reports = reports};
-    arena->failed |= parser == NULL;
-    const bool good = parser != NULL && parse(&t, parser, diag, json);
-    if (parser != NULL)
-        fy_parser_destroy(parser);
+    const bool good = parse(&t, parser, diag, json);
+    fy_parser_destroy(parser);
     fy_diag_destroy(diag);
     return good ? documents : NULL;
 }

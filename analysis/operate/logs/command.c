@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "analysis/base/builder.h"
+#include "analysis/base/memory.h"
 #include "analysis/base/output.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
@@ -121,8 +121,10 @@ static bool read_timeline(struct work *w)
     report_warnings(w, has_timeline);
     if (r->nodes > 0 && r->output == NULL)
         log_note(&w->log, "--nodes counts only for the scenario of -o FILE.");
-    return has_timeline && histories_find(&w->histories, &w->log)
-           && log_timeline_make(&w->timeline, &w->log, &w->histories, r, &w->wrong);
+    if (!has_timeline)
+        return false;
+    histories_find(&w->histories, &w->log);
+    return log_timeline_make(&w->timeline, &w->log, &w->histories, r, &w->wrong);
 }
 
 static bool write_report(struct work *w)
@@ -131,10 +133,9 @@ static bool write_report(struct work *w)
     struct output out = {0};
     if (!output_open(&out, r->output, &w->failure))
         return false;
-    bool good = log_scenario_find_fix(&w->timeline, r, &w->fit, &w->wrong);
+    const bool good = log_scenario_find_fix(&w->timeline, r, &w->fit, &w->wrong);
     if (good)
         log_report_write(out.file, &w->timeline, &w->fit, path_has_ending(r->output, ".md"));
-    good = good && !w->arena.failed;
     return output_close(&out, good, &w->failure) && good;
 }
 
@@ -170,7 +171,7 @@ static bool run(struct work *w)
                                      : !wants_report(r) || write_report(w);
     const bool has_scenario = written && wants_scenario(r);
     written = written && (w->store == NULL || log_timeline_store(&w->timeline, w->store));
-    if (!written && (w->arena.failed || w->failure.user || diagnostics_any(&w->wrong)))
+    if (!written && (w->failure.user || diagnostics_any(&w->wrong)))
         return false;
     if (r->json) {
         struct json j = {.out = stdout};
@@ -184,22 +185,19 @@ static bool run(struct work *w)
         if (has_scenario)
             fit_print(text_out(), &w->timeline, &w->fit, r->output);
     }
-    return written && !w->arena.failed;
+    return written;
 }
 
 enum exit_status logs_run(const struct logs_request *request)
 {
-    struct work *w = calloc(1, sizeof *w);
-    if (w == NULL)
-        return cli_fail(EXIT_MACHINE, "out of memory");
+    struct work *w = memory_array(1, sizeof *w);
     w->request = request;
     enum exit_status status = EXIT_WELL;
     const bool good = run(w);
-    if (!good && diagnostics_any(&w->wrong) && !w->arena.failed) {
+    if (!good && diagnostics_any(&w->wrong)) {
         diagnostics_print(&w->wrong, stderr);
-        status = w->wrong.out_of_memory ? EXIT_MACHINE : EXIT_USAGE;
+        status = EXIT_USAGE;
     } else if (!good) {
-        failure_set(&w->failure, "out of memory");
         status = cli_fail_with(&w->failure);
     }
     store_close(w->store);

@@ -17,6 +17,7 @@
 #endif
 
 #include "analysis/base/interrupt.h"
+#include "analysis/base/memory.h"
 #include "analysis/base/output.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/shell.h"
@@ -221,9 +222,7 @@ enum exit_status probe_machine(const struct probe_request *request)
 {
     struct failure failure = {0};
     struct output output;
-    struct probe *p = calloc(1, sizeof *p);
-    if (p == NULL)
-        return cli_fail(EXIT_MACHINE, "out of memory");
+    struct probe *p = memory_array(1, sizeof *p);
     interrupt_catch();
     const int scratch = open_scratch(request->folder, &failure);
     if (scratch >= 0 && output_open(&output, request->output, &failure)) {

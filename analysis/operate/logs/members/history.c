@@ -35,7 +35,6 @@ struct walk {
     const struct log_events *log;
     struct span_list claims;
     bool has_joined; /* in an earlier process */
-    bool failed;     /* memory is out */
 };
 
 void member_list_add(struct member_list *l, name_id member)
@@ -124,7 +123,7 @@ static void claim(struct walk *w, const struct sighting *first, const struct sig
                   sim_ns from, sim_ns to)
 {
     const struct member_span span = {.from = from, .to = to, .first = first, .last = last};
-    w->failed |= !ARRAY_APPEND(NULL, w->claims.list, w->claims.count, span);
+    ARRAY_APPEND(NULL, w->claims.list, w->claims.count, span);
 }
 
 static void own_lines(struct walk *w, const struct process *p)
@@ -220,8 +219,6 @@ static void failed_contact(struct walk *w, const struct process *p)
         if (is_new || !goes_on(span, s, returns_are_logged))
             claim(w, s, s, s->at, s->at);
         has_joined = false;
-        if (w->failed)
-            return;
         span = &w->claims.list[w->claims.count - 1];
         extend(span, &latest, s, earlier(s->until, end));
     }
@@ -306,8 +303,6 @@ static void dead_port(struct walk *w, const struct process *p)
             return;
         if (span == NULL || !continues(span->to, s))
             claim(w, closing_before(p, s), s, closing_before(p, s)->at, s->at);
-        if (w->failed)
-            return;
         span = &w->claims.list[w->claims.count - 1];
         span->last = s;
         span->to = w->log->end - s->at <= RETRY ? w->log->end : s->at;
@@ -376,10 +371,10 @@ static void logged_exit(struct walk *w, const struct process *p)
 
 /* ---- The history of one member --------------------------------------------------------------- */
 
-static void append(struct walk *w, struct span_list *to, struct member_span span, sim_ns from)
+static void append(struct span_list *to, struct member_span span, sim_ns from)
 {
     span.from = from;
-    w->failed |= !ARRAY_APPEND(NULL, to->list, to->count, span);
+    ARRAY_APPEND(NULL, to->list, to->count, span);
 }
 
 /* Overwrites the spans with the claims. Both lists are sorted by time. */
@@ -393,30 +388,28 @@ static void cover(struct walk *w, struct span_list *spans)
             struct member_span before = *old, claimed = *c;
             before.to = c->from;
             if (now < before.to)
-                append(w, &result, before, now);
+                append(&result, before, now);
             now = later(now, c->from);
             claimed.to = later(now, earlier(c->to, w->log->end));
-            append(w, &result, claimed, now);
+            append(&result, claimed, now);
             now = claimed.to;
         }
         const bool is_news = result.count == 0 || result.list[result.count - 1].state != old->state;
         const bool is_instant = old->from == old->to && is_news;
         if (now < old->to || (is_instant && now == old->to))
-            append(w, &result, *old, now);
+            append(&result, *old, now);
         now = later(now, old->to);
     }
     free(spans->list);
     *spans = result;
 }
 
-static const struct sighting *keep(struct walk *w, const struct sighting *s)
+static const struct sighting *keep(const struct walk *w, const struct sighting *s)
 {
-    struct sighting *copy = s != NULL ? arena_take(w->log->arena, sizeof *s) : NULL;
-    w->failed |= w->log->arena->failed;
-    return copy != NULL ? memcpy(copy, s, sizeof *s) : NULL;
+    return s != NULL ? memcpy(arena_take(w->log->arena, sizeof *s), s, sizeof *s) : NULL;
 }
 
-static bool add_history(struct histories *all, struct walk *w, name_id member,
+static void add_history(struct histories *all, struct walk *w, name_id member,
                         const struct sighting *begin, const struct sighting *end)
 {
     static const struct history_rule {
@@ -431,9 +424,9 @@ static bool add_history(struct histories *all, struct walk *w, name_id member,
                  {logged_exit, RULE_logged_exit, MEMBER_DOWN},
                  {0}};
     struct span_list spans = {0};
-    append(w, &spans, (struct member_span){.to = w->log->end}, w->log->begin);
+    append(&spans, (struct member_span){.to = w->log->end}, w->log->begin);
     w->has_joined = false;
-    for (const struct history_rule *r = rules; r->apply != NULL && !w->failed; r++) {
+    for (const struct history_rule *r = rules; r->apply != NULL; r++) {
         w->claims.count = 0;
         for (struct process p = {.end = begin}; p.end < end && r->rule != w->log->without;) {
             p = process_at(w, p.end, end);
@@ -446,31 +439,29 @@ static bool add_history(struct histories *all, struct walk *w, name_id member,
         if (w->claims.count > 0)
             cover(w, &spans);
     }
-    for (uint32_t i = 0; i < spans.count && !w->failed; i++) {
+    for (uint32_t i = 0; i < spans.count; i++) {
         struct member_span *span = &spans.list[i];
         const bool has_one_line = span->first == span->last;
         span->member = member;
         span->first = keep(w, span->first);
         span->last = has_one_line ? span->first : keep(w, span->last);
-        w->failed |= !ARRAY_APPEND(NULL, all->spans, all->count, *span);
+        ARRAY_APPEND(NULL, all->spans, all->count, *span);
     }
     free(spans.list);
-    return !w->failed;
 }
 
-bool histories_find(struct histories *all, const struct log_events *log)
+void histories_find(struct histories *all, const struct log_events *log)
 {
     struct walk w = {.log = log};
     all->of = arena_array(log->arena, log->member_count + 1, sizeof *all->of);
-    bool good = all->of != NULL && array_make_room(NULL, &all->spans, 0, sizeof *all->spans);
+    array_make_room(NULL, &all->spans, 0, sizeof *all->spans);
     struct sightings batch = {0};
     const struct sighting *s = NULL;
-    for (uint32_t m = 1; good && m <= log->member_count; m++) {
+    for (uint32_t m = 1; m <= log->member_count; m++) {
         if (m > batch.last) {
             batch.first = (name_id) m;
             batch.last = (name_id) (m + log->member_count / BATCHES);
-            if (!(good = sightings_find(&batch, log)))
-                break;
+            sightings_find(&batch, log);
             s = batch.list;
         }
         const struct sighting *begin = s;
@@ -478,18 +469,17 @@ bool histories_find(struct histories *all, const struct log_events *log)
             if (s->kind <= SEEN_TRACE)
                 all->of[m].last_line = s->at;
         if (log->end != 0 && (s > begin || log->members[m].is_candidate))
-            good = add_history(all, &w, (name_id) m, begin, s);
+            add_history(all, &w, (name_id) m, begin, s);
     }
     free(batch.list);
     free(w.claims.list);
     const struct member_span *span = all->spans;
-    for (uint32_t m = 0; good && m <= log->member_count; m++) {
+    for (uint32_t m = 0; m <= log->member_count; m++) {
         all->of[m].spans = span;
         while (span < all->spans + all->count && span->member == m)
             span++;
         all->of[m].spans_end = span;
     }
-    return good;
 }
 
 void histories_close(struct histories *all)
@@ -539,7 +529,7 @@ const struct presence *presences_until(const struct log_events *log, sim_ns unti
 {
     struct presence *all = arena_array(log->arena, log->member_count + 1, sizeof *all);
     const struct log_event *end = log_seek(log, until + 1);
-    for (const struct log_event *e = log->events; all != NULL && e < end; e++) {
+    for (const struct log_event *e = log->events; e < end; e++) {
         struct presence *p = &all[e->who];
         if (e->who == 0)
             continue;

@@ -45,8 +45,8 @@ struct histories {
     uint32_t count;
 };
 
-/* Fills zeroed memory. False: memory is out. Call histories_close() in any case. */
-bool histories_find(struct histories *all, const struct log_events *log);
+/* Fills zeroed memory. Call histories_close() in any case. */
+void histories_find(struct histories *all, const struct log_events *log);
 void histories_close(struct histories *all);
 
 /* The first span that ends at or after this time; or `spans_end`. */
@@ -65,7 +65,7 @@ struct presence {
     bool is_in;
     const struct log_event *start, *latest; /* its last start, and its last event; or NULL */
 };
-/* For each member, from 1. NULL: memory is out. */
+/* For each member, from 1. */
 const struct presence *presences_until(const struct log_events *log, sim_ns until);
 
 #endif

@@ -43,8 +43,6 @@ static bool write_run(struct rows *rows, const struct log_timeline *t)
     const char *text = builder_close(&b);
     const char *parameters
         = arena_format(t->log->arena, "{\"begin\":\"%s\"}", stamp_text(t->log->begin, 'T').text);
-    if (t->log->arena->failed)
-        return false;
     struct row row = row_begin(rows, TABLE_RUN);
     put_text(&row, words_scope(t).text);
     put_text(&row, "");

@@ -61,8 +61,6 @@ static struct mistake mistake_of(const struct log_timeline *t, const struct find
     const char **texts = arena_array(t->log->arena, all.count + count, sizeof *texts);
     struct mistake m = {MISTAKE_IDENTITY, keep(t, words_error(t, f).text),
                         .check = "Give each member its own id."};
-    if (texts == NULL)
-        return m;
     for (unsigned i = 0; i < all.count; i++)
         texts[i] = t->members[all.list[i]].name;
     for (unsigned i = 0; i < count; i++)
@@ -82,10 +80,10 @@ struct mistakes describe_mistakes(const struct log_timeline *t)
 {
     const uint32_t count = t->has_mistake ? t->blamed_count + t->configured.count : 0;
     struct mistake *list = arena_array(t->log->arena, count, sizeof *list);
-    for (uint32_t i = 0; list != NULL && i < count; i++)
+    for (uint32_t i = 0; i < count; i++)
         list[i] = i < t->blamed_count ? mistake_of(t, &t->findings[i])
                                       : t->configured.list[i - t->blamed_count];
-    return (struct mistakes){list, list != NULL ? count : 0};
+    return (struct mistakes){list, count};
 }
 
 static void say_problem(struct sentence *s, const struct log_timeline *t)

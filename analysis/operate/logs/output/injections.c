@@ -268,12 +268,10 @@ static int by_time(const void *left, const void *right)
     return (a->evidence > b->evidence) - (a->evidence < b->evidence);
 }
 
-bool injections_find(struct injections *found, const struct log_timeline *t)
+void injections_find(struct injections *found, const struct log_timeline *t)
 {
     found->room = t->changes + t->restarts + 2 + HARMLESS_MAX;
     found->list = arena_array(t->log->arena, found->room, sizeof *found->list);
-    if (found->list == NULL)
-        return false;
     for (const struct leadership *c = t->leaderships; c < t->ending; c++)
         if (is_leader_change(c))
             add_change(found, t, c);
@@ -286,5 +284,4 @@ bool injections_find(struct injections *found, const struct log_timeline *t)
             add_absence(found, t, &t->histories->spans[i]);
     }
     qsort(found->list, found->count, sizeof *found->list, by_time);
-    return true;
 }

@@ -36,8 +36,8 @@ struct injections {
     bool has_one_way_partition;
 };
 
-/* Set the first five fields of zeroed memory before. False: memory is out. */
-bool injections_find(struct injections *found, const struct log_timeline *t);
+/* Set the first five fields of zeroed memory before. */
+void injections_find(struct injections *found, const struct log_timeline *t);
 
 /* Whether a member raised its term again and again while the others kept their leader. With
  * pre-vote, it could not have done that. */

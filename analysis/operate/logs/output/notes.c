@@ -1,5 +1,4 @@
 /* Says what the logs lack, and what Conclave assumed. */
-#include "analysis/base/builder.h"
 #include "analysis/operate/logs/output/words.h"
 
 struct writer {

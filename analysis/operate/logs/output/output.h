@@ -1,5 +1,4 @@
-/* The fourth step: writes a timeline as text, JSON, a report, a database or a scenario. If memory
- * runs out, the `failed` flag of the log's arena is set. */
+/* The fourth step: writes a timeline as text, JSON, a report, a database or a scenario. */
 #ifndef CONCLAVE_LOGS_OUTPUT_H
 #define CONCLAVE_LOGS_OUTPUT_H
 
@@ -21,7 +20,7 @@ void log_report_draw(FILE *out, const struct log_timeline *t);
 bool log_timeline_store(const struct log_timeline *t, struct store *store);
 
 /* Writes request->output, and recordings of stalls beside it. False: `wrong` or t->log->failure
- * says why; if neither does, memory is out. */
+ * says why. */
 bool log_scenario_write(const struct log_timeline *t, const struct logs_request *request,
                         struct fit *fit, struct diagnostics *wrong);
 /* Makes the same scenario without saving it, and sets fit->fix if it reproduces the incident. If

@@ -1,7 +1,6 @@
 /* Shows the evidence: what each line means, and its text without secrets. */
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/operate/logs/output/words.h"
 
 #define HEAD 150u /* a long quote keeps so many bytes of its beginning, and its message */
@@ -22,11 +21,9 @@ static const char *replace(const struct log_timeline *t, const char *text, enum 
             offset = (size_t) (value.text - text) + strlen(with);
             text = arena_format(t->log->arena, "%.*s%s%s", (int) (value.text - text), text, with,
                                 value.text + value.length);
-            offset = t->log->arena->failed ? 0 : offset;
         }
     }
-    t->log->arena->failed |= p->out_of_memory;
-    return p->out_of_memory ? "" : text;
+    return text;
 }
 
 static const char *quote_of(const struct log_timeline *t, const struct log_remark *m)

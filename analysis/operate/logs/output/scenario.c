@@ -260,7 +260,7 @@ static bool make_draft(struct writer *w)
                                          .events = write_events,
                                          .context = w,
                                          .duration = w->duration};
-    return cluster_write(w->cluster, &parts) && !w->arena->failed;
+    return cluster_write(w->cluster, &parts);
 }
 
 static bool try_cluster(struct writer *w, const struct cluster_request *request)
@@ -272,23 +272,15 @@ static bool try_cluster(struct writer *w, const struct cluster_request *request)
     return w->cluster != NULL && make_draft(w);
 }
 
-static bool lacks_memory(const struct writer *w)
-{
-    return w->wrong->out_of_memory || w->arena->failed
-           || (w->cluster != NULL && w->cluster->arena.failed);
-}
-
 /* The first draft has no faults. It shows the timeouts, on which the stalls depend. */
 static bool make_first_draft(struct writer *w)
 {
     const struct log_timeline *t = w->timeline;
     struct cluster_request request = request_of(w);
-    if (w->arena->failed)
-        return false;
     /* The configuration may know the members. */
     if ((request.file_count > 0 || request.nodes > 0) && try_cluster(w, &request))
         return true;
-    if (request.nodes > 0 || lacks_memory(w))
+    if (request.nodes > 0)
         return false;
     /* Two members are likely only if the loss of one took the majority away. */
     const bool may_lack_third = t->partial || (t->log->listed == 0 && t->log->needs_majority);
@@ -303,7 +295,7 @@ static bool make_first_draft(struct writer *w)
 /* Whether the draft was refused only because it is no valid scenario. Forgets the reason. */
 static bool ignore_invalid(struct writer *w)
 {
-    if (lacks_memory(w) || !diagnostics_any(w->wrong))
+    if (!diagnostics_any(w->wrong))
         return false;
     diagnostics_clear(w->wrong);
     return true;
@@ -358,7 +350,6 @@ static bool accepts(struct writer *w, const char *fault)
     struct scenario *changed = scenario_changed(
         w->cluster->scenario, &(struct override){"faults", faults.text}, 1, &wrong);
     const bool accepted = changed != NULL;
-    w->arena->failed |= wrong.out_of_memory;
     scenario_free(changed);
     diagnostics_clear(&wrong);
     return accepted;
@@ -381,8 +372,7 @@ static bool find_injections(struct writer *w)
 {
     const struct log_timeline *t = w->timeline;
     struct injections *found = &w->injections;
-    if (!injections_find(found, t))
-        return false;
+    injections_find(found, t);
     if (found->count == found->room)
         return failure_set_user(t->log->failure, "-o: the logs show too many stalls and stops for "
                                                  "a scenario; give the logs of a shorter time");
@@ -397,16 +387,16 @@ static bool find_injections(struct writer *w)
         w->fit->guessed += i->estimated;
         w->fit->left_out += i->kind == INJECTION_LEFT_OUT;
     }
-    return !w->arena->failed;
+    return true;
 }
 
-static bool add_recording(struct writer *w, enum injection_kind kind)
+static void add_recording(struct writer *w, enum injection_kind kind)
 {
     const struct injection *i = w->injections.list, *end = i + w->injections.count;
     while (i < end && i->kind != kind)
         i++;
     if (i == end)
-        return true;
+        return;
     struct builder b;
     FILE *out = builder_open(&b, w->arena);
     fprintf(out, STALLS_HEADING "\nbegin,%" PRId64 ",0\n", w->zero / SECOND);
@@ -419,10 +409,7 @@ static bool add_recording(struct writer *w, enum injection_kind kind)
     const struct side_file *file
         = side_files_add(w->cluster, phrase_format("-%s", recorded_of[kind]).text,
                          (struct slice){text, strlen(text)});
-    if (file == NULL || w->arena->failed)
-        return false;
     w->recordings[kind] = file->content.name;
-    return true;
 }
 
 static bool make_scenario(struct writer *w)
@@ -434,11 +421,10 @@ static bool make_scenario(struct writer *w)
                                 limit_write(limit, LIMIT_LOG_FAULTS));
     if (!make_first_draft(w) || !guess_settings(w) || !prepare_injections(w) || !find_injections(w))
         return false;
-    if (!add_recording(w, INJECTION_LEADER) || !add_recording(w, INJECTION_STORE))
-        return false;
+    add_recording(w, INJECTION_LEADER);
+    add_recording(w, INJECTION_STORE);
     return make_draft(w)
-           && fit_measure(&w->fit->runs, w->timeline, w->cluster->scenario, w->zero, w->margin)
-           && !w->notes.out_of_memory;
+           && fit_measure(&w->fit->runs, w->timeline, w->cluster->scenario, w->zero, w->margin);
 }
 
 bool log_scenario_write(const struct log_timeline *t, const struct logs_request *request,
@@ -460,10 +446,13 @@ bool log_scenario_write(const struct log_timeline *t, const struct logs_request 
 static bool find_fix(const struct writer *w, struct failure *failure)
 {
     struct run_advice *advice = run_advice_find_for(w->cluster->scenario, failure);
-    const char *sentences = advice != NULL ? run_advice_sentences(advice) : NULL;
+    if (advice == NULL)
+        return false;
+    const char *sentences = run_advice_sentences(advice);
     if (sentences != NULL)
         w->fit->fix = arena_format(w->arena, "%s", sentences);
-    return run_advice_close(advice, failure) && arena_check(w->arena, failure);
+    run_advice_close(advice);
+    return true;
 }
 
 /* This scenario includes the recordings, so the report has the fix that `why` finds for it. */

@@ -166,8 +166,6 @@ struct log_timeline timeline_with_short_names(const struct log_timeline *t)
     struct log_timeline copy = *t;
     struct log_events *log = arena_take(t->log->arena, sizeof *log);
     struct log_file *files = arena_array(t->log->arena, t->log->file_count, sizeof *files);
-    if (log == NULL || files == NULL)
-        return copy;
     *log = *t->log;
     for (uint32_t i = 0; i < log->file_count; i++) {
         files[i] = log->files[i];

@@ -37,12 +37,12 @@ name_id events_name(struct log_events *e, struct span text)
     for (; e->name_table[slot] != 0; slot++)
         if (strcmp(e->names[e->name_table[slot]], name) == 0)
             return e->name_table[slot];
-    if (e->name_count == LOG_NAMES_MAX)
+    if (e->name_count == LOG_NAMES_MAX) {
         exceed(e, LIMIT_LOG_NAMES);
-    else if ((e->names[e->name_count + 1] = arena_text(e->arena, name, length)) == NULL)
-        failure_set(e->failure, "out of memory");
-    else
-        e->name_table[slot] = (name_id) ++e->name_count;
+        return 0;
+    }
+    e->name_table[slot] = (name_id) ++e->name_count;
+    e->names[e->name_count] = arena_text(e->arena, name, length);
     return e->name_table[slot];
 }
 
@@ -69,10 +69,6 @@ void events_begin_file(struct log_events *e, const char *path)
 {
     const size_t length = strlen(path);
     char *name = arena_text(e->arena, path, length);
-    if (name == NULL) {
-        failure_set(e->failure, "out of memory");
-        return;
-    }
     log_make_printable(name);
     e->files[e->file_count++] = (struct log_file){.name = name, .end = TIME_NONE};
     e->line = e->waiting_count = e->remarks.opened = 0;
@@ -189,8 +185,8 @@ static void add_event(struct log_events *e, const struct log_event *event)
 {
     if (e->count == limit_infos[LIMIT_LOG_EVENTS].most)
         exceed(e, LIMIT_LOG_EVENTS);
-    if (!e->failure->set && !fold(e, event) && !ARRAY_APPEND(NULL, e->list, e->count, *event))
-        failure_set(e->failure, "out of memory");
+    if (!e->failure->set && !fold(e, event))
+        ARRAY_APPEND(NULL, e->list, e->count, *event);
 }
 
 static int64_t number_of(const struct span parts[PART_COUNT])
@@ -300,8 +296,8 @@ static void add_remark(struct log_events *e, const struct log_line *line, struct
         m->segment = m->warns || m->pattern != NO_PATTERN
                          ? find_segment(e, m->label, &(struct log_event){.at = m->at})
                          : 0;
-    if (!e->failure->set && !remarks_add(&e->remarks, e->patterns, m, e->arena))
-        failure_set(e->failure, "out of memory");
+    if (!e->failure->set)
+        remarks_add(&e->remarks, e->patterns, m, e->arena);
 }
 
 /* The first of these patterns that has this kind and matches; or NO_PATTERN. */

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/memory.h"
 #include "analysis/operate/import/pasted.h"
 #include "analysis/operate/logs/read/order.h"
 #include "analysis/operate/logs/read/record_json.h"
@@ -30,9 +31,8 @@ struct forms {
 
 struct forms *forms_create(struct log_events *e)
 {
-    struct forms *f = calloc(1, sizeof *f);
-    if (f != NULL)
-        f->events = f->order.events = e;
+    struct forms *f = memory_array(1, sizeof *f);
+    f->events = f->order.events = e;
     return f;
 }
 

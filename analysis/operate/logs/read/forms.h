@@ -15,7 +15,6 @@ struct piece {
     bool may_be_last; /* in its file */
 };
 
-/* NULL: memory is out. */
 struct forms *forms_create(struct log_events *e);
 void forms_destroy(struct forms *f);
 

@@ -9,6 +9,7 @@
 #include <zlib.h>
 
 #include "analysis/base/array.h"
+#include "analysis/base/memory.h"
 #include "analysis/base/progress.h"
 #include "analysis/operate/logs/read/copies.h"
 #include "analysis/operate/logs/read/forms.h"
@@ -180,9 +181,10 @@ static void read_stream(struct input *in, gzFile stream, struct log_file *file)
     }
     int error;
     (void) gzerror(stream, &error);
-    if (error == Z_ERRNO || error == Z_MEM_ERROR)
-        failure_set(failure, "%s: %s", file->name,
-                    error == Z_ERRNO ? strerror(errno) : "out of memory");
+    if (error == Z_MEM_ERROR)
+        memory_is_out();
+    if (error == Z_ERRNO)
+        failure_set(failure, "%s: %s", file->name, strerror(errno));
     file->damaged = error != Z_OK;
     if ((in->filled > 0 || in->in_line) && !file->damaged)
         add_piece(in, in->buffer, in->filled, true, true);
@@ -203,11 +205,7 @@ static bool read_file(struct input *in, const char *path)
         return failure_set_user(e->failure, "%s: %s", file->name, strerror(errno));
     struct stat status = {0};
     (void) fstat(descriptor, &status);
-    gzFile stream = gzdopen(descriptor, "rb");
-    if (stream == NULL) {
-        (void) close(descriptor);
-        return failure_set(e->failure, "out of memory");
-    }
+    gzFile stream = memory_needed(gzdopen(descriptor, "rb"));
     (void) gzbuffer(stream, LOG_LINE_MAX);
     const time_t now = time(NULL);
     const bool dated = S_ISREG(status.st_mode) && status.st_mtime > 1 && status.st_mtime < now;
@@ -222,8 +220,6 @@ static bool read_files(struct input *in, const char *const *paths, unsigned coun
 {
     struct log_events *e = in->events;
     const bool *is_copy = copies_find(paths, count, e->arena);
-    if (is_copy == NULL)
-        return failure_set(e->failure, "out of memory");
     for (unsigned i = 0; i < count; i++) {
         struct stat status;
         if (!is_copy[i] && stat(paths[i], &status) == 0)
@@ -246,15 +242,13 @@ bool events_read(struct log_events *e, const char *const *paths, unsigned count,
                        .progress = progress_begin(quiet)};
     e->files = arena_array(e->arena, count, sizeof *e->files);
     /* Loops add the count to the list, which C forbids for NULL even with 0. */
-    if (in.buffer == NULL || e->files == NULL
-        || !array_make_room(NULL, &e->list, e->count, sizeof *e->list)
-        || !array_make_room(NULL, &e->remarks.list, e->remarks.count, sizeof *e->remarks.list)
-        || (in.forms = forms_create(e)) == NULL)
-        return failure_set(e->failure, "out of memory");
+    array_make_room(NULL, &e->list, e->count, sizeof *e->list);
+    array_make_room(NULL, &e->remarks.list, e->remarks.count, sizeof *e->remarks.list);
+    in.forms = forms_create(e);
     const bool good = read_files(&in, paths, count);
     forms_destroy(in.forms);
     progress_end(&in.progress);
-    return good && (!e->patterns->out_of_memory || failure_set(e->failure, "out of memory"));
+    return good;
 }
 
 void events_close(struct log_events *e)

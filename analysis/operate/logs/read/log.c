@@ -4,8 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/base/builder.h"
-
 #define RULE_NAME(name, sentence) #name,
 const char *const log_rule_names[RULE_COUNT] = {NULL, LOG_RULES(RULE_NAME)};
 

@@ -4,14 +4,14 @@
 
 #include "analysis/operate/logs/read/events.h"
 
-/* Follows events_read(). `group` is --name, or NULL. False: see log->failure, or memory is out. */
+/* Follows events_read(). `group` is --name, or NULL. False: see log->failure. */
 bool log_prepare(struct log_events *log, const char *group);
 
 /* The parts of log_prepare(), in their order. */
 bool subject_choose(struct log_events *log, const char *group);
 void shared_id_find(struct log_events *log); /* the holders then count as different members */
 bool members_find(struct log_events *log);
-bool observers_separate(struct log_events *log);
+void observers_separate(struct log_events *log);
 /* Resolves the addresses in events and remarks. `members` maps each name to its member, or 0. */
 void remarks_find_members(struct log_events *log, const name_id *members);
 void observers_translate(struct log_events *log);

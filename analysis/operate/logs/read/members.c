@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/operate/logs/read/log.h"
 #include "scenarios/language/text/ascii.h"
 
@@ -206,12 +205,10 @@ static void attribute_events(struct finder *f)
     }
 }
 
-static bool join_announced(struct finder *f)
+static void join_announced(struct finder *f)
 {
     const struct log_event *list = f->log->list;
     uint32_t *wins = arena_array(f->log->arena, LOG_NAMES_MAX, sizeof *wins), count = 0, tries = 0;
-    if (wins == NULL)
-        return false;
     for (uint32_t i = 0; i < f->log->count && count < LOG_NAMES_MAX; i++)
         if (list[i].kind == LINE_LEADS && USES(f->log, announced_name))
             wins[count++] = i;
@@ -228,7 +225,6 @@ static bool join_announced(struct finder *f)
             f->names[root(f, winner)].writes = true;
         }
     }
-    return true;
 }
 
 /* A leader that never won an election may never log its own address. So take the address that its
@@ -300,13 +296,13 @@ static void number_members(struct finder *f)
 }
 
 /* The logs may lack a line that links a writer to the address under which its peers know it. */
-static bool find_aliases(struct log_events *log)
+static void find_aliases(struct log_events *log)
 {
     bool *is_peer = arena_array(log->arena, log->member_count + 1, sizeof *is_peer);
     uint32_t unlinked_logs = 0;
-    for (uint32_t i = 0; is_peer != NULL && i < log->count; i++)
+    for (uint32_t i = 0; i < log->count; i++)
         is_peer[log->list[i].peer] = true;
-    for (uint32_t i = 1; is_peer != NULL && i <= log->member_count; i++)
+    for (uint32_t i = 1; i <= log->member_count; i++)
         unlinked_logs += log->members[i].last != 0 && !is_peer[i];
     for (struct log_member *m = log->members + 1; m <= log->members + log->member_count; m++) {
         const bool is_unlisted = log->listed > 2 && !m->is_listed;
@@ -315,7 +311,6 @@ static bool find_aliases(struct log_events *log)
         log->has_aliases |= m->may_be_alias;
         log->aliases += m->may_be_alias && (is_unlisted || log->aliases < unlinked_logs);
     }
-    return is_peer != NULL;
 }
 
 static name_id writer_of(struct finder *f, const struct log_remark *m)
@@ -325,13 +320,11 @@ static name_id writer_of(struct finder *f, const struct log_remark *m)
 }
 
 /* A writer of nothing but errors becomes a member, too, but not a candidate. */
-static bool number_remarks(struct finder *f)
+static void number_remarks(struct finder *f)
 {
     const struct log_events *log = f->log;
     struct shared_id *shared = &f->log->shared_id;
     name_id *members = arena_array(log->arena, log->name_count + 1, sizeof *members);
-    if (members == NULL)
-        return false;
     for (struct log_remark *m = log->remarks.list; m < log->remarks.end; m++)
         m->who = m->only_quoted ? f->names[writer_of(f, m)].member : member_of(f, writer_of(f, m));
     for (unsigned i = 0; i < shared->count; i++)
@@ -339,7 +332,6 @@ static bool number_remarks(struct finder *f)
     for (uint32_t name = 1; name <= log->name_count; name++)
         members[name] = f->names[root(f, (name_id) name)].member;
     remarks_find_members(f->log, members);
-    return true;
 }
 
 /* Removes the folders that all paths share. */
@@ -388,21 +380,21 @@ bool members_find(struct log_events *log)
 {
     struct finder *f = arena_take(log->arena, sizeof *f);
     struct writer *writers = arena_array(log->arena, log->segment_count + 1, sizeof *writers);
-    if (f == NULL || writers == NULL)
-        return false;
     f->log = log;
     f->writers = writers;
     read_names(f);
     find_writers(f);
     attribute_events(f);
     log->members = arena_array(log->arena, 2 * (size_t) log->name_count + 1, sizeof *log->members);
-    if (log->members == NULL || log->failure->set || !join_announced(f))
+    if (log->failure->set)
         return false;
+    join_announced(f);
     if (USES(log, dialled_name))
         join_dialled(f);
     number_members(f);
-    if (!observers_separate(log) || !find_aliases(log) || !number_remarks(f))
-        return false;
+    observers_separate(log);
+    find_aliases(log);
+    number_remarks(f);
     shorten_names(log);
     give_titles(f);
     if (f->reused != 0)

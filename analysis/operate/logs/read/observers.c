@@ -1,17 +1,16 @@
 /* In some systems, observers that cannot lead monitor the leader and appoint its successor, as
  * Redis Sentinel does. This file translates their events into the common ones, so later steps know
  * only voters and candidates. */
-#include "analysis/base/builder.h"
 #include "analysis/operate/logs/read/log.h"
 
 #define FAILOVER_TAKES (10 * SECOND) /* from the agreement of observers to the promotion */
 #define CALL_TAKES (15 * SECOND)     /* if nobody answers */
 
 /* An observer that shares its log with a candidate has a process, and so a history, of its own. */
-bool observers_separate(struct log_events *log)
+void observers_separate(struct log_events *log)
 {
     name_id *own = arena_array(log->arena, log->member_count + 1, sizeof *own);
-    for (struct log_event *e = log->list; own != NULL && e < log->list + log->count; e++) {
+    for (struct log_event *e = log->list; e < log->list + log->count; e++) {
         const struct log_member *host = &log->members[e->who];
         if (e->by_observer && host->last != 0 && own[e->who] == 0) {
             own[e->who] = (name_id) ++log->member_count;
@@ -22,7 +21,6 @@ bool observers_separate(struct log_events *log)
             e->who = own[e->who];
         log->members[e->who].is_voter |= e->by_observer;
     }
-    return own != NULL;
 }
 
 static void count_voters(struct log_events *log)

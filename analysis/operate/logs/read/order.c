@@ -140,11 +140,10 @@ void order_add(struct order *o, struct log_line *line)
     struct held_line held = {.line = *line, .at = o->last};
     held.line.wrapped.message = copy(o, line->wrapped.message);
     held.line.wrapped.label = copy(o, line->wrapped.label);
-    if (o->texts.failed || !ARRAY_APPEND(NULL, o->held, o->count, held)) {
-        failure_set(o->events->failure, "out of memory");
-    } else if (o->state == ORDER_UNKNOWN
-               && (o->steps_forward + o->steps_back >= SAMPLE_STEPS || o->count >= SAMPLE_LINES
-                   || o->bytes >= SAMPLE_BYTES)) {
+    ARRAY_APPEND(NULL, o->held, o->count, held);
+    if (o->state == ORDER_UNKNOWN
+        && (o->steps_forward + o->steps_back >= SAMPLE_STEPS || o->count >= SAMPLE_LINES
+            || o->bytes >= SAMPLE_BYTES)) {
         o->state = is_reversed(o) || is_shuffled(o) ? ORDER_OTHER : ORDER_FORWARD;
         if (o->state == ORDER_FORWARD)
             release(o);

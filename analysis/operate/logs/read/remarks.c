@@ -190,7 +190,7 @@ static const char *keep_text(struct arena *arena, const char *before, struct spa
     return arena_text(arena, kept, strlen(kept));
 }
 
-bool remarks_add(struct log_remarks *r, struct patterns *p, const struct remarked_line *line,
+void remarks_add(struct log_remarks *r, struct patterns *p, const struct remarked_line *line,
                  struct arena *arena)
 {
     const bool is_unknown = line->pattern == NO_PATTERN;
@@ -206,10 +206,12 @@ bool remarks_add(struct log_remarks *r, struct patterns *p, const struct remarke
                            .only_quoted = is_unknown && (!line->warns || line->is_event)};
     struct log_remark *previous = r->opened != 0 ? &r->list[r->opened - 1] : NULL;
     r->opened = 0;
-    if (m.only_quoted && previous != NULL && is_exception(line->text.text))
-        return (previous->text = keep_text(arena, previous->text, line->text)) != NULL;
+    if (m.only_quoted && previous != NULL && is_exception(line->text.text)) {
+        previous->text = keep_text(arena, previous->text, line->text);
+        return;
+    }
     if (m.only_quoted && line->continues)
-        return true;
+        return;
     copy_name(m.peer, line->parts[PART_PEER]);
     copy_name(m.value, line->parts[PART_VALUE]);
     find_shape(&m, line->text);
@@ -221,7 +223,7 @@ bool remarks_add(struct log_remarks *r, struct patterns *p, const struct remarke
         r->heading_is_event = line->is_event;
     }
     if (m.concern == CONCERN_CLIENTS)
-        return true;
+        return;
     /* Half of the room is kept for new kinds of lines. */
     const uint32_t used
         = is_unknown && line->weight < WEIGHT_DECISIVE ? r->counts[m.only_quoted] : 0;
@@ -232,18 +234,16 @@ bool remarks_add(struct log_remarks *r, struct patterns *p, const struct remarke
     struct log_remark *old = *slot != 0 ? &r->list[*slot - 1] : NULL;
     if (old != NULL && (is_crowded || m.first - old->last <= (is_unknown ? LINE_GAP : ERROR_GAP))) {
         extend(old, &m);
-        return true;
+        return;
     }
     if (is_full)
-        return true;
+        return;
     classify(&m, p, line);
     m.text = keep_text(arena, "", line->text);
-    if (m.text == NULL || !ARRAY_APPEND(NULL, r->list, r->count, m))
-        return false;
+    ARRAY_APPEND(NULL, r->list, r->count, m);
     r->counts[m.only_quoted] += is_unknown;
     r->opened = line->warns ? r->count : 0;
     *slot = (uint16_t) r->count;
-    return true;
 }
 
 void remarks_count_signs(struct log_remarks *r, struct patterns *p, struct span text)

@@ -79,8 +79,8 @@ struct remarked_line {
     bool continues; /* it has no time of its own, and so belongs to the heading */
 };
 
-/* False: memory is out. If there are too many remarks, new kinds of lines are left out. */
-bool remarks_add(struct log_remarks *r, struct patterns *p, const struct remarked_line *line,
+/* If there are too many remarks, new kinds of lines are left out. */
+void remarks_add(struct log_remarks *r, struct patterns *p, const struct remarked_line *line,
                  struct arena *arena);
 /* Whether a pattern of this kind matches. `parts` can be NULL. */
 bool line_has(struct patterns *p, enum line_kind kind, struct span text, struct span *parts);

@@ -34,11 +34,12 @@ struct reporter {
     sim_ns started;  /* 0: it has joined since, or no line shows its start */
 };
 
-static bool add(struct sightings *all, struct sighting s)
+static void add(struct sightings *all, struct sighting s)
 {
     s.until = later(s.until, s.at);
     const bool is_wanted = s.member >= all->first && s.member <= all->last && s.at != TIME_NONE;
-    return !is_wanted || ARRAY_APPEND(NULL, all->list, all->count, s);
+    if (is_wanted)
+        ARRAY_APPEND(NULL, all->list, all->count, s);
 }
 
 /* An observer logs only once that it suspects a member. The suspicion ends when the member answers,
@@ -57,7 +58,7 @@ static sim_ns end_of_suspicion(const struct log_events *log, const struct log_ev
     return log->end;
 }
 
-static bool add_event(struct sightings *all, const struct log_events *log,
+static void add_event(struct sightings *all, const struct log_events *log,
                       const struct log_event *e, struct reporter *w)
 {
     const bool observes = e->by_observer;
@@ -68,8 +69,7 @@ static bool add_event(struct sightings *all, const struct log_events *log,
         w->started = s.kind == SEEN_START ? e->at : 0;
     if (e->kind == LINE_DIALS)
         w->dialled = e->peer;
-    if (!add(all, s))
-        return false;
+    add(all, s);
 
     s.kind = (uint8_t) of_peer(log, e);
     s.member = e->peer != 0 || observes ? e->peer : w->dialled;
@@ -77,44 +77,43 @@ static bool add_event(struct sightings *all, const struct log_events *log,
     s.is_first_try = w->started != 0 && e->at - w->started < log->system->max_gap;
     if (observes && s.kind == SEEN_SILENCE && s.member >= all->first && s.member <= all->last)
         s.until = earlier(w->named_at > e->at ? w->named_at : TIME_NONE, end_of_suspicion(log, e));
-    return s.kind == SEEN_NOTHING || s.member == s.reporter || add(all, s);
+    if (s.kind != SEEN_NOTHING && s.member != s.reporter)
+        add(all, s);
 }
 
 /* The line with its id is the only one that shows an observer's start. */
-static bool add_id(struct sightings *all, const struct log_events *log, const struct log_event *e,
+static void add_id(struct sightings *all, const struct log_events *log, const struct log_event *e,
                    struct reporter *w)
 {
     w->named_at = e->at;
-    return !e->by_observer
-           || add(all, (struct sighting){e->at, e->at, e, log->segments[e->segment].file, e->line,
-                                         .member = e->who, .kind = SEEN_START});
+    if (e->by_observer)
+        add(all, (struct sighting){e->at, e->at, e, log->segments[e->segment].file, e->line,
+                                   .member = e->who, .kind = SEEN_START});
 }
 
-static bool add_remark(struct sightings *all, const struct log_remark *m)
+static void add_remark(struct sightings *all, const struct log_remark *m)
 {
     struct sighting s = {m->first, .file = m->file, .line = m->line, .member = m->who};
     s.kind = m->is_fatal ? SEEN_EXIT : SEEN_TRACE;
-    if (!add(all, s))
-        return false;
+    add(all, s);
     s.at = m->last;
-    return m->count == 1 || add(all, s);
+    if (m->count != 1)
+        add(all, s);
 }
 
 /* The end of a file tells about a member only if no other member writes into that file. */
-static bool add_file_ends(struct sightings *all, const struct log_events *log)
+static void add_file_ends(struct sightings *all, const struct log_events *log)
 {
     enum { SEVERAL = UINT16_MAX };
     name_id *writers = arena_array(log->arena, log->file_count + 1, sizeof *writers);
-    bool good = writers != NULL;
-    for (const struct log_event *e = log->facts; good && e < log->events_end; e++) {
+    for (const struct log_event *e = log->facts; e < log->events_end; e++) {
         name_id *writer = &writers[log->segments[e->segment].file];
         *writer = *writer == 0 || *writer == e->who ? e->who : SEVERAL;
     }
-    for (uint32_t i = 0; good && i < log->file_count; i++)
+    for (uint32_t i = 0; i < log->file_count; i++)
         if (writers[i] != SEVERAL && log->files[i].end <= log->end)
-            good = add(all, (struct sighting){log->files[i].end, .file = i, .member = writers[i],
-                                              .kind = SEEN_TRACE});
-    return good;
+            add(all, (struct sighting){log->files[i].end, .file = i, .member = writers[i],
+                                       .kind = SEEN_TRACE});
 }
 
 static int by_member_and_time(const void *left, const void *right)
@@ -127,20 +126,19 @@ static int by_member_and_time(const void *left, const void *right)
     return a->file != b->file ? (int) a->file - (int) b->file : a->kind - b->kind;
 }
 
-bool sightings_find(struct sightings *all, const struct log_events *log)
+void sightings_find(struct sightings *all, const struct log_events *log)
 {
     struct reporter *reporters = arena_array(log->arena, log->member_count + 1, sizeof *reporters);
     all->count = 0;
-    bool good = reporters != NULL && array_make_room(NULL, &all->list, 0, sizeof *all->list);
-    for (const struct log_event *e = log->facts; good && e < log->events; e++)
+    array_make_room(NULL, &all->list, 0, sizeof *all->list);
+    for (const struct log_event *e = log->facts; e < log->events; e++)
         if (e->kind == LINE_ID)
-            good = add_id(all, log, e, &reporters[e->who]);
-    for (const struct log_event *e = log->events; good && e < log->events_end; e++)
-        good = add_event(all, log, e, &reporters[e->who]);
-    for (uint32_t i = 0; good && i < log->remarks.count; i++)
-        good = log->remarks.list[i].only_quoted || add_remark(all, &log->remarks.list[i]);
-    if (!good || !add_file_ends(all, log))
-        return false;
+            add_id(all, log, e, &reporters[e->who]);
+    for (const struct log_event *e = log->events; e < log->events_end; e++)
+        add_event(all, log, e, &reporters[e->who]);
+    for (uint32_t i = 0; i < log->remarks.count; i++)
+        if (!log->remarks.list[i].only_quoted)
+            add_remark(all, &log->remarks.list[i]);
+    add_file_ends(all, log);
     qsort(all->list, all->count, sizeof *all->list, by_member_and_time);
-    return true;
 }

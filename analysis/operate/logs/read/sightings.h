@@ -38,7 +38,7 @@ struct sightings {
     uint32_t count;
 };
 
-/* Set `first` and `last` before. A further call replaces the list. False: memory is out. */
-bool sightings_find(struct sightings *all, const struct log_events *log);
+/* Set `first` and `last` before. A further call replaces the list. */
+void sightings_find(struct sightings *all, const struct log_events *log);
 
 #endif

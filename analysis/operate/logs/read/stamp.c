@@ -1,5 +1,6 @@
 #include "analysis/operate/logs/read/stamp.h"
 
+#include <errno.h>
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -7,6 +8,7 @@
 #include <strings.h>
 #include <time.h>
 
+#include "analysis/base/memory.h"
 #include "scenarios/language/text/ascii.h"
 
 /* Y, M, D: digits. b: the name of a month. d: a day of one or two digits. c: the time of day.
@@ -348,11 +350,16 @@ bool calendar_set_zone(struct calendar *c, const char *zone)
     const char *folder = getenv("TZDIR");
     (void) snprintf(path, sizeof path, "%s/%s", folder != NULL ? folder : "/usr/share/zoneinfo",
                     zone);
-    FILE *file = strchr(zone, '.') == NULL && *zone != '/' ? fopen(path, "rb") : NULL;
-    if (file == NULL)
+    if (strchr(zone, '.') != NULL || *zone == '/')
         return false;
-    c->named_zone = fread(magic, 1, 4, file) == 4 && memcmp(magic, "TZif", 4) == 0
-                    && setenv("TZ", zone, 1) == 0;
+    FILE *file = fopen(path, "rb");
+    if (file == NULL) {
+        (void) memory_check_error(errno);
+        return false;
+    }
+    c->named_zone = fread(magic, 1, 4, file) == 4 && memcmp(magic, "TZif", 4) == 0;
+    if (c->named_zone && setenv("TZ", zone, 1) != 0)
+        memory_is_out();
     (void) fclose(file);
     tzset();
     return c->named_zone;

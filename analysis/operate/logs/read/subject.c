@@ -1,7 +1,6 @@
 /* Chooses one system and one election group, and drops the events of all others. */
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/operate/logs/read/log.h"
 
 /* ---- The system ------------------------------------------------------------------------------ */
@@ -132,8 +131,6 @@ static bool keep_system(struct log_events *log)
 {
     const uint32_t bit = log_system_bit(log);
     uint32_t *signs = arena_array(log->arena, log->segment_count + 1, sizeof *signs), kept = 0;
-    if (signs == NULL)
-        return false;
     for (const struct log_event *e = log->list; e < log->list + log->count; e++) {
         const uint32_t systems = log_pattern(log, e)->systems;
         if (e->kind == LINE_NAMES && (systems & (systems - 1)) == 0)
@@ -158,13 +155,11 @@ static bool keep_system(struct log_events *log)
 
 /* ---- One of several elections ---------------------------------------------------------------- */
 
-static bool keep_group(struct log_events *log, name_id group)
+static void keep_group(struct log_events *log, name_id group)
 {
     enum { OURS = 1, OTHERS = 2 };
     uint8_t *seen = arena_take(log->arena, log->segment_count + 1);
     uint32_t kept = 0;
-    if (seen == NULL)
-        return false;
     for (const struct log_event *e = log->list; e < log->list + log->count; e++)
         if (e->parts[PART_GROUP] != 0)
             seen[e->segment] |= e->parts[PART_GROUP] == group ? OURS : OTHERS;
@@ -175,15 +170,12 @@ static bool keep_group(struct log_events *log, name_id group)
             log->list[kept++] = *e;
     }
     log->count = kept;
-    return true;
 }
 
 static bool choose_group(struct log_events *log, const char *wanted)
 {
     uint32_t *weights = arena_array(log->arena, log->name_count + 1, sizeof *weights), best = 0;
     struct listing groups = {0};
-    if (weights == NULL)
-        return false;
     for (const struct log_event *e = log->list; e < log->list + log->count; e++)
         weights[e->parts[PART_GROUP]]
             += e->kind == LINE_LEADS || e->kind == LINE_ANNOUNCES ? 1000 : 1;
@@ -203,7 +195,8 @@ static bool choose_group(struct log_events *log, const char *wanted)
     if (wanted == NULL && groups.count > 1)
         log_note(log, "This timeline is about %s. Choose with --name from %u elections: %s.",
                  log->group, groups.count, groups.text);
-    return keep_group(log, (name_id) best);
+    keep_group(log, (name_id) best);
+    return true;
 }
 
 bool subject_choose(struct log_events *log, const char *group)

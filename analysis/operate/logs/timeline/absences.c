@@ -87,9 +87,8 @@ const struct quorum_loss *quorum_loss_in(const struct log_timeline *t, const str
     const sim_ns first = later(period_certain_from(t, p), t->log->begin);
     for (sim_ns at = first; at <= last; at = next_change(t, at)) {
         v = count_at(t, at);
-        struct quorum_loss *kept
-            = lacks_majority(t, &v) ? arena_take(t->log->arena, sizeof v) : NULL;
-        if (kept != NULL) {
+        if (lacks_majority(t, &v)) {
+            struct quorum_loss *kept = arena_take(t->log->arena, sizeof v);
             *kept = v;
             return kept;
         }

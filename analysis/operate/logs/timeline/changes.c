@@ -288,7 +288,7 @@ static bool most_stay(const struct log_timeline *t)
 {
     const struct presence *all = presences_until(t->log, t->log->end);
     uint32_t count = 0;
-    for (uint32_t m = 1; all != NULL && m <= t->log->member_count; m++)
+    for (uint32_t m = 1; m <= t->log->member_count; m++)
         count += all[m].is_in && !stays_away(t->log, &t->histories->of[m]);
     return t->log->needs_majority && count >= t->log->majority;
 }
@@ -300,7 +300,7 @@ static bool stays_isolated(const struct log_timeline *t, const struct leadership
     if (old->cause != LOG_CAUSE_QUORUM || old->predecessor != member || old->member == member)
         return false;
     const struct presence *all = presences_until(t->log, t->log->end);
-    return all != NULL && all[member].joined < old->at;
+    return all[member].joined < old->at;
 }
 
 /* Whether the leader's log shows that it still ran when a member lost it. An earlier line also

@@ -459,7 +459,7 @@ static bool has_follower(const struct leadership *c)
     return e != NULL && e->who != c->member;
 }
 
-bool leaderships_find(struct log_timeline *t)
+void leaderships_find(struct log_timeline *t)
 {
     const struct log_events *log = t->log;
     size_t room = 3;
@@ -468,8 +468,6 @@ bool leaderships_find(struct log_timeline *t)
     struct walk w
         = {t, log, .states = arena_array(log->arena, log->member_count + 1, sizeof *w.states)};
     struct leadership *kept = arena_array(log->arena, room, sizeof *kept);
-    if (w.states == NULL || kept == NULL)
-        return false;
     t->leaderships = t->ending = kept;
     for (const struct log_event *e = log->events; e < log->events_end && !log->is_excerpt; e++)
         take_event(&w, e);
@@ -489,5 +487,4 @@ bool leaderships_find(struct log_timeline *t)
         c->old = c > t->leaderships ? c - 1 : NULL;
         c->noticed = c->vacant = c->started = TIME_NONE;
     }
-    return true;
 }

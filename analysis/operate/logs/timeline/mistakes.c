@@ -228,8 +228,9 @@ static void inquire(struct log_timeline *t, const struct period *p)
         q = (struct inquiry){t, t->log, .from = p->from, .to = p->to, .is_open = p->open};
     q.is_long = q.to - q.from >= failover_time_max(t);
     q.before_end = q.is_open ? q.to : q.to - TRANSIENT;
-    if (t->has_mistake || (q.members = presences_until(t->log, q.before_end)) == NULL)
+    if (t->has_mistake)
         return;
+    q.members = presences_until(t->log, q.before_end);
     if (has_two) {
         BLAME(rival_error);
     } else if (p == NULL) {

@@ -9,10 +9,10 @@
 #define HANDOVER (2 * SECOND)          /* a new leader contacts the old one within this time */
 #define NEAR (10 * SECOND)             /* the longest time between an error and its effect */
 
-/* The parts of log_timeline_make(), in their order. Without memory, the arena fails. */
-bool leaderships_find(struct log_timeline *t);
+/* The parts of log_timeline_make(), in their order. */
+void leaderships_find(struct log_timeline *t);
 void changes_explain(struct log_timeline *t);
-bool timing_find(struct log_timeline *t);
+void timing_find(struct log_timeline *t);
 void overlaps_find(struct log_timeline *t);
 void outages_estimate(struct log_timeline *t);
 void periods_find(struct log_timeline *t);

@@ -54,8 +54,7 @@ void quotes_choose(struct log_timeline *t)
     const struct log_remark **near = arena_array(t->log->arena, count, sizeof(struct log_remark *));
     const sim_ns reach = t->system->max_gap;
     bool has_problem = false;
-    if (near == NULL || (t->is_quoted = arena_take(t->log->arena, count)) == NULL)
-        return;
+    t->is_quoted = arena_take(t->log->arena, count);
     for (struct period *p = t->periods; p < t->periods + t->period_count; p++) {
         const bool is_change = p->kind == PERIOD_OF_CHANGE && is_leader_change(p->leadership);
         if (!is_change && !period_is_remarkable(p))

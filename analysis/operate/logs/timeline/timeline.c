@@ -39,7 +39,7 @@ const char *timeline_setting(const struct log_timeline *t, const char *name)
 
 void period_add(struct log_timeline *t, struct period p)
 {
-    t->log->arena->failed |= !ARRAY_APPEND(NULL, t->periods, t->period_count, p);
+    ARRAY_APPEND(NULL, t->periods, t->period_count, p);
 }
 
 void cite(struct evidence *evidence, const struct log_event *e)
@@ -62,7 +62,7 @@ static bool read_config(struct log_timeline *t, const struct logs_request *reque
     struct cluster_request wanted = {request->configs, .file_count = request->config_count};
     wanted.system = request->system != NULL ? request->system : log_system_name(t->log);
     t->config = cluster_read(&wanted, wrong, notes);
-    if (t->config == NULL && !wrong->out_of_memory) {
+    if (t->config == NULL) {
         diagnostics_clear(wrong);
         /* The timeouts do not depend on it. */
         wanted.nodes = t->log->candidates > 3 ? t->log->candidates : 3;
@@ -70,7 +70,7 @@ static bool read_config(struct log_timeline *t, const struct logs_request *reque
     }
     if (t->config != NULL)
         t->configured = cluster_mistakes(t->config, PLACES_SHORT);
-    return t->config != NULL && !t->config->arena.failed;
+    return t->config != NULL;
 }
 
 static bool lacks_logs(const struct log_timeline *t)
@@ -104,13 +104,13 @@ bool log_timeline_make(struct log_timeline *t, const struct log_events *log,
     if (request->config_count > 0 && !read_config(t, request, wrong))
         return false;
     /* Loops add the count to the list, which C forbids for NULL even with 0. */
-    if (!array_make_room(NULL, &t->periods, 0, sizeof *t->periods) || !leaderships_find(t))
-        return false;
+    array_make_room(NULL, &t->periods, 0, sizeof *t->periods);
+    leaderships_find(t);
     if (!log->is_excerpt)
         changes_explain(t);
     t->partial = lacks_logs(t);
-    if (log->system->system.name != NULL && !timing_find(t))
-        return false;
+    if (log->system->system.name != NULL)
+        timing_find(t);
     if (!log->is_excerpt) {
         t->ends_after_gap = ends_after_gap(t);
         overlaps_find(t);
@@ -122,7 +122,7 @@ bool log_timeline_make(struct log_timeline *t, const struct log_events *log,
     mistakes_find_in_logs(t);
     findings_collect(t);
     quotes_choose(t);
-    return !log->arena->failed;
+    return true;
 }
 
 void log_timeline_close(struct log_timeline *t)

@@ -191,8 +191,8 @@ struct log_timeline {
     bool *is_quoted;             /* for each remark */
 };
 
-/* Builds the timeline in the log's arena. False: `wrong` has the errors of --config, or memory is
- * out. Call log_timeline_close() in any case; it also takes a zeroed timeline. */
+/* Builds the timeline in the log's arena. False: `wrong` has the errors of --config.
+ * Call log_timeline_close() in any case; it also takes a zeroed timeline. */
 bool log_timeline_make(struct log_timeline *t, const struct log_events *log,
                        const struct histories *histories, const struct logs_request *request,
                        struct diagnostics *wrong);

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/builder.h"
 #include "analysis/operate/import/cluster.h"
 #include "analysis/operate/logs/timeline/parts.h"
 #include "scenarios/language/systems/formula.h"
@@ -49,8 +48,7 @@ static void collect_lines(const struct log_timeline *t, struct known *k)
 {
     for (const struct log_event *e = t->log->facts; e < t->log->events; e++)
         if (e->kind == LINE_SETTING && strcmp(log_pattern(t->log, e)->setting, k->name) == 0)
-            (void) ARRAY_APPEND(t->log->arena, k->logged, k->logged_count,
-                                e); /* or arena->failed */
+            ARRAY_APPEND(t->log->arena, k->logged, k->logged_count, e);
 }
 
 static void collect(struct settings *all, const struct cluster *cluster)
@@ -248,13 +246,11 @@ struct timeouts timing_at(const struct log_timeline *t, name_id member, name_id 
 
 /* ---- The whole timeline ---------------------------------------------------------------------- */
 
-bool timing_find(struct log_timeline *t)
+void timing_find(struct log_timeline *t)
 {
     const struct log_system *system = t->system;
     struct timing *timing = &t->timing;
     struct settings *all = timing->settings = arena_take(t->log->arena, sizeof *all);
-    if (all == NULL)
-        return false;
     all->timeline = t;
     collect(all, t->config);
     (void) evaluate(all, system->timeout, 0);
@@ -270,5 +266,4 @@ bool timing_find(struct log_timeline *t)
     }
     timing->timeout = evaluate(all, system->timeout, 0);
     timing->fenced = evaluate(all, system->fence, 0) > 0;
-    return true;
 }
