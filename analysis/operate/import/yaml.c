@@ -44,8 +44,6 @@ static const char *text_of(struct builder *t, struct fy_token *token)
     if (token == NULL)
         return NULL;
     const char *text = token_text(token, &length);
-    if (text == NULL)
-        memory_is_out();
     return arena_text(t->arena, text, length);
 }
 
