@@ -197,8 +197,7 @@ static bool add_alert(struct report *r, struct grid *g, const struct alert *aler
     watch.raised = arena_array(&r->arena, r->groups.count, sizeof *watch.raised);
     sim_assert(alert->metric == NULL
                || metric_find(alert->metric, strlen(alert->metric)) < metric_count());
-    if (watch.raised == NULL
-        || !(alert->metric == NULL ? judge_elections(r, &watch) : judge_values(r, &watch)))
+    if (!(alert->metric == NULL ? judge_elections(r, &watch) : judge_values(r, &watch)))
         return false;
     add_row(r, g, &watch);
     return !r->failure->set;

@@ -180,15 +180,13 @@ static void write_reason(struct report *r, const struct verdict *v)
 
 /* Of too many variants, keeps the first one, the one with the worst run, and the best ones. Those
  * that pass their checks are better than all others. */
-static bool choose_variants(struct report *r, const struct verdict *v)
+static void choose_variants(struct report *r, const struct verdict *v)
 {
     const uint32_t count = r->groups.count;
     if (count <= REPORT_VARIANTS_MAX)
-        return true;
+        return;
     bool *chosen = arena_array(&r->arena, count, sizeof *chosen);
     uint32_t *by_rank = arena_array(&r->arena, count, sizeof *by_rank);
-    if (chosen == NULL || by_rank == NULL)
-        return false;
     for (uint32_t i = 0; i < count; i++)
         by_rank[v->facts[i].rank] = i;
     uint32_t room = REPORT_VARIANTS_MAX - 2;
@@ -204,7 +202,6 @@ static bool choose_variants(struct report *r, const struct verdict *v)
     for (uint32_t i = 0; i < count; i++)
         if (chosen[i])
             r->causes.rows[r->causes.count++] = r->causes.rows[i];
-    return true;
 }
 
 static void write_summary_row(FILE *out, const struct problem_row *row)
@@ -311,9 +308,8 @@ static bool write_lanes_and_table(struct report *r, const struct verdict *v)
 static bool write_verdict(struct report *r)
 {
     struct verdict *v = arena_array(&r->arena, 1, sizeof *v);
-    if (v == NULL
-        || !verdict_judge(r->database, &r->groups, &r->source->contenders,
-                          &(struct verdict_question){.view = r->view}, &r->arena, v, r->failure))
+    if (!verdict_judge(r->database, &r->groups, &r->source->contenders,
+                       &(struct verdict_question){.view = r->view}, &r->arena, v, r->failure))
         return false;
     r->problems = v->problems;
     r->sums = v->sums;
@@ -323,9 +319,9 @@ static bool write_verdict(struct report *r)
     for (uint32_t i = 0; i < r->groups.count; i++)
         if (objectives_worst(&v->checks.objectives[i]) > r->objectives)
             r->objectives = objectives_worst(&v->checks.objectives[i]);
-    if (!election_causes_read(r->database, &v->ends.complete, &r->arena, &r->causes, r->failure)
-        || !choose_variants(r, v))
+    if (!election_causes_read(r->database, &v->ends.complete, &r->arena, &r->causes, r->failure))
         return false;
+    choose_variants(r, v);
     write_title(r);
     write_sentence(r, v);
     if (!write_lanes_and_table(r, v))

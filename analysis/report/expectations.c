@@ -40,7 +40,8 @@ static struct expected *find(struct expectations *e, const char *text, int64_t r
            .run = run,
            .outcomes = arena_array(arena, e->report->groups.count, sizeof *new.outcomes)};
     e->last = e->count;
-    return !arena->failed && ARRAY_APPEND(arena, e->all, e->count, new) ? &e->all[e->last] : NULL;
+    ARRAY_APPEND(arena, e->all, e->count, new);
+    return &e->all[e->last];
 }
 
 static void take(struct expectations *e, const struct stored_expectation *row)
@@ -49,8 +50,6 @@ static void take(struct expectations *e, const struct stored_expectation *row)
     if (group == GROUP_NONE)
         return;
     struct expected *expected = find(e, row->text, row->run);
-    if (expected == NULL)
-        return;
     struct outcome *o = &expected->outcomes[group];
     if (row->passed) {
         o->passed++;
@@ -71,7 +70,9 @@ static void read_scenario(struct expectations *e, int64_t run)
 {
     struct loaded_run stored;
     enum exit_status loaded = load_stored(e->report->path, run, &stored);
-    e->report->arena.failed |= loaded == EXIT_MACHINE;
+    if (loaded == EXIT_MACHINE)
+        (void) failure_set(e->report->failure, "%s: a stored scenario could not be read",
+                           e->report->path);
     for (uint32_t i = 0; loaded == EXIT_WELL && i < stored.scenario->expectation_count; i++)
         for (unsigned k = 0; k < e->count; k++)
             if (strcmp(stored.scenario->expectations[i].text, e->all[k].text) == 0) {
@@ -153,9 +154,9 @@ bool report_expectations(struct report *r)
     struct expectations e = {.report = r};
     struct stored_expectation row;
     struct selection rows = select_expectations(r->database, &row, r->failure);
-    while (!r->arena.failed && selection_next(&rows))
+    while (selection_next(&rows))
         take(&e, &row);
-    if (!selection_close(&rows) || r->arena.failed)
+    if (!selection_close(&rows))
         return false;
     if (e.count == 0)
         return true;

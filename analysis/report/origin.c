@@ -43,17 +43,15 @@ static bool write_variants(struct report *r)
 #define HASHES_MAX 1000
 
 /* Writes each scenario of the variants once. */
-static bool write_scenarios(struct report *r)
+static void write_scenarios(struct report *r)
 {
     struct distinct written = {0};
     size_t size = 0, left_out = 0;
-    bool good = true;
-    for (uint32_t i = 0; good && i < r->groups.count; i++) {
+    for (uint32_t i = 0; i < r->groups.count; i++) {
         const char *const *texts = r->groups.groups[i].texts;
         const char *const scenario[] = {texts[GROUP_SCENARIO_TEXT], texts[GROUP_SCENARIO]};
         struct distinct_text *entry = distinct_entry(&written, scenario, sizeof scenario);
-        good = entry != NULL || failure_set(r->failure, "out of memory");
-        if (!good || entry->value++ > 0)
+        if (entry->value++ > 0)
             continue;
         size += strlen(scenario[0]);
         if (i > 0 && size > SCENARIO_BYTES_MAX)
@@ -68,7 +66,6 @@ static bool write_scenarios(struct report *r)
     if (left_out > 0)
         fprintf(r->out, "<p class=\"note\">%zu more scenarios are only in the database.</p>\n",
                 left_out);
-    return good;
 }
 
 bool report_origin(struct report *r)
@@ -80,8 +77,9 @@ bool report_origin(struct report *r)
     fputs(" repeats the first run and compares its trace hash, elections and metrics with this "
           "database. <code>conclave report</code> generates this report again.</p>\n",
           out);
-    if (!write_variants(r) || !write_scenarios(r))
+    if (!write_variants(r))
         return false;
+    write_scenarios(r);
     fputs("<details><summary>Trace hashes: run, seed, hash</summary>\n<pre tabindex=\"0\">", out);
     struct listed_run run;
     struct selection runs = select_runs(r->database, &run, r->failure);

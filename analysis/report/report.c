@@ -121,10 +121,10 @@ static int by_seed(const void *seed, const void *run)
 }
 
 /* Reads the times for report_writer_time(). */
-static bool report_read_writer_times(struct report *r)
+static void report_read_writer_times(struct report *r)
 {
     struct writer_time *times = arena_array(&r->arena, r->groups.run_count, sizeof *times);
-    for (size_t i = 0; times != NULL && i < r->groups.run_count; i++) {
+    for (size_t i = 0; i < r->groups.run_count; i++) {
         const struct grouped_run *run = &r->groups.runs[i];
         const struct contender *c = &r->source->contenders.all[run->group];
         const struct scores *found
@@ -133,7 +133,6 @@ static bool report_read_writer_times(struct report *r)
     }
     r->writer_times = times;
     r->writer_time_count = r->groups.run_count;
-    return times != NULL;
 }
 
 static int by_run(const void *run, const void *time)
@@ -214,16 +213,13 @@ static bool read_few(struct report *r, struct few *few)
     if (r->shown == NULL)
         return true;
     const char **names = arena_array(&r->arena, (size_t) r->groups.count + 1, sizeof *names);
-    if (names == NULL)
-        return false;
     for (uint32_t i = 0, count = 0; i < r->groups.count; i++)
         if (r->shown[i])
             names[count++] = r->groups.groups[i].name;
     if (!groups_read(r->database, names, &few->groups, r->failure))
         return false;
     few->problems = arena_array(&r->arena, few->groups.count, sizeof *few->problems);
-    if (few->problems == NULL
-        || !plot_source_read(r->database, &few->groups, false, &few->source, r->failure))
+    if (!plot_source_read(r->database, &few->groups, false, &few->source, r->failure))
         return false;
     for (uint32_t i = 0; i < few->groups.count; i++)
         few->problems[i] = few->source.contenders.all[i].problems;
@@ -270,7 +266,9 @@ static bool report_simulated(struct report *r)
     r->shown_source = r->source = &source;
     bool good = kept_values_read(r->database, r->failure)
                 && plot_source_read(r->database, &all, false, &source, r->failure);
-    good = good && report_read_writer_times(r) && report_answer(r) && read_few(r, &few);
+    if (good)
+        report_read_writer_times(r);
+    good = good && report_answer(r) && read_few(r, &few);
     for (size_t i = 0; good && i < sizeof sections / sizeof *sections; i++)
         good = write_section(r, sections[i].write, sections[i].of_all ? NULL : &few);
     r->shown_source = r->source = NULL;
@@ -283,8 +281,7 @@ static bool report_simulated(struct report *r)
 bool report_write(struct report *r)
 {
     const bool observed = database_is_observed(r->database);
-    bool good = write_head(r) && (observed ? report_observed(r) : report_simulated(r));
-    good = arena_check(&r->arena, r->failure) && good;
+    const bool good = write_head(r) && (observed ? report_observed(r) : report_simulated(r));
     arena_free(&r->arena);
     if (!good || r->failure->set)
         return false;

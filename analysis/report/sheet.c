@@ -81,7 +81,7 @@ void sheet_add_name(struct sheet *sheet, const char *path)
         const size_t length = strcspn(path, "/");
         const char *part = arena_format(sheet->arena, "%.*s", (int) length, path);
         if (strchr(part, '`') != NULL)
-            (void) ARRAY_APPEND(sheet->arena, sheet->names, sheet->name_count, part);
+            ARRAY_APPEND(sheet->arena, sheet->names, sheet->name_count, part);
         path += length;
     }
 }

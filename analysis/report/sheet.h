@@ -1,5 +1,5 @@
 /* A document that comes out as a self-contained web page or as Markdown. Its texts may hold users'
- * text: both forms escape it. Without memory, the arena fails. */
+ * text: both forms escape it. */
 #ifndef CONCLAVE_REPORT_SHEET_H
 #define CONCLAVE_REPORT_SHEET_H
 

@@ -57,19 +57,17 @@ static const struct column columns[COLUMN_COUNT] = {
 };
 
 /* Replaces the metric by the problem, so that the table agrees with the sentences. */
-static bool leave_out_handovers(struct report *r, struct table *t)
+static void leave_out_handovers(struct report *r, struct table *t)
 {
     for (size_t i = 0; i < t->count; i++) {
         struct table_row *row = &t->rows[i];
         for (size_t k = 0; k < row->count; k++)
             row->values[k].value = report_writer_time(r, row->values[k].run);
-        if (!table_row_measure(row, t->metric, t->z))
-            return false;
+        table_row_measure(row, t->metric, t->z);
         row->estimate = row->figure.estimate.value;
         row->low = row->figure.estimate.low;
         row->high = row->figure.estimate.high;
     }
-    return true;
 }
 
 /* Without a workload, `stale_writes` is 0 even during split brain. The table then has no value. */
@@ -86,20 +84,17 @@ static bool leave_out_unwritten(struct report *r, struct table *stale)
     return good;
 }
 
-static bool count_untested(struct report *r, struct column_tables *tables)
+static void count_untested(struct report *r, struct column_tables *tables)
 {
     const struct run_groups *groups = &r->groups;
     const struct plot_runs *runs = &r->shown_source->runs;
     tables->untested = arena_array(&r->arena, groups->count, sizeof *tables->untested);
-    if (tables->untested == NULL)
-        return false;
     for (unsigned i = 0; i < runs->count; i++)
         tables->untested[runs->runs[i].group] += runs->runs[i].untested;
     tables->usual_untested = 1;
     for (uint32_t i = 0; i < groups->count; i++)
         tables->usual_untested = fmin(
             tables->usual_untested, (double) tables->untested[i] / (double) groups->groups[i].runs);
-    return true;
 }
 
 /* False: the report has failed. Free the tables in any case. */
@@ -107,14 +102,14 @@ static bool columns_read(struct report *r, struct column_tables *tables)
 {
     *tables = (struct column_tables){.problems = r->problems, .checks = r->checks};
     struct early_ends ends;
-    bool good = count_untested(r, tables)
-                && early_ends_read(r->database, &r->groups, &r->arena, &ends, r->failure);
+    count_untested(r, tables);
+    bool good = early_ends_read(r->database, &r->groups, &r->arena, &ends, r->failure);
     for (size_t i = 0; good && i < COLUMN_COUNT; i++) {
         const uint32_t metric = metric_find(columns[i].metric, strlen(columns[i].metric));
         good = table_read(r->database, &metric_infos[metric], &ends.complete, &tables->of[i],
                           r->failure);
         if (good && strcmp(columns[i].metric, "effective_split_brain_time") == 0)
-            good = leave_out_handovers(r, &tables->of[i]);
+            leave_out_handovers(r, &tables->of[i]);
         if (good && strcmp(columns[i].metric, "stale_writes") == 0)
             good = leave_out_unwritten(r, &tables->of[i]);
         if (good)

@@ -28,7 +28,7 @@ static void add_metric(struct distributions *d, const struct metric_info *metric
         if (d->all[i].metric == metric && d->all[i].is_asked)
             return;
     const struct summed_metric new = {metric, .is_asked = is_asked};
-    (void) ARRAY_APPEND(d->arena, d->all, d->count, new);
+    ARRAY_APPEND(d->arena, d->all, d->count, new);
 }
 
 /* Whether every line shows this statistic. */
@@ -68,7 +68,7 @@ void distributions_add(struct distributions *d, const struct run_record *record)
     for (uint32_t i = 0; i < record->result.work_period_count; i++)
         d->has_idle_leaders |= record->result.work_periods[i].state != WORK_WIND_DOWN;
     for (struct summed_metric *one = d->all; one < d->all + d->count; one++)
-        d->arena->failed |= !table_row_add(&one->row, one->metric, record, (int64_t) d->runs);
+        table_row_add(&one->row, one->metric, record, (int64_t) d->runs);
 }
 
 /* "247 failovers in 500 runs" */
@@ -121,13 +121,13 @@ const struct problem_row *distributions_rows(struct distributions *d, size_t *co
     for (size_t i = 0; i < d->count; i++) {
         struct summed_metric *one = &d->all[i];
         const struct table table = {one->metric, metric_estimate(one->metric), .z = Z_FIXED};
-        d->arena->failed |= !table_row_compute(&table, &one->row);
+        table_row_compute(&table, &one->row);
         if (!one->is_asked && one->row.count == 0)
             continue;
         const char *family = arena_format(d->arena, "%s", label_of_family(one->metric).text);
         const struct problem_row row
             = {.label = one->is_asked ? one->metric->name : family, .text = text_of(d, one)};
-        (void) ARRAY_APPEND(d->arena, rows, added, row);
+        ARRAY_APPEND(d->arena, rows, added, row);
     }
     *count = added;
     return rows;

@@ -110,10 +110,10 @@ static void judge_objectives(const struct run_sums *sums, struct judge_style sty
     for (size_t i = 0; i < c->objectives.count; i++) {
         const struct objective_verdict *v = &c->objectives.all[i];
         if (v->result == OBJECTIVE_FAIL)
-            (void) ARRAY_APPEND(arena, c->goals, c->goal_count,
-                                failed_objective(arena, sums->scenario, v));
+            ARRAY_APPEND(arena, c->goals, c->goal_count,
+                         failed_objective(arena, sums->scenario, v));
         else
-            (void) ARRAY_APPEND(arena, others.all, others.count, *v);
+            ARRAY_APPEND(arena, others.all, others.count, *v);
     }
     const enum objective_result worst = objectives_worst(&c->objectives);
     const bool strict = sums->request->strict;
@@ -196,8 +196,6 @@ bool judge_case(struct run_sums *sums, struct judge_style style, struct suite_ca
     struct arena *arena = sums->arena;
     const struct scenario *scenario = sums->scenario;
     struct tally *tallies = arena_array(arena, scenario->expectation_count, sizeof *tallies);
-    if (!arena_check(arena, failure))
-        return false;
     add_failed_runs(&sums->failed, c);
     if (!excuse_open_outages(sums))
         add_failed_runs(&sums->cut_off, c);
@@ -207,7 +205,7 @@ bool judge_case(struct run_sums *sums, struct judge_style style, struct suite_ca
         if (!own->has_worst)
             continue;
         failed_goal_count(arena, &own->tally, &own->worst);
-        (void) ARRAY_APPEND(arena, c->goals, c->goal_count, own->worst);
+        ARRAY_APPEND(arena, c->goals, c->goal_count, own->worst);
     }
     judge_gaps(sums, tallies, c);
     judge_objectives(sums, style, c);
@@ -232,5 +230,5 @@ bool judge_case(struct run_sums *sums, struct judge_style style, struct suite_ca
         return false;
     if (sums->tests.count > 0)
         make_tests(sums, tallies, c);
-    return arena_check(arena, failure);
+    return true;
 }

@@ -4,7 +4,6 @@
 #include <sys/stat.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/builder.h"
 #include "analysis/base/output.h"
 #include "analysis/base/progress.h"
 #include "analysis/base/text.h"
@@ -120,12 +119,12 @@ static bool describe_failures(const struct judged_run *run, struct junit *tests,
             continue;
         struct failed_goal goal = failed_expectation(run->arena, s, i, record->result.seed);
         failed_goal_measure(run->arena, record, &goal);
-        (void) ARRAY_APPEND(run->arena, goals, count, goal);
+        ARRAY_APPEND(run->arena, goals, count, goal);
     }
     for (size_t i = 0; i < run->verdicts.count; i++)
         if (run->verdicts.all[i].result == OBJECTIVE_FAIL)
-            (void) ARRAY_APPEND(run->arena, goals, count,
-                                failed_objective(run->arena, s, &run->verdicts.all[i]));
+            ARRAY_APPEND(run->arena, goals, count,
+                         failed_objective(run->arena, s, &run->verdicts.all[i]));
     for (size_t i = 0; i < count; i++) {
         if (i < FAILED_GOALS_EXPLAINED
             && !failed_goal_explain(run->arena, record, &goals[i], failure))
@@ -150,25 +149,23 @@ static bool write_junit(const struct run_request *request, const struct judged_r
                                               .skipped = DROPPED_RUNS, .command = command});
     if (passes(request, run))
         caveats_describe(&tests, untested_any(&untested) ? 1 : 0, caveats_of_run(run));
-    if (!describe_failures(run, &tests, failure) || !arena_check(run->arena, failure)
-        || !output_open(out, request->junit, failure))
+    if (!describe_failures(run, &tests, failure) || !output_open(out, request->junit, failure))
         return false;
     junit_write(&tests, run->record->scenario->title, out->file);
     return output_flush(out, failure);
 }
 
-static bool print_json(const struct run_request *request, const struct judged_run *run)
+static void print_json(const struct run_request *request, const struct judged_run *run)
 {
     struct json j = {.out = stdout};
     json_begin(&j, NULL, '{');
-    const bool whole = summary_put_json(&j, run->record, run->endings, passes(request, run));
+    summary_put_json(&j, run->record, run->endings, passes(request, run));
     if (run->verdicts.count > 0)
         objectives_put(&j, &run->verdicts);
     if (drops_runs(request, run->record->scenario))
         json_bool(&j, "runs_dropped", true);
     stored_repeat_put_json(&j, run->record->scenario);
     json_end(&j, '}');
-    return whole;
 }
 
 static void print_objectives(const struct run_request *request, const struct judged_run *run)
@@ -183,20 +180,19 @@ static void print_objectives(const struct run_request *request, const struct jud
                      OBJECTIVE_PASS);
 }
 
-/* False: out of memory. */
-static bool tell(const struct run_request *request, const struct judged_run *run, int64_t id)
+static void tell(const struct run_request *request, const struct judged_run *run, int64_t id)
 {
-    bool json = request->json, quiet = request->quiet, whole = true;
+    bool json = request->json, quiet = request->quiet;
     if (run->stored != NULL)
         stored_repeat_warn(json || quiet ? text_err() : text_out(), run->stored, "\n");
     if (json)
-        whole = print_json(request, run);
+        print_json(request, run);
     else if (quiet)
         summary_print_failures(run->record, text_err());
     else if (request->all)
-        whole = summary_print(run->record, run->endings, text_has_colours(), text_out());
+        summary_print(run->record, run->endings, text_has_colours(), text_out());
     else
-        whole = summary_print_brief(run->record, run->endings, text_has_colours(), text_out());
+        summary_print_brief(run->record, run->endings, text_has_colours(), text_out());
     if (!json && run->verdicts.count > 0)
         print_objectives(request, run);
     if (!json && quiet && passes(request, run))
@@ -210,7 +206,6 @@ static bool tell(const struct run_request *request, const struct judged_run *run
         text_printf("\nThis run uses none of the %u variants. --variant NAME runs one, and "
                     "`conclave sweep` compares them.\n",
                     run->other_variants);
-    return whole && !run->arena->failed;
 }
 
 /* The summary, or the list of failures, has named the misses. */
@@ -234,14 +229,13 @@ static bool write_all(const struct run_request *request, const struct judged_run
     return output_close(&junit, written, failure) && written;
 }
 
-static bool judge_objectives(struct judged_run *run, struct failure *failure)
+static void judge_objectives(struct judged_run *run)
 {
     struct objective_runs runs
         = {.objectives = scenario_objectives(run->arena, run->record->scenario)};
     objective_runs_add(&runs, run->record);
     run->verdicts = objectives_judge(run->arena, &runs);
     objective_runs_free(&runs);
-    return arena_check(run->arena, failure);
 }
 
 static enum exit_status finish(const struct run_request *request, struct judged_run *run,
@@ -265,19 +259,18 @@ static enum exit_status finish(const struct run_request *request, struct judged_
         = request->json || request->db != NULL || request->junit != NULL || !request->quiet;
     const bool needs_prognosis
         = shows_problems || scenario_objectives(run->arena, record->scenario).count > 0;
-    if ((needs_prognosis && !run_find_prognosis(record, &failure))
-        || !judge_objectives(run, &failure))
+    if (needs_prognosis && !run_find_prognosis(record, &failure))
         return cli_fail_with(&failure);
+    judge_objectives(run);
     if (!write_all(request, run, trace, &id, &failure)) {
         if (!failure.user)
-            (void) tell(request, run, 0);
+            tell(request, run, 0);
         (void) fflush(text_out());
         return cli_fail_with(&failure);
     }
     if (id != 0)
         run_note_other_texts(request->db);
-    if (!tell(request, run, id))
-        return cli_fail(EXIT_MACHINE, "out of memory");
+    tell(request, run, id);
     if (!summary_passes(record, request->strict) && !run_record_failed(record))
         tell_strictly(request, record);
     const char *reason = summary_failure(run->arena, record);

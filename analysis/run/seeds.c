@@ -2,7 +2,6 @@
 
 #include <inttypes.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/base/interrupt.h"
 #include "analysis/base/progress.h"
 #include "analysis/run/distributions.h"
@@ -136,7 +135,7 @@ bool suite_run_seeds(struct suite *s, const struct scenario *scenario, struct se
     run_sums_open(&w.sums);
     if (s->report.is_single && !s->json)
         w.distributions = distributions_open(&s->arena, s->run);
-    if (!arena_check(&s->arena, &s->failure) || !fits_in_memory(s, scenario, c->file))
+    if (!fits_in_memory(s, scenario, c->file))
         return false;
     if (is_storing(s)) {
         w.queue.store = store_open(s->run->db, s->stored == 0 ? &s->failure : &w.db_failure);

@@ -16,7 +16,6 @@ bool sequence_doubles(struct run_sums *sums)
         .is_undecided = objectives_need_runs(&verdicts),
         /* Without any goal, the runs look for a violated invariant. */
         .has_expectations = sums->scenario->expectation_count > 0 || verdicts.count == 0};
-    sums->objectives.out_of_memory |= arena.failed;
     arena_free(&arena);
     return sequence_goes_on(sequence_need_of(state), limit, runs, most);
 }

@@ -144,8 +144,7 @@ static struct suite_case case_of(const char *path)
                                .caveats = {"", ""}};
 }
 
-/* Takes *found over. False: the machine has failed. s->failure says how, unless standard error has
- * it already. */
+/* Takes *found over. False: the machine has failed, and standard error says how. */
 static bool add_case(struct suite *s, struct suite_case c, enum exit_status status,
                      struct check_diagnostics *found)
 {
@@ -156,9 +155,8 @@ static bool add_case(struct suite *s, struct suite_case c, enum exit_status stat
         diagnostics_print(&found->errors, text_err());
     if (s->junit != NULL && !s->is_one_file)
         c.path = suite_relative_path(c.file);
-    s->arena.failed |= found->errors.out_of_memory;
     suite_add_case(&s->report, &s->arena, c, found);
-    if (!arena_check(&s->arena, &s->failure) || status == EXIT_MACHINE)
+    if (status == EXIT_MACHINE)
         return false;
     s->report.counts[c.outcome]++;
     const bool is_failure = c.outcome != SUITE_PASSED && (c.outcome != SUITE_SKIPPED || s->strict);
@@ -170,7 +168,7 @@ static bool add_case(struct suite *s, struct suite_case c, enum exit_status stat
     return true;
 }
 
-/* False: as above. */
+/* False: the machine has failed. s->failure says how, unless standard error has it already. */
 static bool take_file(struct suite *s, const char *path)
 {
     struct suite_case c = case_of(path);
@@ -194,8 +192,7 @@ static bool write_junit(struct suite *s)
     if (!output_open(&junit, s->junit, &s->failure))
         return false;
     suite_print_junit(&s->report, &s->arena, s->strict, junit.file);
-    const bool good = arena_check(&s->arena, &s->failure);
-    return output_close(&junit, good, &s->failure) && good;
+    return output_close(&junit, true, &s->failure);
 }
 
 static enum exit_status conclude(struct suite *s)
@@ -209,8 +206,6 @@ static enum exit_status conclude(struct suite *s)
     if (!s->json && !s->quiet && counts[SUITE_WRONG] == 0)
         suite_print_reason(&s->report, &s->arena, text_out());
     (void) fflush(text_out());
-    if (!arena_check(&s->arena, &s->failure))
-        return EXIT_MACHINE;
     if (counts[SUITE_WRONG] > 0)
         return EXIT_USAGE;
     if (counts[SUITE_FAILED] > 0)

@@ -9,8 +9,8 @@
 #include <unistd.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/builder.h"
 #include "analysis/base/claims.h"
+#include "analysis/base/memory.h"
 #include "analysis/runner/bases.h"
 #include "analysis/runner/not_scenario.h"
 #include "analysis/runner/shipped.h"
@@ -65,17 +65,16 @@ static bool list_folder(struct arena *arena, const char *folder, struct suite_fi
 {
     DIR *directory = opendir(folder);
     if (directory == NULL)
-        return errno == ENOMEM ? failure_set(failure, "out of memory")
-                               : failure_set_user(failure, "%s: %s", folder, strerror(errno));
+        return failure_set_user(failure, "%s: %s", folder, strerror(memory_check_error(errno)));
     const char *slash = folder[strlen(folder) - 1] == '/' ? "" : "/";
     for (const struct dirent *e; (e = readdir(directory)) != NULL;)
         if (*e->d_name != '.')
-            (void) ARRAY_APPEND(arena, entries->paths, entries->count,
-                                arena_format(arena, "%s%s%s", folder, slash, e->d_name));
+            ARRAY_APPEND(arena, entries->paths, entries->count,
+                         arena_format(arena, "%s%s%s", folder, slash, e->d_name));
     (void) closedir(directory);
     if (entries->count > 0)
         qsort(entries->paths, entries->count, sizeof *entries->paths, by_name);
-    return arena_check(arena, failure);
+    return true;
 }
 
 /* A pipe with such a name would block the whole suite. A broken link must be noticed. */
@@ -92,10 +91,13 @@ static bool add_folder(struct arena *arena, const char *folder, struct suite_fil
 {
     struct suite_files entries = {0};
     bool good = list_folder(arena, folder, &entries, failure);
-    for (size_t i = 0; good && i < entries.count; i++)
-        if (is_scenario(entries.paths[i]))
-            good = claims_add(CLAIM_READ, entries.paths[i], NULL, failure)
-                   && ARRAY_APPEND(arena, files->paths, files->count, entries.paths[i]);
+    for (size_t i = 0; good && i < entries.count; i++) {
+        if (!is_scenario(entries.paths[i]))
+            continue;
+        if (!claims_add(CLAIM_READ, entries.paths[i], NULL, failure))
+            return false;
+        ARRAY_APPEND(arena, files->paths, files->count, entries.paths[i]);
+    }
     for (size_t i = 0; good && i < entries.count; i++) {
         struct stat status;
         if (lstat(entries.paths[i], &status) == 0 && S_ISDIR(status.st_mode))
@@ -116,7 +118,7 @@ static bool add_group(struct arena *arena, const char *group, const char *folder
         const char *path = shipped_find(arena, name);
         const bool is_listed = is_on_disk && path != NULL && starts_with(path, folder);
         if (path != NULL && !is_listed)
-            (void) ARRAY_APPEND(arena, files->paths, files->count, path);
+            ARRAY_APPEND(arena, files->paths, files->count, path);
     }
     return true;
 }
@@ -124,8 +126,10 @@ static bool add_group(struct arena *arena, const char *group, const char *folder
 static bool add_argument(struct arena *arena, const char *argument, const char *folder,
                          struct suite_files *files, struct failure *failure)
 {
-    if (folder == NULL)
-        return ARRAY_APPEND(arena, files->paths, files->count, argument);
+    if (folder == NULL) {
+        ARRAY_APPEND(arena, files->paths, files->count, argument);
+        return true;
+    }
     return folder == argument ? add_folder(arena, folder, files, failure)
                               : add_group(arena, argument, folder, files, failure);
 }
@@ -137,8 +141,7 @@ bool suite_find_files(struct arena *arena, struct text_list arguments, struct su
     for (unsigned i = 0; i < arguments.count; i++) {
         const char *folder = folder_of(arena, arguments.texts[i]);
         const size_t before = files->count;
-        const bool good = add_argument(arena, arguments.texts[i], folder, files, failure);
-        if (!arena_check(arena, failure) || !good)
+        if (!add_argument(arena, arguments.texts[i], folder, files, failure))
             return false;
         if (files->count == before)
             return failure_set_user(failure, "%s: this folder has no scenario (*.yaml)", folder);
@@ -155,13 +158,12 @@ static bool is_readable(const char *path)
 }
 
 /* Says nothing about a wrong file, and leaves a pipe unread: the suite comes to both later. */
-static bool open_quietly(struct arena *arena, const char *path, struct loaded *loaded)
+static bool open_quietly(const char *path, struct loaded *loaded)
 {
     struct diagnostics wrong = {0};
     *loaded = (struct loaded){0};
     const bool is_open = is_scenario(path) && is_readable(path)
                          && load_document_into(path, loaded, &wrong) == EXIT_WELL;
-    arena->failed |= wrong.out_of_memory;
     diagnostics_clear(&wrong);
     return is_open;
 }
@@ -184,19 +186,18 @@ static bool is_part_of(const struct base *base, const char *path)
 }
 
 /* Marks the other files that are bases of the one with this index. */
-static void mark_bases(struct arena *arena, const struct load_request *load,
-                       const struct suite_files *files, size_t index, bool *is_base)
+static void mark_bases(const struct load_request *load, const struct suite_files *files,
+                       size_t index, bool *is_base)
 {
     struct loaded loaded;
     struct diagnostics wrong = {0};
-    const struct document *document = open_quietly(arena, files->paths[index], &loaded)
+    const struct document *document = open_quietly(files->paths[index], &loaded)
                                           ? load_with_bases(load, &loaded, NULL, 0, &wrong)
                                           : NULL;
     const struct bases bases = document != NULL ? document_bases(document) : (struct bases){0};
     for (uint32_t k = 0; k < bases.count; k++)
         for (size_t i = 0; i < files->count; i++)
             is_base[i] = is_base[i] || (i != index && is_part_of(&bases.all[k], files->paths[i]));
-    arena->failed |= wrong.out_of_memory;
     diagnostics_clear(&wrong);
     load_free(&loaded);
 }
@@ -212,17 +213,15 @@ static bool has_any(const struct yaml *root, const char *const *keys)
 }
 
 /* It asks the tree, so that a test with a mistake still counts, and gets its error. */
-static bool is_test(struct arena *arena, const struct load_request *load, const char *path)
+static bool is_test(const struct load_request *load, const char *path)
 {
     static const char *const goals[] = {"expect", "objectives", "steps", NULL};
     struct loaded loaded;
     struct diagnostics wrong = {0};
-    const struct document *document = open_quietly(arena, path, &loaded)
-                                          ? load_with_bases(load, &loaded, NULL, 0, &wrong)
-                                          : NULL;
+    const struct document *document
+        = open_quietly(path, &loaded) ? load_with_bases(load, &loaded, NULL, 0, &wrong) : NULL;
     const bool is_complete = document != NULL && document_is_complete(document);
     const bool tests = is_complete && has_any(document_tree(document), goals);
-    arena->failed |= wrong.out_of_memory;
     diagnostics_clear(&wrong);
     load_free(&loaded);
     return tests;
@@ -233,13 +232,13 @@ size_t suite_drop_bases(struct arena *arena, const struct load_request *load,
 {
     const size_t count = files->count;
     bool *is_base = arena_array(arena, count, sizeof *is_base);
-    if (is_base == NULL || count < 2)
+    if (count < 2)
         return 0;
     for (size_t i = 0; i < count; i++)
-        mark_bases(arena, load, files, i, is_base);
+        mark_bases(load, files, i, is_base);
     files->count = 0;
     for (size_t i = 0; i < count; i++)
-        if (!is_base[i] || is_test(arena, load, files->paths[i]))
+        if (!is_base[i] || is_test(load, files->paths[i]))
             files->paths[files->count++] = files->paths[i];
     return count - files->count;
 }

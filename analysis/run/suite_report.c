@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/builder.h"
 #include "analysis/base/json.h"
 #include "analysis/base/palette.h"
 #include "analysis/base/phrase.h"
@@ -349,7 +348,8 @@ void suite_add_case(struct suite_report *r, struct arena *arena, struct suite_ca
                     struct check_diagnostics *found)
 {
     c.diagnostics = r->has_diagnostics ? arena_take(arena, sizeof *found) : NULL;
-    if (ARRAY_APPEND(arena, r->cases, r->count, c) && c.diagnostics != NULL)
+    ARRAY_APPEND(arena, r->cases, r->count, c);
+    if (c.diagnostics != NULL)
         *c.diagnostics = *found;
     else
         check_diagnostics_clear(found);

@@ -104,7 +104,6 @@ static void add_tests(struct run_sums *sums, const struct run_record *record)
     const char *command = run_repeat_command(&arena, sums->request, record);
     const struct junit tests = summary_junit(record, &(struct untested){0}, command, false, &arena);
     junit_merge(&sums->tests, &tests);
-    sums->arena->failed |= arena.failed;
     arena_free(&arena);
 }
 

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/builder.h"
 #include "analysis/base/interrupt.h"
 #include "analysis/base/json.h"
 #include "analysis/base/phrase.h"
@@ -117,8 +116,8 @@ static bool consume(void *context, uint64_t index, struct run_record *record)
     if (!expression_shows(h->expression, record->result.metrics))
         return true;
     h->skipping_matches += m.skips;
-    return ARRAY_APPEND(&h->arena, h->matches, h->count, m)
-           && (h->searches_all || h->count < h->limit);
+    ARRAY_APPEND(&h->arena, h->matches, h->count, m);
+    return h->searches_all || h->count < h->limit;
 }
 
 static int strongest_first(const void *a, const void *b)
@@ -295,7 +294,7 @@ static enum exit_status report(const struct hunt_request *request, struct hunt *
     const char *untested = untested_words(
         &h->arena, &h->untested, may_miss_more ? UNTESTED_ALL : UNTESTED_ALL & ~UNTESTED_OPEN);
     const bool fails_strictly = request->strict && untested_any(&h->untested);
-    if (end == POOL_OUT_OF_MEMORY || h->arena.failed)
+    if (end == POOL_OUT_OF_MEMORY)
         return cli_fail(EXIT_MACHINE, "out of memory");
     if (*untested != '\0' && !request->json && !request->quiet)
         text_printf("%s\n\n", untested);
@@ -350,13 +349,9 @@ static enum exit_status hunt(const struct hunt_request *request, const struct pl
     interrupt_catch();
     h.tested = arena_array(&h.arena, plan->variant_count, sizeof *h.tested);
     h.first = expression_comparisons(&h.arena, e);
-    if (h.tested == NULL || h.arena.failed) {
-        status = cli_fail(EXIT_MACHINE, "out of memory");
-    } else {
-        const enum pool_end end = pool_run(plan, &options, consume, &h);
-        progress_end(&h.progress);
-        status = report(request, &h, end);
-    }
+    const enum pool_end end = pool_run(plan, &options, consume, &h);
+    progress_end(&h.progress);
+    status = report(request, &h, end);
     arena_free(&h.arena);
     expression_free(e);
     return status;

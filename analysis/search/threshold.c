@@ -6,6 +6,7 @@
 
 #include "analysis/base/interrupt.h"
 #include "analysis/base/json.h"
+#include "analysis/base/memory.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
 #include "analysis/problems/untested.h"
@@ -149,8 +150,8 @@ static enum exit_status read_range_option(const struct threshold_request *reques
                         "this --vary needs a range KEY=A..B with A below B, for example "
                         "network.loss=0%%..50%%, not `%s`",
                         vary->texts[0]);
-    r->key = strndup(vary->texts[0], (size_t) (equals - vary->texts[0]));
-    return r->key == NULL ? cli_fail(EXIT_MACHINE, "out of memory") : EXIT_WELL;
+    r->key = memory_needed(strndup(vary->texts[0], (size_t) (equals - vary->texts[0])));
+    return EXIT_WELL;
 }
 
 /* ---- Points ---------------------------------------------------------------------------------- */
@@ -445,12 +446,12 @@ static void print_json(const struct search *s, unsigned low, const char *express
 }
 
 /* Prints what the runs did not test, and then the points. Without text on standard output, the
- * first part goes to standard error if it explains a failure. False: out of memory. */
-static bool print_opening(const struct search *s, bool fails)
+ * first part goes to standard error if it explains a failure. */
+static void print_opening(const struct search *s, bool fails)
 {
     struct arena arena = {0};
     const char *untested = untested_words(&arena, &s->untested, UNTESTED_ALL);
-    const bool good = !arena.failed, prints = !s->request->json && !s->request->quiet;
+    const bool prints = !s->request->json && !s->request->quiet;
     if (*untested != '\0' && prints)
         text_printf("%s\n\n", untested);
     else if (*untested != '\0' && fails)
@@ -458,7 +459,6 @@ static bool print_opening(const struct search *s, bool fails)
     if (prints)
         print_points(s);
     arena_free(&arena);
-    return good;
 }
 
 /* The points `low` and `low + 1` are not on different sides of the level. */
@@ -467,8 +467,7 @@ static enum exit_status refuse(const struct search *s, unsigned low, const char 
     const struct point *p = &s->points[low];
     const bool low_known = side_of(s, p) != SIDE_UNKNOWN,
                high_known = side_of(s, p + 1) != SIDE_UNKNOWN;
-    if (!print_opening(s, true))
-        return cli_fail(EXIT_MACHINE, "out of memory");
+    print_opening(s, true);
     if (low_known && high_known)
         return cli_fail(
             EXIT_FAILED,
@@ -493,8 +492,7 @@ static enum exit_status answer(const struct search *s, unsigned low, const char 
     const bool fails_strictly = s->request->strict && untested_any(&s->untested);
     if (before == after || before == SIDE_UNKNOWN || after == SIDE_UNKNOWN)
         return refuse(s, low, expression);
-    if (!print_opening(s, fails_strictly))
-        return cli_fail(EXIT_MACHINE, "out of memory");
+    print_opening(s, fails_strictly);
     if (s->request->json)
         print_json(s, low, expression);
     else if (!s->request->quiet)

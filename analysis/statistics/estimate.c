@@ -4,6 +4,8 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "analysis/base/memory.h"
+
 #define QUARTER_RUNS 100u /* from here on, only a quarter of a p99's unseen run is slow */
 #define Z_ONE_SIDED 1.645
 
@@ -154,26 +156,22 @@ static void sum_tails(struct ranks *r, const struct ranked *all, struct observat
     }
 }
 
-bool ranks_make(struct ranks *r, const struct run_value *by_run, const double *weights,
+void ranks_make(struct ranks *r, const struct run_value *by_run, const double *weights,
                 size_t count)
 {
-    *r = (struct ranks){calloc(count, sizeof *r->sorted), count,
-                        .tails = calloc(count + 1, sizeof *r->tails)};
-    struct ranked *all = calloc(count, sizeof *all);
-    struct observation *runs = calloc(count, sizeof *runs);
-    const bool good = r->sorted != NULL && r->tails != NULL && all != NULL && runs != NULL;
-    for (size_t i = 0, run = 0; good && i < count; i++) {
+    *r = (struct ranks){memory_array(count, sizeof *r->sorted), count,
+                        .tails = memory_array(count + 1, sizeof *r->tails)};
+    struct ranked *all = memory_array(count, sizeof *all);
+    struct observation *runs = memory_array(count, sizeof *runs);
+    for (size_t i = 0, run = 0; i < count; i++) {
         run += i > 0 && by_run[i].run != by_run[i - 1].run;
         all[i] = (struct ranked){by_run[i], weights != NULL ? weights[i] : 1, run};
         runs[run].weight += all[i].weight;
     }
-    if (good) {
-        qsort(all, count, sizeof *all, by_value);
-        sum_tails(r, all, runs);
-    }
+    qsort(all, count, sizeof *all, by_value);
+    sum_tails(r, all, runs);
     free(all);
     free(runs);
-    return good;
 }
 
 void ranks_free(struct ranks *r)

@@ -76,9 +76,9 @@ struct ranks {
     size_t count, runs;       /* `runs` have values */
     struct sums *tails;       /* [j]: of the j largest values */
 };
-/* For at least one value; those of a run stand together. `weights` NULL: each is 1. False: out of
- * memory. Call ranks_free() in any case. */
-bool ranks_make(struct ranks *r, const struct run_value *by_run, const double *weights,
+/* For at least one value; those of a run stand together. `weights` NULL: each is 1. Call
+ * ranks_free() afterwards. */
+void ranks_make(struct ranks *r, const struct run_value *by_run, const double *weights,
                 size_t count);
 void ranks_free(struct ranks *r);
 

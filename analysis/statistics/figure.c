@@ -3,17 +3,18 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "analysis/base/memory.h"
+
 #define MEAN_UNKNOWN_MAX 0.05 /* share of the samples */
 
 /* `weights` NULL: each is 1. */
-static bool measure(struct figure *f, const struct figure_request *r, struct samples s,
+static void measure(struct figure *f, const struct figure_request *r, struct samples s,
                     const double *weights)
 {
     size_t last = 0;
     bool is_open = false;
-    *f = (struct figure){.is_percentile = r->share > 0, .owned = calloc(s.count, sizeof *f->owned)};
-    if (f->owned == NULL)
-        return false;
+    *f = (struct figure){.is_percentile = r->share > 0,
+                         .owned = memory_array(s.count, sizeof *f->owned)};
     for (size_t i = 0; i < s.count; i++) {
         const double weight = weights != NULL ? weights[i] : 1;
         last += i > 0 && s.all[i].run != s.all[i - 1].run;
@@ -26,14 +27,12 @@ static bool measure(struct figure *f, const struct figure_request *r, struct sam
     if (!f->is_percentile) {
         f->estimate = estimate_ratio(&f->runs, r->unseen, r->z);
         f->estimate.at_least = is_open;
-        return true;
+        return;
     }
     struct ranks ranking;
-    const bool good = ranks_make(&ranking, s.all, weights, s.count);
-    if (good)
-        f->estimate = estimate_percentile(&ranking, r->share, r->z);
+    ranks_make(&ranking, s.all, weights, s.count);
+    f->estimate = estimate_percentile(&ranking, r->share, r->z);
     ranks_free(&ranking);
-    return good;
 }
 
 /* Of equal lengths, those that ended come first. */
@@ -72,32 +71,30 @@ static double redistribute(const struct figure_request *r, struct run_value *ord
     return unknown / (double) count;
 }
 
-static bool raise_upper_end(struct figure *f, const struct figure_request *r)
+static void raise_upper_end(struct figure *f, const struct figure_request *r)
 {
     const size_t count = r->censored.count;
-    struct run_value *known = calloc(count, 2 * sizeof *known);
-    double *weights = calloc(count, sizeof *weights);
-    struct figure weighed = {0};
-    bool good = known != NULL && weights != NULL;
-    if (good) {
-        const double unknown = redistribute(r, known + count, known, weights);
-        f->is_cut_off = unknown > (r->share > 0 ? 1 - r->share : MEAN_UNKNOWN_MAX);
-        good = measure(&weighed, r, (struct samples){known, count}, weights);
-    }
+    struct run_value *known = memory_array(count, 2 * sizeof *known);
+    double *weights = memory_array(count, sizeof *weights);
+    struct figure weighed;
+    const double unknown = redistribute(r, known + count, known, weights);
+    f->is_cut_off = unknown > (r->share > 0 ? 1 - r->share : MEAN_UNKNOWN_MAX);
+    measure(&weighed, r, (struct samples){known, count}, weights);
     f->estimate.high
         = f->is_cut_off ? (double) INFINITY : fmax(f->estimate.high, weighed.estimate.high);
     figure_free(&weighed);
     free(known);
     free(weights);
-    return good;
 }
 
-bool figure_make(struct figure *f, const struct figure_request *r)
+void figure_make(struct figure *f, const struct figure_request *r)
 {
     bool any_cut = false;
     for (size_t i = 0; i < r->censored.count; i++)
         any_cut |= r->censored.all[i].open;
-    return measure(f, r, r->samples, NULL) && (!any_cut || raise_upper_end(f, r));
+    measure(f, r, r->samples, NULL);
+    if (any_cut)
+        raise_upper_end(f, r);
 }
 
 void figure_free(struct figure *f)

@@ -28,8 +28,8 @@ struct figure_request {
     double z;
 };
 
-/* False: out of memory. Call figure_free() in any case. */
-bool figure_make(struct figure *f, const struct figure_request *request);
+/* Call figure_free() afterwards. */
+void figure_make(struct figure *f, const struct figure_request *request);
 void figure_free(struct figure *f);
 
 #endif

@@ -125,7 +125,7 @@ static bool probe(struct target *t, uint32_t nodes, const char *rest, uint64_t s
     fputs(rest, out);
     const char *text = builder_close(&b);
     const bool good
-        = arena_check(&t->arena, failure) && reading_open(&reading, t, text, failure)
+        = reading_open(&reading, t, text, failure)
           && run_once(reading.scenario, seed, DRAFT_EVENTS_MAX, &watch, &record, failure);
     progress_end(t->progress);
     if (!good && assertion_caught() != NULL)
@@ -469,12 +469,12 @@ static bool find_messages(struct target *t, struct failure *failure)
     if (!probe(t, t->sizes[t->size_count - 1], rest, 1, &p, failure))
         return false;
     t->messages = arena_array(&t->arena, a->message_count, sizeof *t->messages);
-    for (uint32_t i = 0; t->messages != NULL && i < a->message_count; i++)
+    for (uint32_t i = 0; i < a->message_count; i++)
         if ((p.sent >> i % 64 & 1) != 0)
             t->messages[t->message_count++] = a->messages[i].name;
     if (t->message_count == 0)
         t->can &= ~(uint32_t) CAN_FILTER;
-    return arena_check(&t->arena, failure);
+    return true;
 }
 
 static bool check_cluster(struct target *t, struct probe *apart, struct failure *failure)

@@ -1,6 +1,5 @@
 #include "analysis/search/fuzz/checkup.h"
 
-#include "analysis/base/builder.h"
 #include "analysis/base/interrupt.h"
 #include "analysis/problems/server_notes.h"
 #include "analysis/record/origins.h"
@@ -375,10 +374,9 @@ static bool run_script(struct trial *trial, const struct checkup *c, uint64_t se
     trial->has_exit = false;
     trial->candidacies = 0;
     trial->rivals = trial->misplaced_leader = NULL;
-    bool good = arena_check(&trial->arena, failure)
-                && (trial->omits_pins
-                        ? reading_open_saved(&reading, c->target, script.text, NULL, failure)
-                        : reading_open(&reading, c->target, script.text, failure));
+    bool good = trial->omits_pins
+                    ? reading_open_saved(&reading, c->target, script.text, NULL, failure)
+                    : reading_open(&reading, c->target, script.text, failure);
     struct worker *worker = good ? worker_create_with(reading.scenario, &options) : NULL;
     if (worker != NULL && worker_run(worker, seed, DRAFT_EVENTS_MAX, &record)) {
         judge(trial, c, &script, &record);
@@ -392,7 +390,7 @@ static bool run_script(struct trial *trial, const struct checkup *c, uint64_t se
     run_record_free(&record);
     worker_free(worker);
     reading_close(&reading);
-    return good && arena_check(&trial->arena, failure);
+    return good;
 }
 
 /* The user's network or disk may be too slow for correct code. So a missed demand is a bug only if
@@ -409,7 +407,7 @@ static bool confirm_without_pins(struct trial *trial, const struct checkup *c, u
         leave_open(trial,
                    arena_format(&trial->arena, "%s, but only with --set", trial->row.remark));
     arena_free(&plain.arena);
-    return good && arena_check(&trial->arena, failure);
+    return good;
 }
 
 struct test_runs {
@@ -527,7 +525,7 @@ bool checkup_run_next(struct checkup *c, struct failure *failure)
     c->row_count += good;
     if (!good && interrupt_came())
         failure_clear(failure);
-    return (good || interrupt_came()) && arena_check(&c->target->arena, failure);
+    return good || interrupt_came();
 }
 
 void checkup_conclude(struct checkup *c)

@@ -3,7 +3,6 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/base/claims.h"
 #include "analysis/base/interrupt.h"
 #include "analysis/base/output.h"
@@ -52,8 +51,6 @@ static enum exit_status load_default(const struct load_request *load, struct are
     const char *text
         = arena_format(arena, "duration: 1s\ncluster: {nodes: %u}\n%s%s\n", nodes,
                        is_chosen ? "" : "algorithm: ", is_chosen ? "" : only->algorithm.name);
-    if (arena->failed)
-        return cli_fail(EXIT_MACHINE, "out of memory");
     loaded->source = (struct source){"fuzz", text, strlen(text)};
     return load_open(loaded);
 }
@@ -80,7 +77,7 @@ static const char *next_output(struct arena *arena, const struct fuzz_request *r
                             : arena_format(arena, "%s-bug.yaml", s->algorithm->name);
     const char *dot = strrchr(first, '.'), *path = first;
     const char *ending = dot != NULL && strchr(dot, '/') == NULL ? dot : first + strlen(first);
-    for (unsigned i = 2; !arena->failed && (output_exists(path) || claims_include(path)); i++)
+    for (unsigned i = 2; output_exists(path) || claims_include(path); i++)
         path = arena_format(arena, "%.*s-%u%s", (int) (ending - first), first, i, ending);
     return path;
 }
@@ -104,8 +101,8 @@ static bool write_junit(const char *path, const struct fuzz_result *result, stru
         return true;
     if (!output_open(&out, path, failure))
         return false;
-    const bool good = fuzz_write_junit(result, out.file, failure);
-    return output_close(&out, good, failure) && good;
+    fuzz_write_junit(result, out.file);
+    return output_close(&out, true, failure);
 }
 
 /* Prints a test that is in no file. Returns the status for that, or else `status`. */
@@ -229,7 +226,7 @@ static bool find_bugs(struct fuzzing *z)
         if (z->target.failed_probe.text == NULL)
             return false;
         failure_clear(&z->failure);
-        return arena_check(&z->target.arena, &z->failure) && add_finding(z, z->target.failed_probe);
+        return add_finding(z, z->target.failed_probe);
     }
     interrupt_catch();
     if (z->is_verbose)
@@ -266,8 +263,7 @@ static enum exit_status fuzz_scenario(const struct fuzz_request *request, const 
     if (request->output == NULL)
         check_default_output(file);
     assertion_start_catching();
-    bool good = arena_check(arena, &z.failure)
-                && target_open(&z.target, base, file, request->plan.load.path != NULL, &z.failure);
+    bool good = target_open(&z.target, base, file, request->plan.load.path != NULL, &z.failure);
     z.target.progress = &progress;
     progress_set_current(&progress);
     good = good && find_bugs(&z);

@@ -49,8 +49,7 @@ struct draft {
 };
 
 struct strategy;
-/* Draws the scenario of this number: the same for the same target, seed and number. Without
- * memory the text is empty, as in builder.h. */
+/* Draws the scenario of this number: the same for the same target, seed and number. */
 const char *draft_scenario(struct arena *arena, const struct target *target,
                            const struct strategy *strategy, uint64_t seed, uint64_t number);
 

@@ -246,8 +246,7 @@ static bool attempt(struct exit_test *e, struct failure *failure)
             draft_duration(WATCHED_TIMEOUTS * e->target->timeout).text);
     const char *text = builder_close(&b);
     const bool good
-        = arena_check(&e->sketch.arena, failure)
-          && reading_open_saved(&reading, e->target, text, NULL, failure)
+        = reading_open_saved(&reading, e->target, text, NULL, failure)
           && run_once(reading.scenario, e->sketch.seed, DRAFT_EVENTS_MAX, NULL, &record, failure);
     if (good && suspect_signature(&record) == suspect_signature(e->original)
         && run_record_failed(&record))
@@ -259,12 +258,11 @@ static bool attempt(struct exit_test *e, struct failure *failure)
 }
 
 /* Steps cannot reach into `settle`, so each fault gets the end that it had. */
-static bool freeze(struct exit_test *e)
+static void freeze(struct exit_test *e)
 {
     struct sketch *s = &e->sketch;
-    if (!sketch_open(s, e->original->scenario, e->original->result.seed, NULL)
-        || !sketch_freeze_faults(s, e->original))
-        return false;
+    sketch_open(s, e->original->scenario, e->original->result.seed, NULL);
+    sketch_freeze_faults(s, e->original);
     sketch_keep(s, "settle", NULL, false);
     sketch_keep(s, "heal", NULL, false);
     s->duration = e->at - e->at % MILLISECOND + (WATCHED_TIMEOUTS + 1) * e->target->timeout;
@@ -272,7 +270,6 @@ static bool freeze(struct exit_test *e)
         s->fault_count--;
     for (struct sketch_fault *f = s->faults; f < s->faults + s->fault_count; f++)
         f->has_for |= f->lasting > 0 && f->at + f->lasting <= e->at;
-    return true;
 }
 
 static bool remove_faults(struct exit_test *e, uint64_t runs, struct failure *failure)
@@ -280,10 +277,8 @@ static bool remove_faults(struct exit_test *e, uint64_t runs, struct failure *fa
     struct sketch *s = &e->sketch;
     for (uint32_t size = (s->fault_count + 1) / 2; size > 0; size /= 2)
         for (uint32_t first = 0; first + size <= s->fault_count && runs > 0; runs--) {
-            struct sketch_copy before;
+            const struct sketch_copy before = sketch_remember(s);
             const char *best = e->best;
-            if (!sketch_remember(s, &before))
-                return failure_set(failure, "out of memory");
             s->fault_count -= size;
             memmove(s->faults + first, s->faults + first + size,
                     (s->fault_count - first) * sizeof *s->faults);
@@ -304,10 +299,10 @@ static bool exit_test_make(const char **text, struct arena *arena, const struct 
 {
     const struct server_notes *notes = record->server_notes;
     struct exit_test e = {t, record, .node = notes->exited_node, .at = notes->exited_at};
-    bool good = true;
-    if (e.node < record->scenario->nodes)
-        good = (freeze(&e) || failure_set(failure, "out of memory")) && attempt(&e, failure)
-               && (e.best == NULL || remove_faults(&e, runs, failure));
+    if (e.node >= record->scenario->nodes)
+        return true;
+    freeze(&e);
+    const bool good = attempt(&e, failure) && (e.best == NULL || remove_faults(&e, runs, failure));
     if (e.best != NULL)
         *text = arena_format(arena, "%s", e.best);
     sketch_free(&e.sketch);
@@ -316,7 +311,7 @@ static bool exit_test_make(const char **text, struct arena *arena, const struct 
 
 /* ---- The test -------------------------------------------------------------------------------- */
 
-static bool save_test(struct finding *f, struct arena *arena, struct failure *failure)
+static bool save_test(struct finding *f, struct arena *arena)
 {
     const struct regression *r = &f->regression;
     struct builder b;
@@ -335,7 +330,7 @@ static bool save_test(struct finding *f, struct arena *arena, struct failure *fa
     }
     fputs(r->text, out);
     f->text = builder_close(&b);
-    return arena_check(arena, failure) && save(f, f->file);
+    return save(f, f->file);
 }
 
 /* The whole scenario, with its seed and the pinned values. */
@@ -344,10 +339,9 @@ static const char *unshrunk(struct arena *arena, const struct scenario *scenario
     struct sketch sketch;
     struct builder b;
     const char *expectations = strstr(scenario->text, "\nexpect:\n");
-    arena->failed |= !sketch_open(&sketch, scenario, seed, NULL);
+    sketch_open(&sketch, scenario, seed, NULL);
     FILE *out = builder_open(&b, arena);
-    if (!arena->failed)
-        sketch_write(out, &sketch);
+    sketch_write(out, &sketch);
     if (expectations != NULL)
         fputs(expectations + 1, out);
     sketch_free(&sketch);
@@ -377,12 +371,10 @@ static bool shrink_test(struct finding *f, struct arena *arena, const struct tar
                          .progress = t->progress,
                          .nodes_min = t->kind == TARGET_MODEL ? 0 : fewest,
                          .keeps_workload = t->expectation_count > 0};
-    bool good = sketch_open(&s.sketch, record->scenario, f->seed, goal_expectation(goal));
-    if (good) {
-        cut_end(&s, t, record);
-        /* An attempt can fail an assertion. That is another bug, and only ends the shrinking. */
-        good = shrink(&s) || assertion_caught() != NULL;
-    }
+    sketch_open(&s.sketch, record->scenario, f->seed, goal_expectation(goal));
+    cut_end(&s, t, record);
+    /* An attempt can fail an assertion. That is another bug, and only ends the shrinking. */
+    const bool good = shrink(&s) || assertion_caught() != NULL;
     if (s.best.text != NULL) { /* after Ctrl-C, no run can describe it */
         f->problem = arena_format(arena, "%s", s.best.problem);
         f->regression.text = arena_format(arena, "%s", s.best.text);
@@ -392,7 +384,7 @@ static bool shrink_test(struct finding *f, struct arena *arena, const struct tar
         f->seed = s.best.seed;
     }
     shrink_close(&s);
-    return good || failure_set(failure, "out of memory");
+    return good || run_failed(failure);
 }
 
 /* `drawn`: as for regression_measure(). */
@@ -427,7 +419,6 @@ static bool refine(struct finding *f, struct arena *arena, const struct search *
     struct run_record small = {0};
     const char *whole = f->regression.text;
     bool good = shrink_test(f, arena, s->target, &goal, record, failure)
-                && arena_check(arena, failure)
                 && reading_open_saved(&reading, s->target, f->regression.text, NULL, failure)
                 && run_once(reading.scenario, f->seed, DRAFT_EVENTS_MAX, NULL, &small, failure);
     if (good && goal.property == LEGAL_CALLS && search_knows(s, &small)) {
@@ -457,11 +448,11 @@ bool finding_make(struct finding *f, struct arena *arena, const struct search *s
     f->leaders = f->cause = "";
     f->command = command_for(arena, t, "run");
     f->why = command_for(arena, t, "why");
-    bool good = arena_check(arena, failure) && reading_open(&reading, t, suspect->text, failure);
+    bool good = reading_open(&reading, t, suspect->text, failure);
     if (good) {
         f->nodes = reading.scenario->nodes;
         f->regression.text = unshrunk(arena, reading.scenario, f->seed);
-        good = save_test(f, arena, failure);
+        good = save_test(f, arena);
     }
     /* All else needs the results of runs, and a failed assertion leaves none. */
     if (good && !suspect_is(suspect, CHECK_ASSERTION)) {
@@ -469,7 +460,7 @@ bool finding_make(struct finding *f, struct arena *arena, const struct search *s
                && refine(f, arena, s, &record, failure);
         if (interrupt_came())
             failure_clear(failure);
-        good = (good || interrupt_came()) && save_test(f, arena, failure);
+        good = (good || interrupt_came()) && save_test(f, arena);
     }
     run_record_free(&record);
     reading_close(&reading);

@@ -92,7 +92,7 @@ bool regression_measure(struct regression *r, struct arena *arena, const struct 
     if (drawn == NULL || r->failed == r->tried || r->failed == FAILURES_ENOUGH || interrupt_came())
         return true;
     struct regression other = {with_variant(arena, r->text, drawn), .has_variant = true};
-    if (!arena_check(arena, failure) || !measure(&other, t, many, failure))
+    if (!measure(&other, t, many, failure))
         return false;
     if (other.seeds > 0 && other.failed * r->tried >= r->failed * other.tried)
         *r = other;

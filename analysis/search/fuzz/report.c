@@ -413,7 +413,7 @@ static struct junit_case case_of_row(const struct fuzz_result *r, enum checkup_t
     return c;
 }
 
-bool fuzz_write_junit(const struct fuzz_result *r, FILE *out, struct failure *failure)
+void fuzz_write_junit(const struct fuzz_result *r, FILE *out)
 {
     struct arena arena = {0};
     struct junit tests = {.arena = &arena};
@@ -438,9 +438,6 @@ bool fuzz_write_junit(const struct fuzz_result *r, FILE *out, struct failure *fa
         c.skipped = builder_close(&b);
     }
     junit_add(&tests, c);
-    const bool good = arena_check(&arena, failure);
-    if (good)
-        junit_write(&tests, "conclave fuzz", out);
+    junit_write(&tests, "conclave fuzz", out);
     arena_free(&arena);
-    return good;
 }

@@ -24,7 +24,6 @@ void fuzz_tell_bug(const struct finding *f, bool quiet);
 /* The conclusion. With `quiet`, only warnings. */
 void fuzz_tell(const struct fuzz_result *r, bool quiet);
 void fuzz_put_json(const struct fuzz_result *r);
-/* False: *failure says why. */
-bool fuzz_write_junit(const struct fuzz_result *r, FILE *out, struct failure *failure);
+void fuzz_write_junit(const struct fuzz_result *r, FILE *out);
 
 #endif

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/base/interrupt.h"
+#include "analysis/base/memory.h"
 #include "analysis/runner/batch.h"
 #include "analysis/search/shrink/goal.h"
 
@@ -205,8 +205,7 @@ static bool run_scenario(void *context, size_t task, struct failure *failure)
     struct arena arena = {0};
     struct reading reading = {0};
     const char *text = search_text(&arena, s, (struct sample){.scenario = number});
-    const bool good = arena_check(&arena, failure)
-                      && reading_open(&reading, s->target, text, failure)
+    const bool good = reading_open(&reading, s->target, text, failure)
                       && run_seeds(s, reading.scenario, number, &round->results[task], failure);
     reading_close(&reading);
     arena_free(&arena);
@@ -278,9 +277,7 @@ bool search_run(struct search *s, struct failure *failure)
 {
     const uint64_t seeds = budgets[s->target->kind].seeds, all = (s->runs + seeds - 1) / seeds;
     const uint64_t mine = all > s->shard ? (all - s->shard - 1) / s->shard_count + 1 : 0;
-    struct round *round = calloc(1, sizeof *round);
-    if (round == NULL)
-        return failure_set(failure, "out of memory");
+    struct round *round = memory_array(1, sizeof *round);
     bool good = true;
     round->search = s;
     for (; good && round->first < mine && !is_over(s) && !interrupt_came(); round->first += ROUND)

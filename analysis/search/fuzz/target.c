@@ -90,7 +90,7 @@ static bool keep_pins(struct target *t, struct failure *failure)
     unsigned count;
     const struct override *changes = scenario_overrides(t->base, &count);
     t->pins = arena_array(&t->arena, (size_t) count + 1, sizeof *t->pins);
-    for (unsigned i = 0; t->pins != NULL && i < count; i++) {
+    for (unsigned i = 0; i < count; i++) {
         if (is_among(changes[i].key, fault_sections))
             return failure_set_user(failure,
                                     "--set %s: `fuzz` draws the faults and the length of each run; "
@@ -127,7 +127,7 @@ static void keep_expectations(struct target *t)
     const uint32_t count = scenario_expect_count(t->base);
     struct metric_value *values = arena_array(&t->arena, metric_count(), sizeof *values);
     t->expectations = arena_array(&t->arena, (size_t) count + 1, sizeof *t->expectations);
-    for (uint32_t i = 0; !t->arena.failed && i < count; i++)
+    for (uint32_t i = 0; i < count; i++)
         if (is_about_safety(&t->base->expectations[i], values))
             t->expectations[t->expectation_count++] = t->base->expectations[i].text;
 }
@@ -263,7 +263,6 @@ static void find_sizes(struct target *t)
         struct scenario *s = scenario_changed(t->base, &size, 1, &wrong);
         if (s != NULL && invariants_of(s) == t->promises)
             t->sizes[t->size_count++] = nodes;
-        t->arena.failed |= wrong.out_of_memory;
         scenario_free(s);
         diagnostics_clear(&wrong);
     }
@@ -292,7 +291,7 @@ bool target_open(struct target *t, const struct scenario *base, const char *file
     }
     if (t->timeout > DAY)
         return failure_set_user(failure, "`fuzz` needs an election timeout of at most one day");
-    return arena_check(&t->arena, failure);
+    return true;
 }
 
 void target_close(struct target *t)
@@ -347,9 +346,8 @@ static bool read_text(struct reading *r, const struct target *t, const char *tex
     r->scenario = r->document == NULL
                       ? NULL
                       : document_scenario(r->document, variant, t->pins, pin_count, NULL, &wrong);
-    if (r->scenario == NULL && (wrong.count == 0 || wrong.out_of_memory))
-        (void) failure_set(failure, "out of memory");
-    else if (r->scenario == NULL)
+    sim_assert(r->scenario != NULL || wrong.count > 0);
+    if (r->scenario == NULL)
         (void) failure_set_user(failure, "the settings do not fit a scenario that `fuzz` drew: %s",
                                 wrong.items[0].message);
     diagnostics_clear(&wrong);

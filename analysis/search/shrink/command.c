@@ -59,7 +59,6 @@ static void take_result(struct shrink_job *j, struct shrinker *s)
     j->size = size_of(j, s);
     j->is_cut = budget_is_spent(&j->budget);
     written_tell_files(j->remarks, &s->sketch, j->path, j->text);
-    j->arena.failed |= s->sketch.arena.failed;
     if (!has_best)
         j->refusal = NOT_SHOWN;
     else if (s->likeness == NULL && j->twin.count > 0)
@@ -88,11 +87,11 @@ static void make_minimal(struct shrink_job *j)
     if (as_test && j->scenario->nodes >= NODES_FOR_FAILOVER)
         s.nodes_min = NODES_FOR_FAILOVER;
     s.expects_problem = !as_test && j->goal.kind == GOAL_EXPRESSION;
-    if (j->arena.failed || !sketch_open(&s.sketch, j->scenario, j->seed, expectation)
-        || !shrink(&s))
-        failure_set(&j->failure, "out of memory");
-    else
+    sketch_open(&s.sketch, j->scenario, j->seed, expectation);
+    if (shrink(&s))
         take_result(j, &s);
+    else
+        (void) run_failed(&j->failure);
     shrink_close(&s);
 }
 
@@ -138,8 +137,6 @@ static enum exit_status save(struct shrink_job *j, const char *remarks, const ch
     const bool is_printed = strcmp(j->path, "-") == 0;
     const char *name = is_printed ? "standard output" : j->path;
     struct output out = {0};
-    if (!arena_check(&j->arena, &j->failure))
-        return cli_fail_with(&j->failure);
     if (!output_open(&out, j->path, &j->failure) || !output_finish_with(&out, file, &j->failure)) {
         const enum exit_status status = cli_fail_with(&j->failure);
         (void) cli_say("the scenario goes to standard output instead");
@@ -181,11 +178,10 @@ static enum exit_status refuse_without_goal(const struct run_record *record)
     const char *line = builder_close(&b);
     const char *worst = arena_format(&arena, "%.*s", (int) (b.size > 0 ? b.size - 1 : 0), line);
     const enum exit_status status
-        = arena.failed ? cli_fail(EXIT_MACHINE, "out of memory")
-                       : cli_fail(EXIT_FAILED,
-                                  "the run with seed %" PRIu64 " has no violation and failed no "
-                                  "expectation; say with --for EXPRESSION what to keep%s",
-                                  record->result.seed, worst);
+        = cli_fail(EXIT_FAILED,
+                   "the run with seed %" PRIu64 " has no violation and failed no "
+                   "expectation; say with --for EXPRESSION what to keep%s",
+                   record->result.seed, worst);
     arena_free(&arena);
     return status;
 }

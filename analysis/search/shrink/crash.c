@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/explain/advice/meanwhile.h"
 #include "analysis/explain/advice/settings/remedies.h"
 #include "analysis/explain/advice/thresholds.h"
@@ -88,8 +87,8 @@ bool sketch_add_crash(struct sketch *s, const struct scenario *now, enum crash_t
     for (struct setting *t = s->settings; t < s->settings + s->setting_count; t++)
         if (strcmp(t->section, "faults") == 0)
             t->written = NULL;
-    (void) sketch_add_item(s, "faults",
-                           arena_format(&s->arena, "{at: %s, for: %s, crash: leader}",
-                                        exact_time(crash.at).text, exact_time(length).text));
+    sketch_add_item(s, "faults",
+                    arena_format(&s->arena, "{at: %s, for: %s, crash: leader}",
+                                 exact_time(crash.at).text, exact_time(length).text));
     return true;
 }

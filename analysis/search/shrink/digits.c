@@ -69,8 +69,6 @@ static bool drop_node(struct shrinker *s, struct sketch_fault *f, uint32_t list,
     const struct node_list *before = f->lists;
     struct node_list *lists = arena_array(&s->sketch.arena, f->list_count, sizeof *lists);
     node_id *ids = arena_array(&s->sketch.arena, before[list].count, sizeof *ids);
-    if (lists == NULL || ids == NULL)
-        return false;
     memcpy(lists, before, f->list_count * sizeof *lists);
     lists[list] = (struct node_list){.ids = ids};
     for (uint32_t i = 0; i < before[list].count; i++)
@@ -166,8 +164,6 @@ static bool round_arguments(struct shrinker *s, struct sketch_fault *f)
     if (f->arguments == NULL)
         return false;
     struct fault_arguments *own = arena_take(&s->sketch.arena, sizeof *own);
-    if (own == NULL)
-        return false;
     *own = *f->arguments;
     f->arguments = own;
     for (uint32_t i = 0; i < kind->field_count; i++)

@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "analysis/base/builder.h"
+#include "analysis/base/memory.h"
 #include "analysis/base/shell.h"
 #include "analysis/explain/advice/of_run.h"
 #include "analysis/explain/blame/problem_text.h"
@@ -22,8 +22,8 @@ static void tell_worst(FILE *out, const char *where, const struct problem_table 
                   &record->result);
 }
 
-static bool tell_problems(FILE *out, const struct run_record *small,
-                          const struct run_record *original, struct failure *failure)
+static void tell_problems(FILE *out, const struct run_record *small,
+                          const struct run_record *original)
 {
     struct arena arena = {0};
     const struct problems problems = problems_of(small, 0);
@@ -35,9 +35,7 @@ static bool tell_problems(FILE *out, const struct run_record *small,
     tell_worst(out, "small scenario", &now, small);
     if (summary_worst_topic(&now) != summary_worst_topic(&before))
         tell_worst(out, "original run", &before, original);
-    const bool good = arena_check(&arena, failure);
     arena_free(&arena);
-    return good;
 }
 
 /* ---- The cause ------------------------------------------------------------------------------- */
@@ -48,9 +46,7 @@ static bool find_shared_cause(const struct run_record *record, struct election_g
 {
     const uint32_t first = elections_of_start(&record->result),
                    count = record->result.election_count;
-    struct reason *reasons = calloc((size_t) count + 1, sizeof *reasons);
-    if (reasons == NULL)
-        return failure_set(failure, "out of memory");
+    struct reason *reasons = memory_array((size_t) count + 1, sizeof *reasons);
     const bool good
         = reasons_find(record, reasons, failure) && reasons_complete(record, reasons, failure);
     const struct reason *r = &reasons[first];
@@ -144,8 +140,8 @@ static bool tell(FILE *out, const struct shrinker *s, const struct run_record *s
                  const struct run_record *original, struct failure *failure)
 {
     const bool has_counterfactual = s->likeness != NULL && s->likeness->counterfactual_count > 0;
-    if (s->goal.kind != GOAL_STEP && !tell_problems(out, small, original, failure))
-        return false;
+    if (s->goal.kind != GOAL_STEP)
+        tell_problems(out, small, original);
     if (s->goal.kind == GOAL_STEP && !has_counterfactual)
         fputs("The same step fails, but a shorter test may fail with correct code, too. With\n"
               "--twin KEY=VALUE, `shrink` keeps only tests that pass after this change.\n",
@@ -164,12 +160,13 @@ bool findings_tell(FILE *out, const struct shrinker *s, const struct run_record 
 {
     struct written w = written_open(s->sketch.scenario, s->sketch.scenario->file, s->best.text);
     struct run_record small = {0};
-    /* The search has read this text before, so only memory can be missing. */
-    const bool good = w.scenario == NULL ? failure_set(failure, "out of memory")
-                                         : run_once(w.scenario, w.scenario->seed,
-                                                    EVENTS_MAX_DEFAULT, NULL, &small, failure)
-                                               && run_find_prognosis(&small, failure)
-                                               && tell(out, s, &small, original, failure);
+    /* The search has read this text before. */
+    const bool good
+        = w.scenario == NULL
+              ? failure_set(failure, "a file of the scenario has changed")
+              : run_once(w.scenario, w.scenario->seed, EVENTS_MAX_DEFAULT, NULL, &small, failure)
+                    && run_find_prognosis(&small, failure)
+                    && tell(out, s, &small, original, failure);
     run_record_free(&small);
     written_close(&w);
     return good;

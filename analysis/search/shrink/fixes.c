@@ -2,7 +2,6 @@
 
 #include <math.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/explain/advice/cell.h"
 #include "analysis/explain/advice/settings/suspects.h"
 #include "analysis/explain/advice/thresholds.h"
@@ -36,27 +35,21 @@ static struct changes list_of(const struct fix_changes *changes)
     return (struct changes){changes->list, changes->count};
 }
 
-static bool run(struct fix_survey *s, struct shrink_trial trial, struct trial_sums *sums)
-{
-    return shrink_job_run(s->job, s->test, trial, sums);
-}
-
 /* `flawed_max`: so many runs may skip a part of the scenario. */
 static bool passes(struct fix_survey *s, const char *text, struct changes changes,
                    uint64_t flawed_max, struct trial_sums *sums)
 {
     const struct shrink_trial trial = {.text = text, .changes = changes, .matches_max = 1};
-    return run(s, trial, sums) && sums->matches == 0 && sums->flawed <= flawed_max;
+    return shrink_job_run(s->job, trial, sums) && sums->matches == 0 && sums->flawed <= flawed_max;
 }
 
 /* In nanoseconds; 0 if the scenario refuses the changes. */
-static sim_ns timeout_with(struct fix_survey *s, struct changes changes)
+static sim_ns timeout_with(const struct fix_survey *s, struct changes changes)
 {
     struct diagnostics wrong = {0};
     struct scenario *changed
         = scenario_changed(s->plain.scenario, changes.all, changes.count, &wrong);
     const sim_ns timeout = changed != NULL ? times_timeout(changed) : 0;
-    s->test->arena.failed |= wrong.out_of_memory;
     diagnostics_clear(&wrong);
     scenario_free(changed);
     return timeout;
@@ -121,7 +114,7 @@ static bool accept_crash(struct fix_survey *s, enum crash_time time, struct tria
             return false;
         run_costs_add(&allowed, &now.costs);
     }
-    if (!run(s, (struct shrink_trial){.text = text}, &now)
+    if (!shrink_job_run(s->job, (struct shrink_trial){.text = text}, &now)
         || !trial_sums_keep_problem(&now, &s->original))
         return false;
     *sums = now;
@@ -136,9 +129,7 @@ static enum crash_time add_crash(struct fix_survey *s, struct trial_sums *sums)
     for (unsigned i = 0; i < s->known_count; i++)
         timeout = fmax(timeout, (double) timeout_with(s, s->known[i].changes));
     for (enum crash_time time = CRASH_MEANWHILE; time < CRASH_NEVER; time++) {
-        struct sketch_copy before;
-        if (!sketch_remember(s->test, &before))
-            break;
+        const struct sketch_copy before = sketch_remember(s->test);
         if (sketch_add_crash(s->test, s->plain.scenario, time, (sim_ns) timeout)
             && accept_crash(s, time, sums))
             return time;
@@ -180,7 +171,7 @@ static bool allow(struct fix_survey *s, const struct fix_changes *changes)
 }
 
 /* As for the adviser, a timeout that may only outlast the faults fixes no safety problem. */
-static bool may_only_outlast(struct fix_survey *s, const struct fix_changes *changes)
+static bool may_only_outlast(const struct fix_survey *s, const struct fix_changes *changes)
 {
     const double timeout = (double) timeout_with(s, list_of(changes));
     return goal_is_safety(&s->job->goal)
@@ -248,7 +239,8 @@ static void allow_without_fix(struct fix_survey *s, const struct fix_changes *lo
 {
     struct trial_sums with;
     if (s->ladders.count == 0
-        || !run(s, (struct shrink_trial){.text = s->text, .changes = list_of(longest)}, &with))
+        || !shrink_job_run(
+            s->job, (struct shrink_trial){.text = s->text, .changes = list_of(longest)}, &with))
         return;
     s->bounds.basis = BOUNDS_TIMEOUT;
     s->bounds.allows_longest = true;
@@ -304,7 +296,6 @@ struct bounds fixes_bound_test(struct shrink_job *j, struct sketch *test, struct
     struct fix_survey s = {j, test, .original = *sums};
     s.text = s.plain_text = sketch_text(test);
     s.plain = written_open(j->scenario, j->path, s.plain_text);
-    test->arena.failed |= s.plain.out_of_memory;
     if (s.plain.scenario != NULL && !j->failure.set
         && ladders_open(&s.ladders, j->scenario, NULL, 0, &j->failure))
         survey(&s, sums);

@@ -14,14 +14,12 @@ static const struct fault_spec *spec_of(struct sketch *s, const struct scenario 
         return &scenario_hiccup(scenario, number)->fault;
     struct fault_spec *spec = arena_take(&s->arena, sizeof *spec);
     struct selector_item *items = arena_array(&s->arena, CHAOS_ITEMS, sizeof *items);
-    if (spec == NULL || items == NULL)
-        return NULL;
     chaos_draw(scenario, s->seed, number - written, spec, items);
     return spec;
 }
 
 /* Reads the fault's nodes. NODE_NONE separates the lists. */
-static bool read_lists(struct sketch *s, const node_id *targets, uint32_t count,
+static void read_lists(struct sketch *s, const node_id *targets, uint32_t count,
                        struct sketch_fault *f)
 {
     uint32_t separators = 0, used = 0;
@@ -29,8 +27,6 @@ static bool read_lists(struct sketch *s, const node_id *targets, uint32_t count,
         separators += targets[i] == NODE_NONE;
     struct node_list *lists = arena_array(&s->arena, (size_t) separators + 1, sizeof *lists);
     node_id *ids = arena_array(&s->arena, count, sizeof *ids);
-    if (lists == NULL || ids == NULL)
-        return false;
     uint32_t list = 0;
     lists[0].ids = ids;
     for (uint32_t i = 0; i < count; i++) {
@@ -43,7 +39,6 @@ static bool read_lists(struct sketch *s, const node_id *targets, uint32_t count,
     }
     f->lists = lists;
     f->list_count = separators + 1;
-    return true;
 }
 
 /* Whether this occurrence was to hit some nodes. A kind whose nodes are optional hits the whole
@@ -63,8 +58,6 @@ static void add_bridge(struct sketch *s, struct sketch_fault f)
     const struct node_list left = f.lists[0], right = f.lists[2];
     for (int way = 0; way < 2; way++) {
         struct node_list *lists = arena_array(&s->arena, 2, sizeof *lists);
-        if (lists == NULL)
-            return;
         lists[0] = way == 0 ? left : right;
         lists[1] = way == 0 ? right : left;
         f.kind = sketch_link_fault(FAULT_CUTS);
@@ -90,19 +83,17 @@ static sim_ns length_of(const struct fault_spec *spec, const struct fault_row *r
     return was_cured ? spec->lasting.min : length;
 }
 
-static bool add_fault(struct sketch *s, const struct run_record *record,
+static void add_fault(struct sketch *s, const struct run_record *record,
                       const struct fault_row *row)
 {
     const struct run_result *result = &record->result;
     const struct scenario *scenario = record->scenario;
     const struct fault_spec *spec = spec_of(s, scenario, row->spec);
     const struct fault_kind *kind = fault_kinds[row->kind];
-    if (spec == NULL)
-        return false;
     if (spec->step != 0)
-        return true; /* it stays a step */
+        return; /* it stays a step */
     if (spec->while_leading && row->end == row->begin)
-        return true; /* its owner did not lead */
+        return; /* its owner did not lead */
     const bool ends = (spec->has_for || spec->while_leading) && row->end > row->begin;
     const sim_ns end = scenario->step_count > 0 ? result->ended_at : scenario->duration;
     const struct groups *groups = &spec->arguments.groups;
@@ -118,29 +109,25 @@ static bool add_fault(struct sketch *s, const struct run_record *record,
                              .hit_leader = is_leader(&spec->arguments.target),
                              .kept = true};
     const node_id *targets = fault_target_nodes(result, row);
-    if (!read_lists(s, targets, row->target_count, &f))
-        return false;
+    read_lists(s, targets, row->target_count, &f);
     if (!names_nodes(kind, row->target_count))
         f.list_count = 0;
     if (!sketch_fault_is_whole(&f))
-        return !s->arena.failed; /* the fault hit no node */
+        return; /* the fault hit no node */
     if (divides && groups->kind == GROUPS_BRIDGE && f.list_count == 3)
         add_bridge(s, f);
     else
         s->faults[s->fault_count++] = f;
-    return !s->arena.failed;
 }
 
-bool sketch_freeze_faults(struct sketch *s, const struct run_record *record)
+void sketch_freeze_faults(struct sketch *s, const struct run_record *record)
 {
     const struct run_result *result = &record->result;
     s->faults = arena_array(&s->arena, 2 * (size_t) result->fault_count, sizeof *s->faults);
     s->fault_count = 0;
-    bool good = s->faults != NULL;
-    for (uint32_t i = 0; good && i < result->fault_count; i++)
-        good = add_fault(s, record, &result->faults[i]);
+    for (uint32_t i = 0; i < result->fault_count; i++)
+        add_fault(s, record, &result->faults[i]);
     sketch_keep(s, "faults", NULL, false);
     sketch_keep(s, "chaos", NULL, false);
     sketch_keep(s, "hiccups", NULL, false);
-    return good;
 }

@@ -3,16 +3,14 @@
 #include "analysis/base/interrupt.h"
 #include "analysis/base/text.h"
 
-bool shrink_job_run(struct shrink_job *j, struct sketch *sketch, struct shrink_trial trial,
-                    struct trial_sums *sums)
+bool shrink_job_run(struct shrink_job *j, struct shrink_trial trial, struct trial_sums *sums)
 {
     trial.original = j->scenario;
     trial.goal = &j->goal;
     trial.path = j->path;
     trial.progress = &j->progress;
     *sums = (struct trial_sums){0};
-    const bool good = !j->failure.set && arena_check(&sketch->arena, &j->failure)
-                      && shrink_trial_run(&trial, sums, &j->failure);
+    const bool good = !j->failure.set && shrink_trial_run(&trial, sums, &j->failure);
     budget_take(&j->budget, sums->events);
     return good && sums->runs > 0;
 }
@@ -65,7 +63,7 @@ struct changes shrink_job_fix(struct shrink_job *j, const char *text)
 void shrink_job_close_advice(struct shrink_job *j)
 {
     scenario_free(j->fixed);
-    (void) run_advice_close(j->advice, &j->failure);
+    run_advice_close(j->advice);
     j->fixed = NULL;
     j->advice = NULL;
 }

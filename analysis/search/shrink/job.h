@@ -40,10 +40,9 @@ struct shrink_job {
     "the change of --twin no longer solves the problem when the run is written as a scenario file"
 #define NOT_SHOWN "the run no longer shows the problem when it is written as a scenario file"
 
-/* Runs a text of the sketch, and charges the budget. The job gives the trial its scenario, goal,
+/* Runs a text of a sketch, and charges the budget. The job gives the trial its scenario, goal,
  * path and progress. False: the text is no valid scenario, or a failure has ended the search. */
-bool shrink_job_run(struct shrink_job *job, struct sketch *sketch, struct shrink_trial trial,
-                    struct trial_sums *sums);
+bool shrink_job_run(struct shrink_job *job, struct shrink_trial trial, struct trial_sums *sums);
 
 /* The adviser's change for the original scenario, which can be empty. The first call searches for
  * it. It lives until shrink_job_close_advice(). It is the fix of `why`, unless that leaves the

@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "analysis/base/memory.h"
 #include "analysis/compare/winner/judgement.h"
 #include "analysis/explain/blame/ranking.h"
 #include "analysis/explain/tally/reasons.h"
@@ -17,15 +18,15 @@ static enum root_cause family_of(enum root_cause cause)
 }
 
 /* The cause and role of most elections after the start. If the problem is spurious elections, only
- * these count. False: there is no such election, or memory is out. */
+ * these count. False: there is no such election, or the run could not be repeated. */
 static bool find_cause(const struct run_record *record, const struct goal *goal,
                        struct likeness *found)
 {
     const struct run_result *result = &record->result;
     uint32_t counts[ROOT_CAUSE_COUNT][CANDIDATE_ROLE_COUNT] = {0}, most = 0;
     struct failure failure = {0};
-    struct reason *reasons = calloc((size_t) result->election_count + 1, sizeof *reasons);
-    bool good = reasons != NULL && reasons_find(record, reasons, &failure);
+    struct reason *reasons = memory_array((size_t) result->election_count + 1, sizeof *reasons);
+    const bool good = reasons_find(record, reasons, &failure);
     for (uint32_t i = 1; good && i < result->election_count; i++) {
         const struct reason *r = &reasons[i];
         if (goal_is_spurious(goal) && result->elections[i].trigger != TRIGGER_TIMEOUT)
@@ -105,7 +106,7 @@ static bool keeps_fault(const struct likeness *likeness, const struct goal *goal
 
 /* ---- The changes of --twin ------------------------------------------------------------------- */
 
-/* A cluster that no longer works has no problem either. Also false if memory is out. */
+/* A cluster that no longer works has no problem either. */
 static bool still_works(const struct run_record *before, const struct run_record *after)
 {
     const struct run_record *records[] = {before, after};
@@ -119,8 +120,7 @@ static bool still_works(const struct run_record *before, const struct run_record
         scores[i].of[SCORE_FAILED] = 0;
     }
     struct judgement j;
-    if (!judge(&(struct judgement_request){.contenders = both, .count = 2, .z = Z_FIXED}, &j))
-        return false;
+    judge(&(struct judgement_request){.contenders = both, .count = 2, .z = Z_FIXED}, &j);
     const bool works = j.standings[1].out_at != STEP_WORKS
                        && j.standings[1].defect <= j.standings[0].defect
                        && j.standings[1].defect != DEFECT_NO_LEADER;

@@ -33,7 +33,7 @@ struct likeness {
 bool likeness_find(struct likeness *likeness, const struct goal *goal,
                    const struct run_record *original, const struct override *counterfactual,
                    unsigned counterfactual_count);
-/* Whether a run that shows the problem also has the likeness. False if memory is out, too. */
+/* Whether a run that shows the problem also has the likeness. */
 bool likeness_holds(const struct likeness *likeness, const struct goal *goal,
                     const struct run_record *record, uint64_t events_max);
 /* The most runs that likeness_holds() takes. */

@@ -67,8 +67,6 @@ static bool watch(struct shrinker *s, struct luck *l, bool delays)
 {
     *l = (struct luck){.capacity = MESSAGES_MAX, .delays = delays};
     l->messages = arena_array(&s->sketch.arena, l->capacity, sizeof *l->messages);
-    if (l->messages == NULL)
-        return false;
     struct observer observer = {
         .context = l,
         .interest = INTEREST(LOST) | INTEREST(SENT) | INTEREST(DELIVERED),
@@ -80,13 +78,11 @@ static bool watch(struct shrinker *s, struct luck *l, bool delays)
     return met && !l->too_many && l->count > 0;
 }
 
-static bool add_message_fault(struct sketch *t, const struct chance *m, uint32_t kind,
+static void add_message_fault(struct sketch *t, const struct chance *m, uint32_t kind,
                               sim_ns lasting)
 {
     struct node_list *lists = arena_array(&t->arena, 2, sizeof *lists);
     node_id *ids = arena_array(&t->arena, 2, sizeof *ids);
-    if (lists == NULL || ids == NULL)
-        return false;
     ids[0] = m->from;
     ids[1] = m->to;
     lists[0] = (struct node_list){&ids[0], 1};
@@ -98,29 +94,25 @@ static bool add_message_fault(struct sketch *t, const struct chance *m, uint32_t
                                                         .lists = lists,
                                                         .list_count = 2,
                                                         .kept = true};
-    return true;
 }
 
-/* Appends one fault for each message. *from is the index of the first new fault. */
-static bool write_down(struct sketch *t, const struct luck *l, uint32_t *from)
+/* Appends one fault for each message. Returns the index of the first new fault. */
+static uint32_t write_down(struct sketch *t, const struct luck *l)
 {
     uint32_t block = sketch_link_fault(FAULT_CUTS), hold = sketch_link_fault(FAULT_HOLDS);
     struct sketch_fault *grown
         = arena_array(&t->arena, (size_t) t->fault_count + l->count, sizeof *grown);
-    if (grown == NULL)
-        return false;
     memcpy(grown, t->faults, t->fault_count * sizeof *grown);
     t->faults = grown;
-    *from = t->fault_count;
-    bool good = true;
-    for (uint32_t i = 0; good && i < l->count; i++) {
+    const uint32_t from = t->fault_count;
+    for (uint32_t i = 0; i < l->count; i++) {
         const struct chance *m = &l->messages[i];
         if (!l->delays)
-            good = add_message_fault(t, m, block, 1);
+            add_message_fault(t, m, block, 1);
         else if (m->takes > 0 && m->at <= t->duration)
-            good = add_message_fault(t, m, hold, m->takes);
+            add_message_fault(t, m, hold, m->takes);
     }
-    return good;
+    return from;
 }
 
 /* Keeps only the faults that matter. False: too many matter, or the run does not show the problem.
@@ -130,7 +122,7 @@ static bool reduce(struct shrinker *s, uint32_t from)
     struct sketch *t = &s->sketch;
     uint32_t count = t->fault_count - from, left = 0;
     bool **flags = arena_array(&t->arena, count, sizeof *flags);
-    if (flags == NULL || !shrink_try(s, NULL))
+    if (!shrink_try(s, NULL))
         return false;
     for (uint32_t i = 0; i < count; i++)
         flags[i] = &t->faults[from + i].kept;
@@ -159,15 +151,14 @@ static void drop_faults(struct sketch *t, enum fault_effect effect)
 static void freeze_losses(struct shrinker *s)
 {
     struct sketch *t = &s->sketch;
-    struct shrink_mark before;
     struct luck luck;
-    uint32_t from;
     const bool has_loss = sketch_has(t, "network", "loss") || has_fault(t, FAULT_LOSES);
-    if (!has_loss || !watch(s, &luck, false) || !shrink_remember(s, &before))
+    if (!has_loss || !watch(s, &luck, false))
         return;
+    const struct shrink_mark before = shrink_remember(s);
     sketch_keep(t, "network", "loss", false);
     drop_faults(t, FAULT_LOSES);
-    if (write_down(t, &luck, &from) && reduce(s, from))
+    if (reduce(s, write_down(t, &luck)))
         shrink_tell(s, "random losses replaced by fixed ones");
     else
         shrink_restore(s, &before);
@@ -197,22 +188,23 @@ static sim_ns usual_delay(const struct sketch *t)
 static void freeze_delays(struct shrinker *s)
 {
     struct sketch *t = &s->sketch;
-    struct shrink_mark before;
     struct luck luck;
     char text[UNIT_TEXT_MAX];
-    uint32_t from;
     const bool delaying = has_fault(t, FAULT_DELAYS);
     const bool constant = sketch_has(t, "network", "latency") && s->best.latency_is_constant;
-    if ((constant && !delaying) || !shrink_remember(s, &before) || !watch(s, &luck, true))
+    if (constant && !delaying)
+        return;
+    const struct shrink_mark before = shrink_remember(s);
+    if (!watch(s, &luck, true))
         return;
     write_duration(text, usual_delay(t));
-    bool good = sketch_set(t, "network", "latency", text);
-    if (good && shrink_try(s, NULL)) {
+    sketch_set(t, "network", "latency", text);
+    if (shrink_try(s, NULL)) {
         shrink_tell(s, "latency made constant");
         return;
     }
     drop_faults(t, FAULT_DELAYS);
-    if (good && write_down(t, &luck, &from) && reduce(s, from))
+    if (reduce(s, write_down(t, &luck)))
         shrink_tell(s, "random delays replaced by fixed ones");
     else
         shrink_restore(s, &before);

@@ -19,7 +19,7 @@ bool shrink_is_over(const struct shrinker *s)
 {
     const bool is_spent
         = s->runs >= s->runs_max || (s->budget != NULL && budget_is_spent(s->budget));
-    return is_spent || s->sketch.arena.failed || interrupt_came();
+    return is_spent || s->has_failed || interrupt_came();
 }
 
 bool shrink_keeps_mechanism(const struct shrinker *s)
@@ -27,10 +27,9 @@ bool shrink_keeps_mechanism(const struct shrinker *s)
     return s->likeness != NULL && s->goal.expression != NULL;
 }
 
-bool shrink_remember(struct shrinker *s, struct shrink_mark *mark)
+struct shrink_mark shrink_remember(struct shrinker *s)
 {
-    mark->best = s->best;
-    return sketch_remember(&s->sketch, &mark->sketch);
+    return (struct shrink_mark){sketch_remember(&s->sketch), s->best};
 }
 
 void shrink_restore(struct shrinker *s, const struct shrink_mark *mark)
@@ -131,7 +130,7 @@ static bool shows(struct shrinker *s, const struct scenario *scenario, struct ru
     worker_free(worker);
     if (interrupt_came()) /* the signal may have ended a program of this run */
         return false;
-    s->sketch.arena.failed |= !has_run;
+    s->has_failed |= !has_run;
     if (has_run)
         charge(s, budget_cost_of(record));
     return has_run && is_acceptable(s, record, events_max);
@@ -153,12 +152,8 @@ bool shrink_try(struct shrinker *s, struct run_record *record)
     struct written w
         = written_open(s->sketch.scenario, s->sketch.scenario->file, builder_close(&b));
     const bool met = w.scenario != NULL && shows(s, w.scenario, into);
-    if (met) {
-        const struct attempt a = describe(s, into);
-        if (!s->sketch.arena.failed)
-            s->best = a;
-    }
-    s->sketch.arena.failed |= arena.failed || w.out_of_memory;
+    if (met)
+        s->best = describe(s, into);
     into->scenario = NULL;
     written_close(&w);
     arena_free(&arena);
@@ -228,9 +223,9 @@ static void shrink_faults(struct shrinker *s, uint32_t most)
 {
     struct sketch *t = &s->sketch;
     bool **flags = arena_array(&t->arena, t->fault_count, sizeof *flags);
-    for (uint32_t i = 0; flags != NULL && i < t->fault_count; i++)
+    for (uint32_t i = 0; i < t->fault_count; i++)
         flags[i] = &t->faults[i].kept;
-    if (flags != NULL && shrink_flags(s, flags, t->fault_count, most) > 0)
+    if (shrink_flags(s, flags, t->fault_count, most) > 0)
         shrink_tell(s, "faults removed");
 }
 
@@ -262,11 +257,11 @@ static void shrink_settings(struct shrinker *s)
     struct sketch *t = &s->sketch;
     uint32_t count = 0;
     bool **flags = arena_array(&t->arena, t->setting_count, sizeof *flags);
-    for (uint32_t i = 0; flags != NULL && i < t->setting_count; i++)
+    for (uint32_t i = 0; i < t->setting_count; i++)
         if (!is_subject(t, &t->settings[i]) && !is_premise(t, &t->settings[i])
             && !(s->keeps_workload && strcmp(t->settings[i].section, "workload") == 0))
             flags[count++] = &t->settings[i].kept;
-    if (flags != NULL && shrink_flags(s, flags, count, UINT32_MAX) > 0)
+    if (shrink_flags(s, flags, count, UINT32_MAX) > 0)
         shrink_tell(s, "settings removed");
 }
 
@@ -289,13 +284,13 @@ static bool begin(struct shrinker *s, struct run_record *record)
 static void freeze(struct shrinker *s, struct run_record *record)
 {
     struct sketch *t = &s->sketch;
-    struct sketch_copy before;
     s->frozen = written_open(t->scenario, t->scenario->file, s->best.text);
-    t->arena.failed |= s->frozen.scenario == NULL; /* this text was valid before */
-    if (shrink_is_over(s) || !sketch_remember(t, &before))
+    /* The text was valid before, but a file that it names can have changed. */
+    if (s->frozen.scenario == NULL || shrink_is_over(s))
         return;
+    const struct sketch_copy before = sketch_remember(t);
     record->scenario = s->frozen.scenario;
-    t->arena.failed |= !sketch_freeze_faults(t, record);
+    sketch_freeze_faults(t, record);
     for (uint32_t i = 0; shrink_keeps_mechanism(s) && i < t->fault_count; i++)
         if (t->faults[i].was_cut) {
             t->faults[i].has_for = true;
@@ -359,13 +354,13 @@ static bool is_clearer(const struct attempt *fixed, const struct attempt *as_wri
 static void shrink_recurring(struct shrinker *s)
 {
     const uint32_t entries = count_entries(s->sketch.scenario);
-    struct shrink_mark as_written;
     struct run_record record = {0};
     repeat_passes(s);
     /* Stalls may name files, on which the result should not depend. */
     const bool can_stay = !sketch_has(&s->sketch, "hiccups", NULL);
     const uint32_t most = can_stay ? entries + FEW_FAULTS : UINT32_MAX;
-    const bool has_run = shrink_remember(s, &as_written) && shrink_try(s, &record);
+    const struct shrink_mark as_written = shrink_remember(s);
+    const bool has_run = shrink_try(s, &record);
     if (has_run)
         freeze(s, &record);
     run_record_free(&record);
@@ -393,7 +388,7 @@ bool shrink(struct shrinker *s)
         shrink_recurring(s);
     else if (is_shown)
         repeat_passes(s);
-    return !s->sketch.arena.failed;
+    return !s->has_failed;
 }
 
 void shrink_close(struct shrinker *s)

@@ -27,7 +27,7 @@ struct attempt {
 };
 
 struct shrinker {
-    struct sketch sketch; /* its arena's `failed` stands for all memory of the search */
+    struct sketch sketch;
     struct goal goal;
     /* What else must stay as in the original run; or NULL. shrink() sets it to NULL if the written
      * scenario does not have it. */
@@ -45,9 +45,11 @@ struct shrinker {
     uint32_t nodes_min;           /* the code may not even start with fewer nodes */
     bool keeps_workload;          /* without its guard, correct code would show the problem, too */
     struct progress *progress;    /* or NULL */
+    bool has_failed;              /* a run could not be made */
 };
 
-/* Makes `sketch` as small as it can, until a limit or interrupt_came(). False: out of memory. */
+/* Makes `sketch` as small as it can, until a limit or interrupt_came(). False: a run could not
+ * be made, and run_failed() says why. */
 bool shrink(struct shrinker *s);
 void shrink_close(struct shrinker *s);
 
@@ -63,18 +65,18 @@ bool shrink_try(struct shrinker *s, struct run_record *record);
 uint32_t shrink_flags(struct shrinker *s, bool **flags, uint32_t count, uint32_t most);
 /* Writes a line about a step to `steps`: the present size, and `what` was done. */
 void shrink_tell(struct shrinker *s, const char *what);
-/* Whether to stop: a limit is reached, a signal came, or memory is out. */
+/* Whether to stop: a limit is reached, a signal came, or a run could not be made. */
 bool shrink_is_over(const struct shrinker *s);
 /* Whether a reader will ask why the problem occurs. Then faults must act as in the original run:
  * they keep their ends, and none moves before the first leader. */
 bool shrink_keeps_mechanism(const struct shrinker *s);
 
-/* A saved state, to undo changes that shrink_try() has accepted. False: memory is out. */
+/* A saved state, to undo changes that shrink_try() has accepted. */
 struct shrink_mark {
     struct sketch_copy sketch;
     struct attempt best;
 };
-bool shrink_remember(struct shrinker *s, struct shrink_mark *mark);
+struct shrink_mark shrink_remember(struct shrinker *s);
 void shrink_restore(struct shrinker *s, const struct shrink_mark *mark);
 
 /* The passes. After each of them, the sketch still shows the problem. */

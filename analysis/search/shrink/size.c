@@ -112,9 +112,7 @@ void shrink_time(struct shrinker *s)
 static bool try_shift(struct shrinker *s, sim_ns from, sim_ns by)
 {
     struct sketch *t = &s->sketch;
-    struct sketch_copy before;
-    if (!sketch_remember(t, &before))
-        return false;
+    const struct sketch_copy before = sketch_remember(t);
     t->duration -= by;
     for (uint32_t i = 0; i < t->fault_count; i++)
         if (t->faults[i].kept && t->faults[i].at >= from)
@@ -229,20 +227,17 @@ static bool try_nodes(struct shrinker *s, uint32_t nodes, bool by_use)
     struct sketch *t = &s->sketch;
     if (sketch_has(t, "cluster", "spares") && nodes <= t->scenario->spares)
         return false;
-    struct sketch_copy before;
+    const struct sketch_copy before = sketch_remember(t);
     node_id *map = arena_array(&t->arena, t->nodes, sizeof *map);
     uint32_t *rank = arena_array(&t->arena, t->nodes, sizeof *rank);
-    if (map == NULL || rank == NULL || !sketch_remember(t, &before))
-        return false;
     rank_by_use(t, rank);
     if (by_use)
         map_by_use(t, nodes, rank, map);
     else
         map_by_number(t->nodes, nodes, map);
     drop_entries(t, map, t->nodes);
-    if (!sketch_map_nodes(t, map, nodes))
-        s->sketch.arena.failed = true;
-    else if (try_seeds(s, SEEDS_TRIED))
+    sketch_map_nodes(t, map, nodes);
+    if (try_seeds(s, SEEDS_TRIED))
         return true;
     sketch_restore(t, &before);
     return false;

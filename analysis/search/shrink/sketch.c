@@ -42,63 +42,59 @@ static const struct yaml *overrides_here(struct sketch *s, const struct yaml *op
 {
     struct yaml *kept = arena_array(&s->arena, 1, sizeof *kept);
     struct yaml_entry *entries = arena_array(&s->arena, options->count, sizeof *entries);
-    if (kept == NULL || entries == NULL)
-        return NULL;
     *kept = *options;
     kept->entries = entries;
     kept->count = 0;
     for (uint32_t i = 0; i < options->count; i++) {
         const char *key = options->entries[i].key->text;
         const char *name = arena_text(&s->arena, key, strcspn(key, "."));
-        if (name == NULL)
-            return NULL;
         if (!is_of_another(s, name))
             entries[kept->count++] = options->entries[i];
     }
     return kept;
 }
 
-static bool add_setting(struct sketch *s, struct setting setting, const struct yaml *value)
+static void add_setting(struct sketch *s, struct setting setting, const struct yaml *value)
 {
     struct builder b;
     if (is_own(setting.section, setting.key) || yaml_is_empty(value))
-        return true;
+        return;
     yaml_write(builder_open(&b, &s->arena), value);
     setting.value = builder_close(&b);
     setting.written = value;
     setting.kept = true;
     s->settings[s->setting_count++] = setting;
-    return !s->arena.failed;
 }
 
-static bool add_entries(struct sketch *s, struct setting setting, const struct yaml *value)
+static void add_entries(struct sketch *s, struct setting setting, const struct yaml *value)
 {
-    bool good = true;
-    for (uint32_t i = 0; good && i < value->count; i++) {
+    for (uint32_t i = 0; i < value->count; i++) {
         setting.item = value->kind == YAML_LIST;
         setting.entry = setting.item ? NULL : value->entries[i].key->text;
         const struct yaml *below = value->entries[i].value;
         if (strcmp(setting.section, "cluster") == 0 && strcmp(setting.key, "overrides") == 0)
             below = overrides_here(s, below);
-        good = below != NULL && add_setting(s, setting, below);
+        add_setting(s, setting, below);
     }
-    return good;
 }
 
-static bool add_section(struct sketch *s, const char *section, const struct yaml *value)
+static void add_section(struct sketch *s, const char *section, const struct yaml *value)
 {
     struct setting setting = {.section = section};
-    if (value->kind == YAML_SCALAR)
-        return add_setting(s, setting, value);
-    bool good = true;
-    for (uint32_t i = 0; good && i < value->count; i++) {
+    if (value->kind == YAML_SCALAR) {
+        add_setting(s, setting, value);
+        return;
+    }
+    for (uint32_t i = 0; i < value->count; i++) {
         const struct yaml *below = value->entries[i].value;
         setting.item = value->kind == YAML_LIST;
         setting.key = setting.item ? NULL : value->entries[i].key->text;
         bool opens = !setting.item && below->kind != YAML_SCALAR && below->count > 0;
-        good = opens ? add_entries(s, setting, below) : add_setting(s, setting, below);
+        if (opens)
+            add_entries(s, setting, below);
+        else
+            add_setting(s, setting, below);
     }
-    return good;
 }
 
 bool sketch_runs(const struct scenario *scenario, const char *algorithm)
@@ -140,22 +136,21 @@ static size_t count_values(const struct yaml *value)
 }
 
 /* Options always stay, so those that were guessed are still guesses. */
-static bool add_guesses(struct sketch *s)
+static void add_guesses(struct sketch *s)
 {
     const struct provenance *provenance = scenario_provenance(s->scenario);
     for (uint32_t i = 0; i < provenance->guess_count; i++) {
         const struct guess *guess = &provenance->guesses[i];
         const char *section = arena_text(&s->arena, guess->key, strcspn(guess->key, "."));
-        if (section == NULL || !sketch_configures(s, section))
+        if (!sketch_configures(s, section))
             continue;
         struct builder b;
         yaml_write(builder_open(&b, &s->arena), guess->value);
-        (void) sketch_set(s, "assumed", guess->key, builder_close(&b));
+        sketch_set(s, "assumed", guess->key, builder_close(&b));
     }
-    return !s->arena.failed;
 }
 
-static bool read_scenario(struct sketch *s, const struct scenario *scenario, uint64_t seed,
+static void read_scenario(struct sketch *s, const struct scenario *scenario, uint64_t seed,
                           const char *expectation, bool takes_own_system)
 {
     *s = (struct sketch){.scenario = scenario,
@@ -167,25 +162,24 @@ static bool read_scenario(struct sketch *s, const struct scenario *scenario, uin
     const struct yaml *tree
         = s->system != NULL ? scenario_written_tree(scenario) : scenario_tree(scenario);
     s->settings = arena_array(&s->arena, count_values(tree), sizeof *s->settings);
-    bool good = s->settings != NULL;
-    for (uint32_t i = 0; good && i < tree->count; i++) {
+    for (uint32_t i = 0; i < tree->count; i++) {
         const char *section = tree->entries[i].key->text;
         if (!is_of_another(s, section) && !has_its_own(scenario, section))
-            good = add_section(s, section, tree->entries[i].value);
+            add_section(s, section, tree->entries[i].value);
     }
-    return good && add_guesses(s);
+    add_guesses(s);
 }
 
-bool sketch_open(struct sketch *s, const struct scenario *scenario, uint64_t seed,
+void sketch_open(struct sketch *s, const struct scenario *scenario, uint64_t seed,
                  const char *expectation)
 {
-    return read_scenario(s, scenario, seed, expectation, false);
+    read_scenario(s, scenario, seed, expectation, false);
 }
 
-bool sketch_open_as_written(struct sketch *s, const struct scenario *scenario, uint64_t seed,
+void sketch_open_as_written(struct sketch *s, const struct scenario *scenario, uint64_t seed,
                             const char *expectation)
 {
-    return read_scenario(s, scenario, seed, expectation, true);
+    read_scenario(s, scenario, seed, expectation, true);
 }
 
 void sketch_free(struct sketch *s)
@@ -217,14 +211,12 @@ bool sketch_has(const struct sketch *s, const char *section, const char *key)
 }
 
 /* The new setting goes next to the others of its section, so that they are written together. */
-static bool insert(struct sketch *s, const char *section, const char *key, bool item,
+static void insert(struct sketch *s, const char *section, const char *key, bool item,
                    const char *value)
 {
     char *text = arena_text(&s->arena, value, strlen(value));
     struct setting *grown
         = arena_array(&s->arena, (size_t) s->setting_count + 1, sizeof *s->settings);
-    if (text == NULL || grown == NULL)
-        return false;
     uint32_t at = s->setting_count;
     for (uint32_t i = 0; i < s->setting_count; i++)
         if (strcmp(s->settings[i].section, section) == 0)
@@ -234,18 +226,17 @@ static bool insert(struct sketch *s, const char *section, const char *key, bool 
     memcpy(grown + at + 1, s->settings + at, (s->setting_count - at) * sizeof *grown);
     s->settings = grown;
     s->setting_count++;
-    return true;
 }
 
-bool sketch_set(struct sketch *s, const char *section, const char *key, const char *value)
+void sketch_set(struct sketch *s, const char *section, const char *key, const char *value)
 {
     sketch_keep(s, section, key, false);
-    return insert(s, section, key, false, value);
+    insert(s, section, key, false, value);
 }
 
-bool sketch_add_item(struct sketch *s, const char *section, const char *value)
+void sketch_add_item(struct sketch *s, const char *section, const char *value)
 {
-    return insert(s, section, NULL, true, value);
+    insert(s, section, NULL, true, value);
 }
 
 const char *sketch_last_item(struct sketch *s, const char *section)
@@ -259,18 +250,17 @@ const char *sketch_last_item(struct sketch *s, const char *section)
 
 /* Numbers of services follow the numbers of the members. */
 
-static bool map_list(struct sketch *s, const struct node_list *from, const node_id *map,
+static void map_list(struct sketch *s, const struct node_list *from, const node_id *map,
                      uint32_t nodes, struct node_list *to)
 {
     node_id *ids = arena_array(&s->arena, from->count, sizeof *ids);
     *to = (struct node_list){.ids = ids};
-    for (uint32_t i = 0; ids != NULL && i < from->count; i++) {
+    for (uint32_t i = 0; i < from->count; i++) {
         node_id id = from->ids[i];
         node_id mapped = id < s->nodes ? map[id] : id - s->nodes + nodes;
         if (mapped != NODE_NONE)
             ids[to->count++] = mapped;
     }
-    return ids != NULL;
 }
 
 static bool is_between_nodes(const struct fault_kind *kind)
@@ -305,41 +295,37 @@ bool sketch_fault_is_whole(const struct sketch_fault *f)
     return groups ? f->ring || empty < f->list_count : empty == 0;
 }
 
-bool sketch_map_nodes(struct sketch *s, const node_id *map, uint32_t nodes)
+void sketch_map_nodes(struct sketch *s, const node_id *map, uint32_t nodes)
 {
     for (uint32_t i = 0; i < s->fault_count; i++) {
         struct sketch_fault *f = &s->faults[i];
         struct node_list *lists = arena_array(&s->arena, f->list_count, sizeof *lists);
-        if (lists == NULL)
-            return false;
         for (uint32_t k = 0; k < f->list_count; k++)
-            if (!map_list(s, &f->lists[k], map, nodes, &lists[k]))
-                return false;
+            map_list(s, &f->lists[k], map, nodes, &lists[k]);
         f->lists = lists;
         f->kept = f->kept && sketch_fault_is_whole(f);
     }
     s->nodes = nodes;
-    return true;
 }
 
 static void *copy_array(struct sketch *s, const void *from, size_t count, size_t size)
 {
     void *to = arena_array(&s->arena, count, size);
-    if (to != NULL && count > 0)
+    if (count > 0)
         memcpy(to, from, count * size);
     return to;
 }
 
-bool sketch_remember(struct sketch *s, struct sketch_copy *copy)
+struct sketch_copy sketch_remember(struct sketch *s)
 {
-    *copy = (struct sketch_copy){.setting_count = s->setting_count,
-                                 .fault_count = s->fault_count,
-                                 .nodes = s->nodes,
-                                 .duration = s->duration,
-                                 .seed = s->seed};
-    copy->settings = copy_array(s, s->settings, s->setting_count, sizeof *s->settings);
-    copy->faults = copy_array(s, s->faults, s->fault_count, sizeof *s->faults);
-    return copy->settings != NULL && copy->faults != NULL;
+    return (struct sketch_copy){
+        .setting_count = s->setting_count,
+        .fault_count = s->fault_count,
+        .nodes = s->nodes,
+        .duration = s->duration,
+        .seed = s->seed,
+        .settings = copy_array(s, s->settings, s->setting_count, sizeof *s->settings),
+        .faults = copy_array(s, s->faults, s->fault_count, sizeof *s->faults)};
 }
 
 void sketch_restore(struct sketch *s, const struct sketch_copy *copy)

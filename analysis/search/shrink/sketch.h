@@ -59,13 +59,11 @@ bool sketch_runs(const struct scenario *scenario, const char *algorithm);
 /* Whether the section has the options of the system or algorithm that runs. */
 bool sketch_configures(const struct sketch *sketch, const char *section);
 
-/* Reads the whole scenario. Its faults are settings until sketch_freeze_faults(). False: out of
- * memory.
- */
-bool sketch_open(struct sketch *sketch, const struct scenario *scenario, uint64_t seed,
+/* Reads the whole scenario. Its faults are settings until sketch_freeze_faults(). */
+void sketch_open(struct sketch *sketch, const struct scenario *scenario, uint64_t seed,
                  const char *expectation);
 /* The same, but a system in a file of the user stays a system, so that its settings can change. */
-bool sketch_open_as_written(struct sketch *sketch, const struct scenario *scenario, uint64_t seed,
+void sketch_open_as_written(struct sketch *sketch, const struct scenario *scenario, uint64_t seed,
                             const char *expectation);
 void sketch_free(struct sketch *sketch);
 
@@ -79,16 +77,16 @@ bool sketch_describes(struct sketch *sketch, const struct scenario *scenario);
 /* Keeps or removes the settings of a section, or only those of `key` if it is not NULL. */
 void sketch_keep(struct sketch *sketch, const char *section, const char *key, bool kept);
 bool sketch_has(const struct sketch *sketch, const char *section, const char *key);
-/* Sets or replaces the value of `section.key`. False: out of memory. */
-bool sketch_set(struct sketch *sketch, const char *section, const char *key, const char *value);
-/* Adds an item at the end of a section that is a list. False: out of memory. */
-bool sketch_add_item(struct sketch *sketch, const char *section, const char *value);
+/* Sets or replaces the value of `section.key`. */
+void sketch_set(struct sketch *sketch, const char *section, const char *key, const char *value);
+/* Adds an item at the end of a section that is a list. */
+void sketch_add_item(struct sketch *sketch, const char *section, const char *value);
 /* A list in flow style with only the last item of such a section. */
 const char *sketch_last_item(struct sketch *sketch, const char *section);
 
 /* Replaces `faults:` and `chaos:` by the faults that happened in the run, whose scenario must
- * outlive the sketch. False: out of memory. */
-bool sketch_freeze_faults(struct sketch *sketch, const struct run_record *record);
+ * outlive the sketch. */
+void sketch_freeze_faults(struct sketch *sketch, const struct run_record *record);
 
 /* Index of the fault kind that has only this effect, on messages from some nodes to others. */
 uint32_t sketch_link_fault(enum fault_effect effect);
@@ -98,11 +96,10 @@ bool sketch_fault_does(const struct sketch_fault *fault, enum fault_effect effec
 /* Whether the fault still names enough nodes: no list is empty, or a partition has a group. */
 bool sketch_fault_is_whole(const struct sketch_fault *fault);
 /* Changes the numbers of nodes: map[old] is the new number, or NODE_NONE for a removed node.
- * Removes faults that have no nodes any more. False: out of memory. */
-bool sketch_map_nodes(struct sketch *sketch, const node_id *map, uint32_t nodes);
+ * Removes faults that have no nodes any more. */
+void sketch_map_nodes(struct sketch *sketch, const node_id *map, uint32_t nodes);
 
-/* A saved state, to undo a change. sketch_remember() is false if memory is out. */
-
+/* A saved state, to undo a change. */
 struct sketch_copy {
     struct setting *settings;
     struct sketch_fault *faults;
@@ -110,7 +107,7 @@ struct sketch_copy {
     sim_ns duration;
     uint64_t seed;
 };
-bool sketch_remember(struct sketch *sketch, struct sketch_copy *copy);
+struct sketch_copy sketch_remember(struct sketch *sketch);
 void sketch_restore(struct sketch *sketch, const struct sketch_copy *copy);
 
 #endif

@@ -289,9 +289,9 @@ bool sketch_describes(struct sketch *s, const struct scenario *scenario)
           || yaml_find(tree, "draw", NULL) != NULL
           || (yaml_find(tree, "runs", NULL) != NULL && !sketch_has(s, "runs", NULL));
     struct sketch other;
-    s->arena.failed |= !sketch_open_as_written(&other, scenario, s->seed, NULL);
-    const bool is_same = !s->arena.failed && !has_more && other.nodes == s->nodes
-                         && has_settings_of(s, &other) && has_settings_of(&other, s);
+    sketch_open_as_written(&other, scenario, s->seed, NULL);
+    const bool is_same = !has_more && other.nodes == s->nodes && has_settings_of(s, &other)
+                         && has_settings_of(&other, s);
     sketch_free(&other);
     return is_same;
 }

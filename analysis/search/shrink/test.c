@@ -39,11 +39,6 @@ struct shrink_test {
 
 /* ---- Runs ------------------------------------------------------------------------------------ */
 
-static bool run(struct shrink_test *t, struct shrink_trial trial, struct trial_sums *sums)
-{
-    return shrink_job_run(t->job, &t->sketch, trial, sums);
-}
-
 /* The text with its bounds. Without any, it gets expectations that a cluster without a leader
  * fails. They allow half of what the worst run has reached, and `settle` does not count for
  * them. */
@@ -77,7 +72,7 @@ static bool passes_with_twin(struct shrink_test *t, const char *text, struct tri
     struct shrink_trial trial = {.text = text};
     trial.changes = t->job->twin;
     trial.judges = true;
-    return t->job->twin.count == 0 || (run(t, trial, with) && !with->fails);
+    return t->job->twin.count == 0 || (shrink_job_run(t->job, trial, with) && !with->fails);
 }
 
 static void tell_step(const struct shrink_test *t, const char *what)
@@ -90,7 +85,7 @@ static void tell_step(const struct shrink_test *t, const char *what)
 static bool is_like_original(struct shrink_test *t, struct trial_sums *now)
 {
     const struct trial_sums *was = &t->original;
-    if (!run(t, (struct shrink_trial){.text = sketch_text(&t->sketch)}, now))
+    if (!shrink_job_run(t->job, (struct shrink_trial){.text = sketch_text(&t->sketch)}, now))
         return false;
     const bool tests_less
         = now->flawed > was->flawed
@@ -114,7 +109,7 @@ static bool accept(struct shrink_test *t, const char *what)
 
 static void set_runs(struct shrink_test *t, uint64_t runs)
 {
-    (void) sketch_set(&t->sketch, "runs", NULL, phrase_format("%" PRIu64, runs).text);
+    sketch_set(&t->sketch, "runs", NULL, phrase_format("%" PRIu64, runs).text);
 }
 
 /* `settle` heals the faults of a fixed cluster, so that no outage is open at the end. */
@@ -127,8 +122,8 @@ static void set_duration(struct shrink_test *t, sim_ns duration)
     t->sketch.duration = duration;
     sketch_keep(&t->sketch, "settle", NULL, !t->adds_settle && t->sketch.scenario->settle > 0);
     if (t->adds_settle)
-        (void) sketch_set(&t->sketch, "settle", NULL,
-                          exact_time(duration < settle ? duration : settle).text);
+        sketch_set(&t->sketch, "settle", NULL,
+                   exact_time(duration < settle ? duration : settle).text);
 }
 
 /* Calm time would dilute a share or a rate. It must not add to the problem either, as it does if
@@ -190,7 +185,7 @@ static void choose_seeds(struct shrink_test *t, bool has_runs)
     struct shrink_trial search = {.text = sketch_text(s)};
     search.matches_max = MATCHES;
     search.events_max = t->job->budget.total / SEARCH_SHARES;
-    (void) run(t, search, &t->original);
+    (void) shrink_job_run(t->job, search, &t->original);
     t->sums = t->original;
     if (t->sums.matches == 0)
         return;
@@ -261,15 +256,13 @@ static void remove_entries(struct sketch *s, uint32_t at, bool removes_others)
 /* A second cause must stay, or the fix for the first one would pass. */
 static bool may_match_alone(struct shrink_test *t, uint32_t at)
 {
-    struct sketch_copy before;
     struct trial_sums alone;
-    if (!sketch_remember(&t->sketch, &before))
-        return true;
+    const struct sketch_copy before = sketch_remember(&t->sketch);
     remove_entries(&t->sketch, at, true);
     struct shrink_trial trial = {.text = sketch_text(&t->sketch)};
     trial.matches_max = 1;
     sketch_restore(&t->sketch, &before);
-    return !run(t, trial, &alone) || alone.matches > 0;
+    return !shrink_job_run(t->job, trial, &alone) || alone.matches > 0;
 }
 
 static void remove_idle_entries(struct shrink_test *t)
@@ -279,12 +272,12 @@ static void remove_idle_entries(struct shrink_test *t)
     for (uint32_t i = 0; i < s->setting_count; i++) {
         const struct setting entry = s->settings[i];
         const bool is_chaos = strcmp(entry.section, "chaos") == 0;
-        struct sketch_copy before;
         if (!is_disturbance(&entry) || (is_chaos && has_tried_chaos))
             continue;
         has_tried_chaos |= is_chaos;
-        if (!may_go_on(t) || may_match_alone(t, i) || !sketch_remember(s, &before))
+        if (!may_go_on(t) || may_match_alone(t, i))
             continue;
+        const struct sketch_copy before = sketch_remember(s);
         remove_entries(s, i, false);
         if (accept(t, "entry removed"))
             fprintf(t->job->notes, "Removed, because the problem does not need it: %s\n",
@@ -366,7 +359,7 @@ static void finish(struct shrink_test *t)
     written_tell_files(j->remarks, &t->sketch, j->path, text);
     struct shrink_trial trial = {.text = j->text};
     trial.judges = true;
-    if (interrupt_came() || !run(t, trial, &own) || !own.fails || own.matches == 0)
+    if (interrupt_came() || !shrink_job_run(t->job, trial, &own) || !own.fails || own.matches == 0)
         j->refusal = NOT_SHOWN;
     else if (!passes_with_twin(t, j->text, &with))
         j->refusal = TWIN_FAILS;
@@ -384,21 +377,19 @@ static void finish(struct shrink_test *t)
 void shrink_make_test(struct shrink_job *j)
 {
     struct shrink_test t = {.job = j};
-    if (sketch_open_as_written(&t.sketch, j->scenario, j->seed, NULL)) {
-        begin(&t);
-        if (sketch_has(&t.sketch, "runs", NULL)) {
-            remove_idle_entries(&t);
-            add_runs(&t);
-            t.misses = untested_words(&t.sketch.arena, &t.sums.untested, UNTESTED_MISSES);
-            if (j->scenario->step_count == 0)
-                t.bounds = fixes_bound_test(j, &t.sketch, &t.sums);
-            limit_runs(&t);
-            t.sketch.seed = t.sums.first_match; /* for `why` */
-        }
-        finish(&t);
+    sketch_open_as_written(&t.sketch, j->scenario, j->seed, NULL);
+    begin(&t);
+    if (sketch_has(&t.sketch, "runs", NULL)) {
+        remove_idle_entries(&t);
+        add_runs(&t);
+        t.misses = untested_words(&t.sketch.arena, &t.sums.untested, UNTESTED_MISSES);
+        if (j->scenario->step_count == 0)
+            t.bounds = fixes_bound_test(j, &t.sketch, &t.sums);
+        limit_runs(&t);
+        t.sketch.seed = t.sums.first_match; /* for `why` */
     }
+    finish(&t);
     if (interrupt_came())
         failure_clear(&j->failure);
-    (void) arena_check(&t.sketch.arena, &j->failure);
     sketch_free(&t.sketch);
 }

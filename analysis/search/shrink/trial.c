@@ -2,7 +2,6 @@
 
 #include <math.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/base/interrupt.h"
 #include "analysis/explain/advice/budget.h"
 #include "analysis/record/labels.h"
@@ -69,8 +68,8 @@ static bool run_seeds(const struct shrink_trial *trial, const struct scenario *s
                           .without_hash = !trial->judges,
                           .finds_prognoses = trial->judges};
     run_sums_open(&v.judged);
-    const bool good = arena_check(&arena, failure) && batch_run(&batch, add_run, &v, failure)
-                      && arena_check(&arena, failure) && (!interrupt_came() || run_failed(failure));
+    const bool good
+        = batch_run(&batch, add_run, &v, failure) && (!interrupt_came() || run_failed(failure));
     sums->fails = good && run_sums_have_failed(&v.judged);
     run_sums_close(&v.judged);
     arena_free(&arena);
@@ -86,11 +85,7 @@ bool shrink_trial_run(const struct shrink_trial *trial, struct trial_sums *sums,
                                                   : scenario_changed(w.scenario, trial->changes.all,
                                                                      trial->changes.count, &wrong);
     *sums = (struct trial_sums){.uptime_min = 1};
-    bool good = true;
-    if (changed != NULL)
-        good = run_seeds(trial, changed, sums, failure);
-    else if (w.out_of_memory || wrong.out_of_memory)
-        good = failure_set(failure, "out of memory");
+    const bool good = changed == NULL || run_seeds(trial, changed, sums, failure);
     diagnostics_clear(&wrong);
     scenario_free(changed);
     written_close(&w);

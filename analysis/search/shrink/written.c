@@ -2,11 +2,13 @@
 #define _XOPEN_SOURCE 700
 #include "analysis/search/shrink/written.h"
 
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/base/memory.h"
 #include "analysis/runner/bases.h"
 #include "scenarios/language/read/inputs.h"
 
@@ -21,7 +23,6 @@ struct written written_open(const struct scenario *original, const char *path, c
                              : document_extended(w.document, NULL, 0, &bases_readers, &wrong);
     if (whole != NULL)
         w.scenario = document_scenario(whole, NULL, NULL, 0, NULL, &wrong);
-    w.out_of_memory = wrong.out_of_memory;
     diagnostics_clear(&wrong);
     return w;
 }
@@ -40,12 +41,21 @@ static bool has_folder(const char *path)
     return strcmp(path, "-") != 0 && strncmp(path, "/dev/", strlen("/dev/")) != 0 && !is_special;
 }
 
+/* The caller frees it. NULL: the folder does not exist. */
+static char *real_folder(struct arena *arena, const char *folder)
+{
+    char *real = realpath(arena_format(arena, "%s.", folder), NULL);
+    if (real == NULL)
+        (void) memory_check_error(errno);
+    return real;
+}
+
 /* The path of `file` from the folder of `from`; NULL if one of them does not exist. */
 static const char *relative_path(struct arena *arena, const char *from, const char *file)
 {
     const char *here = bases_folder_of(arena, from), *there = bases_folder_of(arena, file);
-    char *real_here = realpath(arena_format(arena, "%s.", here), NULL);
-    char *real_there = realpath(arena_format(arena, "%s.", there), NULL);
+    char *real_here = real_folder(arena, here);
+    char *real_there = real_folder(arena, there);
     /* The file's own name stays, because it may be a link that the user moves. */
     const char *result = NULL, *name = file + strlen(there);
     if (real_here != NULL && real_there != NULL) {
@@ -95,11 +105,9 @@ static void inherit(FILE *out, struct sketch *s, const struct base *base, const 
 static const char *try_bases(struct sketch *s, const char *path, bool only_configurations)
 {
     const struct bases bases = scenario_bases(s->scenario);
-    struct sketch_copy whole;
+    const struct sketch_copy whole = sketch_remember(s);
     struct builder b;
     unsigned count = 0;
-    if (!sketch_remember(s, &whole))
-        return NULL;
     FILE *out = builder_open(&b, &s->arena);
     for (uint32_t i = 0; i < bases.count; i++) {
         const struct base *base = &bases.all[i];
@@ -121,7 +129,6 @@ static const char *try_bases(struct sketch *s, const char *path, bool only_confi
         return NULL;
     struct written w = written_open(s->scenario, path, text);
     const bool is_same = w.scenario != NULL && sketch_describes(s, w.scenario);
-    s->arena.failed |= w.out_of_memory;
     written_close(&w);
     return is_same ? text : NULL;
 }

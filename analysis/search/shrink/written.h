@@ -6,8 +6,7 @@
 
 struct written {
     struct document *document;
-    struct scenario *scenario; /* NULL: the text is no valid scenario, or memory is out */
-    bool out_of_memory;
+    struct scenario *scenario; /* NULL: the text is no valid scenario */
 };
 
 /* Reads the text as if it were the file `path`. Without `extends`, it finds the files of `original`

@@ -3,7 +3,6 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/base/claims.h"
 #include "analysis/base/interrupt.h"
 #include "analysis/base/phrase.h"
@@ -66,8 +65,6 @@ static enum pool_end run_rounds(struct sweep *s, const struct pool_options *opti
         round.seed_first = s->plan->seed_first + done;
         round.seed_count = left < ROUND ? left : ROUND;
         end = pool_run(&round, options, sweep_consume, s);
-        if (s->until->out_of_memory)
-            end = POOL_OUT_OF_MEMORY;
         if (end == POOL_DONE && until_reached(s->until))
             break;
     }
@@ -142,13 +139,13 @@ bool sweep_begin(struct sweep *s, const struct sweep_request *request, const str
     s->tallies = arena_array(&s->arena, count * ((size_t) s->width + 1), sizeof *s->tallies);
     s->invariants = arena_array(&s->arena, count, sizeof *s->invariants);
     s->gaps = arena_array(&s->arena, count, sizeof *s->gaps);
-    for (unsigned v = 0; s->gaps != NULL && v < count; v++)
+    for (unsigned v = 0; v < count; v++)
         s->gaps[v].variant = plan->names[v];
     s->took = arena_array(&s->arena, count, sizeof *s->took);
     s->shares = arena_array(&s->arena, count, sizeof *s->shares);
     s->causes = request->causes ? arena_array(&s->arena, count, sizeof *s->causes) : NULL;
     const bool is_ready
-        = !s->failure.set && arena_check(&s->arena, &s->failure)
+        = !s->failure.set
           && (request->db != NULL || claims_add(CLAIM_DATABASE, s->db, "--db", &s->failure))
           && sweep_open(s, &s->options.first);
     s->queue = (struct store_queue){s->store, s->db, .failure = &s->failure};

@@ -10,7 +10,7 @@
 static struct distinct_text *entry_of(struct distinct *kinds, const struct expectation *e)
 {
     struct distinct_text *entry = distinct_entry(kinds, e->text, strlen(e->text));
-    if (entry == NULL || !e->sometimes)
+    if (!e->sometimes)
         return entry;
     const uint32_t number = entry->number;
     return distinct_entry(kinds, &number, sizeof number);
@@ -24,7 +24,7 @@ static void judge(struct judged *judged, bool sometimes, bool sharded)
     judged->open = !judged->good && sometimes && sharded;
 }
 
-bool sweep_add_up(struct sweep *s)
+void sweep_add_up(struct sweep *s)
 {
     const struct plan *plan = s->plan;
     const size_t count = plan->variant_count * (size_t) s->width;
@@ -32,14 +32,10 @@ bool sweep_add_up(struct sweep *s)
     sim_assert(s->judged == NULL);
     s->judged_as = arena_array(&s->arena, count + 1, sizeof *s->judged_as);
     s->judged = arena_array(&s->arena, 2 * count + 1, sizeof *s->judged);
-    bool good = !s->arena.failed;
     for (unsigned v = 0; v < plan->variant_count; v++)
-        for (uint32_t i = 0; good && i < plan->scenarios[v]->expectation_count; i++) {
+        for (uint32_t i = 0; i < plan->scenarios[v]->expectation_count; i++) {
             const struct expectation *e = &plan->scenarios[v]->expectations[i];
             struct distinct_text *kind = entry_of(&kinds, e);
-            good = kind != NULL;
-            if (!good)
-                break;
             const size_t at = v * (size_t) s->width + i;
             struct judged *judged = &s->judged[kind->number];
             if (kind->value++ == 0)
@@ -52,7 +48,6 @@ bool sweep_add_up(struct sweep *s)
             judge(judged, e->sometimes, plan->shard_count > 1);
         }
     distinct_free(&kinds);
-    return good;
 }
 
 void sweep_excuse(struct sweep *s, unsigned variant, uint32_t i)

@@ -46,28 +46,23 @@ static uint32_t variant_of(const void *context, int64_t run)
 }
 
 /* Finds the variant of each group. */
-static bool find_variants(struct figures *figures)
+static void find_variants(struct figures *figures)
 {
     struct distinct names = {0};
     const struct plan *plan = figures->plan;
     figures->variants
         = arena_array(figures->arena, figures->groups.count, sizeof *figures->variants);
-    bool good = figures->variants != NULL;
-    for (unsigned v = 0; good && v < plan->variant_count; v++) {
+    for (unsigned v = 0; v < plan->variant_count; v++) {
         struct distinct_text *name = distinct_entry(&names, plan->names[v], strlen(plan->names[v]));
-        good = name != NULL;
-        if (good && name->value == 0)
+        if (name->value == 0)
             name->value = v + 1;
     }
-    for (uint32_t i = 0; good && i < figures->groups.count; i++) {
+    for (uint32_t i = 0; i < figures->groups.count; i++) {
         const char *variant = figures->groups.groups[i].texts[GROUP_VARIANT];
         const struct distinct_text *name = distinct_entry(&names, variant, strlen(variant));
-        good = name != NULL;
-        if (good)
-            figures->variants[i] = name->value == 0 ? GROUP_NONE : name->value - 1;
+        figures->variants[i] = name->value == 0 ? GROUP_NONE : name->value - 1;
     }
     distinct_free(&names);
-    return good;
 }
 
 bool sweep_read_groups(struct sweep *s, struct database *d, struct run_groups *groups,
@@ -76,8 +71,6 @@ bool sweep_read_groups(struct sweep *s, struct database *d, struct run_groups *g
     if (s->kept == 0)
         return groups_read(d, NULL, groups, failure);
     const char **wanted = arena_array(&s->arena, s->plan->variant_count + 1, sizeof *wanted);
-    if (wanted == NULL)
-        return failure_set(failure, "out of memory");
     for (unsigned v = 0, count = 0; v < s->plan->variant_count; v++)
         if (s->invariants[v].shown + s->invariants[v].failures > 0)
             wanted[count++] = s->plan->names[v];
@@ -128,21 +121,21 @@ static bool read_answer(const struct sweep *s, struct database *d, struct figure
                             failure);
 }
 
-bool figures_init(struct sweep *s, struct figures *f)
+void figures_init(struct sweep *s, struct figures *f)
 {
     const unsigned count = s->plan->variant_count;
     *f = (struct figures){.plan = s->plan, .arena = &s->arena};
     f->problems = arena_array(f->arena, count, sizeof *f->problems);
     f->sums = arena_array(f->arena, count, sizeof *f->sums);
     f->objectives = arena_array(f->arena, count, sizeof *f->objectives);
-    return !f->arena->failed;
 }
 
 bool figures_read(struct sweep *s, struct figures *figures, struct failure *failure)
 {
     struct database *d = database_open(s->db, failure);
-    bool read = d != NULL && sweep_read_groups(s, d, &figures->groups, failure)
-                && (find_variants(figures) || failure_set(failure, "out of memory"));
+    bool read = d != NULL && sweep_read_groups(s, d, &figures->groups, failure);
+    if (read)
+        find_variants(figures);
     read = read && read_answer(s, d, figures, failure);
     database_close(d);
     return read;

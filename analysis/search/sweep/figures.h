@@ -24,8 +24,8 @@ struct figures {
     struct overview overview;              /* with a row for each group */
 };
 
-/* Makes figures without any runs. False: out of memory. */
-bool figures_init(struct sweep *s, struct figures *figures);
+/* Makes figures without any runs. */
+void figures_init(struct sweep *s, struct figures *figures);
 /* Then reads all runs of the sweep's database. False with *failure. Call figures_free() in any
  * case. */
 bool figures_read(struct sweep *s, struct figures *figures, struct failure *failure);
@@ -41,7 +41,7 @@ void figures_write_problems(const struct figures *figures, struct json *j);
 
 /* Prints the whole result of the sweep as JSON. */
 void sweep_print_json(const struct sweep *s, const struct figures *figures, bool passed, FILE *out);
-/* `error` is why the result is incomplete, or NULL. The file is incomplete if s->arena fails. */
+/* `error` is why the result is incomplete, or NULL. */
 void sweep_write_junit(struct sweep *s, const struct figures *figures, const char *error,
                        FILE *out);
 

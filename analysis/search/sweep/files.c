@@ -5,7 +5,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/base/claims.h"
 #include "analysis/base/interrupt.h"
 #include "analysis/base/phrase.h"
@@ -102,8 +101,8 @@ bool sweep_open(struct sweep *s, uint64_t *first)
     const char *path = arena_format(&s->arena, "%s" PATH_NEW_RUNS, s->db);
     s->scope = (struct sweep_scope){s->plan->scenarios[0], request->plan.variants,
                                     s->plan->scenarios, s->plan->variant_count};
-    if (!arena_check(&s->arena, &s->failure)
-        || (s->store = store_open_alone(s->db, &s->failure)) == NULL)
+    s->store = store_open_alone(s->db, &s->failure);
+    if (s->store == NULL)
         return false;
     const bool runs_wait = access(path, F_OK) == 0;
     if (request->resume && runs_wait)

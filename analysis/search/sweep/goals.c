@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/builder.h"
 #include "analysis/base/text.h"
 #include "analysis/runner/sequence.h"
 
@@ -50,14 +49,14 @@ static void add_failed_goals(struct sweep *s, const struct figures *figures, uns
         failed_goal_count(&s->arena, tally, &own.goal);
         if (tally->failures > 1) /* unlike `run`, a sweep does not know the worst one */
             own.goal.runs = arena_format(&s->arena, "%s (the first is shown)", own.goal.runs);
-        (void) ARRAY_APPEND(&s->arena, s->failed_goals, s->failed_goal_count, own);
+        ARRAY_APPEND(&s->arena, s->failed_goals, s->failed_goal_count, own);
     }
     for (size_t i = 0; i < objectives->count; i++) {
         if (objectives->all[i].result != OBJECTIVE_FAIL)
             continue;
         const struct sweep_goal own
             = {v, failed_objective(&s->arena, scenario, &objectives->all[i])};
-        (void) ARRAY_APPEND(&s->arena, s->failed_goals, s->failed_goal_count, own);
+        ARRAY_APPEND(&s->arena, s->failed_goals, s->failed_goal_count, own);
     }
 }
 

@@ -15,7 +15,7 @@ static void add_first(const struct sweep *s, struct json *j, unsigned variant,
     if (tally != NULL && tally->failures > 0) {
         command = sweep_repeat(s, &arena, variant, tally->first_failed);
         json_unsigned(j, seed_key, tally->first_failed);
-        json_text(j, command_key, arena.failed ? "out of memory" : command);
+        json_text(j, command_key, command);
     } else {
         json_text(j, seed_key, NULL);
         json_text(j, command_key, NULL);

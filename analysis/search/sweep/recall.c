@@ -88,8 +88,8 @@ static bool recall_inputs(struct sweep *s, const struct stored_inputs *row)
     struct scenario *now = scenario_of_seed(s->plan->scenarios[plan_variant(s->plan, index)],
                                             plan_seed(s->plan, index), &wrong);
     const char *inputs = now == NULL ? NULL : inputs_text(&s->arena, now);
-    if (inputs == NULL || s->arena.failed)
-        (void) failure_set(&s->failure, "out of memory, or a file of samples changed");
+    if (inputs == NULL)
+        (void) failure_set(&s->failure, "a file of samples changed");
     else if (strcmp(inputs, row->inputs) != 0)
         (void) failure_set_user(&s->failure,
                                 "%s: run %" PRId64 " used the files %s, but now they are %s; "

@@ -2,7 +2,6 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/base/output.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/progress.h"
@@ -29,7 +28,7 @@ static void print_wrong(const struct sweep *s, unsigned variant, const char *how
                 tally->shown + tally->failures);
     if (failed > 0 && tally->undecided > 0)
         text_printf(", undecided in %" PRIu64, tally->undecided);
-    text_printf(", first: %s\n", arena.failed ? "out of memory" : command);
+    text_printf(", first: %s\n", command);
     arena_free(&arena);
 }
 
@@ -263,8 +262,8 @@ static void print_variants(struct sweep *s, const struct figures *figures)
     print_untested(s, GAPS_FIRST);
 }
 
-/* The figures need memory for the time of every election. If memory runs out, the expectations are
- * printed nevertheless. The results of --causes and --until are printed even with --quiet. */
+/* The expectations are printed even if the figures could not be read. The results of --causes and
+ * --until are printed even with --quiet. */
 static void print_text(struct sweep *s, const struct figures *figures, bool has_figures)
 {
     const bool quiet = s->request->quiet, is_scripted = is_scripted_test(s);
@@ -336,8 +335,7 @@ static enum exit_status write_junit(struct sweep *s, const struct figures *figur
     if (!output_open(&out, s->request->junit, &failure))
         return cli_fail_with(&failure);
     sweep_write_junit(s, figures, error, out.file);
-    const bool written = arena_check(&s->arena, &failure);
-    return output_close(&out, written, &failure) && written ? EXIT_WELL : cli_fail_with(&failure);
+    return output_close(&out, true, &failure) ? EXIT_WELL : cli_fail_with(&failure);
 }
 
 /* Prints to standard error how long the sweep took and where the runs are. A quiet user who has
@@ -380,8 +378,8 @@ enum exit_status sweep_verdict(struct sweep *s, enum pool_end end)
     }
     struct figures figures;
     struct failure failure = {0};
-    if (!sweep_add_up(s) || !figures_init(s, &figures))
-        return cli_fail(EXIT_MACHINE, "out of memory");
+    sweep_add_up(s);
+    figures_init(s, &figures);
     const bool read = (!needs_figures(s) || figures_read(s, &figures, &failure))
                       && sweep_goals_judge(s, &figures, &failure);
     const char *reason = failure_of(s, &figures);
@@ -397,7 +395,7 @@ enum exit_status sweep_verdict(struct sweep *s, enum pool_end end)
     if (!passed && !s->request->json)
         summary_print_reason(text_out(), reason);
     figures_free(&figures);
-    if (!read || !arena_check(&s->arena, &failure))
+    if (!read)
         return cli_fail_with(&failure);
     return written == EXIT_WELL && !passed ? EXIT_FAILED : written;
 }
@@ -422,8 +420,8 @@ enum exit_status sweep_verdict_unstored(struct sweep *s, bool is_complete)
     (void) cli_say("%" PRIu64 " of %" PRIu64 " finished runs are stored",
                    s->before + s->queue.stored, s->before + s->done);
     struct figures none;
-    if (!sweep_add_up(s) || !figures_init(s, &none))
-        return status;
+    sweep_add_up(s);
+    figures_init(s, &none);
     none.verdict.text = "Not all runs could be stored, so metrics and objectives are missing.";
     (void) write_junit(s, &none, none.verdict.text);
     if (s->request->json) {

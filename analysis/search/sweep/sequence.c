@@ -61,23 +61,22 @@ uint64_t sweep_next_events(const struct sweep *s, uint64_t seeds)
     return events;
 }
 
-/* Keeps the runs that the steps so far have asked for. */
-static bool keep_reached(const struct sweep *s, struct run_groups *groups, struct arena *arena,
-                         unsigned **variants)
+/* Keeps the runs that the steps so far have asked for. Returns the variant of each group. */
+static unsigned *keep_reached(const struct sweep *s, struct run_groups *groups, struct arena *arena)
 {
     size_t kept = 0;
-    *variants = arena_array(arena, groups->count + 1, sizeof **variants);
-    for (size_t i = 0; *variants != NULL && i < groups->run_count; i++) {
+    unsigned *variants = arena_array(arena, groups->count + 1, sizeof *variants);
+    for (size_t i = 0; i < groups->run_count; i++) {
         const struct grouped_run run = groups->runs[i];
         if (!is_reached(s, run.id)) {
             groups->groups[run.group].runs--;
             continue;
         }
-        (*variants)[run.group] = variant_of_run(s, run.id);
+        variants[run.group] = variant_of_run(s, run.id);
         groups->runs[kept++] = run;
     }
     groups->run_count = kept;
-    return *variants != NULL;
+    return variants;
 }
 
 /* Sets `is_decided` of each variant, and the strongest need. False with s->failure. */
@@ -86,11 +85,10 @@ static bool look(struct sweep *s, enum sequence_need *need)
     struct arena arena = {0};
     struct run_groups groups = {0};
     struct verdict verdict;
-    unsigned *variants;
     struct database *d = database_open(s->db, &s->failure);
-    const bool good = d != NULL && sweep_read_groups(s, d, &groups, &s->failure)
-                      && (keep_reached(s, &groups, &arena, &variants)
-                          || failure_set(&s->failure, "out of memory"))
+    const bool has_groups = d != NULL && sweep_read_groups(s, d, &groups, &s->failure);
+    const unsigned *variants = has_groups ? keep_reached(s, &groups, &arena) : NULL;
+    const bool good = has_groups
                       && verdict_read(d, &groups, &(struct verdict_question){.is_shard = true},
                                       &arena, &verdict, &s->failure);
     for (unsigned v = 0; v < s->plan->variant_count; v++)

@@ -115,9 +115,8 @@ struct judged {
     bool good;
     bool open; /* a `sometimes` that this shard does not show; another shard may show it */
 };
-/* Adds up the runs of each expectation. Call it after the last run, before the next functions.
- * False when memory is out. */
-bool sweep_add_up(struct sweep *s);
+/* Adds up the runs of each expectation. Call it after the last run, before the next functions. */
+void sweep_add_up(struct sweep *s);
 /* Calls tally_excuse() for the variant's expectation `i`, and judges that again. */
 void sweep_excuse(struct sweep *s, unsigned variant, uint32_t i);
 /* The variant's tally of this expectation, or NULL if the variant does not have it. */

@@ -29,8 +29,7 @@ static void tell_broken(const struct sweep *s, unsigned variant, const struct ru
     struct arena arena = {0};
     const char *command = repeat_command(&arena, s->plan->scenarios[variant], record->result.seed);
     progress_end(&s->progress);
-    fprintf(stderr, "%s violated: %s\n", property_name(row->property),
-            arena.failed ? "out of memory" : command);
+    fprintf(stderr, "%s violated: %s\n", property_name(row->property), command);
     arena_free(&arena);
 }
 

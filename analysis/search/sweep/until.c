@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/memory.h"
 #include "scenarios/language/text/units.h"
 #include "sim/observe/metric_samples.h"
 
@@ -40,9 +41,9 @@ bool until_open(struct until *u, const char *text, unsigned variants, struct fai
                                          "quantile, for example `.p99`");
     u->tightness = (double) rate / 4294967296.0;
     u->pools_samples = metric_estimate(u->metric) == ESTIMATE_QUANTILE;
-    u->variants = calloc(variants, sizeof *u->variants);
+    u->variants = memory_array(variants, sizeof *u->variants);
     u->variant_count = variants;
-    return u->variants != NULL || failure_set(failure, "out of memory");
+    return true;
 }
 
 void until_close(struct until *u)
@@ -58,8 +59,7 @@ void until_close(struct until *u)
 void until_add(struct until *u, unsigned variant, const struct run_record *record)
 {
     if (run_record_is_complete(record))
-        u->out_of_memory |= !table_row_add(&u->variants[variant], u->metric, record,
-                                           (int64_t) record->result.seed);
+        table_row_add(&u->variants[variant], u->metric, record, (int64_t) record->result.seed);
 }
 
 static size_t count_of(const struct until *u, unsigned variant)
@@ -67,9 +67,9 @@ static size_t count_of(const struct until *u, unsigned variant)
     return u->pools_samples ? u->variants[variant].sample_count : u->variants[variant].count;
 }
 
-static struct estimate figure_of(struct until *u, struct table_row *row)
+static struct estimate figure_of(const struct until *u, struct table_row *row)
 {
-    u->out_of_memory |= !table_row_measure(row, u->metric, Z_FIXED);
+    table_row_measure(row, u->metric, Z_FIXED);
     if (row->figure.runs.count == 0)
         return (struct estimate){.low = -(double) INFINITY, .high = (double) INFINITY};
     return table_row_estimate(row, u->metric);

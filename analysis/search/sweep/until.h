@@ -15,7 +15,6 @@ struct until {
     bool pools_samples;
     struct table_row *variants; /* owned */
     unsigned variant_count;
-    bool out_of_memory;
 };
 
 /* Reads a text like "election_time.p99 ± 5%" or "election_time.p99 +- 5%". False: *failure says
