@@ -1,6 +1,6 @@
-#define _XOPEN_SOURCE 700 /* for realpath() */
 #include "analysis/program/load.h"
 
+#include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/base/memory.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/program_path.h"
 #include "analysis/base/status.h"
@@ -18,6 +19,7 @@
 #include "analysis/program/process/quote.h"
 #include "analysis/program/protocol/adapter.h"
 #include "analysis/program/server_file/server.h"
+#include "analysis/program/server_file/source.h"
 
 static struct program *programs; /* they stay, because the catalog points into them */
 static struct arena lab_texts;   /* they stay with the programs */
@@ -52,43 +54,53 @@ bool program_print_go_module(struct failure *failure)
 {
     struct arena arena = {0};
     const char *path = program_find_library(&arena, "go");
-    char *plain = path != NULL ? realpath(path, NULL) : NULL;
-    const char *missing = where_libraries_are_missing(&arena);
+    const char *plain = path != NULL ? source_real_path(&arena, path) : NULL;
     const bool good
-        = arena_check(&arena, failure) && (plain != NULL || failure_set(failure, "%s", missing));
+        = plain != NULL || failure_set(failure, "%s", where_libraries_are_missing(&arena));
     if (good)
         puts(plain);
-    free(plain);
     arena_free(&arena);
     return good;
 }
 
+static void set_variable(const char *name, const char *value)
+{
+    if (setenv(name, value, 1) != 0)
+        memory_is_out();
+}
+
 /* Appends the folder of a helper library to a search path, so that the user's own copy wins. */
-static bool offer_library(const char *variable, const char *language)
+static void offer_library(const char *variable, const char *language)
 {
     struct arena arena = {0};
     const char *before = getenv(variable), *path = program_find_library(&arena, language);
     if (path != NULL && before != NULL && *before != '\0')
         path = arena_format(&arena, "%s:%s", before, path);
-    const bool good = !arena.failed && (path == NULL || setenv(variable, path, 1) == 0);
+    if (path != NULL)
+        set_variable(variable, path);
     arena_free(&arena);
-    return good;
 }
 
-static bool set_environment(void)
+static void set_environment(void)
 {
-    return setenv("PYTHONHASHSEED", "0", 1) == 0 && setenv("PYTHONUNBUFFERED", "1", 1) == 0
-           && setenv("CONCLAVE_PROTOCOL", "1", 1) == 0 && offer_library("PYTHONPATH", "python")
-           && offer_library("NODE_PATH", "node");
+    set_variable("PYTHONHASHSEED", "0");
+    set_variable("PYTHONUNBUFFERED", "1");
+    set_variable("CONCLAVE_PROTOCOL", "1");
+    offer_library("PYTHONPATH", "python");
+    offer_library("NODE_PATH", "node");
 }
 
 static void digest_file(struct digest *digest, const char *path)
 {
     char piece[4096];
     struct stat facts;
-    FILE *file = stat(path, &facts) == 0 && S_ISREG(facts.st_mode) ? fopen(path, "rb") : NULL;
-    if (file == NULL)
+    if (stat(path, &facts) != 0 || !S_ISREG(facts.st_mode))
         return;
+    FILE *file = fopen(path, "rb");
+    if (file == NULL) {
+        (void) memory_check_error(errno);
+        return;
+    }
     for (size_t got; (got = fread(piece, 1, sizeof piece, file)) > 0;)
         digest_add(digest, piece, got);
     (void) fclose(file);
@@ -140,7 +152,11 @@ static bool has_printed_first_line(const struct child *c)
 static void explain(const struct program *p, const struct child *c, const struct failure *cause,
                     struct failure *failure)
 {
-    struct arena arena = {.failed = !cause->user}; /* the machine can only lack memory here */
+    if (!cause->user) {
+        (void) failure_set(failure, "%s", failure_text(cause));
+        return;
+    }
+    struct arena arena = {0};
     struct builder b;
     FILE *out = builder_open(&b, &arena);
     fprintf(out, "`%s` did not introduce itself: the program %s\n", p->command,
@@ -158,9 +174,7 @@ static void explain(const struct program *p, const struct child *c, const struct
         fputs("\n  It seems to answer on standard output. If so, end the command with `>&3`.", out);
     if (program_find_library(&arena, "python") == NULL)
         fprintf(out, "\n  %s.", where_libraries_are_missing(&arena));
-    const char *text = builder_close(&b);
-    if (arena_check(&arena, failure))
-        (void) failure_set_user(failure, "%s", text);
+    (void) failure_set_user(failure, "%s", builder_close(&b));
     arena_free(&arena);
 }
 
@@ -186,16 +200,14 @@ static bool meet(struct program *p, struct failure *failure)
     }
     p->idle = c;
     bytes_add(&p->first_line, c->answer.at, c->answer.length);
-    return !p->first_line.out_of_memory || failure_set(failure, "out of memory");
+    return true;
 }
 
 static bool read_server(struct program *p, const char *draft, struct failure *failure)
 {
-    p->server = calloc(1, sizeof *p->server);
+    p->server = memory_array(1, sizeof *p->server);
     p->first_line.length = 0;
     bytes_add_text(&p->first_line, SERVER_FIRST_LINE);
-    if (p->server == NULL || p->first_line.out_of_memory)
-        return failure_set(failure, "out of memory");
     return server_read(p->server, p->command, draft, &p->hello, failure);
 }
 
@@ -257,14 +269,11 @@ static void fix_size(struct plugin_origin *origin)
     plugin_origin_replace(origin);
 }
 
-/* NULL: *failure says that memory is out. */
-static struct program *add_program(const char *command, double timeout, struct failure *failure)
+static struct program *add_program(const char *command, double timeout)
 {
-    struct program *p = programs != NULL || set_environment() ? calloc(1, sizeof *p) : NULL;
-    if (p == NULL) {
-        (void) failure_set(failure, "out of memory");
-        return NULL;
-    }
+    if (programs == NULL)
+        set_environment();
+    struct program *p = memory_array(1, sizeof *p);
     pthread_mutex_init(&p->lock, NULL);
     p->command = command;
     p->timeout = timeout;
@@ -286,9 +295,8 @@ static bool add_algorithm(struct program *p, const struct lab *lab, struct failu
 bool program_load_server(const char *path, const char *draft, double timeout,
                          struct failure *failure)
 {
-    struct program *p = add_program(path, timeout, failure);
-    return p != NULL && read_server(p, draft, failure)
-           && add_algorithm(p, &(struct lab){0}, failure);
+    struct program *p = add_program(path, timeout);
+    return read_server(p, draft, failure) && add_algorithm(p, &(struct lab){0}, failure);
 }
 
 /* It is if the file exists. So is a misspelled name in an existing folder such as `my proj`, which
@@ -320,8 +328,8 @@ bool program_load(const char *command, double timeout, struct failure *failure)
     if (!is_lab && names_server_file(command))
         return program_load_server(command, NULL, timeout, failure);
     struct lab lab = {0};
-    struct program *p = add_program(command, timeout, failure);
-    if (p == NULL || (is_lab && !build_lab(p, &lab, failure)))
+    struct program *p = add_program(command, timeout);
+    if (is_lab && !build_lab(p, &lab, failure))
         return false;
     if (!is_lab && is_file_name(command))
         p->file = command;

@@ -1,6 +1,7 @@
 #include "analysis/record/host_files.h"
 
 #include <dirent.h>
+#include <errno.h>
 #include <fcntl.h>
 #include <pthread.h>
 #include <string.h>
@@ -8,16 +9,16 @@
 #include <unistd.h>
 
 #include "analysis/base/distinct.h"
+#include "analysis/base/memory.h"
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static struct distinct paths;
 
-bool host_files_add(const char *path)
+void host_files_add(const char *path)
 {
     pthread_mutex_lock(&lock);
-    const bool good = distinct_entry(&paths, path, strlen(path)) != NULL;
+    (void) distinct_entry(&paths, path, strlen(path));
     pthread_mutex_unlock(&lock);
-    return good;
 }
 
 const char *host_files_at(uint32_t index)
@@ -44,8 +45,10 @@ static struct host_file read_folder(const char *path)
 {
     uint64_t sum = 0;
     DIR *folder = opendir(path);
-    if (folder == NULL)
+    if (folder == NULL) {
+        (void) memory_check_error(errno);
         return (struct host_file){0};
+    }
     for (const struct dirent *entry; (entry = readdir(folder)) != NULL;)
         sum += mix(1, entry->d_name, strlen(entry->d_name));
     (void) closedir(folder);

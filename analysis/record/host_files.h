@@ -6,8 +6,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* False: out of memory. */
-bool host_files_add(const char *path);
+void host_files_add(const char *path);
 /* The paths in the order of their arrival, and then NULL. They stay until the process ends. */
 const char *host_files_at(uint32_t index);
 

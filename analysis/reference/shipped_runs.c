@@ -1,8 +1,10 @@
 #include "analysis/reference/shipped_runs.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <string.h>
 
+#include "analysis/base/memory.h"
 #include "analysis/reference/systems.h"
 #include "analysis/runner/shipped.h"
 
@@ -60,11 +62,12 @@ static const char *read_start(struct arena *arena, const char *path)
 {
     static const size_t most = 1 << 16;
     FILE *file = fopen(path, "rb");
-    if (file == NULL)
+    if (file == NULL) {
+        (void) memory_check_error(errno);
         return shipped_text(path);
+    }
     char *text = arena_take(arena, most);
-    if (text != NULL)
-        text[fread(text, 1, most - 1, file)] = '\0';
+    text[fread(text, 1, most - 1, file)] = '\0';
     (void) fclose(file);
     return text;
 }

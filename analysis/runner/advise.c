@@ -89,7 +89,6 @@ static void collect_mistakes(const struct scenario *scenario, struct diagnostics
         diagnostics_add(warnings, scenario->file, 0, 0, NULL, 0, NULL,
                         "your cluster is misconfigured: %s", builder_close(&b));
     }
-    warnings->out_of_memory |= arena.failed;
     arena_free(&arena);
 }
 

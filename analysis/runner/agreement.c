@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
 #include "analysis/record/fault_target.h"
 #include "analysis/record/phrase_node.h"
@@ -40,7 +39,7 @@ __attribute__((format(printf, 3, 4))) static void add(struct account *a, sim_ns 
     va_start(arguments, format);
     const struct account_line line = {at, arena_format_list(a->arena, format, arguments)};
     va_end(arguments);
-    (void) ARRAY_APPEND(a->arena, a->lines, a->count, line);
+    ARRAY_APPEND(a->arena, a->lines, a->count, line);
 }
 
 static int in_order(const void *a, const void *b)
@@ -51,11 +50,10 @@ static int in_order(const void *a, const void *b)
     return strcmp(x->text, y->text);
 }
 
-static bool finish(struct account *a, struct failure *failure)
+static void sort_lines(struct account *a)
 {
     if (a->count > 0)
         qsort(a->lines, a->count, sizeof *a->lines, in_order);
-    return arena_check(a->arena, failure);
 }
 
 /* Adds the lines of a run to the account, which has only an arena at first.
@@ -67,7 +65,8 @@ static bool account_of_stored(struct account *a, struct database *d, int64_t run
     struct selection lines = select_account(d, run, &line, failure);
     while (selection_next(&lines))
         add(a, line.at_ns, "%s", line.text);
-    return selection_close(&lines) && finish(a, failure);
+    sort_lines(a);
+    return selection_close(&lines);
 }
 
 static void add_election(struct account *a, const struct run_record *record,
@@ -96,8 +95,7 @@ static void add_fault(struct account *a, const struct run_record *record, const 
 }
 
 /* Writes exactly the same texts as select_account(). */
-static bool account_of_run(struct account *a, const struct run_record *record,
-                           struct failure *failure)
+static void account_of_run(struct account *a, const struct run_record *record)
 {
     const struct run_result *r = &record->result;
     for (uint32_t i = 0; i < r->leadership_count; i++) {
@@ -118,10 +116,10 @@ static bool account_of_run(struct account *a, const struct run_record *record,
                 phrase_node(record->scenario, v->node).text,
                 phrase_node(record->scenario, v->other_node).text);
     }
-    return finish(a, failure);
+    sort_lines(a);
 }
 
-/* Removes the count of messages from each election. If memory is out, the arena has failed. */
+/* Removes the count of messages from each election. */
 static void account_omit_messages(struct account *a)
 {
     for (size_t i = 0; i < a->count; i++) {
@@ -196,10 +194,9 @@ static bool check_events(const struct agreement *a, struct database *d, FILE *ou
 {
     struct arena arena = {0};
     struct account stored = {.arena = &arena}, now = {.arena = &arena};
-    bool read
-        = account_of_stored(&stored, d, a->id, failure) && account_of_run(&now, a->now, failure);
+    const bool read = account_of_stored(&stored, d, a->id, failure);
+    account_of_run(&now, a->now);
     size_t first = read ? first_difference(a, &stored, &now, out) : SIZE_MAX;
-    read = read && arena_check(&arena, failure);
     *agree = first == SIZE_MAX;
     if (read && !*agree) {
         print_changed_rules(a, out);

@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "analysis/base/memory.h"
 #include "analysis/plugin/plugin.h"
 #include "analysis/runner/repeat.h"
 #include "scenarios/language/read/describe.h"
@@ -40,9 +41,7 @@ static void abandon(const struct world *world)
         const struct world *world;
         struct abandoned *next;
     } * _Atomic all;
-    struct abandoned *entry = malloc(sizeof *entry);
-    if (entry == NULL)
-        return;
+    struct abandoned *entry = memory_array(1, sizeof *entry);
     entry->world = world;
     entry->next = atomic_exchange(&all, entry);
 }

@@ -27,8 +27,7 @@ static void add(const struct finder *f, struct assumed found)
         if (strcmp((*end)->key, found.key) == 0 && strcmp((*end)->value, found.value) == 0)
             return;
     *end = arena_take(f->arena, sizeof **end);
-    if (*end != NULL)
-        **end = found;
+    **end = found;
 }
 
 static const char *value_text(const struct finder *f, const struct yaml *value)

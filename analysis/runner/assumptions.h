@@ -36,7 +36,7 @@ struct assumptions {
 
 /* Adds those of a scenario, unless the list has them from another variant. Give the scenario as the
  * user wrote it, without the faults or the workload of a trial. `covers` has bits of enum coverage.
- * The arena owns the entries, and records a lack of memory. */
+ * The arena owns the entries. */
 void assumptions_add(struct assumptions *list, struct arena *arena, const struct scenario *scenario,
                      unsigned covers);
 

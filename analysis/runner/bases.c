@@ -10,8 +10,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/base/claims.h"
+#include "analysis/base/memory.h"
 #include "analysis/base/text.h"
 #include "analysis/runner/not_scenario.h"
 #include "analysis/runner/shipped.h"
@@ -33,9 +33,10 @@ void bases_read_configurations_with(configuration_reader *reader)
 static const char *real_path(struct arena *arena, const char *path)
 {
     char real[PATH_MAX];
-    const bool is_found = realpath(path, real) != NULL;
-    arena->failed |= !is_found && errno == ENOMEM;
-    return is_found ? arena_text(arena, real, strlen(real)) : NULL;
+    if (realpath(path, real) != NULL)
+        return arena_text(arena, real, strlen(real));
+    (void) memory_check_error(errno);
+    return NULL;
 }
 
 /* Both are real paths. */
@@ -48,7 +49,10 @@ static bool lies_in(const char *folder, const char *path)
 bool bases_cover(const char *identity, const char *path)
 {
     char real[PATH_MAX];
-    return realpath(path, real) != NULL && lies_in(identity, real);
+    if (realpath(path, real) != NULL)
+        return lies_in(identity, real);
+    (void) memory_check_error(errno);
+    return false;
 }
 
 const char *bases_folder_of(struct arena *arena, const char *file)
@@ -132,8 +136,6 @@ static const char *read_regular(struct arena *arena, int file, struct source *in
         return "the file is too large";
     const size_t size = (size_t) status.st_size;
     char *text = arena_take(arena, size + 1);
-    if (text == NULL)
-        return "out of memory";
     into->text = text;
     for (ssize_t count = 1; count != 0 && into->length < size;) {
         count = read(file, text + into->length, size - into->length);
@@ -152,8 +154,6 @@ static bool open_base(struct reader *r, struct base *base)
     if (stat(base->name, &status) == 0 && S_ISDIR(status.st_mode))
         return true;
     struct source *source = arena_take(r->arena, sizeof *source);
-    if (source == NULL)
-        return false;
     source->name = base->name;
     base->file = source;
     const int file = open(base->name, O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
@@ -164,7 +164,6 @@ static bool open_base(struct reader *r, struct base *base)
         return cannot_read(r, base, base->name, why);
     if (claims_add(CLAIM_READ, base->name, NULL, &failure))
         return true;
-    r->arena->failed |= !failure.user;
     complain(r, base->path, NULL, "%s", failure_text(&failure));
     failure_clear(&failure);
     return false;
@@ -173,13 +172,11 @@ static bool open_base(struct reader *r, struct base *base)
 static bool read_scenario(struct reader *r, const struct source *file, struct base *into)
 {
     struct source *source = arena_take(r->arena, sizeof *source);
-    if (source == NULL)
-        return false;
     *source = *file;
     source->text = text_as_utf8(r->arena, file->text, &source->length);
-    into->root = source->text == NULL ? NULL : yaml_read(r->arena, source, 0, r->diagnostics);
+    into->root = yaml_read(r->arena, source, 0, r->diagnostics);
     const bool good = into->root != NULL && need_kind(r, into->root, YAML_MAP, "a mapping of keys");
-    if (!good && source->text != NULL)
+    if (!good)
         not_scenario_hide_base(source, r->diagnostics);
     return good;
 }
@@ -219,9 +216,9 @@ static bool read_base(struct reader *r, const struct base_request *request, stru
         if (into->fence == NULL)
             return cannot_read(r, into, into->name, strerror(errno));
     }
-    if (r->arena->failed || !bases_allow(r, into, into->name) || !open_base(r, into))
+    if (!bases_allow(r, into, into->name) || !open_base(r, into))
         return false;
-    if (into->file != NULL && not_scenario_seems_base(into->file, &r->arena->failed))
+    if (into->file != NULL && not_scenario_seems_base(into->file))
         return read_scenario(r, into->file, into);
     into->is_configuration = true;
     return true;

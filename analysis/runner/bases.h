@@ -11,7 +11,7 @@ extern const struct base_readers bases_readers;
 /* Without this call, a base that is no scenario is an error. */
 void bases_read_configurations_with(configuration_reader *reader);
 
-/* For a file of the base's folder. False after a diagnostic, or if there is no memory. */
+/* For a file of the base's folder. False after a diagnostic. */
 bool bases_allow(struct reader *r, const struct base *base, const char *path);
 
 /* The folder of a file, with its last slash; "" for a plain name. */

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "analysis/base/json.h"
+#include "analysis/base/memory.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
 #include "analysis/runner/advise.h"
@@ -32,7 +33,7 @@ static enum exit_status check_draws(const struct scenario *scenario, struct find
         if (drawn != NULL)
             continue;
         finding->seed = seed;
-        return finding->all.errors.out_of_memory ? EXIT_MACHINE : EXIT_USAGE;
+        return EXIT_USAGE;
     }
     return EXIT_WELL;
 }
@@ -49,17 +50,13 @@ static enum exit_status check_one(const struct check_request *request, const str
     return *checked == NULL ? status : check_draws(*checked, finding);
 }
 
-static enum exit_status print_model(const struct scenario *scenario)
+static void print_model(const struct scenario *scenario)
 {
     struct arena arena = {0};
-    const char *text = model_text(&arena, scenario);
-    const bool failed = arena.failed;
-    if (!failed)
-        text_line(text);
+    text_line(model_text(&arena, scenario));
     arena_free(&arena);
     (void) fflush(text_out()); /* the warnings follow on standard error */
     (void) fflush(stdout);
-    return failed ? cli_fail(EXIT_MACHINE, "out of memory") : EXIT_WELL;
 }
 
 /* Checks the scenario without a variant, if it is complete, then with each of its variants. */
@@ -70,11 +67,9 @@ static enum exit_status check_all(const struct check_request *request, const str
         = load_with_bases(&request->load, loaded, NULL, 0, &finding->all.errors);
     if (document == NULL) {
         not_scenario_hide(&loaded->source, &finding->all.errors);
-        return finding->all.errors.out_of_memory ? EXIT_MACHINE : EXIT_USAGE;
+        return EXIT_USAGE;
     }
-    struct scenario **all = calloc((size_t) variants + 1, sizeof(struct scenario *));
-    if (all == NULL)
-        return cli_fail(EXIT_MACHINE, "out of memory");
+    struct scenario **all = memory_array((size_t) variants + 1, sizeof(struct scenario *));
     struct advised *advice = &finding->all.advice;
     const bool needs_advice = request->json || !request->quiet;
     const struct advise_options options = {.quiet = request->quiet,
@@ -88,15 +83,13 @@ static enum exit_status check_all(const struct check_request *request, const str
         status = check_one(request, loaded, document_variant_name(loaded->document, i), finding,
                            &all[i + 1]);
     if (status == EXIT_WELL && finding->prints_model)
-        status = print_model(all[first]);
+        print_model(all[first]);
     if (status == EXIT_WELL)
         finding->warnings
             = advise(&request->load, loaded, all + first, variants + 1 - first, options);
     for (unsigned i = 0; i <= variants; i++)
         scenario_free(all[i]);
     free(all);
-    if (advice->warnings.out_of_memory || advice->notes.out_of_memory)
-        return cli_fail(EXIT_MACHINE, "out of memory");
     return status;
 }
 

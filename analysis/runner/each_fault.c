@@ -85,9 +85,8 @@ static enum exit_status ask_for_name(const struct dividing *d, uint32_t entry, u
                     fault_kinds[d->scenario->faults[entry].kind]->name,
                     each_fault_label(d->arena, d->scenario, other));
     diagnostics_print(&wrong, text_err());
-    const enum exit_status status = wrong.out_of_memory ? EXIT_MACHINE : EXIT_USAGE;
     diagnostics_clear(&wrong);
-    return status;
+    return EXIT_USAGE;
 }
 
 /* An entry without a name joins the only failure that prepares it. Between several, only the user
@@ -152,8 +151,6 @@ static const char **distinct_names(const struct dividing *d)
     const uint32_t count = d->list->count;
     const char **names = (const char **) arena_array(d->arena, count, sizeof *names);
     bool *is_shared = arena_array(d->arena, count, sizeof *is_shared);
-    if (names == NULL || is_shared == NULL)
-        return NULL;
     for (uint32_t i = 0; i < count; i++)
         names[i] = each_fault_label(d->arena, d->scenario, i);
     for (enum detail detail = DETAIL_LENGTH; detail < DETAIL_COUNT; detail++) {
@@ -207,18 +204,15 @@ enum exit_status each_fault_divide(const struct scenario *s, struct arena *arena
         return cli_fail(EXIT_USAGE, "%s: --each-fault needs fixed entries, but `draw` sets `%s`",
                         s->file, drawn_fault_key(s));
     d.heads = arena_array(arena, d.list->count, sizeof *d.heads);
-    const char **names = NULL;
-    if (d.heads != NULL) {
-        const enum exit_status status = find_heads(&d);
-        if (status != EXIT_WELL)
-            return status;
-        names = distinct_names(&d);
-    }
-    for (uint32_t i = 0; names != NULL && i < d.list->count; i++) {
+    const enum exit_status status = find_heads(&d);
+    if (status != EXIT_WELL)
+        return status;
+    const char **names = distinct_names(&d);
+    for (uint32_t i = 0; i < d.list->count; i++) {
         if (d.heads[i] != i)
             continue;
         const struct lone_failure failure = {names[i], {"faults", entries_of(&d, i)}};
-        (void) ARRAY_APPEND(arena, failures->all, failures->count, failure);
+        ARRAY_APPEND(arena, failures->all, failures->count, failure);
     }
-    return arena->failed ? cli_fail(EXIT_MACHINE, "out of memory") : EXIT_WELL;
+    return EXIT_WELL;
 }

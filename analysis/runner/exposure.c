@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/base/memory.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/text/yaml.h"
 #include "sim/engine/vacancy.h"
@@ -37,15 +38,15 @@ static void look_at_leader(struct exposure *e, const struct world *w, const stru
         end_loss(e, LOSS_SUCCEEDED, r->at);
     else if (e->is_lost && now.since == TIME_NONE)
         end_loss(e, LOSS_RETURNED, r->at);
-    if (e->is_lost || now.since == TIME_NONE || e->out_of_memory)
+    if (e->is_lost || now.since == TIME_NONE)
         return;
     const struct fault_row *fault = row_named(w, r->fault);
     struct leader_loss loss = {now.since, .leader = now.leader, .has_entry = fault != NULL};
     if (fault != NULL)
         loss.entry = fault_entry_of(e->scenario, fault->spec);
     e->election = now.election;
-    e->is_lost = ARRAY_APPEND(NULL, e->losses, e->loss_count, loss);
-    e->out_of_memory = !e->is_lost;
+    e->is_lost = true;
+    ARRAY_APPEND(NULL, e->losses, e->loss_count, loss);
 }
 
 static void look_at_write(struct exposure *e, const struct world *w, sim_ns begun)
@@ -130,17 +131,15 @@ static bool has_miss(const struct miss_row *rows, uint32_t count, struct fault_e
     return false;
 }
 
-static bool add_idle_faults(const struct exposure *e, struct run_record *record)
+static void add_idle_faults(const struct exposure *e, struct run_record *record)
 {
     struct run_result *r = &record->result;
     const bool all_idle = e->watches_writes && !e->write_met_fault;
     const bool stalls_idle = e->watches_stalls && !e->write_waited;
     if ((!all_idle && !stalls_idle) || r->status != WORLD_ENDED)
-        return true;
+        return;
     struct miss_row *rows
-        = calloc((size_t) r->miss_count + e->scenario->fault_count + 1, sizeof *rows);
-    if (rows == NULL)
-        return false;
+        = memory_array((size_t) r->miss_count + e->scenario->fault_count + 1, sizeof *rows);
     for (uint32_t i = 0; i < r->miss_count; i++)
         rows[i] = r->misses[i];
     r->misses = record->misses = rows;
@@ -152,15 +151,14 @@ static bool add_idle_faults(const struct exposure *e, struct run_record *record)
             rows[r->miss_count++]
                 = (struct miss_row){entry, f->kind, .reason = MISS_NO_WRITE, .at = f->begin};
     }
-    return true;
 }
 
-bool exposure_finish(struct exposure *e, struct run_record *record)
+void exposure_finish(struct exposure *e, struct run_record *record)
 {
     if (e->is_lost)
         end_loss(e, LOSS_OPEN, record->result.ended_at);
     record->losses = e->losses;
     record->loss_count = e->loss_count;
     e->losses = NULL;
-    return !e->out_of_memory && add_idle_faults(e, record);
+    add_idle_faults(e, record);
 }

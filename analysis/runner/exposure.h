@@ -12,7 +12,7 @@ struct exposure {
     struct leader_loss *losses;
     size_t loss_count;
     uint32_t election; /* that the leader of the last loss had won */
-    bool is_lost, write_met_fault, write_waited, out_of_memory;
+    bool is_lost, write_met_fault, write_waited;
 };
 
 /* `is_stored`: the runs go into a database. The observer has no interest if there is nothing to
@@ -20,8 +20,7 @@ struct exposure {
 struct observer exposure_open(struct exposure *e, const struct scenario *s, bool is_stored);
 /* Forgets the run, and frees its memory. */
 void exposure_reset(struct exposure *e);
-/* Gives the losses to the record, and adds a miss for each fault that met no write. False: out of
- * memory. */
-bool exposure_finish(struct exposure *e, struct run_record *record);
+/* Gives the losses to the record, and adds a miss for each fault that met no write. */
+void exposure_finish(struct exposure *e, struct run_record *record);
 
 #endif

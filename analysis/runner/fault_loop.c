@@ -38,14 +38,13 @@ bool fault_loop_check(const struct run_record *record, struct failure *failure)
                     fault_kinds[f->kind]->name, f->line);
     }
     const char *names = builder_close(&b);
-    if (arena_check(&arena, failure))
-        failure_set_user(failure,
-                         "%s, seed %" PRIu64 ": faults with `when` were triggered %" PRIu64
-                         " times within %s, and would exceed the limit of %u in a run:%s\n"
-                         "  A fault may cause the action that it waits for. Choose another action, "
-                         "or a lower `chance`.",
-                         s->title, r->seed, rate.count, phrase_time(r->ended_at - rate.since).text,
-                         REACTIONS_MAX, names);
+    failure_set_user(failure,
+                     "%s, seed %" PRIu64 ": faults with `when` were triggered %" PRIu64
+                     " times within %s, and would exceed the limit of %u in a run:%s\n"
+                     "  A fault may cause the action that it waits for. Choose another action, "
+                     "or a lower `chance`.",
+                     s->title, r->seed, rate.count, phrase_time(r->ended_at - rate.since).text,
+                     REACTIONS_MAX, names);
     arena_free(&arena);
     return false;
 }

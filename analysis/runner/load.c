@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "analysis/base/memory.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
 #include "analysis/runner/bases.h"
@@ -21,21 +22,17 @@
 static char *read_all(FILE *file, size_t *length)
 {
     size_t capacity = 65536;
-    char *text = malloc(capacity + 1);
+    char *text = NULL;
     *length = 0;
-    while (text != NULL) {
+    for (;;) {
+        text = memory_resize(text, capacity + 1, 1);
         size_t got = fread(text + *length, 1, capacity - *length, file);
         *length += got;
         if (*length < capacity || capacity >= SCENARIO_SIZE_MAX)
             break;
-        char *grown = realloc(text, 2 * capacity + 1);
-        if (grown == NULL)
-            free(text);
-        text = grown;
         capacity *= 2;
     }
-    if (text != NULL)
-        text[*length] = '\0';
+    text[*length] = '\0';
     return text;
 }
 
@@ -48,9 +45,8 @@ static bool is_directory(const char *path)
 char *load_join(const char *folder, const char *name, const char *suffix)
 {
     size_t size = strlen(folder) + strlen(name) + strlen(suffix) + 2;
-    char *path = malloc(size);
-    if (path != NULL)
-        (void) snprintf(path, size, "%s/%s%s", folder, name, suffix);
+    char *path = memory_array(size, 1);
+    (void) snprintf(path, size, "%s/%s%s", folder, name, suffix);
     return path;
 }
 
@@ -61,10 +57,9 @@ enum exit_status load_find_shipped(const char *name, char **found)
         return EXIT_WELL;
     struct arena arena = {0};
     const char *path = shipped_find(&arena, name);
-    *found = path == NULL || arena.failed ? NULL : strdup(path);
-    const bool out_of_memory = arena.failed || (path != NULL && *found == NULL);
+    *found = path == NULL ? NULL : memory_text(path);
     arena_free(&arena);
-    return out_of_memory ? cli_fail(EXIT_MACHINE, "out of memory") : EXIT_WELL;
+    return EXIT_WELL;
 }
 
 /* Reports that the file does not exist, and suggests the shipped scenario with the nearest name. */
@@ -86,9 +81,9 @@ static enum exit_status read_text(const char *path, struct loaded *loaded)
 {
     const char *inside = shipped_text(path);
     if (inside != NULL) {
-        loaded->text = strdup(inside);
+        loaded->text = memory_text(inside);
         loaded->source.length = strlen(inside);
-        return loaded->text == NULL ? cli_fail(EXIT_MACHINE, "out of memory") : EXIT_WELL;
+        return EXIT_WELL;
     }
     bool standard = strcmp(path, "-") == 0;
     if (!standard && is_directory(path))
@@ -97,23 +92,15 @@ static enum exit_status read_text(const char *path, struct loaded *loaded)
     if (file == NULL && errno == ENOENT)
         return no_file(path);
     if (file == NULL)
-        return cli_fail(errno == ENOMEM ? EXIT_MACHINE : EXIT_USAGE, "%s: %s", path,
-                        strerror(errno));
+        return cli_fail(EXIT_USAGE, "%s: %s", path, strerror(memory_check_error(errno)));
     errno = 0;
     loaded->text = read_all(file, &loaded->source.length);
     bool failed = ferror(file) != 0;
     if (!standard)
         (void) fclose(file);
-    if (loaded->text == NULL)
-        return cli_fail(EXIT_MACHINE, "out of memory");
     if (failed)
         return cli_fail(EXIT_MACHINE, "%s: %s", path, strerror(errno));
     return EXIT_WELL;
-}
-
-static enum exit_status status_of(const struct diagnostics *wrong)
-{
-    return wrong->out_of_memory ? EXIT_MACHINE : EXIT_USAGE;
 }
 
 /* Every SQLite file begins with these bytes, including the zero byte. */
@@ -135,12 +122,9 @@ static enum exit_status no_scenario(const char *path)
 
 static enum exit_status report(struct diagnostics *diagnostics)
 {
-    enum exit_status status = status_of(diagnostics);
     diagnostics_print(diagnostics, text_err());
-    if (diagnostics->out_of_memory)
-        cli_fail(EXIT_MACHINE, "out of memory");
     diagnostics_clear(diagnostics);
-    return status;
+    return EXIT_USAGE;
 }
 
 enum exit_status load_read(const char *path, struct loaded *loaded)
@@ -168,7 +152,7 @@ static enum exit_status open_into(struct loaded *loaded, struct diagnostics *wro
     if (loaded->document != NULL)
         return EXIT_WELL;
     load_free(loaded);
-    return status_of(wrong);
+    return EXIT_USAGE;
 }
 
 enum exit_status load_open(struct loaded *loaded)
@@ -225,11 +209,9 @@ static bool load_override(const char *text, const char *option, struct override 
                  text);
         return false;
     }
-    override->key = strndup(text, (size_t) (end - text));
+    override->key = memory_needed(strndup(text, (size_t) (end - text)));
     override->value = equals + 1;
-    if (override->key == NULL)
-        cli_fail(EXIT_MACHINE, "out of memory");
-    return override->key != NULL;
+    return true;
 }
 
 /* The first *own changes own their keys. `algorithm` comes first, unless it is NULL. */
@@ -238,21 +220,18 @@ static struct override *gather(const struct load_request *request, const char *a
                                enum exit_status *status)
 {
     const struct text_list *set = &request->set;
-    struct override *all = calloc(set->count + more_count + 1, sizeof *all);
+    struct override *all = memory_array(set->count + more_count + 1, sizeof *all);
     *own = 0;
-    *status = all == NULL ? cli_fail(EXIT_MACHINE, "out of memory") : EXIT_WELL;
-    if (all != NULL && algorithm != NULL) {
-        all[(*own)++] = (struct override){strdup("algorithm"), algorithm};
-        if (all[0].key == NULL)
-            *status = cli_fail(EXIT_MACHINE, "out of memory");
-    }
+    *status = EXIT_WELL;
+    if (algorithm != NULL)
+        all[(*own)++] = (struct override){memory_text("algorithm"), algorithm};
     for (unsigned i = 0; *status == EXIT_WELL && i < set->count; i++) {
         if (load_override(set->texts[i], "--set", &all[*own]))
             ++*own;
         else
             *status = EXIT_USAGE;
     }
-    for (unsigned i = 0; all != NULL && i < more_count; i++)
+    for (unsigned i = 0; i < more_count; i++)
         all[*own + i] = more[i];
     return all;
 }
@@ -282,10 +261,9 @@ void load_name_changes(const char *option, const struct override *changes, unsig
                       && d->line_text[length] == '='
                       && strcmp(d->line_text + length + 1, changes[k].value) == 0;
         }
-        char *name = changed && strcmp(d->file, "--set") == 0 ? strdup(option) : NULL;
-        if (name != NULL) {
+        if (changed && strcmp(d->file, "--set") == 0) {
             free(d->file);
-            d->file = name;
+            d->file = memory_text(option);
         }
     }
 }
@@ -298,19 +276,17 @@ const struct document *load_with_bases(const struct load_request *request,
     struct override *changes
         = arena_array(&arena, request->set.count + more_count + 1, sizeof *changes);
     unsigned count = 0;
-    for (unsigned i = 0; changes != NULL && i < request->set.count; i++) {
+    for (unsigned i = 0; i < request->set.count; i++) {
         const char *text = request->set.texts[i], *equals = strchr(text, '=');
         text += strspn(text, " ");
         if (equals != NULL) /* gather() reports the others */
             changes[count++]
                 = (struct override){arena_text(&arena, text, strcspn(text, " =")), equals + 1};
     }
-    for (unsigned i = 0; changes != NULL && i < more_count; i++)
+    for (unsigned i = 0; i < more_count; i++)
         changes[count++] = more[i];
-    wrong->out_of_memory |= arena.failed;
     const struct document *document
-        = arena.failed ? NULL
-                       : document_extended(loaded->document, changes, count, &bases_readers, wrong);
+        = document_extended(loaded->document, changes, count, &bases_readers, wrong);
     arena_free(&arena);
     return document;
 }
@@ -330,14 +306,10 @@ struct scenario *load_scenario_into(const struct load_request *request, const st
     if (document == NULL) {
         load_name_changes(option, more, more_count, wrong);
         not_scenario_hide(&loaded->source, wrong);
-        *status = status_of(wrong);
+        *status = EXIT_USAGE;
         return NULL;
     }
-    const char *algorithm;
-    if (!load_added_default(document_source(document), &algorithm)) {
-        *status = cli_fail(EXIT_MACHINE, "out of memory");
-        return NULL;
-    }
+    const char *algorithm = load_added_default(document_source(document));
     struct override *all = gather(request, algorithm, more, more_count, &own, status);
     struct scenario *scenario = NULL;
     if (*status == EXIT_WELL) {
@@ -347,7 +319,7 @@ struct scenario *load_scenario_into(const struct load_request *request, const st
         bases_hide(document_bases(document), wrong);
         not_scenario_hide(&loaded->source, wrong);
         if (scenario == NULL)
-            *status = status_of(wrong);
+            *status = EXIT_USAGE;
         else
             load_added_note(scenario);
     }
@@ -406,9 +378,7 @@ enum exit_status load_changes(const char *option, const struct text_list *words,
                               struct override **changes, unsigned *count)
 {
     *count = 0;
-    *changes = calloc((size_t) words->count + 1, sizeof **changes);
-    if (*changes == NULL)
-        return cli_fail(EXIT_MACHINE, "out of memory");
+    *changes = memory_array((size_t) words->count + 1, sizeof **changes);
     while (*count < words->count) {
         if (!load_override(words->texts[*count], option, &(*changes)[*count]))
             return EXIT_USAGE;

@@ -91,7 +91,7 @@ void load_changes_free(struct override *changes, unsigned count);
  * else the caller owns it. */
 enum exit_status load_find_shipped(const char *name, char **found);
 
-/* FOLDER/NAMESUFFIX. The caller owns the text. NULL when memory is out. */
+/* FOLDER/NAMESUFFIX. The caller owns the text. */
 char *load_join(const char *folder, const char *name, const char *suffix);
 
 #endif

@@ -91,29 +91,25 @@ static bool document_chooses(const struct yaml *root, const char *name)
     return false;
 }
 
-bool load_added_default(const struct source *source, const char **name)
+const char *load_added_default(const struct source *source)
 {
     const char *only = added.choice.only_program;
     struct arena arena = {0};
     struct diagnostics wrong = {0};
-    *name = NULL;
     if (only == NULL || command_line_chooses(only))
-        return true;
+        return NULL;
     struct source readable = *source;
     readable.text = text_as_utf8(&arena, source->text, &readable.length);
-    const struct yaml *root
-        = readable.text == NULL ? NULL : yaml_read(&arena, &readable, 0, &wrong);
-    const bool good = root != NULL;
-    if (good && !document_chooses(root, only))
-        *name = only;
-    if (*name != NULL && !added.has_said)
+    const struct yaml *root = yaml_read(&arena, &readable, 0, &wrong);
+    const bool replaces = root != NULL && !document_chooses(root, only);
+    if (replaces && !added.has_said)
         (void) cli_say("testing `%s` of --program in place of the scenario's algorithm; --set "
                        "algorithm=NAME chooses another one",
                        only);
-    added.has_said |= *name != NULL;
+    added.has_said |= replaces;
     diagnostics_clear(&wrong);
     arena_free(&arena);
-    return good;
+    return replaces ? only : NULL;
 }
 
 /* ---- Unused code ----------------------------------------------------------------------------- */

@@ -14,9 +14,9 @@ struct added_choice {
 
 /* Call it once, for a command that runs a scenario file. */
 void load_added_begin(const struct added_choice *choice);
-/* *name becomes the only program, if neither the command line nor the scenario chooses otherwise;
- * else NULL. Says so once. False: memory is out. */
-bool load_added_default(const struct source *source, const char **name);
+/* Returns the only program, if neither the command line nor the scenario chooses otherwise;
+ * else NULL. Says so once. */
+const char *load_added_default(const struct source *source);
 /* Notes which added algorithm a scenario uses. */
 void load_added_note(const struct scenario *scenario);
 /* Warns of each plug-in and program that no scenario has used. */

@@ -14,10 +14,9 @@
 static struct loaded_run *loaded_runs; /* only the main thread loads runs */
 
 /* Builds the scenario of a stored run; or, if it has one, that scenario with the `changes` of
- * `option`. Returns NULL after a message. If the machine failed, *status says so. */
+ * `option`. Returns NULL after a message. */
 static struct scenario *rebuild(const struct loaded_run *loaded, const char *option,
-                                const struct override *changes, unsigned count,
-                                enum exit_status *status)
+                                const struct override *changes, unsigned count)
 {
     const struct stored_run *run = &loaded->run;
     struct diagnostics d = {0};
@@ -42,14 +41,11 @@ static struct scenario *rebuild(const struct loaded_run *loaded, const char *opt
         if (loaded->scenario == NULL || strcmp(s->system, loaded->scenario->system) == 0)
             s->wording = run->wording; /* the system's file may have changed since */
     }
-    if (d.out_of_memory)
-        *status = EXIT_MACHINE;
     diagnostics_clear(&d);
     return s;
 }
 
-static struct document *read_document(const struct stored_run *run, const char *name,
-                                      enum exit_status *status)
+static struct document *read_document(const struct stored_run *run, const char *name)
 {
     struct diagnostics d = {0};
     struct source source
@@ -57,8 +53,6 @@ static struct document *read_document(const struct stored_run *run, const char *
     struct document *document = document_open(&source, &d);
     if (document == NULL)
         diagnostics_print(&d, text_err());
-    if (d.out_of_memory)
-        *status = EXIT_MACHINE;
     diagnostics_clear(&d);
     return document;
 }
@@ -66,10 +60,9 @@ static struct document *read_document(const struct stored_run *run, const char *
 struct scenario *load_stored_changed(const struct loaded_run *loaded,
                                      const struct override *changes, unsigned count)
 {
-    enum exit_status ignored;
     if (!load_keeps_seeds("--twin", changes, count))
         return NULL;
-    return rebuild(loaded, "--twin", changes, count, &ignored);
+    return rebuild(loaded, "--twin", changes, count);
 }
 
 /* `seed` is NULL for that of the run. */
@@ -81,9 +74,8 @@ static enum exit_status load(const char *path, int64_t id, const uint64_t *seed,
     loaded_runs = loaded;
     struct database *d = database_open(path, &failure);
     bool read = d != NULL && stored_run_read(d, id, &loaded->run, &failure);
-    enum exit_status status = EXIT_WELL;
     if (read)
-        loaded->document = read_document(&loaded->run, path, &status);
+        loaded->document = read_document(&loaded->run, path);
     if (loaded->document != NULL)
         read = stored_recordings_read(d, id, loaded->document, &failure)
                && stored_untested_read_note(d, id, loaded->document, &failure);
@@ -100,9 +92,9 @@ static enum exit_status load(const char *path, int64_t id, const uint64_t *seed,
     loaded->seed = seed != NULL ? *seed : loaded->run.seed;
     loaded->is_changed = loaded->seed != loaded->run.seed;
     if (loaded->document != NULL)
-        loaded->scenario = rebuild(loaded, "--set", NULL, 0, &status);
-    return loaded->scenario != NULL || status != EXIT_WELL
-               ? status
+        loaded->scenario = rebuild(loaded, "--set", NULL, 0);
+    return loaded->scenario != NULL
+               ? EXIT_WELL
                : cli_fail(EXIT_FAILED,
                           "run %" PRId64 " cannot be repeated because of the errors above", id);
 }
@@ -118,10 +110,9 @@ static enum exit_status apply(struct loaded_run *loaded, const struct override *
     for (unsigned i = 0; i < count; i++)
         if (strcmp(changes[i].key, "seed") == 0)
             return cli_fail(EXIT_USAGE, "--set cannot change the seed of a stored run; use --seed");
-    enum exit_status status = EXIT_USAGE;
-    struct scenario *changed = rebuild(loaded, "--set", changes, count, &status);
+    struct scenario *changed = rebuild(loaded, "--set", changes, count);
     if (changed == NULL)
-        return status;
+        return EXIT_USAGE;
     scenario_free(loaded->scenario);
     loaded->scenario = changed;
     loaded->is_changed = true;

@@ -32,7 +32,7 @@ bool not_scenario_is_configuration(const struct source *file, struct diagnostics
         return false;
     if (has_key(file->text, "duration") || has_key(file->text, "algorithm"))
         return false; /* a scenario, or our own file */
-    const char *system = recognise(file->text, file->length, &wrong->out_of_memory);
+    const char *system = recognise(file->text, file->length);
     if (system == NULL)
         return false;
     struct arena arena = {0};
@@ -43,7 +43,6 @@ bool not_scenario_is_configuration(const struct source *file, struct diagnostics
     fputs(" -o scenario.yaml", out);
     diagnostics_add(wrong, file->name, 0, 0, NULL, 0, builder_close(&b),
                     "this is a configuration of %s, not a scenario", system);
-    wrong->out_of_memory |= arena.failed;
     arena_free(&arena);
     return true;
 }
@@ -53,7 +52,7 @@ static struct key_tally keys_of(const struct source *file)
     struct arena arena = {0};
     size_t length = file->length;
     const char *text = text_as_utf8(&arena, file->text, &length);
-    const struct key_tally t = own_file_count_keys(text != NULL ? text : file->text, true);
+    const struct key_tally t = own_file_count_keys(text, true);
     arena_free(&arena);
     return t;
 }
@@ -63,15 +62,14 @@ bool not_scenario_seems_scenario(const struct source *file)
     return own_file_keys_show_scenario(keys_of(file));
 }
 
-bool not_scenario_seems_base(const struct source *file, bool *out_of_memory)
+bool not_scenario_seems_base(const struct source *file)
 {
     const struct key_tally t = keys_of(file);
     const unsigned own = t.known + t.sections, foreign = t.unknown - t.anchors - t.sections;
     if (own_file_keys_show_scenario(t) || (own > 0 && foreign == 0))
         return true;
     /* The file of Patroni has a key `etcd`, and that of MongoDB a key `net`. */
-    return own > foreign
-           && (recognise == NULL || recognise(file->text, file->length, out_of_memory) == NULL);
+    return own > foreign && (recognise == NULL || recognise(file->text, file->length) == NULL);
 }
 
 /* Messages put the user's text into backquotes. */
@@ -94,20 +92,18 @@ void not_scenario_hide(const struct source *file, struct diagnostics *wrong)
     unsigned i = 0;
     while (i < wrong->count && strcmp(wrong->items[i].file, file->name) != 0)
         i++;
-    if (i == wrong->count && !wrong->out_of_memory)
+    if (i == wrong->count)
         return;
     struct arena arena = {0};
     size_t length = file->length;
     const char *text = text_as_utf8(&arena, file->text, &length);
-    const struct key_tally t = own_file_count_keys(text != NULL ? text : file->text, true);
+    const struct key_tally t = own_file_count_keys(text, true);
     const char *mistake
-        = i < wrong->count
-                  && !quotes_file(wrong->items[i].message, text != NULL ? text : file->text)
+        = !quotes_file(wrong->items[i].message, text)
               ? arena_format(&arena, "; as one, it has this error: %s", wrong->items[i].message)
               : "";
-    const bool out_of_memory = wrong->out_of_memory || arena.failed;
     if (!own_file_keys_show_scenario(t) && t.known < t.unknown) {
-        const struct diagnostic first = i < wrong->count ? wrong->items[i] : (struct diagnostic){0};
+        const struct diagnostic first = wrong->items[i];
         diagnostics_clear(wrong);
         diagnostics_add(
             wrong, file->name, first.line, first.column, NULL, 0,
@@ -116,7 +112,6 @@ void not_scenario_hide(const struct source *file, struct diagnostics *wrong)
             "this is not a scenario, which has keys such as `duration` and `algorithm`%s", mistake);
     }
     arena_free(&arena);
-    wrong->out_of_memory |= out_of_memory;
 }
 
 void not_scenario_hide_base(const struct source *file, struct diagnostics *wrong)
@@ -124,8 +119,7 @@ void not_scenario_hide_base(const struct source *file, struct diagnostics *wrong
     if (wrong->count == 0 || not_scenario_seems_scenario(file))
         return;
     struct diagnostics all = *wrong;
-    *wrong = (struct diagnostics){
-        .omitted = all.omitted, .unfit = all.unfit, .out_of_memory = all.out_of_memory};
+    *wrong = (struct diagnostics){.omitted = all.omitted, .unfit = all.unfit};
     for (const struct diagnostic *d = all.items; d < all.items + all.count; d++)
         if (strcmp(d->file, file->name) == 0)
             diagnostics_add(wrong, d->file, d->line, d->column, NULL, 0,

@@ -6,7 +6,7 @@
 #include "scenarios/language/language.h"
 
 /* Returns the system whose configuration the text is, or NULL. */
-typedef const char *configuration_recogniser(const char *text, size_t length, bool *out_of_memory);
+typedef const char *configuration_recogniser(const char *text, size_t length);
 /* Without this call, no file counts as a configuration. */
 void not_scenario_recognise_with(configuration_recogniser *recogniser);
 
@@ -16,9 +16,8 @@ bool not_scenario_is_configuration(const struct source *file, struct diagnostics
 /* Whether the keys of the file are those of a scenario, perhaps one with mistakes. */
 bool not_scenario_seems_scenario(const struct source *file);
 
-/* The same for a base, which may have only a few keys of a scenario. Never clears
- * *out_of_memory. */
-bool not_scenario_seems_base(const struct source *file, bool *out_of_memory);
+/* The same for a base, which may have only a few keys of a scenario. */
+bool not_scenario_seems_base(const struct source *file);
 
 /* If the file has mistakes, and its keys show that it is no scenario, this replaces all diagnostics
  * by one that quotes nothing. */

@@ -26,12 +26,8 @@ static enum exit_status add_value(struct arena *arena, struct variation *v, cons
                                   size_t length)
 {
     const char *value = arena_text(arena, text, length);
-    if (value == NULL || !ARRAY_APPEND(arena, v->values, v->count, value))
-        return cli_fail(EXIT_MACHINE, "out of memory");
-    struct distinct_text *seen = distinct_entry(&v->seen, value, length);
-    if (seen == NULL)
-        return cli_fail(EXIT_MACHINE, "out of memory");
-    if (seen->value++ > 0)
+    ARRAY_APPEND(arena, v->values, v->count, value);
+    if (distinct_entry(&v->seen, value, length)->value++ > 0)
         return cli_fail(EXIT_USAGE, "--vary %s has the value %s twice", v->key, value);
     return EXIT_WELL;
 }
@@ -85,7 +81,7 @@ static enum exit_status split(struct arena *arena, const char *text, struct vari
     v->key = arena_text(arena, text, length);
     int depth = 0;
     const char *begin = equals + 1;
-    for (const char *c = begin; v->key != NULL; c++) {
+    for (const char *c = begin;; c++) {
         depth += (*c == '(' || *c == '[' || *c == '{') - (*c == ')' || *c == ']' || *c == '}');
         if (*c != '\0' && (*c != ',' || depth > 0))
             continue;
@@ -96,7 +92,6 @@ static enum exit_status split(struct arena *arena, const char *text, struct vari
             return status;
         begin = c + 1;
     }
-    return cli_fail(EXIT_MACHINE, "out of memory");
 }
 
 /* The name of a variant: "pre-vote", "network.loss=1%", or "pre-vote, leader crashes,
@@ -126,9 +121,8 @@ static enum exit_status add_variant(const struct plan_request *request, const st
     char *name
         = name_of(&plan->arena, variant, failure != NULL ? failure->name : NULL, more, count);
     unsigned name_count = plan->variant_count;
-    if (plan->arena.failed || !ARRAY_APPEND(&plan->arena, plan->names, name_count, name)
-        || !ARRAY_APPEND(&plan->arena, plan->scenarios, plan->variant_count, NULL))
-        return cli_fail(EXIT_MACHINE, "out of memory");
+    ARRAY_APPEND(&plan->arena, plan->names, name_count, name);
+    ARRAY_APPEND(&plan->arena, plan->scenarios, plan->variant_count, NULL);
     if (failure != NULL)
         more[count++] = failure->faults;
     struct scenario *s = load_scenario(&request->load, loaded, variant, more, count, &status);
@@ -160,12 +154,10 @@ static enum exit_status add_failures(const struct plan_request *request,
 {
     enum exit_status status;
     struct lone_failures failures;
-    if (!ARRAY_APPEND(&plan->arena, plan->undivided, plan->undivided_count, NULL))
-        return cli_fail(EXIT_MACHINE, "out of memory");
     struct scenario *whole = load_scenario(&request->load, loaded, variant, more, count, &status);
     if (whole == NULL)
         return status;
-    plan->undivided[plan->undivided_count - 1] = whole;
+    ARRAY_APPEND(&plan->arena, plan->undivided, plan->undivided_count, whole);
     whole->variant = name_of(&plan->arena, variant, NULL, more, count);
     status = each_fault_divide(whole, &plan->arena, &failures);
     if (status == EXIT_WELL)
@@ -183,8 +175,6 @@ static enum exit_status add_product(const struct plan_request *request, const st
 {
     struct override *more = arena_array(&plan->arena, (size_t) count + 1, sizeof *more);
     unsigned *at = arena_array(&plan->arena, count, sizeof *at);
-    if (more == NULL || at == NULL)
-        return cli_fail(EXIT_MACHINE, "out of memory");
     for (;;) {
         for (unsigned i = 0; i < count; i++)
             more[i] = (struct override){.key = all[i].key, .value = all[i].values[at[i]]};
@@ -215,10 +205,10 @@ static enum exit_status add_variants(const struct plan_request *request,
 {
     const struct text_list *vary = &request->vary;
     struct variation *all = arena_array(&plan->arena, vary->count, sizeof *all);
-    enum exit_status status = all == NULL ? cli_fail(EXIT_MACHINE, "out of memory") : EXIT_WELL;
+    enum exit_status status = EXIT_WELL;
     for (unsigned i = 0; status == EXIT_WELL && i < vary->count; i++)
         status = split(&plan->arena, vary->texts[i], &all[i]);
-    for (unsigned i = 0; all != NULL && i < vary->count; i++)
+    for (unsigned i = 0; i < vary->count; i++)
         distinct_free(&all[i].seen);
     unsigned variants = document_variant_count(loaded->document);
     const struct text_list *only = &request->variants;

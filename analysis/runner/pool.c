@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "analysis/base/interrupt.h"
+#include "analysis/base/memory.h"
 #include "analysis/runner/fault_loop.h"
 #include "scenarios/language/language.h"
 
@@ -74,7 +75,7 @@ bool pool_job_run(struct pool_job *job, const struct scenario *scenario, uint64_
     if (options->keeps_draw || !scenario_draws(scenario))
         return run_on(job, scenario, seed, options);
     struct scenario *drawn = scenario_of_seed(scenario, seed, &job->wrong);
-    if (drawn == NULL && (job->wrong.count == 0 || job->wrong.out_of_memory))
+    if (drawn == NULL && job->wrong.count == 0)
         return run_failed(&job->failure);
     if (drawn == NULL)
         return failure_set_user(&job->failure, "seed %" PRIu64 " draws this invalid scenario",
@@ -217,7 +218,7 @@ static bool consume_all(struct pool *p, struct failure *failure)
     while (started < w->threads && pthread_create(&p->threads[started], NULL, work, p) == 0)
         started++;
     if (started == 0)
-        return failure_set(failure, "out of memory");
+        return failure_set(failure, "cannot start a thread: out of memory, or too many threads");
     for (enum received got; go_on && (got = receive(p, &record)) != RECEIVED_END;) {
         const bool pause = got == RECEIVED_PAUSE;
         go_on = w->consume(w->context, p->due, pause ? NULL : &record);
@@ -238,9 +239,7 @@ bool pool_work(const struct pool_work *work, struct failure *failure)
 {
     if (work->threads == 0)
         return work_here(work, failure);
-    struct pool *p = calloc(1, sizeof *p + work->threads * sizeof *p->threads);
-    if (p == NULL)
-        return failure_set(failure, "out of memory");
+    struct pool *p = memory_array(1, sizeof *p + work->threads * sizeof *p->threads);
     p->work = work;
     p->next = p->due = work->first;
     p->end = work->end;

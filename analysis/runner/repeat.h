@@ -19,7 +19,7 @@ struct repeat {
 
 /* Writes "conclave run …", without a line break. */
 void repeat_write(FILE *out, const struct repeat *repeat);
-/* The command for a scenario as it is. Without memory it is empty, as in builder.h. */
+/* The command for a scenario as it is. */
 const char *repeat_command(struct arena *arena, const struct scenario *scenario, uint64_t seed);
 /* The same, but for `conclave why`. */
 const char *repeat_why(struct arena *arena, const struct scenario *scenario, uint64_t seed);

@@ -7,6 +7,7 @@
 #endif
 
 #include "analysis/base/interrupt.h"
+#include "analysis/base/memory.h"
 #include "analysis/base/progress.h"
 #include "analysis/problems/problems.h"
 #include "analysis/problems/server_notes.h"
@@ -32,7 +33,6 @@ struct worker {
     const struct scenario *scenario;
     struct world *world;
     uint64_t memory_used, memory_max;
-    bool machine_is_out;               /* the machine had less memory than memory_max */
     bool lends;                        /* see worker_lend() */
     bool copied;                       /* a result */
     const struct cause_finder *finder; /* or NULL */
@@ -56,11 +56,8 @@ static void *resize(void *context, void *old, size_t old_size, size_t new_size)
     uint64_t before = old == NULL ? 0 : old_size;
     if (w->memory_used - before + new_size > w->memory_max)
         return NULL;
-    void *block = realloc(old, new_size);
-    w->machine_is_out = w->machine_is_out || block == NULL;
-    if (block != NULL)
-        w->memory_used = w->memory_used - before + new_size;
-    return block;
+    w->memory_used = w->memory_used - before + new_size;
+    return memory_resize(old, new_size, 1);
 }
 
 static bool make_world(struct worker *w, const struct scenario *scenario, uint64_t memory_max,
@@ -84,9 +81,7 @@ static bool make_world(struct worker *w, const struct scenario *scenario, uint64
 struct worker *worker_create_with(const struct scenario *scenario, const struct worker_options *o)
 {
     sim_assert((o->observer_count > 0) + (o->causes != NULL) + (o->calm != NULL) <= 1);
-    struct worker *w = calloc(1, sizeof *w);
-    if (w == NULL)
-        return NULL;
+    struct worker *w = memory_array(1, sizeof *w);
     struct observer own = {0};
     w->options.without_hash = o->without_hash;
     w->options.with_candidacies = o->with_candidacies;
@@ -94,10 +89,6 @@ struct worker *worker_create_with(const struct scenario *scenario, const struct 
         own = waiting_open(&w->waiting, scenario, *o->calm, &w->options);
     if (o->causes != NULL) {
         w->finder_state = o->causes->open(&own);
-        if (w->finder_state == NULL) {
-            free(w);
-            return NULL;
-        }
         w->finder = o->causes;
     }
     if (own.on_record != NULL
@@ -190,14 +181,14 @@ static size_t causes_size(const struct run_result *r)
 }
 
 /* What the record needs besides the result itself. */
-static bool share_result(const struct run_result *from, struct run_record *record)
+static void share_result(const struct run_result *from, struct run_record *record)
 {
     const size_t outcomes = record->scenario->expectation_count * sizeof *record->expectations;
-    unsigned char *at = record->block = malloc(rounded(outcomes) + causes_size(from) + 1);
+    unsigned char *at = record->block
+        = memory_resize(NULL, 1, rounded(outcomes) + causes_size(from) + 1);
     record->result = *from;
     record->expectations = (void *) at;
-    record->causes = at == NULL ? NULL : at + rounded(outcomes);
-    return at != NULL;
+    record->causes = at + rounded(outcomes);
 }
 
 /* For programs that copy many results. glibc would give the memory of each copy back to the system,
@@ -210,7 +201,7 @@ static void keep_freed_memory(void)
 #endif
 }
 
-static bool copy_result(const struct run_result *from, struct run_record *record)
+static void copy_result(const struct run_result *from, struct run_record *record)
 {
     const size_t metrics = metric_count() * sizeof *from->metrics;
     const size_t targets = target_count(from) * sizeof *from->fault_targets;
@@ -219,9 +210,7 @@ static bool copy_result(const struct run_result *from, struct run_record *record
                   + rounded(sizeof *from->clients);
 #define ADD_SIZE(array, count) size += rounded(from->count * sizeof *from->array);
     RESULT_ARRAYS(ADD_SIZE)
-    unsigned char *at = record->block = malloc(size);
-    if (at == NULL)
-        return false;
+    unsigned char *at = record->block = memory_resize(NULL, 1, size);
     record->result = *from;
 #define COPY(array, count)                                                                         \
     record->result.array = place(&at, from->array, from->count * sizeof *from->array);
@@ -233,7 +222,6 @@ static bool copy_result(const struct run_result *from, struct run_record *record
     record->result.clients = place(&at, &clients, sizeof clients);
     record->expectations = (void *) at;
     record->causes = at + rounded(outcomes);
-    return true;
 }
 
 /* Its value is the time that the step took. */
@@ -395,16 +383,16 @@ bool worker_run(struct worker *w, uint64_t seed, uint64_t events_max, struct run
     record->took = seconds_now() - begun;
     assertion_watch(NULL);
     fault_loop_note(w->world);
-    if (!ran || w->machine_is_out
-        || (result->status == WORLD_EVENT_LIMIT && result->events < events_max))
+    if (!ran || (result->status == WORLD_EVENT_LIMIT && result->events < events_max))
         return false;
     if (!w->lends && !w->copied)
         keep_freed_memory();
     w->copied = !w->lends;
-    if (!(w->lends ? share_result(result, record) : copy_result(result, record)))
-        return false;
-    if (!exposure_finish(&w->exposure, record))
-        return false;
+    if (w->lends)
+        share_result(result, record);
+    else
+        copy_result(result, record);
+    exposure_finish(&w->exposure, record);
     if (record->server_notes != NULL && record->server_notes->hides_split_brain)
         forget_split_brain(&record->result);
     evaluate(record);

@@ -11,7 +11,7 @@
 /* Finds the root cause of each election; explain/finder.h has one. Each worker opens its own
  * state. */
 struct cause_finder {
-    /* Returns the state, and the observer that fills it. NULL: out of memory. */
+    /* Returns the state, and the observer that fills it. */
     void *(*open)(struct observer *observer);
     void (*reset)(void *state); /* before each run */
     /* Writes the record's `causes` and `cause_faults`. False: the state could not hold the whole
@@ -36,14 +36,14 @@ struct worker_options {
     bool with_candidacies; /* for runs that are stored; see struct world_options */
 };
 
-/* Makes a worker for one scenario, which must outlive it. NULL: out of memory. */
+/* Makes a worker for one scenario, which must outlive it. NULL: `memory_max` is too low. */
 struct worker *worker_create_with(const struct scenario *scenario,
                                   const struct worker_options *options);
 /* The same, with only these options. */
 struct worker *worker_create(const struct scenario *scenario, uint64_t memory_max,
                              const struct observer *observers, uint32_t observer_count);
 void worker_free(struct worker *worker);
-/* Runs one seed to its end, or to `events_max` events. False: the machine is out of memory, the
+/* Runs one seed to its end, or to `events_max` events. False: a program cannot be hosted, the
  * history is too long, interrupt_came(), or assertion_caught(); after the last, the worker can only
  * be freed. A run that needs more than `memory_max` bytes is no failure, because it would need them
  * on every machine: the result's status shows it. */

@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/builder.h"
+#include "analysis/base/memory.h"
 #include "analysis/base/program_path.h"
 
 #define INSIDE "shipped:"
@@ -54,13 +54,11 @@ static struct folders folders_of(struct arena *arena)
     if (given_folder() != NULL)
         f.paths[f.count++] = given_folder();
     f.paths[f.count++] = "scenarios";
-    errno = 0;
     char *own = program_folder();
     if (own != NULL) {
         f.paths[f.count++] = arena_format(arena, "%s/../scenarios", own);
         f.paths[f.count++] = arena_format(arena, "%s/../share/conclave/scenarios", own);
     }
-    arena->failed |= own == NULL && errno == ENOMEM;
     free(own);
     return f;
 }
@@ -141,17 +139,24 @@ const char *shipped_relative_path(const char *path)
     return rest != NULL ? rest : path;
 }
 
+static bool resolve(const char *path, char real[PATH_MAX])
+{
+    if (realpath(path, real) != NULL)
+        return true;
+    (void) memory_check_error(errno);
+    return false;
+}
+
 bool shipped_is_ours(const char *path)
 {
     char file[PATH_MAX], folder[PATH_MAX];
-    if (realpath(path, file) == NULL)
+    if (!resolve(path, file))
         return shipped_text(path) != NULL;
     struct arena arena = {0};
     const struct folders folders = folders_of(&arena);
     bool is_ours = false;
     for (size_t i = 0; !is_ours && i < folders.count; i++)
-        is_ours = realpath(folders.paths[i], folder) != NULL
-                  && text_inside(below(folder, file)) != NULL;
+        is_ours = resolve(folders.paths[i], folder) && text_inside(below(folder, file)) != NULL;
     arena_free(&arena);
     return is_ours;
 }
@@ -168,14 +173,15 @@ static int by_name(const void *a, const void *b)
 static void find_names(struct shipped *all, const char *folder, const char *group)
 {
     DIR *directory = opendir(arena_format(&all->arena, "%s/%s", folder, group));
-    if (directory == NULL)
+    if (directory == NULL) {
+        (void) memory_check_error(errno);
         return;
-    for (struct dirent *e; !all->arena.failed && (e = readdir(directory)) != NULL;) {
+    }
+    for (struct dirent *e; (e = readdir(directory)) != NULL;) {
         const int stem = (int) strlen(e->d_name) - 5;
         if (stem > 0 && strcmp(e->d_name + stem, ENDING) == 0) {
             char *name = arena_format(&all->arena, "%s%.*s", group, stem, e->d_name);
-            if (name != NULL)
-                (void) ARRAY_APPEND(&all->arena, all->names, all->count, name);
+            ARRAY_APPEND(&all->arena, all->names, all->count, name);
         } else if (*group == '\0' && strchr(e->d_name, '.') == NULL
                    && strcmp(e->d_name, "systems") != 0) {
             find_names(all, folder, arena_format(&all->arena, "%s/", e->d_name));
@@ -191,9 +197,9 @@ static void add_names_inside(struct shipped *all, const char *group)
             continue;
         const char *rest = *row + strlen(group);
         const bool is_too_deep = strchr(rest, '/') != strrchr(rest, '/');
-        char *name = is_too_deep ? NULL : arena_text(&all->arena, rest, strlen(rest));
-        if (name != NULL)
-            (void) ARRAY_APPEND(&all->arena, all->names, all->count, name);
+        if (!is_too_deep)
+            ARRAY_APPEND(&all->arena, all->names, all->count,
+                         arena_text(&all->arena, rest, strlen(rest)));
     }
 }
 

@@ -27,7 +27,7 @@ struct shipped shipped_names(const char *folder);
 struct shipped shipped_scenarios(const char *group);
 void shipped_free(struct shipped *all);
 
-/* In the following functions, paths belong to the arena, which also records a lack of memory. A
+/* In the following functions, paths belong to the arena. A
  * scenario inside the program has a path such as "shipped:/quickstart.yaml", which is no file. */
 
 /* The path of the scenario with this name, or NULL. */

@@ -39,8 +39,6 @@ static bool find_changed_system(struct search *s, struct database *d, struct fai
     if (*now->system == '\0')
         return true;
     const char *changes = "", *settings = settings_text(s->arena, now);
-    if (!arena_check(s->arena, failure))
-        return false;
     struct selection row = select_changed_settings(d, s->stored->id, settings, &changes, failure);
     if (selection_next(&row) && *changes != '\0')
         add_reason(
@@ -132,7 +130,7 @@ bool stored_repeat_compare(struct loaded_run *stored, const struct run_record *r
     c->reason = s.reason;
     c->details = builder_close(&details);
     c->is_known = true;
-    return good && arena_check(&run->arena, failure);
+    return good;
 }
 
 static bool simulate(const struct loaded_run *stored, struct stored_repeat how,

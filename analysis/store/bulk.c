@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/memory.h"
 #include "sim/assert.h"
 
 #define VALUES_MAX 4096u /* 64 KiB for each table, so that the values stay in the cache */
@@ -32,13 +33,11 @@ static int connect(sqlite3 *db, void *context, int count, const char *const *arg
         sqlite3_str_appendf(sql, "%s%u", i == 0 ? "CREATE TABLE waiting (c" : ", c", i);
     sqlite3_str_appendall(sql, ")");
     char *text = sqlite3_str_finish(sql);
-    int code = text == NULL ? SQLITE_NOMEM : sqlite3_declare_vtab(db, text);
+    int code = sqlite3_declare_vtab(db, text);
     sqlite3_free(text);
     if (code != SQLITE_OK)
         return code;
-    struct table *table = calloc(1, sizeof *table);
-    if (table == NULL)
-        return SQLITE_NOMEM;
+    struct table *table = memory_array(1, sizeof *table);
     table->bulk = bulk;
     *made = &table->base;
     return SQLITE_OK;
@@ -60,9 +59,7 @@ static int plan(sqlite3_vtab *table, sqlite3_index_info *info)
 static int open_cursor(sqlite3_vtab *table, sqlite3_vtab_cursor **made)
 {
     (void) table;
-    struct cursor *cursor = calloc(1, sizeof *cursor);
-    if (cursor == NULL)
-        return SQLITE_NOMEM;
+    struct cursor *cursor = memory_array(1, sizeof *cursor);
     *made = &cursor->base;
     return SQLITE_OK;
 }
@@ -154,13 +151,12 @@ bool bulk_open(struct bulk *bulk, struct sqlite3 *db, const char *name, const ch
     bulk->db = db;
     bulk->columns = columns;
     bulk->rows_max = VALUES_MAX / columns + 1;
-    bulk->values = calloc((size_t) bulk->rows_max * columns, sizeof *bulk->values);
+    bulk->values = memory_array((size_t) bulk->rows_max * columns, sizeof *bulk->values);
     bulk->source = sqlite3_mprintf("conclave_waiting_%s", name);
     /* A clause such as OR FAIL would override the clauses in the user's triggers. */
     char *sql
         = sqlite3_mprintf("INSERT INTO main.%s SELECT * FROM conclave_waiting_%s", target, name);
-    bool good = bulk->values != NULL && bulk->source != NULL && sql != NULL
-                && sqlite3_create_module(db, bulk->source, &waiting_module, bulk) == SQLITE_OK
+    bool good = sqlite3_create_module(db, bulk->source, &waiting_module, bulk) == SQLITE_OK
                 && sqlite3_prepare_v3(db, sql, -1, SQLITE_PREPARE_PERSISTENT, &bulk->insert, NULL)
                        == SQLITE_OK;
     sqlite3_free(sql);

@@ -35,7 +35,7 @@ struct bulk {
 
 /* Prepares for so many columns of a table. `target` is its name, and may name the columns in
  * brackets. Each table needs a `name` of its own. This function and the others return false after
- * an error that SQLite knows, or if memory is out. bulk_close() is fine in any case. */
+ * an error that SQLite knows. bulk_close() is fine in any case. */
 bool bulk_open(struct bulk *bulk, struct sqlite3 *db, const char *name, const char *target,
                unsigned columns);
 void bulk_close(struct bulk *bulk);

@@ -56,18 +56,17 @@ static bool check(const struct conversion *c, int code, const char *subject)
            || failure_set(c->failure, "%s: converting it: %s", c->path, sqlite3_errstr(code));
 }
 
-/* This function and the next two free `sql`. NULL means that memory is out. */
+/* This function and the next two free `sql`. */
 static bool execute(const struct conversion *c, const char *subject, char *sql)
 {
-    int code = sql == NULL ? SQLITE_NOMEM : sqlite3_exec(c->db, sql, NULL, NULL, NULL);
+    int code = sqlite3_exec(c->db, sql, NULL, NULL, NULL);
     sqlite3_free(sql);
     return check(c, code, subject);
 }
 
 static bool read_list(const struct conversion *c, struct list *list, char *sql)
 {
-    int code = sql == NULL ? SQLITE_NOMEM
-                           : sqlite3_get_table(c->db, sql, &list->cells, &list->count, NULL, NULL);
+    int code = sqlite3_get_table(c->db, sql, &list->cells, &list->count, NULL, NULL);
     sqlite3_free(sql);
     return check(c, code, "schema");
 }
@@ -204,7 +203,7 @@ static bool read_attached(const struct conversion *c, struct list *attached)
 static bool define(const struct conversion *c, const char *subject, const char *sql)
 {
     sqlite3_stmt *statement = NULL;
-    int code = sql == NULL ? SQLITE_NOMEM : sqlite3_prepare_v2(c->db, sql, -1, &statement, NULL);
+    int code = sqlite3_prepare_v2(c->db, sql, -1, &statement, NULL);
     if (code == SQLITE_OK) {
         (void) sqlite3_step(statement);
         code = sqlite3_finalize(statement);
@@ -222,12 +221,10 @@ static bool copy_rows(const struct conversion *c, enum table_id id, const char *
     const unsigned count = schema_base_column_count(id);
     char *columns = schema_columns_sql(id, count, &c->names),
          *select = earlier_select_sql(id, count, c->version, &c->names, more);
-    char *sql = NULL;
-    if (columns != NULL && select != NULL)
-        sql = sqlite3_mprintf("INSERT OR FAIL INTO " NEW_TABLE " (%s%s) %s"
-                              " WHERE +%s IN (SELECT id FROM main.run) ORDER BY %s",
-                              columns, more, select, run,
-                              earlier_is_table(id, c->version) ? "_rowid_" : run);
+    char *sql = sqlite3_mprintf("INSERT OR FAIL INTO " NEW_TABLE " (%s%s) %s"
+                                " WHERE +%s IN (SELECT id FROM main.run) ORDER BY %s",
+                                columns, more, select, run,
+                                earlier_is_table(id, c->version) ? "_rowid_" : run);
     sqlite3_free(columns);
     sqlite3_free(select);
     return execute(c, subject, sql);
@@ -456,8 +453,6 @@ bool convert_file(struct sqlite3 *db, int version, const char *path, struct fail
     if (!names_read(&c.names, db, version))
         return failure_set(failure, "%s: converting it: %s", path, sqlite3_errmsg(db));
     c.additions = earlier_additions_sql(version, &c.names);
-    if (c.additions == NULL)
-        return failure_set(failure, "out of memory");
     struct list uses = {0};
     const bool good = check_names(&c) && read_uses(&c, &uses)
                       && (version > STORE_VERSION_COMPACT ? add_tables(&c) : rebuild(&c, &uses))

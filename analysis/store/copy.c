@@ -47,7 +47,7 @@ static char *ordered_sql(const struct copy_source *source, enum table_id table)
         order = "_rowid_";
     char *select = earlier_select_sql(table, schema_tables[table].column_count, source->version,
                                       &source->names, "");
-    char *sql = select == NULL ? NULL : sqlite3_mprintf("%s ORDER BY %s", select, order);
+    char *sql = sqlite3_mprintf("%s ORDER BY %s", select, order);
     sqlite3_free(select);
     return sql;
 }
@@ -60,8 +60,6 @@ bool source_open(struct copy_source *source, struct sqlite3 *db, int version, co
         return fail(source, failure);
     for (unsigned i = 0; i < TABLE_COUNT; i++) {
         char *sql = ordered_sql(source, i);
-        if (sql == NULL)
-            return failure_set(failure, "out of memory");
         bool prepared = sqlite3_prepare_v2(db, sql, -1, &source->tables[i], NULL) == SQLITE_OK;
         sqlite3_free(sql);
         if (!prepared)
@@ -122,10 +120,7 @@ bool source_copy(struct copy_source *source, struct rows *target, const char *ta
         while (source->more[i] && sqlite3_column_int64(from, RUN_ID) <= run) {
             /* A row with a lower number is what a deleted run left behind. */
             if (sqlite3_column_int64(from, RUN_ID) == run && !copy_row(from, target, i))
-                return sqlite3_errcode(target->db) == SQLITE_OK
-                           ? failure_set(failure, "out of memory")
-                           : failure_set(failure, "%s: %s", target_path,
-                                         sqlite3_errmsg(target->db));
+                return failure_set(failure, "%s: %s", target_path, sqlite3_errmsg(target->db));
             if (!advance(source, i, failure))
                 return false;
         }

@@ -158,8 +158,6 @@ char *earlier_views_sql(int version, const struct names *names)
 char *earlier_additions_sql(int version, const struct names *names)
 {
     char *view = parameter_view_sql();
-    if (view == NULL)
-        return NULL;
     sqlite3_str *sql = sqlite3_str_new(NULL);
     sqlite3_str_appendall(sql, "SELECT type, name, tbl_name, sql FROM main.sqlite_schema"
                                " WHERE name NOT GLOB 'sqlite_*' AND type || ' ' || name NOT IN (");

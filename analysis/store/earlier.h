@@ -26,7 +26,7 @@ bool earlier_is_table(enum table_id id, int version);
 /* The present name of a metric that version 1 called `name`. */
 const char *earlier_metric_name(const char *name);
 
-/* These functions return SQL; free it with sqlite3_free(). NULL: memory is out. */
+/* These functions return SQL; free it with sqlite3_free(). */
 
 /* Selects the first `count` of today's columns from a file of any version. `more` is empty, or
  * names further columns, each after a comma. WHERE or ORDER BY may follow. */

@@ -33,8 +33,7 @@ static int add_bytecode(struct meaning *meaning, sqlite3 *db, const char *sql)
 {
     sqlite3_stmt *statement = NULL;
     char *explain = sqlite3_mprintf("EXPLAIN %s", sql);
-    int code
-        = explain == NULL ? SQLITE_NOMEM : sqlite3_prepare_v2(db, explain, -1, &statement, NULL);
+    int code = sqlite3_prepare_v2(db, explain, -1, &statement, NULL);
     sqlite3_free(explain);
     if (code != SQLITE_OK)
         return code;
@@ -52,17 +51,15 @@ int meaning_add(struct meaning *meaning, struct sqlite3 *db, const char *sql, co
     if (statement == NULL)
         return code == SQLITE_ERROR ? SQLITE_OK : code;
     const size_t length = strlen(prefix);
-    for (int i = 0; code == SQLITE_OK && i < sqlite3_column_count(statement); i++) {
+    for (int i = 0; i < sqlite3_column_count(statement); i++) {
         const char *column = sqlite3_column_name(statement, i);
-        if (column == NULL)
-            code = SQLITE_NOMEM;
-        else if (strncmp(column, prefix, length) == 0 && strcmp(column + length, name) == 0)
+        if (strncmp(column, prefix, length) == 0 && strcmp(column + length, name) == 0)
             add_text(meaning, name);
         else
             add_text(meaning, column);
     }
     (void) sqlite3_finalize(statement);
-    return code == SQLITE_OK ? add_bytecode(meaning, db, sql) : code;
+    return add_bytecode(meaning, db, sql);
 }
 
 bool meaning_is_same(const struct meaning *a, const struct meaning *b)

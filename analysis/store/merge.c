@@ -8,6 +8,7 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
+#include "analysis/base/memory.h"
 #include "analysis/base/output.h"
 #include "analysis/store/copy.h"
 #include "analysis/store/earlier.h"
@@ -63,8 +64,6 @@ static bool read_plan(struct merge *m, sqlite3 *db, int version, const char *pat
 static bool is_settled(const char *path, struct failure *failure)
 {
     char *new_runs = sqlite3_mprintf("%s" PATH_NEW_RUNS, path);
-    if (new_runs == NULL)
-        return failure_set(failure, "out of memory");
     const bool settled
         = access(new_runs, F_OK) != 0
           || failure_set_user(failure,
@@ -131,8 +130,7 @@ static bool open_output(struct merge *m, struct failure *failure)
     if (!output_open_new(&m->file, m->output, failure))
         return false;
     if (path_open(m->file.temporary, 0, &m->db) != SQLITE_OK)
-        return failure_set(failure, "%s: %s", m->output,
-                           m->db == NULL ? "out of memory" : sqlite3_errmsg(m->db));
+        return failure_set(failure, "%s: %s", m->output, sqlite3_errmsg(m->db));
     return (rows_configure(m->db)
             && sqlite3_exec(m->db, "PRAGMA journal_mode = MEMORY; BEGIN IMMEDIATE", NULL, NULL,
                             NULL)
@@ -162,8 +160,6 @@ static char *left_out_sql(int version, const struct names *names)
     static const char columns[] = " UNION ALL SELECT 'column', '%q.' || name"
                                   " FROM pragma_table_xinfo(%Q, 'main') WHERE ";
     char *additions = earlier_additions_sql(version, names);
-    if (additions == NULL)
-        return NULL;
     sqlite3_str *sql = sqlite3_str_new(NULL);
     /* JSON's quotes keep control characters away from the terminal. */
     sqlite3_str_appendf(sql,
@@ -205,9 +201,7 @@ static bool name_additions(const struct merge *m, struct failure *failure)
     bool good = true;
     for (unsigned i = 0; good && i < m->count; i++) {
         char *sql = left_out_sql(m->sources[i].version, &m->sources[i].names);
-        good = sql == NULL ? failure_set(failure, "out of memory")
-                           : database_each(m->databases[i], sql, 0, warn_of_additions,
-                                           &m->sources[i], failure);
+        good = database_each(m->databases[i], sql, 0, warn_of_additions, &m->sources[i], failure);
         sqlite3_free(sql);
     }
     return good;
@@ -240,8 +234,6 @@ static bool is_of_the_sweep(struct merge *m, const struct copy_source *source,
                             struct failure *failure)
 {
     char *identity = source_identity(source);
-    if (identity == NULL)
-        return failure_set(failure, "out of memory");
     bool same = m->identity == NULL || strcmp(m->identity, identity) == 0;
     sqlite3_free(m->identity);
     m->identity = identity;
@@ -319,8 +311,6 @@ static bool remove_orphaned_journals(const char *output, struct failure *failure
     for (size_t i = 0; good && !output_exists(output) && i < sizeof endings / sizeof *endings;
          i++) {
         char *path = sqlite3_mprintf("%s%s", output, endings[i]);
-        if (path == NULL)
-            return failure_set(failure, "out of memory");
         if (output_exists(path) && unlink(path) != 0)
             good = failure_set(failure, "%s: %s", path, strerror(errno));
         sqlite3_free(path);
@@ -335,21 +325,14 @@ bool store_merge(const char *output, const char *const *inputs, unsigned count, 
         return failure_set_user(failure, "%s: exists already; give another name for the result",
                                 output);
     struct merge m = {.output = output, .inputs = inputs, .count = count};
-    m.databases = calloc(count + 1, sizeof *m.databases);
-    m.sources = calloc(count + 1, sizeof *m.sources);
-    if (m.databases == NULL || m.sources == NULL) {
-        free(m.databases);
-        free(m.sources);
-        return failure_set(failure, "out of memory");
-    }
+    m.databases = memory_array(count + 1, sizeof *m.databases);
+    m.sources = memory_array(count + 1, sizeof *m.sources);
     allow_open_files();
     bool done = open_inputs(&m, failure) && open_output(&m, failure) && copy_runs(&m, runs, failure)
                 && name_additions(&m, failure);
     *missing = NULL;
-    if (done && missing_any(&m.missing)) {
+    if (done && missing_any(&m.missing))
         *missing = missing_text(&m.missing);
-        done = *missing != NULL || failure_set(failure, "out of memory");
-    }
     close_all(&m);
     done = done && remove_orphaned_journals(output, failure);
     done = output_close(&m.file, done, failure) && done;

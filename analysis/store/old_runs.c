@@ -29,8 +29,7 @@ static bool ask(const struct old_runs *old, struct answer *answer, const char *f
     char *sql = sqlite3_vmprintf(format, arguments);
     va_end(arguments);
     sqlite3_stmt *row = NULL;
-    const bool prepared
-        = sql != NULL && sqlite3_prepare_v2(old->db, sql, -1, &row, NULL) == SQLITE_OK;
+    const bool prepared = sqlite3_prepare_v2(old->db, sql, -1, &row, NULL) == SQLITE_OK;
     sqlite3_free(sql);
     *answer = (struct answer){.found = prepared && sqlite3_step(row) == SQLITE_ROW};
     for (int i = 0; i < CELLS_MAX; i++) {
@@ -39,7 +38,7 @@ static bool ask(const struct old_runs *old, struct answer *answer, const char *f
         answer->texts[i] = text == NULL ? "" : arena_format(old->arena, "%s", text);
         answer->numbers[i] = is_there ? sqlite3_column_int64(row, i) : 0;
     }
-    return prepared && sqlite3_finalize(row) == SQLITE_OK && arena_check(old->arena, old->failure);
+    return prepared && sqlite3_finalize(row) == SQLITE_OK;
 }
 
 /* ---- Conditions on a row of `run` ------------------------------------------------------------ */
@@ -57,13 +56,12 @@ static const char *in_scope(const struct old_runs *old)
     for (unsigned i = 0; i < variants->count; i++)
         sqlite3_str_appendf(sql, "%s(%Q)", i == 0 ? "" : ", ", variants->texts[i]);
     char *names = sqlite3_str_finish(sql);
-    old->arena->failed |= names == NULL;
     const char *condition = arena_format(
         old->arena,
         "EXISTS (SELECT 1 FROM (VALUES %s) AS v WHERE run.variant = v.column1 OR EXISTS"
         " (SELECT 1 FROM json_each(run.parameters) AS p"
         " WHERE instr(run.variant, v.column1 || ', ' || p.key || '=') = 1))",
-        names == NULL ? "" : names);
+        names);
     sqlite3_free(names);
     return condition;
 }
@@ -136,7 +134,7 @@ static bool describe(const struct old_runs *old, const char *condition, int64_t 
         fprintf(out, "version %s)", all.texts[3]);
     }
     *words = builder_close(&b);
-    return arena_check(old->arena, old->failure);
+    return true;
 }
 
 /* ---- Checks ---------------------------------------------------------------------------------- */
@@ -151,14 +149,12 @@ static const char *own_texts(const struct old_runs *old)
     for (unsigned i = 0; i < scope->count; i++) {
         const char *const text[] = {scope->all[i]->text};
         struct distinct_text *entry = distinct_entry(&seen, text, sizeof text);
-        old->arena->failed |= entry == NULL;
-        if (entry != NULL && entry->value++ == 0 && *text != scope->scenario->text)
+        if (entry->value++ == 0 && *text != scope->scenario->text)
             sqlite3_str_appendf(sql, ", %Q", *text);
     }
     distinct_free(&seen);
     char *list = sqlite3_str_finish(sql);
-    old->arena->failed |= list == NULL;
-    const char *copy = arena_format(old->arena, "%s", list != NULL ? list : "");
+    const char *copy = arena_format(old->arena, "%s", list);
     sqlite3_free(list);
     return copy;
 }
@@ -172,10 +168,9 @@ static bool find_stranger(const struct old_runs *old, const char *condition, con
     struct answer schema, run;
     *words = NULL;
     const char *texts = own_texts(old);
-    if (!arena_check(old->arena, old->failure)
-        || !ask(old, &run,
-                "SELECT scenario_text FROM run WHERE scenario_text NOT IN (%s) AND %s LIMIT 1",
-                texts, condition))
+    if (!ask(old, &run,
+             "SELECT scenario_text FROM run WHERE scenario_text NOT IN (%s) AND %s LIMIT 1", texts,
+             condition))
         return false;
     if (run.found) {
         *words = arena_format(old->arena, "a scenario with the same title but another text: %s",
@@ -272,12 +267,11 @@ bool old_runs_delete(const struct old_runs *old)
 {
     struct answer left;
     const char *condition = in_scope(old);
-    return arena_check(old->arena, old->failure)
-           && rows_execute(old->db,
-                           sqlite3_mprintf("DELETE FROM run WHERE %s; DELETE FROM origin_text"
-                                           " WHERE id NOT IN (SELECT text_id FROM origin_of_run);"
-                                           " DELETE FROM sweep; DROP TABLE IF EXISTS tune_advice",
-                                           condition))
+    return rows_execute(old->db,
+                        sqlite3_mprintf("DELETE FROM run WHERE %s; DELETE FROM origin_text"
+                                        " WHERE id NOT IN (SELECT text_id FROM origin_of_run);"
+                                        " DELETE FROM sweep; DROP TABLE IF EXISTS tune_advice",
+                                        condition))
            && ask(old, &left, "SELECT 1 FROM run LIMIT 1")
            && (left.found
                || rows_execute(old->db, sqlite3_mprintf("DROP TABLE IF EXISTS recording_text; DROP "

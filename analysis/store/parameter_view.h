@@ -7,8 +7,7 @@
 #define PARAMETER_VIEW "parameter_value"
 
 /* The statement that makes the view, as `sqlite_schema` shows it. Only this text tells our view
- * from a user's view of the same name, so it must not change. Free it with sqlite3_free(). NULL:
- * memory is out. */
+ * from a user's view of the same name, so it must not change. Free it with sqlite3_free(). */
 char *parameter_view_sql(void);
 
 #endif

@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <limits.h>
+#include <pthread.h>
 #include <sqlite3.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -9,23 +10,51 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "analysis/base/memory.h"
+
 /* SQLite takes some names for something else than a file: `:memory:`, or `file:a?mode=memory`. This
- * function returns a name of the same file that SQLite takes as it is. The caller frees the name.
- * NULL: memory is out. */
+ * function returns a name of the same file that SQLite takes as it is. The caller frees it. */
 static char *path_for_sqlite(const char *path)
 {
     size_t size = strlen(path) + 3;
-    char *name = malloc(size);
-    if (name != NULL)
-        (void) snprintf(name, size, "%s%s", *path == '/' ? "" : "./", path);
+    char *name = memory_array(size, 1);
+    (void) snprintf(name, size, "%s%s", *path == '/' ? "" : "./", path);
     return name;
+}
+
+static sqlite3_mem_methods usual_allocator;
+
+static void *allocate(int size)
+{
+    return memory_needed(usual_allocator.xMalloc(size));
+}
+
+static void *reallocate(void *old, int size)
+{
+    return memory_needed(usual_allocator.xRealloc(old, size));
+}
+
+/* To a database, an exit in the middle of a transaction is a crash, which its journal undoes.
+ * SQLite takes these settings only before its first use. */
+static void configure_sqlite(void)
+{
+    if (sqlite3_config(SQLITE_CONFIG_GETMALLOC, &usual_allocator) != SQLITE_OK)
+        return;
+    sqlite3_mem_methods allocator = usual_allocator;
+    allocator.xMalloc = allocate;
+    allocator.xRealloc = reallocate;
+    (void) sqlite3_config(SQLITE_CONFIG_MALLOC, &allocator);
+    /* The statistics would lock a mutex at each allocation. */
+    (void) sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
 }
 
 int path_open(const char *path, int flags, struct sqlite3 **db)
 {
+    static pthread_once_t once = PTHREAD_ONCE_INIT;
+    (void) pthread_once(&once, configure_sqlite);
     char *name = path_for_sqlite(path);
     flags |= SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX;
-    const int code = name == NULL ? SQLITE_NOMEM : sqlite3_open_v2(name, db, flags, NULL);
+    const int code = sqlite3_open_v2(name, db, flags, NULL);
     free(name);
     return code;
 }
@@ -40,8 +69,6 @@ static bool ends_with(const char *path, const char *ending)
 static bool folder_takes_files(const char *path, struct failure *failure)
 {
     char *folder = path_for_sqlite(path);
-    if (folder == NULL)
-        return failure_set(failure, "out of memory");
     char *slash = strrchr(folder, '/');
     slash[slash == folder] = '\0';
     bool good
@@ -77,8 +104,10 @@ static bool is_in_wal_mode(const char *path)
 {
     unsigned char header[19] = {0};
     FILE *file = fopen(path, "rb");
-    if (file == NULL)
+    if (file == NULL) {
+        (void) memory_check_error(errno);
         return false;
+    }
     const size_t length = fread(header, 1, sizeof header, file);
     (void) fclose(file);
     return length == sizeof header && header[18] == 2;

@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "analysis/base/memory.h"
 #include "analysis/store/earlier.h"
 #include "analysis/store/numbering.h"
 #include "analysis/store/path.h"
@@ -104,9 +105,7 @@ static bool check_identity(struct database *d, struct failure *failure)
     if (!names_read(&names, d->db, d->version))
         return fail(d, failure);
     /* The views also hide the user's own columns, whose names could make a query ambiguous. */
-    return rows_execute(d->db, earlier_views_sql(d->version, &names))
-           || (sqlite3_errcode(d->db) == SQLITE_OK ? failure_set(failure, "out of memory")
-                                                   : fail(d, failure));
+    return rows_execute(d->db, earlier_views_sql(d->version, &names)) || fail(d, failure);
 }
 
 /* A command that was killed while it wrote leaves a journal. SQLite then restores the old content
@@ -114,8 +113,6 @@ static bool check_identity(struct database *d, struct failure *failure)
 static bool open_file(struct database *d, struct failure *failure)
 {
     const int code = path_open(d->path, 0, &d->db);
-    if (d->db == NULL)
-        return failure_set(failure, "out of memory");
     (void) sqlite3_busy_timeout(d->db, BUSY_TIMEOUT_MS);
     return (code == SQLITE_OK || fail(d, failure)) && check_identity(d, failure)
            && (sqlite3_exec(d->db, "PRAGMA query_only = 1", NULL, NULL, NULL) == SQLITE_OK
@@ -133,12 +130,8 @@ struct database *database_open_any(const char *path, struct failure *failure)
         failure_set_user(failure, "%s: is a directory, not a database", path);
         return NULL;
     }
-    struct database *d = calloc(1, sizeof *d);
-    if (d == NULL || (d->path = strdup(path)) == NULL) {
-        free(d);
-        failure_set(failure, "out of memory");
-        return NULL;
-    }
+    struct database *d = memory_array(1, sizeof *d);
+    d->path = memory_text(path);
     if (!open_file(d, failure)
         || !database_each(d, IS_OBSERVED_SQL, 0, take_number, &d->observed, failure)) {
         database_close(d);
@@ -223,11 +216,7 @@ bool database_each(struct database *d, const char *sql, int64_t number, database
 
 struct database_cursor *cursor_open(struct database *d, const char *sql, struct failure *failure)
 {
-    struct database_cursor *c = calloc(1, sizeof *c);
-    if (c == NULL) {
-        failure_set(failure, "out of memory");
-        return NULL;
-    }
+    struct database_cursor *c = memory_array(1, sizeof *c);
     c->database = d;
     c->code = SQLITE_ROW;
     if (sqlite3_prepare_v2(d->db, sql, -1, &c->row.statement, NULL) == SQLITE_OK)

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "analysis/base/interrupt.h"
+#include "analysis/base/memory.h"
 #include "analysis/base/progress.h"
 #include "analysis/base/status.h"
 #include "sim/assert.h"
@@ -72,10 +73,8 @@ bool store_queue_try(struct store_queue *q)
 
 bool store_queue_add(struct store_queue *q, struct run_record *record, int64_t id)
 {
-    if (q->waiting == NULL) /* calloc() may clear megabytes that are seldom used */
-        q->waiting = malloc((size_t) WAITING_MAX * sizeof *q->waiting);
-    if (q->waiting == NULL)
-        return failure_set(q->failure, "out of memory");
+    if (q->waiting == NULL) /* memory_array() may clear megabytes that are seldom used */
+        q->waiting = memory_resize(NULL, (size_t) WAITING_MAX, sizeof *q->waiting);
     sim_assert(q->waiting_count < WAITING_MAX);
     q->waiting[q->waiting_count++] = (struct waiting_run){*record, id};
     *record = (struct run_record){0}; /* the caller frees nothing */

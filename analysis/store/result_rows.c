@@ -172,7 +172,6 @@ static void write_target(struct row *row, const struct run_record *record,
     }
     struct arena arena = {0};
     row_copied_text(row, fault_target_text(&arena, record, fault));
-    row->bad |= arena.failed;
     arena_free(&arena);
 }
 

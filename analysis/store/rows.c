@@ -4,13 +4,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/memory.h"
 #include "analysis/store/names.h"
 #include "sim/assert.h"
 #include "sim/metrics.h"
 
 bool rows_execute(struct sqlite3 *db, char *sql)
 {
-    bool done = sql != NULL && sqlite3_exec(db, sql, NULL, NULL, NULL) == SQLITE_OK;
+    bool done = sqlite3_exec(db, sql, NULL, NULL, NULL) == SQLITE_OK;
     sqlite3_free(sql);
     return done;
 }
@@ -31,29 +32,26 @@ static int by_name(const void *a, const void *b)
                   metric_infos[*(const uint32_t *) b].name);
 }
 
-static bool sort_metrics(struct rows *rows)
+static void sort_metrics(struct rows *rows)
 {
-    rows->metrics = calloc(metric_count(), sizeof *rows->metrics);
-    if (rows->metrics == NULL)
-        return false;
+    rows->metrics = memory_array(metric_count(), sizeof *rows->metrics);
     for (uint32_t i = 0; i < metric_count(); i++)
         rows->metrics[i] = i;
     qsort(rows->metrics, metric_count(), sizeof *rows->metrics, by_name);
-    return true;
 }
 
 bool rows_open(struct rows *rows, struct sqlite3 *db)
 {
     struct names names;
-    bool good = names_read(&names, db, STORE_VERSION) && sort_metrics(rows);
+    bool good = names_read(&names, db, STORE_VERSION);
+    sort_metrics(rows);
     rows->db = db;
     for (unsigned i = 0; good && i < TABLE_COUNT; i++) {
         const struct schema_table *table = &schema_tables[i];
         /* By name, because the user may have added columns. */
         char *columns = schema_columns_sql(i, table->column_count, &names);
-        char *target = columns == NULL ? NULL : sqlite3_mprintf("%s (%s)", names.table[i], columns);
-        good = target != NULL
-               && bulk_open(&rows->tables[i], db, table->name, target, table->column_count);
+        char *target = sqlite3_mprintf("%s (%s)", names.table[i], columns);
+        good = bulk_open(&rows->tables[i], db, table->name, target, table->column_count);
         sqlite3_free(columns);
         sqlite3_free(target);
     }
@@ -135,8 +133,7 @@ void row_fixed_text(struct row *row, const char *text)
 
 void row_copied_text(struct row *row, const char *text)
 {
-    char *copy = row->bad ? NULL : strdup(text);
-    row->bad = copy == NULL;
+    char *copy = row->bad ? NULL : memory_text(text);
     row->table->owned_bytes += strlen(text) + 1;
     add_value(row, (struct bulk_value){.type = BULK_TEXT, .text = copy});
 }
@@ -150,7 +147,6 @@ void row_value(struct row *row, struct sqlite3_value *value)
         row_real_number(row, sqlite3_value_double(value));
     } else {
         sqlite3_value *copy = row->bad ? NULL : sqlite3_value_dup(value);
-        row->bad = copy == NULL;
         row->table->owned_bytes += (size_t) sqlite3_value_bytes(value) + 1;
         add_value(row, (struct bulk_value){.type = BULK_ANY, .any = copy});
     }

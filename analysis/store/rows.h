@@ -1,5 +1,5 @@
 /* Writes rows into the public tables. The writer of finished runs and the merge both use these
- * functions. Those that return false leave the error in SQLite, unless memory is out. */
+ * functions. Those that return false leave the error in SQLite. */
 #ifndef CONCLAVE_STORE_ROWS_H
 #define CONCLAVE_STORE_ROWS_H
 

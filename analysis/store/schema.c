@@ -455,10 +455,6 @@ static void write_metric_view(sqlite3_str *sql)
 static char *finish(sqlite3_str *sql, int version, const struct names *names)
 {
     char *view = parameter_view_sql();
-    if (view == NULL) {
-        sqlite3_free(sqlite3_str_finish(sql));
-        return NULL;
-    }
     for (unsigned i = 0; i < TABLE_COUNT; i++)
         if (schema_tables[i].key == NULL && schema_tables[i].since > version)
             sqlite3_str_appendf(sql, "CREATE INDEX %s ON %s (run_id);", names->index[i],

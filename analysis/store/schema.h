@@ -83,7 +83,7 @@ unsigned schema_base_column_count(enum table_id id);
 
 struct names; /* names.h */
 
-/* These functions return SQL; free it with sqlite3_free(). NULL: memory is out. */
+/* These functions return SQL; free it with sqlite3_free(). */
 
 /* Makes everything in an empty database. */
 char *schema_sql(void);

@@ -2,8 +2,6 @@
 
 #include <sqlite3.h>
 
-#include "analysis/base/builder.h"
-
 /* Changes when a run is added or deleted, also if a new run takes the number of a deleted one. */
 #define RUNS_NOW                                                                                   \
     "((SELECT count(*) FROM run) || ' ' ||"                                                        \
@@ -44,9 +42,7 @@ static bool take_texts(void *context, const struct database_row *row)
 {
     struct reading *reading = context;
     for (int i = 0; i < 4; i++) {
-        const bool is_null = row_is_null(row, i);
-        const char *text = is_null ? NULL : row_text(row, i);
-        reading->arena->failed |= !is_null && text == NULL;
+        const char *text = row_text(row, i);
         reading->texts[i] = text != NULL ? arena_format(reading->arena, "%s", text) : NULL;
     }
     return false;
@@ -66,5 +62,5 @@ bool stored_advice_read(struct database *database, struct arena *arena,
           && (r.columns == 0
               || database_each(database, r.columns > 3 ? row : old, 0, take_texts, &r, failure));
     *advice = (struct stored_advice){r.texts[0], r.texts[1], r.texts[2], r.texts[3]};
-    return good && arena_check(arena, failure);
+    return good;
 }

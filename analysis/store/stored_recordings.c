@@ -74,7 +74,5 @@ bool stored_recordings_read(struct database *d, int64_t run, struct document *do
                               "WHERE run_id = ?1 AND digest = value";
     int version;
     return each_file(database_connection(d, &version), sql, run, add_to_document, document)
-           || failure_set(
-               failure,
-               "cannot read the stored recordings: the database is damaged, or out of memory");
+           || failure_set(failure, "cannot read the stored recordings: the database is damaged");
 }

@@ -3,13 +3,11 @@
 #include <inttypes.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/builder.h"
 #include "analysis/store/stored_wording.h"
 
 static const char *copy(struct stored_run *run, const struct database_row *row, int column)
 {
     const char *text = row_text(row, column);
-    run->arena.failed |= text == NULL && !row_is_null(row, column);
     return arena_format(&run->arena, "%s", text == NULL ? "" : text);
 }
 
@@ -35,7 +33,8 @@ static bool take_override(void *context, const struct database_row *row)
 {
     struct stored_run *run = context;
     const struct override override = {copy(run, row, 0), copy(run, row, 1)};
-    return ARRAY_APPEND(&run->arena, run->overrides, run->override_count, override);
+    ARRAY_APPEND(&run->arena, run->overrides, run->override_count, override);
+    return true;
 }
 
 bool stored_run_read(struct database *d, int64_t id, struct stored_run *run,
@@ -53,8 +52,7 @@ bool stored_run_read(struct database *d, int64_t id, struct stored_run *run,
                                  "SELECT key, json_each.value FROM run, json_each(parameters)"
                                  " WHERE run.id = ?9 ORDER BY json_each.id",
                                  id, take_override, run, failure);
-    read = read && stored_wording_read(d, id, &run->wording, failure)
-           && arena_check(&run->arena, failure);
+    read = read && stored_wording_read(d, id, &run->wording, failure);
     if (read && run->version == NULL)
         read = failure_set_user(failure, "the database has no run %" PRId64, id);
     if (!read)

@@ -68,8 +68,8 @@ bool stored_untested_read_note(struct database *d, int64_t run, struct document 
     struct run_rows notes = {0};
     bool good = run_rows_open(&notes, d, RUN_ROWS_CONFIGURATION_NOTES, NULL, failure);
     const char *note = good ? next_note(&notes, run) : NULL;
-    if (note != NULL && !document_set_stored_note(document, note))
-        good = failure_set(failure, "out of memory");
+    if (note != NULL)
+        (void) document_set_stored_note(document, note);
     return run_rows_close(&notes, failure) && good;
 }
 

@@ -5,10 +5,10 @@
 #include <stdio.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/base/memory.h"
 #include "analysis/base/phrase.h"
 #include "analysis/store/numbering.h"
 #include "analysis/store/read/runs.h"
-#include "scenarios/language/text/text_stream.h"
 #include "sim/assert.h"
 
 #define SHARDS_SHOWN 10u
@@ -167,17 +167,17 @@ static void write_counts(FILE *out, const struct missing *m)
 
 char *missing_text(const struct missing *m)
 {
-    char *text;
-    size_t length;
+    struct arena arena = {0};
+    struct builder b;
     sim_assert(missing_any(m));
-    FILE *out = text_stream(&text, &length);
-    if (out == NULL)
-        return NULL;
+    FILE *out = builder_open(&b, &arena);
     if (m->plan.seeds == SEEDS_GROWING)
         fputs(NOT_ENDED ", then merge into a new file", out);
     else
         write_counts(out, m);
-    return fclose(out) == 0 ? text : NULL;
+    char *text = memory_text(builder_close(&b));
+    arena_free(&arena);
+    return text;
 }
 
 bool missing_runs_read(struct database *database, struct arena *arena, const char **clause,
@@ -208,5 +208,5 @@ bool missing_runs_read(struct database *database, struct arena *arena, const cha
                                phrase_counted(planned, "planned run").text,
                                plan.shard_count > 1 ? "finish all shards, and `merge` them"
                                                     : "repeat the sweep with --resume");
-    return selection_close(&all) && arena_check(arena, failure);
+    return selection_close(&all);
 }

@@ -53,7 +53,7 @@ bool missing_add_plan(struct missing *missing, const struct sweep_plan *plan, co
 void missing_pass(struct missing *missing, int64_t run);
 /* Whether runs are known to be missing. `--runs auto` needs only some of the seeds of its plan. */
 bool missing_any(const struct missing *missing);
-/* Says which runs are missing, if any are. The caller frees the text. NULL: memory is out. */
+/* Says which runs are missing, if any are. The caller frees the text. */
 char *missing_text(const struct missing *missing);
 
 #define SWEEP_INCOMPLETE "The sweep is incomplete"

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "analysis/base/build.h"
+#include "analysis/base/memory.h"
 #include "analysis/store/claim.h"
 #include "analysis/store/convert.h"
 #include "analysis/store/copy.h"
@@ -46,7 +47,7 @@ static bool fail(struct store *s, struct failure *failure, const char *doing)
         return false;
     int code = sqlite3_extended_errcode(s->db);
     if (code == SQLITE_OK || code == SQLITE_ROW || code == SQLITE_DONE) /* not SQLite's failure */
-        return failure_set(failure, "out of memory");
+        return failure_set(failure, "%s: %s failed", s->path, doing);
     s->locked = (code & 255) == SQLITE_BUSY || (code & 255) == SQLITE_LOCKED;
     if (path_explain_read_only(s->path, code, failure))
         return false;
@@ -144,22 +145,14 @@ static struct store *open_store(const char *path, bool alone, struct failure *fa
 {
     if (!path_keeps_results(path, failure))
         return NULL;
-    struct store *s = calloc(1, sizeof *s);
-    if (s == NULL || (s->path = strdup(path)) == NULL) {
-        free(s);
-        failure_set(failure, "out of memory");
-        return NULL;
-    }
+    struct store *s = memory_array(1, sizeof *s);
+    s->path = memory_text(path);
     if (!claim(s, alone, failure)) {
         store_close(s);
         return NULL;
     }
-    /* SQLite's statistics about memory would lock a mutex at each allocation. The call fails if
-     * SQLite is already in use, which is harmless. */
-    (void) sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
     if (path_open(path, SQLITE_OPEN_CREATE, &s->db) != SQLITE_OK) {
-        failure_set(failure, "%s: %s", path,
-                    s->db == NULL ? "out of memory" : sqlite3_errmsg(s->db));
+        failure_set(failure, "%s: %s", path, sqlite3_errmsg(s->db));
         store_close(s);
         return NULL;
     }

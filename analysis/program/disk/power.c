@@ -50,10 +50,8 @@ bool power_prepare_files(struct hosting *h)
     hosting_add_host(h, &folder, "/", t->node);
     /* Writeback ends with the power. */
     const sim_ns until = t->power_loss.happened ? t->now - (t->at - t->power_loss.at) : t->now;
-    const bool good = folder.out_of_memory
-                          ? failure_set(&h->failure, "out of memory")
-                          : unsynced_read(u, folder.at, until, &h->failure)
-                                && (!t->is_start || begin_life(h, u, folder.at, until));
+    const bool good = unsynced_read(u, folder.at, until, &h->failure)
+                      && (!t->is_start || begin_life(h, u, folder.at, until));
     bytes_free(&folder);
     return good;
 }

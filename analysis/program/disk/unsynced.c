@@ -10,6 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "analysis/base/memory.h"
 #include "analysis/program/disk/file_changes.h"
 #include "sim/base/rng.h"
 
@@ -56,22 +57,19 @@ static void write_back_if_due(struct unsynced_file *f, sim_ns now)
         keep_all(f);
 }
 
-static bool add_write(struct unsynced_file *f, int64_t number, const struct file_change *c,
+static void add_write(struct unsynced_file *f, int64_t number, const struct file_change *c,
                       const char *replaced)
 {
     const size_t length = (size_t) file_change_replaced(c);
     write_back_if_due(f, c->at);
     if (f->is_mapped)
-        return true;
-    struct unsynced_write *w = malloc(sizeof *w + length);
-    if (w == NULL)
-        return false;
+        return;
+    struct unsynced_write *w = memory_resize(NULL, 1, sizeof *w + length);
     *w = (struct unsynced_write){f->last, number, *c};
     memcpy(w->replaced, replaced, length);
     if (f->last == NULL)
         f->dirty_since = c->at;
     f->last = w;
-    return true;
 }
 
 /* For all kinds but FILE_WRITTEN. */
@@ -99,29 +97,27 @@ static struct unsynced_file *find_file(const struct unsynced *u, uint64_t inode)
     return f;
 }
 
-/* False: memory is out. */
-static bool take_change(struct unsynced *u, const struct file_change *c, const char *replaced)
+static void take_change(struct unsynced *u, const struct file_change *c, const char *replaced)
 {
     if (c->inode == EVERY_INODE) {
         for (unsigned i = 0; u->lists != NULL && i < LIST_COUNT; i++)
             for (struct unsynced_file *f = u->lists[i]; f != NULL; f = f->next)
                 follow(u, f, c);
-        return true;
+        return;
     }
-    if (u->lists == NULL && (u->lists = calloc(LIST_COUNT, sizeof(struct unsynced_file *))) == NULL)
-        return false;
+    if (u->lists == NULL)
+        u->lists = memory_array(LIST_COUNT, sizeof(struct unsynced_file *));
     struct unsynced_file *f = find_file(u, c->inode);
     if (f == NULL) {
-        if ((f = malloc(sizeof *f)) == NULL)
-            return false;
+        f = memory_array(1, sizeof *f);
         struct unsynced_file **list = &u->lists[c->inode % LIST_COUNT];
         *f = (struct unsynced_file){.next = *list, .inode = c->inode};
         *list = f;
     }
     if (c->kind == FILE_WRITTEN)
-        return add_write(f, ++u->writes, c, replaced);
-    follow(u, f, c);
-    return true;
+        add_write(f, ++u->writes, c, replaced);
+    else
+        follow(u, f, c);
 }
 
 static void forget_clean_in(struct unsynced_file **link, sim_ns now)
@@ -183,8 +179,7 @@ static bool take_changes(struct unsynced *u, const struct bytes *all, struct fai
         const size_t replaced = c.kind == FILE_WRITTEN ? (size_t) file_change_replaced(&c) : 0;
         if (replaced > all->length - done - sizeof c)
             break;
-        if (!take_change(u, &c, all->at + done + sizeof c))
-            return failure_set(failure, "out of memory");
+        take_change(u, &c, all->at + done + sizeof c);
         done += sizeof c + replaced;
     }
     return done == all->length || failure_set_user(failure, "has damaged the list of its writes");
@@ -203,7 +198,7 @@ static int read_and_empty(const char *path, struct bytes *into)
     const bool has_failed = got < 0 || (into->length > 0 && ftruncate(fd, 0) != 0);
     const int error = has_failed ? errno : 0;
     (void) close(fd);
-    return into->out_of_memory ? ENOMEM : error;
+    return error;
 }
 
 bool unsynced_read(struct unsynced *u, const char *folder, sim_ns now, struct failure *failure)
@@ -211,7 +206,7 @@ bool unsynced_read(struct unsynced *u, const char *folder, sim_ns now, struct fa
     struct bytes path = {0}, all = {0};
     bytes_add_text(&path, folder);
     bytes_add_text(&path, FILE_CHANGES_ENDING);
-    const int error = path.out_of_memory ? ENOMEM : read_and_empty(path.at, &all);
+    const int error = read_and_empty(path.at, &all);
     const bool good = error == 0 ? take_changes(u, &all, failure)
                                  : failure_set(failure, "cannot read the writes of %s: %s", folder,
                                                strerror(error));
@@ -336,14 +331,12 @@ static bool crash_entry(struct walk *k, const char *real_name, const char *seen_
     struct stat facts;
     add_step(&k->real, real_name);
     add_step(&k->seen, seen_name);
-    if (k->real.out_of_memory || k->seen.out_of_memory)
-        return failure_set(k->failure, "out of memory");
     const bool exists = lstat(k->real.at, &facts) == 0;
     bool good = !exists || !S_ISREG(facts.st_mode) || crash_file(k, &facts);
     const bool is_folder = exists && S_ISDIR(facts.st_mode);
     const int count = is_folder ? scandir(k->real.at, &entries, is_child, by_name) : 0;
-    if (count < 0 && errno == ENOMEM)
-        good = failure_set(k->failure, "out of memory");
+    if (count < 0)
+        (void) memory_check_error(errno);
     for (int i = 0; i < count; i++) {
         good = good && crash_entry(k, entries[i]->d_name, entries[i]->d_name);
         free(entries[i]);

@@ -54,7 +54,7 @@ static bool read_answer(struct lab *lab, struct arena *arena, const char *folder
             folder);
     lab->program = arena_format(arena, "%s", answer + sizeof built + DIGEST_LENGTH);
     lab->digest = arena_format(arena, "%.*s", DIGEST_LENGTH, answer + strlen(built));
-    return arena_check(arena, failure);
+    return true;
 }
 
 bool lab_build(struct lab *lab, struct arena *arena, const char *folder, const char *module,

@@ -116,8 +116,6 @@ static bool split(struct node_command *c, struct arena *arena, const char *text,
     for (const char *at = skip_blanks(text); *at != '\0' && *at != '#'; at = skip_blanks(at)) {
         const bool is_in_home = strncmp(at, "~/", 2) == 0 && getenv("HOME") != NULL;
         char *word = arena_take(arena, strlen(at) + 1);
-        if (arena->failed)
-            break;
         c->variable_count += c->variable_count == c->count && is_variable(at);
         const char wrong = take_word(&at, word);
         if (wrong == '"' || wrong == '\'')
@@ -134,9 +132,8 @@ static bool split(struct node_command *c, struct arena *arena, const char *text,
         c->words[c->count++]
             = is_in_home ? arena_format(arena, "%s%s", getenv("HOME"), word + 1) : word;
     }
-    return arena_check(arena, failure)
-           && (c->count > c->variable_count
-               || failure_set_user(failure, "--node `%s` names no program", text));
+    return c->count > c->variable_count
+           || failure_set_user(failure, "--node `%s` names no program", text);
 }
 
 bool commands_read(struct commands *c, struct arena *arena, const char *const *texts,

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/base/claims.h"
+#include "analysis/base/memory.h"
 #include "analysis/base/output.h"
 #include "analysis/base/text.h"
 #include "analysis/program/learn/refusal.h"
@@ -20,12 +21,11 @@ static struct arena paths; /* they stay with the program */
 
 /* ---- The file -------------------------------------------------------------------------------- */
 
-static bool is_for_commands(struct learning *l)
+static bool is_for_commands(const struct learning *l)
 {
     struct bytes text = {0};
     const int error = source_read_whole(l->path, SOURCE_FILE_MAX, &text);
     const bool is_same = error == 0 && text.length > 0 && strstr(text.at, l->heading) != NULL;
-    l->arena.failed |= error == ENOMEM;
     bytes_free(&text);
     return is_same;
 }
@@ -37,8 +37,6 @@ static bool choose_path(struct learning *l)
     l->path = given != NULL ? given : arena_format(&paths, "%s.yaml", l->probes.name);
     for (unsigned i = 2; given == NULL && output_exists(l->path) && !is_for_commands(l); i++)
         l->path = arena_format(&paths, "%s-%u.yaml", l->probes.name, i);
-    if (!arena_check(&paths, &l->failure) || !arena_check(&l->arena, &l->failure))
-        return false;
     const char *ending = strrchr(l->path, '.');
     if (ending == NULL || (strcmp(ending, ".yaml") != 0 && strcmp(ending, ".yml") != 0))
         return failure_set_user(&l->failure, "--server-file %s: the name must end in .yaml",
@@ -67,8 +65,7 @@ static bool load_draft(struct learning *l)
         return false;
     l->keys = arena_format(&l->arena, "name: %s\n%s", l->probes.name, nodes);
     const char *draft = arena_format(&l->arena, "%s" NO_ROLES, l->keys);
-    return arena_check(&l->arena, &l->failure)
-           && program_load_server(l->path, draft, l->request->timeout, &l->failure);
+    return program_load_server(l->path, draft, l->request->timeout, &l->failure);
 }
 
 /* Another shard may have written the same file meanwhile. */
@@ -77,8 +74,6 @@ static bool save(struct learning *l, const struct choice *c)
     struct output out = {0};
     const char *text
         = arena_format(&l->arena, "%s%s%s", l->heading, l->keys, file_write_roles(&l->probes, c));
-    if (!arena_check(&l->arena, &l->failure))
-        return false;
     if (!output_open_new(&out, l->path, &l->failure)
         || !output_finish_with(&out, text, &l->failure)) {
         if (!is_for_commands(l))
@@ -104,10 +99,7 @@ static bool add_given(struct learning *l, const char *option, struct learn_texts
                                     "%s needs a part of one line, of at most %u bytes, such as "
                                     "'became leader'",
                                     option, GIVEN_LENGTH_MAX);
-        const unsigned statement = probes_add_text(&l->probes, text);
-        if (!arena_check(&l->arena, &l->failure))
-            return false;
-        statements_add(set, statement);
+        statements_add(set, probes_add_text(&l->probes, text));
     }
     return true;
 }
@@ -249,10 +241,8 @@ static enum exit_status learn(struct learning *l)
 
 enum exit_status learn_server(const struct learn_request *request)
 {
-    struct learning *l = calloc(1, sizeof *l);
+    struct learning *l = memory_array(1, sizeof *l);
     struct progress progress = {seconds_now(), .hidden = request->quiet};
-    if (l == NULL)
-        return cli_fail(EXIT_MACHINE, "out of memory");
     l->request = request;
     l->probes.arena = &l->arena;
     l->probes.commands = &l->commands;

@@ -5,11 +5,13 @@
 #include <pcre2.h>
 #include <string.h>
 
+#include "analysis/base/memory.h"
 #include "analysis/base/phrase.h"
 #include "analysis/record/message_fields.h"
 #include "analysis/record/program_notes.h"
 #include "analysis/runner/run_one.h"
 #include "scenarios/language/language.h"
+#include "sim/assert.h"
 #include "sim/observer.h"
 
 #define EVENTS_MAX UINT64_C(2000000)
@@ -39,8 +41,6 @@ static void hear_line(void *context, const struct program_note *note)
         return;
     struct heard_line *line = arena_take(arena, sizeof *line);
     const struct span copy = {arena_text(arena, text.text, text.length), text.length};
-    if (arena->failed)
-        return;
     *line = (struct heard_line){
         .at = note->at, .node = note->node, .text = copy, .words = role_words_read(copy)};
     *l->end = line;
@@ -121,7 +121,8 @@ static bool listen_to_run(struct probes *p, enum probe_kind kind, struct failure
     program_notes_read(hear_line, &l);
     const bool good = scenario != NULL
                           ? run_once(scenario, p->seed, EVENTS_MAX, &packets, &record, failure)
-                          : failure_set(failure, "out of memory");
+                          : failure_set(failure, "the scenario of a probe is invalid: %s",
+                                        wrong.count > 0 ? wrong.items[0].message : text);
     program_notes_read(NULL, NULL);
     progress_end(p->progress);
     probe->hub = find_hub(&l);
@@ -150,14 +151,12 @@ static unsigned add_statement(struct probes *p, const struct heard_line *line, s
     else
         shape_write_plain(builder_open(&b, &arena), text);
     const char *pattern = builder_close(&b);
-    const struct distinct_text *entry
-        = arena.failed ? NULL : distinct_entry(&p->patterns, pattern, strlen(pattern));
+    const struct distinct_text *entry = distinct_entry(&p->patterns, pattern, strlen(pattern));
     arena_free(&arena);
-    p->arena->failed |= entry == NULL;
     if (p->patterns.count > known)
         p->statements[known] = (struct statement){
             line == NULL ? arena_text(p->arena, text.text, text.length) : NULL, .example = line};
-    return p->arena->failed ? NO_STATEMENT : entry->number;
+    return entry->number;
 }
 
 static void note_match(struct probes *p, unsigned number, struct heard_line *line)
@@ -169,7 +168,7 @@ static void note_match(struct probes *p, unsigned number, struct heard_line *lin
 }
 
 /* A pattern can also match the lines of other statements, as it will in the server file. */
-static bool match_statement(struct probes *p, unsigned number, pcre2_match_data *data)
+static void match_statement(struct probes *p, unsigned number, pcre2_match_data *data)
 {
     const char *text = p->patterns.texts[number].text, *term = strstr(text, "{term}");
     if (term != NULL)
@@ -179,30 +178,30 @@ static bool match_statement(struct probes *p, unsigned number, pcre2_match_data 
     size_t offset;
     pcre2_code *code = pcre2_compile((PCRE2_SPTR) text, PCRE2_ZERO_TERMINATED,
                                      PCRE2_CASELESS | PCRE2_NEVER_UTF, &error, &offset, NULL);
-    bool good = code != NULL;
+    if (error == PCRE2_ERROR_HEAP_FAILED)
+        memory_is_out();
+    sim_assert(code != NULL);
     for (const struct probe *probe = p->of; probe < p->of + PROBE_COUNT; probe++)
-        for (struct heard_line *line = probe->lines; good && line != NULL; line = line->next) {
+        for (struct heard_line *line = probe->lines; line != NULL; line = line->next) {
             if (line->tried > number)
                 continue;
             const int found = pcre2_match(code, (PCRE2_SPTR) line->text.text, line->text.length, 0,
                                           PCRE2_NOTEMPTY, data, NULL);
+            if (found == PCRE2_ERROR_NOMEMORY)
+                memory_is_out();
             if (found >= 0)
                 note_match(p, number, line);
             line->tried = number + 1;
-            good = found != PCRE2_ERROR_NOMEMORY;
         }
     pcre2_code_free(code);
-    return good;
 }
 
 static void match_statements(struct probes *p, unsigned first)
 {
-    pcre2_match_data *data = pcre2_match_data_create(1, NULL);
-    bool good = data != NULL;
-    for (unsigned i = first; good && i < p->patterns.count; i++)
-        good = match_statement(p, i, data);
+    pcre2_match_data *data = memory_needed(pcre2_match_data_create(1, NULL));
+    for (unsigned i = first; i < p->patterns.count; i++)
+        match_statement(p, i, data);
     pcre2_match_data_free(data);
-    p->arena->failed |= !good;
 }
 
 bool probes_run(struct probes *p, enum probe_kind kind, const struct probe *plan,
@@ -218,7 +217,7 @@ bool probes_run(struct probes *p, enum probe_kind kind, const struct probe *plan
             (void) add_statement(p, line, line->text);
     }
     match_statements(p, 0);
-    return arena_check(p->arena, failure);
+    return true;
 }
 
 unsigned probes_add_text(struct probes *p, struct span text)

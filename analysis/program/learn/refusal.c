@@ -294,8 +294,6 @@ static enum exit_status refuse_lines(struct learning *l)
         return cli_fail_with(&l->failure);
     if (!kill_in_turn(l, &s))
         return cli_fail_with(&l->failure);
-    if (!arena_check(&l->arena, &l->failure))
-        return cli_fail_with(&l->failure);
     if (s.successor != NULL) {
         tell_silent_leader(l, s.successor);
         return EXIT_USAGE;

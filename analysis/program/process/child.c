@@ -15,6 +15,7 @@
 #endif
 
 #include "analysis/base/interrupt.h"
+#include "analysis/base/memory.h"
 #include "analysis/base/progress.h"
 #include "analysis/patterns/patterns.h"
 #include "scenarios/language/text/limits.h"
@@ -113,25 +114,21 @@ static int start_group(struct child *c, char *script, char *name, char *const *l
     return error;
 }
 
-/* With neither a script nor a launcher, memory is out. */
 static struct child *start(char *script, char *name, char *const *launcher, struct failure *failure)
 {
     /* Else another thread's child could inherit a pipe before it is marked to close. */
     static pthread_mutex_t one_at_a_time = PTHREAD_MUTEX_INITIALIZER;
-    struct child *c = script != NULL || launcher != NULL ? malloc(sizeof *c) : NULL;
-    int error = ENOMEM;
-    if (c != NULL) {
-        *c = (struct child){
-            .events = {-1, -1}, .answers = {-1, -1}, .prints = {-1, -1}, .lifeline = {-1, -1}};
-        pthread_mutex_lock(&one_at_a_time);
-        error = start_group(c, script, name, launcher);
-        pthread_mutex_unlock(&one_at_a_time);
-    }
+    struct child *c = memory_array(1, sizeof *c);
+    *c = (struct child){
+        .events = {-1, -1}, .answers = {-1, -1}, .prints = {-1, -1}, .lifeline = {-1, -1}};
+    pthread_mutex_lock(&one_at_a_time);
+    const int error = start_group(c, script, name, launcher);
+    pthread_mutex_unlock(&one_at_a_time);
     if (error == 0)
         return c;
     child_free(c);
     (void) failure_set(failure, "cannot start the program: %s",
-                       error == ENOMEM ? "out of memory" : strerror(error));
+                       strerror(memory_check_error(error)));
     return NULL;
 }
 
@@ -149,7 +146,7 @@ struct child *child_start(const char *command, struct failure *failure)
     struct bytes script = {0};
     bytes_add_text(&script, is_simple(command) ? "exec " : "");
     bytes_add_text(&script, command);
-    struct child *c = start(script.out_of_memory ? NULL : script.at, NULL, NULL, failure);
+    struct child *c = start(script.at, NULL, NULL, failure);
     bytes_free(&script);
     return c;
 }
@@ -157,8 +154,8 @@ struct child *child_start(const char *command, struct failure *failure)
 /* The shell only searches the PATH, and says why a file cannot start. */
 struct child *child_start_file(const char *path, struct failure *failure)
 {
-    char script[] = "exec \"$0\"", *name = strdup(path);
-    struct child *c = start(name != NULL ? script : NULL, name, NULL, failure);
+    char script[] = "exec \"$0\"", *name = memory_text(path);
+    struct child *c = start(script, name, NULL, failure);
     free(name);
     return c;
 }
@@ -282,8 +279,6 @@ bool child_ask(struct child *c, const char *line, size_t length, double timeout,
         const double took = wait_and_receive(c, written < length);
         waited += took;
         tell_of_slow_start(c, took);
-        if (c->answer.out_of_memory || c->printed.out_of_memory)
-            return failure_set(failure, "out of memory");
         if (c->answer.length > limit_infos[longest].most)
             return failure_set_user(failure, "wrote too much: %s", limit_write(limit, longest));
         if (c->answer.length > seen)

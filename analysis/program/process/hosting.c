@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/base/interrupt.h"
+#include "analysis/base/memory.h"
 #include "analysis/program/disk/folder.h"
 #include "analysis/program/disk/power.h"
 #include "analysis/program/process/core.h"
@@ -90,8 +91,6 @@ bool hosting_exchange(struct hosting *h)
     if (is_own && h->turn.node >= limit_infos[LIMIT_PROGRAM_PROCESSES].most)
         return failure_set_user(&h->failure, "cannot start: %s",
                                 limit_write(limit, LIMIT_PROGRAM_PROCESSES));
-    if (h->event.out_of_memory || h->transcript.out_of_memory)
-        return failure_set(&h->failure, "out of memory");
     if ((*child == NULL || needs_new_process(h)) && !replace_child(h, child))
         return false;
     if (!power_prepare_files(h))
@@ -142,8 +141,9 @@ static const struct bytes *ask_node(struct hosting *h, node_id node, bool is_sta
     }
     h->losses.length = 0;
     const bool answered = h->model != NULL ? repetition_recall(h) : hosting_exchange(h);
-    if (h->asked == NULL || !mishaps_watch_output(h))
+    if (h->asked == NULL)
         return NULL;
+    mishaps_watch_output(h);
     trace(h, node, "prints", h->asked->printed.at, h->asked->printed.length);
     for (struct span line = {0}; h->program->server == NULL && child_next_line(h->asked, &line);)
         hosting_note_line(h, &line, false);
@@ -190,8 +190,6 @@ bool hosting_keep(struct hosting *h, struct json_span *value)
     char limit[LIMIT_TEXT_MAX];
     const uint32_t known = h->texts.count;
     const struct distinct_text *entry = distinct_entry(&h->texts, value->at, value->length);
-    if (entry == NULL)
-        return failure_set(&h->failure, "out of memory");
     value->at = entry->text;
     h->text_bytes += h->texts.count > known ? value->length + sizeof *entry : 0;
     return h->text_bytes <= limit_infos[LIMIT_PROGRAM_TEXTS].most
@@ -203,8 +201,7 @@ bool hosting_keep_scratch(struct hosting *h, struct json_span *value)
 {
     *value = (struct json_span){h->scratch.length > 0 ? h->scratch.at : "", h->scratch.length};
     h->scratch.length = 0;
-    return h->scratch.out_of_memory ? failure_set(&h->failure, "out of memory")
-                                    : hosting_keep(h, value);
+    return hosting_keep(h, value);
 }
 
 /* The digest is FNV-1a, which gives the same number on every processor. */
@@ -381,7 +378,6 @@ void hosting_fail(struct hosting *h)
     struct distinct_text *entry
         = h->failure.user ? distinct_entry(&p->reasons, text, strlen(text)) : NULL;
     const char *reason = entry != NULL ? entry->text : "the machine failed";
-    h->failure.user = entry != NULL;
     if (!end_run(h, reason, is_stuck)) {
         p->excused_runs++;
     } else if (entry != NULL) {
@@ -445,9 +441,7 @@ bool hosting_run(struct program *program, const struct hosted_run *run)
 {
     const uint32_t nodes = scenario_node_total(world_scenario(run->world));
     struct hosting h
-        = {.program = program, .run = run, .lives = calloc(nodes, sizeof(struct life))};
-    if (h.lives == NULL)
-        return false;
+        = {.program = program, .run = run, .lives = memory_array(nodes, sizeof(struct life))};
     h.groups = groups_of(world_scenario(run->world));
     h.shared = take_idle(program);
     repetition_begin(&h);
@@ -456,13 +450,13 @@ bool hosting_run(struct program *program, const struct hosted_run *run)
     for (node_id id = 0; id < nodes; id++)
         hosting_end_life(id);
     present = NULL;
-    if (program->server != NULL && !run_folder_note_host_files(&h.folder))
-        (void) failure_set(&h.failure, "out of memory");
+    if (program->server != NULL)
+        run_folder_note_host_files(&h.folder);
     if (program->is_lab)
         note_second_vote(program, run->world);
     repetition_check(&h);
-    const bool good
-        = mishaps_end(&h) && (!h.failure.set || h.failure.user) && !h.transcript.out_of_memory;
+    mishaps_end(&h);
+    const bool good = !h.failure.set || h.failure.user;
     core_release();
     if (h.shared != NULL && !h.failure.set && !program->is_lab)
         give_idle(program, h.shared);

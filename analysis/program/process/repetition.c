@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "analysis/base/memory.h"
 #include "analysis/program/disk/folder.h"
 #include "sim/world.h"
 
@@ -31,14 +32,12 @@ void repetition_record(struct hosting *h)
     for (int i = 0; i < EXCHANGE_TEXT_COUNT; i++)
         e.texts[i] = (struct json_span){texts[i]->at, texts[i]->length};
     transcript_add(&h->transcript, &e);
-    h->transcript.out_of_memory |= h->losses.out_of_memory;
 }
 
-static bool copy_text(struct bytes *into, struct json_span text)
+static void copy_text(struct bytes *into, struct json_span text)
 {
     into->length = 0;
     bytes_add(into, text.at, text.length);
-    return !into->out_of_memory;
 }
 
 static void forget_unsynced_writes(struct hosting *h)
@@ -62,7 +61,7 @@ static struct json_span replay(struct hosting *h, uint64_t last)
     for (size_t done = 0; last-- > 0 && transcript_next(&h->transcript, &done, &e);) {
         const struct json_span answer = e.texts[EXCHANGE_ANSWER];
         h->turn = e.turn;
-        (void) copy_text(&h->event, e.texts[EXCHANGE_EVENT]); /* the exchange checks it */
+        copy_text(&h->event, e.texts[EXCHANGE_EVENT]);
         if (!hosting_exchange(h) || !child_has_answered(h->asked, answer.at, answer.length))
             return answer;
     }
@@ -88,13 +87,12 @@ static bool is_first_of_its_kind(struct hosting *h)
     return first;
 }
 
-/* Without memory, later runs only take longer. */
 static void keep_confirmed(struct hosting *h)
 {
     struct program *p = h->program;
-    struct confirmed_run *run = p->server != NULL ? malloc(sizeof *run) : NULL;
-    if (run == NULL)
+    if (p->server == NULL)
         return;
+    struct confirmed_run *run = memory_array(1, sizeof *run);
     pthread_mutex_lock(&p->lock);
     *run = (struct confirmed_run){world_seed(h->run->world), h->transcript, p->confirmed};
     p->confirmed = run;
@@ -129,7 +127,7 @@ static void repeat(struct hosting *h)
 
 void repetition_check(struct hosting *h)
 {
-    if (!h->failure.set && !h->transcript.out_of_memory && is_first_of_its_kind(h))
+    if (!h->failure.set && is_first_of_its_kind(h))
         repeat(h);
 }
 
@@ -168,14 +166,11 @@ bool repetition_recall(struct hosting *h)
 {
     struct exchange e;
     h->asked = NULL;
-    if (h->event.out_of_memory || h->transcript.out_of_memory)
-        return failure_set(&h->failure, "out of memory");
     if (!transcript_next(&h->model->transcript, &h->model_offset, &e)
         || !transcript_asks_same(&e, &h->turn, &h->event))
         return catch_up(h) && hosting_exchange(h);
-    if (!copy_text(&h->recalled.answer, e.texts[EXCHANGE_ANSWER])
-        || !copy_text(&h->recalled.printed, e.texts[EXCHANGE_PRINTED]))
-        return failure_set(&h->failure, "out of memory");
+    copy_text(&h->recalled.answer, e.texts[EXCHANGE_ANSWER]);
+    copy_text(&h->recalled.printed, e.texts[EXCHANGE_PRINTED]);
     for (struct program_note loss; transcript_take_loss(&e, &loss);)
         hosting_note_loss(h, &loss);
     h->asked = &h->recalled;

@@ -4,17 +4,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/memory.h"
+
 void bytes_add(struct bytes *b, const void *more, size_t length)
 {
     if (b->length + length >= b->room) {
-        const size_t room = 2 * (b->length + length) + 256;
-        char *grown = realloc(b->at, room);
-        if (grown == NULL) {
-            b->out_of_memory = true;
-            return;
-        }
-        b->at = grown;
-        b->room = room;
+        b->room = 2 * (b->length + length) + 256;
+        b->at = memory_resize(b->at, b->room, 1);
     }
     memcpy(b->at + b->length, more, length);
     b->length += length;

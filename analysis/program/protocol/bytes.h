@@ -10,7 +10,6 @@
 struct bytes {
     char *at;
     size_t length, room;
-    bool out_of_memory; /* something is missing; stays set until bytes_free() */
 };
 
 void bytes_add(struct bytes *b, const void *more, size_t length);

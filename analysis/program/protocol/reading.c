@@ -50,10 +50,7 @@ bool reading_choice(struct json_span value, const char *what, const char *const 
         bytes_add_text(&expected, nearest);
         bytes_add_text(&expected, "`?");
     }
-    if (expected.out_of_memory)
-        (void) failure_set(failure, "out of memory");
-    else
-        (void) reading_refuse(value, what, expected.at, failure);
+    (void) reading_refuse(value, what, expected.at, failure);
     bytes_free(&expected);
     return false;
 }

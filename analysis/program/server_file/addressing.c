@@ -4,7 +4,6 @@
 #include <errno.h>
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/program/server_file/placeholders.h"
 #include "analysis/program/server_file/source.h"
 #include "scenarios/language/text/units.h"
@@ -42,15 +41,13 @@ bool addressing_read_hostname(struct reader *r, const struct yaml *value, const 
         return false;
     placeholders_fill(&sample, 0, value, &first);
     placeholders_fill(&sample, 1, value, &second);
-    if (first.out_of_memory || second.out_of_memory)
-        r->arena->failed = true;
-    else if (!addressing_is_hostname(first.at, first.length))
+    if (!addressing_is_hostname(first.at, first.length))
         complain(r, value, help, "expected a host name, but found `%.80s`", value->text);
     else if (is_common && strcmp(first.at, second.at) == 0 && strcmp(first.at, "localhost") != 0)
         complain(r, value, help, "several nodes would have the name `%.80s`", value->text);
     bytes_free(&first);
     bytes_free(&second);
-    return !r->arena->failed && !diagnostics_any(r->diagnostics);
+    return !diagnostics_any(r->diagnostics);
 }
 
 static bool read_localhost(struct reader *r, const struct yaml *value, struct server *s)
@@ -89,7 +86,7 @@ bool addressing_read_folder(struct reader *r, const struct yaml *root, struct se
     else if (strcmp(s->beneath, "/") == 0 || strcmp(s->beneath, "/tmp") == 0)
         complain(r, value, "move the program into a folder of its own",
                  "the nodes cannot start in %s", s->beneath);
-    return !r->arena->failed && !diagnostics_any(r->diagnostics);
+    return !diagnostics_any(r->diagnostics);
 }
 
 static bool read_fixed_nodes(struct reader *r, const struct yaml *value, struct server *s)

@@ -52,16 +52,10 @@ char *const *launcher_find(struct arena *arena, bool is_go, const char **missing
     char **words = arena_array(arena, 4, sizeof *words);
     if (folder == NULL)
         return NULL;
-    if (words != NULL) {
-        words[0] = copy_of(arena, arena_format(arena, "%s/conclave-launch", folder));
-        words[1] = copy_of(arena, arena_format(arena, "%s/conclave-native.so", folder));
-        words[2] = is_go ? copy_of(arena, "go") : NULL;
-        words[3] = NULL;
-    }
-    if (words == NULL || arena->failed)
-        *missing = "out of memory";
-    else
-        *missing = has_worked[is_go] ? NULL : try_launcher(arena, words);
+    words[0] = copy_of(arena, arena_format(arena, "%s/conclave-launch", folder));
+    words[1] = copy_of(arena, arena_format(arena, "%s/conclave-native.so", folder));
+    words[2] = is_go ? copy_of(arena, "go") : NULL;
+    *missing = has_worked[is_go] ? NULL : try_launcher(arena, words);
     has_worked[is_go] = *missing == NULL;
     return *missing == NULL ? words : NULL;
 }

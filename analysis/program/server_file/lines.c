@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/base/memory.h"
 
 #define GROUPS_MAX 64u
 
@@ -43,8 +44,6 @@ static const struct yaml *shipped_list(struct reader *r, const struct yaml *name
         return NULL;
     }
     struct source *source = arena_take(r->arena, sizeof *source);
-    if (source == NULL)
-        return NULL;
     *source = (struct source){file[0], file[1], strlen(file[1])};
     const struct yaml *tree = yaml_read(r->arena, source, 0, r->diagnostics);
     return tree != NULL ? yaml_find(tree, "logs", NULL) : NULL;
@@ -55,17 +54,17 @@ static bool compile(struct reader *r, const struct yaml *value, struct line_patt
     const char *text = into->text = value->text;
     for (const struct line_part_info *part = line_parts; part < line_parts + PART_COUNT; part++) {
         const char *mark = arena_format(r->arena, "{%s}", part->name);
-        const char *at = text != NULL && mark != NULL ? strstr(text, mark) : NULL;
+        const char *at = strstr(text, mark);
         if (at != NULL)
             text = arena_format(r->arena, "%.*s(?<%s>%s)%s", (int) (at - text), text, part->name,
                                 part->expression, at + strlen(mark));
     }
-    if (r->arena->failed)
-        return false;
     int error;
     size_t offset;
     into->code = pcre2_compile((PCRE2_SPTR) text, PCRE2_ZERO_TERMINATED,
                                PCRE2_CASELESS | PCRE2_NEVER_UTF, &error, &offset, NULL);
+    if (error == PCRE2_ERROR_HEAP_FAILED)
+        memory_is_out();
     if (into->code == NULL) {
         PCRE2_UCHAR message[160];
         (void) pcre2_get_error_message(error, message, sizeof message);
@@ -133,7 +132,7 @@ bool line_patterns_read(struct line_patterns *p, struct reader *r, const struct 
         return false;
     p->list = arena_array(r->arena, list->count, sizeof *p->list);
     for (uint32_t i = 0; i < list->count; i++)
-        if (p->list == NULL || !read_entry(p, r, list->entries[i].value, is_shipped))
+        if (!read_entry(p, r, list->entries[i].value, is_shipped))
             return false;
     p->system = is_shipped ? logs->text : NULL;
     bool finds_leaders = false;
@@ -158,7 +157,7 @@ bool line_patterns_read_plain(struct line_patterns *p, struct reader *r, const s
     p->list = arena_array(r->arena, list->count, sizeof *p->list);
     for (; p->count < list->count; p->count++) {
         const struct yaml *value = list->entries[p->count].value;
-        if (p->list == NULL || !need_scalar(r, value, "a pattern"))
+        if (!need_scalar(r, value, "a pattern"))
             return false;
         p->list[p->count].kind = LINE_STOPS;
         if (!compile(r, value, &p->list[p->count]))
@@ -215,15 +214,21 @@ static struct line_event event_of(const struct line_pattern *p, struct span line
     return e;
 }
 
+static int match(const struct line_pattern *pattern, struct span line, pcre2_match_data *data)
+{
+    const int groups = pcre2_match(pattern->code, (PCRE2_SPTR) line.text, line.length, 0,
+                                   PCRE2_NOTEMPTY, data, NULL);
+    if (groups == PCRE2_ERROR_NOMEMORY)
+        memory_is_out();
+    return groups;
+}
+
 bool line_patterns_ignore(const struct line_patterns *p, struct span line)
 {
-    pcre2_match_data *data = pcre2_match_data_create(GROUPS_MAX, NULL);
+    pcre2_match_data *data = memory_needed(pcre2_match_data_create(GROUPS_MAX, NULL));
     bool ignores = false;
-    for (uint32_t i = 0; data != NULL && !ignores && i < p->count; i++)
-        ignores = p->list[i].kind == LINE_IGNORE
-                  && pcre2_match(p->list[i].code, (PCRE2_SPTR) line.text, line.length, 0,
-                                 PCRE2_NOTEMPTY, data, NULL)
-                         > 0;
+    for (uint32_t i = 0; !ignores && i < p->count; i++)
+        ignores = p->list[i].kind == LINE_IGNORE && match(&p->list[i], line, data) > 0;
     pcre2_match_data_free(data);
     return ignores;
 }
@@ -231,17 +236,15 @@ bool line_patterns_ignore(const struct line_patterns *p, struct span line)
 int line_patterns_match(const struct line_patterns *p, struct span line,
                         struct line_event events[PATTERNS_PER_LINE_MAX])
 {
-    pcre2_match_data *data = pcre2_match_data_create(GROUPS_MAX, NULL);
-    int count = data != NULL ? 0 : -1;
-    for (uint32_t i = 0; count >= 0 && count < (int) PATTERNS_PER_LINE_MAX && i < p->count; i++) {
-        const int groups = pcre2_match(p->list[i].code, (PCRE2_SPTR) line.text, line.length, 0,
-                                       PCRE2_NOTEMPTY, data, NULL);
-        if (groups == PCRE2_ERROR_NOMEMORY) {
-            count = -1;
-        } else if (groups > 0 && p->list[i].kind == LINE_IGNORE) {
+    pcre2_match_data *data = memory_needed(pcre2_match_data_create(GROUPS_MAX, NULL));
+    int count = 0;
+    for (uint32_t i = 0; count < (int) PATTERNS_PER_LINE_MAX && i < p->count; i++) {
+        const int groups = match(&p->list[i], line, data);
+        if (groups > 0 && p->list[i].kind == LINE_IGNORE) {
             count = 0;
             break;
-        } else if (groups > 0) {
+        }
+        if (groups > 0) {
             atomic_store_explicit(&p->list[i].has_matched, true, memory_order_relaxed);
             events[count] = event_of(&p->list[i], line, data, groups);
             events[count++].pattern = i;

@@ -45,8 +45,8 @@ struct line_pattern_facts line_pattern_at(const struct line_patterns *p, uint32_
 /* Whether a pattern `ignore` matches the line. */
 bool line_patterns_ignore(const struct line_patterns *p, struct span line);
 
-/* Writes what the line says, in the order of the patterns. Returns the number of events, or -1
- * without memory. Any thread may call it. */
+/* Writes what the line says, in the order of the patterns. Returns the number of events.
+ * Any thread may call it. */
 int line_patterns_match(const struct line_patterns *p, struct span line,
                         struct line_event events[PATTERNS_PER_LINE_MAX]);
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/base/colour_code.h"
+#include "analysis/base/memory.h"
 #include "analysis/base/status.h"
 #include "analysis/program/native/kernel_lines.h"
 #include "analysis/program/process/hosting.h"
@@ -29,20 +30,19 @@ struct pattern_use {
     char resembles[SERVER_LINE_SIZE]; /* the first such line that no pattern matched; or "" */
 };
 
-/* NULL: memory is out. */
 static struct server_notes *open_notes(struct hosting *h)
 {
     struct mishaps *m = &h->mishaps;
-    if (m->notes == NULL && (m->notes = calloc(1, sizeof *m->notes)) == NULL)
-        (void) failure_set(&h->failure, "out of memory");
+    if (m->notes == NULL)
+        m->notes = memory_array(1, sizeof *m->notes);
     return m->notes;
 }
 
-/* Returns the note if this is the first of its kind. NULL: it is not, or memory is out. */
+/* Returns the note if this is the first of its kind, or else NULL. */
 static struct server_note *count_note(struct hosting *h, enum server_note_kind kind)
 {
     struct server_notes *notes = open_notes(h);
-    return notes != NULL && notes->of[kind].count++ == 0 ? &notes->of[kind] : NULL;
+    return notes->of[kind].count++ == 0 ? &notes->of[kind] : NULL;
 }
 
 static struct phrase present_node(const struct hosting *h)
@@ -163,33 +163,29 @@ static void quote_ending(struct server_note *note, const struct bytes *tail)
         at = put_line(at, e.lines[i]);
 }
 
-static bool note_exit(struct hosting *h, const struct bytes *tail)
+static void note_exit(struct hosting *h, const struct bytes *tail)
 {
     const struct ending e = ending_of(tail, false);
     for (unsigned i = e.lines[0].text == NULL; i < e.count; i++) {
         struct line_event events[PATTERNS_PER_LINE_MAX];
-        const int found
-            = line_patterns_match(&h->program->server->expected_exits, e.lines[i], events);
-        if (found != 0)
-            return found > 0 || failure_set(&h->failure, "out of memory");
+        if (line_patterns_match(&h->program->server->expected_exits, e.lines[i], events) > 0)
+            return;
     }
     struct server_note *note = count_note(h, SERVER_EXITED);
     if (note == NULL)
-        return !h->failure.set;
+        return;
     (void) snprintf(note->text, sizeof note->text, "%s exited with %.*s at %s",
                     present_node(h).text, (int) strcspn(e.status, "\n"), e.status,
                     phrase_time(h->turn.at).text);
     quote_ending(note, tail);
     h->mishaps.notes->exited_node = h->turn.node;
     h->mishaps.notes->exited_at = h->turn.at;
-    return true;
 }
 
-bool mishaps_watch(struct hosting *h, bool exits)
+void mishaps_watch(struct hosting *h, bool exits)
 {
-    if (h->program->server == NULL || !exits || world_is_stopping(h->run->world, h->turn.node))
-        return true;
-    return note_exit(h, &h->lives[h->turn.node].tail);
+    if (h->program->server != NULL && exits && !world_is_stopping(h->run->world, h->turn.node))
+        note_exit(h, &h->lives[h->turn.node].tail);
 }
 
 /* ---- The command `setup` --------------------------------------------------------------------- */
@@ -226,13 +222,13 @@ static void note_setup(struct hosting *h)
 
 /* ---- Output ---------------------------------------------------------------------------------- */
 
-bool mishaps_watch_output(struct hosting *h)
+void mishaps_watch_output(struct hosting *h)
 {
     struct mishaps *m = &h->mishaps;
     struct bytes *tail = &h->lives[h->turn.node].tail;
     const bool is_member = h->turn.node < world_scenario(h->run->world)->nodes;
     if (h->program->server == NULL)
-        return true;
+        return;
     if (h->turn.is_start)
         tail->length = 0;
     for (struct span line = {0}; child_next_line(h->asked, &line);)
@@ -244,9 +240,6 @@ bool mishaps_watch_output(struct hosting *h)
             keep_line(tail, line);
             m->has_output |= is_member;
         }
-    const bool lacks_memory
-        = tail->out_of_memory || m->refusals.out_of_memory || m->setup.lines.out_of_memory;
-    return !lacks_memory || failure_set(&h->failure, "out of memory");
 }
 
 void mishaps_explain(FILE *out, const struct hosting *h)
@@ -352,8 +345,8 @@ bool mishaps_note_polling(struct hosting *h, struct json_span polled, struct jso
         return false;
     if (added <= h->mishaps.added_time || added < world_patience(h->run->world) / NOTABLE_SHARE)
         return true;
-    if (h->mishaps.added_time == 0 && count_note(h, SERVER_POLLED) == NULL)
-        return false;
+    if (h->mishaps.added_time == 0)
+        (void) count_note(h, SERVER_POLLED);
     h->mishaps.added_time = added;
     if (call.at != NULL)
         (void) json_span_write(name, sizeof name, call);
@@ -398,15 +391,15 @@ static void note_garbled(struct hosting *h)
 
 /* ---- Patterns -------------------------------------------------------------------------------- */
 
-bool mishaps_watch_line(struct hosting *h, struct span line, const struct line_event *events,
+void mishaps_watch_line(struct hosting *h, struct span line, const struct line_event *events,
                         int count)
 {
     const struct line_patterns *patterns = &h->program->server->patterns;
     struct mishaps *m = &h->mishaps;
-    if (!m->has_seen_leader && !own_lines_add(&m->own_lines, h->turn.node, line))
-        return false;
+    if (!m->has_seen_leader)
+        own_lines_add(&m->own_lines, h->turn.node, line);
     if (patterns->system != NULL)
-        return true;
+        return;
     h->conduct.members[h->turn.node % CONDUCT_NODES_MAX].printed_at = h->turn.at;
     if (!m->has_seen_leader)
         conduct_note_early_line(h, line, count > 0 ? events : NULL);
@@ -422,8 +415,8 @@ bool mishaps_watch_line(struct hosting *h, struct span line, const struct line_e
                             : NULL;
     if (naming_line != NULL)
         (void) put_cut(naming_line, line, CONDUCT_LINE_SIZE - sizeof "…");
-    if (m->uses == NULL && (m->uses = calloc(patterns->count, sizeof *m->uses)) == NULL)
-        return false;
+    if (m->uses == NULL)
+        m->uses = memory_array(patterns->count, sizeof *m->uses);
     for (int i = 0; i < count; i++)
         m->uses[events[i].pattern].has_matched = true;
     for (uint32_t i = 0; count == 0 && i < patterns->count; i++) {
@@ -432,7 +425,6 @@ bool mishaps_watch_line(struct hosting *h, struct span line, const struct line_e
             && !line_patterns_ignore(patterns, line))
             (void) put_cut(m->uses[i].resembles, line, QUOTED_MAX);
     }
-    return true;
 }
 
 static void note_unused(struct hosting *h, struct line_pattern_facts pattern, const char *resembles)
@@ -440,7 +432,7 @@ static void note_unused(struct hosting *h, struct line_pattern_facts pattern, co
     const char *event = line_kinds[pattern.kind].key;
     struct server_notes *notes = open_notes(h);
     /* Without a leader, no other pattern could match. */
-    if (notes != NULL && notes->unused_count < SERVER_UNUSED_MAX && h->mishaps.has_seen_leader)
+    if (notes->unused_count < SERVER_UNUSED_MAX && h->mishaps.has_seen_leader)
         notes->unused[notes->unused_count++] = (struct unused_pattern){event, pattern.text};
     struct server_note *note = *resembles != '\0' ? count_note(h, SERVER_MISSPELLED) : NULL;
     if (note != NULL)
@@ -512,9 +504,7 @@ static void note_conduct(struct hosting *h)
     const struct conduct *c = &h->conduct;
     if (patterns->system == NULL && !h->failure.set)
         conduct_judge(h);
-    if (open_notes(h) == NULL)
-        return;
-    struct server_notes *notes = h->mishaps.notes;
+    struct server_notes *notes = open_notes(h);
     struct server_note *note
         = *c->silent_leader != '\0' && !are_hidden ? count_note(h, SERVER_SILENT) : NULL;
     if (note != NULL)
@@ -544,7 +534,7 @@ static bool has_mishap(const struct hosting *h)
     return false;
 }
 
-bool mishaps_end(struct hosting *h)
+void mishaps_end(struct hosting *h)
 {
     const struct scenario *s = world_scenario(h->run->world);
     const bool has_setup = h->program->server != NULL && h->program->server->setup.path != NULL;
@@ -572,7 +562,6 @@ bool mishaps_end(struct hosting *h)
     for (node_id id = 0; id < scenario_node_total(s); id++)
         bytes_free(&h->lives[id].tail);
     *h->run->notes = h->mishaps.notes;
-    return !is_unmatched || h->mishaps.notes != NULL;
 }
 
 /* If no pattern `leads` has matched, the runs have said so, and the others could not match. */

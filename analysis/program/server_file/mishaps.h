@@ -35,11 +35,10 @@ struct mishaps {
     } setup;
 };
 
-/* Takes what the present node has printed in this event, also if it has failed. False: h->failure
- * says why. */
-bool mishaps_watch_output(struct hosting *h);
-/* After that. `exits`: the life of the present node ends. False: h->failure says why. */
-bool mishaps_watch(struct hosting *h, bool exits);
+/* Takes what the present node has printed in this event, also if it has failed. */
+void mishaps_watch_output(struct hosting *h);
+/* After that. `exits`: the life of the present node ends. */
+void mishaps_watch(struct hosting *h, bool exits);
 /* Writes the last lines of the present node, which has failed, and what may explain that. */
 void mishaps_explain(FILE *out, const struct hosting *h);
 /* False: the last answer says that the run needs what Conclave or its host cannot provide. That is
@@ -48,9 +47,8 @@ bool mishaps_is_supported(struct hosting *h);
 /* Takes the value of `polled`, if the answer has one: the time that the kernel has added for a
  * thread since it last waited. `call` is that of `polls_with`. False: h->failure says why. */
 bool mishaps_note_polling(struct hosting *h, struct json_span polled, struct json_span call);
-/* Takes one of these lines, and the `count` events that the patterns found in it. False: out of
- * memory. */
-bool mishaps_watch_line(struct hosting *h, struct span line, const struct line_event *events,
+/* Takes one of these lines, and the `count` events that the patterns found in it. */
+void mishaps_watch_line(struct hosting *h, struct span line, const struct line_event *events,
                         int count);
 /* The client has printed a line for which client_may_have_found() is true. */
 void mishaps_note_garbled(struct hosting *h, struct span line);
@@ -58,8 +56,8 @@ void mishaps_note_garbled(struct hosting *h, struct span line);
 bool mishaps_note_failed_start(struct hosting *h);
 /* Whether the failure of the run is a server that did not answer in time. That is then noted. */
 bool mishaps_note_stuck(struct hosting *h);
-/* Hands the notes to h->run. False: out of memory. */
-bool mishaps_end(struct hosting *h);
+/* Hands the notes to h->run. */
+void mishaps_end(struct hosting *h);
 
 /* After the last run: names those patterns of a server file that have matched in no run, unless a
  * summary has done so. */

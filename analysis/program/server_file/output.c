@@ -99,7 +99,7 @@ static bool follow(struct hosting *h, const struct node *self, const struct line
     return true;
 }
 
-bool output_show_role(struct hosting *h, struct announcer *a, struct node *self)
+void output_show_role(struct hosting *h, struct announcer *a, struct node *self)
 {
     const struct line_patterns *patterns = &h->program->server->patterns;
     struct life *life = &h->lives[h->turn.node];
@@ -116,8 +116,7 @@ bool output_show_role(struct hosting *h, struct announcer *a, struct node *self)
         if (causes_is_remark(line))
             continue;
         const int count = line_patterns_match(patterns, line, events);
-        if (count < 0 || !mishaps_watch_line(h, line, events, count))
-            return failure_set(&h->failure, "out of memory");
+        mishaps_watch_line(h, line, events, count);
         bool concerns_role = false;
         for (int i = 0; i < count; i++) {
             const enum role before = s.view.role;
@@ -134,5 +133,4 @@ bool output_show_role(struct hosting *h, struct announcer *a, struct node *self)
     if (s.view.role == ROLE_CANDIDATE)
         life->transfers = false;
     life->term = s.view.term;
-    return true;
 }

@@ -8,26 +8,23 @@
 #define LENGTH_MAX 400u
 #define SEVERAL UINT32_MAX /* any other printer is a node plus 1 */
 
-bool own_lines_add(struct own_lines *o, node_id node, struct span line)
+void own_lines_add(struct own_lines *o, node_id node, struct span line)
 {
     char shape[LENGTH_MAX];
     size_t length = 0;
     if (line.length == 0)
-        return true;
+        return;
     line.length = line.length < LENGTH_MAX ? line.length : LENGTH_MAX;
     for (size_t i = 0; i < line.length; i++)
         if (!isdigit((unsigned char) line.text[i]))
             shape[length++] = line.text[i];
     const uint32_t known = o->shapes.count;
     struct distinct_text *entry = distinct_entry(&o->shapes, shape, length);
-    if (entry == NULL)
-        return false;
     entry->value = entry->value == 0 || entry->value == node + 1u ? node + 1u : SEVERAL;
-    if (o->shapes.count == SHAPES_MAX) { /* they differ in more than numbers */
+    if (o->shapes.count == SHAPES_MAX) /* they differ in more than numbers */
         own_lines_free(o);
-        return true;
-    }
-    return o->shapes.count == known || distinct_entry(&o->examples, line.text, line.length) != NULL;
+    else if (o->shapes.count > known)
+        (void) distinct_entry(&o->examples, line.text, line.length);
 }
 
 unsigned own_lines_choose(const struct own_lines *o, struct span *lines, unsigned most)

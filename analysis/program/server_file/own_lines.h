@@ -13,8 +13,7 @@ struct own_lines {
     struct distinct shapes, examples; /* with the same numbers */
 };
 
-/* False: out of memory. */
-bool own_lines_add(struct own_lines *o, node_id node, struct span line);
+void own_lines_add(struct own_lines *o, node_id node, struct span line);
 /* Writes examples, the likeliest line of a leader first, and returns their number. */
 unsigned own_lines_choose(const struct own_lines *o, struct span *lines, unsigned most);
 void own_lines_free(struct own_lines *o);

@@ -194,12 +194,10 @@ void placeholders_fill(const struct placeholders *p, node_id node, const struct 
 
 /* ---- JSON ------------------------------------------------------------------------------------ */
 
-static struct bytes filled_in(const struct placeholders *p, const struct yaml *text,
-                              struct bytes *out)
+static struct bytes filled_in(const struct placeholders *p, const struct yaml *text)
 {
     struct bytes filled = {0};
     placeholders_fill(p, p->self, text, &filled);
-    out->out_of_memory |= filled.out_of_memory;
     return filled;
 }
 
@@ -209,10 +207,9 @@ enum use { AS_VALUE, AS_FILE };
 static void add_filled(const struct placeholders *p, const struct yaml *text, enum use use,
                        struct bytes *out)
 {
-    struct bytes filled = filled_in(p, text, out);
+    struct bytes filled = filled_in(p, text);
     for (uint32_t i = 0; use == AS_FILE && i < text->final_newlines; i++)
         bytes_add_text(&filled, "\n");
-    out->out_of_memory |= filled.out_of_memory;
     bytes_add_string(out, filled.at, filled.length);
     bytes_free(&filled);
 }
@@ -221,7 +218,7 @@ static void add_filled(const struct placeholders *p, const struct yaml *text, en
 static void add_words(struct placeholders p, const struct yaml *text, struct bytes *out)
 {
     p.splits = true;
-    struct bytes filled = filled_in(&p, text, out);
+    struct bytes filled = filled_in(&p, text);
     const char *separator = "";
     for (size_t at = 0; at < filled.length; at += strlen(filled.at + at) + 1)
         if (filled.at[at] != '\0') {
@@ -319,7 +316,6 @@ static void add_hostnames(const struct placeholders *p, struct bytes *out)
         if (text == NULL)
             continue;
         placeholders_fill(p, id, text, &name);
-        out->out_of_memory |= name.out_of_memory;
         (void) snprintf(kept, HOSTNAME_SIZE, "%s", name.length > 0 ? name.at : "");
         bytes_free(&name);
         hosting_add_host(h, out, before, node);
@@ -330,20 +326,16 @@ static void add_hostnames(const struct placeholders *p, struct bytes *out)
     bytes_add_text(out, "}");
 }
 
-/* False: out of memory. */
-static bool keep_ids(const struct placeholders *p)
+static void keep_ids(const struct placeholders *p)
 {
     const struct hosting *h = p->hosting;
-    bool good = true;
     for (node_id id = 0; h->program->server->id != NULL && id < p->members; id++) {
         struct life *life = &h->lives[hosting_number_of(h, id) - 1];
         struct bytes text = {0};
         placeholders_fill(p, id, h->program->server->id, &text);
-        good &= !text.out_of_memory;
         (void) snprintf(life->own_id, sizeof life->own_id, "%s", text.length > 0 ? text.at : "");
         bytes_free(&text);
     }
-    return good;
 }
 
 void placeholders_write(const struct placeholders *p, const struct server_part *part,
@@ -352,7 +344,7 @@ void placeholders_write(const struct placeholders *p, const struct server_part *
     bytes_add_text(out, ",\"server\":{");
     add_part(p, part, out);
     add_setup(p, part, out);
-    out->out_of_memory |= !keep_ids(p);
+    keep_ids(p);
     if (part->is_native)
         add_hostnames(p, out);
     bytes_add_text(out, "}");

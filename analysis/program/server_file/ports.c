@@ -16,8 +16,6 @@ bool ports_note_bound(struct hosting *h, struct json_span bound)
         return false;
     for (struct json_span item = {0}; json_span_next(bound, NULL, &item);) {
         struct distinct_text *port = distinct_entry(&h->ports.owners, item.at, item.length);
-        if (port == NULL)
-            return failure_set(&h->failure, "out of memory");
         const uint32_t owner = port->value == 0 || port->value == own ? own : SEVERAL;
         h->ports.version += owner != port->value;
         port->value = owner;

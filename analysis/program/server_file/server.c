@@ -121,10 +121,8 @@ static bool declare(struct reader *r, const struct yaml *root, size_t count,
     bytes_add_text(&line, builder_close(&b));
     distinct_free(&hello->texts);
     *hello = (struct hello){.is_server = true};
-    r->arena->failed |= line.out_of_memory;
-    const bool good = !r->arena->failed && hello_read(hello, &line, &failure);
-    r->arena->failed |= failure.set && !failure.user;
-    if (failure.user)
+    const bool good = hello_read(hello, &line, &failure);
+    if (failure.set)
         complain(r, latest, NULL, "the file %s", failure_text(&failure));
     failure_clear(&failure);
     bytes_free(&line);
@@ -225,7 +223,6 @@ static bool read_program(struct server *s, struct reader *r, const struct yaml *
     struct bytes text = {0};
     part->path = source_find_program(s, r->arena, name);
     const int error = part->path != NULL ? source_read_whole(part->path, SIZE_MAX, &text) : 0;
-    r->arena->failed |= error == ENOMEM;
     const char *install
         = s->install != NULL ? arena_format(r->arena, "install it: %s", s->install) : NULL;
     const char *where
@@ -406,7 +403,7 @@ static bool read_own_parts(struct server *s, struct reader *r, const struct yaml
     if (!need_kind(r, all, YAML_MAP, "names of nodes, such as n1"))
         return false;
     s->overrides = arena_array(r->arena, all->count, sizeof *s->overrides);
-    for (; !r->arena->failed && s->override_count < all->count; s->override_count++) {
+    for (; s->override_count < all->count; s->override_count++) {
         struct server_override *o = &s->overrides[s->override_count];
         const struct yaml *own = all->entries[s->override_count].value;
         if (!read_node_name(r, all->entries[s->override_count].key, service != NULL, s->nodes, o)
@@ -414,7 +411,7 @@ static bool read_own_parts(struct server *s, struct reader *r, const struct yaml
             || !read_part(s, r, o->is_service ? service : root, own, hello, &o->part))
             return false;
     }
-    return !r->arena->failed;
+    return true;
 }
 
 static bool read_client(struct server *s, struct reader *r, const struct yaml *root,
@@ -492,14 +489,14 @@ bool server_read(struct server *s, const char *path, const char *draft, struct h
     if (!source_load(s, path, draft, failure))
         return false;
     const bool good = read_tree(s, &reader, hello);
-    if (!good && arena_check(&s->arena, failure)) {
+    if (!good) {
         struct builder b;
         print_diagnostics(&wrong, builder_open(&b, &s->arena));
         const char *text = builder_close(&b);
         (void) failure_set_user(failure, "%.*s", (int) strlen(text) - 1, text);
     }
     diagnostics_clear(&wrong);
-    return good && arena_check(&s->arena, failure);
+    return good;
 }
 
 const struct server_part *server_part_of(const struct server *s, const struct scenario *scenario,

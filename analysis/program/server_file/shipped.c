@@ -1,8 +1,10 @@
 #include "analysis/program/server_file/shipped.h"
 
+#include <errno.h>
+#include <stdio.h>
 #include <string.h>
 
-#include "analysis/base/builder.h"
+#include "analysis/base/memory.h"
 #include "analysis/program/load.h"
 #include "analysis/runner/shipped.h"
 
@@ -25,8 +27,10 @@ static bool read_head(struct arena *arena, struct shipped_server *s)
 {
     char head[HEAD_SIZE] = "";
     FILE *file = fopen(s->path, "r");
-    if (file == NULL)
+    if (file == NULL) {
+        (void) memory_check_error(errno);
         return false;
+    }
     head[fread(head, 1, sizeof head - 1, file)] = '\0';
     (void) fclose(file);
     const char *about = head + strspn(head, "# ");
@@ -41,7 +45,7 @@ size_t shipped_servers(struct arena *arena, struct shipped_server **all)
     struct shipped files = shipped_names(folder);
     size_t count = 0;
     *all = arena_array(arena, files.count + 1, sizeof **all);
-    for (size_t i = 0; *all != NULL && i < files.count; i++) {
+    for (size_t i = 0; i < files.count; i++) {
         struct shipped_server s = {.name = arena_format(arena, "%s.yaml", files.names[i])};
         s.path = arena_format(arena, "%s/%s", folder, s.name);
         if (read_head(arena, &s))

@@ -8,7 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "analysis/base/builder.h"
+#include "analysis/base/memory.h"
 #include "analysis/program/server_file/shipped.h"
 
 int source_read_whole(const char *path, size_t most, struct bytes *into)
@@ -16,14 +16,14 @@ int source_read_whole(const char *path, size_t most, struct bytes *into)
     char piece[64 * 1024];
     FILE *file = fopen(path, "rb");
     if (file == NULL)
-        return errno;
+        return memory_check_error(errno);
     for (size_t got; into->length <= most && (got = fread(piece, 1, sizeof piece, file)) > 0;)
         bytes_add(into, piece, got);
     const int error = ferror(file) ? errno : 0;
     (void) fclose(file);
     if (into->length > most)
         return EFBIG;
-    return into->out_of_memory ? ENOMEM : error;
+    return error;
 }
 
 /* A plain name that is not in the working folder can be that of a shipped file. NULL: it is
@@ -43,11 +43,10 @@ static const char *find_file(struct arena *arena, const char *name, struct failu
     }
     const char *near = nearest_name(name, strlen(name), names.items, names.count);
     const char *guess = near != NULL ? arena_format(arena, "did you mean `%s`? ", near) : "";
-    if (arena_check(arena, failure))
-        (void) failure_set_user(failure,
-                                "cannot read the server file %s: %s; %s`conclave list servers` "
-                                "shows the shipped ones",
-                                name, strerror(ENOENT), guess);
+    (void) failure_set_user(failure,
+                            "cannot read the server file %s: %s; %s`conclave list servers` "
+                            "shows the shipped ones",
+                            name, strerror(ENOENT), guess);
     return NULL;
 }
 
@@ -57,7 +56,7 @@ static bool read_file(struct server *s, const char *path, struct failure *failur
     int error = source_read_whole(path, SOURCE_FILE_MAX, &text);
     char *absolute = error == 0 ? realpath(path, NULL) : NULL;
     if (error == 0 && absolute == NULL)
-        error = errno;
+        error = memory_check_error(errno);
     if (absolute != NULL) {
         s->folder = arena_format(&s->arena, "%s", dirname(absolute));
         s->source = (struct source){
@@ -66,21 +65,20 @@ static bool read_file(struct server *s, const char *path, struct failure *failur
     }
     free(absolute);
     bytes_free(&text);
-    if (error == ENOMEM)
-        return failure_set(failure, "out of memory");
-    return error == 0 ? arena_check(&s->arena, failure)
-                      : failure_set_user(failure, "cannot read the server file %s: %s", path,
-                                         strerror(error));
+    return error == 0
+           || failure_set_user(failure, "cannot read the server file %s: %s", path,
+                               strerror(error));
 }
 
 const char *source_real_path(struct arena *arena, const char *path)
 {
     char *real = realpath(path, NULL);
-    const int error = errno;
-    const char *kept = real != NULL ? arena_format(arena, "%s", real) : NULL;
-    arena->failed |= real == NULL && error == ENOMEM;
+    if (real == NULL) {
+        (void) memory_check_error(errno);
+        return NULL;
+    }
+    const char *kept = arena_format(arena, "%s", real);
     free(real);
-    errno = error;
     return kept;
 }
 
@@ -91,7 +89,7 @@ bool source_load(struct server *s, const char *path, const char *draft, struct f
     if ((s->folder = source_real_path(&s->arena, ".")) == NULL)
         return failure_set(failure, "cannot find the working folder: %s", strerror(errno));
     s->source = (struct source){SERVER_DRAFT, arena_format(&s->arena, "%s", draft), strlen(draft)};
-    return arena_check(&s->arena, failure);
+    return true;
 }
 
 static bool is_runnable(const char *path)

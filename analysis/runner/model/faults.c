@@ -59,8 +59,6 @@ static const char *listed_groups(const struct model *m, const struct groups *g, 
     bool *is_left = arena_array(m->arena, s->nodes + s->services, sizeof *is_left);
     const char *text = "";
     unsigned count = 0, drawn[CLASS_COUNT] = {0};
-    if (is_left == NULL)
-        return "";
     for (node_id id = 0; id < s->nodes + s->services; id++)
         is_left[id] = true;
     for (const struct selector *group = g->listed; group < g->listed + g->count; group++) {

@@ -35,7 +35,7 @@ static void write_heading(const struct model *m)
 static const char *nodes_in(const struct model *m, const uint32_t *group_of, uint32_t group)
 {
     bool *is_in = arena_array(m->arena, m->s->nodes + m->s->services, sizeof *is_in);
-    for (node_id id = 0; is_in != NULL && id < m->s->nodes + m->s->services; id++)
+    for (node_id id = 0; id < m->s->nodes + m->s->services; id++)
         is_in[id] = group_of[id] == group;
     return model_nodes(m, is_in);
 }

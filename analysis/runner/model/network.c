@@ -48,8 +48,6 @@ static void find_places(const struct model *m, struct places *p)
     bool *has_named = arena_array(m->arena, s->region_count + 2, sizeof *has_named);
     struct place **shared
         = (struct place **) arena_array(m->arena, s->region_count + 2, sizeof *shared);
-    if (is_named == NULL || has_named == NULL || shared == NULL)
-        return;
     for (uint32_t i = 0; i < s->link_count; i++)
         if (s->links[i].conditions.has_latency) {
             mark_named(&s->links[i].from, is_named);

@@ -38,7 +38,7 @@ static void add_origins(const struct model *m, struct origins *o, const char *pa
         is_split |= value->entries[i].value->source != value->source;
     if (!is_split) {
         const struct model_pair pair = {path, place_of(m, value)};
-        (void) ARRAY_APPEND(m->arena, o->pairs, o->count, pair);
+        ARRAY_APPEND(m->arena, o->pairs, o->count, pair);
     }
     for (uint32_t i = 0; is_split && i < value->count; i++) {
         const struct yaml_entry *e = &value->entries[i];

@@ -273,7 +273,7 @@ static void order_by_steps(const struct run_record *record, struct happening *al
     }
 }
 
-/* All events, sorted. Without memory there are none. */
+/* All events, sorted. */
 static struct happening *list(struct arena *arena, const struct run_record *record,
                               const struct endings *endings, bool with_steps, uint32_t *count)
 {
@@ -284,8 +284,6 @@ static struct happening *list(struct arena *arena, const struct run_record *reco
     struct happening *all = arena_array(arena, room, sizeof *all);
     struct happening **last_end
         = arena_array(arena, record->scenario->nodes, sizeof(struct happening *));
-    if (all == NULL || last_end == NULL)
-        return NULL;
     *count = gather(record, endings, all);
     *count += gather_leaderships(r, last_end, all + *count);
     for (uint32_t i = 0; with_steps && i < r->step_count && r->steps[i].outcome >= STEP_PASSED; i++)

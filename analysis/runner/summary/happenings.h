@@ -9,8 +9,6 @@
 #include "analysis/runner/summary/endings.h"
 #include "scenarios/language/text/arena.h"
 
-/* If memory runs out, the list is incomplete, and the arena's `failed` is set. */
-
 /* Prints at most 40 events and the number of further ones. A process that ended by itself is always
  * printed. `endings` may be NULL. */
 void happenings_print(struct arena *arena, const struct run_record *record,

@@ -178,7 +178,7 @@ static void add_expectations(struct json *j, const struct run_record *record)
     json_end(j, ']');
 }
 
-bool summary_put_json(struct json *j, const struct run_record *record,
+void summary_put_json(struct json *j, const struct run_record *record,
                       const struct endings *endings, bool passed)
 {
     const struct scenario *s = record->scenario;
@@ -204,7 +204,6 @@ bool summary_put_json(struct json *j, const struct run_record *record,
     struct arena arena = {0};
     const struct problem_table table = problem_table_of_run(&arena, record);
     problem_table_write_json(j, &table);
-    const bool whole = !arena.failed;
     arena_free(&arena);
     const struct untested untested = untested_of(record);
     untested_put(j, &untested);
@@ -220,16 +219,14 @@ bool summary_put_json(struct json *j, const struct run_record *record,
     add_metrics(j, record);
     steps_put_json(j, record);
     add_expectations(j, record);
-    return whole;
 }
 
-bool summary_print_json(const struct run_record *record, const struct endings *endings, FILE *out)
+void summary_print_json(const struct run_record *record, const struct endings *endings, FILE *out)
 {
     struct json j = {.out = out};
     json_begin(&j, NULL, '{');
-    const bool whole = summary_put_json(&j, record, endings, summary_passes(record, false));
+    summary_put_json(&j, record, endings, summary_passes(record, false));
     json_end(&j, '}');
-    return whole;
 }
 
 /* ---- JUnit ----------------------------------------------------------------------------------- */

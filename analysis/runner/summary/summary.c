@@ -3,7 +3,6 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/base/grid.h"
 #include "analysis/base/palette.h"
 #include "analysis/base/phrase.h"
@@ -448,7 +447,7 @@ static void print_advice(struct arena *arena, const struct run_record *record,
         fprintf(out, "Next: %s\n", repeat_why(arena, record->scenario, record->result.seed));
 }
 
-static bool print(const struct run_record *record, const struct endings *endings, bool colour,
+static void print(const struct run_record *record, const struct endings *endings, bool colour,
                   bool brief, FILE *out)
 {
     struct arena arena = {0};
@@ -471,21 +470,19 @@ static bool print(const struct run_record *record, const struct endings *endings
     }
     print_checks(record, p, out);
     print_advice(&arena, record, &table, out);
-    const bool whole = !arena.failed;
     arena_free(&arena);
-    return whole;
 }
 
-bool summary_print(const struct run_record *record, const struct endings *endings, bool colour,
+void summary_print(const struct run_record *record, const struct endings *endings, bool colour,
                    FILE *out)
 {
-    return print(record, endings, colour, false, out);
+    print(record, endings, colour, false, out);
 }
 
-bool summary_print_brief(const struct run_record *record, const struct endings *endings,
+void summary_print_brief(const struct run_record *record, const struct endings *endings,
                          bool colour, FILE *out)
 {
-    return print(record, endings, colour, true, out);
+    print(record, endings, colour, true, out);
 }
 
 void summary_print_violations(const struct run_record *record, FILE *out)

@@ -10,12 +10,11 @@
 #include "analysis/runner/summary/endings.h"
 #include "scenarios/language/text/arena.h"
 
-/* `endings` are the processes that ended by themselves, or NULL. False: memory ran out, and the
- * text is incomplete. */
-bool summary_print(const struct run_record *record, const struct endings *endings, bool colour,
+/* `endings` are the processes that ended by themselves, or NULL. */
+void summary_print(const struct run_record *record, const struct endings *endings, bool colour,
                    FILE *out);
 /* The answer, the first events, the main metrics and the expectations. */
-bool summary_print_brief(const struct run_record *record, const struct endings *endings,
+void summary_print_brief(const struct run_record *record, const struct endings *endings,
                          bool colour, FILE *out);
 /* Prints only problems: an early end, violations, and expectations that did not pass. */
 void summary_print_failures(const struct run_record *record, FILE *out);
@@ -23,10 +22,9 @@ void summary_print_failures(const struct run_record *record, FILE *out);
 void summary_print_incidents(const struct run_record *record, FILE *out);
 /* Of these, only the violations. */
 void summary_print_violations(const struct run_record *record, FILE *out);
-/* False: as above. */
-bool summary_print_json(const struct run_record *record, const struct endings *endings, FILE *out);
+void summary_print_json(const struct run_record *record, const struct endings *endings, FILE *out);
 /* The same keys, into an open object. */
-bool summary_put_json(struct json *j, const struct run_record *record,
+void summary_put_json(struct json *j, const struct run_record *record,
                       const struct endings *endings, bool passed);
 
 /* Whether the run passes. With `strict`, it must also have tested everything. */

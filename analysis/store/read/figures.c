@@ -132,7 +132,7 @@ bool select_samples(struct database *d, const char *metric, struct stored_value 
     OF_UNKNOWN_LENGTH OPEN_FAILOVERS_WITHOUT_OUTAGE
 /* clang-format on */
 
-/* The kinds of faults with one of these effects, as a list for SQL. NULL: out of memory. */
+/* The kinds of faults with one of these effects, as a list for SQL. */
 static char *kinds_with(unsigned effects)
 {
     sqlite3_str *list = sqlite3_str_new(NULL);
@@ -161,12 +161,8 @@ struct selection select_losses(struct database *d, struct stored_loss *row, stru
         return selection_open(d, columns, ALL_RUNS, failure, WITH_RUNS(RECORDED_LOSSES));
     char *ending = kinds_with(FAULT_CRASHES | FAULT_SHUTS_DOWN);
     char *silencing = kinds_with(FAULT_CUTS | FAULT_HOLDS | FAULT_PAUSES);
-    struct selection losses = {.failure = failure};
-    if (ending == NULL || silencing == NULL)
-        (void) failure_set(failure, "out of memory");
-    else
-        losses = selection_open(d, columns, ALL_RUNS, failure, WITH_RUNS(ALL_LOSSES), ending,
-                                silencing);
+    const struct selection losses
+        = selection_open(d, columns, ALL_RUNS, failure, WITH_RUNS(ALL_LOSSES), ending, silencing);
     sqlite3_free(ending);
     sqlite3_free(silencing);
     return losses;

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/memory.h"
 #include "sim/metrics.h"
 
 #define KEPT_BYTES_MAX ((size_t) 64 << 20)
@@ -61,12 +62,10 @@ static bool read_values(struct database *d, struct kept_values *kept, struct fai
         = cursor_open(d, "SELECT run_id, name, value, at_least FROM metric", failure);
     const struct kept_run *run = NULL;
     uint32_t metric = metric_count();
-    bool has_memory = true;
-    while (rows != NULL && has_memory && cursor_next(rows)) {
+    while (rows != NULL && cursor_next(rows)) {
         const struct database_row *row = cursor_row(rows);
         const int64_t id = row_number(row, RUN);
         const char *name = row_text(row, NAME);
-        has_memory = name != NULL || row_is_null(row, NAME);
         if (run == NULL || run->id != id)
             run = bsearch(&id, kept->runs, kept->run_count, sizeof *run, by_id);
         metric = name != NULL ? metric_called(name, metric + 1) : metric_count();
@@ -76,7 +75,7 @@ static bool read_values(struct database *d, struct kept_values *kept, struct fai
         kept->values[at] = row_is_null(row, VALUE) ? (double) NAN : row_real(row, VALUE);
         kept->states[at] = row_number(row, AT_LEAST) != 0 ? KEPT_OPEN : KEPT_EXACT;
     }
-    return cursor_close(rows, failure) && (has_memory || failure_set(failure, "out of memory"));
+    return cursor_close(rows, failure);
 }
 
 bool kept_values_read(struct database *d, struct failure *failure)
@@ -89,9 +88,7 @@ bool kept_values_read(struct database *d, struct failure *failure)
     if ((uint64_t) count > KEPT_BYTES_MAX / per_run)
         return true;
     const size_t room = (size_t) count;
-    struct kept_values *kept = calloc(1, sizeof *kept + room * per_run);
-    if (kept == NULL)
-        return failure_set(failure, "out of memory");
+    struct kept_values *kept = memory_array(1, sizeof *kept + room * per_run);
     kept->values = (double *) (void *) (kept->runs + room);
     kept->states = (unsigned char *) (kept->values + room * metric_count());
     if (!read_runs(d, kept, room, failure) || !read_values(d, kept, failure)) {

@@ -20,10 +20,7 @@ struct selection selection_open(struct database *d, selected_columns columns, in
     sqlite3_str_vappendf(text, from, arguments);
     va_end(arguments);
     char *sql = sqlite3_str_finish(text);
-    if (sql == NULL)
-        failure_set(failure, "out of memory");
-    else
-        s.cursor = cursor_open(d, sql, failure);
+    s.cursor = cursor_open(d, sql, failure);
     sqlite3_free(sql);
     if (run != ALL_RUNS)
         selection_again(&s, run);
@@ -38,8 +35,7 @@ void selection_again(struct selection *s, int64_t run)
     cursor_bind_number(s->cursor, 1, run);
 }
 
-/* False: there is no memory for a text. */
-static bool take(const struct selected *column, const struct database_row *row, int i)
+static void take(const struct selected *column, const struct database_row *row, int i)
 {
     const bool null = row_is_null(row, i);
     switch (column->type) {
@@ -54,9 +50,8 @@ static bool take(const struct selected *column, const struct database_row *row, 
         break;
     case SELECTED_TEXT:
         *(const char **) column->into = null ? "" : row_text(row, i);
-        return *(const char **) column->into != NULL;
+        break;
     }
-    return true;
 }
 
 bool selection_next(struct selection *s)
@@ -67,10 +62,7 @@ bool selection_next(struct selection *s)
         return false;
     const struct database_row *row = cursor_row(s->cursor);
     for (int i = 0; i < SELECTED_MAX && s->columns[i].sql != NULL; i++)
-        if (!take(&s->columns[i], row, i)) {
-            (void) selection_close(s);
-            return failure_set(s->failure, "out of memory");
-        }
+        take(&s->columns[i], row, i);
     return true;
 }
 
