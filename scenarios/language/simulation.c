@@ -7,6 +7,7 @@
 
 #include "scenarios/language/expression/expression.h"
 #include "scenarios/language/language.h"
+#include "scenarios/language/text/arena_failure.h"
 #include "sim/world.h"
 
 #define FILE_SIZE_MAX ((size_t) 16 << 20) /* above the language's own limit, which it reports */
@@ -27,7 +28,7 @@ static void *resize(void *context, void *old, size_t old_size, size_t new_size)
     (void) context;
     (void) old_size;
     if (new_size > 0)
-        return realloc(old, new_size);
+        return arena_noted(realloc(old, new_size));
     free(old);
     return NULL;
 }
@@ -50,15 +51,17 @@ static bool fail_with(const struct simulation *s, struct diagnostics *wrong)
 static bool read_file(struct simulation *s)
 {
     FILE *file = fopen(s->path, "rb");
+    if (file == NULL && errno == ENOMEM)
+        arena_note_failure();
     if (file == NULL)
         return fail(s, strerror(errno));
     size_t capacity = 1 << 16, length = 0;
-    s->text = malloc(capacity);
+    s->text = arena_noted(malloc(capacity));
     while (s->text != NULL) {
         length += fread(s->text + length, 1, capacity - length, file);
         if (length < capacity || capacity >= FILE_SIZE_MAX)
             break;
-        char *grown = realloc(s->text, 2 * capacity);
+        char *grown = arena_noted(realloc(s->text, 2 * capacity));
         if (grown == NULL)
             free(s->text);
         s->text = grown;
@@ -86,13 +89,13 @@ struct simulation *simulation_open(const char *path, FILE *errors)
 {
     sim_assert(path != NULL);
     sim_assert(errors != NULL);
-    struct simulation *s = calloc(1, sizeof *s);
+    struct simulation *s = arena_noted(calloc(1, sizeof *s));
     if (s == NULL) {
         fprintf(errors, "%s: out of memory\n", path);
         return NULL;
     }
     s->errors = errors;
-    s->path = strdup(path);
+    s->path = arena_noted(strdup(path));
     if (s->path == NULL)
         fail(s, "out of memory");
     else if (read_file(s) && read_scenario(s))

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "scenarios/language/advice/look.h"
+#include "scenarios/language/text/arena_failure.h"
 #include "scenarios/language/text/wording.h"
 
 struct advice {
@@ -28,7 +29,8 @@ static struct advice *advice_at(struct look *l, const struct yaml *at)
             && strcmp(a->file, file) == 0)
             return a;
     }
-    struct advice *grown = realloc(l->list->items, (l->list->count + 1) * sizeof *grown);
+    struct advice *grown
+        = arena_noted(realloc(l->list->items, (l->list->count + 1) * sizeof *grown));
     if (grown == NULL)
         return NULL;
     l->list->items = grown;
@@ -36,10 +38,10 @@ static struct advice *advice_at(struct look *l, const struct yaml *at)
     size_t length;
     const char *line = yaml_line(at->source, at->begin, &length);
     *a = (struct advice){.kind = l->kind,
-                         .file = strdup(file),
+                         .file = arena_noted(strdup(file)),
                          .line = at->line,
                          .column = at->column,
-                         .line_text = strndup(line, length)};
+                         .line_text = arena_noted(strndup(line, length))};
     if (a->file == NULL || a->line_text == NULL) {
         free(a->file);
         free(a->line_text);
@@ -58,7 +60,7 @@ static void note(struct look *l, const struct yaml *at, bool idle, const char *f
         return;
     (void) vsnprintf(words, sizeof words, wording_text(own, &l->scenario->wording, format),
                      arguments);
-    a->words = strdup(words);
+    a->words = arena_noted(strdup(words));
     a->told = a->words != NULL;
     a->idle = idle;
     a->basis = l->basis;

@@ -8,6 +8,7 @@
 
 #include "scenarios/language/expression/metric_hint.h"
 #include "scenarios/language/expression/rates.h"
+#include "scenarios/language/text/arena_failure.h"
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/characters.h"
 #include "scenarios/language/text/decimal.h"
@@ -526,7 +527,7 @@ struct expression *expression_parse_at(const char *text, size_t length,
                                        struct expression_place place, bool is_objective,
                                        struct diagnostics *diagnostics)
 {
-    struct expression *expression = calloc(1, sizeof *expression);
+    struct expression *expression = arena_noted(calloc(1, sizeof *expression));
     if (expression == NULL) {
         diagnostics->out_of_memory = true;
         return NULL;

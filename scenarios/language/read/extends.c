@@ -6,6 +6,8 @@
 
 #include "scenarios/language/read/document.h"
 #include "scenarios/language/read/merge.h"
+#include "scenarios/language/text/arena_failure.h"
+#include "scenarios/language/text/text_stream.h"
 
 /* document_extended() removes the key, so this one stands where no base is read. */
 void read_extends(struct reader *r, const struct yaml *value, void *base)
@@ -180,7 +182,7 @@ static bool write_text(struct reader *r, struct document *d)
 {
     char *text = NULL;
     size_t length = 0;
-    FILE *out = open_memstream(&text, &length);
+    FILE *out = text_stream(&text, &length);
     for (uint32_t i = 0; out != NULL && i < d->root->count; i++)
         write_entry(out, &d->root->entries[i]);
     const bool is_written = out != NULL && ferror(out) == 0;
@@ -255,7 +257,7 @@ const struct document *document_extended(struct document *document, const struct
     const char *copy = replacement == NULL
                            ? NULL
                            : arena_text(&document->arena, replacement, strlen(replacement));
-    struct document *d = document->arena.failed ? NULL : calloc(1, sizeof *d);
+    struct document *d = document->arena.failed ? NULL : arena_noted(calloc(1, sizeof *d));
     if (d != NULL && extend(d, document, replacement, search, diagnostics)) {
         *made = (struct extension){copy, d, document->extensions};
         document->extensions = made;

@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "scenarios/language/text/text_stream.h"
+
 struct parameter {
     const char *key, *value;
     size_t value_length;
@@ -46,7 +48,7 @@ static const char *without_aliases(struct arena *arena, const struct yaml *value
 {
     char *text = NULL;
     size_t length = 0;
-    FILE *out = open_memstream(&text, &length);
+    FILE *out = text_stream(&text, &length);
     if (out != NULL)
         yaml_write(out, value);
     const bool is_written = out != NULL && ferror(out) == 0;

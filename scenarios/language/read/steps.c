@@ -7,6 +7,7 @@
 #include "scenarios/language/expression/expression.h"
 #include "scenarios/language/read/condition.h"
 #include "scenarios/language/text/ascii.h"
+#include "scenarios/language/text/text_stream.h"
 #include "scenarios/language/text/units.h"
 
 #define WITHIN_TIMEOUTS 100 /* step_keys says so, too */
@@ -385,7 +386,7 @@ static const char *text_of(struct reader *r, const struct yaml *entry)
 {
     char *text = NULL;
     size_t length = 0;
-    FILE *out = open_memstream(&text, &length);
+    FILE *out = text_stream(&text, &length);
     if (out != NULL)
         yaml_write(out, entry);
     if (out == NULL || fclose(out) != 0 || text == NULL) {

@@ -11,6 +11,7 @@
 
 #include "scenarios/language/read/inputs.h"
 #include "scenarios/language/samples/samples.h"
+#include "scenarios/language/text/arena_failure.h"
 #include "scenarios/language/text/limits.h"
 
 /* Opens a regular file inside the folder, without following links. Returns -1 and sets *why if this
@@ -45,6 +46,8 @@ static int open_inside(struct reader *r, const char *folder, const char *path, c
     const char *joined = arena_format(r->arena, "%s/%s", folder, path);
     char *real_folder = realpath(folder, NULL);
     char *real_path = joined != NULL && real_folder != NULL ? realpath(joined, NULL) : NULL;
+    if (real_path == NULL && errno == ENOMEM)
+        arena_note_failure();
     *why = strerror(errno);
     int file = -1;
     if (real_path != NULL) {

@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "scenarios/language/text/arena_failure.h"
+
 #define BLOCK_SIZE ((size_t) 8192)
 
 struct arena_block {
@@ -21,10 +23,15 @@ void arena_set_failure_handler(void (*handler)(void))
     failure_handler = handler;
 }
 
-static void *fail(struct arena *arena)
+void arena_note_failure(void)
 {
     if (failure_handler != NULL)
         failure_handler();
+}
+
+static void *fail(struct arena *arena)
+{
+    arena_note_failure();
     arena->failed = true;
     return NULL;
 }

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "scenarios/language/text/arena_failure.h"
 #include "scenarios/language/text/characters.h"
 
 #define NAME_LENGTH_MAX 64
@@ -15,7 +16,7 @@ static char no_file[] = "?", no_message[] = "out of memory";
 
 static char *copy_text(struct diagnostics *d, const char *text, size_t length)
 {
-    char *copy = malloc(length + 1);
+    char *copy = arena_noted(malloc(length + 1));
     if (copy == NULL) {
         d->out_of_memory = true;
         return NULL;
@@ -32,7 +33,7 @@ static char *format_message(struct diagnostics *d, const char *format, va_list a
     va_list again;
     va_copy(again, arguments);
     int length = vsnprintf(NULL, 0, format, arguments);
-    char *message = length < 0 ? NULL : malloc((size_t) length + 1);
+    char *message = length < 0 ? NULL : arena_noted(malloc((size_t) length + 1));
     if (message == NULL)
         d->out_of_memory = true;
     else

@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "scenarios/language/text/arena_failure.h"
+
 struct written {
     char **text;
     size_t *size;
@@ -41,7 +43,7 @@ static bool take(struct written *w, const char *bytes, size_t size)
     }
     if (!w->torn && w->capacity - w->used <= size) {
         size_t capacity = w->capacity * 2 + size;
-        char *grown = realloc(w->bytes, capacity);
+        char *grown = arena_noted(realloc(w->bytes, capacity));
         w->torn = grown == NULL;
         if (grown != NULL) {
             w->bytes = grown;
@@ -116,9 +118,9 @@ static FILE *open_stream(struct written *w)
 
 static FILE *create(struct written start)
 {
-    struct written *w = malloc(sizeof *w);
-    start.bytes = malloc(start.capacity);
-    FILE *out = w == NULL || start.bytes == NULL ? NULL : open_stream(w);
+    struct written *w = arena_noted(malloc(sizeof *w));
+    start.bytes = arena_noted(malloc(start.capacity));
+    FILE *out = w == NULL || start.bytes == NULL ? NULL : arena_noted(open_stream(w));
     if (out == NULL) {
         free(start.bytes);
         free(w);

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "scenarios/language/text/arena_failure.h"
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/characters.h"
 #include "scenarios/language/text/token_text.h"
@@ -270,7 +271,7 @@ static void refuse_duplicates(struct builder *b, const struct yaml *map)
 {
     if (map->count < 2)
         return;
-    const struct yaml **keys = malloc(map->count * sizeof *keys);
+    const struct yaml **keys = arena_noted(malloc(map->count * sizeof *keys));
     if (keys == NULL) {
         b->diagnostics->out_of_memory = true;
         b->failed = true;
@@ -476,6 +477,8 @@ static void report_errors(struct builder *b, struct fy_diag *diag)
 {
     void *state = NULL;
     const struct fy_diag_error *error = fy_diag_errors_iterate(diag, &state);
+    if (errno == ENOMEM)
+        arena_note_failure();
     if (error == NULL && errno == ENOMEM) {
         b->diagnostics->out_of_memory = true;
         return;
@@ -526,7 +529,7 @@ const struct yaml *yaml_read(struct arena *arena, const struct source *source, s
     fy_diag_cfg_default(&diag_config);
     diag_config.fp = NULL;
     diag_config.output_fn = ignore_output;
-    struct fy_diag *diag = fy_diag_create(&diag_config);
+    struct fy_diag *diag = arena_noted(fy_diag_create(&diag_config));
     if (diag == NULL) {
         diagnostics->out_of_memory = true;
         return NULL;
@@ -537,6 +540,7 @@ const struct yaml *yaml_read(struct arena *arena, const struct source *source, s
     struct fy_parser *parser = fy_parser_create(&config);
     if (parser == NULL
         || fy_parser_set_string(parser, source->text + offset, source->length - offset) != 0) {
+        arena_note_failure();
         diagnostics->out_of_memory = true;
         b.failed = true;
     } else {

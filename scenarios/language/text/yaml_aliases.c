@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "scenarios/language/text/arena_failure.h"
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/yaml_errors.h"
 
@@ -123,7 +124,7 @@ bool yaml_merge(struct arena *arena, struct yaml *map, struct diagnostics *diagn
         room += source->count;
     }
     struct yaml_entry *entries = arena_array(arena, room, sizeof *entries);
-    struct candidate *all = entries != NULL ? calloc(room, sizeof *all) : NULL;
+    struct candidate *all = entries != NULL ? arena_noted(calloc(room, sizeof *all)) : NULL;
     if (all == NULL) {
         arena->failed = true;
         return false;
