@@ -1,5 +1,6 @@
 #include "analysis/base/array.h"
 
+#include <stdbool.h>
 #include <string.h>
 
 #include "analysis/base/memory.h"
@@ -12,12 +13,12 @@ static bool is_full(size_t count)
     return count >= FIRST_ROOM && (count & (count - 1)) == 0;
 }
 
-bool array_make_room(struct arena *arena, void *items, size_t count, size_t size)
+void array_make_room(struct arena *arena, void *items, size_t count, size_t size)
 {
     void *old, *grown;
     memcpy(&old, items, sizeof old);
     if (old != NULL && !is_full(count))
-        return true;
+        return;
     const size_t room = count == 0 ? FIRST_ROOM : 2 * count;
     if (arena != NULL)
         grown = arena_array(arena, room, size);
@@ -26,5 +27,4 @@ bool array_make_room(struct arena *arena, void *items, size_t count, size_t size
     if (arena != NULL && old != NULL)
         memcpy(grown, old, count * size);
     memcpy(items, &grown, sizeof grown);
-    return true;
 }

@@ -14,15 +14,9 @@ FILE *builder_open(struct builder *b, struct arena *arena)
 
 const char *builder_close(struct builder *b)
 {
-    if (fclose(b->out) != 0)
-        memory_is_out();
-    const char *text = arena_text(b->arena, b->bytes, b->size);
+    (void) fclose(b->out);
+    const char *text = arena_text(b->arena, memory_needed(b->bytes), b->size);
     free(b->bytes);
     *b = (struct builder){.size = b->size};
     return text;
-}
-
-bool arena_check(const struct arena *arena, struct failure *failure)
-{
-    return !arena->failed || failure_set(failure, "out of memory");
 }

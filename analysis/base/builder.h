@@ -25,7 +25,4 @@ struct builder {
 FILE *builder_open(struct builder *b, struct arena *arena);
 const char *builder_close(struct builder *b);
 
-/* Whether the arena got all the memory that it asked for. False: *failure says so. */
-bool arena_check(const struct arena *arena, struct failure *failure);
-
 #endif

@@ -4,13 +4,13 @@
 
 #include <limits.h>
 #include <pthread.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/builder.h"
 
 /* A file that does not exist yet has the numbers of its folder, and its name there. */
 struct identity {
@@ -126,9 +126,9 @@ static bool add(enum claim_use use, const char *path, const char *option, struct
     good = good && spares_configuration(&c, failure);
     if (!repeated && (use != CLAIM_READ || c.identity.known)) {
         c.path = arena_format(&arena, "%s", path);
-        (void) ARRAY_APPEND(&arena, claims, claim_count, c);
+        ARRAY_APPEND(&arena, claims, claim_count, c);
     }
-    return arena_check(&arena, failure) && good;
+    return good;
 }
 
 bool claims_add(enum claim_use use, const char *path, const char *option, struct failure *failure)

@@ -22,7 +22,7 @@ typedef bool claims_guard(const char *path, struct failure *failure);
 void claims_guard_outputs(claims_guard *guard);
 
 /* `option` names the file in messages, and must stay valid; it can be NULL. False after *failure:
- * the file clashes with an earlier claim, an output is a configuration, or memory is out. */
+ * the file clashes with an earlier claim, or an output is a configuration. */
 bool claims_add(enum claim_use use, const char *path, const char *option, struct failure *failure);
 
 /* Whether the command may replace this file now. output.h asks this for every file, also for one

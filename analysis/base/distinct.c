@@ -1,8 +1,9 @@
 #include "analysis/base/distinct.h"
 
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include "analysis/base/memory.h"
 
 /* Eight bytes at a time, because scenarios can be long. */
 static uint64_t hash_of(const char *bytes, size_t length)
@@ -33,18 +34,14 @@ static uint32_t *place_of(const struct distinct *d, uint64_t hash, const void *b
 }
 
 /* At most half of the places are taken. */
-static bool make_room(struct distinct *d)
+static void make_room(struct distinct *d)
 {
     if (d->count < d->room)
-        return true;
+        return;
     uint32_t room = d->room == 0 ? 8 : 2 * d->room;
-    struct distinct_text *texts = realloc(d->texts, room * sizeof *texts);
-    if (texts == NULL)
-        return false;
+    struct distinct_text *texts = memory_resize(d->texts, room, sizeof *texts);
     d->texts = texts;
-    uint32_t *places = calloc(2 * (size_t) room, sizeof *places);
-    if (places == NULL)
-        return false;
+    uint32_t *places = memory_array(2 * (size_t) room, sizeof *places);
     free(d->places);
     d->places = places;
     d->place_count = 2 * room;
@@ -55,20 +52,16 @@ static bool make_room(struct distinct *d)
             at = (at + 1) & (d->place_count - 1);
         places[at] = i + 1;
     }
-    return true;
 }
 
 struct distinct_text *distinct_entry(struct distinct *d, const void *bytes, size_t length)
 {
-    if (!make_room(d))
-        return NULL;
+    make_room(d);
     uint64_t hash = hash_of(bytes, length);
     uint32_t *place = place_of(d, hash, bytes, length);
     if (*place != 0)
         return &d->texts[*place - 1];
-    char *text = malloc(length + 1);
-    if (text == NULL)
-        return NULL;
+    char *text = memory_resize(NULL, length + 1, 1);
     memcpy(text, bytes, length);
     text[length] = '\0';
     d->texts[d->count]

@@ -22,8 +22,7 @@ struct distinct {
     uint32_t place_count;
 };
 
-/* The entry of these bytes, which need not be text. It is valid until the next call. NULL when
- * memory is out. */
+/* The entry of these bytes, which need not be text. It is valid until the next call. */
 struct distinct_text *distinct_entry(struct distinct *d, const void *bytes, size_t length);
 void distinct_free(struct distinct *d);
 

@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "analysis/base/memory.h"
+
 static void keep(struct failure *f, bool user, const char *format, va_list arguments)
 {
     if (f->set)
@@ -13,8 +15,9 @@ static void keep(struct failure *f, bool user, const char *format, va_list argum
     va_list again;
     va_copy(again, arguments);
     int length = vsnprintf(NULL, 0, format, arguments);
-    if (length >= 0 && (f->text = malloc((size_t) length + 1)) != NULL)
-        (void) vsnprintf(f->text, (size_t) length + 1, format, again);
+    const size_t size = length < 0 ? 1 : (size_t) length + 1;
+    f->text = memory_array(size, 1);
+    (void) vsnprintf(f->text, size, format, again);
     va_end(again);
 }
 

@@ -8,7 +8,7 @@
 /* All zero means no failure. `user`: the user made a mistake (exit status 2). Else the machine
  * failed (exit status 3). */
 struct failure {
-    char *text; /* owned; can be NULL after a failure, so use failure_text() */
+    char *text; /* owned */
     bool set, user;
     bool is_over_budget; /* nothing is wrong, but the work has reached its limit */
 };

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/builder.h"
 #include "analysis/base/json.h"
 #include "analysis/base/markdown.h"
 #include "analysis/base/text.h"
@@ -34,7 +33,8 @@ static const char *text_at(const struct grid *g, size_t row, unsigned column)
 
 void grid_add_cell(struct grid *g, const struct grid_cell *cell)
 {
-    if (ARRAY_APPEND(g->arena, g->cells, g->cell_count, *cell) && cell->text == NULL)
+    ARRAY_APPEND(g->arena, g->cells, g->cell_count, *cell);
+    if (cell->text == NULL)
         g->cells[g->cell_count - 1].text = "";
 }
 
@@ -50,7 +50,7 @@ void grid_add_row(struct grid *g, const char *const *texts)
 {
     for (; *texts != NULL; texts++)
         grid_add(g, "%s", *texts);
-    while (!g->arena->failed && g->cell_count % column_count(g) != 0)
+    while (g->cell_count % column_count(g) != 0)
         grid_add(g, "%s", "");
 }
 
@@ -100,8 +100,6 @@ void grid_write_text(FILE *out, const struct grid *g, int width)
 {
     const unsigned count = column_count(g);
     struct layout l = {0};
-    if (g->arena->failed)
-        return;
     for (unsigned c = 0; c < count; c++) {
         l.widths[c] = measure(g, c);
         l.names_above = l.names_above || (c > 0 && l.widths[0] + l.widths[c] > width);
@@ -125,7 +123,7 @@ void grid_write_text(FILE *out, const struct grid *g, int width)
 void grid_write_markdown(FILE *out, const struct grid *g)
 {
     sim_assert(g->heading_count == 1);
-    for (size_t row = 0; !g->arena->failed && row < row_count(g); row++) {
+    for (size_t row = 0; row < row_count(g); row++) {
         for (unsigned c = 0; c < column_count(g); c++)
             markdown_cell(out, text_at(g, row, c));
         for (unsigned c = 0; row == 0 && c < column_count(g); c++)
@@ -181,8 +179,6 @@ static void write_html_rows(FILE *out, const struct grid *g, size_t first, size_
 
 void grid_write_html(FILE *out, const struct grid *g, const char *label, const char *kind)
 {
-    if (g->arena->failed)
-        return;
     fputs("<div class=\"wide\" tabindex=\"0\" role=\"region\" aria-label=\"", out);
     xml_escape(out, label);
     fprintf(out, "\">\n<table class=\"%s\">\n<thead>", kind);

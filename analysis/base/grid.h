@@ -5,8 +5,7 @@
  *     GRID_ROW(&g, "variant", "outage");
  *     GRID_ROW(&g, name, phrase_time(outage).text);
  *     grid_write_text(text_out(), &g, text_columns());
- *
- * If memory runs out, the arena's `failed` is set, and the table writes nothing. */
+ */
 #ifndef CONCLAVE_BASE_GRID_H
 #define CONCLAVE_BASE_GRID_H
 

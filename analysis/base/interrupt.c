@@ -17,13 +17,18 @@ static atomic_int deferrals;
 static atomic_int came; /* number of the first signal; 0: none */
 static atomic_uint came_at_ms;
 
-static void end_by(int signal_number)
+void interrupt_remove_now(void)
 {
     for (unsigned i = 0; i < FILES_MAX; i++) {
         const char *path = unfinished[i];
         if (path != NULL)
             (void) unlink(path);
     }
+}
+
+static void end_by(int signal_number)
+{
+    interrupt_remove_now();
     (void) signal(signal_number, SIG_DFL);
     (void) raise(signal_number); /* in a handler, the signal arrives when that returns */
 }

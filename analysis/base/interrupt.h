@@ -23,5 +23,7 @@ void interrupt_allow(void);
 
 void interrupt_remove(const char *path);
 void interrupt_keep(const char *path);
+/* Removes these files without a signal. */
+void interrupt_remove_now(void);
 
 #endif

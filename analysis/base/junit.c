@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/builder.h"
 #include "analysis/base/json.h"
 
 /* Jenkins takes everything before the last dot of a class name for a package, and GitHub's
@@ -30,7 +29,7 @@ static void judge(struct junit_case *c, bool strict)
 void junit_add(struct junit *tests, struct junit_case c)
 {
     judge(&c, tests->strict);
-    (void) ARRAY_APPEND(tests->arena, tests->cases, tests->count, c);
+    ARRAY_APPEND(tests->arena, tests->cases, tests->count, c);
 }
 
 void junit_make_strict(struct junit *tests)

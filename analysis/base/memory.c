@@ -1,10 +1,10 @@
 #include "analysis/base/memory.h"
 
 #include <errno.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/leftovers.h"
 #include "scenarios/language/text/arena.h"
 
 void memory_watch(void)
@@ -14,8 +14,7 @@ void memory_watch(void)
 
 void memory_is_out(void)
 {
-    fputs("conclave: out of memory\n", stderr);
-    _Exit(3);
+    leftovers_exit("conclave: out of memory\n");
 }
 
 void *memory_needed(void *result)

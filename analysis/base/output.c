@@ -12,7 +12,8 @@
 #include <unistd.h>
 
 #include "analysis/base/claims.h"
-#include "analysis/base/interrupt.h"
+#include "analysis/base/leftovers.h"
+#include "analysis/base/memory.h"
 
 /* ---- Pipes whose reader has left ------------------------------------------------------------- */
 
@@ -121,7 +122,7 @@ static int create_temporary(const char *path, mode_t mode, char *name, size_t si
     (void) snprintf(name, size, "%s.part", path);
     for (unsigned n = 1;; n++) {
         if (!claims_include(name)) {
-            const int file = open(name, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
+            const int file = leftovers_create_file(name, mode);
             if (file >= 0 || errno != EEXIST)
                 return file;
         }
@@ -137,20 +138,14 @@ static int open_temporary(struct output *o)
     const size_t size = strlen(o->path) + sizeof ".4294967295.part";
     if (*o->path == '\0')
         return ENOENT;
-    o->temporary = malloc(size);
-    if (o->temporary == NULL)
-        return ENOMEM;
-    interrupt_defer(); /* a signal must remove our file, but not that of another process */
+    o->temporary = memory_array(size, 1);
     const int file = create_temporary(o->path, exists ? 0600 : 0666, o->temporary, size);
     if (file >= 0 && exists)
         copy_rights(file, &old);
     o->file = stream_of(file);
     const int error = errno;
-    if (o->file != NULL)
-        interrupt_remove(o->temporary);
-    else if (file >= 0)
+    if (o->file == NULL && file >= 0)
         (void) unlink(o->temporary);
-    interrupt_allow();
     return error;
 }
 
@@ -165,7 +160,7 @@ static int open_in_place(struct output *o)
 static void forget(struct output *o)
 {
     if (o->temporary != NULL)
-        interrupt_keep(o->temporary);
+        leftovers_forget_file(o->temporary);
     free(o->path);
     free(o->temporary);
     *o = (struct output){0};
@@ -176,13 +171,12 @@ static bool open_file(struct output *o, const char *path, struct failure *failur
     const bool in_place = !o->is_new && is_written_in_place(path);
     char real[PATH_MAX];
     const bool replaces = !o->is_new && !in_place && realpath(path, real) != NULL;
-    o->path = strdup(replaces ? real : path);
-    const int error = o->path == NULL ? ENOMEM : in_place ? open_in_place(o) : open_temporary(o);
+    o->path = memory_text(replaces ? real : path);
+    const int error = in_place ? open_in_place(o) : open_temporary(o);
     if (o->file != NULL)
         return true;
     forget(o);
-    return error == ENOMEM ? failure_set(failure, "out of memory")
-                           : failure_set(failure, "%s: %s", path, strerror(error));
+    return failure_set(failure, "%s: %s", path, strerror(memory_check_error(error)));
 }
 
 bool output_open(struct output *o, const char *path, struct failure *failure)

@@ -19,9 +19,8 @@ void text_fit(FILE *out, const char *text, int columns);
 /* ---- The terminal ---------------------------------------------------------------------------- */
 
 /* main() calls these two. The width is that of the variable COLUMNS, or else that of the terminal.
- * A pipe or a file has no width: its lines stay whole, so that grep finds them.
- * False: memory is out. */
-bool text_begin(void);
+ * A pipe or a file has no width: its lines stay whole, so that grep finds them. */
+void text_begin(void);
 void text_end(void);
 
 /* Lets the codes of colours pass to standard output, if that is a terminal that shows colours, and

@@ -5,6 +5,7 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
+#include "analysis/base/memory.h"
 #include "analysis/base/text.h"
 #include "scenarios/language/text/characters.h"
 #include "scenarios/language/text/text_stream.h"
@@ -69,11 +70,10 @@ static void fit_line(void *terminal, const char *line)
     text_fit(t->plain, clean, t->columns);
 }
 
-static bool begin(struct terminal *t, FILE *file)
+static void begin(struct terminal *t, FILE *file)
 {
     *t = (struct terminal){.plain = file, .columns = columns_of(file)};
-    t->fitted = text_stream_of_lines(fit_line, t);
-    return t->fitted != NULL;
+    t->fitted = memory_needed(text_stream_of_lines(fit_line, t));
 }
 
 static void end(struct terminal *t)
@@ -83,9 +83,10 @@ static void end(struct terminal *t)
     t->fitted = NULL;
 }
 
-bool text_begin(void)
+void text_begin(void)
 {
-    return begin(&output, stdout) && begin(&errors, stderr);
+    begin(&output, stdout);
+    begin(&errors, stderr);
 }
 
 bool text_is_terminal(FILE *file)

@@ -104,9 +104,8 @@ extern const struct command *commands[]; /* analysis/cli/registry.c; NULL at the
 /* For each of `commands`, the heading of its group in the help. */
 extern const char *const command_groups[];
 
-/* NULL after an error message, or if there is nothing left to do. The program must then end with
- * *status. */
-struct cli *cli_parse(int count, char **arguments, enum exit_status *status);
+/* NULL after a message about a wrong command line. */
+struct cli *cli_parse(int count, char **arguments);
 void cli_free(struct cli *cli);
 
 /* What the user gave for an option. All zero if the user or the command lacks the option. */
@@ -128,6 +127,6 @@ const struct command *command_find(const char *name);
 /* The same, if it is built in. Prints the nearest name or the CMake option before it returns
  * NULL. */
 const struct command *command_named(const char *name);
-enum exit_status command_print_help(const struct command *command);
+void command_print_help(const struct command *command);
 
 #endif

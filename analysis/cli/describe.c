@@ -77,9 +77,10 @@ static enum exit_status run(struct cli *cli)
         return cli_fail(EXIT_USAGE, "the topic `%s` is " WITHOUT_OPERATE, name);
     if (command == NULL)
         return describe_other(name, json);
-    if (!json)
-        return command_print_help(command);
-    describe_json_command(command);
+    if (json)
+        describe_json_command(command);
+    else
+        command_print_help(command);
     return EXIT_WELL;
 }
 

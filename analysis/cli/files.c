@@ -1,13 +1,14 @@
 /* Claims the files of a command line, and checks its outputs, by what the command and its options
  * declare. */
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/base/claims.h"
+#include "analysis/base/memory.h"
 #include "analysis/base/output.h"
 #include "analysis/cli/command.h"
 #include "analysis/cli/hooks.h"
@@ -75,7 +76,6 @@ static const char *claim_for_scenario(const char *path, struct arena *arena)
     struct failure failure = {0};
     if (claims_add(CLAIM_READ, path, NULL, &failure))
         return NULL;
-    arena->failed = arena->failed || !failure.user;
     const char *refusal = arena_format(arena, "%s", failure_text(&failure));
     failure_clear(&failure);
     return refusal;
@@ -115,7 +115,6 @@ enum exit_status cli_claim_files(const struct cli *cli)
 {
     struct claiming c = {0};
     const bool good = visit_files(cli, claim, &c) && visit_files(cli, check_output, &c);
-    (void) arena_check(&c.arena, &c.failure);
     arena_free(&c.arena);
     inputs_watch(claim_for_scenario);
     return c.failure.set ? cli_fail_with(&c.failure) : good ? EXIT_WELL : EXIT_MACHINE;
@@ -137,8 +136,10 @@ static bool is_own_file(const char *path)
 {
     char start[16384];
     FILE *file = fopen(path, "rb");
-    if (file == NULL)
+    if (file == NULL) {
+        (void) memory_check_error(errno);
         return false;
+    }
     start[fread(start, 1, sizeof start - 1, file)] = '\0';
     (void) fclose(file);
     return own_file_kind(start) != NULL;

@@ -9,7 +9,7 @@
 #include "analysis/cli/manual.h"
 #include "analysis/runner/load.h"
 
-static enum exit_status print_options(const struct command *c)
+static void print_options(const struct command *c)
 {
     struct arena arena = {0};
     struct grid g = {.arena = &arena, .alignment = "ll"};
@@ -20,12 +20,10 @@ static enum exit_status print_options(const struct command *c)
         grid_add(&g, "%s", option_about(o));
     }
     grid_write_text(text_out(), &g, INT_MAX);
-    const bool failed = arena.failed;
     arena_free(&arena);
-    return failed ? cli_fail(EXIT_MACHINE, "out of memory") : EXIT_WELL;
 }
 
-enum exit_status command_print_help(const struct command *c)
+void command_print_help(const struct command *c)
 {
     text_printf("conclave %s%s%s\n\n%s.\n", c->name, *c->arguments == '\0' ? "" : " ", c->arguments,
                 c->about);
@@ -34,14 +32,13 @@ enum exit_status command_print_help(const struct command *c)
         text_print(c->details, 0, 94);
     }
     text_line("\nOptions:");
-    const enum exit_status status = print_options(c);
+    print_options(c);
     if (c->example != NULL)
         text_printf("\nExample:\n  %s\n", c->example);
     if (strncmp(c->arguments, "SCENARIO", 8) == 0) {
         text_line("");
         text_print(SCENARIO_PLACES, 0, 94);
     }
-    return status;
 }
 
 const struct exit_text exit_texts[] = {
@@ -105,7 +102,7 @@ static enum exit_status run(struct cli *cli)
     else if (command == NULL)
         print_overview();
     else
-        return command_print_help(command);
+        command_print_help(command);
     return EXIT_WELL;
 }
 

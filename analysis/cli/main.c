@@ -121,22 +121,24 @@ int main(int count, char **arguments)
     memory_watch();
     output_allow_closed_pipes();
     program_called(arguments[0]);
-    if (!text_begin())
-        return (int) cli_fail(EXIT_MACHINE, "out of memory");
+    text_begin();
     parts_register();
     if (count >= 2)
         arguments[1] = spelled_out(arguments[1]);
-    enum exit_status status;
-    struct cli *cli = cli_parse(count, arguments, &status);
+    struct cli *cli = cli_parse(count, arguments);
     if (cli == NULL) {
         text_end();
-        return (int) status;
+        return EXIT_USAGE;
     }
     if (cli->command->has_verdicts)
         text_begin_colours();
     for (int i = 0; i < count; i++)
         text_distrust(arguments[i]);
-    status = cli_given(cli, &option_help) ? command_print_help(cli->command) : run(cli);
+    enum exit_status status = EXIT_WELL;
+    if (cli_given(cli, &option_help))
+        command_print_help(cli->command);
+    else
+        status = run(cli);
     if (program_hooks != NULL)
         status = program_hooks->end(status);
     claims_end();

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/base/memory.h"
 #include "analysis/base/phrase.h"
 #include "analysis/cli/command.h"
 #include "analysis/statistics/decision.h"
@@ -141,7 +142,7 @@ static bool fail_option(struct cli *cli, const char *text, size_t length)
     const char **names = NULL;
     size_t count = 0;
     for (const struct command_option *o = command->options; o->is != NULL; o++)
-        (void) ARRAY_APPEND(&cli->arena, names, count, o->is->spelling);
+        ARRAY_APPEND(&cli->arena, names, count, o->is->spelling);
     const char *near = nearest_name(text, length, names, count);
     cli_fail(EXIT_USAGE, "unknown option `%.*s` of `conclave %s`%s `conclave help %s`",
              (int) length, text, command->name, phrase_see(near).text, command->name);
@@ -190,17 +191,17 @@ static bool size_of(const char *text, struct option_value *value)
     return value->number > 0;
 }
 
-static bool append(struct arena *arena, struct option_value *value, const char *text)
+static void append(struct arena *arena, struct option_value *value, const char *text)
 {
     unsigned with_end = value->count == 0 ? 0 : value->count + 1;
-    if (with_end == 0 && !ARRAY_APPEND(arena, value->texts, with_end, NULL))
-        return false;
+    if (with_end == 0)
+        ARRAY_APPEND(arena, value->texts, with_end, NULL);
     value->texts[value->count++] = text;
-    return ARRAY_APPEND(arena, value->texts, with_end, NULL);
+    ARRAY_APPEND(arena, value->texts, with_end, NULL);
 }
 
 /* `a,b` stands for the option given twice. */
-static bool append_each(struct arena *arena, struct option_value *value, const char *text)
+static void append_each(struct arena *arena, struct option_value *value, const char *text)
 {
     for (;; text++) {
         text += strspn(text, ", ");
@@ -209,11 +210,10 @@ static bool append_each(struct arena *arena, struct option_value *value, const c
         while (kept > 0 && text[kept - 1] == ' ')
             kept--;
         value->text = arena_text(arena, text, kept);
-        if (value->text == NULL || !append(arena, value, value->text))
-            return false;
+        append(arena, value, value->text);
         text += length;
         if (text[strspn(text, ", ")] == '\0')
-            return true;
+            return;
     }
 }
 
@@ -245,8 +245,11 @@ static bool read_value(struct cli *cli, const struct cli_option *option, const c
         good = size_of(text, value);
         break;
     case VALUE_LIST:
-        return option == &option_metric ? append_each(&cli->arena, value, text)
-                                        : append(&cli->arena, value, text);
+        if (option == &option_metric)
+            append_each(&cli->arena, value, text);
+        else
+            append(&cli->arena, value, text);
+        break;
     case VALUE_FLAG:
     case VALUE_TEXT:
         break;
@@ -339,7 +342,7 @@ const struct command *command_named(const char *name)
     const char **names = NULL;
     size_t known = 0;
     for (const struct command *const *c = commands; *c != NULL; c++)
-        (void) ARRAY_APPEND(&arena, names, known, (*c)->name);
+        ARRAY_APPEND(&arena, names, known, (*c)->name);
     const char *near = nearest_name(name, strlen(name), names, known);
     arena_free(&arena);
     cli_fail(EXIT_USAGE, "unknown command `%s`%s `conclave help`", name, phrase_see(near).text);
@@ -383,7 +386,7 @@ static bool take_words(struct cli *cli, int count, char **arguments)
         option_count++;
     cli->values = arena_array(&cli->arena, option_count, sizeof *cli->values);
     cli->arguments = arena_array(&cli->arena, (size_t) count + 1, sizeof *cli->arguments);
-    bool good = !cli->arena.failed, options_end = false;
+    bool good = true, options_end = false;
     for (int next = 2; good && next < count;) {
         const char *text = arguments[next];
         if (options_end || text[0] != '-' || text[1] == '\0') {
@@ -398,18 +401,14 @@ static bool take_words(struct cli *cli, int count, char **arguments)
     return good && take_run(cli) && take_runs(cli) && enough_arguments(cli);
 }
 
-struct cli *cli_parse(int count, char **arguments, enum exit_status *status)
+struct cli *cli_parse(int count, char **arguments)
 {
-    *status = EXIT_USAGE;
     const struct command *command = command_named(count < 2 ? "help" : arguments[1]);
     if (command == NULL)
         return NULL;
-    struct cli *cli = calloc(1, sizeof *cli);
-    if (cli != NULL)
-        cli->command = command;
-    if (cli == NULL || !take_words(cli, count, arguments)) {
-        if (cli == NULL || cli->arena.failed)
-            *status = cli_fail(EXIT_MACHINE, "out of memory");
+    struct cli *cli = memory_array(1, sizeof *cli);
+    cli->command = command;
+    if (!take_words(cli, count, arguments)) {
         cli_free(cli);
         return NULL;
     }

@@ -4,7 +4,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "analysis/base/builder.h"
 #include "analysis/base/output.h"
 #include "analysis/playground/web_page.h"
 #include "analysis/runner/load.h"
@@ -29,12 +28,11 @@ static char *describe(struct arena *arena, const struct playground_request *requ
 {
     unsigned count = document_variant_count(loaded->document);
     struct scenario **variants = arena_array(arena, count, sizeof *variants);
-    for (unsigned i = 0; variants != NULL && i < count; i++)
+    for (unsigned i = 0; i < count; i++)
         variants[i]
             = load_if_right(&request->load, loaded, document_variant_name(loaded->document, i));
-    char *data = web_page_data(scenario, name, request->load.seed, variants,
-                               variants == NULL ? 0 : count, failure);
-    for (unsigned i = 0; variants != NULL && i < count; i++)
+    char *data = web_page_data(scenario, name, request->load.seed, variants, count, failure);
+    for (unsigned i = 0; i < count; i++)
         scenario_free(variants[i]);
     return data;
 }
@@ -59,7 +57,7 @@ static enum exit_status write_page(const struct playground_request *request,
     const char *file = named_after(&arena, argument, ".html");
     const char *name = loaded->path != NULL ? argument : named_after(&arena, argument, ".yaml");
     char *data = describe(&arena, request, loaded, scenario, name, &failure);
-    bool good = data != NULL && arena_check(&arena, &failure)
+    bool good = data != NULL
                 && write_to(given != NULL ? given
                             : chooses     ? file
                                           : "-",

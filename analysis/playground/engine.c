@@ -4,6 +4,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/json.h"
+#include "analysis/base/memory.h"
 #include "analysis/explain/election/diff.h"
 #include "analysis/explain/election/explain.h"
 #include "analysis/explain/rounds/refusals.h"
@@ -32,13 +33,11 @@ struct playground {
 
 static bool simulate(struct playground *p, uint64_t seed)
 {
-    if (!scene_init(&p->scene, scenario_node_total(p->scenario)))
-        return false;
+    scene_init(&p->scene, scenario_node_total(p->scenario));
     p->endings.scenario = p->scenario;
     const struct observer observers[] = {endings_observer(&p->endings), scene_observer(&p->scene)};
     struct worker *worker = worker_create(p->scenario, MEMORY_MAX, observers, 2);
-    bool ran = worker != NULL && worker_run(worker, seed, p->events_max, &p->record)
-               && !p->scene.out_of_memory;
+    bool ran = worker != NULL && worker_run(worker, seed, p->events_max, &p->record);
     worker_free(worker);
     struct failure failure = {0};
     ran = ran && run_find_prognosis(&p->record, &failure);
@@ -48,18 +47,13 @@ static bool simulate(struct playground *p, uint64_t seed)
 
 struct playground *playground_open(const struct playground_ask *ask)
 {
-    struct playground *p = calloc(1, sizeof *p);
-    if (p == NULL)
-        return NULL;
+    struct playground *p = memory_array(1, sizeof *p);
     p->events_max = ask->events_max;
     p->document = document_open(&ask->source, &p->wrong);
     if (p->document != NULL)
         p->scenario = document_scenario(p->document, ask->variant, ask->override,
                                         ask->override_count, ask->seed, &p->wrong);
-    bool good = !p->wrong.out_of_memory;
-    if (p->scenario != NULL)
-        good = simulate(p, ask->seed != NULL ? *ask->seed : p->scenario->seed);
-    if (good)
+    if (p->scenario == NULL || simulate(p, ask->seed != NULL ? *ask->seed : p->scenario->seed))
         return p;
     playground_close(p);
     return NULL;
@@ -157,12 +151,11 @@ static void tell_texts(struct arena *arena, const struct playground *p, struct j
     advice_print(&list, builder_open(&b, arena));
     advice_clear(&list);
     json_text(j, "warnings", builder_close(&b));
-    if (!summary_print(&p->record, &p->endings, false, builder_open(&b, arena)))
-        arena->failed = true;
+    summary_print(&p->record, &p->endings, false, builder_open(&b, arena));
     json_text(j, "summary", builder_close(&b));
 }
 
-bool playground_tell(const struct playground *p, FILE *out)
+void playground_tell(const struct playground *p, FILE *out)
 {
     struct json j = {.out = out};
     struct arena arena = {0};
@@ -193,18 +186,14 @@ bool playground_tell(const struct playground *p, FILE *out)
         summary_print_json(&p->record, &p->endings, out);
     }
     json_end(&j, '}');
-    const bool good = !arena.failed;
     arena_free(&arena);
-    return good && ferror(out) == 0;
 }
 
-bool playground_compare(const struct playground *here, const struct playground *there, FILE *out)
+void playground_compare(const struct playground *here, const struct playground *there, FILE *out)
 {
     const struct run_result *a = &here->record.result, *b = &there->record.result;
     struct election_pair *pairs
-        = calloc((size_t) a->election_count + b->election_count + 1, sizeof *pairs);
-    if (pairs == NULL)
-        return false;
+        = memory_array((size_t) a->election_count + b->election_count + 1, sizeof *pairs);
     size_t count = elections_pair(a, b, pairs);
     struct json j = {.out = out};
     json_begin(&j, NULL, '[');
@@ -217,10 +206,9 @@ bool playground_compare(const struct playground *here, const struct playground *
     }
     json_end(&j, ']');
     free(pairs);
-    return ferror(out) == 0;
 }
 
-bool playground_names(FILE *out)
+void playground_names(FILE *out)
 {
     struct json j = {.out = out};
     json_begin(&j, NULL, '{');
@@ -233,7 +221,6 @@ bool playground_names(FILE *out)
         json_text(&j, NULL, shipped_systems[i]);
     json_end(&j, ']');
     json_end(&j, '}');
-    return ferror(out) == 0;
 }
 
 /* ---- One election ---------------------------------------------------------------------------- */
@@ -271,7 +258,7 @@ bool playground_explain(const struct playground *p, uint32_t number, FILE *out)
     chain_clear(&chain);
     history_clear(&h);
     failure_clear(&failure);
-    return good && ferror(out) == 0;
+    return good;
 }
 
 bool playground_draw(const struct playground *p, sim_ns from, sim_ns to, FILE *out)
@@ -291,5 +278,5 @@ bool playground_draw(const struct playground *p, sim_ns from, sim_ns to, FILE *o
     timeline_clear(&t);
     run_record_free(&again);
     failure_clear(&failure);
-    return good && ferror(out) == 0;
+    return good;
 }

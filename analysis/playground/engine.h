@@ -16,26 +16,23 @@ struct playground_ask {
 
 struct playground; /* one run, or the mistakes in its text */
 
-/* NULL: out of memory. The caller frees the result with playground_close(). */
+/* NULL: the cluster exceeds its memory limit. The caller frees the result with playground_close(). */
 struct playground *playground_open(const struct playground_ask *ask);
 void playground_close(struct playground *p);
 
 /* Writes JSON: {"mistakes": […]}; or the run, as `run --json` prints it, and the names in its
- * rows. False: out of memory. */
-bool playground_tell(const struct playground *p, FILE *out);
+ * rows. */
+void playground_tell(const struct playground *p, FILE *out);
 /* The rows of the run; empty after a mistake. */
 const struct scene *playground_scene(const struct playground *p);
 /* Writes which elections of `here` stay the same, move, vanish or appear in its counterfactual run:
- * a JSON list of {"change", "here", "there"}. The number 0 means: not in this run. False: out of
- * memory. */
-bool playground_compare(const struct playground *here, const struct playground *there, FILE *out);
-/* Writes the causes of election `number` (from 1) as JSON. False: there is no such election, or
- * memory is out. */
+ * a JSON list of {"change", "here", "there"}. The number 0 means: not in this run. */
+void playground_compare(const struct playground *here, const struct playground *there, FILE *out);
+/* Writes the causes of election `number` (from 1) as JSON. False: there is no such election. */
 bool playground_explain(const struct playground *p, uint32_t number, FILE *out);
-/* Writes the names that `algorithm:` and `system:` can have, as JSON. False: out of memory. */
-bool playground_names(FILE *out);
-/* Writes the messages of a time window as a space-time diagram (SVG). False: too many messages, or
- * memory is out. */
+/* Writes the names that `algorithm:` and `system:` can have, as JSON. */
+void playground_names(FILE *out);
+/* Writes the messages of a time window as a space-time diagram (SVG). False: too many messages. */
 bool playground_draw(const struct playground *p, sim_ns from, sim_ns to, FILE *out);
 
 #endif

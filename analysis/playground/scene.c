@@ -4,11 +4,11 @@
 #include <stdlib.h>
 
 #include "analysis/base/array.h"
+#include "analysis/base/memory.h"
 #include "sim/cluster/membership.h"
 #include "sim/scenario.h"
 
-#define KEEP(s, what, ...)                                                                         \
-    ((s)->out_of_memory |= !ARRAY_APPEND(NULL, (s)->what##s, (s)->what##_count, __VA_ARGS__))
+#define KEEP(s, what, ...) ARRAY_APPEND(NULL, (s)->what##s, (s)->what##_count, __VA_ARGS__)
 
 static enum scene_obstacle obstacle_of(const struct world *w, node_id leader)
 {
@@ -157,7 +157,7 @@ static void keep_record(struct scene *s, const struct record *r)
 static void on_record(void *context, const struct world *w, const struct record *r)
 {
     struct scene *s = context;
-    s->is_full = s->is_full || s->time_count == SCENE_TIMES_MAX || s->out_of_memory;
+    s->is_full = s->is_full || s->time_count == SCENE_TIMES_MAX;
     if (s->is_full)
         return;
     look_back(s, w);
@@ -180,16 +180,15 @@ static void on_end(void *context, const struct world *w, sim_ns at)
     s->complete_until = at;
 }
 
-bool scene_init(struct scene *s, uint32_t total)
+void scene_init(struct scene *s, uint32_t total)
 {
     s->total = total;
     s->last_node = NODE_NONE;
-    s->present = calloc(total, sizeof *s->present);
+    s->present = memory_array(total, sizeof *s->present);
     if (total <= SCENE_LINK_NODES_MAX)
-        s->joined = calloc((size_t) total * total, sizeof *s->joined);
-    for (uint32_t i = 0; s->present != NULL && i < total; i++)
+        s->joined = memory_array((size_t) total * total, sizeof *s->joined);
+    for (uint32_t i = 0; i < total; i++)
         s->present[i] = (struct scene_state){.leader = NODE_NONE, .timer = SCENE_NO_TIMER};
-    return s->present != NULL && (total > SCENE_LINK_NODES_MAX || s->joined != NULL);
 }
 
 void scene_clear(struct scene *s)

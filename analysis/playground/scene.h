@@ -78,12 +78,11 @@ struct scene {
     sim_ns last_at, complete_until;
     node_id last_node;
     bool reach_changed; /* the last record may have changed what other nodes reach */
-    bool links_changed, is_full, out_of_memory;
+    bool links_changed, is_full;
 };
 
-/* Prepares *s, all zero before, for a cluster with `total` nodes. False: out of memory. Call
- * scene_clear() in any case. */
-bool scene_init(struct scene *s, uint32_t total);
+/* Prepares *s, all zero before, for a cluster with `total` nodes. scene_clear() frees it. */
+void scene_init(struct scene *s, uint32_t total);
 void scene_clear(struct scene *s);
 /* *s must outlive the observer. */
 struct observer scene_observer(struct scene *s);

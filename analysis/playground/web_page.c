@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "analysis/base/json.h"
+#include "analysis/base/memory.h"
 #include "analysis/base/program_path.h"
 #include "scenarios/language/read/inputs.h"
 #include "scenarios/language/text/text_stream.h"
@@ -19,11 +20,11 @@
 static char *read_file(const char *path, struct failure *failure)
 {
     FILE *file = fopen(path, "rb");
-    char *text = file == NULL ? NULL : malloc(FILE_SIZE_MAX + 1);
+    char *text = file == NULL ? NULL : memory_resize(NULL, FILE_SIZE_MAX + 1, 1);
     size_t length = text == NULL ? 0 : fread(text, 1, FILE_SIZE_MAX, file);
     bool good = text != NULL && !ferror(file);
     if (!good)
-        failure_set(failure, "%s: %s", path, strerror(errno));
+        failure_set(failure, "%s: %s", path, strerror(memory_check_error(errno)));
     if (file != NULL)
         (void) fclose(file);
     if (good) {
@@ -92,11 +93,7 @@ char *web_page_data(const struct scenario *scenario, const char *name, const uin
 {
     char number[24] = "", *text = NULL;
     size_t size = 0;
-    FILE *out = text_stream(&text, &size);
-    if (out == NULL) {
-        failure_set(failure, "out of memory");
-        return NULL;
-    }
+    FILE *out = memory_needed(text_stream(&text, &size));
     if (seed != NULL)
         (void) snprintf(number, sizeof number, "%" PRIu64, *seed);
     struct json j = {.out = out};
@@ -117,8 +114,7 @@ char *web_page_data(const struct scenario *scenario, const char *name, const uin
         good = others[i] == NULL || write_samples(&j, others[i], failure);
     json_end(&j, ']');
     json_end(&j, '}');
-    if (fclose(out) != 0)
-        good = failure_set(failure, "out of memory");
+    (void) fclose(out);
     if (good)
         return text;
     free(text);

@@ -13,6 +13,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "analysis/base/leftovers.h"
+#include "analysis/base/memory.h"
 #include "analysis/base/program_path.h"
 
 #define SUDO "sudo "
@@ -60,9 +62,7 @@ static char **make_environment(void)
     size_t count = 0, kept = 0;
     while (environ[count] != NULL)
         count++;
-    char **made = malloc((count + FIXED_COUNT + 1) * sizeof *made);
-    if (made == NULL)
-        return NULL;
+    char **made = memory_array(count + FIXED_COUNT + 1, sizeof *made);
     for (size_t i = 0; i < count; i++)
         if (!is_fixed(environ[i]))
             made[kept++] = environ[i];
@@ -166,12 +166,8 @@ static int send_some(struct exchange *x)
 static int receive_some(int *end, struct received *r)
 {
     if (r->capacity - r->size <= READ_SIZE) {
-        const size_t capacity = 2 * (r->size + READ_SIZE);
-        char *bytes = realloc(r->bytes, capacity);
-        if (bytes == NULL)
-            return ENOMEM;
-        r->bytes = bytes;
-        r->capacity = capacity;
+        r->capacity = 2 * (r->size + READ_SIZE);
+        r->bytes = memory_resize(r->bytes, r->capacity, 1);
     }
     const ssize_t size = read(*end, r->bytes + r->size, READ_SIZE);
     if (size < 0)
@@ -205,10 +201,8 @@ static int spawn(const struct exchange *x, pid_t *child)
     char *arguments[] = {(char *) "gnuplot", (char *) "--default-settings", (char *) "-", NULL};
     posix_spawn_file_actions_t actions;
     char **environment = make_environment();
-    if (environment == NULL || posix_spawn_file_actions_init(&actions) != 0) {
-        free(environment);
-        return ENOMEM;
-    }
+    if (posix_spawn_file_actions_init(&actions) != 0)
+        memory_is_out();
     int error = 0;
     for (int i = 0; error == 0 && i < CHANNEL_COUNT; i++)
         error = posix_spawn_file_actions_adddup2(&actions, x->theirs[i], i);
@@ -262,22 +256,24 @@ static bool hand_over(struct received *picture, FILE *to, struct failure *failur
 
 static bool draw(struct exchange *x, struct failure *failure)
 {
-    pid_t child = 0;
+    struct leftover_child child = {0};
     int status, error = open_channels(x);
     if (error == 0)
-        error = spawn(x, &child);
+        error = memory_check_error(spawn(x, &child.process));
     const bool has_started = error == 0;
     for (int i = 0; i < CHANNEL_COUNT; i++)
         close_end(&x->theirs[i]);
-    if (has_started)
+    if (has_started) {
+        leftovers_add_child(&child);
         error = communicate(x);
+    }
     for (int i = 0; i < CHANNEL_COUNT; i++)
         close_end(&x->ours[i].fd);
     if (!has_started)
         return not_started(error, failure);
-    while (waitpid(child, &status, 0) < 0)
-        if (errno != EINTR)
-            return failure_set(failure, "waiting for gnuplot: %s", strerror(errno));
+    const int wait_error = leftovers_await_child(&child, &status);
+    if (wait_error != 0)
+        return failure_set(failure, "waiting for gnuplot: %s", strerror(wait_error));
     if (error != 0)
         return failure_set(failure, "exchanging data with gnuplot: %s", strerror(error));
     return ended_well(x->messages.bytes, status, failure);

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/memory.h"
 #include "analysis/plugin/plugin.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/read/describe.h"
@@ -21,17 +22,13 @@ static char *say(const char *format, ...)
 {
     char *text = NULL;
     size_t size = 0;
-    FILE *out = text_stream(&text, &size);
-    if (out == NULL)
-        return strdup("out of memory");
+    FILE *out = memory_needed(text_stream(&text, &size));
     va_list arguments;
     va_start(arguments, format);
     vfprintf(out, format, arguments);
     va_end(arguments);
-    if (fclose(out) == 0)
-        return text;
-    free(text);
-    return strdup("out of memory");
+    (void) fclose(out);
+    return memory_needed(text);
 }
 
 /* ---- Names ----------------------------------------------------------------------------------- */
@@ -265,19 +262,16 @@ char *plugin_check_table(const struct algorithm *a)
 char *plugin_check_defaults(const struct algorithm *a)
 {
     char *text = say("duration: 1s\ncluster: {nodes: 3}\nalgorithm: %s\n", a->name);
-    if (text == NULL)
-        return say("out of memory");
     struct source source = {.name = a->name, .text = text, .length = strlen(text)};
     struct diagnostics d = {0};
     struct document *document = document_open(&source, &d);
     struct scenario *s
         = document == NULL ? NULL : document_scenario(document, NULL, NULL, 0, NULL, &d);
     char *wrong = NULL;
-    if (s == NULL && d.count > 0 && strcmp(d.items[0].file, a->name) != 0)
+    if (s == NULL && strcmp(d.items[0].file, a->name) != 0)
         wrong = say("the default of option `%s` is wrong: %s", d.items[0].file, d.items[0].message);
     else if (s == NULL)
-        wrong = say("with its defaults and three nodes: %s",
-                    d.count > 0 ? d.items[0].message : "out of memory");
+        wrong = say("with its defaults and three nodes: %s", d.items[0].message);
     scenario_free(s);
     if (document != NULL)
         document_free(document);

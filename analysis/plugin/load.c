@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "analysis/base/memory.h"
 #include "analysis/plugin/plugin.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/text/digest.h"
@@ -20,9 +21,9 @@ static bool read_file(const char *path, struct library_file *into, struct failur
 {
     FILE *file = fopen(path, "rb");
     if (file == NULL)
-        return failure_set_user(failure, "%s: %s", path, strerror(errno));
+        return failure_set_user(failure, "%s: %s", path, strerror(memory_check_error(errno)));
     long size = fseek(file, 0, SEEK_END) == 0 ? ftell(file) : -1;
-    into->bytes = size < 0 ? NULL : malloc((size_t) size + 1);
+    into->bytes = size < 0 ? NULL : memory_resize(NULL, (size_t) size + 1, 1);
     into->size = size < 0 ? 0 : (size_t) size;
     bool read = into->bytes != NULL && fseek(file, 0, SEEK_SET) == 0
                 && fread(into->bytes, 1, into->size, file) == into->size;
@@ -34,7 +35,7 @@ static bool read_file(const char *path, struct library_file *into, struct failur
 static bool refuse(struct failure *failure, const char *path, const char *name, char *owned)
 {
     (void) failure_set_user(failure, "%s: cannot use algorithm `%s`: %s", path,
-                            name == NULL ? "" : name, owned == NULL ? "out of memory" : owned);
+                            name == NULL ? "" : name, owned);
     free(owned);
     return false;
 }
@@ -45,9 +46,7 @@ static void *open_library(const char *path)
     if (strchr(path, '/') != NULL)
         return dlopen(path, RTLD_NOW | RTLD_LOCAL);
     size_t length = strlen(path);
-    char *here = malloc(length + 3);
-    if (here == NULL)
-        return NULL;
+    char *here = memory_array(length + 3, 1);
     (void) snprintf(here, length + 3, "./%s", path);
     void *library = dlopen(here, RTLD_NOW | RTLD_LOCAL);
     free(here);
@@ -58,15 +57,17 @@ static void *open_library(const char *path)
 static bool explain_error(const char *path, struct failure *failure)
 {
     static const char undefined[] = "undefined symbol: ";
-    const char *error = dlerror();
-    const char *symbol = error == NULL ? NULL : strstr(error, undefined);
+    errno = 0;
+    const char *error = memory_needed(dlerror());
+    (void) memory_check_error(errno); /* the dlerror() of glibc sets it */
+    const char *symbol = strstr(error, undefined);
     if (symbol != NULL)
         return failure_set_user(failure,
                                 "%s: it calls `%s`, which this program does not offer; algorithms "
                                 "can call only node_*() and their own functions",
                                 path, symbol + strlen(undefined));
     return failure_set_user(failure, "%s: cannot load this file as a shared library: %s", path,
-                            error == NULL ? "out of memory" : error);
+                            error);
 }
 
 static const struct conclave_plugin *find_plugin(const char *path, struct failure *failure)

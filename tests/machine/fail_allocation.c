@@ -1,10 +1,11 @@
 /* The dynamic linker loads this library before the C library. The allocation number FAIL_AT of
- * conclave then fails. Programs that conclave starts are not affected. If COUNT_INTO names a file,
+ * conclave then fails; or all from number FAIL_FROM on; or all of more than FAIL_ABOVE bytes. Programs that conclave starts are not affected. If COUNT_INTO names a file,
  * it receives the number of all allocations at the end. */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -37,14 +38,22 @@ static int is_ours(void)
     return strcmp(program_invocation_short_name, "conclave") == 0;
 }
 
-static int fails(void)
+static long setting(const char *name)
 {
-    static long fail_at;
-    if (fail_at == 0) {
-        const char *text = is_ours() ? getenv("FAIL_AT") : NULL;
-        fail_at = text == NULL ? -1 : strtol(text, NULL, 10);
+    const char *text = is_ours() ? getenv(name) : NULL;
+    return text == NULL ? LONG_MAX : strtol(text, NULL, 10);
+}
+
+static int fails(size_t size)
+{
+    static long at, from, above;
+    if (at == 0) {
+        at = setting("FAIL_AT");
+        from = setting("FAIL_FROM");
+        above = setting("FAIL_ABOVE");
     }
-    if (atomic_fetch_add(&number, 1) + 1 != fail_at || is_exempt)
+    const long own = atomic_fetch_add(&number, 1) + 1;
+    if (is_exempt || (own != at && own < from && size <= (size_t) above))
         return 0;
     errno = ENOMEM;
     return 1;
@@ -52,17 +61,17 @@ static int fails(void)
 
 void *malloc(size_t size)
 {
-    return fails() ? NULL : __libc_malloc(size);
+    return fails(size) ? NULL : __libc_malloc(size);
 }
 
 void *calloc(size_t count, size_t size)
 {
-    return fails() ? NULL : __libc_calloc(count, size);
+    return fails(count * size) ? NULL : __libc_calloc(count, size);
 }
 
 void *realloc(void *old, size_t size)
 {
-    return fails() ? NULL : __libc_realloc(old, size);
+    return fails(size) ? NULL : __libc_realloc(old, size);
 }
 
 __attribute__((destructor)) static void tell(void)

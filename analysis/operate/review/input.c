@@ -1,12 +1,9 @@
 #include "analysis/operate/review/input.h"
 
-#include <dirent.h>
-#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
-#include "analysis/base/builder.h"
+#include "analysis/base/leftovers.h"
 #include "analysis/base/text.h"
 #include "analysis/operate/import/folder.h"
 #include "analysis/runner/not_scenario.h"
@@ -32,7 +29,7 @@ static struct text_list settings_of(const struct text_list *all, bool for_scenar
 {
     const char **texts = arena_array(arena, all->count + 1, sizeof *texts);
     unsigned count = 0;
-    for (unsigned i = 0; i < all->count && texts != NULL; i++)
+    for (unsigned i = 0; i < all->count; i++)
         if (is_for_scenario(all->texts[i]) == for_scenario)
             texts[count++] = all->texts[i];
     return (struct text_list){.texts = texts, .count = count};
@@ -45,26 +42,13 @@ static enum exit_status make_folder(struct review_input *input)
     if (parent == NULL || *parent == '\0')
         parent = "/tmp";
     char *folder = load_join(parent, "conclave-XXXXXX", "");
-    if (folder == NULL)
-        return cli_fail(EXIT_MACHINE, "out of memory");
-    if (mkdtemp(folder) != NULL) {
-        input->folder = folder;
-        return EXIT_WELL;
+    const int error = leftovers_make_folder(folder);
+    if (error != 0) {
+        free(folder);
+        return cli_fail(EXIT_MACHINE, "cannot make a folder in %s: %s", parent, strerror(error));
     }
-    const enum exit_status status
-        = cli_fail(EXIT_MACHINE, "cannot make a folder in %s: %s", parent, strerror(errno));
-    free(folder);
-    return status;
-}
-
-static void remove_folder(const char *path)
-{
-    DIR *folder = opendir(path);
-    for (const struct dirent *e; folder != NULL && (e = readdir(folder)) != NULL;)
-        (void) unlinkat(dirfd(folder), e->d_name, 0);
-    if (folder != NULL)
-        (void) closedir(folder);
-    (void) rmdir(path);
+    input->folder = folder;
+    return EXIT_WELL;
 }
 
 static enum exit_status read_configuration(struct review_input *input,
@@ -82,12 +66,10 @@ static enum exit_status read_configuration(struct review_input *input,
                          ? arena_format(arena, "%s/" REVIEW_SCENARIO_FILE, input->folder)
                          : REVIEW_SCENARIO_FILE;
     input->is_imported = true;
-    if (arena->failed)
-        return cli_fail(EXIT_MACHINE, "out of memory");
     if (!import_make(&request, result)) {
         diagnostics_print(&result->wrong, text_err());
         diagnostics_print(&result->notes, text_err());
-        return result->wrong.out_of_memory ? EXIT_MACHINE : EXIT_USAGE;
+        return EXIT_USAGE;
     }
     struct failure failure = {0};
     if (input->folder != NULL && !import_save(result, request.output, &failure))
@@ -163,9 +145,7 @@ enum exit_status review_input_read(struct review_input *input, const struct impo
         find_warnings(input);
         find_mistakes(input, &request.load.set);
     }
-    return status == EXIT_WELL && (arena->failed || input->warnings.out_of_memory)
-               ? cli_fail(EXIT_MACHINE, "out of memory")
-               : status;
+    return status;
 }
 
 bool review_input_notes_warn(const struct review_input *input)
@@ -180,6 +160,6 @@ void review_input_close(struct review_input *input)
     load_free(&input->loaded);
     import_free(&input->imported);
     if (input->folder != NULL)
-        remove_folder(input->folder);
+        leftovers_remove_folder(input->folder);
     free(input->folder);
 }

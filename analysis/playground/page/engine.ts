@@ -163,7 +163,6 @@ export class Engine {
   private give(text: string): number {
     const bytes = new TextEncoder().encode(`${text}\0`);
     const at = this.wasm.memory_take(bytes.length);
-    if (at === 0) throw new Error("out of memory");
     new Uint8Array(this.wasm.memory.buffer, at, bytes.length).set(bytes);
     return at;
   }

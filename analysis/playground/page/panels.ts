@@ -71,7 +71,11 @@ export class Why {
   }
 
   private async explain(election: number, item: HTMLElement, inTwin: boolean): Promise<void> {
-    const causes = await this.client.explain(election, inTwin);
+    let obstacle = "The causes of this election lie too far back.";
+    const causes = await this.client.explain(election, inTwin).catch((error: unknown) => {
+      obstacle = error instanceof Error ? error.message : String(error);
+      return undefined;
+    });
     if (!item.isConnected) return; // the run has changed meanwhile
     const box = element("div", "causes");
     const steps = new Moments(this.page.go, 4);
@@ -81,7 +85,7 @@ export class Why {
       box.remove();
       item.querySelector<HTMLElement>(".why")?.focus();
     }));
-    const reason = causes === undefined ? "The causes of this election lie too far back." : `Because ${causes.about}. Click on a step to see it:`;
+    const reason = causes === undefined ? obstacle : `Because ${causes.about}. Click on a step to see it:`;
     box.append(element("p", "", reason), steps.list, tools);
     this.open?.box.remove();
     this.open = { box, steps };

@@ -1,6 +1,7 @@
 // Runs the engine beside the page, so that the page never freezes.
 import { unpack } from "./data";
 import { Engine, type Ask, type Both, type Causes, type Schema } from "./engine";
+import { Exit } from "./wasi";
 
 export type Request =
   | { id: number; what: "start"; engine: string }
@@ -11,26 +12,38 @@ export type Request =
 // The message with number 0 says that the worker has got its first message.
 export type Response = { id: number; result?: Both | Causes | Schema | string | undefined; failure?: string };
 
-// The first message starts the engine. The others wait for it, in their order.
-let starting: Promise<Engine> | undefined;
+let compiled: Promise<WebAssembly.Module> | undefined;
+let running: Engine | undefined; // undefined at first, and after an exit
+let shown: { ask: Ask; twin: [string, string][] } | undefined; // the last simulation, if it had an answer
 
-async function start(packed: string): Promise<Engine> {
+function compile(packed: string): Promise<WebAssembly.Module> {
   const file = new globalThis.Response(unpack(packed, "gzip"), { headers: { "Content-Type": "application/wasm" } });
-  return Engine.start(await WebAssembly.compileStreaming(file));
+  return WebAssembly.compileStreaming(file);
+}
+
+// A new engine repeats the runs that the page shows, because the page can still ask about them.
+async function start(): Promise<Engine> {
+  if (compiled === undefined) throw new Error("the engine has not started");
+  const engine = await Engine.start(await compiled);
+  if (shown !== undefined) engine.simulate(shown.ask, shown.twin);
+  return engine;
 }
 
 async function answer(request: Request): Promise<Response["result"]> {
   if (request.what === "start") {
-    starting = start(request.engine);
+    compiled = compile(request.engine);
     self.postMessage({ id: 0 } satisfies Response);
   }
-  const engine = await starting;
-  if (engine === undefined) throw new Error("the engine has not started");
+  if (request.what === "simulate") shown = undefined;
+  const engine = (running ??= await start());
   switch (request.what) {
     case "start":
       return "";
-    case "simulate":
-      return engine.simulate(request.ask, request.twin);
+    case "simulate": {
+      const both = engine.simulate(request.ask, request.twin);
+      shown = request;
+      return both;
+    }
     case "explain":
       return engine.explain(request.election, request.inTwin);
     case "draw":
@@ -40,15 +53,22 @@ async function answer(request: Request): Promise<Response["result"]> {
   }
 }
 
-self.onmessage = async (event: MessageEvent<Request>) => {
-  const response: Response = { id: event.data.id };
+async function respond(request: Request): Promise<void> {
+  const response: Response = { id: request.id };
   const moved: ArrayBuffer[] = [];
   try {
-    response.result = await answer(event.data);
+    response.result = await answer(request);
     const result = response.result;
     if (typeof result === "object" && "main" in result) moved.push(...Object.values(result.main.rows), ...Object.values(result.twin?.rows ?? {}));
   } catch (error) {
+    if (error instanceof Exit) running = undefined;
     response.failure = error instanceof Error ? error.message : String(error);
   }
   self.postMessage(response, { transfer: moved });
+}
+
+// Messages wait for each other, because an engine takes time to start.
+let queue = Promise.resolve();
+self.onmessage = (event: MessageEvent<Request>) => {
+  queue = queue.then(() => respond(event.data));
 };

@@ -1,11 +1,14 @@
 /* WebAssembly has no signals, threads, plug-ins, databases and links. These functions stand for
  * the program's own ones. */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "analysis/base/build.h"
 #include "analysis/base/interrupt.h"
+#include "analysis/base/leftovers.h"
 #include "analysis/base/progress.h"
+#include "analysis/base/status.h"
 #include "analysis/parts.h"
 #include "analysis/runner/assertion.h"
 #include "analysis/runner/load_stored.h"
@@ -21,6 +24,13 @@ double seconds_now(void)
 bool interrupt_came(void)
 {
     return false;
+}
+
+/* The page shows the line, and starts a new engine. */
+void leftovers_exit(const char *line)
+{
+    fputs(line, stderr);
+    _Exit(EXIT_MACHINE);
 }
 
 void assertion_watch(const struct world *world)

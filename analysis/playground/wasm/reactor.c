@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/base/memory.h"
 #include "analysis/parts.h"
 #include "analysis/playground/engine.h"
 
@@ -22,18 +23,19 @@ static FILE *new_answer(void)
 static const char *answer_if(bool good)
 {
     const char *text = builder_close(&answer);
-    return good && !arena.failed ? text : NULL;
+    return good ? text : NULL;
 }
 
 /* Call this once, first. */
 void CALL(engine_start)(void)
 {
+    memory_watch();
     parts_register();
 }
 
 void *CALL(memory_take)(size_t size)
 {
-    return malloc(size);
+    return memory_array(size, 1);
 }
 
 void CALL(memory_free)(void *block)
@@ -46,9 +48,7 @@ struct playground *CALL(run_open)(const char *name, const char *text, const char
                                   const char *changes, unsigned change_count, bool has_seed,
                                   uint64_t seed, double events_max)
 {
-    struct override *overrides = calloc((size_t) change_count + 1, sizeof *overrides);
-    if (overrides == NULL)
-        return NULL;
+    struct override *overrides = memory_array(change_count, sizeof *overrides);
     for (unsigned i = 0; i < change_count; i++) {
         overrides[i].key = changes;
         changes += strlen(changes) + 1;
@@ -74,12 +74,14 @@ void CALL(run_close)(struct playground *run)
 /* Each returns NULL if there is no answer. */
 const char *CALL(run_tell)(const struct playground *run)
 {
-    return answer_if(playground_tell(run, new_answer()));
+    playground_tell(run, new_answer());
+    return builder_close(&answer);
 }
 
 const char *CALL(run_compare)(const struct playground *here, const struct playground *there)
 {
-    return answer_if(playground_compare(here, there, new_answer()));
+    playground_compare(here, there, new_answer());
+    return builder_close(&answer);
 }
 
 const char *CALL(run_explain)(const struct playground *run, uint32_t election)
@@ -95,12 +97,13 @@ const char *CALL(run_draw)(const struct playground *run, double from, double to)
 const char *CALL(language_schema)(void)
 {
     language_write_schema(new_answer());
-    return answer_if(true);
+    return builder_close(&answer);
 }
 
 const char *CALL(language_names)(void)
 {
-    return answer_if(playground_names(new_answer()));
+    playground_names(new_answer());
+    return builder_close(&answer);
 }
 
 /* The rows of a run; see scene.h. */

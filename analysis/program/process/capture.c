@@ -6,6 +6,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "analysis/base/leftovers.h"
+#include "analysis/base/memory.h"
+
 extern char **environ;
 
 static int spawn(pid_t *process, const char *const *words, int output)
@@ -39,29 +42,29 @@ static void read_text(struct capture *capture, int input)
     capture->text[length] = '\0';
 }
 
-static bool ends_well(pid_t process)
+static bool ends_well(struct leftover_child *child)
 {
     int status = 0;
-    while (waitpid(process, &status, 0) < 0)
-        if (errno != EINTR)
-            return false;
-    return WIFEXITED(status) && WEXITSTATUS(status) == 0;
+    return leftovers_await_child(child, &status) == 0 && WIFEXITED(status)
+           && WEXITSTATUS(status) == 0;
 }
 
 int capture_run(struct capture *capture, const char *const *words)
 {
     int ends[2];
-    pid_t process = 0;
+    struct leftover_child child = {0};
     *capture = (struct capture){0};
     if (pipe(ends) != 0)
         return errno;
     (void) fcntl(ends[0], F_SETFD, FD_CLOEXEC);
     (void) fcntl(ends[1], F_SETFD, FD_CLOEXEC);
-    const int error = spawn(&process, words, ends[1]);
+    const int error = memory_check_error(spawn(&child.process, words, ends[1]));
     (void) close(ends[1]);
-    if (error == 0)
+    if (error == 0) {
+        leftovers_add_child(&child);
         read_text(capture, ends[0]);
+    }
     (void) close(ends[0]);
-    capture->has_succeeded = error == 0 && ends_well(process);
+    capture->has_succeeded = error == 0 && ends_well(&child);
     return error;
 }

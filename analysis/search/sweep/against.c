@@ -1,11 +1,10 @@
 #include "analysis/search/sweep/against.h"
 
-#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "analysis/base/interrupt.h"
+#include "analysis/base/leftovers.h"
 #include "analysis/base/text.h"
 #include "analysis/compare/objectives/checks.h"
 #include "analysis/run/caveats.h"
@@ -108,7 +107,7 @@ static enum exit_status run_both(struct sweep *old, struct sweep *new,
 }
 
 /* Runs cannot show a change in a part of the configuration that is not simulated. */
-static bool print_notes_of_bases(const struct plan *plan)
+static void print_notes_of_bases(const struct plan *plan)
 {
     struct arena arena = {0};
     const char *notes = "";
@@ -116,9 +115,7 @@ static bool print_notes_of_bases(const struct plan *plan)
         notes
             = caveats_join_notes(&arena, notes, caveats_of_bases(&arena, plan->scenarios[v]).notes);
     fputs(notes, text_err());
-    const bool is_complete = !arena.failed;
     arena_free(&arena);
-    return is_complete;
 }
 
 static enum exit_status compare_in(const struct sweep_request *sweep,
@@ -138,9 +135,8 @@ static enum exit_status compare_in(const struct sweep_request *sweep,
     if (status == EXIT_WELL) {
         advise(&new->request.plan.load, &new->loaded, new->plan.scenarios, new->plan.variant_count,
                (struct advise_options){0});
-        status = print_notes_of_bases(&new->plan)
-                     ? run_both(&sides[SIDE_OLD].sweep, &new->sweep, request)
-                     : cli_fail(EXIT_MACHINE, "out of memory");
+        print_notes_of_bases(&new->plan);
+        status = run_both(&sides[SIDE_OLD].sweep, &new->sweep, request);
     }
     for (unsigned i = 0; i < SIDE_COUNT; i++) {
         if (sides[i].has_plan) {
@@ -155,27 +151,21 @@ static enum exit_status compare_in(const struct sweep_request *sweep,
 enum exit_status sweep_against(const struct sweep_request *sweep, struct regression_request request,
                                const struct against_outputs *to)
 {
-    static const char *const endings[] = {"", "-wal", "-shm", "-journal"};
     struct arena arena = {0};
     const char *root = getenv("TMPDIR");
     root = root == NULL || *root == '\0' ? "/tmp" : root;
     char *folder = arena_format(&arena, "%s/conclave-XXXXXX", root);
     interrupt_catch();
-    if (folder == NULL || mkdtemp(folder) == NULL) {
-        const int error = folder == NULL ? ENOMEM : errno;
+    const int error = leftovers_make_folder(folder);
+    if (error != 0) {
         arena_free(&arena);
         return cli_fail(EXIT_MACHINE, "%s: cannot make a folder for the runs: %s; set TMPDIR", root,
                         strerror(error));
     }
     request.paths[SIDE_OLD] = arena_format(&arena, "%s/old.db", folder);
     request.paths[SIDE_NEW] = arena_format(&arena, "%s/new.db", folder);
-    const enum exit_status status
-        = arena.failed ? cli_fail(EXIT_MACHINE, "out of memory") : compare_in(sweep, &request, to);
-    for (size_t i = 0; i < SIDE_COUNT * (sizeof endings / sizeof *endings); i++)
-        (void) unlink(arena_format(&arena, "%s/%s.db%s", folder,
-                                   i % SIDE_COUNT == SIDE_OLD ? "old" : "new",
-                                   endings[i / SIDE_COUNT]));
-    (void) rmdir(folder);
+    const enum exit_status status = compare_in(sweep, &request, to);
+    leftovers_remove_folder(folder);
     arena_free(&arena);
     return status;
 }
