@@ -1,6 +1,13 @@
 #include "sim/observe/outage_causes.h"
 
+#include "sim/machine/health.h"
 #include "sim/observe/elections_state.h"
+
+/* Unlike WORK_HANG, this also holds during a warm-up and after a step-down. */
+static bool hangs(const struct world *w, node_id member)
+{
+    return health_hang_of(&w->nodes[member]) != 0;
+}
 
 static bool store_is_down(const struct scenario *s, const struct world *w)
 {
@@ -29,8 +36,7 @@ enum outage_cause outage_causes_find(const struct collector *c, const struct wor
     if (successor == WORK_WARM_UP)
         return OUTAGE_WARM_UP;
     for (uint32_t i = 0; i < c->leading_count; i++)
-        if (world_work(w, c->leading[i].node) != WORK_HANG
-            && !world_is_healthy(w, c->leading[i].node))
+        if (!hangs(w, c->leading[i].node) && !world_is_healthy(w, c->leading[i].node))
             return OUTAGE_UNHEALTHY;
     bool gives_up = r->kind == RECORD_STEPPED_DOWN
                     && (r->detail == STEP_DOWN_LEASE_EXPIRED || r->detail == STEP_DOWN_LOST_QUORUM);
@@ -39,11 +45,20 @@ enum outage_cause outage_causes_find(const struct collector *c, const struct wor
     return elections_outage_cause(c->elections, r);
 }
 
+/* The priority decides only the ranks, so the default will do. */
+static bool checks_health(const struct scenario *s, node_id member)
+{
+    return s->algorithm->health_rule != NULL
+           && s->algorithm->health_rule(s->configs[member], 0).reaction != HEALTH_IGNORED;
+}
+
 /* Why c->warming is replaced, or is unusable after its warm-up. OUTAGE_STARTUP: the first
  * leaders still compete. */
 static enum outage_cause cause_of_fall(const struct collector *c, const struct world *w,
                                        const struct record *r)
 {
+    if (hangs(w, c->warming) && checks_health(c->scenario, c->warming))
+        return OUTAGE_HANG;
     if (c->warming != c->newest && !elections_out_of_memory(c->elections))
         return (enum outage_cause) election_rows_last(&c->elections->rows)->trigger;
     const bool by_watchdog = r->kind == RECORD_CRASHED && r->detail == CRASH_KILL && r->fault == 0;

@@ -8,7 +8,7 @@
 enum outage_cause outage_causes_find(const struct collector *c, const struct world *w,
                                      const struct record *r);
 
-/* The first warm-up belongs to the start. If that leader falls or hangs before it works, this ends
+/* The first warm-up belongs to the start. If that leader falls, or hangs beyond it, this ends
  * the start and begins an outage; else a run without any work would have no downtime. Call it
  * after each update of c->available. */
 void outage_causes_review_start(struct collector *c, const struct world *w, const struct record *r);

@@ -23,10 +23,12 @@ static void kill_leader(struct world *w, node_id member)
     struct watchdog_row *row = world_append(w, &w->watchdog_rows, sizeof *row);
     if (row == NULL)
         return;
+    const enum work_state state = world_work(w, member);
     *row = (struct watchdog_row){.at = w->now,
                                  .node = member,
-                                 .state = world_work(w, member),
-                                 .fault = health_hang_of(&w->nodes[member])};
+                                 .state = state,
+                                 .fault
+                                 = state == WORK_HANG ? health_hang_of(&w->nodes[member]) : 0};
     struct record r = {.kind = RECORD_WATCHDOG,
                        .node = member,
                        .peer = NODE_NONE,

@@ -36,7 +36,7 @@ static void open_row(struct world *w, node_id member)
                              .term = node_office(n)->term,
                              .node = member,
                              .state = w->work[member].state,
-                             .fault = health_hang_of(n)};
+                             .fault = w->work[member].state == WORK_HANG ? health_hang_of(n) : 0};
     w->work[member].row = w->work_rows.count - 1;
 }
 
@@ -60,27 +60,27 @@ static void enter_with_record(struct world *w, node_id member, enum work_state s
 {
     const enum work_state before = w->work[member].state;
     enter(w, member, state, why);
-    if (state == before || state == WORK_WARM_UP)
+    if (state == before)
         return;
     const bool works = state == WORK_ACTIVE;
     struct record r = {.kind = works ? RECORD_WORKS : RECORD_STOPS_WORKING,
                        .node = member,
                        .peer = NODE_NONE,
                        .detail = works ? before : state,
-                       .fault = w->fault};
+                       .fault = state == WORK_HANG ? health_hang_of(&w->nodes[member]) : w->fault};
     world_record(w, &r);
 }
 
-/* The state of a member that does not wind down. A machine that keeps the role of a killed process
- * keeps its work, too. */
+/* The state of a running member that does not wind down. A hang costs no work before the warm-up
+ * is over, so it shows only then. */
 static enum work_state state_of_role(const struct world *w, node_id member)
 {
     const struct node *n = &w->nodes[member];
-    if (!n->leads && !n->office_kept)
+    if (!n->leads)
         return WORK_NONE;
-    if (health_hang_of(n) != 0)
-        return WORK_HANG;
-    return w->now < w->work[member].warm_at ? WORK_WARM_UP : WORK_ACTIVE;
+    if (w->now < w->work[member].warm_at)
+        return WORK_WARM_UP;
+    return health_hang_of(n) != 0 ? WORK_HANG : WORK_ACTIVE;
 }
 
 enum work_state world_work(const struct world *w, node_id node)
@@ -150,10 +150,12 @@ APART void work_note_start(struct world *w, node_id member)
 APART void work_note_exit(struct world *w, node_id member, enum crash_reason why)
 {
     const bool was_asked_to_stop = why == CRASH_STOP && w->nodes[member].ended_by != 0;
+    const bool machine_keeps_work
+        = w->nodes[member].office_kept && w->work[member].state == WORK_ACTIVE;
     if (was_asked_to_stop)
         give_up_role(w, member, WORK_END_PROCESS);
-    else
-        enter(w, member, state_of_role(w, member),
+    else if (!machine_keeps_work)
+        enter(w, member, WORK_NONE,
               watchdog_has_killed(w, member) ? WORK_END_WATCHDOG : WORK_END_PROCESS);
 }
 
@@ -189,7 +191,7 @@ APART void work_due(struct world *w, node_id member)
 {
     const struct work *work = &w->work[member];
     if (work->state == WORK_WARM_UP && work->warm_at == w->now)
-        enter_with_record(w, member, WORK_ACTIVE, WORK_END_ON_TIME);
+        enter_with_record(w, member, state_of_role(w, member), WORK_END_ON_TIME);
     else if (work->state == WORK_WIND_DOWN && work->wound_down_at == w->now)
         enter_with_record(w, member, WORK_NONE, WORK_END_ON_TIME);
     else if (work->state == WORK_WIND_DOWN && work->grace_over_at == w->now)

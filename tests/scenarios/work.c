@@ -10,6 +10,8 @@ static const struct run_result *result;
 #define RAFT HEAD "algorithm: raft\nraft: {check_quorum: true}\n"
 #define BULLY HEAD "algorithm: bully\n"
 #define LOAD(keys) "workload: {interval: 500ms, " keys "}\n"
+#define VRRP HEAD "algorithm: vrrp\n"
+#define EACH_SECOND(keys) "workload: {interval: 1s, " keys "}\n"
 #define WINDS BULLY LOAD("wind_down: 20s")
 
 static void finish(void)
@@ -50,7 +52,7 @@ Test(work, the_first_warm_up_is_part_of_the_start_and_a_later_one_of_its_failove
     cr_expect_eq(running_metric(&r, "stuck_without_leader"), 0);
 }
 
-Test(work, a_first_leader_that_falls_or_hangs_before_it_works_ends_the_start)
+Test(work, a_first_leader_that_falls_before_it_works_ends_the_start)
 {
     run(RAFT LOAD("warm_up: 20s") "faults: [{at: 5s, crash: leader}]");
     cr_assert_eq(result->outage_count, 2);
@@ -58,10 +60,51 @@ Test(work, a_first_leader_that_falls_or_hangs_before_it_works_ends_the_start)
     run(RAFT LOAD("warm_up: 20s") "faults: [{at: 5s, pause: leader}]");
     cr_assert_eq(result->outage_count, 2);
     cr_expect_eq(result->outages[1].cause, OUTAGE_PAUSE);
-    run(RAFT LOAD("warm_up: 20s") "faults: [{at: 5s, hang: leader}]");
+}
+
+Test(work, a_hang_ends_the_start_only_if_it_outlasts_the_warm_up)
+{
+    run(BULLY EACH_SECOND("warm_up: 20s") "faults: [{at: 5s, for: 2s, hang: leader}]");
+    cr_expect_eq(result->outage_count, 1);
+    const sim_ns warm_at = result->outages[0].end;
+    run(BULLY EACH_SECOND("warm_up: 20s") "faults: [{at: 5s, for: 25s, hang: leader}]");
     cr_assert_eq(result->outage_count, 2);
     cr_expect_eq(result->outages[1].cause, OUTAGE_HANG);
-    cr_expect_eq(running_metric(&r, "downtime.total"), 55);
+    cr_expect_eq(result->outages[1].begin, warm_at);
+    cr_expect_eq(result->outages[1].end, 30 * SECOND);
+}
+
+Test(work, a_hung_leader_that_falls_during_its_warm_up_ends_the_start_then)
+{
+    run(BULLY EACH_SECOND("warm_up: 20s") "faults: [{at: 5s, hang: n3}, {at: 9s, crash: n3}]");
+    cr_assert_eq(result->outage_count, 2);
+    cr_expect_eq(result->outages[1].cause, OUTAGE_CRASH);
+    cr_expect_eq(result->outages[1].begin, 9 * SECOND);
+    run(VRRP "vrrp: {track_script: true}\nworkload: {interval: 1s, warm_up: 20s}\n"
+             "faults: [{at: 5s, hang: leader}]");
+    cr_assert_eq(result->outage_count, 2);
+    cr_expect_eq(result->outages[1].cause, OUTAGE_HANG);
+    cr_expect_lt(result->outages[1].begin, 20 * SECOND);
+}
+
+Test(work, a_machine_keeps_the_work_of_a_killed_process_only_if_that_worked)
+{
+    run(VRRP EACH_SECOND("warm_up: 8s, watchdog: 5s"));
+    cr_expect_eq(running_metric(&r, "availability"), 0);
+    run(VRRP EACH_SECOND("watchdog: 5s") "faults: [{at: 10s, hang: leader}]");
+    cr_assert(result->outage_count >= 2 && result->watchdog_kill_count >= 1);
+    cr_expect_gt(result->outages[1].end, result->watchdog_kills[0].at);
+    run(VRRP EACH_SECOND("warm_up: 1s") "faults: [{at: 10s, kill: leader}]");
+    cr_expect_eq(result->outage_count, 1);
+}
+
+Test(work, a_kill_during_the_warm_up_ends_the_start_although_the_machine_keeps_the_role)
+{
+    run(VRRP "workload: {interval: 1s, warm_up: 20s}\n"
+             "faults: [{at: 10s, kill: leader}, {at: 11s, crash: all}]");
+    cr_assert_eq(result->outage_count, 2);
+    cr_expect_eq(result->outages[1].cause, OUTAGE_CRASH);
+    cr_expect_eq(running_metric(&r, "downtime.total"), 50);
 }
 
 Test(work, a_watchdog_that_is_shorter_than_the_warm_up_kills_every_leader)
@@ -103,6 +146,34 @@ Test(work, a_crash_cancels_the_restart_and_is_no_missed_fault)
     run(BULLY LOAD("watchdog: 5s") "faults: [{at: 20s, hang: n3}, {at: 30s, crash: n3}]");
     cr_expect_eq(result->leaderships[result->leadership_count - 1].node, 1);
     cr_expect_eq(result->miss_count, 0);
+}
+
+Test(work, a_stop_cancels_the_restart_and_is_no_missed_fault)
+{
+    run(BULLY EACH_SECOND("watchdog: 5s") "faults: [{at: 10s, hang: n3}, {at: 17s, stop: n3}]");
+    cr_expect_eq(result->leaderships[result->leadership_count - 1].node, 1);
+    cr_expect_eq(result->miss_count, 0);
+}
+
+Test(work, a_pause_of_a_stopped_node_has_a_target_only_during_the_wind_down)
+{
+    run(BULLY "workload: {interval: 1s, wind_down: 20s}\n"
+              "faults: [{at: 10s, stop: n3}, {at: 12s, for: 3s, pause: n3}]");
+    cr_expect_eq(result->miss_count, 0);
+    run(WINDS "faults: [{at: 10s, stop: n3}, {at: 40s, for: 3s, pause: n3}]");
+    cr_expect_eq(result->miss_count, 1);
+}
+
+Test(work, settle_ends_hangs_and_faults_of_a_leadership_outside_the_core_too)
+{
+    run(BULLY "workload: {interval: 1s}\nsettle: 60s\nheal: core\n"
+              "faults: [{at: 10s, hang: n3}, {at: 10s, while_leading: true, isolate: n3}]");
+    for (uint64_t seed = 1; seed <= 20; seed++) {
+        result = running_run(&r, seed);
+        cr_assert_eq(result->fault_count, 2);
+        cr_expect_eq(result->faults[0].end, 60 * SECOND);
+        cr_expect_eq(result->faults[1].end, 60 * SECOND);
+    }
 }
 
 Test(work, the_watchdog_catches_a_pause_but_rests_during_settle)

@@ -5,6 +5,7 @@
 #include "sim/faults/schedule/chaos.h"
 #include "sim/observe/elections.h"
 #include "sim/steps/cursor.h"
+#include "sim/workload/watchdog.h"
 #include "sim/workload/work.h"
 
 extern const struct fault_kind load_fault;
@@ -64,14 +65,21 @@ static enum fault_miss miss_of_links(const struct world *w, const struct fault_i
     return MISS_NO_LINK;
 }
 
-/* The machine of a killed process can still crash, and its peers or clients can notice that. */
+/* The machine of a killed process can still crash, and its peers or clients can notice that. A stop
+ * cancels the restart by the watchdog, and a pause suspends the writes of a wind-down. */
 static bool is_down(const struct world *w, const struct fault_kind *kind, node_id id)
 {
     const struct node *n = &w->nodes[id];
     const bool machine_answers = n->office_kept || (w->connections != NULL && !n->machine_gone);
     const bool work_is_left = work_is_separate(w, id) && work_outlives_process(w, id);
-    return !n->running
-           && !((machine_answers || work_is_left) && (kind->effects & FAULT_CRASHES) != 0);
+    uint32_t felt = 0;
+    if (machine_answers || work_is_left)
+        felt |= FAULT_CRASHES;
+    if (watchdog_will_restart(w, id))
+        felt |= FAULT_SHUTS_DOWN;
+    if (world_work(w, id) == WORK_WIND_DOWN)
+        felt |= FAULT_PAUSES;
+    return !n->running && (kind->effects & felt) == 0;
 }
 
 static bool finds_no_process(const struct world *w, const struct fault_kind *kind,

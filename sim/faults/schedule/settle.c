@@ -121,16 +121,24 @@ static bool touches_core(const struct world *w, uint32_t fault)
     return is_empty(&target) || meets_core(w, target.words);
 }
 
+/* A fault that `settle` leaves stays for ever. These must not: they end with a process or with a
+ * leadership. */
+static bool always_heals(const struct active_fault *f)
+{
+    return (fault_kinds[f->kind]->effects & FAULT_HANGS) != 0 || f->owner != NODE_NONE;
+}
+
 void settle_begin(struct world *w)
 {
     sim_assert(!w->settled);
     sim_assert(w->now == w->scenario->duration || w->scenario->ends_with_steps);
     if (w->core != NULL)
         choose_core(w);
-    for (uint32_t i = 0; i < w->faults.count; i++)
-        if (((struct active_fault *) w->faults.items)[i].active
-            && (w->core == NULL || touches_core(w, i)))
+    for (uint32_t i = 0; i < w->faults.count; i++) {
+        const struct active_fault *f = schedule_fault(w, i);
+        if (f->active && (w->core == NULL || always_heals(f) || touches_core(w, i)))
             schedule_end(w, i);
+    }
     for (node_id id = 0; id < w->total; id++)
         if (world_in_core(w, id) && membership_is_in_use(w, id))
             process_restart(w, id);
