@@ -138,7 +138,8 @@ struct record {
  * - SYNCED: keeps this disk busy for longer than the disk does by itself;
  * - CRASHED: ended the process, or had asked the process to end. 0: the process ended by itself,
  *   or, with CRASH_KILL, the watchdog killed it;
- * - WORKS, STOPS_WORKING: did this when the fault began or ended. WATCHDOG: makes the work hang;
+ * - WORKS, STOPS_WORKING: did this when the fault began or ended, or is the hang that outlasts a
+ *   warm-up. WATCHDOG: makes the work hang;
  * - STARTED: had ended the process before this start;
  * - PAUSED, RESUMED, ADMIN, CLOCK_JUMPED, CLOCK_DRIFTED, LOADED, CONNECTIVITY, FAULT_BEGAN,
  *   FAULT_ENDED: did this when the fault began or ended.
@@ -167,8 +168,7 @@ bool world_acts(const struct world *w, node_id node);
  * it neither warms up nor hangs. A node that winds down serves, too, unless it is paused. */
 bool world_serves(const struct world *w, node_id node);
 /* How the node's work relates to its role. The answer can change with the records LED,
- * STEPPED_DOWN, CRASHED and STARTED, and with the end of a hang during a warm-up. Work that begins
- * or ends at another time has a record WORKS or STOPS_WORKING. */
+ * STEPPED_DOWN, CRASHED and STARTED. Any other change has a record WORKS or STOPS_WORKING. */
 enum work_state world_work(const struct world *w, node_id node);
 /* The member that last began to lead, unless it returned to an old term; or NODE_NONE. */
 node_id world_newest_leader(const struct world *w);

@@ -143,7 +143,7 @@ enum work_state {
     WORK_NONE,     /* no role, and no work */
     WORK_ACTIVE,   /* the role, and its work */
     WORK_WARM_UP,  /* the role without work: `workload.warm_up` */
-    WORK_HANG,     /* the role without work: the fault `hang`, also during a warm-up */
+    WORK_HANG,     /* the role without work: the fault `hang`, once the warm-up is over */
     WORK_WIND_DOWN /* work without the role: `workload.wind_down` */
 };
 extern const char *const work_state_names[]; /* NULL at the end */
