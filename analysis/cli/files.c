@@ -49,8 +49,7 @@ static bool claim(struct claiming *c, enum file_use use, const char *text, const
         (void) claims_add(CLAIM_READ, text, option, &c->failure);
         break;
     case FILE_SCENARIO:
-        if (load_find_shipped(text, &shipped) != EXIT_WELL)
-            return false;
+        shipped = load_find_shipped(text);
         (void) claims_add(CLAIM_READ, shipped != NULL ? shipped : text, option, &c->failure);
         free(shipped);
         break;

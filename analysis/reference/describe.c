@@ -341,9 +341,7 @@ static bool describe_from_tables(const char *name, bool json)
 
 static bool is_scenario(const char *name)
 {
-    char *path;
-    if (load_find_shipped(name, &path) != EXIT_WELL)
-        return false;
+    char *path = load_find_shipped(name);
     bool named_as_file = strchr(name, '/') != NULL || strchr(name, '.') != NULL;
     bool found
         = path != NULL || shipped_text(name) != NULL || (named_as_file && access(name, F_OK) == 0);

@@ -50,16 +50,15 @@ char *load_join(const char *folder, const char *name, const char *suffix)
     return path;
 }
 
-enum exit_status load_find_shipped(const char *name, char **found)
+char *load_find_shipped(const char *name)
 {
-    *found = NULL;
     if (access(name, F_OK) == 0 || *name == '/' || strchr(name, '.') != NULL)
-        return EXIT_WELL;
+        return NULL;
     struct arena arena = {0};
     const char *path = shipped_find(&arena, name);
-    *found = path == NULL ? NULL : memory_text(path);
+    char *found = path == NULL ? NULL : memory_text(path);
     arena_free(&arena);
-    return EXIT_WELL;
+    return found;
 }
 
 /* Reports that the file does not exist, and suggests the shipped scenario with the nearest name. */
@@ -130,10 +129,9 @@ static enum exit_status report(struct diagnostics *diagnostics)
 enum exit_status load_read(const char *path, struct loaded *loaded)
 {
     *loaded = (struct loaded){0};
-    enum exit_status status = load_find_shipped(path, &loaded->path);
+    loaded->path = load_find_shipped(path);
     const char *name = loaded->path == NULL ? path : loaded->path;
-    if (status == EXIT_WELL)
-        status = read_text(name, loaded);
+    enum exit_status status = read_text(name, loaded);
     if (status == EXIT_WELL && is_database(loaded))
         status = no_scenario(name);
     loaded->source.name = name;

@@ -87,9 +87,9 @@ enum exit_status load_changes(const char *option, const struct text_list *words,
 void load_changes_free(struct override *changes, unsigned count);
 
 /* Finds a shipped scenario by name: `quickstart`, or `pattern/NAME` for one of a group. A file with
- * that name in the current folder takes precedence. *found is NULL if there is no such scenario;
- * else the caller owns it. */
-enum exit_status load_find_shipped(const char *name, char **found);
+ * that name in the current folder takes precedence. NULL if there is no such scenario;
+ * else the caller owns the path. */
+char *load_find_shipped(const char *name);
 
 /* FOLDER/NAMESUFFIX. The caller owns the text. */
 char *load_join(const char *folder, const char *name, const char *suffix);

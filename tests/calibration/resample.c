@@ -67,7 +67,7 @@ static void grow(struct draw *d, size_t runs, double z)
     const struct figure_request request
         = {{d->all, d->count}, .share = pool.share, .unseen = {1, false, true}, .z = z};
     figure_free(&d->figure);
-    need(figure_make(&d->figure, &request));
+    figure_make(&d->figure, &request);
 }
 
 static void begin(struct draw *d, double factor)

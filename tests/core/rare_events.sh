@@ -4,7 +4,8 @@
 source "$(dirname "$0")/../library"
 needs cc sqlite3
 cd "$work"
-cc -std=c17 -O2 -I"$root" -o rare "$root/tests/calibration/rare.c" "$root"/analysis/statistics/*.c -lm
+cc -std=c17 -D_POSIX_C_SOURCE=200809L -O2 -I"$root" -o rare "$root/tests/calibration/rare.c" "$root"/analysis/statistics/*.c \
+    "$root"/{analysis/base/memory,scenarios/language/text/arena,tests/calibration/exit}.c -lm
 
 trials=500
 if is_large_sample; then trials=10000; fi

@@ -69,8 +69,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size)
     struct import_result result;
     if (!import_make(&request, &result) && !diagnostics_any(&result.wrong))
         abort(); /* a refused text needs a message */
-    if (result.wrong.out_of_memory)
-        abort(); /* memory does not end here, so this is a failure without a message */
     import_free(&result);
     return 0;
 }

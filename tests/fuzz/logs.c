@@ -32,9 +32,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size)
     log->arena = &arena;
     log->patterns = &patterns;
     log->failure = &failure;
-    if (events_read(log, (const char *const[]){path}, 1, true) && log_prepare(log, NULL)
-        && histories_find(&histories, log)
-        && log_timeline_make(&timeline, log, &histories, &(struct logs_request){0}, NULL)) {
+    const bool is_read
+        = events_read(log, (const char *const[]){path}, 1, true) && log_prepare(log, NULL);
+    if (is_read)
+        histories_find(&histories, log);
+    if (is_read && log_timeline_make(&timeline, log, &histories, &(struct logs_request){0}, NULL)) {
         log_timeline_print(nowhere, &timeline, true, 80);
         log_timeline_json(&(struct json){.out = nowhere}, &timeline);
         log_report_write(nowhere, &timeline, &(struct fit){0}, size % 2 == 0);

@@ -137,8 +137,8 @@ static void expect_year_like_plain_run(const char *yaml)
     const double share = (double) run(&r, yaml)->ended_at / 1e9 / YEAR_SECONDS;
     static struct budget budget;
     budget = budget_of(r.scenario, 100 * DAY);
-    cr_assert(testbed_open(&testbed, r.scenario, 1, &budget, &failure)
-              && stalls_open(&stalls, r.scenario));
+    cr_assert(testbed_open(&testbed, r.scenario, 1, &budget, &failure));
+    stalls_open(&stalls, r.scenario);
     cr_assert(
         stalls_year(&stalls, &testbed, (struct stall_sample){1, YEARS_MAX, 4}, &year, &failure));
     const double changes = share * year.of[PROBLEM_LEADER_CHANGES];

@@ -121,5 +121,6 @@ bool client_lines_read(struct hosting *h, const struct node *self, bool has_ende
     }
     if (has_ended)
         (void) client_tell(h->run->world, &(struct client_word){.news = CLIENT_ENDED});
-    return mishaps_watch(h, has_ended && !client_is_done(h->run->world));
+    mishaps_watch(h, has_ended && !client_is_done(h->run->world));
+    return true;
 }

@@ -10,7 +10,7 @@ static void expect_squares(struct arena *arena)
     uint32_t count = 0;
     for (int round = 0; round < 2; round++) {
         for (count = 0; count < 1000;)
-            cr_assert(ARRAY_APPEND(arena, squares, count, (uint64_t) count * count));
+            ARRAY_APPEND(arena, squares, count, (uint64_t) count * count);
         for (uint64_t i = 0; i < count; i++)
             cr_assert_eq(squares[i], i * i);
     }

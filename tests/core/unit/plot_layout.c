@@ -12,7 +12,7 @@ static struct chart_axis axis_for(enum metric_unit unit, double least, double mo
 {
     struct chart chart;
     struct extent e = {0};
-    cr_assert(chart_begin(&chart));
+    chart_begin(&chart);
     extent_add(&e, least, least, least);
     extent_add(&e, most, most, 1.1 * most);
     struct chart_axis axis = scale_make(&chart, &e, unit, "Words", wish).axis;

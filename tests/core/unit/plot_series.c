@@ -30,11 +30,11 @@ Test(plot_series, a_key_on_the_axis_leaves_the_label_and_joins_the_runs)
                 RUN_ROW(3, "plain, network.loss=5%", 3, "{\"network.loss\":\"5%\"}"));
     struct plot_runs runs = load(d);
     const char *key = "network.loss";
-    cr_assert(runs_group(&runs, &key, 1));
+    runs_group(&runs, &key, 1);
     cr_expect_eq(runs.series_count, 2);
     cr_expect_str_eq(runs.labels[0], "pre-vote");
     cr_expect_str_eq(runs.labels[1], "plain");
-    cr_assert(runs_group(&runs, NULL, 0));
+    runs_group(&runs, NULL, 0);
     cr_expect_eq(runs.series_count, 3);
     cr_expect_str_eq(runs.labels[1], "pre-vote, network.loss=5%");
     unload(&runs);
@@ -54,9 +54,9 @@ Test(plot_series, algorithms_on_the_axis_are_one_series)
                                                                          "= 'bully' WHERE id > 1;");
     struct plot_runs runs = load(d);
     const char *keys[] = {"algorithm", "network.loss"};
-    cr_assert(runs_group(&runs, keys, 2));
+    runs_group(&runs, keys, 2);
     cr_expect_eq(runs.series_count, 1, "%s, %s", runs.labels[0], runs.labels[1]);
-    cr_assert(runs_group(&runs, keys, 1));
+    runs_group(&runs, keys, 1);
     cr_expect_eq(runs.series_count, 2);
     cr_expect_str_eq(runs.labels[1], "network.loss=5%");
     struct axis axis;
@@ -75,7 +75,7 @@ Test(plot_series, runs_without_a_variant_are_told_apart_by_what_was_set)
                                                                                "{\"a\":\"2\","
                                                                                "\"b\":\"7\"}"));
     struct plot_runs runs = load(d);
-    cr_assert(runs_group(&runs, NULL, 0));
+    runs_group(&runs, NULL, 0);
     cr_expect_eq(runs.series_count, 2);
     cr_expect_str_eq(runs.labels[0], "a=1");
     const char *keys[4];
@@ -123,7 +123,7 @@ Test(plot_series, two_variants_of_one_name_that_were_set_differently_are_two_ser
     struct database *d = plot_database(RUN_ROW(1, "calm", 3, "{\"v\":\"1\"}")
                                            RUN_ROW(2, "calm", 3, "{\"v\":\"1\",\"k\":\"2\"}"));
     struct plot_runs runs = load(d);
-    cr_assert(runs_group(&runs, NULL, 0));
+    runs_group(&runs, NULL, 0);
     cr_assert_eq(runs.series_count, 2);
     cr_expect_str_eq(runs.labels[0], "calm");
     cr_expect_str_eq(runs.labels[1], "calm, k=2");

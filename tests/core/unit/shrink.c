@@ -70,7 +70,7 @@ static void expect_the_same_when_written(const char *yaml)
     struct made m = make(yaml);
     struct sketch sketch;
     struct run_record first, second;
-    cr_assert(sketch_open(&sketch, m.scenario, 7, "elections >= 0"));
+    sketch_open(&sketch, m.scenario, 7, "elections >= 0");
     char *text = text_of(&sketch);
     struct made again = make(text);
     run(m.scenario, 7, &first);
@@ -127,7 +127,7 @@ Test(shrink, frozen_faults_make_the_same_elections)
         struct sketch sketch;
         struct run_record first, second;
         run(m.scenario, seed, &first);
-        cr_assert(sketch_open(&sketch, m.scenario, seed, "elections >= 0"));
+        sketch_open(&sketch, m.scenario, seed, "elections >= 0");
         cr_assert(sketch_freeze_faults(&sketch, &first));
         char *text = text_of(&sketch);
         cr_expect_null(strstr(text, "chaos"));
@@ -165,7 +165,7 @@ static char *shrunk_with(const char *text, uint64_t seed, const char *expression
                  ? goal_of(&first)
                  : (struct goal){.kind = GOAL_EXPRESSION, .expression = e, .text = expression};
     cr_assert(goal_met(&s.goal, &first));
-    cr_assert(sketch_open(&s.sketch, m.scenario, seed, goal_expectation(&s.goal)));
+    sketch_open(&s.sketch, m.scenario, seed, goal_expectation(&s.goal));
     struct likeness likeness;
     cr_assert(likeness_find(&likeness, &s.goal, &first, counterfactual, counterfactual != NULL));
     s.likeness = &likeness;
@@ -366,7 +366,7 @@ Test(shrink, at_the_end_of_the_budget_the_best_scenario_so_far_remains)
     struct shrinker s = {.goal = {.kind = GOAL_EXPRESSION, .expression = e, .text = text},
                          .runs_max = UINT64_MAX,
                          .budget = &budget};
-    cr_assert(sketch_open(&s.sketch, m.scenario, 3, text));
+    sketch_open(&s.sketch, m.scenario, 3, text);
     cr_assert(shrink(&s));
     cr_expect(budget_is_spent(&budget));
     cr_expect_lt(budget.spent, 2 * budget.total);

@@ -41,9 +41,8 @@ static struct contender *set(struct contender *c, enum score score, double value
 static struct judgement judged(void)
 {
     struct judgement j;
-    cr_assert(judge(
-        &(struct judgement_request){.contenders = field.all, .count = field.count, .z = Z_FIXED},
-        &j));
+    judge(&(struct judgement_request){.contenders = field.all, .count = field.count, .z = Z_FIXED},
+          &j);
     return j;
 }
 
@@ -148,7 +147,7 @@ Test(verdict, a_price_that_the_user_has_set_decides)
     struct judgement j;
     const struct judgement_request request
         = {.contenders = field.all, .count = field.count, .has_own_price = true, .z = Z_FIXED};
-    cr_assert(judge(&request, &j));
+    judge(&request, &j);
     cr_expect_eq(j.decision, DECISION_WINNER);
     cr_expect_eq(j.best, 1);
     cr_expect(j.price_decides);

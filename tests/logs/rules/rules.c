@@ -43,7 +43,10 @@ static const char *timeline_of(struct arena *texts, struct patterns *patterns, e
     log->files->name = "@";
     struct builder b;
     FILE *out = builder_open(&b, &arena);
-    if (log_prepare(log, NULL) && histories_find(&histories, log)
+    const bool is_prepared = log_prepare(log, NULL);
+    if (is_prepared)
+        histories_find(&histories, log);
+    if (is_prepared
         && log_timeline_make(&timeline, log, &histories, &(struct logs_request){0}, NULL))
         log_timeline_print(out, &timeline, true, 1000);
     const char *text = simplify(texts, builder_close(&b));
