@@ -26,12 +26,8 @@ Test(array, items_stay_while_it_grows_also_after_it_was_emptied)
     arena_free(&arena);
 }
 
-Test(array, a_size_that_overflows_fails_and_leaves_the_array)
+Test(array, a_size_that_overflows_ends_the_program_as_a_lack_of_memory, .exit_code = 3)
 {
-    struct arena arena = {0};
     void *items = NULL;
-    cr_expect_not(array_make_room(NULL, &items, 0, SIZE_MAX / 2));
-    cr_expect_not(array_make_room(&arena, &items, 0, SIZE_MAX / 2));
-    cr_expect_null(items);
-    cr_expect(arena.failed);
+    array_make_room(NULL, &items, 0, SIZE_MAX / 2);
 }

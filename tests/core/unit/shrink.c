@@ -128,7 +128,7 @@ Test(shrink, frozen_faults_make_the_same_elections)
         struct run_record first, second;
         run(m.scenario, seed, &first);
         sketch_open(&sketch, m.scenario, seed, "elections >= 0");
-        cr_assert(sketch_freeze_faults(&sketch, &first));
+        sketch_freeze_faults(&sketch, &first);
         char *text = text_of(&sketch);
         cr_expect_null(strstr(text, "chaos"));
         cr_expect_null(strstr(text, "random"));
