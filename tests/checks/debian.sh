@@ -25,17 +25,18 @@ work=$(mktemp -d "${TMPDIR:-/var/tmp}/conclave-debian.XXXXXX")
 trap 'rm -rf --one-file-system "$work"' EXIT
 system=$work/root
 
-# Prints the commands of the README's first block that has the text.
-block_with() {
+# Prints the commands of the first block that has the text.
+block_with() { # text, page (default: the README)
+    local page=${2:-README.md}
     awk -v text="$1" '
         /^```/ { if (is_found) exit; kind = substr($0, 4); commands = ""; next }
         kind == "sh" || (kind == "console" && sub(/^\$ /, "")) { commands = commands $0 "\n"; if (index($0, text)) is_found = 1 }
-        END { printf "%s", commands; exit !is_found }' README.md || die "README.md has no block with \`$1'"
+        END { printf "%s", commands; exit !is_found }' "$page" || die "$page has no block with \`$1'"
 }
 
-# Prints a command that the README has in a sentence.
+# Prints a command that the page on installing has in a sentence.
 mentioned() {
-    grep -qF "\`$1\`" README.md || die "README.md does not mention \`$1'"
+    grep -qF "\`$1\`" cmake/README.md || die "cmake/README.md does not mention \`$1'"
     echo "$1"
 }
 
@@ -50,7 +51,7 @@ write_scripts() {
     {
         block_with 'sweep scheduler'
         echo "grep -q '<svg' scheduler.svg"
-        block_with 'conclave fuzz' | sed '/^conclave fuzz/s/$/ || [ $? = 1 ]/'
+        block_with 'plain_raft.py' analysis/manual/fuzz.md | sed '/^conclave fuzz/s/$/ || [ $? = 1 ]/'
         echo 'test -s my_plain_raft-bug.yaml'
     } >"$work/elsewhere"
 }

@@ -206,10 +206,8 @@ class Readme(unittest.TestCase):
     readme = (root / "README.md").read_text(encoding="utf8")
     page = (root / "results/clusters/README.md").read_text(encoding="utf8")
 
-    def test_has_the_worst_errors_of_the_page(self) -> None:
-        for figure in (r"Killed, frozen.* at most (\d+ % off)", r"Stopped.* (up to \d+ ms off)",
-                       r"(elected [\d.]+ )", r"agree within .* (in \d+ of \d+ cases)"):
-            self.assertIn(re.findall(figure, self.page)[0], self.readme)
+    def test_has_the_worst_error_of_a_failover(self) -> None:
+        self.assertIn(re.findall(r"Killed, frozen.* at most (\d+ % off)", self.page)[0], self.readme)
 
     def test_and_kafkas_file_have_the_error_of_kraft(self) -> None:
         error = re.findall(r"For Kafka with KRaft, it is up to (\d+ % too long)", self.page)[0]

@@ -93,10 +93,10 @@ grep -q CONCLAVE_SCENARIOS "$work/out" || fail "help run: no word of CONCLAVE_SC
 
 # The files of README.md get no warning.
 mkdir "$work/tests"
-for file in etcd.conf.yml tests/failover.yaml regions.yaml storm.yaml; do
+for file in etcd.conf.yml tests/failover.yaml regions.yaml; do
     awk -v file=$file '/^```/ { on = $2 == file; next } on' README.md > "$work/$file"
 done
-expect 0 "" env -C "$work" "$conclave" check tests/failover.yaml regions.yaml storm.yaml --strict
+expect 0 "" env -C "$work" "$conclave" check tests/failover.yaml regions.yaml --strict
 [ ! -s "$work/err" ] || fail "the files of README.md" "$work/err"
 
 # ---- Right, and yet not meant so: a warning, and 0 --------------------------------------------------
