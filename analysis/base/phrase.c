@@ -37,13 +37,23 @@ static const struct time_unit *unit_of(double seconds)
     return unit;
 }
 
-struct phrase phrase_seconds(double seconds)
+static struct phrase in_unit(double seconds, const struct time_unit *unit)
 {
-    if (seconds == 0)
-        return phrase_format("0 s");
-    const struct time_unit *unit = unit_of(seconds);
     const double number = seconds / unit->seconds;
     return phrase_format(fabs(number) < 100 ? "%.3g %s" : "%.0f %s", number, unit->name);
+}
+
+struct phrase phrase_seconds(double seconds)
+{
+    return seconds == 0 ? phrase_format("0 s") : in_unit(seconds, unit_of(seconds));
+}
+
+struct phrase phrase_period(sim_ns begin, sim_ns end)
+{
+    const double from = (double) begin / 1e9, to = (double) end / 1e9;
+    /* The unit of the begin keeps its digits, but a period of seconds is not told in ms. */
+    const struct time_unit *unit = unit_of(fmax(from, fmin(to, 1)));
+    return phrase_format("%s to %s", in_unit(from, unit).text, in_unit(to, unit).text);
 }
 
 struct phrase phrase_time(sim_ns time)

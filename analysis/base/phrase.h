@@ -27,6 +27,8 @@ struct phrase phrase_see(const char *nearest);
 struct phrase phrase_seconds(double seconds);
 /* The same for simulated time; "-" for TIME_NONE. */
 struct phrase phrase_time(sim_ns time);
+/* "116 min to 145 min": both ends have one unit. */
+struct phrase phrase_period(sim_ns begin, sim_ns end);
 /* A point in simulated time, always in seconds with three decimals: "12.345 s"; "-" for TIME_NONE.
  */
 struct phrase phrase_instant(sim_ns time);

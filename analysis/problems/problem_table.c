@@ -296,8 +296,8 @@ static void write_storms(struct row_writer *w)
     }
     if (storms->count > 1)
         SAY(w, "%s, the largest ", phrase_count(storms->count).text);
-    SAY(w, "from %s to %s: %s, %s won", phrase_time(largest->begin).text,
-        phrase_time(largest->end).text, phrase_counted(largest->rounds, "round").text,
+    SAY(w, "from %s: %s, %s won", phrase_period(largest->begin, largest->end).text,
+        phrase_counted(largest->rounds, "round").text,
         largest->won == 0 ? "none" : phrase_count(largest->won).text);
 }
 
@@ -322,7 +322,7 @@ static void say_availability(const struct row_writer *w)
         say_early_end(w);
     else
         SAY(w, "%s%s", phrase_metric(UNIT_RATIO, p->availability / (double) p->runs).text,
-            problem_start_matters(p) ? " with the start" : "");
+            problem_start_matters(p) ? " (including start-up)" : "");
 }
 
 static void say_outages(const struct row_writer *w)

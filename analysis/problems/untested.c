@@ -265,7 +265,7 @@ static void write_subject(FILE *out, const struct missed_entry *e)
     else if (strcmp(phrase_time(e->earliest).text, phrase_time(e->latest).text) == 0)
         fprintf(out, "at %s", phrase_time(e->earliest).text);
     else
-        fprintf(out, "at %s to %s", phrase_time(e->earliest).text, phrase_time(e->latest).text);
+        fprintf(out, "at %s", phrase_period(e->earliest, e->latest).text);
 }
 
 static void write_share(FILE *out, uint64_t some, uint64_t all)

@@ -77,6 +77,20 @@ static void print_problems(const struct suite_case *c, FILE *out)
         fprintf(out, ", but with %s", c->caveats.problems);
 }
 
+/* The summary counts the runs for each kind of problem, and one run can have several kinds. */
+static void print_unjudged(const struct suite_case *c, FILE *out)
+{
+    const struct palette p = palette_for(out);
+    uint64_t most = 0;
+    for (unsigned i = 0; i < c->summary.problem_count; i++)
+        if (c->summary.rows[i].runs > most)
+            most = c->summary.rows[i].runs;
+    const bool is_exact = c->summary.problem_count == 1 || most == c->runs;
+    fprintf(out, "%s%s%s of %s had a problem.%s The scenario has no expectations.\n", p.doubt,
+            is_exact ? "" : "At least ", phrase_count(most).text,
+            phrase_counted(c->runs, "run").text, p.plain);
+}
+
 /* "PASS" would reassure a reader who has no goal that covers a marked problem. */
 static void print_without_failure(const struct suite_case *c, FILE *out)
 {
@@ -84,14 +98,13 @@ static void print_without_failure(const struct suite_case *c, FILE *out)
     const struct phrase runs = phrase_counted(c->runs, "run");
     fputc('\n', out);
     print_lines(c->caveats.notes, "", out);
+    if (!c->has_goals && c->summary.problem_count > 0) {
+        print_unjudged(c, out);
+        return;
+    }
     if (objectives_worst(&c->objectives) != OBJECTIVE_PASS)
         fprintf(out, "%sUNDECIDED%s: an objective, after %s; --strict fails for that", p.doubt,
                 p.plain, runs.text);
-    else if (!c->has_goals && c->summary.problem_count > 0)
-        fprintf(out,
-                "%sNOT JUDGED%s: %s with the problems above; only `expect:` or `objectives:` "
-                "can fail for them",
-                p.doubt, p.plain, runs.text);
     else
         fprintf(out, "%sPASS%s: %s", p.good, p.plain, runs.text);
     print_problems(c, out);

@@ -40,7 +40,7 @@ steps crash 45s >down.yaml
 ends_with 0 run down.yaml
 says 'stays down'
 ends_with 0 run down.yaml --runs 2
-says 'stays down' 'NOT JUDGED'
+says 'stays down' 'had a problem'
 steps crash 45s '- wait: leaders == 0' >meant.yaml
 ends_with 0 run meant.yaml --runs 2
 says 'PASS: 2 runs'

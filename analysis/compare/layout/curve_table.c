@@ -22,7 +22,7 @@ static struct phrase cell_of(const struct table *t, const struct problems *probl
                              : figure_text(t->metric->unit, row->estimate, row->at_least);
     for (size_t k = 0; k < SIGN_COUNT; k++)
         if (problems_have(&problems[group], signs[k].problem))
-            cell = phrase_format("%s%s", signs[k].sign, cell.text);
+            return phrase_format("%s%s", signs[k].sign, cell.text);
     return cell;
 }
 

@@ -66,7 +66,8 @@ struct overview_column {
     const char *heading;
     enum column_need need;
     struct overview_cell *cells; /* by group */
-    const char *sign; /* stands for a star or a problem of this column in a grid; or NULL */
+    const char *sign;       /* stands for a star or a problem of this column in a grid; or NULL */
+    enum severity severity; /* of that problem */
 };
 
 struct overview {

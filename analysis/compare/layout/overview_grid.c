@@ -22,15 +22,20 @@ static int room(void)
 
 /* ---- Values of a condition as columns -------------------------------------------------------- */
 
-static const char *signs_of(const struct overview *o, uint32_t group)
+/* A cell has one sign at most: that of its worst problem, or else the star. */
+static const char *sign_of(const struct overview *o, uint32_t group)
 {
-    const char *signs = "";
+    const struct overview_column *worst = NULL;
+    const char *star = "";
     for (const struct overview_column *c = o->columns; c < o->columns + o->column_count; c++) {
-        const struct overview_cell *cell = &c->cells[group];
-        if (c->sign != NULL && (cell->is_problem || strcmp(cell->value, c->sign) == 0))
-            signs = arena_format(o->arena, "%s%s", signs, c->sign);
+        if (c->sign == NULL)
+            continue;
+        if (c->cells[group].is_problem && (worst == NULL || c->severity < worst->severity))
+            worst = c;
+        else if (strcmp(c->cells[group].value, c->sign) == 0)
+            star = c->sign;
     }
-    return signs;
+    return worst != NULL ? worst->sign : star;
 }
 
 /* The values of a column end in line, and the signs follow them. */
@@ -38,7 +43,7 @@ static int signs_width(const struct overview *o, unsigned at)
 {
     size_t widest = 0;
     for (unsigned i = 0; i < o->verdict->grid.count; i++) {
-        const size_t width = strlen(signs_of(o, curves_group(&o->verdict->grid, i, at)));
+        const size_t width = strlen(sign_of(o, curves_group(&o->verdict->grid, i, at)));
         widest = width > widest ? width : widest;
     }
     return (int) widest;
@@ -85,7 +90,7 @@ static void write_values(FILE *out, const struct overview *o, unsigned first, un
         grid_add(&g, "%s", c->names[i]);
         for (unsigned k = 0; k < count; k++) {
             const uint32_t group = curves_group(c, i, first + k);
-            grid_add(&g, "%s%-*s", o->grid.cells[group].value, widths[k], signs_of(o, group));
+            grid_add(&g, "%s%-*s", o->grid.cells[group].value, widths[k], sign_of(o, group));
         }
         if (has_timeouts)
             grid_add(&g, "%s", overview_timeout(o, i).text);
@@ -133,7 +138,7 @@ static const char *suffix_of(const struct overview *o, uint32_t group)
 {
     const struct checks *checks = &o->verdict->checks;
     const bool has_goals = checks->has_objectives || checks->expectation_count > 0;
-    const char *signs = signs_of(o, group), *result = "";
+    const char *signs = sign_of(o, group), *result = "";
     if (has_goals && checks->results[group] > CHECK_PASSED)
         result = checks->results[group] == CHECK_FAILED ? " FAIL" : " undecided";
     return arena_format(o->arena, "%s%s%s", *signs != '\0' ? " " : "", signs, result);

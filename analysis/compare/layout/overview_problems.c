@@ -117,6 +117,7 @@ void overview_add_problems(struct overview *o, bool has_usual)
             if (cells[i].is_problem)
                 add_finding(o, i, kinds[k].heading, kinds[k].severity, &cells[i]);
         }
+        o->columns[o->column_count - 1].severity = kinds[k].severity;
         if (occurs)
             o->columns[o->column_count - 1].sign = kinds[k].sign;
     }

@@ -1,6 +1,6 @@
 /* The one rule of the advice: what is a problem, and which row is the best. These functions only
  * read cells. What is not measured yet counts as good, so further runs can only make a score worse.
- * analysis/manual/tune.md explains the rule, and thresholds.h has its numbers. */
+ * analysis/manual/tune-reference.md explains the rule, and thresholds.h has its numbers. */
 #ifndef CONCLAVE_EXPLAIN_ADVICE_RULE_H
 #define CONCLAVE_EXPLAIN_ADVICE_RULE_H
 

@@ -13,8 +13,9 @@ static void put_capitalized(FILE *out, const char *text, int length)
 
 static void print_storm(FILE *out, const struct storm_row *storm)
 {
-    fprintf(out, "Election storm from %s to %s: %s, %s won.\n", phrase_time(storm->begin).text,
-            phrase_time(storm->end).text, phrase_counted(storm->rounds, "round").text,
+    fprintf(out, "Election storm from %s: %s, %s won.\n",
+            phrase_period(storm->begin, storm->end).text,
+            phrase_counted(storm->rounds, "round").text,
             storm->won == 0 ? "none" : phrase_count(storm->won).text);
 }
 

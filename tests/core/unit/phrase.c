@@ -62,3 +62,11 @@ Test(phrase, a_metric_has_its_unit_and_shows_what_is_uncertain)
     EXPECT_PHRASE(phrase_metric_value(UNIT_SECONDS, &nothing), "-");
     EXPECT_PHRASE(phrase_metric_value(UNIT_SECONDS, &open), ">= 2.1 s");
 }
+
+Test(phrase, both_ends_of_a_period_have_one_unit)
+{
+    const struct phrase long_one = phrase_period(116 * MINUTE, 145 * MINUTE);
+    const struct phrase early = phrase_period(500 * MILLISECOND, 20 * SECOND);
+    cr_expect_str_eq(long_one.text, "116 min to 145 min");
+    cr_expect_str_eq(early.text, "0.5 s to 20 s");
+}
