@@ -16,7 +16,8 @@ struct playground_ask {
 
 struct playground; /* one run, or the mistakes in its text */
 
-/* NULL: the cluster exceeds its memory limit. The caller frees the result with playground_close(). */
+/* NULL: the cluster exceeds its memory limit. The caller frees the result with playground_close().
+ */
 struct playground *playground_open(const struct playground_ask *ask);
 void playground_close(struct playground *p);
 

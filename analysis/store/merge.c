@@ -234,6 +234,8 @@ static bool is_of_the_sweep(struct merge *m, const struct copy_source *source,
                             struct failure *failure)
 {
     char *identity = source_identity(source);
+    if (identity == NULL)
+        return failure_set(failure, "%s: a run lacks its version, build or scenario", source->path);
     bool same = m->identity == NULL || strcmp(m->identity, identity) == 0;
     sqlite3_free(m->identity);
     m->identity = identity;

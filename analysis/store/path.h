@@ -10,8 +10,8 @@
 struct sqlite3;
 
 /* Opens a connection that may write, for one thread. The path always names a file, even `:memory:`.
- * `flags` and the result are those of sqlite3_open_v2(). From the first call on, SQLite
- * reacts to a lack of memory with memory_is_out(), so none of its results needs a check for that. */
+ * `flags` and the result are those of sqlite3_open_v2(). From the first call on, SQLite reacts to a
+ * lack of memory with memory_is_out(), so none of its results needs a check for that. */
 int path_open(const char *path, int flags, struct sqlite3 **db);
 
 /* Whether results that are written to this path can be read again. False: *failure says why; it is

@@ -41,6 +41,7 @@ tests 'storms > 0' 'algorithm: raft' 'raft: {election_timeout: 150ms..160ms}' 'c
     'faults: [{at: 20s, for: 20s, latency: 100ms..250ms}]'
 passes_with raft.election_timeout=1s..2s
 fails_with raft.pre_vote=true
+says 'the votes took longer than the timeout' # and not only the crash that the test adds
 
 # ---- A crash would fail this condition with any fix ----
 tests 'elections > 0' 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 15s' 'faults: [{at: 12s, for: 600ms, pause: leader}]'

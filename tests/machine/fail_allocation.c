@@ -1,6 +1,7 @@
 /* The dynamic linker loads this library before the C library. The allocation number FAIL_AT of
- * conclave then fails; or all from number FAIL_FROM on; or all of more than FAIL_ABOVE bytes. Programs that conclave starts are not affected. If COUNT_INTO names a file,
- * it receives the number of all allocations at the end. */
+ * conclave then fails; or all from number FAIL_FROM on; or all of more than FAIL_ABOVE bytes.
+ * Programs that conclave starts are not affected. If COUNT_INTO names a file, it receives the
+ * number of all allocations at the end. */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>

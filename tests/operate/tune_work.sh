@@ -20,3 +20,9 @@ ends_with 0 run s.yaml --runs 20 --set "$(json 'changes[0].set[0]')" --set 'expe
 echo '{system: kubernetes, cluster: {nodes: 2}, duration: 1m, workload: {interval: 1s, wind_down: 5s}}' >s.yaml
 ends_with 0 review s.yaml --json
 holds "j -> 'changes' NOT LIKE '%ReleaseOnCancel%'"
+
+# A quorum cannot guard the writes of a wind-down.
+echo '{algorithm: raft, failure_timeout: 5s, cluster: {nodes: 3}, duration: 2m, workload: {interval: 1s, guard: none, wind_down: 20s},
+  faults: [{at: 30s, for: 30s, isolate: leader}]}' >s.yaml
+ends_with 0 why s.yaml --json
+holds "j -> 'cures' LIKE '%fencing%'"

@@ -23,8 +23,8 @@ chain_limits=(
 )
 # The folders of analysis/. Each includes only itself and the folders of the lines above it.
 layers=(
-    'base statistics'
-    'record'
+    'base'
+    'record statistics'
     'problems'
     'store plugin'
     'runner'

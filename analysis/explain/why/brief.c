@@ -6,6 +6,7 @@
 #include "analysis/explain/election/explain.h"
 #include "analysis/explain/election/headline.h"
 #include "analysis/explain/outage/explain.h"
+#include "analysis/explain/rounds/mechanism.h"
 #include "analysis/explain/why/culprit.h"
 #include "analysis/explain/why/subject.h"
 #include "analysis/problems/problems.h"
@@ -199,6 +200,24 @@ static void put_election_line(FILE *out, const struct culprit_search *search,
         put_place(out, search->record->scenario, name, value);
 }
 
+/* Whatever began such a storm, it is one because its rounds fail. */
+static void put_failed_rounds(FILE *out, const struct culprit_search *search)
+{
+    const struct run_result *r = &search->record->result;
+    uint64_t rounds = 0, won = 0;
+    for (uint32_t i = 0; i < r->storm_count; i++) {
+        rounds += r->storms[i].rounds;
+        won += r->storms[i].won;
+    }
+    struct mechanism m;
+    if (2 * won >= rounds || !mechanism_find(search->record, &m, search->failure) || m.rounds == 0)
+        return;
+    struct builder b;
+    mechanism_print(builder_open(&b, search->arena), search->record, &m);
+    const char *lines = builder_close(&b);
+    fprintf(out, "%.*s ", (int) strcspn(lines, "\n"), lines);
+}
+
 static void put_guard_line(FILE *out, const struct culprit_search *search, enum subject subject)
 {
     fprintf(out, "workload.guard is %s, so %s. With `guard: auto`, %s is 0 in this run.",
@@ -222,6 +241,8 @@ const char *why_brief(struct arena *arena, const struct run_record *record,
     struct outage outage;
     struct builder b;
     FILE *out = builder_open(&b, arena);
+    if (subject == OF_STORM && row != NULL)
+        put_failed_rounds(out, &search);
     if (is_of_safety && culprit_is_guard(&search))
         put_guard_line(out, &search, subject);
     else if (row != NULL)

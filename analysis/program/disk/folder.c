@@ -44,7 +44,7 @@ void run_folder_remove(struct bytes *path)
     bytes_free(path);
 }
 
-void run_folder_note_host_files(const struct bytes *path)
+void run_folder_note_host_files(const struct bytes *path, struct failure *failure)
 {
     char name[PATH_MAX], *entry = NULL;
     size_t room = 0;
@@ -59,7 +59,8 @@ void run_folder_note_host_files(const struct bytes *path)
     while (getdelim(&entry, &room, '\0', list) > 0)
         host_files_add(entry);
     if (!feof(list))
-        (void) memory_check_error(errno);
+        (void) failure_set(failure, "cannot read %s: %s", name,
+                           strerror(memory_check_error(errno)));
     free(entry);
     (void) fclose(list);
 }

@@ -16,7 +16,7 @@ bool run_folder_make(struct bytes *path, struct failure *failure);
 void run_folder_clear(const struct bytes *path);
 /* Removes the folder with its contents, and frees *path. An empty path is fine. */
 void run_folder_remove(struct bytes *path);
-/* Gives the paths of RUN_FOLDER_HOST_FILES to host_files_add(). */
-void run_folder_note_host_files(const struct bytes *path);
+/* Gives the paths of RUN_FOLDER_HOST_FILES to host_files_add(). A read error sets *failure. */
+void run_folder_note_host_files(const struct bytes *path, struct failure *failure);
 
 #endif

@@ -451,7 +451,7 @@ bool hosting_run(struct program *program, const struct hosted_run *run)
         hosting_end_life(id);
     present = NULL;
     if (program->server != NULL)
-        run_folder_note_host_files(&h.folder);
+        run_folder_note_host_files(&h.folder, &h.failure);
     if (program->is_lab)
         note_second_vote(program, run->world);
     repetition_check(&h);

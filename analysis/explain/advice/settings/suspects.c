@@ -114,7 +114,9 @@ static void add_guard(const struct listing *l)
     const struct workload *w = &l->scenario->workload;
     const uint32_t guard = scenario_natural_guard(l->scenario);
     const bool is_in_use = w->interval > 0 || w->guard_written;
-    if (is_in_use && w->guard == GUARD_NONE && guard != GUARD_NONE)
+    /* Work that outlasts the role goes to a resource outside the cluster, which has no quorum. */
+    const bool is_possible = guard != GUARD_QUORUM || distribution_upper(&w->wind_down) == 0;
+    if (is_in_use && is_possible && w->guard == GUARD_NONE && guard != GUARD_NONE)
         add_undo(
             l, (struct override){"workload.guard", "none"}, operation_guard_names[guard],
             (struct remedy){.cost = "each write must pass the guard", .kind = REMEDY_RESTORES});
