@@ -16,6 +16,7 @@
 #include "analysis/store/stored_advice.h"
 #include "analysis/store/sweep_plan.h"
 #include "scenarios/language/text/ascii.h"
+#include "sim/observe/metric_traits.h"
 
 #define SENTENCE_LINES 3u
 #define SENTENCE_COLUMNS 80
@@ -73,7 +74,7 @@ static const char *find_obstacle(const struct run_groups *groups, const struct c
         const struct contender *own = &c->all[i];
         const bool had_no_outage
             = metric_is_outage(c->preferred)
-              && (own->traits.writes || strstr(c->preferred->name, "write") == NULL);
+              && (own->traits.writes || !metric_has_flag(c->preferred, METRIC_OF_WRITES));
         if (had_no_outage ? own->preferred.is_unknown : own->preferred.is_missing)
             return arena_format(arena, "%s has no value for %s", own->name, c->preferred->name);
     }
@@ -568,8 +569,8 @@ bool verdict_table(struct database *database, const struct verdict *v,
     const bool read = table_read(database, metric, &v->ends.complete, t, failure);
     if (read)
         table_set_intervals(t, v->interval);
-    const bool of_writes = strncmp(metric->name, "write_outage.", 13) == 0
-                           && strcmp(metric->name, "write_outage.total") != 0;
+    const bool of_writes = metric_has_family(metric, FAMILY_WRITE_OUTAGE)
+                           && metric_has_statistic(metric, STATISTIC_OF_SAMPLES);
     for (size_t i = 0; read && of_writes && i < t->count; i++) {
         /* Earlier versions did not store that a write outage was open. It begins a little before
          * or after the outage of the leader. */

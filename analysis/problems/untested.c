@@ -7,6 +7,7 @@
 #include "analysis/base/builder.h"
 #include "scenarios/language/advice/unmeasured.h"
 #include "sim/metrics.h"
+#include "sim/observe/metric_traits.h"
 
 #define METRICS_MAX 256u
 #define SENTENCES_MAX 6u /* about misses */
@@ -171,7 +172,7 @@ static enum truth with_write_outages(const struct run_record *record, const stru
     const double seconds = (double) length / 1e9;
     sim_assert(metric_count() <= METRICS_MAX);
     for (uint32_t i = 0; i < metric_count(); i++)
-        values[i] = strncmp(metric_infos[i].name, "write_outage.", 13) == 0
+        values[i] = metric_has_family(&metric_infos[i], FAMILY_WRITE_OUTAGE)
                         ? (struct metric_value){.defined = true, .lo = seconds, .hi = seconds}
                         : record->result.metrics[i];
     return expression_evaluate(e, values);
@@ -182,7 +183,8 @@ const char *untested_cannot_fail(const struct run_record *record, uint32_t expec
     const struct scenario *s = record->scenario;
     const struct expectation *e = &s->expectations[expectation];
     const bool limits_write_outage
-        = s->workload.interval > 0 && !e->sometimes && strstr(e->text, "write_outage.") != NULL;
+        = s->workload.interval > 0 && !e->sometimes
+          && (metric_traits_in(e->text).family & FAMILY_WRITE_OUTAGE) != 0;
     if (limits_write_outage && with_write_outages(record, e->expression, 1) == TRUTH_TRUE
         && with_write_outages(record, e->expression, s->workload.interval - 1) == TRUTH_FALSE)
         return UNTESTED_RARE_WRITES;

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "sim/assert.h"
+#include "sim/observe/metric_traits.h"
 
 const struct headline_metric headline_metrics[] = {
     {"failover_time.*", LABEL_FAILOVER_TIME, "from the loss of a leader to the next"},
@@ -48,7 +49,7 @@ static const char *own_label(const struct metric_info *metric)
 
 struct phrase label_of_family(const struct metric_info *metric)
 {
-    struct phrase name = phrase_format("%.*s", (int) strcspn(metric->name, "."), metric->name);
+    struct phrase name = phrase_format("%s", metric_stem(metric));
     const struct phrase pattern = phrase_format("%s.*", name.text);
     for (size_t i = 0; i < sizeof others / sizeof *others; i++)
         if (strcmp(others[i].name, name.text) == 0)
@@ -66,15 +67,16 @@ struct phrase label_of_family(const struct metric_info *metric)
 
 struct phrase label_of_metric(const struct metric_info *metric)
 {
-    const char *own = own_label(metric), *dot = strchr(metric->name, '.');
+    const char *own = own_label(metric), *statistic = metric_statistic_name(metric);
     if (own != NULL)
         return phrase_format("%s", own);
     const struct phrase family = label_of_family(metric);
-    if (dot == NULL)
+    if (statistic == NULL)
         return family;
-    if (dot[1] == 'p')
-        return phrase_format("%s %s", family.text, dot + 1);
-    return phrase_format("%s %s", strcmp(dot, ".max") == 0 ? "longest" : dot + 1, family.text);
+    if (metric_has_statistic(metric, STATISTIC_PERCENTILES))
+        return phrase_format("%s %s", family.text, statistic);
+    return phrase_format(
+        "%s %s", metric_has_statistic(metric, STATISTIC_MAX) ? "longest" : statistic, family.text);
 }
 
 const struct metric_value *metric_of_run(const struct run_result *result, const char *name)

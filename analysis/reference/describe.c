@@ -24,6 +24,7 @@
 #include "scenarios/language/text/words.h"
 #include "sim/guest.h"
 #include "sim/metrics.h"
+#include "sim/observe/metric_traits.h"
 #include "sim/observe/properties.h"
 
 /* ---- Text ------------------------------------------------------------------------------------ */
@@ -269,13 +270,13 @@ static enum exit_status describe_scenario(const char *name, bool json)
 
 /* ---- Finding a name -------------------------------------------------------------------------- */
 
-/* `downtime` finds downtime.mean, the first metric whose name begins so. */
+/* `downtime` finds downtime.mean, the first metric of that family. */
 static uint32_t find_metric(const char *name)
 {
     size_t length = strlen(name);
     uint32_t found = metric_find(name, length);
     for (uint32_t i = 0; i < metric_count() && found == UINT32_MAX; i++)
-        if (strncmp(metric_infos[i].name, name, length) == 0 && metric_infos[i].name[length] == '.')
+        if (strcmp(metric_stem(&metric_infos[i]), name) == 0)
             found = i;
     return found;
 }

@@ -30,7 +30,8 @@ static bool write_details(struct report *r, uint32_t group, int64_t run, bool op
         fprintf(r->out, ": <b>%s</b>", report_variant(r, group));
     fputs("</summary>\n<p>", r->out);
     /* Without an election, `why` begins with the worst problem. */
-    const char *bound = problems_worst(&r->problems[group]) < PROBLEM_OUTAGE ? NULL : "downtime";
+    const char *bound
+        = problems_worst(&r->problems[group]) < PROBLEM_OUTAGE ? NULL : "downtime.max";
     for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
         fputs(i == 0 ? "" : "<br>\n", r->out);
         report_repeat(r, r->out, words[i], run, strcmp(words[i], "replay") == 0 ? NULL : bound);

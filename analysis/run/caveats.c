@@ -13,12 +13,12 @@
 #include "scenarios/language/read/extends.h"
 #include "scenarios/language/read/objectives.h"
 #include "scenarios/language/text/yaml.h"
+#include "sim/observe/metric_traits.h"
 
 static bool is_about(const char *goal, enum problem_topic topic)
 {
-    if (topic == TOPIC_LOST_WRITES)
-        return strstr(goal, "lost_writes") != NULL;
-    return strstr(goal, "split_brain") != NULL;
+    const unsigned subject = topic == TOPIC_LOST_WRITES ? ABOUT_LOST_WRITES : ABOUT_SPLIT_BRAIN;
+    return (metric_traits_in(goal).subject & subject) != 0;
 }
 
 static bool has_goal_about(const struct scenario *s, struct objectives objectives,

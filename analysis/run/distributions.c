@@ -6,6 +6,7 @@
 #include "analysis/base/array.h"
 #include "analysis/problems/untested.h"
 #include "analysis/store/read/figures.h"
+#include "sim/observe/metric_traits.h"
 
 #define USUAL_METRIC "failover_time.p50"
 
@@ -34,16 +35,13 @@ static void add_metric(struct distributions *d, const struct metric_info *metric
 /* Whether every line shows this statistic. */
 static bool is_listed(const struct metric_info *metric)
 {
-    const bool is_usual_percentile
-        = strstr(metric->name, ".p50") != NULL || strstr(metric->name, ".p99") != NULL;
-    return is_usual_percentile || metric_estimate(metric) == ESTIMATE_MAX;
+    return metric_has_statistic(metric, STATISTIC_P50 | STATISTIC_P99 | STATISTIC_MAX);
 }
 
 /* The line of `downtime.mean` also has `downtime.p50`, for example. */
 static bool is_in_line_of_mean(const struct metric_info *metric)
 {
-    const struct phrase mean
-        = phrase_format("%.*s.mean", (int) strcspn(metric->name, "."), metric->name);
+    const struct phrase mean = phrase_format("%s.mean", metric_stem(metric));
     return is_listed(metric) && metric_is_sampled(mean.text)
            && metric_find(mean.text, strlen(mean.text)) < metric_count();
 }
@@ -96,7 +94,7 @@ static const char *text_of(const struct distributions *d, const struct summed_me
     const enum metric_unit unit = metric->unit;
     const enum estimate_kind kind = metric_estimate(metric);
     const struct estimate tail = metric->less_is_better ? row->p99 : row->p1;
-    const char *own = kind == ESTIMATE_MEAN ? "mean" : strrchr(metric->name, '.') + 1;
+    const char *own = kind == ESTIMATE_MEAN ? "mean" : metric_statistic_name(metric);
     if (row->count == 0)
         return "no value";
     struct builder b;

@@ -1,7 +1,6 @@
 #include "analysis/runner/exposure.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "analysis/base/array.h"
 #include "analysis/base/memory.h"
@@ -9,6 +8,7 @@
 #include "scenarios/language/text/yaml.h"
 #include "sim/engine/vacancy.h"
 #include "sim/faults/fault.h"
+#include "sim/observe/metric_traits.h"
 
 #define LOOKED_BACK_MAX 64u /* rows of faults; more would take quadratic time in a long run */
 
@@ -78,12 +78,7 @@ static bool stalls_disk(uint32_t kind)
 
 static bool names_write_metric(const char *text)
 {
-    static const char *const metrics[]
-        = {"lost_writes", "stale_writes", "write_outage", "client_availability"};
-    for (size_t i = 0; i < sizeof metrics / sizeof *metrics; i++)
-        if (strstr(text, metrics[i]) != NULL)
-            return true;
-    return false;
+    return (metric_traits_in(text).flags & METRIC_TESTS_WORKLOAD) != 0;
 }
 
 static bool tests_writes(const struct scenario *s, const struct yaml *objectives)

@@ -1,8 +1,7 @@
 #include "sim/observe/metric_samples.h"
 
-#include <string.h>
-
 #include "sim/assert.h"
+#include "sim/observe/metric_traits.h"
 
 struct walk {
     const struct run_result *result;
@@ -72,27 +71,23 @@ static void walk_write_outages(const struct walk *w, const struct run_result *r)
 }
 
 static const struct family {
-    const char *prefix, *noun;
+    enum metric_family family;
+    const char *noun;
     void (*walk)(const struct walk *w, const struct run_result *r);
 } families[] = {
-    {"election_time.", "election", walk_elections},
-    {"reelection_time.", "election", walk_reelections},
-    {"detection_time.", "failover", walk_detections},
-    {"failover_time.", "failover", walk_failovers},
-    {"downtime.", "outage", walk_outages},
-    {"write_outage.", "write outage", walk_write_outages},
+    {FAMILY_ELECTION_TIME, "election", walk_elections},
+    {FAMILY_REELECTION_TIME, "election", walk_reelections},
+    {FAMILY_DETECTION_TIME, "failover", walk_detections},
+    {FAMILY_FAILOVER_TIME, "failover", walk_failovers},
+    {FAMILY_DOWNTIME, "outage", walk_outages},
+    {FAMILY_WRITE_OUTAGE, "write outage", walk_write_outages},
 };
-
-static bool begins_with(const char *text, const char *prefix)
-{
-    return strlen(text) >= strlen(prefix) && memcmp(text, prefix, strlen(prefix)) == 0;
-}
 
 static const struct family *family_of(const struct metric_info *metric)
 {
     for (const struct family *f = families; f < families + sizeof families / sizeof *f; f++)
-        if (begins_with(metric->name, f->prefix))
-            return begins_with(metric->name + strlen(f->prefix), "total") ? NULL : f;
+        if (metric_has_family(metric, f->family))
+            return metric_has_statistic(metric, STATISTIC_OF_SAMPLES) ? f : NULL;
     return NULL;
 }
 

@@ -13,6 +13,7 @@
 #include "scenarios/language/expression/metric_hint.h"
 #include "scenarios/language/text/ascii.h"
 #include "sim/assert.h"
+#include "sim/observe/metric_traits.h"
 
 #define SAME_SHARE 0.05 /* smaller differences matter to nobody */
 
@@ -100,8 +101,8 @@ static struct run_value worst_of(const struct metric_info *metric, const struct 
 
 double metric_share(const struct metric_info *metric)
 {
-    const char *dot = strrchr(metric->name, '.');
-    return dot == NULL || dot[1] != 'p' ? 0.5 : strtod(dot + 2, NULL) / 100;
+    const unsigned percentile = metric_percentile(metric);
+    return percentile == 0 ? 0.5 : (double) percentile / 100;
 }
 
 struct phrase figure_text(enum metric_unit unit, double value, bool at_least)
@@ -144,7 +145,7 @@ struct phrase figure_with_interval(enum metric_unit unit, struct estimate q)
  * outages does not follow from those. The samples must still be in the order of their runs. */
 static bool lacks_samples(const struct table *t, const struct table_row *row)
 {
-    if (!t->of_elections || strstr(t->metric->name, "write_outage.") == NULL)
+    if (!t->of_elections || !metric_has_family(t->metric, FAMILY_WRITE_OUTAGE))
         return false;
     size_t runs = 0;
     for (size_t i = 0; i < row->sample_count; i++)
@@ -235,10 +236,9 @@ void table_leave_open(struct table_row *row)
 
 enum estimate_kind metric_estimate(const struct metric_info *metric)
 {
-    const char *dot = strrchr(metric->name, '.');
-    if (dot == NULL || strcmp(dot, ".mean") == 0 || strcmp(dot, ".total") == 0)
-        return ESTIMATE_MEAN;
-    return strcmp(dot, ".max") == 0 ? ESTIMATE_MAX : ESTIMATE_QUANTILE;
+    if (metric_has_statistic(metric, STATISTIC_PERCENTILES))
+        return ESTIMATE_QUANTILE;
+    return metric_has_statistic(metric, STATISTIC_MAX) ? ESTIMATE_MAX : ESTIMATE_MEAN;
 }
 
 bool table_read_by(struct database *d, const struct metric_info *metric, uint32_t rows,
@@ -350,33 +350,21 @@ struct difference table_difference(const struct table *t, const struct table_row
 
 bool metric_gains_from_split_brain(const struct metric_info *metric)
 {
-    static const char *const families[]
-        = {"lost_time",      "availability",  "client_availability", "downtime.", "write_outage.",
-           "failover_time.", "recovery_time", "stability",           "uptime"};
-    for (size_t i = 0; i < sizeof families / sizeof *families; i++)
-        if (starts_with(metric->name, families[i]))
-            return true;
-    return false;
+    return metric_has_flag(metric, METRIC_GAINS_FROM_SPLIT_BRAIN);
 }
 
 bool metric_mixes_elections(const struct metric_info *metric)
 {
-    static const char *const families[] = {"election_time.", "reelection_time.",
-                                           "messages_per_election", "messages_per_reelection"};
-    for (size_t i = 0; i < sizeof families / sizeof *families; i++)
-        if (starts_with(metric->name, families[i]))
-            return true;
-    return false;
+    return metric_has_flag(metric, METRIC_MIXES_ELECTIONS);
 }
 
 bool metric_is_failover(const struct metric_info *metric)
 {
-    return starts_with(metric->name, "failover_time.");
+    return metric_has_family(metric, FAMILY_FAILOVER_TIME);
 }
 
 bool metric_is_outage(const struct metric_info *metric)
 {
-    const bool is_family
-        = starts_with(metric->name, "downtime.") || starts_with(metric->name, "write_outage.");
-    return is_family && strstr(metric->name, ".total") == NULL;
+    return metric_has_family(metric, FAMILY_DOWNTIME | FAMILY_WRITE_OUTAGE)
+           && metric_has_statistic(metric, STATISTIC_OF_SAMPLES);
 }

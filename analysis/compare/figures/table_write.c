@@ -7,6 +7,7 @@
 #include "analysis/base/csv.h"
 #include "analysis/base/grid.h"
 #include "analysis/base/text.h"
+#include "sim/observe/metric_traits.h"
 
 /* ---- Figures as text ------------------------------------------------------------------------- */
 
@@ -18,8 +19,8 @@ static const char *name_of(const struct table_row *row)
 /* The name of the estimate: "p99", "mean". */
 static const char *estimate_word(const struct table *t)
 {
-    const char *dot = strrchr(t->metric->name, '.');
-    return dot == NULL || t->kind == ESTIMATE_MEAN ? "mean" : dot + 1;
+    const char *own = metric_statistic_name(t->metric);
+    return own == NULL || t->kind == ESTIMATE_MEAN ? "mean" : own;
 }
 
 static struct phrase change_text(enum metric_unit unit, struct difference d)

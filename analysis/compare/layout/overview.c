@@ -12,6 +12,7 @@
 #include "analysis/compare/winner/flaws.h"
 #include "analysis/problems/problem_table.h"
 #include "analysis/record/labels.h"
+#include "sim/observe/metric_traits.h"
 
 #define P99_SAMPLES 100u /* the p99 of fewer values is their maximum */
 #define WRITES_GAP 1.0   /* s per run; a smaller excess of write outages gets no column */
@@ -173,7 +174,7 @@ static struct overview_cell metric_cell(const struct overview *o, const struct t
         = {kept(o, is_count ? flaws_number(row->estimate) : table_figure_text(t, row)),
            .order = row->estimate, .remarks = overview_remarks(o, group, t->metric, row->at_least)};
     if (t->of_elections && row->sample_count < P99_SAMPLES
-        && strstr(t->metric->name, ".p99") != NULL)
+        && metric_has_statistic(t->metric, STATISTIC_P99))
         cell.remarks |= REMARK(FEW_SAMPLES);
     return cell;
 }

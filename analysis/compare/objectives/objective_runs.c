@@ -16,10 +16,11 @@
 #include "scenarios/language/advice/unmeasured.h"
 #include "scenarios/language/language.h"
 #include "sim/cluster/times.h"
+#include "sim/observe/metric_traits.h"
 
 static bool times_writes(uint32_t metric)
 {
-    return strstr(metric_infos[metric].name, "write_outage.") != NULL;
+    return metric_has_family(&metric_infos[metric], FAMILY_WRITE_OUTAGE);
 }
 
 /* The metric that tells a run without a write outage from one without a successful write. */

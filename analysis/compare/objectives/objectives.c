@@ -3,12 +3,12 @@
 
 #include <math.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "analysis/base/memory.h"
 #include "analysis/compare/objectives/objective_runs.h"
 #include "analysis/problems/untested.h"
 #include "scenarios/language/advice/unmeasured.h"
+#include "sim/observe/metric_traits.h"
 
 static int by_id(const void *a, const void *b)
 {
@@ -31,10 +31,9 @@ static double z_of(const struct objective_runs *runs)
 static bool is_endless(const struct objective_runs *runs, const struct table_row *row,
                        struct objective_verdict *v)
 {
-    const char *name = v->metric->name;
     if (v->metric->unit != UNIT_SECONDS || metric_is_total_time(v->metric)) {
         /* Such a cluster uses up every budget of downtime, however short the run was. */
-        const bool is_downtime = strstr(name, ".total") != NULL || strcmp(name, "lost_time") == 0;
+        const bool is_downtime = metric_has_flag(v->metric, METRIC_SUMS_OUTAGES);
         v->endless = v->per > 0 && is_downtime ? runs->down_count : 0;
         return v->endless > 0;
     }
@@ -86,7 +85,7 @@ static struct estimate measure(const struct objective_runs *runs, struct objecti
         v->figure = scaled(v->figure, v->per / (is_split ? active : whole));
     if (v->per > 0 && !is_split)
         return scaled(v->figure, whole / active);
-    if (strstr(v->metric->name, "availability") == NULL)
+    if (!metric_has_flag(v->metric, METRIC_IS_AVAILABILITY))
         return v->figure;
     const struct estimate lost = scaled(row->figure.estimate, whole / active);
     return (struct estimate){1 - lost.value, 1 - lost.high, .high = 1 - lost.low};
@@ -124,7 +123,7 @@ static enum objective_result judge_figure(struct arena *arena, const struct obje
     const enum ruling ruling = ruling_of_limit(limit, v->figure);
     const double interval = (double) runs->write_interval / 1e9;
     const bool limits_write_outage
-        = strstr(v->metric->name, "write_outage.") != NULL && v->per == 0;
+        = metric_has_family(v->metric, FAMILY_WRITE_OUTAGE) && v->per == 0;
     if (ruling == RULING_FAIL)
         return OBJECTIVE_FAIL;
     if (always_holds(limit, v->metric->unit))

@@ -11,6 +11,7 @@
 #include "analysis/compare/winner/flaws.h"
 #include "analysis/runner/version_changes.h"
 #include "analysis/store/stored_overlap.h"
+#include "sim/observe/metric_traits.h"
 
 /* `downtime.mean` is not among them: it grows if a change removes the short outages. */
 static const char *const usual[] = {"safety_violations",   "effective_split_brain_time",
@@ -90,7 +91,7 @@ static double open_share(const struct table_row *row)
 static bool has_figure(const struct pairing *p, unsigned side)
 {
     const struct regression_runs *runs = &p->variant->runs[side];
-    const bool is_observed = runs->has_clients || strstr(p->metric->name, "write") == NULL;
+    const bool is_observed = runs->has_clients || !metric_has_flag(p->metric, METRIC_OF_WRITES);
     const bool has_zeros = p->rows[side]->figure.runs.count > 0 && runs->leaderless < runs->count;
     return p->rows[side]->count > 0 || (has_zeros && is_observed);
 }

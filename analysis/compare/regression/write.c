@@ -17,6 +17,7 @@
 #include "analysis/record/origins.h"
 #include "analysis/runner/sequence.h"
 #include "analysis/runner/version_changes.h"
+#include "sim/observe/metric_traits.h"
 
 #define VARIANTS_MAX 3u /* that get a note about their trial */
 
@@ -248,8 +249,7 @@ static struct phrase value_of(const struct regression_figure *f, enum regression
 
 static const char *name_of(const struct regression_figure *f, struct arena *arena)
 {
-    const char *dot = strrchr(f->name, '.');
-    const bool is_max = !f->is_share && dot != NULL && strcmp(dot, ".max") == 0;
+    const bool is_max = !f->is_share && metric_traits_in(f->name).statistic == STATISTIC_MAX;
     return is_max ? arena_format(arena, "%s, longest per run", f->name) : f->name;
 }
 

@@ -6,6 +6,7 @@
 
 #include "analysis/record/labels.h"
 #include "scenarios/language/expression/objective.h"
+#include "sim/observe/metric_traits.h"
 
 /* "split_votes" becomes "split votes". */
 static void put_spaces(char *text)
@@ -21,25 +22,25 @@ static void put_spaces(char *text)
 static bool is_amount(const struct metric_info *metric)
 {
     return metric_is_total_time(metric)
-           || (metric->unit == UNIT_COUNT && strstr(metric->name, "_per_") == NULL);
+           || (metric->unit == UNIT_COUNT && !metric_has_flag(metric, METRIC_IS_QUOTIENT));
 }
 
 static const struct {
-    const char *ending, *before, *after;
+    enum metric_statistic statistic;
+    const char *before, *after;
 } statistics[] = {
-    {".p50", "median ", ""},
-    {".p90", "", ", 90th percentile"},
-    {".p95", "", ", 95th percentile"},
-    {".p99", "", ", 99th percentile"},
+    {STATISTIC_P50, "median ", ""},
+    {STATISTIC_P90, "", ", 90th percentile"},
+    {STATISTIC_P95, "", ", 95th percentile"},
+    {STATISTIC_P99, "", ", 99th percentile"},
 };
 
 struct phrase caption_metric(const struct metric_info *metric)
 {
-    const size_t length = strcspn(metric->name, ".");
     struct phrase words
         = phrase_format("%s%s", label_of_metric(metric).text, is_amount(metric) ? " per run" : "");
     for (size_t i = 0; i < sizeof statistics / sizeof *statistics; i++)
-        if (strcmp(statistics[i].ending, metric->name + length) == 0)
+        if (metric_has_statistic(metric, statistics[i].statistic))
             words = phrase_format("%s%s%s", statistics[i].before, label_of_family(metric).text,
                                   statistics[i].after);
     words.text[0] = (char) toupper((unsigned char) words.text[0]);

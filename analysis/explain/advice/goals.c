@@ -76,15 +76,27 @@ static const struct objective_bound *bound_of(const struct objective_term *t, co
     return left != NULL ? left : bound_of(t->right, part);
 }
 
-bool user_goal_reads(const struct user_goals *goals, const struct user_goal *goal, const char *part)
+static void add_bounds(struct metric_traits *all, const struct objective_term *t)
 {
+    if (t->kind == OBJECTIVE_BOUND) {
+        metric_traits_add(all, &metric_infos[t->bound.metric]);
+        return;
+    }
+    add_bounds(all, t->left);
+    add_bounds(all, t->right);
+}
+
+struct metric_traits user_goal_traits(const struct user_goals *goals, const struct user_goal *goal)
+{
+    struct metric_traits all = {0};
+    if (goal == NULL)
+        return all;
     if (goal->kind == USER_OBJECTIVE)
-        return bound_of(goals->objectives.all[goal->index].root, part) != NULL;
+        add_bounds(&all, goals->objectives.all[goal->index].root);
     for (uint32_t i = 0; goal->expression != NULL && i < metric_count(); i++)
-        if (strstr(metric_infos[i].name, part) != NULL
-            && expression_has_metric(goal->expression, metric_infos[i].name))
-            return true;
-    return false;
+        if (expression_has_metric(goal->expression, metric_infos[i].name))
+            metric_traits_add(&all, &metric_infos[i]);
+    return all;
 }
 
 static struct goal_result result_of_verdict(const struct objective *objective,

@@ -4,6 +4,7 @@
 
 #include "analysis/base/phrase.h"
 #include "analysis/compare/objectives/objective_runs.h"
+#include "sim/observe/metric_traits.h"
 
 enum user_goal_kind {
     USER_REJECTS,  /* --for: no run may show the expression */
@@ -43,9 +44,8 @@ struct user_goals user_goals_of(const struct scenario *scenario, const struct go
  * record can be of a changed scenario. */
 bool user_goal_fails(const struct user_goals *goals, const struct user_goal *goal,
                      const struct run_record *record);
-/* Whether the goal reads a metric whose name contains this text. */
-bool user_goal_reads(const struct user_goals *goals, const struct user_goal *goal,
-                     const char *part);
+/* The union over the metrics that the goal reads. All zero if `goal` is NULL. */
+struct metric_traits user_goal_traits(const struct user_goals *goals, const struct user_goal *goal);
 /* The value in one run, with its unit; "-" if there is none. */
 struct phrase user_goal_value(const struct user_goals *goals, const struct user_goal *goal,
                               const struct run_record *record);

@@ -3,33 +3,32 @@
 #include <string.h>
 
 #include "analysis/explain/advice/settings/remedies.h"
+#include "sim/observe/metric_traits.h"
 
 #define SYMPTOM_ROW(name, rank_, problem_, words_)                                                 \
     {RANK_##rank_, PROBLEM_##problem_, .words = (words_)},
 static const struct symptom known[] = {SYMPTOMS(SYMPTOM_ROW)};
 
-/* A goal is about the first problem here whose part of a metric's name it reads. */
+/* A goal is about the first problem here that one of its metrics is about. */
 static const struct {
-    const char *part;
+    unsigned about;
     enum problem_kind problem;
 } subjects[] = {
-    {"safety_", PROBLEM_VIOLATION},
-    {"split_brain", PROBLEM_SPLIT_BRAIN},
-    {"stale_", PROBLEM_SPLIT_BRAIN},
-    {"double_grant", PROBLEM_SPLIT_BRAIN},
-    {"lost_writes", PROBLEM_LOST_WRITES},
-    {"time", PROBLEM_OUTAGE},
-    {"outage", PROBLEM_OUTAGE},
-    {"availability", PROBLEM_OUTAGE},
-    {"storms", PROBLEM_OUTAGE},
-    {"elections", PROBLEM_LEADER_CHANGES},
-    {"leader_moves", PROBLEM_LEADER_CHANGES},
+    {ABOUT_VIOLATIONS, PROBLEM_VIOLATION},
+    {ABOUT_SPLIT_BRAIN | ABOUT_STALE_OWNERS, PROBLEM_SPLIT_BRAIN},
+    {ABOUT_LOST_WRITES, PROBLEM_LOST_WRITES},
+    {ABOUT_START | ABOUT_FAILOVER | ABOUT_AGREEMENT | ABOUT_WRITE_OUTAGES | ABOUT_ANY_OUTAGE
+         | ABOUT_OUTAGES | ABOUT_STORMS,
+     PROBLEM_OUTAGE},
+    {ABOUT_SPURIOUS_ELECTIONS | ABOUT_ELECTIONS_WITHOUT_CRASH | ABOUT_LEADER_CHANGES
+         | ABOUT_ELECTIONS,
+     PROBLEM_LEADER_CHANGES},
 };
 
 static enum problem_kind problem_of(const struct user_goals *goals, const struct user_goal *goal)
 {
     for (size_t i = 0; i < sizeof subjects / sizeof *subjects; i++)
-        if (user_goal_reads(goals, goal, subjects[i].part))
+        if ((user_goal_traits(goals, goal).subject & subjects[i].about) != 0)
             return subjects[i].problem;
     return PROBLEM_COUNT;
 }
@@ -42,17 +41,17 @@ static bool limits_one_time(const struct user_goals *goals, const struct user_go
     for (size_t i = 0; goal->expression != NULL && i < sizeof others / sizeof *others; i++)
         if (expression_has_unit(goal->expression, others[i]))
             return false;
-    return !user_goal_reads(goals, goal, ".total");
+    return (user_goal_traits(goals, goal).statistic & STATISTIC_TOTAL) == 0;
 }
 
 /* Aim: a goal on the failover gets a failover, even if the scenario has none. */
 static bool is_of_failover(const struct user_goals *goals, const struct user_goal *goal,
                            const struct scenario *s)
 {
-    const bool reads_outage
-        = user_goal_reads(goals, goal, "downtime.") || user_goal_reads(goals, goal, "outage.");
+    const unsigned families = user_goal_traits(goals, goal).family;
+    const bool reads_outage = (families & (FAMILY_DOWNTIME | FAMILY_WRITE_OUTAGE)) != 0;
     const bool means_any_outage = goal->kind == USER_REQUIRES || !has_any_fault(s);
-    const bool reads_failover = user_goal_reads(goals, goal, "failover_time");
+    const bool reads_failover = (families & FAMILY_FAILOVER_TIME) != 0;
     return limits_one_time(goals, goal) && (reads_failover || (reads_outage && means_any_outage));
 }
 

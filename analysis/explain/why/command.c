@@ -19,6 +19,7 @@
 #include "analysis/runner/advise.h"
 #include "analysis/runner/load.h"
 #include "analysis/runner/stored_repeat.h"
+#include "sim/observe/metric_traits.h"
 #include "sim/steps/step.h"
 
 /* ---- The topic ------------------------------------------------------------------------------- */
@@ -31,10 +32,10 @@ enum why_topic {
     WHY_AVAILABILITY /* the main outage or election */
 };
 
-/* Whether the failed goal reads a metric whose name contains this text. */
-static bool reads(const struct why_overview *o, const char *part)
+/* Whether the failed goal reads a metric about one of these subjects. */
+static bool reads(const struct why_overview *o, unsigned subjects)
 {
-    return o->failed != NULL && user_goal_reads(&o->goals, o->failed, part);
+    return (user_goal_traits(&o->goals, o->failed).subject & subjects) != 0;
 }
 
 /* What WHY_SAFETY explains: PROBLEM_SPLIT_BRAIN, PROBLEM_LOST_WRITES, or PROBLEM_COUNT for neither.
@@ -44,8 +45,8 @@ static enum problem_kind safety_problem(const struct run_record *record,
 {
     const struct problems problems = problems_of(record, 0);
     if (o->failed != NULL) {
-        const bool is_of_two = reads(o, "split_brain") || reads(o, "stale_") || reads(o, "double_");
-        if (reads(o, "lost_writes") && problems_have(&problems, PROBLEM_LOST_WRITES))
+        const bool is_of_two = reads(o, ABOUT_SPLIT_BRAIN | ABOUT_STALE_OWNERS);
+        if (reads(o, ABOUT_LOST_WRITES) && problems_have(&problems, PROBLEM_LOST_WRITES))
             return PROBLEM_LOST_WRITES;
         return is_of_two && problems_have(&problems, PROBLEM_SPLIT_BRAIN) ? PROBLEM_SPLIT_BRAIN
                                                                           : PROBLEM_COUNT;
@@ -67,9 +68,9 @@ static enum why_topic topic_of(const struct why_request *request, const struct r
     if (request->violation != NULL)
         return WHY_VIOLATION;
     if (steps_failed(&record->result) != NULL
-        && (request->unwanted == NULL || reads(o, "failed_steps")))
+        && (request->unwanted == NULL || reads(o, ABOUT_STEPS)))
         return WHY_FAILED_STEP;
-    if (run_record_broken(record) > 0 && (request->unwanted == NULL || reads(o, "violations")))
+    if (run_record_broken(record) > 0 && (request->unwanted == NULL || reads(o, ABOUT_VIOLATIONS)))
         return WHY_VIOLATION;
     return safety_problem(record, o) != PROBLEM_COUNT ? WHY_SAFETY : WHY_AVAILABILITY;
 }
@@ -112,7 +113,7 @@ static uint32_t find_outage(const struct answer *a)
 {
     const struct why_overview *o = a->overview;
     const bool is_of_outages = subject_is_outages(o->scope.subject);
-    if (reads(o, "elections") && !is_of_outages)
+    if (reads(o, ABOUT_ANY_ELECTIONS) && !is_of_outages)
         return NO_OUTAGE;
     const uint32_t number = why_main_outage(&o->scope, o->focus);
     if (number != NO_OUTAGE) {
@@ -130,8 +131,9 @@ static uint32_t find_outage(const struct answer *a)
 static bool explain_other_outages(const struct answer *a, uint32_t outage)
 {
     const enum subject subject = a->overview->scope.subject;
+    const struct metric_traits failed = user_goal_traits(&a->overview->goals, a->overview->failed);
     const bool is_total = subject_is_outages(subject) && subject != OF_START
-                          && subject != OF_FAILOVER && !reads(a->overview, ".max");
+                          && subject != OF_FAILOVER && (failed.statistic & STATISTIC_MAX) == 0;
     return !is_total || why_other_outages(a->out, a->record, outage, a->json, a->failure);
 }
 
@@ -278,7 +280,7 @@ static bool explain_by_default(const struct answer *a)
     why_overview_print_causes(a->out, a->record, a->overview);
     const bool has_stale_leader = metric_of_run(&a->record->result, "split_brain_time")->lo > 0
                                   && a->record->result.overlap_count == 0;
-    if (reads(a->overview, "split_brain") && has_stale_leader && a->counterfactual == NULL)
+    if (reads(a->overview, ABOUT_SPLIT_BRAIN) && has_stale_leader && a->counterfactual == NULL)
         return explain_stale_leader(a);
     /* A run without any election has the released exit status 2. Explain its start first. */
     if (a->record->result.election_count == 0) {

@@ -13,6 +13,7 @@
 #include "analysis/explain/election/cause.h"
 #include "analysis/explain/tally/reasons.h"
 #include "analysis/explain/why/section.h"
+#include "sim/observe/metric_traits.h"
 
 static bool is_of_safety(enum problem_topic topic)
 {
@@ -195,9 +196,8 @@ static void print_failed_goals(FILE *out, const struct run_record *record,
 /* Whether the line of the failed goal already has the count that this row would repeat. */
 static bool repeats_goal(const struct why_overview *o, const struct problem_row *row)
 {
-    return row->topic == TOPIC_LEADER_CHANGES && o->failed != NULL
-           && (user_goal_reads(&o->goals, o->failed, "elections")
-               || user_goal_reads(&o->goals, o->failed, "leader_changes"));
+    return row->topic == TOPIC_LEADER_CHANGES
+           && (user_goal_traits(&o->goals, o->failed).subject & ABOUT_ANY_ELECTIONS) != 0;
 }
 
 void why_overview_print_problems(const struct run_record *record, struct why_overview *o)

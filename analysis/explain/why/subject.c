@@ -1,43 +1,32 @@
 #include "analysis/explain/why/subject.h"
 
-#include <string.h>
+#include "sim/observe/metric_traits.h"
 
-/* The first row counts whose text is a part of the metric's name. */
+/* The first row counts that one of the metrics is about. */
 static const struct {
-    const char *part;
+    unsigned about;
     enum subject subject;
 } subjects[] = {
-    {"split_brain", OF_SPLIT_BRAIN},
-    {"stale_", OF_SPLIT_BRAIN},
-    {"double_grant", OF_SPLIT_BRAIN},
-    {"lost_writes", OF_LOST_WRITES},
-    {"startup_time", OF_START},
-    {"failover_time", OF_FAILOVER},
-    {"election_time", OF_FAILOVER},
-    {"detection_time", OF_FAILOVER},
-    {"write_outage", OF_WRITE_OUTAGE},
-    {"client_availability", OF_WRITE_OUTAGE},
-    {"availability", OF_ANY_OUTAGE},
-    {"downtime", OF_OUTAGE},
-    {"uptime", OF_OUTAGE},
-    {"lost_time", OF_OUTAGE},
-    {"recovery_time", OF_OUTAGE},
-    {"stuck_without_leader", OF_OUTAGE},
-    {"messages", OF_NOTHING},
-    {"storms", OF_STORM},
-    {"needless_elections", OF_SPURIOUS_ELECTION},
-    {"elections_without_crash", OF_ELECTION_WITHOUT_CRASH},
-    {"leader_moves", OF_LEADER_CHANGE},
-    {"split_votes", OF_SPLIT_VOTE},
-    {"election", OF_ELECTION},
-    {"term_growth", OF_ELECTION},
-    {"stability", OF_ELECTION},
+    {ABOUT_SPLIT_BRAIN | ABOUT_STALE_OWNERS, OF_SPLIT_BRAIN},
+    {ABOUT_LOST_WRITES, OF_LOST_WRITES},
+    {ABOUT_START, OF_START},
+    {ABOUT_FAILOVER, OF_FAILOVER},
+    {ABOUT_WRITE_OUTAGES, OF_WRITE_OUTAGE},
+    {ABOUT_ANY_OUTAGE, OF_ANY_OUTAGE},
+    {ABOUT_OUTAGES | ABOUT_STUCK_CLUSTER, OF_OUTAGE},
+    {ABOUT_MESSAGES, OF_NOTHING},
+    {ABOUT_STORMS, OF_STORM},
+    {ABOUT_SPURIOUS_ELECTIONS, OF_SPURIOUS_ELECTION},
+    {ABOUT_ELECTIONS_WITHOUT_CRASH, OF_ELECTION_WITHOUT_CRASH},
+    {ABOUT_LEADER_CHANGES, OF_LEADER_CHANGE},
+    {ABOUT_SPLIT_VOTES, OF_SPLIT_VOTE},
+    {ABOUT_ELECTIONS | ABOUT_TERMS, OF_ELECTION},
 };
 
 enum subject subject_of_metric(const struct metric_info *metric)
 {
     for (size_t i = 0; i < sizeof subjects / sizeof *subjects; i++)
-        if (strstr(metric->name, subjects[i].part) != NULL)
+        if ((metric_traits_of(metric).subject & subjects[i].about) != 0)
             return subjects[i].subject;
     return OF_NOTHING;
 }
@@ -45,7 +34,7 @@ enum subject subject_of_metric(const struct metric_info *metric)
 enum subject subject_of_goal(const struct user_goals *goals, const struct user_goal *goal)
 {
     for (size_t i = 0; i < sizeof subjects / sizeof *subjects; i++)
-        if (user_goal_reads(goals, goal, subjects[i].part))
+        if ((user_goal_traits(goals, goal).subject & subjects[i].about) != 0)
             return subjects[i].subject;
     return OF_NOTHING;
 }

@@ -21,6 +21,7 @@
 #include "analysis/runner/summary/steps.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/text/wording.h"
+#include "sim/observe/metric_traits.h"
 #include "sim/observe/properties.h"
 
 #define ELECTIONS_MAX 20u     /* rows of the table; the database has all elections */
@@ -259,12 +260,11 @@ static void print_metric(const struct run_record *record, uint32_t metric, FILE 
 /* Prints mean, p50, p90, p95, p99 and max of one time; on two lines in a narrow terminal. */
 static void print_times(const struct run_record *record, uint32_t first, FILE *out)
 {
-    const char *name = metric_infos[first].name;
-    fprintf(out, "  %-30.*s", (int) strcspn(name, "."), name);
+    fprintf(out, "  %-30s", metric_stem(&metric_infos[first]));
     for (uint32_t i = first; i < first + TIME_FIGURES; i++) {
         const bool breaks = i == first + 2 && text_columns() < TIMES_WIDTH;
         fprintf(out, i + 1 < first + TIME_FIGURES && !breaks ? "%s %-12s" : "%s %s",
-                strchr(metric_infos[i].name, '.') + 1, figure(record, i).text);
+                metric_statistic_name(&metric_infos[i]), figure(record, i).text);
         if (breaks)
             fprintf(out, "\n%33s", "");
     }
@@ -285,8 +285,8 @@ static bool applies(const struct run_record *record, uint32_t metric)
     static const char *const of_terms[] = {"split_votes", "term_growth", NULL};
     const char *name = metric_infos[metric].name;
     const struct metric_value *value = &record->result.metrics[metric];
-    const bool needs_whole_run
-        = strstr(name, "availability") != NULL || (strcmp(name, "storms") == 0 && value->lo == 0);
+    const bool needs_whole_run = metric_has_flag(&metric_infos[metric], METRIC_IS_AVAILABILITY)
+                                 || (strcmp(name, "storms") == 0 && value->lo == 0);
     if (needs_whole_run && record->result.status != WORLD_ENDED)
         return false;
     if (is_among(name, of_terms))
@@ -306,7 +306,7 @@ static void print_metrics(const struct run_record *record, FILE *out)
 {
     fputs("\nMetrics\n", out);
     for (uint32_t i = 0; i < metric_count(); i++) {
-        if (strstr(metric_infos[i].name, ".mean") != NULL) {
+        if (metric_has_statistic(&metric_infos[i], STATISTIC_MEAN)) {
             if (record->result.metrics[i].defined)
                 print_times(record, i, out);
             i += TIME_FIGURES - 1;

@@ -8,6 +8,7 @@
 #include "analysis/record/phrase_node.h"
 #include "analysis/runner/summary/steps.h"
 #include "scenarios/language/expression/reading.h"
+#include "sim/observe/metric_traits.h"
 #include "sim/observe/properties.h"
 
 /* ---- A failed step --------------------------------------------------------------------------- */
@@ -148,10 +149,10 @@ bool goal_is_shortage(struct arena *arena, const struct goal *goal)
     return false;
 }
 
-bool goal_reads(const struct expression *e, const char *prefix)
+static bool is_about(const struct expression *e, unsigned subjects)
 {
     for (const struct metric_info *m = metric_infos; m < metric_infos + metric_count(); m++)
-        if (strncmp(m->name, prefix, strlen(prefix)) == 0 && expression_has_metric(e, m->name))
+        if ((metric_traits_of(m).subject & subjects) != 0 && expression_has_metric(e, m->name))
             return true;
     return false;
 }
@@ -162,22 +163,16 @@ bool goal_is_lasting(const struct goal *goal)
            || (goal->expression != NULL && expression_has_unit(goal->expression, UNIT_SECONDS));
 }
 
-/* All metrics of elections have one of these words in their names. */
 bool goal_is_about_elections(const struct goal *goal)
 {
     return goal->expression != NULL
-           && (strstr(goal->text, "elections") != NULL || strstr(goal->text, "candidac") != NULL
-               || strstr(goal->text, "split_votes") != NULL);
+           && is_about(goal->expression,
+                       ABOUT_ANY_ELECTIONS | ABOUT_SPLIT_VOTES | ABOUT_CANDIDACIES);
 }
 
 bool goal_is_safety(const struct goal *goal)
 {
-    static const char *const prefixes[]
-        = {"split_brain", "effective_split_brain", "lost_writes", "safety_violations"};
-    for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++)
-        if (goal_reads(goal->expression, prefixes[i]))
-            return true;
-    return false;
+    return is_about(goal->expression, ABOUT_VIOLATIONS | ABOUT_SPLIT_BRAIN | ABOUT_LOST_WRITES);
 }
 
 bool goal_is_spurious(const struct goal *goal)
@@ -201,22 +196,36 @@ const char *goal_expectation(const struct goal *goal)
 
 /* The metrics that have no value in a calm run, and a metric that is 0 then. */
 static const struct sampled {
-    const char *prefix, *witness, *zero;
+    unsigned family, flag;
+    const char *witness, *zero;
 } sampled[] = {
-    {"downtime.m", "downtime.total", "0s"},         {"downtime.p", "downtime.total", "0s"},
-    {"write_outage.m", "write_outage.total", "0s"}, {"write_outage.p", "write_outage.total", "0s"},
-    {"failover_time.", "elections", "0"},           {"detection_time.", "elections", "0"},
-    {"reelection_time.", "elections", "0"},         {"agreement_time", "elections", "0"},
-    {"messages_per_reelection", "elections", "0"},
+    {FAMILY_DOWNTIME, 0, "downtime.total", "0s"},
+    {FAMILY_WRITE_OUTAGE, 0, "write_outage.total", "0s"},
+    {0, METRIC_NEEDS_ELECTION, "elections", "0"},
 };
 #define SAMPLED_END (sampled + sizeof sampled / sizeof *sampled)
+
+static bool is_sampled(const struct metric_info *metric, const struct sampled *kind)
+{
+    return metric_has_flag(metric, kind->flag)
+           || (metric_has_family(metric, kind->family)
+               && metric_has_statistic(metric, STATISTIC_OF_SAMPLES));
+}
+
+static bool reads_sampled(const struct expression *e, const struct sampled *kind)
+{
+    for (const struct metric_info *m = metric_infos; m < metric_infos + metric_count(); m++)
+        if (is_sampled(m, kind) && expression_has_metric(e, m->name))
+            return true;
+    return false;
+}
 
 bool goal_lacks_witness(const struct goal *goal, const struct run_record *record)
 {
     const struct run_result *r = &record->result;
     for (uint32_t i = 0; goal->expression != NULL && i < metric_count(); i++)
         for (const struct sampled *m = sampled; r->metrics[i].defined && m < SAMPLED_END; m++)
-            if (strncmp(metric_infos[i].name, m->prefix, strlen(m->prefix)) == 0
+            if (is_sampled(&metric_infos[i], m)
                 && expression_has_metric(goal->expression, metric_infos[i].name)
                 && metric_of_run(r, m->witness)->lo <= 0)
                 return true;
@@ -233,7 +242,7 @@ const char *goal_with_witnesses(struct arena *arena, const struct goal *goal, co
     const struct expression_part *c = expression_comparisons(arena, goal->expression);
     for (; c != NULL; c = c->next) {
         const struct sampled *m = sampled;
-        while (m < SAMPLED_END && !goal_reads(c->expression, m->prefix))
+        while (m < SAMPLED_END && !reads_sampled(c->expression, m))
             m++;
         if (m == SAMPLED_END || (only != NULL && strcmp(m->witness, only) != 0))
             continue;

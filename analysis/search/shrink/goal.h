@@ -59,8 +59,6 @@ bool goal_is_rate(const struct goal *goal);
 /* Whether the problem, which has an expression, can be too little of something, as in `lock_grants
  * < 5000`. Then a shorter run has it even with the fix, and a longer one loses it without. */
 bool goal_is_shortage(struct arena *arena, const struct goal *goal);
-/* Whether the expression reads a metric whose name begins like this. */
-bool goal_reads(const struct expression *expression, const char *prefix);
 /* Whether the problem is a time, a rate or a share of the run. Then an outage without end would
  * show it, but would explain nothing. */
 bool goal_is_lasting(const struct goal *goal);

@@ -134,8 +134,9 @@ static void add_settle(struct shrink_test *t)
     struct trial_sums now;
     const struct goal *goal = &t->job->goal;
     /* `uptime` ends where `settle` begins, and `recovery_time` begins there. */
-    const bool is_diluted = (goal_is_rate(goal) && !goal_reads(goal->expression, "uptime"))
-                            || goal_reads(goal->expression, "recovery_time");
+    const bool is_diluted
+        = (goal_is_rate(goal) && !expression_has_metric(goal->expression, "uptime"))
+          || expression_has_metric(goal->expression, "recovery_time");
     if (s->settle > 0 || s->step_count > 0 || is_diluted)
         return;
     t->adds_settle = true;

@@ -1,6 +1,6 @@
 #include "analysis/store/read/events.h"
 
-#include <string.h>
+#include "sim/observe/metric_traits.h"
 
 #define WON_ELECTIONS "election WHERE outcome = 'won' AND trigger IS NOT 'startup'"
 #define ELECTIONS "election JOIN run ON run.id = run_id"
@@ -138,16 +138,16 @@ struct selection select_periods(struct database *d, int64_t run, enum period_kin
 
 /* For each metric, how bad an election is. The first row that matches counts. */
 static const struct {
-    const char *metric, *size;
+    const char *stem, *size;
 } bounds[] = {
     {"availability", ENDED " - vacant_ns"},
+    {"client_availability", ENDED " - vacant_ns"},
     {"downtime", ENDED " - vacant_ns"},
     {"agreement_time", ENDED " - vacant_ns"},
     {"reelection_time", "CASE WHEN trigger <> 'startup' THEN " ENDED " - started_ns END"},
     {"election_time", ENDED " - started_ns"},
     {"detection_time", "started_ns - vacant_ns"},
     {"needless_elections", "CASE trigger WHEN 'timeout' THEN 1 END"},
-    {"spurious_elections", "CASE trigger WHEN 'timeout' THEN 1 END"},
     {"split_votes", "rounds"},
     {"messages_per_reelection", "CASE WHEN trigger <> 'startup' THEN election.messages END"},
     {"messages_per_election", "election.messages"},
@@ -157,7 +157,7 @@ bool select_worst_election(struct database *d, int64_t run, const char *bound, i
                            struct failure *failure)
 {
     size_t i = 0, count = sizeof bounds / sizeof *bounds;
-    while (i < count && strstr(bound, bounds[i].metric) == NULL)
+    while (i < count && !metric_stem_is_in(bound, bounds[i].stem))
         i++;
     *number = 0;
     if (i == count)

@@ -5,6 +5,7 @@
 
 #include "analysis/store/read/kept_values.h"
 #include "sim/faults/fault.h"
+#include "sim/observe/metric_traits.h"
 
 /* CROSS JOIN makes SQLite go through the runs and look up their rows by key, without sorting. */
 struct selection select_values(struct database *d, const char *metric, struct stored_value *row,
@@ -38,34 +39,36 @@ struct selection select_values(struct database *d, const char *metric, struct st
 /* Each query has the columns run_id, since and till. A time that has not ended has no `till`.
  * metric_visit_samples() defines the times, and the test `stored_samples` compares them. */
 static const struct sampled {
-    const char *prefix, *times;
+    unsigned family, statistics;
+    const char *times;
 } sampled[] = {
-    {"election_time.", "SELECT run_id, started_ns AS since, decided_ns AS till FROM election"
-                       " WHERE outcome <> 'failed'"},
-    {"reelection_time.", "SELECT run_id, started_ns AS since, decided_ns AS till FROM election"
-                         " WHERE outcome <> 'failed' AND trigger IS NOT 'startup'"},
-    {"detection_time.",
+    {FAMILY_ELECTION_TIME, STATISTIC_OF_SAMPLES,
+     "SELECT run_id, started_ns AS since, decided_ns AS till FROM election"
+     " WHERE outcome <> 'failed'"},
+    {FAMILY_REELECTION_TIME, STATISTIC_OF_SAMPLES,
+     "SELECT run_id, started_ns AS since, decided_ns AS till FROM election"
+     " WHERE outcome <> 'failed' AND trigger IS NOT 'startup'"},
+    {FAMILY_DETECTION_TIME, STATISTIC_OF_SAMPLES,
      "SELECT run_id, vacant_ns AS since, started_ns AS till FROM election"
      " WHERE started_ns >= vacant_ns" OR_VACANCY("outcome = 'open' OR started_ns >= begin_ns")},
-    {"downtime.", "SELECT run_id, begin_ns AS since,"
-                  " CASE WHEN NOT ifnull(open, end_ns = duration_ns) THEN end_ns END AS till"
-                  " FROM outage CROSS JOIN run ON id = run_id WHERE number > 0"},
-    {"failover_time.", "SELECT run_id, vacant_ns AS since, decided_ns AS till FROM election"
-                       " WHERE vacant_ns IS NOT NULL AND outcome <> 'failed'" OR_VACANCY(
-                           "outcome = 'open' AND vacant_ns IS NOT NULL")},
+    {FAMILY_DOWNTIME, STATISTIC_OF_SAMPLES,
+     "SELECT run_id, begin_ns AS since,"
+     " CASE WHEN NOT ifnull(open, end_ns = duration_ns) THEN end_ns END AS till"
+     " FROM outage CROSS JOIN run ON id = run_id WHERE number > 0"},
+    {FAMILY_FAILOVER_TIME, STATISTIC_OF_SAMPLES,
+     "SELECT run_id, vacant_ns AS since, decided_ns AS till FROM election"
+     " WHERE vacant_ns IS NOT NULL AND outcome <> 'failed'" OR_VACANCY(
+         "outcome = 'open' AND vacant_ns IS NOT NULL")},
     /* The maximum needs no samples, so runs before 0.8.0 have it, too. */
-    {"write_outage.p", WRITE_OUTAGES},
-    {"write_outage.mean", WRITE_OUTAGES},
+    {FAMILY_WRITE_OUTAGE, STATISTIC_MEAN | STATISTIC_PERCENTILES, WRITE_OUTAGES},
 };
 
 static const struct sampled *sampled_of(const char *metric)
 {
-    for (size_t i = 0; i < sizeof sampled / sizeof *sampled; i++) {
-        const size_t length = strlen(sampled[i].prefix);
-        if (strncmp(metric, sampled[i].prefix, length) == 0
-            && strcmp(metric + length, "total") != 0)
+    const struct metric_traits traits = metric_traits_in(metric);
+    for (size_t i = 0; i < sizeof sampled / sizeof *sampled; i++)
+        if (traits.family == sampled[i].family && (traits.statistic & sampled[i].statistics) != 0)
             return &sampled[i];
-    }
     return NULL;
 }
 

@@ -6,17 +6,18 @@
 #include "scenarios/language/advice/look.h"
 #include "scenarios/language/expression/rates.h"
 #include "sim/metrics.h"
+#include "sim/observe/metric_traits.h"
 
 static const struct {
-    const char *prefix, *note;
+    const char *stem, *note;
 } misleading[] = {
     {"split_brain_time",
      "`split_brain_time` includes stale leaders, which cannot commit; for split "
      "brain, use `split_brain` or `effective_split_brain_time`"},
     {"split_brain_events", "`split_brain_events` includes stale leaders, which cannot commit; for "
                            "split brain, use `split_brain`"},
-    {"election_time.", "`election_time` includes the start, and leaves out the time to detect a "
-                       "failure; for a whole failover, use `failover_time`"},
+    {"election_time", "`election_time` includes the start, and leaves out the time to detect a "
+                      "failure; for a whole failover, use `failover_time`"},
 };
 
 static bool begins_a_word(const char *text, const char *prefix)
@@ -30,7 +31,7 @@ static bool begins_a_word(const char *text, const char *prefix)
 const char *metric_name_note(const char *text, unsigned *given)
 {
     for (unsigned i = 0; i < sizeof misleading / sizeof *misleading; i++)
-        if ((*given >> i & 1) == 0 && begins_a_word(text, misleading[i].prefix)) {
+        if ((*given >> i & 1) == 0 && metric_stem_is_in(text, misleading[i].stem)) {
             *given |= 1u << i;
             return misleading[i].note;
         }
@@ -72,7 +73,7 @@ const struct yaml *test_of_metric(const struct yaml *root, const char *metric)
 static const char *percentile_in(const struct expression *e)
 {
     for (const struct metric_info *m = metric_infos; m < metric_infos + metric_count(); m++)
-        if (strstr(m->name, ".p") != NULL && expression_has_metric(e, m->name))
+        if (metric_has_statistic(m, STATISTIC_PERCENTILES) && expression_has_metric(e, m->name))
             return m->name;
     return NULL;
 }

@@ -7,6 +7,7 @@
 #include "scenarios/language/advice/look.h"
 #include "scenarios/language/expression/expression.h"
 #include "sim/metrics.h"
+#include "sim/observe/metric_traits.h"
 
 #define METRICS_LOOKED_AT 256
 
@@ -118,46 +119,33 @@ const char *expectation_cannot_fail(const struct scenario *s, uint32_t expectati
 
 /* ---- Metrics without a value ----------------------------------------------------------------- */
 
-#define PREFIXES_MAX 4
-
 static const struct need {
-    const char *prefixes[PREFIXES_MAX]; /* of the names of metrics */
+    enum metric_flag flag;
     bool (*is_met)(const struct scenario *s);
     const char *otherwise;
 } needs[] = {
-    {{"client_availability", "write_outage", "lost_writes"},
-     scenario_has_load,
-     "has no value without a `workload`"},
-    {{"acknowledged_writes", "unread_writes"},
-     scenario_has_client,
-     "has no value without a `client` in a server file"},
-    {{"lost_writes", "unread_writes"},
-     reads_back,
-     "has no value if the client has no `settle` to read in"},
-    {{"lost_writes"}, replicates, "has no value with an algorithm that replicates no writes"},
-    {{"lock_grants", "double_grant", "stale_lock_writes", "fenced_lock_writes"},
-     has_lock,
-     "has no value without a `workload` of `kind: lock`"},
-    {{"recovery_time"}, heals, "has no value without `settle` or a fault with `for`"},
-    {{"messages_between_regions", "wide_area_"},
-     has_regions,
-     "has no value without two or more `cluster.regions`"},
-    {{"harmless_hiccups"}, has_stalls, "has no value without `hiccups`"},
+    {METRIC_NEEDS_LOAD, scenario_has_load, "has no value without a `workload`"},
+    {METRIC_NEEDS_CLIENT, scenario_has_client, "has no value without a `client` in a server file"},
+    {METRIC_NEEDS_READ_BACK, reads_back, "has no value if the client has no `settle` to read in"},
+    {METRIC_NEEDS_LOG, replicates, "has no value with an algorithm that replicates no writes"},
+    {METRIC_NEEDS_LOCK, has_lock, "has no value without a `workload` of `kind: lock`"},
+    {METRIC_NEEDS_HEALING, heals, "has no value without `settle` or a fault with `for`"},
+    {METRIC_NEEDS_REGIONS, has_regions, "has no value without two or more `cluster.regions`"},
+    {METRIC_NEEDS_HICCUPS, has_stalls, "has no value without `hiccups`"},
 };
 
-/* The first need of the metric that the scenario does not meet, or NULL. */
-static const struct need *unmet_need(const struct scenario *s, const char *metric)
+/* The first need among these flags that the scenario does not meet, or NULL. */
+static const struct need *unmet_need(const struct scenario *s, unsigned flags)
 {
     for (const struct need *n = needs; n < needs + sizeof needs / sizeof *needs; n++)
-        for (unsigned i = 0; i < PREFIXES_MAX && n->prefixes[i] != NULL; i++)
-            if (strncmp(metric, n->prefixes[i], strlen(n->prefixes[i])) == 0 && !n->is_met(s))
-                return n;
+        if ((flags & n->flag) != 0 && !n->is_met(s))
+            return n;
     return NULL;
 }
 
 const char *valueless_reason(const struct scenario *s, const char *metric)
 {
-    const struct need *need = unmet_need(s, metric);
+    const struct need *need = unmet_need(s, metric_traits_in(metric).flags);
     return need != NULL ? need->otherwise : NULL;
 }
 
@@ -170,14 +158,14 @@ void look_at_unmeasured(struct look *l)
         return;
     sim_assert(metric_count() <= METRICS_LOOKED_AT);
     for (uint32_t m = 0; m < metric_count(); m++)
-        values[m] = (struct metric_value){.defined = unmet_need(s, metric_infos[m].name) == NULL};
+        values[m] = (struct metric_value){
+            .defined = unmet_need(s, metric_traits_of(&metric_infos[m]).flags) == NULL};
     for (uint32_t i = 0; i < scenario_expect_count(s); i++) {
         const char *metric = expression_undefined(s->expectations[i].expression, values);
         const struct yaml *at = i < expect->count ? expect->entries[i].value : expect;
         const char *reason = expectation_cannot_fail(s, i);
         if (metric != NULL)
-            tell_idle(l, at, "`%s` %s, so this tests nothing", metric,
-                      unmet_need(s, metric)->otherwise);
+            tell_idle(l, at, "`%s` %s, so this tests nothing", metric, valueless_reason(s, metric));
         else if (reason != NULL)
             tell_idle(l, at, "%s, so this tests nothing", reason);
         else

@@ -4,6 +4,7 @@
 #include "scenarios/language/expression/reading.h"
 #include "scenarios/language/expression/tree.h"
 #include "sim/assert.h"
+#include "sim/observe/metric_traits.h"
 
 /* The range in which a number can lie. `defined` is false if the run has nothing to measure. */
 struct interval {
@@ -189,11 +190,6 @@ enum truth expression_judge(const struct expression *expression, const struct ru
     return expression_shows(expression, known.of) ? TRUTH_TRUE : TRUTH_UNDECIDED;
 }
 
-static bool is_of(uint32_t metric, const char *family)
-{
-    return strncmp(metric_infos[metric].name, family, strlen(family)) == 0;
-}
-
 bool expression_is_measured(const struct expression *expression, const struct run_result *result)
 {
     if (expression_undefined(expression, result->metrics) == NULL)
@@ -201,8 +197,9 @@ bool expression_is_measured(const struct expression *expression, const struct ru
     struct changed_metrics known;
     copy_metrics(&known, result->metrics);
     for (uint32_t i = 0; i < metric_count(); i++) {
-        const bool watched = is_of(i, "downtime.")
-                             || (is_of(i, "write_outage.") && result->clients->operations > 0);
+        const bool watched = metric_has_family(&metric_infos[i], FAMILY_DOWNTIME)
+                             || (metric_has_family(&metric_infos[i], FAMILY_WRITE_OUTAGE)
+                                 && result->clients->operations > 0);
         known.of[i].defined |= watched;
     }
     const enum truth truth = expression_judge(expression, result);

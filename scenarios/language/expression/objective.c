@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "scenarios/language/expression/tree.h"
+#include "sim/observe/metric_traits.h"
 
 struct conversion {
     struct arena *arena;
@@ -22,17 +23,12 @@ static bool refuse(const struct conversion *c, const char *reason, const char *s
 /* `messages_per_election` has the unit of a count, but does not grow with the length of a run. */
 static bool counts_events(const struct metric_info *metric)
 {
-    return metric->unit == UNIT_COUNT && strstr(metric->name, "_per_") == NULL;
+    return metric->unit == UNIT_COUNT && !metric_has_flag(metric, METRIC_IS_QUOTIENT);
 }
 
 bool metric_is_total_time(const struct metric_info *metric)
 {
-    static const char *const sums[]
-        = {".total", "lost_time", "split_brain_time", "double_grant_time"};
-    for (size_t i = 0; i < sizeof sums / sizeof *sums; i++)
-        if (strstr(metric->name, sums[i]) != NULL)
-            return true;
-    return false;
+    return metric_has_flag(metric, METRIC_SUMS_TIME);
 }
 
 /* A time in each period: `5m/30d`. */
@@ -54,7 +50,7 @@ static bool take_limit(const struct conversion *c, const struct term *number,
 {
     const struct metric_info *metric = &metric_infos[bound->metric];
     bound->limit = number->number;
-    if (strstr(metric->name, ".max") != NULL)
+    if (metric_has_statistic(metric, STATISTIC_MAX))
         return refuse(c, "a maximum grows with the number of runs",
                       "use a percentile such as `.p99`, or check each run with `expect:`");
     if (bound->limit == 0 && bound->is_upper)
