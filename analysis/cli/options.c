@@ -9,6 +9,7 @@
 #include "analysis/statistics/decision.h"
 #include "scenarios/language/diagnostic.h"
 #include "scenarios/language/text/units.h"
+#include "scenarios/language/text/words.h"
 
 #define DEFINE_OPTION(name, ...) const struct cli_option option_##name = {__VA_ARGS__};
 SHARED_OPTIONS(DEFINE_OPTION)
@@ -343,7 +344,8 @@ const struct command *command_named(const char *name)
     size_t known = 0;
     for (const struct command *const *c = commands; *c != NULL; c++)
         ARRAY_APPEND(&arena, names, known, (*c)->name);
-    const char *near = nearest_name(name, strlen(name), names, known);
+    const char *synonym = word_of_command(name);
+    const char *near = synonym != NULL ? synonym : nearest_name(name, strlen(name), names, known);
     arena_free(&arena);
     cli_fail(EXIT_USAGE, "unknown command `%s`%s `conclave help`", name, phrase_see(near).text);
     return NULL;

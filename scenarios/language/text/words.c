@@ -6,13 +6,16 @@
 #include "algorithms/shared/other_names.h"
 
 enum word_kind {
-    WORD_VALUE,  /* a value of the option `where`; `ours`: a sentence */
-    WORD_OPTION, /* `ours`: name of the option in Conclave */
-    WORD_KEY,    /* a key in the section `where`; `ours`: its name in Conclave */
-    WORD_IDEA,   /* the same, but no key takes its value; `ours`: a sentence */
-    WORD_RTT,    /* a key in the section `where` whose value is twice that of `ours` */
-    WORD_METRIC, /* `ours`: a sentence */
-    WORD_PAGE    /* `ours`: the page that `describe` has */
+    WORD_VALUE,   /* a value of the option `where`; `ours`: a sentence */
+    WORD_OPTION,  /* `ours`: name of the option in Conclave */
+    WORD_KEY,     /* a key in the section `where`; `ours`: its name in Conclave */
+    WORD_IDEA,    /* the same, but no key takes its value; `ours`: a sentence */
+    WORD_RTT,     /* a key in the section `where` whose value is twice that of `ours` */
+    WORD_METRIC,  /* `ours`: a sentence */
+    WORD_TARGET,  /* `ours`: a selector */
+    WORD_FAULT,   /* a fault whose target is nodes; `ours`: its kind */
+    WORD_COMMAND, /* `ours`: a command */
+    WORD_PAGE     /* `ours`: the page that `describe` has */
 };
 
 #define MANY_SEEDS                                                                                 \
@@ -60,6 +63,11 @@ static const struct {
     {WORD_KEY, "assertions", "", "expect"},
     {WORD_KEY, "failures", "", "faults"},
     {WORD_KEY, "nemesis", "", "faults"},
+    {WORD_KEY, "events", "", "faults"},
+    {WORD_KEY, "assert", "", "expect"},
+    {WORD_KEY, "checks", "", "expect"},
+    {WORD_KEY, "preset", "", "system"},
+    {WORD_KEY, "protocol", "", "algorithm"},
     {WORD_KEY, "size", "cluster", "nodes"},
     {WORD_KEY, "replicas", "cluster", "nodes"},
     {WORD_KEY, "packetloss", "network", "loss"},
@@ -96,8 +104,21 @@ static const struct {
     {WORD_METRIC, "downtime", NULL,
      "write `downtime.total`, or `downtime.max` for the longest outage"},
     {WORD_METRIC, "failover", NULL, "write `failover_time.max` or `failover_time.p99`"},
+    {WORD_METRIC, "maxleaders", NULL, "to forbid split brain, write `split_brain == 0`"},
     {WORD_METRIC, "uptime", NULL, "write `availability`"},
     {WORD_METRIC, "dataloss", NULL, "write `lost_writes`"},
+
+    {WORD_TARGET, "apiserver", NULL, "store"},
+    {WORD_TARGET, "kubeapiserver", NULL, "store"},
+    {WORD_TARGET, "dcs", NULL, "store"},
+
+    {WORD_FAULT, "partition", NULL, "isolate"},
+    {WORD_FAULT, "flap", NULL, "isolate"},
+
+    {WORD_COMMAND, "test", NULL, "run"},
+    {WORD_COMMAND, "simulate", NULL, "run"},
+    {WORD_COMMAND, "validate", NULL, "check"},
+    {WORD_COMMAND, "lint", NULL, "check"},
 
     {WORD_PAGE, "adaptive", NULL, "raft.timeouts"},
     {WORD_PAGE, "escape", NULL, "raft.timeouts"},
@@ -210,6 +231,21 @@ bool word_is_round_trip(const char *section, const char *word)
 const char *word_of_metric(const char *word)
 {
     return find(WORD_METRIC, NULL, word);
+}
+
+const char *word_of_target(const char *word)
+{
+    return find(WORD_TARGET, NULL, word);
+}
+
+const char *word_of_node_fault(const char *word)
+{
+    return find(WORD_FAULT, NULL, word);
+}
+
+const char *word_of_command(const char *word)
+{
+    return find(WORD_COMMAND, NULL, word);
 }
 
 const char *word_page(const char *word)

@@ -27,6 +27,15 @@ bool word_is_round_trip(const char *section, const char *word);
 /* A sentence about what to write in place of a metric that does not exist; or NULL. */
 const char *word_of_metric(const char *word);
 
+/* Conclave's selector for this target of a fault; or NULL. */
+const char *word_of_target(const char *word);
+
+/* The fault that this word means if its target is nodes, not groups; or NULL. */
+const char *word_of_node_fault(const char *word);
+
+/* Conclave's command for that of another tool; or NULL. */
+const char *word_of_command(const char *word);
+
 /* The page of `describe` that explains the word; or NULL. */
 const char *word_page(const char *word);
 

@@ -84,6 +84,7 @@ Test(program, a_failed_expectation_exits_with_1_and_is_said_even_when_quiet)
 
 Test(program, a_wrong_command_line_exits_with_2_and_a_suggestion)
 {
+    expect_says("test " QUICK, 2, "`run`");
     expect_says("rnu " QUICK, 2, "did you mean `run`?");
     expect_says("run", 2, "needs SCENARIO");
     expect_says("run " QUICK " --set raft.pre_vot=true", 2, "did you mean `pre_vote`?");
