@@ -26,7 +26,7 @@ Test(mistakes, a_misplaced_key_points_to_its_right_place)
 {
     static const struct mistake mistakes[] = {
         {BASE "loss: 5%\n", "4:1: unknown key `loss` (`loss` belongs under `network`: write "
-                            "`network: {loss: …}`, or --set network.loss=…)\n"},
+                            "`network: {loss: 5%}`)\n"},
         {RAFT "pre_vote: true\n", "4:1: unknown key `pre_vote` (`pre_vote` belongs under `raft`: "
                                   "write `raft: {pre_vote: …}`, or --set raft.pre_vote=…)\n"},
         {BASE "disk: {seed: 4}\n",
@@ -34,8 +34,8 @@ Test(mistakes, a_misplaced_key_points_to_its_right_place)
         {RAFT "raft: {sync: 1ms}\n", "4:8: `raft` has no option `sync` (`sync` belongs under "
                                      "`disk`: write `disk: {sync: …}`, or --set disk.sync=…)\n"},
         {BASE "faults: [{at: 1s, type: crash, node: n1}]\n",
-         "4:19: a fault has no key `type`; its kind, `crash`, is itself the key (write it like "
-         "{at: 1s, crash: leader})\n"},
+         "4:19: a fault has no key `type`; its kind is itself the key (write this entry as "
+         "`{at: 1s, crash: n1}`)\n"},
         {"duration: 1s\ncluster: {nodes: 3}\nalgorithm: [raft, bully]\n",
          "3:12: expected the name of an algorithm, found a list (to compare algorithms, name one "
          "here, and write `variants: [{name: A, set: {algorithm: A}}, …]`; or run `conclave sweep` "

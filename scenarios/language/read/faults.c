@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "scenarios/language/read/condition.h"
+#include "scenarios/language/read/corrections.h"
 #include "scenarios/language/read/links.h"
 #include "scenarios/language/text/characters.h"
 #include "scenarios/language/text/units.h"
@@ -18,8 +19,7 @@ bool find_fault_kind(const char *name, uint32_t *index)
     return false;
 }
 
-/* The name in Conclave for a word of another tool, or NULL. */
-static const char *our_word(const char *word)
+const char *fault_meant(const char *word)
 {
     for (uint32_t i = 0; fault_kinds[i] != NULL; i++)
         for (const char *const *alias = fault_kinds[i]->aliases; alias != NULL && *alias != NULL;
@@ -48,7 +48,7 @@ static bool is_field_of(const struct fault_kind *kind, const char *name)
 static void complain_unknown_kind(struct reader *r, const struct yaml *key)
 {
     const bool is_step = r->scenario->steps != NULL; /* they are read last */
-    const char *ours = our_word(key->text);
+    const char *ours = fault_meant(key->text);
     if (ours != NULL) {
         complain(r, key, NULL, "unknown fault `%.80s`; the name in Conclave is `%s`", key->text,
                  ours);
@@ -96,7 +96,7 @@ static bool complain_of_kind_as_value(struct reader *r, const struct yaml *entry
         uint32_t index;
         if (e->value->kind != YAML_SCALAR || is_common_key(e->key->text))
             continue;
-        const char *ours = our_word(e->value->text);
+        const char *ours = fault_meant(e->value->text);
         if (!find_fault_kind(ours != NULL ? ours : e->value->text, &index))
             continue;
         complain(r, e->key, arena_format(r->arena, "write it like %s", fault_kinds[index]->example),
@@ -163,7 +163,7 @@ static bool find_kind_of(struct reader *r, const struct yaml *entry, const struc
             = line_for_guess(r, has_own_word ? kind->name : "faults", &entry->entries[i]);
         if (line != NULL)
             complain(r, key, line, "a fault has no key `%.80s`", key->text);
-        else if (kind == NULL || our_word(key->text) != NULL || strcmp(key->text, "as") == 0)
+        else if (kind == NULL || fault_meant(key->text) != NULL || strcmp(key->text, "as") == 0)
             complain_unknown_kind(r, key);
         else
             complain_of_key(r, kind, key);
@@ -417,12 +417,18 @@ void read_fault(struct reader *r, const struct yaml *entry, struct fault_spec *i
         into->at = (struct sim_range){0, 0};
     }
     into->has_for = yaml_find(entry, "for", NULL) != NULL;
-    if (!find_kind_of(r, entry, &named, &into->kind))
+    const bool has_right_keys = find_kind_of(r, entry, &named, &into->kind);
+    if (named == NULL)
         return;
     const struct fault_kind *kind = fault_kinds[into->kind];
     r->has_actor = has_when;
-    read_arguments(r, entry, named, kind, &into->arguments);
+    if (has_right_keys)
+        read_arguments(r, entry, named, kind, &into->arguments);
+    else if (!kind->value_is_map) /* any other argument may be under the wrong key */
+        read_field(r, &kind->fields[0], named->value, &into->arguments);
     r->has_actor = false;
+    if (!has_right_keys)
+        return;
     check_links(r, entry, kind);
     check_drift(r, entry, into);
     need_obedience(r, named->key, kind->needs & OBEYS_CAMPAIGN);
@@ -440,7 +446,9 @@ void read_faults(struct reader *r, const struct yaml *value, void *base)
         return;
     uint32_t named = 0;
     for (uint32_t i = 0; i < value->count; i++) {
-        read_fault(r, value->entries[i].value, &faults[i]);
+        const struct yaml *entry = correct_fault(r, value, i);
+        if (entry != NULL)
+            read_fault(r, entry, &faults[i]);
         faults[i].named_before = named;
         named += faults[i].stream != 0;
     }

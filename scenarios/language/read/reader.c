@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "scenarios/language/read/catalog.h"
+#include "scenarios/language/read/corrections.h"
 #include "scenarios/language/text/characters.h"
 #include "scenarios/language/text/units.h"
 #include "scenarios/language/text/words.h"
@@ -112,7 +113,7 @@ bool need_scalar(struct reader *r, const struct yaml *value, const char *expecte
     return need_kind(r, value, YAML_SCALAR, expected);
 }
 
-static const struct key *find_key(const struct key_map *keys, const char *name)
+const struct key *find_key(const struct key_map *keys, const char *name)
 {
     for (uint32_t i = 0; i < keys->count; i++)
         if (strcmp(keys->keys[i].field.name, name) == 0)
