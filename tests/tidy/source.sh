@@ -78,11 +78,10 @@ report "SQLite belongs to analysis/store" < <(includes 'sqlite3\.h' "${no_sqlite
 report "SQL belongs to analysis/store" < <(
     grep -HnE '"(SELECT|INSERT|UPDATE|DELETE|PRAGMA) |\b(database_(each|connection|configuration)|cursor_open|selection_open)\(' \
         "${no_sqlite[@]}" | grep '^analysis/' | grep -v 'sqlite3 runs\.db' | cut -d: -f1,2 || true)
-# The exception is bound_of(), which looks up the bound of a verdict by name.
 report "ask sim/observe/metric_traits.h instead of parsing a metric's name" < <(
     grep -HnE -e '\b(strstr|strr?chr|strncmp|strc?spn|strtod|[a-z]+_with)\([^,]*(metric->|metric_infos\[[^,]*\]\.)name' \
         -e '"([a-z]+_time|downtime|write_outage)\."|[({,] ?"\.(p[0-9]*|mean|total)"' "${files[@]}" \
-        | grep -vE '^tests/|^analysis/explain/advice/goals\.c:.*t->bound\.metric' | cut -d: -f1,2 || true)
+        | grep -v '^tests/' | cut -d: -f1,2 || true)
 report "an algorithm includes only the sim headers for algorithms" < <(
     includes '[^>"]*/[^>"]*' "${machines[@]}" \
         | grep -vE '"(algorithms/([a-z_]+/)*[a-z_]+|sim/(algorithm|base/apart|assert|members|guest|words))\.h"' || true)

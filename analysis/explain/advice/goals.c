@@ -67,13 +67,14 @@ struct user_goals user_goals_of(const struct scenario *s, const struct goal_opti
     return g;
 }
 
-/* The first bound whose metric's name contains this text, or NULL. */
-static const struct objective_bound *bound_of(const struct objective_term *t, const char *part)
+/* The first bound on this metric, or NULL. */
+static const struct objective_bound *bound_of(const struct objective_term *t,
+                                              const struct metric_info *metric)
 {
     if (t->kind == OBJECTIVE_BOUND)
-        return strstr(metric_infos[t->bound.metric].name, part) != NULL ? &t->bound : NULL;
-    const struct objective_bound *left = bound_of(t->left, part);
-    return left != NULL ? left : bound_of(t->right, part);
+        return &metric_infos[t->bound.metric] == metric ? &t->bound : NULL;
+    const struct objective_bound *left = bound_of(t->left, metric);
+    return left != NULL ? left : bound_of(t->right, metric);
 }
 
 static void add_bounds(struct metric_traits *all, const struct objective_term *t)
@@ -107,8 +108,7 @@ static struct goal_result result_of_verdict(const struct objective *objective,
                                              [OBJECTIVE_NOT_TESTED] = GOAL_UNTESTED,
                                              [OBJECTIVE_FAIL] = GOAL_FAILS};
     struct goal_result r = {.state = states[v->result]};
-    const struct objective_bound *b
-        = v->samples > 0 ? bound_of(objective->root, v->metric->name) : NULL;
+    const struct objective_bound *b = v->samples > 0 ? bound_of(objective->root, v->metric) : NULL;
     r.runs = v->runs;
     r.measured = v->samples;
     r.has_value = b != NULL && b->is_upper;
