@@ -258,13 +258,16 @@ static bool is_plain_storm(const struct advice_table *t, unsigned column)
     const struct count storms = rule_count(t, t->present, column, SYMPTOM_STORM);
     const bool is_safe = scenario_natural_guard(s) == GUARD_QUORUM && plugin_origin_of(s) == NULL
                          && workload_asks_majority(&s->workload);
-    bool goals_have_failed = true;
-    for (unsigned i = 0; i < t->bench.symptoms.goals.count; i++)
-        goals_have_failed
-            &= t->bench.symptoms.goals.all[i].kind != USER_OBJECTIVE
-               && rule_count(t, t->present, COLUMN_WRITTEN, SYMPTOM_FIRST_GOAL + i).failing
-                      >= EVIDENCE_RUNS;
-    return storms.runs > 0 && storms.failing == storms.runs && is_safe && goals_have_failed;
+    bool are_goals_known = true;
+    for (unsigned i = SYMPTOM_FIRST_GOAL; i < SYMPTOM_FIRST_GOAL + t->bench.symptoms.goals.count;
+         i++) {
+        const struct symptom *goal = &t->bench.symptoms.all[i];
+        const bool has_failed
+            = rule_count(t, t->present, COLUMN_WRITTEN, i).failing >= EVIDENCE_RUNS;
+        are_goals_known &= goal->goal->kind != USER_OBJECTIVE
+                           && (has_failed || goal->problem == PROBLEM_VIOLATION);
+    }
+    return storms.runs > 0 && storms.failing == storms.runs && is_safe && are_goals_known;
 }
 
 /* Runs without any fault, loss, goal or problem are all alike. */
@@ -290,8 +293,8 @@ static bool measure_present_in(struct advice_table *t, unsigned column, struct f
                || table_fill(t, t->reference, column, DEPTH_SAMPLE, failure);
     if (!table_fill(t, t->present, column, DEPTH_SCREEN, failure))
         return false;
-    if (role == ROLE_EVIDENCE && is_plain_storm(t, column))
-        return true;
+    if (column == COLUMN_LONGER || column == COLUMN_MEANWHILE)
+        return true; /* see table_sample_margins() */
     if (!table_fill(t, t->present, column, DEPTH_SAMPLE, failure))
         return false;
     if (needs_verification(t, column) && !table_fill(t, t->present, column, DEPTH_VERIFY, failure))
@@ -414,6 +417,18 @@ bool table_choose(struct advice_table *t, struct failure *failure)
     return true;
 }
 
+bool table_sample_margins(struct advice_table *t, struct failure *failure)
+{
+    for (unsigned column = COLUMN_LONGER; column <= COLUMN_MEANWHILE; column++) {
+        const bool is_shown
+            = t->choice != t->present && row_has_depth(t->present, column, DEPTH_SCREEN);
+        if (is_shown && !is_plain_storm(t, column)
+            && !table_fill(t, t->present, column, DEPTH_SAMPLE, failure))
+            return false;
+    }
+    return true;
+}
+
 /* ---- Further moves --------------------------------------------------------------------------- */
 
 static bool has_safety_goal(const struct advice_table *t)
@@ -492,7 +507,7 @@ bool table_add_moves(struct advice_table *t, struct failure *failure)
 {
     static const enum finding_standing order[] = {STANDING_OTHER, STANDING_ASKED, STANDING_NORMAL};
     struct row *all = t->choice;
-    if (!measure_present(t, true, failure))
+    if (!table_sample_margins(t, failure) || !measure_present(t, true, failure))
         return false;
     if (t->fidelity > FIDELITY_OTHER_COUNTS)
         return true;

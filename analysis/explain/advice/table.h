@@ -147,7 +147,10 @@ bool table_open(struct advice_table *table, const struct table_request *request,
                 struct failure *failure);
 /* Finds the problems of the present settings, and the best row. */
 bool table_choose(struct advice_table *table, struct failure *failure);
-/* Afterwards: takes in the late columns, and looks for one more move for each finding that the
+/* Afterwards: runs the present settings in the columns of the margin. Only the printed table needs
+ * these runs, so the answer does not wait for them. */
+bool table_sample_margins(struct advice_table *table, struct failure *failure);
+/* The same, and takes in the late columns, and looks for one more move for each finding that the
  * choice leaves, also for the normal ones. It never changes the choice. */
 bool table_add_moves(struct advice_table *table, struct failure *failure);
 void table_close(struct advice_table *table);
