@@ -26,8 +26,7 @@ const char *const outage_cause_abouts[] = {
     "the leader ran, but the program that serves its clients had failed",
     "the leader was removed, or a membership change left it without quorum",
     "the leader kept its role, but its work hung",
-    "the leader yielded to one that was warming up, or the watchdog killed the first one too "
-    "early"};
+    "the leader yielded to one that was warming up, or the first one fell in its warm-up"};
 const char *const work_state_names[] = {"none", "active", "warm_up", "hang", "wind_down", NULL};
 const char *const election_outcome_names[] = {"won", "failed", "open"};
 const char *const leadership_end_names[]

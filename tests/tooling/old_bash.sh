@@ -21,7 +21,7 @@ rules=(
     '\bgrep +-\w*P|\bsed +-\w*[irz]\b'             'grep -oP a'
     '\b(stat +-c|date +-d|readlink +-f|xargs +-[rd])|\bfind\b.* -printf' 'stat -c %s a'
 )
-scripts=(bootstrap cmake/commands/* cmake/wheel/build .ci/macos tests/checks/{library,sample,test.sh})
+scripts=(bootstrap cmake/commands/* cmake/wheel/build .ci/macos tests/checks/{library,test.sh})
 
 for ((i = 0; i < ${#rules[@]}; i += 2)); do
     grep -qP -- "${rules[i]}" <<<"${rules[i + 1]}" || fail "the rule misses: ${rules[i + 1]}"

@@ -70,6 +70,8 @@ static enum fault_miss miss_of_links(const struct world *w, const struct fault_i
 static bool is_down(const struct world *w, const struct fault_kind *kind, node_id id)
 {
     const struct node *n = &w->nodes[id];
+    if (n->running)
+        return false;
     const bool machine_answers = n->office_kept || (w->connections != NULL && !n->machine_gone);
     const bool work_is_left = work_is_separate(w, id) && work_outlives_process(w, id);
     uint32_t felt = 0;
@@ -79,7 +81,7 @@ static bool is_down(const struct world *w, const struct fault_kind *kind, node_i
         felt |= FAULT_SHUTS_DOWN;
     if (world_work(w, id) == WORK_WIND_DOWN)
         felt |= FAULT_PAUSES;
-    return !n->running && (kind->effects & felt) == 0;
+    return (kind->effects & felt) == 0;
 }
 
 static bool finds_no_process(const struct world *w, const struct fault_kind *kind,
