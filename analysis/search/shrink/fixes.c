@@ -261,8 +261,8 @@ static const char *const crash_remarks[] = {
 
 static const char *const basis_remarks[] = {
     [BOUNDS_NONE] = "No fix was verified, so it has no limit for the failover.\n",
-    [BOUNDS_TIMEOUT] = "No fix was verified, so its limits allow the present settings and the "
-                       "longest sensible timeout.\n",
+    [BOUNDS_TIMEOUT] = ("No fix was verified, so its limits allow the present settings and the "
+                        "longest sensible timeout.\n"),
     [BOUNDS_FIXES] = "",
 };
 
@@ -301,5 +301,7 @@ struct bounds fixes_bound_test(struct shrink_job *j, struct sketch *test, struct
         survey(&s, sums);
     written_close(&s.plain);
     /* After a signal, the bounds could be too tight for the fixes that were not tried. */
-    return j->failure.set ? (struct bounds){.basis = BOUNDS_NONE} : s.bounds;
+    if (j->failure.set)
+        return (struct bounds){.basis = BOUNDS_NONE};
+    return s.bounds;
 }
