@@ -56,13 +56,16 @@ bool adviser_choose(struct adviser *a, struct failure *failure)
     if (!table_open(&a->table, &request, failure))
         return false;
     adviser_add_columns(a);
-    const bool good = table_choose(&a->table, failure) && adviser_blame(a, failure);
+    faults_group(&a->faults, a->scenario, true, &a->table.arena);
+    const bool good = table_choose(&a->table, failure) && adviser_blame(a, false, failure);
     a->budget.kept = 0;
     return good;
 }
 
 bool adviser_add_moves(struct adviser *a, struct failure *failure)
 {
+    if (!adviser_blame(a, true, failure))
+        return false;
     /* The figures come afterwards, and the lack of an option changes no verdict. */
     a->budget.kept = a->budget.left / 2;
     const uint32_t untried = a->budget.untried;

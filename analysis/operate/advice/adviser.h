@@ -74,7 +74,7 @@ void adviser_close(struct adviser *adviser);
 
 /* Makes the table's choice, and finds the causes. It leaves a part of the budget for the rest. */
 bool adviser_choose(struct adviser *adviser, struct failure *failure);
-/* table_add_moves(). */
+/* Finds the remaining causes, and calls table_add_moves(). */
 bool adviser_add_moves(struct adviser *adviser, struct failure *failure);
 
 /* ---- columns.c */
@@ -98,7 +98,8 @@ bool adviser_year_of_stalls(const struct adviser *adviser, struct testbed *testb
 
 /* ---- causes.c */
 
-bool adviser_blame(struct adviser *adviser, struct failure *failure);
+/* `late` selects the findings whose causes the first lines of the answer can do without. */
+bool adviser_blame(struct adviser *adviser, bool late, struct failure *failure);
 
 /* ---- figures.c */
 

@@ -82,7 +82,15 @@ static bool blame(struct omissions *x, const struct finding *f, uint8_t *blamed)
     return true;
 }
 
-static bool blame_column(struct adviser *a, unsigned column, uint8_t groups,
+/* A rare finding needs many runs, and the answer names it only if it is the question. */
+static bool can_wait(const struct advice_table *t, unsigned index)
+{
+    const struct finding *f = &t->findings[index];
+    return (findings_distinct(t) & FINDING_BIT(index)) == 0
+           && !is_evident(t->present->cells[f->column][0], f->symptom);
+}
+
+static bool blame_column(struct adviser *a, unsigned column, uint8_t groups, bool late,
                          struct failure *failure)
 {
     const struct advice_table *t = &a->table;
@@ -92,7 +100,7 @@ static bool blame_column(struct adviser *a, unsigned column, uint8_t groups,
         const struct finding *f = &t->findings[i];
         const bool has_runs = f->symptom != SYMPTOM_TOO_BUSY;
         const bool matters = f->standing != STANDING_NORMAL || column == COLUMN_WRITTEN;
-        if (f->column == column && matters && has_runs)
+        if (f->column == column && matters && has_runs && can_wait(t, i) == late)
             good = blame(&x, f, &a->blamed[i]);
     }
     for (unsigned fresh = 0; fresh < 2; fresh++)
@@ -102,10 +110,9 @@ static bool blame_column(struct adviser *a, unsigned column, uint8_t groups,
     return good;
 }
 
-bool adviser_blame(struct adviser *a, struct failure *failure)
+bool adviser_blame(struct adviser *a, bool late, struct failure *failure)
 {
     struct advice_table *t = &a->table;
-    faults_group(&a->faults, a->scenario, true, &t->arena);
     const uint8_t all = (uint8_t) ((1u << a->faults.count) - 1);
     /* A standard failure replaces the faults, but keeps the links and the disks. */
     const uint8_t hardware
@@ -116,7 +123,7 @@ bool adviser_blame(struct adviser *a, struct failure *failure)
         uint8_t groups = is_failure ? hardware : 0;
         if (column_varies_scenario(&t->columns[column]))
             groups = all;
-        if (groups != 0 && !blame_column(a, column, groups, failure))
+        if (groups != 0 && !blame_column(a, column, groups, late, failure))
             return false;
     }
     return true;
