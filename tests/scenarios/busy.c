@@ -11,7 +11,7 @@
     "duration: 20s\ncluster: {nodes: 3}\nalgorithm: raft\ncampaigns: manual\n"                     \
     "network: {transport: tcp}\nfaults: [{at: 1s, campaign: n1}, " list "]"
 
-static struct wait {
+static struct held_message {
     struct record held, end; /* the second is DELIVERED or LOST */
 } waits[WAITS_MAX];
 static uint32_t wait_count;

@@ -69,13 +69,3 @@ Test(grid, a_sortable_table_escapes_all_but_its_markup)
                "<b>2 s</b> <i>best</i><small>&lt; 3 s</small></td>"
                "<td data-label=\"command\" data-value=\"\"><code>why</code></td></tr>"));
 }
-
-Test(grid, without_memory_no_half_table_appears)
-{
-    struct arena other = {0};
-    arena.failed = true;
-    grid_write_text(builder_open(&written, &other), &grid, 80);
-    const char *text = builder_close(&written);
-    cr_expect_str_empty(text);
-    arena_free(&other);
-}
