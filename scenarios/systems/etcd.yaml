@@ -87,7 +87,9 @@ change:
   until: reports all endpoints as healthy
   each: "{name}: {value}"
   meanwhile:
-    election-timeout: a server with a short election-timeout can depose a leader that has a long heartbeat-interval
+    heartbeat-interval + election-timeout: a server with the shorter election-timeout can depose a leader that has the longer
+      heartbeat-interval
+    election-timeout: servers with the shorter election-timeout start elections earlier, and can depose a leader that is merely slow
   ways:
     - {if: kind=EtcdCluster, owner: operator}
     - {if: [replicaCount, nameOverride=etcd, removeMemberOnContainerTermination, "image.repository=*/etcd"], owner: chart}

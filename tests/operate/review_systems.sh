@@ -73,9 +73,9 @@ mapfile -t all < <(query "SELECT '--set=' || (s.value ->> 'key') || '=' || (s.va
     FROM answer, json_each(j, '\$.changes') AS c, json_each(c.value, '\$.settings') AS s")
 ends_with 0 sweep bully.yaml "${all[@]}" --seeds 7001..7050 --db bully.db
 
-# Strict mode resets down_timer_adverts, so that change alone would have no effect.
-review 0 --system keepalived --nodes 2 --set track_script=true --ride-out 5s --json
-says 'keepalived.down_timer_adverts' 'strict_mode off'
+# The standard fixes down_timer_adverts, so the interval grows. The terminal must show what that risks during the rollout.
+review 0 --system keepalived --nodes 2 --set track_script=true --ride-out 5s
+says 'keepalived.advert_int' 'two masters until the last machine' 'strict_mode off'
 
 # A harm by design is no reason to change, but too short timeouts are.
 review 0 --system keepalived --nodes 2 --set track_script=true -o page.md --json

@@ -95,17 +95,28 @@ static void write_lines(const struct writing *w, FILE *out)
         fprintf(out, "%s%s", between, end);
 }
 
-/* The text for all settings, or that of the first setting that changes; or NULL. */
-static const char *find_meanwhile(const struct writing *w)
+/* `key` is the name of a setting, or several names with `+` between them. */
+static bool are_all_among(const char *key, const char *const *names, unsigned count)
 {
-    const struct yaml *texts = yaml_find(w->change, "meanwhile", NULL);
+    for (size_t length; *key != '\0'; key += length + strspn(key + length, "+ ")) {
+        bool is_among = false;
+        length = strcspn(key, "+ ");
+        for (unsigned i = 0; i < count; i++)
+            is_among |= strlen(names[i]) == length && strncmp(names[i], key, length) == 0;
+        if (!is_among)
+            return false;
+    }
+    return true;
+}
+
+const char *rollout_meanwhile(const struct yaml *change, const char *const *names, unsigned count)
+{
+    const struct yaml *texts = yaml_find(change, "meanwhile", NULL);
     if (texts == NULL || texts->kind != YAML_MAP)
         return texts != NULL ? texts->text : NULL;
-    for (unsigned i = 0; i < w->space->setting_count; i++) {
-        const struct yaml *own = yaml_find(texts, w->space->settings[i].name, NULL);
-        if (own != NULL && new_value(w, &w->space->settings[i]) != NULL)
-            return own->text;
-    }
+    for (uint32_t i = 0; i < texts->count; i++)
+        if (are_all_among(texts->entries[i].key->text, names, count))
+            return texts->entries[i].value->text;
     return NULL;
 }
 
@@ -142,7 +153,8 @@ struct rollout rollout_of(struct advice_table *table, const struct row *row, uns
     const struct writing w = {&table->bench.ladders.space, row->moves + first,
                               row->move_count - first, yaml_find(system, "change", NULL)};
     struct rollout rollout = {.count = 0};
-    bool any = false;
+    const char *changed[TUNE_SETTINGS_MAX];
+    unsigned changed_count = 0;
     for (unsigned i = 0; i < w.move_count && system != NULL; i++) {
         const struct remedy *r = &w.moves[i]->remedy;
         const char *where = r->how != NULL ? r->how : other_settings(&w, r, arena);
@@ -153,16 +165,17 @@ struct rollout rollout_of(struct advice_table *table, const struct row *row, uns
             rollout.steps[rollout.count++] = (struct rollout_step){where, .lines = r->paste};
     }
     for (unsigned i = 0; i < w.space->setting_count; i++)
-        any |= new_value(&w, &w.space->settings[i]) != NULL;
-    if (w.change == NULL || !any)
+        if (new_value(&w, &w.space->settings[i]) != NULL)
+            changed[changed_count++] = w.space->settings[i].name;
+    if (w.change == NULL || changed_count == 0)
         return rollout;
     const char *then = rollout_restarts(w.change, arena);
     const char *where = arena_format(arena, "%s%s%s", yaml_text_or(w.change, "where", ""),
                                      *then != '\0' ? ", then " : "", then);
     struct builder b;
     write_lines(&w, builder_open(&b, arena));
-    rollout.steps[rollout.count++]
-        = (struct rollout_step){where, builder_close(&b), find_meanwhile(&w)};
+    rollout.steps[rollout.count++] = (struct rollout_step){
+        where, builder_close(&b), rollout_meanwhile(w.change, changed, changed_count)};
     return rollout;
 }
 

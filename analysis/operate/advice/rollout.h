@@ -6,6 +6,9 @@
 
 #include "analysis/explain/advice/table.h"
 
+/* The format of the sentence for a step's `meanwhile`. */
+#define ROLLOUT_MEANWHILE "During the rollout, %s."
+
 struct rollout_step {
     const char *where;     /* "on any member"; without `lines`, a clause that says what to do */
     const char *lines;     /* in the system's own syntax, ready to paste; or NULL */
@@ -25,6 +28,10 @@ struct rollout rollout_of(struct advice_table *table, const struct row *row, uns
 /* What follows the edit, from `change` in the system's file: "restart one server at a time. Before
  * the next one, wait until …"; or "". */
 const char *rollout_restarts(const struct yaml *change, struct arena *arena);
+
+/* What happens while the members differ in the settings with these names, from `change` in the
+ * system's file; or NULL. */
+const char *rollout_meanwhile(const struct yaml *change, const char *const *names, unsigned count);
 
 /* The sentence before the lines: "Make the change on any member:", or "To make the change, …." */
 void rollout_write_step(FILE *out, const struct rollout_step *step);

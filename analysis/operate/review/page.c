@@ -80,7 +80,7 @@ static void put_change(const struct writer *w, unsigned index)
         }
         if (s->words.meanwhile != NULL)
             sheet_put_marked(p, SHEET_NOTE,
-                             arena_format(p->arena, "During the rollout, %s.", s->words.meanwhile));
+                             arena_format(p->arena, ROLLOUT_MEANWHILE, s->words.meanwhile));
     }
     if (c->steps.count == 0) {
         sheet_put(p, SHEET_PARAGRAPH, "To try the change in Conclave, add:");

@@ -24,6 +24,9 @@ static void print_steps(const struct review *r, const struct change *c, const ch
                  part.lines != NULL && (line = review_next_line(&part.lines, r->arena)) != NULL;)
                 printf("           %s\n", line);
         }
+        const char *meanwhile = c->steps.list[i].words.meanwhile;
+        if (meanwhile != NULL)
+            text_printf("%*s" ROLLOUT_MEANWHILE "\n", LABEL_WIDTH, "", meanwhile);
     }
 }
 

@@ -99,26 +99,17 @@ static const char *place_of(const struct planning *p, const struct yaml *way, co
                         *then != '\0' ? ", then " : "", then);
 }
 
-static const char *meanwhile_of(const struct planning *p, const struct setting_change *settings,
-                                unsigned count)
-{
-    const struct yaml *texts = yaml_find(p->change, "meanwhile", NULL);
-    if (texts == NULL || texts->kind != YAML_MAP)
-        return texts != NULL ? texts->text : NULL;
-    for (unsigned i = 0; i < count; i++)
-        if (yaml_text_of(texts, settings[i].name) != NULL)
-            return yaml_text_of(texts, settings[i].name);
-    return NULL;
-}
-
 static void add_way(struct planning *p, const struct yaml *way)
 {
     struct cluster *c = p->steps->cluster;
     struct setting_change own[SETTINGS_MAX];
+    const char *names[SETTINGS_MAX];
     unsigned count = 0;
     for (unsigned i = 0; i < p->count; i++)
-        if (p->ways[i] == way)
+        if (p->ways[i] == way) {
+            names[count] = p->settings[i].name;
             own[count++] = p->settings[i];
+        }
     const struct edits e = way_edits(c, way, own, count);
     struct change_step step = {{.where = place_of(p, way, &e)}, e.list, .edit_count = e.count};
     struct builder b;
@@ -137,7 +128,7 @@ static void add_way(struct planning *p, const struct yaml *way)
     else
         step.words.where = arena_format(p->steps->arena, "%s %s", text, step.words.where);
     if (yaml_find(way, "watched", NULL) == NULL && yaml_text_of(way, "say") == NULL)
-        step.words.meanwhile = meanwhile_of(p, own, count);
+        step.words.meanwhile = rollout_meanwhile(p->change, names, count);
     add_step(p, step);
 }
 

@@ -180,9 +180,9 @@ void tune_print(const struct tune *t, FILE *out)
         fprintf(out, "%-*s%s%s\n", LABEL_WIDTH, s == t->rollout.steps ? "Apply" : "", s->where,
                 s->lines != NULL ? ":" : "");
         if (s->lines != NULL) /* people copy these lines: never break them */
-            print_indented(stdout, s->lines);
+            print_indented(out, s->lines);
         if (s->meanwhile != NULL)
-            fprintf(out, "%*smeanwhile, %s\n", LABEL_WIDTH, "", s->meanwhile);
+            fprintf(out, "%*s" ROLLOUT_MEANWHILE "\n", LABEL_WIDTH, "", s->meanwhile);
     }
     assumptions_print(out, &t->assumptions);
 }

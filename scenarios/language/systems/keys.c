@@ -373,7 +373,8 @@ static const struct system_key change_keys[] = {
     {"end", SHAPE_TEXT, "the line after the settings", NULL},
     {"one_line", SHAPE_TEXT, "`true`: joins these lines", NULL},
     {"meanwhile", SHAPE_VALUE,
-     "what happens while the members have different values: one text, or one for each setting",
+     "what happens while the members have different values: one text, or one for each setting. "
+     "The key `a + b` is for a change of both, and the first key that applies wins",
      NULL},
     {"keeps", SHAPE_VALUES,
      "for a setting, the limits whose default is a multiple of it: {tickTime: "
