@@ -129,11 +129,16 @@ static const struct wait_rule mongodb[] = {
     END,
 };
 
+#define KEY_EXPIRY                                                                                 \
+    FOR("the leader key to expire after {ttl}"),                                                   \
+        .without = WAIT_AFTER_CANDIDACY | WAIT_AFTER_HANDOVER | WAIT_LEADS, .least = 50, EXPIRY
+
 static const struct wait_rule patroni[] = {
     {"leases", "the leader key had to expire after {ttl}", EXPIRY},
     {"loop", FOR("{loop_wait}"), ONE_PERIOD},
-    {"loop", FOR("the leader key to expire after {ttl}"),
-     .without = WAIT_AFTER_CANDIDACY | WAIT_AFTER_HANDOVER | WAIT_LEADS, .least = 50, EXPIRY},
+    {"loop", KEY_EXPIRY},
+    /* The connection to the old primary can fail just in time to end the leader race. */
+    {"replication", KEY_EXPIRY},
     {"shutdown", "{node} was shutting down", .least = 0},
     {"ask", FOR("the answers of the other members"), .least = 0},
     {"request", FOR("an answer of the store"), .least = 0},

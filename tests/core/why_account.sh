@@ -19,3 +19,11 @@ printf '%s\n' 'system: etcd' 'cluster: {nodes: 3}' 'duration: 1m' 'workload: {in
     'faults: [{at: 10s, crash: leader}, {at: 10s, for: 15s, loss: 70%}]' >s.yaml
 ends_with 0,1 why s.yaml --no-advice --outage 1
 matches '^ +1[0-9.]+ s  no election succeeded while the fault lasted \(`faults.1`\)$'
+
+# A replica waits for the leader key, even if a connection that fails happens to end its race.
+printf '%s\n' 'system: patroni' 'patroni: {ttl: 90, synchronous_mode: true, failsafe_mode: true, store: replicated}' \
+    'cluster: {nodes: 3}' 'duration: 5m' 'workload: {interval: 500ms}' 'faults: [{at: 80s..100s, crash: leader}]' >s.yaml
+for seed in {31..40}; do
+    ends_with 0,1 why s.yaml --no-advice --seed "$seed" --outage 1 --json
+    is 'outage_parts[0].setting' ttl
+done
