@@ -84,7 +84,10 @@ static const char *sample_words(const struct distributions *d, const struct summ
     const char *noun = metric_is_failover(one->metric) ? "failover" : "sample";
     const char *words = arena_format(d->arena, "; %s in %s",
                                      phrase_counted(row->sample_count, noun).text, runs.text);
-    return open > 0 ? arena_format(d->arena, "%s, %zu unfinished", words, open) : words;
+    if (open == 0)
+        return words;
+    return arena_format(d->arena, "%s, of which %zu did not finish before the run ended", words,
+                        open);
 }
 
 static const char *text_of(const struct distributions *d, const struct summed_metric *one)

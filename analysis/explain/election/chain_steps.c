@@ -388,7 +388,7 @@ static void add_missed(struct writer *t, struct missed_message message, uint32_t
 {
     missed_message_print(begin_line(t), t->history, t->record, message);
     if (alike > 0)
-        fprintf(t->out, ", like %" PRIu32 " more", alike);
+        fprintf(t->out, "; the same happened to %s", phrase_counted(alike, "other message").text);
     end_line(t, message_made_at(t->history, message.sent));
 }
 
