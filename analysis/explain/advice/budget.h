@@ -18,10 +18,10 @@
 #define BUDGET_PARTS(X)                                                                            \
     X(SCENARIO, "scenario", "the scenario as written")                                             \
     X(CRASH, "crash", "the loss of the leader's machine")                                          \
-    X(FAILURES, "failures", "all of the other failures")                                           \
+    X(FAILURES, "failures", "further failures")                                                    \
     X(STALLS, "hiccups", "stalls")                                                                 \
     X(CHECKLIST, "checklist", "the checklist")                                                     \
-    X(FIXES, "cures", "all fixes")                                                                 \
+    X(FIXES, "cures", "further changes")                                                           \
     X(TIMEOUTS, "timeouts", "the values of the table")
 
 #define PART_ENUM(name, key, words) PART_##name,

@@ -262,8 +262,10 @@ static struct advice_lines lines_of(struct run_advice *a, bool has_grid)
         advice_add_caveats(&lines, t);
     if (t->verdict == ADVICE_CHANGE)
         add_rest(&lines, a);
-    if (a->is_brief && budget_left_out(&a->budget, PART_FIXES))
-        advice_add_line(&lines, "Untried", "`conclave tune` tries more changes");
+    if (budget_left_out(&a->budget, PART_FIXES))
+        advice_add_line(&lines, "Untried",
+                        a->is_brief ? "`conclave tune` tries more changes"
+                                    : "`conclave tune --budget 10d` tries more changes");
     if (has_grid && (s->hiccup_count > 0 || s->machines != NULL))
         advice_add_line(&lines, "Untried",
                         "rare stalls and slow leaders; `conclave tune` tests them");

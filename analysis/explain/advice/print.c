@@ -92,7 +92,9 @@ static const char *open_goal(struct advice_table *t, const struct row *row)
             return arena_format(&t->arena, "%s is undecided after %s", goals->all[i].text,
                                 phrase_counted(r.runs, "run").text);
         if (r.undecided > 0 && r.failed == 0)
-            return arena_format(&t->arena, "%s is undecided in %" PRIu64 " of %" PRIu64 " runs",
+            return arena_format(&t->arena,
+                                "%s failed in no run, but %" PRIu64 " of %" PRIu64
+                                " runs ended too early to tell",
                                 goals->all[i].text, r.undecided, r.runs);
     }
     return NULL;
@@ -108,7 +110,7 @@ static const char *reason_of_doubt(struct advice_table *t)
             return arena_format(&t->arena, "%s: only %s runs fail, too few to test a fix",
                                 finding_words(t, f->column, f->symptom),
                                 count_words(t, t->present, f->column, f->symptom).text);
-    return open != NULL ? open : "the runs need more events than the budget has";
+    return open != NULL ? open : "the search reached its limit of simulated events";
 }
 
 static const char *lack_of_fix(struct advice_table *t)

@@ -77,11 +77,29 @@ static const char *title_of(struct advice_table *t, const struct finding *f)
     return arena_format(&t->arena, "runs with %s%s", is_singular ? "an " : "", words);
 }
 
+/* More severe faults can keep a cluster down. It then has no storm, but that shows no margin. */
+static bool is_masked(const struct advice_table *t, const struct row *row, unsigned column,
+                      unsigned symptom)
+{
+    const struct symptom *all = t->bench.symptoms.all;
+    const bool counts_elections = symptom == SYMPTOM_STORM || all[symptom].rank == RANK_ELECTIONS;
+    if (column != COLUMN_LONGER || !counts_elections)
+        return false;
+    const bool has_vanished = rule_count(t, t->present, column, symptom).failing == 0
+                              && rule_count(t, row, column, symptom).failing == 0;
+    return has_vanished
+           && rule_is_failing(&all[SYMPTOM_LONG_OUTAGE],
+                              rule_count(t, row, column, SYMPTOM_LONG_OUTAGE));
+}
+
 static void add_counts(const struct shown *s, unsigned column, unsigned symptom)
 {
     grid_add(s->grid, "  %s", s->table->columns[column].name);
     for (unsigned i = 0; i < s->count; i++)
-        grid_add(s->grid, "%s", count_words(s->table, s->rows[i], column, symptom).text);
+        if (is_masked(s->table, s->rows[i], column, symptom))
+            grid_add(s->grid, "%s", symptom_words(s->table, column, SYMPTOM_LONG_OUTAGE));
+        else
+            grid_add(s->grid, "%s", count_words(s->table, s->rows[i], column, symptom).text);
 }
 
 /* Only if other settings than the present ones have the symptom. */

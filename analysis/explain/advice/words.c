@@ -298,6 +298,14 @@ static struct phrase amount_words(unsigned symptom, double amount)
     }
 }
 
+/* What follows the first value of amount_words(). */
+static const char *amount_unit(unsigned symptom)
+{
+    if (symptom == SYMPTOM_SLOW)
+        return "";
+    return symptom == SYMPTOM_LONG_OUTAGE ? " of downtime per run" : " per run";
+}
+
 /* A mean would make a rare, long split brain look harmless. */
 static const char *failure_words(struct advice_table *t, const struct row *row,
                                  const struct finding *f)
@@ -335,7 +343,8 @@ const char *row_remains(struct advice_table *t, const struct row *row)
         else if (symptom_of(t, f)->goal != NULL || symptom_of(t, f)->rank == RANK_SAFETY)
             words = failure_words(t, row, f);
         else if (strcmp(is.text, was.text) != 0)
-            words = arena_format(&t->arena, "%s, %s instead of %s", words, is.text, was.text);
+            words = arena_format(&t->arena, "%s, %s%s instead of %s", words, is.text,
+                                 amount_unit(f->symptom), was.text);
         list = joined(t, list, "; ", words);
         count++;
     }

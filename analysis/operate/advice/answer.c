@@ -104,7 +104,7 @@ static void add_grid(struct advice_lines *lines, struct adviser *a)
         = a->scenario->fault_count + a->scenario->chaos.faults > 0 || !adviser_knows_years(a);
     struct figure_line values[FIGURE_COUNT]
         = {[FIGURE_FAILOVER] = {.label = crash_outage_label(&a->table)},
-           [FIGURE_STALL] = {.label = "longest stall without an election"},
+           [FIGURE_STALL] = {.label = "no election for any stall up to"},
            [FIGURE_TIME]
            = {.label = is_of_runs ? LABEL_DOWNTIME " per run" : LABEL_DOWNTIME " per year"}};
     struct row *rows[SHOWN_ROWS_MAX];

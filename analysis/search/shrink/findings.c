@@ -215,8 +215,8 @@ void findings_tell_fix(struct shrink_job *j)
     fprintf(out, "The following was tested on the original scenario:\n%s\n", sentences);
     if (has_change && j->advice_goals.unwanted != NULL)
         fprintf(out,
-                "Without --for, `why` names no fix that rules out `%s`, so this change can differ "
-                "from its answer.\n",
+                "This change was chosen against `%s`. To get it from `why`, give that command the "
+                "same --for.\n",
                 j->goal.text);
     if (has_change)
         fprintf(out, "With this change, %s (%s).\n",
