@@ -160,8 +160,11 @@ static const char *safety_headline(struct arena *arena, const struct verdict *v,
     const bool names_all = safe_cells == safe_curves * c->value_count;
     const bool is_short = safe_curves == 1 || (safe_curves == 2 && strchr(name, ',') == NULL);
     if (!names_all || !is_short)
-        name = arena_format(arena, "%u of the %u variants", safe_cells / w->conditions,
-                            cells / w->conditions);
+        return arena_format(arena,
+                            "%u of the %u variants had split brain, and the others had none under "
+                            "any of the %u conditions",
+                            (cells - safe_cells) / w->conditions, cells / w->conditions,
+                            w->conditions);
     return arena_format(arena, "Only %s had no split brain under any of the %u conditions", name,
                         w->conditions);
 }
@@ -225,8 +228,10 @@ static const char *find_dominant(const struct contenders *grid, const struct ver
     const struct curves *c = &v->grid;
     for (unsigned i = 0; i < c->count; i++) {
         bool is_dominant = count_split_brain(v, i) == 0;
-        for (unsigned at = 0; at < c->value_count; at++)
-            is_dominant &= is_sound(v, curves_group(c, i, at));
+        for (unsigned at = 0; at < c->value_count; at++) {
+            const uint32_t group = curves_group(c, i, at);
+            is_dominant &= is_sound(v, group) && !v->facts[group].has_idle_fault;
+        }
         for (unsigned rival = 0; is_dominant && rival < c->count; rival++)
             is_dominant = rival == i || dominates(grid, c, i, rival);
         if (is_dominant)
@@ -314,6 +319,8 @@ struct answer leaders_answer(struct arena *arena, const struct contenders *grid,
         const uint32_t best
             = metric != NULL ? metric_winner(metric, s.groups, s.count) : judge_slice(grid, &s, &w);
         if (best == GROUP_NONE || !checks_admit(&v->checks, s.groups[best]))
+            continue;
+        if (v->facts[s.groups[best]].has_idle_fault)
             continue;
         if (verdict_is_less_safe(v, s.groups[best], s.groups, s.count)) {
             w.unsafe++;

@@ -299,7 +299,9 @@ static void write_miss(FILE *out, const struct untested *u, const struct missed_
     if (name != NULL)
         fprintf(out, " (\"%s\")", name);
     if (e->is_idle) {
-        fputs(" met no write. Add a `workload` with a shorter `interval` than the fault.\n", out);
+        const bool stalls_disk = (fault_kinds[e->kind]->effects & FAULT_STALLS) != 0;
+        fprintf(out, " met no write. %s a `workload` with a shorter `interval` than the fault.\n",
+                stalls_disk ? "If the algorithm writes to disk, add" : "Add");
         return;
     }
     fprintf(out, " %s", reasons[e->reason].what);

@@ -37,7 +37,7 @@ ends_with 0 compare cut.db --prefer lost_writes; says 'bully has no value for lo
 # Total loss and a huge delay are partitions, too. If all variants are down, the first sentence names more than one.
 for fault in 'loss: 100%' 'latency: 40s' 'slow: all, by: 1000x'; do
     sweep deaf 1..5 --replace --vary raft.check_quorum=false,true --set duration=40s --set "faults=[{at: 1s, for: 30s, $fault}]"
-    [[ $(tr '\n' ' ' <out) =~ ^No\ variant\ works[^\;]*outage[^\;]*\;[^\;]*outage.*No\ crash\ was ]] || fail "$fault is no partition"
+    [[ $(tr '\n' ' ' <out) =~ ^No\ variant\ is\ highly\ available[^\;]*outage[^\;]*\;[^\;]*outage.*No\ crash\ was ]] || fail "$fault is no partition"
 done
 
 # Too few runs show no tie.

@@ -75,6 +75,12 @@ judges not_tested 100
 scenario 'duration: 10s' 'faults: [{at: 3s, for: 3s, disk_stall: leader}]'
 ends_with 0 run s.yaml && ends_with 1 sweep s.yaml --runs 3 --db idle.db --strict && says 'met no write'
 [[ $(tail -1 out) == FAIL:* ]] || fail 'the reason is not the last line'
+ends_with 0 sweep s.yaml --runs 3 --each-fault --vary algorithm=raft,bully --db cells.db \
+    --set 'faults=[{at: 3s, for: 3s, disk_stall: leader}, {at: 3s, crash: leader}]'
+says 'fault had no effect'
+ends_with 0 sweep s.yaml --runs 20 --each-fault --vary algorithm=raft,bully --db stars.db --set duration=20s \
+    --set 'workload={interval: 100ms, guard: auto}' --set 'faults=[{at: 3s, for: 8s, disk_stall: leader}, {at: 7s..8s, crash: leader}]'
+matches 'disk_stall leader .* none, fault had no effect'
 ends_with 0 run s.yaml --strict --set workload.interval=100ms
 scenario 'duration: 20s' 'workload: {interval: 5s, guard: auto}' 'faults: [{at: 11s, for: 1s, isolate: leader}]'
 ends_with 0 run s.yaml --strict

@@ -88,7 +88,7 @@ two=(s.yaml --runs 3 --each-fault --vary 'algorithm=raft,bully' --set duration=9
 ends_with 0 sweep "${two[@]}" --vary failure_timeout=200ms,300ms --db short.db
 says 'Only raft had no split brain under any of the 2 conditions'
 ends_with 0 sweep "${two[@]}" --vary failure_timeout=200ms,1s --db long.db
-says 'Only 3 of the 4 variants had no split brain'
+says '1 of the 4 variants had split brain'
 ends_with 0 compare short.db --interval standard
 says '0 s ± 0 s, split brain'
 draws short.db --x variant

@@ -51,6 +51,6 @@ compare_with() { # fault
     ends_with 0 compare "$1.db"
 }
 compare_with crash
-omits throughout
+omits 'highly available' 'far longer than a failover'
 compare_with hang
-says throughout
+says 'highly available'

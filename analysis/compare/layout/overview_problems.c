@@ -66,8 +66,9 @@ static struct overview_cell stays_down(const struct overview *o, uint32_t group)
 
 static struct overview_cell missed(const struct overview *o, uint32_t group)
 {
-    return in_runs(o, group,
-                   overview_complete_runs(o, group) > 0 ? o->verdict->facts[group].missed : 0);
+    const struct variant_facts *facts = &o->verdict->facts[group];
+    const uint64_t runs = facts->has_idle_fault ? o->groups->groups[group].runs : facts->missed;
+    return in_runs(o, group, overview_complete_runs(o, group) > 0 ? runs : 0);
 }
 
 static struct overview_cell ended_early(const struct overview *o, uint32_t group)

@@ -47,14 +47,16 @@ static const char *holders_of(const struct contenders *c, const char *const *nam
         if (c->all[i].traits.guard == guard)
             (void) distinct_entry(&holders, names[i], strlen(names[i]));
     const char *text = "";
-    for (uint32_t i = 0; i < holders.count && i < NAMED_MAX; i++) {
+    /* A name says more than "1 more", and is as short. */
+    const uint32_t named = holders.count > NAMED_MAX + 1 ? NAMED_MAX : holders.count;
+    for (uint32_t i = 0; i < named; i++) {
         const char *before = i + 1 == holders.count ? " and " : ", ";
         const char *name = holders.texts[i].text;
         text = arena_format(arena, strchr(name, ',') != NULL ? "%s%s\"%s\"" : "%s%s%s", text,
                             i == 0 ? "" : before, name);
     }
-    if (holders.count > NAMED_MAX)
-        text = arena_format(arena, "%s and %u more", text, holders.count - NAMED_MAX);
+    if (holders.count > named)
+        text = arena_format(arena, "%s and %u more", text, holders.count - named);
     distinct_free(&holders);
     return text;
 }

@@ -107,6 +107,26 @@ static void say_defect(FILE *out, const struct contenders *all, const struct con
     sim_unreachable();
 }
 
+const char *flaws_shared_defect(enum defect defect)
+{
+    switch (defect) {
+    case DEFECT_NO_LEADER:
+        return "often have no usable leader";
+    case DEFECT_NO_SPARE:
+        return "tolerate no failure";
+    case DEFECT_LATE:
+        return "elect their first leader too late";
+    case DEFECT_TIMEOUT_TOO_LONG:
+        return "have a timeout that is longer than a run";
+    case DEFECT_NO_FAILOVER:
+        return "have outages far longer than a failover";
+    case DEFECT_STAYS_DOWN:
+    case DEFECT_NONE:
+        return NULL;
+    }
+    sim_unreachable();
+}
+
 static void say_down(FILE *out, const struct contenders *all, const struct contender *c)
 {
     const struct phrase runs = how_often(c, SCORE_STAYS_DOWN);

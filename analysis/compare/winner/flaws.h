@@ -29,6 +29,9 @@ unsigned flaws_of(const struct contender *c, enum defect defect);
 /* The flaws that a step of the judgement looks at. */
 unsigned flaws_at(enum judgement_step step);
 
+/* What follows "3 variants" if they have this defect; NULL unless the defect gives FLAW_DEFECT. */
+const char *flaws_shared_defect(enum defect defect);
+
 /* This function and the next write what follows the name of the variant `c`, which is one of
  * `all`. `flaws` is not empty, and a part of flaws_of(). */
 void flaws_write(FILE *out, const struct contenders *all, const struct contender *c,

@@ -156,7 +156,7 @@ static bool all_fail_early(const struct telling *t)
 static void say_that_all_fail(struct telling *t)
 {
     static const char *const heads[STEP_COUNT] = {
-        [STEP_WORKS] = "No variant works throughout this scenario",
+        [STEP_WORKS] = "No variant is highly available in this scenario",
         [STEP_INVARIANTS] = "No variant maintains the invariants",
         [STEP_EXPECTATIONS] = "No variant passes the expectations",
     };
@@ -426,29 +426,43 @@ static const char *sizes_of(struct telling *t)
     return builder_close(t->text);
 }
 
-static const char *defects_of(struct telling *t)
+static bool has_defect(const struct telling *t, const struct contender *c, enum defect defect)
 {
-    const struct contender *all = t->contenders->all, *worst = NULL;
+    return standing_of(t, c)->defect == defect && c->untested.ended_early == 0;
+}
+
+/* A sentence about all variants with this defect; or NULL if the answer has said it already. */
+static const char *sentence_of_defect(struct telling *t, enum defect defect)
+{
+    const struct contender *all = t->contenders->all, *example = NULL;
     size_t count = 0;
-    for (const struct contender *c = all; c < all + t->contenders->count; c++) {
-        if ((flaws(t, c) & FLAW(FLAW_DEFECT)) == 0 || c->untested.ended_early > 0)
-            continue;
-        if (count++ == 0 || standing_of(t, c)->defect > standing_of(t, worst)->defect)
-            worst = c;
-    }
-    if (worst == NULL)
+    for (const struct contender *c = all; c < all + t->contenders->count; c++)
+        if (has_defect(t, c, defect) && count++ == 0)
+            example = c;
+    if (example == NULL || flaws_shared_defect(defect) == NULL)
         return NULL;
     begin(t);
-    say_flaws(t, worst, FLAW(FLAW_DEFECT));
-    const char *defect = builder_close(t->text);
+    say_flaws(t, example, FLAW(FLAW_DEFECT));
+    const char *words = builder_close(t->text);
     const char *said = t->answer->reason != NULL ? t->answer->reason : t->answer->headline;
-    if (strstr(said, defect) != NULL && (count == 1 || count == t->contenders->count))
+    if (strstr(said, words) != NULL && (count == 1 || count == t->contenders->count))
         return NULL;
     if (count > 1)
-        return arena_format(t->arena, "%zu variants do not work throughout: %s %s.", count,
-                            name_of(t, worst), defect);
+        return arena_format(t->arena, "%zu variants %s. For example, %s %s.", count,
+                            flaws_shared_defect(defect), name_of(t, example), words);
     return arena_format(t->arena, "%s %s.",
-                        worst->short_name == NULL ? "The cluster" : name_of(t, worst), defect);
+                        example->short_name == NULL ? "The cluster" : name_of(t, example), words);
+}
+
+static const char *defects_of(struct telling *t)
+{
+    const char *text = NULL;
+    for (enum defect defect = DEFECT_NO_LEADER; defect > DEFECT_NONE; defect--) {
+        const char *sentence = sentence_of_defect(t, defect);
+        if (sentence != NULL)
+            text = text == NULL ? sentence : arena_format(t->arena, "%s %s", text, sentence);
+    }
+    return text;
 }
 
 void sentences_qualify(struct arena *arena, const struct contenders *c, const struct judgement *j,
