@@ -314,6 +314,19 @@ import:
       if: ["*maximum_lag_on_failover=0"]
       does: is `maximum_lag_on_failover` 0 on purpose? Patroni then never promotes a replica that is one byte behind
     pause: {if: [pause=true, "*dcs.pause=true"], does: "is `pause` set only for maintenance? It disables automatic failover"}
+    synchronous_commit:
+      # A member's own parameters override those of the DCS.
+      if: ["*synchronous_commit=false & !postgresql.parameters.synchronous_commit=true",
+        "*synchronous_commit=local & !postgresql.parameters.synchronous_commit=true"]
+      if_any_member: ["*synchronous_mode=true", "*synchronous_mode=quorum"]
+      does: do your clients set `synchronous_commit` to `on` themselves? Otherwise commits do not wait for the synchronous
+        standby, and a failover can lose them
+    nosync:
+      if: ["*tags.nosync=true", "*tags.nostream=true", "*tags.sync_priority=0", "*tags.sync_priority=-*"]
+      if_any_member: ["*synchronous_mode=true", "*synchronous_mode=quorum"]
+      unless_without: 2
+      does: can at least two members be the synchronous standby? This tag excludes a member, and without such a standby there is
+        no failover
   left_out:
     pause: {if: [pause=true, "*dcs.pause=true"], does: "in maintenance mode, Patroni performs no failover at all"}
     zookeeper: {if: ["zookeeper.*", "exhibitor.*", "*ZOOKEEPER_HOSTS"],

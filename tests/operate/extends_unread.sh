@@ -86,6 +86,34 @@ write zk/zoo.cfg tickTime=2000 initLimit=10 syncLimit=5 server.1=a:2888:3888 ser
 write zk/zookeeper.service '[Service]' EnvironmentFile=/etc/default/{one,two} 'ExecStart=/opt/zookeeper/bin/zkServer.sh start-foreground'
 test_of zk 'configuration: {ignore: [/etc/default/one]}' && is_settled zookeeper.service:3
 
+# ---- Edits that defeat Patroni's synchronous mode ----
+patroni() { # MODE COMMIT NOSYNC-OF-EACH-MEMBER…
+    local i=0 tag
+    for tag in "${@:3}"; do
+        i=$((i + 1))
+        write pg$i.yml 'scope: shop' "name: pg$i" "restapi: {connect_address: '10.0.0.$i:8008'}" "tags: {nosync: $tag}" \
+            'bootstrap:' '  dcs:' "    synchronous_mode: $1" "    postgresql: {parameters: {synchronous_commit: $2}}"
+    done
+    test_of '[pg1.yml, pg2.yml, pg3.yml]'
+}
+patroni true on false false true && ends_with 0 run test.yaml --strict
+patroni false off true true true && ends_with 0 run test.yaml --strict
+patroni true on false true true && is_settled pg2.yml:4
+patroni true on false true true && sed -i '/^bootstrap:/,$d' pg2.yml pg3.yml && is_settled pg2.yml:4
+for value in off '"off"' false local; do
+    patroni true "$value" false false false && is_settled pg1.yml:8
+done
+patroni quorum local false false false && is_settled pg1.yml:8
+patroni true off false false false
+for i in 1 2 3; do echo 'postgresql: {parameters: {synchronous_commit: on}}' >>pg$i.yml; done
+ends_with 0 run test.yaml --strict
+
+# ---- A copied file that keeps the name of another member ----
+patroni true on false false false
+write more.yml 'scope: shop' 'name: pg1' "postgresql: {connect_address: '10.0.0.1:5432'}"
+test_of '[pg1.yml, pg2.yml, pg3.yml, more.yml]' && ends_with 0 run test.yaml --strict
+sed -i 's/name: pg3/name: pg2/' pg3.yml && is_settled pg3.yml:2
+
 # ---- With `system` and `read`, any file is a base ----
 write values.yaml 'ha:' '  pods: 2' '  hold: 90' '  password: sesame'
 write values.json '{"ha": {' '"pods": 2,' '"hold": 90,' '"password": "sesame"}}'

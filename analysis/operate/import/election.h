@@ -95,8 +95,8 @@ uint32_t item_number(const struct item *item);
 bool cluster_find_layout(struct cluster *c);
 /* left_out.c. `effect` is a clause that says what the real cluster does. */
 void cluster_find_left_out(struct cluster *c);
-/* The first item that shows this setting. `rule` can have the keys `if` and `default`, or be NULL.
- */
+/* The first item that shows this setting. `rule` has the keys of an entry of `left_out`, or is
+ * NULL. */
 const struct item *election_finds(struct cluster *c, const struct election *election,
                                   const struct profile *profile, const char *name,
                                   const struct yaml *rule);

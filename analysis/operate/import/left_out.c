@@ -1,4 +1,5 @@
 /* Finds what affects the elections of the real cluster, but has no model. */
+#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/base/array.h"
@@ -36,19 +37,37 @@ static const struct item *find_in(struct cluster *c, const struct profile *profi
     return NULL;
 }
 
+/* True without a condition. */
+static bool any_member_meets(const struct election *election, const struct profile *profile,
+                             const struct yaml *condition)
+{
+    if (condition == NULL)
+        return true;
+    FOR_EACH_PARTICIPANT (participant, election)
+        if (process_meets(profile, condition, &participant->process) != NULL)
+            return true;
+    return false;
+}
+
 const struct item *election_finds(struct cluster *c, const struct election *election,
                                   const struct profile *profile, const char *name,
                                   const struct yaml *rule)
 {
     const struct item *first = NULL;
+    unsigned long without = 0;
+    if (!any_member_meets(election, profile, yaml_find(rule, "if_any_member", NULL)))
+        return NULL;
     FOR_EACH_PARTICIPANT (participant, election) {
         if (participant->role == PARTICIPANT_MERGED || participant->role == PARTICIPANT_OFF)
             continue;
         const struct item *item = find_in(c, profile, name, rule, &participant->process);
         item_use(item);
         first = first != NULL ? first : item;
+        without += item == NULL && participant->role <= PARTICIPANT_UNSTATED;
     }
-    return first;
+    const struct yaml *enough = yaml_find(rule, "unless_without", NULL);
+    const bool is_harmless = enough != NULL && without >= strtoul(or_empty(enough->text), NULL, 10);
+    return is_harmless ? NULL : first;
 }
 
 static void find_left_out(struct cluster *c, const char *key, const struct election *election,

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "analysis/operate/import/election.h"
+#include "analysis/operate/import/unread.h"
 
 const struct participant *participant_with(const struct election *election,
                                            enum participant_role role)
@@ -283,6 +284,36 @@ static unsigned identity_of(const struct profile *profile, const struct particip
            + (participant->listed.count > 0 || states_quorum(profile, &participant->process));
 }
 
+static bool changes_address(const struct profile *profile, const struct process *lower,
+                            const struct process *upper)
+{
+    for (uint32_t i = 0; i < upper->count; i++) {
+        const struct item *now = upper->items[i];
+        const struct item *before
+            = profile_lists(profile, "addresses", now) ? process_item(lower, now->path) : NULL;
+        if (before != NULL && strcmp(before->value, now->value) != 0)
+            return true;
+    }
+    return false;
+}
+
+/* The later file may move the member. Or it is another member's file, copied with the name. */
+static void note_same_name(struct cluster *c, const struct profile *profile,
+                           const struct process *lower, const struct process *upper)
+{
+    const struct item *name = profile_finds(profile, "own_name", upper, NULL);
+    const bool have_names = name != NULL && profile_finds(profile, "own_name", lower, NULL) != NULL;
+    if (!have_names || !changes_address(profile, lower, upper))
+        return;
+    const char *entry
+        = arena_format(&c->arena, "same_name/%s", input_short_name(&c->input, upper->file));
+    const char *text = arena_format(&c->arena,
+                                    "%s has the same name but another address; each member needs "
+                                    "its own name, and the runs have only one of the two",
+                                    lower->file->name);
+    unread_add(c, (struct unread){name, entry, .text = text});
+}
+
 /* Gives the layer to each participant that it configures. Returns whether there is one. */
 static bool spread_layer(struct cluster *c, const struct election *e,
                          const struct participant *layer)
@@ -295,8 +326,10 @@ static bool spread_layer(struct cluster *c, const struct election *e,
         if (!may_take || !are_layers(e->profile, layer, o))
             continue;
         o->evidence |= layer->evidence;
-        overlay(c, e, o, own < other ? layer->process : o->process,
-                own < other ? o->process : layer->process);
+        const struct process lower = own < other ? layer->process : o->process;
+        const struct process upper = own < other ? o->process : layer->process;
+        note_same_name(c, e->profile, &lower, &upper);
+        overlay(c, e, o, lower, upper);
         is_spread = true;
     }
     return is_spread;

@@ -17,6 +17,8 @@ static const struct system_key left_out_keys[] = {
     {"default", SHAPE_TEXT, "the value that needs no note", NULL},
     {"if", SHAPE_IF,
      "the setting counts only under this condition. Without it, it counts in any section", NULL},
+    {"if_any_member", SHAPE_IF, "it counts only if some member also meets this condition", NULL},
+    {"unless_without", SHAPE_TEXT, "it does not count if at least this many members lack it", NULL},
     {0},
 };
 
