@@ -27,7 +27,8 @@ fails_with lease.lease_duration=1h
 # ---- Split brain must not replace a storm. A slower fix than the recommended one passes ----
 tests 'storms > 0' 'algorithm: bully' 'bully: {heartbeat_interval: 200ms, detection_timeout: 350ms, message_delay: 20ms}' \
     'cluster: {nodes: 5}' 'duration: 70s' 'faults: [{at: 20s, for: 45s, latency: 20ms..300ms}]'
-passes_with bully.detection_timeout=2s
+passes_with bully.detection_timeout=2s bully.message_delay=300ms
+fails_with bully.detection_timeout=2s # with this latency, a failover still causes split brain
 fails_with bully.detection_timeout=470ms
 
 # ---- Downtime must not replace a storm ----
@@ -43,6 +44,18 @@ passes_with raft.election_timeout=1s..2s
 fails_with raft.pre_vote=true
 says 'the votes took longer than the timeout' # and not only the crash that the test adds
 
+# ---- The crash must not hide the problem: this timeout leaves a storm in 29 of 100 runs ----
+ends_with 0 shrink latency-storm --seed 5 --for 'storms > 0' --as-test -o t.yaml --quiet
+passes_with raft.pre_vote=true raft.election_timeout=400ms..800ms
+fails_with raft.election_timeout=1s..2s
+fails_with raft.pre_vote=true
+
+# ---- A condition on a share of the time keeps the duration, and still gets its crash ----
+tests 'availability < 95%' 'algorithm: raft' 'raft: {election_timeout: 150ms..160ms}' 'cluster: {nodes: 5}' 'duration: 2m' \
+    'faults: [{at: 20s, for: 95s, latency: 100ms..250ms}]'
+inside t.yaml says 'duration: 2m'
+fails_with raft.pre_vote=true
+
 # ---- A crash would fail this condition with any fix ----
 tests 'elections > 0' 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 15s' 'faults: [{at: 12s, for: 600ms, pause: leader}]'
 inside t.yaml omits 'crash: leader'
@@ -57,3 +70,19 @@ tests 'storms > 0' 'algorithm: raft' 'cluster: {nodes: 3}' 'duration: 1m' 'fault
 ends_with 0 why s.yaml --json
 mapfile -t fix < <(query "SELECT value FROM answer, json_each(j, '\$.changes[0].set')")
 passes_with "${fix[@]}"
+
+is_large_sample || exit 0
+
+# ---- A fault without an end gets one, so that the crash finds a leader ----
+tests 'storms > 0' 'system: kubernetes' 'cluster: {nodes: 2}' 'duration: 12m' 'faults: [{at: 1m, loss: 45%}]'
+passes_with kubernetes.leader-elect-lease-duration=137s kubernetes.leader-elect-renew-deadline=107s
+fails_with kubernetes.leader-elect-lease-duration=1h kubernetes.leader-elect-renew-deadline=50m
+
+# ---- The return of the crashed leader is no failover ----
+tests 'storms > 0' 'system: kafka' 'cluster: {nodes: 3}' 'duration: 5m' 'network: {latency: 1ms..4ms}' \
+    'faults: [{at: 60s, for: 150s, loss: 45%}]'
+passes_with kafka.controller.quorum.fetch.timeout.ms=14000 kafka.controller.quorum.election.timeout.ms=2000
+fails_with kafka.controller.quorum.fetch.timeout.ms=3600000
+# With more loss, this cluster is down instead of having a storm. The advice must not show that as a margin.
+ends_with 0 why s.yaml
+matches 'times as severe +long outages +long outages'

@@ -42,14 +42,19 @@ bool run_costs_are_less_safe(const struct run_costs *costs, const struct run_cos
     return false;
 }
 
+bool run_costs_lack_failover(const struct run_costs *costs, sim_ns crash_length)
+{
+    return crash_length > 0 && costs->worst[COST_FAILOVER] * 1e9 >= (double) crash_length;
+}
+
 /* Two digits, and always more than `seconds`. */
-static struct phrase time_above(double seconds)
+static sim_ns rounded_up(double seconds)
 {
     const sim_ns time = (sim_ns) (seconds * 1e9);
     sim_ns step = MILLISECOND;
     while (time >= 100 * step)
         step *= 10;
-    return exact_time((time / step + 1) * step);
+    return (time / step + 1) * step;
 }
 
 /* Returns the limit. A fix that has hardly any downtime, or starts at once, must not demand that of
@@ -57,19 +62,26 @@ static struct phrase time_above(double seconds)
 static double write_limit(FILE *out, const struct bounds *b, enum run_cost cost)
 {
     const double worst = b->allowed.worst[cost];
-    const bool is_strict = b->has_crash && !b->allows_longest && cost != COST_STARTUP;
+    const bool is_strict = b->crash_length > 0 && !b->allows_longest && cost != COST_STARTUP;
     const bool is_measured = is_strict || worst >= b->longest_timeout;
     const double limit = BOUNDS_MARGIN * (is_measured ? worst : b->longest_timeout);
     const char *runs
         = b->basis == BOUNDS_FIXES ? "the worst run of the verified fixes" : "the worst run";
-    fprintf(out, "  - %s < %s   # %g times %s\n", cost_metrics[cost], time_above(limit).text,
-            BOUNDS_MARGIN, is_measured ? runs : "the longest sensible timeout");
+    /* A cluster that never fails over recovers when its old leader returns. */
+    const bool allows_return = cost == COST_FAILOVER && rounded_up(limit) > b->crash_length;
+    if (allows_return)
+        fprintf(out, "  - %s < %s   # before the crashed leader returns\n", cost_metrics[cost],
+                exact_time(b->crash_length).text);
+    else
+        fprintf(out, "  - %s < %s   # %g times %s\n", cost_metrics[cost],
+                exact_time(rounded_up(limit)).text, BOUNDS_MARGIN,
+                is_measured ? runs : "the longest sensible timeout");
     return limit;
 }
 
 static bool limits_failover(const struct bounds *b)
 {
-    return b->has_crash && !b->allowed.is_unknown[COST_FAILOVER];
+    return b->crash_length > 0 && !b->allowed.is_unknown[COST_FAILOVER];
 }
 
 double bounds_downtime_of(const struct bounds *b, const struct run_costs *costs)
@@ -89,8 +101,9 @@ static void write_downtime(FILE *out, const struct bounds *b)
     const double limit = write_limit(out, b, COST_DOWNTIME), was = b->original.worst[COST_DOWNTIME];
     const bool is_lowered = b->basis == BOUNDS_FIXES && bounds_lower_downtime(b, &b->allowed);
     if (is_lowered && was < limit)
-        fprintf(out, "  - downtime.total%s < %s   # the worst downtime without a fix\n",
-                limits_failover(b) ? " - failover_time.max" : "", time_above(was).text);
+        fprintf(out, "  - downtime.total%s < %s   # no more downtime than before the fix%s\n",
+                limits_failover(b) ? " - failover_time.max" : "", exact_time(rounded_up(was)).text,
+                limits_failover(b) ? ", not counting the longest failover" : "");
 }
 
 void bounds_write(FILE *out, const struct bounds *b, const char *condition)

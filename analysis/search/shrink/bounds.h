@@ -47,8 +47,11 @@ struct bounds {
     struct run_costs original; /* of the present settings */
     double longest_timeout;    /* that is sensible, in seconds */
     bool allows_longest;       /* that timeout must pass, also with worse luck than in these runs */
-    bool has_crash;            /* of the leader, in each run */
+    sim_ns crash_length;       /* of the leader, in each run; 0: the test adds no crash */
 };
+
+/* Whether a run had no successor until the crashed leader returned. */
+bool run_costs_lack_failover(const struct run_costs *costs, sim_ns crash_length);
 
 /* The downtime that is compared with the original's. One failover does not count if the test adds a
  * crash, because any longer timeout makes that cost more. */

@@ -2,17 +2,26 @@
 
 #include <string.h>
 
+#include "analysis/base/builder.h"
 #include "analysis/explain/advice/meanwhile.h"
 #include "analysis/explain/advice/settings/remedies.h"
 #include "analysis/explain/advice/thresholds.h"
+#include "analysis/search/shrink/bounds.h"
 #include "scenarios/language/text/yaml.h"
+#include "sim/assert.h"
 
 #define CALM_TIMEOUTS 2  /* after these, a cluster has a leader again */
-#define CRASH_TIMEOUTS 3 /* the old leader must not return within the limit of the failover */
+#define CRASH_TIMEOUTS 4 /* twice as long as a failover with a second election round */
+#define NO_ENTRY UINT32_MAX
 
 static sim_ns later(sim_ns a, sim_ns b)
 {
     return a > b ? a : b;
+}
+
+static sim_ns shorter(sim_ns a, sim_ns b)
+{
+    return a < b ? a : b;
 }
 
 static sim_ns whole_seconds(sim_ns time)
@@ -23,17 +32,18 @@ static sim_ns whole_seconds(sim_ns time)
 /* No single wait makes the test much longer than its scenario. */
 static sim_ns within_reason(const struct scenario *s, sim_ns time)
 {
-    return time < 2 * s->duration ? time : 2 * s->duration;
+    return shorter(time, 2 * s->duration);
 }
 
-/* Of a fault without an end, its begin counts. */
-static sim_ns end_of_faults(const struct scenario *s)
+/* Of a fault without an end, its begin counts. `except` is the index of one fault, or NO_ENTRY. */
+static sim_ns end_of_faults(const struct scenario *s, uint32_t except)
 {
     sim_ns end = 0;
     for (uint32_t i = 0; i < s->fault_count; i++) {
         const struct fault_spec *f = &s->faults[i];
         const sim_ns last = !f->recurring ? f->at.max : f->until > 0 ? f->until : s->duration;
-        end = later(end, last + (f->has_for ? f->lasting.max : 0));
+        if (i != except)
+            end = later(end, last + (f->has_for ? f->lasting.max : 0));
     }
     return within_reason(s, end);
 }
@@ -52,43 +62,118 @@ static void end_recurring_faults(struct sketch *s)
     }
 }
 
-/* Later in the fault, even a fixed cluster can be between two leaders. The crash would then have no
- * target, which fails --strict. */
-static bool crash_as_fault_begins(const struct scenario *s, struct meanwhile_crash *crash)
+/* ---- The fault under which the leader crashes ------------------------------------------------ */
+
+/* The fault that meanwhile_crash_of() chooses. */
+struct long_fault {
+    uint32_t index;         /* in `faults`; or NO_ENTRY */
+    struct sim_range begin; /* of its first occurrence */
+    sim_ns length;
+    bool is_endless; /* only the end of the scenario ends it */
+};
+
+static struct long_fault long_fault_of(const struct scenario *s)
 {
-    if (!meanwhile_crash_of(s, crash))
-        return false;
-    const struct fault_spec *f = &s->faults[crash->fault];
-    const sim_ns latest_begin = f->has_first ? f->first.max : f->at.max;
-    /* A fault from the start has no leader to begin with. */
-    if (latest_begin >= LONG_TIME)
-        crash->at = latest_begin;
-    return true;
+    struct meanwhile_crash crash;
+    if (!meanwhile_crash_of(s, &crash))
+        return (struct long_fault){.index = NO_ENTRY};
+    const struct fault_spec *f = &s->faults[crash.fault];
+    const sim_ns end = crash.at + crash.length;
+    return (struct long_fault){crash.fault, f->has_first ? f->first : f->at, end - crash.fault_at,
+                               .is_endless = !f->recurring && end >= s->duration};
 }
 
-bool sketch_add_crash(struct sketch *s, const struct scenario *now, enum crash_time time,
-                      sim_ns timeout)
+static struct setting *fault_setting(struct sketch *s, uint32_t index)
 {
-    const struct workload *load = &now->workload;
-    const sim_ns warm_up = within_reason(now, distribution_upper(&load->warm_up));
+    for (struct setting *t = s->settings; t < s->settings + s->setting_count; t++)
+        if (t->kept && strcmp(t->section, "faults") == 0 && index-- == 0)
+            return t;
+    sim_unreachable();
+}
+
+static bool is_time_key(const char *key)
+{
+    static const char *const keys[] = {"at", "for", "every", "until"};
+    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
+        if (strcmp(key, keys[i]) == 0)
+            return true;
+    return false;
+}
+
+/* An entry of `faults` that happens once, with these times instead of its own. */
+static const char *retimed(struct sketch *s, const struct yaml *entry, struct sim_range at,
+                           sim_ns length)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, &s->arena);
+    fprintf(out, "{at: %s", exact_time(at.min).text);
+    if (at.max > at.min)
+        fprintf(out, "..%s", exact_time(at.max).text);
+    fprintf(out, ", for: %s", exact_time(length).text);
+    for (const struct yaml_entry *e = entry->entries; e < entry->entries + entry->count; e++) {
+        if (is_time_key(e->key->text))
+            continue;
+        fprintf(out, ", %s: ", e->key->text);
+        yaml_write(out, e->value);
+    }
+    fputc('}', out);
+    return builder_close(&b);
+}
+
+/* ---- The crash ------------------------------------------------------------------------------- */
+
+/* A crash during the user's faults removes a candidate, and so can hide a part of the problem. */
+static sim_ns time_after_faults(const struct scenario *s, const struct long_fault *fault,
+                                sim_ns calm)
+{
+    const struct workload *load = &s->workload;
     const sim_ns restart
-        = load->watchdog > 0 ? within_reason(now, sim_add(load->watchdog, load->restart_after)) : 0;
-    const sim_ns calm = whole_seconds(CALM_TIMEOUTS * timeout + warm_up);
-    struct meanwhile_crash crash = {.at = whole_seconds(end_of_faults(now) + restart) + calm};
-    if (time == CRASH_MEANWHILE && !crash_as_fault_begins(now, &crash))
-        return false;
-    const sim_ns length = later(crash.length, whole_seconds(CRASH_TIMEOUTS * timeout + warm_up));
-    const sim_ns end = whole_seconds(crash.at + length) + (now->settle > 0 ? 0 : calm);
+        = load->watchdog > 0 ? within_reason(s, sim_add(load->watchdog, load->restart_after)) : 0;
+    const sim_ns end = fault->is_endless
+                           ? later(end_of_faults(s, fault->index), fault->begin.max + fault->length)
+                           : end_of_faults(s, NO_ENTRY);
+    return whole_seconds(end + restart) + calm;
+}
+
+/* Later in the fault, even a fixed cluster can be between two leaders. The crash would then have no
+ * target, which fails --strict. But a fault from the start has no leader to begin with. */
+static sim_ns time_as_fault_begins(const struct long_fault *fault)
+{
+    return later(fault->begin.max, LONG_TIME);
+}
+
+sim_ns sketch_add_crash(struct sketch *s, const struct scenario *now, enum crash_time time,
+                        struct crash_needs needs)
+{
+    const struct long_fault fault = long_fault_of(now);
+    if (time != CRASH_AFTERWARDS && fault.index == NO_ENTRY)
+        return 0;
+    const sim_ns warm_up = within_reason(now, distribution_upper(&now->workload.warm_up));
+    const sim_ns calm = whole_seconds(CALM_TIMEOUTS * needs.timeout + warm_up);
+    const sim_ns at = time == CRASH_MEANWHILE ? time_as_fault_begins(&fault)
+                                              : time_after_faults(now, &fault, calm);
+    const sim_ns failover = (sim_ns) (BOUNDS_MARGIN * (double) needs.failover);
+    const sim_ns length = whole_seconds(later(CRASH_TIMEOUTS * needs.timeout + warm_up, failover));
+    const sim_ns end = at + length + (now->settle > 0 ? 0 : calm);
     if (end > s->duration) {
         end_recurring_faults(s);
         s->duration = end;
+    }
+    if (fault.index != NO_ENTRY && time != CRASH_MEANWHILE) {
+        struct setting *own = fault_setting(s, fault.index);
+        if (fault.is_endless)
+            own->value = retimed(s, own->written, fault.begin, fault.length);
+        if (time == CRASH_UNDER_REPETITION)
+            sketch_add_item(s, "faults",
+                            retimed(s, own->written, (struct sim_range){at, at},
+                                    shorter(length, fault.length)));
     }
     /* A list replaces that of a base, so the test inherits none of its items. */
     for (struct setting *t = s->settings; t < s->settings + s->setting_count; t++)
         if (strcmp(t->section, "faults") == 0)
             t->written = NULL;
     sketch_add_item(s, "faults",
-                    arena_format(&s->arena, "{at: %s, for: %s, crash: leader}",
-                                 exact_time(crash.at).text, exact_time(length).text));
-    return true;
+                    arena_format(&s->arena, "{at: %s, for: %s, crash: leader}", exact_time(at).text,
+                                 exact_time(length).text));
+    return length;
 }

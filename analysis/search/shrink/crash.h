@@ -5,13 +5,23 @@
 
 #include "analysis/search/shrink/sketch.h"
 
-/* In the order of preference. */
-enum crash_time { CRASH_MEANWHILE, CRASH_AFTERWARDS, CRASH_NEVER };
+/* In the order of preference. "The fault" is the one that meanwhile_crash_of() chooses. */
+enum crash_time {
+    CRASH_UNDER_REPETITION, /* after all faults, while the fault happens once more */
+    CRASH_MEANWHILE,        /* as the fault itself begins; this needs the least time */
+    CRASH_AFTERWARDS,       /* after all faults */
+    CRASH_NEVER
+};
 
-/* `now` is the scenario that the sketch describes. The crash leaves a cluster with this `timeout`
- * enough time for a failover, so the duration can grow. False: the scenario has no such time, and
- * the sketch is unchanged. */
-bool sketch_add_crash(struct sketch *sketch, const struct scenario *now, enum crash_time time,
-                      sim_ns timeout);
+/* What the added crash must leave time for. */
+struct crash_needs {
+    sim_ns timeout;  /* the longest one that the test must allow */
+    sim_ns failover; /* the longest one in the scenario without the crash */
+};
+
+/* `now` is the scenario that the sketch describes; its duration can grow. Returns how long the
+ * leader stays down. 0: the scenario has no such time, and the sketch is unchanged. */
+sim_ns sketch_add_crash(struct sketch *sketch, const struct scenario *now, enum crash_time time,
+                        struct crash_needs needs);
 
 #endif

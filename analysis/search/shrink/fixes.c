@@ -97,7 +97,8 @@ static bool crash_matches_alone(struct fix_survey *s)
 }
 
 /* The test must still fail as it is, and it must be possible to pass it. */
-static bool accept_crash(struct fix_survey *s, enum crash_time time, struct trial_sums *sums)
+static bool accept_crash(struct fix_survey *s, enum crash_time time, sim_ns length,
+                         struct trial_sums *sums)
 {
     const char *text = sketch_text(s->test);
     struct run_costs allowed = {0};
@@ -106,11 +107,15 @@ static bool accept_crash(struct fix_survey *s, enum crash_time time, struct tria
     const bool depends_on_duration = goal_is_rate(goal) || goal_is_shortage(&s->test->arena, goal);
     if (depends_on_duration && s->test->duration > s->plain.scenario->duration)
         return false;
-    if (s->known_count == 0 && (time == CRASH_MEANWHILE || crash_matches_alone(s)))
+    /* Such a crash can hide a part of the problem, so it is only for a test that must not grow. */
+    if (time == CRASH_MEANWHILE && !depends_on_duration)
+        return false;
+    if (s->known_count == 0 && (time != CRASH_AFTERWARDS || crash_matches_alone(s)))
         return false;
     for (const struct known_fix *fix = s->known; fix < s->known + s->known_count; fix++) {
         if (!passes(s, text, fix->changes, fix->plain.flawed, &now)
-            || run_costs_are_less_safe(&now.costs, &fix->plain.costs))
+            || run_costs_are_less_safe(&now.costs, &fix->plain.costs)
+            || run_costs_lack_failover(&now.costs, length))
             return false;
         run_costs_add(&allowed, &now.costs);
     }
@@ -120,6 +125,7 @@ static bool accept_crash(struct fix_survey *s, enum crash_time time, struct tria
     *sums = now;
     s->text = text;
     s->bounds.allowed = allowed;
+    s->bounds.crash_length = length;
     return true;
 }
 
@@ -128,10 +134,13 @@ static enum crash_time add_crash(struct fix_survey *s, struct trial_sums *sums)
     double timeout = s->bounds.longest_timeout * 1e9;
     for (unsigned i = 0; i < s->known_count; i++)
         timeout = fmax(timeout, (double) timeout_with(s, s->known[i].changes));
-    for (enum crash_time time = CRASH_MEANWHILE; time < CRASH_NEVER; time++) {
+    const struct run_costs *plain = s->known_count > 0 ? &s->bounds.allowed : &s->original.costs;
+    const struct crash_needs needs
+        = {(sim_ns) timeout, .failover = (sim_ns) (plain->worst[COST_FAILOVER] * 1e9)};
+    for (enum crash_time time = CRASH_UNDER_REPETITION; time < CRASH_NEVER; time++) {
         const struct sketch_copy before = sketch_remember(s->test);
-        if (sketch_add_crash(s->test, s->plain.scenario, time, (sim_ns) timeout)
-            && accept_crash(s, time, sums))
+        const sim_ns length = sketch_add_crash(s->test, s->plain.scenario, time, needs);
+        if (length > 0 && accept_crash(s, time, length, sums))
             return time;
         sketch_restore(s->test, &before);
     }
@@ -159,7 +168,7 @@ static bool allow(struct fix_survey *s, const struct fix_changes *changes)
     struct bounds *b = &s->bounds;
     struct trial_sums with;
     if (!passes(s, s->text, list_of(changes), s->original.flawed, &with)
-        || adds_downtime(s, &with.costs))
+        || adds_downtime(s, &with.costs) || run_costs_lack_failover(&with.costs, b->crash_length))
         return false;
     /* A condition on safety says itself how much the user accepts. */
     const bool follows_known = s->known_count > 0 && !goal_is_safety(&s->job->goal);
@@ -251,12 +260,15 @@ static void allow_without_fix(struct fix_survey *s, const struct fix_changes *lo
 /* ---- All steps ------------------------------------------------------------------------------- */
 
 static const char *const crash_remarks[] = {
+    [CRASH_UNDER_REPETITION]
+    = "At the end, it repeats a fault and crashes the leader, so a fix must be able to fail over "
+      "then.\n",
     [CRASH_MEANWHILE]
     = "It adds a crash of the leader once the fault has begun, so a fix must be able to "
       "fail over then.\n",
     [CRASH_AFTERWARDS] = "It adds a crash of the leader, so a fix must be able to fail over.\n",
-    [CRASH_NEVER] = "It adds no crash of the leader, because a crash fails it even with a fix, or "
-                    "hides the problem. A slow failover can pass.\n",
+    [CRASH_NEVER] = "It adds no crash of the leader, because a crash fails it even with a fix, "
+                    "hides the problem, or needs more time. A slow failover can pass.\n",
 };
 
 static const char *const basis_remarks[] = {
@@ -276,7 +288,6 @@ static void survey(struct fix_survey *s, struct trial_sums *sums)
     add_known(s, j->twin, UINT64_MAX);
     add_known(s, shrink_job_fix(j, s->plain_text), sums->runs / FLAWED_ONE_IN);
     const enum crash_time time = add_crash(s, sums);
-    s->bounds.has_crash = time != CRASH_NEVER;
     s->bounds.original = sums->costs;
     bool allows_longest = allow_timeout(s, (struct changes){0});
     for (unsigned i = 0; i < s->known_count && !allows_longest; i++)
