@@ -92,6 +92,12 @@ static bool is_sound(const struct verdict *v, uint32_t group)
            && !v->sums[group].hides_split_brain;
 }
 
+/* A variant cannot win under a named failure that never affected it. */
+static bool was_spared(const struct verdict *v, uint32_t group)
+{
+    return curves_are_named(&v->grid) && v->facts[group].has_idle_fault;
+}
+
 /* The conditions of the grid under which a curve had split brain. */
 static unsigned count_split_brain(const struct verdict *v, unsigned curve)
 {
@@ -230,7 +236,7 @@ static const char *find_dominant(const struct contenders *grid, const struct ver
         bool is_dominant = count_split_brain(v, i) == 0;
         for (unsigned at = 0; at < c->value_count; at++) {
             const uint32_t group = curves_group(c, i, at);
-            is_dominant &= is_sound(v, group) && !v->facts[group].has_idle_fault;
+            is_dominant &= is_sound(v, group) && !was_spared(v, group);
         }
         for (unsigned rival = 0; is_dominant && rival < c->count; rival++)
             is_dominant = rival == i || dominates(grid, c, i, rival);
@@ -320,7 +326,7 @@ struct answer leaders_answer(struct arena *arena, const struct contenders *grid,
             = metric != NULL ? metric_winner(metric, s.groups, s.count) : judge_slice(grid, &s, &w);
         if (best == GROUP_NONE || !checks_admit(&v->checks, s.groups[best]))
             continue;
-        if (v->facts[s.groups[best]].has_idle_fault)
+        if (was_spared(v, s.groups[best]))
             continue;
         if (verdict_is_less_safe(v, s.groups[best], s.groups, s.count)) {
             w.unsafe++;

@@ -494,7 +494,7 @@ static void copy_facts(const struct deciding *d)
             d->all->failure_timeout > 0 ? (double) d->all->failure_timeout / SECOND
                                         : c->traits.election_timeout,
             c->sums.runs > 0 ? c->sums.runs_checking_writes > 0 : c->traits.replicates,
-            d->judgement->standings[i].defect, untested_never_hit(&c->untested)};
+            d->judgement->standings[i].defect, untested_has_idle_fault(&c->untested)};
     }
     v->problems = problems;
     v->sums = sums;

@@ -29,7 +29,7 @@ struct variant_facts {
     double timeout;               /* see traits.election_timeout */
     bool counts_lost_writes;
     enum defect defect;
-    bool has_idle_fault; /* see untested_never_hit() */
+    bool has_idle_fault; /* see untested_has_idle_fault() */
 };
 
 struct verdict {

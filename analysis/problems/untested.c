@@ -151,6 +151,14 @@ bool untested_never_hit(const struct untested *u)
     return false;
 }
 
+bool untested_has_idle_fault(const struct untested *u)
+{
+    for (uint32_t i = 0; i < u->entry_count; i++)
+        if (u->entries[i].is_idle && is_mentioned(u, &u->entries[i]))
+            return true;
+    return false;
+}
+
 bool untested_any(const struct untested *u)
 {
     return u->incomplete > 0 || untested_never_hit(u)

@@ -38,8 +38,8 @@ struct untested {
     uint64_t incomplete;  /* at least one of these six, other than a missed `chance` */
     struct missed_entry entries[UNTESTED_ENTRIES_MAX];
     uint32_t entry_count;
-    bool has_more_entries;       /* that found no room */
-    struct server_tally servers; /* a run with a note also counts as incomplete */
+    bool has_more_entries;                   /* that found no room */
+    struct server_tally servers;             /* a run with a note also counts as incomplete */
     struct configuration_note configuration; /* of the first run that has one */
 };
 
@@ -50,6 +50,8 @@ void untested_add(struct untested *sum, const struct untested *more);
 /* Stalls, `chaos` and faults with `chance` miss by nature, so one run in which they hit has tested
  * them. Returns whether one of them hit in none of the runs. */
 bool untested_never_hit(const struct untested *u);
+/* Whether an entry of `faults` took effect, but met no write in any run. */
+bool untested_has_idle_fault(const struct untested *u);
 /* Whether anything was not tested. Then --strict gives the exit status 1. */
 bool untested_any(const struct untested *u);
 
