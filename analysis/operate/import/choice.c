@@ -54,6 +54,16 @@ const char *participant_version(struct cluster *c, const struct profile *profile
     return length < 8 ? text_copy(&c->arena, text, length) : "";
 }
 
+/* NULL unless a member shows two numbers, which the rules of a model need. */
+static const char *member_version(struct cluster *c, const struct participant *participant,
+                                  const struct item **item)
+{
+    if (participant->role > PARTICIPANT_UNSTATED)
+        return NULL;
+    const char *version = participant_version(c, &c->profile, participant, item);
+    return strchr(version, '.') != NULL ? version : NULL;
+}
+
 static bool find_version(struct cluster *c)
 {
     const char *version = "";
@@ -61,18 +71,20 @@ static bool find_version(struct cluster *c)
         return true;
     FOR_EACH_PARTICIPANT (participant, c->election) {
         const struct item *item = NULL;
-        const char *own = participant->role <= PARTICIPANT_UNSTATED
-                              ? participant_version(c, &c->profile, participant, &item)
-                              : "";
-        if (strchr(own, '.') == NULL) /* the rules of a model need two numbers */
+        const char *own = member_version(c, participant, &item);
+        if (own == NULL)
             continue;
-        if (*version == '\0') {
+        if (*version == '\0' || precedes_by_path(c, item->file, c->version->file)) {
             version = own;
             c->version = item;
-        } else if (strcmp(own, version) != 0) {
+        }
+    }
+    FOR_EACH_PARTICIPANT (participant, c->election) {
+        const struct item *item = NULL;
+        const char *own = member_version(c, participant, &item);
+        if (own != NULL && strcmp(own, version) != 0)
             cluster_note(c, item, "this is version %s, but the scenario has %s for all members",
                          own, version);
-        }
     }
     return *version == '\0'
            || open_system(c, arena_format(&c->arena, "%s %s", c->system_text, version));
@@ -144,7 +156,7 @@ static void list_others(const struct election *all, const struct election *chose
 /* For `configuration.ignore`. */
 static const char *short_name(struct cluster *c, const struct election *e)
 {
-    return arena_format(&c->arena, "election/%s", e->name);
+    return arena_format(&c->arena, ELECTION_PREFIX "%s", e->name);
 }
 
 /* A scenario tests one election. Its `system` dismisses those of other systems. */

@@ -5,6 +5,7 @@
 #include "analysis/operate/import/cluster.h"
 
 #define MEMBERS_MAX 1000u
+#define ELECTION_PREFIX "election/" /* before its name in `configuration.ignore` */
 
 struct listed {
     struct member member;
@@ -71,6 +72,20 @@ bool names_unread_file(const struct item *item, bool has_own_file);
 bool has_file(const struct process *process);
 /* Says what the system's file has to say about the chosen election. Refuses one without voters. */
 bool participants_check(struct cluster *c);
+
+/* owners.c. Whether the file lists the members, and lacks the name that each of them needs. */
+bool is_anonymous_file(const struct profile *profile, const struct participant *participant);
+/* For such a file in `extends`: the entry of its list that its name, its folder, or a file with an
+ * id in that folder names. Otherwise NULL. */
+const struct listed *owner_by_path(struct cluster *c, const struct profile *profile,
+                                   const struct participant *participant);
+/* Whether as many participants list the members as there are. Non-voting members need no file. */
+bool has_file_for_each_member(const struct election *election);
+/* The order of members' files in `extends`. Always false for `import`, which keeps its order. */
+bool precedes_by_path(const struct cluster *c, const struct import_file *a,
+                      const struct import_file *b);
+/* A stable sort in that order. */
+void participants_sort(const struct cluster *c, struct election *election);
 
 /* lists.c: reads the lists that the forms below `key` name. */
 struct member_list list_read(struct cluster *c, const struct profile *profile, const char *key,

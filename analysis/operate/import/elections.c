@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "analysis/operate/import/election.h"
+#include "scenarios/language/text/ascii.h"
 
 #define SYSTEMS_MAX 64u
 #define PARTS_MAX 256u
@@ -53,6 +54,38 @@ static bool are_disjoint(struct cluster *c, const struct member_list *a,
     return true;
 }
 
+static bool ignores_an_election(const struct configuration_rules *rules)
+{
+    for (uint32_t i = 0; i < rules->ignored_count; i++)
+        if (starts_with(rules->ignored[i], ELECTION_PREFIX))
+            return true;
+    return false;
+}
+
+/* In `extends`, a later file with the name of a member can move the cluster to other addresses,
+ * where further members follow. A scenario that ignores an election says that there are two. */
+static bool moves_cluster(struct cluster *c, const struct election *e,
+                          const struct participant *participant)
+{
+    const struct process *p = &participant->process;
+    if (c->request.rules == NULL || p->kind != PROCESS_FILE
+        || ignores_an_election(c->request.rules))
+        return false;
+    const struct item *name = profile_finds(e->profile, "own_name", p, NULL);
+    if (name == NULL || is_placeholder(name->value))
+        return false;
+    FOR_EACH_PARTICIPANT (other, e) {
+        const struct item *its = profile_finds(e->profile, "own_name", &other->process, NULL);
+        const bool is_other_base = other->process.kind == PROCESS_FILE
+                                   && other->process.file->argument != p->file->argument;
+        if (is_other_base && its != NULL && strcmp(its->value, name->value) == 0)
+            return true;
+        if (other->listed.count > 0 && !are_disjoint(c, &participant->listed, &other->listed))
+            return true;
+    }
+    return false;
+}
+
 /* Whether the process shows that it belongs to another cluster than the election's processes. */
 static bool stands_apart(struct cluster *c, const struct election *e,
                          const struct participant *participant)
@@ -64,9 +97,10 @@ static bool stands_apart(struct cluster *c, const struct election *e,
         if (store.count > 0) {
             const struct member_list its = list_read(c, e->profile, "meets_at", &other->process);
             if (its.count > 0)
-                return are_disjoint(c, &store, &its);
+                return are_disjoint(c, &store, &its) && !moves_cluster(c, e, participant);
         } else if (other->listed.count > 0) {
-            return are_disjoint(c, &participant->listed, &other->listed);
+            return are_disjoint(c, &participant->listed, &other->listed)
+                   && !moves_cluster(c, e, participant);
         }
     }
     return false;

@@ -9,6 +9,14 @@ static bool lists_others(const struct cluster *c)
     return strcmp(profile_text(&c->profile, "lists"), "others") == 0;
 }
 
+static bool lists_all_members(const struct cluster *c)
+{
+    FOR_EACH_PARTICIPANT (participant, c->election)
+        if (participant->listed.count > 0)
+            return !lists_others(c);
+    return false;
+}
+
 /* All voters that the processes list. `without` gets those that have no vote. */
 static struct member_list gather(struct cluster *c, struct member_list *without)
 {
@@ -162,6 +170,13 @@ static uint32_t named_node(struct cluster *c, const struct participant *particip
         if (!taken[i] && c->members[i].item != NULL
             && is_own(c, &participant->process, &c->members[i]))
             return i;
+    const struct listed *owner = owner_by_path(c, &c->profile, participant);
+    if (owner != NULL) {
+        const char *name = owner->member.name;
+        const uint32_t node = cluster_node(c, *name != '\0' ? name : owner->member.host);
+        if (node < c->nodes.count && !taken[node])
+            return node;
+    }
     for (uint32_t i = 0; lists_others(c) && participant->listed.count > 0 && i < c->nodes.count;
          i++)
         if (!taken[i]
@@ -176,7 +191,12 @@ static void place(struct cluster *c, const struct participant *participant, uint
                   bool *taken)
 {
     taken[node] = true;
-    c->configs[c->config_count++] = (struct config){.process = &participant->process, .node = node};
+    /* The first configuration also counts for the members that have none. */
+    uint32_t at = c->config_count++;
+    const struct import_file *file = participant->process.file;
+    for (; at > 0 && precedes_by_path(c, file, c->configs[at - 1].process->file); at--)
+        c->configs[at] = c->configs[at - 1];
+    c->configs[at] = (struct config){.process = &participant->process, .node = node};
     name_member(c, &participant->process, &c->members[node]);
     take_own_priority(c, &participant->process, &c->members[node]);
 }
@@ -224,6 +244,9 @@ static void place_configs(struct cluster *c, const struct member_list *without, 
 
 bool cluster_find_members(struct cluster *c)
 {
+    /* Without a list of all members, the order of the files says which one is n1. */
+    if (lists_all_members(c))
+        participants_sort(c, c->election);
     struct member_list without = {0}, all = gather(c, &without);
     const struct item *extra = NULL;
     if (lists_others(c))

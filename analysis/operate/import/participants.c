@@ -314,21 +314,64 @@ static void note_same_name(struct cluster *c, const struct profile *profile,
     unread_add(c, (struct unread){name, entry, .text = text});
 }
 
+/* Whether two whole files count as layers if there is not one file for each member. */
+static bool are_presumed_layers(struct cluster *c, const struct profile *profile,
+                                const struct participant *layer, const struct participant *other)
+{
+    return is_anonymous_file(profile, layer) && is_anonymous_file(profile, other)
+           && owner_by_path(c, profile, layer) == NULL;
+}
+
+/* A setting or a listed member of `a` that `b` lacks, or has with another value; or NULL. */
+static const struct item *difference(struct cluster *c, const struct profile *profile,
+                                     const struct process *a, const struct process *b)
+{
+    const struct text place = {.input = &c->input, .file = a->file};
+    for (uint32_t i = 0; i < a->count && input_spend(&place, b->count); i++) {
+        const struct item *item = a->items[i], *other = process_item(b, item->path);
+        const bool matters
+            = setting_for(profile, item) != NULL || profile_lists(profile, "members", item);
+        if (matters && (other == NULL || strcmp(item->value, other->value) != 0))
+            return item;
+    }
+    return NULL;
+}
+
+static void note_presumed_layers(struct cluster *c, const struct profile *profile,
+                                 const struct process *lower, const struct process *upper)
+{
+    const struct item *item = difference(c, profile, upper, lower);
+    item = item != NULL ? item : difference(c, profile, lower, upper);
+    if (item == NULL)
+        return;
+    const char *text = arena_format(
+        &c->arena,
+        "does %s override %s? The runs assume so. If they belong to different members, extend "
+        "one file for each member",
+        upper->file->name, lower->file->name);
+    unread_add(c, (struct unread){item, "layered_files", .text = text});
+}
+
 /* Gives the layer to each participant that it configures. Returns whether there is one. */
 static bool spread_layer(struct cluster *c, const struct election *e,
-                         const struct participant *layer)
+                         const struct participant *layer, bool is_one_file_each)
 {
     bool is_spread = false;
     for (struct participant *o = e->participants; o != NULL; o = o->next) {
         const unsigned own = layer->process.file->argument, other = o->process.file->argument;
         const bool may_take = own != other && o->process.kind == layer->process.kind
                               && identity_of(e->profile, o) >= identity_of(e->profile, layer);
-        if (!may_take || !are_layers(e->profile, layer, o))
+        if (!may_take)
+            continue;
+        const bool is_presumed = !is_one_file_each && are_presumed_layers(c, e->profile, layer, o);
+        if (!is_presumed && !are_layers(e->profile, layer, o))
             continue;
         o->evidence |= layer->evidence;
         const struct process lower = own < other ? layer->process : o->process;
         const struct process upper = own < other ? o->process : layer->process;
         note_same_name(c, e->profile, &lower, &upper);
+        if (is_presumed)
+            note_presumed_layers(c, e->profile, &lower, &upper);
         overlay(c, e, o, lower, upper);
         is_spread = true;
     }
@@ -338,8 +381,9 @@ static bool spread_layer(struct cluster *c, const struct election *e,
 /* In the list of `extends`, a later file wins over an earlier one for the same member. */
 static void merge_layers(struct cluster *c, struct election *e)
 {
+    const bool is_one_file_each = has_file_for_each_member(e);
     for (struct participant **at = &e->participants; *at != NULL && input_good(&c->input);)
-        if (spread_layer(c, e, *at))
+        if (spread_layer(c, e, *at, is_one_file_each))
             *at = (*at)->next;
         else
             at = &(*at)->next;

@@ -210,6 +210,19 @@ bool find_setting_or_option(void *context, const char *name, size_t length,
     return find_setting(context, name, length, value) || find_count(context, name, length, value);
 }
 
+sim_ns system_keep_alive(struct translation *t)
+{
+    const struct yaml *value
+        = yaml_find(yaml_find(t->system->file, "network", NULL), "keep_alive", NULL);
+    if (value == NULL)
+        return 0;
+    const struct formula_names names = {find_setting_or_option, t};
+    const char *why, *formula = system_value_of(t->system, value)->text;
+    const char *text = formula_fill(t->reader->arena, formula, &names, &why);
+    sim_ns time;
+    return text != NULL && read_duration(text, strlen(text), &time, &why) ? time : 0;
+}
+
 static bool find_anything(void *context, const char *name, size_t length,
                           struct formula_value *value)
 {

@@ -372,7 +372,9 @@ static const struct yaml *flattened(struct translation *t, const struct yaml *no
     return map_of(t->reader, node, entries, at);
 }
 
-static const struct yaml *translate_node(struct translation *t, const struct yaml *node)
+/* Raises *keep_alive to the node's own. */
+static const struct yaml *translate_node(struct translation *t, const struct yaml *node,
+                                         sim_ns *keep_alive)
 {
     const struct yaml *all = flattened(t, node);
     if (all == NULL)
@@ -394,6 +396,9 @@ static const struct yaml *translate_node(struct translation *t, const struct yam
     const struct yaml *options = section != NULL && prefix != NULL
                                      ? translate_section(t, section, node, prefix, true)
                                      : NULL;
+    const sim_ns own_keep_alive = options != NULL ? system_keep_alive(t) : 0;
+    if (own_keep_alive > *keep_alive)
+        *keep_alive = own_keep_alive;
     t->settings = cluster;
     if (options == NULL)
         return NULL;
@@ -425,7 +430,8 @@ static const struct yaml *with(struct reader *r, const struct yaml *map, const c
     return map_of(r, map, entries, i == map->count ? i + 1 : map->count);
 }
 
-static const struct yaml *translate_overrides(struct translation *t, const struct yaml *root)
+static const struct yaml *translate_overrides(struct translation *t, const struct yaml *root,
+                                              sim_ns *keep_alive)
 {
     const struct yaml *cluster = yaml_find(root, "cluster", NULL);
     const struct yaml *overrides = yaml_find(cluster, "overrides", NULL);
@@ -436,7 +442,7 @@ static const struct yaml *translate_overrides(struct translation *t, const struc
         if (node->value->kind != YAML_MAP)
             continue;
         overrides = with(t->reader, overrides, node->key->text, node->key,
-                         translate_node(t, node->value));
+                         translate_node(t, node->value, keep_alive));
         if (overrides == NULL)
             return NULL;
     }
@@ -446,9 +452,10 @@ static const struct yaml *translate_overrides(struct translation *t, const struc
                 with(t->reader, cluster, "overrides", cluster, overrides));
 }
 
-/* What the system needs from the network, where the scenario says nothing else. */
+/* What the system needs from the network, where the scenario says nothing else. All nodes share
+ * one `keep_alive`. It is the longest of theirs, so that none gives up before its own timeout. */
 static const struct yaml *add_network(struct translation *t, const struct yaml *root,
-                                      const struct yaml *place)
+                                      const struct yaml *place, sim_ns keep_alive_of_nodes)
 {
     const struct yaml *needs = yaml_find(t->system->file, "network", NULL);
     const struct yaml *network = yaml_find(root, "network", NULL);
@@ -463,8 +470,13 @@ static const struct yaml *add_network(struct translation *t, const struct yaml *
         if (yaml_find(network, key, NULL) != NULL)
             continue;
         const char *text = formula_fill(t->reader->arena, value->text, &names, &why);
-        if (why != NULL)
+        if (why != NULL) {
             complain(t->reader, value, NULL, "%s", why);
+        } else if (strcmp(key, "keep_alive") == 0 && keep_alive_of_nodes > system_keep_alive(t)) {
+            char longest[UNIT_TEXT_MAX];
+            write_duration(longest, keep_alive_of_nodes);
+            text = arena_format(t->reader->arena, "%s", longest);
+        }
         network = with(t->reader, network, key, place, text_at(t->reader, place, text));
     }
     return with(t->reader, root, "network", place, network);
@@ -561,8 +573,9 @@ bool resolve_system(struct reader *r)
         && (!remark_effects(t) || !check_advice(t) || !read_restart(t)
             || !settle_acknowledgement(t, system)))
         return false;
-    const struct yaml *root = options != NULL ? translate_overrides(t, r->root) : NULL;
-    root = root != NULL ? add_network(t, root, name) : NULL;
+    sim_ns keep_alive = 0;
+    const struct yaml *root = options != NULL ? translate_overrides(t, r->root, &keep_alive) : NULL;
+    root = root != NULL ? add_network(t, root, name, keep_alive) : NULL;
     root = root != NULL ? add_price(t, root) : NULL;
     root = root != NULL ? yaml_without(r->arena, root, "system") : NULL;
     root = root != NULL ? yaml_without(r->arena, root, system->name) : NULL;

@@ -70,6 +70,8 @@ void system_judge(const struct translation *translation, const char *key,
 /* For struct formula_names, with a translation as its context. */
 bool find_setting_or_option(void *context, const char *name, size_t length,
                             struct formula_value *value);
+/* The system's `network.keep_alive` with these settings. 0 if it has none, or a wrong one. */
+sim_ns system_keep_alive(struct translation *t);
 /* Whether a comparison in the form of an advice's `if` is true. *why says what is wrong with the
  * comparison, or is NULL. */
 bool system_finds_true(const struct translation *translation, const char *comparison,
