@@ -53,3 +53,10 @@ for member in a:3.4.27 b:3.5.9 c:3.5.9; do
     write "$name.sh" "docker run quay.io/coreos/etcd:v${member#*:} etcd --name $name --initial-cluster a=http://a:2380,b=http://b:2380,c=http://c:2380"
 done
 run_alike a.sh,b.sh,c.sh c.sh,b.sh,a.sh
+
+# ---- A failure names the line of the member that waited ----
+consul() { write "$1.hcl" "node_name = \"$1\"" 'server = true' 'bootstrap_expect = 3' "${2:+performance { raft_multiplier = $2 \}}"; }
+consul c1 1 && consul c2 10 && consul c3 10
+fails c1.hcl,c2.hcl,c3.hcl 2s && matches 'c[23].hcl:4' && omits c1.hcl:4
+consul c1 ''
+fails c1.hcl,c2.hcl,c3.hcl 2s && matches 'c[23].hcl:4'

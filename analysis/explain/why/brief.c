@@ -15,6 +15,13 @@
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/wording.h"
 
+/* What a sentence is about. */
+struct topic {
+    node_id nodes[PART_NODES_MAX]; /* whose settings it names */
+    uint32_t node_count;
+    bool lacks_quorum;
+};
+
 /* ---- Outages --------------------------------------------------------------------------------- */
 
 /* False: there is none. */
@@ -48,14 +55,16 @@ static const struct outage_part *largest_part(const struct account *account)
 }
 
 static bool put_outage(FILE *out, const struct run_record *record, const struct outage *o,
-                       bool *lacks_quorum, struct failure *failure)
+                       struct topic *topic, struct failure *failure)
 {
     struct outage_explained e;
     const bool good = outage_explain(record, o->number, NO_FAULT, &e, failure);
     const struct outage_part *part = good ? largest_part(&e.account) : NULL;
     const struct phrase whole = phrase_time(o->end - o->begin);
     if (part != NULL) {
-        *lacks_quorum = part->kind == PART_NO_QUORUM;
+        topic->lacks_quorum = part->kind == PART_NO_QUORUM;
+        for (uint32_t i = 0; i < part->node_count && i < PART_NODES_MAX; i++)
+            topic->nodes[topic->node_count++] = part->nodes[i];
         if (strcmp(phrase_time(part->duration).text, whole.text) != 0)
             fprintf(out, "%s of ", phrase_time(part->duration).text);
         fprintf(out, "%s without ", whole.text);
@@ -103,13 +112,17 @@ static const struct election_row *election_behind(const struct run_record *recor
 }
 
 static bool put_election(FILE *out, const struct run_record *record, const struct election_row *row,
-                         bool names_timeouts, struct failure *failure)
+                         bool names_timeouts, struct topic *topic, struct failure *failure)
 {
     struct history h = {0};
     struct explanation e;
     struct blame blame;
     const bool good = explain_and_test(record, row, &h, &e, &blame, failure);
     if (good) {
+        if (e.candidate != NODE_NONE)
+            topic->nodes[topic->node_count++] = e.candidate;
+        if (e.gave_up != NULL && e.gave_up->node != e.candidate)
+            topic->nodes[topic->node_count++] = e.gave_up->node;
         fprintf(out, "The election at %s happened because ", phrase_time(row->started).text);
         headline_cause(out, record, e.cause, e.fault, row->vacant,
                        root_cause_about(record->scenario, e.cause));
@@ -148,17 +161,20 @@ static void put_place(FILE *out, const struct scenario *s, const char *name,
 /* For the settings that the text names, in its order. With `needs_test`, only for those that a
  * counterfactual run blames. */
 static void put_places(FILE *out, const struct culprit_search *search, const char *text,
-                       bool needs_test)
+                       const struct topic *topic, bool needs_test)
 {
     const struct scenario *s = search->record->scenario;
-    for (const char *at = text; *at != '\0' && search->settings != NULL; at++)
-        for (uint32_t i = 0; i < search->settings->count; i++) {
-            const struct yaml_entry *e = &search->settings->entries[i];
-            const bool is_named = starts_with(at, e->key->text) && strstr(text, e->key->text) == at;
-            if (!is_named || scenario_base_file(s, e->value) == NULL)
+    const struct written_settings all
+        = culprit_settings_of(search, topic->nodes, topic->node_count);
+    for (const char *at = text; *at != '\0'; at++)
+        for (uint32_t i = 0; i < all.count; i++) {
+            const struct written_setting *setting = &all.list[i];
+            const bool is_named
+                = starts_with(at, setting->name) && strstr(text, setting->name) == at;
+            if (!is_named || scenario_base_file(s, setting->value) == NULL)
                 continue;
-            if (!needs_test || culprit_is_too_low(search, e))
-                put_place(out, s, e->key->text, e->value);
+            if (!needs_test || culprit_is_too_low(search, setting))
+                put_place(out, s, setting->name, setting->value);
         }
 }
 
@@ -168,13 +184,12 @@ static void put_outage_line(FILE *out, const struct culprit_search *search, cons
 {
     const struct scenario *s = search->record->scenario;
     struct builder b;
-    bool lacks_quorum = false;
-    (void) put_outage(builder_open(&b, search->arena), search->record, o, &lacks_quorum,
-                      search->failure);
+    struct topic topic = {0};
+    (void) put_outage(builder_open(&b, search->arena), search->record, o, &topic, search->failure);
     const char *text = builder_close(&b);
     fputs(text, out);
-    put_places(out, search, text, false);
-    if (lacks_quorum)
+    put_places(out, search, text, &topic, false);
+    if (topic.lacks_quorum)
         put_place(out, s, "the number of members",
                   yaml_find(yaml_find(scenario_written_tree(s), "cluster", NULL), "nodes", NULL));
 }
@@ -185,12 +200,13 @@ static void put_election_line(FILE *out, const struct culprit_search *search,
 {
     const char *name = culprit_switch(search);
     struct builder b;
-    (void) put_election(builder_open(&b, search->arena), search->record, row, name == NULL,
+    struct topic topic = {0};
+    (void) put_election(builder_open(&b, search->arena), search->record, row, name == NULL, &topic,
                         search->failure);
     const char *text = builder_close(&b);
     fputs(text, out);
     if (name == NULL) {
-        put_places(out, search, text, true);
+        put_places(out, search, text, &topic, true);
         return;
     }
     fprintf(out, " With `%s: true`, %s is %s in this run and in others.", name,

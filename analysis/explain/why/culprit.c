@@ -4,12 +4,15 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/explain/advice/settings/algorithm_facts.h"
 #include "analysis/problems/untested.h"
+#include "analysis/record/phrase_node.h"
 #include "analysis/runner/run_one.h"
 #include "scenarios/language/read/extends.h"
 #include "scenarios/language/systems/system.h"
+#include "scenarios/language/text/ascii.h"
 
 /* A switch also changes the luck of a run. So it must improve so many seeds and worsen none, which
  * chance does for the five beside the first one in 1 of 32 cases. */
@@ -31,6 +34,51 @@ struct culprit_search culprit_search_of(struct arena *arena, const struct run_re
     if (settings != NULL && settings->kind != YAML_MAP)
         settings = NULL;
     return (struct culprit_search){arena, record, metric, section, settings, failure};
+}
+
+/* Adds the entries of the mapping whose keys begin with `prefix`. */
+static void add_overrides(const struct culprit_search *search, struct written_settings *all,
+                          const char *node, const struct yaml *map, const char *prefix)
+{
+    for (uint32_t i = 0; map != NULL && map->kind == YAML_MAP && i < map->count; i++) {
+        const struct yaml_entry *e = &map->entries[i];
+        if (!starts_with(e->key->text, prefix))
+            continue;
+        const char *name = e->key->text + strlen(prefix);
+        const char *key = arena_format(search->arena, "cluster.overrides.%s.%s.%s", node,
+                                       search->section, name);
+        ARRAY_APPEND(search->arena, all->list, all->count,
+                     (struct written_setting){name, key, e->value});
+    }
+}
+
+struct written_settings culprit_settings_of(const struct culprit_search *search,
+                                            const node_id *nodes, uint32_t node_count)
+{
+    const struct scenario *s = search->record->scenario;
+    const struct yaml *overrides
+        = yaml_find(yaml_find(scenario_written_tree(s), "cluster", NULL), "overrides", NULL);
+    const char *prefix = arena_format(search->arena, "%s.", search->section);
+    struct written_settings all = {0};
+    for (uint32_t i = 0; i < node_count; i++) {
+        const struct phrase node = phrase_node(s, nodes[i]);
+        const struct yaml *own = yaml_find(overrides, node.text, NULL);
+        add_overrides(search, &all, node.text, own, prefix);
+        add_overrides(search, &all, node.text, yaml_find(own, search->section, NULL), "");
+    }
+    for (uint32_t i = 0; search->settings != NULL && i < search->settings->count; i++) {
+        const struct yaml_entry *e = &search->settings->entries[i];
+        const char *name = e->key->text;
+        uint32_t overriding = 0;
+        for (uint32_t k = 0; k < all.count; k++)
+            overriding += strcmp(all.list[k].name, name) == 0;
+        if (node_count > 0 && overriding >= node_count)
+            continue;
+        const char *key = arena_format(search->arena, "%s%s", prefix, name);
+        ARRAY_APPEND(search->arena, all.list, all.count,
+                     (struct written_setting){name, key, e->value});
+    }
+    return all;
 }
 
 /* The metric, with the sign that makes less better. */
@@ -144,12 +192,12 @@ static const char *multiplied(struct arena *arena, const char *text, unsigned fa
     return builder_close(&b);
 }
 
-bool culprit_is_too_low(const struct culprit_search *search, const struct yaml_entry *setting)
+bool culprit_is_too_low(const struct culprit_search *search, const struct written_setting *setting)
 {
     for (unsigned factor = 2; setting->value->kind == YAML_SCALAR && factor <= FACTOR_MAX;
          factor *= 2) {
-        const struct override change = change_of_setting(
-            search, setting->key->text, multiplied(search->arena, setting->value->text, factor));
+        const struct override change
+            = {setting->key, multiplied(search->arena, setting->value->text, factor)};
         if (improves_run(search, &change))
             return true;
     }

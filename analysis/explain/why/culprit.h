@@ -21,12 +21,29 @@ struct culprit_search {
 struct culprit_search culprit_search_of(struct arena *arena, const struct run_record *record,
                                         const struct metric_info *metric, struct failure *failure);
 
+/* A setting as the scenario writes it. */
+struct written_setting {
+    const char *name;
+    const char *key; /* as in --set */
+    const struct yaml *value;
+};
+
+struct written_settings {
+    struct written_setting *list;
+    uint32_t count;
+};
+
+/* Those that count for these nodes: their own ones, and each of the cluster unless all of them
+ * override it. Without nodes, those of the cluster. */
+struct written_settings culprit_settings_of(const struct culprit_search *search,
+                                            const node_id *nodes, uint32_t node_count);
+
 /* Whether the metric is 0 with the algorithm's own guard in the place of a weaker one. */
 bool culprit_is_guard(const struct culprit_search *search);
 /* The name of a switch that is off, and improves the metric for this seed and for significantly
  * many others; or NULL. */
 const char *culprit_switch(const struct culprit_search *search);
 /* Whether a multiple of this setting's value, up to 16 times, improves the metric for this seed. */
-bool culprit_is_too_low(const struct culprit_search *search, const struct yaml_entry *setting);
+bool culprit_is_too_low(const struct culprit_search *search, const struct written_setting *setting);
 
 #endif
