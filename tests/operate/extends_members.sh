@@ -60,3 +60,21 @@ consul c1 1 && consul c2 10 && consul c3 10
 fails c1.hcl,c2.hcl,c3.hcl 2s && matches 'c[23].hcl:4' && omits c1.hcl:4
 consul c1 ''
 fails c1.hcl,c2.hcl,c3.hcl 2s && matches 'c[23].hcl:4'
+
+# ---- An object in a shell session or a script is read once ----
+object=('  _id: "rs0",' '  members: [{_id: 0, host: "a:1"}, {_id: 1, host: "b:1"}, {_id: 2, host: "c:1"}],' '  settings: {'
+    '    electionTimeoutMillis: 3000,' '    chainingAllowed: true' '  }')
+write shell.txt 'rs0 [direct: primary] test> rs.conf()' '{' "${object[@]}" '}'
+write init.js 'rs.initiate({' "${object[@]}" '})'
+cp "$root/tests/import/samples/rs-conf-mongosh.txt" .
+passes shell.txt 8s && passes init.js 8s && passes rs-conf-mongosh.txt 1m
+echo 'electionTimeoutMillis: 7000,' >>shell.txt
+asks shell.txt electionTimeoutMillis
+
+# ---- Sentinel takes a line of its file in one argument ----
+write sentinel.conf 'sentinel monitor shop main 6379 2' 'sentinel down-after-milliseconds shop 5000'
+write compose.yaml 'services:' '  main: {image: "redis:7"}' '  copy: {image: "redis:7", command: redis-server --replicaof main 6379}' \
+    '  watch:' '    image: redis:7' '    deploy: {replicas: 3}' '    volumes: ["./sentinel.conf:/s/sentinel.conf"]' \
+    '    command: [redis-sentinel, /s/sentinel.conf, "--sentinel down-after-milliseconds shop 50000"]'
+fails compose.yaml,sentinel.conf 45s
+passes compose.yaml,sentinel.conf 2m

@@ -51,25 +51,26 @@ static void add_flag(const struct text *text, struct word place, const char *nam
     }
 }
 
-/* Redis takes a line of its file as a flag: `--sentinel monitor shop main 6379 2`. Returns the
- * number of its words behind the flag; 0 if the words begin with no such line. */
+/* Redis takes a line of its file as a flag, in one argument or in several: `--sentinel monitor shop
+ * main 6379 2`. Returns the number of these arguments; 0 if the words begin with no such line. */
 static unsigned read_sentinel_line(const struct text *text, const struct word *words,
                                    unsigned count)
 {
-    if (strcmp(words->text, "--sentinel") != 0)
+    const bool has_value = starts_with(words->text, "--sentinel ");
+    if (!has_value && strcmp(words->text, "--sentinel") != 0)
         return 0;
-    struct word line = {"sentinel", .line = words->line};
+    struct word line = {words->text + strlen("--"), .line = words->line};
     unsigned end = 1;
     for (; end < count && !is_flag(words[end].text) && input_spend(text, strlen(line.text)); end++)
         line.text = arena_format(text->input->arena, "%s %s", line.text, words[end].text);
-    if (end < 3)
+    if (!has_value && end < 3)
         return 0;
     const struct text inner = inner_text(text, line);
     const uint32_t first = text->process->count;
     read_sentinel(&inner);
     for (uint32_t i = first; i < text->process->count; i++)
         text->process->items[i]->kind = ITEM_FLAG;
-    return end - 1;
+    return end;
 }
 
 static void read_flags(const struct text *text, const struct word *words, unsigned count)
@@ -81,9 +82,10 @@ static void read_flags(const struct text *text, const struct word *words, unsign
             continue;
         }
         const unsigned taken = read_sentinel_line(text, words + i, count - i);
-        i += taken;
-        if (taken > 0)
+        if (taken > 0) {
+            i += taken - 1;
             continue;
+        }
         const bool of_java = word.text[1] == 'D' && strchr(word.text, '=') != NULL;
         const char *name = word.text + strspn(word.text, "-") + of_java, *value = "true";
         const size_t length = strcspn(name, "= ");

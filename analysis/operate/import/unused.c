@@ -120,13 +120,32 @@ struct item_list {
     uint32_t count;
 };
 
+/* In a script or a shell session, the line `key: 5,` of an object also passes for a property of
+ * the whole file. Only the object's item counts. */
+static bool is_read_as_object(struct cluster *c, const struct process *own, const struct item *item)
+{
+    const struct text text = {.input = &c->input, .file = item->file};
+    if (item->kind != ITEM_SETTING || strcmp(item->path, item->name) != 0)
+        return false;
+    for (const struct process *p = own->next; p != NULL; p = p->next)
+        for (uint32_t i = 0; i < p->count && input_spend(&text, 1); i++) {
+            const struct item *other = p->items[i];
+            const bool has_same_place = other->file == item->file && other->line == item->line;
+            const bool is_nested = strcmp(other->path, other->name) != 0;
+            if (has_same_place && is_nested && strcmp(other->name, item->name) == 0)
+                return true;
+        }
+    return false;
+}
+
 static struct item_list items_at(struct cluster *c, const struct item *place)
 {
     const struct text text = {.input = &c->input, .file = place->file};
     struct item_list list = {0};
     for (const struct process *p = c->input.first; p != NULL; p = p->next)
         for (uint32_t i = 0; i < p->count && input_spend(&text, 1); i++)
-            if (p->items[i]->file == place->file && p->items[i]->line == place->line)
+            if (p->items[i]->file == place->file && p->items[i]->line == place->line
+                && !is_read_as_object(c, p, p->items[i]))
                 ARRAY_APPEND(&c->arena, list.all, list.count, p->items[i]);
     return list;
 }
