@@ -294,7 +294,7 @@ import:
     - {if: "*synchronous_mode=quorum", set: {synchronous_mode: true}, because: the model has one synchronous replica}
   addresses: [restapi.connect_address, PATRONI_RESTAPI_CONNECT_ADDRESS, postgresql.connect_address, PATRONI_POSTGRESQL_CONNECT_ADDRESS]
   twice: variable
-  spelling: {namespace: path, PATRONI_NAMESPACE: path}
+  spelling: {namespace: path, PATRONI_NAMESPACE: path, "*synchronous_commit": any case, "*synchronous_mode": any case}
   must_fit:
     - {different: [name, PATRONI_NAME], kind: identity}
     - {equal: [scope, PATRONI_SCOPE], kind: identity, if_new: true}
@@ -316,17 +316,21 @@ import:
     pause: {if: [pause=true, "*dcs.pause=true"], does: "is `pause` set only for maintenance? It disables automatic failover"}
     synchronous_commit:
       # A member's own parameters override those of the DCS.
-      if: ["*synchronous_commit=false & !postgresql.parameters.synchronous_commit=true",
-        "*synchronous_commit=local & !postgresql.parameters.synchronous_commit=true"]
+      if:
+        - "*synchronous_commit=false & !postgresql.parameters.synchronous_commit=true & !postgresql.parameters.synchronous_commit=remote_*"
+        - "*synchronous_commit=local & !postgresql.parameters.synchronous_commit=true & !postgresql.parameters.synchronous_commit=remote_*"
       if_any_member: ["*synchronous_mode=true", "*synchronous_mode=quorum"]
       does: do your clients set `synchronous_commit` to `on` themselves? Otherwise commits do not wait for the synchronous
         standby, and a failover can lose them
     nosync:
-      if: ["*tags.nosync=true", "*tags.nostream=true", "*tags.sync_priority=0", "*tags.sync_priority=-*"]
+      # `nosync: false` wins over a priority of 0.
+      if: ["*tags.nosync=true", "*tags.nostream=true", "*tags.sync_priority=0 & !*tags.nosync=false",
+        "*tags.sync_priority=-* & !*tags.nosync=false"]
       if_any_member: ["*synchronous_mode=true", "*synchronous_mode=quorum"]
       unless_without: 2
-      does: can at least two members be the synchronous standby? This tag excludes a member, and without such a standby there is
-        no failover
+      not_counting: ["*tags.nofailover=true", "*failover_priority=0 & !*nofailover=false", "*failover_priority=-* & !*nofailover=false"]
+      does: can at least two members be the synchronous standby, and be promoted? This tag excludes a member, and without such a
+        standby there is no failover
   left_out:
     pause: {if: [pause=true, "*dcs.pause=true"], does: "in maintenance mode, Patroni performs no failover at all"}
     zookeeper: {if: ["zookeeper.*", "exhibitor.*", "*ZOOKEEPER_HOSTS"],

@@ -78,3 +78,21 @@ write compose.yaml 'services:' '  main: {image: "redis:7"}' '  copy: {image: "re
     '    command: [redis-sentinel, /s/sentinel.conf, "--sentinel down-after-milliseconds shop 50000"]'
 fails compose.yaml,sentinel.conf 45s
 passes compose.yaml,sentinel.conf 2m
+
+# ---- Patroni's synchronous mode ----
+patroni() { # COMMIT-IN-THE-DCS OWN-PARAMETERS TAGS-OF-EACH-MEMBER…
+    local i=0 tags
+    rm -rf pg
+    for tags in "${@:3}"; do
+        i=$((i + 1))
+        write pg/$i.yml 'scope: shop' "name: pg$i" "tags: {$tags}" "postgresql: {parameters: {$2}}" \
+            "bootstrap: {dcs: {synchronous_mode: true, postgresql: {parameters: {synchronous_commit: $1}}}}"
+    done
+}
+for value in LOCAL oFF; do patroni $value '' '' '' && asks pg synchronous_commit; done
+for value in remote_apply Remote_Write; do patroni local "synchronous_commit: $value" '' '' && passes pg 2m; done
+patroni remote_apply 'synchronous_commit: Local' '' '' && asks pg synchronous_commit
+for tag in 'nofailover: true' 'failover_priority: 0'; do patroni on '' '' 'nosync: true' "$tag" && asks pg nosync; done
+patroni on '' '' '' 'nosync: true, nofailover: true' && passes pg 2m
+patroni on '' '' 'sync_priority: 0' && asks pg nosync
+patroni on '' '' 'nosync: false, sync_priority: 0' && passes pg 2m

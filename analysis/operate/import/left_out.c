@@ -54,6 +54,7 @@ const struct item *election_finds(struct cluster *c, const struct election *elec
                                   const struct yaml *rule)
 {
     const struct item *first = NULL;
+    const struct yaml *excluded = yaml_find(rule, "not_counting", NULL);
     unsigned long without = 0;
     if (!any_member_meets(election, profile, yaml_find(rule, "if_any_member", NULL)))
         return NULL;
@@ -63,7 +64,9 @@ const struct item *election_finds(struct cluster *c, const struct election *elec
         const struct item *item = find_in(c, profile, name, rule, &participant->process);
         item_use(item);
         first = first != NULL ? first : item;
-        without += item == NULL && participant->role <= PARTICIPANT_UNSTATED;
+        const bool is_excluded
+            = excluded != NULL && process_meets(profile, excluded, &participant->process) != NULL;
+        without += item == NULL && !is_excluded && participant->role <= PARTICIPANT_UNSTATED;
     }
     const struct yaml *enough = yaml_find(rule, "unless_without", NULL);
     const bool is_harmless = enough != NULL && without >= strtoul(or_empty(enough->text), NULL, 10);

@@ -89,6 +89,35 @@ static bool is_variable_for(const struct profile *profile, const struct item *it
     return rest != NULL && *rest == '\0';
 }
 
+static bool has_path(const struct profile *profile, const char *path, const struct item *item)
+{
+    return path_matches(path, item->path) || is_variable_for(profile, item, path);
+}
+
+/* The item's rule below `spelling`; or "". */
+static const char *spelling_of(const struct profile *profile, const struct item *item)
+{
+    const struct yaml *rules = profile_key(profile, "spelling");
+    const char *rule = "";
+    for (uint32_t i = 0; i < rules->count; i++)
+        if (has_path(profile, rules->entries[i].key->text, item))
+            rule = or_empty(rules->entries[i].value->text);
+    return rule;
+}
+
+static bool has_value(const struct profile *profile, const char *wanted, const struct item *item)
+{
+    if (path_matches(wanted, value_spelt_like(wanted, item->value)))
+        return true;
+    char lower[FORM_MAX];
+    const size_t length = strlen(item->value);
+    if (length >= sizeof lower || strcmp(spelling_of(profile, item), "any case") != 0)
+        return false;
+    for (size_t i = 0; i <= length; i++)
+        lower[i] = (char) tolower((unsigned char) item->value[i]);
+    return path_matches(wanted, value_spelt_like(wanted, lower));
+}
+
 bool item_is(const struct profile *profile, const char *form, const struct item *item)
 {
     char path[FORM_MAX];
@@ -99,12 +128,9 @@ bool item_is(const struct profile *profile, const char *form, const struct item 
         return false;
     memcpy(path, form, length);
     path[length] = '\0';
-    if (!path_matches(path, item->path) && !is_variable_for(profile, item, path))
+    if (!has_path(profile, path, item))
         return false;
-    if (form[length] == '\0')
-        return true;
-    const char *wanted = form + length + 1;
-    return path_matches(wanted, value_spelt_like(wanted, item->value));
+    return form[length] == '\0' || has_value(profile, form + length + 1, item);
 }
 
 bool profile_lists(const struct profile *profile, const char *key, const struct item *item)
@@ -168,11 +194,7 @@ const struct item *profile_finds(const struct profile *profile, const char *key,
 const char *item_meaning(struct arena *arena, const struct profile *profile,
                          const struct item *item)
 {
-    const struct yaml *rules = profile_key(profile, "spelling");
-    const char *rule = "";
-    for (uint32_t i = 0; i < rules->count; i++)
-        if (item_is(profile, rules->entries[i].key->text, item))
-            rule = or_empty(rules->entries[i].value->text);
+    const char *rule = spelling_of(profile, item);
     if (*rule == '\0')
         return item->value;
     char *copy = arena_text(arena, item->value, strlen(item->value));

@@ -19,6 +19,7 @@ static const struct system_key left_out_keys[] = {
      "the setting counts only under this condition. Without it, it counts in any section", NULL},
     {"if_any_member", SHAPE_IF, "it counts only if some member also meets this condition", NULL},
     {"unless_without", SHAPE_TEXT, "it does not count if at least this many members lack it", NULL},
+    {"not_counting", SHAPE_IF, "`unless_without` skips members that meet this condition", NULL},
     {0},
 };
 
