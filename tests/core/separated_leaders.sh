@@ -18,8 +18,13 @@ ends_with 0 run slow.yaml --seed 16 --db one.db --set 'expect=[split_brain == 1,
 
 # At any latency, only an overlap of at most a round trip is forgiven.
 for latency in 1ms 200ms 100ms..200ms; do
-    ends_with 0 run slow.yaml --runs 100 --strict --set network.latency=$latency \
-        --set "expect=[split_brain > 0 or effective_split_brain_time <= 2.1 * ${latency#*..} * split_brain_events, sometimes: split_brain > 0]"
+    ends_with 0 run slow.yaml --runs 100 --strict --set network.latency=$latency --db $latency.db --set 'expect=[sometimes: split_brain > 0]'
+    one_way=${latency#*..}
+    sqlite3 $latency.db >too_long "
+        SELECT seed, min(a.end_ns, b.end_ns) - max(a.begin_ns, b.begin_ns) AS overlap_ns
+        FROM run JOIN leadership AS a ON a.run_id = id JOIN leadership AS b ON b.run_id = id AND a.node < b.node
+        WHERE id NOT IN (SELECT run_id FROM conclave_split_brain) AND overlap_ns > 2.1e6 * ${one_way%ms}"
+    [ ! -s too_long ] || fail "with a latency of $latency, these overlaps are forgiven" too_long
 done
 
 # A partition ends just after the other side has elected a leader.
