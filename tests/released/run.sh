@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
 # run.sh BUILD: what worked with a release works with BUILD, too. A difference that is wanted stands in the
-# release's file `accepted`, below a line with the reason. An expectation may have another outcome only if
-# `conclave describe changes` names its metric or its algorithm, in a version after that release.
+# release's file `accepted`, below a line with the reason. That includes each changed outcome of an expectation.
 # Its small sample is the last release, whose commands include those of all earlier ones,
 # without the searches that run an algorithm in Python, and most of those for advice. Of the earlier releases,
 # it only compiles headers.c: they have names that the last release no longer counts as public.
@@ -21,12 +20,14 @@ wrong() { # TITLE FILE : prints the file and fails, unless it is empty
 
 ./share --check || failed=1
 cmake --install "$build" --prefix "$work/prefix" >"$work/log"
-changed_after() { # RELEASE : the metrics and algorithms that later versions have changed, one in each line
-    local version names
-    "$work/prefix/bin/conclave" describe changes | sed -n 's/^  \([^ ].*\) (\([0-9.]*\))$/\2 \1/p' \
-        | while read -r version names; do
-            printf '%s\n' "$version" "$1" | sort -CV || [ "$names" = 'all algorithms' ] || echo "$names"
-        done | tr -d ' ' | tr ',' '\n'
+
+# Each line names both outcomes, so that `accepted` excuses one change, and not a scenario that no longer runs.
+changed_outcomes() { # FROZEN TODAY
+    awk -F '\t' '
+        { expectation = $4 " [" $5 "] " $2 ": " $3 }
+        FILENAME == ARGV[1] { today[expectation] = $1; unchanged[$0]; next }
+        !($0 in unchanged) { print "outcomes: " $1 " -> " (expectation in today ? today[expectation] : "missing") ": " expectation }
+    ' "$2" "$1"
 }
 
 # A release may have had libraries that this build lacks.
@@ -59,6 +60,7 @@ for release in "${releases[@]}"; do
         grep -vxFf "$now/$file" "$frozen/answers/$file" | sed "s/^/$file: /" || true
     done >"$work/differences"
     grep -vxFf "$now/headers.c" "$release/headers.c" | sed 's/^/headers.c: /' >>"$work/differences" || true
+    changed_outcomes "$frozen/answers/outcomes" "$work/outcomes" >>"$work/differences"
     ./queries "$work/prefix/bin/conclave" "$frozen" >"$now/queries"
     if [ -e "$frozen/answers/queries" ]; then
         grep -vxFf "$now/queries" "$frozen/answers/queries" | cut -f1 | sed 's/^/queries: /' >>"$work/differences" || true
@@ -77,18 +79,6 @@ for release in "${releases[@]}"; do
     wrong "$release/accepted has lines that are no difference:" "$work/gone"
     grep -vxFf "$work/accepted" "$work/differences" >"$work/new" || true
     wrong "This worked with Conclave $release:" "$work/new"
-    changed_after "$release" >"$work/changes"
-    # Only lines of the release are read, so new expectations are no difference.
-    { grep -vxFf "$work/outcomes" "$frozen/answers/outcomes" || true; } | awk -F '\t' '
-        FILENAME == ARGV[1] { changed[$1]; next }
-        {
-            words = $2 " " $3
-            gsub(/[^a-z_.0-9]+/, " ", words)
-            explained = 0
-            for (name in changed) explained = explained || index(" " words " ", " " name " ")
-        }
-        !explained' "$work/changes" - >"$work/unexplained"
-    wrong "These outcomes of Conclave $release have changed, but no later change of \`describe changes\` explains that:" "$work/unexplained"
     # What the commands said that end otherwise now.
     sed -n 's/^statuses: [0-9]* //p' "$work/new" | while IFS= read -r command; do
         COMMAND=$command awk '/^== / { shown = substr($0, 6) == ENVIRON["COMMAND"] } shown' "$now/errors"
