@@ -500,6 +500,8 @@ static void look_at_old_names(struct look *l)
       "the failover time")                                                                         \
     X(uncounted_elections, look_at_spurious, NAMES,                                                \
       "spurious_elections leaves out the elections after pauses and partitions of the leader")     \
+    X(work_after_release, look_at_release, SPELLING,                                               \
+      "`wind_down` is the work that goes on after the release of a lease, not before it")          \
     X(needs_tcp, look_at_transport, GAPS,                                                          \
       "the network loses datagrams, but the real protocol relies on TCP to retransmit them")       \
     X(idle_options, look_at_switches, CLUSTER,                                                     \

@@ -93,6 +93,7 @@ void look_at_single_groups(struct look *l);
 void look_at_cut_faults(struct look *l);
 void look_at_phase(struct look *l);
 void look_at_spurious(struct look *l);
+void look_at_release(struct look *l);
 void look_at_sections(struct look *l);
 /* These are in quorums.c. The first returns the algorithm's option for its quorum, or NULL. */
 const struct field *quorum_of(const struct algorithm *a);

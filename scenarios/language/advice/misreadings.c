@@ -261,3 +261,16 @@ void look_at_sections(struct look *l)
                  l->scenario->algorithm->name, key->text);
     }
 }
+
+/* The model releases at once, as plain client-go does when its context is cancelled. */
+void look_at_release(struct look *l)
+{
+    const struct yaml *at = key_of(yaml_find(l->root, "workload", NULL), "wind_down");
+    const struct field *release = option_of(l->parts[0].algorithm, "release_on_cancel");
+    const bool winds_down = at != NULL && distribution_upper(&l->scenario->workload.wind_down) > 0;
+    if (winds_down && release != NULL && option_is_on(l, &l->parts[0], release, "true"))
+        tell(l, at,
+             "the runs assume that the work of `wind_down` goes on after the release of the lease. "
+             "controller-runtime first waits for its workers, so count only the work that outlasts "
+             "this wait");
+}
