@@ -29,6 +29,7 @@ struct draft {
     const char *discreet[DRAFT_LINES_MAX];
     FILE *assumed; /* takes the entries of `assumed:` */
     bool omits_guesses;
+    bool checks_health; /* as the draft before this one has shown */
 };
 
 void draft_line(struct draft *d, const struct item *origin, const char *comment, const char *format,
@@ -324,6 +325,17 @@ static void write_fault(struct draft *d, sim_ns at, sim_ns pace, sim_ns length, 
     fprintf(d->assumed, "  %s\n", fault);
 }
 
+/* As keepalived does if it tracks a script. The first draft has no scenario to ask yet. */
+static bool checks_health(const struct scenario *s)
+{
+    if (s == NULL || s->algorithm->health_rule == NULL)
+        return false;
+    for (node_id id = 0; id < s->nodes; id++)
+        if (s->algorithm->health_rule(s->configs[id], s->priorities[id]).reaction != HEALTH_IGNORED)
+            return true;
+    return false;
+}
+
 static void write_faults(struct draft *d, const struct cluster *c, sim_ns pace)
 {
     const char *own = profile_text(&c->profile, "failure");
@@ -337,6 +349,8 @@ static void write_faults(struct draft *d, const struct cluster *c, sim_ns pace)
         write_fault(d, 8 * pace, pace, pace / 2, "pause: store", "the store does not answer");
     if (*profile_text(&c->profile, "writes") != '\0')
         write_fault(d, 8 * pace, pace, pace, "disk_stall: leader", "a slow disk");
+    if (d->checks_health)
+        write_fault(d, 8 * pace, pace, 2 * pace, "unhealthy: leader", "the tracked script fails");
     what = arena_format(d->arena, "rolling_restart: all, pause_between: %s", draft_time(pace).text);
     write_fault(d, 11 * pace, pace, pace / 2, what, "an update");
 }
@@ -473,6 +487,7 @@ static bool make_draft(struct cluster *c, const struct scenario_parts *parts, si
 {
     struct builder b, guesses;
     struct draft d = {&c->arena, builder_open(&b, &c->arena), .line = 1};
+    d.checks_health = checks_health(c->scenario);
     scenario_free(c->scenario);
     document_free(c->document);
     c->scenario = NULL;
