@@ -70,15 +70,9 @@ static const struct item *find(struct cluster *c, const struct yaml *name)
             struct item *item = p->items[i];
             if (!has_name(item, name->text))
                 continue;
-            if (found != NULL && strcmp(found->value, item->value) != 0) {
-                complain(&c->reader, name,
-                         "make them equal, or leave one of the files out of the test",
-                         "`%.120s` has different values in %s:%u and %s:%u", name->text,
-                         found->file->name, found->line, item->file->name, item->line);
-                return NULL;
-            }
             item->is_chosen = true;
-            found = found != NULL ? found : item;
+            if (found == NULL || item->file->argument > found->file->argument)
+                found = item;
         }
     if (found == NULL)
         complain_missing(c, name);
@@ -116,6 +110,47 @@ bool chosen_find(struct cluster *c)
         else if (!chosen_accepts(c->chosen[i]->value))
             good = complain_of_value(c, i, "a number, a duration, true or false");
     }
+    return good;
+}
+
+/* A file such as the values of a chart, which nothing shows to be the file of one member. */
+static bool has_only_values(const struct cluster *c, const struct process *p)
+{
+    return p->kind == PROCESS_FILE && evidence_for(&c->profile, p) <= EVIDENCE_HINTS;
+}
+
+static bool check_winner(struct cluster *c, const struct yaml *name, const struct item *winner)
+{
+    if (winner->is_replaced) {
+        complain(&c->reader, name, "repeat it there, or take it out of `read`",
+                 "a later base replaces the list that has `%.120s` in %s:%u", name->text,
+                 winner->file->name, winner->line);
+        return false;
+    }
+    for (const struct process *p = c->input.first; p != NULL; p = p->next)
+        for (uint32_t i = 0; i < p->count; i++) {
+            const struct item *item = p->items[i];
+            const bool differs
+                = has_name(item, name->text) && strcmp(item->value, winner->value) != 0;
+            if (!differs || item->is_replaced)
+                continue;
+            const bool is_earlier = item->file->argument < winner->file->argument;
+            if (is_earlier && (process_item(p, item->path) == winner || has_only_values(c, p)))
+                continue;
+            complain(&c->reader, name,
+                     "make them equal; if one file overrides the other, name it later in `extends`",
+                     "`%.120s` has different values in %s:%u and %s:%u", name->text,
+                     winner->file->name, winner->line, item->file->name, item->line);
+            return false;
+        }
+    return true;
+}
+
+bool chosen_check(struct cluster *c)
+{
+    bool good = true;
+    for (uint32_t i = 0; i < read_count_of(c); i++)
+        good &= check_winner(c, c->request.rules->reads[i].from, c->chosen[i]);
     return good;
 }
 

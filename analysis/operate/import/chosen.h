@@ -5,8 +5,11 @@
 
 #include "analysis/operate/import/cluster.h"
 
-/* Sets c->chosen. A name must occur, and have one value. */
+/* Sets c->chosen. A name must occur; the last base that has it wins. */
 bool chosen_find(struct cluster *c);
+/* Once the election is chosen: refuses a name with two values of which neither replaces the other,
+ * as in the files of two members, and a name that a later base removes. */
+bool chosen_check(struct cluster *c);
 /* The item that gives the number of members; or NULL. */
 const struct item *chosen_nodes(const struct cluster *c);
 /* Puts the other items into `settings`, with values as a scenario writes them. */

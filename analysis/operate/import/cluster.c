@@ -11,6 +11,7 @@
 #include "analysis/operate/import/chosen.h"
 #include "analysis/operate/import/fit.h"
 #include "analysis/operate/import/mistakes.h"
+#include "analysis/operate/import/replaced.h"
 #include "analysis/operate/import/unread.h"
 #include "sim/scenario.h"
 
@@ -114,7 +115,8 @@ static bool read_all(struct cluster *c)
     if (c->request.has_system != NULL)
         *c->request.has_system
             = c->election->participants != NULL || c->store != NULL || c->chosen[0] != NULL;
-    if (!cluster_check_fit(c))
+    replaced_drop_of_bases(c);
+    if (!chosen_check(c) || !cluster_check_fit(c))
         return false;
     cluster_note_questions(c);
     election_note_idle_files(c);

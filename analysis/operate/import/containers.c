@@ -3,7 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/operate/import/replaced.h"
 #include "analysis/operate/import/tree.h"
+#include "analysis/operate/import/unapplied.h"
 #include "scenarios/language/text/ascii.h"
 
 struct manifest {
@@ -52,15 +54,44 @@ static void find_replica_sets(const struct text *text, const struct tree *comman
     }
 }
 
+/* How many items these words give alone. A trial, which keeps no items and no processes. */
+static uint32_t count_items(struct text text, const struct word *words, unsigned count)
+{
+    struct input *real = text.input;
+    struct input trial = *real;
+    struct process process = {.kind = text.process->kind, .name = "", .file = text.file};
+    trial.first = trial.last = NULL;
+    trial.manifests = trial.last_manifest = NULL;
+    text.input = &trial;
+    text.process = &process;
+    read_command(&text, words, count);
+    real->work = trial.work;
+    real->refused = trial.refused;
+    return process.count;
+}
+
 static void read_start(const struct text *text, const struct tree *program,
                        const struct tree *arguments)
 {
+    struct process *p = text->process;
+    const unsigned lists
+        = (program != NULL ? START_PROGRAM : 0u) | (arguments != NULL ? START_ARGUMENTS : 0u);
+    replaced_drop(text->input, p, p, lists & p->lists); /* of a service that this one extends */
+    p->lists |= lists;
+
     struct command_line line = {.count = 0};
-    take_words(text, program, &line);
-    take_words(text, arguments, &line);
     struct text command = *text;
     command.searched = true;
+    take_words(text, program, &line);
+    const uint32_t first = p->count;
+    const uint32_t of_program
+        = arguments != NULL ? count_items(command, line.words, line.count) : UINT32_MAX;
+    take_words(text, arguments, &line);
     read_command(&command, line.words, line.count);
+    for (uint32_t i = first; i < p->count; i++) {
+        p->items[i]->list = i - first < of_program ? START_PROGRAM : START_ARGUMENTS;
+        p->items[i]->starts = p;
+    }
     find_replica_sets(text, program);
     find_replica_sets(text, arguments);
 }
@@ -108,6 +139,30 @@ static bool is_bridged(const struct tree *service)
     for (const struct tree *e = tree_first(service, "networks"); e != NULL; e = e->next)
         has_address |= tree_at(e, "ipv4_address") != NULL;
     return !has_address && tree_at(service, "ports") != NULL;
+}
+
+static bool has_tag_within(const struct text *text, const struct tree *tree, unsigned depth)
+{
+    bool has_tag = tree->has_tag;
+    for (const struct tree *e = tree->first;
+         e != NULL && depth < IMPORT_DEPTH_MAX && input_spend(text, 1); e = e->next)
+        has_tag = has_tag || has_tag_within(text, e, depth + 1);
+    return has_tag;
+}
+
+/* Marks where an override takes values or the whole service away, for unapplied.c. */
+static void mark_removals(const struct text *text, const struct tree *service)
+{
+    if (service->has_tag)
+        add_fact(text, service->word.line, "@removal", "true");
+    for (const struct tree *e = service->first; e != NULL; e = e->next) {
+        const bool disables
+            = strcmp(e->key, "profiles") == 0 && e->first != NULL && is_override(text->process);
+        const bool may_have_tag
+            = is_one_of(e->key, "command entrypoint build " HARMLESS_SERVICE_KEYS);
+        if (disables || (!may_have_tag && has_tag_within(text, e, 0)))
+            add_fact(text, e->word.line, "@removal", "true");
+    }
 }
 
 static void read_service(const struct text *text, const struct tree *service,
@@ -176,7 +231,7 @@ bool read_compose(const struct text *text, const struct tree *document)
     const struct tree *first = tree_first(document, "services");
     if (first == NULL && are_services(document->first))
         first = document->first;
-    if (first == NULL || first->kind != TREE_MAP || *first->key == '\0')
+    if (first == NULL || (first->kind != TREE_MAP && !first->has_tag) || *first->key == '\0')
         return false;
     for (const struct tree *s = first; s != NULL && input_good(text->input); s = s->next) {
         const struct text place = in_profile(text, first, s);
@@ -188,6 +243,7 @@ bool read_compose(const struct text *text, const struct tree *document)
         if (base != NULL && *file == '\0')
             read_service(&own, base, document);
         read_service(&own, s, document);
+        mark_removals(&own, s);
         add_fact(&own, s->word.line, "@host", s->key);
     }
     return true;
@@ -312,6 +368,7 @@ static void read_container(const struct manifest *m, const struct tree *containe
     const struct tree *pod = pod_of(m->tree);
     const char *name = tree_text(m->tree, "metadata.name");
     const struct text own = begin_process(&m->text, kind, name, container->word.line);
+    own.process->container = tree_text(container, "name");
     if (container->next != NULL || container != tree_first(pod, "containers"))
         name = path_join(own.input->arena, name, tree_text(container, "name"));
     if (kind == PROCESS_CONTAINER)

@@ -8,6 +8,7 @@
 #include "analysis/operate/import/backups.h"
 #include "analysis/operate/import/folder.h"
 #include "analysis/operate/import/pasted.h"
+#include "analysis/operate/import/replaced.h"
 #include "analysis/operate/import/tree.h"
 #include "analysis/runner/own_files.h"
 #include "scenarios/language/text/ascii.h"
@@ -333,14 +334,15 @@ static void join_files(struct input *input)
             const bool may_name_file = p->kind != PROCESS_FILE || item->kind == ITEM_FACT
                                        || path_matches("*File", item->path);
             const bool is_script_argument = scripted && strcmp(item->path, "@argument") == 0;
-            if (!is_one_of(item->path, "@written @program @image @build @bridged @host @workload")
+            if (!is_one_of(item->path,
+                           "@written @program @image @build @bridged @host @workload @removal")
                 && may_name_file && !is_script_argument && strlen(item->value) < IMPORT_PATH_MAX)
                 join_named(input, p, item);
         }
     }
 }
 
-static bool is_override(const struct process *p)
+bool is_override(const struct process *p)
 {
     return strstr(p->file->shown, "override") != NULL
            || (process_item(p, "@image") == NULL && process_item(p, "@build") == NULL);
@@ -356,12 +358,38 @@ static void join_overrides(struct input *input)
             if (base->kind != p->kind || base->file == p->file || strcmp(base->name, p->name) != 0
                 || is_override(base))
                 continue;
+            replaced_drop(input, base, p, p->lists);
+            if (strcmp(or_empty(base->container), or_empty(p->container)) == 0)
+                base->lists &= ~p->lists;
             for (uint32_t i = 0; i < p->count; i++)
                 process_add(input, base, p->items[i]);
             base->replicas = p->replicas_item != NULL ? p->replicas : base->replicas;
             base->replicas_item = p->replicas_item != NULL ? p->replicas_item : base->replicas_item;
             p->absorbed = true;
         }
+    }
+}
+
+static bool is_beside(const struct import_file *a, const struct import_file *b)
+{
+    const size_t folder = (size_t) (base_name(a->name) - a->name);
+    return a != b && strncmp(a->name, b->name, folder) == 0
+           && base_name(b->name) == b->name + folder;
+}
+
+/* With a folder for each machine, Compose takes the .env beside each file. One that stands alone
+ * in its folder is meant for all files, as with --env-file. */
+static void choose_environment(struct input *input, const struct file_list *list,
+                               const struct import_file *file)
+{
+    bool is_local = false;
+    for (unsigned i = 0; input->environment != NULL && i < list->count; i++)
+        is_local |= is_beside(list->files[i], input->environment->file);
+    for (const struct process *p = input->first; is_local && p != NULL; p = p->next) {
+        const bool is_environment
+            = p->script == NULL && strcmp(p->file->shown, ENVIRONMENT_FILE) == 0;
+        if (is_environment && is_beside(p->file, file))
+            input->environment = p;
     }
 }
 
@@ -407,6 +435,7 @@ bool input_read(struct input *input, const char *const *paths, unsigned count)
             if (pass_of(file) != pass)
                 continue;
             input->files[input->file_count++] = file;
+            choose_environment(input, &list, file);
             read_file(input, file);
         }
     read_manifests(input);

@@ -166,7 +166,8 @@ struct item *items_add(const struct text *text, unsigned line, enum item_kind ki
                           .part = text->part,
                           .file = text->file,
                           .line = text->folded != NULL ? line_in_folded(text, name) : line,
-                          .kind = kind};
+                          .kind = kind,
+                          .written = value};
     item->flow = flow_at(text, item->line);
     item->value = expand(text, value, item);
     process_add(text->input, text->process, item);

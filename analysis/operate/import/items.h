@@ -48,6 +48,12 @@ struct import_file {
     bool is_of_folder; /* nobody named it, so it need not be a configuration */
 };
 
+/* The lists that start a container. */
+enum start_list {
+    START_PROGRAM = 1,  /* `command` of Kubernetes, `entrypoint` of Compose */
+    START_ARGUMENTS = 2 /* `args` of Kubernetes, `command` of Compose */
+};
+
 struct item {
     const char *path;  /* its place in the file: bootstrap.dcs.ttl; of a flag just its name */
     const char *name;  /* the last part of the path */
@@ -57,11 +63,14 @@ struct item {
     unsigned line;
     struct flow flow;
     enum item_kind kind;
-    bool joined;                 /* this item names a file that was read, too */
-    bool is_chosen;              /* `configuration.read` names it */
-    bool is_replaced;            /* a later base gives its member another value */
-    bool fallback;               /* the value is the default in `${NAME:-default}` */
-    const struct item *variable; /* the last one that was filled into the value; or NULL */
+    bool joined;                  /* this item names a file that was read, too */
+    bool is_chosen;               /* `configuration.read` names it */
+    bool is_replaced;             /* a later base gives its member another value */
+    bool fallback;                /* the value is the default in `${NAME:-default}` */
+    const struct item *variable;  /* the last one that was filled into the value; or NULL */
+    const char *written;          /* the value before variables were filled in; or NULL */
+    unsigned list;                /* the enum start_list that has it; or 0 */
+    const struct process *starts; /* the container of that list */
 };
 
 enum process_kind {
@@ -79,6 +88,8 @@ struct process {
     struct flow flow;
     uint32_t replicas; /* 0: not known */
     const struct item *replicas_item;
+    const char *container; /* its name in a pod of Kubernetes; otherwise NULL */
+    unsigned lists; /* bits of enum start_list: those that it states, even if they are empty */
     struct item **items;
     uint32_t count, capacity;
     struct process *script; /* the one that starts or writes it; or NULL */
@@ -126,6 +137,8 @@ bool input_read(struct input *input, const char *const *paths, unsigned count);
 bool input_read_text(struct input *input, const char *text, size_t length);
 /* Only loads a file; "-" is standard input. NULL after a diagnostic. */
 struct import_file *input_open(struct input *input, const char *path, size_t bytes_max);
+/* Whether the container only changes one of the same name in another file. */
+bool is_override(const struct process *p);
 /* The name with only those folders that tell it from the other files: `lb2/keepalived.conf`. */
 const char *input_short_name(const struct input *input, const struct import_file *file);
 

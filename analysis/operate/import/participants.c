@@ -250,8 +250,9 @@ static void keep_unless_replaced(struct cluster *c, const struct profile *profil
                                  const struct process *other)
 {
     const struct item *rival = process_item(other, item->path);
-    /* Kubernetes replaces all arguments together, so a later list can turn the election off. */
-    if (rival == NULL && item->kind == ITEM_FLAG && profile_lists(profile, "on_if", item))
+    /* Later flags can turn the election off. replaced.c handles those of a container's lists. */
+    const bool is_loose_flag = item->kind == ITEM_FLAG && item->list == 0;
+    if (rival == NULL && is_loose_flag && profile_lists(profile, "on_if", item))
         rival = any_flag(other);
     if (rival != NULL && rival->file->argument > item->file->argument)
         item->is_replaced = true;

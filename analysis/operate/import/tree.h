@@ -10,6 +10,7 @@ enum tree_kind { TREE_SCALAR, TREE_LIST, TREE_MAP };
 struct tree {
     enum tree_kind kind;
     bool quoted;
+    bool has_tag;                     /* `!reset` or `!override` of Compose */
     const char *key;                  /* in a mapping; otherwise "" */
     struct word word;                 /* the text is "" unless this is a scalar */
     size_t size;                      /* number of values, with those that aliases repeat */

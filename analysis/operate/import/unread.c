@@ -1,11 +1,11 @@
 #include "analysis/operate/import/unread.h"
 
 #include <string.h>
-#include <unistd.h>
 
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/operate/import/election.h"
+#include "analysis/operate/import/unapplied.h"
 #include "scenarios/language/text/ascii.h"
 
 #define UNREAD_MAX 24u /* the others appear when these are settled */
@@ -41,40 +41,19 @@ void unread_add(struct cluster *c, struct unread unread)
 
 /* ---- Files that a tool renders --------------------------------------------------------------- */
 
-static bool is_kustomization(const struct import_file *file)
-{
-    return path_matches("kustomization.y*ml", file->shown)
-           || strcmp(file->shown, "Kustomization") == 0;
-}
-
 static bool is_chart_template(const struct import_file *file)
 {
     return strstr(file->text, "{{") != NULL && strstr(file->text, ".Values.") != NULL
            && strstr(file->name, "templates/") != NULL;
 }
 
-/* The next key of a kustomization that changes resources, from *line on; or NULL. */
-static const char *next_patch(struct cluster *c, const char **line, unsigned *number)
-{
-    static const char keys[]
-        = "patches patchesStrategicMerge patchesJson6902 replicas replacements "
-          "components helmCharts transformers";
-    while (**line != '\0') {
-        const char *at = *line + strspn(*line, " ");
-        const char *key = text_copy(&c->arena, at, strspn(at, NAME_LETTERS));
-        *line = line_after(*line);
-        ++*number;
-        if (*key != '\0' && is_one_of(key, keys) && !starts_with(at + strlen(key), ": []"))
-            return key;
-    }
-    return NULL;
-}
-
 /* The command that renders a Kustomize patch or a Helm template; NULL for another file. */
-static const char *renderer_of(const struct import_file *file)
+static const char *renderer_of(struct cluster *c, const struct import_file *file)
 {
+    const int folder = (int) (base_name(file->name) - file->name);
     if (is_kustomization(file))
-        return "kustomize build OVERLAY";
+        return arena_format(&c->arena, "kustomize build %.*s%s", folder, file->name,
+                            folder == 0 ? "." : "");
     return is_chart_template(file) ? "helm template CHART" : NULL;
 }
 
@@ -83,63 +62,29 @@ static const char *render_words(struct cluster *c, const struct import_file *fil
     return arena_format(&c->arena,
                         "Render what you deploy before the test, as in `%s > rendered.yaml`, and "
                         "extend that file:\nextends: rendered.yaml",
-                        renderer_of(file));
+                        renderer_of(c, file));
 }
 
 const char *unread_render_remedy(struct cluster *c)
 {
     for (unsigned i = c->input.file_count; i > 0; i--) {
         const struct import_file *file = c->input.files[i - 1];
-        const char *line = file->text;
-        const char *name = is_chart_template(file) ? "helm_templates" : NULL;
-        if (is_kustomization(file))
-            name = next_patch(c, &line, &(unsigned){0});
-        if (name != NULL && !unread_is_ignored(c, name))
+        const bool is_template = is_chart_template(file) && !unread_is_ignored(c, "helm_templates");
+        if (is_template || unapplied_has_patch(c, file))
             return arena_format(
                 &c->arena,
                 "these files are not rendered; extend what you deploy, such as the output of `%s`",
-                renderer_of(file));
+                renderer_of(c, file));
     }
     return NULL;
 }
 
-static void find_patches(struct cluster *c, const struct import_file *file)
+static void find_invalid(struct cluster *c, const struct import_file *file)
 {
-    struct item place = {.file = file};
-    for (const char *line = file->text, *key; (key = next_patch(c, &line, &place.line)) != NULL;)
-        unread_add(
-            c, (struct unread){&place, key,
-                               .text = arena_format(
-                                   &c->arena, "Conclave does not apply Kustomize's `%s`", key)});
-}
-
-/* Docker Compose loads compose.override.yaml by itself. */
-static void find_override(struct cluster *c, const struct import_file *file, const char *ending)
-{
-    if (file->is_of_folder || !path_matches("*compose.y*ml", file->shown))
-        return;
-    const int stem = (int) (strrchr(file->name, '.') - file->name);
-    const char *path = arena_format(&c->arena, "%.*s.override.%s", stem, file->name, ending);
-    for (unsigned i = 0; i < c->input.file_count; i++)
-        if (strcmp(c->input.files[i]->shown, base_name(path)) == 0)
-            return;
-    if (access(path, F_OK) == 0)
-        unread_add(c, (struct unread){&(struct item){.file = file, .line = 1}, base_name(path),
-                                      .text = arena_format(
-                                          &c->arena, "Compose also loads %s; add it to `extends`",
-                                          base_name(path))});
-}
-
-static void find_in_file(struct cluster *c, const struct import_file *file)
-{
-    if (is_kustomization(file))
-        find_patches(c, file);
     if (*file->is_invalid)
         unread_add(c, (struct unread){&(struct item){.file = file, .line = 1},
                                       input_short_name(&c->input, file),
                                       .text = "this file is not valid YAML, so it was not read"});
-    find_override(c, file, "yml");
-    find_override(c, file, "yaml");
 }
 
 /* ---- Members --------------------------------------------------------------------------------- */
@@ -257,6 +202,28 @@ static void find_shared_settings(struct cluster *c, const struct config *config)
     }
 }
 
+/* A container without replicas is harmless only as a spare, which the runs do not have. */
+static void find_scaled_down(struct cluster *c)
+{
+    const struct item *none = NULL;
+    uint32_t running = 0;
+    FOR_EACH_PARTICIPANT (participant, c->election) {
+        const struct process *p = &participant->process;
+        const bool is_watched = participant->role == PARTICIPANT_UNSTATED && c->watchers.count > 0;
+        if (participant->role != PARTICIPANT_VOTER && !is_watched)
+            continue;
+        running += p->replicas;
+        if (none == NULL && p->replicas_item != NULL && strcmp(p->replicas_item->value, "0") == 0)
+            none = p->replicas_item;
+    }
+    const bool is_known = running <= 1 && unread_is_ignored(c, "single_member");
+    if (none != NULL && !is_known && running < c->nodes.count + c->watchers.count)
+        unread_add(c,
+                   (struct unread){
+                       none, "missing_members",
+                       .text = "with 0 replicas this member does not start, but the runs have it"});
+}
+
 void unread_find(struct cluster *c)
 {
     if (c->request.rules == NULL)
@@ -279,7 +246,9 @@ void unread_find(struct cluster *c)
     for (uint32_t i = 0; c->config_count < c->nodes.count && i < c->config_count; i++)
         find_shared_settings(c, &c->configs[i]);
     for (unsigned i = 0; i < c->input.file_count; i++)
-        find_in_file(c, c->input.files[i]);
+        find_invalid(c, c->input.files[i]);
+    find_scaled_down(c);
+    unapplied_find(c);
 }
 
 /* ---- The remedy ------------------------------------------------------------------------------ */
@@ -317,7 +286,7 @@ const char *unread_remedy(struct cluster *c)
     const struct configuration_rules *now = c->request.rules;
     struct configuration_rules rules = *now;
     for (const struct unread *u = c->unread; u < c->unread + c->unread_count; u++) {
-        if (renderer_of(u->item->file) != NULL)
+        if (renderer_of(c, u->item->file) != NULL)
             return render_words(c, u->item->file);
         if (u->setting != NULL && rules.read_count < CONFIGURATION_ENTRIES_MAX)
             rules.reads[rules.read_count++] = (struct configuration_read){

@@ -104,6 +104,8 @@ static struct tree *new_node(struct builder *t, struct fy_event *event, enum tre
     const struct fy_mark *mark = fy_event_start_mark(event);
     *node = (struct tree){.kind = kind, .key = "", .word.text = "", .size = 1};
     node->word.line = t->text->line + (mark != NULL ? (unsigned) mark->line : 0);
+    node->has_tag
+        = is_one_of(or_empty(text_of(t, fy_event_get_tag_token(event))), "!reset !override");
     return node;
 }
 

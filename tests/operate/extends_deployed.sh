@@ -1,0 +1,119 @@
+#!/usr/bin/env bash
+# extends_deployed.sh CONCLAVE: a test uses the configuration that is deployed, or fails --strict.
+# shellcheck disable=SC2016 # Compose fills the variables in
+source "$(dirname "$0")/../library"
+cd "$work"
+write() { mkdir -p "$(dirname "$1")" && printf '%s\n' "${@:2}" >"$1"; }
+test_of() { write test.yaml "extends: $1" 'duration: 4m' 'faults: [{at: 70s..80s, crash: leader}]' 'expect: [failover_time.max < 25s]' "${@:2}"; }
+passes() { ends_with 0 run test.yaml --strict; }
+is_slow() {
+    ends_with 1 run test.yaml --json
+    is untested.configuration ''
+}
+is_unread() { # TEXT…
+    ends_with 1 run test.yaml --strict --json && omits sesame
+    json untested.configuration >note
+    inside note says "$@"
+}
+manifest() { write "$1" 'kind: Deployment' 'metadata: {name: op}' 'spec:' '  replicas: 2' "  template: {spec: {containers: [{$2}]}}"; }
+
+# ---- A later list replaces the same list of the same container ----
+slow='--leader-elect, --leader-elect-lease-duration=60s'
+test_of '[base.yaml, prod.yaml]'
+for container in 'name: m, image: op' 'name: m'; do
+    manifest base.yaml "name: m, image: op, command: [op], args: [$slow]"
+    manifest prod.yaml "$container, args: [--leader-elect]" && passes
+    manifest prod.yaml "$container, command: [other]" && is_slow
+    manifest prod.yaml "$container, args: []" && ends_with 1,2 run test.yaml --strict --set expect=null
+    manifest base.yaml "name: m, image: op, command: [op, $slow], args: [--v=1]"
+    manifest prod.yaml "$container, args: [--leader-elect-retry-period=3s]" && is_slow
+    manifest prod.yaml "$container, command: [op, --leader-elect]" && passes
+done
+manifest prod.yaml 'name: sidecar, command: [proxy]' && is_slow
+
+# ---- With `read`, later values win, but a replaced flag is gone ----
+manifest base.yaml 'name: m, image: op, args: [--leader-elect, --hold=15s]'
+test_of '[base.yaml, prod.yaml]' 'configuration: {read: {leaseDuration: --hold}}'
+manifest prod.yaml 'name: m, image: op, args: [--leader-elect, --hold=60s]' && is_slow
+manifest prod.yaml 'name: m, image: op, args: [--leader-elect]' && refuses base.yaml:5 run test.yaml
+write values.yaml 'ha: {pods: 2, lease: 15s}'
+write more.yaml 'ha: {lease: 60s}'
+reads=('system: kubernetes' 'configuration: {read: {nodes: ha.pods, leaseDuration: ha.lease}}')
+test_of '[values.yaml, more.yaml]' "${reads[@]}" && is_slow
+test_of '[more.yaml, values.yaml]' "${reads[@]}" && passes
+members=a=http://a:2380,b=http://b:2380,c=http://c:2380
+write a.yml 'name: a' "initial-cluster: $members" 'wait: 9000'
+write b.yml 'name: b' "initial-cluster: $members" 'wait: 1000'
+test_of '[a.yml, b.yml]' 'configuration: {read: {election-timeout: wait}}' && refuses a.yml:3 run test.yaml
+
+# ---- Only a harmless kustomization passes, in a folder and beside a file ----
+manifest k/op.yaml 'name: m, image: op, args: [--leader-elect]'
+for base in k k/op.yaml; do
+    test_of $base
+    write k/kustomization.yaml 'resources: [op.yaml]' 'namePrefix: x-' 'images: [{name: op, newTag: v2}]' 'patches: []' \
+        'configMapGenerator: [{name: new, literals: [A=1]}]'
+    passes
+    for change in 'replicas: [{name: op, count: 1}]' 'configMapGenerator: [{name: ha, behavior: merge, literals: [A=sesame]}]' 'future: [x]'; do
+        write k/kustomization.yaml 'resources: [./op.yaml]' "$change"
+        is_unread k/kustomization.yaml:2 'kustomize build k/'
+    done
+done
+test_of k/op.yaml 'configuration: {ignore: [future]}' && passes
+cp k/op.yaml k/rendered.yaml
+test_of k/rendered.yaml && passes
+
+# ---- Compose loads .env and an override by itself ----
+service() { echo "  $1: {image: 'etcd:\${TAG:-v3.5.9}', command: 'etcd --name=$2 --initial-cluster=$members --token=\${TOKEN} $3'}"; }
+services() { write "$1" services: "$(for name in a b c; do service $name $name "$2"; done)" '  web: {image: nginx}'; }
+services c/compose.yaml '--election-timeout=${WAIT:-1000}'
+test_of c/compose.yaml
+write c/.env TOKEN=sesame TAG=v3.5.17 WAITING=1 '# WAIT=1' && passes
+write c/.env TOKEN=sesame WAIT=30000 && is_unread .env 'docker compose config'
+test_of '[c/compose.yaml, c/.env]' && is_slow
+rm c/.env
+test_of c/compose.yaml
+for override in {,docker-}compose.override.{yml,yaml}; do
+    write "c/$override" 'services: {a: {ports: [2379]}, web: {command: serve}}' && passes
+    write "c/$override" 'services: {a: {environment: {ETCD_ELECTION_TIMEOUT: 30000}}}' && is_unread "$override" 'docker compose config'
+    rm "c/$override"
+done
+
+# ---- An override can remove members and flags ----
+test_of '[c/compose.yaml, c/prod.yaml]'
+for change in '{deploy: {replicas: 0}}' '{scale: 0}' '{profiles: [never]}' '!reset null' '{environment: !override {A: 1}}'; do
+    write c/prod.yaml services: "  b: $change" && is_unread c/prod.yaml:2
+done
+write c/prod.yaml services: '  b: {ports: !reset []}' && passes
+services c/compose.yaml --election-timeout=30000 && is_slow
+services c/prod.yaml '' && passes
+sed -i "s/image: '[^']*', //" c/prod.yaml && passes
+
+# ---- The same service on three machines is three members ----
+for name in a b c; do write $name.yaml services: "$(service etcd $name --election-timeout=30000)"; done
+test_of '[a.yaml, b.yaml, c.yaml]' && is_slow
+for name in a b c; do
+    write hosts/$name/compose.yaml services: "$(service etcd $name '--election-timeout=${WAIT}')"
+    write hosts/$name/.env WAIT=30000
+done
+write hosts/c/.env WAIT=1000
+test_of hosts && is_slow
+
+# ---- A note says that `wind_down` follows the release ----
+ends_with 0 check early-release --strict && says controller-runtime
+for setting in workload.wind_down=0s kubernetes.LeaderElectionReleaseOnCancel=false; do
+    ends_with 0 check early-release --set $setting && omits 'note:.*controller-runtime'
+done
+
+# ---- keepalived's script: `check` guards its weight, and `unhealthy` that it is tracked ----
+for i in 1 2; do
+    write lb/$i.conf 'vrrp_script alive {' 'script /opt/alive' 'weight -15' '}' \
+        'vrrp_instance web {' 'virtual_router_id 7' "priority 1${i}0" 'track_script { alive }' '}'
+done
+ends_with 0 import lb -o imported.yaml && inside imported.yaml says 'unhealthy: leader'
+ends_with 0 run imported.yaml --strict
+write tests/script.yaml 'extends: ../lb' 'duration: 2m' 'faults: [{at: 50s..60s, unhealthy: leader}]' 'expect: [downtime.max < 10s]'
+ends_with 0 run tests/ --strict
+ends_with 0 check tests/ --strict
+sed -i 's/priority 120/priority 160/' lb/2.conf && ends_with 1 check tests/ --strict
+sed -i 's/priority 160/priority 120/; /track_script/d' lb/*.conf && ends_with 1 run tests/ --strict
+ends_with 0 import lb && omits unhealthy
