@@ -15,9 +15,9 @@ test_of() { # the job's file
 test_of failover.yml >github
 test_of .gitlab-ci.yml >gitlab
 
-commits() { # Raft's election timeout, and the limit for the median failover
+commits() { # Raft's election timeout, the limit for the median failover, and more lines
     printf '%s\n' 'duration: 10s' 'algorithm: raft' "raft: {election_timeout: $1}" 'cluster: {nodes: 3}' \
-        'faults: [{at: 4s, crash: leader}]' "objectives: [failover_time.p50 < $2]" >cluster.yaml
+        'faults: [{at: 4s, crash: leader}]' "objectives: [failover_time.p50 < $2]" "${@:3}" >cluster.yaml
     git add cluster.yaml
     git -c user.name=test -c user.email=test@localhost commit -qm change
 }
@@ -50,4 +50,10 @@ commits 150ms..300ms 9s
 ends 0 github gitlab
 commits 600ms..1200ms 9s
 ends 1 github gitlab # only the comparison fails
+commits '[' 9s
+commits 150ms..300ms 9s
+ends 0 github gitlab # the repair of an invalid file
+commits '[' 9s
+commits 150ms..300ms 9s 'network: {keep_alive: 5s}'
+ends 1 github gitlab # only `check` fails, because datagrams have no keep-alive
 echo 'the jobs judge each commit'
