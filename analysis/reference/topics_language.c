@@ -235,6 +235,7 @@ const struct topic language_topics[] = {
      "\n"
      "A configuration as the base: files or folders that `conclave import` reads. They are read "
      "together, as by `import A B`; only if two configure the same member does the later one win. "
+     "So it does among files that name no member, unless there is one for each member. "
      "They give the system, its settings and the members, but no network or workload. The "
      "scenario's own `system` and `cluster.nodes` stand for --system and --nodes, and its settings "
      "fill placeholders, as does --set. Notes name the settings without a model.\n"

@@ -162,5 +162,9 @@ const struct advice_change advice_changes[] = {
     {"0.11.0", "run, sweep",
      "`extends` took only the last member's settings from a list, and --strict passed a "
      "configuration with unread settings. Repeat such tests"},
+    {"0.12.0", "run, sweep",
+     "`extends` could test other settings than the deployed ones: the order of members' files "
+     "mattered, and --strict missed some kustomizations, Compose overrides and files `.env`. "
+     "Repeat such tests"},
     {NULL, NULL, NULL},
 };
