@@ -31,6 +31,15 @@ for container in 'name: m, image: op' 'name: m'; do
 done
 manifest prod.yaml 'name: sidecar, command: [proxy]' && is_slow
 
+# ---- So does a later list of flags in the values of a chart ----
+test_of '[values.yaml, more.yaml]'
+for list in extraArgs args; do
+    write values.yaml 'replicaCount: 2' "$list: [$slow]"
+    write more.yaml "$list: [--leader-elect]" && passes
+    write more.yaml "proxy: {$list: [--v=2]}" && is_slow
+    for flags in '' --v=2 --leader-elect-retry-period=3s; do write more.yaml "$list: [$flags]" && is_unread values.yaml:2; done
+done
+
 # ---- With `read`, later values win, but a replaced flag is gone ----
 manifest base.yaml 'name: m, image: op, args: [--leader-elect, --hold=15s]'
 test_of '[base.yaml, prod.yaml]' 'configuration: {read: {leaseDuration: --hold}}'
@@ -70,6 +79,17 @@ test_of c/compose.yaml
 write c/.env TOKEN=sesame TAG=v3.5.17 WAITING=1 '# WAIT=1' && passes
 write c/.env TOKEN=sesame WAIT=30000 && is_unread .env 'docker compose config'
 test_of '[c/compose.yaml, c/.env]' && is_slow
+test_of c/compose.yaml
+write c/.env WAIT=1000 && passes
+write c/.env WAIT=100 && is_unread .env
+services c/slow.yaml --election-timeout=30000
+write c/.env COMPOSE_FILE=compose.yaml && passes
+write c/.env COMPOSE_FILE=compose.yaml:slow.yaml && is_unread slow.yaml
+test_of '[c/compose.yaml, c/.env]' && is_unread slow.yaml
+test_of '[c/compose.yaml, c/slow.yaml]' && is_slow
+services c/bare.yaml '' && sed -i 's/command:/environment: [TOKEN, ETCD_ELECTION_TIMEOUT], &/' c/bare.yaml
+test_of c/bare.yaml
+write c/.env ETCD_ELECTION_TIMEOUT=30000 && is_unread .env
 rm c/.env
 test_of c/compose.yaml
 for override in {,docker-}compose.override.{yml,yaml}; do
@@ -97,6 +117,12 @@ for name in a b c; do
 done
 write hosts/c/.env WAIT=1000
 test_of hosts && is_slow
+for member in a:30000 b:30000 c:1000; do
+    name=${member%:*}
+    write "sites/$name/compose.yaml" services: "$(service etcd "$name" '')"
+    write "sites/$name/compose.override.yaml" services: "$(service etcd "$name" "--election-timeout=${member#*:}")"
+done
+test_of sites && is_slow
 
 # ---- A note says that `wind_down` follows the release ----
 ends_with 0 check early-release --strict && says controller-runtime

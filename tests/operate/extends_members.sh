@@ -61,6 +61,12 @@ fails c1.hcl,c2.hcl,c3.hcl 2s && matches 'c[23].hcl:4' && omits c1.hcl:4
 consul c1 ''
 fails c1.hcl,c2.hcl,c3.hcl 2s && matches 'c[23].hcl:4'
 
+# ---- A wildcard address names no member ----
+consul w1 10 && consul w2 10 && consul w3 1 && sed -i 's/node_name.*/bind_addr = "0.0.0.0"/' w?.hcl
+fails w1.hcl,w2.hcl,w3.hcl 8s
+asks w1.hcl,w3.hcl layered_files
+sed -i /bootstrap_expect/d w3.hcl && passes w1.hcl,w3.hcl 8s
+
 # ---- An object in a shell session or a script is read once ----
 object=('  _id: "rs0",' '  members: [{_id: 0, host: "a:1"}, {_id: 1, host: "b:1"}, {_id: 2, host: "c:1"}],' '  settings: {'
     '    electionTimeoutMillis: 3000,' '    chainingAllowed: true' '  }')

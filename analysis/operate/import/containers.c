@@ -187,8 +187,8 @@ static void read_service(const struct text *text, const struct tree *service,
     for (const struct tree *e = tree_first(service, "environment"); e != NULL; e = e->next)
         if (*e->key != '\0')
             add_variable(text, e->key, e->word);
-        else
-            (void) add_assignment(text, e->word);
+        else if (!add_assignment(text, e->word))
+            add_fact(text, e->word.line, "@inherits", e->word.text);
     read_mounts(text, tree_first(service, "volumes"), NULL);
     read_mounts(text, tree_first(service, "configs"), tree_first(document, "configs"));
     read_start(text, tree_at(service, "entrypoint"), tree_at(service, "command"));

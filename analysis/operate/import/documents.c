@@ -1,6 +1,7 @@
 /* Turns documents of YAML and JSON into items, unless they are wrappers (containers.c). */
 #include <string.h>
 
+#include "analysis/base/array.h"
 #include "analysis/operate/import/tree.h"
 
 const struct tree *tree_at(const struct tree *tree, const char *path)
@@ -70,7 +71,10 @@ static const struct tree *walk_word(const struct text *text, const char *path,
         value = entry->word.text;
     }
     const bool own = is_one_of(path, "args command");
-    (void) items_add(text, line, ITEM_FLAG, path_join(arena, own ? "" : path, name), name, value);
+    struct item *flag
+        = items_add(text, line, ITEM_FLAG, path_join(arena, own ? "" : path, name), name, value);
+    if (flag != NULL)
+        flag->list_path = path;
     return entry;
 }
 
@@ -80,6 +84,7 @@ static void walk_list(const struct text *text, const char *path, const struct tr
 {
     struct arena *arena = text->input->arena;
     unsigned index = 0;
+    ARRAY_APPEND(arena, text->process->list_paths, text->process->list_path_count, path);
     for (const struct tree *e = list->first; e != NULL && input_good(text->input);
          e = e->next, index++) {
         if (e->kind == TREE_SCALAR) {

@@ -334,8 +334,9 @@ static void join_files(struct input *input)
             const bool may_name_file = p->kind != PROCESS_FILE || item->kind == ITEM_FACT
                                        || path_matches("*File", item->path);
             const bool is_script_argument = scripted && strcmp(item->path, "@argument") == 0;
-            if (!is_one_of(item->path,
-                           "@written @program @image @build @bridged @host @workload @removal")
+            if (!is_one_of(
+                    item->path,
+                    "@written @program @image @build @bridged @host @workload @removal @inherits")
                 && may_name_file && !is_script_argument && strlen(item->value) < IMPORT_PATH_MAX)
                 join_named(input, p, item);
         }
@@ -348,15 +349,37 @@ bool is_override(const struct process *p)
            || (process_item(p, "@image") == NULL && process_item(p, "@build") == NULL);
 }
 
-/* A second file of Docker Compose changes the services of the same name. */
+static bool is_beside(const struct import_file *a, const struct import_file *b)
+{
+    const size_t folder = (size_t) (base_name(a->name) - a->name);
+    return a != b && strncmp(a->name, b->name, folder) == 0
+           && base_name(b->name) == b->name + folder;
+}
+
+static bool is_base_of(const struct process *base, const struct process *p)
+{
+    const bool is_namesake = base->kind == p->kind && strcmp(base->name, p->name) == 0;
+    return is_namesake && base->file != p->file && !is_override(base);
+}
+
+static bool has_base_beside(const struct input *input, const struct process *p)
+{
+    for (const struct process *base = input->first; base != NULL; base = base->next)
+        if (is_base_of(base, p) && is_beside(base->file, p->file))
+            return true;
+    return false;
+}
+
+/* A second file of Docker Compose changes the services of the same name. With a folder for each
+ * machine, it changes only those of its own folder. */
 static void join_overrides(struct input *input)
 {
     for (struct process *p = input->first; p != NULL && input_good(input); p = p->next) {
         if (p->kind != PROCESS_CONTAINER || !is_override(p))
             continue;
+        const bool is_local = p->container == NULL && has_base_beside(input, p);
         for (struct process *base = input->first; base != NULL; base = base->next) {
-            if (base->kind != p->kind || base->file == p->file || strcmp(base->name, p->name) != 0
-                || is_override(base))
+            if (!is_base_of(base, p) || (is_local && !is_beside(base->file, p->file)))
                 continue;
             replaced_drop(input, base, p, p->lists);
             if (strcmp(or_empty(base->container), or_empty(p->container)) == 0)
@@ -368,13 +391,6 @@ static void join_overrides(struct input *input)
             p->absorbed = true;
         }
     }
-}
-
-static bool is_beside(const struct import_file *a, const struct import_file *b)
-{
-    const size_t folder = (size_t) (base_name(a->name) - a->name);
-    return a != b && strncmp(a->name, b->name, folder) == 0
-           && base_name(b->name) == b->name + folder;
 }
 
 /* With a folder for each machine, Compose takes the .env beside each file. One that stands alone

@@ -70,6 +70,7 @@ struct item {
     const struct item *variable;  /* the last one that was filled into the value; or NULL */
     const char *written;          /* the value before variables were filled in; or NULL */
     unsigned list;                /* the enum start_list that has it; or 0 */
+    const char *list_path;        /* of a flag in a list of YAML or JSON; otherwise NULL */
     const struct process *starts; /* the container of that list */
 };
 
@@ -90,6 +91,8 @@ struct process {
     const struct item *replicas_item;
     const char *container; /* its name in a pod of Kubernetes; otherwise NULL */
     unsigned lists; /* bits of enum start_list: those that it states, even if they are empty */
+    const char **list_paths; /* of its lists in YAML or JSON, even if they are empty */
+    uint32_t list_path_count;
     struct item **items;
     uint32_t count, capacity;
     struct process *script; /* the one that starts or writes it; or NULL */

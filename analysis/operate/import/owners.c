@@ -62,7 +62,7 @@ bool has_file_for_each_member(const struct election *election)
         uint32_t voters = 0;
         for (const struct listed *e = participant->listed.first; e != NULL; e = e->next)
             voters += e->votes;
-        if (voters <= files && files <= participant->listed.count)
+        if (files > 0 && voters <= files && files <= participant->listed.count)
             return true;
     }
     return false;

@@ -2,6 +2,7 @@
  * one's configuration. */
 #include <string.h>
 
+#include "analysis/operate/import/addresses.h"
 #include "analysis/operate/import/election.h"
 #include "analysis/operate/import/unread.h"
 
@@ -250,8 +251,9 @@ static void keep_unless_replaced(struct cluster *c, const struct profile *profil
                                  const struct process *other)
 {
     const struct item *rival = process_item(other, item->path);
-    /* Later flags can turn the election off. replaced.c handles those of a container's lists. */
-    const bool is_loose_flag = item->kind == ITEM_FLAG && item->list == 0;
+    /* Later flags can turn the election off. replaced.c handles those of lists. */
+    const bool is_loose_flag
+        = item->kind == ITEM_FLAG && item->list == 0 && item->list_path == NULL;
     if (rival == NULL && is_loose_flag && profile_lists(profile, "on_if", item))
         rival = any_flag(other);
     if (rival != NULL && rival->file->argument > item->file->argument)
@@ -315,6 +317,27 @@ static void note_same_name(struct cluster *c, const struct profile *profile,
     unread_add(c, (struct unread){name, entry, .text = text});
 }
 
+/* For a file whose only name is an address such as 0.0.0.0: the number of members that it states.
+ * Otherwise 0. */
+static uint32_t wildcard_file_count(const struct profile *profile, const struct process *p)
+{
+    const struct item *name = profile_finds(profile, "own_name", p, NULL);
+    const struct item *count = profile_finds(profile, "count", p, NULL);
+    const bool has_wildcard = name != NULL && is_wildcard(name->value);
+    return p->kind == PROCESS_FILE && has_wildcard && count != NULL ? item_number(count) : 0;
+}
+
+static bool has_wildcard_file_for_each_member(const struct election *e)
+{
+    uint32_t files = 0, members = 0;
+    FOR_EACH_PARTICIPANT (participant, e) {
+        const uint32_t count = wildcard_file_count(e->profile, &participant->process);
+        files += count > 0;
+        members = count > members ? count : members;
+    }
+    return members > 1 && files >= members;
+}
+
 /* Whether two whole files count as layers if there is not one file for each member. */
 static bool are_presumed_layers(struct cluster *c, const struct profile *profile,
                                 const struct participant *layer, const struct participant *other)
@@ -364,8 +387,10 @@ static bool spread_layer(struct cluster *c, const struct election *e,
                               && identity_of(e->profile, o) >= identity_of(e->profile, layer);
         if (!may_take)
             continue;
-        const bool is_presumed = !is_one_file_each && are_presumed_layers(c, e->profile, layer, o);
-        if (!is_presumed && !are_layers(e->profile, layer, o))
+        const bool have_wildcards = wildcard_file_count(e->profile, &layer->process) > 1
+                                    && wildcard_file_count(e->profile, &o->process) > 1;
+        const bool is_presumed = have_wildcards || are_presumed_layers(c, e->profile, layer, o);
+        if (is_presumed ? is_one_file_each : !are_layers(e->profile, layer, o))
             continue;
         o->evidence |= layer->evidence;
         const struct process lower = own < other ? layer->process : o->process;
@@ -382,7 +407,8 @@ static bool spread_layer(struct cluster *c, const struct election *e,
 /* In the list of `extends`, a later file wins over an earlier one for the same member. */
 static void merge_layers(struct cluster *c, struct election *e)
 {
-    const bool is_one_file_each = has_file_for_each_member(e);
+    const bool is_one_file_each
+        = has_file_for_each_member(e) || has_wildcard_file_for_each_member(e);
     for (struct participant **at = &e->participants; *at != NULL && input_good(&c->input);)
         if (spread_layer(c, e, *at, is_one_file_each))
             *at = (*at)->next;

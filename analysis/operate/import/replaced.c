@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/operate/import/election.h"
+#include "analysis/operate/import/unread.h"
 
 static bool is_same_container(const struct process *a, const struct process *b)
 {
@@ -82,6 +83,43 @@ static void drop_of_member(struct cluster *c, struct participant *member)
         member->role = PARTICIPANT_UNSTATED;
 }
 
+static bool has_later_list(struct cluster *c, const struct item *flag)
+{
+    const struct text place = {.input = &c->input, .file = flag->file, .line = flag->line};
+    for (const struct process *p = c->input.first; p != NULL; p = p->next) {
+        if (p->kind != PROCESS_FILE || p->file->argument <= flag->file->argument)
+            continue;
+        for (uint32_t i = 0; i < p->list_path_count && input_spend(&place, 1); i++)
+            if (strcmp(or_empty(p->list_paths[i]), flag->list_path) == 0)
+                return process_item(p, "kind") == NULL;
+    }
+    return false;
+}
+
+/* Helm replaces a list of flags in its values, too. */
+static void drop_of_values(struct cluster *c, struct process *p)
+{
+    const struct process before = *p;
+    p->count = p->capacity = 0;
+    for (uint32_t i = 0; i < before.count; i++) {
+        struct item *item = before.items[i];
+        if (item->list_path != NULL && has_later_list(c, item)) {
+            item->is_replaced = true;
+            item_use(item);
+        } else {
+            process_add(&c->input, p, item);
+        }
+    }
+    for (uint32_t i = 0; i < before.count; i++) {
+        struct item flag = *before.items[i];
+        flag.path = flag.name;
+        if (flag.is_replaced && profile_lists(&c->profile, "on_if", &flag))
+            unread_add(c, (struct unread){&flag, "replaced_flags",
+                                          .text = "a later base replaces the list that turns the "
+                                                  "election on; repeat this flag there"});
+    }
+}
+
 void replaced_drop_of_bases(struct cluster *c)
 {
     if (c->request.rules == NULL || c->request.file_count < 2)
@@ -89,4 +127,6 @@ void replaced_drop_of_bases(struct cluster *c)
     for (struct participant *p = c->election->participants; p != NULL; p = p->next)
         if (p->process.kind != PROCESS_FILE)
             drop_of_member(c, p);
+        else if (c->election->participants->next == NULL) /* several files are several members */
+            drop_of_values(c, &p->process);
 }

@@ -9,6 +9,7 @@
 #include "analysis/operate/import/unread.h"
 #include "scenarios/language/text/ascii.h"
 
+#define COMPOSE_FILES_MAX 64u
 #define COMPOSE_REMEDY "extend the output of `docker compose config`"
 
 /* ---- Files beside the input ------------------------------------------------------------------ */
@@ -25,7 +26,7 @@ static bool is_input(const struct cluster *c, const struct stat *file)
 }
 
 /* NULL if there is no such file, or if the input has it. The result has no text if it cannot be
- * read, or is a link, which may lead out of the checkout. */
+ * read, or is a link or a path, which may lead out of the checkout. */
 static const struct import_file *open_beside(struct cluster *c, const struct import_file *file,
                                              const char *name)
 {
@@ -37,7 +38,8 @@ static const struct import_file *open_beside(struct cluster *c, const struct imp
         return NULL;
     struct diagnostics ignored = {0};
     struct input own = {.arena = &c->arena, .wrong = &ignored, .notes = &ignored};
-    const bool is_plain = lstat(path, &status) == 0 && S_ISREG(status.st_mode);
+    const bool is_plain
+        = strchr(name, '/') == NULL && lstat(path, &status) == 0 && S_ISREG(status.st_mode);
     struct import_file *found = is_plain ? input_open(&own, path, IMPORT_BYTES_MAX) : NULL;
     diagnostics_clear(&ignored);
     if (found == NULL) {
@@ -252,6 +254,26 @@ static bool decides_election(const struct cluster *c, const struct item *item)
     return is_setting || item->joined || is_one_of(item->path, "@replicas @program");
 }
 
+/* Whether the definition only repeats the default in `rest`, the end of `${NAME:-default}`. */
+static bool repeats_default(const char *value, const char *rest)
+{
+    rest += *rest == ':';
+    const size_t length = strcspn(value, "\"'\r\n");
+    return *rest == '-' && strncmp(rest + 1, value, length) == 0 && rest[1 + length] == '}';
+}
+
+/* In the list `environment`, a name without a value means `NAME=$NAME`. */
+static struct item spelt_out(struct cluster *c, const struct item *item)
+{
+    struct item copy = *item;
+    if (strcmp(item->path, "@inherits") == 0) {
+        copy.kind = ITEM_VARIABLE;
+        copy.path = copy.name = item->value;
+        copy.written = copy.value = arena_format(&c->arena, "$%s", item->value);
+    }
+    return copy;
+}
+
 /* Whether the variables fill in a value that matters, or add flags. */
 static bool changes_item(struct cluster *c, const struct import_file *variables,
                          const struct item *item, bool matters)
@@ -264,7 +286,10 @@ static bool changes_item(struct cluster *c, const struct import_file *variables,
         at += 1 + (at[1] == '{');
         const size_t length = strspn(at, NAME_LETTERS);
         const char *value = length > 0 ? definition_of(variables, at, length) : NULL;
-        if (value != NULL && (matters || *value == '-'))
+        const bool has_default = item->fallback && item->variable == NULL;
+        if (value == NULL || (has_default && repeats_default(value, at + length)))
+            continue;
+        if (matters || *value == '-')
             return true;
     }
     return false;
@@ -279,11 +304,43 @@ static void find_variables(struct cluster *c, const struct import_file *file)
         const struct process *p = &participant->process;
         const bool is_service = p->kind == PROCESS_CONTAINER && p->container == NULL;
         for (uint32_t i = 0; is_service && i < p->count; i++) {
-            const bool matters = decides_election(c, p->items[i]);
-            for (const struct item *item = p->items[i]; item != NULL; item = item->variable)
+            const struct item own = spelt_out(c, p->items[i]);
+            const bool matters = decides_election(c, &own);
+            for (const struct item *item = &own; item != NULL; item = item->variable)
                 if (item->file == file && changes_item(c, variables, item, matters))
                     add_loaded(c, item, ENVIRONMENT_FILE);
         }
+    }
+}
+
+/* The value of COMPOSE_FILE in the .env beside the file, or else in that of the input; or "". */
+static const char *compose_files(struct cluster *c, const struct import_file *file)
+{
+    static const char name[] = "COMPOSE_FILE";
+    const struct import_file *variables = open_beside(c, file, ENVIRONMENT_FILE);
+    if (variables == NULL && c->input.environment != NULL)
+        variables = c->input.environment->file;
+    if (variables == NULL || variables->text == NULL)
+        return "";
+    const char *value = or_empty(definition_of(variables, name, strlen(name)));
+    return text_copy(&c->arena, value, strcspn(value, " \t\"'\r\n"));
+}
+
+/* A file that is not listed and has no default name may be the output of Compose. */
+static void find_listed_files(struct cluster *c, const struct import_file *file)
+{
+    const char *at = compose_files(c, file);
+    const bool has_default_name = path_matches("compose.y*ml", file->shown)
+                                  || path_matches("docker-compose.y*ml", file->shown);
+    if (!has_default_name && strstr(at, file->shown) == NULL)
+        return;
+    for (unsigned i = 0; *at != '\0' && i < COMPOSE_FILES_MAX; i++) {
+        const char *name = text_copy(&c->arena, at, strcspn(at, ":;,"));
+        at += strlen(name);
+        at += *at != '\0';
+        const struct import_file *listed = open_beside(c, file, name);
+        if (listed != NULL && !is_harmless_override(c, documents_of(c, listed)))
+            add_loaded(c, &(struct item){.file = file, .line = 1}, name);
     }
 }
 
@@ -298,6 +355,7 @@ void unapplied_find(struct cluster *c)
         find_kustomization(c, file);
         find_overrides(c, file);
         find_variables(c, file);
+        find_listed_files(c, file);
     }
     FOR_EACH_PARTICIPANT (participant, c->election)
         if (participant->role <= PARTICIPANT_UNSTATED)
