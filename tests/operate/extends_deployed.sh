@@ -108,6 +108,31 @@ services c/compose.yaml --election-timeout=30000 && is_slow
 services c/prod.yaml '' && passes
 sed -i "s/image: '[^']*', //" c/prod.yaml && passes
 
+# ---- A member must not leave the cluster unseen ----
+write z/compose.yaml services: "$(for i in 1 2 3; do
+    echo "  z$i: {image: zookeeper, environment: {ZOO_MY_ID: $i, ZOO_SERVERS: '$(echo server.{1=z1,2=z2,3=z3}:2888:3888)'}}"
+done)"
+override() { write z/prod.yaml services: "  z3: {environment: {$1}}"; }
+test_of '[z/compose.yaml, z/prod.yaml]'
+for list in '' server.3=z3:2888:3888; do override "ZOO_SERVERS: '$list'" && ends_with 1,2 run test.yaml --strict && says prod.yaml:2; done
+override 'ZOO_MY_ID: 2' && ends_with 1,2 run test.yaml --strict && says prod.yaml:2
+override 'ZOO_MY_ID: 3' && passes
+sed -i '/z3: /s/{image/{profiles: [ha], image/' z/compose.yaml && is_unread z/compose.yaml:4
+sed -i 's/{image/{profiles: [ha], image/' z/compose.yaml && passes
+rm k/rendered.yaml
+write k/kustomization.yaml 'resources: []'
+test_of k && is_unread op.yaml 'kustomize build k/'
+sed -i 's/replicas: 2/replicas: 0/' k/op.yaml
+test_of k/op.yaml && refuses op.yaml:4 run test.yaml
+
+# ---- Only a second crash shows the timeout of the member that leads first ----
+override 'ZOO_SYNC_LIMIT: 60'
+test_of '[z/compose.yaml, z/prod.yaml]' && passes
+write test.yaml 'extends: [z/compose.yaml, z/prod.yaml]' 'duration: 10m' 'expect: [failover_time.max < 25s]' \
+    'faults: [{at: 1m..2m, for: 1m, crash: leader}, {at: 5m..6m, crash: leader}]'
+is_slow
+override 'ZOO_SYNC_LIMIT: 2' && passes
+
 # ---- The same service on three machines is three members ----
 for name in a b c; do write $name.yaml services: "$(service etcd $name --election-timeout=30000)"; done
 test_of '[a.yaml, b.yaml, c.yaml]' && is_slow

@@ -156,8 +156,10 @@ static void mark_removals(const struct text *text, const struct tree *service)
     if (service->has_tag)
         add_fact(text, service->word.line, "@removal", "true");
     for (const struct tree *e = service->first; e != NULL; e = e->next) {
-        const bool disables
-            = strcmp(e->key, "profiles") == 0 && e->first != NULL && is_override(text->process);
+        const bool has_profile = strcmp(e->key, "profiles") == 0 && e->first != NULL;
+        const bool disables = has_profile && is_override(text->process);
+        if (has_profile && !disables)
+            add_fact(text, e->word.line, "@optional", "true");
         const bool may_have_tag
             = is_one_of(e->key, "command entrypoint build " HARMLESS_SERVICE_KEYS);
         if (disables || (!may_have_tag && has_tag_within(text, e, 0)))

@@ -305,6 +305,10 @@ static bool guess_or_ask(struct cluster *c, const struct clues *k)
         return guess(c, *addresses);
     if (k->configurations > 1 && k->configurations >= addresses->count && k->unclear == NULL)
         return guess(c, (struct counted){k->configurations, NULL, "one for each configuration"});
+    const struct item *replicas = k->voters.containers.item;
+    if (replicas != NULL && strcmp(replicas->value, "0") == 0)
+        return cluster_refuse(c, replicas, "raise the number of replicas",
+                              "with 0 replicas, no member runs");
     const struct item *unclear = k->unclear != NULL ? k->unclear : k->stated.item;
     if (unclear != NULL)
         return ask(c, unclear,

@@ -334,9 +334,8 @@ static void join_files(struct input *input)
             const bool may_name_file = p->kind != PROCESS_FILE || item->kind == ITEM_FACT
                                        || path_matches("*File", item->path);
             const bool is_script_argument = scripted && strcmp(item->path, "@argument") == 0;
-            if (!is_one_of(
-                    item->path,
-                    "@written @program @image @build @bridged @host @workload @removal @inherits")
+            if (!is_one_of(item->path, "@written @program @image @build @bridged @host @workload "
+                                       "@removal @inherits @optional")
                 && may_name_file && !is_script_argument && strlen(item->value) < IMPORT_PATH_MAX)
                 join_named(input, p, item);
         }
@@ -349,7 +348,7 @@ bool is_override(const struct process *p)
            || (process_item(p, "@image") == NULL && process_item(p, "@build") == NULL);
 }
 
-static bool is_beside(const struct import_file *a, const struct import_file *b)
+bool is_beside(const struct import_file *a, const struct import_file *b)
 {
     const size_t folder = (size_t) (base_name(a->name) - a->name);
     return a != b && strncmp(a->name, b->name, folder) == 0
@@ -381,6 +380,7 @@ static void join_overrides(struct input *input)
         for (struct process *base = input->first; base != NULL; base = base->next) {
             if (!is_base_of(base, p) || (is_local && !is_beside(base->file, p->file)))
                 continue;
+            replaced_drop_variables(input, base, p);
             replaced_drop(input, base, p, p->lists);
             if (strcmp(or_empty(base->container), or_empty(p->container)) == 0)
                 base->lists &= ~p->lists;

@@ -142,6 +142,8 @@ bool input_read_text(struct input *input, const char *text, size_t length);
 struct import_file *input_open(struct input *input, const char *path, size_t bytes_max);
 /* Whether the container only changes one of the same name in another file. */
 bool is_override(const struct process *p);
+/* Whether these are two files of one folder. */
+bool is_beside(const struct import_file *a, const struct import_file *b);
 /* The name with only those folders that tell it from the other files: `lb2/keepalived.conf`. */
 const char *input_short_name(const struct input *input, const struct import_file *file);
 

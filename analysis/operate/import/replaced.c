@@ -42,6 +42,29 @@ void replaced_drop(struct input *input, struct process *p, const struct process 
     drop_before(input, p, later, lists, UINT_MAX);
 }
 
+void replaced_drop_variables(struct input *input, struct process *p, const struct process *later)
+{
+    const struct process before = *p;
+    const struct text place = {.input = input, .file = later->file, .line = later->line};
+    if (!is_same_container(p, later) || !input_spend(&place, (size_t) p->count * later->count))
+        return;
+    p->items = arena_array(input->arena, before.count + 1, sizeof(struct item *));
+    p->capacity = before.count;
+    p->count = 0;
+    for (uint32_t i = 0; i < before.count; i++) {
+        struct item *item = before.items[i];
+        const struct item *again = process_item(later, item->path);
+        /* An `env_file` of the override does not win against `environment`. */
+        const bool is_set_again = again != NULL && again->file == later->file;
+        if (item->kind == ITEM_VARIABLE && is_set_again) {
+            item->is_replaced = true;
+            item_use(item);
+        } else {
+            p->items[p->count++] = item;
+        }
+    }
+}
+
 static bool has_layer(struct cluster *c, const struct process *p, const struct process *layer)
 {
     const struct text place = {.input = &c->input, .file = layer->file, .line = layer->line};

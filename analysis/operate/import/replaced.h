@@ -14,4 +14,7 @@ void replaced_drop(struct input *input, struct process *p, const struct process 
 /* The same for the members of the chosen election, whose later bases in `extends` have lists. */
 void replaced_drop_of_bases(struct cluster *c);
 
+/* Removes the variables of `p` that its override sets again. */
+void replaced_drop_variables(struct input *input, struct process *p, const struct process *later);
+
 #endif

@@ -144,6 +144,24 @@ static void find_kustomization(struct cluster *c, const struct import_file *file
     }
 }
 
+/* Conclave reads all files of a folder, but Kustomize only those that it is given. */
+static void find_unlisted_workloads(struct cluster *c, const struct import_file *kustomization)
+{
+    const struct tree *documents = documents_of(c, kustomization);
+    FOR_EACH_PARTICIPANT (participant, c->election) {
+        const struct process *p = &participant->process;
+        const bool is_member = participant->role == PARTICIPANT_VOTER && p->container != NULL;
+        if (!is_member || !p->file->is_of_folder || !is_beside(kustomization, p->file))
+            continue;
+        if (documents != NULL && !names_file(documents, base_name(p->file->name), 0))
+            unread_add(c, (struct unread){
+                              &(struct item){.file = kustomization, .line = 1}, "resources",
+                              .text = arena_format(
+                                  &c->arena, "`resources` lacks %s, but the runs have its members",
+                                  p->file->shown)});
+    }
+}
+
 /* ---- Compose's overrides --------------------------------------------------------------------- */
 
 static void add_loaded(struct cluster *c, const struct item *place, const char *name)
@@ -348,8 +366,10 @@ void unapplied_find(struct cluster *c)
 {
     for (unsigned i = 0; i < c->input.file_count; i++) {
         const struct import_file *file = c->input.files[i];
-        if (is_kustomization(file))
+        if (is_kustomization(file)) {
             add_patches(c, file, documents_of(c, file));
+            find_unlisted_workloads(c, file);
+        }
         if (file->is_of_folder) /* the files beside it are read, or ignored on purpose */
             continue;
         find_kustomization(c, file);

@@ -224,6 +224,53 @@ static void find_scaled_down(struct cluster *c)
                        .text = "with 0 replicas this member does not start, but the runs have it"});
 }
 
+/* If all members have a profile of Compose, they are taken to start together. */
+static void find_optional_member(struct cluster *c)
+{
+    const struct item *optional = NULL;
+    uint32_t always = 0;
+    FOR_EACH_PARTICIPANT (participant, c->election) {
+        const struct process *p = &participant->process;
+        if (participant->role != PARTICIPANT_VOTER || p->kind != PROCESS_CONTAINER)
+            continue;
+        const struct item *profile = process_item(p, "@optional");
+        if (profile != NULL)
+            optional = profile;
+        else
+            always += p->replicas;
+    }
+    const uint32_t voters = c->watchers.count > 0 ? c->watchers.count : c->nodes.count;
+    if (optional != NULL && always > 0 && always < voters)
+        unread_add(c,
+                   (struct unread){optional, "missing_members",
+                                   .text = "only a profile starts this member, but the runs have "
+                                           "it; extend the output of `docker compose config`"});
+}
+
+/* The runs join all lists of members, which hides a member that is its own quorum. */
+static void find_lone_member(struct cluster *c)
+{
+    const struct item *lone = NULL;
+    bool has_named_members = false;
+    FOR_EACH_PARTICIPANT (participant, c->election) {
+        const struct member_list *list = &participant->listed;
+        const struct process *p = &participant->process;
+        if (participant->role > PARTICIPANT_UNSTATED || list->unclear != NULL)
+            continue;
+        has_named_members |= list->count > 1 && *list->first->member.name != '\0';
+        const bool has_no_peer
+            = list->count == 0 || (list->count == 1 && is_own(c, p, &list->first->member));
+        for (uint32_t i = 0; has_no_peer && i < p->count; i++)
+            if (profile_lists(&c->profile, "members", p->items[i]))
+                lone = p->items[i];
+    }
+    if (lone != NULL && has_named_members)
+        unread_add(
+            c, (struct unread){
+                   lone, "different_clusters",
+                   .text = "this member lists no other member, so it may form its own cluster"});
+}
+
 void unread_find(struct cluster *c)
 {
     if (c->request.rules == NULL)
@@ -248,6 +295,8 @@ void unread_find(struct cluster *c)
     for (unsigned i = 0; i < c->input.file_count; i++)
         find_invalid(c, c->input.files[i]);
     find_scaled_down(c);
+    find_optional_member(c);
+    find_lone_member(c);
     unapplied_find(c);
 }
 
