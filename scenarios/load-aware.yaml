@@ -7,13 +7,13 @@ about: |
   takes 100 times as long, for 20 s. The same happens later to n2 and n3 together.
 
       variant                   spurious elections   operations done
-      blind                            5.7               98.3 %
-      load-aware                       0.24              99.7 %
+      blind                            4.1               98.3 %
+      load-aware                       0.23              99.7 %
       pre-vote                         1.0               99.2 %
       load-aware and pre-vote          0                 99.7 %
 
     - `blind`: the late heartbeats of the slow leader cause an election. If a slow follower
-      wins, the next election follows soon. One run had 26 spurious elections.
+      wins, the next election follows soon. One run had 16 spurious elections.
     - `load-aware`: followers report their load to the leader with each heartbeat. A busy
       leader hands over to the least busy follower. Busy followers wait up to twice as long
       before they start an election. This costs one more message per heartbeat: 445 messages
@@ -22,8 +22,8 @@ about: |
       suffer.
 
   All values are means over 200 seeds per variant. One expectation of `blind` asks that some
-  run has more than ten spurious elections. This happens with about one seed in ten, so use
-  `--seeds 1..50`. With a few seeds this expectation may fail.
+  run has more than ten spurious elections. This happens with about one seed in twenty, so use
+  `--seeds 1..100`. With a few seeds this expectation may fail.
 duration: 60s
 settle: 10s
 seed: 1

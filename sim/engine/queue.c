@@ -1,20 +1,26 @@
 #include "sim/engine/world_state.h"
 
-void queue_add(struct world *w, struct queue *q, uint32_t kind, uint32_t slot)
+uint32_t queue_insert(struct world *w, struct queue *q, uint32_t place, struct waiting event)
 {
-    sim_assert(slot != NO_SLOT);
-    uint32_t at = pool_take(&w->memory, &w->waiting);
+    sim_assert(event.slot != NO_SLOT);
+    const uint32_t at = pool_take(&w->memory, &w->waiting);
     if (at == NO_SLOT) {
         world_out_of_memory(w);
-        return;
+        return NO_SLOT;
     }
-    *(struct waiting *) pool_at(&w->waiting, at)
-        = (struct waiting){.next = NO_SLOT, .kind = kind, .slot = slot};
-    if (q->first == NO_SLOT)
-        q->first = at;
-    else
-        ((struct waiting *) pool_at(&w->waiting, q->last))->next = at;
-    q->last = at;
+    uint32_t *link
+        = place == NO_SLOT ? &q->first : &((struct waiting *) pool_at(&w->waiting, place))->next;
+    event.next = *link;
+    *link = at;
+    *(struct waiting *) pool_at(&w->waiting, at) = event;
+    if (event.next == NO_SLOT)
+        q->last = at;
+    return at;
+}
+
+void queue_add(struct world *w, struct queue *q, uint32_t kind, uint32_t slot)
+{
+    (void) queue_insert(w, q, queue_last(q), (struct waiting){.kind = kind, .slot = slot});
 }
 
 bool queue_take(struct world *w, struct queue *q, struct waiting *first)

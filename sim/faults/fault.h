@@ -205,7 +205,7 @@ void process_set_load(struct world *w, node_id node, uint32_t thousandths);
 void connectivity_begin_cut(struct world *w, uint32_t occurrence, const struct node_set *from,
                             const struct node_set *to);
 void connectivity_end_cut(struct world *w, uint32_t occurrence);
-/* The same for a hold: the messages wait, and are delivered in order when the hold ends. */
+/* The same for a hold: the messages wait, and go on when no hold covers them any more. */
 void connectivity_begin_hold(struct world *w, uint32_t occurrence, const struct node_set *from,
                              const struct node_set *to);
 void connectivity_end_hold(struct world *w, uint32_t occurrence);
@@ -224,7 +224,7 @@ bool message_is_named(const struct algorithm *a, uint32_t kind, const char *name
 /* ---- conditions.c */
 
 /* Sets a condition of the whole network. If several conditions of a kind apply to a message, the
- * newest one counts. Rates are in parts of 2^32. `latency` is borrowed until the condition ends. */
+ * worst one counts. Rates are in parts of 2^32. `latency` is borrowed until the condition ends. */
 void conditions_set_loss(struct world *w, uint32_t occurrence, uint64_t rate);
 void conditions_set_duplicate(struct world *w, uint32_t occurrence, uint64_t rate);
 void conditions_set_latency(struct world *w, uint32_t occurrence,
@@ -235,7 +235,8 @@ void conditions_limit(struct world *w, const struct fault_instance *fault);
 /* Ends all conditions that this occurrence has set. */
 void conditions_clear(struct world *w, uint32_t occurrence);
 /* Makes the node's messages and its disk slower: 2000 thousandths double the time. The factors of
- * several faults are multiplied. */
+ * several faults are multiplied. One occurrence has one factor, and names its nodes in ascending
+ * order. */
 void conditions_slow(struct world *w, uint32_t occurrence, node_id node, uint32_t thousandths);
 void conditions_unslow(struct world *w, uint32_t occurrence, node_id node);
 

@@ -10,8 +10,7 @@ static struct late_message *late_at(const struct world *w, uint32_t late)
 }
 
 /* Returns the new slot, or NO_SLOT when memory is out. */
-static uint32_t append(struct world *w, struct node_faults *of, uint32_t parcel,
-                       uint32_t occurrence)
+static uint32_t append(struct world *w, struct node_faults *of, uint32_t parcel)
 {
     const uint32_t late = pool_take(&w->memory, &w->late_messages);
     if (late >= POOL_SLOTS_MAX - SLOT_OF_INBOX) {
@@ -19,7 +18,7 @@ static uint32_t append(struct world *w, struct node_faults *of, uint32_t parcel,
         return NO_SLOT;
     }
     *late_at(w, late) = (struct late_message){
-        .previous = of->inbox.last, .next = NO_SLOT, .parcel = parcel, .occurrence = occurrence};
+        .previous = of->inbox.last, .next = NO_SLOT, .parcel = parcel, .arrived = w->now};
     if (of->inbox.last == NO_SLOT)
         of->inbox.first = late;
     else
@@ -49,6 +48,7 @@ static uint32_t take_out(struct world *w, struct node_faults *of, uint32_t late)
 
 static void deliver_at(struct world *w, uint32_t late, sim_ns at)
 {
+    late_at(w, late)->due = at;
     late_at(w, late)->event_count++;
     world_push(w, at, EVENT_REQUESTS, SLOT_OF_INBOX + late);
 }
@@ -66,12 +66,14 @@ static bool selects(const struct world *w, const struct active_fault *f, uint32_
     return a->only.count == 0;
 }
 
-static struct active_fault *oldest_delay(const struct world *w, const struct node *n, uint32_t kind)
+/* The oldest fault from the occurrence `first` on that selects such a message, or NULL. */
+static struct active_fault *oldest_delay(const struct world *w, const struct node *n, uint32_t kind,
+                                         uint32_t first)
 {
     for (uint32_t at = node_faults(n)->delays.first; at != NO_SLOT;) {
         const struct waiting *delay = pool_at(&w->waiting, at);
         struct active_fault *f = schedule_fault(w, delay->slot);
-        if (selects(w, f, kind))
+        if (f->occurrence >= first && selects(w, f, kind))
             return f;
         at = delay->next;
     }
@@ -93,25 +95,54 @@ static void note_wait(struct world *w, const struct parcel *parcel, uint32_t fau
         misses_note_effect(w, fault);
 }
 
-APART bool inbox_catch(struct world *w, const struct node *n, uint32_t slot)
+/* Until when the fault makes a message wait, unless the fault ends before. */
+static sim_ns draw_due(struct active_fault *f, sim_ns arrived)
 {
-    const struct parcel *parcel = pool_at(&w->parcels, slot);
-    struct active_fault *f = oldest_delay(w, n, parcel->kind);
-    if (f == NULL || parcel->from == n->id)
-        return false;
-    const uint32_t late = append(w, node_faults(n), slot, f->occurrence);
-    if (late == NO_SLOT)
-        return false;
-    f->deferred++;
     const struct distribution *delay = &f->arguments->latency;
     const bool has_delay = delay->kind != DISTRIBUTION_CONSTANT || delay->a > 0;
-    const sim_ns due
-        = has_delay ? sim_add(w->now, distribution_draw(delay, &f->stream)) : SIM_FOREVER;
+    f->deferred++;
+    return has_delay ? sim_add(arrived, distribution_draw(delay, &f->stream)) : SIM_FOREVER;
+}
+
+static void wait_for(struct world *w, uint32_t late, const struct active_fault *f, sim_ns due)
+{
+    struct late_message *m = late_at(w, late);
+    m->occurrence = f->occurrence;
+    m->due = SIM_FOREVER;
     /* At the fault's end, an event of its own would let the message overtake earlier ones. */
     if (due <= w->end && due != f->ends_at)
         deliver_at(w, late, due);
-    note_wait(w, parcel, f->occurrence + 1);
+    note_wait(w, pool_at(&w->parcels, m->parcel), f->occurrence + 1);
+}
+
+APART bool inbox_catch(struct world *w, const struct node *n, uint32_t slot)
+{
+    const struct parcel *parcel = pool_at(&w->parcels, slot);
+    struct active_fault *f = oldest_delay(w, n, parcel->kind, 0);
+    if (f == NULL || parcel->from == n->id)
+        return false;
+    const uint32_t late = append(w, node_faults(n), slot);
+    if (late == NO_SLOT)
+        return false;
+    wait_for(w, late, f, draw_due(f, w->now));
     return true;
+}
+
+/* A message passes the faults from the oldest to the newest. All count their delays from its
+ * arrival, so the longest one decides. */
+static bool waits_for_newer_fault(struct world *w, const struct node *n, uint32_t late)
+{
+    const struct late_message *m = late_at(w, late);
+    const struct parcel *parcel = pool_at(&w->parcels, m->parcel);
+    for (struct active_fault *f = oldest_delay(w, n, parcel->kind, m->occurrence + 1); f != NULL;
+         f = oldest_delay(w, n, parcel->kind, f->occurrence + 1)) {
+        const sim_ns due = draw_due(f, m->arrived);
+        if (due > w->now) {
+            wait_for(w, late, f, due);
+            return true;
+        }
+    }
+    return false;
 }
 
 APART void inbox_due(struct world *w, uint32_t late)
@@ -128,7 +159,9 @@ APART void inbox_due(struct world *w, uint32_t late)
     if (process_park(w, n, EVENT_REQUESTS, SLOT_OF_INBOX + late))
         return;
     m->event_count--;
-    process_deliver_late(w, take_out(w, node_faults(n), late));
+    const bool is_of_ended_fault = w->now < m->due;
+    if (!is_of_ended_fault && !waits_for_newer_fault(w, n, late))
+        process_deliver_late(w, take_out(w, node_faults(n), late));
 }
 
 void inbox_process_ended(struct world *w, const struct node *n)

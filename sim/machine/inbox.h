@@ -1,5 +1,5 @@
-/* Messages that have arrived, but wait until a busy process handles them. Each waits only once, and
- * dies with that process. sim/faults/fault.h has the functions that begin and end such a fault. */
+/* Messages that have arrived, but wait until a busy process handles them. Each waits as long as
+ * any fault demands, and dies with that process. sim/faults/fault.h begins and ends the fault. */
 #ifndef CONCLAVE_SIM_INBOX_H
 #define CONCLAVE_SIM_INBOX_H
 
@@ -13,11 +13,12 @@ struct late_message {
     uint32_t previous, next; /* in its receiver's inbox, by arrival; or NO_SLOT */
     uint32_t parcel;         /* NO_SLOT: it has left the inbox */
     uint32_t occurrence;     /* of the fault that makes it wait */
-    uint32_t event_count;    /* that name this slot; the first one delivers the message */
+    uint32_t event_count;    /* that name this slot */
+    sim_ns arrived;
+    sim_ns due; /* when that fault lets it go; SIM_FOREVER: at its end */
 };
 
-/* A parcel has reached a node that is awake and busy. Returns true if the inbox keeps it. The
- * oldest fault that selects the message decides how long it waits. */
+/* A parcel has reached a node that is awake and busy. Returns true if the inbox keeps it. */
 bool inbox_catch(struct world *w, const struct node *n, uint32_t slot);
 /* Handles the event that a message has waited long enough. */
 void inbox_due(struct world *w, uint32_t late);

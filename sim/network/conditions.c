@@ -1,15 +1,12 @@
-/* Conditions that faults set for a while: of the network, and of a node's messages and disk. */
+/* Conditions that faults set on links for a while: loss, duplicates and latency. */
 #include "sim/engine/world_state.h"
-
-static bool has_ended(const struct world *w, uint32_t occurrence)
-{
-    return schedule_row(w, occurrence)->end != SIM_FOREVER;
-}
+#include "sim/network/slowness.h"
 
 static void add_condition(struct world *w, enum condition which, struct active_condition condition)
 {
     sim_assert(which < CONDITION_COUNT);
-    sim_assert(!has_ended(w, condition.occurrence));
+    sim_assert(!conditions_have_ended(w, condition.occurrence));
+    condition.selection = condition.occurrence;
     struct active_condition *added = world_append(w, &w->conditions[which], sizeof *added);
     if (added != NULL)
         *added = condition;
@@ -20,14 +17,16 @@ void conditions_set_loss(struct world *w, uint32_t occurrence, uint64_t rate)
 {
     sim_assert(schedule_has_effect(w, FAULT_LOSES));
     silence_note_loss(w, rate);
-    add_condition(w, CONDITION_LOSS,
-                  (struct active_condition){.occurrence = occurrence, .rate = rate});
+    add_condition(
+        w, CONDITION_LOSS,
+        (struct active_condition){.occurrence = occurrence, .rate = rate, .severity = rate});
 }
 
 void conditions_set_duplicate(struct world *w, uint32_t occurrence, uint64_t rate)
 {
-    add_condition(w, CONDITION_DUPLICATE,
-                  (struct active_condition){.occurrence = occurrence, .rate = rate});
+    add_condition(
+        w, CONDITION_DUPLICATE,
+        (struct active_condition){.occurrence = occurrence, .rate = rate, .severity = rate});
 }
 
 void conditions_set_latency(struct world *w, uint32_t occurrence,
@@ -36,8 +35,10 @@ void conditions_set_latency(struct world *w, uint32_t occurrence,
     sim_assert(latency != NULL);
     sim_assert(schedule_has_effect(w, FAULT_DELAYS));
     silence_note_latency(w, latency);
+    const sim_ns middle = distribution_lower(latency) / 2 + distribution_upper(latency) / 2;
     add_condition(w, CONDITION_LATENCY,
-                  (struct active_condition){.occurrence = occurrence, .latency = latency});
+                  (struct active_condition){
+                      .occurrence = occurrence, .latency = latency, .severity = (uint64_t) middle});
 }
 
 static enum condition_links links_of(const struct fault_arguments *a)
@@ -47,23 +48,6 @@ static enum condition_links links_of(const struct fault_arguments *a)
     if (a->between.ends[0].count > 0)
         return LINKS_BETWEEN;
     return a->from.count > 0 ? LINKS_ONE_WAY : LINKS_ALL;
-}
-
-void conditions_limit(struct world *w, const struct fault_instance *fault)
-{
-    enum condition_links links = links_of(fault->arguments);
-    sim_assert(fault->slot < w->faults.count);
-    const struct fault_row *row = schedule_row(w, fault->number);
-    if (links == LINKS_OF && row->target_count == 0)
-        schedule_name_target(w, NODE_NONE); /* no target at all means the whole network */
-    for (unsigned which = 0; which < CONDITION_COUNT; which++) {
-        struct active_condition *items = w->conditions[which].items;
-        for (uint32_t i = w->conditions[which].count;
-             i-- > 0 && items[i].occurrence == fault->number;) {
-            items[i].links = links;
-            items[i].slot = fault->slot;
-        }
-    }
 }
 
 static bool applies(const struct world *w, const struct active_condition *c, node_id from,
@@ -82,17 +66,157 @@ static bool applies(const struct world *w, const struct active_condition *c, nod
            || (c->links == LINKS_BETWEEN && node_set_has(&one, to) && node_set_has(&other, from));
 }
 
-const struct active_condition *conditions_find(const struct world *w, enum condition which,
-                                               node_id from, node_id to)
+/* A bit for each set of the condition's fault that has the node. */
+static unsigned sets_with(const struct world *w, const struct active_condition *c, node_id node)
 {
-    const struct active_condition *items = w->conditions[which].items;
-    sim_assert(from < w->total);
-    sim_assert(to < w->total);
-    for (uint32_t i = w->conditions[which].count; i-- > 0;)
-        if (!has_ended(w, items[i].occurrence) && applies(w, &items[i], from, to))
+    unsigned bits = 0;
+    for (unsigned which = 0; c->links != LINKS_ALL && which < SET_COUNT; which++) {
+        const struct node_set set = schedule_set(w, c->slot, which);
+        bits |= (unsigned) node_set_has(&set, node) << which;
+    }
+    return bits;
+}
+
+/* Nodes that are in the same sets are interchangeable, so two of each class stand for all links. */
+static bool select_same_links(const struct world *w, const struct active_condition *a,
+                              const struct active_condition *b)
+{
+    enum { CLASS_COUNT = 1 << 2 * SET_COUNT };
+    uint8_t sampled[CLASS_COUNT] = {0};
+    node_id sample[2 * CLASS_COUNT];
+    uint32_t count = 0;
+    for (node_id id = 0; id < w->node_count + world_service_count(w); id++) {
+        const unsigned sets = sets_with(w, a, id) << SET_COUNT | sets_with(w, b, id);
+        if (sampled[sets] < 2) {
+            sampled[sets]++;
+            sample[count++] = id;
+        }
+    }
+    for (uint32_t i = 0; i < count; i++)
+        for (uint32_t j = 0; j < count; j++)
+            if (i != j
+                && applies(w, a, sample[i], sample[j]) != applies(w, b, sample[i], sample[j]))
+                return false;
+    return true;
+}
+
+/* Only a step or the end of a leadership can end a fault without `for` before `settle`. */
+static bool is_final_stage(const struct world *w, const struct active_condition *c)
+{
+    return c->is_stage && w->steps == NULL && schedule_fault(w, c->slot)->owner == NODE_NONE;
+}
+
+/* Gives the newest condition the selection of the earlier ones with the same links. A stage that
+ * can never be in force again leaves the list, so that recurring stages do not pile up. */
+static void join_selection(const struct world *w, struct array *list)
+{
+    struct active_condition *items = list->items, *newest = &items[list->count - 1];
+    for (uint32_t i = list->count - 1; i-- > 0;) {
+        if (conditions_have_ended(w, items[i].occurrence)
+            || !select_same_links(w, &items[i], newest))
+            continue;
+        newest->selection = items[i].selection;
+        if (items[i].is_stage && is_final_stage(w, newest)) {
+            list->count--;
+            memmove(&items[i], &items[i + 1], (list->count - i) * sizeof *items);
+        }
+        return;
+    }
+}
+
+void conditions_limit(struct world *w, const struct fault_instance *fault)
+{
+    enum condition_links links = links_of(fault->arguments);
+    const struct fault_row *row = schedule_row(w, fault->number);
+    if (links == LINKS_OF && row->target_count == 0)
+        schedule_name_target(w, NODE_NONE); /* no target at all means the whole network */
+    for (unsigned which = 0; which < CONDITION_COUNT; which++) {
+        struct array *list = &w->conditions[which];
+        struct active_condition *items = list->items;
+        if (list->count == 0 || items[list->count - 1].occurrence != fault->number)
+            continue;
+        struct active_condition *newest = &items[list->count - 1];
+        newest->links = links;
+        newest->slot = fault->slot;
+        newest->is_stage = schedule_fault(w, fault->slot)->ends_at == SIM_FOREVER;
+        join_selection(w, list);
+    }
+}
+
+/* ---- The conditions in force on one link ----------------------------------------------------- */
+
+static bool yields(const struct world *w, const struct array *list, uint32_t index)
+{
+    const struct active_condition *items = list->items;
+    for (uint32_t i = index + 1; items[index].is_stage && i < list->count; i++)
+        if (items[i].selection == items[index].selection
+            && !conditions_have_ended(w, items[i].occurrence))
+            return true;
+    return false;
+}
+
+/* The next older condition in force than `newer`, or the newest if that is NULL; or NULL. */
+static inline const struct active_condition *next_in_force(const struct world *w,
+                                                           enum condition which, node_id from,
+                                                           node_id to,
+                                                           const struct active_condition *newer)
+{
+    const struct array *list = &w->conditions[which];
+    const struct active_condition *items = list->items;
+    const bool is_exempt = newer != NULL && newer->latency == NULL && newer->rate == 0;
+    if (is_exempt)
+        return NULL;
+    for (uint32_t i = newer == NULL ? list->count : (uint32_t) (newer - items); i-- > 0;)
+        if (!conditions_have_ended(w, items[i].occurrence) && applies(w, &items[i], from, to)
+            && !yields(w, list, i))
             return &items[i];
     return NULL;
 }
+
+const struct active_condition *conditions_find(const struct world *w, enum condition which,
+                                               node_id from, node_id to)
+{
+    const struct active_condition *worst = NULL, *c = NULL;
+    sim_assert(from < w->total);
+    sim_assert(to < w->total);
+    while ((c = next_in_force(w, which, from, to, c)) != NULL)
+        if (worst == NULL || c->severity > worst->severity)
+            worst = c;
+    return worst;
+}
+
+sim_ns conditions_draw_latency(struct world *w, node_id from, node_id to, struct rng *stream)
+{
+    const struct active_condition *c = next_in_force(w, CONDITION_LATENCY, from, to, NULL);
+    w->delayed += c != NULL || slowness_delays(w, from, to);
+    if (c == NULL)
+        return slowness_apply(w, from, to,
+                              distribution_draw(&link_table_at(w, from, to)->latency, stream));
+    const struct rng unused = *stream;
+    sim_ns longest = distribution_draw(c->latency, stream);
+    while ((c = next_in_force(w, CONDITION_LATENCY, from, to, c)) != NULL) {
+        struct rng alone = unused;
+        const sim_ns takes = distribution_draw(c->latency, &alone);
+        if (takes > longest) {
+            longest = takes;
+            *stream = alone;
+        }
+    }
+    return slowness_apply(w, from, to, longest);
+}
+
+sim_ns conditions_least_latency(const struct world *w, node_id from, node_id to)
+{
+    const struct active_condition *c = next_in_force(w, CONDITION_LATENCY, from, to, NULL);
+    sim_ns least = c == NULL ? distribution_lower(&link_table_at(w, from, to)->latency) : 0;
+    for (; c != NULL; c = next_in_force(w, CONDITION_LATENCY, from, to, c)) {
+        const sim_ns lower = distribution_lower(c->latency);
+        least = lower > least ? lower : least;
+    }
+    return slowness_apply(w, from, to, least);
+}
+
+/* ---- The end of a condition ------------------------------------------------------------------ */
 
 static void drop_ended_conditions(struct world *w)
 {
@@ -100,7 +224,7 @@ static void drop_ended_conditions(struct world *w)
         struct active_condition *items = w->conditions[which].items;
         uint32_t kept = 0;
         for (uint32_t i = 0; i < w->conditions[which].count; i++)
-            if (!has_ended(w, items[i].occurrence))
+            if (!conditions_have_ended(w, items[i].occurrence))
                 items[kept++] = items[i];
         w->conditions[which].count = kept;
     }
@@ -112,110 +236,16 @@ static void drop_ended_conditions(struct world *w)
 void conditions_clear(struct world *w, uint32_t occurrence)
 {
     uint32_t total = 0;
-    sim_assert(has_ended(w, occurrence));
+    sim_assert(conditions_have_ended(w, occurrence));
     for (unsigned which = 0; which < CONDITION_COUNT; which++) {
         const struct active_condition *items = w->conditions[which].items;
         uint32_t *count = &w->conditions[which].count;
-        while (*count > 0 && has_ended(w, items[*count - 1].occurrence))
+        while (*count > 0 && conditions_have_ended(w, items[*count - 1].occurrence))
             --*count;
         total += *count;
     }
     if (++w->ended_condition_count > total / 2)
         drop_ended_conditions(w);
-    silence_note_change(w);
-    network_faults_changed(w);
-}
-
-/* ---- Slow nodes ------------------------------------------------------------------------------ */
-
-static uint32_t times(uint32_t slow, uint32_t thousandths)
-{
-    uint64_t product = (uint64_t) slow * thousandths / 1000;
-    return product > 1000000000 ? 1000000000 : (uint32_t) product;
-}
-
-void conditions_find_slowness(const struct world *w, struct node *n)
-{
-    struct node_faults *faults = node_faults(n);
-    sim_assert(faults->slow_is_old);
-    const struct active_slow *slows = w->slows.items;
-    faults->slow = 1000;
-    for (uint32_t i = 0; i < w->slows.count; i++)
-        if (slows[i].node == n->id && !has_ended(w, slows[i].occurrence))
-            faults->slow = times(faults->slow, slows[i].thousandths);
-    faults->slow_is_old = false;
-}
-
-uint32_t conditions_node_fault(const struct world *w, node_id node)
-{
-    const struct active_slow *slows = w->slows.items;
-    sim_assert(node < w->total);
-    for (uint32_t i = w->slows.count; i-- > 0;)
-        if (slows[i].node == node && slows[i].thousandths > 1000
-            && !has_ended(w, slows[i].occurrence))
-            return slows[i].occurrence + 1;
-    return 0;
-}
-
-uint32_t conditions_link_fault(const struct world *w, node_id from, node_id to)
-{
-    const struct active_condition *latency = conditions_on_link(w, CONDITION_LATENCY, from, to);
-    const uint32_t faults[] = {latency == NULL ? 0 : latency->occurrence + 1,
-                               conditions_node_fault(w, from), conditions_node_fault(w, to)};
-    uint32_t last = 0;
-    for (size_t i = 0; i < sizeof faults / sizeof *faults; i++)
-        last = faults[i] > last ? faults[i] : last;
-    sim_assert(last <= w->faults_begun);
-    return last;
-}
-
-uint64_t world_delayed_messages(const struct world *w)
-{
-    return w->delayed;
-}
-
-bool world_is_slow(const struct world *w, node_id node)
-{
-    sim_assert(node < w->total);
-    return conditions_slowness(w, &w->nodes[node]) != 1000 || world_disk_is_stalled(w, node)
-           || w->nodes[node].is_busy;
-}
-
-void conditions_slow(struct world *w, uint32_t occurrence, node_id node, uint32_t thousandths)
-{
-    sim_assert(node < w->total);
-    if (!node_parts_divide_faults(w))
-        return;
-    struct node_faults *faults = node_faults(&w->nodes[node]);
-    struct active_slow *added = world_append(w, &w->slows, sizeof *added);
-    if (added == NULL)
-        return;
-    *added = (struct active_slow){occurrence, node, thousandths};
-    faults->slow = times(faults->slow, thousandths);
-    silence_note_slowness(w, faults->slow);
-    network_faults_changed(w);
-}
-
-static void drop_ended(struct world *w)
-{
-    struct active_slow *slows = w->slows.items;
-    uint32_t kept = 0;
-    for (uint32_t i = 0; i < w->slows.count; i++)
-        if (!has_ended(w, slows[i].occurrence))
-            slows[kept++] = slows[i];
-    w->slows.count = kept;
-    w->ended_slow_count = 0;
-}
-
-/* Entries that have ended stay until they are half of the list, and the node's factor is computed
- * when it is needed. So one fault costs little among many. */
-void conditions_unslow(struct world *w, uint32_t occurrence, node_id node)
-{
-    sim_assert(has_ended(w, occurrence));
-    sim_assert(node < w->total);
-    node_faults(&w->nodes[node])->slow_is_old = true;
-    if (++w->ended_slow_count > w->slows.count / 2)
-        drop_ended(w);
     silence_note_change(w);
     network_faults_changed(w);
 }

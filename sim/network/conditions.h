@@ -18,6 +18,9 @@ struct active_condition { /* of the network, by a fault */
     uint32_t links;                     /* enum condition_links */
     uint64_t rate;                      /* of loss, or of duplicates */
     const struct distribution *latency; /* borrowed */
+    uint64_t severity;                  /* orders the conditions of one kind */
+    uint32_t selection;                 /* equal for conditions that select the same links */
+    bool is_stage;                      /* its fault has no `for` */
 };
 
 struct active_slow {
@@ -25,6 +28,12 @@ struct active_slow {
     node_id node;
     uint32_t thousandths;
 };
+
+/* The number of the fault behind a condition; 0 for NULL. */
+static inline uint32_t conditions_fault(const struct active_condition *condition)
+{
+    return condition == NULL ? 0 : condition->occurrence + 1;
+}
 
 /* The condition of this kind that began last, on whatever links, or NULL. */
 static inline const struct active_condition *conditions_newest(const struct world *w,
@@ -35,17 +44,25 @@ static inline const struct active_condition *conditions_newest(const struct worl
     return list->count == 0 ? NULL : &items[list->count - 1];
 }
 
-/* The newest condition of this kind that applies to messages from one node to the other, or NULL.
- * conditions_find() looks at all conditions. */
+/* A condition is in force on the links that it selects, with two exceptions. A stage yields to a
+ * later condition with the same links, while that lasts. A rate of 0 suspends all earlier ones.
+ *
+ * Returns the most severe condition of this kind that is in force for messages from one node to the
+ * other, or NULL. Of equal ones, it is the newest. */
 const struct active_condition *conditions_find(const struct world *w, enum condition which,
                                                node_id from, node_id to);
 static inline const struct active_condition *
 conditions_on_link(const struct world *w, enum condition which, node_id from, node_id to)
 {
-    const struct active_condition *newest = conditions_newest(w, which);
-    return newest == NULL || newest->links == LINKS_ALL ? newest
-                                                        : conditions_find(w, which, from, to);
+    return w->conditions[which].count == 0 ? NULL : conditions_find(w, which, from, to);
 }
+
+/* Draws the time that a message takes now. Each latency in force draws as if it were alone, and the
+ * longest counts. Without any, the link's own latency counts. Slow nodes multiply the result.
+ * It counts the message for world_delayed_messages(). */
+sim_ns conditions_draw_latency(struct world *w, node_id from, node_id to, struct rng *stream);
+/* A time that hardly any such draw falls below; see distribution_lower(). */
+sim_ns conditions_least_latency(const struct world *w, node_id from, node_id to);
 
 /* Computes the node's slowness again, after a fault that slowed the node has ended. */
 void conditions_find_slowness(const struct world *w, struct node *n);

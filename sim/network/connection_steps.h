@@ -1,4 +1,4 @@
-/* What connections.c shares with connection_sending.c. `end` is the number of the sender's end. */
+/* What the files of connections share. `end` is the number of the sender's end. */
 #ifndef CONCLAVE_SIM_CONNECTION_STEPS_H
 #define CONCLAVE_SIM_CONNECTION_STEPS_H
 
@@ -18,6 +18,11 @@ static inline struct node *node_of(const struct world *w, uint32_t end)
 static inline uint32_t other_of(uint32_t end)
 {
     return end ^ 1;
+}
+
+static inline bool is_second(const struct world *w, uint32_t end)
+{
+    return connection_of(w->connections, end)->is_second;
 }
 
 static inline void enter(const struct connection *c, struct parcel *parcel)
@@ -47,6 +52,14 @@ static inline void pass(struct world *w, uint32_t end, uint32_t slot, sim_ns tak
     pool_give(&w->parcels, slot); /* the run ends before the message arrives */
 }
 
+/* After so long a silence the end gives up. */
+sim_ns connection_silence_limit(const struct world *w, uint32_t end);
+/* Sends a packet that is not a message's first one. A hold loses it. */
+struct packet connection_send_packet(struct world *w, uint32_t end);
+/* Returns the packet, or a lost one if the wait for it, or for its answer, exceeds the limit of
+ * silence. So the end retransmits, and gives up unless the delay ends. */
+struct packet connection_lose_if_late(const struct world *w, uint32_t end, struct packet p,
+                                      sim_ns wait);
 /* When the other machine's answer to a packet arrives; SIM_FOREVER: never. */
 sim_ns connection_answer_to(struct world *w, uint32_t end, const struct packet *there);
 /* Plans the next packet, or to notice the end of the keep-alive. */

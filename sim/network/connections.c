@@ -1,31 +1,12 @@
 /* What TCP does with messages: see connections.h. Each end keeps the messages that have not reached
  * the other end. One timer, `due`, drives each end: the next repetition, or the arrival of an
- * answer. Answers are drawn only while an end is silent: usually the next replaces a lost one.
- *
- * A message's first packet has the same luck as it has without connections, so that runs with both
- * transports stay comparable. All other packets draw from streams of their own, keyed by link and
- * instant. */
+ * answer. Answers are drawn only while an end is silent: usually the next replaces a lost one. */
 #include "sim/network/connections.h"
 
 #include "sim/base/apart.h"
 #include "sim/network/connection_steps.h"
 
-/* ---- Packets --------------------------------------------------------------------------------- */
-
-static bool is_second(const struct world *w, uint32_t end)
-{
-    return connection_of(w->connections, end)->is_second;
-}
-
-/* After so long a silence the end gives up. */
-static sim_ns silence_limit(const struct world *w, uint32_t end)
-{
-    if (!is_second(w, end))
-        return w->scenario->keep_alive;
-    if (end_at(w, end)->state != END_OPENING)
-        return SIM_FOREVER;
-    return w->algorithm->second_connection_timeout(w->scenario->configs[node_of(w, end)->id]);
-}
+/* ---- Silence --------------------------------------------------------------------------------- */
 
 static void set_due(struct world *w, uint32_t end, sim_ns at, bool answered)
 {
@@ -40,38 +21,10 @@ static void set_due(struct world *w, uint32_t end, sim_ns at, bool answered)
         world_push(w, at, EVENT_CONNECTION, end);
 }
 
-/* A packet that is not a message's first one. */
-static struct packet send_packet(struct world *w, uint32_t end)
-{
-    struct node *from = node_of(w, end);
-    node_id to = node_of(w, other_of(end))->id;
-    sim_assert(from->id != to);
-    uint64_t delayed = w->delayed, link = (uint64_t) from->id << 40 | (uint64_t) to << 16;
-    link |= is_second(w, end);
-    struct rng stream = rng_stream(w->seed, RNG_CONNECTION, link, (uint64_t) w->now);
-    struct packet p = network_packet(w, from, to, &stream);
-    w->delayed = delayed; /* counts messages */
-    sim_assert(p.takes >= 0);
-    const struct cut *hold = connectivity_hold(w, from->id, to);
-    if (!p.lost && hold != NULL)
-        p = (struct packet){.lost = true, .why = LOSS_CUT, .fault = hold->occurrence + 1};
-    if (!p.lost)
-        end_at(w, end)->latency = p.takes;
-    return p;
-}
-
-sim_ns connection_answer_to(struct world *w, uint32_t end, const struct packet *there)
-{
-    if (there->lost || node_of(w, other_of(end))->machine_gone)
-        return SIM_FOREVER;
-    struct packet back = send_packet(w, other_of(end));
-    return back.lost ? SIM_FOREVER : sim_add(w->now, sim_add(there->takes, back.takes));
-}
-
 void connection_try_at(struct world *w, uint32_t end, sim_ns at)
 {
     const struct connection_end *e = end_at(w, end);
-    sim_ns last = sim_add(e->silent_since, silence_limit(w, end));
+    sim_ns last = sim_add(e->silent_since, connection_silence_limit(w, end));
     sim_assert(e->silent_since <= w->now);
     last = last > w->now ? last : w->now;
     at = at < last ? at : last;
@@ -92,7 +45,8 @@ static bool has_given_up(const struct world *w, uint32_t end)
 {
     const struct connection_end *e = end_at(w, end);
     sim_assert(e->silent_since <= w->now);
-    return w->now - e->silent_since >= silence_limit(w, end) || e->retries >= RETRANSMISSIONS;
+    return w->now - e->silent_since >= connection_silence_limit(w, end)
+           || e->retries >= RETRANSMISSIONS;
 }
 
 /* A packet will get no answer. Returns whether it is the first such packet. */
@@ -140,22 +94,27 @@ void connection_end_silence(struct world *w, uint32_t end)
         e->answered = false;
         return;
     }
-    e->tested_at = sim_add(w->now, silence_limit(w, end));
+    e->tested_at = sim_add(w->now, connection_silence_limit(w, end));
     set_due(w, end, e->tested_at, false);
 }
 
 /* ---- Messages -------------------------------------------------------------------------------- */
 
-sim_ns connections_in_order(struct world *w, uint32_t slot)
+sim_ns connections_release(struct world *w, uint32_t slot, sim_ns earliest)
 {
-    struct parcel *parcel = pool_at(&w->parcels, slot);
+    const struct parcel *parcel = pool_at(&w->parcels, slot);
     uint32_t end = connection_table_carrier(w, parcel->from, parcel->to, parcel->kind);
     if (end == NO_SLOT)
-        return w->now;
+        return earliest;
     struct connection_end *e = end_at(w, end);
     sim_assert(parcel->from == node_of(w, end)->id);
-    e->arrives = e->arrives > w->now ? e->arrives : w->now;
-    return e->arrives;
+    const sim_ns at = e->arrives > earliest ? e->arrives : earliest;
+    const bool is_of_earlier_connection
+        = e->state == END_OPENING
+          || parcel->incarnation != connection_of(w->connections, end)->life;
+    if (!is_of_earlier_connection)
+        e->arrives = at;
+    return at;
 }
 
 /* Passes the messages that wait in front of the message `until`; NO_SLOT: all. */
@@ -175,7 +134,7 @@ static void flush(struct world *w, uint32_t end)
     sim_assert(end_at(w, end)->state == END_OPEN);
     if (end_at(w, end)->waiting.first == NO_SLOT)
         return;
-    struct packet p = send_packet(w, end);
+    struct packet p = connection_send_packet(w, end);
     if (p.lost)
         connection_begin_repeating(w, end, &p);
     else
@@ -249,7 +208,7 @@ static void ask_to_open(struct world *w, uint32_t end)
     struct connection_end *e = end_at(w, end);
     sim_assert(e->state == END_OPENING);
     sim_ns wait = e->retries == 0 ? RETRANSMISSION_OF_OPENING : sim_times(e->timeout, 2);
-    struct packet there = send_packet(w, end);
+    struct packet there = connection_send_packet(w, end);
     sim_ns at = connection_answer_to(w, end, &there);
     if (at != SIM_FOREVER) {
         e->arrives = at < e->arrives ? at : e->arrives;
@@ -369,7 +328,7 @@ static void send_again(struct world *w, uint32_t end)
 {
     struct connection_end *e = end_at(w, end);
     sim_assert(e->state == END_OPEN);
-    struct packet p = send_packet(w, end);
+    struct packet p = connection_send_packet(w, end);
     sim_ns answer = connection_answer_to(w, end, &p);
     if (answer != SIM_FOREVER && end_at(w, other_of(end))->state != END_OPEN) {
         e->state = END_RESET;
@@ -394,7 +353,7 @@ static void say_goodbye(struct world *w, uint32_t end)
 {
     struct connection_end *e = end_at(w, end);
     sim_assert(e->state == END_CLOSING);
-    struct packet p = send_packet(w, end);
+    struct packet p = connection_send_packet(w, end);
     sim_ns at = sim_add(w->now, p.takes);
     sim_assert(!node_of(w, end)->machine_gone);
     if (p.lost) {
@@ -526,7 +485,7 @@ static void refuse(struct world *w, uint32_t end, const struct node *receiver)
     struct packet back = {.lost = true, .why = LOSS_NOT_RUNNING, .fault = receiver->ended_by};
     sim_assert(e->due >= w->now);
     if (!receiver->machine_gone)
-        back = send_packet(w, other_of(end));
+        back = connection_send_packet(w, other_of(end));
     if (back.lost) {
         begin_testing(w, end, &back);
         return;

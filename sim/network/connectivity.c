@@ -2,7 +2,7 @@
  * the number of its fault. So faults can overlap, and the end of one does not end another. */
 #include <string.h>
 
-#include "sim/engine/world_state.h"
+#include "sim/network/holds.h"
 
 static bool words_have(const uint64_t *words, node_id id)
 {
@@ -206,17 +206,20 @@ static void remove_all(struct world *w, uint32_t occurrence)
 {
     struct cut *cuts = w->cuts.items;
     uint32_t before = w->cut_count;
-    for (uint32_t i = connectivity_first(w, occurrence);
-         i < w->cuts.count && cuts[i].occurrence == occurrence; i++) {
+    const uint32_t first = connectivity_first(w, occurrence);
+    const uint32_t after = connectivity_first(w, occurrence + 1);
+    for (uint32_t i = first; i < after; i++) {
         if (!cuts[i].hold)
             count_links(w, i, -1);
         sim_assert(!cuts[i].ended);
-        sim_assert(cuts[i].held.first == NO_SLOT); /* connectivity_end_hold() has delivered them */
         cuts[i].ended = true;
         w->ended_cut_count++;
         w->hold_count -= cuts[i].hold;
         w->cut_count -= !cuts[i].hold;
     }
+    for (uint32_t i = first; i < after; i++)
+        if (cuts[i].hold)
+            holds_release(w, &cuts[i].held);
     if (w->ended_cut_count > w->cuts.count / 2)
         drop_ended(w);
     network_faults_changed(w);
@@ -245,19 +248,8 @@ void connectivity_begin_hold(struct world *w, uint32_t occurrence, const struct 
     silence_note_change(w);
 }
 
-/* Delivers the messages that waited, in the order in which they were sent. */
 void connectivity_end_hold(struct world *w, uint32_t occurrence)
 {
-    struct cut *cuts = w->cuts.items;
-    struct waiting message;
-    for (uint32_t i = connectivity_first(w, occurrence);
-         i < w->cuts.count && cuts[i].occurrence == occurrence; i++) {
-        sim_assert(cuts[i].hold);
-        while (queue_take(w, &cuts[i].held, &message))
-            world_push(
-                w, message.kind == EVENT_ARRIVE ? connections_in_order(w, message.slot) : w->now,
-                message.kind, message.slot);
-    }
     remove_all(w, occurrence);
     silence_note_change(w);
 }

@@ -1,7 +1,7 @@
 /* Faults with `only`. A filter acts when a message is sent, as a cut or a hold does. */
 #include <string.h>
 
-#include "sim/engine/world_state.h"
+#include "sim/network/holds.h"
 
 static bool same(const char *a, const char *b)
 {
@@ -47,16 +47,15 @@ bool filters_begin(struct world *w, const struct fault_instance *fault, enum fau
 bool filters_end(struct world *w, const struct fault_instance *fault)
 {
     struct filter *filters = w->filters.items;
+    struct queue held = EMPTY_QUEUE;
     uint32_t kept = 0;
-    for (uint32_t i = 0; i < w->filters.count; i++) {
-        if (filters[i].occurrence != fault->number) {
+    for (uint32_t i = 0; i < w->filters.count; i++)
+        if (filters[i].occurrence == fault->number)
+            held = filters[i].held;
+        else
             filters[kept++] = filters[i];
-            continue;
-        }
-        for (struct waiting message; queue_take(w, &filters[i].held, &message);)
-            world_push(w, w->now, EVENT_DELIVER, message.slot);
-    }
     w->filters.count = kept;
+    holds_release(w, &held);
     network_faults_changed(w);
     return fault->arguments->only.count > 0;
 }
@@ -94,26 +93,28 @@ static bool covers(const struct world *w, const struct filter *f, node_id from, 
     return forward || a->from.count == 0;
 }
 
-bool filters_catch(struct world *w, const struct node *n, node_id to, unsigned kind,
-                   const void *body, uint64_t sent)
+bool filters_lose(struct world *w, node_id from, node_id to, unsigned kind, struct packet *lost)
 {
-    struct filter *filters = w->filters.items, *holds = NULL;
-    for (struct filter *f = filters; f < filters + w->filters.count; f++) {
-        if (!f->kinds[kind] || !covers(w, f, n->id, to))
+    for (uint32_t i = 0; i < w->filters.count; i++) {
+        struct filter *f = (struct filter *) w->filters.items + i;
+        if (f->effect == FAULT_HOLDS || !f->kinds[kind] || !covers(w, f, from, to))
             continue;
-        if (f->effect == FAULT_HOLDS) {
-            holds = holds == NULL ? f : holds;
-        } else if (f->effect == FAULT_CUTS || rng_chance(&f->luck, f->arguments->rate)) {
-            w->traffic[kind].lost++;
-            network_note(w, RECORD_LOST, n, to, kind, body,
-                         f->effect == FAULT_CUTS ? LOSS_CUT : LOSS_CHANCE, f->occurrence + 1);
+        const bool cuts = f->effect == FAULT_CUTS;
+        if (cuts || rng_chance(&f->luck, f->arguments->rate)) {
+            *lost = (struct packet){
+                .lost = true, .why = cuts ? LOSS_CUT : LOSS_CHANCE, .fault = f->occurrence + 1};
             return true;
         }
     }
-    const uint32_t slot = holds == NULL ? NO_SLOT : network_wrap(w, n, to, kind, body, sent);
-    if (slot != NO_SLOT) {
-        queue_add(w, &holds->held, EVENT_DELIVER, slot);
-        network_note(w, RECORD_HELD, n, to, kind, body, 0, holds->occurrence + 1);
+    return false;
+}
+
+struct filter *filters_hold(const struct world *w, node_id from, node_id to, unsigned kind)
+{
+    for (uint32_t i = 0; i < w->filters.count; i++) {
+        struct filter *f = (struct filter *) w->filters.items + i;
+        if (f->effect == FAULT_HOLDS && f->kinds[kind] && covers(w, f, from, to))
+            return f;
     }
-    return holds != NULL;
+    return NULL;
 }

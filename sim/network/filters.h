@@ -13,9 +13,12 @@ struct filter {
     struct queue held;         /* of FAULT_HOLDS */
 };
 
-/* Loses or holds a message that `n` sends now, if a filter hits it. A loss wins over a hold. `sent`
- * is the number of the record of its sending. False: the message goes its usual way. */
-bool filters_catch(struct world *w, const struct node *n, node_id to, unsigned kind,
-                   const void *body, uint64_t sent);
+struct packet;
+
+/* Whether a filter loses a message that is sent now; if so, fills in *lost. Each filter draws on
+ * its own. */
+bool filters_lose(struct world *w, node_id from, node_id to, unsigned kind, struct packet *lost);
+/* The oldest filter that holds such a message now, or NULL. */
+struct filter *filters_hold(const struct world *w, node_id from, node_id to, unsigned kind);
 
 #endif

@@ -3,6 +3,7 @@
  * clusters. */
 #include <string.h>
 
+#include "sim/network/fate.h"
 #include "sim/network/link_classes.h"
 
 #define LINK_CUTS_NODES_MAX 64u /* with more, counting by link takes longer than it saves */
@@ -98,12 +99,19 @@ bool link_table_create(struct world *w)
     return true;
 }
 
+static bool is_plain(const struct world *w, const struct link_conditions *link)
+{
+    const bool may_overflow
+        = link->latency.kind == DISTRIBUTION_UNIFORM && link->latency.b > DISTRIBUTION_MAX;
+    const bool drops_acknowledgements = w->connections != NULL && fate_loses_all(link);
+    const bool has_more_rules = link->has_burst || link->duplicate > 0;
+    return !has_more_rules && !may_overflow && !drops_acknowledgements;
+}
+
 static bool has_plain_links(const struct world *w)
 {
     for (size_t i = 0; i < (size_t) w->class_count * w->class_count; i++)
-        if (w->links[i].has_burst || w->links[i].duplicate > 0
-            || (w->links[i].latency.kind == DISTRIBUTION_UNIFORM
-                && w->links[i].latency.b > DISTRIBUTION_MAX))
+        if (!is_plain(w, &w->links[i]))
             return false;
     sim_assert(w->burst_bad == NULL);
     return w->last_delivery == NULL && w->end <= DISTRIBUTION_MAX;
@@ -118,6 +126,7 @@ void link_table_reset(struct world *w)
         memset(w->last_delivery, 0, link_count * sizeof(sim_ns));
     if (w->link_cuts != NULL)
         memset(w->link_cuts, 0, link_count * sizeof *w->link_cuts);
+    w->last_held_at = TIME_NONE;
     w->cuts.count = w->slows.count = w->filters.count = 0;
     w->cut_count = w->hold_count = w->ended_cut_count = w->ended_slow_count = 0;
     w->ended_condition_count = 0;

@@ -39,6 +39,9 @@ void network_release_parcel(struct world *w, uint32_t slot);
 
 /* The luck of the message that `n` sends now: the same as without connections. */
 struct rng network_luck(struct world *w, struct node *n, node_id to);
+/* The same for a message that a hold will keep. These count down from the highest ordinal, so they
+ * take no number from the sender's other messages. */
+struct rng network_luck_of_held(struct world *w, const struct node *n, node_id to);
 /* Draws what happens to a packet that leaves now. Cuts count, holds do not. */
 struct packet network_packet(struct world *w, struct node *n, node_id to, struct rng *stream);
 /* Makes a record about a message. */

@@ -1,30 +1,15 @@
 #include <string.h>
 
 #include "sim/network/connection_table.h"
+#include "sim/network/fate.h"
+#include "sim/network/slowness.h"
 
-#define CERTAIN (UINT64_C(1) << 32)
 /* A look at a link reads all faults that last. If more than CROWD overlap, the links are not looked
  * at after each of them, but only LOOKS times within the nodes' election timeout. */
 #define CROWD 256u
 #define LOOKS 16
 
 /* ---- One link -------------------------------------------------------------------------------- */
-
-static bool loses_all(const struct link_conditions *link)
-{
-    if (!link->has_burst)
-        return link->loss >= CERTAIN;
-    const struct burst_loss *b = &link->burst;
-    const bool when_good = b->loss_good >= CERTAIN, when_bad = b->loss_bad >= CERTAIN;
-    const bool stays_good = b->good_to_bad == 0;
-    const bool stays_bad = b->good_to_bad >= CERTAIN && b->bad_to_good == 0;
-    return (when_good || stays_bad) && (when_bad || stays_good);
-}
-
-static sim_ns slowed(sim_ns time, uint32_t thousandths)
-{
-    return thousandths == 1000 ? time : sim_times(time, thousandths) / 1000;
-}
 
 static sim_ns election_timeout_of(const struct world *w, node_id node)
 {
@@ -33,20 +18,11 @@ static sim_ns election_timeout_of(const struct world *w, node_id node)
                                : a->patience(w->scenario->configs[node], w->node_count);
 }
 
-static sim_ns delay_of(const struct world *w, node_id from, node_id to)
-{
-    const struct active_condition *set = conditions_on_link(w, CONDITION_LATENCY, from, to);
-    const sim_ns latency
-        = distribution_lower(set != NULL ? set->latency : &link_table_at(w, from, to)->latency);
-    return slowed(slowed(latency, conditions_slowness(w, &w->nodes[from])),
-                  conditions_slowness(w, &w->nodes[to]));
-}
-
 /* Until when the delay makes the link silent, unless a fault changes it; 0: not at all. */
 static sim_ns late_until(const struct world *w, node_id from, node_id to)
 {
     const struct workload *load = &w->scenario->workload;
-    const sim_ns delay = delay_of(w, from, to), round_trip = sim_times(delay, 2);
+    const sim_ns delay = conditions_least_latency(w, from, to), round_trip = sim_times(delay, 2);
     if (delay <= election_timeout_of(w, to))
         return 0;
     const bool clients_give_up = load->interval > 0 && load->timeout > 0;
@@ -60,15 +36,12 @@ static bool may_be_late(const struct silence *s)
 {
     const sim_ns latency
         = s->of_table.latency > s->of_faults.latency ? s->of_table.latency : s->of_faults.latency;
-    return slowed(slowed(latency, s->slowness), s->slowness) > s->shortest_patience;
+    return slowness_times(slowness_times(latency, s->slowness), s->slowness) > s->shortest_patience;
 }
 
 static bool holds_or_loses_all(const struct world *w, node_id from, node_id to)
 {
-    if (world_holds(w, from, to))
-        return true;
-    const struct active_condition *loss = conditions_on_link(w, CONDITION_LOSS, from, to);
-    return loss != NULL ? loss->rate >= CERTAIN : loses_all(link_table_at(w, from, to));
+    return world_holds(w, from, to) || fate_total_loss(w, from, to).lost;
 }
 
 bool silence_lets_arrive(const struct world *w, node_id from, node_id to)
@@ -175,7 +148,7 @@ void silence_open(struct world *w)
         const sim_ns latency = distribution_lower(&w->links[i].latency);
         if (latency > s->of_table.latency)
             s->of_table.latency = latency;
-        s->of_table.loses_all |= loses_all(&w->links[i]);
+        s->of_table.loses_all |= fate_loses_all(&w->links[i]);
     }
     s->shortest_patience = election_timeout_of(w, 0);
     for (node_id id = 1; id < w->total; id++)
@@ -221,7 +194,7 @@ void silence_note_change(struct world *w)
 
 void silence_note_loss(struct world *w, uint64_t rate)
 {
-    w->silence.of_faults.loses_all |= rate >= CERTAIN;
+    w->silence.of_faults.loses_all |= rate >= LOSS_TOTAL;
     silence_note_change(w);
 }
 

@@ -49,7 +49,9 @@ Test(silence, a_link_stays_cut_while_its_messages_wait_behind_delayed_ones)
 #define JAM "faults: [{at: 10s, for: 5s, latency: 40s}]\n"
     cr_expect_float_eq(time_down(STUBBORN JAM), 5, 0.5);
     cr_expect_float_eq(time_down(STUBBORN "network: {order: fifo}\n" JAM), 45, 1);
-    cr_expect_float_eq(time_down(STUBBORN "network: {transport: tcp}\n" JAM), 45, 1);
+    cr_expect_float_eq(time_down(STUBBORN "network: {transport: tcp, keep_alive: 5m}\n" JAM), 45,
+                       1);
+    cr_expect_lt(time_down(STUBBORN "network: {transport: tcp, keep_alive: 10s}\n" JAM), 10);
 }
 
 Test(silence, the_receivers_own_timeout_decides)

@@ -22,7 +22,7 @@ static void set_latency(sim_ns at, sim_ns lasting, sim_ns latency)
         = (struct distribution){.kind = DISTRIBUTION_CONSTANT, .a = latency};
 }
 
-Test(overlap, the_newest_latency_counts_until_it_ends_and_then_the_newest_that_is_left)
+Test(overlap, the_longest_latency_counts_until_it_ends_and_then_the_longest_that_is_left)
 {
     toy_init(&t, 2);
     set_latency(105 * MILLISECOND, 700 * MILLISECOND, 2 * MILLISECOND);
@@ -48,6 +48,144 @@ Test(overlap, slow_faults_multiply_and_each_takes_its_own_part_away)
     cr_expect_eq(way_at(250 * MILLISECOND), 6 * MILLISECOND);
     cr_expect_eq(way_at(450 * MILLISECOND), 3 * MILLISECOND);
     cr_expect_eq(way_at(650 * MILLISECOND), 1 * MILLISECOND);
+    toy_close(&t);
+}
+
+#define LOST (-1) /* of way_at() */
+#define TOTAL (UINT64_C(1) << 32)
+
+static const struct selector_item everybody = {.kind = SELECTOR_ALL};
+
+static struct fault_arguments *add(const char *kind, int at_ms, int for_ms, node_id target)
+{
+    struct fault_arguments *a
+        = &toy_fault(&t, kind, at_ms * MILLISECOND, for_ms * MILLISECOND, target)->arguments;
+    a->target.count = target != NODE_NONE;
+    return a;
+}
+
+static struct distribution constant(int ms)
+{
+    return (struct distribution){.kind = DISTRIBUTION_CONSTANT, .a = ms * MILLISECOND};
+}
+
+static struct fault_arguments *hold_all(int at_ms, int for_ms)
+{
+    struct fault_arguments *a = add("hold", at_ms, for_ms, NODE_NONE);
+    a->from = a->to = (struct selector){&everybody, 1};
+    return a;
+}
+
+Test(overlap, a_later_and_milder_fault_heals_nothing)
+{
+    toy_init(&t, 2);
+    add("latency", 105, 200, NODE_NONE)->latency = constant(7);
+    add("latency", 205, 200, NODE_NONE)->latency = constant(2);
+    add("loss", 505, 200, NODE_NONE)->rate = TOTAL;
+    add("loss", 605, 200, NODE_NONE)->rate = 1;
+    toy_run(&t);
+    cr_expect_eq(way_at(250 * MILLISECOND), 7 * MILLISECOND);
+    cr_expect_eq(way_at(350 * MILLISECOND), 2 * MILLISECOND);
+    cr_expect_eq(way_at(650 * MILLISECOND), LOST);
+    cr_expect_eq(way_at(750 * MILLISECOND), 1 * MILLISECOND);
+    toy_close(&t);
+}
+
+Test(overlap, a_stage_yields_to_a_later_fault_on_the_same_links_while_that_lasts)
+{
+    toy_init(&t, 3);
+    add("latency", 105, 0, NODE_NONE)->latency = constant(7);
+    add("latency", 205, 100, NODE_NONE)->latency = constant(2);
+    add("latency", 405, 100, 1)->latency = constant(3);
+    struct fault_arguments *in_other_words = add("latency", 605, 0, NODE_NONE);
+    in_other_words->latency = constant(4);
+    in_other_words->target = (struct selector){&everybody, 1};
+    toy_run(&t);
+    cr_expect_eq(way_at(250 * MILLISECOND), 2 * MILLISECOND);
+    cr_expect_eq(way_at(350 * MILLISECOND), 7 * MILLISECOND);
+    cr_expect_eq(way_at(450 * MILLISECOND), 7 * MILLISECOND, "fewer links make no later stage");
+    cr_expect_eq(way_at(650 * MILLISECOND), 4 * MILLISECOND);
+    toy_close(&t);
+}
+
+Test(overlap, a_loss_of_zero_exempts_its_links_from_earlier_losses_only)
+{
+    toy_init(&t, 3);
+    add("loss", 105, 800, NODE_NONE)->rate = TOTAL;
+    add("loss", 205, 400, 1)->rate = 0;
+    add("loss", 405, 100, NODE_NONE)->rate = TOTAL;
+    toy_run(&t);
+    cr_expect_eq(way_at(250 * MILLISECOND), 1 * MILLISECOND);
+    cr_expect_eq(way_at(450 * MILLISECOND), LOST);
+    cr_expect_eq(way_at(550 * MILLISECOND), 1 * MILLISECOND);
+    cr_expect_eq(way_at(650 * MILLISECOND), LOST);
+    toy_close(&t);
+}
+
+Test(overlap, a_fault_replaces_the_value_of_the_network_also_by_a_better_one)
+{
+    toy_init(&t, 2);
+    set_latency(105 * MILLISECOND, 100 * MILLISECOND, MICROSECOND);
+    toy_run(&t);
+    cr_expect_eq(way_at(150 * MILLISECOND), MICROSECOND);
+    toy_close(&t);
+}
+
+Test(overlap, one_slow_fault_counts_once_on_a_link_between_two_of_its_targets)
+{
+    toy_init(&t, 2);
+    struct fault_arguments *both = add("slow", 105, 300, NODE_NONE);
+    both->target = (struct selector){&everybody, 1};
+    both->factor = 2000;
+    add("slow", 205, 400, 1)->factor = 3000;
+    add("slow", 305, 300, 0)->factor = 5000;
+    toy_run(&t);
+    cr_expect_eq(way_at(150 * MILLISECOND), 2 * MILLISECOND);
+    cr_expect_eq(way_at(250 * MILLISECOND), 6 * MILLISECOND);
+    cr_expect_eq(way_at(350 * MILLISECOND), 30 * MILLISECOND);
+    cr_expect_eq(way_at(450 * MILLISECOND), 15 * MILLISECOND);
+    toy_close(&t);
+}
+
+Test(overlap, messages_wait_for_the_last_hold_and_keep_their_order)
+{
+    static const char *const names[] = {"election", "heartbeats"};
+    toy_init(&t, 2);
+    hold_all(105, 300);
+    hold_all(205, 100)->only = (struct message_names){names, 2};
+    hold_all(355, 150);
+    toy_run(&t);
+    cr_expect_eq(way_at(150 * MILLISECOND), 355 * MILLISECOND);
+    cr_expect_eq(way_at(250 * MILLISECOND), 255 * MILLISECOND);
+    for (uint32_t i = 1; i < toy_count(&t, RECORD_DELIVERED, 1); i++)
+        cr_assert_lt(toy_find(&t, RECORD_DELIVERED, 1, i - 1)->cause,
+                     toy_find(&t, RECORD_DELIVERED, 1, i)->cause);
+    toy_close(&t);
+}
+
+Test(overlap, a_hold_saves_no_message_from_its_latency_or_its_loss)
+{
+    toy_init(&t, 2);
+    hold_all(105, 200);
+    add("loss", 145, 10, NODE_NONE)->rate = TOTAL;
+    add("latency", 245, 10, NODE_NONE)->latency = constant(200);
+    toy_run(&t);
+    cr_expect_eq(way_at(150 * MILLISECOND), LOST);
+    cr_expect_eq(way_at(250 * MILLISECOND), 200 * MILLISECOND);
+    toy_close(&t);
+}
+
+Test(overlap, a_busy_node_handles_a_message_after_the_longest_wait)
+{
+    toy_init(&t, 2);
+    add("busy", 105, 300, 1)->latency = constant(20);
+    add("busy", 145, 100, 1)->latency = constant(5);
+    add("busy", 195, 100, 1)->latency = constant(30);
+    add("busy", 395, 110, 1)->latency = constant(0);
+    toy_run(&t);
+    cr_expect_eq(way_at(150 * MILLISECOND), 21 * MILLISECOND);
+    cr_expect_eq(way_at(200 * MILLISECOND), 31 * MILLISECOND);
+    cr_expect_eq(way_at(390 * MILLISECOND), 115 * MILLISECOND);
     toy_close(&t);
 }
 

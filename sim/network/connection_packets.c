@@ -1,0 +1,55 @@
+/* Single packets of a connection, and their answers.
+ *
+ * A message's first packet has the same draws as it has without connections, so that runs with both
+ * transports stay comparable. All other packets draw from streams of their own, keyed by link and
+ * instant. */
+#include "sim/network/connection_steps.h"
+
+sim_ns connection_silence_limit(const struct world *w, uint32_t end)
+{
+    if (!is_second(w, end))
+        return w->scenario->keep_alive;
+    if (end_at(w, end)->state != END_OPENING)
+        return SIM_FOREVER;
+    return w->algorithm->second_connection_timeout(w->scenario->configs[node_of(w, end)->id]);
+}
+
+struct packet connection_lose_if_late(const struct world *w, uint32_t end, struct packet p,
+                                      sim_ns wait)
+{
+    if (p.lost || wait <= connection_silence_limit(w, end))
+        return p;
+    const node_id from = node_of(w, end)->id, to = node_of(w, other_of(end))->id;
+    const uint32_t there = conditions_link_fault(w, from, to);
+    const uint32_t fault = there != 0 ? there : conditions_link_fault(w, to, from);
+    return (struct packet){.lost = true, .why = LOSS_CHANCE, .fault = fault};
+}
+
+struct packet connection_send_packet(struct world *w, uint32_t end)
+{
+    struct node *from = node_of(w, end);
+    node_id to = node_of(w, other_of(end))->id;
+    sim_assert(from->id != to);
+    uint64_t delayed = w->delayed, link = (uint64_t) from->id << 40 | (uint64_t) to << 16;
+    link |= is_second(w, end);
+    struct rng stream = rng_stream(w->seed, RNG_CONNECTION, link, (uint64_t) w->now);
+    struct packet p = network_packet(w, from, to, &stream);
+    w->delayed = delayed; /* counts messages */
+    p = connection_lose_if_late(w, end, p, p.takes);
+    const struct cut *hold = connectivity_hold(w, from->id, to);
+    if (!p.lost && hold != NULL)
+        p = (struct packet){.lost = true, .why = LOSS_CUT, .fault = hold->occurrence + 1};
+    if (!p.lost)
+        end_at(w, end)->latency = p.takes;
+    return p;
+}
+
+sim_ns connection_answer_to(struct world *w, uint32_t end, const struct packet *there)
+{
+    if (there->lost || node_of(w, other_of(end))->machine_gone)
+        return SIM_FOREVER;
+    struct packet back = connection_send_packet(w, other_of(end));
+    const sim_ns round_trip = sim_add(there->takes, back.takes);
+    back = connection_lose_if_late(w, end, back, round_trip);
+    return back.lost ? SIM_FOREVER : sim_add(w->now, round_trip);
+}
