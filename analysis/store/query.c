@@ -13,6 +13,7 @@
 #include "analysis/store/numbering.h"
 #include "analysis/store/path.h"
 #include "analysis/store/rows.h"
+#include "analysis/store/statements.h"
 
 #define NUMBER_PARAMETER 9
 #define BUSY_TIMEOUT_MS 60000 /* a sweep locks the database only for moments */
@@ -26,6 +27,7 @@ struct database {
     int64_t offset;        /* see numbering.h */
     unsigned data_version; /* SQLite's count of changes when `offset` was read */
     struct kept_values *kept;
+    struct statements statements;
 };
 
 struct database_row {
@@ -162,6 +164,7 @@ void database_close(struct database *d)
 {
     if (d == NULL)
         return;
+    statements_close(&d->statements);
     sqlite3_close(d->db);
     free(d->kept);
     free(d->path);
@@ -200,8 +203,8 @@ const struct kept_values *database_kept(const struct database *d)
 bool database_each(struct database *d, const char *sql, int64_t number, database_visitor *visitor,
                    void *context, struct failure *failure)
 {
-    struct database_row row;
-    if (sqlite3_prepare_v2(d->db, sql, -1, &row.statement, NULL) != SQLITE_OK)
+    const struct database_row row = {statements_acquire(&d->statements, d->db, sql)};
+    if (row.statement == NULL)
         return fail(d, failure);
     if (sqlite3_bind_parameter_count(row.statement) >= NUMBER_PARAMETER)
         sqlite3_bind_int64(row.statement, NUMBER_PARAMETER, number);
@@ -210,7 +213,7 @@ bool database_each(struct database *d, const char *sql, int64_t number, database
     while (go_on && (code = sqlite3_step(row.statement)) == SQLITE_ROW)
         go_on = visitor(context, &row);
     bool done = !go_on || code == SQLITE_DONE || fail(d, failure);
-    sqlite3_finalize(row.statement);
+    statements_release(&d->statements, row.statement);
     return done && has_same_runs(d, failure);
 }
 
@@ -219,7 +222,8 @@ struct database_cursor *cursor_open(struct database *d, const char *sql, struct 
     struct database_cursor *c = memory_array(1, sizeof *c);
     c->database = d;
     c->code = SQLITE_ROW;
-    if (sqlite3_prepare_v2(d->db, sql, -1, &c->row.statement, NULL) == SQLITE_OK)
+    c->row.statement = statements_acquire(&d->statements, d->db, sql);
+    if (c->row.statement != NULL)
         return c;
     fail(d, failure);
     free(c);
@@ -257,7 +261,7 @@ bool cursor_close(struct database_cursor *cursor, struct failure *failure)
         return false;
     bool good = cursor->code == SQLITE_ROW || cursor->code == SQLITE_DONE
                 || fail(cursor->database, failure);
-    (void) sqlite3_finalize(cursor->row.statement);
+    statements_release(&cursor->database->statements, cursor->row.statement);
     good = good && has_same_runs(cursor->database, failure);
     free(cursor);
     return good;
