@@ -45,17 +45,32 @@ static bool load_runs(struct database *database, bool all, struct plot_runs *run
     return selection_close(&rows);
 }
 
+/* The runs of a group have the same settings, unless their seeds draw some. */
+static bool have_same_parameters(const struct plot_runs *runs, const struct plot_run *a,
+                                 const struct plot_run *b)
+{
+    const bool share_group = a->group == b->group && a->group != GROUP_NONE;
+    return share_group && !runs->groups->groups[a->group].drawn;
+}
+
 static bool load_parameters(struct database *database, struct plot_runs *runs,
                             struct failure *failure)
 {
     struct stored_parameter row;
     struct plot_parameter p = {0};
-    struct selection rows = select_parameters(database, &row, failure);
-    while (selection_next(&rows)) {
-        struct plot_run *run = runs_find(runs, row.run);
-        p = (struct plot_parameter){keep(runs, row.key, p.key), keep(runs, row.value, p.value)};
-        if (run != NULL)
+    struct selection rows = select_parameters(database, 0, &row, failure);
+    for (unsigned i = 0; i < runs->count; i++) {
+        struct plot_run *run = &runs->runs[i];
+        if (i > 0 && have_same_parameters(runs, run - 1, run)) {
+            run->parameters = run[-1].parameters;
+            run->parameter_count = run[-1].parameter_count;
+            continue;
+        }
+        selection_again(&rows, run->id);
+        while (selection_next(&rows)) {
+            p = (struct plot_parameter){keep(runs, row.key, p.key), keep(runs, row.value, p.value)};
             ARRAY_APPEND(&runs->arena, run->parameters, run->parameter_count, p);
+        }
     }
     return selection_close(&rows);
 }
@@ -197,15 +212,34 @@ bool runs_find_writers(struct database *database, const struct contenders *all,
     return selection_close(&values);
 }
 
+static void note_gaps(struct plot_run *run, struct run_gaps gaps)
+{
+    run->untested = gaps.skips;
+    run->never_led = gaps.never_led;
+    run->ended_early = gaps.ended_early;
+}
+
+static void copy_untested(const struct contenders *from, struct plot_runs *runs)
+{
+    runs->untested = from->untested;
+    for (size_t i = 0; i < runs->groups->run_count; i++) {
+        struct plot_run *run = runs_find(runs, runs->groups->runs[i].id);
+        if (run != NULL)
+            note_gaps(run, from->run_gaps[i]);
+    }
+}
+
 bool runs_find_untested(struct database *database, struct plot_runs *runs, struct failure *failure)
 {
+    if (runs->contenders != NULL) {
+        copy_untested(runs->contenders, runs);
+        return true;
+    }
     struct stored_untested reader = {0};
     const bool good = stored_untested_open(&reader, database, failure);
     for (unsigned i = 0; good && i < runs->count; i++) {
         const struct untested one = stored_untested_next(&reader, runs->runs[i].id);
-        runs->runs[i].untested = untested_skips(&one);
-        runs->runs[i].never_led = one.never_led > 0;
-        runs->runs[i].ended_early = one.ended_early > 0;
+        note_gaps(&runs->runs[i], run_gaps_of(&one));
         untested_add(&runs->untested, &one);
     }
     return stored_untested_close(&reader, failure) && good;

@@ -77,7 +77,8 @@ const struct objective_verdicts *runs_objectives(struct database *database,
                                                  const struct plot_runs *runs, struct arena *arena,
                                                  struct failure *failure);
 
-/* Sets what the runs did not test. False: *failure says why. */
+/* Sets what the runs did not test. After runs_find_writers(), that needs no query.
+ * False: *failure says why. */
 bool runs_find_untested(struct database *database, struct plot_runs *runs, struct failure *failure);
 
 /* Series and names on an axis will have the order of `variants`, which ends with NULL. */

@@ -325,6 +325,13 @@ static const char *trial_of(const struct gathering *g)
     return partitions ? "No crash was tested." : "No crash or partition was tested.";
 }
 
+struct run_gaps run_gaps_of(const struct untested *one)
+{
+    return (struct run_gaps){.skips = untested_skips(one),
+                             .never_led = one->never_led > 0,
+                             .ended_early = one->ended_early > 0};
+}
+
 static bool add_run(struct gathering *g, const struct grouped_run *run)
 {
     struct contender *c = &g->into->all[run->group];
@@ -359,6 +366,8 @@ static bool add_run(struct gathering *g, const struct grouped_run *run)
     *scores = scores_from(&r, &problems, &c->traits);
     const struct untested untested = stored_untested_next(&g->untested, run->id);
     untested_add(&c->untested, &untested);
+    untested_add(&g->into->untested, &untested);
+    g->into->run_gaps[run - g->groups->runs] = run_gaps_of(&untested);
     scores->run = run->id;
     scores->of[SCORE_MISSED_ENTRY] = (double) untested.missed;
     scores->of[SCORE_OPEN] = (double) untested.open;
@@ -420,6 +429,7 @@ bool contenders_read(struct database *database, const struct run_groups *groups,
     into->all = arena_array(&into->arena, room, sizeof *into->all);
     into->failed = arena_array(&into->arena, room, sizeof *into->failed);
     into->facts = arena_array(&into->arena, room, sizeof *into->facts);
+    into->run_gaps = arena_array(&into->arena, groups->run_count + 1, sizeof *into->run_gaps);
     into->count = groups->count;
     into->are_lone_failures = true;
     const bool good = table_z_read(database, &into->z, failure) && read_runs(&g)

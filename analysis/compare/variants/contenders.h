@@ -14,6 +14,14 @@ struct failed_expectation {
     size_t runs;
 };
 
+/* What one run left untested. */
+struct run_gaps {
+    bool skips; /* see untested_skips() */
+    bool never_led, ended_early;
+};
+
+struct run_gaps run_gaps_of(const struct untested *one);
+
 struct group_facts;
 
 struct contenders {
@@ -35,6 +43,8 @@ struct contenders {
     /* Of the scenario without what the groups vary. Its `design` is 0 if there is no such one. */
     struct traits unvaried;
     struct group_facts *facts; /* one for each group */
+    struct untested untested;  /* of all runs */
+    struct run_gaps *run_gaps; /* one for each run of the groups, in their order */
     struct arena arena;
 };
 

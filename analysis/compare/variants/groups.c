@@ -16,8 +16,10 @@
 
 struct reading {
     struct run_groups *groups;
-    struct selection contents;      /* of one run */
-    struct run_contents row;        /* of `contents` */
+    struct selection contents; /* of one run */
+    struct run_contents row;   /* of `contents` */
+    struct selection equal_predecessor;
+    int64_t predecessor;            /* its row */
     struct distinct configurations; /* `value` is the group of their runs */
     struct distinct keys;           /* one for each group, with the same number */
     const char *parsed;             /* the last scenario that find_draw() has read */
@@ -149,11 +151,27 @@ static bool read_contents(struct reading *r, int64_t run, uint32_t *group)
     return true;
 }
 
+/* The last run that was added, if `run` has the same contents; or NULL. A sweep stores the seeds of
+ * a variant one after another. */
+static const struct grouped_run *equal_predecessor(struct reading *r, int64_t run)
+{
+    if (r->groups->run_count == 0)
+        return NULL;
+    const struct grouped_run *last = &r->groups->runs[r->groups->run_count - 1];
+    selection_again(&r->equal_predecessor, run);
+    return selection_next(&r->equal_predecessor) && r->predecessor == last->id ? last : NULL;
+}
+
 /* Reads the contents only once for each configuration, because they can be long. */
 static bool group_of(struct reading *r, const struct listed_run *row, uint32_t *group)
 {
-    if (row->configuration == NO_NUMBER)
-        return read_contents(r, row->id, group);
+    if (row->configuration == NO_NUMBER) {
+        const struct grouped_run *equal = equal_predecessor(r, row->id);
+        if (equal == NULL)
+            return read_contents(r, row->id, group);
+        *group = equal->group;
+        return true;
+    }
     const int64_t number = row->configuration;
     const uint32_t before = r->configurations.count;
     struct distinct_text *configuration
@@ -177,6 +195,7 @@ static bool read_runs(struct database *database, struct run_groups *g, struct fa
 {
     struct reading r = {.groups = g};
     r.contents = select_contents(database, 0, &r.row, failure);
+    r.equal_predecessor = select_equal_predecessor(database, 0, &r.predecessor, failure);
     struct listed_run run;
     struct selection runs = select_runs(database, &run, failure);
     bool good = true;
@@ -189,6 +208,7 @@ static bool read_runs(struct database *database, struct run_groups *g, struct fa
     distinct_free(&r.configurations);
     distinct_free(&r.keys);
     bool read = selection_close(&r.contents);
+    read = selection_close(&r.equal_predecessor) && read;
     read = selection_close(&runs) && read;
     return read && (good || failure_set(failure, "the database lacks the scenario of a run"));
 }

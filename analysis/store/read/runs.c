@@ -29,13 +29,13 @@ struct selection select_named_runs(struct database *d, struct named_run *row,
     return selection_open(d, columns, ALL_RUNS, failure, "run ORDER BY id");
 }
 
-struct selection select_parameters(struct database *d, struct stored_parameter *row,
+struct selection select_parameters(struct database *d, int64_t run, struct stored_parameter *row,
                                    struct failure *failure)
 {
-    selected_columns columns = {INTO(&row->run, "run.id"), INTO(&row->key, "j.key"),
-                                INTO(&row->value, "ifnull(j.value, 'null')")};
-    return selection_open(d, columns, ALL_RUNS, failure,
-                          "run, json_each(run.parameters) AS j ORDER BY run.id, j.key");
+    selected_columns columns
+        = {INTO(&row->key, "j.key"), INTO(&row->value, "ifnull(j.value, 'null')")};
+    return selection_open(d, columns, run, failure,
+                          "run, json_each(run.parameters) AS j WHERE run.id = ?1 ORDER BY j.key");
 }
 
 /* A JSON object as a line "key=value" for each key. */
@@ -57,6 +57,19 @@ struct selection select_contents(struct database *d, int64_t run, struct run_con
            INTO(&row->version, "version || ifnull('+' || nullif(" ORIGIN("build") ", ''), '')"),
            INTO(&row->inputs, LINES(ORIGIN("inputs"), "substr(value, 1, 8)"))};
     return selection_open(d, columns, run, failure, "run WHERE id = ?1");
+}
+
+/* All columns that select_contents() reads. */
+#define CONTENTS_OF(id)                                                                            \
+    "(SELECT scenario, scenario_text, variant, algorithm, parameters, version, " ORIGIN(           \
+        "build") ", " ORIGIN("inputs") " FROM run WHERE run.id = " id ")"
+
+struct selection select_equal_predecessor(struct database *d, int64_t run, int64_t *predecessor,
+                                          struct failure *failure)
+{
+    selected_columns columns = {INTO(predecessor, "id")};
+    return selection_open(d, columns, run, failure, "run WHERE id = ?1 - 1 AND %s IS %s",
+                          CONTENTS_OF("?1 - 1"), CONTENTS_OF("?1"));
 }
 
 struct selection select_description(struct database *d, int64_t run, struct run_description *row,

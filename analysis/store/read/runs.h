@@ -26,11 +26,10 @@ struct selection select_named_runs(struct database *d, struct named_run *row,
                                    struct failure *failure);
 
 struct stored_parameter {
-    int64_t run;
     const char *key, *value;
 };
-/* The changed settings of all runs, by run and key. */
-struct selection select_parameters(struct database *d, struct stored_parameter *row,
+/* The changed settings of one run, by key. */
+struct selection select_parameters(struct database *d, int64_t run, struct stored_parameter *row,
                                    struct failure *failure);
 
 struct run_contents {
@@ -42,6 +41,11 @@ struct run_contents {
 /* One row: all that determines a run, except for its seed. */
 struct selection select_contents(struct database *d, int64_t run, struct run_contents *row,
                                  struct failure *failure);
+
+/* One row if the run with the preceding id has the same contents, and else none. This is much
+ * quicker than reading the contents. */
+struct selection select_equal_predecessor(struct database *d, int64_t run, int64_t *predecessor,
+                                          struct failure *failure);
 
 struct run_description {
     const char *algorithm; /* "raft", or "etcd (raft)" */
