@@ -268,13 +268,6 @@ static bool count_failed(struct gathering *g, const struct grouped_run *run, str
     return true;
 }
 
-static double next_value(struct run_rows *rows, int64_t run)
-{
-    const struct database_row *row = run_rows_next(rows, run);
-    return row == NULL || row_is_null(row, RUN_ROWS_VALUE) ? (double) NAN
-                                                           : row_real(row, RUN_ROWS_VALUE);
-}
-
 static bool open_rows(struct gathering *g, unsigned at, enum run_rows_kind kind, const char *metric)
 {
     return run_rows_open(&g->rows[at], g->database, kind, metric, g->failure);
@@ -345,7 +338,7 @@ static bool add_run(struct gathering *g, const struct grouped_run *run)
     struct readings r = {.seed = run->seed, .duration = (double) end / 1e9};
     g->into->limited += row_number(row, RUN_ROWS_LIMITED) != 0;
     for (unsigned i = 0; i < READING_COUNT; i++)
-        r.of[i] = next_value(&g->rows[i], run->id);
+        r.of[i] = run_rows_value(&g->rows[i], run->id);
     while ((row = run_rows_next(&g->rows[ROWS_FAULTS], run->id)) != NULL)
         add_fault(g, row, &r);
     if (!count_failed(g, run, &r))

@@ -1,7 +1,10 @@
 #include "analysis/store/read/run_rows.h"
 
+#include <math.h>
 #include <sqlite3.h>
 #include <string.h>
+
+#include "analysis/store/read/kept_values.h"
 
 static const char *const queries[] = {
     [RUN_ROWS_RUN] = ("SELECT id, duration_ns, nodes, outcome IN ('event_limit', 'out_of_memory',"
@@ -72,10 +75,12 @@ bool run_rows_open(struct run_rows *rows, struct database *d, enum run_rows_kind
                    const char *metric, struct failure *failure)
 {
     char sql[1536];
-    sqlite3_snprintf(sizeof sql, sql, queries[kind],
-                     metric == NULL ? NULL : database_usual_metric(d, metric));
+    const char *stored_name = metric == NULL ? NULL : database_usual_metric(d, metric);
+    sqlite3_snprintf(sizeof sql, sql, queries[kind], stored_name);
     if (!start(rows, d, sql, failure))
         return false;
+    if (metric != NULL)
+        rows->kept = kept_values_of(d, stored_name, &rows->metric);
     if (!rows->ended || metric == NULL || strcmp(metric, "startup_time") != 0)
         return true;
     return run_rows_close(rows, failure) && start(rows, d, first_leader_sql, failure);
@@ -92,6 +97,15 @@ const struct database_row *run_rows_next(struct run_rows *rows, int64_t run)
     }
     rows->ended = true;
     return NULL;
+}
+
+double run_rows_value(struct run_rows *rows, int64_t run)
+{
+    if (rows->kept != NULL)
+        return kept_values_at(rows->kept, rows->metric, run);
+    const struct database_row *row = run_rows_next(rows, run);
+    const bool has_value = row != NULL && !row_is_null(row, RUN_ROWS_VALUE);
+    return has_value ? row_real(row, RUN_ROWS_VALUE) : (double) NAN;
 }
 
 bool run_rows_close(struct run_rows *rows, struct failure *failure)

@@ -27,7 +27,9 @@ enum { RUN_ROWS_TEXT = 1 };                      /* of a failed expectation or a
 
 struct run_rows {
     struct database_cursor *cursor;
-    bool waiting, ended; /* the cursor has a row of a later run; it has no more rows */
+    bool waiting, ended;            /* the cursor has a row of a later run; it has no more rows */
+    const struct kept_values *kept; /* if the metric is in memory; else NULL */
+    uint32_t metric;                /* its number there */
 };
 
 /* `metric` is the name for RUN_ROWS_METRIC, and else NULL. A database of version 0.1.0 gives the
@@ -36,6 +38,8 @@ bool run_rows_open(struct run_rows *rows, struct database *d, enum run_rows_kind
                    const char *metric, struct failure *failure);
 /* The next row of this run, or NULL. Ask for the runs by ascending id. */
 const struct database_row *run_rows_next(struct run_rows *rows, int64_t run);
+/* The same for RUN_ROWS_METRIC: the value, or NAN if the run has none. */
+double run_rows_value(struct run_rows *rows, int64_t run);
 /* False with *failure if reading has failed. Zeroed memory is fine. */
 bool run_rows_close(struct run_rows *rows, struct failure *failure);
 
