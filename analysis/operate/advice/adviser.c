@@ -64,8 +64,6 @@ bool adviser_choose(struct adviser *a, struct failure *failure)
 
 bool adviser_add_moves(struct adviser *a, struct failure *failure)
 {
-    if (!adviser_blame(a, true, failure))
-        return false;
     /* The figures come afterwards, and the lack of an option changes no verdict. */
     a->budget.kept = a->budget.left / 2;
     const uint32_t untried = a->budget.untried;

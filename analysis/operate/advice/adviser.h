@@ -4,6 +4,7 @@
  *     adviser_open(&adviser, &request);
  *     bool good = adviser_choose(&adviser, failure)
  *                 && …                                   // a survey adds late columns
+ *                 && adviser_blame(&adviser, true, failure)
  *                 && adviser_add_moves(&adviser, failure)
  *                 && adviser_measure_rows(&adviser, false, failure);
  *     adviser_close(&adviser);
@@ -74,7 +75,7 @@ void adviser_close(struct adviser *adviser);
 
 /* Makes the table's choice, and finds the causes. It leaves a part of the budget for the rest. */
 bool adviser_choose(struct adviser *adviser, struct failure *failure);
-/* Finds the remaining causes, and calls table_add_moves(). */
+/* Calls table_add_moves() with half of the remaining budget. */
 bool adviser_add_moves(struct adviser *adviser, struct failure *failure);
 
 /* ---- columns.c */

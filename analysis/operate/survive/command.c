@@ -73,7 +73,7 @@ static bool survey_one(struct survey *survey, const struct requirements *require
     if (!adviser_choose(a, failure) || !survey_make(survey, required, failure))
         return false;
     survey_add_columns(survey);
-    return adviser_add_moves(a, failure)
+    return adviser_blame(a, true, failure) && adviser_add_moves(a, failure)
            && (a->table.choice == a->table.present
                || adviser_measure_rows(a, false, &survey->crash, failure));
 }

@@ -227,8 +227,9 @@ static enum exit_status search(struct tune *t, const struct tune_command_request
     uint64_t stored = 0;
     FILE *ahead = request->json || request->quiet ? NULL : text_out();
     struct store *store = db != NULL ? store_open(db, &failure) : NULL;
-    const bool good
-        = !failure.set && tune_make(t, asked, path != NULL && !is_scenario(path), ahead, &failure);
+    const bool draws_plot = path != NULL && !is_scenario(path);
+    const bool good = !failure.set && tune_make(t, asked, draws_plot, ahead, &failure)
+                      && (!request->json || tune_find_all_causes(t, &failure));
     const bool is_stored = good && (store == NULL || tune_store(t, store, &stored, &failure));
     store_close(store);
     progress_end(asked->table.progress);

@@ -106,12 +106,19 @@ static bool find_harms(struct tune *t, struct failure *failure)
     return good;
 }
 
+bool tune_find_all_causes(struct tune *t, struct failure *failure)
+{
+    if (!t->has_all_causes)
+        t->has_all_causes = adviser_blame(&t->adviser, true, failure);
+    return t->has_all_causes;
+}
+
 /* Further moves can only add to the answer if that is to keep the settings. */
 static bool find_answer(struct tune *t, FILE *ahead, struct failure *failure)
 {
     struct adviser *a = &t->adviser;
     const bool is_final = a->table.verdict != ADVICE_KEEP;
-    if (!is_final && !adviser_add_moves(a, failure))
+    if (!is_final && !(tune_find_all_causes(t, failure) && adviser_add_moves(a, failure)))
         return false;
     adviser_add_answer(&t->lines, a);
     if (ahead != NULL) {

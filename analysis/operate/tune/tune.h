@@ -41,6 +41,7 @@ struct tune {
     /* A scenario without faults or problems gets a killed and a crashed leader in files and
      * databases, because it would show nothing. */
     struct fix_changes kills;
+    bool has_all_causes;                     /* see tune_find_all_causes() */
     bool has_failures;                       /* the user gave --failures */
     struct scenario *stored[SHOWN_ROWS_MAX]; /* by row: of its runs in the database; owned */
 };
@@ -52,6 +53,10 @@ struct tune {
 bool tune_make(struct tune *t, const struct adviser_request *request, bool shows_trade_off,
                FILE *ahead, struct failure *failure);
 void tune_close(struct tune *t);
+
+/* Adds the causes of rare findings, which take many runs, and which only JSON has. Call it after
+ * tune_make(), so that the answer gets the same budget in every format. */
+bool tune_find_all_causes(struct tune *t, struct failure *failure);
 
 /* Whether the row fails --ride-out, --vary, or a goal other than an expectation. */
 bool tune_fails_options(const struct advice_table *table, const struct row *row);
