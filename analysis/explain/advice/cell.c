@@ -276,9 +276,12 @@ static bool run_up_to(struct running *x, const struct scenario *s, uint64_t runs
         outages[i] = cell->outages[i];
     cell->outages = outages;
     x->events_max = events;
+    /* Threads take time to start, and a glance often ends with its first run. */
+    const bool is_long
+        = runs > SCREEN_RUNS || (x->counting.is_scenario && x->job->depth > DEPTH_GLANCE);
     struct batch batch = {s,
                           {cell->seeds.first + cell->seeds.count, runs - cell->seeds.count},
-                          runs > SCREEN_RUNS ? bench->jobs : 1, /* threads take time to start */
+                          is_long ? bench->jobs : 1,
                           cell_run_events(bench->budget),
                           budget_memory_max(s),
                           events - cell->events,
