@@ -13,7 +13,7 @@ function(conclave_objects name)
   if(CONCLAVE_QUICK) # these folders decide and write sentences; the others work on every event, row or line of a log
     set(rarely_run ${ARGN})
     list(FILTER rarely_run INCLUDE REGEX
-      "/analysis/(cli|explain|playground|reference|search|operate/(advice|cli|import|review|survive|tune))/")
+      "/analysis/(cli|compare|explain|playground|plot|reference|report|search|operate/(advice|cli|import|review|survive|tune))/")
     list(FILTER rarely_run EXCLUDE REGEX "/explain/past/history\\.c$") # it sees every record
     set_property(SOURCE ${rarely_run} APPEND PROPERTY COMPILE_OPTIONS $<$<CONFIG:Release>:-O0>)
   endif()
@@ -125,7 +125,7 @@ target_link_libraries(conclave_analysis PRIVATE conclave_core ${part_objects})
 
 # A program that registers the parts with these options, and links the libraries that follow.
 function(conclave_executable name options)
-  add_executable(${name} analysis/parts.c)
+  add_executable(${name} ${PROJECT_SOURCE_DIR}/analysis/parts.c)
   target_compile_definitions(${name} PRIVATE ${options})
   target_link_libraries(${name} PRIVATE conclave_options conclave_main ${ARGN})
 endfunction()
