@@ -1,14 +1,25 @@
 #!/usr/bin/env bash
-# instructions.sh CONCLAVE [--write] : counts the instructions of short runs, and compares them with instructions.txt.
+# instructions.sh CONCLAVE [--demo] [--write] : counts the instructions of short runs and the events of two searches,
+# and compares them with instructions.txt. CONCLAVE is the fastest build (./bootstrap build), in a folder with the tests.
 # Fails if a count is more than 3 % higher. A count that is 3 % lower is reported, so that the file can follow.
+# --demo: CONCLAVE is the build of the demo. Compares its instructions per event with instructions_demo.txt.
 # --write: writes the file instead. Instructions do not depend on the load of the machine, but on the compiler. So
-# the comparison is only for the speed build (./bootstrap build) with Debian 12's gcc on x86-64; elsewhere it is skipped.
+# the comparison is only for Debian 12's gcc on x86-64; elsewhere it is skipped.
 source "$(dirname "$0")/../library"
 export LC_ALL=C
 expected=$root/tests/bench/instructions.txt
 tolerance=3 # percent
+is_demo=false
+writes=false
+for option in "${@:2}"; do
+    case $option in
+        --demo) is_demo=true expected=$root/tests/bench/instructions_demo.txt ;;
+        --write) writes=true ;;
+        *) fail "instructions: unknown option $option; the options are --demo and --write" ;;
+    esac
+done
 
-[ -s "$expected" ] || [ "${2:-}" = --write ] || fail "instructions: $expected is missing or empty; write it with --write"
+[ -s "$expected" ] || $writes || fail "instructions: $expected is missing or empty; write it with --write"
 [ "$(uname -m)" = x86_64 ] || skip "this machine is no x86-64"
 cc --version 2>/dev/null | head -1 | grep -q 'Debian 12\.' || skip "the compiler is not Debian 12's gcc"
 command -v valgrind >/dev/null || skip "valgrind is not installed"
@@ -39,6 +50,7 @@ network: {latency: 200us..500us}
 disk: {sync: 2ms}
 workload: {interval: 100ms}
 YAML
+sed -n '/^```yaml regions.yaml$/,/^```$/{/^```/!p}' "$root/README.md" >regions.yaml
 
 # name : arguments of the program
 runs=(
@@ -57,23 +69,68 @@ runs=(
     "sweep:sweep crashes.yaml --set duration=20s --seeds 1..30 --vary raft.pre_vote=false,true --jobs 1 --db runs.db --quiet"
     "compare:compare runs.db"
 )
+searches=(
+    "tune-events:tune regions.yaml"
+    "why-events:why latency-storm --seed 5"
+)
+demo_runs=(
+    "raft-heartbeats:run heartbeats.yaml --set duration=200s"
+    "raft-tcp:run heartbeats.yaml --set duration=200s --set network.transport=tcp"
+    "raft-workload:run heartbeats.yaml --set duration=200s --set workload.interval=100ms"
+    "raft-loss:run heartbeats.yaml --set duration=200s --set network.latency=1ms --set network.loss=5%"
+    "latency-storm:run latency-storm --seed 5"
+    "etcd-regions:run regions.yaml"
+    "lease-scheduler:run scheduler --set algorithm=lease"
+)
 
-for run in "${runs[@]}"; do
-    read -r -a arguments <<<"${run#*:}"
-    status=0
-    valgrind --tool=callgrind --callgrind-out-file=/dev/null "$conclave" "${arguments[@]}" >out.txt 2>log.txt || status=$?
-    count=$(sed -n 's/.*Collected : *//p' log.txt)
-    if [ "$status" -gt 1 ] || [ -z "$count" ]; then # 1: an expectation of the scenario failed
-        echo "instructions: ${run%%:*} ended with status $status:" >&2
-        cat log.txt >&2
-        exit 1
-    fi
-    printf '%s %s\n' "${run%%:*}" "$count"
-done >counts.txt
+capture() { # command…
+    "$@" >out 2>err || [ $? -eq 1 ] || fail "instructions: this command failed: $*" # 1: an expectation failed
+}
 
-if [ "${2:-}" = --write ]; then
+callgrind() { # options for valgrind, then the command
+    capture valgrind --tool=callgrind --callgrind-out-file=/dev/null "$@"
+    count=$(sed -n 's/.*Collected : *//p' err)
+}
+
+# Each of these three takes the arguments of the program, and sets $count.
+instructions() { callgrind "$conclave" "$@"; }
+
+instructions_per_event() {
+    callgrind --toggle-collect=worker_run "$conclave" "$@" --json
+    count=$((count / $(json events)))
+}
+
+# On more cores, threads would run a varying number of seeds ahead.
+events() {
+    local core
+    core=$(awk '$1 == "Cpus_allowed_list:" { print $2 + 0 }' /proc/self/status)
+    capture taskset -c "$core" "${conclave}_counting" "$@"
+    count=$(awk '$1 == "counted" { sum += $2 } END { printf "%d", sum }' err)
+}
+
+count_each() { # what to count, then the runs
+    local run arguments count
+    for run in "${@:2}"; do
+        read -r -a arguments <<<"${run#*:}"
+        "$1" "${arguments[@]}"
+        [ "${count:-0}" -gt 0 ] || fail "instructions: ${run%%:*} has no count"
+        printf '%s %s\n' "${run%%:*}" "$count"
+    done >>counts.txt
+}
+
+if $is_demo; then
+    title="Instructions per event in the build of the demo"
+    count_each instructions_per_event "${demo_runs[@]}"
+else
+    title="Instructions of short runs, and events of searches"
+    cmake --build "${conclave%/*}" --target conclave_counting >out 2>err || fail "cannot build conclave_counting"
+    count_each instructions "${runs[@]}"
+    count_each events "${searches[@]}"
+fi
+
+if $writes; then
     {
-        echo "# Instructions of short runs. Written by: bash tests/bench/instructions.sh build/conclave --write"
+        echo "# $title. Written by: ./bootstrap instructions ${*:2}"
         cat counts.txt
     } >"$expected"
     echo "written: $expected"
@@ -82,7 +139,7 @@ fi
 awk -v tolerance=$tolerance '
     /^#/ { next }
     NR == FNR { before[$1] = $2; next }
-    !($1 in before) { printf "%-18s %13d  missing in instructions.txt\n", $1, $2; failed = 1; next }
+    !($1 in before) { printf "%-18s %13d  missing in the baseline\n", $1, $2; failed = 1; next }
     {
         change = ($2 / before[$1] - 1) * 100
         verdict = change > tolerance ? "TOO MANY" : change < -tolerance ? "fewer: write the file again" : ""
@@ -90,7 +147,7 @@ awk -v tolerance=$tolerance '
         printf "%-18s %13d  %+5.1f %%  %s\n", $1, $2, change, verdict
     }
     END { exit failed }' "$expected" counts.txt || {
-    echo "The program needs more instructions than before. If that is wanted, write the file again with --write, and"
+    echo "The program does more work than before. If that is wanted, write the file again with --write, and"
     echo "say why in the commit."
     exit 1
 }

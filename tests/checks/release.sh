@@ -20,6 +20,7 @@ part macos        96 './bootstrap macos'
 part swarm        63 './bootstrap swarm 3000'
 part allocations  40 './bootstrap allocations'
 part webassembly  40 './bootstrap webassembly'
+part demo-speed   40 './bootstrap instructions --demo'
 part jobs          7 './bootstrap jobs'
 part wheels      350 './bootstrap wheels'
 beside=(debian-13 warnings) # they build in folders of their own
