@@ -23,21 +23,24 @@ enum {
     HAS_SAFETY,
     LIVENESS,
     LIVENESS_TIME,
-    STARTUP_TIME,
-    SPURIOUS,
-    WITHOUT_CRASH,
-    WRITE_OUTAGE,
-    WRITE_OUTAGE_IS_OPEN,
-    LONGEST_WRITE_OUTAGE,
     EARLY_END,
     FAULT_KINDS,
     OUTAGE_TIME, /* from the first leader on; NULL if no hiccup was harmless */
-    HIDES_SPLIT_BRAIN,
+    IS_SIMULATED,
     STORMS,
     STORM_BEGIN,
     STORM_END,
     STORM_ROUNDS,
     STORM_WON
+};
+
+static const char *const metric_names[SUMS_METRIC_COUNT] = {
+    [SUMS_STARTUP_TIME] = "startup_time",
+    [SUMS_SPURIOUS] = "needless_elections",
+    [SUMS_WITHOUT_CRASH] = "elections_without_crash",
+    [SUMS_WRITE_OUTAGE] = "write_outage.total",
+    [SUMS_LONGEST_WRITE_OUTAGE] = "write_outage.max",
+    [SUMS_SPLIT_BRAIN] = "split_brain_time",
 };
 
 #define ROUNDING 1e-6 /* s */
@@ -117,11 +120,37 @@ static bool names_degradation(const char *kinds)
     return false;
 }
 
-struct problem_sums stored_sums_next(struct run_rows *rows, int64_t run, uint64_t seed)
+/* A run without a value adds nothing to a sum. */
+static double summand(struct run_metric metric)
 {
-    const struct database_row *row = run_rows_next(rows, run);
+    return isnan(metric.value) ? 0 : metric.value;
+}
+
+/* Users can edit a database, so the value may fit no integer. */
+static struct incidence counted_metric(struct run_metric metric, uint64_t seed)
+{
+    const uint64_t count = (uint64_t) fmin(fmax(summand(metric), 0), (double) INT64_MAX);
+    return incidence_of(count, (double) count, seed);
+}
+
+bool stored_sums_open(struct stored_sums *reader, struct database *d, struct failure *failure)
+{
+    *reader = (struct stored_sums){0};
+    bool good = run_rows_open(&reader->summaries, d, RUN_ROWS_SUMMARY, NULL, failure);
+    for (unsigned i = 0; good && i < SUMS_METRIC_COUNT; i++)
+        good = run_rows_open(&reader->metrics[i], d, RUN_ROWS_METRIC, metric_names[i], failure);
+    return good;
+}
+
+struct problem_sums stored_sums_next(struct stored_sums *reader, int64_t run, uint64_t seed)
+{
+    const struct database_row *row = run_rows_next(&reader->summaries, run);
     if (row == NULL)
         return (struct problem_sums){0};
+    struct run_metric metrics[SUMS_METRIC_COUNT];
+    for (unsigned i = 0; i < SUMS_METRIC_COUNT; i++)
+        metrics[i] = run_rows_metric(&reader->metrics[i], run);
+    const bool times_writes = !isnan(metrics[SUMS_WRITE_OUTAGE].value);
     const bool has_outage = count_at(row, OUTAGES) > 0 || row_number(row, DOWNTIME) > 0;
     struct problem_sums p = {
         .runs = 1,
@@ -137,19 +166,20 @@ struct problem_sums stored_sums_next(struct run_rows *rows, int64_t run, uint64_
         .marked_outages
         = incidence_of(count_at(row, MARKED_OUTAGES), seconds_at(row, LONGEST_MARKED), seed),
         .marked_changes = counted(row, MARKED_CHANGES, seed),
-        .spurious = counted(row, SPURIOUS, seed),
-        .without_crash = counted(row, WITHOUT_CRASH, seed),
+        .spurious = counted_metric(metrics[SUMS_SPURIOUS], seed),
+        .without_crash = counted_metric(metrics[SUMS_WITHOUT_CRASH], seed),
         .has_stalls = !row_is_null(row, OUTAGE_TIME)
                       && seconds_at(row, DOWNTIME) > seconds_at(row, OUTAGE_TIME) + ROUNDING,
         .never_led = !has_outage && row_real(row, AVAILABILITY) == 0,
-        .startup_time = row_real(row, STARTUP_TIME),
-        .runs_timing_writes = !row_is_null(row, WRITE_OUTAGE),
-        .write_outage = row_real(row, WRITE_OUTAGE),
-        .write_outage_is_open = row_number(row, WRITE_OUTAGE_IS_OPEN) != 0,
-        .longest_write_outage = row_real(row, LONGEST_WRITE_OUTAGE),
+        .startup_time = summand(metrics[SUMS_STARTUP_TIME]),
+        .runs_timing_writes = times_writes,
+        .write_outage = summand(metrics[SUMS_WRITE_OUTAGE]),
+        .write_outage_is_open = metrics[SUMS_LONGEST_WRITE_OUTAGE].is_open,
+        .longest_write_outage = summand(metrics[SUMS_LONGEST_WRITE_OUTAGE]),
         .has_degradation = names_degradation(row_text(row, FAULT_KINDS)),
         .ended_early = incidence_of(!row_is_null(row, EARLY_END), seconds_at(row, EARLY_END), seed),
-        .hides_split_brain = row_number(row, HIDES_SPLIT_BRAIN) != 0,
+        .hides_split_brain
+        = row_number(row, IS_SIMULATED) != 0 && isnan(metrics[SUMS_SPLIT_BRAIN].value),
         .stale_leader_time = seconds_at(row, STALE_LEADER),
         .double_grants = counted(row, DOUBLE_GRANTS, seed),
         .runs_checking_writes = !row_is_null(row, LOST_WRITES),
@@ -158,4 +188,12 @@ struct problem_sums stored_sums_next(struct run_rows *rows, int64_t run, uint64_
         .allows_lost_writes = row_number(row, ALLOWS_LOST_WRITES) != 0};
     problem_sums_cover(&p, coverage_at(row));
     return p;
+}
+
+bool stored_sums_close(struct stored_sums *reader, struct failure *failure)
+{
+    bool good = run_rows_close(&reader->summaries, failure);
+    for (unsigned i = 0; i < SUMS_METRIC_COUNT; i++)
+        good = run_rows_close(&reader->metrics[i], failure) && good;
+    return good;
 }

@@ -8,8 +8,27 @@
 
 void stored_sums_write(struct rows *rows, const struct problem_sums *sums);
 
-/* Reads the next run from rows of the kind RUN_ROWS_SUMMARY. All zero if the run has no row,
- * because it comes from logs or from a version before 0.7.0. */
-struct problem_sums stored_sums_next(struct run_rows *rows, int64_t run, uint64_t seed);
+/* The metrics that complete a row. */
+enum {
+    SUMS_STARTUP_TIME,
+    SUMS_SPURIOUS,
+    SUMS_WITHOUT_CRASH,
+    SUMS_WRITE_OUTAGE,
+    SUMS_LONGEST_WRITE_OUTAGE,
+    SUMS_SPLIT_BRAIN,
+    SUMS_METRIC_COUNT
+};
+
+struct stored_sums {
+    struct run_rows summaries, metrics[SUMS_METRIC_COUNT];
+};
+
+/* False with *failure; close the reader in any case. */
+bool stored_sums_open(struct stored_sums *reader, struct database *d, struct failure *failure);
+/* One run. Ask for the runs by ascending id. All zero if the run has no row, because it comes from
+ * logs or from a version before 0.7.0. */
+struct problem_sums stored_sums_next(struct stored_sums *reader, int64_t run, uint64_t seed);
+/* False with *failure if reading has failed. Zeroed memory is fine. */
+bool stored_sums_close(struct stored_sums *reader, struct failure *failure);
 
 #endif

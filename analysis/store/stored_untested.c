@@ -1,5 +1,6 @@
 #include "analysis/store/stored_untested.h"
 
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -7,7 +8,7 @@
 
 /* The places of the columns in schema_tables[], and in the query of RUN_ROWS_ENDS. */
 enum { ENTRY = 1, KIND, TIMED, REASON, AT, MISSED, HIT };
-enum { TOLD = 1, OPEN, EARLY, NEVER_LED, HAS_STEPS, ACKNOWLEDGED, LOST };
+enum { TOLD = 1, OPEN_OUTAGE, KNOWS_OPEN, EARLY, NEVER_LED };
 enum { NOTE_KIND = 1, NOTE_SEED, NOTE_TEXT, NOTE_LINES }; /* of RUN_ROWS_SERVER_NOTES */
 
 static void write_server_notes(struct rows *rows, const struct server_notes *notes)
@@ -78,6 +79,12 @@ bool stored_untested_open(struct stored_untested *reader, struct database *d,
 {
     *reader = (struct stored_untested){0};
     return run_rows_open(&reader->ends, d, RUN_ROWS_ENDS, NULL, failure)
+           && run_rows_open(&reader->longest_write_outage, d, RUN_ROWS_METRIC, "write_outage.max",
+                            failure)
+           && run_rows_open(&reader->failed_steps, d, RUN_ROWS_METRIC, "failed_steps", failure)
+           && run_rows_open(&reader->acknowledged_writes, d, RUN_ROWS_METRIC, "acknowledged_writes",
+                            failure)
+           && run_rows_open(&reader->lost_writes, d, RUN_ROWS_METRIC, "lost_writes", failure)
            && run_rows_open(&reader->server_notes, d, RUN_ROWS_SERVER_NOTES, NULL, failure)
            && run_rows_open(&reader->configuration_notes, d, RUN_ROWS_CONFIGURATION_NOTES, NULL,
                             failure)
@@ -137,15 +144,19 @@ struct untested stored_untested_next(struct stored_untested *reader, int64_t run
     const struct database_row *row = run_rows_next(&reader->ends, run);
     if (row == NULL)
         return (struct untested){0};
-    const bool has_written = row_number(row, ACKNOWLEDGED) > 0;
-    struct untested one = untested_begin(
-        (struct run_end){.told = row_number(row, TOLD) != 0,
-                         .open = row_number(row, OPEN) != 0,
-                         .early = row_number(row, EARLY) != 0,
-                         .never_led = row_number(row, NEVER_LED) != 0,
-                         .has_steps = row_number(row, HAS_STEPS) != 0,
-                         .unwritten = !row_is_null(row, ACKNOWLEDGED) && !has_written,
-                         .unread = has_written && row_is_null(row, LOST)});
+    const double acknowledged = run_rows_metric(&reader->acknowledged_writes, run).value;
+    const bool has_written = acknowledged > 0;
+    const bool has_open_write_outage
+        = row_number(row, KNOWS_OPEN) != 0
+          && run_rows_metric(&reader->longest_write_outage, run).is_open;
+    struct untested one = untested_begin((struct run_end){
+        .told = row_number(row, TOLD) != 0,
+        .open = row_number(row, OPEN_OUTAGE) != 0 || has_open_write_outage,
+        .early = row_number(row, EARLY) != 0,
+        .never_led = row_number(row, NEVER_LED) != 0,
+        .has_steps = !isnan(run_rows_metric(&reader->failed_steps, run).value),
+        .unwritten = !isnan(acknowledged) && !has_written,
+        .unread = has_written && isnan(run_rows_metric(&reader->lost_writes, run).value)});
     while ((row = run_rows_next(&reader->misses, run)) != NULL)
         note_row(&one, row);
     while ((row = run_rows_next(&reader->server_notes, run)) != NULL)
@@ -159,6 +170,10 @@ struct untested stored_untested_next(struct stored_untested *reader, int64_t run
 bool stored_untested_close(struct stored_untested *reader, struct failure *failure)
 {
     bool good = run_rows_close(&reader->ends, failure);
+    good = run_rows_close(&reader->longest_write_outage, failure) && good;
+    good = run_rows_close(&reader->failed_steps, failure) && good;
+    good = run_rows_close(&reader->acknowledged_writes, failure) && good;
+    good = run_rows_close(&reader->lost_writes, failure) && good;
     good = run_rows_close(&reader->server_notes, failure) && good;
     good = run_rows_close(&reader->configuration_notes, failure) && good;
     return run_rows_close(&reader->misses, failure) && good;

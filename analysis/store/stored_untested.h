@@ -15,6 +15,7 @@ bool stored_untested_read_note(struct database *d, int64_t run, struct document 
 
 struct stored_untested {
     struct run_rows ends, misses, server_notes, configuration_notes;
+    struct run_rows longest_write_outage, failed_steps, acknowledged_writes, lost_writes;
 };
 
 /* Reads a database of any version. False with *failure; close the reader in any case. */

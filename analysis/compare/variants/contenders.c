@@ -32,7 +32,6 @@ enum {
     ROWS_FAILED,
 
     ROWS_PROBLEMS,
-    ROWS_SUMMARY,
     ROWS_OUTAGES,
     ROWS_COUNT
 };
@@ -52,6 +51,7 @@ struct gathering {
     struct contenders *into;
     struct failure *failure;
     struct run_rows rows[ROWS_COUNT];
+    struct stored_sums sums;
     struct stored_untested untested;
     struct source source;
     bool several_algorithms;
@@ -338,7 +338,7 @@ static bool add_run(struct gathering *g, const struct grouped_run *run)
     struct readings r = {.seed = run->seed, .duration = (double) end / 1e9};
     g->into->limited += row_number(row, RUN_ROWS_LIMITED) != 0;
     for (unsigned i = 0; i < READING_COUNT; i++)
-        r.of[i] = run_rows_value(&g->rows[i], run->id);
+        r.of[i] = run_rows_metric(&g->rows[i], run->id).value;
     while ((row = run_rows_next(&g->rows[ROWS_FAULTS], run->id)) != NULL)
         add_fault(g, row, &r);
     if (!count_failed(g, run, &r))
@@ -350,7 +350,7 @@ static bool add_run(struct gathering *g, const struct grouped_run *run)
     if (!find_problems(g, run, &r, end, &problems))
         return false;
     problems_add(&c->problems, &problems);
-    struct problem_sums sums = stored_sums_next(&g->rows[ROWS_SUMMARY], run->id, run->seed);
+    struct problem_sums sums = stored_sums_next(&g->sums, run->id, run->seed);
     if (sums.runs > 0 && !problems_have(&problems, PROBLEM_SPLIT_BRAIN))
         sums.handover_time = fmax(r.of[READING_SPLIT_BRAIN], 0);
     problem_sums_add(&c->sums, &sums);
@@ -373,7 +373,7 @@ static bool read_runs(struct gathering *g)
     bool good = open_rows(g, ROWS_RUN, RUN_ROWS_RUN, NULL)
                 && open_rows(g, ROWS_FAULTS, RUN_ROWS_FAULTS, NULL)
                 && open_rows(g, ROWS_PROBLEMS, RUN_ROWS_PROBLEMS, NULL)
-                && open_rows(g, ROWS_SUMMARY, RUN_ROWS_SUMMARY, NULL)
+                && stored_sums_open(&g->sums, g->database, g->failure)
                 && open_rows(g, ROWS_FAILED, RUN_ROWS_FAILED, NULL)
                 && stored_untested_open(&g->untested, g->database, g->failure);
     for (unsigned i = 0; good && i < READING_COUNT; i++)
@@ -382,6 +382,7 @@ static bool read_runs(struct gathering *g)
         good = add_run(g, &g->groups->runs[i]);
     for (unsigned i = 0; i < ROWS_COUNT; i++)
         good = run_rows_close(&g->rows[i], g->failure) && good;
+    good = stored_sums_close(&g->sums, g->failure) && good;
     return stored_untested_close(&g->untested, g->failure) && good;
 }
 

@@ -4,18 +4,20 @@
 #define CONCLAVE_STORE_READ_KEPT_VALUES_H
 
 #include "analysis/store/read/figures.h"
+#include "analysis/store/read/run_rows.h"
 
-/* From now on, select_values() and run_rows_value() need no query. The database owns the memory.
- * Does nothing if the runs are too many for that. False: *failure says why. */
+/* From now on, select_values() and run_rows_metric() need no query. The database owns the memory.
+ * Does nothing the second time, or if the runs are too many. False: *failure says why. */
 bool kept_values_read(struct database *d, struct failure *failure);
 
 /* For select_values(). False: the metric is not kept, and *values was not opened. */
 bool kept_values_select(struct database *d, const char *metric, struct stored_value *row,
                         struct selection *values);
 
-/* For run_rows_value(). NULL if the metric is not kept; else *index is its number. */
+/* For run_rows_metric(). NULL if the metric is not kept; else *index is its number. */
 const struct kept_values *kept_values_of(struct database *d, const char *metric, uint32_t *index);
-/* NAN if the run has no value. */
-double kept_values_at(const struct kept_values *kept, uint32_t index, int64_t run);
+/* False if the run was stored after the values were read. */
+bool kept_values_at(const struct kept_values *kept, uint32_t index, int64_t run,
+                    struct run_metric *into);
 
 #endif

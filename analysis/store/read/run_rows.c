@@ -9,8 +9,8 @@
 static const char *const queries[] = {
     [RUN_ROWS_RUN] = ("SELECT id, duration_ns, nodes, outcome IN ('event_limit', 'out_of_memory',"
                       " 'program_timeout', 'unsupported', 'not_started') FROM run ORDER BY id"),
-    [RUN_ROWS_METRIC] = ("SELECT run.id, value FROM run CROSS JOIN metric ON run_id = run.id"
-                         " WHERE metric.name = %Q ORDER BY run.id"),
+    [RUN_ROWS_METRIC] = ("SELECT run.id, value, at_least FROM run CROSS JOIN metric"
+                         " ON run_id = run.id WHERE metric.name = %Q ORDER BY run.id"),
     [RUN_ROWS_FAULTS] = "SELECT run_id, begin_ns, kind, hit IS NOT 0 FROM fault ORDER BY run_id",
     [RUN_ROWS_FAILED] = "SELECT run_id, text FROM expectation WHERE passed = 0 ORDER BY run_id",
     [RUN_ROWS_OUTAGES] = ("SELECT run_id, begin_ns, end_ns FROM outage"
@@ -22,21 +22,14 @@ static const char *const queries[] = {
        " longest_ns, availability, slow_start_ns, bad_outages, bad_longest_ns,"
        " bad_elections, stale_leader_ns, double_grants, lost_writes, allows_split,"
        " allows_loss, has_safety, liveness, liveness_ns,"
-       " (SELECT value FROM metric WHERE run_id = s.run_id AND name = 'startup_time'),"
-       " (SELECT value FROM metric WHERE run_id = s.run_id AND name = 'needless_elections'),"
-       " (SELECT value FROM metric WHERE run_id = s.run_id AND name = 'elections_without_crash'),"
-       " (SELECT value FROM metric WHERE run_id = s.run_id AND name = 'write_outage.total'),"
-       " (SELECT at_least FROM metric WHERE run_id = s.run_id AND name = 'write_outage.max'),"
-       " (SELECT value FROM metric WHERE run_id = s.run_id AND name = 'write_outage.max'),"
-       " (SELECT duration_ns FROM run WHERE id = s.run_id AND outcome <> 'completed'),"
+       " CASE WHEN outcome <> 'completed' THEN duration_ns END,"
        " (SELECT group_concat(DISTINCT kind) FROM fault WHERE run_id = s.run_id AND hit IS NOT 0),"
        " CASE WHEN (SELECT value FROM metric WHERE run_id = s.run_id AND name = 'harmless_hiccups')"
        " > 0 THEN (SELECT total(max(0, end_ns - max(begin_ns, (SELECT min(begin_ns) FROM leadership"
        " WHERE run_id = s.run_id)))) FROM outage WHERE run_id = s.run_id) END,"
-       " (SELECT outcome <> 'observed' FROM run WHERE id = s.run_id) AND"
-       " (SELECT value FROM metric WHERE run_id = s.run_id AND name = 'split_brain_time') IS NULL,"
-       " storm.*"
-       " FROM conclave_summary AS s LEFT JOIN (SELECT count(*), begin_ns, end_ns,"
+       " outcome <> 'observed', storm.*"
+       " FROM conclave_summary AS s CROSS JOIN run ON run.id = s.run_id"
+       " LEFT JOIN (SELECT count(*), begin_ns, end_ns,"
        " max(rounds), won, run_id FROM conclave_storm GROUP BY run_id) AS storm USING (run_id)"
        " ORDER BY s.run_id"),
     [RUN_ROWS_MISSES] = "SELECT * FROM conclave_miss ORDER BY run_id",
@@ -47,20 +40,16 @@ static const char *const queries[] = {
     /* Before 0.6.0, an outage that ends with its run counts as open. 0.1.0 had no outages. */
     [RUN_ROWS_ENDS]
     = ("SELECT id, outcome <> 'observed' AND start.open IS NOT NULL,"
-       " CASE WHEN EXISTS (SELECT 1 FROM outage WHERE run_id = id AND number > 0"
-       " AND ifnull(open, end_ns >= duration_ns)) THEN 1 WHEN start.open IS NOT NULL THEN"
-       " (SELECT at_least FROM metric WHERE run_id = id AND name = 'write_outage.max') END,"
+       " EXISTS (SELECT 1 FROM outage WHERE run_id = id AND number > 0"
+       " AND ifnull(open, end_ns >= duration_ns)), start.open IS NOT NULL,"
        " outcome NOT IN ('completed', 'observed'), coalesce(start.open,"
-       " start.end_ns >= duration_ns, id NOT IN (SELECT run_id FROM leadership)),"
-       " (SELECT value IS NOT NULL FROM metric WHERE run_id = id AND name = 'failed_steps'),"
-       " (SELECT value FROM metric WHERE run_id = id AND name = 'acknowledged_writes'),"
-       " (SELECT value FROM metric WHERE run_id = id AND name = 'lost_writes')"
+       " start.end_ns >= duration_ns, id NOT IN (SELECT run_id FROM leadership))"
        " FROM run LEFT JOIN outage AS start ON start.run_id = id AND start.number = 0 ORDER BY id"),
 };
 
 /* Version 0.1.0 had no startup_time. */
 static const char first_leader_sql[]
-    = "SELECT run_id, min(begin_ns) / 1e9 FROM leadership GROUP BY run_id ORDER BY run_id";
+    = "SELECT run_id, min(begin_ns) / 1e9, 0 FROM leadership GROUP BY run_id ORDER BY run_id";
 
 static bool start(struct run_rows *rows, struct database *d, const char *sql,
                   struct failure *failure)
@@ -99,13 +88,18 @@ const struct database_row *run_rows_next(struct run_rows *rows, int64_t run)
     return NULL;
 }
 
-double run_rows_value(struct run_rows *rows, int64_t run)
+struct run_metric run_rows_metric(struct run_rows *rows, int64_t run)
 {
-    if (rows->kept != NULL)
-        return kept_values_at(rows->kept, rows->metric, run);
+    struct run_metric metric = {.value = (double) NAN};
+    if (rows->kept != NULL && kept_values_at(rows->kept, rows->metric, run, &metric))
+        return metric;
     const struct database_row *row = run_rows_next(rows, run);
-    const bool has_value = row != NULL && !row_is_null(row, RUN_ROWS_VALUE);
-    return has_value ? row_real(row, RUN_ROWS_VALUE) : (double) NAN;
+    if (row == NULL)
+        return metric;
+    if (!row_is_null(row, RUN_ROWS_VALUE))
+        metric.value = row_real(row, RUN_ROWS_VALUE);
+    metric.is_open = row_number(row, RUN_ROWS_AT_LEAST) != 0;
+    return metric;
 }
 
 bool run_rows_close(struct run_rows *rows, struct failure *failure)

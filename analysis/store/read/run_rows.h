@@ -20,10 +20,15 @@ enum run_rows_kind {
 
 /* The columns of each kind. Column 0 is the id of the run. */
 enum { RUN_ROWS_DURATION_NS = 1, RUN_ROWS_NODES, RUN_ROWS_LIMITED /* a limit ended the run */ };
-enum { RUN_ROWS_VALUE = 1 };                     /* of a metric */
+enum { RUN_ROWS_VALUE = 1, RUN_ROWS_AT_LEAST };  /* of a metric */
 enum { RUN_ROWS_BEGIN_NS = 1, RUN_ROWS_END_NS }; /* of an outage; a fault has only the first */
 enum { RUN_ROWS_KIND = 2, RUN_ROWS_HIT };        /* of a fault */
 enum { RUN_ROWS_TEXT = 1 };                      /* of a failed expectation or a note */
+
+struct run_metric {
+    double value; /* NAN if the run has none */
+    bool is_open; /* the value is only a lower bound */
+};
 
 struct run_rows {
     struct database_cursor *cursor;
@@ -38,8 +43,8 @@ bool run_rows_open(struct run_rows *rows, struct database *d, enum run_rows_kind
                    const char *metric, struct failure *failure);
 /* The next row of this run, or NULL. Ask for the runs by ascending id. */
 const struct database_row *run_rows_next(struct run_rows *rows, int64_t run);
-/* The same for RUN_ROWS_METRIC: the value, or NAN if the run has none. */
-double run_rows_value(struct run_rows *rows, int64_t run);
+/* The same for RUN_ROWS_METRIC. Ask only once for each run. */
+struct run_metric run_rows_metric(struct run_rows *rows, int64_t run);
 /* False with *failure if reading has failed. Zeroed memory is fine. */
 bool run_rows_close(struct run_rows *rows, struct failure *failure);
 
