@@ -13,6 +13,7 @@
 #include "analysis/compare/test_cases.h"
 #include "analysis/compare/variants/gaps.h"
 #include "analysis/compare/verdict.h"
+#include "analysis/store/read/kept_values.h"
 #include "analysis/store/sweep_plan.h"
 
 /* People first see the figures that grow with the problem: the mean outage falls in a storm. JSON
@@ -154,7 +155,8 @@ static bool read_answer(struct comparison *c, struct failure *failure)
         return false;
     if (!c->is_for_people)
         c->objectives = objectives_read(c->database, &c->groups, &c->arena, failure);
-    else if (verdict_read(c->database, &c->groups, &question, &c->arena, &c->verdict, failure))
+    else if (kept_values_read(c->database, failure)
+             && verdict_read(c->database, &c->groups, &question, &c->arena, &c->verdict, failure))
         c->objectives = c->verdict.checks.objectives;
     return c->objectives != NULL;
 }

@@ -11,6 +11,7 @@
 #include "analysis/plot/gnuplot.h"
 #include "analysis/plot/legend.h"
 #include "analysis/plot/strips.h"
+#include "analysis/store/read/kept_values.h"
 #include "analysis/store/stored_wording.h"
 
 /* Made at build time from the files of this folder. */
@@ -154,8 +155,11 @@ struct own_source {
 static bool read_source(struct database *database, const struct plot_request *request,
                         struct own_source *own, struct failure *failure)
 {
-    if (!groups_read(database, request->variants, &own->groups, failure)
-        || !plot_source_read(database, &own->groups, request->one_run, &own->source, failure))
+    if (!groups_read(database, request->variants, &own->groups, failure))
+        return false;
+    if (!request->one_run && !kept_values_read(database, failure))
+        return false;
+    if (!plot_source_read(database, &own->groups, request->one_run, &own->source, failure))
         return false;
     if (request->variants == NULL)
         return true;
