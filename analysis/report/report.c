@@ -18,15 +18,17 @@ extern const char page_css[], page_js[]; /* page.css and page.js, by the build *
 void report_base64(FILE *out, const unsigned char *bytes, size_t size)
 {
     static const char digits[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+    flockfile(out); /* once, instead of for each of a million digits */
     for (size_t i = 0; i < size; i += 3) {
         size_t left = size - i;
         uint32_t group = (uint32_t) bytes[i] << 16 | (left > 1 ? (uint32_t) bytes[i + 1] << 8 : 0)
                          | (left > 2 ? (uint32_t) bytes[i + 2] : 0);
-        fputc(digits[group >> 18], out);
-        fputc(digits[group >> 12 & 63], out);
-        fputc(left > 1 ? digits[group >> 6 & 63] : '=', out);
-        fputc(left > 2 ? digits[group & 63] : '=', out);
+        putc_unlocked(digits[group >> 18], out);
+        putc_unlocked(digits[group >> 12 & 63], out);
+        putc_unlocked(left > 1 ? digits[group >> 6 & 63] : '=', out);
+        putc_unlocked(left > 2 ? digits[group & 63] : '=', out);
     }
+    funlockfile(out);
 }
 
 const char *report_name(const char *variant)
