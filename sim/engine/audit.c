@@ -54,6 +54,7 @@ static void audit_nodes(const struct world *w)
         sim_assert(n->id == id);
         sim_assert(n->is_awake == acts);
         sim_assert(n->running || !n->leads);
+        sim_assert(!n->running || faults->downs.first == NO_SLOT || world_is_stopping(w, id));
         sim_assert(!n->leads || n->office > 0);
         sim_assert(n->has_durable || n->kept_annex == 0);
         sim_assert(n->annex == 0 || n->annex != n->kept_annex);
@@ -95,6 +96,7 @@ static void audit_pools(const struct world *w)
     for (node_id id = 0; id < w->total; id++) { /* an entry that stands for all nodes is empty */
         const struct node_faults *faults = node_faults(&w->nodes[id]);
         waiting += length_of(w, &faults->parked) + length_of(w, &faults->hangs)
+                   + length_of(w, &faults->downs) + length_of(w, &faults->freezes)
                    + length_of(w, &faults->delays) + length_of(w, &faults->owned)
                    + length_of(w, &node_disk(&w->nodes[id])->stalled);
     }

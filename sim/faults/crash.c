@@ -11,12 +11,6 @@ static void begin(struct world *w, struct fault_instance *fault)
         process_crash(w, id);
 }
 
-static void end(struct world *w, struct fault_instance *fault)
-{
-    FOR_EACH_TARGET (id, fault)
-        process_restart(w, id);
-}
-
 const struct fault_kind crash_fault = {
     .name = "crash",
     .about = "the machine fails, as in a power loss, and no peer is notified; durable state "
@@ -29,6 +23,6 @@ const struct fault_kind crash_fault = {
     .duration = FAULT_EITHER,
     .in_chaos = true,
     .begin = begin,
-    .end = end,
+    .end = process_release_targets,
     .effects = FAULT_CRASHES,
 };

@@ -169,20 +169,21 @@ unsigned world_service_count(const struct world *w);
 
 /* ---- process.c */
 
-/* Ends the process at once, because its machine disappears. What is not durable is lost. Nothing
- * happens if the process does not run. */
+/* Ends the process at once, because its machine disappears. What is not durable is lost. The
+ * fault keeps the node down, also if it was down before. */
 void process_crash(struct world *w, node_id node);
 /* Ends the process alone. Its machine closes its connections, and refuses new ones until the
  * process starts again. Without connections this is the same as process_crash(). */
 void process_kill(struct world *w, node_id node);
 /* Ends the process, clears its disk, and starts the process again. */
 void process_wipe(struct world *w, node_id node);
-/* Starts the process. Nothing happens if it runs, or if it is a spare that nobody has added. */
+/* The end() of a kind that crashes, kills or stops its targets: starts those that no other fault keeps down. */
+void process_release_targets(struct world *w, struct fault_instance *fault);
+/* Starts the process, whatever keeps it down. Nothing happens if it runs, or if it is a spare that nobody has added. */
 void process_restart(struct world *w, node_id node);
 /* Asks the process to end, and ends it after `grace` (at least 0) if it still runs then. */
 void process_stop(struct world *w, node_id node, sim_ns grace);
-/* Freezes the process (`change` is 1) or lets it go on (-1). It goes on when all pauses have ended.
- */
+/* Freezes the process (`change` is 1) or lets it go on (-1). It goes on when all pauses have ended. A pause ends with its process, and does nothing to a node that is down. */
 void process_pause(struct world *w, node_id node, int change);
 /* Moves the node's wall clock forward, or back if `by` is negative. */
 void process_jump_clock(struct world *w, node_id node, sim_ns by);

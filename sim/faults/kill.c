@@ -13,12 +13,6 @@ static void begin(struct world *w, struct fault_instance *fault)
         process_kill(w, id);
 }
 
-static void end(struct world *w, struct fault_instance *fault)
-{
-    FOR_EACH_TARGET (id, fault)
-        process_restart(w, id);
-}
-
 const struct fault_kind kill_fault = {
     .name = "kill",
     .about = "the process dies, as with SIGKILL, and its machine keeps running; durable state "
@@ -36,6 +30,6 @@ const struct fault_kind kill_fault = {
     .aliases = aliases,
     .since = "0.2.0",
     .begin = begin,
-    .end = end,
+    .end = process_release_targets,
     .effects = FAULT_CRASHES,
 };

@@ -18,12 +18,6 @@ static void begin(struct world *w, struct fault_instance *fault)
         process_stop(w, id, fault->arguments->grace);
 }
 
-static void end(struct world *w, struct fault_instance *fault)
-{
-    FOR_EACH_TARGET (id, fault)
-        process_restart(w, id);
-}
-
 const struct fault_kind rolling_restart_fault = {
     .name = "rolling_restart",
     .about = "stops the nodes one after the other, as `stop` does. Each node is down for the time "
@@ -36,7 +30,7 @@ const struct fault_kind rolling_restart_fault = {
     .aliases = aliases,
     .since = "0.2.0",
     .begin = begin,
-    .end = end,
+    .end = process_release_targets,
     .effects = FAULT_SHUTS_DOWN,
     .noun = "rolling restart",
 };

@@ -16,12 +16,6 @@ static void begin(struct world *w, struct fault_instance *fault)
         process_stop(w, id, fault->arguments->grace);
 }
 
-static void end(struct world *w, struct fault_instance *fault)
-{
-    FOR_EACH_TARGET (id, fault)
-        process_restart(w, id);
-}
-
 const struct fault_kind stop_fault = {
     .name = "stop",
     .about = "the node shuts down and can hand over its leadership first. With `for`, it starts "
@@ -34,6 +28,6 @@ const struct fault_kind stop_fault = {
     .duration = FAULT_EITHER,
     .aliases = aliases,
     .begin = begin,
-    .end = end,
+    .end = process_release_targets,
     .effects = FAULT_SHUTS_DOWN,
 };

@@ -1,6 +1,7 @@
 /* The health of the program that serves a node's clients, as a local check would find it. */
 #include "sim/machine/health.h"
 
+#include "sim/machine/causes.h"
 #include "sim/workload/work.h"
 
 bool world_is_healthy(const struct world *w, node_id node)
@@ -26,11 +27,7 @@ void health_fail(struct world *w, node_id node, int change)
 
 uint32_t health_hang_of(const struct node *n)
 {
-    const uint32_t first = node_faults(n)->hangs.first;
-    if (first == NO_SLOT)
-        return 0;
-    const struct waiting *oldest = pool_at(&n->world->waiting, first);
-    return schedule_fault(n->world, oldest->slot)->occurrence + 1;
+    return causes_oldest(n->world, &node_faults(n)->hangs);
 }
 
 static void drop_target(struct world *w, uint32_t fault, node_id node)
@@ -50,7 +47,7 @@ void health_begin_hang(struct world *w, struct fault_instance *fault)
     FOR_EACH_TARGET (id, fault) {
         has_member |= id < w->node_count;
         if (id < w->node_count && w->nodes[id].running) {
-            queue_add(w, &node_faults(&w->nodes[id])->hangs, EVENT_FAULT_END, fault->slot);
+            causes_add(w, &node_faults(&w->nodes[id])->hangs);
             work_note_hang(w, id);
         } else {
             drop_target(w, fault->slot, id);
@@ -63,13 +60,12 @@ void health_begin_hang(struct world *w, struct fault_instance *fault)
 void health_end_hang(struct world *w, struct fault_instance *fault)
 {
     FOR_EACH_TARGET (id, fault) {
-        queue_remove(w, &node_faults(&w->nodes[id])->hangs, fault->slot);
-        work_note_hang(w, id);
+        if (causes_remove(w, &node_faults(&w->nodes[id])->hangs))
+            work_note_hang(w, id);
     }
 }
 
 void health_process_ended(struct world *w, const struct node *n)
 {
-    for (struct waiting hang; queue_take(w, &node_faults(n)->hangs, &hang);)
-        drop_target(w, hang.slot, n->id);
+    causes_end(w, &node_faults(n)->hangs, n->id);
 }

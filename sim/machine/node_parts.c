@@ -3,6 +3,8 @@
 static const struct node_faults no_faults = {.grace_over_at = SIM_FOREVER,
                                              .parked = {NO_SLOT, NO_SLOT},
                                              .slow = 1000,
+                                             .downs = {NO_SLOT, NO_SLOT},
+                                             .freezes = {NO_SLOT, NO_SLOT},
                                              .hangs = {NO_SLOT, NO_SLOT},
                                              .delays = {NO_SLOT, NO_SLOT},
                                              .owned = {NO_SLOT, NO_SLOT},

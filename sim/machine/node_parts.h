@@ -33,14 +33,17 @@ struct node_faults {
     sim_ns grace_over_at; /* when a stop that is under way becomes a kill; else SIM_FOREVER */
     sim_ns resumed_at;    /* after its last pause; 0: it had none */
     struct queue parked;  /* what waits for the end of the pauses */
-    uint32_t pauses;      /* faults that hold the process */
+    uint32_t pauses;      /* the length of `freezes`, plus pauses that no fault has begun */
     uint32_t ailments;    /* faults that make its health check fail */
     uint32_t slow;        /* thousandths */
     uint32_t load;        /* thousandths */
     bool slow_is_old;     /* a fault that slowed the node has ended: ask conditions_slowness() */
     struct power_loss power_loss;
+    /* Lists of faults; see causes.h. */
+    struct queue downs;   /* that keep its process down */
+    struct queue freezes; /* that pause it */
+    struct queue hangs;   /* that make its work hang */
     /* Active faults, the oldest first; each is listed as its EVENT_FAULT_END. */
-    struct queue hangs;  /* that make its work hang */
     struct queue delays; /* that make its messages wait */
     struct queue owned;  /* that end with its leadership */
     struct {

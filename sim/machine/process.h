@@ -5,7 +5,7 @@
 
 #include "sim/engine/world_state.h"
 
-/* Starts the process. If a fault pauses the node, the process starts when the pause ends. */
+/* Starts the process, which no fault may keep down. */
 void process_start(struct world *w, struct node *n);
 /* Frees what the process held: the algorithm's own resources, the workspace and the annex. */
 void process_forget(struct world *w, struct node *n);

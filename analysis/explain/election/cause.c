@@ -89,8 +89,7 @@ candidacy_that_raised_term(const struct history *h, struct explanation *e, const
 /* Returns the pause that lasts at time `at`, or NULL. */
 static const struct record *pause_across(const struct past *p, node_id node, sim_ns at)
 {
-    const struct record *last
-        = history_last_change(p->history, node, INTEREST(PAUSED) | INTEREST(RESUMED), at);
+    const struct record *last = history_last_change(p->history, node, PAUSE_CHANGES, at);
     return last != NULL && last->kind == RECORD_PAUSED ? last : NULL;
 }
 

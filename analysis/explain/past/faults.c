@@ -71,8 +71,11 @@ uint32_t fault_that_paused(const struct history *h, node_id node, sim_ns from, s
 {
     const struct record *last
         = history_last_change(h, node, INTEREST(PAUSED) | INTEREST(RESUMED), to);
-    bool paused = last != NULL && (last->kind == RECORD_PAUSED || last->at >= from);
-    return paused ? fault_of(last) : NO_FAULT;
+    if (last == NULL)
+        return NO_FAULT;
+    const bool lasted
+        = last->kind == RECORD_PAUSED && history_last_change(h, node, PAUSE_CHANGES, from) == last;
+    return lasted || last->at >= from ? fault_of(last) : NO_FAULT;
 }
 
 uint32_t fault_that_isolated(const struct history *h, node_id node, sim_ns at, bool *incomplete)

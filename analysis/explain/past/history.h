@@ -14,6 +14,9 @@
 #define PROCESS_CHANGES                                                                            \
     (INTEREST(STARTED) | INTEREST(CRASHED) | INTEREST(PAUSED) | INTEREST(RESUMED) | INTEREST(ADMIN))
 
+/* Records that begin or end a pause, which also ends with its process. */
+#define PAUSE_CHANGES (PROCESS_CHANGES & ~INTEREST(ADMIN))
+
 /* Records whose effect can last for any time. */
 #define LASTING_CHANGES (PROCESS_CHANGES | INTEREST(CLOCK_DRIFTED))
 

@@ -263,8 +263,7 @@ static bool add_overlap_times(struct search *s, const struct overlap_row *row, n
     if (!record_step_down(s, row->begin))
         return false;
     add_waiting_message(s, old);
-    const struct record *pause
-        = history_last_change(&s->history, old, INTEREST(PAUSED) | INTEREST(RESUMED), row->begin);
+    const struct record *pause = history_last_change(&s->history, old, PAUSE_CHANGES, row->begin);
     const bool is_paused = pause != NULL && pause->kind == RECORD_PAUSED;
     if (is_paused)
         step(s, pause->at, old, "{node} was paused.");

@@ -3,6 +3,7 @@
 #include "sim/cluster/times.h"
 #include "sim/engine/world_state.h"
 #include "sim/faults/schedule/chaos.h"
+#include "sim/machine/causes.h"
 #include "sim/observe/elections.h"
 #include "sim/steps/cursor.h"
 #include "sim/workload/watchdog.h"
@@ -65,8 +66,8 @@ static enum fault_miss miss_of_links(const struct world *w, const struct fault_i
     return MISS_NO_LINK;
 }
 
-/* The machine of a killed process can still crash, and its peers or clients can notice that. A stop
- * cancels the restart by the watchdog, and a pause suspends the writes of a wind-down. */
+/* The machine of a killed process can still crash, and its peers or clients can notice that. A crash
+ * or a stop keeps a node down that would start again, and a pause suspends the writes of a wind-down. */
 static bool is_down(const struct world *w, const struct fault_kind *kind, node_id id)
 {
     const struct node *n = &w->nodes[id];
@@ -77,8 +78,10 @@ static bool is_down(const struct world *w, const struct fault_kind *kind, node_i
     uint32_t felt = 0;
     if (machine_answers || work_is_left)
         felt |= FAULT_CRASHES;
-    if (watchdog_will_restart(w, id))
-        felt |= FAULT_SHUTS_DOWN;
+    const struct queue *downs = &node_faults(n)->downs;
+    const bool is_down_for_now = causes_oldest(w, downs) != 0 && !causes_are_permanent(w, downs);
+    if (is_down_for_now || watchdog_will_restart(w, id))
+        felt |= FAULT_CRASHES | FAULT_SHUTS_DOWN;
     if (world_work(w, id) == WORK_WIND_DOWN)
         felt |= FAULT_PAUSES;
     return (kind->effects & felt) == 0;
