@@ -95,9 +95,10 @@ static void audit_pools(const struct world *w)
     uint32_t waiting = 0;
     for (node_id id = 0; id < w->total; id++) { /* an entry that stands for all nodes is empty */
         const struct node_faults *faults = node_faults(&w->nodes[id]);
-        waiting += length_of(w, &faults->parked) + length_of(w, &faults->hangs)
-                   + length_of(w, &faults->downs) + length_of(w, &faults->freezes)
-                   + length_of(w, &faults->delays) + length_of(w, &faults->owned)
+        waiting += length_of(w, &faults->parked) + length_of(w, &faults->series)
+                   + length_of(w, &faults->hangs) + length_of(w, &faults->downs)
+                   + length_of(w, &faults->freezes) + length_of(w, &faults->delays)
+                   + length_of(w, &faults->owned)
                    + length_of(w, &node_disk(&w->nodes[id])->stalled);
     }
     for (uint32_t i = 0; i < w->cuts.count; i++)

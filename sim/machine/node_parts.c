@@ -3,6 +3,7 @@
 static const struct node_faults no_faults = {.grace_over_at = SIM_FOREVER,
                                              .parked = {NO_SLOT, NO_SLOT},
                                              .slow = 1000,
+                                             .series = {NO_SLOT, NO_SLOT},
                                              .downs = {NO_SLOT, NO_SLOT},
                                              .freezes = {NO_SLOT, NO_SLOT},
                                              .hangs = {NO_SLOT, NO_SLOT},

@@ -38,6 +38,8 @@ struct node_faults {
     uint32_t slow;        /* thousandths */
     uint32_t load;        /* thousandths */
     bool slow_is_old;     /* a fault that slowed the node has ended: ask conditions_slowness() */
+    bool stop_is_pending; /* the process was paused when it was asked to stop */
+    struct queue series;  /* that wait for the end of its shutdown, each as its EVENT_FAULT_NEXT */
     struct power_loss power_loss;
     /* Lists of faults; see causes.h. */
     struct queue downs;   /* that keep its process down */
