@@ -1,6 +1,7 @@
 /* Finds the nodes that a selector names in a running world. */
 #include "sim/cluster/select.h"
 
+#include "sim/cluster/select_list.h"
 #include "sim/engine/world_state.h"
 #include "sim/steps/cursor.h"
 
@@ -42,113 +43,192 @@ static node_id store_leader(const struct world *w)
     return leader;
 }
 
+static bool draws_voters(enum selector_kind kind)
+{
+    return kind == SELECTOR_MAJORITY || kind == SELECTOR_MINORITY;
+}
+
+static bool draws_role(enum selector_kind kind)
+{
+    return kind == SELECTOR_FOLLOWER || kind == SELECTOR_SPARE || kind == SELECTOR_LEARNER;
+}
+
+bool select_is_random(const struct selector_item *item)
+{
+    return item->kind == SELECTOR_RANDOM || draws_role(item->kind) || draws_voters(item->kind);
+}
+
 static bool is_candidate(const struct world *w, enum selector_kind kind, node_id id)
 {
+    if (draws_voters(kind))
+        return membership_votes(w, id);
     if (kind == SELECTOR_SPARE)
         return w->membership.unborn != 0 ? member_is_in(w->membership.unborn, id)
                                          : !membership_has(w, id);
     if (kind == SELECTOR_LEARNER)
         return membership_has(w, id) && !membership_votes(w, id);
     return w->nodes[id].running && membership_has(w, id) && !steps_pass_over(w, id)
-           && (kind != SELECTOR_FOLLOWER || !world_acts(w, id));
+           && (kind != SELECTOR_FOLLOWER || !w->nodes[id].leads);
 }
 
-/* Adds one node that fits. All such nodes are equally likely. */
-static void add_one(const struct world *w, enum selector_kind kind, struct rng *stream,
-                    struct node_set *set)
+struct draw {
+    const struct world *world;
+    enum selector_kind kind;
+    struct node_set *taken, *set; /* both NULL: only the stream advances */
+    uint32_t missing;
+    bool avoids_taken;
+};
+
+static bool fits(const struct draw *d, node_id id)
 {
-    uint32_t fitting = 0;
-    for (node_id id = 0; id < w->node_count; id++)
-        fitting += is_candidate(w, kind, id);
-    if (fitting == 0)
+    return is_candidate(d->world, d->kind, id) && !(d->avoids_taken && node_set_has(d->taken, id));
+}
+
+static void take_if_free(struct draw *d, node_id id)
+{
+    if (d->set == NULL || node_set_has(d->taken, id))
         return;
-    uint64_t pick = rng_below(stream, fitting);
-    for (node_id id = 0; id < w->node_count; id++)
-        if (is_candidate(w, kind, id) && pick-- == 0) {
-            node_set_add(set, id);
-            return;
-        }
-    sim_unreachable();
+    node_set_add(d->taken, id);
+    node_set_add(d->set, id);
+    d->missing--;
 }
 
-/* Adds `wanted` random voters. All sets of this size are equally likely (selection sampling). */
-static void add_some(const struct world *w, uint32_t wanted, struct rng *stream,
-                     struct node_set *set)
+/* Draws the missing nodes. All sets of nodes that fit are equally likely. */
+static void draw_nodes(struct draw *d, struct rng *stream)
 {
-    uint32_t left = membership_voter_count(w);
-    sim_assert(wanted <= left);
-    for (node_id id = 0; id < w->node_count && wanted > 0; id++)
-        if (membership_votes(w, id) && rng_below(stream, left--) < wanted) {
-            node_set_add(set, id);
-            wanted--;
-        }
-    sim_assert(wanted == 0);
+    const uint32_t count = d->world->node_count;
+    uint32_t left = 0, wanted = d->missing;
+    for (node_id id = 0; id < count; id++)
+        left += fits(d, id);
+    if (draws_voters(d->kind)) { /* selection sampling */
+        for (node_id id = 0; id < count && wanted > 0; id++)
+            if (fits(d, id) && rng_below(stream, left--) < wanted) {
+                take_if_free(d, id);
+                wanted--;
+            }
+    } else if (left > 0) {
+        node_id id = 0;
+        for (uint64_t pick = rng_below(stream, left); !fits(d, id) || pick-- > 0;)
+            id++;
+        take_if_free(d, id);
+    }
 }
 
-static void add_item(const struct world *w, const struct selector_item *item, struct rng *stream,
-                     struct node_set *set)
+static bool add_random(const struct world *w, enum selector_kind kind, struct rng *stream,
+                       struct node_set *taken, struct node_set *set)
+{
+    struct draw d = {.world = w, .kind = kind, .taken = taken, .set = set, .missing = 1};
+    if (kind == SELECTOR_MAJORITY)
+        d.missing = membership_majority(w);
+    else if (kind == SELECTOR_MINORITY)
+        d.missing = membership_voter_count(w) - membership_majority(w);
+    draw_nodes(&d, stream);
+    if (d.missing > 0 && set != NULL) {
+        struct rng ahead = *stream;
+        struct rng replacements = rng_stream(rng_next(&ahead), RNG_FAULT, 0, 0);
+        d.avoids_taken = true;
+        draw_nodes(&d, &replacements);
+    }
+    return d.missing == 0;
+}
+
+bool select_item(const struct world *w, const struct selector_item *item, struct rng *stream,
+                 struct node_set *taken, struct node_set *set)
 {
     switch ((enum selector_kind) item->kind) {
     case SELECTOR_NODE:
         sim_assert(item->index < w->total);
         node_set_add(set, item->index);
-        return;
+        return true;
     case SELECTOR_REGION:
         sim_assert(w->scenario->region_of != NULL);
         for (node_id id = 0; id < w->total; id++)
             if (w->scenario->region_of[id] == item->index)
                 node_set_add(set, id);
-        return;
+        return true;
     case SELECTOR_NAMED:
         for (node_id id = 0; id < w->total; id++)
             if (steps_has_name(w, id, item->index))
                 node_set_add(set, id);
-        return;
+        return true;
     case SELECTOR_ACTOR:
         if (w->actor != NODE_NONE)
             node_set_add(set, w->actor);
-        return;
+        return true;
     case SELECTOR_STORE:
         for (node_id id = w->node_count; id < w->node_count + world_service_count(w); id++)
             node_set_add(set, id);
-        return;
+        return true;
     case SELECTOR_LEADER:
     case SELECTOR_STORE_LEADER: {
         node_id leader = item->kind == SELECTOR_LEADER ? select_leader(w) : store_leader(w);
         if (leader != NODE_NONE)
             node_set_add(set, leader);
-        return;
+        return leader != NODE_NONE;
     }
     case SELECTOR_FOLLOWER:
     case SELECTOR_RANDOM:
     case SELECTOR_SPARE:
     case SELECTOR_LEARNER:
-        add_one(w, item->kind, stream, set);
-        return;
+    case SELECTOR_MAJORITY:
+    case SELECTOR_MINORITY:
+        return add_random(w, item->kind, stream, taken, set);
     case SELECTOR_CRASHED:
         for (node_id id = 0; id < w->total; id++)
             if (!w->nodes[id].running && membership_is_in_use(w, id))
                 node_set_add(set, id);
-        return;
+        return true;
     case SELECTOR_ALL:
         for (node_id id = 0; id < w->node_count; id++)
             if (membership_is_in_use(w, id))
                 node_set_add(set, id);
-        return;
-    case SELECTOR_MAJORITY:
-        add_some(w, membership_majority(w), stream, set);
-        return;
-    case SELECTOR_MINORITY:
-        add_some(w, membership_voter_count(w) - membership_majority(w), stream, set);
-        return;
+        return true;
     }
     sim_unreachable();
+}
+
+bool select_fixed(const struct world *w, const struct selector *list, struct node_set *set)
+{
+    bool is_complete = true;
+    for (uint32_t i = 0; i < list->count; i++)
+        if (!select_is_random(&list->items[i]))
+            is_complete &= select_item(w, &list->items[i], NULL, set, set);
+    return is_complete;
+}
+
+/* Adds the nodes of the random items that need a role, or of those that need none. */
+static bool add_random_items(const struct world *w, const struct selector *list, bool with_role,
+                             struct rng *stream, struct node_set *set)
+{
+    bool is_complete = true;
+    for (uint32_t i = 0; i < list->count; i++) {
+        const struct selector_item *item = &list->items[i];
+        if (!select_is_random(item))
+            continue;
+        if (draws_role(item->kind) == with_role)
+            is_complete &= add_random(w, item->kind, stream, set, set);
+        else
+            (void) add_random(w, item->kind, stream, NULL, NULL);
+    }
+    return is_complete;
+}
+
+/* Roles choose first, or `random` could take the last follower. */
+bool select_list(const struct world *w, const struct selector *list, struct rng *stream,
+                 struct node_set *set)
+{
+    sim_assert(set->word_count == w->set_words);
+    if (list->count <= 1)
+        return list->count == 0 || select_item(w, list->items, stream, set, set);
+    struct rng for_roles = *stream;
+    bool is_complete = select_fixed(w, list, set);
+    is_complete &= add_random_items(w, list, true, &for_roles, set);
+    is_complete &= add_random_items(w, list, false, stream, set);
+    return is_complete;
 }
 
 void select_nodes(const struct world *w, const struct selector *selector, struct rng *stream,
                   struct node_set *set)
 {
-    sim_assert(set->word_count == w->set_words);
-    for (uint32_t i = 0; i < selector->count; i++)
-        add_item(w, &selector->items[i], stream, set);
+    (void) select_list(w, selector, stream, set);
 }

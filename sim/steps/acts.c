@@ -1,5 +1,7 @@
 #include "sim/steps/acts.h"
 
+#include "sim/cluster/select_list.h"
+
 #define FIRST_STREAM (UINT64_C(3) << 32) /* between those of the faults and of the stalls */
 #define FIXED_SELECTORS 6u
 
@@ -51,6 +53,20 @@ static struct node_set select_now(const struct world *w, const struct selector *
     return set;
 }
 
+/* Whether the list has more random items than there are nodes for them. */
+static bool lacks_random_node(const struct world *w, const struct selector *list)
+{
+    struct node_set set = {w->steps->words, w->set_words};
+    struct rng stream = acts_stream(w);
+    memset(set.words, 0, w->set_words * sizeof *set.words);
+    if (select_list(w, list, &stream, &set))
+        return false;
+    for (uint32_t i = 0; i < list->count; i++)
+        if (select_is_random(&list->items[i]))
+            w->steps->rows[w->steps->at].empty = list->items[i];
+    return true;
+}
+
 /* `[leader, follower]` without a leader is not what the test means, so each item counts. */
 static bool selects_nobody(const struct world *w, const struct selector *selector)
 {
@@ -61,7 +77,7 @@ static bool selects_nobody(const struct world *w, const struct selector *selecto
             return true;
         }
     }
-    return false;
+    return lacks_random_node(w, selector);
 }
 
 /* ---- Names ----------------------------------------------------------------------------------- */
@@ -73,7 +89,7 @@ static void prepare_name(struct world *w, const struct scenario_step *step)
     for (node_id id = 0; step->name != STEP_NO_NAME && id < w->total; id++) {
         struct step_node *node = &cursor->nodes[id];
         const bool runs = world_is_running(w, id);
-        const bool follows = runs && id < w->node_count && !world_acts(w, id);
+        const bool follows = runs && id < w->node_count && !w->nodes[id].leads;
         node->view.term = runs ? world_view(w, id).term : 0;
         cursor->prefers_unnamed |= follows && membership_has(w, id) && node->names == 0;
     }

@@ -2,9 +2,10 @@
 
 #include <string.h>
 
+#include "sim/cluster/select_list.h"
 #include "sim/engine/world_state.h"
 
-#define SETS (2 * CLAIM_COUNT + 1)
+#define SETS (2 * CLAIM_COUNT + 3)
 
 enum group_claim group_claim_of(const struct selector_item *item)
 {
@@ -41,9 +42,16 @@ static void select_own(struct grouping *g, const struct selector *group, struct 
 {
     for (unsigned claim = 0; claim < CLAIM_COUNT; claim++)
         memset(g->own[claim].words, 0, set_size(g->world));
-    for (const struct selector_item *item = group->items; item < group->items + group->count;
-         item++)
-        select_nodes(g->world, &(struct selector){item, 1}, stream, &g->own[group_claim_of(item)]);
+    struct world *w = g->world;
+    memcpy(g->avoided.words, g->with_role.words, set_size(w));
+    (void) select_fixed(w, group, &g->avoided);
+    for (uint32_t i = 0; i < group->count; i++) {
+        const struct selector_item *item = &group->items[i];
+        if (!select_item(w, item, stream, &g->avoided, &g->own[group_claim_of(item)]))
+            misses_note_shortfall(w, schedule_why_nobody(w, group));
+    }
+    for (uint32_t i = 0; i < w->set_words; i++)
+        g->with_role.words[i] |= g->own[CLAIM_ROLE].words[i];
 }
 
 /* Returns the number of places for members that the current group has. */
@@ -76,6 +84,8 @@ struct grouping grouping_open(struct world *w, const struct groups *groups,
             = (struct node_set){g.words + (2 * claim + 1) * w->set_words, w->set_words};
         g.own[claim] = (struct node_set){g.words + (2 * claim + 2) * w->set_words, w->set_words};
     }
+    g.with_role = (struct node_set){g.words + (size_t) (SETS - 2) * w->set_words, w->set_words};
+    g.avoided = (struct node_set){g.words + (size_t) (SETS - 1) * w->set_words, w->set_words};
     struct rng preview = *stream;
     uint32_t places = 0, members = 0;
     for (uint32_t i = 0; i < groups->count; i++) {
@@ -84,6 +94,7 @@ struct grouping grouping_open(struct world *w, const struct groups *groups,
     }
     for (node_id id = 0; id < w->node_count; id++)
         members += membership_has(w, id);
+    memset(g.with_role.words, 0, set_size(w));
     g.has_place_for_all = places == members;
     return g;
 }

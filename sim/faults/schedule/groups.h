@@ -20,6 +20,8 @@ struct grouping {
     struct node_set claimed[CLAIM_COUNT]; /* by any group */
     struct node_set own[CLAIM_COUNT];     /* by the current group */
     struct node_set placed;
+    struct node_set with_role; /* what the roles of earlier groups have selected */
+    struct node_set avoided;   /* by random items: these, and the other nodes of their group */
     bool has_place_for_all;
 };
 

@@ -124,6 +124,12 @@ void schedule_miss(struct world *w, enum fault_miss reason)
         row->miss = reason;
 }
 
+void misses_note_shortfall(struct world *w, enum fault_miss reason)
+{
+    if (w->shortfall == MISS_NONE)
+        w->shortfall = reason;
+}
+
 /* FNV-1a. Only equality counts, so addresses in the state do no problem. */
 static uint64_t state_digest(struct world *w, node_id node)
 {
@@ -195,6 +201,7 @@ void misses_reset(struct world *w)
 {
     const struct scenario *s = w->scenario;
     w->load_was_read = false;
+    w->shortfall = MISS_NONE;
     w->newest_fault_at = TIME_NONE;
     memset(w->misses, 0, row_count(s) * sizeof *w->misses);
     for (uint32_t i = 0; i < s->fault_count; i++)
@@ -233,11 +240,16 @@ void misses_count(struct world *w, struct fault_row *row, bool is_too_early, boo
     const bool is_step = m->entry.list == ENTRY_STEPS; /* without a target, it fails the run */
     if (m->reason == MISS_TOO_LATE)
         m->reason = MISS_NONE;
-    if (row->miss == MISS_NONE && (is_step || !is_too_early)) {
+    const bool needs_targets = !is_omitted && fault_kinds[row->kind]->effects != FAULT_STARTS;
+    enum fault_miss shortfall = needs_targets ? w->shortfall : MISS_NONE;
+    w->shortfall = MISS_NONE;
+    if (is_too_early)
+        shortfall = MISS_STARTING;
+    if (row->miss == MISS_NONE && (is_step || shortfall == MISS_NONE)) {
         m->hit++;
         row->counts_as_hit = !is_omitted;
     } else if (!is_step) {
-        count_miss(m, row, row->miss == MISS_NONE ? MISS_STARTING : row->miss);
+        count_miss(m, row, row->miss == MISS_NONE ? shortfall : row->miss);
     }
 }
 
