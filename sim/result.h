@@ -200,7 +200,8 @@ struct watchdog_row {
     X(CHANCE_UNUSED, "chance_unused") /* the same, for a fault with `chance` */                    \
     X(CHANCE_MISSED, "chance_missed") /* its `chance` selected none of the actions */              \
     /* A fault with `when` and `while_leading` did not begin, because `it` did not lead. */        \
-    X(NOT_LEADING, "not_leading")
+    X(NOT_LEADING, "not_leading")                                                                  \
+    X(TCP, "tcp") /* it duplicates messages, and TCP delivers each one once */
 #define MISS_ENUM(name, word) MISS_##name,
 enum fault_miss { FAULT_MISSES(MISS_ENUM) };
 #undef MISS_ENUM

@@ -244,6 +244,8 @@ static const struct {
                        "no write of the client was acknowledged during it, or in the timeout "
                        "before it",
                        "Let it begin while the client writes; `run --trace -` shows when that is."},
+    [MISS_TCP] = {"did nothing", "TCP delivers no message twice",
+                  "Remove it, or set `network.transport: datagram`."},
     [MISS_NO_ACTION] = NO_ACTION,
     [MISS_CHANCE_UNUSED] = NO_ACTION,
     [MISS_NOT_LEADING]

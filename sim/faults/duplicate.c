@@ -1,4 +1,5 @@
 /* Duplicate: the network delivers messages twice for a while. */
+#include "sim/engine/world_state.h"
 #include "sim/faults/fault.h"
 
 static const struct field fields[] = {
@@ -9,6 +10,8 @@ static const struct field fields[] = {
 
 static void begin(struct world *w, struct fault_instance *fault)
 {
+    if (w->connections != NULL)
+        schedule_miss(w, MISS_TCP);
     conditions_set_duplicate(w, fault->number, fault->arguments->rate);
     conditions_limit(w, fault);
 }

@@ -1,8 +1,10 @@
 /* Partition: the members fall into groups that do not hear each other. Nodes that the scenario puts
- * in no group (services too) form one more group; in drawn shapes services stay with the first. */
+ * in no group (services too) form one more group; in drawn shapes a service stays with the member on its machine. Without one, it joins the first of two groups, and reaches all of a bridge or ring. */
 #include "sim/cluster/membership.h"
 #include "sim/faults/fault.h"
 #include "sim/faults/schedule/groups.h"
+#include "sim/observer.h"
+#include "sim/scenario.h"
 
 static const struct field fields[] = {
     FIELD_NAMED("partition", struct fault_arguments, groups, FIELD_GROUPS, NULL,
@@ -72,19 +74,49 @@ static void begin_listed(struct world *w, struct fault_instance *fault)
         schedule_miss(w, miss);
 }
 
+static void cut_both_ways(struct world *w, const struct fault_instance *fault)
+{
+    connectivity_begin_cut(w, fault->number, &fault->from, &fault->to);
+    connectivity_begin_cut(w, fault->number, &fault->to, &fault->from);
+    if (node_set_next(&fault->from, 0) == NODE_NONE || node_set_next(&fault->to, 0) == NODE_NONE)
+        schedule_miss(w, MISS_NO_LINK);
+}
+
 static void begin_two(struct world *w, struct fault_instance *fault)
 {
     complement(w, &fault->from, &fault->to);
     name_members(w, &fault->from, true);
     name_members(w, &fault->to, false);
-    connectivity_begin_cut(w, fault->number, &fault->from, &fault->to);
-    connectivity_begin_cut(w, fault->number, &fault->to, &fault->from);
+    cut_both_ways(w, fault);
 }
 
+/* The first member on the machine of a service, or NODE_NONE. */
+static node_id member_beside(const struct world *w, node_id service)
+{
+    const struct scenario *s = world_scenario(w);
+    for (node_id id = 0; s->host_count > 0 && id < world_node_count(w); id++)
+        if (scenario_same_host(s, id, service))
+            return id;
+    return NODE_NONE;
+}
+
+/* Adds the services on the machines of the set's members. */
+static void add_own_services(const struct world *w, struct node_set *set)
+{
+    for (node_id id = world_node_count(w); id < total(w); id++) {
+        const node_id member = member_beside(w, id);
+        if (member != NODE_NONE && node_set_has(set, member))
+            node_set_add(set, id);
+    }
+}
+
+/* Adds these, and the services that share no machine with a member. */
 static void add_services(const struct world *w, struct node_set *set)
 {
+    add_own_services(w, set);
     for (node_id id = world_node_count(w); id < total(w); id++)
-        node_set_add(set, id);
+        if (member_beside(w, id) == NODE_NONE)
+            node_set_add(set, id);
 }
 
 static bool some_node(const struct node_set *set, node_id *id)
@@ -141,12 +173,13 @@ static void begin_bridge(struct world *w, struct fault_instance *fault, node_id 
     }
     sim_assert(left == 0);
     sim_assert(wanted == 0);
+    add_own_services(w, &fault->from);
+    add_own_services(w, &fault->to);
     name_members(w, &fault->from, true);
     schedule_name_target(w, NODE_NONE);
     schedule_name_target(w, bridge);
     name_members(w, &fault->to, false);
-    connectivity_begin_cut(w, fault->number, &fault->from, &fault->to);
-    connectivity_begin_cut(w, fault->number, &fault->to, &fault->from);
+    cut_both_ways(w, fault);
 }
 
 /* The next member after `id`, in steps of `step` around the ring. */
@@ -161,18 +194,23 @@ static node_id neighbour(const struct world *w, node_id id, uint32_t step)
 static void begin_ring(struct world *w, struct fault_instance *fault)
 {
     uint32_t members = world_node_count(w);
+    uint32_t in_ring = 0;
     for (node_id id = 0; id < members; id++) {
+        in_ring += membership_has(w, id);
         clear(&fault->from);
         clear(&fault->target);
         node_set_add(&fault->from, id);
         node_set_add(&fault->target, id);
         node_set_add(&fault->target, neighbour(w, id, 1));
         node_set_add(&fault->target, neighbour(w, id, members - 1));
+        add_own_services(w, &fault->from);
         add_services(w, &fault->target);
         complement(w, &fault->target, &fault->to);
         schedule_name_target(w, id);
         connectivity_begin_cut(w, fault->number, &fault->from, &fault->to);
     }
+    if (in_ring <= 3) /* all are neighbours */
+        schedule_miss(w, MISS_NO_LINK);
 }
 
 static void begin(struct world *w, struct fault_instance *fault)
@@ -201,6 +239,12 @@ static void begin(struct world *w, struct fault_instance *fault)
         begin_two(w, fault);
         return;
     case GROUPS_MAJORITY:
+        if (!named && g->of.count > 0) {
+            schedule_miss(w, schedule_why_nobody(w, &g->of));
+            return;
+        }
+        if (named && of >= members)
+            of = member_beside(w, of);
         draw_members(w, fault, membership_majority(w), of);
         begin_two(w, fault);
         return;

@@ -1,5 +1,7 @@
 /* Transfer: an operator asks the leader to hand over its leadership. */
 #include "sim/faults/fault.h"
+#include "sim/faults/schedule/misses.h"
+#include "sim/observer.h"
 
 static const struct field fields[] = {
     FAULT_TARGET("transfer", "the node that becomes the leader"),
@@ -25,6 +27,8 @@ static void begin(struct world *w, struct fault_instance *fault)
     }
     for (node_id id = 0; id < world_node_count(w); id++)
         if (node_set_has(&fault->target, id) && id != leader) {
+            if (!world_is_running(w, id)) /* the leader still tries, and may refuse writes */
+                misses_note_shortfall(w, MISS_DOWN);
             if (!schedule_command(w, leader, ADMIN_TRANSFER, id))
                 schedule_miss(w, MISS_IGNORED);
             return;

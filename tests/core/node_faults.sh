@@ -7,3 +7,6 @@ cd "$work"
 for scenario in "$cases"/*.yaml; do
     ends_with 0 run "$scenario"
 done
+
+ends_with 0 check "$cases/duplicate-tcp.yaml"
+says 'has no effect'

@@ -42,7 +42,9 @@ static const char *miss_words(enum fault_miss miss)
     if (miss == MISS_DOWN)
         return "its nodes were down";
     if (miss == MISS_NO_LINK)
-        return "it had the same node at both ends of the link";
+        return "it selected no link between two nodes";
+    if (miss == MISS_TCP)
+        return "TCP delivers no message twice";
     if (miss == MISS_LEADS)
         return "it selected the node that leads already";
     return miss == MISS_IGNORED ? "the algorithm did not react to it" : "it selected no node";

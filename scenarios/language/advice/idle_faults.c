@@ -4,6 +4,8 @@
 #include "scenarios/language/read/reader.h"
 #include "sim/steps/step.h"
 
+extern const struct fault_kind duplicate_fault;
+
 /* Each of these functions returns the reason why a fault does nothing, or NULL. */
 
 static const char *idle_by_time(const struct scenario *s, const struct fault_spec *f)
@@ -71,6 +73,8 @@ static bool may_lift_a_rate(const struct scenario *s, const struct fault_spec *f
 static const char *idle_by_amount(const struct scenario *s, const struct fault_spec *f)
 {
     const struct fault_kind *kind = fault_kinds[f->kind];
+    if (kind == &duplicate_fault && s->transport == TRANSPORT_TCP)
+        return "has no effect: TCP delivers no message twice";
     for (const struct field *p = kind->fields; p < kind->fields + kind->field_count; p++) {
         if (p->type == FIELD_RATE && f->arguments.rate == 0 && !may_lift_a_rate(s, f))
             return "has no effect: its rate is 0";
