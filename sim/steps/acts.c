@@ -28,11 +28,8 @@ static bool is_known_before_start(enum selector_kind kind)
            || kind == SELECTOR_NAMED;
 }
 
-bool acts_can_precede_start(const struct scenario *s, const struct scenario_step *step)
+bool acts_can_precede_start(const struct fault_spec *spec)
 {
-    if (step->kind != STEP_FAULT)
-        return false;
-    const struct fault_spec *spec = &s->faults[step->fault];
     const uint32_t of_network = FAULT_CUTS | FAULT_HOLDS | FAULT_LOSES | FAULT_DELAYS;
     if ((fault_kinds[spec->kind]->effects & of_network) == 0)
         return false;

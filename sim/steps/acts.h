@@ -7,8 +7,8 @@
 /* Takes the present step, which is a STEP_FAULT, a STEP_PICK, a STEP_WRITE or a STEP_END. */
 enum step_outcome acts_take(struct world *w);
 
-/* Whether the step only changes the network, and needs no running node to select its nodes. */
-bool acts_can_precede_start(const struct scenario *s, const struct scenario_step *step);
+/* Whether the fault only changes the network, and needs no running node to select its nodes. */
+bool acts_can_precede_start(const struct fault_spec *spec);
 
 /* The random stream of the present step. */
 struct rng acts_stream(const struct world *w);

@@ -192,12 +192,17 @@ static enum step_outcome look(struct world *w, const struct scenario_step *step)
     return STEP_PASSED;
 }
 
+static bool can_precede_start(const struct scenario *s, const struct scenario_step *step)
+{
+    return step->kind == STEP_FAULT && acts_can_precede_start(&s->faults[step->fault]);
+}
+
 static void take_steps(struct world *w)
 {
     struct cursor_of_steps *c = w->steps;
     while (!steps_are_over(w) && w->status == WORLD_RUNNING) {
         const struct scenario_step *step = &w->scenario->steps[c->at];
-        if (!c->has_begun && !acts_can_precede_start(w->scenario, step))
+        if (!c->has_begun && !can_precede_start(w->scenario, step))
             return;
         if (c->rows[c->at].outcome == STEP_NOT_REACHED)
             begin_step(w, step);
