@@ -17,7 +17,7 @@ static void begin(struct world *w, struct fault_instance *fault)
 
 const struct fault_kind clock_drift_fault = {
     .name = "clock_drift",
-    .about = "makes the targets' clocks run faster or slower from now on",
+    .about = "makes the targets' clocks run faster or slower from now on, until `settle`",
     .example = "{at: 25s, clock_drift: n2, to: -10%}",
     .words = "the clocks of {clock_drift} drift by {to} from then on",
     .fields = fields,

@@ -96,6 +96,7 @@ static void reset_clock(struct world *w, struct node *n, const struct machine *m
         = (int32_t) rng_between(&stream, machine->drift_min_ppb, machine->drift_max_ppb);
     sim_assert(c->line.drift_ppb >= -CLOCK_DRIFT_MAX_PPB);
     sim_assert(c->line.drift_ppb <= CLOCK_DRIFT_MAX_PPB);
+    c->own_drift_ppb = c->line.drift_ppb;
     n->has_true_clock = clock_is_true(&c->line);
     sim_assert(w->clocks.mask != 0 || n->has_true_clock);
     c->wall_offset = rng_between(&stream, machine->clock_offset.min, machine->clock_offset.max);

@@ -14,6 +14,7 @@ struct node;
 struct node_clock {
     struct clock_line line; /* monotonic */
     sim_ns wall_offset;
+    int32_t own_drift_ppb; /* without faults */
 };
 
 struct node_disk {

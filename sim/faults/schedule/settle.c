@@ -128,12 +128,22 @@ static bool always_heals(const struct active_fault *f)
     return (fault_kinds[f->kind]->effects & FAULT_HANGS) != 0 || f->owner != NODE_NONE;
 }
 
+static void heal_drifts(struct world *w)
+{
+    for (node_id id = 0; id < w->total; id++) {
+        const struct node_clock *clock = node_clock(&w->nodes[id]);
+        if (clock->line.drift_ppb != clock->own_drift_ppb && world_in_core(w, id))
+            process_set_drift(w, id, clock->own_drift_ppb);
+    }
+}
+
 void settle_begin(struct world *w)
 {
     sim_assert(!w->settled);
     sim_assert(w->now == w->scenario->duration || w->scenario->ends_with_steps);
     if (w->core != NULL)
         choose_core(w);
+    heal_drifts(w);
     for (uint32_t i = 0; i < w->faults.count; i++) {
         const struct active_fault *f = schedule_fault(w, i);
         if (f->active && (w->core == NULL || always_heals(f) || touches_core(w, i)))
