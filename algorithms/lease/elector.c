@@ -331,6 +331,8 @@ static void after_run(struct elector *e, struct node *self)
     sim_ns wait = e->config->retry_period;
     if (e->yields) /* by then each other candidate that is not busy has tried */
         wait = load_lengthened(&e->config->load, self, sim_add(wait, longest_jitter(e)));
+    else
+        node_note_exit(self);
     node_set_timer(self, TIMER_RETRY, wait);
 }
 

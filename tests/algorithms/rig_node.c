@@ -455,6 +455,12 @@ void node_log_lost(struct node *n, uint64_t index)
     decide(n, index + 1, UINT64_MAX, false);
 }
 
+/* Nothing hangs on the test bench. */
+void node_note_exit(struct node *n)
+{
+    (void) n;
+}
+
 void node_exit(struct node *n)
 {
     if (n->guest != NULL) {
