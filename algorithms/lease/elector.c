@@ -95,13 +95,12 @@ static void cancel_request(struct elector *e, struct node *self)
  * candidates count from the first one. */
 static struct lease_record fresh_record(const struct elector *e, const struct node *self)
 {
-    sim_ns now = e->try_started_wall;
     return (struct lease_record){.holder = node_self(self),
                                  .incarnation = e->incarnation,
                                  .duration_seconds
                                  = (uint32_t) (e->config->lease_duration / SECOND), /* truncated */
-                                 .acquire_time = now,
-                                 .renew_time = now};
+                                 .acquire_time = e->try_started_wall,
+                                 .renew_time = e->try_started_wall};
 }
 
 /* Keeps the acquire time and the transitions of `old`, as a renewal does. */

@@ -16,7 +16,8 @@ bool select_list(const struct world *w, const struct selector *list, struct rng 
                  struct node_set *set);
 /* Adds the nodes of the fixed items. */
 bool select_fixed(const struct world *w, const struct selector *list, struct node_set *set);
-/* Adds the nodes of one item to `set`. A random item avoids `taken`, and adds its nodes there, too. */
+/* Adds the nodes of one item to `set`. A random item avoids `taken`, and adds its nodes there,
+ * too. */
 bool select_item(const struct world *w, const struct selector_item *item, struct rng *stream,
                  struct node_set *taken, struct node_set *set);
 

@@ -167,7 +167,7 @@ extern const struct fault_kind *const fault_kinds[]; /* sim/faults/registry.c; N
 unsigned world_node_count(const struct world *w);
 unsigned world_service_count(const struct world *w);
 
-/* ---- process.c */
+/* ---- process.c, clock_faults.c and commands.c */
 
 /* Ends the process at once, because its machine disappears. What is not durable is lost. The
  * fault keeps the node down, also if it was down before. */
@@ -177,13 +177,16 @@ void process_crash(struct world *w, node_id node);
 void process_kill(struct world *w, node_id node);
 /* Ends the process, clears its disk, and starts the process again. */
 void process_wipe(struct world *w, node_id node);
-/* The end() of a kind that crashes, kills or stops its targets: starts those that no other fault keeps down. */
+/* The end() of a kind that crashes, kills or stops its targets: starts those that no other fault
+ * keeps down. */
 void process_release_targets(struct world *w, struct fault_instance *fault);
-/* Starts the process, whatever keeps it down. Nothing happens if it runs, or if it is a spare that nobody has added. */
+/* Starts the process, whatever keeps it down. Nothing happens if it runs, or if it is a spare that
+ * nobody has added. */
 void process_restart(struct world *w, node_id node);
 /* Asks the process to end, and ends it after `grace` (at least 0) if it still runs then. */
 void process_stop(struct world *w, node_id node, sim_ns grace);
-/* Freezes the process (`change` is 1) or lets it go on (-1). It goes on when all pauses have ended. A pause ends with its process, and does nothing to a node that is down. */
+/* Freezes the process (`change` is 1) or lets it go on (-1). It goes on when all pauses have ended.
+ * A pause ends with its process, and does nothing to a node that is down. */
 void process_pause(struct world *w, node_id node, int change);
 /* Moves the node's wall clock forward, or back if `by` is negative. */
 void process_jump_clock(struct world *w, node_id node, sim_ns by);

@@ -1,5 +1,7 @@
 /* Partition: the members fall into groups that do not hear each other. Nodes that the scenario puts
- * in no group (services too) form one more group; in drawn shapes a service stays with the member on its machine. Without one, it joins the first of two groups, and reaches all of a bridge or ring. */
+ * in no group (services too) form one more group; in drawn shapes a service stays with the member
+ * on its machine. Without one, it joins the first of two groups, and reaches all of a bridge or
+ * ring. */
 #include "sim/cluster/membership.h"
 #include "sim/faults/fault.h"
 #include "sim/faults/schedule/groups.h"

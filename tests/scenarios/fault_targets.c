@@ -111,7 +111,8 @@ static void list_kinds(char text[LIST_SIZE])
     (void) snprintf(text + used, LIST_SIZE - used, "]");
 }
 
-/* `chaos` aims each kind at single services. These entries add more frequent faults, and those of all services at once. */
+/* `chaos` aims each kind at single services. These entries add more frequent faults, and those of
+ * all services at once. */
 static const char *const against_services[] = {
     "[{every: 3s..9s, wipe: store}]",
     "[{every: 1s..5s, wipe: s1}]",

@@ -66,8 +66,9 @@ static enum fault_miss miss_of_links(const struct world *w, const struct fault_i
     return MISS_NO_LINK;
 }
 
-/* The machine of a killed process can still crash, and its peers or clients can notice that. A crash
- * or a stop keeps a node down that would start again, and a pause suspends the writes of a wind-down. */
+/* The machine of a killed process can still crash, and its peers or clients can notice that. A
+ * crash or a stop keeps a node down that would start again, and a pause suspends the writes of a
+ * wind-down. */
 static bool is_down(const struct world *w, const struct fault_kind *kind, node_id id)
 {
     const struct node *n = &w->nodes[id];

@@ -18,7 +18,8 @@ enum fault_miss misses_of_selection(const struct world *w, const struct fault_ki
 /* Whether a fault with `at` is aimed at the leader while the start still has several. It then hits
  * one of them, but tests no failover. Call it before the kind's begin(). */
 bool misses_comes_too_early(const struct world *w, const struct fault_spec *spec);
-/* The fault that begins now does only a part of what its entry says. The entry counts as missed, but the occurrence can still be a cause, and a step passes. The first reason counts. */
+/* The fault that begins now does only a part of what its entry says. The entry counts as missed,
+ * but the occurrence can still be a cause, and a step passes. The first reason counts. */
 void misses_note_shortfall(struct world *w, enum fault_miss reason);
 /* Counts an occurrence that has begun. An omitted one stays a hit, whatever follows. */
 void misses_count(struct world *w, struct fault_row *row, bool is_too_early, bool is_omitted);
