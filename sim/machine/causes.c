@@ -58,3 +58,14 @@ void causes_end(struct world *w, struct queue *causes, node_id node)
             schedule_end_soon(w, cause.slot);
     }
 }
+
+void causes_end_due(struct world *w, const struct queue *causes)
+{
+    while (causes->first != NO_SLOT && !w->settled) {
+        const uint32_t slot = entry_at(w, causes->first)->slot;
+        const struct active_fault *f = slot == PERMANENT ? NULL : schedule_fault(w, slot);
+        if (f == NULL || !f->active || f->ends_at != w->now)
+            return;
+        schedule_end(w, slot);
+    }
+}

@@ -13,6 +13,8 @@ bool causes_remove(struct world *w, struct queue *causes);
 void causes_clear(struct world *w, struct queue *causes);
 /* Removes all faults from a list of this node, and ends those that apply to no other node. */
 void causes_end(struct world *w, struct queue *causes, node_id node);
+/* Ends the oldest faults whose time is over in this instant, ahead of their events. */
+void causes_end_due(struct world *w, const struct queue *causes);
 
 /* The number of the oldest fault, as in record.fault; 0: the list is empty. */
 uint32_t causes_oldest(const struct world *w, const struct queue *causes);
