@@ -118,8 +118,7 @@ static const char *const against_services[] = {
     "[{every: 1s..5s, wipe: s1}]",
     "[{every: 2s..8s, for: 1ms..1s, crash: store}, {every: 1s..5s, for: 1s, disk_stall: store}]",
     "[{every: 3s..9s, for: 1s, stop: store}, {every: 2s..6s, for: 2s, pause: s1}]",
-    "[{every: 4s..9s, for: 1s, isolate: s1}, {every: 4s..9s, clock_jump: store, by: "
-    "-5s}]",
+    "[{every: 4s..9s, for: 1s, isolate: s1}, {every: 4s..9s, clock_jump: store, by: -5s}]",
 };
 
 /* False: the algorithm has no services. */
