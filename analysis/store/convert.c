@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/store/earlier.h"
+#include "analysis/store/election_view.h"
 #include "analysis/store/meaning.h"
 
 #define NEW_TABLE "conclave_converted" /* a table's name while the old one still exists */
@@ -456,7 +457,9 @@ bool convert_file(struct sqlite3 *db, int version, const char *path, struct fail
     struct list uses = {0};
     const bool good = check_names(&c) && read_uses(&c, &uses)
                       && (version > STORE_VERSION_COMPACT ? add_tables(&c) : rebuild(&c, &uses))
-                      && add_columns(&c, &uses) && check_uses(&c, &uses);
+                      && add_columns(&c, &uses)
+                      && execute(&c, "schema", election_view_sql(&c.names))
+                      && check_uses(&c, &uses);
     sqlite3_free_table(uses.cells);
     if (good)
         note_other_names(&c);

@@ -4,6 +4,7 @@
 #include <stddef.h>
 #include <string.h>
 
+#include "analysis/store/election_view.h"
 #include "analysis/store/numbering.h"
 #include "analysis/store/parameter_view.h"
 
@@ -167,6 +168,8 @@ char *earlier_additions_sql(int version, const struct names *names)
         sqlite3_str_appendall(sql,
                               ", 'table origin_text', 'table origin_of_run', 'trigger "
                               "origin_insert', 'table recording_text', 'table conclave_host_file'");
+    if (version >= ELECTION_VIEW_SINCE)
+        sqlite3_str_appendall(sql, ", 'view " ELECTION_VIEW "'");
     if (version >= 8)
         sqlite3_str_appendall(sql, ", 'view " METRIC_VIEW "'");
     if (version >= 4)

@@ -4,6 +4,7 @@
 #include "analysis/record/nonvoters.h"
 #include "analysis/record/phrase_node.h"
 #include "analysis/store/links.h"
+#include "analysis/store/stored_facts.h"
 #include "analysis/store/stored_problems.h"
 #include "analysis/store/stored_sums.h"
 #include "analysis/store/stored_untested.h"
@@ -353,6 +354,7 @@ bool result_rows_write(struct rows *rows, const struct run_record *record)
     write_expectations(rows, record);
     write_metrics(rows, record);
     write_summary(rows, record);
+    stored_facts_write(rows, record->scenario);
     stored_untested_write(rows, record);
     return !rows->failed;
 }

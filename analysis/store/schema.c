@@ -4,6 +4,7 @@
 #include <stddef.h>
 #include <string.h>
 
+#include "analysis/store/election_view.h"
 #include "analysis/store/names.h"
 #include "analysis/store/parameter_view.h"
 #include "sim/observe/metric_aliases.h"
@@ -316,6 +317,26 @@ static const struct schema_column configuration_note_columns[] = {
      .required = true},
 };
 
+static const struct schema_column scenario_columns[] = {
+    RUN_ID,
+    {"settle_ns", COLUMN_INTEGER, .about = "`settle` of the scenario"},
+    {"timeout_ns", COLUMN_INTEGER, .about = "election timeout of the algorithm"},
+    {"write_interval_ns", COLUMN_INTEGER, .about = "interval of the workload, or 0 without one"},
+    {"constant_metrics", COLUMN_INTEGER,
+     .about = "metrics that are always 0, as bits: 1 stale_writes, 2 hiccup_elections, "
+              "4 safety_violations"},
+};
+
+static const struct schema_column drawn_columns[] = {
+    RUN_ID,
+    {"key", COLUMN_TEXT, .about = "as in `run.parameters`", .required = true},
+};
+
+static const struct schema_column sometimes_columns[] = {
+    RUN_ID,
+    {"text", COLUMN_TEXT, .about = "as in `expectation`", .required = true},
+};
+
 #define COLUMNS(columns) columns, sizeof(columns) / sizeof *(columns)
 const struct schema_table schema_tables[TABLE_COUNT] = {
     [TABLE_RUN] = {"run", "a row for each run", COLUMNS(run_columns), .since = 1, .key = "id"},
@@ -372,6 +393,15 @@ const struct schema_table schema_tables[TABLE_COUNT] = {
     [TABLE_CONFIGURATION_NOTE] = {"conclave_configuration_note",
                                   "a row for each run whose extended configuration fails --strict",
                                   COLUMNS(configuration_note_columns), .since = 9, .key = "run_id"},
+    [TABLE_SCENARIO]
+    = {"conclave_scenario", "a row for each run, with what its objectives depend on",
+       COLUMNS(scenario_columns), .since = 10, .key = "run_id"},
+    [TABLE_DRAWN]
+    = {"conclave_drawn", "a row for each setting whose value the seed drew", COLUMNS(drawn_columns),
+       .since = 10, .key = "run_id, key", .without_rowid = true},
+    [TABLE_SOMETIMES]
+    = {"conclave_sometimes", "a row for each expectation that must hold in only one run",
+       COLUMNS(sometimes_columns), .since = 10},
 };
 
 unsigned schema_base_column_count(enum table_id id)
@@ -481,6 +511,9 @@ char *schema_sql(void)
     write_private(sql, 0);
     for (unsigned i = 0; i < TABLE_COUNT; i++)
         write_table(sql, i, names.table[i], schema_tables[i].column_count, "");
+    char *view = election_view_sql(&names);
+    sqlite3_str_appendf(sql, "%s;", view);
+    sqlite3_free(view);
     return finish(sql, 0, &names);
 }
 

@@ -16,7 +16,7 @@
 
 #include <stdbool.h>
 
-#define STORE_VERSION 9                 /* PRAGMA user_version */
+#define STORE_VERSION 10                /* PRAGMA user_version */
 #define STORE_VERSION_OLDEST 1          /* the first version that this program reads */
 #define STORE_APPLICATION_ID 0x436e636c /* PRAGMA application_id: "Cncl" */
 
@@ -63,6 +63,9 @@ enum table_id {
     TABLE_RUN_END,
     TABLE_LEADER_LOSS,
     TABLE_CONFIGURATION_NOTE,
+    TABLE_SCENARIO,
+    TABLE_DRAWN,
+    TABLE_SOMETIMES,
     TABLE_COUNT
 };
 

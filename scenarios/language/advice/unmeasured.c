@@ -60,6 +60,7 @@ static bool declares_invariants(const struct scenario *s)
     {                                                                                              \
         metric, can_vary, "`" metric "` " otherwise                                                \
     }
+/* Databases store sets of these, so add new ones at the end. */
 static const struct constant {
     const char *metric;
     bool (*can_vary)(const struct scenario *s);

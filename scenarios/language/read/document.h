@@ -54,6 +54,7 @@ struct scenario_owner {
     const struct yaml *tree, *written;
     const struct remark *remarks;
     const char *inherited;
+    const char *const *drawn_keys;
     const struct translation *translation;
     struct provenance provenance;
     const struct input_place *places;

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "scenarios/language/read/document.h"
 #include "scenarios/language/text/text_stream.h"
 
 struct parameter {
@@ -118,4 +119,23 @@ const char *write_parameters(struct reader *r, const struct change *changes, uin
     *at++ = '}';
     *at = '\0';
     return text;
+}
+
+void note_drawn_keys(struct reader *r, const struct change *changes, uint32_t change_count,
+                     uint32_t drawn_count)
+{
+    const char **keys = arena_array(r->arena, (size_t) drawn_count + 1, sizeof *keys);
+    ((struct scenario_owner *) r->scenario)->drawn_keys = keys;
+    for (uint32_t i = 0; keys != NULL && i < drawn_count; i++) {
+        bool is_set_again = false;
+        for (uint32_t k = i + 1; k < change_count; k++)
+            is_set_again |= strcmp(changes[k].key->text, changes[i].key->text) == 0;
+        if (!is_set_again)
+            *keys++ = changes[i].key->text;
+    }
+}
+
+const char *const *scenario_drawn_keys(const struct scenario *scenario)
+{
+    return ((const struct scenario_owner *) scenario)->drawn_keys;
 }

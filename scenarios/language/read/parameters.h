@@ -20,4 +20,11 @@ void write_json_text(char **at, const char *text, size_t length);
  * reader's arena owns the text. Returns NULL if there is no memory. */
 const char *write_parameters(struct reader *r, const struct change *changes, uint32_t change_count);
 
+/* The first `drawn_count` changes come from `draw:`. If memory is out, the arena knows that. */
+void note_drawn_keys(struct reader *r, const struct change *changes, uint32_t change_count,
+                     uint32_t drawn_count);
+/* The keys of scenario->parameters whose values the seed has drawn, and then NULL. A key that a
+ * variant or an override sets is not among them. The scenario owns the list. */
+const char *const *scenario_drawn_keys(const struct scenario *scenario);
+
 #endif
