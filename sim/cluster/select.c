@@ -1,6 +1,8 @@
 /* Finds the nodes that a selector names in a running world. */
 #include "sim/cluster/select.h"
 
+#include <string.h>
+
 #include "sim/cluster/select_list.h"
 #include "sim/engine/world_state.h"
 #include "sim/steps/cursor.h"
@@ -132,8 +134,8 @@ static bool add_random(const struct world *w, enum selector_kind kind, struct rn
     return d.missing == 0;
 }
 
-bool select_item(const struct world *w, const struct selector_item *item, struct rng *stream,
-                 struct node_set *taken, struct node_set *set)
+static bool select_item(const struct world *w, const struct selector_item *item, struct rng *stream,
+                        struct node_set *taken, struct node_set *set)
 {
     switch ((enum selector_kind) item->kind) {
     case SELECTOR_NODE:
@@ -187,7 +189,7 @@ bool select_item(const struct world *w, const struct selector_item *item, struct
     sim_unreachable();
 }
 
-bool select_fixed(const struct world *w, const struct selector *list, struct node_set *set)
+static bool select_fixed(const struct world *w, const struct selector *list, struct node_set *set)
 {
     bool is_complete = true;
     for (uint32_t i = 0; i < list->count; i++)
@@ -225,6 +227,22 @@ bool select_list(const struct world *w, const struct selector *list, struct rng 
     is_complete &= add_random_items(w, list, true, &for_roles, set);
     is_complete &= add_random_items(w, list, false, stream, set);
     return is_complete;
+}
+
+void select_reserve(const struct world *w, const struct selector *list, const struct rng *stream,
+                    struct taken_nodes *taken)
+{
+    struct rng preview = *stream;
+    (void) select_fixed(w, list, &taken->for_roles);
+    memcpy(taken->for_others.words, taken->for_roles.words, w->set_words * sizeof(uint64_t));
+    (void) add_random_items(w, list, true, &preview, &taken->for_others);
+}
+
+bool select_next(const struct world *w, const struct selector_item *item, struct rng *stream,
+                 struct taken_nodes *taken, struct node_set *set)
+{
+    struct node_set *avoided = draws_role(item->kind) ? &taken->for_roles : &taken->for_others;
+    return select_item(w, item, stream, avoided, set);
 }
 
 void select_nodes(const struct world *w, const struct selector *selector, struct rng *stream,

@@ -9,16 +9,23 @@
 /* Whether the item draws its nodes. All others are fixed. */
 bool select_is_random(const struct selector_item *item);
 
-/* Each function below returns false if an item lacks a node, as `leader` does without a leader. */
+/* Below, false means that an item lacks a node, as `leader` does without a leader. */
 
 /* As select_nodes(). Random items also avoid the nodes that `set` has already. */
 bool select_list(const struct world *w, const struct selector *list, struct rng *stream,
                  struct node_set *set);
-/* Adds the nodes of the fixed items. */
-bool select_fixed(const struct world *w, const struct selector *list, struct node_set *set);
-/* Adds the nodes of one item to `set`. A random item avoids `taken`, and adds its nodes there,
- * too. */
-bool select_item(const struct world *w, const struct selector_item *item, struct rng *stream,
-                 struct node_set *taken, struct node_set *set);
+
+/* For selecting item by item: the nodes that random items avoid. The caller owns the sets. */
+struct taken_nodes {
+    struct node_set for_roles;  /* for items such as `follower`, which choose first */
+    struct node_set for_others; /* also has the nodes that later roles will choose */
+};
+
+/* Prepares `taken` for a list. All random items also avoid what `for_roles` has already. */
+void select_reserve(const struct world *w, const struct selector *list, const struct rng *stream,
+                    struct taken_nodes *taken);
+/* Adds the nodes of the list's next item to `set`. Use the stream that select_reserve() saw. */
+bool select_next(const struct world *w, const struct selector_item *item, struct rng *stream,
+                 struct taken_nodes *taken, struct node_set *set);
 
 #endif

@@ -2,10 +2,9 @@
 
 #include <string.h>
 
-#include "sim/cluster/select_list.h"
 #include "sim/engine/world_state.h"
 
-#define SETS (2 * CLAIM_COUNT + 3)
+#define SETS (2 * CLAIM_COUNT + 4)
 
 enum group_claim group_claim_of(const struct selector_item *item)
 {
@@ -43,11 +42,11 @@ static void select_own(struct grouping *g, const struct selector *group, struct 
     for (unsigned claim = 0; claim < CLAIM_COUNT; claim++)
         memset(g->own[claim].words, 0, set_size(g->world));
     struct world *w = g->world;
-    memcpy(g->avoided.words, g->with_role.words, set_size(w));
-    (void) select_fixed(w, group, &g->avoided);
+    memcpy(g->avoided.for_roles.words, g->with_role.words, set_size(w));
+    select_reserve(w, group, stream, &g->avoided);
     for (uint32_t i = 0; i < group->count; i++) {
         const struct selector_item *item = &group->items[i];
-        if (!select_item(w, item, stream, &g->avoided, &g->own[group_claim_of(item)]))
+        if (!select_next(w, item, stream, &g->avoided, &g->own[group_claim_of(item)]))
             misses_note_shortfall(w, schedule_why_nobody(w, group));
     }
     for (uint32_t i = 0; i < w->set_words; i++)
@@ -84,8 +83,11 @@ struct grouping grouping_open(struct world *w, const struct groups *groups,
             = (struct node_set){g.words + (2 * claim + 1) * w->set_words, w->set_words};
         g.own[claim] = (struct node_set){g.words + (2 * claim + 2) * w->set_words, w->set_words};
     }
-    g.with_role = (struct node_set){g.words + (size_t) (SETS - 2) * w->set_words, w->set_words};
-    g.avoided = (struct node_set){g.words + (size_t) (SETS - 1) * w->set_words, w->set_words};
+    g.with_role = (struct node_set){g.words + (size_t) (SETS - 3) * w->set_words, w->set_words};
+    g.avoided.for_roles
+        = (struct node_set){g.words + (size_t) (SETS - 2) * w->set_words, w->set_words};
+    g.avoided.for_others
+        = (struct node_set){g.words + (size_t) (SETS - 1) * w->set_words, w->set_words};
     struct rng preview = *stream;
     uint32_t places = 0, members = 0;
     for (uint32_t i = 0; i < groups->count; i++) {

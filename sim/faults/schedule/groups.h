@@ -8,7 +8,7 @@
 #ifndef CONCLAVE_SIM_GROUPS_H
 #define CONCLAVE_SIM_GROUPS_H
 
-#include "sim/cluster/select.h"
+#include "sim/cluster/select_list.h"
 
 enum group_claim { CLAIM_ROLE, CLAIM_NAME, CLAIM_ANY, CLAIM_COUNT }; /* strongest first */
 
@@ -20,8 +20,8 @@ struct grouping {
     struct node_set claimed[CLAIM_COUNT]; /* by any group */
     struct node_set own[CLAIM_COUNT];     /* by the current group */
     struct node_set placed;
-    struct node_set with_role; /* what the roles of earlier groups have selected */
-    struct node_set avoided;   /* by random items: these, and the other nodes of their group */
+    struct node_set with_role;  /* what the roles of earlier groups have selected */
+    struct taken_nodes avoided; /* by random items: these, and the other nodes of their group */
     bool has_place_for_all;
 };
 
