@@ -6,7 +6,7 @@ static void add_condition(struct world *w, enum condition which, struct active_c
 {
     sim_assert(which < CONDITION_COUNT);
     sim_assert(!conditions_have_ended(w, condition.occurrence));
-    condition.selection = condition.occurrence;
+    condition.selection = condition.repeats_from = condition.occurrence;
     struct active_condition *added = world_append(w, &w->conditions[which], sizeof *added);
     if (added != NULL)
         *added = condition;
@@ -106,6 +106,19 @@ static bool is_final_stage(const struct world *w, const struct active_condition 
     return c->is_stage && w->steps == NULL && schedule_fault(w, c->slot)->owner == NODE_NONE;
 }
 
+/* Unlike select_same_links(), this also holds for the links of the client's host. */
+static bool are_equal(const struct world *w, const struct active_condition *a,
+                      const struct active_condition *b)
+{
+    const bool has_same_value = a->rate == b->rate && a->latency == b->latency;
+    if (!has_same_value || a->links != b->links)
+        return false;
+    for (node_id id = 0; id < w->total; id++)
+        if (sets_with(w, a, id) != sets_with(w, b, id))
+            return false;
+    return true;
+}
+
 /* Gives the newest condition the selection of the earlier ones with the same links. A stage that
  * can never be in force again leaves the list, so that recurring stages do not pile up. */
 static void join_selection(const struct world *w, struct array *list)
@@ -116,6 +129,8 @@ static void join_selection(const struct world *w, struct array *list)
             || !select_same_links(w, &items[i], newest))
             continue;
         newest->selection = items[i].selection;
+        if (&items[i + 1] == newest && are_equal(w, &items[i], newest))
+            newest->repeats_from = items[i].repeats_from;
         if (items[i].is_stage && is_final_stage(w, newest)) {
             list->count--;
             memmove(&items[i], &items[i + 1], (list->count - i) * sizeof *items);
@@ -155,7 +170,23 @@ static bool yields(const struct world *w, const struct array *list, uint32_t ind
     return false;
 }
 
-/* The next older condition in force than `newer`, or the newest if that is NULL; or NULL. */
+/* The index of the oldest condition that this one repeats, or its own. */
+static uint32_t first_repeat(const struct active_condition *items, uint32_t index)
+{
+    const uint32_t occurrence = items[index].repeats_from;
+    uint32_t first = occurrence == items[index].occurrence ? index : 0;
+    while (first < index) {
+        const uint32_t middle = first + (index - first) / 2;
+        if (items[middle].occurrence < occurrence)
+            first = middle + 1;
+        else
+            index = middle;
+    }
+    return first;
+}
+
+/* The next older condition in force than `newer`, or the newest if that is NULL; or NULL. It skips
+ * repeats, which change nothing, so a recurring fault that overlaps itself costs little. */
 static inline const struct active_condition *next_in_force(const struct world *w,
                                                            enum condition which, node_id from,
                                                            node_id to,
@@ -166,10 +197,15 @@ static inline const struct active_condition *next_in_force(const struct world *w
     const bool is_exempt = newer != NULL && newer->latency == NULL && newer->rate == 0;
     if (is_exempt)
         return NULL;
-    for (uint32_t i = newer == NULL ? list->count : (uint32_t) (newer - items); i-- > 0;)
-        if (!conditions_have_ended(w, items[i].occurrence) && applies(w, &items[i], from, to)
-            && !yields(w, list, i))
+    uint32_t i = newer == NULL ? list->count : first_repeat(items, (uint32_t) (newer - items));
+    while (i-- > 0) {
+        if (conditions_have_ended(w, items[i].occurrence))
+            continue;
+        if (!applies(w, &items[i], from, to))
+            i = first_repeat(items, i);
+        else if (!yields(w, list, i))
             return &items[i];
+    }
     return NULL;
 }
 

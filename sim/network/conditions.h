@@ -20,6 +20,7 @@ struct active_condition { /* of the network, by a fault */
     const struct distribution *latency; /* borrowed */
     uint64_t severity;                  /* orders the conditions of one kind */
     uint32_t selection;                 /* equal for conditions that select the same links */
+    uint32_t repeats_from;              /* since this occurrence, all have its links and value */
     bool is_stage;                      /* its fault has no `for` */
 };
 

@@ -36,6 +36,21 @@ grows() { # what, arguments
         exit bad }' || failed=1
 }
 
+# ---- Recurring faults that overlap themselves: 400 at once, and 4000 ----
+overlapping() { # duration
+    cat <<END
+algorithm: raft
+cluster: {nodes: 3}
+duration: $1
+faults:
+  - {every: 20ms, for: 100s, loss: 1%}
+  - {every: 20ms, for: 100s, latency: 1ms..2ms, between: [n1, n2]}
+END
+}
+overlapping 4s >small.yaml
+overlapping 40s >large.yaml
+grows "run: overlapping loss and latency" run @.yaml --quiet
+
 # ---- A latency for each pair of nodes: 300 pairs, and 3081 pairs ----
 pairs() { # nodes
     awk -v nodes="$1" 'BEGIN {
