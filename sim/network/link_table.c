@@ -99,11 +99,17 @@ bool link_table_create(struct world *w)
     return true;
 }
 
+/* A latency beyond distribution_upper() is too rare to be worth a check of every packet. */
+static bool may_lose_answers(const struct world *w, const struct link_conditions *link)
+{
+    return fate_loses_all(link) || distribution_upper(&link->latency) > w->scenario->keep_alive / 2;
+}
+
 static bool is_plain(const struct world *w, const struct link_conditions *link)
 {
     const bool may_overflow
         = link->latency.kind == DISTRIBUTION_UNIFORM && link->latency.b > DISTRIBUTION_MAX;
-    const bool drops_acknowledgements = w->connections != NULL && fate_loses_all(link);
+    const bool drops_acknowledgements = w->connections != NULL && may_lose_answers(w, link);
     const bool has_more_rules = link->has_burst || link->duplicate > 0;
     return !has_more_rules && !may_overflow && !drops_acknowledgements;
 }
