@@ -20,8 +20,8 @@ static void begin(struct world *w, struct fault_instance *fault)
 
 const struct fault_kind rolling_restart_fault = {
     .name = "rolling_restart",
-    .about = "stops the nodes one after the other, as `stop` does. Each node is down for the time "
-             "`for`, and then starts again",
+    .about = "stops the nodes one after the other, as `stop` does. Each node starts again when "
+             "`for` has passed since its stop, and its shutdown is over",
     .example = "{at: 28s, rolling_restart: all, for: 3s, pause_between: 5s}",
     .words = "{rolling_restart} [restarts|restart in turn], {pause_between} apart",
     .fields = fields,
