@@ -6,8 +6,8 @@ from collections import Counter
 from itertools import product
 from typing import NamedTuple
 
-from fault_rule import CHECKS, LATENCY, MS, TARGET, Effect, Fault, Run
-from runs import Json, Program
+from fault_rule import CHECKS, LATENCY, TARGET, Effect, Fault, Run
+from runs import MS, Json, Program
 
 
 class Sample(NamedTuple):

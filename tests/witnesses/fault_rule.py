@@ -9,7 +9,8 @@ from enum import Enum, auto
 from math import prod
 from typing import NamedTuple
 
-MS = 1_000_000
+from runs import MS
+
 TARGET = "n1"
 LATENCY = 7 * MS  # of each link without a fault
 ACTIONS = {"started", "timer", "sent", "delivered", "campaigned", "voted", "leads", "follows"}

@@ -1,12 +1,22 @@
-"""What the tests of this folder share: the algorithms of a program, runs of drawn scenarios, and the command line."""
+"""What the tests of this folder share: the algorithms of a program, runs and their traces, and the command line."""
 import argparse
 import json
+import re
 import subprocess
+import tempfile
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 Json = dict[str, Any]
+MS = 1_000_000  # results and traces are in nanoseconds
+TRACE_LINE = re.compile(r"^(\d+)\.(\d{9}) #\d+ (?:<#\d+ )?(\S+) (.*)", re.MULTILINE)
+
+
+class Event(NamedTuple):
+    at: int
+    node: str
+    text: str
 
 
 @dataclass(frozen=True)
@@ -31,6 +41,13 @@ class Program:
 
     def run(self, scenario: Json) -> Json:
         return self.ask("run", "-", scenario=scenario)
+
+    def run_with_trace(self, scenario: Json) -> tuple[Json, list[Event]]:
+        with tempfile.TemporaryDirectory() as folder:
+            path = Path(folder) / "trace"
+            result = self.ask("run", "-", "--trace", str(path), scenario=scenario)
+            lines = TRACE_LINE.findall(path.read_text(encoding="utf-8"))
+        return result, [Event(int(seconds + fraction), node, text) for seconds, fraction, node, text in lines]
 
     def algorithms(self) -> list[Algorithm]:
         return [Algorithm(a["name"], max(a.get("failover_s") or 1, 0.3),

@@ -1,0 +1,272 @@
+"""Checks laws of measurement that need no expected value, on small random scenarios for Raft, Bully and the lease.
+
+The first case of each broken law is shrunk. Scenarios are printed as JSON, which `conclave run -` reads.
+"""
+import json
+import math
+import re
+import sys
+from collections import Counter
+from collections.abc import Callable, Iterator
+from itertools import combinations, pairwise
+
+from law_scenarios import TIMEOUTS_PER_RUN, changed, draw, milliseconds, ms, node_names, replaced, smaller, without
+from runs import MS, Event, Json, Program, command_line
+
+TABLES = "elections", "leaderships", "outages"
+# These describe the faults and the regions themselves, or only repeat the rows.
+UNCOMPARED_METRICS = re.compile("disturb|missed|regions|wide_area|messages_per")
+CUMULATIVE_METRICS = ("split_brain", "stale_writes", "lost_writes", "downtime.max", "write_outage.total", "lost_time",
+                      "leader_moves", "needless_elections", "storms")
+FAULTS_BY_REASON = {"crash": {"crash", "kill"}, "stop": {"stop"}, "pause": {"pause"}, "hang": {"hang"},
+                    "transfer": {"transfer", "stop"}, "partition": {"partition", "isolate", "block"}}
+
+# A law yields one of these for each comparison that it can make: whether it holds, and what is wrong otherwise.
+Check = tuple[bool, str]
+
+
+def problems(result: Json) -> list[str]:
+    return sorted(topic["topic"] for topic in result["summary"] if topic["problem_runs"])
+
+
+def measurements(result: Json) -> Json:
+    """All that two equivalent runs must agree on, by name."""
+    values = {name: value for name, value in result["metrics"].items() if not UNCOMPARED_METRICS.search(name)}
+    values |= {"passed": result["passed"], "problems": problems(result)}
+    for table in TABLES:
+        for index, row in enumerate(result[table]):
+            values |= {f"{table}[{index}].{column}": value for column, value in row.items()}
+    return values
+
+
+class Case:
+    """A scenario with its result and its trace. Times are nanoseconds."""
+
+    def __init__(self, program: Program, scenario: Json) -> None:
+        self.program = program
+        self.scenario = scenario
+        self.timeout = milliseconds(scenario["duration"]) * MS // TIMEOUTS_PER_RUN
+        self.result, self.trace = program.run_with_trace(scenario)
+        self.metrics: Json = self.result["metrics"]
+        self.variant_results: dict[str, Json] = {}
+
+    def run(self, variant: Json) -> Json:
+        text = json.dumps(variant)
+        if text not in self.variant_results:
+            self.variant_results[text] = self.program.run(variant)
+        return self.variant_results[text]
+
+    def events(self, pattern: str, begin: float = 0, end: float = math.inf) -> list[Event]:
+        matches = re.compile(pattern).match
+        return [event for event in self.trace if begin <= event.at <= end and matches(event.text)]
+
+    def agrees_with(self, variant: Json) -> Check:
+        own, other = measurements(self.result), measurements(self.run(variant))
+        differences = [f"{name} {own.get(name)} becomes {other.get(name)}"
+                       for name in own | other if own.get(name) != other.get(name)]
+        return not differences, f"{'; '.join(differences[:4])} in {json.dumps(variant)}"
+
+    def lasting_faults(self) -> Iterator[tuple[Json, Json]]:
+        """Each fault with fixed times and a target, and its copy that names the node which `leader` selected."""
+        targets = {row["begin_ns"]: row["target"] for row in self.result["faults"] if row["hit"]}
+        for fault in self.scenario["faults"]:
+            has_fixed_times = "for" in fault and "when" not in fault
+            target = targets.get(milliseconds(fault["at"]) * MS)
+            if has_fixed_times and target:
+                yield fault, {key: target if value == "leader" else value for key, value in fault.items()}
+
+
+# ---- Laws about two runs
+
+def same_trace(case: Case) -> Iterator[Check]:
+    """Equal trace hashes give equal results: add a region, and make an unused link slow."""
+    members = node_names(case.scenario["cluster"]["nodes"])
+    used = {frozenset((event.node, event.text.split()[1])) for event in case.events("sent")}
+    unused = [pair for pair in combinations(members, 2) if frozenset(pair) not in used]
+    variant = changed(case.scenario, "network", links=[{"between": pair, "latency": "400ms"} for pair in unused[:1]])
+    variant = changed(variant, "cluster", regions={"eu": members})
+    if case.run(variant)["trace_hash"] == case.result["trace_hash"]:
+        yield case.agrees_with(variant)
+
+
+def idle_fault(case: Case) -> Iterator[Check]:
+    """A fault without a target changes nothing."""
+    idle = [row for row in case.result["faults"] if not row["hit"] and not row["target"]]
+    for fault in case.scenario["faults"]:
+        at = milliseconds(fault["at"]) * MS
+        if any(fault.get(row["kind"]) == "leader" and row["begin_ns"] == at for row in idle):
+            yield case.agrees_with(replaced(case.scenario, fault))
+
+
+def halves(case: Case) -> Iterator[Check]:
+    """A partition or a loss equals its two adjacent halves. A hang need not, because it ends with its process."""
+    for fault, named in case.lasting_faults():
+        if fault.keys() & {"isolate", "partition", "block", "loss"}:
+            at, length = milliseconds(fault["at"]), milliseconds(fault["for"])
+            half = length // 2
+            first, second = {**named, "for": ms(half)}, {**named, "at": ms(at + half), "for": ms(length - half)}
+            yield case.agrees_with(replaced(case.scenario, fault, first, second))
+
+
+def spellings(case: Case) -> Iterator[Check]:
+    """An isolation equals the blocks of its links, and a crash with `for` equals a crash and a restart."""
+    for fault, named in case.lasting_faults():
+        at, length = fault["at"], fault["for"]
+        if node := named.get("isolate"):
+            links = {"in": {"from": "all", "to": node}, "out": {"from": node, "to": "all"}}
+            directions = [fault["direction"]] if "direction" in fault else list(links)
+            blocks = [{"at": at, "for": length, "block": links[direction]} for direction in directions]
+            yield case.agrees_with(replaced(case.scenario, fault, *blocks))
+        elif node := named.get("crash"):
+            end = ms(milliseconds(at) + milliseconds(length))
+            yield case.agrees_with(replaced(case.scenario, fault, {"at": at, "crash": node}, {"at": end, "restart": node}))
+
+
+def longer_run(case: Case) -> Iterator[Check]:
+    """A longer run keeps the closed rows of a shorter one, and at least its problems."""
+    duration = ms(milliseconds(case.scenario["duration"]) * 0.65)  # just after the last fault can begin
+    short = case.run({**case.scenario, "duration": duration})
+    closed = {"elections": short["elections"][:-1],
+              "outages": [row for row in short["outages"] if not row["open"]],
+              "leaderships": [row for row in short["leaderships"] if row["end_reason"] != "run_ended"]}
+    for table, rows in closed.items():
+        for row in rows:
+            yield row in case.result[table], f"only a run of {duration} has {row}"
+    for name in CUMULATIVE_METRICS:
+        yield (short["metrics"][name] or 0) <= (case.metrics[name] or 0), f"a run of {duration} has more {name}"
+
+
+def guards(case: Case) -> Iterator[Check]:
+    """With the same leaders, a stronger guard never gives more split brain or more stale writes."""
+    if "workload" not in case.scenario:
+        return
+    by_strength = [{"guard": "none", "acknowledged_by": "leader"},
+                   {"guard": "fencing", "acknowledged_by": "leader"},
+                   {"guard": "fencing", "acknowledged_by": "majority"}]
+    for pair in pairwise(by_strength):
+        weak, strong = (case.run(changed(case.scenario, "workload", **guard)) for guard in pair)
+        if weak["leaderships"] == strong["leaderships"]:
+            for name in "split_brain", "stale_writes":
+                yield strong["metrics"][name] <= weak["metrics"][name], f"more {name} with {pair[1]} than with {pair[0]}"
+
+
+# ---- Laws about one run
+
+def quiet(case: Case) -> Iterator[Check]:
+    """Without faults, all elections belong to the start, there is no problem, and no invariant is excused."""
+    result = case.run({**case.scenario, "faults": []})
+    triggers = [row["trigger"] for row in result["elections"] if row["trigger"] != "startup"]
+    yield not triggers, f"elections without a fault: {triggers}"
+    # Bully's default message_delay need not suit the network.
+    if case.scenario["algorithm"] != "bully" or "failure_timeout" in case.scenario:
+        yield not problems(result), f"problems without a fault: {problems(result)}"
+    yield not result["void_promises"], f"excused without a fault: {result['void_promises']}"
+
+
+def no_slivers(case: Case) -> Iterator[Check]:
+    """No leader is usable for only a few nanoseconds."""
+    for earlier, later in pairwise(case.result["outages"]):
+        gap = later["begin_ns"] - earlier["end_ns"]
+        yield not 0 < gap < 10, f"two outages are {gap} ns apart at {earlier['end_ns']}"
+
+
+def writers(case: Case) -> Iterator[Check]:
+    """If the writer changes eight times within two timeouts, there is split brain."""
+    writes = case.events("operation accepted")
+    changes = [later.at for earlier, later in pairwise(writes) if earlier.node != later.node]
+    for first, eighth in zip(changes, changes[7:]):
+        if eighth - first < 2 * case.timeout:
+            yield case.metrics["split_brain"] > 0, f"two nodes write in turn from {first}, without split brain"
+
+
+def majority(case: Case) -> Iterator[Check]:
+    """Bully with a majority has no overlap under its quorum lease. Without it, overlaps average at most two timeouts."""
+    if case.scenario["algorithm"] != "bully":
+        return
+    variant = changed(without(case.scenario, "workload"), "bully", require_majority=True)
+    variant["faults"] = [fault for fault in variant["faults"] if "pause" not in fault]  # Bully assumes that there are none
+    metrics = case.run(variant)["metrics"]
+    has_lease = "failure_timeout" in variant
+    limit = 0 if has_lease else 2 * case.timeout / 1e9 * metrics["split_brain_events"]
+    yield metrics["split_brain_time"] <= limit, f"two leaders for {metrics['split_brain_time']} s in {json.dumps(variant)}"
+
+
+def counts(case: Case) -> Iterator[Check]:
+    """A won election counts at least the requests of its winner, and no more candidates than the trace has."""
+    for row in case.result["elections"]:
+        if row["outcome"] == "won":
+            period = row["started_ns"], row["decided_ns"]
+            requests = case.events(r"sent \S+ (RequestVote|Election|CreateLease) ", *period)
+            sent = sum(event.node == row["winner"] for event in requests)
+            yield row["messages"] >= sent, f"election {row['number']} has {row['messages']} messages; its winner sent {sent}"
+            seen = len({event.node for event in case.events("campaigned", *period)} | {row["winner"]})
+            yield row["candidates"] <= seen, f"election {row['number']} has {row['candidates']} candidates of {seen}"
+
+
+def reasons(case: Case) -> Iterator[Check]:
+    """If a trigger, the cause of an outage or the end of a leadership names a fault, there has just been one."""
+    result, window = case.result, 3 * case.timeout
+    claims = [("election", row["trigger"], row["vacant_ns"] or row["started_ns"]) for row in result["elections"]]
+    claims += [("outage", row["cause"], row["begin_ns"]) for row in result["outages"]]
+    claims += [("leadership", row["end_reason"], row["end_ns"]) for row in result["leaderships"]]
+    for subject, reason, at in claims:
+        if reason in FAULTS_BY_REASON:
+            recent = {row["kind"] for row in result["faults"] if row["begin_ns"] <= at <= row["end_ns"] + window}
+            if case.events("campaigned transfer", at - window, at):  # TCP can delay the request
+                recent.add("transfer")
+            yield bool(recent & FAULTS_BY_REASON[reason]), f"the {subject} at {at} names a {reason}, but there is none"
+
+
+def recovery(case: Case) -> Iterator[Check]:
+    """If the last fault ends during an outage, the recovery lasts at least until the end of that outage."""
+    ends = case.events("fault ended")
+    if not ends or not all(row["hit"] for row in case.result["faults"]):  # a fault without an effect heals nothing
+        return
+    healed, seconds = ends[-1].at, case.metrics["recovery_time"] or 0
+    for row in case.result["outages"]:
+        if row["begin_ns"] <= healed < row["end_ns"]:
+            rest = (row["end_ns"] - healed) / 1e9
+            yield seconds > rest - 1e-6, f"recovery_time is {seconds} s, but the outage goes on for {rest} s"
+
+
+# ---- The search
+
+Law = Callable[[Case], Iterator[Check]]
+LAWS: list[Law] = [same_trace, idle_fault, halves, spellings, longer_run, guards,
+                   quiet, no_slivers, writers, majority, counts, reasons, recovery]
+
+
+def violations(law: Law, case: Case) -> list[str]:
+    return [complaint for holds, complaint in law(case) if not holds]
+
+
+def shrink(law: Law, case: Case) -> Case:
+    for scenario in smaller(case.scenario):
+        candidate = Case(case.program, scenario)
+        if violations(law, candidate):
+            return shrink(law, candidate)
+    return case
+
+
+def main() -> int:
+    program, seeds = command_line(__doc__)
+    applied: Counter[Law] = Counter()
+    broken: Counter[Law] = Counter()
+    for seed in seeds:
+        case = Case(program, draw(seed))
+        for law in LAWS:
+            outcomes = [holds for holds, _ in law(case)]
+            applied[law] += bool(outcomes)
+            if not all(outcomes):
+                broken[law] += 1
+                shown = shrink(law, case) if broken[law] == 1 else case
+                print(f"{law.__name__}, seed {seed}: {violations(law, shown)[0]}\n    {json.dumps(shown.scenario)}")
+    for law in LAWS:
+        outcome = f"broken in {broken[law]} of {applied[law]} scenarios" if applied[law] else "never applied"
+        print(f"{law.__name__:10}  {outcome}")
+    print(f"{broken.total()} violations of {len(broken)} laws in {len(seeds)} scenarios")
+    return 1 if broken else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
