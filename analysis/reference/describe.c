@@ -168,6 +168,8 @@ static void describe_algorithm(const struct algorithm *a)
     print_set("Invariants and liveness properties, checked in every run (some options add more)",
               properties_promised(a->promises), property_infos);
     print_set("Assumes", a->assumptions, assumption_infos);
+    print_set("one_leader, if the options add it, assumes only", a->one_leader_assumes,
+              assumption_infos);
     print_scenarios(a);
 }
 

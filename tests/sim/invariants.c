@@ -556,3 +556,22 @@ Test(invariants, a_pause_excuses_two_leases_only_while_it_can_be_the_cause)
     cr_expect_eq(lease_broken_after_pause(0, 100 * MS), 1, "long ago");
     cr_expect_eq(lease_broken_after_pause(2, 470 * MS), 1, "of another node");
 }
+
+static uint32_t two_leaders_in_a_partition(uint32_t one_leader_assumes)
+{
+    init(3, ONE_LEADER);
+    declaring.assumptions = ASSUMES_SYNCHRONY;
+    declaring.one_leader_assumes = one_leader_assumes;
+    toy_fault(&t, "isolate", 50 * MS, 500 * MS, 0);
+    TOY_SCRIPT_OF(&t, {100 * MS, 0, TOY_LEAD, 1, 0}, {200 * MS, 1, TOY_LEAD, 2, 0});
+    toy_run(&t);
+    uint32_t count = broken(ONE_LEADER);
+    toy_close(&t);
+    return count;
+}
+
+Test(invariants, one_leader_can_assume_less_than_the_rest_of_its_algorithm)
+{
+    cr_expect_eq(two_leaders_in_a_partition(0), 0);
+    cr_expect_eq(two_leaders_in_a_partition(ASSUMES_DURABLE_STORAGE), 1);
+}
