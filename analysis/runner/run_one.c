@@ -257,6 +257,9 @@ static void evaluate(struct run_record *record)
             *outcome = (struct expectation_outcome){.truth = TRUTH_UNDECIDED};
         else if (is_excused && outcome->truth == TRUTH_UNDECIDED)
             *outcome = (struct expectation_outcome){.truth = TRUTH_TRUE, .measured = false};
+        /* The lack of a value breaks no limit, but it shows nothing either. */
+        if (s->expectations[i].sometimes && outcome->truth == TRUTH_TRUE && !outcome->measured)
+            outcome->truth = TRUTH_FALSE;
     }
 }
 

@@ -77,7 +77,7 @@ static void judge_expectation(struct checked_expectation *e, const struct run_gr
 {
     bool may_be_shown = is_shard;
     for (uint32_t i = 0; i < groups->count; i++)
-        may_be_shown |= e->of[i].passed > 0;
+        may_be_shown |= e->of[i].passed > e->of[i].unmeasured;
     e->sometimes = true;
     for (uint32_t i = 0; i < groups->count; i++) {
         struct expectation_runs *runs = &e->of[i];

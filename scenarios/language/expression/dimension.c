@@ -18,6 +18,18 @@ enum dimension dimension_of(enum metric_unit unit)
     return DIMENSION_UNKNOWN;
 }
 
+enum dimension dimension_of_product(const struct term *t)
+{
+    const enum dimension left = t->left->dimension, right = t->right->dimension;
+    if (right == DIMENSION_PLAIN)
+        return left;
+    if (t->kind == TERM_MULTIPLY && left == DIMENSION_PLAIN)
+        return right;
+    if (t->kind == TERM_DIVIDE && left == DIMENSION_COUNT && right == DIMENSION_TIME)
+        return DIMENSION_PER_SECOND;
+    return DIMENSION_UNKNOWN;
+}
+
 static bool is_zero(const struct term *t)
 {
     return t->kind == TERM_NUMBER && t->number == 0;

@@ -27,6 +27,12 @@ static double times(double a, double b)
     return a == 0 || b == 0 ? 0 : a * b;
 }
 
+/* The quotient approaches 0 as the divisor approaches an infinite bound. */
+static double over(double a, double b)
+{
+    return a == 0 || isinf(b) ? 0 : a / b;
+}
+
 static struct interval hull(double a, double b, double c, double d)
 {
     const double corners[] = {b, c, d};
@@ -43,14 +49,18 @@ static struct interval product(struct interval a, struct interval b)
     return hull(times(a.lo, b.lo), times(a.lo, b.hi), times(a.hi, b.lo), times(a.hi, b.hi));
 }
 
+static bool is_zero(struct interval i)
+{
+    return i.lo == 0 && i.hi == 0;
+}
+
 static struct interval quotient(struct interval a, struct interval b)
 {
-    if (b.lo == 0 && b.hi == 0)
+    if (is_zero(b))
         return (struct interval){0};
     if (b.lo <= 0 && b.hi >= 0)
         return (struct interval){true, -(double) INFINITY, (double) INFINITY};
-    /* 1/inf is 0: the value approaches this bound. */
-    return product(a, (struct interval){true, 1 / b.hi, 1 / b.lo});
+    return hull(over(a.lo, b.lo), over(a.lo, b.hi), over(a.hi, b.lo), over(a.hi, b.hi));
 }
 
 static struct interval measure(const struct term *t, const struct metric_value *metrics)
@@ -190,9 +200,21 @@ enum truth expression_judge(const struct expression *expression, const struct ru
     return expression_shows(expression, known.of) ? TRUTH_TRUE : TRUTH_UNDECIDED;
 }
 
+/* 0 / 0 does not count: where nothing happened, no limit was exceeded. */
+static bool divides_by_zero(const struct term *t, const struct metric_value *metrics)
+{
+    if (t == NULL)
+        return false;
+    if (t->kind == TERM_DIVIDE && is_zero(measure(t->right, metrics))
+        && !is_zero(measure(t->left, metrics)))
+        return true;
+    return divides_by_zero(t->left, metrics) || divides_by_zero(t->right, metrics);
+}
+
 bool expression_is_measured(const struct expression *expression, const struct run_result *result)
 {
-    if (expression_undefined(expression, result->metrics) == NULL)
+    if (expression_undefined(expression, result->metrics) == NULL
+        && !divides_by_zero(expression->root, result->metrics))
         return true;
     struct changed_metrics known;
     copy_metrics(&known, result->metrics);

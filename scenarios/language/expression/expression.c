@@ -170,10 +170,7 @@ static struct term *join(struct parser *p, size_t at, enum term_kind kind, struc
     if (logic) {
         t.dimension = DIMENSION_TRUTH;
     } else if (kind == TERM_MULTIPLY || kind == TERM_DIVIDE) {
-        t.dimension = b->dimension == DIMENSION_PLAIN ? a->dimension
-                      : a->dimension == DIMENSION_PLAIN && kind == TERM_MULTIPLY
-                          ? b->dimension
-                          : DIMENSION_UNKNOWN;
+        t.dimension = dimension_of_product(&t);
     } else if (!terms_match(a, b) && !(p->is_objective && terms_are_count_and_rate(a, b))) {
         fail(p, at, mismatch_hint(a, b), "%s and %s cannot be compared or added",
              dimension_names[a->dimension], dimension_names[b->dimension]);
@@ -581,7 +578,9 @@ void expression_visit_grammar(expression_visitor *visitor, void *context)
     visitor(context, "|| && !",
             "other spellings of `or`, `and` and `not`; the signs for less or "
             "equal, greater or equal and not equal also work");
-    visitor(context, "+ - * /", "as in arithmetic; * and / bind tighter");
+    visitor(context, "+ - * /",
+            "as in arithmetic; * and / bind tighter. A count divided by a time is a rate. A "
+            "division by 0 has no value");
     visitor(context, "( )", "are evaluated first");
     visitor(context, NUMBER_UNITS " x",
             "units, written after the number; a number without a unit fits every kind except "

@@ -57,6 +57,8 @@ static inline bool term_compares(const struct term *t)
 }
 
 enum dimension dimension_of(enum metric_unit unit);
+/* Of a multiplication or a division. */
+enum dimension dimension_of_product(const struct term *t);
 /* Whether two numbers measure the same thing, so that they can be compared or added. */
 bool terms_match(const struct term *a, const struct term *b);
 bool terms_are_count_and_rate(const struct term *a, const struct term *b);
