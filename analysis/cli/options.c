@@ -144,7 +144,9 @@ static bool fail_option(struct cli *cli, const char *text, size_t length)
     size_t count = 0;
     for (const struct command_option *o = command->options; o->is != NULL; o++)
         ARRAY_APPEND(&cli->arena, names, count, o->is->spelling);
-    const char *near = nearest_name(text, length, names, count);
+    const char *near = word_of_flag(command->name, arena_text(&cli->arena, text, length));
+    if (near == NULL)
+        near = nearest_name(text, length, names, count);
     cli_fail(EXIT_USAGE, "unknown option `%.*s` of `conclave %s`%s `conclave help %s`",
              (int) length, text, command->name, phrase_see(near).text, command->name);
     return false;

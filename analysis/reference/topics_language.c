@@ -326,6 +326,9 @@ const struct topic language_topics[] = {
      "\n"
      "  draw: {network.loss: {0%: 6, 1%: 2, 10%: 1}}\n"
      "\n"
+     "A variant or --set can replace a drawn value, but cannot have a `draw`. A base's draw also "
+     "wins over the file that extends it; `draw: {network.loss: null}` removes it.\n"
+     "\n"
      "`check` tries the draws of some hundred seeds.\n",
      NULL},
     {"faults", "which faults happen, when, to which nodes, and for how long",

@@ -12,6 +12,7 @@
 #include "scenarios/language/read/variants.h"
 #include "scenarios/language/text/limits.h"
 #include "scenarios/language/text/units.h"
+#include "scenarios/language/text/yaml_path.h"
 
 #define RANGE_NUMBERS_MAX 100u
 
@@ -92,6 +93,50 @@ static enum exit_status split(struct arena *arena, const char *text, struct vari
             return status;
         begin = c + 1;
     }
+}
+
+struct paths {
+    const char **all;
+    unsigned count;
+};
+
+/* Adds the keys that the first value sets. A mapping for a section sets only its own keys. */
+static void add_paths(struct arena *arena, const struct variation *v, struct paths *paths)
+{
+    struct diagnostics ignored = {0}; /* the scenario's reader reports them */
+    const struct source source = {"--vary", v->values[0], strlen(v->values[0])};
+    const struct yaml *value = yaml_read(arena, &source, 0, &ignored);
+    diagnostics_clear(&ignored);
+    if (value == NULL || value->kind != YAML_MAP || strchr(v->key, '.') != NULL) {
+        ARRAY_APPEND(arena, paths->all, paths->count, v->key);
+        return;
+    }
+    for (uint32_t i = 0; i < value->count; i++)
+        ARRAY_APPEND(arena, paths->all, paths->count,
+                     arena_format(arena, "%s.%s", v->key, value->entries[i].key->text));
+}
+
+static bool replaces(const char *later, const char *earlier)
+{
+    return path_is_within(earlier, later)
+           || (path_chooses_algorithm(later) && path_chooses_algorithm(earlier));
+}
+
+/* The variants would be named after values that no run has. */
+static enum exit_status refuse_replaced(struct arena *arena, const struct variation *all,
+                                        unsigned count)
+{
+    struct paths paths = {0};
+    for (unsigned i = 0; i < count; i++)
+        add_paths(arena, &all[i], &paths);
+    for (unsigned later = 1; later < paths.count; later++)
+        for (unsigned i = 0; i < later; i++)
+            if (replaces(paths.all[later], paths.all[i]))
+                return cli_fail(EXIT_USAGE,
+                                "--vary %s replaces the values of the earlier --vary %s; list all "
+                                "values in one --vary",
+                                paths.all[later], paths.all[i]);
+    return EXIT_WELL;
 }
 
 /* The name of a variant: "pre-vote", "network.loss=1%", or "pre-vote, leader crashes,
@@ -210,6 +255,8 @@ static enum exit_status add_variants(const struct plan_request *request,
         status = split(&plan->arena, vary->texts[i], &all[i]);
     for (unsigned i = 0; i < vary->count; i++)
         distinct_free(&all[i].seen);
+    if (status == EXIT_WELL)
+        status = refuse_replaced(&plan->arena, all, vary->count);
     unsigned variants = document_variant_count(loaded->document);
     const struct text_list *only = &request->variants;
     unsigned wanted = only->count > 0 ? only->count : variants;

@@ -508,6 +508,13 @@ static void look_at_old_names(struct look *l)
       "the options of a technique have no effect while the technique is switched off")             \
     X(idle_sections, look_at_sections, NAMES,                                                      \
       "the section of an algorithm has no effect while another algorithm runs")                    \
+    X(unknown_sections, look_at_unknown_sections, CLUSTER,                                         \
+      "a section with an unknown name has no effect, unless a plug-in of that name runs")          \
+    X(idle_changes, look_at_changes, FILE,                                                         \
+      "a variant or --set changes an algorithm or a system that none of its runs uses")            \
+    X(inherited_draws, look_at_inherited_draws, CLUSTER,                                           \
+      "the `draw` of a base replaces a value of the file that extends it")                         \
+    X(drawn_values, look_at_own_draws, NAMES, "`draw` replaces a value of the same file")          \
     X(misleading_metrics, look_at_metric_names, NAMES,                                             \
       "split_brain_time, split_brain_events and election_time do not measure split brain or a "    \
       "failover")                                                                                  \

@@ -20,13 +20,21 @@ struct advice {
     enum warning_basis basis;
 };
 
+/* Each --set is line 1 of its own text KEY=VALUE, so only the key tells two of them apart. */
+static bool is_at(const struct advice *a, const struct yaml *at)
+{
+    if (a->line != at->line || a->column != at->column || strcmp(a->file, at->source->name) != 0)
+        return false;
+    return strcmp(a->file, "--set") != 0 || a->line > 1
+           || strncmp(a->line_text, at->source->text, strcspn(a->line_text, "=") + 1) == 0;
+}
+
 static struct advice *advice_at(struct look *l, const struct yaml *at)
 {
     const char *file = at->source->name;
     for (size_t i = 0; i < l->list->count; i++) {
         struct advice *a = &l->list->items[i];
-        if (a->kind == l->kind && a->line == at->line && a->column == at->column
-            && strcmp(a->file, file) == 0)
+        if (a->kind == l->kind && is_at(a, at))
             return a;
     }
     struct advice *grown

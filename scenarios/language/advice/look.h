@@ -94,7 +94,12 @@ void look_at_cut_faults(struct look *l);
 void look_at_phase(struct look *l);
 void look_at_spurious(struct look *l);
 void look_at_release(struct look *l);
+/* These are in unread.c. */
+void look_at_unknown_sections(struct look *l);
 void look_at_sections(struct look *l);
+void look_at_changes(struct look *l);
+void look_at_inherited_draws(struct look *l);
+void look_at_own_draws(struct look *l);
 /* These are in quorums.c. The first returns the algorithm's option for its quorum, or NULL. */
 const struct field *quorum_of(const struct algorithm *a);
 void look_at_weights(struct look *l);

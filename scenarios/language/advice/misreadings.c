@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "scenarios/language/advice/look.h"
-#include "scenarios/language/read/catalog.h"
 #include "scenarios/language/read/reader.h"
 #include "scenarios/language/text/units.h"
 #include "sim/cluster/times.h"
@@ -221,44 +220,6 @@ void look_at_spurious(struct look *l)
                 "`spurious_elections` leaves out any elections that `%s` may cause; to count them, "
                 "test `elections_without_crash`",
                 fault_kinds[f->kind]->name);
-    }
-}
-
-/* ---- Sections of other algorithms ------------------------------------------------------------ */
-
-static bool sets_algorithm(const struct yaml *changes)
-{
-    return yaml_find(changes, "algorithm", NULL) != NULL
-           || yaml_find(changes, "system", NULL) != NULL;
-}
-
-/* Whether a variant, `draw` or the command line chooses between algorithms, as the user knows. */
-static bool chooses_algorithm(const struct look *l)
-{
-    unsigned count;
-    const struct override *changes = scenario_overrides(l->scenario, &count);
-    const struct yaml *variants = yaml_find(l->root, "variants", NULL);
-    bool chooses = sets_algorithm(yaml_find(l->root, "draw", NULL));
-    for (uint32_t i = 0; variants != NULL && i < variants->count; i++)
-        chooses |= sets_algorithm(yaml_find(variants->entries[i].value, "set", NULL));
-    for (unsigned i = 0; i < count; i++)
-        chooses
-            |= strcmp(changes[i].key, "algorithm") == 0 || strcmp(changes[i].key, "system") == 0;
-    return chooses;
-}
-
-void look_at_sections(struct look *l)
-{
-    for (uint32_t i = 0; i < l->root->count; i++) {
-        const struct yaml *key = l->root->entries[i].key;
-        bool is_idle = catalog_find(key->text) != NULL;
-        for (unsigned k = 0; k < l->part_count; k++)
-            is_idle &= strcmp(l->parts[k].algorithm->name, key->text) != 0;
-        if (is_idle && !chooses_algorithm(l))
-            tell(l, key,
-                 "these options have no effect, because this scenario runs `%s`; "
-                 "--set algorithm=%s uses them",
-                 l->scenario->algorithm->name, key->text);
     }
 }
 

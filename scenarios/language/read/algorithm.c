@@ -136,14 +136,6 @@ void read_algorithm(struct reader *r, const struct yaml *value, void *base)
              "unknown algorithm `%.80s`", value->text);
 }
 
-bool may_stand(const struct reader *r, const char *name)
-{
-    for (uint32_t i = 0; i < r->other_section_count; i++)
-        if (strcmp(r->other_sections[i], name) == 0)
-            return true;
-    return r->all_sections;
-}
-
 bool take_algorithm_section(struct reader *r, const struct yaml *key, const struct yaml *value)
 {
     const struct algorithm *algorithm = catalog_find(key->text);

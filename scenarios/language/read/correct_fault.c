@@ -186,6 +186,7 @@ const struct yaml *correct_fault(struct reader *r, const struct yaml *list, uint
     const struct yaml *heal
         = has_type && strcmp(type->value->text, "heal") == 0 ? type->value : NULL;
     if (heal != NULL || yaml_find(entry, "heal", &heal) != NULL) {
+        r->is_misspelt = true;
         complain(r, heal, hint_for_heal(r, list, index), "unknown fault `heal`");
         return NULL;
     }

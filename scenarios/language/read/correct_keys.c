@@ -160,5 +160,6 @@ bool correct_keys(struct reader *r)
     for (uint32_t i = 0; i < scenario_keys.count; i++)
         if (scenario_keys.keys[i].inside != NULL)
             correct_section(r, &scenario_keys.keys[i]);
+    r->is_misspelt |= r->root != written;
     return !r->arena->failed;
 }

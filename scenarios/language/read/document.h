@@ -4,6 +4,7 @@
 
 #include "scenarios/language/read/draw.h"
 #include "scenarios/language/read/extends.h"
+#include "scenarios/language/read/graft.h"
 #include "scenarios/language/read/inputs.h"
 
 struct variant {
@@ -59,8 +60,10 @@ struct scenario_owner {
     struct provenance provenance;
     const struct input_place *places;
     const struct document *document;
-    struct making making; /* the overrides are in the arena */
-    bool shuffles;        /* its priorities depend on the seed */
+    struct making making;   /* the overrides are in the arena */
+    bool shuffles;          /* its priorities depend on the seed */
+    struct changes changes; /* of the draws, the variant and the overrides, in this order */
+    uint32_t drawn_change_count;
 };
 
 /* Reads the variants and draws of `root`, which is a mapping. False after a diagnostic, or if there

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "scenarios/language/text/units.h"
+#include "scenarios/language/text/yaml_path.h"
 #include "sim/base/rng.h"
 
 /* Keys that cannot be drawn: they are the same for all runs of a scenario, or the draw depends on
@@ -62,19 +63,30 @@ bool read_draws(struct reader *r, struct draws *draws)
         return false;
     struct draw *items = arena_array(r->arena, map->count, sizeof *items);
     bool good = items != NULL;
+    const bool has_bases = yaml_find(r->root, "extends", NULL) != NULL;
+    *draws = (struct draws){items, 0};
     for (uint32_t i = 0; items != NULL && i < map->count; i++) {
-        items[i] = (struct draw){map->entries[i].key, map->entries[i].value};
-        good &= may_be_drawn(r, items[i].key) && read_choices(r, items[i].choices);
+        const struct draw draw = {map->entries[i].key, map->entries[i].value};
+        if (has_bases && yaml_is_empty(draw.choices)) /* it removes the draw of a base */
+            continue;
+        good &= may_be_drawn(r, draw.key) && read_choices(r, draw.choices);
+        items[draws->count++] = draw;
     }
-    *draws = (struct draws){items, map->count};
     return good;
 }
 
 bool draws_algorithm(const struct draws *draws)
 {
     for (uint32_t i = 0; i < draws->count; i++)
-        if (strcmp(draws->items[i].key->text, "algorithm") == 0
-            || strcmp(draws->items[i].key->text, "system") == 0)
+        if (path_chooses_algorithm(draws->items[i].key->text))
+            return true;
+    return false;
+}
+
+bool draws_path(const struct draws *draws, const char *path)
+{
+    for (uint32_t i = 0; i < draws->count; i++)
+        if (path_is_within(path, draws->items[i].key->text))
             return true;
     return false;
 }

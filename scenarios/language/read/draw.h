@@ -20,6 +20,8 @@ struct draws {
 bool read_draws(struct reader *r, struct draws *draws);
 /* Whether the algorithm is one of the drawn settings. */
 bool draws_algorithm(const struct draws *draws);
+/* Whether this dotted key is drawn, or a key above it. */
+bool draws_path(const struct draws *draws, const char *path);
 /* The value that this seed selects. Each key has its own random stream, so one more draw does not
  * change the others. */
 const struct yaml *draw_choice(const struct draw *draw, uint64_t seed);

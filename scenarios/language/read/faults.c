@@ -49,6 +49,7 @@ static void complain_unknown_kind(struct reader *r, const struct yaml *key)
 {
     const bool is_step = r->scenario->steps != NULL; /* they are read last */
     const char *ours = fault_meant(key->text);
+    r->is_misspelt = true;
     if (ours != NULL) {
         complain(r, key, NULL, "unknown fault `%.80s`; the name in Conclave is `%s`", key->text,
                  ours);

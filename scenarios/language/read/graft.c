@@ -7,6 +7,7 @@
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/read/renamed.h"
 #include "scenarios/language/text/ascii.h"
+#include "scenarios/language/text/yaml_path.h"
 
 static struct yaml *copy_node(struct reader *r, const struct yaml *node, uint32_t room)
 {
@@ -157,8 +158,13 @@ static const struct yaml *graft(struct reader *r, const struct yaml *node,
 
 static bool apply(struct reader *r, const struct change *change)
 {
-    if (strcmp(change->key->text, "variants") == 0
-        || strncmp(change->key->text, "variants.", 9) == 0) {
+    if (path_is_within(change->key->text, "draw")) {
+        complain(r, change->key,
+                 "set the drawn key itself, or write `draw` in a file that `extends` this one",
+                 "`draw` cannot be overridden");
+        return false;
+    }
+    if (path_is_within(change->key->text, "variants")) {
         complain(r, change->key, NULL, "`variants` cannot be overridden");
         return false;
     }

@@ -21,6 +21,7 @@ static struct objectives read_list(struct reader *r, const struct yaml *list)
             continue;
         all[i] = (struct objective){arena_text(r->arena, item->text, item->length),
                                     objective_parse(r->arena, item, r->diagnostics)};
+        r->is_misspelt |= all[i].root == NULL;
         count += all[i].text != NULL && all[i].root != NULL;
     }
     return count == list->count ? (struct objectives){all, count} : none;

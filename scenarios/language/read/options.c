@@ -293,6 +293,7 @@ void complain_no_option(struct reader *r, const struct yaml *at, const char *nam
                                     : did_you_mean(r, name, strlen(name), &names);
     if (hint == NULL && algorithm != NULL && fields == algorithm->options)
         hint = place_of_key(r, name);
+    r->is_misspelt = true;
     complain(r, at, hint, "`%s` has no option `%.80s`", owner, name);
 }
 

@@ -251,6 +251,7 @@ static void complain_unknown(struct reader *r, const struct key_map *keys,
         hint = place_of_key(r, key->text);
     if (hint == NULL)
         hint = did_you_mean(r, key->text, key->length, &names);
+    r->is_misspelt = true;
     complain(r, key, hint != NULL ? hint : list_of_names(r, &names), "unknown key `%.80s`",
              key->text);
 }

@@ -37,6 +37,7 @@ struct reader {
     bool has_actor;                         /* the fault that is being read has `when` */
     const struct bases *bases;              /* of the document; or NULL */
     const struct input_place *places;       /* of the files that were read */
+    bool is_misspelt; /* a key or a metric is unknown with any algorithm: see complain_unfit() */
 };
 
 /* Adds a diagnostic that points at a value. */
@@ -44,7 +45,7 @@ void complain(struct reader *r, const struct yaml *at, const char *suggestion, c
               ...) __attribute__((format(printf, 4, 5)));
 
 /* The same for a scenario that asks for more than its algorithm can do, although another algorithm
- * could. A suite skips such a scenario. */
+ * could. A suite skips such a scenario, unless it is also misspelt. */
 void complain_unfit(struct reader *r, const struct yaml *at, const char *suggestion,
                     const char *format, ...) __attribute__((format(printf, 4, 5)));
 

@@ -48,6 +48,7 @@ static void read_expectation(struct reader *r, const struct yaml *item, struct e
     into->column = text->column;
     into->expression = expression_parse(text->text, text->length, text->source->name, text->line,
                                         text->column, line, line_length, r->diagnostics);
+    r->is_misspelt |= into->expression == NULL;
 }
 
 void read_expectations(struct reader *r, const struct yaml *value, void *base)

@@ -15,6 +15,7 @@ enum word_kind {
     WORD_TARGET,  /* `ours`: a selector */
     WORD_FAULT,   /* a fault whose target is nodes; `ours`: its kind */
     WORD_COMMAND, /* `ours`: a command */
+    WORD_FLAG,    /* an option of the command `where`; `ours`: its spelling */
     WORD_PAGE     /* `ours`: the page that `describe` has */
 };
 
@@ -55,6 +56,10 @@ static const struct {
     {WORD_OPTION, "electiontimeout", NULL, "lease_duration"},
     {WORD_OPTION, "heartbeatinterval", NULL, "commit_interval"},
     {WORD_OPTION, "heartbeatinterval", NULL, "heartbeat_delay"},
+    {WORD_OPTION, "ttl", NULL, "lease_duration"},
+    {WORD_OPTION, "ttl", NULL, "session_timeout"},
+    {WORD_OPTION, "renewinterval", NULL, "retry_period"},
+    {WORD_OPTION, "renewperiod", NULL, "retry_period"},
 
     {WORD_KEY, "name", "", "scenario"},
     {WORD_KEY, "title", "", "scenario"},
@@ -98,6 +103,8 @@ static const struct {
     {WORD_IDEA, "flapping", "faults", FLAP},
     {WORD_IDEA, "throttle", "faults", THROTTLE},
 
+    {WORD_METRIC, "leader", NULL,
+     "only `steps` can name the leader: write `steps: [{wait: leader == n1, within: 10s}]`"},
     {WORD_METRIC, "leaders", NULL,
      "only `steps` can count leaders; to forbid split brain, write `split_brain == 0`"},
     {WORD_METRIC, "longestoutage", NULL, "write `downtime.max`"},
@@ -119,6 +126,8 @@ static const struct {
     {WORD_COMMAND, "simulate", NULL, "run"},
     {WORD_COMMAND, "validate", NULL, "check"},
     {WORD_COMMAND, "lint", NULL, "check"},
+
+    {WORD_FLAG, "worst", "hunt", "--strongest"},
 
     {WORD_PAGE, "adaptive", NULL, "raft.timeouts"},
     {WORD_PAGE, "escape", NULL, "raft.timeouts"},
@@ -246,6 +255,11 @@ const char *word_of_node_fault(const char *word)
 const char *word_of_command(const char *word)
 {
     return find(WORD_COMMAND, NULL, word);
+}
+
+const char *word_of_flag(const char *command, const char *word)
+{
+    return find(WORD_FLAG, command, word);
 }
 
 const char *word_page(const char *word)
