@@ -80,6 +80,8 @@ const char *run_repeat_command(struct arena *arena, const struct run_request *re
                                const struct run_record *record)
 {
     const char *command = repeat_command(arena, record->scenario, record->result.seed);
+    if (request->strict && !run_record_failed(record))
+        command = arena_format(arena, "%s --strict", command);
     if (record->result.status != WORLD_EVENT_LIMIT)
         return command;
     return arena_format(arena, "%s --max-events %" PRIu64, command, request->events_max);

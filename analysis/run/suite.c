@@ -17,7 +17,7 @@
 /* ---- Scenarios that cannot run --------------------------------------------------------------- */
 
 /* An algorithm without a store also lacks the node `s1`. So one reason to skip a scenario excuses
- * its other diagnostics. */
+ * its other diagnostics. The reader gives no such reason beside an unknown key or metric. */
 static void refuse(struct suite *s, const struct diagnostics *wrong, struct suite_case *c)
 {
     if (wrong->unfit > 0) {
@@ -70,6 +70,8 @@ bool suite_takes_runs(const struct run_request *request, const struct scenario *
 static struct seed_range seeds_of(const struct suite *s, const struct scenario *scenario)
 {
     const struct wanted_runs runs = scenario_runs(scenario);
+    if (suite_takes_runs(s->run, scenario) && runs.count == 1)
+        return (struct seed_range){scenario->seed, 1, false};
     if (suite_takes_runs(s->run, scenario))
         return (struct seed_range){1, runs.is_auto ? SEQUENCE_RUNS_MAX : runs.count, runs.is_auto};
     if (s->run->is_sequential)

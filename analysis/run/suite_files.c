@@ -11,6 +11,7 @@
 #include "analysis/base/array.h"
 #include "analysis/base/claims.h"
 #include "analysis/base/memory.h"
+#include "analysis/base/text.h"
 #include "analysis/runner/bases.h"
 #include "analysis/runner/not_scenario.h"
 #include "analysis/runner/shipped.h"
@@ -86,6 +87,15 @@ static bool is_scenario(const char *path)
            && (stat(path, &status) != 0 || S_ISREG(status.st_mode));
 }
 
+/* A link can form a cycle, or lead to files that are no tests. */
+static void note_link(const char *path)
+{
+    text_distrust(path);
+    (void) cli_say(
+        "note: %s is a link to a folder, and is left out; to include it, name it as an argument",
+        path);
+}
+
 static bool add_folder(struct arena *arena, const char *folder, struct suite_files *files,
                        struct failure *failure)
 {
@@ -102,6 +112,8 @@ static bool add_folder(struct arena *arena, const char *folder, struct suite_fil
         struct stat status;
         if (lstat(entries.paths[i], &status) == 0 && S_ISDIR(status.st_mode))
             good = add_folder(arena, entries.paths[i], files, failure);
+        else if (is_folder(entries.paths[i]))
+            note_link(entries.paths[i]);
     }
     return good;
 }

@@ -7,7 +7,7 @@
 #     ```console        hold lines `$ COMMAND`, each followed by what the command prints
 # In the printed text, a line `…` stands for any number of lines. With --write, the printed text is replaced by today's,
 # except where it holds such a line. Every page runs in a folder of its own, with `build/conclave`, `scenarios`
-# and `tests/logs`.
+# and, if its commands read them, `tests/logs`; other pages have a suite of their own in `tests`.
 source "$(dirname "$0")/../library"
 shift
 write=0
@@ -80,7 +80,7 @@ run_page() {
     mkdir -p "$folder/build" "$folder/tests"
     ln -s "$conclave" "$folder/build/conclave"
     ln -s "$root/scenarios" "$folder/scenarios"
-    ln -s "$root/tests/logs" "$folder/tests/logs"
+    if grep -q '^\$ .*tests/logs' "$page"; then ln -s "$root/tests/logs" "$folder/tests/logs"; fi
     : >"$work/page"
     finish() {
         if [ $started -gt 0 ]; then
