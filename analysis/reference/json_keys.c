@@ -374,7 +374,8 @@ static const struct json_key {
     {NULL, "nearest.tested", "as for a match"},
     {NULL, "tested", "number of runs that tested the whole scenario"},
     {NULL, "matched_tested", "number of those in which the condition holds"},
-    {NULL, "match_bound", "without a match: 95 % upper bound of the share of runs that match"},
+    {NULL, "match_bound",
+     "without a match: 95 % upper bound of the share of runs that match; 1 if a run is undecided"},
     UNTESTED_KEYS(""),
 
     {"threshold", "expression", "the condition"},

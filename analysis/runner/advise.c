@@ -101,6 +101,8 @@ unsigned advise(const struct load_request *request, const struct loaded *loaded,
         return 0;
     list.skipped
         = shipped_is_ours(scenario_tree(scenarios[0])->source->name) ? ADVICE_FOR_AUTHOR : 0;
+    if (options.omits_notes)
+        list.skipped |= ADVICE_ON_SPELLING;
     for (unsigned i = 0; i < count; i++) {
         struct advice_trial trial;
         const bool tried = options.tries && trial_is_needed(scenarios[i])

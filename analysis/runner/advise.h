@@ -19,6 +19,7 @@ struct advise_options {
     bool names_variants; /* a note says if the runs leave out the variants of the file */
     struct advised *found; /* gets the advice, even if `quiet`; or NULL */
     bool is_brief;         /* each warning takes one line */
+    bool omits_notes;
 };
 
 /* Names the mistakes of the real cluster (`observed.mistakes`), because no simulated run has them.

@@ -23,6 +23,7 @@ struct match {
     uint64_t index;
     bool skips;                        /* see untested_skips() */
     bool open;                         /* an outage lasted to the end */
+    bool is_cut_short;                 /* by --max-events */
     struct comparison_reading reading; /* of the first comparison */
     double strength;
 };
@@ -53,6 +54,8 @@ struct hunt {
     unsigned variant;
     uint64_t skipping, skipping_matches; /* of the searched runs, and of the matches */
     uint64_t storm_runs;
+    uint64_t undecided; /* runs that could match if they were longer */
+    uint64_t events_max;
     uint64_t *tested; /* by variant: runs that tested the whole scenario */
 };
 
@@ -95,14 +98,24 @@ static void note_nearest(struct hunt *h, struct match m, const struct run_result
         h->nearest = run;
 }
 
+static bool could_match_later(const struct hunt *h, const struct metric_value *metrics)
+{
+    for (const struct expression_part *part = h->first; part != NULL; part = part->next)
+        if (expression_evaluate(part->expression, metrics) == TRUTH_UNDECIDED)
+            return expression_evaluate(h->expression, metrics) != TRUTH_FALSE;
+    return false;
+}
+
 static bool consume(void *context, uint64_t index, struct run_record *record)
 {
     struct hunt *h = context;
     h->searched++;
     progress_say(&h->progress, "searched %" PRIu64 " runs, found %zu", h->searched, h->count);
     const struct untested untested = untested_of(record);
-    struct match m
-        = {.index = index, .skips = untested_skips(&untested), .open = untested.open > 0};
+    struct match m = {.index = index,
+                      .skips = untested_skips(&untested),
+                      .open = untested.open > 0,
+                      .is_cut_short = record->result.status == WORLD_EVENT_LIMIT};
     count_untested(h, plan_variant(h->plan, index), &untested);
     h->skipping += m.skips;
     if (record->result.status >= WORLD_UNSUPPORTED) /* its metrics describe a part of a run */
@@ -113,8 +126,10 @@ static bool consume(void *context, uint64_t index, struct run_record *record)
     if (!expression_margin(h->expression, record->result.metrics, &m.strength))
         m.strength = -DBL_MAX;
     note_nearest(h, m, &record->result);
-    if (!expression_shows(h->expression, record->result.metrics))
+    if (!expression_shows(h->expression, record->result.metrics)) {
+        h->undecided += !m.skips && could_match_later(h, record->result.metrics);
         return true;
+    }
     h->skipping_matches += m.skips;
     ARRAY_APPEND(&h->arena, h->matches, h->count, m);
     return h->searches_all || h->count < h->limit;
@@ -135,8 +150,12 @@ static const char *variant_of(const struct hunt *h, const struct match *m)
 
 static const char *command_of(struct hunt *h, const struct match *m)
 {
-    return repeat_command(&h->arena, h->plan->scenarios[plan_variant(h->plan, m->index)],
-                          plan_seed(h->plan, m->index));
+    const char *command
+        = repeat_command(&h->arena, h->plan->scenarios[plan_variant(h->plan, m->index)],
+                         plan_seed(h->plan, m->index));
+    if (!m->is_cut_short)
+        return command;
+    return arena_format(&h->arena, "%s --max-events %" PRIu64, command, h->events_max);
 }
 
 static struct phrase value_words(const struct comparison_reading *reading)
@@ -198,9 +217,12 @@ static void print_storm_hint(const struct hunt *h)
         }
 }
 
-/* The runs that tested the whole scenario, of the variant that has the fewest. */
+/* The runs that tested the whole scenario, of the variant that has the fewest. Undecided runs
+ * are the likeliest matches, so the others alone are no fair sample. */
 static uint64_t bounding_runs(const struct hunt *h)
 {
+    if (h->undecided > 0)
+        return 0;
     uint64_t fewest = UINT64_MAX;
     for (unsigned v = 0; v < h->plan->variant_count; v++)
         fewest = h->tested[v] < fewest ? h->tested[v] : fewest;
@@ -210,6 +232,9 @@ static uint64_t bounding_runs(const struct hunt *h)
 /* For a search without a match; "" if the runs bound nothing. */
 static struct phrase bound_line(const struct hunt *h)
 {
+    if (h->undecided > 0)
+        return phrase_format("%s could still match with a longer `duration`.\n",
+                             phrase_counted(h->undecided, "run").text);
     if (bounding_runs(h) == 0)
         return (struct phrase){""};
     return phrase_format("So %s%s match.\n", sequence_bound_words(bounding_runs(h)).text,
@@ -279,8 +304,6 @@ static enum exit_status report(const struct hunt_request *request, struct hunt *
                                enum pool_end end)
 {
     const char *text = request->condition;
-    if (end == POOL_NO_SCENARIO)
-        return EXIT_USAGE;
     const char *command = NULL, *nearest = h->count == 0 ? nearest_words(h) : NULL;
     if (h->count > 0) {
         qsort(h->matches, h->count, sizeof *h->matches, strongest_first);
@@ -294,8 +317,6 @@ static enum exit_status report(const struct hunt_request *request, struct hunt *
     const char *untested = untested_words(
         &h->arena, &h->untested, may_miss_more ? UNTESTED_ALL : UNTESTED_ALL & ~UNTESTED_OPEN);
     const bool fails_strictly = request->strict && untested_any(&h->untested);
-    if (end == POOL_OUT_OF_MEMORY)
-        return cli_fail(EXIT_MACHINE, "out of memory");
     if (*untested != '\0' && !request->json && !request->quiet)
         text_printf("%s\n\n", untested);
     else if (*untested != '\0' && !request->json && (fails_strictly || h->count == 0))
@@ -343,15 +364,17 @@ static enum exit_status hunt(const struct hunt_request *request, const struct pl
                      .plan = plan,
                      .expression = e,
                      .searches_all = request->strongest,
+                     .events_max = request->pool.events_max,
                      .limit = request->limit};
     struct pool_options options = request->pool;
     options.without_hash = true;
     interrupt_catch();
     h.tested = arena_array(&h.arena, plan->variant_count, sizeof *h.tested);
     h.first = expression_comparisons(&h.arena, e);
-    const enum pool_end end = pool_run(plan, &options, consume, &h);
+    struct failure failure = {0};
+    const enum pool_end end = pool_run(plan, &options, consume, &h, &failure);
     progress_end(&h.progress);
-    status = report(request, &h, end);
+    status = end == POOL_FAILED ? cli_fail_with(&failure) : report(request, &h, end);
     arena_free(&h.arena);
     expression_free(e);
     return status;
@@ -366,8 +389,9 @@ enum exit_status hunt_seeds(const struct hunt_request *request)
         return status;
     status = plan_make(&request->plan, &loaded, &plan);
     if (status == EXIT_WELL) {
-        if (!request->quiet)
-            advise_of_mistakes(text_err(), plan.scenarios[0]);
+        advise(&request->plan.load, &loaded, plan.scenarios, plan.variant_count,
+               (struct advise_options){
+                   .quiet = request->quiet, .is_brief = true, .omits_notes = true});
         status = hunt(request, &plan);
         plan_free(&plan);
     }

@@ -6,153 +6,17 @@
 
 #include "analysis/base/interrupt.h"
 #include "analysis/base/json.h"
-#include "analysis/base/memory.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
 #include "analysis/problems/untested.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/batch.h"
+#include "analysis/search/threshold_range.h"
 #include "analysis/statistics/estimate.h"
-#include "scenarios/language/read/catalog.h"
 #include "scenarios/language/text/units.h"
 
 #define RESOLUTION 1000 /* the search ends at this part of the range */
 #define POINTS_MAX 64u
-
-/* ---- The setting that varies ----------------------------------------------------------------- */
-
-/* The kinds of numbers in scenarios. Each is a whole number of small units. */
-static bool read_count_text(const char *text, size_t length, int64_t *value)
-{
-    const char *why;
-    uint64_t count;
-    bool read = read_count(text, length, &count, &why) && count <= INT64_MAX;
-    if (read)
-        *value = (int64_t) count;
-    return read;
-}
-
-static void write_count_text(char text[UNIT_TEXT_MAX], int64_t value)
-{
-    (void) snprintf(text, UNIT_TEXT_MAX, "%" PRId64, value);
-}
-
-static bool read_time_text(const char *text, size_t length, int64_t *value)
-{
-    const char *why;
-    return read_signed_duration(text, length, value, &why);
-}
-
-static bool read_drift_text(const char *text, size_t length, int64_t *value)
-{
-    const char *why;
-    return memchr(text, '%', length) == NULL && read_drift(text, length, value, &why);
-}
-
-/* Rates count millionths of a percent here. The language counts in 2^-32, which gives long decimal
- * numbers. */
-static bool read_rate_text(const char *text, size_t length, int64_t *value)
-{
-    const char *why;
-    uint64_t rate;
-    bool read = read_rate(text, length, &rate, &why);
-    if (read)
-        *value = (int64_t) ((rate * 100000000 + (UINT64_C(1) << 31)) >> 32);
-    return read;
-}
-
-static void write_rate_text(char text[UNIT_TEXT_MAX], int64_t value)
-{
-    int used
-        = snprintf(text, UNIT_TEXT_MAX, "%" PRId64 ".%06" PRId64, value / 1000000, value % 1000000);
-    while (text[used - 1] == '0')
-        used--;
-    used -= text[used - 1] == '.';
-    (void) snprintf(text + used, UNIT_TEXT_MAX - (size_t) used, "%%");
-}
-
-static bool read_fixed_text(const char *text, size_t length, int64_t *value)
-{
-    const char *why;
-    return read_fixed(text, length, value, &why);
-}
-
-static const struct number_kind {
-    bool (*read)(const char *text, size_t length, int64_t *value);
-    void (*write)(char text[UNIT_TEXT_MAX], int64_t value);
-} number_kinds[] = {
-    {read_count_text, write_count_text}, {read_time_text, write_duration},
-    {read_drift_text, write_drift},      {read_rate_text, write_rate_text},
-    {read_fixed_text, write_fixed},
-};
-
-struct range {
-    char *key;
-    const struct number_kind *kind;
-    int64_t low, high;
-    /* If the setting takes a range A..B: the scenario's own range, whose ratio B/A stays. */
-    struct sim_range shape;
-};
-
-/* The option that `key` names, as in raft.election_timeout; or NULL. */
-static const struct field *option_named(const struct algorithm *a, const char *key)
-{
-    size_t length = strlen(a->name);
-    if (strncmp(key, a->name, length) != 0 || key[length] != '.')
-        return NULL;
-    return catalog_option(a, key + length + 1, strlen(key + length + 1));
-}
-
-/* Keeps the shape of a range that the scenario has for this setting. */
-static void find_shape(struct range *r, const struct scenario *s)
-{
-    const struct field *f = option_named(s->algorithm, r->key);
-    if (f == NULL || f->type != FIELD_RANGE || r->kind->write != write_duration)
-        return;
-    memcpy(&r->shape, (const char *) s->config + f->offset, sizeof r->shape);
-    if (r->shape.min <= 0 || r->shape.max <= r->shape.min)
-        r->shape = (struct sim_range){0};
-}
-
-static struct phrase setting_of(const struct range *r, int64_t value)
-{
-    char text[UNIT_TEXT_MAX], end[UNIT_TEXT_MAX];
-    r->kind->write(text, value);
-    if (r->shape.max == 0)
-        return phrase_format("%s", text);
-    write_duration(end, (sim_ns) ((double) value * (double) r->shape.max / (double) r->shape.min));
-    return phrase_format("%s..%s", text, end);
-}
-
-static bool read_ends(const char *text, struct range *r)
-{
-    const char *dots = strstr(text, "..");
-    if (dots == NULL)
-        return false;
-    for (size_t i = 0; i < sizeof number_kinds / sizeof *number_kinds; i++) {
-        r->kind = &number_kinds[i];
-        if (r->kind->read(text, (size_t) (dots - text), &r->low)
-            && r->kind->read(dots + 2, strlen(dots + 2), &r->high))
-            return r->low < r->high;
-    }
-    return false;
-}
-
-static enum exit_status read_range_option(const struct threshold_request *request, struct range *r)
-{
-    const struct text_list *vary = &request->vary;
-    const char *equals = vary->count == 1 ? strchr(vary->texts[0], '=') : NULL;
-    if (vary->count != 1)
-        return cli_fail(EXIT_USAGE,
-                        "give exactly one --vary KEY=A..B, for example clock.drift=0ppm..50000ppm");
-    if (equals == NULL || equals == vary->texts[0] || !read_ends(equals + 1, r))
-        return cli_fail(EXIT_USAGE,
-                        "this --vary needs a range KEY=A..B with A below B, for example "
-                        "network.loss=0%%..50%%, not `%s`",
-                        vary->texts[0]);
-    r->key = memory_needed(strndup(vary->texts[0], (size_t) (equals - vary->texts[0])));
-    return EXIT_WELL;
-}
 
 /* ---- Points ---------------------------------------------------------------------------------- */
 
@@ -240,15 +104,20 @@ static void find_usual(struct search *s)
     }
 }
 
+static struct scenario *scenario_at(const struct search *s, int64_t value, enum exit_status *status)
+{
+    const struct load_request *load = &s->request->load;
+    const struct phrase setting = range_setting(&s->range, value);
+    const struct override more = {.key = s->range.key, .value = setting.text};
+    return load_scenario(load, s->loaded, load->variant, &more, 1, status);
+}
+
 static enum exit_status run_point(struct search *s, struct point *p)
 {
     const struct threshold_request *r = s->request;
-    const struct phrase setting = setting_of(&s->range, p->value);
-    const struct override more = {.key = s->range.key, .value = setting.text};
     struct failure failure = {0};
     enum exit_status status;
-    struct scenario *scenario
-        = load_scenario(&r->load, s->loaded, r->load.variant, &more, 1, &status);
+    struct scenario *scenario = scenario_at(s, p->value, &status);
     if (scenario == NULL)
         return status;
     struct batch batch = {
@@ -375,7 +244,7 @@ static void print_points(const struct search *s)
         const struct point *p = &s->points[i];
         const struct tally t = tested(s, p);
         const struct estimate w = interval_of(s, p);
-        text_printf("  %-24s", setting_of(&s->range, p->value).text);
+        text_printf("  %-24s", range_setting(&s->range, p->value).text);
         if (apart)
             text_printf("  %10" PRIu64, p->all.runs - t.runs);
         if (t.runs == 0)
@@ -398,8 +267,8 @@ static void print_text(const struct search *s, unsigned low, const char *express
                        : phrase_format(" for %.4g %% of the %s", 100 * s->level,
                                        leaves_runs_out(s) ? "tested runs" : "seeds")
                              .text,
-                s->range.key, setting_of(&s->range, s->points[from].value).text,
-                setting_of(&s->range, s->points[to].value).text,
+                s->range.key, range_setting(&s->range, s->points[from].value).text,
+                range_setting(&s->range, s->points[to].value).text,
                 s->any ? "" : " (95 % confidence)");
     if (s->any)
         text_printf(
@@ -483,7 +352,7 @@ static enum exit_status refuse(const struct search *s, unsigned low, const char 
                     "found no threshold of `%s`: it stays on one side of the level %s %s = %s, and "
                     "beyond that value, most runs did not test the scenario",
                     expression, low_known ? "up to" : "down to", s->range.key,
-                    setting_of(&s->range, p[low_known ? 0 : 1].value).text);
+                    range_setting(&s->range, p[low_known ? 0 : 1].value).text);
 }
 
 static enum exit_status answer(const struct search *s, unsigned low, const char *expression)
@@ -504,6 +373,24 @@ static enum exit_status answer(const struct search *s, unsigned low, const char 
     return fails_strictly ? EXIT_FAILED : EXIT_WELL;
 }
 
+/* The varied key itself can be idle, or can turn `failure_timeout` off. */
+static enum exit_status advise_on_ends(const struct search *s)
+{
+    enum exit_status status;
+    struct scenario *ends[2] = {scenario_at(s, s->range.low, &status)};
+    if (ends[0] != NULL)
+        ends[1] = scenario_at(s, s->range.high, &status);
+    if (ends[1] != NULL) {
+        advise(&s->request->load, s->loaded, ends, 2,
+               (struct advise_options){
+                   .quiet = s->request->quiet, .is_brief = true, .omits_notes = true});
+        status = EXIT_WELL;
+    }
+    scenario_free(ends[0]);
+    scenario_free(ends[1]);
+    return status;
+}
+
 static enum exit_status search(struct search *s, const char *expression)
 {
     unsigned low = 0;
@@ -512,11 +399,11 @@ static enum exit_status search(struct search *s, const char *expression)
         = load_scenario(&s->request->load, s->loaded, s->request->load.variant, NULL, 0, &status);
     if (own == NULL)
         return status;
-    if (!s->request->quiet)
-        advise_of_mistakes(text_err(), own);
-    find_shape(&s->range, own);
+    range_fit(&s->range, own);
     scenario_free(own);
-    status = add_point(s, 0, s->range.low);
+    status = advise_on_ends(s);
+    if (status == EXIT_WELL)
+        status = add_point(s, 0, s->range.low);
     if (status == EXIT_WELL)
         status = add_point(s, 1, s->range.high);
     if (status != EXIT_WELL)
@@ -556,7 +443,7 @@ enum exit_status threshold_find(const struct threshold_request *request)
     s.expression = e;
     status = read_level(request, &s);
     if (status == EXIT_WELL)
-        status = read_range_option(request, &s.range);
+        status = range_read(&request->vary, &s.range);
     if (status == EXIT_WELL && (status = load_document(request->load.path, &loaded)) == EXIT_WELL) {
         s.loaded = &loaded;
         interrupt_catch();

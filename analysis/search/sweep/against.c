@@ -45,9 +45,7 @@ static enum exit_status extend(struct sweep *s, uint64_t seeds)
         return cli_fail_with(&s->failure);
     if (end == POOL_INTERRUPTED)
         return cli_fail(EXIT_FAILED, "interrupted");
-    if (end == POOL_NO_SCENARIO)
-        return EXIT_USAGE;
-    return end == POOL_DONE ? EXIT_WELL : cli_fail(EXIT_MACHINE, "out of memory");
+    return end == POOL_DONE ? EXIT_WELL : cli_fail_with(&s->run_failure);
 }
 
 /* A failure ends the comparison of the metrics. The objectives of a variant get runs until they are

@@ -64,7 +64,7 @@ static enum pool_end run_rounds(struct sweep *s, const struct pool_options *opti
         uint64_t left = s->plan->seed_count - done;
         round.seed_first = s->plan->seed_first + done;
         round.seed_count = left < ROUND ? left : ROUND;
-        end = pool_run(&round, options, sweep_consume, s);
+        end = pool_run(&round, options, sweep_consume, s, &s->run_failure);
         if (end == POOL_DONE && until_reached(s->until))
             break;
     }
@@ -85,7 +85,7 @@ static enum exit_status sweep_into(struct sweep *s, const struct pool_options *o
         end = sweep_run_sequence(s);
     else if (end == POOL_DONE)
         end = s->until != NULL ? run_rounds(s, options)
-                               : pool_run(s->plan, options, sweep_consume, s);
+                               : pool_run(s->plan, options, sweep_consume, s, &s->run_failure);
     progress_end(&s->progress);
     if (!s->failure.set)
         (void) store_queue_flush(&s->queue);
@@ -93,12 +93,13 @@ static enum exit_status sweep_into(struct sweep *s, const struct pool_options *o
     const bool is_complete = end == POOL_DONE || (end == POOL_STOPPED && s->done == s->wanted);
     if (s->failure.set)
         return sweep_verdict_unstored(s, is_complete);
-    if (end == POOL_NO_SCENARIO)
-        return EXIT_USAGE;
-    if (end == POOL_OUT_OF_MEMORY)
-        return cli_fail(
-            EXIT_MACHINE, "out of memory%s; the first %" PRIu64 " runs are stored in %s",
-            s->request->causes ? ", or a run is too long for --causes" : "", s->done, s->db);
+    if (end == POOL_FAILED && s->run_failure.user)
+        return cli_fail_with(&s->run_failure);
+    if (end == POOL_FAILED)
+        return cli_fail(EXIT_MACHINE, "%s%s; the first %" PRIu64 " runs are stored in %s",
+                        failure_text(&s->run_failure),
+                        s->request->causes ? ", or a run is too long for --causes" : "", s->done,
+                        s->db);
     if (s->old_store == NULL || !is_complete || sweep_replace(s))
         return sweep_verdict(s, end);
     const enum exit_status status = cli_fail_with(&s->failure);
@@ -156,6 +157,7 @@ void sweep_end(struct sweep *s, bool has_begun)
 {
     store_queue_close(&s->queue);
     sweep_close(s, has_begun);
+    failure_clear(&s->run_failure);
     arena_free(&s->arena);
 }
 

@@ -200,12 +200,13 @@ enum pool_end sweep_recall_causes(struct sweep *s, const struct pool_options *op
     if (!s->request->quiet)
         fprintf(stderr, "repeating %" PRIu64 " stored runs to find their root causes\n", s->before);
     if (!s->request->is_sequential)
-        return pool_run(s->plan, &again, add_causes, s);
+        return pool_run(s->plan, &again, add_causes, s, &s->run_failure);
     enum pool_end end = POOL_DONE;
     for (unsigned v = 0; end == POOL_DONE && v < s->plan->variant_count; v++) {
         again.first = v * s->plan->seed_count;
         again.end = again.first + s->invariants[v].shown + s->invariants[v].failures;
-        end = again.first < again.end ? pool_run(s->plan, &again, add_causes, s) : POOL_DONE;
+        end = again.first < again.end ? pool_run(s->plan, &again, add_causes, s, &s->run_failure)
+                                      : POOL_DONE;
     }
     return end;
 }

@@ -47,7 +47,7 @@ enum pool_end sweep_extend(struct sweep *s, uint64_t seeds)
         options.first = v * s->plan->seed_count + stored;
         options.end = v * s->plan->seed_count + own->wanted;
         if (options.first < options.end)
-            end = pool_run(s->plan, &options, sweep_consume, s);
+            end = pool_run(s->plan, &options, sweep_consume, s, &s->run_failure);
     }
     const bool is_stored = !s->failure.set && store_queue_flush(&s->queue) && count_events(s);
     return end == POOL_DONE && !is_stored ? POOL_STOPPED : end;

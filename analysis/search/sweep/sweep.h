@@ -45,8 +45,9 @@ struct sweep {
     struct replacement replacement;
     uint64_t replaced, kept; /* runs that --replace has deleted; runs of other variants in `db` */
     struct failure failure;
-    uint64_t before;   /* runs that were in the database before --resume */
-    uint64_t recalled; /* the index of the last of them */
+    struct failure run_failure; /* after POOL_FAILED; the earlier runs can still be stored */
+    uint64_t before;            /* runs that were in the database before --resume */
+    uint64_t recalled;          /* the index of the last of them */
     uint64_t done, wanted, events, failed_runs, broken_runs, limited_runs;
     uint64_t unsafe_runs; /* of this process, with split brain or lost writes */
     struct progress progress;
