@@ -34,8 +34,8 @@ Test(overrides, every_kind_of_key_can_be_set)
     cr_expect_eq(s->faults[0].at.max, 4 * SECOND);
     cr_expect_neq(s->configs[1], s->config);
     cr_expect_eq(s->expectation_count, 1);
-    cr_expect(strncmp(s->parameters, "{\"duration\":\"25s\",\"seed\":\"7\",", 29) == 0, "%s",
-              s->parameters);
+    cr_expect(strncmp(s->parameters, "{\"seed\":\"7\",", 12) == 0, "%s", s->parameters);
+    cr_expect_not_null(strstr(s->parameters, ",\"duration\":\"25s\"}"), "%s", s->parameters);
     reading_close(&r);
 }
 

@@ -44,8 +44,7 @@ static size_t begin_of(const struct yaml *value)
     return begin == 0 || text[begin - 1] == '\n' ? begin : value->begin;
 }
 
-/* A parameter is read again without the rest of its file, so it must not have aliases. */
-static const char *without_aliases(struct arena *arena, const struct yaml *value)
+static const char *in_flow_style(struct arena *arena, const struct yaml *value)
 {
     char *text = NULL;
     size_t length = 0;
@@ -60,31 +59,66 @@ static const char *without_aliases(struct arena *arena, const struct yaml *value
     return copy != NULL ? copy : "";
 }
 
-static struct parameter parameter_of(struct arena *arena, const struct change *change)
+static struct parameter as_written(const struct change *change)
 {
     const struct yaml *value = change->value;
     struct parameter p = {change->key->text, value->text, value->length};
-    if (value->kind != YAML_SCALAR && value->uses_anchors) {
-        p.value = without_aliases(arena, value);
-        p.value_length = strlen(p.value);
-    } else if (value->kind != YAML_SCALAR) {
-        p.value = value->source->text + begin_of(value);
-        p.value_length = value->end - begin_of(value);
-        while (p.value_length > 0 && strchr(" \r\n", p.value[p.value_length - 1]) != NULL)
-            p.value_length--;
-    }
+    if (value->kind == YAML_SCALAR)
+        return p;
+    p.value = value->source->text + begin_of(value);
+    p.value_length = value->end - begin_of(value);
+    while (p.value_length > 0 && strchr(" \r\n", p.value[p.value_length - 1]) != NULL)
+        p.value_length--;
     return p;
 }
 
-/* A key that is set again keeps its first place. The changes below it that came in between are
- * void, and must not follow it when the run is repeated. Returns the new count. */
-static uint32_t drop_replaced(struct parameter *parameters, uint32_t count, uint32_t at)
+/* Whether `--set KEY=VALUE` gives this value. A text can need its quotes, and a block can end only
+ * behind the next key. */
+static bool reads_back(struct arena *arena, struct parameter p, const struct yaml *value)
 {
-    const size_t length = strlen(parameters[at].key);
-    uint32_t kept = at + 1;
-    for (uint32_t i = kept; i < count; i++)
-        if (strncmp(parameters[i].key, parameters[at].key, length) != 0
-            || parameters[i].key[length] != '.')
+    const bool is_flow = p.value_length > 0 && strchr("[{", p.value[0]) != NULL;
+    const bool is_delimited = value->kind == YAML_SCALAR ? value->plain : is_flow;
+    if (is_delimited && memchr(p.value, '\n', p.value_length) == NULL)
+        return true;
+    const char *text = arena_format(arena, "%s=%.*s", p.key, (int) p.value_length, p.value);
+    if (text == NULL)
+        return false;
+    struct diagnostics d = {0};
+    const struct source source = {"--set", text, strlen(text)};
+    const struct yaml *again = yaml_read(arena, &source, strlen(p.key) + 1, &d);
+    arena->failed |= d.out_of_memory;
+    diagnostics_clear(&d);
+    return again != NULL && strcmp(in_flow_style(arena, again), in_flow_style(arena, value)) == 0;
+}
+
+/* A parameter is read again without the rest of its file. Users' SQL compares its text, so that
+ * stays as written wherever it can. */
+static struct parameter parameter_of(struct arena *arena, const struct change *change)
+{
+    if (change->value->kind == YAML_SCALAR || !change->value->uses_anchors) {
+        const struct parameter written = as_written(change);
+        if (reads_back(arena, written, change->value))
+            return written;
+    }
+    const char *text = in_flow_style(arena, change->value);
+    return (struct parameter){change->key->text, text, strlen(text)};
+}
+
+static bool lies_below(const char *key, const char *section)
+{
+    const size_t length = strlen(section);
+    return strncmp(key, section, length) == 0 && key[length] == '.';
+}
+
+/* Removes an earlier change of the key. The changes below it that came since are void, and could
+ * not apply without it. Returns the new count. */
+static uint32_t drop_replaced(struct parameter *parameters, uint32_t count, const char *key)
+{
+    uint32_t kept = 0;
+    while (kept < count && strcmp(parameters[kept].key, key) != 0)
+        kept++;
+    for (uint32_t i = kept + 1; i < count; i++)
+        if (!lies_below(parameters[i].key, key))
             parameters[kept++] = parameters[i];
     return kept;
 }
@@ -97,11 +131,8 @@ const char *write_parameters(struct reader *r, const struct change *changes, uin
     uint32_t count = 0;
     size_t size = 3;
     for (uint32_t i = 0; i < change_count; i++) {
-        uint32_t at = 0;
-        while (at < count && strcmp(parameters[at].key, changes[i].key->text) != 0)
-            at++;
-        parameters[at] = parameter_of(r->arena, &changes[i]);
-        count = drop_replaced(parameters, count, at);
+        count = drop_replaced(parameters, count, changes[i].key->text);
+        parameters[count++] = parameter_of(r->arena, &changes[i]);
     }
     for (uint32_t i = 0; i < count; i++)
         size += 6 * (strlen(parameters[i].key) + parameters[i].value_length) + 8;

@@ -16,7 +16,7 @@ struct change {
  * each byte of the text, and 2 for the quotes. */
 void write_json_text(char **at, const char *text, size_t length);
 
-/* Writes each key once, with its last value, in the order of the first change of each key. The
+/* Writes each key once, with its last value, in the order of the last change of each key. The
  * reader's arena owns the text. Returns NULL if there is no memory. */
 const char *write_parameters(struct reader *r, const struct change *changes, uint32_t change_count);
 
