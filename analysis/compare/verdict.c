@@ -122,21 +122,33 @@ struct candidates {
     size_t baseline;
 };
 
+static uint32_t first_in_file(const struct deciding *d)
+{
+    uint32_t first = 0;
+    for (uint32_t i = 1; i < d->groups->count; i++)
+        if (contenders_comes_before(d->all, i, first))
+            first = i;
+    return first;
+}
+
 /* The group with the present settings: that of --baseline, or else the first one with the
  * scenario's own timeouts, if the groups vary them. GROUP_NONE: it is unknown. The own timeouts can
  * be mere defaults, so they do not count if the first group has longer ones. */
 static uint32_t present_group(const struct deciding *d)
 {
     const struct traits *own = &d->all->unvaried;
-    if (d->question->baseline != NULL || own->design == 0
-        || own->design != d->all->all[0].traits.design)
+    const struct contender *first = &d->all->all[first_in_file(d)];
+    if (d->question->baseline != NULL || own->design == 0 || own->design != first->traits.design)
         return group_named(d->groups, d->question->baseline);
+    uint32_t found = GROUP_NONE;
     for (uint32_t i = 0; i < d->groups->count; i++) {
         const struct traits *traits = &d->all->all[i].traits;
-        if (traits->design == own->design && traits->election_timeout == own->election_timeout)
-            return is_only_faster(&d->all->all[i], &d->all->all[0]) ? GROUP_NONE : i;
+        if (traits->design != own->design || traits->election_timeout != own->election_timeout)
+            continue;
+        if (found == GROUP_NONE || contenders_comes_before(d->all, i, found))
+            found = i;
     }
-    return GROUP_NONE;
+    return found == GROUP_NONE || is_only_faster(&d->all->all[found], first) ? GROUP_NONE : found;
 }
 
 static struct candidates find_candidates(const struct deciding *d, bool only_admitted)
@@ -150,7 +162,9 @@ static struct candidates find_candidates(const struct deciding *d, bool only_adm
     for (uint32_t i = 0; i < count; i++) {
         if (only_admitted && !checks_admit(&d->verdict->checks, i))
             continue;
-        some.baseline = i == today ? c->count : some.baseline;
+        const uint32_t so_far = some.groups[some.baseline];
+        if (i == today || (so_far != today && contenders_comes_before(d->all, i, so_far)))
+            some.baseline = c->count;
         c->all[c->count] = d->all->all[i];
         c->failed[c->count] = d->all->failed[i];
         some.groups[c->count++] = i;
@@ -172,7 +186,7 @@ static const char *baseline_caveat(const struct deciding *d, const struct candid
             return arena_format(d->arena,
                                 "The first variant%s, %s, counts as your present settings; see "
                                 "`compare --baseline`.",
-                                today > 0 ? " that passes" : "",
+                                today != first_in_file(d) ? " that passes" : "",
                                 d->groups->groups[today].spoken_name);
     return NULL;
 }

@@ -24,14 +24,14 @@ static const char *named_after(struct arena *arena, const char *scenario, const 
 /* The page's reader can choose any variant. So the page gets the files of all variants. */
 static char *describe(struct arena *arena, const struct playground_request *request,
                       const struct loaded *loaded, const struct scenario *scenario,
-                      const char *name, struct failure *failure)
+                      const char *name)
 {
     unsigned count = document_variant_count(loaded->document);
     struct scenario **variants = arena_array(arena, count, sizeof *variants);
     for (unsigned i = 0; i < count; i++)
         variants[i]
             = load_if_right(&request->load, loaded, document_variant_name(loaded->document, i));
-    char *data = web_page_data(scenario, name, request->load.seed, variants, count, failure);
+    char *data = web_page_data(scenario, name, request->load.seed, variants, count);
     for (unsigned i = 0; i < count; i++)
         scenario_free(variants[i]);
     return data;
@@ -56,12 +56,8 @@ static enum exit_status write_page(const struct playground_request *request,
     struct arena arena = {0};
     const char *file = named_after(&arena, argument, ".html");
     const char *name = loaded->path != NULL ? argument : named_after(&arena, argument, ".yaml");
-    char *data = describe(&arena, request, loaded, scenario, name, &failure);
-    bool good = data != NULL
-                && write_to(given != NULL ? given
-                            : chooses     ? file
-                                          : "-",
-                            data, &failure);
+    char *data = describe(&arena, request, loaded, scenario, name);
+    bool good = write_to(given != NULL ? given : chooses ? file : "-", data, &failure);
     if (good && chooses)
         fprintf(stderr, "Open %s in a browser.\n", file);
     free(data);

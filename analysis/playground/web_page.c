@@ -67,29 +67,14 @@ static void write_pair(struct json *j, const char *first, const char *second)
     json_end(j, ']');
 }
 
-/* Writes the files of samples that a scenario reads. Their names are the keys of `inputs`. */
-static bool write_samples(struct json *j, const struct scenario *scenario, struct failure *failure)
+static void write_inputs(struct json *j, const struct scenario *scenario)
 {
-    const char *at = scenario->inputs + 1, *end;
-    while (*at == '"' && (end = strstr(at, "\":\"")) != NULL) {
-        char name[PATH_SIZE], path[2 * PATH_SIZE];
-        (void) snprintf(name, sizeof name, "%.*s", (int) (end - at - 1), at + 1);
-        const char *owner = scenario_input_owner(scenario, name), *slash = strrchr(owner, '/');
-        const int folder = slash == NULL ? 0 : (int) (slash - owner) + 1;
-        (void) snprintf(path, sizeof path, "%.*s%s", folder, owner, name);
-        char *text = read_file(path, failure);
-        if (text == NULL)
-            return false;
-        write_pair(j, name, text);
-        free(text);
-        at = strchr(end + 3, '"') + 1; /* behind the digest */
-        at += *at == ',';
-    }
-    return true;
+    for (const struct input_place *p = scenario_inputs(scenario); p != NULL; p = p->next)
+        write_pair(j, p->path, p->text);
 }
 
 char *web_page_data(const struct scenario *scenario, const char *name, const uint64_t *seed,
-                    struct scenario *const *others, unsigned other_count, struct failure *failure)
+                    struct scenario *const *others, unsigned other_count)
 {
     char number[24] = "", *text = NULL;
     size_t size = 0;
@@ -109,16 +94,14 @@ char *web_page_data(const struct scenario *scenario, const char *name, const uin
         write_pair(&j, changes[i].key, changes[i].value);
     json_end(&j, ']');
     json_begin(&j, "files", '[');
-    bool good = write_samples(&j, scenario, failure);
-    for (unsigned i = 0; good && i < other_count; i++)
-        good = others[i] == NULL || write_samples(&j, others[i], failure);
+    write_inputs(&j, scenario);
+    for (unsigned i = 0; i < other_count; i++)
+        if (others[i] != NULL)
+            write_inputs(&j, others[i]);
     json_end(&j, ']');
     json_end(&j, '}');
     (void) fclose(out);
-    if (good)
-        return text;
-    free(text);
-    return NULL;
+    return text;
 }
 
 /* In JSON, a `<` is always part of a text. Its escaped form cannot end the element. */

@@ -19,8 +19,11 @@ bool plot_repeat_run(const char *path, int64_t id, struct plot_repeat repeat, bo
         = stored_repeat(&(struct load_request){path, .run = &run}, how, &stored, &record);
     if (status == EXIT_WELL) {
         *is_same = stored.comparison.counts_agree;
+        if (repeat.differs != NULL)
+            *repeat.differs = stored.comparison.differs || !*is_same;
         if (!repeat.quiet)
-            stored_repeat_warn(text_err(), &stored, "");
+            stored_repeat_warn(text_err(), &stored,
+                               repeat.differs != NULL ? STORED_REPEAT_LABEL : "");
     }
     if (*is_same && repeat.on_result != NULL)
         repeat.on_result(repeat.context, &record.result);

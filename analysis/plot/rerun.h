@@ -11,6 +11,8 @@ struct plot_repeat {
     /* Is called only if the run is the same; or NULL. */
     void (*on_result)(void *context, const struct run_result *result);
     void *context;
+    /* For a plot that also draws a repetition that differs: whether it does. Else NULL. */
+    bool *differs;
     bool quiet; /* no warning if the run differs */
 };
 

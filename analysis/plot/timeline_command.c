@@ -147,11 +147,11 @@ static enum exit_status draw_stored(const struct timeline_request *request)
     enum exit_status status
         = stored_repeat(&request->load, (struct stored_repeat){0}, &stored, &first);
     if (status == EXIT_WELL && stored.comparison.differs) {
-        stored_repeat_warn(text_err(), &stored, "");
+        stored_repeat_warn(text_err(), &stored, STORED_REPEAT_LABEL);
         /* The diagram is passed on without the warning. */
         stored.scenario->title
-            = arena_format(&stored.run.arena, "Differs from stored run %" PRId64 ": %s", stored.id,
-                           stored.scenario->title);
+            = arena_format(&stored.original.run.arena, "Differs from stored run %" PRId64 ": %s",
+                           stored.id, stored.scenario->title);
     }
     if (status == EXIT_WELL)
         status = draw(request, stored.scenario, &first, load_stored_events_max(&stored));

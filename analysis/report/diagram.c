@@ -95,8 +95,8 @@ static void warn_of_difference(struct report *r, const struct loaded_run *stored
     stored_repeat_warn(text_err(), stored, "");
     fprintf(r->out,
             "<p><b class=\"warning\">What follows is a repetition that differs from the stored "
-            "run:</b> %s.</p>\n",
-            report_text(r, stored->comparison.reason));
+            "run:</b> %s.%s</p>\n",
+            report_text(r, stored->comparison.reason), report_text(r, stored->comparison.versions));
 }
 
 bool report_diagram(struct report *r, int64_t run)
@@ -111,7 +111,9 @@ bool report_diagram(struct report *r, int64_t run)
           || failure_set(r->failure, "%s: run %" PRId64 " could not be repeated", r->path, run);
     if (status == EXIT_WELL) {
         warn_of_difference(r, &stored);
-        good = write_diagram(r, &stored, &first) && report_play(r, &stored);
+        good = write_diagram(r, &stored, &first);
+        if (good)
+            report_play(r, &stored);
     } else if (good)
         fputs("<p>This version of Conclave cannot repeat the run. <code>conclave report</code> "
               "printed the reason.</p>\n",

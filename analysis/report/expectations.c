@@ -4,7 +4,6 @@
 
 #include "analysis/base/array.h"
 #include "analysis/report/report.h"
-#include "analysis/runner/load_stored.h"
 #include "analysis/store/read/figures.h"
 
 struct outcome { /* of one expectation in the runs of one variant */
@@ -15,9 +14,7 @@ struct outcome { /* of one expectation in the runs of one variant */
 struct expected {
     const char *text;
     struct outcome *outcomes; /* one for each variant */
-    int64_t run;              /* the first run that has it */
     bool sometimes;           /* one run that passes is enough */
-    bool known;               /* whether a stored scenario has told `sometimes` */
 };
 
 struct expectations {
@@ -27,7 +24,7 @@ struct expectations {
 };
 
 /* Begins behind the last one, because most runs have the same list. */
-static struct expected *find(struct expectations *e, const char *text, int64_t run)
+static struct expected *find(struct expectations *e, const char *text)
 {
     for (unsigned i = 0; i < e->count; i++) {
         e->last = e->last + 1 < e->count ? e->last + 1 : 0;
@@ -37,7 +34,6 @@ static struct expected *find(struct expectations *e, const char *text, int64_t r
     struct arena *arena = &e->report->arena;
     const struct expected new
         = {.text = arena_format(arena, "%s", text),
-           .run = run,
            .outcomes = arena_array(arena, e->report->groups.count, sizeof *new.outcomes)};
     e->last = e->count;
     ARRAY_APPEND(arena, e->all, e->count, new);
@@ -49,7 +45,7 @@ static void take(struct expectations *e, const struct stored_expectation *row)
     uint32_t group = groups_of(&e->report->groups, row->run);
     if (group == GROUP_NONE)
         return;
-    struct expected *expected = find(e, row->text, row->run);
+    struct expected *expected = find(e, row->text);
     struct outcome *o = &expected->outcomes[group];
     if (row->passed) {
         o->passed++;
@@ -65,32 +61,17 @@ static void take(struct expectations *e, const struct stored_expectation *row)
         o->failed++;
 }
 
-/* The table `expectation` does not say which ones are `sometimes`. The stored scenario does. */
-static void read_scenario(struct expectations *e, int64_t run)
-{
-    struct loaded_run stored;
-    enum exit_status loaded = load_stored(e->report->path, run, &stored);
-    if (loaded == EXIT_MACHINE)
-        (void) failure_set(e->report->failure, "%s: a stored scenario could not be read",
-                           e->report->path);
-    for (uint32_t i = 0; loaded == EXIT_WELL && i < stored.scenario->expectation_count; i++)
-        for (unsigned k = 0; k < e->count; k++)
-            if (strcmp(stored.scenario->expectations[i].text, e->all[k].text) == 0) {
-                e->all[k].sometimes = stored.scenario->expectations[i].sometimes;
-                e->all[k].known = true;
-            }
-    load_stored_free(&stored);
-}
-
-/* Reads as few scenarios as possible, because that takes time with many variants. */
+/* A text can bind in one variant, and be a `sometimes` in another. There, no run fails it. */
 static void mark_sometimes(struct expectations *e)
 {
-    const struct run_groups *groups = &e->report->groups;
-    for (unsigned k = 0; k < e->count; k++) {
-        const uint32_t group = groups_of(groups, e->all[k].run);
-        if (!e->all[k].known
-            && strstr(groups->groups[group].texts[GROUP_SCENARIO_TEXT], "sometimes") != NULL)
-            read_scenario(e, e->all[k].run);
+    const struct checks *checks = e->report->checks;
+    for (size_t i = 0; i < checks->expectation_count; i++) {
+        const struct checked_expectation *checked = &checks->expectations[i];
+        struct expected *own = find(e, checked->text);
+        own->sometimes = checked->sometimes;
+        for (uint32_t k = 0; !own->sometimes && k < e->report->groups.count; k++)
+            if (checked->of[k].sometimes)
+                own->outcomes[k] = (struct outcome){0};
     }
 }
 

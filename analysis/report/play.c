@@ -7,19 +7,15 @@
 #include "analysis/report/report.h"
 #include "analysis/runner/load_stored.h"
 
-bool report_play(struct report *r, const struct loaded_run *stored)
+void report_play(struct report *r, const struct loaded_run *stored)
 {
     if (r->playground == NULL)
-        return true;
-    char *data
-        = web_page_data(stored->scenario, "run.yaml", &stored->run.seed, NULL, 0, r->failure);
-    if (data == NULL)
-        return false;
+        return;
+    char *data = web_page_data(stored->scenario, "run.yaml", &stored->original.run.seed, NULL, 0);
     fputs("<p><button class=\"play\" data-run=\"", r->out);
     xml_escape(r->out, data);
     fputs("\">Play this run</button></p>\n", r->out);
     free(data);
-    return true;
 }
 
 bool report_player(struct report *r)

@@ -114,6 +114,6 @@ void report_entries_end(FILE *out, uint32_t count);
 
 struct loaded_run; /* analysis/runner/load_stored.h */
 /* Writes a button that opens the run in the playground, if the report has one. */
-bool report_play(struct report *r, const struct loaded_run *stored);
+void report_play(struct report *r, const struct loaded_run *stored);
 
 #endif

@@ -186,7 +186,8 @@ static void tell(const struct run_request *request, const struct judged_run *run
 {
     bool json = request->json, quiet = request->quiet;
     if (run->stored != NULL)
-        stored_repeat_warn(json || quiet ? text_err() : text_out(), run->stored, "\n");
+        stored_repeat_warn(json || quiet ? text_err() : text_out(), run->stored,
+                           STORED_REPEAT_LABEL "\n");
     if (json)
         print_json(request, run);
     else if (quiet)

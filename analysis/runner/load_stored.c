@@ -6,19 +6,15 @@
 
 #include "analysis/base/text.h"
 #include "analysis/runner/run_one.h"
-#include "analysis/store/stored_recordings.h"
 #include "analysis/store/stored_untested.h"
 #include "scenarios/language/read/catalog.h"
-#include "scenarios/language/read/variants.h"
 
 static struct loaded_run *loaded_runs; /* only the main thread loads runs */
 
-/* Builds the scenario of a stored run; or, if it has one, that scenario with the `changes` of
- * `option`. Returns NULL after a message. */
-static struct scenario *rebuild(const struct loaded_run *loaded, const char *option,
-                                const struct override *changes, unsigned count)
+/* The scenario with the `changes` of `option`. Returns NULL after a message. */
+static struct scenario *with_changes(const struct loaded_run *loaded, const char *option,
+                                     const struct override *changes, unsigned count)
 {
-    const struct stored_run *run = &loaded->run;
     struct diagnostics d = {0};
     for (unsigned i = 0; i < count; i++)
         if (strcmp(changes[i].key, "extends") == 0) {
@@ -27,34 +23,14 @@ static struct scenario *rebuild(const struct loaded_run *loaded, const char *opt
                            option);
             return NULL;
         }
-    struct scenario *s = loaded->scenario == NULL
-                             ? document_scenario(loaded->document, NULL, run->overrides,
-                                                 run->override_count, &loaded->seed, &d)
-                             : scenario_changed(loaded->scenario, changes, count, &d);
+    struct scenario *s = scenario_changed(loaded->scenario, changes, count, &d);
     load_name_changes(option, changes, count, &d);
-    if (s == NULL) {
+    if (s == NULL)
         diagnostics_print(&d, text_err());
-    } else {
-        s->variant = run->variant;
-        if (strcmp(s->title, document_title(loaded->document)) == 0)
-            s->title = run->title; /* the default is the name of the original file */
-        if (loaded->scenario == NULL || strcmp(s->system, loaded->scenario->system) == 0)
-            s->wording = run->wording; /* the system's file may have changed since */
-    }
+    else
+        stored_scenario_name(&loaded->original, s);
     diagnostics_clear(&d);
     return s;
-}
-
-static struct document *read_document(const struct stored_run *run, const char *name)
-{
-    struct diagnostics d = {0};
-    struct source source
-        = {.name = name, .text = run->scenario_text, .length = strlen(run->scenario_text)};
-    struct document *document = document_open(&source, &d);
-    if (document == NULL)
-        diagnostics_print(&d, text_err());
-    diagnostics_clear(&d);
-    return document;
 }
 
 struct scenario *load_stored_changed(const struct loaded_run *loaded,
@@ -62,7 +38,7 @@ struct scenario *load_stored_changed(const struct loaded_run *loaded,
 {
     if (!load_keeps_seeds("--twin", changes, count))
         return NULL;
-    return rebuild(loaded, "--twin", changes, count);
+    return with_changes(loaded, "--twin", changes, count);
 }
 
 /* `seed` is NULL for that of the run. */
@@ -73,30 +49,31 @@ static enum exit_status load(const char *path, int64_t id, const uint64_t *seed,
     *loaded = (struct loaded_run){.path = path, .id = id, .next = loaded_runs};
     loaded_runs = loaded;
     struct database *d = database_open(path, &failure);
-    bool read = d != NULL && stored_run_read(d, id, &loaded->run, &failure);
-    if (read)
-        loaded->document = read_document(&loaded->run, path);
-    if (loaded->document != NULL)
-        read = stored_recordings_read(d, id, loaded->document, &failure)
-               && stored_untested_read_note(d, id, loaded->document, &failure);
+    const struct rebuilding how = {.seed = seed};
+    bool read = d != NULL && stored_scenario_rebuild(d, id, how, &loaded->original, &failure);
+    if (read && loaded->original.document != NULL)
+        read = stored_untested_read_note(d, id, loaded->original.document, &failure);
     database_close(d);
     if (!read)
         return cli_fail_with(&failure);
-    if (loaded->run.algorithm != NULL && catalog_find(loaded->run.algorithm) == NULL)
+    if (loaded->original.run.algorithm != NULL
+        && catalog_find(loaded->original.run.algorithm) == NULL)
         return cli_fail(EXIT_USAGE,
                         "run %" PRId64
                         " needs the algorithm `%s`, which this program does not have; load "
                         "the plug-in with --plugin FILE.so, start your code with --program "
                         "COMMAND, or use a program that was built with the algorithm",
-                        id, loaded->run.algorithm);
-    loaded->seed = seed != NULL ? *seed : loaded->run.seed;
-    loaded->is_changed = loaded->seed != loaded->run.seed;
-    if (loaded->document != NULL)
-        loaded->scenario = rebuild(loaded, "--set", NULL, 0);
-    return loaded->scenario != NULL
-               ? EXIT_WELL
-               : cli_fail(EXIT_FAILED,
-                          "run %" PRId64 " cannot be repeated because of the errors above", id);
+                        id, loaded->original.run.algorithm);
+    loaded->seed = seed != NULL ? *seed : loaded->original.run.seed;
+    loaded->is_changed = loaded->seed != loaded->original.run.seed;
+    loaded->scenario = loaded->original.scenario;
+    if (loaded->scenario != NULL)
+        return EXIT_WELL;
+    diagnostics_print(&loaded->original.wrong, text_err());
+    const bool has_files = strchr(loaded->original.run.inputs, ':') != NULL;
+    return cli_fail(
+        EXIT_FAILED, "run %" PRId64 " cannot be repeated because of the errors above%s", id,
+        has_files ? ". A run before 0.12.0 needs its input files beside the database" : "");
 }
 
 enum exit_status load_stored(const char *path, int64_t id, struct loaded_run *loaded)
@@ -110,10 +87,9 @@ static enum exit_status apply(struct loaded_run *loaded, const struct override *
     for (unsigned i = 0; i < count; i++)
         if (strcmp(changes[i].key, "seed") == 0)
             return cli_fail(EXIT_USAGE, "--set cannot change the seed of a stored run; use --seed");
-    struct scenario *changed = rebuild(loaded, "--set", changes, count);
+    struct scenario *changed = with_changes(loaded, "--set", changes, count);
     if (changed == NULL)
         return EXIT_USAGE;
-    scenario_free(loaded->scenario);
     loaded->scenario = changed;
     loaded->is_changed = true;
     return EXIT_WELL;
@@ -146,15 +122,17 @@ const struct loaded_run *load_stored_of(const struct scenario *scenario)
 
 struct loaded load_stored_file(const struct loaded_run *loaded)
 {
-    const char *text = loaded->run.scenario_text;
-    return (struct loaded){{loaded->path, text, strlen(text)}, .document = loaded->document};
+    const char *text = loaded->original.run.scenario_text;
+    return (struct loaded){{loaded->path, text, strlen(text)},
+                           .document = loaded->original.document};
 }
 
 uint64_t load_stored_events_max(const struct loaded_run *loaded)
 {
-    bool limited = !loaded->is_changed && loaded->run.outcome != NULL
-                   && strcmp(loaded->run.outcome, world_status_names[WORLD_EVENT_LIMIT]) == 0;
-    return limited ? (uint64_t) loaded->run.events : EVENTS_MAX_DEFAULT;
+    bool limited
+        = !loaded->is_changed && loaded->original.run.outcome != NULL
+          && strcmp(loaded->original.run.outcome, world_status_names[WORLD_EVENT_LIMIT]) == 0;
+    return limited ? (uint64_t) loaded->original.run.events : EVENTS_MAX_DEFAULT;
 }
 
 void load_stored_free(struct loaded_run *loaded)
@@ -164,8 +142,7 @@ void load_stored_free(struct loaded_run *loaded)
         link = &(*link)->next;
     if (*link != NULL)
         *link = loaded->next;
-    scenario_free(loaded->scenario);
-    if (loaded->document != NULL)
-        document_free(loaded->document);
-    stored_run_free(&loaded->run);
+    if (loaded->scenario != loaded->original.scenario)
+        scenario_free(loaded->scenario);
+    stored_scenario_free(&loaded->original);
 }

@@ -3,16 +3,18 @@
 #define CONCLAVE_RUNNER_LOAD_STORED_H
 
 #include "analysis/runner/load.h"
-#include "analysis/store/stored_run.h"
+#include "analysis/store/stored_scenario.h"
 #include "scenarios/language/language.h"
 
 /* How a repetition relates to the stored run. The texts are in the arena of that run. */
 struct stored_comparison {
-    bool is_known;       /* false: nothing was compared, and the other members are zero */
-    bool differs;        /* the rows disagree, or the same build gives another trace hash */
-    bool rows_agree;     /* leaders, elections, faults, violations and metrics */
-    bool counts_agree;   /* the numbers of events and messages */
-    const char *reason;  /* if it differs: what has changed since, as a clause */
+    bool is_known;      /* false: nothing was compared, and the other members are zero */
+    bool differs;       /* the rows disagree, or the same build gives another trace hash */
+    bool rows_agree;    /* leaders, elections, faults, violations and metrics */
+    bool counts_agree;  /* the numbers of events and messages */
+    const char *reason; /* if it differs: what has changed since, as a clause */
+    const char
+        *versions; /* indented lines: the corrections since, and the version that repeats it */
     const char *details; /* indented lines: the first different event, metrics and files */
 };
 
@@ -20,11 +22,10 @@ struct stored_comparison {
 struct loaded_run {
     const char *path; /* of the database; borrowed */
     int64_t id;
-    struct stored_run run;
-    struct document *document;
-    struct scenario *scenario;
-    uint64_t seed;   /* that of the run, or of --seed */
-    bool is_changed; /* --set or another seed make it a new run */
+    struct stored_scenario original;
+    struct scenario *scenario; /* that of `original`, or a copy with the changes of --set */
+    uint64_t seed;             /* that of the run, or of --seed */
+    bool is_changed;           /* --set or another seed make it a new run */
     struct stored_comparison comparison;
     struct loaded_run *next; /* for load_stored_of() */
 };

@@ -22,7 +22,7 @@ void repeat_write(FILE *out, const struct repeat *repeat)
     const struct override *own = scenario_overrides(s, &own_count);
     const struct loaded_run *stored = repeat->path == NULL ? load_stored_of(s) : NULL;
     const unsigned implied = repeat->path_has_settings ? own_count
-                             : stored != NULL          ? stored->run.override_count
+                             : stored != NULL          ? stored->original.run.override_count
                                                        : 0;
     fprintf(out, "conclave %s", repeat->command != NULL ? repeat->command : "run");
     shell_put_path(out, repeat->path != NULL ? repeat->path : s->file);

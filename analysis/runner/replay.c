@@ -47,9 +47,11 @@ static void print_difference(const struct loaded_run *stored, const char *hash,
     if (c->rows_agree)
         text_line(
             "  leaders, elections, faults and metrics agree, but single messages or timers differ");
-    if (strcmp(hash, stored->run.trace_hash) == 0)
+    if (strcmp(hash, stored->original.run.trace_hash) == 0)
         text_line("  the trace is the same; only results that are computed from it differ");
-    print_both(&stored->run, hash, now);
+    print_both(&stored->original.run, hash, now);
+    if (strcmp(stored->original.run.version, CONCLAVE_VERSION) != 0)
+        text_printf(STORED_REPEAT_USE_VERSION, stored->original.run.version);
 }
 
 static enum exit_status print_result(const struct replay_request *request,
@@ -62,7 +64,7 @@ static enum exit_status print_result(const struct replay_request *request,
     }
     fputs(stored->comparison.details, text_out());
     if (!request->quiet)
-        print_agreement(request, &stored->run, hash.text, &now->result);
+        print_agreement(request, &stored->original.run, hash.text, &now->result);
     return EXIT_WELL;
 }
 

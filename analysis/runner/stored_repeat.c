@@ -48,7 +48,7 @@ static bool find_changed_system(struct search *s, struct database *d, struct fai
 
 static void find_changed_inputs(struct search *s, const struct scenario *now)
 {
-    const char *before = s->stored->run.inputs, *inputs = inputs_text(s->arena, now);
+    const char *before = s->stored->original.run.inputs, *inputs = inputs_text(s->arena, now);
     const char *name = now->algorithm->name, *digest = plugin_digest(name);
     if (*before == '\0' || strcmp(inputs, before) == 0) /* early versions stored no digests */
         return;
@@ -105,6 +105,38 @@ static bool find_reason(struct search *s, const struct agreement *a, struct data
     return true;
 }
 
+#define CORRECTIONS_SHOWN 3u /* `replay` has all */
+
+/* Counts the corrections of the run's algorithm, or else those of the engine, and writes the first
+ * ones. */
+static void write_corrections(FILE *out, const struct agreement *a, bool of_algorithm,
+                              unsigned *count)
+{
+    for (const struct version_change *change = agreement_changed_rule(a, a->changes);
+         change != NULL; change = agreement_changed_rule(a, change + 1)) {
+        const bool is_of_algorithm = strcmp(change->algorithm, a->stored->algorithm) == 0;
+        if (is_of_algorithm != of_algorithm)
+            continue;
+        if (++*count <= CORRECTIONS_SHOWN)
+            fprintf(out, "  Corrected in %s: %s.\n", change->version, change->what);
+    }
+}
+
+static const char *versions_text(struct arena *arena, const struct agreement *a)
+{
+    if (strcmp(a->stored->version, CONCLAVE_VERSION) == 0)
+        return "";
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    unsigned count = 0;
+    write_corrections(out, a, true, &count);
+    write_corrections(out, a, false, &count);
+    if (count > CORRECTIONS_SHOWN)
+        fprintf(out, "  `replay` lists all %u corrections.\n", count);
+    fprintf(out, STORED_REPEAT_USE_VERSION, a->stored->version);
+    return builder_close(&b);
+}
+
 /* ---- Repeating ------------------------------------------------------------------------------- */
 
 /* Runs of another build are compared without the trace hash: builds may compute it differently. */
@@ -113,7 +145,7 @@ bool stored_repeat_compare(struct loaded_run *stored, const struct run_record *r
 {
     if (stored->is_changed)
         return true;
-    struct stored_run *run = &stored->run;
+    struct stored_run *run = &stored->original.run;
     struct stored_comparison *c = &stored->comparison;
     const struct agreement a = {run, stored->id, record, CONCLAVE_VERSION, version_changes, quiet};
     const struct phrase hash = phrase_format("%016" PRIx64, run_record_hash(record));
@@ -129,6 +161,7 @@ bool stored_repeat_compare(struct loaded_run *stored, const struct run_record *r
     database_close(d);
     c->reason = s.reason;
     c->details = builder_close(&details);
+    c->versions = versions_text(&run->arena, &a);
     c->is_known = true;
     return good;
 }
@@ -174,7 +207,7 @@ void stored_repeat_warn(FILE *out, const struct loaded_run *stored, const char *
     shell_put_path(out, stored->path);
     fprintf(out, " %" PRId64, stored->id);
     plugin_put_options(out, stored->scenario);
-    fprintf(out, "\n%s", after);
+    fprintf(out, "\n%s%s", stored->comparison.versions, after);
 }
 
 void stored_repeat_put_json(struct json *j, const struct scenario *scenario)
@@ -184,7 +217,7 @@ void stored_repeat_put_json(struct json *j, const struct scenario *scenario)
         return;
     json_begin(j, "stored_run", '{');
     json_number(j, "id", stored->id);
-    json_text(j, "version", stored->run.version);
+    json_text(j, "version", stored->original.run.version);
     json_bool(j, "differs", stored->comparison.differs);
     json_text(j, "reason", stored->comparison.reason);
     json_end(j, '}');

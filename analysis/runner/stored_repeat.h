@@ -7,6 +7,10 @@
 #include "analysis/record/run_record.h"
 #include "analysis/runner/load_stored.h"
 
+/* For a command that shows the repetition instead of the stored rows. */
+#define STORED_REPEAT_LABEL "  The result is that of today's run, not of the stored one.\n"
+#define STORED_REPEAT_USE_VERSION "  To repeat the stored run, use Conclave %s.\n"
+
 struct stored_repeat {
     const struct observer *observer;  /* or NULL */
     const struct scenario **scenario; /* gets the scenario before the observer starts; or NULL */
@@ -24,7 +28,7 @@ bool stored_repeat_compare(struct loaded_run *stored, const struct run_record *r
                            struct failure *failure);
 
 bool stored_repeat_is_of_this_build(const struct stored_run *run);
-/* If the run differs: writes one line that says so and why, and then `after`. */
+/* If the run differs: says so and why, and then writes `after`. */
 void stored_repeat_warn(FILE *out, const struct loaded_run *stored, const char *after);
 /* Writes the key "stored_run", if the scenario stems from one that was compared. */
 void stored_repeat_put_json(struct json *j, const struct scenario *scenario);

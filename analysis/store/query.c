@@ -155,6 +155,11 @@ struct database *database_open(const char *path, struct failure *failure)
     return NULL;
 }
 
+const char *database_path(const struct database *d)
+{
+    return d->path;
+}
+
 bool database_is_observed(const struct database *d)
 {
     return d->observed != 0;

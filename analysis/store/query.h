@@ -17,6 +17,7 @@ struct database_cursor;
 struct database *database_open(const char *path, struct failure *failure);
 /* database_open() refuses observed runs, which come from logs. This one accepts them. */
 struct database *database_open_any(const char *path, struct failure *failure);
+const char *database_path(const struct database *d); /* as it was opened */
 bool database_is_observed(const struct database *d);
 void database_close(struct database *d); /* NULL is fine */
 /* The metric that a command shows if the user names none. It is `name`, except that a database of

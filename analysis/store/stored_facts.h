@@ -3,7 +3,9 @@
 #ifndef CONCLAVE_STORE_STORED_FACTS_H
 #define CONCLAVE_STORE_STORED_FACTS_H
 
+#include "analysis/store/read/run_rows.h"
 #include "analysis/store/rows.h"
+#include "analysis/store/stored_scenario.h"
 #include "sim/scenario.h"
 
 struct scenario_facts {
@@ -16,5 +18,22 @@ struct scenario_facts scenario_facts_of(const struct scenario *scenario);
 
 /* Writes the facts, the drawn keys, and the expectations that are `sometimes`. */
 void stored_facts_write(struct rows *rows, const struct scenario *scenario);
+
+/* The facts of a run, from RUN_ROWS_FACTS. They are unknown for a run before schema 10. */
+struct scenario_facts stored_facts_next(struct run_rows *rows, int64_t run);
+/* What the rebuilt scenario of such a run tells. `timeout` is 0 without its original files. */
+struct scenario_facts stored_facts_rebuilt(const struct stored_scenario *stored);
+
+/* The expectations that must hold in every run of a variant. */
+struct binding_expectations {
+    const char **texts;
+    size_t count;
+};
+
+/* Adds those of one run. Before schema 10, only the scenario says which are `sometimes`: it is
+ * rebuilt into *stored. If its text is unreadable, all of them bind. False with *failure. */
+bool binding_read(struct database *d, int64_t run, struct stored_scenario *stored,
+                  struct arena *arena, struct binding_expectations *into, struct failure *failure);
+bool binding_has(const struct binding_expectations *binding, const char *text);
 
 #endif

@@ -2,7 +2,7 @@
 
 #include <sqlite3.h>
 
-#include "scenarios/language/read/recordings.h"
+#include "scenarios/language/read/inputs.h"
 #include "scenarios/language/text/digest.h"
 
 typedef bool file_visitor(void *context, const struct source *file);
@@ -48,12 +48,9 @@ static bool each_file(sqlite3 *db, const char *sql, int64_t run, file_visitor *v
 
 bool stored_recordings_write(struct sqlite3 *db, const struct scenario *scenario)
 {
-    for (uint32_t i = 0; i < scenario->hiccup_count; i++) {
-        const struct hiccup_source *h = &scenario->hiccups[i];
-        if (h->recording != NULL && (i == 0 || h[-1].entry != h->entry)
-            && !insert(db, recording_file(h->recording)))
+    for (const struct input_place *p = scenario_inputs(scenario); p != NULL; p = p->next)
+        if (!insert(db, &(struct source){p->path, p->text, p->length}))
             return false;
-    }
     return true;
 }
 
@@ -64,7 +61,7 @@ bool stored_recordings_copy(struct sqlite3 *from, struct sqlite3 *to)
 
 static bool add_to_document(void *document, const struct source *file)
 {
-    return document_add_recording(document, file);
+    return document_add_input(document, file);
 }
 
 bool stored_recordings_read(struct database *d, int64_t run, struct document *document,
@@ -74,5 +71,5 @@ bool stored_recordings_read(struct database *d, int64_t run, struct document *do
                               "WHERE run_id = ?1 AND digest = value";
     int version;
     return each_file(database_connection(d, &version), sql, run, add_to_document, document)
-           || failure_set(failure, "cannot read the stored recordings: the database is damaged");
+           || failure_set(failure, "cannot read the stored input files: the database is damaged");
 }

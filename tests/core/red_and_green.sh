@@ -48,7 +48,7 @@ high() { ends_with 0 run calm.yaml --runs 20 --json --set "objectives=[$1]" "${@
 without=$(high 'downtime.total < 1m/10m')
 with=$(high 'downtime.total < 1m/10m' --set 'faults=[{at: 2s, for: 10ms, pause: leader}]')
 holds "$without < $with AND $with < 60"
-# `sweep` cannot rebuild this scenario, whose file of samples lies elsewhere. That is no reason to pass.
+# The file of samples lies in another folder. That is no reason to pass.
 mkdir far
 write far/times.txt 1ms 2ms
 write far/budget.yaml "${raft[@]}" 'duration: 4s' 'network: {latency: empirical(times.txt)}' \

@@ -37,9 +37,11 @@ printf '20ms\n40ms\n' >latencies
 "$conclave" compare r.db >out 2>err
 head -1 out | grep -q '^The variants cannot be ranked' || fail "compare chooses between files of samples"
 
-# --resume, merge and replay also notice the new samples.
+# --resume and merge also notice the new samples. So does replay, unless the database has the old ones.
 "$conclave" sweep mine.yaml --seeds 1..6 --db shard.db --resume >out 2>err && fail "--resume mixed different samples"
 grep -q 'same samples' err || fail "--resume gives no reason"
+ends_with 0 replay shard.db 1
+sqlite3 shard.db 'DROP TABLE recording_text' # as before schema 10
 "$conclave" replay shard.db 1 >out 2>err && fail "replay did not notice other samples"
 grep -q 'other files of samples' out || fail "replay gives no reason"
 printf '1ms\n2ms\n' >latencies
@@ -63,6 +65,8 @@ printf 'duration: 10s\ncluster: {nodes: 3}\nsystem: ./own.yaml\nfaults: [{at: 5s
 "$conclave" run system.yaml --db system.db >out 2>err || fail "a system in a file does not run"
 grep -q 'is the chief, term 1$' out || fail "run does not use the words of the system"
 sed -i 's/chief/boss/; s/default: 100/default: 50/' own.yaml
+ends_with 0 replay system.db 1
+sqlite3 system.db 'DROP TABLE recording_text' # as before schema 10
 "$conclave" why system.db --run 1 >out 2>err || fail "why does not explain the run"
 grep -q 'the chief crashed' out || fail "why does not use the words that the run had"
 grep -q 'the system `own` has changed (raft.heartbeat_interval was 100ms and is now 50ms' out \

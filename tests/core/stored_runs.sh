@@ -64,6 +64,12 @@ done
 
 ends_with 0 why released.db 6 --election 1
 first_line out 'run 6 differs from the stored run: version 0.7.0 stored it, and 0.8.0 changed a rule of `bully`'
+says 'Corrected in 0.8.0' 'use Conclave 0.7.0' "today's run"
+ends_with 1 replay released.db 6
+says 'use Conclave 0.7.0'
+ends_with 0 plot released.db 6 --kind terms --csv today.csv
+says "today's run"
+inside today.csv matches ',"?n1"?,'
 
 cp r.db old.db
 sqlite3 old.db "UPDATE run SET version = '0.7.0'; UPDATE leadership SET term = term + 1"
@@ -95,6 +101,7 @@ done
 printf '1ms\n2ms\n' >latencies
 ends_with 0 run s.yaml --set 'network.latency=empirical(latencies)' --db samples.db
 printf '20ms\n40ms\n' >latencies
+sqlite3 samples.db 'DROP TABLE recording_text' # as before schema 10
 ends_with 0 why samples.db 1 --election 1
 first_line out 'a file that the scenario uses has changed'
 

@@ -17,6 +17,7 @@ write tests/crash.yaml 'extends: ../deployment.yaml' 'runs: 3' 'duration: 3m' 'f
 manifest 15s
 ends_with 0 run tests --strict --db runs.db
 sqlite3 runs.db .dump >dump && inside dump omits 'sesame|widget|deployment' && inside dump says 'leader-elect-lease-duration: 15s'
+inside runs.db omits sesame # the dump has stored files in hexadecimal
 sqlite3 runs.db 'SELECT scenario_text FROM run LIMIT 1' >merged && inside merged omits 'network|settle|assumed|ReleaseOnCancel|kill'
 ends_with 0 check tests/crash.yaml && matches 'cluster.nodes +deployment.yaml:5' 'lease-duration +deployment.yaml:11' && omits sesame
 manifest 60s

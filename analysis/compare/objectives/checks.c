@@ -83,7 +83,7 @@ static void judge_expectation(struct checked_expectation *e, const struct run_gr
         struct expectation_runs *runs = &e->of[i];
         if (runs->passed + runs->failed + runs->undecided == 0)
             continue;
-        runs->sometimes = !contenders_is_binding(contenders, groups, i, e->text);
+        runs->sometimes = !contenders_is_binding(contenders, i, e->text);
         const struct contender *own = &contenders->all[i];
         const bool are_cut_off = runs->cut_off > 0 && runs->cut_off == runs->undecided;
         const bool others_pass = !runs->sometimes && runs->passed > 0 && runs->failed == 0;

@@ -9,13 +9,11 @@
 #include "analysis/record/settling.h"
 #include "analysis/store/read/figures.h"
 #include "analysis/store/read/runs.h"
+#include "analysis/store/stored_facts.h"
 #include "analysis/store/stored_problems.h"
-#include "analysis/store/stored_run.h"
 #include "analysis/store/stored_untested.h"
 #include "analysis/store/sweep_plan.h"
-#include "scenarios/language/advice/unmeasured.h"
 #include "scenarios/language/language.h"
-#include "sim/cluster/times.h"
 #include "sim/observe/metric_traits.h"
 
 static bool times_writes(uint32_t metric)
@@ -87,15 +85,16 @@ static void note_problems(struct objective_runs *runs, int64_t run, const struct
         ARRAY_APPEND(NULL, runs->down, runs->down_count, run);
 }
 
-/* Call it before count_run(). With `draw:`, each run has its own scenario. NULL: it is unknown. */
-static void note_scenario(struct objective_runs *runs, const struct scenario *s)
+/* Call it before count_run(). With `draw:`, each run has its own scenario. */
+static void note_facts(struct objective_runs *runs, struct scenario_facts facts)
 {
-    const unsigned own = s != NULL ? scenario_constants(s) : 0;
-    runs->constants = runs->count == 0 ? own : runs->constants & own;
-    if (runs->count == 0)
-        runs->timeout = s != NULL ? times_timeout(s) : 0;
-    runs->settle = s != NULL ? s->settle : 0;
-    runs->write_interval = s != NULL ? s->workload.interval : 0;
+    runs->lacks_facts |= !facts.is_known;
+    runs->constants = runs->count == 0 ? facts.constants : runs->constants & facts.constants;
+    runs->settle_seconds += (double) facts.settle / 1e9;
+    if (facts.timeout > runs->timeout)
+        runs->timeout = facts.timeout;
+    if (facts.write_interval > runs->write_interval)
+        runs->write_interval = facts.write_interval;
 }
 
 void objective_runs_free(struct objective_runs *runs)
@@ -130,7 +129,7 @@ void objective_runs_add(struct objective_runs *runs, const struct run_record *re
     const struct run_result *r = &record->result;
     const struct untested untested = untested_of(record);
     const struct problems problems = problems_of(record, 0);
-    note_scenario(runs, record->scenario);
+    note_facts(runs, scenario_facts_of(record->scenario));
     count_run(runs, &untested, (double) r->ended_at / 1e9);
     note_problems(runs, (int64_t) runs->count, &problems);
     for (uint32_t metric = 0; metric < metric_count(); metric++) {
@@ -148,49 +147,62 @@ struct stored_groups {
     struct objective_runs *runs; /* by group */
     struct arena *arena;
     struct failure *failure;
+    sim_ns *settles; /* one for each run of the groups, in their order */
 };
 
+/* Saves a pass over the runs. A drawn group can have settings that its texts lack. */
 static bool may_have_objectives(const struct run_group *group)
 {
-    return strstr(group->texts[GROUP_SCENARIO_TEXT], "objectives") != NULL
+    return group->drawn || strstr(group->texts[GROUP_SCENARIO_TEXT], "objectives") != NULL
            || strstr(group->texts[GROUP_SETTINGS], "objectives") != NULL;
 }
 
-static bool reads_constant(struct objective_runs *runs, unsigned constants)
+static int by_id(const void *a, const void *b)
 {
-    for (uint32_t metric = 0; metric < metric_count(); metric++)
-        if (constant_reason(constants, metric_infos[metric].name) != NULL
-            && row_for(runs, metric) != NULL)
-            return true;
-    return false;
+    const struct grouped_run *x = a, *y = b;
+    return (x->id > y->id) - (x->id < y->id);
 }
 
-/* The scenario stays unknown if its plug-in or its files of samples are gone. */
-static void read_facts(struct objective_runs *runs, const struct source *source,
-                       const struct stored_run *run)
+static sim_ns *settle_of(const struct stored_groups *s, int64_t id)
 {
-    struct diagnostics d = {0};
-    struct document *document = document_open(source, &d);
-    struct scenario *s = document == NULL ? NULL
-                                          : document_scenario(document, NULL, run->overrides,
-                                                              run->override_count, &run->seed, &d);
-    note_scenario(runs, s);
-    scenario_free(s);
-    document_free(document);
-    diagnostics_clear(&d);
+    const struct grouped_run key = {.id = id}, *all = s->groups->runs;
+    const struct grouped_run *run = bsearch(&key, all, s->groups->run_count, sizeof key, by_id);
+    sim_assert(run != NULL);
+    return &s->settles[run - all];
 }
 
-static bool read_scenario(const struct stored_groups *s, int64_t id, struct objective_runs *into)
+struct fact_reader {
+    struct run_rows rows;
+    struct stored_scenario rebuilt; /* for runs that have no row */
+    uint32_t group;                 /* of `rebuilt` */
+};
+
+static bool read_facts(const struct stored_groups *s, struct fact_reader *reader, int64_t id,
+                       uint32_t group)
+{
+    struct scenario_facts facts = stored_facts_next(&reader->rows, id);
+    if (!facts.is_known) {
+        const struct rebuilding how = {.allows_stand_ins = true};
+        const bool is_other = group != reader->group || s->groups->groups[group].drawn;
+        if (is_other
+            && !stored_scenario_rebuild(s->database, id, how, &reader->rebuilt, s->failure))
+            return false;
+        reader->group = group;
+        facts = stored_facts_rebuilt(&reader->rebuilt);
+    }
+    *settle_of(s, id) = facts.settle;
+    note_facts(&s->runs[group], facts);
+    return true;
+}
+
+static bool read_list(const struct stored_groups *s, int64_t id, struct objective_runs *into)
 {
     struct stored_run run;
     struct diagnostics d = {0};
     if (!stored_run_read(s->database, id, &run, s->failure))
         return false;
     const struct source source = {"-", run.scenario_text, strlen(run.scenario_text)};
-    if (into->count == 0)
-        into->objectives
-            = source_objectives(s->arena, &source, run.overrides, run.override_count, &d);
-    read_facts(into, &source, &run);
+    into->objectives = source_objectives(s->arena, &source, run.overrides, run.override_count, &d);
     const bool good = d.count == 0
                       || failure_set_user(s->failure, "cannot read the objectives of run %lld: %s",
                                           (long long) id, d.items[0].message);
@@ -204,7 +216,9 @@ static bool read_runs(const struct stored_groups *s)
     struct stored_untested ends;
     struct listed_run run;
     struct run_rows problem_rows = {0};
+    struct fact_reader facts = {.group = GROUP_NONE};
     bool good = stored_untested_open(&ends, s->database, s->failure)
+                && run_rows_open(&facts.rows, s->database, RUN_ROWS_FACTS, NULL, s->failure)
                 && run_rows_open(&problem_rows, s->database, RUN_ROWS_PROBLEMS, NULL, s->failure);
     struct selection all = select_runs(s->database, &run, s->failure);
     while (good && selection_next(&all)) {
@@ -213,9 +227,10 @@ static bool read_runs(const struct stored_groups *s)
             continue;
         const struct run_group *g = &s->groups->groups[group];
         struct objective_runs *runs = &s->runs[group];
-        const bool may_differ = g->drawn && reads_constant(runs, runs->constants);
-        if (runs->count == 0 ? may_have_objectives(g) : may_differ)
-            good = read_scenario(s, run.id, runs);
+        if (runs->count == 0 && may_have_objectives(g))
+            good = read_list(s, run.id, runs);
+        if (good && runs->objectives.count > 0)
+            good = read_facts(s, &facts, run.id, group);
         const struct untested untested = stored_untested_next(&ends, run.id);
         count_run(runs, &untested, run.duration);
         struct problems problems;
@@ -223,6 +238,8 @@ static bool read_runs(const struct stored_groups *s)
             note_problems(runs, run.id, &problems);
     }
     good = run_rows_close(&problem_rows, s->failure) && good;
+    good = run_rows_close(&facts.rows, s->failure) && good;
+    stored_scenario_free(&facts.rebuilt);
     good = selection_close(&all) && good;
     return stored_untested_close(&ends, s->failure) && good;
 }
@@ -249,7 +266,7 @@ static bool read_before_settle(const struct stored_groups *s, uint32_t metric)
     }
     while (selection_next(&parts)) {
         const uint32_t group = groups_of(s->groups, part.run);
-        if (group == GROUP_NONE || part.left_ns > s->runs[group].settle)
+        if (group == GROUP_NONE || part.left_ns > *settle_of(s, part.run))
             continue;
         const struct objective_row *row = row_for(&s->runs[group], metric);
         const struct run_value key = {.seed = (uint64_t) part.seed, .run = part.run};
@@ -286,7 +303,12 @@ struct objective_verdicts *objectives_read(struct database *d, const struct run_
 {
     struct objective_verdicts *verdicts = arena_array(arena, groups->count + 1, sizeof *verdicts);
     const struct stored_groups s
-        = {d, groups, arena_array(arena, groups->count + 1, sizeof *s.runs), arena, failure};
+        = {.database = d,
+           .groups = groups,
+           .runs = arena_array(arena, groups->count + 1, sizeof *s.runs),
+           .arena = arena,
+           .failure = failure,
+           .settles = memory_array(groups->run_count + 1, sizeof *s.settles)};
     bool any = false;
     for (uint32_t i = 0; i < groups->count; i++)
         any |= may_have_objectives(&groups->groups[i]);
@@ -301,5 +323,6 @@ struct objective_verdicts *objectives_read(struct database *d, const struct run_
             verdicts[i] = objectives_judge(arena, &s.runs[i]);
         objective_runs_free(&s.runs[i]);
     }
+    free(s.settles);
     return good ? verdicts : NULL;
 }

@@ -20,7 +20,9 @@ struct objective_runs {
         struct table_row before_settle; /* only values; none if the runs do not show them */
     } * rows;                           /* by metric */
     bool is_sequential, is_shard;
-    sim_ns settle, write_interval, timeout; /* 0 if the scenario is unknown */
+    bool lacks_facts;               /* of some run: see stored_facts.h */
+    sim_ns write_interval, timeout; /* the longest of all runs; 0: none, or unknown */
+    double settle_seconds;          /* of all runs */
     uint64_t count, never_led, ended_early;
     double seconds;     /* simulated by all runs */
     unsigned constants; /* scenario_constants() of all runs */

@@ -66,7 +66,7 @@ static struct estimate measure(const struct objective_runs *runs, struct objecti
                                struct objective_verdict *v)
 {
     const double whole = runs->seconds / (double) runs->count;
-    const double settle = (double) runs->settle / 1e9,
+    const double settle = runs->settle_seconds / (double) runs->count,
                  active = whole > settle ? whole - settle : whole;
     const bool is_split = v->per > 0 && rows->before_settle.count > 0;
     struct table_row *row = is_split ? &rows->before_settle : &rows->whole;
@@ -198,6 +198,15 @@ static struct objective_verdict judge_bound(struct arena *arena, const struct ob
     /* The runs that reach their end are no fair sample: a storm uses up the limit of events. */
     if (runs->ended_early == 0 && runs->seconds > 0 && !cannot_fail)
         v.result = judge_figure(arena, runs, limit, &v);
+    /* A rate depends on `settle`, so without the scenario it has no figure, and cannot fail. */
+    const bool surely_fails = v.result == OBJECTIVE_FAIL && v.per == 0;
+    if (runs->lacks_facts && !surely_fails) {
+        v.samples = v.per > 0 ? 0 : v.samples;
+        v.result = OBJECTIVE_NOT_TESTED;
+        v.obstacle
+            = "runs before 0.12.0 do not record `settle` and the timeout, and their scenario "
+              "cannot be rebuilt; repeat the runs";
+    }
     if (v.never_led > 0 || v.never_wrote > 0)
         v.result = OBJECTIVE_FAIL;
     if (v.result == OBJECTIVE_FAIL && runs->rows != NULL) {

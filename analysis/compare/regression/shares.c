@@ -139,8 +139,7 @@ static bool read_unmet(struct regression *r, enum regression_side side, struct u
     struct selection rows = select_expectations(r->databases[side], &row, failure);
     while (selection_next(&rows)) {
         const uint32_t group = row.passed ? GROUP_NONE : groups_of(&r->groups[side], row.run);
-        if (group == GROUP_NONE
-            || !contenders_is_binding(&r->contenders[side], &r->groups[side], group, row.text))
+        if (group == GROUP_NONE || !contenders_is_binding(&r->contenders[side], group, row.text))
             continue;
         const struct contender *c = &r->contenders[side].all[group];
         const struct scores *run = bsearch(&(struct scores){.seed = (uint64_t) row.seed}, c->runs,
@@ -159,8 +158,8 @@ static void add_unmet(struct regression *r, const struct unmet *unmet)
     const struct marked sides[]
         = {{.contender = regression_contender(r, v, SIDE_OLD), .marks = unmet->marks[SIDE_OLD]},
            {.contender = regression_contender(r, v, SIDE_NEW), .marks = unmet->marks[SIDE_NEW]}};
-    const bool still_expected = contenders_is_binding(
-        &r->contenders[SIDE_NEW], &r->groups[SIDE_NEW], unmet->variant, unmet->text);
+    const bool still_expected
+        = contenders_is_binding(&r->contenders[SIDE_NEW], unmet->variant, unmet->text);
     if (sides[SIDE_OLD].contender != NULL && still_expected)
         regression_add(
             r, v, figure_of(r, arena_format(&r->arena, "runs_failing %s", unmet->text), sides));

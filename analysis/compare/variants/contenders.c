@@ -5,13 +5,12 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/base/memory.h"
 #include "analysis/compare/variants/conditions.h"
 #include "analysis/compare/variants/earlier_problems.h"
 #include "analysis/compare/variants/gaps.h"
 #include "analysis/compare/variants/short_names.h"
+#include "analysis/store/stored_facts.h"
 #include "analysis/store/stored_problems.h"
-#include "analysis/store/stored_run.h"
 #include "analysis/store/stored_sums.h"
 #include "analysis/store/stored_untested.h"
 #include "scenarios/language/language.h"
@@ -19,12 +18,6 @@
 #include "scenarios/language/systems/translation.h"
 #include "scenarios/language/text/ascii.h"
 #include "scenarios/language/text/yaml.h"
-
-/* A database travels without the files of samples that its scenario names. They hardly matter for
- * the traits. */
-static const struct override without_samples[] = {
-    {"network.latency", "1ms"}, {"network.links", "[]"}, {"disk.sync", "1ms"}, {"hiccups", "[]"}};
-#define WITHOUT_SAMPLES (sizeof without_samples / sizeof *without_samples)
 
 enum {
     ROWS_RUN = READING_COUNT,
@@ -38,11 +31,10 @@ enum {
 
 /* What the scenario of a group says, if this program can read it. */
 struct group_facts {
-    bool known;
-    bool guarded;         /* it names no guard, and gets the quorum by nature */
-    bool priced;          /* it sets leader_change_cost, and not through its system */
-    const char **binding; /* its expectations that must hold in every run */
-    size_t binding_count;
+    bool guarded;   /* it names no guard, and gets the quorum by nature */
+    bool priced;    /* it sets leader_change_cost, and not through its system */
+    unsigned place; /* of its variant in the file, from 1; 0: it has none */
+    struct binding_expectations binding;
 };
 
 struct gathering {
@@ -53,47 +45,19 @@ struct gathering {
     struct run_rows rows[ROWS_COUNT];
     struct stored_sums sums;
     struct stored_untested untested;
-    struct source source;
     bool several_algorithms;
     bool any_fault;
-    uint32_t effects;          /* of the faults that hit */
-    struct document *document; /* of `source`; variants share it */
+    uint32_t effects;              /* of the faults that hit */
+    struct stored_scenario stored; /* the last one; variants share its document */
 };
 
 /* ---- The scenario of a group ----------------------------------------------------------------- */
 
-struct scenario *contenders_rebuild(const struct document *document, const struct stored_run *run,
-                                    bool *is_complete, struct diagnostics *d)
+static void note_setup(struct gathering *g, uint32_t group, struct fingerprint *print)
 {
-    *is_complete = false;
-    if (document == NULL)
-        return NULL;
-    const unsigned own = run->override_count;
-    struct override *all = memory_array(own + WITHOUT_SAMPLES, sizeof *all);
-    for (unsigned i = 0; i < own; i++)
-        all[i] = run->overrides[i];
-    memcpy(all + own, without_samples, sizeof without_samples);
-    struct scenario *s = document_scenario(document, NULL, all, own, &run->seed, d);
-    *is_complete = s != NULL;
-    if (s == NULL) {
-        diagnostics_clear(d);
-        s = document_scenario(document, NULL, all, own + (unsigned) WITHOUT_SAMPLES, &run->seed, d);
-    }
-    free(all);
-    return s;
-}
-
-static struct scenario *rebuild(struct gathering *g, uint32_t group, const struct stored_run *run,
-                                struct fingerprint *print, struct diagnostics *d)
-{
-    const char *text = g->groups->groups[group].texts[GROUP_SCENARIO_TEXT];
-    if (g->source.text != text) {
-        document_free(g->document);
-        g->source = (struct source){"-", text, strlen(text)};
-        g->document = document_open(&g->source, d);
-    }
-    bool complete;
-    struct scenario *s = contenders_rebuild(g->document, run, &complete, d);
+    const struct stored_run *run = &g->stored.run;
+    const struct scenario *s = g->stored.scenario;
+    const bool complete = s != NULL && !g->stored.has_stand_ins;
     if (complete && g->several_algorithms)
         handicaps_add(&g->into->handicaps, g->groups, group, s);
     if (complete)
@@ -102,24 +66,43 @@ static struct scenario *rebuild(struct gathering *g, uint32_t group, const struc
     for (unsigned i = 0; !complete && i < run->override_count; i++)
         fingerprint_add(&changes, run->overrides[i].key, run->overrides[i].value);
     *print = s != NULL ? fingerprint_of(s)
-                       : (struct fingerprint){evidence_mix(changes.setup, text), 0};
+                       : (struct fingerprint){evidence_mix(changes.setup, run->scenario_text), 0};
     print->conditions += changes.conditions;
-    return s;
 }
 
-static void note_facts(struct gathering *g, const struct scenario *s, const struct traits *traits,
+static void note_facts(const struct scenario *s, const struct traits *traits,
                        struct group_facts *facts)
 {
     const struct yaml *key, *price = yaml_find(scenario_tree(s), "leader_change_cost", &key);
-    facts->known = true;
     facts->priced = price != NULL && !is_system_default(scenario_translation(s), key);
     facts->guarded = !s->workload.guard_written && !traits->guard_left_out
                      && scenario_natural_guard(s) == GUARD_QUORUM;
-    for (uint32_t i = 0; i < s->expectation_count; i++)
-        if (!s->expectations[i].sometimes) {
-            const char *text = arena_format(&g->into->arena, "%s", s->expectations[i].text);
-            ARRAY_APPEND(&g->into->arena, facts->binding, facts->binding_count, text);
+}
+
+/* --vary and --each-fault append to a variant's name after a comma. Names can have commas, too, so
+ * the longest one counts. */
+static unsigned place_in_file(const struct document *document, const char *variant)
+{
+    unsigned place = 0;
+    size_t longest = 0;
+    for (unsigned i = 0; document != NULL && i < document_variant_count(document); i++) {
+        const char *name = document_variant_name(document, i);
+        const size_t length = strlen(name);
+        if (length <= longest || !starts_with(variant, name))
+            continue;
+        if (variant[length] == '\0' || variant[length] == ',') {
+            place = i + 1;
+            longest = length;
         }
+    }
+    return place;
+}
+
+bool contenders_comes_before(const struct contenders *c, uint32_t group, uint32_t other)
+{
+    const unsigned own = c->facts[group].place, others = c->facts[other].place;
+    const bool file_decides = own != 0 && others != 0 && own != others;
+    return file_decides ? own < others : group < other;
 }
 
 /* Only --each-fault sets `faults` under a name that neither the file nor --vary has given. */
@@ -148,33 +131,46 @@ static void note_failure_timeout(struct contenders *c, uint32_t group, const str
     c->failure_timeout = group == 0 || timeout == c->failure_timeout ? timeout : 0;
 }
 
-static bool is_in_every_group(struct gathering *g, struct override setting)
+static bool has_line(const char *lines, const char *line)
 {
-    const char *line = arena_format(&g->into->arena, "\n%s=%s\n", setting.key, setting.value);
-    for (uint32_t i = 0; i < g->groups->count; i++) {
-        const char *settings = g->groups->groups[i].texts[GROUP_SETTINGS];
-        if (!starts_with(settings, line + (*line == '\n')) && strstr(settings, line) == NULL)
-            return false;
+    const size_t length = strlen(line);
+    for (const char *at = strstr(lines, line); at != NULL; at = strstr(at + 1, line)) {
+        const bool begins = at == lines || at[-1] == '\n';
+        if (begins && (at[length] == '\n' || at[length] == '\0'))
+            return true;
     }
+    return false;
+}
+
+static bool is_in_every_group(void *gathering, struct override setting)
+{
+    struct gathering *g = gathering;
+    const char *line = arena_format(&g->into->arena, "%s=%s", setting.key, setting.value);
+    for (uint32_t i = 0; i < g->groups->count; i++)
+        if (!has_line(g->groups->groups[i].texts[GROUP_SETTINGS], line))
+            return false;
     return true;
 }
 
-/* `run` is of the first group, and loses the settings that the groups vary. */
-static void note_unvaried(struct gathering *g, struct stored_run *run, struct diagnostics *d)
+static bool has_first_text(const struct run_groups *groups, uint32_t group)
+{
+    return groups->groups[group].texts[GROUP_SCENARIO_TEXT]
+           == groups->groups[0].texts[GROUP_SCENARIO_TEXT];
+}
+
+/* Rebuilds a run without the settings that the groups vary. False with a failure. */
+static bool note_unvaried(struct gathering *g, int64_t run)
 {
     for (uint32_t i = 0; i < g->groups->count; i++)
-        if (g->groups->groups[i].texts[GROUP_SCENARIO_TEXT] != g->source.text)
-            return;
-    unsigned shared = 0;
-    for (unsigned i = 0; i < run->override_count; i++)
-        if (is_in_every_group(g, run->overrides[i]))
-            run->overrides[shared++] = run->overrides[i];
-    run->override_count = shared;
-    bool is_complete;
-    struct scenario *s = contenders_rebuild(g->document, run, &is_complete, d);
-    if (s != NULL)
-        g->into->unvaried = traits_of(s);
-    scenario_free(s);
+        if (!has_first_text(g->groups, i))
+            return true;
+    const struct rebuilding how
+        = {.allows_stand_ins = true, .keeps = is_in_every_group, .context = g};
+    if (!stored_scenario_rebuild(g->database, run, how, &g->stored, g->failure))
+        return false;
+    if (g->stored.scenario != NULL)
+        g->into->unvaried = traits_of(g->stored.scenario);
+    return true;
 }
 
 /* Begins a contender with its first run, whose row is `row`. */
@@ -191,14 +187,18 @@ static bool begin_contender(struct gathering *g, const struct grouped_run *first
                                        .tolerates = nodes == 1 ? 0 : TOLERATES_UNKNOWN,
                                        .duration = row_real(row, RUN_ROWS_DURATION_NS) / 1e9,
                                        .change_cost = 1}};
-    struct stored_run run;
-    struct diagnostics d = {0};
-    const bool read = stored_run_read(g->database, first->id, &run, g->failure);
-    struct scenario *s = read ? rebuild(g, first->group, &run, &c->fingerprint, &d) : NULL;
-    g->into->are_lone_failures &= read && is_lone_failure(g->document, &run);
+    const struct rebuilding how = {.allows_stand_ins = true};
+    if (!stored_scenario_rebuild(g->database, first->id, how, &g->stored, g->failure))
+        return false;
+    const struct scenario *s = g->stored.scenario;
+    struct group_facts *facts = &g->into->facts[first->group];
+    note_setup(g, first->group, &c->fingerprint);
+    g->into->are_lone_failures &= is_lone_failure(g->stored.document, &g->stored.run);
+    if (has_first_text(g->groups, first->group))
+        facts->place = place_in_file(g->stored.document, g->stored.run.variant);
     if (s != NULL) {
         c->traits = traits_of(s);
-        note_facts(g, s, &c->traits, &g->into->facts[first->group]);
+        note_facts(s, &c->traits, facts);
     }
     note_failure_timeout(g->into, first->group, group->drawn ? NULL : s);
     if (group->drawn) { /* other seeds have other clusters */
@@ -207,45 +207,19 @@ static bool begin_contender(struct gathering *g, const struct grouped_run *first
         c->traits.knows_guard = false;
         if (first->seed != g->groups->runs[0].seed) /* its draw does not compare with the first */
             c->fingerprint.conditions = g->into->all[0].fingerprint.conditions;
-        struct group_facts *facts = &g->into->facts[first->group];
-        *facts = (struct group_facts){.priced = facts->priced};
+        facts->guarded = false;
     }
     const bool has_rivals = s != NULL && g->groups->count > 1 && !group->drawn;
-    scenario_free(s);
     if (first->group == 0 && has_rivals)
-        note_unvaried(g, &run, &d);
-    diagnostics_clear(&d);
-    stored_run_free(&run);
-    return read;
+        return note_unvaried(g, first->id);
+    return true;
 }
 
 /* ---- Runs ------------------------------------------------------------------------------------ */
 
-static bool says_sometimes(const char *yaml, const char *expectation)
+bool contenders_is_binding(const struct contenders *c, uint32_t group, const char *expectation)
 {
-    static const char key[] = "sometimes";
-    const size_t length = strlen(expectation);
-    for (const char *at = strstr(yaml, key); at != NULL; at = strstr(at, key)) {
-        at += strlen(key);
-        at += strspn(at, ": \"'");
-        if (strncmp(at, expectation, length) == 0 && strchr(" \"',]}\r\n", at[length]) != NULL)
-            return true;
-    }
-    return false;
-}
-
-/* The table does not say which expectations need to hold only in one run. Without the scenario's
- * plug-in, only its text is left to ask. */
-bool contenders_is_binding(const struct contenders *c, const struct run_groups *groups,
-                           uint32_t group, const char *expectation)
-{
-    const char *const *texts = groups->groups[group].texts;
-    const struct group_facts *facts = &c->facts[group];
-    for (size_t i = 0; i < facts->binding_count; i++)
-        if (strcmp(facts->binding[i], expectation) == 0)
-            return true;
-    return !facts->known && !says_sometimes(texts[GROUP_SCENARIO_TEXT], expectation)
-           && !says_sometimes(texts[GROUP_SETTINGS], expectation);
+    return binding_has(&c->facts[group].binding, expectation);
 }
 
 static bool count_failed(struct gathering *g, const struct grouped_run *run, struct readings *r)
@@ -257,7 +231,7 @@ static bool count_failed(struct gathering *g, const struct grouped_run *run, str
         const char *text = row_text(row, RUN_ROWS_TEXT);
         if (text == NULL)
             return failure_set(g->failure, "the database has an expectation without a text");
-        if (!contenders_is_binding(g->into, g->groups, run->group, text))
+        if (!contenders_is_binding(g->into, run->group, text))
             continue;
         if (failed->text == NULL)
             failed->text = arena_text(&g->into->arena, text, strlen(text));
@@ -332,7 +306,13 @@ static bool add_run(struct gathering *g, const struct grouped_run *run)
     if (row == NULL)
         return run_rows_close(&g->rows[ROWS_RUN], g->failure)
                && failure_set(g->failure, "another program has deleted runs meanwhile");
-    if (c->runs == NULL && !begin_contender(g, run, row))
+    const bool is_first = c->runs == NULL;
+    if (is_first && !begin_contender(g, run, row))
+        return false;
+    const bool may_expect_more = is_first || g->groups->groups[run->group].drawn;
+    if (may_expect_more
+        && !binding_read(g->database, run->id, &g->stored, &g->into->arena,
+                         &g->into->facts[run->group].binding, g->failure))
         return false;
     const sim_ns end = row_number(row, RUN_ROWS_DURATION_NS);
     struct readings r = {.seed = run->seed, .duration = (double) end / 1e9};
@@ -438,7 +418,7 @@ bool contenders_read(struct database *database, const struct run_groups *groups,
     for (size_t i = 0; good && i < into->count; i++)
         into->has_own_price &= into->facts[i].priced;
     into->trial = trial_of(&g);
-    document_free(g.document);
+    stored_scenario_free(&g.stored);
     return good;
 }
 

@@ -59,15 +59,11 @@ struct judgement_request contenders_request(const struct contenders *contenders,
                                             const struct contender *some, size_t count);
 
 /* Whether each run of the group must meet an expectation with this text. */
-bool contenders_is_binding(const struct contenders *contenders, const struct run_groups *groups,
-                           uint32_t group, const char *expectation);
+bool contenders_is_binding(const struct contenders *contenders, uint32_t group,
+                           const char *expectation);
 
-/* The scenario of a stored run, from the `document` of its text, which can be NULL. If its files of
- * samples are missing, it lacks what they set, and *is_complete is false. NULL if this program
- * cannot read it, for example without its plug-in. */
-struct stored_run;
-struct scenario *contenders_rebuild(const struct document *document, const struct stored_run *run,
-                                    bool *is_complete, struct diagnostics *diagnostics);
+/* The order of the scenario's file. That of the groups can differ, after `sweep --replace`. */
+bool contenders_comes_before(const struct contenders *contenders, uint32_t group, uint32_t other);
 
 /* The order of a contender's runs, for qsort() and bsearch(). */
 int scores_by_seed(const void *a, const void *b);

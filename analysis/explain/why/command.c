@@ -499,7 +499,8 @@ static enum exit_status why_stored(const struct why_request *request,
         status = counterfactual == NULL ? EXIT_USAGE : EXIT_WELL;
     }
     if (status == EXIT_WELL) {
-        stored_repeat_warn(request->json ? text_err() : text_out(), &stored, "\n");
+        stored_repeat_warn(request->json ? text_err() : text_out(), &stored,
+                           STORED_REPEAT_LABEL "\n");
         advise_of_mistakes(text_err(), stored.scenario);
         status = explain(request, &record, counterfactual, load_stored_events_max(&stored));
     }

@@ -10,7 +10,7 @@
 #include "analysis/operate/import/summary.h"
 #include "analysis/problems/mistake.h"
 #include "scenarios/language/read/assumed.h"
-#include "scenarios/language/read/recordings.h"
+#include "scenarios/language/read/inputs.h"
 #include "scenarios/language/systems/translation.h"
 #include "scenarios/language/text/units.h"
 
@@ -463,7 +463,7 @@ static bool check_draft(struct cluster *c, const struct draft *d)
     struct diagnostics wrong = {0};
     c->document = document_open(&c->text, &wrong);
     for (const struct side_file *f = c->side_files; c->document != NULL && f != NULL; f = f->next)
-        (void) document_add_recording(c->document, &f->content);
+        (void) document_add_input(c->document, &f->content);
     if (c->document != NULL)
         c->scenario = document_scenario(c->document, NULL, NULL, 0, NULL, &wrong);
     for (unsigned i = 0; c->scenario == NULL && i < wrong.count; i++) {

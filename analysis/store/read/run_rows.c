@@ -32,6 +32,7 @@ static const char *const queries[] = {
        " LEFT JOIN (SELECT count(*), begin_ns, end_ns,"
        " max(rounds), won, run_id FROM conclave_storm GROUP BY run_id) AS storm USING (run_id)"
        " ORDER BY s.run_id"),
+    [RUN_ROWS_FACTS] = "SELECT * FROM conclave_scenario ORDER BY run_id",
     [RUN_ROWS_MISSES] = "SELECT * FROM conclave_miss ORDER BY run_id",
     [RUN_ROWS_SERVER_NOTES] = ("SELECT run_id, kind, seed, text, lines FROM conclave_server_note"
                                " JOIN run ON run.id = run_id ORDER BY run_id"),

@@ -15,7 +15,8 @@ enum run_rows_kind {
     RUN_ROWS_MISSES,
     RUN_ROWS_SERVER_NOTES,
     RUN_ROWS_CONFIGURATION_NOTES,
-    RUN_ROWS_ENDS /* for stored_untested.c */
+    RUN_ROWS_FACTS, /* for stored_facts.c */
+    RUN_ROWS_ENDS   /* for stored_untested.c */
 };
 
 /* The columns of each kind. Column 0 is the id of the run. */

@@ -12,11 +12,6 @@ struct variant {
     const struct yaml *set; /* mapping of dotted keys, or NULL */
 };
 
-struct added_file {
-    struct source source;
-    const struct added_file *next;
-};
-
 struct extension {
     const char *replacement; /* or NULL */
     struct document *document;
@@ -32,9 +27,8 @@ struct document {
     struct draws draws;
     const char **sections; /* of the algorithms and systems that the document or a variant names */
     uint32_t section_count;
-    const struct kept_system *systems;   /* the shipped ones among these */
-    const struct added_file *recordings; /* the newest first */
-    const struct input_place *places;    /* see document_borrow_inputs() */
+    const struct kept_system *systems; /* the shipped ones among these */
+    const struct input_place *places;  /* borrowed or added: see inputs.h */
     struct bases bases;
     const char *stored_note;      /* see document_set_stored_note() */
     struct extension *extensions; /* the documents that document_extended() has made of it */

@@ -273,3 +273,13 @@ bool changes_add_override(struct reader *r, struct changes *changes, const struc
     struct change change = {0};
     return read_override(r, o, &change) && changes_add(r, changes, change.key, change.value);
 }
+
+const struct yaml *overridden_value(struct reader *r, const char *key,
+                                    const struct override *overrides, unsigned override_count)
+{
+    struct changes changes = {0};
+    for (unsigned i = 0; i < override_count; i++)
+        if (starts_with(overrides[i].key, key) && !changes_add_override(r, &changes, &overrides[i]))
+            return NULL;
+    return changes_apply(r, &changes) ? yaml_find(r->root, key, NULL) : NULL;
+}

@@ -21,4 +21,9 @@ bool changes_add_override(struct reader *r, struct changes *changes, const struc
  * diagnostic. */
 bool changes_apply(struct reader *r, const struct changes *changes);
 
+/* The value of one top-level key of r->root after the overrides that concern it. This needs none of
+ * the scenario's files and plug-ins. NULL if there is no such key, or after a diagnostic. */
+const struct yaml *overridden_value(struct reader *r, const char *key,
+                                    const struct override *overrides, unsigned override_count);
+
 #endif

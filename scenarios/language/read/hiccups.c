@@ -1,8 +1,6 @@
 /* Reads `hiccups:`. Each entry becomes one source for each machine and kind of stall. */
 #include <string.h>
 
-#include "scenarios/language/read/inputs.h"
-#include "scenarios/language/read/recordings.h"
 #include "scenarios/language/samples/stalls.h"
 
 #define OWNER_SERVICES (UINT32_C(1) << 24) /* s1 has this number, however many members there are */
@@ -12,20 +10,9 @@ struct entry {
     struct fault_spec fault; /* of a recording: only its target and its line */
     bool together, recorded;
     struct stall_file file;
-    struct source text; /* of the file */
     struct selector *machines;
     uint32_t machine_count;
 };
-
-struct recording_with_file {
-    struct recording recording;
-    struct source file;
-};
-
-const struct source *recording_file(const struct recording *recording)
-{
-    return &((const struct recording_with_file *) recording)->file;
-}
 
 static unsigned errors(const struct reader *r)
 {
@@ -45,16 +32,6 @@ static bool refuse_fault_key(struct reader *r, const struct yaml *key, const str
     return true;
 }
 
-static bool read_file(struct reader *r, const struct yaml *path, struct slice *text)
-{
-    const struct source *stored = document_recording(r->scenario, path->text);
-    if (stored == NULL)
-        return read_input_file(r, path, path->text, text);
-    *text = (struct slice){stored->text, stored->length};
-    note_input_in_memory(r, path->text, text->text, text->length);
-    return true;
-}
-
 static void read_recorded(struct reader *r, struct entry *e, size_t *bytes)
 {
     const struct yaml *path = yaml_find(e->yaml, "recorded", NULL),
@@ -71,10 +48,9 @@ static void read_recorded(struct reader *r, struct entry *e, size_t *bytes)
         complain(r, e->yaml, "write for example `of: n1` or `of: all`", "`recorded` needs `of`");
     if (of == NULL || !read_selector(r, of, &e->fault.arguments.target)
         || !need_scalar(r, path, "the name of a file") || *bytes > SAMPLE_BYTES_MAX
-        || !read_file(r, path, &text))
+        || !read_input_file(r, path, path->text, &text))
         return;
     *bytes += text.length;
-    e->text = (struct source){path->text, text.text, text.length};
     if (*bytes > SAMPLE_BYTES_MAX)
         complain(r, path, NULL, "all recordings together can have at most %zu bytes",
                  SAMPLE_BYTES_MAX);
@@ -246,11 +222,9 @@ static bool take_recording(struct reader *r, const struct entry *e, unsigned kin
                            struct hiccup_source *into)
 {
     const struct stall_file *f = &e->file;
-    struct recording_with_file *whole = arena_take(r->arena, sizeof *whole);
-    if (whole == NULL)
+    struct recording *made = arena_take(r->arena, sizeof *made);
+    if (made == NULL)
         return false;
-    struct recording *made = &whole->recording;
-    whole->file = e->text;
     *made
         = (struct recording){f->stalls[kind], f->counts[kind], f->end - f->begin, f->lower_bounds};
     into->recording = made;

@@ -43,11 +43,6 @@ const struct input_place *scenario_inputs(const struct scenario *scenario)
     return ((const struct scenario_owner *) scenario)->places;
 }
 
-const char *scenario_input_owner(const struct scenario *scenario, const char *path)
-{
-    return owner_among(scenario_inputs(scenario), path, scenario);
-}
-
 void document_borrow_inputs(struct document *document, const struct scenario *scenario)
 {
     if (document != NULL)
@@ -118,7 +113,28 @@ bool note_input_place(struct reader *r, const struct yaml *at, struct input_plac
     return true;
 }
 
-void note_input_in_memory(struct reader *r, const char *path, const char *text, size_t length)
+bool document_add_input(struct document *document, const struct source *file)
 {
-    (void) add_digest(r, path, text, length);
+    struct input_place *added = arena_take(&document->arena, sizeof *added);
+    const char *path = arena_text(&document->arena, file->name, strlen(file->name));
+    const char *text = arena_text(&document->arena, file->text, file->length);
+    if (added == NULL || path == NULL || text == NULL)
+        return false;
+    *added = (struct input_place){.path = path,
+                                  .owner = document->source.name,
+                                  .text = text,
+                                  .length = file->length,
+                                  .next = document->places,
+                                  .is_copy = true};
+    document->places = added;
+    return true;
+}
+
+const struct input_place *use_input_copy(struct reader *r, const char *path)
+{
+    const struct input_place *place = place_of(r->places, path);
+    if (place == NULL || !place->is_copy)
+        return NULL;
+    (void) add_digest(r, path, place->text, place->length);
+    return place;
 }

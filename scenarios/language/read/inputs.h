@@ -7,8 +7,6 @@
 /* Adds a digest of the file's text to scenario->inputs, as {"latencies":"3a7bd3e2360a3d29"}. A path
  * that is there already stays as it is. Does nothing if memory is out; the arena knows that. */
 void note_input(struct reader *r, const char *path, const char *text, size_t length);
-/* The same for a copy in memory. No file was read, so the watcher hears nothing. */
-void note_input_in_memory(struct reader *r, const char *path, const char *text, size_t length);
 
 /* A file that a scenario has read. */
 struct input_place {
@@ -17,6 +15,7 @@ struct input_place {
     const char *text;
     size_t length;
     const struct input_place *next;
+    bool is_copy; /* see document_add_input() */
 };
 /* The file in whose folder a path lies that stands at `at`. */
 const char *input_owner(const struct reader *r, const struct yaml *at, const char *path);
@@ -24,11 +23,14 @@ const char *input_owner(const struct reader *r, const struct yaml *at, const cha
 bool note_input_place(struct reader *r, const struct yaml *at, struct input_place place);
 /* The files that the scenario has read; NULL if there are none. */
 const struct input_place *scenario_inputs(const struct scenario *scenario);
-/* The same as input_owner(), for a key of scenario->inputs. */
-const char *scenario_input_owner(const struct scenario *scenario, const char *path);
 /* For a document whose text was written from the scenario, which must outlive it: it finds the
  * files that the scenario's bases name. */
 void document_borrow_inputs(struct document *document, const struct scenario *scenario);
+/* From now on, the document's scenarios read a copy of this text instead of the file with its name.
+ * False: out of memory. */
+bool document_add_input(struct document *document, const struct source *file);
+/* Such a copy, whose digest it notes; or NULL. No file is read, so the watcher hears nothing. */
+const struct input_place *use_input_copy(struct reader *r, const char *path);
 
 /* The watcher hears the path of every such file, from any thread. It returns NULL, or a text that
  * says why the scenario must not use the file. Call this before the first scenario is read. */

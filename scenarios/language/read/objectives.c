@@ -1,7 +1,5 @@
 #include "scenarios/language/read/objectives.h"
 
-#include <string.h>
-
 #include "scenarios/language/read/graft.h"
 #include "scenarios/language/read/reader.h"
 
@@ -48,14 +46,10 @@ struct objectives source_objectives(struct arena *arena, const struct source *so
                                     struct diagnostics *diagnostics)
 {
     struct reader r = {.arena = arena, .diagnostics = diagnostics};
-    struct changes changes = {0};
     r.root = yaml_read(arena, source, 0, diagnostics);
-    bool good = r.root != NULL && need_kind(&r, r.root, YAML_MAP, "a mapping");
-    for (unsigned i = 0; good && i < override_count; i++)
-        if (strncmp(overrides[i].key, key, strlen(key)) == 0)
-            good = changes_add_override(&r, &changes, &overrides[i]);
-    good = good && changes_apply(&r, &changes);
-    const struct objectives read = read_list(&r, good ? yaml_find(r.root, key, NULL) : NULL);
+    const bool good = r.root != NULL && need_kind(&r, r.root, YAML_MAP, "a mapping");
+    const struct objectives read
+        = read_list(&r, good ? overridden_value(&r, key, overrides, override_count) : NULL);
     arena->failed |= diagnostics->out_of_memory;
     return read;
 }

@@ -123,6 +123,11 @@ bool read_input_file(struct reader *r, const struct yaml *at, const char *path, 
                  path);
         return false;
     }
+    const struct input_place *copy = use_input_copy(r, path);
+    if (copy != NULL) {
+        *text = (struct slice){copy->text, copy->length};
+        return true;
+    }
     const char *why = NULL;
     int file = open_inside(r, folder, path, &why);
     text->text = file >= 0 ? read_all(r->arena, file, &text->length, &why) : NULL;

@@ -20,9 +20,9 @@ static void make_again(int64_t id)
 {
     struct failure failure = {0};
     cr_assert_eq(load_stored(RELEASED, id, &stored), EXIT_WELL);
-    cr_assert_str_eq(stored.run.version, "0.1.0");
-    cr_assert(run_once(stored.scenario, stored.run.seed, load_stored_events_max(&stored), NULL,
-                       &now, &failure));
+    cr_assert_str_eq(stored.original.run.version, "0.1.0");
+    cr_assert(run_once(stored.scenario, stored.original.run.seed, load_stored_events_max(&stored),
+                       NULL, &now, &failure));
 }
 
 static void forget(void)
@@ -35,7 +35,7 @@ static void forget(void)
  * frees it. */
 static bool agrees(const struct version_change *changes, bool quiet, char **said)
 {
-    const struct agreement a = {.stored = &stored.run,
+    const struct agreement a = {.stored = &stored.original.run,
                                 .id = 1,
                                 .now = &now,
                                 .version = "0.2.0",
