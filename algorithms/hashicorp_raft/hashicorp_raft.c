@@ -159,8 +159,10 @@ static void on_request_vote(struct hashicorp_raft *h, struct node *self, node_id
         refuse(r, self, from, REQUEST_VOTE_RESPONSE, REFUSED_HAS_LEADER);
         return;
     }
-    if (m->term > r->durable.term && (!is_stranger(h, from) || raft_is_peer(r, from)))
+    if (m->term > r->durable.term && (!is_stranger(h, from) || raft_is_peer(r, from))) {
+        raft_resume_transfer(r, from, m);
         follow(h, self, m->term, NODE_NONE);
+    }
     if (is_stranger(h, from))
         refuse(r, self, from, REQUEST_VOTE_RESPONSE, REFUSED_NO_VOTER);
     else

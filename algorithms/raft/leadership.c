@@ -223,6 +223,13 @@ void raft_finish_transfer(struct raft *r, struct node *self)
     raft_send(r, self, to, TIMEOUT_NOW, &m);
 }
 
+void raft_resume_transfer(struct raft *r, node_id from, const struct request_vote *m)
+{
+    const bool was_asked_for = m->transfer && m->term == r->durable.term + 1;
+    if (r->role == ROLE_LEADER && was_asked_for)
+        r->transfer_target = from;
+}
+
 /* ---- The check for a quorum ------------------------------------------------------------------ */
 
 static bool hears_quorum(struct raft *r, struct node *self)

@@ -43,8 +43,9 @@ static void stop_leading(struct raft *r, struct node *self, enum step_down_reaso
     sim_assert(r->role == ROLE_LEADER);
     sim_assert(r->leader == r->self);
     sim_assert(r->durable.voted_for == r->self);
+    const bool is_handing_over = r->handed_over && r->transfer_target != NODE_NONE;
     node_step_down(self, r->durable.term,
-                   r->handed_over && !r->stopping ? STEP_DOWN_TRANSFER : why);
+                   is_handing_over && !r->stopping ? STEP_DOWN_TRANSFER : why);
     raft_set_role(r, ROLE_FOLLOWER);
     r->leader = r->transfer_target = NODE_NONE;
     r->lease_until = 0;
@@ -231,6 +232,8 @@ static APART void on_message_of_another_term(struct raft *r, struct node *self,
     bool newer = term > r->durable.term;
     if (newer ? protects_leader(r, self, m) : ignores_older_term(r, m))
         return;
+    if (m->kind == REQUEST_VOTE)
+        raft_resume_transfer(r, m->from, m->body);
     if (newer && !is_about_a_future_term(m))
         raft_adopt_term(r, self, term, leader_named_by(m));
     on_message(r, self, m);

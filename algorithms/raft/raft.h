@@ -330,6 +330,9 @@ void raft_hear_stream(struct raft *r, struct node *self, node_id from);
 void raft_begin_stop(struct raft *r, struct node *self);
 /* Asks the target of the transfer to start an election, if it has the leader's whole log. */
 void raft_finish_transfer(struct raft *r, struct node *self);
+/* Call it before adopting the term of a request. If that comes from the target of a transfer that
+ * this leader has given up, its step-down is a transfer after all. */
+void raft_resume_transfer(struct raft *r, node_id from, const struct request_vote *m);
 
 /* ---- For explanations: see sim/words.h ------------------------------------------------------- */
 

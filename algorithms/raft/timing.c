@@ -221,25 +221,38 @@ sim_ns raft_check_period(const struct raft *r)
 
 /* ---- Load ------------------------------------------------------------------------------------ */
 
-static void on_load_report(const struct raft *r, node_id from, const struct load_report *m)
+/* A report holds for so many heartbeat intervals, so that it outlasts the loss of the next one. */
+#define REPORT_INTERVALS 2
+
+static void on_load_report(const struct raft *r, const struct node *self, node_id from,
+                           const struct load_report *m)
 {
     sim_assert(from != r->self);
     if (m->term != r->durable.term || r->role != ROLE_LEADER || !r->config->detector.load.aware)
         return;
-    paths(r)[from].load = m->load;
-    paths(r)[from].load_known = true;
+    struct raft_path *p = &paths(r)[from];
+    p->load = m->load;
+    p->load_until = sim_add(node_monotonic(self), sim_times(interval_of(r, p), REPORT_INTERVALS));
+}
+
+/* A transfer blocks writes. So the leader tries no follower that has fallen silent, and none again
+ * whose log has not caught up since the last attempt, as with a stalled disk. */
+static bool can_take_over(const struct raft *r, const struct node *self, node_id id)
+{
+    const struct raft_path *p = &paths(r)[id];
+    const bool reports = node_monotonic(self) < p->load_until;
+    return reports && raft_is_voter(r, id) && raft_work(r)->peers[id].match_index >= p->owed_index;
 }
 
 /* The least busy follower below the threshold, or NODE_NONE. If several are equally busy: the one
  * with the longest log, then the one with the lowest id. */
-static node_id least_loaded(const struct raft *r)
+static node_id least_loaded(const struct raft *r, const struct node *self)
 {
     const struct raft_path *p = paths(r);
     const struct raft_peer *peers = raft_work(r)->peers;
     node_id best = NODE_NONE;
     for (node_id id = 0; id < r->count; id++) {
-        if (!p[id].load_known || !raft_is_voter(r, id)
-            || p[id].load >= r->config->detector.load.threshold)
+        if (!can_take_over(r, self, id) || p[id].load >= r->config->detector.load.threshold)
             continue;
         if (best == NODE_NONE || p[id].load < p[best].load
             || (p[id].load == p[best].load && peers[id].match_index > peers[best].match_index))
@@ -255,9 +268,11 @@ void raft_yield_if_loaded(struct raft *r, struct node *self)
     if (r->transfer_target != NODE_NONE || r->stopping
         || !load_is_high(&r->config->detector.load, self))
         return;
-    node_id to = least_loaded(r);
-    if (to != NODE_NONE)
-        raft_begin_transfer(r, self, to);
+    node_id to = least_loaded(r, self);
+    if (to == NODE_NONE)
+        return;
+    paths(r)[to].owed_index = raft_log_last(&r->durable.log);
+    raft_begin_transfer(r, self, to);
 }
 
 /* ---- Messages -------------------------------------------------------------------------------- */
@@ -270,6 +285,6 @@ void raft_on_timing_message(struct raft *r, struct node *self, const struct mess
         on_tuned_response(r, self, m->from, m->body);
     } else {
         sim_assert(m->kind == LOAD_REPORT);
-        on_load_report(r, m->from, m->body);
+        on_load_report(r, self, m->from, m->body);
     }
 }

@@ -8,12 +8,13 @@
 /* What a leader knows about a follower if dynatune or load_aware is on. The paths lie behind the
  * peers in the workspace. */
 struct raft_path {
-    sim_ns due;        /* when the next heartbeat leaves */
-    sim_ns interval;   /* time between two heartbeats; 0: the default */
-    sim_ns round_trip; /* latest measurement, until the next heartbeat reports it; 0: none */
-    uint32_t number;   /* of the last heartbeat */
-    uint32_t load;     /* thousandths */
-    bool load_known;
+    sim_ns due;          /* when the next heartbeat leaves */
+    sim_ns interval;     /* time between two heartbeats; 0: the default */
+    sim_ns round_trip;   /* latest measurement, until the next heartbeat reports it; 0: none */
+    uint32_t number;     /* of the last heartbeat */
+    uint32_t load;       /* thousandths */
+    sim_ns load_until;   /* when that report expires; 0: there is none */
+    uint32_t owed_index; /* the end of the leader's log when it last tried to hand over to it */
 };
 
 /* Where the paths begin in the workspace, in bytes. */

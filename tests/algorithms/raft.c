@@ -160,6 +160,35 @@ Test(raft, leadership_moves_to_the_target_in_one_term)
     rig_destroy(b);
 }
 
+static struct rig *after_a_failed_transfer(void)
+{
+    struct rig *b = cluster(3);
+    rig_fire(b, 0, TIMER_ELECTION);
+    rig_settle(b);
+    rig_crash(b, 1);
+    rig_admin(b, 0, ADMIN_TRANSFER, 1);
+    expect_sent(b, 0, 1, TIMEOUT_NOW, struct timeout_now, .term = 1);
+    rig_run(b, SECOND);
+    expect_role(b, 0, ROLE_LEADER, 1);
+    return b;
+}
+
+Test(raft, a_step_down_after_a_failed_transfer_has_its_own_reason)
+{
+    struct rig *b = after_a_failed_transfer();
+    rig_receive(b, 0, 2, REQUEST_VOTE, struct request_vote, .term = 2);
+    expect_announced(b, 0, ANNOUNCED_STEP_DOWN, 1, NODE_NONE, STEP_DOWN_HIGHER_TERM);
+    rig_destroy(b);
+}
+
+Test(raft, a_transfer_whose_target_campaigns_late_is_still_a_transfer)
+{
+    struct rig *b = after_a_failed_transfer();
+    rig_receive(b, 0, 1, REQUEST_VOTE, struct request_vote, .term = 2, .transfer = true);
+    expect_announced(b, 0, ANNOUNCED_STEP_DOWN, 1, NODE_NONE, STEP_DOWN_TRANSFER);
+    rig_destroy(b);
+}
+
 /* Paper 5.3. */
 Test(raft, an_operation_commits_with_a_majority_and_is_lost_when_overwritten)
 {

@@ -230,6 +230,8 @@ void etcd_raft_handle(struct etcd_raft *e, struct node *self, struct etcd_call *
     if (e->members_change)
         node_members_known(self, s->members);
     announce(&e->told, self, look(s));
+    if (s->state == ETCD_LEADER && s->transferee == 0) /* the library has given any transfer up */
+        e->told.handed_over_term = UINT64_MAX;
     if (!e->members_change || !e->told.leads)
         return;
     node_members_committed(self, s->members_at, disk_log_at(&s->disk.log, s->members_at).term,

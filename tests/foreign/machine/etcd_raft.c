@@ -358,6 +358,23 @@ Test(etcd_raft, hands_leadership_over_to_the_wanted_server)
     expect_announced(b, 0, ANNOUNCED_STEP_DOWN, 2, NODE_NONE, STEP_DOWN_TRANSFER);
 }
 
+Test(etcd_raft, a_step_down_after_a_failed_transfer_has_its_own_reason)
+{
+    rig_start_all(b);
+    elect(0);
+    rig_run(b, 200 * MILLISECOND);
+    rig_crash(b, 2);
+    rig_admin(b, 0, ADMIN_TRANSFER, 2);
+    rig_run(b, 5 * SECOND);
+    expect_role(b, 0, ROLE_LEADER, 2);
+    rig_isolate(b, 2);
+    rig_start(b, 2);
+    rig_run(b, 5 * SECOND);
+    rig_heal_all(b);
+    rig_run(b, SECOND);
+    expect_announced(b, 0, ANNOUNCED_STEP_DOWN, 2, NODE_NONE, STEP_DOWN_HIGHER_TERM);
+}
+
 /* etcd's MoveLeader answers ErrNotLeader. Version 3.4 has no ForgetLeader. */
 Test(etcd_raft, a_follower_moves_and_forgets_no_leader)
 {
