@@ -138,7 +138,7 @@ static void print_scaled_times(const struct algorithm *a)
     for (const struct scaled_time *t = a->scaled_times; t->option != NULL; t++) {
         text_printf("  %-20s ", t->option);
         if (t->bounds_latency)
-            text_printf("the network's highest latency, but at least the default");
+            text_printf("the highest latency (3 times that over TCP), but at least the default");
         else
             text_printf("%g T", t->percent / 100.0);
         if (t->max_percent > 0)

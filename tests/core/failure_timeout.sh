@@ -31,6 +31,7 @@ ends_with 0 replay runs.db --run 2
 means raft "$raft" --set raft.tick_interval=500ms
 # Bully's bound follows the slowest link, also on a node with options of its own.
 means bully "$bully, message_delay: 30ms" --set network.latency=10ms..30ms
+means bully "$bully, message_delay: 90ms" --set network.latency=10ms..30ms --set network.transport=tcp
 means bully "$bully, message_delay: 80ms" --set 'cluster.overrides={n1: {network.latency: 80ms}, n2: {bully.detection_timeout: 4s}}'
 means bully "$bully, message_delay: 30ms" --set network.latency=30ms --set 'cluster.overrides={n2: {bully.message_delay: 10ms}}'
 

@@ -7,6 +7,9 @@
 #include "scenarios/language/text/units.h"
 #include "sim/cluster/times.h"
 
+/* The first message of a connection arrives after SYN, SYN-ACK and its own trip. */
+#define TRIPS_WITH_HANDSHAKE 3
+
 const char *failure_timeout_conflict(const struct yaml *root, const struct algorithm *a)
 {
     const struct yaml *section = yaml_find(root, a->name, NULL);
@@ -136,7 +139,8 @@ bool failure_timeout_bound_latency(const struct reader *r, void *config)
     const struct algorithm *a = r->scenario->algorithm;
     if (r->scenario->failure_timeout == 0 || failure_timeout_conflict(r->root, a) != NULL)
         return false;
-    const sim_ns latency = highest_latency(r->scenario);
+    const unsigned trips = r->scenario->transport == TRANSPORT_TCP ? TRIPS_WITH_HANDSHAKE : 1;
+    const sim_ns latency = sim_times(highest_latency(r->scenario), trips);
     bool changed = false;
     for (const struct scaled_time *t = a->scaled_times; t->option != NULL; t++) {
         sim_ns *bound = (void *) ((char *) config + field_of(a, t)->offset);
