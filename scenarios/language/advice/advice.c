@@ -224,8 +224,28 @@ static void write_known_words(char *text, size_t size, const struct field *f, co
                                       *choice);
 }
 
+/* Only `always` demands a lease: the default `true` asks for one where it is possible. */
+static void look_at_quorum_lease(struct look *l, const struct part *p)
+{
+    const struct algorithm *a = p->algorithm;
+    const struct field *f = option_of(a, "quorum_lease");
+    if (f == NULL || f->type != FIELD_CHOICE || a->promises_with == NULL)
+        return;
+    const struct yaml *key = key_of(p->section, f->name);
+    if (key == NULL || !is_on_in(f, p->config, "always"))
+        return;
+    if ((a->promises_with(p->config, l->scenario->nodes) & ONE_LEADER) != 0)
+        is_used(l, key);
+    else
+        tell_idle(l, key,
+                  "`%s` has no effect: it needs `require_majority: true` and `rules: textbooks`",
+                  f->name);
+}
+
 static void look_at_switches(struct look *l)
 {
+    for (unsigned i = 0; i < l->part_count; i++)
+        look_at_quorum_lease(l, &l->parts[i]);
     const unsigned count = sizeof switches / sizeof *switches;
     for (unsigned i = 0; i < l->part_count * count; i++) {
         const struct part *p = &l->parts[i / count];

@@ -54,6 +54,7 @@ static const struct {
 };
 
 const struct algorithm_remedy algorithm_remedies[] = {
+    {"bully", "quorum_lease", "always", "with short timeouts, lost messages cause more downtime"},
     {"lease", "request_timeout", "2s", "a request to a slow store fails after that time"},
     {"vrrp", "track_script", "true", "a spurious failure of the script causes a failover"},
     {"patroni", "synchronous_mode", "true", "each write waits for a standby"},
@@ -71,7 +72,6 @@ static const char *const facts[] = {
     "handling_time",
     "initial_log",
     "initial_zxid",
-    "quorum_lease",
     "reaction_time",
     "region_size",
     "repeat_begin_epoch",
@@ -94,6 +94,7 @@ static const struct {
     const char *option, *loss;
 } protections[] = {
     {"require_majority", "a partition can cause split brain"},
+    {"quorum_lease", "two coordinators can overlap"},
     {"check_quorum", "an isolated leader no longer steps down"},
     {"synchronous_mode", "a failover can lose writes"},
     {"synchronous_mode_strict", "a failover can lose writes"},
