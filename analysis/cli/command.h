@@ -97,6 +97,8 @@ struct command {
     bool many_variants; /* compares variants: --variant can be repeated */
     bool chooses_runs;  /* takes --runs auto */
     bool has_verdicts;  /* prints PASS, FAIL or marked problems, in colour on a terminal */
+    /* Prints a hint below the error about too many arguments; or NULL. */
+    void (*explain_surplus)(const struct cli *cli);
     enum exit_status (*run)(struct cli *cli); /* NULL: not built in, as `about` says */
 };
 

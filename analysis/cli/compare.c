@@ -4,6 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "analysis/base/shell.h"
 #include "analysis/cli/requests.h"
 #include "analysis/compare/command.h"
 #include "analysis/compare/regression/against.h"
@@ -113,6 +114,18 @@ static const char *obstacle_to_view(const struct cli *cli, enum table_form form)
     return form == TABLE_AS_CSV ? "--format csv" : NULL;
 }
 
+/* `compare OLD NEW`, as one would call diff. */
+static void suggest_against(const struct cli *cli)
+{
+    if (cli->argument_count != 2 || cli_given(cli, &option_against))
+        return;
+    fputs("To test the second file for regressions against the first:\n  conclave compare", stderr);
+    shell_put_path(stderr, cli->arguments[1]);
+    fputs(" --against", stderr);
+    shell_put_path(stderr, cli->arguments[0]);
+    fputc('\n', stderr);
+}
+
 static enum exit_status run(struct cli *cli)
 {
     enum table_form form;
@@ -200,5 +213,6 @@ const struct command compare_command = {
         TAKES(option_jobs), TAKES(option_max_events), TAKES(option_max_memory), TAKES_PLUGINS),
     .chooses_runs = true,
     .many_variants = true,
+    .explain_surplus = suggest_against,
     .run = run,
 };

@@ -38,8 +38,8 @@ const struct command merge_command = {
     .about = "merge the databases of a sharded sweep",
     .details
     = "OUT becomes the same database as that of a sweep without shards. OUT must not exist yet.\n"
-      "All databases must come from the same scenario and build of the program, and no "
-      "run\n"
+      "All databases must come from the same scenario and build of the program, with the same "
+      "--set, --vary and --variant. No run "
       "may be in two of them. If runs of the sweep are missing, merge says which, and the exit "
       "status is 1.\n"
       "Otherwise it prints the verdict of each objective. That does not change its status; "

@@ -329,6 +329,8 @@ static bool enough_arguments(const struct cli *cli)
                  cli->arguments[c->arguments_max], c->name, c->arguments);
     else
         return true;
+    if (cli->argument_count > c->arguments_max && c->explain_surplus != NULL)
+        c->explain_surplus(cli);
     return false;
 }
 

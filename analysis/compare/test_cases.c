@@ -56,7 +56,7 @@ bool test_cases_read(struct database *database, const struct run_groups *groups,
                       && missing_runs_read(database, tests->arena, &missing, failure);
     if (missing != NULL)
         junit_add(tests, (struct junit_case){groups->groups[0].texts[GROUP_SCENARIO],
-                                             "the result is complete", .skipped = missing});
+                                             SWEEP_COMPLETE_CASE, .skipped = missing});
     for (uint32_t i = 0; good && i < groups->count; i++) {
         const struct run_group *g = &groups->groups[i];
         add_group(tests, *g->name != '\0' ? g->name : g->texts[GROUP_SCENARIO], &all.all[i],

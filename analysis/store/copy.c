@@ -5,8 +5,8 @@
 
 #include "analysis/store/earlier.h"
 
-/* The places of some columns in schema_tables[]. */
-enum { RUN_ID = 0, RUN_TEXT = 9, RUN_VERSION = 10, ORIGIN_BUILD = 1 };
+/* The place of this column in all of schema_tables[]. */
+enum { RUN_ID = 0 };
 
 static bool fail(const struct copy_source *source, struct failure *failure)
 {
@@ -88,19 +88,6 @@ bool source_next(const struct copy_source *source, int64_t *run)
 }
 
 /* ---- Copying one run ------------------------------------------------------------------------- */
-
-char *source_identity(const struct copy_source *source)
-{
-    sqlite3_stmt *run = source->tables[TABLE_RUN];
-    const char *version = (const char *) sqlite3_column_text(run, RUN_VERSION);
-    const char *text = (const char *) sqlite3_column_text(run, RUN_TEXT);
-    const char *build = "";
-    if (source->more[TABLE_ORIGIN])
-        build = (const char *) sqlite3_column_text(source->tables[TABLE_ORIGIN], ORIGIN_BUILD);
-    if (version == NULL || text == NULL || build == NULL)
-        return NULL;
-    return sqlite3_mprintf("%s+%s %s", version, build, text);
-}
 
 static bool copy_row(sqlite3_stmt *from, struct rows *target, enum table_id table)
 {

@@ -23,9 +23,6 @@ void source_close(struct copy_source *source);
 
 /* The number that the next run gets. False: there is none. */
 bool source_next(const struct copy_source *source, int64_t *run);
-/* A text that is equal for the runs of one sweep: the version, the build and the scenario file of
- * the next run. Free it with sqlite3_free(). NULL: a damaged file lacks one of them. */
-char *source_identity(const struct copy_source *source);
 /* Copies the next run with all its rows, and goes on to the one after it. */
 bool source_copy(struct copy_source *source, struct rows *target, const char *target_path,
                  struct failure *failure);

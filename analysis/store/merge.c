@@ -8,16 +8,25 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
+#include "analysis/base/array.h"
+#include "analysis/base/distinct.h"
 #include "analysis/base/memory.h"
 #include "analysis/base/output.h"
 #include "analysis/store/copy.h"
 #include "analysis/store/earlier.h"
+#include "analysis/store/identity.h"
 #include "analysis/store/numbering.h"
 #include "analysis/store/path.h"
 #include "analysis/store/query.h"
 #include "analysis/store/stored_host_files.h"
 #include "analysis/store/stored_recordings.h"
 #include "analysis/store/sweep_plan.h"
+
+struct merged_variant {
+    struct variant_identity identity; /* of its first run */
+    unsigned input;                   /* that has this run */
+    uint64_t place;                   /* in the plan, from 1; 0: it is no part of the plan */
+};
 
 struct merge {
     sqlite3 *db; /* the output */
@@ -27,7 +36,11 @@ struct merge {
     unsigned count;
     struct database **databases; /* one for each input, all open at the same time */
     struct copy_source *sources;
-    char *identity; /* of the last run: see source_identity() */
+    struct identity_reader *readers; /* for each open database */
+    struct merged_variant *variants; /* in the order of their first runs */
+    uint32_t variant_count;
+    struct distinct names; /* of the variants, with the same numbers */
+    struct arena arena;
     int64_t offset; /* of the result: see numbering.h */
     struct rows rows;
     struct missing missing;
@@ -117,6 +130,7 @@ static bool open_inputs(struct merge *m, struct failure *failure)
         m->databases[i] = database_open(m->inputs[i], failure);
         if (m->databases[i] == NULL)
             return false;
+        identity_open(&m->readers[i], m->databases[i], failure);
         sqlite3 *db = database_connection(m->databases[i], &version);
         good = is_settled(m->inputs[i], failure) && read_plan(m, db, version, m->inputs[i], failure)
                && source_open(&m->sources[i], db, version, m->inputs[i], failure);
@@ -140,6 +154,14 @@ static bool open_output(struct merge *m, struct failure *failure)
            || fail(m, failure);
 }
 
+static bool close_readers(struct merge *m)
+{
+    bool good = true;
+    for (unsigned i = 0; i < m->count && m->databases[i] != NULL; i++)
+        good = identity_close(&m->readers[i]) && good;
+    return good;
+}
+
 static void close_all(struct merge *m)
 {
     for (unsigned i = 0; i < m->count; i++) {
@@ -147,7 +169,8 @@ static void close_all(struct merge *m)
         database_close(m->databases[i]);
     }
     rows_close(&m->rows);
-    sqlite3_free(m->identity);
+    distinct_free(&m->names);
+    arena_free(&m->arena);
     sqlite3_close(m->db);
     free(m->databases);
     free(m->sources);
@@ -230,20 +253,60 @@ static unsigned find_next(const struct merge *m, int64_t *run, unsigned *twice)
     return first;
 }
 
-static bool is_of_the_sweep(struct merge *m, const struct copy_source *source,
-                            struct failure *failure)
+/* Only `--vary extends=…` gives the variants of one sweep different texts. */
+static bool share_scenario_and_build(const struct variant_identity *a,
+                                     const struct variant_identity *b)
 {
-    char *identity = source_identity(source);
-    if (identity == NULL)
-        return failure_set(failure, "%s: a run lacks its version, build or scenario", source->path);
-    bool same = m->identity == NULL || strcmp(m->identity, identity) == 0;
-    sqlite3_free(m->identity);
-    m->identity = identity;
-    return same
+    const bool vary_base
+        = strstr(a->variant, "extends=") != NULL && strstr(b->variant, "extends=") != NULL;
+    return strcmp(a->version, b->version) == 0
+           && (vary_base || strcmp(a->scenario_text, b->scenario_text) == 0);
+}
+
+static bool is_same_variant(struct merge *m, const struct merged_variant *own,
+                            const struct merged_variant *known, struct failure *failure)
+{
+    if (own->input == known->input) /* `run --db` may add any run to a database */
+        return true;
+    const char *difference = identity_difference(&m->arena, &own->identity, &known->identity);
+    if (difference == NULL && own->place != known->place)
+        difference = "its variants in another order";
+    return difference == NULL
            || failure_set_user(failure,
-                               "%s: has runs of another scenario or build of the program "
-                               "than the other databases; nothing was written",
-                               source->path);
+                               "%s: has %s, so it and %s are not shards of one sweep. All shards "
+                               "need the same --set, --vary and --variant; nothing was written",
+                               m->inputs[own->input], difference, m->inputs[known->input]);
+}
+
+/* Checks the next run of an input against the earlier ones, and counts it if the plan has it. In
+ * all shards, a variant has the same identity and the same place in the plan. */
+static bool admit_run(struct merge *m, unsigned input, int64_t run, struct failure *failure)
+{
+    struct identity_reader *reader = &m->readers[input];
+    struct merged_variant own = {.input = input};
+    if (!identity_of_run(reader, run - m->sources[input].shift, &own.identity))
+        return false;
+    if (m->variant_count > 0 && !share_scenario_and_build(&own.identity, &m->variants[0].identity))
+        return failure_set_user(failure,
+                                "%s: has runs of another scenario or build of the program "
+                                "than the other databases; nothing was written",
+                                m->inputs[input]);
+    const bool is_kept = run <= m->offset;
+    if (!is_kept && sweep_plan_has(&m->missing.plan, run - m->offset, reader->row.seed)) {
+        own.place = (uint64_t) (run - m->offset - 1) / m->missing.plan.seed_count + 1;
+        missing_pass(&m->missing, run - m->offset);
+    }
+    const char *name = own.identity.variant;
+    const uint32_t number = distinct_entry(&m->names, name, strlen(name))->number;
+    if (number < m->variant_count) {
+        const bool was_added = !is_kept && own.place == 0;
+        return was_added || is_same_variant(m, &own, &m->variants[number], failure);
+    }
+    const bool is_place_taken
+        = own.place > 0 && number > 0 && m->variants[number - 1].place == own.place;
+    own.identity = identity_copy(&m->arena, &own.identity);
+    ARRAY_APPEND(&m->arena, m->variants, m->variant_count, own);
+    return !is_place_taken || is_same_variant(m, &own, &m->variants[number - 1], failure);
 }
 
 /* Whether each file of samples and each plug-in was the same in all runs. */
@@ -289,11 +352,9 @@ static bool copy_runs(struct merge *m, int64_t *runs, struct failure *failure)
                                     "%s: has the same run numbers as %s, so the two are not shards "
                                     "of one sweep; nothing was written",
                                     m->inputs[twice], m->inputs[from]);
-        if (!is_of_the_sweep(m, &m->sources[from], failure)
+        if (!admit_run(m, from, run, failure)
             || !source_copy(&m->sources[from], &m->rows, m->output, failure))
             return false;
-        if (run > m->offset) /* the others are no part of the plan */
-            missing_pass(&m->missing, run - m->offset);
     }
     missing_pass(&m->missing, INT64_MAX);
     for (unsigned i = 0; i < m->count; i++)
@@ -329,9 +390,11 @@ bool store_merge(const char *output, const char *const *inputs, unsigned count, 
     struct merge m = {.output = output, .inputs = inputs, .count = count};
     m.databases = memory_array(count + 1, sizeof *m.databases);
     m.sources = memory_array(count + 1, sizeof *m.sources);
+    m.readers = arena_array(&m.arena, count + 1, sizeof *m.readers);
     allow_open_files();
     bool done = open_inputs(&m, failure) && open_output(&m, failure) && copy_runs(&m, runs, failure)
                 && name_additions(&m, failure);
+    done = close_readers(&m) && done;
     *missing = NULL;
     if (done && missing_any(&m.missing))
         *missing = missing_text(&m.missing);

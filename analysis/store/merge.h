@@ -7,9 +7,9 @@
 #include "analysis/base/failure.h"
 
 /* Makes the file `output`, which must not exist yet, from `count` databases, and sets *runs to the
- * number of its runs. Refuses databases of different scenarios or builds, and databases that have
- * the same run numbers, or in which `sweep --replace` has not ended. False: *failure says why, and
- * there is no file `output`.
+ * number of its runs. Refuses databases of different scenarios, builds, settings or variants, and
+ * databases that have the same run numbers, or in which `sweep --replace` has not ended. False:
+ * *failure says why, and there is no file `output`.
  *
  * Tables, columns, views, indexes and triggers that the user added are not copied. A warning on
  * standard error names them.

@@ -8,7 +8,10 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/distinct.h"
 #include "analysis/base/phrase.h"
+#include "analysis/store/numbering.h"
 #include "analysis/store/rows.h"
+#include "analysis/store/sweep_plan.h"
+#include "scenarios/language/read/document.h"
 
 #define CELLS_MAX 5
 #define VARIANTS_SHOWN 5
@@ -45,25 +48,55 @@ static bool ask(const struct old_runs *old, struct answer *answer, const char *f
 
 #define ALL "1"
 
+/* The texts as rows for SQL. The first row is NULL, because the list must not be empty. */
+static const char *values_of(struct arena *arena, const char *const *texts, unsigned count)
+{
+    sqlite3_str *sql = sqlite3_str_new(NULL);
+    sqlite3_str_appendall(sql, "VALUES (NULL)");
+    for (unsigned i = 0; i < count; i++)
+        sqlite3_str_appendf(sql, ", (%Q)", texts[i]);
+    char *rows = sqlite3_str_finish(sql);
+    const char *copy = arena_format(arena, "%s", rows);
+    sqlite3_free(rows);
+    return copy;
+}
+
+static const char *variants_of_file(const struct old_runs *old)
+{
+    const struct document *file = ((const struct scenario_owner *) old->scope->scenario)->document;
+    const unsigned count = document_variant_count(file);
+    const char **names = (const char **) arena_array(old->arena, count + 1, sizeof *names);
+    for (unsigned i = 0; i < count; i++)
+        names[i] = document_variant_name(file, i);
+    return values_of(old->arena, names, count);
+}
+
 /* With --vary, the runs of the variant `a` are called "a, network.loss=1%". A variant of the file
  * can be called "a, slow", so the word after the comma must be a key of the run. */
+#define IS_VARIED                                                                                  \
+    "EXISTS (SELECT 1 FROM json_each(run.parameters) AS p"                                         \
+    " WHERE instr(run.variant, v.column1 || ', ' || p.key || '=') = 1)"
+
+/* With --each-fault, they are called "a, crash leader", and `faults` is among their settings. No
+ * variant of the file may have a longer claim to that name, and an earlier revision of the file
+ * must not spell it. */
+#define IS_DIVIDED                                                                                 \
+    "(instr(run.variant, v.column1 || ', ') = 1"                                                   \
+    " AND json_type(run.parameters, '$.faults') NOT NULL AND NOT instr(run.scenario_text, "        \
+    "run.variant)"                                                                                 \
+    " AND NOT EXISTS (SELECT 1 FROM (%s) AS f WHERE length(f.column1) > length(v.column1)"         \
+    " AND instr(run.variant || ', ', f.column1 || ', ') = 1))"
+
 static const char *in_scope(const struct old_runs *old)
 {
     const struct text_list *variants = &old->scope->variants;
     if (variants->count == 0)
         return ALL;
-    sqlite3_str *sql = sqlite3_str_new(NULL);
-    for (unsigned i = 0; i < variants->count; i++)
-        sqlite3_str_appendf(sql, "%s(%Q)", i == 0 ? "" : ", ", variants->texts[i]);
-    char *names = sqlite3_str_finish(sql);
-    const char *condition = arena_format(
+    return arena_format(
         old->arena,
-        "EXISTS (SELECT 1 FROM (VALUES %s) AS v WHERE run.variant = v.column1 OR EXISTS"
-        " (SELECT 1 FROM json_each(run.parameters) AS p"
-        " WHERE instr(run.variant, v.column1 || ', ' || p.key || '=') = 1))",
-        names);
-    sqlite3_free(names);
-    return condition;
+        "EXISTS (SELECT 1 FROM (%s) AS v WHERE run.variant = v.column1 OR " IS_VARIED
+        " OR " IS_DIVIDED ")",
+        values_of(old->arena, variants->texts, variants->count), variants_of_file(old));
 }
 
 static const char *out_of_scope(const struct old_runs *old)
@@ -209,6 +242,52 @@ static bool are_of_this_scenario(const struct old_runs *old)
     return observed.numbers[0] == 0 || failure_set_user(old->failure, NEVER_SHARE, old->path);
 }
 
+/* A replacement stores its own plan, so nothing would show afterwards that other variants lack
+ * runs. A shard answers only for its own runs. */
+static bool others_are_complete(const struct old_runs *old)
+{
+    const struct sweep_scope *scope = old->scope;
+    struct answer schema, replaced, kept;
+    struct sweep_plan plan = {0};
+    int64_t offset;
+    if (!ask(old, &schema, "PRAGMA user_version") || !numbering_read(old->db, &offset)
+        || (schema.numbers[0] > 1 && !sweep_plan_read(old->db, &plan)))
+        return false;
+    const uint64_t planned = plan.variant_count * plan.seed_count;
+    if (scope->variants.count == 0 || planned == 0)
+        return true;
+    const bool is_shard = plan.shard_count == scope->shard_count;
+    const uint64_t shards = is_shard ? plan.shard_count : 1;
+    /* The shard has (n + lead) / shards of the plan's first n runs. */
+    const uint64_t lead = is_shard ? shards - 1 - scope->shard : 0;
+    const char *runs
+        = arena_format(old->arena,
+                       "(SELECT (id - %" PRId64
+                       " - 1) / seeds AS place, seeds, lead, shards, %s AS is_replaced FROM"
+                       " (SELECT id, variant, parameters, scenario_text FROM run) AS run,"
+                       " (SELECT %" PRIu64 " AS seeds, %" PRIu64 " AS lead, %" PRIu64 " AS shards)"
+                       " WHERE id - %" PRId64 " BETWEEN 1 AND %" PRIu64 ")",
+                       offset, in_scope(old), plan.seed_count, lead, shards, offset, planned);
+    if (!ask(old, &kept, "SELECT count(*) FROM %s WHERE NOT is_replaced", runs)
+        || !ask(
+            old, &replaced,
+            "SELECT sum(((place + 1) * seeds + lead) / shards - (place * seeds + lead) / shards)"
+            " FROM (SELECT DISTINCT * FROM %s WHERE is_replaced)",
+            runs))
+        return false;
+    const uint64_t wanted = (planned + lead) / shards - (uint64_t) replaced.numbers[0];
+    const uint64_t stored = (uint64_t) kept.numbers[0];
+    const bool has_begun = stored > 0 || replaced.numbers[0] > 0;
+    if (!has_begun || wanted == 0
+        || sweep_plan_is_complete(&plan, wanted > stored ? wanted - stored : 0))
+        return true;
+    return failure_set_user(
+        old->failure,
+        "%s: its sweep is incomplete, and --variant with --replace would hide that. Finish that "
+        "sweep first, or replace all variants; nothing was written",
+        old->path);
+}
+
 /* Says what the command with --replace would delete. If the other variants cannot stay, it speaks
  * of the command without --variant. */
 static bool advise_replacement(const struct old_runs *old, const char **advice)
@@ -253,7 +332,8 @@ bool old_runs_allow_replacement(const struct old_runs *old, struct replacement *
         || !describe(old, out_of_scope(old), &replacement->kept, &kept))
         return false;
     if (stranger == NULL)
-        return describe(old, in_scope(old), &replacement->deleted, &replacement->words);
+        return others_are_complete(old)
+               && describe(old, in_scope(old), &replacement->deleted, &replacement->words);
     return advise_replacement(old, &advice)
            && failure_set_user(old->failure,
                                "%s: the other variants cannot stay beside the new runs, because "

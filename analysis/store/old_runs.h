@@ -12,14 +12,15 @@
 
 struct sqlite3;
 
-/* What a sweep runs. --replace deletes the runs of these variants, with all their values of --vary.
- * Without variants it deletes all runs. */
+/* What a sweep runs. --replace deletes the runs of these variants, with all their values of --vary
+ * and failures of --each-fault. Without variants it deletes all runs. */
 struct sweep_scope {
     const struct scenario *scenario;
     struct text_list variants;
     /* Of all variants, or none. With `--vary extends=…`, their texts differ. */
     struct scenario *const *all;
     unsigned count;
+    uint64_t shard, shard_count;
 };
 
 struct old_runs {
@@ -40,7 +41,7 @@ struct replacement {
  * the same text and build. A refusal names the runs that --replace would delete. */
 bool old_runs_allow_more(const struct old_runs *old, bool resume);
 /* Whether the sweep may replace runs. All runs must be simulated and have the scenario's title.
- * Those that stay must also have its text and this build. */
+ * Those that stay must also have its text and this build, and their variants must be complete. */
 bool old_runs_allow_replacement(const struct old_runs *old, struct replacement *replacement);
 /* Deletes the runs, inside the caller's transaction. The user's own tables stay. */
 bool old_runs_delete(const struct old_runs *old);

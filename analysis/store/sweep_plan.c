@@ -12,14 +12,37 @@
 #include "sim/assert.h"
 
 #define SHARDS_SHOWN 10u
-#define NOT_ENDED "`--runs auto` has not ended; repeat the sweep with --resume"
+
+static const char *const not_ended[] = {
+    [SEEDS_GROWING] = "`--runs auto` has not ended; repeat the sweep with --resume",
+    [SEEDS_UNTIL] = "`--until` has not ended; repeat the sweep with --replace",
+};
+
+bool sweep_plan_is_auto(const struct sweep_plan *plan)
+{
+    return plan->seeds == SEEDS_CHOSEN || plan->seeds == SEEDS_GROWING;
+}
+
+bool sweep_plan_has(const struct sweep_plan *plan, int64_t number, int64_t seed)
+{
+    if (number < 1 || (uint64_t) number > plan->variant_count * plan->seed_count)
+        return false;
+    return (uint64_t) seed == plan->seed_first + ((uint64_t) number - 1) % plan->seed_count;
+}
+
+bool sweep_plan_is_complete(const struct sweep_plan *plan, uint64_t absent)
+{
+    return plan->seeds == SEEDS_FIXED ? absent == 0 : plan->seeds == SEEDS_CHOSEN;
+}
 
 bool sweep_plan_write(struct sqlite3 *db, const struct sweep_plan *plan)
 {
+    if (plan == NULL)
+        return sqlite3_exec(db, "DELETE FROM sweep", NULL, NULL, NULL) == SQLITE_OK;
     static const char sql[]
         = "INSERT OR REPLACE INTO sweep SELECT 1, ?1, ?2, ?3, ?4 WHERE NOT EXISTS (SELECT 1 FROM"
           " sweep WHERE variants = ?1 AND seed_first = ?2 AND seeds = ?3 AND shards = ?4)";
-    /* `--runs auto` has no shards, so that column holds its state: 0, or -1 until it has ended. */
+    /* Only fixed seeds have shards, so that column holds the other choices as 0, -1 and -2. */
     const uint64_t shards
         = plan->seeds == SEEDS_FIXED ? plan->shard_count : (uint64_t) SEEDS_CHOSEN - plan->seeds;
     const uint64_t values[] = {plan->variant_count, plan->seed_first, plan->seed_count, shards};
@@ -46,7 +69,8 @@ bool sweep_plan_read(struct sqlite3 *db, struct sweep_plan *plan)
                                     (uint64_t) sqlite3_column_int64(statement, 2),
                                     (uint64_t) sqlite3_column_int64(statement, 3), SEEDS_FIXED};
     if (plan->variant_count > 0 && (int64_t) plan->shard_count <= 0) {
-        plan->seeds = plan->shard_count == 0 ? SEEDS_CHOSEN : SEEDS_GROWING;
+        const uint64_t choice = (uint64_t) SEEDS_CHOSEN - plan->shard_count;
+        plan->seeds = choice <= SEEDS_UNTIL ? (enum seed_choice) choice : SEEDS_GROWING;
         plan->shard_count = 1;
     }
     return sqlite3_finalize(statement) == SQLITE_OK;
@@ -82,10 +106,10 @@ bool missing_add_plan(struct missing *m, const struct sweep_plan *plan, const ch
         *all = *plan;
         return true;
     }
-    if ((plan->seeds == SEEDS_FIXED) != (all->seeds == SEEDS_FIXED))
+    if (sweep_plan_is_auto(plan) != sweep_plan_is_auto(all))
         return failure_set_user(failure,
                                 "%s: comes from another sweep, %s --runs auto; nothing was written",
-                                path, plan->seeds == SEEDS_FIXED ? "without" : "with");
+                                path, sweep_plan_is_auto(plan) ? "with" : "without");
     /* A sweep of one variant may add seeds at the end, and perhaps not all shards did that. */
     if (plan->variant_count != all->variant_count || plan->seed_first != all->seed_first
         || (plan->seed_count != all->seed_count && plan->variant_count > 1))
@@ -146,9 +170,7 @@ static void write_shards(FILE *out, const struct missing *m)
 
 bool missing_any(const struct missing *m)
 {
-    if (m->unknown)
-        return false;
-    return m->plan.seeds == SEEDS_FIXED ? m->count > 0 : m->plan.seeds == SEEDS_GROWING;
+    return !m->unknown && !sweep_plan_is_complete(&m->plan, m->count);
 }
 
 static void write_counts(FILE *out, const struct missing *m)
@@ -171,8 +193,8 @@ char *missing_text(const struct missing *m)
     struct builder b;
     sim_assert(missing_any(m));
     FILE *out = builder_open(&b, &arena);
-    if (m->plan.seeds == SEEDS_GROWING)
-        fputs(NOT_ENDED ", then merge into a new file", out);
+    if (m->plan.seeds != SEEDS_FIXED)
+        fprintf(out, "%s, then merge into a new file", not_ended[m->plan.seeds]);
     else
         write_counts(out, m);
     char *text = memory_text(builder_close(&b));
@@ -192,21 +214,23 @@ bool missing_runs_read(struct database *database, struct arena *arena, const cha
         return true;
     if (!sweep_plan_read(db, &plan) || !numbering_read(db, &offset))
         return failure_set(failure, "cannot read the plan of the sweep");
-    if (plan.seeds == SEEDS_GROWING)
-        *clause = NOT_ENDED;
-    if (plan.seeds != SEEDS_FIXED)
-        return true;
     const uint64_t planned = plan.variant_count * plan.seed_count;
     uint64_t stored = 0;
     struct listed_run run;
     struct selection all = select_runs(database, &run, failure);
     while (selection_next(&all))
-        stored += run.id > offset && (uint64_t) (run.id - offset) <= planned;
-    if (stored < planned)
+        stored += run.id > offset && sweep_plan_has(&plan, run.id - offset, run.seed);
+    if (!selection_close(&all))
+        return false;
+    if (sweep_plan_is_complete(&plan, planned - stored))
+        return true;
+    if (plan.seeds != SEEDS_FIXED)
+        *clause = not_ended[plan.seeds];
+    else
         *clause = arena_format(arena, "the database lacks %s of %s; %s",
                                phrase_count(planned - stored).text,
                                phrase_counted(planned, "planned run").text,
                                plan.shard_count > 1 ? "finish all shards, and `merge` them"
                                                     : "repeat the sweep with --resume");
-    return selection_close(&all);
+    return true;
 }

@@ -18,12 +18,23 @@ struct sqlite3;
 struct sweep_plan {
     uint64_t variant_count, seed_first, seed_count;
     uint64_t shard_count; /* 1 after all shards were merged */
-    /* With `--runs auto`, each variant has only as many of its first seeds as it needed. */
-    enum seed_choice { SEEDS_FIXED, SEEDS_CHOSEN, SEEDS_GROWING } seeds;
+    enum seed_choice {
+        SEEDS_FIXED,
+        SEEDS_CHOSEN, /* by `--runs auto`: each variant has the first seeds that it needed */
+        SEEDS_GROWING, /* `--runs auto` has not ended */
+        SEEDS_UNTIL,   /* --until has not ended; afterwards, it removes its plan */
+    } seeds;
 };
 
-/* Stores the plan instead of the one before. Changes nothing if the database has the same plan.
- * This function and the next one return false after an error that SQLite knows. */
+bool sweep_plan_is_auto(const struct sweep_plan *plan);
+/* Whether the plan has a run with this number, less the offset, and this seed. `run --db` can give
+ * the number of a missing run to another one. */
+bool sweep_plan_has(const struct sweep_plan *plan, int64_t number, int64_t seed);
+/* The test of completeness, for every command. `absent` runs of the plan are not stored. */
+bool sweep_plan_is_complete(const struct sweep_plan *plan, uint64_t absent);
+
+/* Stores the plan instead of the one before; NULL removes it. Changes nothing if the database has
+ * the same plan. This function and the next one return false after an error that SQLite knows. */
 bool sweep_plan_write(struct sqlite3 *db, const struct sweep_plan *plan);
 /* All fields become 0 if the database has no plan, because its runs are not from a whole sweep. */
 bool sweep_plan_read(struct sqlite3 *db, struct sweep_plan *plan);
@@ -57,6 +68,7 @@ bool missing_any(const struct missing *missing);
 char *missing_text(const struct missing *missing);
 
 #define SWEEP_INCOMPLETE "The sweep is incomplete"
+#define SWEEP_COMPLETE_CASE "the result is complete" /* for JUnit */
 
 /* *clause says how many runs are missing, and what to do. It is NULL if none is, or if the database
  * has no plan. False with *failure. */

@@ -26,9 +26,10 @@
 
 struct store {
     sqlite3 *db;
-    struct rows rows; /* open after the first store_begin() */
-    int64_t last_run; /* the highest number of a run */
-    int64_t offset;   /* see numbering.h; known after store_resume() */
+    struct rows rows;         /* open after the first store_begin() */
+    const char *cause_column; /* its name in this file, once store_causes() has needed it */
+    int64_t last_run;         /* the highest number of a run */
+    int64_t offset;           /* see numbering.h; known after store_resume() */
     char *path;
     int file; /* holds the claim; closing it before the database would end SQLite's locks */
     bool made, committed, in_transaction, ready, observed;
@@ -277,8 +278,7 @@ static bool end_note(struct store *s, bool written, const char *doing, struct fa
 bool store_plan(struct store *s, const struct sweep_plan *plan, struct failure *failure)
 {
     return store_begin(s, failure)
-           && end_note(s, plan == NULL || sweep_plan_write(s->db, plan),
-                       "writing the plan of the sweep", failure);
+           && end_note(s, sweep_plan_write(s->db, plan), "writing the plan of the sweep", failure);
 }
 
 bool store_read_plan(struct store *s, struct sweep_plan *plan, struct failure *failure)
@@ -487,4 +487,29 @@ bool store_write(struct store *s, const struct run_record *record, int64_t id, i
         return true;
     (void) fail(s, failure, "writing a run");
     return roll_back(s);
+}
+
+static bool find_cause_column(struct store *s)
+{
+    struct names names;
+    if (!names_read(&names, s->db, STORE_VERSION))
+        return false;
+    const unsigned last = schema_tables[TABLE_ELECTION].column_count - 1;
+    sim_assert(strcmp(schema_tables[TABLE_ELECTION].columns[last].name, "cause") == 0);
+    s->cause_column
+        = arena_format(&s->words, "%scause", names_column_prefix(&names, TABLE_ELECTION, last));
+    return true;
+}
+
+bool store_causes(struct store *s, const struct run_record *record, int64_t id,
+                  struct failure *failure)
+{
+    static const char sql[] = "UPDATE election SET %s = %Q WHERE run_id = %lld AND number = %u";
+    sim_assert(s->in_transaction);
+    bool good = s->cause_column != NULL || find_cause_column(s);
+    for (uint32_t i = 0; good && record->causes != NULL && i < record->result.election_count; i++)
+        good = rows_execute(
+            s->db, sqlite3_mprintf(sql, s->cause_column, record->cause_names[record->causes[i]],
+                                   (long long) id, record->result.elections[i].number));
+    return good || fail(s, failure, "writing root causes") || roll_back(s);
 }

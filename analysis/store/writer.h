@@ -29,6 +29,10 @@ bool store_commit(struct store *s, struct failure *failure);
 bool store_write(struct store *s, const struct run_record *record, int64_t id, int64_t *given,
                  struct failure *failure);
 
+/* Inside a transaction: sets `election.cause` of the stored run `id`, which `record` repeats. */
+bool store_causes(struct store *s, const struct run_record *record, int64_t id,
+                  struct failure *failure);
+
 /* Adds a run that was observed in logs, in a transaction of its own. `write` writes its rows.
  * Observed and simulated runs never share a database: store_begin() and this function refuse. */
 struct rows;
@@ -55,8 +59,7 @@ bool store_may_replace(struct store *s, const struct sweep_scope *scope,
 bool store_replace(struct store *s, const struct sweep_scope *scope, struct store *from,
                    struct replacement *replacement, struct failure *failure);
 
-/* Stores what a sweep is going to run; NULL: its runs have gaps in their numbers. Call it before
- * the first run, outside a transaction. */
+/* Stores what a sweep is going to run; NULL removes the plan. Call it outside a transaction. */
 bool store_plan(struct store *s, const struct sweep_plan *plan, struct failure *failure);
 /* All fields become 0 if the database has no plan. */
 bool store_read_plan(struct store *s, struct sweep_plan *plan, struct failure *failure);

@@ -5,6 +5,7 @@
 #include "analysis/base/output.h"
 #include "analysis/base/text.h"
 #include "analysis/compare/test_cases.h"
+#include "analysis/store/sweep_plan.h"
 
 static bool is_same_file(const char *a, const char *b)
 {
@@ -25,6 +26,19 @@ static bool write_junit(const struct regression *r, const char *path, const stru
     return output_close(&output, true, failure);
 }
 
+/* The runs that are missing on either side could show a regression. */
+static bool check_completeness(struct regression *r, struct junit *tests, struct failure *failure)
+{
+    for (unsigned side = 0; side < SIDE_COUNT; side++) {
+        if (!missing_runs_read(r->databases[side], &r->arena, &r->missing[side], failure))
+            return false;
+        if (r->missing[side] != NULL)
+            junit_add(tests, (struct junit_case){r->request.paths[side], SWEEP_COMPLETE_CASE,
+                                                 .skipped = r->missing[side]});
+    }
+    return true;
+}
+
 /* The cases of the JUnit file decide, so the status always agrees with it. */
 static enum exit_status answer(struct regression *r, const struct against_outputs *to,
                                struct arena *arena, struct failure *failure)
@@ -36,6 +50,8 @@ static enum exit_status answer(struct regression *r, const struct against_output
     const struct junit_case *failed = test_cases_failure(&tests);
     if (failed != NULL)
         r->check = *failed;
+    if (r->request.files[SIDE_NEW] == NULL && !check_completeness(r, &tests, failure))
+        return cli_fail_with(failure);
     regression_add_cases(r, &tests);
     const bool is_written = to->junit == NULL || write_junit(r, to->junit, &tests, failure);
     if (to->json)

@@ -79,10 +79,11 @@ struct regression {
     uint32_t variant_count;
     uint32_t *successors; /* the variant of each group of the old database */
 
-    unsigned shifts[SHIFT_COUNT];  /* number of figures with each result */
-    unsigned doubted_gains;        /* of those that are not compared; a gain fails no test */
-    const char *dropped_objective; /* one that only the old runs have; or NULL */
-    struct junit_case check;       /* with a `failure`: why a sweep of the new file has status 1 */
+    const char *missing[SIDE_COUNT]; /* see missing_runs_read() */
+    unsigned shifts[SHIFT_COUNT];    /* number of figures with each result */
+    unsigned doubted_gains;          /* of those that are not compared; a gain fails no test */
+    const char *dropped_objective;   /* one that only the old runs have; or NULL */
+    struct junit_case check; /* with a `failure`: why a sweep of the new file has status 1 */
 };
 
 /* Reads both databases and judges all figures. False: *failure says why. A variant that only the

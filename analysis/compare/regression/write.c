@@ -17,6 +17,7 @@
 #include "analysis/record/origins.h"
 #include "analysis/runner/sequence.h"
 #include "analysis/runner/version_changes.h"
+#include "analysis/store/sweep_plan.h"
 #include "sim/observe/metric_traits.h"
 
 #define VARIANTS_MAX 3u /* that get a note about their trial */
@@ -180,6 +181,10 @@ static void add_notes(const struct regression *r, struct answer *a)
         versions |= versions_differ(old, new);
         rules_differ |= versions_differ_in_split_brain(old, new);
     }
+    for (unsigned side = 0; side < SIDE_COUNT; side++)
+        if (r->missing[side] != NULL)
+            add_note(a,
+                     arena_format(a->arena, "%s: %s.", r->request.paths[side], r->missing[side]));
     note_check(&r->check, a);
     if (r->dropped_objective != NULL)
         add_note(a, arena_format(a->arena, "Only the old runs have the objective `%s`.",
@@ -210,6 +215,8 @@ static const char *headline_of(const struct regression *r)
         return "Regression";
     if (r->check.failure != NULL && !r->check.is_undecided)
         return "A check fails";
+    if (r->missing[SIDE_OLD] != NULL || r->missing[SIDE_NEW] != NULL)
+        return SWEEP_INCOMPLETE;
     const unsigned open
         = r->shifts[SHIFT_UNCLEAR] + r->shifts[SHIFT_NOT_COMPARED] - r->doubted_gains;
     if (open > 0 || compared_count(r) + r->doubted_gains == 0)

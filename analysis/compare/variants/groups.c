@@ -6,41 +6,21 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/memory.h"
-#include "analysis/store/read/runs.h"
+#include "analysis/store/identity.h"
 #include "analysis/store/stored_wording.h"
 #include "scenarios/language/diagnostic.h"
 #include "scenarios/language/text/ascii.h"
-#include "scenarios/language/text/yaml.h"
 
 /* ---- Reading --------------------------------------------------------------------------------- */
 
 struct reading {
     struct run_groups *groups;
-    struct selection contents; /* of one run */
-    struct run_contents row;   /* of `contents` */
+    struct identity_reader identities;
     struct selection equal_predecessor;
     int64_t predecessor;            /* its row */
     struct distinct configurations; /* `value` is the group of their runs */
     struct distinct keys;           /* one for each group, with the same number */
-    const char *parsed;             /* the last scenario that find_draw() has read */
-    bool draws;
 };
-
-/* Whether the scenario has the top-level key `draw`. `text` is one of the kept texts. */
-static bool has_draw(struct reading *r, const char *text)
-{
-    if (text != r->parsed) {
-        struct diagnostics d = {0};
-        struct arena arena = {0};
-        const struct source source = {"-", text, strlen(text)};
-        const struct yaml *tree = yaml_read(&arena, &source, 0, &d);
-        r->draws = tree != NULL && tree->kind == YAML_MAP && yaml_find(tree, "draw", NULL) != NULL;
-        r->parsed = text;
-        arena_free(&arena);
-        diagnostics_clear(&d);
-    }
-    return r->draws;
-}
 
 /* The line with the same key as the line at `wanted`, or NULL. A key may contain `=`, a value may
  * not. */
@@ -96,27 +76,6 @@ static void add_inputs(struct run_groups *groups, struct run_group *g, const cha
     }
 }
 
-/* Reads the contents of the selected run. */
-static void take_contents(struct reading *r, struct run_group *new)
-{
-    const char *const texts[GROUP_TEXTS] = {
-        [GROUP_SCENARIO] = r->row.scenario, [GROUP_SCENARIO_TEXT] = r->row.scenario_text,
-        [GROUP_VARIANT] = r->row.variant,   [GROUP_ALGORITHM] = r->row.algorithm,
-        [GROUP_SETTINGS] = r->row.settings, [GROUP_VERSION] = r->row.version,
-        [GROUP_INPUTS] = r->row.inputs,
-    };
-    for (int i = 0; i < GROUP_TEXTS; i++) {
-        const char *text = texts[i];
-        if (i == GROUP_ALGORITHM && new->drawn)
-            text = "drawn";
-        if (i == GROUP_SETTINGS && new->drawn)
-            text = "";
-        new->texts[i] = keep_text(r->groups, text, strlen(text));
-        if (i == GROUP_SCENARIO_TEXT)
-            new->drawn = has_draw(r, new->texts[i]);
-    }
-}
-
 /* Finds the group with these contents, or adds it. A group whose runs used other contents of the
  * same files has the same key, except for `attempt`. */
 static uint32_t find_group(struct reading *r, const struct run_group *new)
@@ -142,11 +101,21 @@ static uint32_t find_group(struct reading *r, const struct run_group *new)
 
 static bool read_contents(struct reading *r, int64_t run, uint32_t *group)
 {
-    struct run_group new = {0};
-    selection_again(&r->contents, run);
-    if (!selection_next(&r->contents))
+    struct variant_identity own;
+    if (!identity_of_run(&r->identities, run, &own))
         return false;
-    take_contents(r, &new);
+    const char *const texts[GROUP_TEXTS] = {
+        [GROUP_SCENARIO] = own.scenario,
+        [GROUP_SCENARIO_TEXT] = own.scenario_text,
+        [GROUP_VARIANT] = own.variant,
+        [GROUP_ALGORITHM] = own.algorithm,
+        [GROUP_SETTINGS] = own.settings,
+        [GROUP_VERSION] = own.version,
+        [GROUP_INPUTS] = r->identities.row.inputs,
+    };
+    struct run_group new = {.drawn = r->identities.draw != NULL};
+    for (int i = 0; i < GROUP_TEXTS; i++)
+        new.texts[i] = keep_text(r->groups, texts[i], strlen(texts[i]));
     *group = find_group(r, &new);
     return true;
 }
@@ -158,6 +127,8 @@ static const struct grouped_run *equal_predecessor(struct reading *r, int64_t ru
     if (r->groups->run_count == 0)
         return NULL;
     const struct grouped_run *last = &r->groups->runs[r->groups->run_count - 1];
+    if (r->groups->groups[last->group].drawn) /* the same value can be drawn or fixed */
+        return NULL;
     selection_again(&r->equal_predecessor, run);
     return selection_next(&r->equal_predecessor) && r->predecessor == last->id ? last : NULL;
 }
@@ -194,7 +165,7 @@ static void add_run(struct run_groups *g, const struct listed_run *row, uint32_t
 static bool read_runs(struct database *database, struct run_groups *g, struct failure *failure)
 {
     struct reading r = {.groups = g};
-    r.contents = select_contents(database, 0, &r.row, failure);
+    identity_open(&r.identities, database, failure);
     r.equal_predecessor = select_equal_predecessor(database, 0, &r.predecessor, failure);
     struct listed_run run;
     struct selection runs = select_runs(database, &run, failure);
@@ -207,10 +178,10 @@ static bool read_runs(struct database *database, struct run_groups *g, struct fa
     }
     distinct_free(&r.configurations);
     distinct_free(&r.keys);
-    bool read = selection_close(&r.contents);
+    bool read = identity_close(&r.identities);
     read = selection_close(&r.equal_predecessor) && read;
     read = selection_close(&runs) && read;
-    return read && (good || failure_set(failure, "the database lacks the scenario of a run"));
+    return read && good;
 }
 
 /* ---- Runs that are stored twice -------------------------------------------------------------- */

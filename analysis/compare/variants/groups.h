@@ -1,9 +1,6 @@
-/* Groups the runs of a database. The runs of a group have the same scenario, variant, algorithm and
- * settings, the same files of samples and plug-ins, and the same build of the program. They differ
- * only in the seed. A run that is stored twice, with the same trace hash, counts once.
- *
- * If a scenario draws its settings for each seed (`draw:`), all its runs of a variant are one
- * group. */
+/* Groups the runs of a database. The runs of a group have the same identity (store/identity.h),
+ * and the same files of samples and plug-ins. They differ only in the seed, and in what it draws.
+ * A run that is stored twice, with the same trace hash, counts once. */
 #ifndef CONCLAVE_COMPARE_GROUPS_H
 #define CONCLAVE_COMPARE_GROUPS_H
 
@@ -33,7 +30,7 @@ enum group_text {
     GROUP_SCENARIO_TEXT,
     GROUP_VARIANT,
     GROUP_ALGORITHM,
-    GROUP_SETTINGS, /* a line "key=value" for each setting, sorted by key */
+    GROUP_SETTINGS, /* a line "key=value" for each setting that is not drawn */
     GROUP_VERSION,  /* of the program, with the digest of the build */
     GROUP_INPUTS,   /* a line "path=digest" for each file of samples and each plug-in */
     GROUP_TEXTS
@@ -53,7 +50,7 @@ struct run_group {
     /* Scenarios with the same title can have different texts. This is the number of the group's
      * text, from 1; or 0 if all groups with this title have the same text. */
     unsigned text_number;
-    bool drawn;     /* the seed determines settings and algorithm */
+    bool drawn;     /* the scenario has `draw` */
     uint64_t runs;  /* number of runs that count */
     uint64_t twice; /* number of ignored runs, because they are stored twice */
 };

@@ -72,13 +72,20 @@ static enum pool_end run_rounds(struct sweep *s, const struct pool_options *opti
     return end;
 }
 
+static enum seed_choice seed_choice_of(const struct sweep *s)
+{
+    if (s->until != NULL)
+        return SEEDS_UNTIL;
+    return s->request->is_sequential ? SEEDS_GROWING : SEEDS_FIXED;
+}
+
 static enum exit_status sweep_into(struct sweep *s, const struct pool_options *options)
 {
     s->wanted = count_mine(s->plan, options->first);
 
     interrupt_catch();
     enum pool_end end = sweep_recall_causes(s, options);
-    if (!sweep_store_plan(s, s->request->is_sequential ? SEEDS_GROWING : SEEDS_FIXED))
+    if (s->failure.set || !sweep_store_plan(s, seed_choice_of(s)))
         return cli_fail_with(&s->failure);
     s->progress = progress_begin(s->request->quiet);
     if (end == POOL_DONE && s->request->is_sequential)
@@ -91,6 +98,8 @@ static enum exit_status sweep_into(struct sweep *s, const struct pool_options *o
         (void) store_queue_flush(&s->queue);
     /* --fail-fast can stop at the very last run. */
     const bool is_complete = end == POOL_DONE || (end == POOL_STOPPED && s->done == s->wanted);
+    if (is_complete && s->until != NULL && !s->failure.set)
+        (void) sweep_drop_plan(s);
     if (s->failure.set)
         return sweep_verdict_unstored(s, is_complete);
     if (end == POOL_FAILED && s->run_failure.user)

@@ -48,6 +48,7 @@ static bool resume_new_runs(struct sweep *s, uint64_t *first)
 {
     struct sweep_plan planned;
     if (go_on(s, true, first) && store_read_plan(s->store, &planned, &s->failure)
+        && planned.seeds != SEEDS_UNTIL
         && (*first == 0 ? s->request->replace : planned.variant_count == s->plan->variant_count))
         return true;
     if (s->failure.set && !s->failure.user)
@@ -100,7 +101,8 @@ bool sweep_open(struct sweep *s, uint64_t *first)
     const struct sweep_request *request = s->request;
     const char *path = arena_format(&s->arena, "%s" PATH_NEW_RUNS, s->db);
     s->scope = (struct sweep_scope){s->plan->scenarios[0], request->plan.variants,
-                                    s->plan->scenarios, s->plan->variant_count};
+                                    s->plan->scenarios,    s->plan->variant_count,
+                                    s->plan->shard,        s->plan->shard_count};
     s->store = store_open_alone(s->db, &s->failure);
     if (s->store == NULL)
         return false;
@@ -115,15 +117,25 @@ bool sweep_open(struct sweep *s, uint64_t *first)
     return !s->failure.set && start_anew(s, path, runs_wait, first);
 }
 
+static bool write_plan(struct sweep *s, const struct sweep_plan *plan)
+{
+    while (!store_plan(s->store, plan, &s->failure))
+        if (interrupt_came() || !store_queue_can_wait(&s->queue, s->store, s->db))
+            return false;
+    return true;
+}
+
 bool sweep_store_plan(struct sweep *s, enum seed_choice seeds)
 {
     const struct plan *plan = s->plan;
     const struct sweep_plan stored
         = {plan->variant_count, plan->seed_first, plan->seed_count, plan->shard_count, seeds};
-    while (!store_plan(s->store, s->until == NULL ? &stored : NULL, &s->failure))
-        if (interrupt_came() || !store_queue_can_wait(&s->queue, s->store, s->db))
-            return false;
-    return true;
+    return write_plan(s, &stored);
+}
+
+bool sweep_drop_plan(struct sweep *s)
+{
+    return write_plan(s, NULL);
 }
 
 bool sweep_replace(struct sweep *s)

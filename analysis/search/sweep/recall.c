@@ -3,10 +3,17 @@
 #include <string.h>
 
 #include "analysis/search/sweep/sweep.h"
+#include "analysis/store/identity.h"
 #include "analysis/store/inputs.h"
 #include "analysis/store/read/figures.h"
 #include "analysis/store/read/runs.h"
 #include "analysis/store/stored_untested.h"
+
+struct recall {
+    struct stored_untested untested;
+    struct identity_reader identities;
+    struct variant_identity *planned; /* for each variant */
+};
 
 static bool refuse(struct sweep *s, const struct named_run *row)
 {
@@ -46,8 +53,21 @@ static bool check_configuration(struct sweep *s, int64_t run,
                             s->db, run);
 }
 
+static bool check_identity(struct sweep *s, struct recall *r, int64_t run, unsigned variant)
+{
+    struct variant_identity stored;
+    if (!identity_of_run(&r->identities, run, &stored))
+        return false;
+    const char *difference = identity_difference(&s->arena, &stored, &r->planned[variant]);
+    return difference == NULL
+           || failure_set_user(&s->failure,
+                               "%s: run %" PRId64
+                               " has %s; --resume needs the same --set; nothing was written",
+                               s->db, run, difference);
+}
+
 /* Runs are stored in the order of their numbers, without gaps. */
-static bool recall_run(struct sweep *s, const struct named_run *row, struct stored_untested *reader)
+static bool recall_run(struct sweep *s, const struct named_run *row, struct recall *r)
 {
     if (row->id <= s->offset)
         return recall_kept_run(s, row);
@@ -65,17 +85,49 @@ static bool recall_run(struct sweep *s, const struct named_run *row, struct stor
     if (strcmp(row->variant, s->plan->names[variant]) != 0
         || row->seed != (int64_t) plan_seed(s->plan, index))
         return refuse(s, row);
-    const struct untested untested = stored_untested_next(reader, row->id);
+    const struct untested untested = stored_untested_next(&r->untested, row->id);
     if (!check_configuration(s, row->id, &untested.configuration, sc))
         return false;
     untested_add(&s->gaps[variant].untested, &untested);
-    if (scenario_draws(sc) || strcmp(row->parameters, sc->parameters) == 0)
+    return check_identity(s, r, row->id, variant);
+}
+
+static bool recall_runs(struct sweep *s, struct database *d)
+{
+    struct recall r
+        = {.planned = arena_array(&s->arena, s->plan->variant_count, sizeof *r.planned)};
+    identity_open(&r.identities, d, &s->failure);
+    bool good = stored_untested_open(&r.untested, d, &s->failure);
+    for (unsigned v = 0; good && v < s->plan->variant_count; v++)
+        good = identity_of_scenario(&r.identities, s->plan->scenarios[v], &s->arena, &r.planned[v]);
+    struct named_run run;
+    struct selection runs = select_named_runs(d, &run, &s->failure);
+    while (good && selection_next(&runs))
+        good = recall_run(s, &run, &r);
+    good = selection_close(&runs) && good;
+    good = identity_close(&r.identities) && good;
+    return stored_untested_close(&r.untested, &s->failure) && good;
+}
+
+static bool check_seed_choice(struct sweep *s, const struct sweep_plan *before)
+{
+    if (before->variant_count == 0 || sweep_plan_is_auto(before) == s->request->is_sequential)
         return true;
-    (void) failure_set_user(&s->failure,
-                            "%s: run %" PRId64 " has the settings %s, but this sweep has %s; "
-                            "--resume needs the same --set; nothing was written",
-                            s->db, row->id, row->parameters, sc->parameters);
-    return false;
+    return failure_set_user(
+        &s->failure,
+        "%s: its sweep ran %s --runs auto, and --resume needs the same; nothing was written", s->db,
+        s->request->is_sequential ? "without" : "with");
+}
+
+/* Without the variants that have not begun, the database would look complete. */
+static bool check_variant_count(struct sweep *s, const struct sweep_plan *before)
+{
+    return before->variant_count <= s->plan->variant_count
+           || failure_set_user(&s->failure,
+                               "%s: its sweep has %" PRIu64
+                               " variants, and this one has %u; --resume needs the same --vary and "
+                               "--variant; nothing was written",
+                               s->db, before->variant_count, s->plan->variant_count);
 }
 
 /* Checks one run for each set of files that the runs of a variant used. */
@@ -139,21 +191,9 @@ bool sweep_recall(struct sweep *s)
     struct database *d = database_open(s->db, &s->failure);
     if (d == NULL)
         return false;
-    struct stored_untested untested = {0};
     struct sweep_plan plan;
-    bool good
-        = sweep_plan_of(d, &plan, &s->failure) && stored_untested_open(&untested, d, &s->failure);
-    if (good && plan.variant_count > 0 && (plan.seeds != SEEDS_FIXED) != s->request->is_sequential)
-        good = failure_set_user(
-            &s->failure,
-            "%s: its sweep ran %s --runs auto, and --resume needs the same; nothing was written",
-            s->db, s->request->is_sequential ? "without" : "with");
-    struct named_run run;
-    struct selection runs = select_named_runs(d, &run, &s->failure);
-    while (good && selection_next(&runs))
-        good = recall_run(s, &run, &untested);
-    good = selection_close(&runs) && good;
-    good = stored_untested_close(&untested, &s->failure) && good;
+    bool good = sweep_plan_of(d, &plan, &s->failure) && check_seed_choice(s, &plan)
+                && recall_runs(s, d) && check_variant_count(s, &plan);
 
     struct stored_inputs input;
     struct selection inputs = select_inputs(d, &input, &s->failure);
@@ -186,19 +226,15 @@ static bool add_causes(void *context, uint64_t index, struct run_record *record)
 {
     struct sweep *s = context;
     cause_tally_add(&s->causes[plan_variant(s->plan, index)], record);
-    return true;
+    return store_causes(s->store, record, s->offset + (int64_t) index + 1, &s->failure);
 }
 
-enum pool_end sweep_recall_causes(struct sweep *s, const struct pool_options *options)
+static enum pool_end repeat_stored_runs(struct sweep *s, const struct pool_options *options)
 {
     struct pool_options again = *options;
     again.first = 0;
     again.tells_of_pauses = false;
     again.end = options->first;
-    if (s->causes == NULL || options->first == 0)
-        return POOL_DONE;
-    if (!s->request->quiet)
-        fprintf(stderr, "repeating %" PRIu64 " stored runs to find their root causes\n", s->before);
     if (!s->request->is_sequential)
         return pool_run(s->plan, &again, add_causes, s, &s->run_failure);
     enum pool_end end = POOL_DONE;
@@ -209,4 +245,16 @@ enum pool_end sweep_recall_causes(struct sweep *s, const struct pool_options *op
                                       : POOL_DONE;
     }
     return end;
+}
+
+enum pool_end sweep_recall_causes(struct sweep *s, const struct pool_options *options)
+{
+    if (s->causes == NULL || options->first == 0)
+        return POOL_DONE;
+    if (!s->request->quiet)
+        fprintf(stderr, "repeating %" PRIu64 " stored runs to find their root causes\n", s->before);
+    if (!store_begin(s->store, &s->failure))
+        return POOL_STOPPED;
+    const enum pool_end end = repeat_stored_runs(s, options);
+    return !s->failure.set && store_commit(s->store, &s->failure) ? end : POOL_STOPPED;
 }

@@ -364,6 +364,12 @@ static void tell_running(const struct sweep *s)
 enum exit_status sweep_verdict(struct sweep *s, enum pool_end end)
 {
     tell_running(s);
+    if (end == POOL_INTERRUPTED && s->until != NULL)
+        return cli_fail(
+            EXIT_FAILED,
+            "interrupted: %" PRIu64
+            " runs are stored; --until cannot continue, so repeat the command with --replace",
+            s->done);
     if (end == POOL_INTERRUPTED && s->request->is_sequential)
         return cli_fail(EXIT_FAILED,
                         "interrupted: %" PRIu64

@@ -99,14 +99,16 @@ void sweep_close(struct sweep *s, bool has_begun);
 
 /* Stores what the sweep is going to run. Call it before the first run. False with s->failure. */
 bool sweep_store_plan(struct sweep *s, enum seed_choice seeds);
+/* When --until has ended, the seeds that it did not need are not missing. False as above. */
+bool sweep_drop_plan(struct sweep *s);
 
 /* With --resume, counts the stored runs, too. False with s->failure, also if the stored runs are
  * not the first runs of this plan. */
 bool sweep_recall(struct sweep *s);
 /* Takes back what sweep_recall() has counted. */
 void sweep_recall_forget(struct sweep *s);
-/* With --causes and --resume, repeats the stored runs to find the root causes of their elections.
- * The database does not hold root causes. */
+/* With --causes and --resume, repeats the stored runs to find the root causes of their elections,
+ * and stores them. POOL_STOPPED comes with s->failure. */
 enum pool_end sweep_recall_causes(struct sweep *s, const struct pool_options *options);
 
 /* The result of an expectation over all variants that have it. */

@@ -38,6 +38,25 @@ struct selection select_parameters(struct database *d, int64_t run, struct store
                           "run, json_each(run.parameters) AS j WHERE run.id = ?1 ORDER BY j.key");
 }
 
+struct selection select_settings(struct database *d, int64_t run, struct stored_setting *row,
+                                 struct failure *failure)
+{
+    selected_columns columns = {
+        INTO(&row->key, "j.key"), INTO(&row->value, "ifnull(j.value, 'null')"),
+        INTO(&row->is_drawn,
+             "EXISTS (SELECT 1 FROM conclave_drawn AS d WHERE d.run_id = ?1 AND d.key = j.key)")};
+    return selection_open(d, columns, run, failure,
+                          "run, json_each(run.parameters) AS j WHERE run.id = ?1 ORDER BY j.id");
+}
+
+struct selection select_settings_in(struct database *d, const char *parameters,
+                                    struct stored_setting *row, struct failure *failure)
+{
+    selected_columns columns
+        = {INTO(&row->key, "key"), INTO(&row->value, "value"), INTO(&row->is_drawn, "0")};
+    return selection_open(d, columns, ALL_RUNS, failure, "json_each(%Q) ORDER BY id", parameters);
+}
+
 /* A JSON object as a line "key=value" for each key. */
 #define LINES(json, value)                                                                         \
     "(SELECT group_concat(key || '=' || value, char(10)) FROM (SELECT key, " value                 \
@@ -53,13 +72,16 @@ struct selection select_contents(struct database *d, int64_t run, struct run_con
            INTO(&row->scenario_text, "scenario_text"),
            INTO(&row->variant, "variant"),
            INTO(&row->algorithm, "algorithm"),
-           INTO(&row->settings, LINES("parameters", "ifnull(value, 'null')")),
+           INTO(&row->seed, "seed"),
+           INTO(&row->knows_drawn_keys,
+                "EXISTS (SELECT 1 FROM conclave_scenario WHERE run_id = run.id)"),
            INTO(&row->version, "version || ifnull('+' || nullif(" ORIGIN("build") ", ''), '')"),
            INTO(&row->inputs, LINES(ORIGIN("inputs"), "substr(value, 1, 8)"))};
     return selection_open(d, columns, run, failure, "run WHERE id = ?1");
 }
 
-/* All columns that select_contents() reads. */
+/* All columns of `run` and `origin` that select_contents() and select_settings() read, but the
+ * seed. */
 #define CONTENTS_OF(id)                                                                            \
     "(SELECT scenario, scenario_text, variant, algorithm, parameters, version, " ORIGIN(           \
         "build") ", " ORIGIN("inputs") " FROM run WHERE run.id = " id ")"

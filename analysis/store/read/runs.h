@@ -32,18 +32,30 @@ struct stored_parameter {
 struct selection select_parameters(struct database *d, int64_t run, struct stored_parameter *row,
                                    struct failure *failure);
 
+struct stored_setting {
+    const char *key, *value;
+    bool is_drawn;
+};
+/* The same in the order in which they were applied. */
+struct selection select_settings(struct database *d, int64_t run, struct stored_setting *row,
+                                 struct failure *failure);
+/* The same for the `parameters` of a scenario, of which none is marked as drawn. */
+struct selection select_settings_in(struct database *d, const char *parameters,
+                                    struct stored_setting *row, struct failure *failure);
+
 struct run_contents {
     const char *scenario, *scenario_text, *variant, *algorithm;
-    const char *settings; /* a line "key=value" for each changed setting, by key */
-    const char *version;  /* of the program, with the digest of the build */
-    const char *inputs;   /* a line "path=digest" for each file of samples and each plug-in */
+    int64_t seed;
+    bool knows_drawn_keys;
+    const char *version; /* of the program, with the digest of the build */
+    const char *inputs;  /* a line "path=digest" for each file of samples and each plug-in */
 };
-/* One row: all that determines a run, except for its seed. */
+/* One row: all that determines a run, except for its settings. */
 struct selection select_contents(struct database *d, int64_t run, struct run_contents *row,
                                  struct failure *failure);
 
-/* One row if the run with the preceding id has the same contents, and else none. This is much
- * quicker than reading the contents. */
+/* One row if the run with the preceding id has the same contents and settings, and else none. This
+ * is much quicker than reading the contents. */
 struct selection select_equal_predecessor(struct database *d, int64_t run, int64_t *predecessor,
                                           struct failure *failure);
 
